@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #define LOOK_EVERY_MS 20 /* how often it is looked whether the asked ones still live */
+#define LISTEN_TIMES  4
 #define TRIES_MAX     3
 
 struct operator_desk {
@@ -180,7 +181,6 @@ static void on_tick(void *self, struct instant now)
         return;
     }
     bool late = instant_reached(now, o->until);
-    o->look_at = instant_add(now, duration_ms(LOOK_EVERY_MS));
     for (uint32_t i = 0; i < o->asks_n; i++) {
         struct operator_ask *a = &o->asks[i];
         struct proc_pid pid;
@@ -193,6 +193,11 @@ static void on_tick(void *self, struct instant now)
             settle(o, a, ERR_TIMEOUT);
         }
     }
+    /* A look at other machines may take seconds, in which no answer is heard. That time is not
+     * counted against them, and the answers get more time than the looks. */
+    const int64_t after_us = tick_now_us(), took_us = after_us - now.us;
+    o->until.us += took_us;
+    o->look_at.us = after_us + LISTEN_TIMES * took_us + duration_ms(LOOK_EVERY_MS).us;
 }
 
 int operator_open(const struct cluster *c, struct operator_desk **ret)

@@ -110,7 +110,8 @@ static enum proc_state read_pid(const struct cluster *c, const char *name, struc
     if (!proc_id_some(id) || !machines_known(c) || machines_is_off(c, name)) {
         return PROC_STATE_DEAD;
     }
-    if (strcmp(seen.folder, c->folder) != 0 || tick_now_us() > seen.at_us + LOOK_AGE_US) {
+    if (strcmp(seen.folder, c->folder) != 0 ||
+        tick_now_us() > seen.at_us + (int64_t)LOOK_AGE_US * patience_of(&c->topology)) {
         look(c);
     }
     *ret = seen.pids[id.v];
