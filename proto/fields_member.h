@@ -61,6 +61,8 @@
 /* A linearizable read: which index must I have applied? */
 #define FIELDS_READ_INDEX(F) F(U64, seq, 0)
 
+#define FIELDS_DISMISSED(F) F(U64, index, 0)
+
 #define FIELDS_READ_INDEX_ANSWER(F) \
     F(U64, seq, 0)                  \
     F(U64, index, 0)                \

@@ -7,6 +7,11 @@
 
 #define FIELDS_OP_STATUS(F) F(U64, id, 0)
 
+#define FIELDS_OP_FOLLOWER(F)         \
+    F(PROC, node, 0)                  \
+    F(ENUM, progress, PROGRESS_COUNT) \
+    F(U64, match, 0)
+
 #define FIELDS_OP_NODE_STATUS(F)    \
     F(U64, id, 0)                   \
     F(ENUM, raft, RAFT_STATE_COUNT) \
@@ -28,7 +33,10 @@
     F(U32, calls, 0)                \
     F(U32, devices, 0)              \
     F(U32, registered, 0)           \
-    F(U64, rss_kib, 0)
+    F(U64, rss_kib, 0)              \
+    F(U64, voters, 0)               \
+    F(U64, standbys, 0)             \
+    F(REPEATED, followers, op_follower)
 
 #define FIELDS_OP_PG_STATUS(F)  \
     F(U64, id, 0)               \

@@ -145,7 +145,8 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
     X(RECOVERY_ASK, recovery_ask, RecoveryAsk, LINK_BIT(PRIVATE))                                 \
     X(RECOVERY_END, recovery_end, RecoveryEnd, LINK_BIT(PRIVATE))                                 \
     X(RECOVERY_HELD, recovery_held, RecoveryHeld, LINK_BIT(LOCAL))                                \
-    X(PG_PATH, pg_path, PgPath, LINK_BIT(CONTROLLER))
+    X(PG_PATH, pg_path, PgPath, LINK_BIT(CONTROLLER))                                             \
+    X(DISMISSED, dismissed, Dismissed, LINK_BIT(MEMBER))
 
 /* Parts of messages. X(name, ProtobufName) */
 #define PART_MAP(X)                    \
@@ -156,6 +157,7 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
     X(op_device, OpDevice)             \
     X(op_call, OpCall)                 \
     X(op_agent, OpAgent)               \
+    X(op_follower, OpFollower)         \
     X(op_log_row, OpLogRow)            \
     X(snapshot_device, SnapshotDevice) \
     X(snapshot_node, SnapshotNode)
@@ -173,6 +175,7 @@ enum msg_kind { MSG_NONE, MSG_MAP(MSG_ENUM) MSG_COUNT };
 #define MAX_op_device       256
 #define MAX_op_call         64
 #define MAX_op_agent        64
+#define MAX_op_follower     8
 #define MAX_op_log_row      128
 #define MAX_snapshot_device 256
 #define MAX_snapshot_node   48
@@ -215,6 +218,9 @@ struct msg_op_call {
 };
 struct msg_op_agent {
     FIELDS_OP_AGENT(FIELD)
+};
+struct msg_op_follower {
+    FIELDS_OP_FOLLOWER(FIELD)
 };
 struct msg_op_log_row {
     FIELDS_OP_LOG_ROW(FIELD)
@@ -278,6 +284,9 @@ struct msg_op_log_read {
 };
 struct msg_op_log {
     FIELDS_OP_LOG(FIELD)
+};
+struct msg_dismissed {
+    FIELDS_DISMISSED(FIELD)
 };
 struct msg_op_transfer {
     FIELDS_OP_TRANSFER(FIELD)

@@ -41,6 +41,7 @@ rehome_library(check FLOOR 4
         sentence_home.c
         sentence_icm.c
         sentence_pg.c
+        sentence_raft.c
         sentence_registry.c
         sentence_return.c
         sentence_rolling.c

@@ -106,6 +106,24 @@ static uint32_t passive_pairs(const struct history *h)
     return n;
 }
 
+/* A node that was to be added again when its fault ended, and was no member in time. */
+static struct proc_id left_out(const struct history *h, int64_t due)
+{
+    for (const struct history_outage *o = h->outages; o < h->outages + h->outages_n; o++) {
+        if (fault_row(o->fault)->meets != FAULT_MEETS_MEMBERS || o->until > due ||
+            due > h->end_us || history_up(h, o->proc, SERVICE_CALLMANAGER, o->until)) {
+            continue;
+        }
+        const struct event *back =
+            history_next(h, EVENT_LEASE_GOT, o->proc, history_from(h, o->until));
+        if ((back == NULL || back->at.us > due) &&
+            !history_up(h, o->proc, SERVICE_CALLMANAGER, due)) {
+            return o->proc;
+        }
+    }
+    return (struct proc_id){0};
+}
+
 void check_live_1(const struct history *h, struct check_result *ret)
 {
     int64_t bound = h->topology->timers.live_bound.us;
@@ -119,6 +137,12 @@ void check_live_1(const struct history *h, struct check_result *ret)
     uint32_t silent = unheld(h);
     int64_t calm = history_calm_since(h);
     int64_t steady = steady_after(h, calm);
+    const struct proc_id spare = left_out(h, calm + bound);
+    if (proc_id_some(spare)) {
+        check_say(ret, VERDICT_FAIL, "%s was added again, and did not serve within %lld ms",
+                  topology_name(h->topology, spare), (long long)(bound / 1000));
+        return;
+    }
     bool well = without == 0 && leader && passive == 0 && silent == 0;
     if (!well && h->end_us < calm + bound) {
         check_say(ret, VERDICT_INCONCLUSIVE,

@@ -93,7 +93,9 @@ void check_raft_2(const struct history *h, struct check_result *ret)
             applied[e->proc.v] = 0; /* it applies its log anew; what it voted for it must know */
         } else if (e->kind == EVENT_RAFT_STATE) {
             terms++;
-            bool anew = rotten[e->proc.v] && e->value2 <= 1;
+            bool anew = e->value2 <= 1 &&
+                        (rotten[e->proc.v] ||
+                         members_of(history_members(h, e->at.us), e->proc) == MEMBERSHIP_SPARE);
             rotten[e->proc.v] = false;
             term_back += e->value2 < term[e->proc.v] && !anew ? 1 : 0;
             term[e->proc.v] = e->value2;

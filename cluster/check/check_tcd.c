@@ -9,6 +9,11 @@
 void check_tcd_1(const struct history *h, struct check_result *ret)
 {
     const struct ledger *l = h->ledger;
+    if (h->topology->agents_n == 0 && h->topology->dialled_n == 0) {
+        check_say(ret, VERDICT_DOES_NOT_APPLY,
+                  "the site has no agents and no dialled numbers, and so no call records");
+        return;
+    }
     if (l == NULL) {
         check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
         return;

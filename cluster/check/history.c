@@ -8,8 +8,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define VOTERS_MAX 5 /* the first nodes of a topology */
-
 enum proc_kind history_kind(const struct history *h, struct proc_id proc)
 {
     const struct topology_proc *p = topology_proc_of(h->topology, proc);
@@ -179,26 +177,54 @@ bool history_sound(const struct history *h, struct proc_id proc, int64_t from, i
     return !history_disturbed(h, proc, from - h->topology->timers.live_bound.us, until);
 }
 
+static struct members members_in(const struct event *e)
+{
+    return (struct members){(uint64_t)e->value, (uint64_t)e->value2};
+}
+
+struct members history_members(const struct history *h, int64_t at)
+{
+    const size_t place = history_from(h, at + 1);
+    const struct event *newest = NULL;
+    for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
+        const struct event *e = history_kind(h, node) == PROC_NODE
+                                    ? history_last(h, EVENT_RAFT_MEMBERS, node, place)
+                                    : NULL;
+        newest = e != NULL && (newest == NULL || e->epoch > newest->epoch) ? e : newest;
+    }
+    return newest != NULL ? members_in(newest) : members_first(h->topology);
+}
+
+/* While the members change, the old and the new voters may both be needed. */
 bool history_majority(const struct history *h, int64_t from, int64_t until)
 {
-    uint32_t voters = 0, sound = 0;
-    for (uint16_t v = 1; v <= h->topology->procs_n && voters < VOTERS_MAX; v++) {
-        bool node = h->topology->procs[v - 1].kind == PROC_NODE;
-        voters += node ? 1 : 0;
-        sound += node && history_sound(h, (struct proc_id){v}, from, until) ? 1 : 0;
+    const int64_t before = from - h->topology->timers.live_bound.us;
+    const size_t place = history_from(h, before);
+    uint64_t sound = 0;
+    for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
+        sound |=
+            (uint64_t)(history_kind(h, node) == PROC_NODE && history_sound(h, node, from, until))
+            << node.v;
     }
-    return sound > voters / 2;
+    for (struct proc_id node = {1}; sound >> node.v != 0; node.v++) {
+        for (const struct event *e = history_next(h, EVENT_RAFT_MEMBERS, node, place);
+             e != NULL && e->at.us <= until;
+             e = history_next(h, EVENT_RAFT_MEMBERS, node, (size_t)(e - h->events) + 1)) {
+            if (!members_majority(members_in(e), sound)) {
+                return false;
+            }
+        }
+    }
+    return members_majority(history_members(h, before), sound);
 }
 
 bool history_quorum(const struct history *h, int64_t at)
 {
-    uint32_t voters = 0, running = 0;
-    for (uint16_t v = 1; v <= h->topology->procs_n && voters < VOTERS_MAX; v++) {
-        bool node = h->topology->procs[v - 1].kind == PROC_NODE;
-        voters += node ? 1 : 0;
-        running += node && history_up(h, (struct proc_id){v}, SERVICE_NONE, at) ? 1 : 0;
+    uint64_t running = 0;
+    for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
+        running |= (uint64_t)history_up(h, node, SERVICE_NONE, at) << node.v;
     }
-    return running > voters / 2;
+    return members_majority(history_members(h, at), running);
 }
 
 struct proc_id history_first_living(const struct history *h, uint32_t group, int64_t at)

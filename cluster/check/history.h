@@ -11,6 +11,7 @@
 
 #include "node/base/err.h"
 #include "node/base/event.h"
+#include "node/base/members.h"
 #include "node/base/topology.h"
 
 #include <stddef.h>
@@ -199,6 +200,8 @@ bool history_mute(const struct history *h, struct proc_id node, int64_t from, in
 /* Nothing was wrong with the process in from..until, nor so shortly before that it may still be on
  * its way back. */
 bool history_sound(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
+/* The members at `at`, by the newest entry that any node held. */
+struct members history_members(const struct history *h, int64_t at);
 /* A majority of the voters was sound: the registry could change. */
 bool history_majority(const struct history *h, int64_t from, int64_t until);
 /* Whether a majority of the voters runs at `at`. */

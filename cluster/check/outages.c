@@ -50,7 +50,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
     bool network = fault_spares(event_fault(e));
     struct history_outage *known = network ? NULL : open_outage(f, proc, service);
     if (known != NULL) {
-        if (injected) {
+        if (e->kind == EVENT_FAULT) {
             known->fault = event_fault(e); /* what hung was killed then */
             memcpy(known->what, e->text, sizeof known->what);
         }
@@ -155,7 +155,9 @@ static void read_events(struct finder *f)
                 end_outages(f, e, e->peer, fault_service(e->text), true);
             }
         } else if (e->kind == EVENT_SERVICE_CRASH || e->kind == EVENT_SERVICE_STOP) {
-            begin_outage(f, e, e->proc, fault_service(e->text), false);
+            /* A service that ran ends with the removal of its node, which somebody ordered. */
+            begin_outage(f, e, e->proc, fault_service(e->text),
+                         e->reason == REASON_NOT_MEMBER && e->value != 0);
         } else if (e->kind == EVENT_SERVICE_START) {
             end_outages(f, e, e->proc, fault_service(e->text), false);
         } else if (e->kind == EVENT_PROCESS_STOP) {

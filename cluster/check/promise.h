@@ -162,6 +162,18 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "without a majority new calls are refused with NO_QUORUM")                                   \
     X(leader_returns, sentence_registry_again, TIME,                                               \
       "with a majority again there is a leader in time, and devices register")                     \
+    X(vote_splits, sentence_raft_split, NONE,                                                      \
+      "two candidates of one term refuse each other, that term has no leader, and a later one "    \
+      "has")                                                                                       \
+    X(caught_up_by_log, sentence_raft_by_log, TIME,                                                \
+      "the node that failed gets the entries that it missed in time, and no snapshot")             \
+    X(caught_up_by_snapshot, sentence_raft_by_snapshot, TIME,                                      \
+      "the node that failed installs a snapshot, and is up to date in time")                       \
+    X(leader_deposed, sentence_raft_deposed, TIME,                                                 \
+      "a leader that is cut off steps down in time, another one leads, and the old one raises no " \
+      "term")                                                                                      \
+    X(member_returns, sentence_raft_member, NONE,                                                  \
+      "the node that was removed stopped its services, and is a member again in the end")          \
     X(same_state, sentence_return_hash, NONE,                                                      \
       "when what failed is back all nodes hold the same state of the registry")                    \
     /* restarts */                                                                                 \

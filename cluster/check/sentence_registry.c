@@ -189,7 +189,7 @@ static int64_t leases_lost(const struct history *h, const struct span *span)
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         const struct proc_id node = {v};
         int64_t lost = HISTORY_FOREVER;
-        if (h->topology->procs[v - 1].kind != PROC_NODE ||
+        if (members_of(history_members(h, span->from), node) == MEMBERSHIP_SPARE ||
             !history_up(h, node, SERVICE_NONE, span->from)) {
             continue;
         }

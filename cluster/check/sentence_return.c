@@ -233,7 +233,7 @@ void sentence_return_hash(const struct history *h, struct check_result *ret)
         }
         for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
             int64_t hash = 0;
-            if (h->topology->procs[v - 1].kind == PROC_NODE) {
+            if (members_of(history_members(h, e->at.us), (struct proc_id){v}) != MEMBERSHIP_SPARE) {
                 bool has = told(h, (struct proc_id){v}, e->value, &hash);
                 nodes++;
                 known += has ? 1 : 0;

@@ -8,19 +8,20 @@ room(terminal advice.c columns.c frame.c options.c outcome.c output.c screen.c t
 room(place backend.c backend_local.c backend_netns.c backend_ssh.c clocks.c delivered.c deploy.c draft.c fetch.c home.c
     loopback.c machines.c owner.c patience.c proc.c proc_here.c proc_there.c run_folder.c script.c ssh_path.c)
 room(cluster break.c call_traffic.c cluster_run.c cut_sides.c degrade.c ended.c fault_log.c faults.c injection.c
-    narrate.c operator.c startup.c survey.c tail.c target.c)
-room(look event_text.c look.c picture.c raft_show.c recorded_run.c run_time.c story.c story_words.c)
+    membership.c narrate.c operator.c startup.c survey.c tail.c target.c)
+room(look event_text.c look.c picture.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c)
 room(scenario campaign.c campaign_sum.c chaos_draw.c judge.c junit.c nemesis.c overview.c pool.c promised.c scenario.c
     scenario_break.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_live.c
     scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_shrink.c scenario_sim.c scenario_step.c
     scenario_write.c sim_run.c sim_seed.c sim_shrink.c ticker.c topology_new.c topology_notes.c topology_text.c)
-room(command aftermath.c command_chaos.c command_check.c command_degrade.c command_drive.c command_events.c
+room(bench bench.c bench_load.c bench_machine.c bench_site.c)
+room(command aftermath.c command_bench.c command_chaos.c command_check.c command_degrade.c command_drive.c command_events.c
     command_explain.c command_faults.c command_kill.c command_look.c command_partition.c command_raft.c
     command_scenario.c command_sim.c command_status.c command_tcd.c command_topology.c command_traffic.c command_up.c
     command_wait.c command_watch.c condition.c degrading.c explain.c main.c status_json.c verdicts.c)
 
 rehome_program(rehome
-    SOURCES ${terminal} ${place} ${cluster} ${look} ${scenario} ${command}
+    SOURCES ${terminal} ${place} ${cluster} ${look} ${scenario} ${bench} ${command}
     USES base proto runtime runtime_topology check record sim fault
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
 
@@ -48,6 +49,7 @@ rehome_test(proc ${on_place})
 rehome_test(clocks ${on_place})
 rehome_test(tail ${on_place} cluster/tail.c)
 rehome_test(break TIMEOUT 60 ${on_place}
-    cluster/break.c cluster/degrade.c cluster/injection.c cluster/faults.c cluster/operator.c cluster/fault_log.c)
+    cluster/break.c cluster/degrade.c cluster/injection.c cluster/faults.c cluster/operator.c cluster/fault_log.c
+    cluster/membership.c cluster/survey.c cluster/ended.c USES check)
 rehome_test(call_traffic ${on_place} cluster/call_traffic.c cluster/operator.c cluster/survey.c cluster/faults.c cluster/ended.c USES check)
 rehome_test(condition USES record SOURCES ${outcome} command/condition.c)

@@ -15,7 +15,8 @@ static const struct {
                 [FAULT_MEETS_NETWORK] = {"slow network", "#1d6a96"},
                 [FAULT_MEETS_DISK] = {"disk", "#9a5b00"},
                 [FAULT_MEETS_CLOCK] = {"clock", "#56616e"},
-                [FAULT_MEETS_MACHINE] = {"processor, memory", "#4d7317"}};
+                [FAULT_MEETS_MACHINE] = {"processor, memory", "#4d7317"},
+                [FAULT_MEETS_MEMBERS] = {"members", "#5c5470"}};
 
 void bands_legend(FILE *f)
 {

@@ -143,6 +143,8 @@ static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op
     n->term = life->term;
     n->commit = n->applied = n->last = life->applied;
     n->snapshot = life->snapshot;
+    n->voters = life->members.voters;
+    n->standbys = life->members.standbys;
     n->hash = life->hash_index == life->applied ? life->hash : 0;
     n->callmanager = life->services[SERVICE_CALLMANAGER];
     n->ctimanager = life->services[SERVICE_CTIMANAGER];

@@ -46,6 +46,9 @@ static void take_node(struct replay_life *life, const struct event *e)
         life->hash_index = (uint64_t)e->value;
         life->hash = (uint64_t)e->value2;
         return;
+    case EVENT_RAFT_MEMBERS:
+        life->members = (struct members){(uint64_t)e->value, (uint64_t)e->value2};
+        return;
     case EVENT_RAFT_SNAPSHOT:
         showed(life, e->value);
         life->snapshot = (uint64_t)e->value;

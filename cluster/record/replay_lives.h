@@ -12,6 +12,7 @@ struct replay_life {
     int64_t pid;
     /* Node. */
     enum raft_standing raft;
+    struct members members; /* without voters: those of the topology */
     uint64_t term, applied, snapshot, hash, hash_index;
     bool lease, services[SERVICE_COUNT];
     /* PG side. */

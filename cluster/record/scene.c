@@ -31,19 +31,39 @@ void scene_lose(const struct topology *t, struct scene *s, struct proc_id node)
 {
     if (s->procs[node.v - 1].state == SCENE_UP) {
         s->procs[node.v - 1].state = SCENE_DOWN;
-        s->nodes_up--;
+        s->nodes_up -= members_of(s->members, node) == MEMBERSHIP_VOTER;
         find_leader(t, s);
     }
+}
+
+/* By the leader; without one, by the node with the longest log. */
+static struct members find_members(const struct topology *t, const struct scene *s)
+{
+    const struct msg_op_node_status *best =
+        proc_id_some(s->leader) ? &s->procs[s->leader.v - 1].node : NULL;
+    for (uint32_t i = 0; i < t->procs_n && !proc_id_some(s->leader); i++) {
+        const struct msg_op_node_status *n = &s->procs[i].node;
+        best = n->voters != 0 && (best == NULL || n->last > best->last) ? n : best;
+    }
+    return best != NULL && best->voters != 0 ? (struct members){best->voters, best->standbys}
+                                             : members_first(t);
+}
+
+bool scene_spare(const struct scene *s, const struct topology *t, struct proc_id id)
+{
+    return topology_proc_of(t, id)->kind == PROC_NODE &&
+           members_of(s->members, id) == MEMBERSHIP_SPARE;
 }
 
 void scene_sum_up(const struct topology *t, struct scene *s)
 {
     find_leader(t, s);
+    s->members = find_members(t, s);
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &s->procs[i];
         bool up = p->state == SCENE_UP;
         s->any_answered = s->any_answered || (up && t->procs[i].kind != PROC_RECORDER);
-        if (t->procs[i].kind == PROC_NODE) {
+        if ((s->members.voters >> (i + 1) & 1) != 0) {
             s->nodes++;
             s->nodes_up += up ? 1 : 0;
         } else if (t->procs[i].kind == PROC_FLEET && up) {
@@ -67,7 +87,8 @@ struct proc_id scene_node(const struct scene *s, const struct topology *t)
         return s->leader;
     }
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        if (t->procs[i].kind == PROC_NODE && s->procs[i].state == SCENE_UP) {
+        if (t->procs[i].kind == PROC_NODE && s->procs[i].state == SCENE_UP &&
+            !scene_spare(s, t, (struct proc_id){(uint16_t)(i + 1)})) {
             return (struct proc_id){(uint16_t)(i + 1)};
         }
     }
@@ -172,12 +193,15 @@ static bool has_no_control(const struct scene *s, const struct topology *t)
     return false;
 }
 
-/* All that are not up are named; but the recorder, whom the cluster never needs. */
+/* All that are not up are named; but the recorder and a dead spare, whom the cluster does not need.
+ */
 static bool processes_healthy(const struct scene *s, const struct topology *t, char *why)
 {
     size_t n = 0;
     for (uint32_t i = 0; i < t->procs_n && n < SCENE_WHY_LEN; i++) {
-        if (t->procs[i].kind != PROC_RECORDER && s->procs[i].state != SCENE_UP) {
+        const bool gone = s->procs[i].state == SCENE_DOWN &&
+                          scene_spare(s, t, (struct proc_id){(uint16_t)(i + 1)});
+        if (t->procs[i].kind != PROC_RECORDER && s->procs[i].state != SCENE_UP && !gone) {
             n += (size_t)snprintf(why + n, SCENE_WHY_LEN - n, "%s%s is %s", n > 0 ? ", " : "",
                                   t->procs[i].name, scene_state_word(s->procs[i].state));
         }
@@ -194,7 +218,7 @@ static bool nodes_healthy(const struct scene *s, const struct topology *t, char 
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];
         const struct msg_op_node_status *n = &s->procs[i].node;
-        if (p->kind != PROC_NODE) {
+        if (p->kind != PROC_NODE || scene_spare(s, t, (struct proc_id){(uint16_t)(i + 1)})) {
             continue;
         }
         if (p->callmanager && !n->callmanager) {
@@ -221,7 +245,7 @@ static bool pgs_healthy(const struct scene *s, const struct topology *t, char *w
         if (!g->controller_up) {
             return not_healthy(why, "%s has no path to the central controller", p->name);
         }
-        if (!g->provider_up) {
+        if (!g->provider_up && !scene_spare(s, t, p->ctimanager_node)) {
             return not_healthy(why, "%s has no provider at its CTI Manager", p->name);
         }
         if (g->active && g->monitors < g->monitors_wanted) {

@@ -9,6 +9,7 @@
 #ifndef CLUSTER_RECORD_SCENE_H
 #define CLUSTER_RECORD_SCENE_H
 
+#include "node/base/members.h"
 #include "node/base/topology.h"
 #include "proto/msg.h"
 
@@ -34,7 +35,8 @@ struct scene {
     struct proc_id leader; /* none: no leader is known */
     uint64_t term;
     uint64_t commit; /* the leader's */
-    uint32_t nodes, nodes_up;
+    struct members members;
+    uint32_t nodes, nodes_up; /* that vote */
     /* Sums over fleets. */
     uint32_t phones, gateways, phones_registered, gateways_registered;
     uint32_t calls, preserved, media_flowing;
@@ -68,6 +70,8 @@ struct proc_id scene_node(const struct scene *s, const struct topology *t);
 struct proc_id scene_active(const struct scene *s, const struct topology *t, uint32_t pair);
 /* A node whose CallManager serves: up, with the service and a lease. */
 bool scene_serves(const struct scene *s, const struct topology *t, struct proc_id node);
+/* A node that is not a member. */
+bool scene_spare(const struct scene *s, const struct topology *t, struct proc_id id);
 /* Entries that a node is behind the leader. */
 uint64_t scene_trails(const struct scene *s, struct proc_id node);
 

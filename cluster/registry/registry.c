@@ -382,13 +382,14 @@ void registry_init(struct registry *r, const struct topology *topology, struct r
 {
     ASSERT(topology->procs_n <= PROCS_MAX);
     ASSERT(topology_devices(topology) <= DEVICES_MAX);
-    memset(r, 0, sizeof *r);
+    memset(r, 0,
+           offsetof(struct registry, devices) + topology_devices(topology) * sizeof r->devices[0]);
     r->topology = topology;
     r->watch = watch;
     r->devices_n = topology_devices(topology);
     for (uint32_t i = 0; i < r->devices_n; i++) {
         struct device_info info;
-        bool known = topology_device(topology, (struct device_id){i + 1}, &info);
+        bool known = topology_device_place(topology, (struct device_id){i + 1}, &info);
         ASSERT(known);
         r->devices[i].kind = info.kind;
     }

@@ -86,7 +86,7 @@ struct registry_setting {
     char key[NAME_LEN], value[REGISTRY_TEXT_LEN];
 };
 
-/* The last batch of an origin: an origin has one batch outstanding at a time. */
+/* The last batch of an origin. */
 struct registry_batch {
     struct incarnation incarnation;
     uint64_t seq, index;
@@ -94,17 +94,17 @@ struct registry_batch {
     struct msg_command_result results[MAX_command_result];
 };
 
-/* About 1 MiB; its storage is the caller's. Only the functions here touch the fields. */
+/* Its storage is the caller's. Only the functions here touch the fields. */
 struct registry {
     const struct topology *topology;
     struct registry_watch watch;
     uint64_t applied, hash;
     uint32_t devices_n, forwards_n, settings_n;
-    struct registry_device devices[DEVICES_MAX];
     struct registry_node nodes[PROCS_MAX];
     struct registry_batch batches[PROCS_MAX];
     struct registry_forward forwards[REGISTRY_FORWARDS_MAX]; /* sorted by number */
     struct registry_setting settings[REGISTRY_CONFIG_MAX];   /* sorted by key */
+    struct registry_device devices[DEVICES_MAX];
 };
 
 /* An empty registry over a topology, which is borrowed for its whole life. */

@@ -6,6 +6,9 @@ rehome_library(replica FLOOR 2
         replica.c
         replica_fsm.c
         replica_log.c
+        replica_members.c
+        replica_progress.c
         replica_seam.c
+        replica_votes.c
     USES proto registry
     PACKAGES raft)

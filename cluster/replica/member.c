@@ -2,6 +2,7 @@
 
 #include "cluster/replica/member_lead.h"
 #include "cluster/replica/member_queue.h"
+#include "cluster/replica/replica_members.h"
 #include "proto/codec.h"
 
 #include <stdio.h>
@@ -68,7 +69,7 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
     if (propose->origin.v == 0 || propose->origin.v > PROCS_MAX) {
         return; /* the registry answered that it makes no sense */
     }
-    member_queue_answer(m, proposed);
+    member_queue_answer(m, proposed, true);
     member_lead_applied(m, proposed);
 }
 
@@ -84,7 +85,7 @@ enum err member_init(struct member *m, const struct member_config *config)
     ASSERT(incarnation_some(config->incarnation));
     m->config = *config;
     m->give_up.us = config->topology->timers.node_down_after.us * TOPOLOGY_GIVE_UP_FACTOR;
-    m->head = m->answered = m->sent = m->tail = m->seq = 0;
+    m->head = m->answered = m->left = m->sent = m->tail = m->seq = 0;
     m->sent_to = (struct proc_id){0};
     m->changes_first = m->changes_n = 0;
     m->changes_lost = m->leased = m->serving = m->confirm_busy = m->read_asked = false;
@@ -106,7 +107,6 @@ enum err member_init(struct member *m, const struct member_config *config)
                                    .world = config->world,
                                    .io = config->io,
                                    .peers_n = config->peers_n,
-                                   .snapshot_every = config->snapshot_every,
                                    .hooks = {m, on_applied, on_confirmed}};
     memcpy(below.peers, config->peers, sizeof below.peers);
     return replica_init(&m->replica, &below);
@@ -171,7 +171,7 @@ static void lease_of_leader(struct member *m, struct instant now)
 static void renew(struct member *m, struct instant now)
 {
     struct proc_id leader = replica_leader(&m->replica);
-    if (!proc_id_some(leader) || proc_id_eq(leader, m->config.self)) {
+    if (!proc_id_some(leader) || proc_id_eq(leader, m->config.self) || member_is_spare(m)) {
         return;
     }
     m->renewed[++m->renew_seq % MEMBER_RENEWALS] = now;
@@ -207,7 +207,7 @@ static void announce(struct member *m, struct instant now, enum service service)
     struct member_service_state *s = &m->services[service];
     const struct registry_node *n = registry_node(m->config.registry, m->config.self);
     if (!incarnation_some(s->incarnation) || s->asked || !instant_reached(now, s->retry_at) ||
-        n == NULL) {
+        n == NULL || member_is_spare(m)) {
         return;
     }
     bool shown = n->service_up[service] && incarnation_eq(n->service[service], s->incarnation);
@@ -241,12 +241,15 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
         m->dropped++;
         return;
     }
+    if (member_lead_ignores(m, peer)) {
+        return;
+    }
     struct member_peer *p = &m->peers[peer.v - 1];
     p->counted = now;
     if (msg->kind == MSG_PROPOSE && proc_id_eq(msg->propose.origin, peer)) {
         member_lead_propose(m, peer, msg);
     } else if (msg->kind == MSG_PROPOSED) {
-        member_queue_answer(m, &msg->proposed);
+        member_queue_answer(m, &msg->proposed, false);
     } else if (msg->kind == MSG_NOT_LEADER) {
         if (proc_id_eq(m->sent_to, peer) && msg->not_leader.seq == m->seq) {
             member_queue_resend(m, instant_add(now, duration_ms(NOT_LEADER_WAIT_MS)));
@@ -255,6 +258,8 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
         member_lead_renew(m, now, peer, &msg->lease_renew);
     } else if (msg->kind == MSG_LEASE_GRANTED) {
         on_granted(m, &msg->lease_granted);
+    } else if (msg->kind == MSG_DISMISSED) {
+        replica_members_dismiss(&m->replica, peer, msg->dismissed.index);
     } else if (msg->kind == MSG_READ_INDEX) {
         member_lead_read(m, peer, msg->read_index.seq);
     } else if (msg->kind == MSG_READ_INDEX_ANSWER) {
@@ -335,6 +340,7 @@ static void deliver_changes(struct member *m, struct instant now)
         m->changes_n--;
         m->config.hooks.changed(m->config.hooks.context, now, &change);
     }
+    m->changes_first = 0; /* so that the ring takes no more memory than the largest burst */
 }
 
 void member_poll(struct member *m, struct instant now)
@@ -349,6 +355,10 @@ void member_poll(struct member *m, struct instant now)
     m->serving = serving;
     lease_of_leader(m, now);
     notice_lease(m, now);
+    if (m->head < m->answered) { /* the disks work on the next batch while this one is told */
+        member_queue_send(m, now);
+        replica_poll(&m->replica, now);
+    }
     deliver_changes(m, now);
     member_queue_deliver(m, now);
     for (enum service s = SERVICE_NONE + 1; s < SERVICE_COUNT; s++) {
@@ -389,6 +399,11 @@ enum err member_transfer(struct member *m, struct proc_id to)
 void member_read_log(struct member *m, uint64_t after, uint32_t skip, struct msg_op_log *ret_page)
 {
     replica_read_log(&m->replica, after, skip, &m->out, ret_page);
+}
+
+bool member_is_spare(const struct member *m)
+{
+    return replica_members_own(&m->replica) == MEMBERSHIP_SPARE;
 }
 
 const struct registry *member_registry(const struct member *m)

@@ -4,7 +4,7 @@
  *
  * Sans-I/O over `struct world` on LINK_MEMBER; the replica below it is driven by its raft_io.
  *
- *   roles --member_propose--> queue --one batch at a time--> leader (self, or `propose`)
+ *   roles --member_propose--> queue ------- batches -------> leader (self, or `propose`)
  *   roles <----result-------- once the leader answered AND the local registry holds it
  *
  * Callbacks (hooks) come from member_poll only: never from inside member_propose or any other call
@@ -15,7 +15,7 @@
 
 #include "cluster/replica/replica.h"
 
-#define MEMBER_QUEUE_MAX 20480 /* commands of the local roles not yet answered */
+#define MEMBER_QUEUE_MAX 10240 /* commands of the local roles not yet answered */
 #define MEMBER_CHANGES_MAX \
     (2 * DEVICES_MAX + 1024) /* changes between two polls; more: CHANGE_ALL */
 #define MEMBER_READS_MAX 64  /* linearizable reads of this node */
@@ -47,7 +47,6 @@ struct member_config {
     struct raft_io *io;
     uint32_t peers_n;
     struct replica_peer peers[NODES_MAX]; /* as in struct replica_config */
-    uint32_t snapshot_every;              /* the same */
     struct member_hooks hooks;
 };
 
@@ -69,7 +68,7 @@ struct member_peer {
     bool down_proposed;     /* NODE_DOWN is on its way: no lease for it */
     struct msg_propose waits; /* its batch that did not fit yet; commands_n 0: none */
     struct incarnation queued_incarnation;
-    uint64_t queued_seq;   /* its batch that is in the replica's hands */
+    uint64_t queued_seq;   /* its last batch that is in the replica's hands */
     uint64_t read_seq;     /* its read that waits to be confirmed; 0: none */
     uint64_t read_covered; /* the one that the running confirmation is good for; 0: none */
 };
@@ -93,15 +92,17 @@ struct member {
     struct member_config config;
     struct replica replica;
     struct duration give_up; /* how long a command may take */
-    /* Queue: [head, answered) wait for the local registry, [answered, sent) are the batch on its
-     * way, [sent, tail) wait to be sent. Positions only grow; the slot is position % MAX. */
+    /* Queue: [head, answered) wait for the local registry, [answered, sent) are the batches on
+     * their way, [sent, tail) wait to be sent. Positions grow until it is empty; the slot is
+     * position % MAX. */
     struct member_item queue[MEMBER_QUEUE_MAX];
     uint64_t head, answered, sent, tail;
-    uint64_t seq;           /* of the batch on its way */
-    bool sent_once;         /* it left this node at least once */
+    uint64_t seq;           /* of the oldest batch on its way, or else of the last one */
+    uint32_t oldest_n;      /* its commands; the batches behind it are full, and numbered on */
+    uint64_t left;          /* commands before this position have left the node at least once */
     struct proc_id sent_to; /* none: must be sent (again) */
     struct instant retry_at;
-    struct msg batch; /* the batch on its way, as MSG_PROPOSE */
+    struct msg batch; /* the one that is being sent */
     /* Changes, a ring. */
     struct registry_change changes[MEMBER_CHANGES_MAX];
     uint32_t changes_first, changes_n;
@@ -169,6 +170,8 @@ void member_read_log(struct member *m, uint64_t after, uint32_t skip, struct msg
 
 /* May this node accept new work? */
 bool member_has_lease(const struct member *m, struct instant now);
+/* It was never added to the cluster, or was removed. */
+bool member_is_spare(const struct member *m);
 const struct registry *member_registry(const struct member *m);
 const struct replica *member_replica(const struct member *m);
 

@@ -1,6 +1,7 @@
 #include "cluster/replica/member_lead.h"
 
 #include "cluster/replica/member_queue.h"
+#include "cluster/replica/replica_members.h"
 
 #include <string.h>
 
@@ -56,8 +57,11 @@ void member_lead_propose(struct member *m, struct proc_id from, const struct msg
         return;
     }
     if (incarnation_eq(p->queued_incarnation, propose->incarnation) &&
-        p->queued_seq == propose->seq) {
+        p->queued_seq >= propose->seq) {
         return; /* sent again while its entry is on its way */
+    }
+    if (p->waits.commands_n > 0) {
+        return; /* it must not overtake that one, and comes again */
     }
     enum err err = replica_submit(&m->replica, msg);
     if (err == ERR_FULL) {
@@ -76,8 +80,8 @@ void member_lead_propose(struct member *m, struct proc_id from, const struct msg
 
 void member_lead_poll(struct member *m)
 {
-    for (uint16_t i = 0; i < PROCS_MAX && m->serving; i++) {
-        struct member_peer *p = &m->peers[i];
+    for (uint32_t i = 0; i < m->config.peers_n && m->serving; i++) {
+        struct member_peer *p = peer_at(m, m->config.peers[i].id);
         if (p->waits.commands_n == 0) {
             continue;
         }
@@ -114,22 +118,20 @@ struct instant member_lead_lease(const struct member *m, struct instant now)
 {
     /* When the other voters still followed us, latest first. */
     struct instant proven[PROCS_MAX];
-    struct proc_id voters[PROCS_MAX];
-    uint32_t voters_n = replica_voters(&m->replica, voters), n = 0;
-    for (uint32_t i = 0; i < voters_n; i++) {
-        if (proc_id_eq(voters[i], m->config.self)) {
+    const uint64_t voters = replica_members(&m->replica).voters;
+    uint32_t n = 0;
+    for (uint16_t v = 1; voters >> v != 0; v++) {
+        if ((voters >> v & 1) == 0 || v == m->config.self.v) {
             continue;
         }
-        ASSERT(voters[i].v >= 1);
-        ASSERT(voters[i].v <= PROCS_MAX);
-        struct instant last = m->peers[voters[i].v - 1].proven;
+        struct instant last = m->peers[v - 1].proven;
         uint32_t at = n++;
         for (; at > 0 && proven[at - 1].us < last.us; at--) {
             proven[at] = proven[at - 1];
         }
         proven[at] = last;
     }
-    uint32_t others = voters_n / 2; /* needed besides ourselves */
+    uint32_t others = members_count(voters) / 2; /* needed besides ourselves */
     ASSERT(n >= others);
     return instant_add(others == 0 ? now : proven[others - 1],
                        m->config.topology->timers.lease_grant);
@@ -159,8 +161,29 @@ void member_lead_renew(struct member *m, struct instant now, struct proc_id from
     send(m, from, &m->out);
 }
 
+/* Again and again: a spare gets no log, and forgets this with every start. */
+static void dismiss_spares(struct member *m)
+{
+    const uint64_t index = m->serving ? replica_members_committed(&m->replica) : 0;
+    for (uint32_t i = 0; i < m->config.peers_n && index > 1; i++) {
+        const struct proc_id id = m->config.peers[i].id;
+        if (peer_at(m, id)->up && member_lead_ignores(m, id)) {
+            m->out.kind = MSG_DISMISSED;
+            m->out.correlation = 0;
+            m->out.dismissed.index = index;
+            send(m, id, &m->out);
+        }
+    }
+}
+
+bool member_lead_ignores(const struct member *m, struct proc_id node)
+{
+    return m->serving && members_of(replica_members(&m->replica), node) == MEMBERSHIP_SPARE;
+}
+
 void member_lead_tick(struct member *m, struct instant now)
 {
+    dismiss_spares(m);
     if (m->serving && !member_has_lease(m, now)) {
         /* Whom a majority does not reach can neither judge who is dead nor serve anybody. Raft's
          * own connections live, or another would lead by now: let it. */

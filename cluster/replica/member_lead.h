@@ -5,6 +5,9 @@
 
 #include "cluster/replica/member.h"
 
+/* Whether this node leads, and that one is a spare: it gets no lease, and is soon taken for dead.
+ */
+bool member_lead_ignores(const struct member *m, struct proc_id node);
 /* A batch came from a node, ourselves included. */
 void member_lead_propose(struct member *m, struct proc_id from, const struct msg *msg);
 /* A batch was applied here: answer its origin, if we lead. */

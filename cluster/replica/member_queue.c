@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#define BATCHES_MAX 16 /* on their way at once */
+
 static struct member_item *item_at(struct member *m, uint64_t position)
 {
     return &m->queue[position % MEMBER_QUEUE_MAX];
@@ -25,20 +27,43 @@ enum err member_queue_add(struct member *m, struct instant now, const struct msg
     return ERR_OK;
 }
 
-void member_queue_answer(struct member *m, const struct msg_proposed *proposed)
+/* The oldest batch is over; without an answer nobody knows what became of it. */
+static void end_batch(struct member *m, const struct msg_proposed *answer)
 {
-    if (!on_its_way(m) || !proc_id_eq(proposed->origin, m->config.self) ||
-        !incarnation_eq(proposed->incarnation, m->config.incarnation) || proposed->seq != m->seq ||
-        proposed->results_n != m->sent - m->answered) {
+    const struct msg_command_result none = {.reason = m->answered < m->left ? REASON_ROLLED_BACK
+                                                                            : REASON_NO_QUORUM};
+    for (uint32_t i = 0; i < m->oldest_n; i++) {
+        struct member_item *item = item_at(m, m->answered++);
+        item->result = answer != NULL ? answer->results[i] : none;
+        item->index = answer != NULL ? answer->index : 0;
+    }
+    if (on_its_way(m)) {
+        m->seq++;
+        m->oldest_n = MAX_command;
+    } else {
+        m->sent_to = (struct proc_id){0};
+    }
+}
+
+/* The registry remembers only the last batch of a node, and calls an earlier one stale whether it
+ * was applied or not. The own log has all answers in their order, so it decides. */
+void member_queue_answer(struct member *m, const struct msg_proposed *proposed, bool own_log)
+{
+    if (!proc_id_eq(proposed->origin, m->config.self) ||
+        !incarnation_eq(proposed->incarnation, m->config.incarnation)) {
         return;
     }
-    for (uint32_t i = 0; i < proposed->results_n; i++) {
-        struct member_item *item = item_at(m, m->answered++);
-        item->result = proposed->results[i];
-        item->index = proposed->index;
+    while (own_log && m->answered + m->oldest_n < m->sent && m->seq < proposed->seq) {
+        end_batch(m, NULL);
     }
-    ASSERT(m->answered == m->sent);
-    m->sent_to = (struct proc_id){0};
+    if (!on_its_way(m) || proposed->seq != m->seq || proposed->results_n != m->oldest_n) {
+        return;
+    }
+    const bool overtaken =
+        m->answered + m->oldest_n < m->sent && proposed->results[0].reason == REASON_STALE_LINK;
+    if (own_log || !overtaken) {
+        end_batch(m, overtaken ? NULL : proposed);
+    }
 }
 
 void member_queue_resend(struct member *m, struct instant at)
@@ -100,25 +125,20 @@ void member_queue_deliver(struct member *m, struct instant now)
                                    item.index);
         }
     }
+    if (m->head == m->tail) { /* so that the ring takes no more memory than the largest burst */
+        m->head = m->answered = m->left = m->sent = m->tail = 0;
+    }
     deliver_reads(m, now);
 }
 
 /* -- Sending. -- */
 
-static void make_batch(struct member *m, struct instant now)
+static void begin_batch(struct member *m, struct instant now, uint64_t most)
 {
-    struct msg_propose *p = &m->batch.propose;
-    m->batch.kind = MSG_PROPOSE;
-    m->batch.correlation = 0;
-    p->origin = m->config.self;
-    p->incarnation = m->config.incarnation;
-    p->seq = ++m->seq;
-    p->commands_n = 0;
-    while (m->sent < m->tail && p->commands_n < MAX_command) {
-        p->commands[p->commands_n++] = item_at(m, m->sent++)->command;
-    }
+    m->seq++;
+    m->oldest_n = (uint32_t)(m->tail - m->sent < most ? m->tail - m->sent : most);
+    m->sent += m->oldest_n;
     m->sent_to = (struct proc_id){0};
-    m->sent_once = false;
     m->retry_at = now;
 }
 
@@ -128,10 +148,27 @@ static bool reachable(const struct member *m, struct proc_id leader)
            (proc_id_eq(leader, m->config.self) || m->peers[leader.v - 1].up);
 }
 
-static void send_batch(struct member *m, struct instant now, struct proc_id leader)
+static uint64_t batches_n(const struct member *m)
 {
+    return (m->sent - m->answered + MAX_command - 1) / MAX_command;
+}
+
+/* The nth of those on their way. */
+static void send_batch(struct member *m, struct instant now, struct proc_id leader, uint64_t nth)
+{
+    struct msg_propose *p = &m->batch.propose;
+    const uint64_t end = m->answered + m->oldest_n + nth * MAX_command;
+    m->batch.kind = MSG_PROPOSE;
+    m->batch.correlation = 0;
+    p->origin = m->config.self;
+    p->incarnation = m->config.incarnation;
+    p->seq = m->seq + nth;
+    p->commands_n = nth == 0 ? m->oldest_n : MAX_command;
+    for (uint32_t i = 0; i < p->commands_n; i++) {
+        p->commands[i] = item_at(m, end - p->commands_n + i)->command;
+    }
     m->sent_to = leader;
-    m->sent_once = true;
+    m->left = end > m->left ? end : m->left;
     m->retry_at = instant_add(now, m->config.topology->timers.raft_election);
     if (proc_id_eq(leader, m->config.self)) {
         member_lead_propose(m, leader, &m->batch);
@@ -172,14 +209,21 @@ void member_queue_send(struct member *m, struct instant now)
 {
     struct proc_id leader = replica_leader(&m->replica);
     if (!on_its_way(m) && m->sent < m->tail) {
-        make_batch(m, now);
+        begin_batch(m, now, MAX_command);
     }
     if (!reachable(m, leader)) {
         return;
     }
     bool elsewhere = proc_id_some(m->sent_to) && !proc_id_eq(m->sent_to, leader);
-    if (on_its_way(m) && (elsewhere || instant_reached(now, m->retry_at))) {
-        send_batch(m, now, leader);
+    const bool due = elsewhere || instant_reached(now, m->retry_at);
+    for (uint64_t nth = 0; due && nth < batches_n(m); nth++) {
+        send_batch(m, now, leader, nth);
+    }
+    /* A full batch gains nothing by waiting for the one before it. */
+    while (proc_id_some(m->sent_to) && m->tail - m->sent >= MAX_command &&
+           batches_n(m) < BATCHES_MAX) {
+        m->sent += MAX_command;
+        send_batch(m, now, leader, batches_n(m) - 1);
     }
     if (m->reads_n > 0) {
         send_reads(m, now, leader);
@@ -208,15 +252,10 @@ void member_queue_tick(struct member *m, struct instant now)
 {
     while (m->answered < m->tail &&
            instant_since(now, item_at(m, m->answered)->since).us > m->give_up.us) {
-        bool left = on_its_way(m) && m->sent_once;
-        uint64_t end = on_its_way(m) ? m->sent : m->sent + 1;
-        for (; m->answered < end; m->answered++) {
-            struct member_item *item = item_at(m, m->answered);
-            item->result.reason = left ? REASON_ROLLED_BACK : REASON_NO_QUORUM;
-            item->result.epoch = 0;
-            item->index = 0;
+        if (!on_its_way(m)) {
+            begin_batch(m, now, 1);
         }
-        m->sent = end;
+        end_batch(m, NULL);
     }
 }
 

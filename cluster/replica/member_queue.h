@@ -8,9 +8,9 @@
 MUST_CHECK enum err member_queue_add(struct member *m, struct instant now,
                                      const struct msg_command *command, uint64_t tag,
                                      bool internal);
-/* The answer to the batch on its way, from the leader or from the local registry; others are
+/* The answer to a batch on its way, from the leader or from the local registry; others are
  * ignored. */
-void member_queue_answer(struct member *m, const struct msg_proposed *proposed);
+void member_queue_answer(struct member *m, const struct msg_proposed *proposed, bool own_log);
 /* The leader that has the batch is gone, or is none: send it anew at `at`. */
 void member_queue_resend(struct member *m, struct instant at);
 void member_queue_read_answer(struct member *m, const struct msg_read_index_answer *answer);

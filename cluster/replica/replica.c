@@ -1,6 +1,8 @@
 #include "cluster/replica/replica.h"
 
 #include "cluster/replica/replica_fsm.h"
+#include "cluster/replica/replica_members.h"
+#include "cluster/replica/replica_progress.h"
 #include "cluster/replica/replica_seam.h"
 #include "node/base/plant.h"
 #include "proto/codec.h"
@@ -8,10 +10,12 @@
 #include <string.h>
 
 #define ENTRY_ALIGN     8
-#define SNAPSHOT_TRAIL  64 /* entries kept for a follower that is a little late */
-#define STAGGER_DIVISOR 8  /* of the election timeout: between voters that begin an election */
+#define STAGGER_DIVISOR 8 /* of the election timeout: between voters that begin an election */
 #define LOST_RETRY_MS   5
-#define INSTALL_FACTOR  20 /* election timeouts until an InstallSnapshot counts as failed */
+#define CATCH_UP_FACTOR                                                                          \
+    4                     /* election timeouts for which a promotion keeps other changes waiting \
+                           */
+#define INSTALL_FACTOR 20 /* election timeouts until an InstallSnapshot counts as failed */
 
 static void trace(const struct replica *r, const struct event *event)
 {
@@ -66,7 +70,7 @@ enum err replica_init(struct replica *r, const struct replica_config *config)
     const struct topology_timers *timers = &config->topology->timers;
     const struct replica_peer *self = self_of(config);
     ASSERT(config->peers_n <= NODES_MAX);
-    memset(r, 0, sizeof *r);
+    memset(r, 0, offsetof(struct replica, next));
     r->config = *config;
     r->lost_at = INSTANT_NEVER;
     r->fsm = replica_fsm_make(r);
@@ -75,16 +79,20 @@ enum err replica_init(struct replica *r, const struct replica_config *config)
         return translated(code);
     }
     r->raft.data = r;
+    r->raft.tracer = NULL; /* its own formats a line for every step, and then drops it */
     unsigned election = (unsigned)duration_to_ms(timers->raft_election);
     raft_set_election_timeout(&r->raft, election);
     raft_set_heartbeat_timeout(&r->raft, (unsigned)duration_to_ms(timers->raft_heartbeat));
     raft_set_install_snapshot_timeout(&r->raft, election * INSTALL_FACTOR);
     raft_set_pre_vote(&r->raft, true);
-    uint32_t every =
-        config->snapshot_every != 0 ? config->snapshot_every : REPLICA_FSM_SNAPSHOT_EVERY;
-    r->config.snapshot_every = every;
+    const struct topology_raft *log = &config->topology->raft;
+    const uint32_t every = log->snapshot_every != 0 ? log->snapshot_every : TOPOLOGY_SNAPSHOT_EVERY;
+    const uint32_t keeps = every < TOPOLOGY_SNAPSHOT_KEEPS ? every : TOPOLOGY_SNAPSHOT_KEEPS;
+    r->snapshot_every = every;
+    r->members = members_first(config->topology);
     raft_set_snapshot_threshold(&r->raft, every);
-    raft_set_snapshot_trailing(&r->raft, every < SNAPSHOT_TRAIL ? every : SNAPSHOT_TRAIL);
+    raft_set_snapshot_trailing(&r->raft, log->snapshot_keeps != 0 ? log->snapshot_keeps : keeps);
+    raft_set_max_catch_up_round_duration(&r->raft, election * CATCH_UP_FACTOR);
     replica_log_init(&r->log, config->io);
     replica_seam_join(r);
     return ERR_OK;
@@ -97,8 +105,11 @@ static int bootstrap(struct replica *r)
     int code = 0;
     for (uint32_t i = 0; i < r->config.peers_n && code == 0; i++) {
         const struct replica_peer *peer = &r->config.peers[i];
-        code = raft_configuration_add(&configuration, peer->id.v, peer->address,
-                                      i < REPLICA_VOTERS_MAX ? RAFT_VOTER : RAFT_STANDBY);
+        const enum membership as = members_of(r->members, peer->id);
+        if (as != MEMBERSHIP_SPARE) {
+            code = raft_configuration_add(&configuration, peer->id.v, peer->address,
+                                          as == MEMBERSHIP_VOTER ? RAFT_VOTER : RAFT_STANDBY);
+        }
     }
     if (code == 0) {
         code = raft_bootstrap(&r->raft, &configuration);
@@ -289,7 +300,7 @@ static uint32_t rank_without(const struct replica *r, struct proc_id leader)
 void replica_peer_lost(struct replica *r, struct instant now, struct proc_id peer)
 {
     if (!r->running || raft_state(&r->raft) != RAFT_FOLLOWER || !proc_id_some(peer) ||
-        !proc_id_eq(replica_leader(r), peer) || !replica_is_voter(r, r->config.self)) {
+        !proc_id_eq(replica_leader(r), peer) || replica_members_own(r) != MEMBERSHIP_VOTER) {
         return;
     }
     struct duration election = r->config.topology->timers.raft_election;
@@ -325,11 +336,7 @@ static void act_on_loss(struct replica *r, struct instant now)
 
 void replica_yield(struct replica *r)
 {
-    if (!leads(r) || raft_transferee(&r->raft) != 0) {
-        return;
-    }
-    /* 0: whichever voter has most of the log. That there is none is no reason to do anything. */
-    err_ignore(translated(raft_transfer(&r->raft, &r->transfer, 0, NULL)), "tried again later");
+    err_ignore(replica_transfer(r, replica_progress_best(r)), "tried again later");
 }
 
 enum err replica_transfer(struct replica *r, struct proc_id to)
@@ -337,7 +344,7 @@ enum err replica_transfer(struct replica *r, struct proc_id to)
     if (!leads(r) || raft_transferee(&r->raft) != 0) {
         return ERR_STATE;
     }
-    if (proc_id_eq(to, r->config.self) || !replica_is_voter(r, to)) {
+    if (proc_id_eq(to, r->config.self) || members_of(replica_members(r), to) != MEMBERSHIP_VOTER) {
         return ERR_INVALID;
     }
     return translated(raft_transfer(&r->raft, &r->transfer, to.v, NULL));
@@ -352,8 +359,10 @@ void replica_poll(struct replica *r, struct instant now)
         return; /* a term that is not on disk was never reached */
     }
     notice_standing(r);
+    replica_members_notice(r);
     if (r->standing == RAFT_STATE_LEADER) {
         lead(r, now);
+        replica_progress_poll(r);
     }
 }
 
@@ -439,31 +448,11 @@ uint64_t replica_snapshot(const struct replica *r)
     return r->raft.trail.snapshot.index;
 }
 
-static int role_of(const struct replica *r, struct proc_id node)
+void replica_compact(struct replica *r)
 {
-    for (uint32_t i = 0; i < r->raft.configuration.n; i++) {
-        if (r->raft.configuration.servers[i].id == node.v) {
-            return r->raft.configuration.servers[i].role;
-        }
+    if (replica_snapshot(r) < replica_applied(r)) {
+        raft_set_snapshot_threshold(&r->raft, 1);
     }
-    return -1;
-}
-
-bool replica_is_voter(const struct replica *r, struct proc_id node)
-{
-    return role_of(r, node) == RAFT_VOTER;
-}
-
-uint32_t replica_voters(const struct replica *r, struct proc_id ret_ids[PROCS_MAX])
-{
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < r->raft.configuration.n && n < PROCS_MAX; i++) {
-        const struct raft_server *server = &r->raft.configuration.servers[i];
-        if (server->role == RAFT_VOTER) {
-            ret_ids[n++] = (struct proc_id){(uint16_t)server->id};
-        }
-    }
-    return n;
 }
 
 void replica_read_log(const struct replica *r, uint64_t after, uint32_t skip, struct msg *scratch,

@@ -15,12 +15,12 @@
 
 #include "cluster/registry/registry.h"
 #include "cluster/replica/replica_log.h"
+#include "node/base/members.h"
 #include "proto/world.h"
 
 #include <raft.h>
 
 #define REPLICA_ENTRY_MAX   262144 /* bytes of one log entry */
-#define REPLICA_VOTERS_MAX  5      /* further nodes replicate without voting */
 #define REPLICA_ADDRESS_LEN 48
 
 struct replica_peer {
@@ -44,9 +44,8 @@ struct replica_config {
     struct registry *registry; /* borrowed; nobody else applies to it */
     const struct world *world; /* borrowed; for traces only */
     struct raft_io *io; /* borrowed until replica_close is done; start and send get wrapped */
-    uint32_t peers_n;   /* all nodes of the topology in its order, this one included; the */
-    struct replica_peer peers[NODES_MAX]; /* first REPLICA_VOTERS_MAX are voters */
-    uint32_t snapshot_every; /* entries between two snapshots; 0: REPLICA_FSM_SNAPSHOT_EVERY */
+    uint32_t peers_n;   /* all nodes of the topology, this one included */
+    struct replica_peer peers[NODES_MAX];
     struct replica_hooks hooks;
 };
 
@@ -54,6 +53,18 @@ struct replica_config {
 struct replica_follower {
     uint64_t term, stored; /* in this term it said that it has the log so far */
     uint64_t less_since;   /* by libraft's clock: it says that it has less; 0: it does not */
+    uint64_t heard;        /* by that clock: its last answer */
+    uint64_t lacked, behind_since; /* entries, when it came back; 0: it keeps up */
+    uint64_t awaits;               /* it waits to hear that this index is committed; 0: no */
+    enum progress progress;        /* as last traced */
+};
+
+/* The last request or answer that was traced for a peer. Repeats are left out. */
+struct replica_ballot {
+    uint64_t term;
+    bool pre_vote;
+    int64_t value;
+    uint64_t at; /* its last repeat, by libraft's clock */
 };
 
 struct replica {
@@ -77,7 +88,12 @@ struct replica {
     uint64_t kept_term;             /* on disk */
     bool refusing;                  /* libraft answers a message of an earlier term */
     struct replica_follower followers[PROCS_MAX];
-    struct replica_log log; /* for those who want to read it */
+    struct replica_ballot asked[PROCS_MAX], answered[PROCS_MAX];
+    struct members members; /* as last traced */
+    uint64_t dismissed;     /* by a leader's word this entry leaves the node out; 0: no such word */
+    uint64_t led_since, ticked_at, leader_heard, dismissed_at; /* by libraft's clock */
+    uint32_t snapshot_every;
+    struct raft_change change;
     struct raft_apply apply;
     struct raft_barrier barrier;
     struct raft_transfer transfer;
@@ -95,8 +111,10 @@ struct replica {
     uint64_t hashed;  /* index of the last hash that was traced */
     size_t log_bytes; /* applied since the last snapshot */
     size_t next_len;  /* of the entry that forms while one is in flight */
+    /* From here on, memory is touched only as it is used. */
     uint8_t next[REPLICA_ENTRY_MAX];
     struct msg decoded, answer;
+    struct replica_log log; /* for those who want to read it */
 };
 
 /* Make a stopped replica over `config->io`.
@@ -138,6 +156,9 @@ void replica_yield(struct replica *r);
  *          ERR_INVALID  it is no other voter */
 MUST_CHECK enum err replica_transfer(struct replica *r, struct proc_id to);
 
+/* Take a snapshot with the next tick, unless the last one holds all that is applied. */
+void replica_compact(struct replica *r);
+
 /* A page of the log, as replica_log_page. */
 void replica_read_log(const struct replica *r, uint64_t after, uint32_t skip, struct msg *scratch,
                       struct msg_op_log *ret_page);
@@ -157,9 +178,6 @@ uint64_t replica_last(const struct replica *r);
 /* Index that the last snapshot covers, taken here or installed; 0: none. One that is just being
  * installed counts. */
 uint64_t replica_snapshot(const struct replica *r);
-bool replica_is_voter(const struct replica *r, struct proc_id node);
-/* How many voters there are, and which. */
-uint32_t replica_voters(const struct replica *r, struct proc_id ret_ids[PROCS_MAX]);
 /* What made it stop working; ERR_OK: nothing. The process must end: its disk is not trusted. */
 enum err replica_failure(const struct replica *r);
 

@@ -1,11 +1,14 @@
 #include "cluster/replica/replica_fsm.h"
 
 #include "cluster/registry/registry_snapshot.h"
+#include "cluster/replica/replica_progress.h"
 #include "node/base/plant.h"
 #include "proto/codec.h"
 
+#include <stdio.h>
+
 #define HASH_EVERY     8       /* log entries */
-#define SNAPSHOT_BYTES 4194304 /* the log is all in memory */
+#define SNAPSHOT_BYTES 2097152 /* the log is all in memory, and a start applies it again */
 
 static void trace(const struct replica *r, const struct event *event)
 {
@@ -48,6 +51,7 @@ static enum err apply_entry(struct replica *r, uint64_t index, const uint8_t *by
             r->decoded.propose.commands_n--;
         }
         registry_apply(r->config.registry, index, &r->decoded.propose, &r->answer.proposed);
+        replica_progress_awaits(r, r->decoded.propose.origin, index);
         r->config.hooks.applied(r->config.hooks.context, index, &r->decoded.propose,
                                 &r->answer.proposed);
     }
@@ -89,7 +93,7 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsign
     *bufs = buf;
     *n_bufs = 1;
     r->log_bytes = 0;
-    raft_set_snapshot_threshold(&r->raft, r->config.snapshot_every);
+    raft_set_snapshot_threshold(&r->raft, r->snapshot_every);
     struct event event = {.kind = EVENT_RAFT_SNAPSHOT, .text = "taken"};
     event.value = (int64_t)raft_last_applied(&r->raft);
     trace(r, &event);
@@ -106,8 +110,9 @@ static int fsm_restore(struct raft_fsm *fsm, struct raft_buffer *buf)
     }
     raft_free(buf->base);
     r->hashed = registry_applied(r->config.registry);
-    struct event event = {.kind = EVENT_RAFT_SNAPSHOT, .text = "installed"};
-    event.value = (int64_t)registry_applied(r->config.registry);
+    struct event event = {.kind = EVENT_RAFT_SNAPSHOT};
+    snprintf(event.text, sizeof event.text, "%s", r->running ? "installed" : "loaded");
+    event.value = (int64_t)(r->running ? replica_snapshot(r) : r->hashed);
     trace(r, &event);
     return 0;
 }

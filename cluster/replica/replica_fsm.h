@@ -7,8 +7,6 @@
 
 #define REPLICA_FSM_FORMAT 1 /* of an entry */
 #define REPLICA_FSM_HEAD   8 /* bytes before its batches */
-/* Log entries from snapshot to snapshot, unless they are large. */
-#define REPLICA_FSM_SNAPSHOT_EVERY 1024
 
 struct raft_fsm replica_fsm_make(struct replica *r);
 

@@ -226,7 +226,7 @@ static void name_members(const struct replica_log_row *row, const uint8_t *bytes
         void *variable;
     } u = {.constant = bytes};
     struct raft_buffer buf = {.base = u.variable, .len = row->bytes};
-    unsigned voters = 0;
+    unsigned voters = 0, announced = 0;
     if (row->kind != LOG_ENTRY_MEMBERS || bytes == NULL) {
         return;
     }
@@ -235,8 +235,10 @@ static void name_members(const struct replica_log_row *row, const uint8_t *bytes
     }
     for (unsigned i = 0; i < conf.n; i++) {
         voters += conf.servers[i].role == RAFT_VOTER ? 1 : 0;
+        announced += conf.servers[i].role == RAFT_SPARE ? 1 : 0;
     }
-    snprintf(to->text, sizeof to->text, "%u voters, %u others", voters, conf.n - voters);
+    snprintf(to->text, sizeof to->text, "%u voters, %u others%s", voters,
+             conf.n - voters - announced, announced > 0 ? "; a spare is announced" : "");
     raft_configuration_close(&conf);
 }
 

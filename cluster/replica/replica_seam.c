@@ -1,8 +1,10 @@
 #include "cluster/replica/replica_seam.h"
 
-#include <string.h>
+#include "cluster/replica/replica_members.h"
+#include "cluster/replica/replica_progress.h"
+#include "cluster/replica/replica_votes.h"
 
-#define LOST_LOG_ELECTIONS 4 /* timeouts of them, until a log counts as lost */
+#include <string.h>
 
 static struct replica *replica_of(struct raft_io *io)
 {
@@ -56,7 +58,9 @@ static void pass_on(struct replica *r, struct raft_message *message)
     r->receiving = message;
     r->last_index = raft_last_index(&r->raft);
     r->last_term = replica_seam_last_term(r);
-    r->io_recv(r->config.io, message);
+    const bool led = r->raft.state == RAFT_LEADER;
+    replica_members_receive(r, message);
+    r->led_since = led ? r->led_since : r->raft.now;
     r->receiving = NULL;
     r->refusing = false;
 }
@@ -106,39 +110,52 @@ static bool is_late_pre_vote(const struct replica *r, const struct raft_message 
            (r->raft.state != RAFT_CANDIDATE || !r->raft.candidate_state.in_pre_vote);
 }
 
-/* A follower without its log, which was damaged or on another disk, has less than it said before.
- * libraft 0.22.1 takes its answers for late ones and sends it no entries for as long as it leads
- * (progressMaybeDecrement and progressMaybeUpdate, src/progress.c). In a later term everybody is
- * asked anew what he has. Answers may be late indeed, all at once after a node stood still, but not
- * for long. */
-static void mind_lost_log(struct replica *r, struct raft_message *message)
+/* Whether what is being received tells who leads: it comes from the leader of its term. */
+static bool tells_leader(const struct raft_message *m)
 {
-    struct raft_append_entries_result *m = &message->append_entries_result;
-    raft_term term = raft_current_term(&r->raft);
-    if (message->type != RAFT_APPEND_ENTRIES_RESULT || raft_state(&r->raft) != RAFT_LEADER ||
-        m->term != term || message->server_id == 0 || message->server_id > PROCS_MAX) {
-        return;
+    return m != NULL && (m->type == RAFT_APPEND_ENTRIES || m->type == RAFT_INSTALL_SNAPSHOT ||
+                         m->type == RAFT_TIMEOUT_NOW);
+}
+
+/* libraft 0.22.1 goes to a later term and still believes in the leader of the one before
+ * (recvBumpCurrentTerm, src/recv.c): it names a leader that the term does not have, and refuses its
+ * vote for its sake. */
+static void forget_leader(struct raft *raft)
+{
+    if (raft->state == RAFT_FOLLOWER) {
+        raft->follower_state.current_leader.id = 0;
+        raft_free(raft->follower_state.current_leader.address);
+        raft->follower_state.current_leader.address = NULL;
     }
-    struct replica_follower *f = &r->followers[message->server_id - 1];
-    if (f->term != term) {
-        *f = (struct replica_follower){.term = term};
+}
+
+/* libraft 0.22.1 believes in its leader until its own, random timeout is over, and a standby for
+ * ever (recvRequestVote): an election waits for the slowest of a majority. Raft asks only for the
+ * shortest timeout (Ongaro's thesis, 4.2.3). */
+static void mind_silence(struct replica *r, const struct raft_message *message)
+{
+    const uint64_t now = r->config.io->time(r->config.io);
+    if (tells_leader(message) && !is_stale(r, message)) {
+        r->leader_heard = now;
+    } else if (message->type == RAFT_REQUEST_VOTE && !r->raft.legacy.closing &&
+               now - r->leader_heard >= r->raft.election_timeout) {
+        forget_leader(&r->raft);
     }
-    uint64_t now = r->config.io->time(r->config.io);
-    uint64_t patience = (uint64_t)duration_to_ms(r->config.topology->timers.raft_election);
-    if (m->last_log_index >= f->stored) {
-        f->stored = m->last_log_index;
-        f->less_since = 0;
-    } else if (f->less_since == 0) {
-        f->less_since = now;
-    } else if (now - f->less_since >= LOST_LOG_ELECTIONS * patience) {
-        m->term = term + 1;
+}
+
+/* A message that ends before the commit index would pull that back (replicationAppend). */
+static void keep_commit(const struct replica *r, struct raft_append_entries *m)
+{
+    if (m->prev_log_index + m->n_entries < replica_committed(r)) {
+        m->leader_commit = 0;
     }
 }
 
 static void seam_recv(struct raft_io *io, struct raft_message *message)
 {
     struct replica *r = replica_of(io);
-    mind_lost_log(r, message);
+    replica_progress_receive(r, message);
+    mind_silence(r, message);
     if (is_late_pre_vote(r, message)) {
         return;
     }
@@ -148,6 +165,7 @@ static void seam_recv(struct raft_io *io, struct raft_message *message)
     }
     if (message->type == RAFT_APPEND_ENTRIES && !is_stale(r, message)) {
         skip_compacted(r, &message->append_entries);
+        keep_commit(r, &message->append_entries);
     }
     if (message->type != RAFT_INSTALL_SNAPSHOT || r->raft.legacy.closing) {
         pass_on(r, message);
@@ -209,8 +227,39 @@ static int seam_send(struct raft_io *io, struct raft_io_send *req,
         uint64_t term = term_at(&r->raft.trail, message->install_snapshot.last_index);
         mended.install_snapshot.last_term = term != 0 ? term : message->install_snapshot.last_term;
     }
+    /* It hands over at any answer of its successor, who refuses if entries are still on their way,
+     * and does not ask again (replicationUpdate). */
+    raft_index match = 0;
+    if (message->type == RAFT_TIMEOUT_NOW &&
+        raft_match_index(&r->raft, message->server_id, &match) == 0 && match < replica_last(r)) {
+        r->raft.leader_state.transferring = false;
+    }
     mended.server_address = address_now(r, message->server_id, message->server_address);
+    replica_members_send(r, &mended);
+    replica_votes_trace(r, &mended);
     return r->io_send(io, req, &mended, cb);
+}
+
+static void on_heartbeat_sent(struct raft_io_send *req, int status)
+{
+    (void)status; /* the next one says the same */
+    raft_free(req);
+}
+
+void replica_seam_heartbeat(struct replica *r, struct proc_id to, uint64_t match)
+{
+    const struct raft_message message = {
+        .type = RAFT_APPEND_ENTRIES,
+        .server_id = to.v,
+        .append_entries = {.term = replica_term(r),
+                           .prev_log_index = match,
+                           .prev_log_term = term_at(&r->raft.trail, match),
+                           .leader_commit = replica_committed(r)}};
+    struct raft_io_send *req =
+        message.append_entries.prev_log_term != 0 ? raft_calloc(1, sizeof *req) : NULL;
+    if (req != NULL && seam_send(r->config.io, req, &message, on_heartbeat_sent) != 0) {
+        raft_free(req);
+    }
 }
 
 /* -- A snapshot is read, to be sent. -- */
@@ -304,31 +353,14 @@ static bool took_none(struct replica *r)
     return raft_last_index(&r->raft) == r->last_index && replica_seam_last_term(r) == r->last_term;
 }
 
-/* Whether what is being received tells who leads: it comes from the leader of its term. */
-static bool tells_leader(const struct raft_message *m)
-{
-    return m != NULL && (m->type == RAFT_APPEND_ENTRIES || m->type == RAFT_INSTALL_SNAPSHOT ||
-                         m->type == RAFT_TIMEOUT_NOW);
-}
-
-/* libraft 0.22.1 goes to a later term and still believes in the leader of the one before
- * (recvBumpCurrentTerm, src/recv.c): it names a leader that the term does not have, and refuses its
- * vote for its sake. */
-static void forget_leader(struct raft *raft)
-{
-    if (raft->state == RAFT_FOLLOWER) {
-        raft->follower_state.current_leader.id = 0;
-        raft_free(raft->follower_state.current_leader.address);
-        raft->follower_state.current_leader.address = NULL;
-    }
-}
-
 static int seam_set_term(struct raft_io *io, raft_term term)
 {
     struct replica *r = replica_of(io);
     if (term > r->kept_term && !tells_leader(r->receiving)) {
         forget_leader(&r->raft);
     }
+    /* A follower draws its timeout anew. It would keep the long one with which it just lost. */
+    raft_set_election_timeout(&r->raft, r->raft.election_timeout);
     r->kept_term = term;
     return checked(r, r->io_set_term(io, term), took_none(r));
 }
@@ -342,6 +374,13 @@ static int seam_set_vote(struct raft_io *io, raft_id id)
 static int seam_truncate(struct raft_io *io, raft_index index)
 {
     struct replica *r = replica_of(io);
+    if (r->receiving != NULL && index <= r->last_index) {
+        world_trace(r->config.world,
+                    &(struct event){.kind = EVENT_RAFT_TRUNCATED,
+                                    .peer = {(uint16_t)r->receiving->server_id},
+                                    .value = (int64_t)index,
+                                    .value2 = (int64_t)(r->last_index - index + 1)});
+    }
     return checked(r, r->io_truncate(io, index), true);
 }
 
@@ -350,6 +389,17 @@ static int seam_append(struct raft_io *io, struct raft_io_append *req,
 {
     struct replica *r = replica_of(io);
     return checked(r, r->io_append(io, req, entries, n, cb), true);
+}
+
+/* A leader of libraft 0.22.1 calls a follower unreachable that has not answered since the last
+ * tick, even if it was not asked (checkContactQuorum). It then sends it one message a heartbeat,
+ * and gives up a snapshot that is on its way. Here the follower has an election timeout, counted
+ * back from when this tick was due. */
+static void allow_silence(struct replica *r)
+{
+    const uint64_t due = r->ticked_at + r->raft.heartbeat_timeout;
+    const uint64_t timeout = r->raft.election_timeout;
+    r->raft.election_timer_start = due > r->led_since + timeout ? due - timeout : r->led_since;
 }
 
 /* libraft 0.22.1 begins the next campaign of a candidate that was not elected as it was in the
@@ -362,6 +412,12 @@ static void seam_tick(struct raft_io *io)
         r->ticked = true;
         r->raft.election_timer_start = io->time(io);
     }
+    if (r->raft.state == RAFT_LEADER) {
+        allow_silence(r);
+    } else if (replica_members_own(r) == MEMBERSHIP_SPARE) {
+        r->raft.election_timer_start = io->time(io); /* whatever its old log says */
+    }
+    r->ticked_at = io->time(io);
     if (raft_state(&r->raft) == RAFT_CANDIDATE && io->time(io) >= raft_timeout(&r->raft)) {
         r->raft.candidate_state.in_pre_vote = r->raft.pre_vote;
         r->raft.candidate_state.disrupt_leader = false;

@@ -13,6 +13,8 @@ void replica_seam_forget_leader(struct replica *r);
 /* As if the election timeout were over: a follower, or a candidate of the pre-vote, asks for
  * pre-votes. */
 void replica_seam_campaign(struct replica *r);
+/* A leader's heartbeat out of turn, to a follower whose log agrees up to `match`. */
+void replica_seam_heartbeat(struct replica *r, struct proc_id to, uint64_t match);
 /* Of the last entry of libraft's log, as it is in memory; 0: it is empty. */
 uint64_t replica_seam_last_term(const struct replica *r);
 

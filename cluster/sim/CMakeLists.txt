@@ -8,6 +8,7 @@ rehome_library(sim FLOOR 5
         sim_life.c
         sim_looker.c
         sim_media.c
+        sim_members.c
         sim_message.c
         sim_net.c
         sim_proc.c
@@ -30,6 +31,8 @@ rehome_test(sim_world USES sim TIMEOUT 60)
 rehome_test(sim_raft USES sim replica TIMEOUT 240
     SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)
 rehome_test(replica_seam USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)
+rehome_test(replica_members USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)
+rehome_test(replica_votes USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)
 rehome_test(sim_disk USES sim)
 rehome_test(sim_message USES sim)
 

@@ -27,8 +27,6 @@ static void *zeroed(size_t size)
 {
     void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     ASSERT(memory != MAP_FAILED);
-    /* A fault costs more than to clear 2 MiB. Where the kernel has no such pages it is slower. */
-    (void)madvise(memory, size, MADV_HUGEPAGE);
     return memory;
 }
 
@@ -54,8 +52,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
                                  .self = c->self,
                                  .incarnation = c->incarnation,
                                  .world = c->world,
-                                 .io = sim_raft_io(l->raft),
-                                 .snapshot_every = c->snapshot_every};
+                                 .io = sim_raft_io(l->raft)};
     for (uint16_t v = 1; v <= c->topology->procs_n && config.peers_n < NODES_MAX; v++) {
         if (c->topology->procs[v - 1].kind == PROC_NODE) {
             struct replica_peer *peer = &config.peers[config.peers_n++];

@@ -624,7 +624,6 @@ void sim_proc_start(struct sim_proc *p)
                                      .world = &p->world,
                                      .wall_offset_us = wall_us(p) - p->now.us,
                                      .disk = p->disk,
-                                     .snapshot_every = p->ground->snapshot_every,
                                      .seed = rand_next(&p->rand),
                                      .context = p,
                                      .now = now_of,
@@ -744,6 +743,14 @@ uint64_t sim_proc_starts(const struct sim_proc *p)
 void sim_proc_skew(struct sim_proc *p, int64_t skew_us)
 {
     p->clock.skew_us = skew_us;
+}
+
+void sim_proc_replace(struct sim_proc *p)
+{
+    sim_proc_stop(p);
+    sim_disk_free(&p->disk);
+    p->disk = sim_disk_new(rand_next(&p->rand));
+    sim_proc_start(p);
 }
 
 struct sim_disk *sim_proc_disk(struct sim_proc *p)

@@ -24,7 +24,6 @@ struct sim_ground {
     struct sim_media *media;
     struct sim_history record;
     struct rand_state rand;
-    uint32_t snapshot_every; /* entries of the log; 0: as many as usual */
     void *context;
     /* An operator gets an answer (op_*). May be NULL. */
     void (*answer)(void *context, struct proc_id from, const struct msg *msg);
@@ -47,6 +46,8 @@ void sim_proc_start(struct sim_proc *p);
 void sim_proc_kill(struct sim_proc *p, enum sim_end how);
 /* As after SIGTERM. */
 void sim_proc_stop(struct sim_proc *p);
+/* A node stops, and starts again with an empty disk. */
+void sim_proc_replace(struct sim_proc *p);
 /* It hangs: everything piles up. */
 void sim_proc_pause(struct sim_proc *p, bool on);
 bool sim_proc_alive(const struct sim_proc *p);

@@ -36,10 +36,10 @@ static bool fits(enum fault_kind kind, const struct topology_proc *p, bool duple
 {
     bool server = p->kind == PROC_NODE || p->kind == PROC_PG || p->kind == PROC_ICM;
     enum fault_meets meets = fault_row(kind)->meets;
-    return meets == FAULT_MEETS_SERVICE || kind == FAULT_ROT ? p->kind == PROC_NODE
-           : meets == FAULT_MEETS_CLOCK                      ? p->kind != PROC_RECORDER
-           : kind == FAULT_PRIVATE ? p->kind == PROC_PG || (p->kind == PROC_ICM && duplexed)
-                                   : server;
+    return fault_needs_node(kind)       ? p->kind == PROC_NODE
+           : meets == FAULT_MEETS_CLOCK ? p->kind != PROC_RECORDER
+           : kind == FAULT_PRIVATE      ? p->kind == PROC_PG || (p->kind == PROC_ICM && duplexed)
+                                        : server;
 }
 
 static int64_t amount_of(struct rand_state *r, enum fault_kind kind)
@@ -101,6 +101,8 @@ static uint32_t draw_kinds(struct rand_state *r, uint32_t kinds)
     for (int tries = 0; tries < 16 && (some & kinds) == 0; tries++) {
         some = (uint32_t)(rand_next(r) & rand_next(r));
     }
+    some |= SIM_SWARM_KIND(FAULT_REMOVE) |
+            SIM_SWARM_KIND(FAULT_REPLACE); /* they are to meet the others */
     return (some & kinds) != 0 ? some & kinds : kinds;
 }
 
@@ -110,11 +112,13 @@ static void draw_faults(struct rand_state *r, const struct tempo *tempo, uint32_
     static struct topology t;
     enum err err = sim_topology_make(&c->size, &t);
     ASSERT(err == ERR_OK);
+    const enum fault_kind last = kinds <= SIM_SWARM_ALL                 ? SIM_SWARM_LAST
+                                 : kinds < SIM_SWARM_KIND(FAULT_REMOVE) ? FAULT_ROT
+                                                                        : FAULT_REPLACE;
     size_t wanted = kinds == 0 ? 0 : 1 + rand_below(r, SIM_SWARM_FAULTS_MAX);
     for (int tries = 0; tries < 100 * SIM_SWARM_FAULTS_MAX && c->faults_n < wanted; tries++) {
         struct sim_fault f = {0};
-        enum fault_kind kind = (enum fault_kind)(
-            1 + rand_below(r, kinds > SIM_SWARM_ALL ? FAULT_COUNT - 1 : SIM_SWARM_LAST));
+        enum fault_kind kind = (enum fault_kind)(1 + rand_below(r, last));
         if ((kinds & SIM_SWARM_KIND(kind)) == 0 ||
             !draw_fault(r, &t, c->size.controllers > 1, kind, &f)) {
             continue;
@@ -198,14 +202,14 @@ void sim_swarm_run(const struct sim_case *c, sim_swarm_look *look, void *context
     ASSERT(t != NULL);
     enum err err = sim_topology_make(&c->size, t);
     ASSERT(err == ERR_OK);
+    t->raft.snapshot_every = c->snapshot_every;
     struct sim_world *w =
         sim_world_new(&(struct sim_world_config){.topology = t,
                                                  .seed = c->seed,
                                                  .keep = true,
                                                  .lookups = tempo_of(c->size.profile)->lookups,
                                                  .delay_min = {60},
-                                                 .delay_max = {300},
-                                                 .snapshot_every = c->snapshot_every});
+                                                 .delay_max = {300}});
     const struct sim_plan plan = {c->faults, c->faults_n};
     sim_world_plan(w, &plan);
     sim_world_start(w);

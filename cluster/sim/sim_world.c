@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_world.h"
 
 #include "cluster/sim/sim_looker.h"
+#include "cluster/sim/sim_members.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -38,6 +39,7 @@ struct sim_world {
     uint64_t fired[FAULT_COUNT];
     uint64_t guest_seq, orders; /* events of the guest; its orders */
     struct sim_looker looker;
+    struct sim_members members;
     struct proc_id leader;
     struct active active[PAIRS_MAX];
     uint32_t pairs_n;
@@ -49,6 +51,7 @@ struct sim_world {
 static void on_traced(void *context, const struct event *e)
 {
     struct sim_world *w = context;
+    sim_members_traced(&w->members, e);
     if (e->kind == EVENT_RAFT_STATE) {
         if (e->value == RAFT_STATE_LEADER) {
             w->leader = e->proc;
@@ -91,6 +94,7 @@ static void on_net_changed(void *context)
 static void on_answer(void *context, struct proc_id from, const struct msg *msg)
 {
     struct sim_world *w = context;
+    sim_members_answer(&w->members, msg);
     sim_looker_answer(&w->looker, from, msg);
     if (w->config.answer != NULL) {
         w->config.answer(w->config.context, from, msg);
@@ -160,7 +164,6 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     struct sim_ground *g = &w->ground;
     g->topology = config->topology;
     g->rand.v = config->seed;
-    g->snapshot_every = config->snapshot_every;
     g->context = w;
     g->answer = on_answer;
     g->traced = on_traced;
@@ -175,6 +178,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
                                                   .tell = on_tell,
                                                   .changed = on_net_changed});
     g->media = sim_media_new(config->topology, &g->heap, g->net, rand_next(&g->rand));
+    sim_members_init(&w->members, g, w->procs);
     sim_looker_init(&w->looker, &(struct sim_looker_config){.topology = config->topology,
                                                             .heap = &g->heap,
                                                             .context = w,
@@ -421,6 +425,8 @@ static bool makes_sense(const struct sim_world *w, const struct sim_fault *f)
     case FAULT_MEETS_SIDES:
         return f->kind != FAULT_PRIVATE || t->kind == PROC_PG || t->kind == PROC_ICM ||
                f->others != 0;
+    case FAULT_MEETS_MEMBERS:
+        return t->kind == PROC_NODE;
     case FAULT_MEETS_MACHINE:
         return well;
     case FAULT_MEETS_NETWORK:
@@ -446,6 +452,16 @@ static void end_process(struct sim_world *w, const struct sim_fault *f)
         bool silent = fault_row(f->kind)->notice == FAULT_NOTICE_SILENCE;
         sim_proc_kill(p, silent ? SIM_END_SILENT : SIM_END_CLOSED);
     }
+}
+
+static void kill_by_kernel(struct sim_world *w, const struct sim_fault *f)
+{
+    trace_guest(w, &(struct event){.kind = EVENT_FAULT,
+                                   .peer = f->target,
+                                   .value = HISTORY_OUTSIDE,
+                                   .value2 = FAULT_CRASH,
+                                   .text = "crash"});
+    end_process(w, f);
 }
 
 /* Make it, or undo it. */
@@ -496,14 +512,15 @@ static void set(struct sim_world *w, const struct sim_fault *f, bool on)
         starve(w, f->target, on ? f->amount : 0);
         return;
     case FAULT_STARVE_MEMORY: /* memory is not counted here: the worst happens, at once */
+        (on ? kill_by_kernel : start_again)(w, f);
+        return;
+    case FAULT_REMOVE:
+    case FAULT_REPLACE:
         if (on) {
-            trace_guest(w, &(struct event){.kind = EVENT_FAULT,
-                                           .peer = f->target,
-                                           .value = HISTORY_OUTSIDE,
-                                           .value2 = FAULT_CRASH,
-                                           .text = "crash"});
+            sim_members_remove(&w->members, f->target, f->kind == FAULT_REPLACE);
+        } else {
+            sim_members_add(&w->members, f->target);
         }
-        (on ? end_process : start_again)(w, f);
         return;
     case FAULT_NONE:
     case FAULT_COUNT:

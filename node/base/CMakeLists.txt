@@ -11,6 +11,7 @@ rehome_library(base FLOOR 0
         event.c
         fault.c
         session.c
+        members.c
         name.c
         nearest.c
         number.c

@@ -27,13 +27,15 @@
       "silent")                                                                                    \
     X(SERVICE_START, service_start, "a service started; value: its incarnation; text: which")      \
     X(SERVICE_CRASH, service_crash, "a service crashed; text: which")                              \
-    X(SERVICE_STOP, service_stop, "a service stopped politely; text: which")                       \
+    X(SERVICE_STOP, service_stop,                                                                  \
+      "a service stopped politely; text: which; reason: its node is a spare")                      \
     X(MESSAGE_REJECTED, message_rejected,                                                          \
       "messages or callers were turned away; text: where, why; peer: whose; value: how many")      \
     X(RAFT_STATE, raft_state, "what this node is to Raft; value: state; value2: term")             \
     X(RAFT_SERVING, raft_serving,                                                                  \
       "a new leader passed its barrier and serves; value: applied so far; value2: term")           \
-    X(RAFT_SNAPSHOT, raft_snapshot, "a snapshot was taken or installed; value: its index")         \
+    X(RAFT_SNAPSHOT, raft_snapshot,                                                                \
+      "text: a snapshot was taken, installed, or loaded at a start; value: its index")             \
     X(STATE_HASH, state_hash, "the registry's hash: value: at index; value2: the hash")            \
     X(LEASE_GOT, lease_got, "this node holds a lease again")                                       \
     X(LEASE_LOST, lease_lost, "this node has no lease any more")                                   \
@@ -109,7 +111,24 @@
       "a logger holds what peer held when they met; value: how many rows came")                    \
     X(MEDIA_DROPPED, media_dropped,                                                                \
       "media that a fleet could not take in; value: datagrams that its kernel had no room for; "   \
-      "value2: talks that it had none for")
+      "value2: talks that it had none for")                                                        \
+    X(RAFT_ASK, raft_ask,                                                                          \
+      "a candidate asks peer; text: pre-vote or vote; value: its last index; value2: the term")    \
+    X(RAFT_VOTE, raft_vote,                                                                        \
+      "a node answers peer; text: pre-vote or vote, and the answer; value: its number; value2: "   \
+      "the term")                                                                                  \
+    X(RAFT_PROGRESS, raft_progress,                                                                \
+      "how the leader serves peer; value: probe, pipeline or snapshot; value2: entries that peer " \
+      "has not confirmed")                                                                         \
+    X(RAFT_CAUGHT_UP, raft_caught_up,                                                              \
+      "peer was behind, and now stores all that is committed; value: entries that it lacked; "     \
+      "value2: us that it took")                                                                   \
+    X(RAFT_TRUNCATED, raft_truncated,                                                              \
+      "the leader peer overwrote entries that were never committed; value: the first index; "      \
+      "value2: how many")                                                                          \
+    X(RAFT_MEMBERS, raft_members,                                                                  \
+      "the members by this node's log; value: voters; value2: standbys; bit n is the nth node; "   \
+      "epoch: index of the entry")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -21,6 +21,12 @@ const struct fault_row *fault_row(enum fault_kind kind)
     return &rows[(unsigned)kind < FAULT_COUNT ? kind : FAULT_NONE];
 }
 
+bool fault_needs_node(enum fault_kind kind)
+{
+    const enum fault_meets meets = fault_row(kind)->meets;
+    return meets == FAULT_MEETS_SERVICE || meets == FAULT_MEETS_MEMBERS || kind == FAULT_ROT;
+}
+
 bool fault_spares(enum fault_kind kind)
 {
     return fault_row(kind)->life == FAULT_LIFE_RUNS;

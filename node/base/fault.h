@@ -19,7 +19,8 @@ enum fault_meets {
     FAULT_MEETS_NETWORK, /* the same, or all around a process; it is not cut */
     FAULT_MEETS_DISK,
     FAULT_MEETS_CLOCK,
-    FAULT_MEETS_MACHINE /* the processor or the memory that a process gets */
+    FAULT_MEETS_MACHINE, /* the processor or the memory that a process gets */
+    FAULT_MEETS_MEMBERS  /* the part that a node has in the cluster */
 };
 
 /* The value of its events. Of a fault between two sides everybody on a side is told. */
@@ -96,7 +97,11 @@ enum fault_place {
     X(STARVE_MEMORY, starve_memory, "starve_memory", "", MACHINE, RUNS, DELAY, ROOT, "starved", \
       "a process gets hardly any more memory than it has; the kernel may kill it")              \
     X(ROT, rot, "rot", "", PROCESS, ENDS, CLOSED, ANY, "damaged",                               \
-      "a node is killed, and a byte of its log changes; it must refuse to start")
+      "a node is killed, and a byte of its log changes; it must refuse to start")               \
+    X(REMOVE, remove, "remove", "", MEMBERS, RUNS, FAREWELL, ANY, "removed",                    \
+      "a node is removed from the members, and later added again")                              \
+    X(REPLACE, replace, "replace", "", MEMBERS, RUNS, FAREWELL, ANY, "replaced",                \
+      "a node is removed from the members, and later added again with an empty log")
 
 #define FAULT_MAP(X) FAULT_ROWS(X, X)
 #define FAULT_OMIT(...)
@@ -119,6 +124,8 @@ struct fault_row {
 const struct fault_row *fault_row(enum fault_kind kind);
 /* Whether it is of the network between two sides, and has no one target. */
 bool fault_has_sides(enum fault_kind kind);
+/* Whether only a node can have it. */
+bool fault_needs_node(enum fault_kind kind);
 /* Whether it leaves whom it meets running, with something wrong around it. */
 bool fault_spares(enum fault_kind kind);
 /* Whether the process may go on after it with what it knew: it slept, or had no network. */

@@ -8,6 +8,8 @@
 
 #define REGISTER_WAIT_MS   1000 /* at least; else REGISTER_ELECTIONS elections */
 #define REGISTER_ELECTIONS 4
+#define MACHINE_PER_S      20000 /* registrations that a bound may expect of a small machine */
+#define SEP_DIGITS         12
 
 /* clang-format off */
 #define MS(n) {.us = (n) * 1000LL}
@@ -28,7 +30,7 @@ static const struct topology_timers profiles[] = {
         .mesh_misses = 5,
         .fallback_watch = MS(3000),
         .fallback_queue = 50,
-        .registrations_per_s = 20000,
+        .registrations_per_s = 1000000, /* as fast as the machine can */
         .point_monitors_per_s = 500,
         .phone_monitors_per_s = 500,
         .raft_election = MS(150),
@@ -147,7 +149,8 @@ static int64_t monitoring_us(const struct topology *t, uint32_t pair)
 
 void topology_fit_bounds(struct topology *t)
 {
-    int64_t home = us_at_rate(topology_devices(t), t->timers.registrations_per_s);
+    const uint32_t per_s = t->timers.registrations_per_s;
+    int64_t home = us_at_rate(topology_devices(t), per_s < MACHINE_PER_S ? per_s : MACHINE_PER_S);
     int64_t longest = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_PG) {
@@ -202,15 +205,27 @@ bool topology_device_place(const struct topology *t, struct device_id id,
     return true;
 }
 
+/* As "%0*llu", which is too slow for every event; `to` is zeroed, and has room for a number. */
+static void put_digits(char *to, uint64_t v, unsigned least)
+{
+    unsigned n = 0;
+    for (uint64_t rest = v; rest > 0 && n < NUMBER_LEN - 1; rest /= 10) {
+        n++;
+    }
+    for (n = n > least ? n : least; n > 0; v /= 10) {
+        to[--n] = (char)('0' + v % 10);
+    }
+}
+
 static void name_phone(const struct topology *t, struct device_id id, struct device_info *info)
 {
     uint32_t nth = id.v - 1, i = 0;
     for (; nth >= t->phones[i].count; i++) {
         nth -= t->phones[i].count;
     }
-    snprintf(info->name, sizeof info->name, "SEP%012u", id.v);
-    snprintf(info->number, sizeof info->number, "%llu",
-             (unsigned long long)(t->phones[i].first + nth));
+    memcpy(info->name, "SEP", 3);
+    put_digits(info->name + 3, id.v, SEP_DIGITS);
+    put_digits(info->number, t->phones[i].first + nth, 1);
 }
 
 bool topology_device(const struct topology *t, struct device_id id, struct device_info *ret_info)

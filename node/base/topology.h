@@ -22,8 +22,10 @@
 #define GATEWAYS_MAX      64
 #define DIALLED_MAX       256
 #define SKILLS_MAX        32
-#define AGENTS_MAX        2048
-#define DEVICES_MAX       16384
+#define AGENTS_MAX        5000
+/* 40,000 phones, and all other devices. A table by device has this size in address space only: its
+ * owner touches no row beyond the devices of the topology. */
+#define DEVICES_MAX (40000 + GATEWAYS_MAX + DIALLED_MAX)
 
 enum proc_kind { PROC_NONE, PROC_NODE, PROC_PG, PROC_ICM, PROC_FLEET, PROC_RECORDER };
 enum side { SIDE_NONE, SIDE_A, SIDE_B };
@@ -33,6 +35,7 @@ struct topology_proc {
     enum proc_kind kind;
     uint32_t host;                  /* its address is 127.x.y.host on one machine */
     bool publisher;                 /* nodes */
+    bool spare;                     /* nodes: not a member at the first start */
     bool callmanager;               /* nodes: runs the service */
     bool ctimanager;                /* nodes: runs the service */
     enum side side;                 /* PG and central controller sides */
@@ -110,6 +113,14 @@ struct topology_networks {
     char private_block[NAME_LEN];
 };
 
+/* How the log of Raft is compacted, in entries; 0: the default. */
+#define TOPOLOGY_SNAPSHOT_EVERY 1024
+#define TOPOLOGY_SNAPSHOT_KEEPS 64
+struct topology_raft {
+    uint32_t snapshot_every;
+    uint32_t snapshot_keeps; /* before the snapshot, for a follower that is a little late */
+};
+
 /* For so many node_down_after a node tries to have a command or a read done by a majority. */
 #define TOPOLOGY_GIVE_UP_FACTOR 4
 
@@ -149,6 +160,7 @@ struct topology {
     struct topology_traffic traffic;
     struct topology_policies policies;
     struct topology_networks networks;
+    struct topology_raft raft;
     struct topology_timers timers;
 };
 

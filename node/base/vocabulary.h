@@ -52,7 +52,8 @@
     X(REASON, UNTIL_CLEAR, until_clear,                                                         \
       "this PG side found a call of the agent when it took over; it must be over first")        \
     X(REASON, OUTWEIGHED, outweighed,                                                           \
-      "the sides of the pair have lost each other, and this one reaches more devices")
+      "the sides of the pair have lost each other, and this one reaches more devices")          \
+    X(REASON, NOT_MEMBER, not_member, "the node is a spare: it serves nobody until it is added")
 
 /* A key on a phone, or the same asked by CTI. */
 #define KEY_MAP(X)                                                                       \
@@ -207,6 +208,33 @@
     X(RAFT_STATE, CANDIDATE, candidate, "candidate")       \
     X(RAFT_STATE, LEADER, leader, "leader")
 
+/* The part that a node has in the cluster. A change goes up or down this list, a step at a time. */
+#define MEMBERSHIP_MAP(X)                                                                         \
+    X(MEMBERSHIP, SPARE, spare, "the node is not a member: it gets no log and runs no service")   \
+    X(MEMBERSHIP, STANDBY, standby, "the node gets the log and serves phones, but does not vote") \
+    X(MEMBERSHIP, VOTER, voter, "the node counts towards the majority, and may lead")
+
+/* How a leader sends its log to a follower. */
+#define PROGRESS_MAP(X)                                                                           \
+    X(PROGRESS, UNKNOWN, unknown, "this version of libraft does not show it")                     \
+    X(PROGRESS, PROBE, probe,                                                                     \
+      "one message a heartbeat, until the leader knows where the logs agree")                     \
+    X(PROGRESS, PIPELINE, pipeline, "each entry goes out at once, without a wait for the answer") \
+    X(PROGRESS, SNAPSHOT, snapshot, "the entries are compacted, so the whole state goes out")
+
+/* The answer to a request for a vote. */
+#define BALLOT_MAP(X)                                                   \
+    X(BALLOT, GRANTED, granted, "yes")                                  \
+    X(BALLOT, LEADS, leads, "no: I lead")                               \
+    X(BALLOT, HEARS_LEADER, hears_leader, "no: I hear a leader")        \
+    X(BALLOT, LATER_TERM, later_term, "no: my term is later")           \
+    X(BALLOT, INSTALLING, installing, "no: I am installing a snapshot") \
+    X(BALLOT, NOT_VOTING, not_voting, "no: I am not a member")          \
+    X(BALLOT, VOTED_SELF, voted_self, "no: I voted for myself")         \
+    X(BALLOT, VOTED_OTHER, voted_other, "no: I voted for another node") \
+    X(BALLOT, LOG_NEWER, log_newer, "no: my log ends in a later term")  \
+    X(BALLOT, LOG_LONGER, log_longer, "no: my log is longer")
+
 /* A kind of entry in the log of Raft. */
 #define LOG_ENTRY_MAP(X)                                                                           \
     X(LOG_ENTRY, NONE, none, "none")                                                               \
@@ -222,19 +250,23 @@
     X(OP_LIST, AGENTS, agents, "agents")
 
 /* What an operator can order. */
-#define OP_VERB_MAP(X)                                                          \
-    X(OP_VERB, NONE, none, "nothing")                                           \
-    X(OP_VERB, SERVICE_STOP, service_stop, "stop a service politely")           \
-    X(OP_VERB, SERVICE_CRASH, service_crash, "crash a service")                 \
-    X(OP_VERB, SERVICE_START, service_start, "start a service")                 \
-    X(OP_VERB, PHONE, phone, "press a key on a phone (number, key, to)")        \
-    X(OP_VERB, AGENT, agent, "let an agent ask something")                      \
-    X(OP_VERB, CONFIG_SET, config_set, "write configuration (text: key=value)") \
-    X(OP_VERB, FORWARD, forward, "forward a number")                            \
-    X(OP_VERB, TRAFFIC, traffic,                                                \
-      "set the calls per second in thousandths: value agents, to phones")       \
-    X(OP_VERB, SHUTDOWN, shutdown, "end the process politely")                  \
-    X(OP_VERB, LOOKUPS, lookups, "look devices up linearizably, so many times a second (value)")
+#define OP_VERB_MAP(X)                                                                           \
+    X(OP_VERB, NONE, none, "nothing")                                                            \
+    X(OP_VERB, SERVICE_STOP, service_stop, "stop a service politely")                            \
+    X(OP_VERB, SERVICE_CRASH, service_crash, "crash a service")                                  \
+    X(OP_VERB, SERVICE_START, service_start, "start a service")                                  \
+    X(OP_VERB, PHONE, phone, "press a key on a phone (number, key, to)")                         \
+    X(OP_VERB, AGENT, agent, "let an agent ask something")                                       \
+    X(OP_VERB, CONFIG_SET, config_set, "write configuration (text: key=value)")                  \
+    X(OP_VERB, FORWARD, forward, "forward a number")                                             \
+    X(OP_VERB, TRAFFIC, traffic,                                                                 \
+      "set the calls per second in thousandths: value agents, to phones")                        \
+    X(OP_VERB, SHUTDOWN, shutdown, "end the process politely")                                   \
+    X(OP_VERB, LOOKUPS, lookups, "look devices up linearizably, so many times a second (value)") \
+    X(OP_VERB, MEMBERSHIP, membership,                                                           \
+      "bring a node (text) one step nearer to a membership (value); busy: ask again")            \
+    X(OP_VERB, SNAPSHOT, snapshot,                                                               \
+      "take a snapshot; the answer is the index that it will hold at least")
 
 /* The reason code of a logout because the phone went out of service. */
 #define LOGOUT_PHONE_LOST 50003u
@@ -270,6 +302,9 @@
     V(mds_state, MDS_STATE)         \
     V(mds_input, MDS_INPUT)         \
     V(raft_standing, RAFT_STATE)    \
+    V(membership, MEMBERSHIP)       \
+    V(progress, PROGRESS)           \
+    V(ballot, BALLOT)               \
     V(log_entry, LOG_ENTRY)         \
     V(op_list, OP_LIST)             \
     V(op_verb, OP_VERB)             \
@@ -294,6 +329,9 @@ enum route { ROUTE_MAP(VOCABULARY_ENUM) ROUTE_COUNT };
 enum mds_state { MDS_STATE_MAP(VOCABULARY_ENUM) MDS_STATE_COUNT };
 enum mds_input { MDS_INPUT_MAP(VOCABULARY_ENUM) MDS_INPUT_COUNT };
 enum raft_standing { RAFT_STATE_MAP(VOCABULARY_ENUM) RAFT_STATE_COUNT };
+enum membership { MEMBERSHIP_MAP(VOCABULARY_ENUM) MEMBERSHIP_COUNT };
+enum progress { PROGRESS_MAP(VOCABULARY_ENUM) PROGRESS_COUNT };
+enum ballot { BALLOT_MAP(VOCABULARY_ENUM) BALLOT_COUNT };
 enum log_entry { LOG_ENTRY_MAP(VOCABULARY_ENUM) LOG_ENTRY_COUNT };
 enum op_list { OP_LIST_MAP(VOCABULARY_ENUM) OP_LIST_COUNT };
 enum op_verb { OP_VERB_MAP(VOCABULARY_ENUM) OP_VERB_COUNT };

@@ -47,6 +47,7 @@ static uint64_t memory_kib(void)
 static void on_peer_lost(void *context, struct proc_id peer)
 {
     struct program *p = context;
+    raft_disk_redial(p->disk, peer);
     node_peer_lost(p->node, loop_now(), peer);
 }
 

@@ -252,6 +252,8 @@ static void command(struct fleet *f, struct proc_id peer, const struct msg_op_co
     case OP_VERB_CONFIG_SET:
     case OP_VERB_FORWARD:
     case OP_VERB_LOOKUPS:
+    case OP_VERB_MEMBERSHIP:
+    case OP_VERB_SNAPSHOT:
     case OP_VERB_COUNT:
         break;
     }

@@ -48,6 +48,7 @@ static void ctimanager_propose(void *context, const struct msg_command *command)
 static void trace_service(struct node *n, enum event_kind kind, enum service service)
 {
     struct event e = {.kind = kind, .value = (int64_t)n->services[service].incarnation.v};
+    e.reason = n->spare ? REASON_NOT_MEMBER : REASON_NONE;
     snprintf(e.text, sizeof e.text, "%s", service_text(service));
     world_trace(n->config.world, &e);
 }
@@ -112,6 +113,23 @@ bool node_service_end(struct node *n, enum service service, bool polite)
     member_service(&n->member, n->now, service, s->incarnation, false);
     n->again = true;
     return true;
+}
+
+/* A member runs the services that the topology gives it; a spare runs none, and says so. */
+static void follow_membership(struct node *n)
+{
+    const struct topology_proc *p = topology_proc_of(n->config.topology, n->config.self);
+    n->spare = member_is_spare(&n->member);
+    for (enum service s = SERVICE_NONE + 1; s < SERVICE_COUNT; s++) {
+        if (!(s == SERVICE_CALLMANAGER ? p->callmanager : p->ctimanager)) {
+            continue;
+        }
+        if (!n->spare) {
+            node_service_start(n, s);
+        } else if (!node_service_end(n, s, true)) {
+            trace_service(n, EVENT_SERVICE_STOP, s);
+        }
+    }
 }
 
 /* ---- What the member tells ---- */
@@ -183,6 +201,10 @@ static void trace_hash(struct node *n)
 void node_poll(struct node *n, struct instant now)
 {
     n->now = now;
+    if (replica_standing(member_replica(&n->member)) != RAFT_STATE_UNAVAILABLE &&
+        n->spare != member_is_spare(&n->member)) {
+        follow_membership(n);
+    }
     for (uint32_t i = 0; i < POLLS_IN_A_ROW; i++) {
         n->again = false;
         member_poll(&n->member, now);
@@ -216,7 +238,6 @@ void node_peer_lost(struct node *n, struct instant now, struct proc_id peer)
 static void start(void *self, struct instant now)
 {
     struct node *n = self;
-    const struct topology_proc *p = topology_proc_of(n->config.topology, n->config.self);
     n->now = now;
     n->config.world->listen(n->config.world->context, LINK_OPERATOR, true);
     n->failure = member_start(&n->member, now);
@@ -224,12 +245,7 @@ static void start(void *self, struct instant now)
         n->ended = true;
         return;
     }
-    if (p->callmanager) {
-        node_service_start(n, SERVICE_CALLMANAGER);
-    }
-    if (p->ctimanager) {
-        node_service_start(n, SERVICE_CTIMANAGER);
-    }
+    follow_membership(n);
     node_poll(n, now);
 }
 
@@ -263,7 +279,9 @@ static void message(void *self, struct instant now, enum link link, struct proc_
     } else if (link == LINK_OPERATOR) {
         node_op_message(n, peer, msg);
     }
-    node_poll(n, now);
+    if (link != LINK_STATION) { /* what all phones of a turn ask for goes into one batch */
+        node_poll(n, now);
+    }
 }
 
 static void link_up(void *self, struct instant now, enum link link, struct proc_id peer)
@@ -298,7 +316,7 @@ static void link_down(void *self, struct instant now, enum link link, struct pro
 static struct instant deadline(const void *self)
 {
     const struct node *n = self;
-    struct instant next = instant_min(member_deadline(&n->member), n->quiet_at);
+    struct instant next = instant_min(member_deadline(&n->member), n->again ? n->now : n->quiet_at);
     next = instant_min(next, callmanager_deadline(&n->callmanager));
     if (n->services[SERVICE_CTIMANAGER].up) {
         next = instant_min(next, ctimanager_deadline(&n->ctimanager));
@@ -348,7 +366,6 @@ enum err node_init(struct node *n, const struct node_config *config)
                               .registry = &n->registry,
                               .io = config->io,
                               .peers_n = config->peers_n,
-                              .snapshot_every = config->snapshot_every,
                               .hooks = {n, on_result, on_changed, on_read, on_lease}};
     memcpy(m.peers, config->peers, sizeof m.peers);
     const struct ctimanager_raft cti = {n, ctimanager_propose};

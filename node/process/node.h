@@ -31,7 +31,6 @@ struct node_config {
     struct raft_io *io;
     uint32_t peers_n; /* all nodes, with the addresses that the raft_io understands */
     struct replica_peer peers[NODES_MAX];
-    uint32_t snapshot_every; /* entries of the log; 0: as many as usual */
     /* How much memory the process uses, in KiB; may be NULL. */
     uint64_t (*memory_kib)(void);
 };
@@ -63,6 +62,7 @@ struct node {
     struct callmanager callmanager;
     struct ctimanager ctimanager;
     struct node_service services[SERVICE_COUNT];
+    bool spare;        /* as last noticed: its services rest */
     bool serving_told; /* what the CTI Manager knows of the local CallManager */
     bool again;        /* something was proposed while the member was polled */
     struct instant now;

@@ -1,5 +1,7 @@
 #include "node/process/node_op.h"
 
+#include "cluster/replica/replica_members.h"
+#include "cluster/replica/replica_progress.h"
 #include "node/base/config.h"
 #include "node/base/plant.h"
 
@@ -77,6 +79,10 @@ static void look_at_transfer(struct node *n, struct node_operation *o)
     const struct replica *r = member_replica(&n->member);
     bool leads = proc_id_eq(replica_leader(r), o->transferee);
     if (!leads && !instant_reached(n->now, o->until)) {
+        if ((replica_progress_heard(r) >> o->transferee.v & 1) != 0) {
+            err_ignore(member_transfer(&n->member, o->transferee),
+                       "only a hand-over that libraft gave up begins again");
+        }
         n->transferring = true;
         return;
     }
@@ -146,6 +152,11 @@ static void status(struct node *n, struct proc_id peer, uint64_t id)
                                    .route_points = callmanager_devices(cm, DEVICE_KIND_ROUTE_POINT),
                                    .calls = callmanager_calls(cm),
                                    .devices = registry_devices(&n->registry)};
+    const struct members members =
+        members_with(replica_members(r), n->config.self, replica_members_own(r));
+    s.voters = members.voters;
+    s.standbys = members.standbys;
+    s.followers_n = replica_progress_list(r, s.followers);
     for (uint32_t v = 1; v <= s.devices; v++) {
         s.registered += proc_id_some(registry_owner(&n->registry, (struct device_id){v})) ? 1 : 0;
     }
@@ -221,6 +232,8 @@ static void list(struct node *n, struct proc_id peer, const struct msg_op_list *
         done(n, peer, l->id, REASON_BAD_REQUEST, 0, "a node lists devices and calls");
     } else if (!l->linearizable || PLANTED(STALE_READ)) {
         send_devices(n, peer, l->id, l->after, l->most, registry_applied(&n->registry));
+    } else if (n->spare) {
+        no_devices(n, peer, l->id, REASON_NOT_MEMBER);
     } else {
         struct node_operation *o = wait_for(n, peer, l->id);
         if (o == NULL || member_read(&n->member, n->now, o->ticket) != ERR_OK) {
@@ -344,9 +357,31 @@ static void service_order(struct node *n, struct proc_id peer, const struct msg_
     }
 }
 
+static void change_membership(struct node *n, struct proc_id peer, const struct msg_op_command *c)
+{
+    const struct proc_id node = topology_proc_named(n->config.topology, c->text);
+    const char *why = "there is no such node or membership";
+    enum reason reason = REASON_BAD_REQUEST;
+    if (registry_node(&n->registry, node) != NULL && c->value < MEMBERSHIP_COUNT) {
+        reason = replica_members_step(&n->member.replica, node, (enum membership)c->value, &why);
+    }
+    done(n, peer, c->id, reason, replica_members_committed(&n->member.replica), why);
+}
+
 static void order(struct node *n, struct proc_id peer, const struct msg_op_command *c)
 {
+    if (n->spare && c->verb != OP_VERB_SHUTDOWN) {
+        done(n, peer, c->id, REASON_NOT_MEMBER, 0, "");
+        return;
+    }
     switch ((enum op_verb)c->verb) {
+    case OP_VERB_MEMBERSHIP:
+        change_membership(n, peer, c);
+        return;
+    case OP_VERB_SNAPSHOT:
+        replica_compact(&n->member.replica);
+        done(n, peer, c->id, REASON_NONE, replica_applied(&n->member.replica), "");
+        return;
     case OP_VERB_SERVICE_STOP:
     case OP_VERB_SERVICE_CRASH:
     case OP_VERB_SERVICE_START:

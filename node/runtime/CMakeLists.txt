@@ -42,7 +42,6 @@ rehome_test(replica USES runtime_raft SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/r
 rehome_test(member USES runtime_raft SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/raft_cluster.c TIMEOUT 60)
 rehome_test(replica_log USES runtime_raft SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/raft_cluster.c TIMEOUT 60)
 
-rehome_bench(failover USES runtime_raft)
 
 rehome_library(runtime FLOOR 5
     SOURCES

@@ -40,6 +40,7 @@ struct raft_disk {
     uint64_t next, stored; /* index of the next append, and of the last that is on disk */
     struct raft_watch watch;
     bool marking, closing, free_wanted, failed;
+    uint64_t lost;    /* peers that get another knock with the next turn: bit v */
     bool was_full;    /* when an append waited last */
     unsigned handles; /* of ours that libuv still knows */
 };
@@ -166,11 +167,42 @@ static void watch_disk(struct raft_disk *d)
     UNREACHABLE("all words are above");
 }
 
+static void on_knocked(struct raft_io_send *req, int status)
+{
+    (void)status;
+    free(req);
+}
+
+/* An answer from term 0, which everybody ignores. */
+static void knock(struct raft_disk *d, uint64_t peers)
+{
+    for (const struct raft_greeting_peer *p = d->book.peers; p < d->book.peers + d->book.n; p++) {
+        const struct raft_message nothing = {
+            .type = RAFT_APPEND_ENTRIES_RESULT, .server_id = p->id.v, .server_address = p->address};
+        struct raft_io_send *req =
+            (peers >> p->id.v & 1) != 0 && !d->closing ? calloc(1, sizeof *req) : NULL;
+        if (req != NULL && d->below.send(&d->io, req, &nothing, on_knocked) != 0) {
+            free(req);
+        }
+    }
+}
+
+/* The first write is answered by a reset, and the one after that fails: at once on one machine,
+ * else with the next turn. */
+void raft_disk_redial(struct raft_disk *d, struct proc_id peer)
+{
+    d->lost |= UINT64_C(1) << peer.v;
+    knock(d, UINT64_C(1) << peer.v);
+    knock(d, UINT64_C(1) << peer.v);
+}
+
 static void on_timer(uv_timer_t *timer)
 {
     struct raft_disk *d = timer->data;
     if (!d->closing) {
         watch_disk(d);
+        knock(d, d->lost);
+        d->lost = 0;
     }
     /* Only this thread raises `stored`; the lock is for lowering it meanwhile. */
     if (d->marking || d->closing || d->stored <= d->mark) {

@@ -47,5 +47,8 @@ MUST_CHECK enum err raft_disk_new(const struct raft_disk_config *config, struct 
 struct raft_io *raft_disk_io(struct raft_disk *d);
 /* Only after member_closed(), or if it was never initialised. The loop must run once more. */
 void raft_disk_free(struct raft_disk **d);
+/* A peer has closed its connection. libraft notices that its own to that peer is dead only by
+ * writing to it: let that not cost a vote. */
+void raft_disk_redial(struct raft_disk *disk, struct proc_id peer);
 
 #endif

@@ -41,29 +41,29 @@ struct line {
     size_t n;
 };
 
-static void put_bytes(struct line *l, const char *bytes, size_t len)
+static inline void put_bytes(struct line *l, const char *bytes, size_t len)
 {
     ASSERT(l->n + len < SPINE_LINE_MAX);
     memcpy(l->text + l->n, bytes, len);
     l->n += len;
 }
 
-static void put_text(struct line *l, const char *text)
+static inline void put_text(struct line *l, const char *text)
 {
     put_bytes(l, text, strlen(text));
 }
 
 static void put_u64(struct line *l, uint64_t v)
 {
-    char digits[20];
-    unsigned n = 0;
+    char digits[20], *at = digits + sizeof digits;
     do {
-        digits[n++] = (char)('0' + v % 10);
-        v /= 10;
+        const unsigned two = (unsigned)(v % 100);
+        v /= 100;
+        *--at = (char)('0' + two % 10);
+        *--at = (char)('0' + two / 10);
     } while (v != 0);
-    while (n > 0) {
-        l->text[l->n++] = digits[--n];
-    }
+    at += *at == '0';
+    put_bytes(l, at, (size_t)(digits + sizeof digits - at));
 }
 
 static void put_i64(struct line *l, int64_t v)
@@ -96,7 +96,11 @@ static void put_hex(struct line *l, uint64_t v)
 static void put_escaped(struct line *l, const char *text)
 {
     size_t len = 0;
-    for (const char *c = text; *c != '\0'; c += len) {
+    while (text[len] >= ' ' && text[len] < 0x7f && text[len] != '"' && text[len] != '\\') {
+        len++;
+    }
+    put_bytes(l, text, len);
+    for (const char *c = text + len; *c != '\0'; c += len) {
         unsigned char byte = (unsigned char)*c;
         len = utf8_length(c);
         if (len != 1) {
@@ -119,33 +123,26 @@ static void put_escaped(struct line *l, const char *text)
 
 static void put_wall(struct line *l, int64_t wall_us)
 {
-    time_t seconds = (time_t)(wall_us / 1000000);
-    struct tm tm;
-    gmtime_r(&seconds, &tm);
-    put_padded(l, (uint64_t)tm.tm_year + 1900, 4);
-    put_text(l, "-");
-    put_padded(l, (uint64_t)tm.tm_mon + 1, 2);
-    put_text(l, "-");
-    put_padded(l, (uint64_t)tm.tm_mday, 2);
-    put_text(l, "T");
-    put_padded(l, (uint64_t)tm.tm_hour, 2);
-    put_text(l, ":");
-    put_padded(l, (uint64_t)tm.tm_min, 2);
-    put_text(l, ":");
-    put_padded(l, (uint64_t)tm.tm_sec, 2);
-    put_text(l, ".");
+    static _Thread_local time_t second = -1; /* which thousands of events share */
+    static _Thread_local char date[sizeof "2026-11-23T20:15:00."];
+    if (second != wall_us / 1000000) {
+        struct tm tm;
+        second = (time_t)(wall_us / 1000000);
+        strftime(date, sizeof date, "%Y-%m-%dT%H:%M:%S.", gmtime_r(&second, &tm));
+    }
+    put_bytes(l, date, sizeof date - 1);
     put_padded(l, (uint64_t)(wall_us % 1000000), 6);
     put_text(l, "Z");
 }
 
-static void put_key(struct line *l, const char *key)
+static inline void put_key(struct line *l, const char *key)
 {
     put_text(l, ",\"");
     put_text(l, key);
     put_text(l, "\":");
 }
 
-static void put_word(struct line *l, const char *key, const char *word)
+static inline void put_word(struct line *l, const char *key, const char *word)
 {
     put_key(l, key);
     put_text(l, "\"");

@@ -9,6 +9,7 @@
 #define PHONE_NUMBER_MAX   999999999999999
 #define AGENT_NUMBER_MAX   999999999
 #define DIALLED_DIGITS_MAX 15
+#define LOG_ENTRIES_MAX    100000
 #define MONITORS_PER_S_MAX 100000
 #define HINT_LEN           160
 #define HOST_NAME          "letters, digits, - and _, a letter first"
@@ -543,6 +544,16 @@ static void check_monitors(struct check *c)
     }
 }
 
+static void check_raft(struct check *c)
+{
+    const struct topology_raft *r = c->raw->raft;
+    if (r != NULL && (r->snapshot_every > LOG_ENTRIES_MAX || r->snapshot_keeps > LOG_ENTRIES_MAX)) {
+        COMPLAIN(c, AT(c, "raft"), "write a smaller number",
+                 "the log is held in memory: snapshot_every and snapshot_keeps are at most %d",
+                 LOG_ENTRIES_MAX);
+    }
+}
+
 void topology_check_all(struct yaml_file *f, const struct raw_topology *raw)
 {
     struct check c = {.f = f, .raw = raw};
@@ -559,6 +570,7 @@ void topology_check_all(struct yaml_file *f, const struct raw_topology *raw)
     check_traffic(&c);
     check_networks(&c);
     check_monitors(&c);
+    check_raft(&c);
 }
 
 void topology_check_name(struct yaml_file *f, const struct raw_topology *raw)

@@ -1,5 +1,6 @@
 #include "node/runtime/topology_file.h"
 
+#include "node/base/members.h"
 #include "node/base/number.h"
 #include "node/runtime/topology_check.h"
 #include "node/runtime/topology_raw.h"
@@ -38,6 +39,7 @@ static void build_procs(const struct raw_topology *raw, struct topology *t)
         const struct raw_node *n = &raw->nodes[i];
         struct topology_proc *p = add_proc(t, PROC_NODE, n->name, n->host);
         p->publisher = n->role == RAW_PUBLISHER;
+        p->spare = n->member != NULL && !*n->member;
         for (uint32_t k = 0; k < n->services_count; k++) {
             p->callmanager = p->callmanager || n->services[k] == SERVICE_CALLMANAGER;
             p->ctimanager = p->ctimanager || n->services[k] == SERVICE_CTIMANAGER;
@@ -209,8 +211,8 @@ static void fill_in(struct raw_topology *raw)
     }
 }
 
-static enum err build(struct raw_topology *raw, struct topology *ret, char **ret_text,
-                      size_t *ret_length)
+static enum err build(struct yaml_file *f, struct raw_topology *raw, struct topology *ret,
+                      char **ret_text, size_t *ret_length)
 {
     char *text = NULL;
     size_t length = 0;
@@ -232,15 +234,25 @@ static enum err build(struct raw_topology *raw, struct topology *ret, char **ret
                                                .login = raw->policies.login,
                                                .cut_row = raw->policies.cut_row};
     build_networks(&raw->networks, &ret->networks);
+    const uint32_t in_half_a_second = 2 * topology_agents_total(ret);
+    if (raw->profile == RAW_LAB && in_half_a_second > ret->timers.phone_monitors_per_s) {
+        ret->timers.phone_monitors_per_s = in_half_a_second;
+    }
     build_monitors(raw->monitors, &ret->timers);
+    ret->raft = raw->raft != NULL ? *raw->raft : ret->raft;
     topology_fit_bounds(ret);
-    if (ret_text != NULL) {
+    const char *lack = members_lack(ret, members_first(ret));
+    if (lack != NULL) {
+        yaml_file_complain(f, yaml_file_at(f, "nodes"), "take `member: false` from one of them",
+                           "with these spares %s", lack);
+    }
+    if (ret_text != NULL && lack == NULL) {
         *ret_text = text;
         *ret_length = length;
     } else {
         free(text);
     }
-    return ERR_OK;
+    return lack == NULL ? ERR_OK : ERR_INVALID;
 }
 
 /* What is in `f`, which was opened with `err`; closes it. */
@@ -264,7 +276,7 @@ static enum err take(struct yaml_file *f, enum err err, const struct topology_ch
         err = topology_scale_apply(raw, change, f->complaints);
     }
     if (err == ERR_OK) {
-        err = build(raw, ret, ret_text, ret_length);
+        err = build(f, raw, ret, ret_text, ret_length);
     }
     yaml_schema_free(&topology_raw_schema, data);
     yaml_file_close(f);

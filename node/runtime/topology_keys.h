@@ -16,6 +16,7 @@
     X("nodes", "role", "the publisher takes configuration; there is one")                          \
     X("nodes", "host", "the last number of its address; no other process has it")                  \
     X("nodes", "services", "what runs on it")                                                      \
+    X("nodes", "member", "with `false` it is a spare until `rehome raft add`")                     \
     X("", "peripheral_gateways", "the sides of the Peripheral Gateways")                           \
     X("peripheral_gateways", "name", "the name of a PG side")                                      \
     X("peripheral_gateways", "side", "a pair has a side A and a side B")                           \
@@ -83,6 +84,9 @@
     X("networks", "private", "the network between the sides of a pair")                            \
     X("", "monitors", "only if a CTI Manager is quicker or slower than the profile says")          \
     X("monitors", "route_points_per_s", "how many route points a CTI Manager confirms a second")   \
-    X("monitors", "phones_per_s", "how many phones")
+    X("monitors", "phones_per_s", "how many phones")                                               \
+    X("", "raft", "how the log of Raft is compacted (docs/raft.md)")                               \
+    X("raft", "snapshot_every", "entries between two snapshots (default: 1024)")                   \
+    X("raft", "snapshot_keeps", "entries before a snapshot that stay in the log (default: 64)")
 
 #endif

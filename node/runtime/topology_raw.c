@@ -43,6 +43,7 @@ static const cyaml_schema_field_t node_fields[] = {
     UINT("host", raw_node, host, ALWAYS),
     CYAML_FIELD_SEQUENCE("services", LIST | CYAML_FLAG_FLOW, struct raw_node, services,
                          &service_schema, 1, 2),
+    CYAML_FIELD_BOOL_PTR("member", CYAML_FLAG_POINTER | MAYBE, struct raw_node, member),
     CYAML_FIELD_END};
 static const cyaml_schema_field_t pg_fields[] = {
     NAME("name", raw_side, name, ALWAYS),
@@ -112,6 +113,10 @@ static const cyaml_schema_field_t monitors_fields[] = {
     UINT("route_points_per_s", raw_monitors, route_points_per_s, MAYBE),
     UINT("phones_per_s", raw_monitors, phones_per_s, MAYBE), CYAML_FIELD_END};
 
+static const cyaml_schema_field_t raft_fields[] = {
+    UINT("snapshot_every", topology_raft, snapshot_every, MAYBE),
+    UINT("snapshot_keeps", topology_raft, snapshot_keeps, MAYBE), CYAML_FIELD_END};
+
 static const cyaml_schema_value_t node_schema = MAPPING(raw_node, node_fields);
 static const cyaml_schema_value_t pg_schema = MAPPING(raw_side, pg_fields);
 static const cyaml_schema_value_t controller_schema = MAPPING(raw_side, controller_fields);
@@ -146,6 +151,8 @@ static const cyaml_schema_field_t topology_fields[] = {
     CYAML_FIELD_MAPPING("networks", MAYBE, struct raw_topology, networks, networks_fields),
     CYAML_FIELD_MAPPING_PTR("monitors", CYAML_FLAG_POINTER | MAYBE, struct raw_topology, monitors,
                             monitors_fields),
+    CYAML_FIELD_MAPPING_PTR("raft", CYAML_FLAG_POINTER | MAYBE, struct raw_topology, raft,
+                            raft_fields),
     CYAML_FIELD_END};
 
 const cyaml_schema_value_t topology_raw_schema = {

@@ -23,6 +23,7 @@ struct raw_node {
     uint32_t host;
     enum service *services;
     uint32_t services_count;
+    bool *member; /* NULL: it is one */
 };
 
 /* A PG side or a central controller side. */
@@ -141,6 +142,7 @@ struct raw_topology {
     struct raw_networks networks;
     struct raw_monitors *monitors; /* NULL: none are named, and the text of the topology, by whose
                                       hash processes know each other, does not mention them */
+    struct topology_raft *raft;    /* NULL: likewise */
 };
 
 /* The schema of a topology file. */

@@ -104,7 +104,7 @@ static uint32_t read_sequence(struct yaml_file *f, const yaml_node_t *node, cons
 static void read_field(struct yaml_file *f, const yaml_node_t *node,
                        const cyaml_schema_field_t *field, char *data)
 {
-    if (field->value.type == CYAML_MAPPING && (field->value.flags & CYAML_FLAG_POINTER) != 0) {
+    if (field->value.type != CYAML_SEQUENCE && (field->value.flags & CYAML_FLAG_POINTER) != 0) {
         char *part = calloc(1, field->value.data_size);
         ASSERT(part != NULL);
         memcpy(data + field->data_offset, &part, sizeof part);

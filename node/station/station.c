@@ -6,8 +6,10 @@
 #define START_ELECTIONS     3   /* elections */
 #define PAUSE_MIN_MS        50
 #define PAUSE_MAX_MS        250
-#define ASK_HOME_AGAIN_PART 12  /* of the fall-back watch: 250 ms in lab, 10 s in srnd */
-#define HOME_SETTLE_MS      300 /* after a call: its end is heard by then, if nothing is wrong */
+#define ASK_HOME_AGAIN_PART 12     /* of the fall-back watch: 250 ms in lab, 10 s in srnd */
+#define HOME_SETTLE_MS      300    /* after a call: its end is heard by then, if nothing is wrong */
+#define CROWD               2000   /* so many devices that may stand in line before it */
+#define CROWD_WAIT_US       200000 /* let a device wait so much longer for its answer */
 #define COUNTER_BITS        20
 #define COUNTER_JUMP        (1u << 16)
 
@@ -93,6 +95,8 @@ static void send_register(struct station *s, struct site *site, struct instant n
     s->counter++;
     s->asked = node;
     s->deadline = instant_add(now, topology_register_wait(&site->topology->timers));
+    s->deadline.us +=
+        fallback ? 0 : (int64_t)(topology_devices(site->topology) / CROWD) * CROWD_WAIT_US;
     /* Said before it is done: from the word on it may have an effect (REG-3). */
     struct event e = {.kind = EVENT_REGISTER_SENT,
                       .device = s->device,

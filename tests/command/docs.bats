@@ -64,8 +64,13 @@ page() {
     page docs/chaos.md
 }
 
+# bats test_tags=long
+@test "the tutorial about replication" {
+    page docs/replication.md
+}
+
 @test "every other page" {
-    others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' ! -name tutorial.md ! -name networks.md ! -name chaos.md | sort)
+    others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' ! -name tutorial.md ! -name networks.md ! -name chaos.md ! -name replication.md | sort)
     [ "$(wc -l <<<"$others")" -ge 20 ]
     # shellcheck disable=SC2086
     page $others

@@ -54,10 +54,10 @@ looks_like() {
 }
 
 @test "a record says what the living cluster said at that moment" {
-    # What no record holds: memory, what waits in a PG, the path of the logger's database.
-    looks_like status 'del(.nodes[].rss_kib, .pg[].calls, .pg[].outbox, .icm[].tcd_db)'
+    # What no record holds: memory, a leader's view of its followers, what waits in a PG, the path of the logger's database.
+    looks_like status 'del(.nodes[].rss_kib, .nodes[].raft.match, .nodes[].raft.served, .pg[].calls, .pg[].outbox, .icm[].tcd_db)'
     looks_like registrations .
-    looks_like raft .
+    looks_like raft 'del(.nodes[].match, .nodes[].served)'
     looks_like pg 'del(.pg[].calls, .pg[].outbox)'
     looks_like calls .
     looks_like agents .

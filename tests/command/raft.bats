@@ -88,8 +88,8 @@ leader() { "$REHOME" raft --json | jq -r .leader; }
     run "$REHOME" raft add sub3
     [ "$status" = 78 ]
     [[ "$output" == *"topology"* ]]
-    run "$REHOME" raft remove sub1
-    [ "$status" = 78 ]
+    run "$REHOME" raft add sub1
+    [ "$status" = 73 ]
     run "$REHOME" kill sub1 --quiet
     [ "$status" = 0 ]
     run "$REHOME" raft log sub1
@@ -98,4 +98,14 @@ leader() { "$REHOME" raft --json | jq -r .leader; }
     [ "$status" = 69 ]
     run "$REHOME" start sub1 --quiet
     [ "$status" = 0 ]
+}
+
+@test "the log of one device, the votes of a hand-over, and a snapshot" {
+    [ "$("$REHOME" raft log --device 1003 --json | jq -c '[.entries[].commands[].device] | unique')" = '["SEP000000000003"]' ]
+    run -64 "$REHOME" raft log --device 99
+    to=$("$REHOME" raft transfer follower --json | jq -r .leader)
+    "$REHOME" raft trace "$to" --json | jq -e --arg to "$to" 'any(.trace[].event; .kind == "raft_vote" and .peer == $to and .text == "vote yes")'
+    [ "$("$REHOME" raft trace --tail 2 | wc -l)" = 2 ]
+    index=$("$REHOME" raft snapshot sub2 --json | jq .snapshot)
+    ls "$REHOME_HOME"/clusters/small/proc/sub2/raft/snapshot-*-"$index"-*.meta
 }

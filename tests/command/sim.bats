@@ -106,7 +106,8 @@ passes() {
 
 @test "sim: every scenario passes in virtual time, with each of its triggers" {
     played=0
-    for scenario in $("$REHOME" scenario list --json | jq -r '.scenarios[].name'); do
+    # The lessons about Raft have hardly any calls; sites.bats plays them.
+    for scenario in $("$REHOME" scenario list --json | jq -r '.scenarios[] | select(.number < 18 or .number > 22) | .name'); do
         for trigger in $("$REHOME" scenario show "$scenario" --json | jq -r '.triggers[].name'); do
             passes "$scenario" --trigger "$trigger"
             played=$((played + 1))

@@ -95,3 +95,23 @@ END
     [ "$status" = 0 ]
     [ "$(jq -r '.checks[] | select(.id == "MY-PHONES") | .verdict' "$FOLDER/verdict.json")" = pass ]
 }
+
+@test "a site without a contact centre, with spares: the lessons about Raft pass" {
+    for number in 18 19 20 21 22; do
+        "$REHOME" sim --scenario $number --seeds 1 --report "$FOLDER-$number"
+        [ "$(jq -r .verdict "$FOLDER-$number/verdict.json")" = pass ]
+    done
+}
+
+@test "the judge of a catch-up tells a snapshot from the log" {
+    sed 's/caught_up_by_snapshot/caught_up_by_log/; s/^name: .*/name: mine/; s/^number: .*/number: 99/' deploy/scenarios/snapshot-installed.yaml >"$FOLDER.yaml"
+    run "$REHOME" sim --scenario "$FOLDER.yaml" --seeds 1
+    [ "$status" = 1 ]
+    [[ "$output" == *"caught up by a snapshot"* ]]
+}
+
+# bats test_tags=long
+@test "40,000 phones and 5,000 agents lose their subscriber" {
+    "$REHOME" sim --scenario subscriber-fails --topology tests/sites/largest.yaml --seeds 1 --report "$FOLDER"
+    [ "$(jq -r .verdict "$FOLDER/verdict.json")" = pass ]
+}

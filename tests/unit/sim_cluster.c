@@ -81,10 +81,12 @@ static void on_trace(void *context, const struct event *event)
 {
     struct sim_node *node = context;
     struct sim_cluster *c = node->cluster;
+    node->traced[event->kind]++;
+    node->last[event->kind] = *event;
     if (event->kind != EVENT_RAFT_SNAPSHOT) {
         return;
     }
-    if (strcmp(event->text, "installed") != 0) {
+    if (strcmp(event->text, "taken") == 0) {
         node->taken++;
         return;
     }
@@ -169,6 +171,9 @@ struct sim_cluster *sim_cluster_new(uint32_t n, uint64_t seed)
         c->topology.procs[i] = c->topology.procs[FIXTURE_NODES - 1];
         snprintf(c->topology.procs[i].name, NAME_LEN, "sub%u", i);
         c->topology.procs_n++;
+    }
+    for (uint32_t i = n; i < FIXTURE_NODES; i++) {
+        c->topology.procs[i].spare = true;
     }
     c->model = calloc(1, sizeof *c->model);
     assert_non_null(c->model);
@@ -517,4 +522,15 @@ void sim_cluster_faults(struct sim_cluster *c, uint32_t i, struct sim_disk_fault
 struct sim_disk_stats sim_cluster_disk(const struct sim_cluster *c, uint32_t i)
 {
     return sim_disk_stats(c->nodes[i].disk);
+}
+
+void sim_cluster_lead(struct sim_cluster *c, uint32_t i)
+{
+    sim_cluster_settles(c);
+    if (sim_cluster_leader(c) != i) {
+        assert_int_equal(replica_transfer(c->nodes[sim_cluster_leader(c)].replica, c->nodes[i].id),
+                         ERR_OK);
+    }
+    sim_cluster_run(c, 200);
+    assert_int_equal(sim_cluster_leader(c), i);
 }

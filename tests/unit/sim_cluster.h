@@ -28,7 +28,9 @@ struct sim_node {
     uint64_t restored;           /* snapshots taken over, from a peer or from disk */
     uint64_t taken;              /* snapshots */
     uint64_t confirmed, refused; /* answers to replica_confirm */
-    enum err failure;            /* why it ended by itself */
+    uint32_t traced[EVENT_COUNT];
+    struct event last[EVENT_COUNT];
+    enum err failure; /* why it ended by itself */
 };
 
 /* One batch as it was applied first. */
@@ -79,6 +81,8 @@ void sim_cluster_kill(struct sim_cluster *c, uint32_t i, bool machine, bool noti
 
 /* One with a leader. */
 struct sim_cluster *sim_cluster_serving(uint32_t n, uint64_t seed);
+/* The leader hands over to this node, and all agree. */
+void sim_cluster_lead(struct sim_cluster *c, uint32_t i);
 /* Fails unless all agree within 20 s. */
 void sim_cluster_settles(struct sim_cluster *c);
 void sim_cluster_faults(struct sim_cluster *c, uint32_t i, struct sim_disk_faults faults);

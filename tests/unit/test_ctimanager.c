@@ -182,7 +182,7 @@ static void test_ctimanager__full_replay_buffer_closes_the_provider(void **state
     (void)state;
     struct cluster *c = start();
     ready(c);
-    for (uint32_t i = 0; i <= PROVIDER_REPLAY_MAX; i++) {
+    for (uint32_t i = 0; i <= PROVIDER_REPLAY_MIN; i++) {
         device_event(c, 1, 1, 100 + i);
     }
     assert_int_equal(ctimanager_providers(&c->m), 0);

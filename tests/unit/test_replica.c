@@ -182,12 +182,15 @@ static void spoil_snapshots(const struct cluster_node *node, enum spoilt how)
 static void test_replica__a_snapshot_that_cannot_be_read_hurts_nobody(void **state)
 {
     (void)state;
-    struct cluster *c = serving(3);
+    struct cluster *c = cluster_new(3, PHONES);
+    c->topology.raft = (struct topology_raft){.snapshot_every = 100, .snapshot_keeps = 8};
+    cluster_start_all(c);
+    assert_true(cluster_until(c, cluster_services_up, 5000));
     uint32_t leader = cluster_leader(c), tag = 0;
     for (enum spoilt how = 0; how < SPOILTS; how++) {
         uint32_t late = (leader + 1) % 3;
         cluster_kill(c, late);
-        for (uint32_t i = 0; i < 1300; i++) {
+        for (uint32_t i = 0; i < 128; i++) {
             tag++;
             settle_surely(c, leader, 1 + tag % PHONES, tag);
         }
@@ -202,7 +205,7 @@ static void test_replica__a_snapshot_that_cannot_be_read_hurts_nobody(void **sta
         assert_true(cluster_until(c, cluster_has_leader, 5000));
         leader = cluster_leader(c);
         assert_int_not_equal(leader, late);
-        for (uint32_t i = 0; i < 1300; i++) { /* until there is another one */
+        for (uint32_t i = 0; i < 128; i++) { /* until there is another one */
             tag++;
             settle_surely(c, leader, 1 + tag % PHONES, tag);
         }

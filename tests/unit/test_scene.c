@@ -31,6 +31,7 @@ static int healthy_cluster(void **state)
         scene.procs[i].pg.provider_up = true;
         scene.procs[i].pg.controller_up = true;
     }
+    scene.members = members_first(&topology);
     scene.leader = topology_proc_named(&topology, "sub1");
     proc("pga")->pg.active = true;
     proc("pga")->pg.monitors = proc("pga")->pg.monitors_wanted = 24;

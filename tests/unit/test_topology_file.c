@@ -190,10 +190,11 @@ static void test_topology_file__a_complaint_shows_the_line_however_the_file_is_s
     (void)state;
     static const char wide[] = "\xff\xfen\0a\0m\0e\0:\0 \0\xfc\0\r\0\n\0x\0:\0 \0\x31\0\r\0\n\0";
     static const char old[] = "name: a\rx: 1\r";
-    const char want[] = ":2:1: unknown key 'x'; known here: name, profile, nodes, "
-                        "peripheral_gateways, controllers, fleets, recorders, groups, phones, "
-                        "gateways, skills, dialled, agents, traffic, policies, networks, monitors\n"
-                        "    2 | x: 1\n";
+    const char want[] =
+        ":2:1: unknown key 'x'; known here: name, profile, nodes, "
+        "peripheral_gateways, controllers, fleets, recorders, groups, phones, "
+        "gateways, skills, dialled, agents, traffic, policies, networks, monitors, raft\n"
+        "    2 | x: 1\n";
     expect_place(wide, sizeof wide - 1, want);
     expect_place(old, sizeof old - 1, want);
 }

@@ -45,8 +45,8 @@ static uint32_t phones_total(void)
 static void test_topology_new__every_size_of_a_site_is_a_good_file(void **state)
 {
     (void)state;
-    static const char *const phones[] = {"1", "2", "7", "350", "16372"};
-    static const char *const agents[] = {"1", "2", "7", "350", "2048"};
+    static const char *const phones[] = {"1", "2", "7", "350", "40308"};
+    static const char *const agents[] = {"1", "2", "7", "350", "5000"};
     char servers[SITE_ANSWER_LEN] = "CUCM-PUB";
     for (int n = 1; n <= NODES_MAX; n++) {
         for (int p = 0; p < 5; p++) {
@@ -94,7 +94,7 @@ static void test_topology_new__an_answer_that_makes_no_sense_is_refused_with_the
         {SITE_SERVERS, "PUB,pub", "'pub' is there twice"},
         {SITE_SERVERS, "a,b,c,d,e,f,g,h,i,j", "at most 9 servers"},
         {SITE_SERVERS, "a2345678901234567890123456789012", "at most 31"},
-        {SITE_PHONES, "0", "'0' is no number from 1 to 16372"},
+        {SITE_PHONES, "0", "'0' is no number from 1 to 40308"},
         {SITE_PHONES, "1,000", "'1,000' is no number"},
         {SITE_AGENTS, "1001", "from 1 to 1000"},
         {SITE_CTIMANAGERS, "sub1", "two sides"},

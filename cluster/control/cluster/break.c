@@ -52,7 +52,7 @@ const char *break_lacks(const struct topology_proc *p, enum service service, enu
 {
     return service == SERVICE_CALLMANAGER && !p->callmanager ? "runs no callmanager"
            : service == SERVICE_CTIMANAGER && !p->ctimanager ? "runs no ctimanager"
-           : how == FAULT_ROT && p->kind != PROC_NODE        ? "is no node, and has no log of Raft"
+           : fault_needs_node(how) && p->kind != PROC_NODE   ? "is no node, and has no log of Raft"
            : fault_row(how)->meets == FAULT_MEETS_DISK && !script_has_disk(p)
                ? "keeps nothing on a disk"
                : NULL;
@@ -108,7 +108,7 @@ static int save(struct work *w)
 /* Of a network, a disk or the like; else it can be seen at a process whether it is so. */
 static bool is_around(const struct fault *f)
 {
-    return faults_is_cut(f) || faults_degrades(f->kind) ||
+    return fault_spares(f->kind) || faults_degrades(f->kind) ||
            fault_row(f->kind)->life == FAULT_LIFE_ALONE;
 }
 
@@ -165,7 +165,8 @@ static int settle(struct work *w)
         if (f->step == FAULT_IS) {
             continue;
         }
-        if (w->desk == NULL && f->service != SERVICE_NONE) {
+        if (w->desk == NULL &&
+            (f->service != SERVICE_NONE || fault_row(f->kind)->meets == FAULT_MEETS_MEMBERS)) {
             code = operator_open(w->cluster, &own);
             w->desk = own;
         }

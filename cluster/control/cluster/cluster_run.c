@@ -75,12 +75,18 @@ int cluster_run_wait_healthy(struct operator_desk *o, const struct cluster *c, i
     for (;;) {
         struct scene_homes homes;
         survey_take(o, c, SURVEY_MS, s);
+        /* To list all devices would keep the leader from those that still register. */
+        const bool rising = s->phones_registered < s->phones && s->preserved == 0;
+        if (rising) {
+            snprintf(why, sizeof why, "%u of %u phones are registered", s->phones_registered,
+                     s->phones);
+        }
         startup_tell(&rise, &c->topology, s);
         if (tick_interrupted()) {
             code = outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted");
             break;
         }
-        if (survey_homes(o, c, s, &homes) == ERR_OK &&
+        if (!rising && survey_homes(o, c, s, &homes) == ERR_OK &&
             scene_healthy(s, &c->topology, &homes, why)) {
             startup_end(&rise, &c->topology, s);
             /* Whoever read that may be gone since the line before. */
@@ -126,7 +132,22 @@ static int start_kind(const struct cluster *c, enum proc_kind kind, enum side si
     return OUTCOME_DONE;
 }
 
-/* Side B comes when A is active, or after a while: the cluster may be one without A. */
+/* Side A is active; where none can be, all members serve. */
+static bool is_ready_for_b(const struct topology *t, const struct scene *s)
+{
+    bool can = false, active = false, serve = true;
+    for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+        const struct topology_proc *p = topology_proc_of(t, id);
+        can = can ||
+              (p->kind == PROC_PG && p->side == SIDE_A && !scene_spare(s, t, p->ctimanager_node));
+        active = active || s->procs[id.v - 1].pg.active;
+        serve = serve &&
+                (p->kind != PROC_NODE || scene_spare(s, t, id) || s->procs[id.v - 1].node.lease);
+    }
+    return can ? active : serve;
+}
+
+/* Side B and the phones come after that, or after a while. */
 static int wait_active(struct operator_desk *o, const struct cluster *c)
 {
     int64_t until = tick_now_us() + (int64_t)ACTIVE_WAIT_MS * 1000 * patience_of(&c->topology);
@@ -135,9 +156,7 @@ static int wait_active(struct operator_desk *o, const struct cluster *c)
     bool active = false;
     while (!active && code == OUTCOME_DONE && tick_now_us() < until) {
         survey_take(o, c, SURVEY_MS, s);
-        for (uint32_t i = 0; i < c->topology.procs_n; i++) {
-            active = active || s->procs[i].pg.active;
-        }
+        active = is_ready_for_b(&c->topology, s);
         code = look_for_dead(c);
         if (code == OUTCOME_DONE && tick_interrupted()) {
             code = outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted");

@@ -188,7 +188,7 @@ const char *faults_command(enum fault_kind kind)
         [FAULT_MEETS_PROCESS] = "kill",    [FAULT_MEETS_SERVICE] = "kill",
         [FAULT_MEETS_SIDES] = "partition", [FAULT_MEETS_NETWORK] = "slow",
         [FAULT_MEETS_DISK] = "disk",       [FAULT_MEETS_CLOCK] = "clock",
-        [FAULT_MEETS_MACHINE] = "starve"};
+        [FAULT_MEETS_MACHINE] = "starve",  [FAULT_MEETS_MEMBERS] = "raft remove"};
     return commands[kind == FAULT_ROT ? FAULT_MEETS_DISK : fault_row(kind)->meets];
 }
 
@@ -340,7 +340,7 @@ void faults_how(const struct fault *f, char ret[FAULTS_TEXT_LEN])
 
 void faults_undo(const struct fault *f, char ret[FAULTS_TEXT_LEN])
 {
-    if (faults_has_sides(f) || faults_degrades(f->kind)) {
+    if (fault_spares(f->kind) || faults_degrades(f->kind)) {
         snprintf(ret, FAULTS_TEXT_LEN, "rehome heal %u", f->id);
         return;
     }

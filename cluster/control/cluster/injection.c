@@ -1,6 +1,7 @@
 #include "cluster/control/cluster/injection.h"
 
 #include "cluster/control/cluster/degrade.h"
+#include "cluster/control/cluster/membership.h"
 #include "cluster/control/place/backend.h"
 #include "cluster/control/place/patience.h"
 #include "cluster/control/place/proc.h"
@@ -122,8 +123,10 @@ int injection_start_services(struct operator_desk *o, const struct cluster *c,
     if (p->kind == PROC_NODE) {
         err_ignore(ask_status(o, target, ORDER_MS, m), "without an answer the order fails, too");
     }
-    bool callmanager = p->callmanager && !m->op_node_status.callmanager;
-    bool ctimanager = p->ctimanager && !m->op_node_status.ctimanager;
+    const struct members known = {m->op_node_status.voters, m->op_node_status.standbys};
+    const bool serves = known.voters == 0 || members_of(known, target) != MEMBERSHIP_SPARE;
+    bool callmanager = serves && p->callmanager && !m->op_node_status.callmanager;
+    bool ctimanager = serves && p->ctimanager && !m->op_node_status.ctimanager;
     free(m);
     if (p->kind == PROC_NODE && callmanager && service != SERVICE_CTIMANAGER) {
         code = order_service(o, target, SERVICE_CALLMANAGER, OP_VERB_SERVICE_START);
@@ -239,6 +242,9 @@ int injection_make(struct operator_desk *o, const struct cluster *c, const struc
         return degrade_make(c, f);
     case FAULT_ROT:
         return rot(c, f);
+    case FAULT_REMOVE:
+    case FAULT_REPLACE:
+        return membership_leave(o, c, target_of(c, f), f->kind == FAULT_REPLACE);
     case FAULT_NONE:
     case FAULT_COUNT:
         break;
@@ -269,6 +275,10 @@ int injection_undo(struct operator_desk *o, const struct cluster *c, const struc
     struct proc_pid pid;
     if (faults_is_cut(f)) {
         return cut_as_listed(c, all);
+    }
+    if (fault_row(f->kind)->meets == FAULT_MEETS_MEMBERS) {
+        int code = revive(c, all, f);
+        return code == OUTCOME_DONE ? membership_return(o, c, target_of(c, f)) : code;
     }
     if (faults_degrades(f->kind)) {
         int code = degrade_undo(c, f);
@@ -305,6 +315,9 @@ bool injection_is_so(struct operator_desk *o, const struct cluster *c, const str
     struct proc_pid pid;
     if (faults_is_cut(f)) {
         return b->counted != NULL && b->counted(c, &f->cut) >= 0;
+    }
+    if (fault_row(f->kind)->meets == FAULT_MEETS_MEMBERS) {
+        return membership_left(o, c, target_of(c, f));
     }
     if (faults_degrades(f->kind)) {
         return true; /* some of it may be, and it can be undone in any case */

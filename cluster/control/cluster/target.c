@@ -49,6 +49,11 @@ int target_known(const char *word, const struct topology *t)
                          near.best);
 }
 
+static bool is_member(const struct scene *s, uint32_t i)
+{
+    return members_of(s->members, (struct proc_id){(uint16_t)(i + 1)}) != MEMBERSHIP_SPARE;
+}
+
 /* A PG side, or an active one, is wired to it. */
 static bool serves_pg(const struct topology *t, const struct scene *s, uint32_t node, bool active)
 {
@@ -86,7 +91,7 @@ static bool plays(enum role role, const struct topology *t, const struct scene *
     case ROLE_LEADER:
         return s->leader.v == i + 1;
     case ROLE_FOLLOWER:
-        return up && p->kind == PROC_NODE && s->procs[i].node.raft == RAFT_STATE_FOLLOWER;
+        return up && is_member(s, i) && s->procs[i].node.raft == RAFT_STATE_FOLLOWER;
     case ROLE_PUBLISHER:
         return p->kind == PROC_NODE && p->publisher;
     case ROLE_ACTIVE:
@@ -94,7 +99,7 @@ static bool plays(enum role role, const struct topology *t, const struct scene *
     case ROLE_STANDBY:
         return up && p->kind == PROC_PG && !s->procs[i].pg.active;
     case ROLE_SUBSCRIBER:
-        return up && p->kind == PROC_NODE && !p->publisher;
+        return up && is_member(s, i) && !p->publisher;
     case ROLE_CTIMANAGER:
         return up && p->kind == PROC_NODE && s->procs[i].node.ctimanager &&
                serves_pg(t, s, i, true);

@@ -102,7 +102,9 @@ void aftermath_lease(struct view *s, struct proc_id id)
     tick_catch_interrupts();
     while (p->kind == PROC_NODE && tick_now_us() < until && !tick_interrupted()) {
         survey_take(s->desk, &s->cluster, POLL_MS * 5, &s->scene);
-        if (s->scene.procs[id.v - 1].node.lease || s->scene.nodes_up * 2 <= s->scene.nodes) {
+        if (s->scene.procs[id.v - 1].node.lease ||
+            scene_spare(&s->scene, &s->cluster.topology, id) ||
+            s->scene.nodes_up * 2 <= s->scene.nodes) {
             return;
         }
         tick_sleep_ms(POLL_MS * patience_of(&s->cluster.topology));

@@ -16,7 +16,7 @@
     X(watch, ALIVE, "the same, live on the terminal; a recorded run, replayed")   \
     X(wait, ASKED, "return when a key of the status has a value")                 \
     X(registrations, ALIVE, "who serves what; with a device, its history")        \
-    X(raft, ALIVE, "per node: state, term, commit, applied; the log; who leads")  \
+    X(raft, ALIVE, "terms, logs, votes and snapshots; change the members")        \
     X(calls, ALIVE, "the calls that are up")                                      \
     X(agents, ALIVE, "the agents and their states")                               \
     X(pg, ALIVE, "the sides of the Peripheral Gateway")                           \
@@ -34,6 +34,7 @@
     X(scenario, NOTHING, "list, show or run a rehearsed failure with a verdict")  \
     X(chaos, NOTHING, "random faults from a seed, under traffic, with a verdict") \
     X(sim, NOTHING, "whole clusters in virtual time, from seeds")                 \
+    X(bench, NOTHING, "measure registrations, failover, re-homing or events")     \
     X(check, NOTHING, "judge a recorded run again")                               \
     X(report, NOTHING, "write a recorded run as one HTML file")                   \
     X(config, ALIVE, "write configuration, on the publisher")                     \

@@ -144,6 +144,9 @@ static const char *lack_of(enum fault_kind kind, bool named)
     if ((chaos_draw_kinds(&site.topology, wish.lose_quorum) & CHAOS_DRAW_KIND(kind)) == 0) {
         return "a target that this site has not, or needs for its quorum";
     }
+    if (fault_row(kind)->meets == FAULT_MEETS_MEMBERS && (!named || wish.lose_quorum)) {
+        return "a word in --faults, and a quorum that is kept";
+    }
     return place == FAULT_PLACE_CUTS && backend->cut == NULL ? "--backend netns, which takes root"
            : place == FAULT_PLACE_DISKS && !site.disks
                ? (run.here ? "a cluster that was started with --disks" : "root and /dev/fuse")
@@ -166,7 +169,9 @@ static void choose_kinds(void)
             exit(outcome_error(OUTCOME_CONFIG, "rehome chaos --backend sim",
                                "the fault %s needs %s", fault_word(k), lack));
         }
-        end = lack != NULL ? stpcpy(stpcpy(end, ", "), fault_word(k)) : end;
+        end = lack != NULL && fault_row(k)->meets != FAULT_MEETS_MEMBERS
+                  ? stpcpy(stpcpy(end, ", "), fault_word(k))
+                  : end;
         wish.kinds |= lack == NULL && (asked || words.faults == NULL) ? CHAOS_DRAW_KIND(k) : 0;
     }
     refuse_if(wish.kinds == 0, "there is no kind of fault left to draw");

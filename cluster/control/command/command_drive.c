@@ -81,7 +81,9 @@ static struct proc_id behind(const struct scene *scene, const struct topology *t
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &scene->procs[i];
-        if (t->procs[i].kind == PROC_NODE && p->state == SCENE_UP && p->node.applied < index) {
+        if (t->procs[i].kind == PROC_NODE &&
+            !scene_spare(scene, t, (struct proc_id){(uint16_t)(i + 1)}) && p->state == SCENE_UP &&
+            p->node.applied < index) {
             return (struct proc_id){(uint16_t)(i + 1)};
         }
     }
@@ -360,7 +362,9 @@ int command_forward(const struct options *o, struct view *s)
     snprintf(command.number, sizeof command.number, "%.23s", number);
     snprintf(command.to, sizeof command.to, "%.23s", to);
     struct msg_op_done was = write_at(s, where, &command, !o->no_wait);
-    snprintf(what, sizeof what, "calls to %s go to %s", number, to[0] != '\0' ? to : "it again");
+    snprintf(what, sizeof what, "%scalls to %s go to %s",
+             was.id == 0 ? "asked, and not confirmed yet: " : "", number,
+             to[0] != '\0' ? to : "it again");
     if (was.id != 0 && strcmp(to, was.text) != 0) {
         snprintf(undo, sizeof undo, "rehome forward %s %s", number,
                  was.text[0] != '\0' ? was.text : "off");

@@ -134,8 +134,8 @@ static bool is_whole(const struct view *s, struct proc_id id)
     }
     faults_free(&faults);
     return !broken && p->state == SCENE_UP &&
-           (t->kind != PROC_NODE || p->node.callmanager || !t->callmanager) &&
-           (t->kind != PROC_NODE || p->node.ctimanager || !t->ctimanager);
+           (t->kind != PROC_NODE || scene_spare(&s->scene, &s->cluster.topology, id) ||
+            ((p->node.callmanager || !t->callmanager) && (p->node.ctimanager || !t->ctimanager)));
 }
 
 const struct options_spec command_start_spec = {

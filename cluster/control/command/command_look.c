@@ -38,31 +38,6 @@ static json_t *device_json(const struct view *s, const struct msg_op_device *d)
                      "state", device_state_text((enum device_state)d->state), "since", since);
 }
 
-static struct device_id find_device(const struct topology *t, const char *word)
-{
-    struct nearest near = nearest_to(word);
-    char best[NAME_LEN];
-    struct device_id id = topology_device_named(t, word);
-    if (!device_id_some(id)) {
-        id = topology_number(t, word);
-    }
-    if (device_id_some(id)) {
-        return id;
-    }
-    for (uint32_t i = 1; i <= topology_devices(t); i++) {
-        struct device_info info;
-        if (topology_device(t, (struct device_id){i}, &info)) {
-            bool by_name = strncmp(word, "SEP", 3) == 0 || info.number[0] == '\0';
-            nearest_offer(&near, by_name ? info.name : info.number);
-        }
-        if (near.best == info.name || near.best == info.number) {
-            snprintf(best, sizeof best, "%s", near.best);
-            near.best = best;
-        }
-    }
-    exit(outcome_no_such("device", &near));
-}
-
 struct story {
     const struct topology *topology;
     struct device_id device;
@@ -218,7 +193,7 @@ int command_registrations(const struct options *o, struct view *s)
     uint64_t index = 0;
     outcome_need(look_node(s, node_word, &node));
     if (o->args_n > 0) {
-        device = find_device(&s->cluster.topology, o->args[0]);
+        device = look_find_device(&s->cluster.topology, o->args[0]);
     }
     enum err err = look_devices(s, node, linear, &rows, &n, &index, &reason);
     if (err != ERR_OK) {

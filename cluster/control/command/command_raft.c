@@ -1,26 +1,30 @@
-/* raft: what each node is to Raft; what stands in its log; who leads. */
+/* raft: what each node is to Raft, its log and its elections; who leads, and who is a member. */
+#include "cluster/control/cluster/membership.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/command/command.h"
+#include "cluster/control/look/raft_log.h"
 #include "cluster/control/look/raft_show.h"
-#include "cluster/control/terminal/memory.h"
+#include "cluster/control/look/raft_trace.h"
+#include "cluster/control/place/patience.h"
 #include "cluster/control/terminal/table.h"
-#include "cluster/control/terminal/text.h"
-#include "cluster/record/json_text.h"
+#include "cluster/control/terminal/tick.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define TAIL_MAX    1024
-#define PAGES_MAX   4096
-#define PAGE_MS     2000
-#define TRANSFER_MS 10000
-#define NOTICE_MS   200 /* of an order whose effect nobody waits for */
-#define NAMES_MAX   3   /* devices that are named; the others are counted */
-#define WORDS_LEN   200
+#define ORDER_MS   10000
+#define NOTICE_MS  200 /* of an order whose effect nobody waits for */
+#define POLL_MS    10
+#define LOG_TAIL   20
+#define TRACE_TAIL 100
 
-static const char *tail;
-static uint32_t tail_n = 20; /* entries of the log */
+#define ACTIONS "log|trace|members|snapshot|transfer|add|remove|promote|demote"
+enum action { LOG, TRACE, MEMBERS, SNAPSHOT, TRANSFER, ADD, REMOVE, PROMOTE, DEMOTE };
+
+static const char *tail, *device;
+static enum action action;
+static uint32_t tail_n;
 
 static void raft_table(const struct view *s)
 {
@@ -35,7 +39,10 @@ static void raft_table(const struct view *s)
         }
         table_row(table);
         table_cell(table, "%s", t->procs[i].name);
-        table_cell(table, "%s", raft_show_word(p));
+        const enum membership as = raft_show_membership(&s->scene, p);
+        table_cell(table, "%s",
+                   as == MEMBERSHIP_VOTER || p->state != SCENE_UP ? raft_show_word(p)
+                                                                  : membership_text(as));
         const uint64_t numbers[] = {p->node.term, p->node.commit, p->node.applied,
                                     raft_show_trails(&s->scene, p), p->node.snapshot};
         for (size_t k = 0; k < sizeof numbers / sizeof numbers[0]; k++) {
@@ -45,6 +52,27 @@ static void raft_table(const struct view *s)
         char hash[RAFT_SHOW_HASH_LEN];
         const char *text = raft_show_hash(&s->scene, p, hash);
         table_cell(table, "%s", text != NULL && p->state == SCENE_UP ? text : "-");
+    }
+    table_end(&table);
+}
+
+static void members_table(const struct view *s)
+{
+    const struct topology *t = &s->cluster.topology;
+    struct table *table =
+        TABLE_OF(COLUMN_NODE, COLUMN_MEMBER, COLUMN_STATE, COLUMN_MATCH, COLUMN_SERVED);
+    for (uint32_t i = 0; i < t->procs_n && t->procs[i].kind == PROC_NODE; i++) {
+        const struct scene_proc *p = &s->scene.procs[i];
+        const struct msg_op_follower *f = raft_show_served(&s->scene, p);
+        const enum membership as = raft_show_membership(&s->scene, p);
+        table_row(table);
+        table_cell(table, "%s", t->procs[i].name);
+        table_cell(table, "%s", membership_text(as));
+        table_cell(table, "%s",
+                   as == MEMBERSHIP_SPARE ? scene_state_word(p->state) : raft_show_word(p));
+        table_number(table, f != NULL || s->scene.leader.v == i + 1,
+                     f != NULL ? f->match : p->node.last);
+        table_cell(table, "%s", f != NULL ? progress_text((enum progress)f->progress) : "-");
     }
     table_end(&table);
 }
@@ -65,228 +93,6 @@ static json_t *raft_list_json(const struct view *s)
                      (json_int_t)s->scene.term, "nodes", nodes);
 }
 
-/* -- The log. -- */
-
-struct log {
-    struct msg_op_log_row *rows;
-    uint32_t n;
-    const struct msg_op_log *page; /* the last one: it says how far the log goes */
-};
-
-/* `*ret` is good until the next question. */
-static enum err ask_page(const struct view *s, struct proc_id node, uint64_t after, uint32_t skip,
-                         const struct msg_op_log **ret)
-{
-    const struct msg m = {.kind = MSG_OP_LOG_READ, .op_log_read = {.after = after, .skip = skip}};
-    const struct operator_ask *ask = operator_ask_one(s->desk, node, &m, PAGE_MS);
-    *ret = &ask->answer.op_log;
-    return ask->err == ERR_OK && ask->answer.kind != MSG_OP_LOG ? ERR_INVALID : ask->err;
-}
-
-/* The last entries, as many as are wanted. The first page says where the log ends, and goes again
- * unless it is the one that is wanted. */
-static void read_log(const struct view *s, struct proc_id node, struct log *ret)
-{
-    const struct msg_op_log *page = NULL;
-    enum err err = ask_page(s, node, UINT64_MAX - 1, 0, &page);
-    uint64_t after = err == ERR_OK && page->last_index > tail_n ? page->last_index - tail_n : 0;
-    uint32_t skip = 0;
-    bool last = false;
-    for (uint32_t i = 0; err == ERR_OK && !last && i < PAGES_MAX; i++) {
-        err = ask_page(s, node, after, skip, &page);
-        if (err != ERR_OK) {
-            break;
-        }
-        ret->rows = memory_append(ret->rows, &ret->n, page->rows, page->rows_n, sizeof *ret->rows);
-        ret->page = page;
-        last = page->last || page->rows_n == 0;
-        const struct msg_op_log_row *end = &page->rows[page->rows_n > 0 ? page->rows_n - 1 : 0];
-        bool whole = end->nth == end->of;
-        after = whole ? end->index : end->index - 1;
-        skip = whole ? 0 : end->nth;
-    }
-    if (err != ERR_OK) {
-        exit(outcome_error(err == ERR_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_UNREACHABLE,
-                           "rehome status", "%s does not answer: %s",
-                           topology_name(&s->cluster.topology, node), err_text(err)));
-    }
-}
-
-static const char *state_of(const struct log *log, uint64_t index)
-{
-    return index <= log->page->applied  ? "applied"
-           : index <= log->page->commit ? "committed"
-                                        : "appended";
-}
-
-static json_t *command_json(const struct topology *t, const struct msg_op_log_row *r)
-{
-    const struct device_info device = look_device(t, r->device, "?");
-    bool service = r->command == COMMAND_SERVICE_UP || r->command == COMMAND_SERVICE_DOWN;
-    return json_pack("{s:s, s:s, s:s?, s:s?, s:s?, s:o, s:o}", "command",
-                     command_text((enum command)r->command), "origin", topology_name(t, r->origin),
-                     "device", device_id_some(r->device) ? device.name : NULL, "node",
-                     proc_id_some(r->node) ? topology_name(t, r->node) : NULL, "service",
-                     service ? service_text((enum service)r->service) : NULL, "number",
-                     json_text_of(r->number[0] != '\0' ? r->number : NULL), "text",
-                     json_text_of(r->text[0] != '\0' ? r->text : NULL));
-}
-
-static json_t *log_json(const struct topology *t, const struct log *log, struct proc_id node)
-{
-    json_t *entries = json_array();
-    json_t *commands = NULL;
-    for (uint32_t i = 0; i < log->n; i++) {
-        const struct msg_op_log_row *r = &log->rows[i];
-        bool next = i > 0 && log->rows[i - 1].index == r->index;
-        if (!next) {
-            commands = r->kept ? json_array() : json_null();
-            json_t *e = json_pack(
-                "{s:I, s:I, s:s, s:s, s:i, s:o}", "index", (json_int_t)r->index, "term",
-                (json_int_t)r->term, "kind", log_entry_text((enum log_entry)r->entry), "state",
-                state_of(log, r->index), "bytes", (int)r->bytes, "commands", commands);
-            if (r->entry == LOG_ENTRY_MEMBERS) {
-                json_object_set_new(e, "members", json_text_of(r->text));
-            }
-            json_array_append_new(entries, e);
-        }
-        if (r->of > 0) {
-            json_array_append_new(commands, command_json(t, r));
-        }
-    }
-    return json_pack("{s:i, s:s, s:I, s:I, s:I, s:I, s:I, s:o}", "schema", 1, "node",
-                     topology_name(t, node), "first", (json_int_t)log->page->first, "last",
-                     (json_int_t)log->page->last_index, "commit", (json_int_t)log->page->commit,
-                     "applied", (json_int_t)log->page->applied, "snapshot",
-                     (json_int_t)log->page->snapshot, "entries", entries);
-}
-
-/* Rows that are said in one line: the same thing at the same place. */
-static bool together(const struct msg_op_log_row *a, const struct msg_op_log_row *b)
-{
-    return a->index == b->index && a->of > 0 && a->command == b->command &&
-           a->origin.v == b->origin.v && a->node.v == b->node.v && device_id_some(a->device) &&
-           device_id_some(b->device);
-}
-
-/* "SEP000000000001, SEP000000000002 and 254 more" */
-static void name_devices(const struct topology *t, const struct msg_op_log_row *rows, uint32_t n,
-                         char *ret, size_t size)
-{
-    ret[0] = '\0';
-    uint32_t named = n <= NAMES_MAX ? n : NAMES_MAX - 1;
-    for (uint32_t i = 0; i < named; i++) {
-        text_add(ret, size, "%s%s", i > 0 ? ", " : "", look_device(t, rows[i].device, "?").name);
-    }
-    if (named < n) {
-        text_add(ret, size, " and %u more", n - named);
-    }
-}
-
-/* What an entry, or a part of it, says. */
-static void words_of(const struct topology *t, const struct msg_op_log_row *r, uint32_t n,
-                     char ret[WORDS_LEN])
-{
-    char devices[WORDS_LEN / 2];
-    const char *node = topology_name(t, r->node);
-    name_devices(t, r, n, devices, sizeof devices);
-    switch ((enum command)r->command) {
-    case COMMAND_REGISTER:
-        snprintf(ret, WORDS_LEN, "%u register at %s: %s", n, node, devices);
-        return;
-    case COMMAND_UNREGISTER:
-        snprintf(ret, WORDS_LEN, "%u leave: %s", n, devices);
-        return;
-    case COMMAND_RELEASE:
-        snprintf(ret, WORDS_LEN, "%u given back: %s", n, devices);
-        return;
-    case COMMAND_IN_CALL:
-        snprintf(ret, WORDS_LEN, "%u in a call that goes on: %s", n, devices);
-        return;
-    case COMMAND_ROUTE_POINT_OPEN:
-        snprintf(ret, WORDS_LEN, "%u opened at %s: %s", n, node, devices);
-        return;
-    case COMMAND_SERVICE_UP:
-    case COMMAND_SERVICE_DOWN:
-        snprintf(ret, WORDS_LEN, "the %s of %s is %s", service_meaning((enum service)r->service),
-                 node, r->command == COMMAND_SERVICE_UP ? "up" : "down");
-        return;
-    case COMMAND_NODE_DOWN:
-        snprintf(ret, WORDS_LEN, "%s is taken for dead", node);
-        return;
-    case COMMAND_FORWARD:
-        snprintf(ret, WORDS_LEN, "calls to %s go to %s", r->number,
-                 r->text[0] != '\0' ? r->text : r->number);
-        return;
-    case COMMAND_CONFIG:
-        snprintf(ret, WORDS_LEN, "configuration: %s", r->text);
-        return;
-    case COMMAND_NONE:
-    case COMMAND_COUNT:
-        break;
-    }
-    snprintf(ret, WORDS_LEN, "%s", "");
-}
-
-static void add_line(struct table *table, const struct topology *t, const struct log *log,
-                     uint32_t at, uint32_t n)
-{
-    const struct msg_op_log_row *r = &log->rows[at];
-    bool again = at > 0 && log->rows[at - 1].index == r->index;
-    char words[WORDS_LEN];
-    table_row(table);
-    if (again) {
-        for (int i = 0; i < 4; i++) {
-            table_cell(table, "%s", "");
-        }
-    } else {
-        table_cell(table, "%llu", (unsigned long long)r->index);
-        table_cell(table, "%llu", (unsigned long long)r->term);
-        table_cell(table, "%s", log_entry_text((enum log_entry)r->entry));
-        table_cell(table, "%s", state_of(log, r->index));
-    }
-    table_cell(table, "%s", r->of > 0 ? topology_name(t, r->origin) : "-");
-    if (r->of > 0) {
-        words_of(t, r, n, words);
-        table_cell(table, "%s", words);
-    } else if (!r->kept) {
-        table_cell(table, "%u bytes, not in memory any more", r->bytes);
-    } else {
-        table_cell(table, "%s",
-                   r->entry == LOG_ENTRY_MEMBERS ? r->text
-                                                 : "nothing; what was before it is applied");
-    }
-}
-
-static void log_table(const struct topology *t, const struct log *log)
-{
-    struct table *table =
-        TABLE_OF(COLUMN_INDEX, COLUMN_TERM, COLUMN_KIND, COLUMN_STATE, COLUMN_FROM, COLUMN_WHAT);
-    for (uint32_t at = 0; at < log->n;) {
-        uint32_t n = 1;
-        while (at + n < log->n && together(&log->rows[at], &log->rows[at + n])) {
-            n++;
-        }
-        add_line(table, t, log, at, n);
-        at += n;
-    }
-    table_end(&table);
-}
-
-static void say_extent(const struct topology *t, struct proc_id node, const struct log *log)
-{
-    char snapshot[WORDS_LEN] = "no snapshot was taken yet";
-    if (log->page->snapshot > 0) {
-        snprintf(snapshot, sizeof snapshot, "the snapshot holds all up to %llu",
-                 (unsigned long long)log->page->snapshot);
-    }
-    outcome_progress("the log of %s: %llu to %llu, committed up to %llu, applied up to %llu; %s",
-                     topology_name(t, node), (unsigned long long)log->page->first,
-                     (unsigned long long)log->page->last_index,
-                     (unsigned long long)log->page->commit, (unsigned long long)log->page->applied,
-                     snapshot);
-}
-
 /* A node that is up; NULL: as look_node has it. */
 static struct proc_id find_node(const struct view *s, const char *word_or_null)
 {
@@ -305,25 +111,50 @@ static void need_up(const struct view *s, struct proc_id id)
 {
     enum scene_state state = s->scene.procs[id.v - 1].state;
     if (state != SCENE_UP) {
-        exit(outcome_error(OUTCOME_UNREACHABLE, "rehome status", "%s is %s",
-                           topology_name(&s->cluster.topology, id), scene_state_word(state)));
+        const char *name = topology_name(&s->cluster.topology, id);
+        char start[2 * NAME_LEN];
+        snprintf(start, sizeof start, "rehome start %s", name);
+        exit(outcome_error(OUTCOME_UNREACHABLE, start, "%s is %s", name, scene_state_word(state)));
     }
 }
 
-static int show_log(const struct view *s, const char *word_or_null, bool json)
+static int show_log(const struct view *s, const struct options *o)
+{
+    const struct proc_id node = find_node(s, o->args[1]);
+    need_up(s, node);
+    raft_log_show(s, node, tail_n,
+                  device != NULL ? look_find_device(&s->cluster.topology, device)
+                                 : (struct device_id){0},
+                  o->json);
+    return OUTCOME_DONE;
+}
+
+static int snapshot(struct view *s, const struct options *o)
 {
     const struct topology *t = &s->cluster.topology;
-    struct proc_id node = find_node(s, word_or_null);
-    struct log log = {0};
+    const struct proc_id node = find_node(s, o->args[1]);
+    const struct msg m = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_SNAPSHOT};
+    const int64_t until_us = tick_now_us() + (int64_t)ORDER_MS * 1000 * patience_of(t);
+    const uint64_t *has = &s->scene.procs[node.v - 1].node.snapshot;
+    struct msg_op_done done = {0};
     need_up(s, node);
-    read_log(s, node, &log);
-    if (json) {
-        table_json(log_json(t, &log, node));
-    } else {
-        log_table(t, &log);
-        say_extent(t, node, &log);
+    outcome_need(operator_order(s->desk, node, &m, ORDER_MS, &done));
+    while (!o->no_wait && *has < done.value) {
+        if (tick_now_us() > until_us) {
+            return outcome_error(OUTCOME_TIMEOUT, "rehome logs NODE",
+                                 "%s has not stored the snapshot in time", topology_name(t, node));
+        }
+        tick_sleep_ms(POLL_MS);
+        survey_take(s->desk, &s->cluster, NOTICE_MS, &s->scene);
     }
-    free(log.rows);
+    const uint64_t index = o->no_wait ? done.value : *has;
+    if (o->json) {
+        table_json(json_pack("{s:i, s:s, s:I}", "schema", 1, "node", topology_name(t, node),
+                             "snapshot", (json_int_t)index));
+    } else if (!o->quiet) {
+        printf("%s %s a snapshot of the state at entry %llu.\n", topology_name(t, node),
+               o->no_wait ? "takes" : "has", (unsigned long long)index);
+    }
     return OUTCOME_DONE;
 }
 
@@ -344,9 +175,14 @@ static int transfer(const struct view *s, const struct options *o)
                              topology_name(t, to));
     }
     need_up(s, to);
+    if (members_of(s->scene.members, to) != MEMBERSHIP_VOTER) {
+        return outcome_error(OUTCOME_NO, "rehome raft members",
+                             "%s is a %s, and only a voter can lead", topology_name(t, to),
+                             membership_text(members_of(s->scene.members, to)));
+    }
     const struct msg m = {.kind = MSG_OP_TRANSFER, .op_transfer.to = to};
     outcome_need(o->no_wait ? operator_tell(s->desk, leader, &m, NOTICE_MS, NULL)
-                            : operator_order(s->desk, leader, &m, TRANSFER_MS, &done));
+                            : operator_order(s->desk, leader, &m, ORDER_MS, &done));
     if (o->json) {
         table_json(json_pack("{s:i, s:s, s:s, s:I}", "schema", 1, "leader", topology_name(t, to),
                              "before", topology_name(t, leader), "term", (json_int_t)done.value));
@@ -359,60 +195,145 @@ static int transfer(const struct view *s, const struct options *o)
     return OUTCOME_DONE;
 }
 
-static int members(const struct view *s, const char *action, const char *word)
+/* The action that leads from one membership to another. */
+static const char *action_for(enum membership from, enum membership to)
+{
+    return to == MEMBERSHIP_SPARE     ? "remove"
+           : from == MEMBERSHIP_SPARE ? "add"
+           : to == MEMBERSHIP_VOTER   ? "promote"
+                                      : "demote";
+}
+
+static void need_change(const struct view *s, const struct membership_change *change)
+{
+    const char *name = topology_name(&s->cluster.topology, change->node);
+    const enum membership is = members_of(s->scene.members, change->node);
+    char add[2 * NAME_LEN];
+    if (is == change->wanted) {
+        exit(outcome_error(OUTCOME_EXISTS, "rehome raft members", "%s is a %s already", name,
+                           membership_text(is)));
+    }
+    if (is == MEMBERSHIP_SPARE && action != ADD) {
+        snprintf(add, sizeof add, "rehome raft add %s", name);
+        exit(outcome_error(OUTCOME_NO, add, "%s is a spare, not a member", name));
+    }
+    if (s->scene.nodes_up * 2 <= s->scene.nodes) {
+        exit(outcome_error(OUTCOME_UNREACHABLE, "rehome status",
+                           "the members cannot change without a majority: %u of %u voters are up",
+                           s->scene.nodes_up, s->scene.nodes));
+    }
+    if (change->wanted > is) {
+        need_up(s, change->node);
+    }
+}
+
+static int change_members(struct view *s, const struct options *o)
 {
     const struct topology *t = &s->cluster.topology;
-    bool there = proc_id_some(topology_proc_named(t, word));
-    if (strcmp(action, "remove") == 0 && !there) {
-        return target_known(word, t);
+    if (action == ADD && target_nearest(o->args[1], t).distance != 0) {
+        return outcome_error(OUTCOME_CONFIG, "rehome raft members",
+                             "cannot add %s: the topology has no such node. A node that is to join "
+                             "later stands there with `member: false`",
+                             o->args[1]);
     }
-    return outcome_error(
-        OUTCOME_CONFIG, "change the nodes of a topology file, and: rehome up --topology FILE",
-        "cannot %s %s: the members of a cluster are the nodes of its topology, which "
-        "every process holds; they do not change while it runs",
-        action, word);
+    const struct membership_change change = {.node = find_node(s, o->args[1]),
+                                             .wanted = action == REMOVE   ? MEMBERSHIP_SPARE
+                                                       : action == DEMOTE ? MEMBERSHIP_STANDBY
+                                                                          : MEMBERSHIP_VOTER,
+                                             .or_standby = action == ADD,
+                                             .no_wait = o->no_wait,
+                                             .tell = !o->quiet && !o->json};
+    const char *name = topology_name(t, change.node);
+    const enum membership was = members_of(s->scene.members, change.node);
+    need_change(s, &change);
+    tick_catch_interrupts();
+    outcome_need(membership_change(s->desk, &s->cluster, &change, &s->scene));
+    const enum membership is = members_of(s->scene.members, change.node);
+    char undo[2 * NAME_LEN];
+    snprintf(undo, sizeof undo, "rehome raft %s %s",
+             action_for(is, is == was ? MEMBERSHIP_SPARE : was), name);
+    if (o->json) {
+        table_json(json_pack("{s:i, s:s, s:s, s:s, s:i}", "schema", 1, "node", name, "member",
+                             membership_text(is), "before", membership_text(was), "voters",
+                             (int)s->scene.nodes));
+    } else if (!o->quiet) {
+        outcome_done(undo, "%s is a %s. A majority is %u of %u voters%s.", name,
+                     membership_text(is), s->scene.nodes / 2 + 1, s->scene.nodes,
+                     s->scene.nodes == 2 ? ": neither may fail" : "");
+    }
+    return OUTCOME_DONE;
 }
 
 static void check_words(const struct options *o)
 {
-    if (o->args_n == 0 && tail != NULL) {
-        exit(outcome_error(OUTCOME_USAGE, "rehome raft log --tail 20", "--tail is about the log"));
+    action = o->args_n > 0 ? (enum action)options_choice("action", o->args[0], ACTIONS) : MEMBERS;
+    if (action == MEMBERS && tail != NULL) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome raft log --tail 20",
+                           "--tail is about the log or the trace"));
     }
-    (void)options_choice("action", o->args[0], "log|transfer|add|remove");
-    if (o->args_n > 0 && o->run != NULL) {
+    if (action != LOG && device != NULL) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome raft log --device 1003",
+                           "--device is about the log"));
+    }
+    if (action != MEMBERS && action != TRACE && o->run != NULL) {
         exit(outcome_error(OUTCOME_USAGE, "rehome events --run R --kind owner_changed",
                            "a record does not hold the log; what it led to are its events"));
     }
-    tail_n = tail != NULL ? options_number("--tail", tail, 1, TAIL_MAX) : tail_n;
+    if (action >= TRANSFER && o->args[1] == NULL) {
+        exit(
+            outcome_error(OUTCOME_USAGE, "rehome raft", "%s takes the name of a node", o->args[0]));
+    }
+    tail_n = tail != NULL
+                 ? options_number("--tail", tail, 1, action == LOG ? RAFT_LOG_TAIL_MAX : INT32_MAX)
+             : action == LOG ? LOG_TAIL
+                             : TRACE_TAIL;
 }
 
 const struct options_spec command_raft_spec = {
-    .examples = "rehome raft\nrehome raft log sub2 --tail 50\nrehome raft transfer sub2",
-    .args_doc = "[log [NODE] | transfer NODE | add NODE | remove NODE]",
-    .doc = "What each node is to Raft (exit 69 if there is no leader); what stands in the log "
-           "of a node (default: the leader's), with all devices by --json; who leads. A role "
-           "is as good as a name.",
-    .rows = {{"tail", 'n', "N", "the last N entries of the log (default: 20)", NULL, &tail},
+    .examples = "rehome raft\nrehome raft log --device 1003\nrehome raft trace\nrehome raft "
+                "transfer sub2\nrehome raft remove leader",
+    .args_doc = "[members | log|trace|snapshot [NODE] |\n"
+                "               transfer|add|remove|promote|demote NODE]",
+    .doc = "What each node is to Raft (exit 69 if there is no leader). `members` shows who votes "
+           "and how each follower is served, `log` the entries of a node (default: the leader), "
+           "and `trace` who asked whom for a vote, and the answer. `snapshot` compacts the log of "
+           "a node, and `transfer` lets another node lead. `add` makes a spare a member, and "
+           "`remove` undoes that; `demote` takes a member's vote away, and `promote` gives it "
+           "back. A role is as good as a name.",
+    .rows = {{"tail", 'n', "N",
+              "the last N entries of the log (default: 20), or lines of the trace (100)", NULL,
+              &tail},
+             {"device", 0, "DEVICE", "only the entries that name this device or number", NULL,
+              &device},
              OPTIONS_RUN},
     .args_max = 2,
     .check = check_words};
 
 int command_raft(const struct options *o, struct view *s)
 {
-    const char *action = o->args[0], *target = o->args[1];
-    if (action == NULL) {
+    switch (action) {
+    case MEMBERS:
         if (o->json) {
             table_json(look_sign(s, raft_list_json(s)));
         } else {
-            raft_table(s);
+            (o->args_n > 0 ? members_table : raft_table)(s);
         }
         return proc_id_some(s->scene.leader) ? OUTCOME_DONE : OUTCOME_UNREACHABLE;
+    case LOG:
+        return show_log(s, o);
+    case TRACE:
+        raft_trace_show(s, o->args[1] != NULL ? find_node(s, o->args[1]) : (struct proc_id){0},
+                        tail_n, o->json);
+        return OUTCOME_DONE;
+    case SNAPSHOT:
+        return snapshot(s, o);
+    case TRANSFER:
+        return transfer(s, o);
+    case ADD:
+    case REMOVE:
+    case PROMOTE:
+    case DEMOTE:
+        return change_members(s, o);
     }
-    if (strcmp(action, "log") == 0) {
-        return show_log(s, target, o->json);
-    }
-    if (target == NULL) {
-        return outcome_error(OUTCOME_USAGE, "rehome raft", "%s takes the name of a node", action);
-    }
-    return strcmp(action, "transfer") == 0 ? transfer(s, o) : members(s, action, target);
+    UNREACHABLE("every action is listed");
 }

@@ -26,6 +26,16 @@ static const struct fault *fault_at(const struct faults *f, const char *target)
     return NULL;
 }
 
+static const char *none_of(const struct topology *t, enum proc_kind kind)
+{
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        if (t->procs[i].kind == kind) {
+            return "";
+        }
+    }
+    return "  none";
+}
+
 static long long seconds_since(const struct view *s, int64_t at_us)
 {
     return (long long)(s->scene.at_us - at_us) / 1000000;
@@ -40,6 +50,8 @@ static void message_cell(struct table *table, const struct view *s, const struct
         table_cell(table, "%s%s%s %lld s ago", faults_service(f),
                    f->service != SERVICE_NONE ? " " : "", fault_row(f->kind)->done,
                    seconds_since(s, f->at_us));
+    } else if (raft_show_membership(&s->scene, p) == MEMBERSHIP_SPARE) {
+        table_cell(table, "a spare");
     } else if (p->state != SCENE_UP) {
         table_cell(table, "%s", "");
     } else {
@@ -63,7 +75,7 @@ static void nodes_table(const struct view *s, const struct scene_homes *homes,
     struct table *table = table_new(columns);
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &s->scene.procs[i];
-        bool up = p->state == SCENE_UP;
+        bool up = p->state == SCENE_UP && raft_show_membership(&s->scene, p) != MEMBERSHIP_SPARE;
         if (t->procs[i].kind != PROC_NODE) {
             continue;
         }
@@ -129,7 +141,7 @@ static void headline(const struct view *s, const struct faults *faults, bool hea
 static void gateway_line(const struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
-    printf("PG   ");
+    printf("PG   %s", none_of(t, PROC_PG));
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &s->scene.procs[i];
         if (t->procs[i].kind == PROC_PG) {
@@ -147,7 +159,7 @@ static void gateway_line(const struct view *s)
 static void controller_line(const struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
-    printf("ICM  ");
+    printf("ICM  %s", none_of(t, PROC_ICM));
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &s->scene.procs[i];
         if (t->procs[i].kind == PROC_ICM && p->state == SCENE_UP) {

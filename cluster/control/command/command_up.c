@@ -105,7 +105,8 @@ static const char *worth_killing(const struct topology *t)
     const char *name = t->procs[0].name;
     for (uint32_t i = t->procs_n; i-- > 0;) {
         const struct topology_proc *p = &t->procs[i];
-        name = p->kind == PROC_NODE && p->callmanager && !p->publisher ? p->name : name;
+        name =
+            p->kind == PROC_NODE && p->callmanager && !p->publisher && !p->spare ? p->name : name;
     }
     return name;
 }

@@ -4,6 +4,7 @@
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
 #include "node/base/err.h"
+#include "node/base/members.h"
 
 #include <stdio.h>
 
@@ -23,6 +24,8 @@ enum form {
     KEY_WORD,
     LEG_WORD,
     MDS_WORD,
+    NODES,
+    PROGRESS_WORD,
     RAFT_WORD,
     ROUTE_WORD
 };
@@ -43,6 +46,12 @@ static const struct naming {
     [EVENT_RAFT_STATE] = {{"state", "term"}, {RAFT_WORD, NUMBER}},
     [EVENT_RAFT_SERVING] = {{"applied", "term"}, {NUMBER, NUMBER}},
     [EVENT_RAFT_SNAPSHOT] = {{"index", NULL}, {NUMBER, NUMBER}},
+    [EVENT_RAFT_ASK] = {{"last_index", "term"}, {NUMBER, NUMBER}},
+    [EVENT_RAFT_VOTE] = {{NULL, "term"}, {IN_TEXT, NUMBER}},
+    [EVENT_RAFT_PROGRESS] = {{"served", "unconfirmed"}, {PROGRESS_WORD, NUMBER}},
+    [EVENT_RAFT_CAUGHT_UP] = {{"entries", "took"}, {NUMBER, TIME}},
+    [EVENT_RAFT_TRUNCATED] = {{"index", "entries"}, {NUMBER, NUMBER}},
+    [EVENT_RAFT_MEMBERS] = {{"voters", "standbys"}, {NODES, NODES}},
     [EVENT_STATE_HASH] = {{"index", "hash"}, {NUMBER, HEX}},
     [EVENT_NODE_DOWN] = {{"incarnation", NULL}, {NUMBER, NUMBER}},
     [EVENT_REGISTER_SENT] = {{"counter", NULL}, {NUMBER, NUMBER}},
@@ -90,6 +99,7 @@ static const char *word_of(const struct topology *t, enum form form, int64_t v,
     case TIME:
     case HEX:
     case IN_TEXT:
+    case NODES:
         return "?";
     case DEVICE:
         return v > 0 && v <= DEVICES_MAX &&
@@ -108,6 +118,8 @@ static const char *word_of(const struct topology *t, enum form form, int64_t v,
         return leg_text((enum leg)u);
     case MDS_WORD:
         return mds_state_text((enum mds_state)u);
+    case PROGRESS_WORD:
+        return progress_text((enum progress)u);
     case RAFT_WORD:
         return raft_standing_text((enum raft_standing)u);
     case ROUTE_WORD:
@@ -129,6 +141,9 @@ static void say_value(char *text, size_t size, const struct topology *t, const s
         text_add(text, size, " %s=%s", name, word);
     } else if (v == 0 || n->form[which] == IN_TEXT) {
         return;
+    } else if (n->form[which] == NODES) {
+        char names[MEMBERS_NAMES_LEN];
+        text_add(text, size, " %s=%s", name, members_names(t, (uint64_t)v, names));
     } else if (n->form[which] == TIME) {
         text_add(text, size, " %s_ms=%lld", name, (long long)v / 1000);
     } else if (n->form[which] == HEX) {
@@ -191,7 +206,7 @@ bool event_text_matters(const struct topology *t, const struct event *e)
         [EVENT_CTI_GAP] = true,       [EVENT_PG_ACTIVE] = true,      [EVENT_PG_STANDBY] = true,
         [EVENT_PG_GRANTED] = true,    [EVENT_PG_REFUSED] = true,     [EVENT_MDS_STATE] = true,
         [EVENT_RECOVERED] = true,     [EVENT_CONFIG_WRITTEN] = true, [EVENT_WRITE_REFUSED] = true,
-        [EVENT_LOOP_LATE] = true,     [EVENT_MEDIA_DROPPED] = true};
+        [EVENT_LOOP_LATE] = true,     [EVENT_MEDIA_DROPPED] = true,  [EVENT_RAFT_MEMBERS] = true};
     if (e->kind == EVENT_LINK_DOWN) {
         return topology_proc_of(t, e->peer) != NULL; /* not the comings and goings of commands */
     }

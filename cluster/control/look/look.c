@@ -10,6 +10,7 @@
 #include "node/runtime/spine.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define SURVEY_WAIT_MS 1000
 
@@ -208,4 +209,29 @@ const char *look_moment(const struct view *s, char *ret, size_t size)
                  (double)llabs(after) / 1e6);
     }
     return ret;
+}
+
+struct device_id look_find_device(const struct topology *t, const char *word)
+{
+    struct nearest near = nearest_to(word);
+    char best[NAME_LEN];
+    struct device_id id = topology_device_named(t, word);
+    if (!device_id_some(id)) {
+        id = topology_number(t, word);
+    }
+    if (device_id_some(id)) {
+        return id;
+    }
+    for (uint32_t i = 1; i <= topology_devices(t); i++) {
+        struct device_info info;
+        if (topology_device(t, (struct device_id){i}, &info)) {
+            bool by_name = strncmp(word, "SEP", 3) == 0 || info.number[0] == '\0';
+            nearest_offer(&near, by_name ? info.name : info.number);
+        }
+        if (near.best == info.name || near.best == info.number) {
+            snprintf(best, sizeof best, "%s", near.best);
+            near.best = best;
+        }
+    }
+    exit(outcome_no_such("device", &near));
 }

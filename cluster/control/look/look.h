@@ -38,6 +38,8 @@ void look_close(struct view *s);
 MUST_CHECK int look_node(const struct view *s, const char *word_or_null, struct proc_id *ret);
 /* A device; where there is no such one, only a name: `none`. */
 struct device_info look_device(const struct topology *t, struct device_id id, const char *none);
+/* By name or number; else the command ends, and offers the nearest one. */
+struct device_id look_find_device(const struct topology *t, const char *word);
 /* As survey_devices, survey_homes. */
 MUST_CHECK enum err look_devices(struct view *s, struct proc_id node, bool linearizable,
                                  struct msg_op_device **ret_rows, uint32_t *ret_n,

@@ -75,7 +75,9 @@ static void nodes(const struct picture *p, struct frame *f)
         frame_put(f, FRAME_BOLD, "%-8s ", t->procs[i].name);
         condition(&t->procs[i], sp, f);
         frame_tab(f, 18);
-        if (sp->state == SCENE_UP) {
+        if (scene_spare(&p->scene, t, (struct proc_id){(uint16_t)(i + 1)})) {
+            frame_put(f, FRAME_DIM, "spare");
+        } else if (sp->state == SCENE_UP) {
             frame_put(f, leads ? FRAME_GOOD : FRAME_PLAIN, "%-11s",
                       raft_standing_text((enum raft_standing)sp->node.raft));
             frame_put(f, FRAME_PLAIN, " %5llu %7llu", (unsigned long long)sp->node.term,

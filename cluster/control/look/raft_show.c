@@ -8,9 +8,31 @@ const char *raft_show_word(const struct scene_proc *p)
                                 : "unavailable";
 }
 
+static struct proc_id id_of(const struct scene *s, const struct scene_proc *p)
+{
+    return (struct proc_id){(uint16_t)(p - s->procs + 1)};
+}
+
+enum membership raft_show_membership(const struct scene *s, const struct scene_proc *p)
+{
+    return members_of(s->members, id_of(s, p));
+}
+
+const struct msg_op_follower *raft_show_served(const struct scene *s, const struct scene_proc *p)
+{
+    const struct msg_op_node_status *leader =
+        proc_id_some(s->leader) ? &s->procs[s->leader.v - 1].node : NULL;
+    for (uint32_t i = 0; leader != NULL && i < leader->followers_n; i++) {
+        if (proc_id_eq(leader->followers[i].node, id_of(s, p))) {
+            return &leader->followers[i];
+        }
+    }
+    return NULL;
+}
+
 uint64_t raft_show_trails(const struct scene *s, const struct scene_proc *p)
 {
-    return scene_trails(s, (struct proc_id){(uint16_t)(p - s->procs + 1)});
+    return scene_trails(s, id_of(s, p));
 }
 
 const char *raft_show_hash(const struct scene *s, const struct scene_proc *p,
@@ -26,9 +48,13 @@ const char *raft_show_hash(const struct scene *s, const struct scene_proc *p,
 json_t *raft_show_json(const struct scene *s, const struct scene_proc *p)
 {
     char hash[RAFT_SHOW_HASH_LEN];
-    return json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:s?, s:b}", "state", raft_show_word(p),
-                     "term", (json_int_t)p->node.term, "commit", (json_int_t)p->node.commit,
-                     "applied", (json_int_t)p->node.applied, "trails",
+    const struct msg_op_follower *f = raft_show_served(s, p);
+    return json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:s?, s:b, s:s, s:s?, s:o?}", "state",
+                     raft_show_word(p), "term", (json_int_t)p->node.term, "commit",
+                     (json_int_t)p->node.commit, "applied", (json_int_t)p->node.applied, "trails",
                      (json_int_t)raft_show_trails(s, p), "snapshot", (json_int_t)p->node.snapshot,
-                     "hash", raft_show_hash(s, p, hash), "lease", p->node.lease ? 1 : 0);
+                     "hash", raft_show_hash(s, p, hash), "lease", p->node.lease ? 1 : 0, "member",
+                     membership_text(raft_show_membership(s, p)), "served",
+                     f != NULL ? progress_text((enum progress)f->progress) : NULL, "match",
+                     f != NULL ? json_integer((json_int_t)f->match) : NULL);
 }

@@ -15,5 +15,8 @@ const char *raft_show_hash(const struct scene *s, const struct scene_proc *p,
                            char ret_hash[RAFT_SHOW_HASH_LEN]);
 /* The contract's `raft` of a node. */
 json_t *raft_show_json(const struct scene *s, const struct scene_proc *p);
+enum membership raft_show_membership(const struct scene *s, const struct scene_proc *p);
+/* What the leader knows of it as a follower; NULL: nothing. */
+const struct msg_op_follower *raft_show_served(const struct scene *s, const struct scene_proc *p);
 
 #endif

@@ -3,11 +3,11 @@
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/terminal/memory.h"
+#include "node/base/members.h"
 #include "node/base/rand.h"
 
 #include <string.h>
 
-#define VOTERS_MAX     5
 #define ONE_OF(d, ...) one_of(d, (const char *const[]){__VA_ARGS__, NULL})
 
 /* All but the faults. */
@@ -33,7 +33,7 @@ struct lane {
 struct draw {
     const struct topology *topology;
     struct rand_state rand;
-    struct lane lanes[VOTERS_MAX + 2];
+    struct lane lanes[MEMBERS_VOTERS_MAX + 2];
     uint32_t lanes_n;
     uint32_t deck; /* the kinds that were not dealt yet */
 };
@@ -49,8 +49,7 @@ static uint32_t count(const struct topology *t, enum proc_kind kind)
 
 static void make_lanes(struct draw *d, bool lose_quorum)
 {
-    const uint32_t nodes = count(d->topology, PROC_NODE),
-                   voters = nodes < VOTERS_MAX ? nodes : VOTERS_MAX;
+    const uint32_t voters = members_count(members_first(d->topology).voters);
     while (d->lanes_n < (lose_quorum ? voters : (voters - 1) / 2)) {
         d->lanes[d->lanes_n++].of = PROC_NODE;
     }
@@ -64,10 +63,8 @@ static void make_lanes(struct draw *d, bool lose_quorum)
 
 static bool fits(const struct draw *d, enum fault_kind kind, enum proc_kind of)
 {
-    return kind == FAULT_PRIVATE
-               ? of != PROC_NODE && count(d->topology, of) > 1
-               : of == PROC_NODE ||
-                     (kind != FAULT_ROT && fault_row(kind)->meets != FAULT_MEETS_SERVICE);
+    return kind == FAULT_PRIVATE ? of != PROC_NODE && count(d->topology, of) > 1
+                                 : of == PROC_NODE || !fault_needs_node(kind);
 }
 
 uint32_t chaos_draw_kinds(const struct topology *t, bool lose_quorum)
@@ -88,7 +85,8 @@ static enum fault_kind deal(struct draw *d, uint32_t kinds)
     enum fault_kind kind = FAULT_NONE;
     d->deck = d->deck != 0 ? d->deck : kinds;
     while ((d->deck & CHAOS_DRAW_KIND(kind)) == 0) {
-        kind = (enum fault_kind)rand_below(&d->rand, FAULT_COUNT);
+        kind = (enum fault_kind)rand_below(
+            &d->rand, kinds < CHAOS_DRAW_KIND(FAULT_REMOVE) ? FAULT_REMOVE : FAULT_COUNT);
     }
     d->deck &= ~CHAOS_DRAW_KIND(kind);
     return kind;

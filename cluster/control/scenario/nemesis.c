@@ -9,9 +9,8 @@
 
 #include <string.h>
 
-#define POLL_MS    20
-#define AGAIN_US   250000 /* so often a fault that waits is tried, and a write is made */
-#define VOTERS_MAX 5      /* the first nodes of a topology */
+#define POLL_MS  20
+#define AGAIN_US 250000 /* so often a fault that waits is tried, and a write is made */
 
 struct nemesis {
     struct scenario_step_stage *st;
@@ -50,16 +49,16 @@ static uint64_t silenced_by(const struct scenario_fault *f, uint64_t voters)
 static bool keeps_quorum(const struct scenario_step_stage *st, const struct scenario_fault *f)
 {
     const struct topology *t = &st->cluster->topology;
-    uint64_t voters = 0, well = 0;
-    for (uint16_t v = 1; v <= t->procs_n && __builtin_popcountll(voters) < VOTERS_MAX; v++) {
-        voters |= (uint64_t)(t->procs[v - 1].kind == PROC_NODE) << v;
+    const uint64_t voters = st->scene->members.voters;
+    uint64_t well = 0;
+    for (uint16_t v = 1; v <= t->procs_n; v++) {
         well |= (uint64_t)st->scene->procs[v - 1].node.lease << v;
     }
     for (uint32_t i = 0; i < st->faults_n; i++) {
         well &= ~silenced_by(&st->faults[i], voters);
     }
     const uint64_t lost = silenced_by(f, voters);
-    return lost == 0 || 2 * __builtin_popcountll(well & ~lost) > __builtin_popcountll(voters);
+    return lost == 0 || members_majority(st->scene->members, well & ~lost);
 }
 
 /* NULL: nothing. */
@@ -69,6 +68,12 @@ static const char *hindrance(const struct scenario_step_stage *st, const struct 
         if ((core_of(&st->faults[i]) & core_of(f)) != 0) {
             return "has another fault";
         }
+    }
+    if (fault_row(f->how)->meets == FAULT_MEETS_MEMBERS &&
+        (scene_spare(st->scene, &st->cluster->topology, f->target) ||
+         members_lack(&st->cluster->topology,
+                      members_with(st->scene->members, f->target, MEMBERSHIP_SPARE)) != NULL)) {
+        return "is not a member that the site can do without";
     }
     return st->faults_n == SCENARIO_FAULTS_MAX ? "would be one fault too many at a time"
            : !st->scenario->lose_quorum && !keeps_quorum(st, f) ? "is needed for the quorum"

@@ -82,6 +82,9 @@ enum scenario_field {
     X(REFUSED, refused, SCENARIO_FIELD_WRITE, 0,                                                   \
       "wait until every living node refuses a `write` of config or forward")                       \
     X(LEAD, lead, SCENARIO_FIELD_TARGET, 0, "let `target` lead the registry")                      \
+    X(ENTRIES, entries, SCENARIO_FIELD_COUNT, 0,                                                   \
+      "write until the log of Raft is `count` entries longer")                                     \
+    X(SNAPSHOT, snapshot, 0, 0, "let every living member take a snapshot")                         \
     X(RESTART, restart, 0, 0,                                                                      \
       "break every node, PG side and controller side, one after the other; each is back, and all " \
       "is served, before the next one goes")                                                       \

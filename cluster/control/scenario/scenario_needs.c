@@ -1,5 +1,7 @@
 #include "cluster/control/scenario/scenario_needs.h"
 
+#include "node/base/members.h"
+
 #include <string.h>
 
 /* Some phones have so many servers to go to. */
@@ -130,11 +132,22 @@ static bool needs_controller_pair(const struct topology *t)
 
 static uint32_t nodes(const struct topology *t)
 {
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < t->procs_n; i++) {
-        n += t->procs[i].kind == PROC_NODE ? 1 : 0;
-    }
-    return n;
+    return members_count(members_first(t).voters);
+}
+
+static bool needs_three_voters(const struct topology *t)
+{
+    return nodes(t) == 3;
+}
+
+static bool needs_long_log(const struct topology *t)
+{
+    return t->raft.snapshot_every >= 2 * TOPOLOGY_SNAPSHOT_EVERY;
+}
+
+static bool needs_short_log(const struct topology *t)
+{
+    return t->raft.snapshot_keeps <= TOPOLOGY_SNAPSHOT_KEEPS;
 }
 
 static bool needs_majority(const struct topology *t)

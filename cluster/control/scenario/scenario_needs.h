@@ -29,7 +29,13 @@
     X(majority, needs_majority, "without one of the servers the others are a majority",          \
       "without one of the servers the others are no majority, and accept nothing new")           \
     X(two_are_many, needs_two_are_many, "without two of the servers the others are no majority", \
-      "without two of the servers the others are still a majority")
+      "without two of the servers the others are still a majority")                              \
+    X(three_voters, needs_three_voters, "three nodes vote",                                      \
+      "the site does not have exactly three voters")                                             \
+    X(long_log, needs_long_log, "2,048 entries or more lie between two snapshots",               \
+      "a snapshot would come first: raft.snapshot_every is below 2048")                          \
+    X(short_log, needs_short_log, "a snapshot leaves at most 64 entries in the log",             \
+      "the log stays long: raft.snapshot_keeps is above 64")
 
 struct scenario_need {
     const char *word;

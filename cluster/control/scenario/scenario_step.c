@@ -37,6 +37,11 @@ __attribute__((format(printf, 2, 3))) static bool missing(struct scenario_step_s
     return false;
 }
 
+static bool is_member(const struct scenario_step_stage *st, uint32_t i)
+{
+    return members_of(st->scene->members, (struct proc_id){(uint16_t)(i + 1)}) != MEMBERSHIP_SPARE;
+}
+
 static bool homes_of(struct scenario_step_stage *st, struct scene_homes *ret)
 {
     enum err err = survey_homes(st->desk, st->cluster, st->scene, ret);
@@ -114,8 +119,8 @@ static bool nodes_serve(struct scenario_step_stage *st)
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         const struct topology_proc *p = &t->procs[v - 1];
         struct proc_id id = {v};
-        if (p->kind == PROC_NODE && p->callmanager && !scenario_break_met(st, id) &&
-            !scene_serves(st->scene, t, id)) {
+        if (p->kind == PROC_NODE && p->callmanager && is_member(st, v - 1u) &&
+            !scenario_break_met(st, id) && !scene_serves(st->scene, t, id)) {
             return missing(st, "%s does not serve yet", p->name);
         }
     }
@@ -254,11 +259,11 @@ static uint64_t routed_by(const struct scenario_step_stage *st)
 static bool has_routed(struct scenario_step_stage *st)
 {
     uint64_t routed = routed_by(st);
-    if (!st->counted || routed < st->routed) {
+    if (!st->counted || routed < st->before) {
         st->counted = true;
-        st->routed = routed;
+        st->before = routed;
     }
-    return routed > st->routed || missing(st, "no call was routed since");
+    return routed > st->before || missing(st, "no call was routed since");
 }
 
 static bool nothing_preserved(struct scenario_step_stage *st)
@@ -279,7 +284,7 @@ static bool is_settled(struct scenario_step_stage *st)
     uint64_t hash = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct msg_op_node_status *n = &st->scene->procs[i].node;
-        if (t->procs[i].kind != PROC_NODE) {
+        if (!is_member(st, i)) {
             continue;
         }
         if (n->applied == 0 || (first != NULL && n->hash != hash)) {
@@ -315,12 +320,27 @@ static bool is_quorate(struct scenario_step_stage *st, bool quorate)
     const struct topology *t = &st->cluster->topology;
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &st->scene->procs[i];
-        if (t->procs[i].kind == PROC_NODE && p->state == SCENE_UP && p->node.lease != quorate) {
+        if (is_member(st, i) && p->state == SCENE_UP && p->node.lease != quorate) {
             return missing(st, "%s %s", t->procs[i].name, quorate ? "has no lease" : "has a lease");
         }
     }
     return proc_id_some(st->scene->leader) == quorate ||
            missing(st, "there is %s leader", quorate ? "no" : "a");
+}
+
+/* The steps about the log count from what was committed when they began. */
+static bool log_is_ready(struct scenario_step_stage *st, const struct scenario_step *step)
+{
+    if (!proc_id_some(st->scene->leader)) {
+        return missing(st, "there is no leader");
+    }
+    st->before = st->counted ? st->before : st->scene->commit;
+    st->counted = true;
+    return step->step == SCENARIO_ENTRIES
+               ? scenario_write_until(st->desk, st->scene, st->before + step->count) ||
+                     missing(st, "the log is not long enough yet")
+               : scenario_write_snapshots(st->desk, st->scene, st->before) ||
+                     missing(st, "a node has no snapshot yet");
 }
 
 /* Who is unplugged lives, and answers whoever runs the scenario; the cluster has lost it. */
@@ -360,6 +380,9 @@ static bool is_there(struct scenario_step_stage *st, const struct scenario_step 
     case SCENARIO_REFUSED:
         return scenario_write_is(st->desk, &st->cluster->topology, st->scene, step->write,
                                  step->step == SCENARIO_ACCEPTED, st->why);
+    case SCENARIO_ENTRIES:
+    case SCENARIO_SNAPSHOT:
+        return log_is_ready(st, step);
     case SCENARIO_PAIRED:
         return is_paired(st);
     case SCENARIO_REST:

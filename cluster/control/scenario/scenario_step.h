@@ -50,8 +50,8 @@ struct scenario_step_stage {
     uint32_t faults_n;
     struct proc_id active; /* the PG side that was active before the first of them */
     bool pg_lost;          /* one of them took it its life or its CTI Manager */
-    uint64_t routed;       /* by the controller, when a ROUTED step began */
-    bool counted;          /* `routed` is set */
+    uint64_t before;       /* calls that were routed, or entries committed, when the step began */
+    bool counted;          /* `before` is set */
     uint64_t told;         /* agents whose PG granted what a REST step told them: a bit for each */
     uint64_t hash;         /* of the state that all nodes hold, and since when; 0: they do not */
     int64_t hash_since_us;

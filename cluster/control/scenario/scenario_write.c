@@ -7,6 +7,7 @@
 
 #define ORDER_MS 3000
 #define HAND_MS  20
+#define IN_A_ROW 100 /* writes between two looks at the cluster */
 #define CONFIG   "note.rehearsal=1"
 
 /* Of user data: that the calls of the last phone go to itself, as they do. */
@@ -38,7 +39,8 @@ bool scenario_write_is(struct operator_desk *o, const struct topology *t, const 
     struct operator_ask *asks = memory_new(t->procs_n, sizeof *asks);
     uint32_t n = 0, as_it_should = 0;
     for (uint16_t v = 1; v <= t->procs_n; v++) {
-        if (is_asked(&t->procs[v - 1], &s->procs[v - 1], write, accepted)) {
+        if (!scene_spare(s, t, (struct proc_id){v}) &&
+            is_asked(&t->procs[v - 1], &s->procs[v - 1], write, accepted)) {
             asks[n].to.v = v;
             fill(&asks[n++].question, t, write);
         }
@@ -80,4 +82,30 @@ void scenario_write_one(struct operator_desk *o, const struct topology *t, uint3
     }
     (void)operator_ask_one(o, nodes[nth % n], m, HAND_MS);
     free(m);
+}
+
+bool scenario_write_until(struct operator_desk *o, const struct scene *s, uint64_t index)
+{
+    struct msg m = {0};
+    fill(&m, operator_topology(o), SCENARIO_WRITE_FORWARD);
+    for (uint64_t at = s->commit; at < index && at < s->commit + IN_A_ROW;) {
+        const struct operator_ask *ask = operator_ask_one(o, s->leader, &m, ORDER_MS);
+        at = ask->err == ERR_OK && ask->answer.op_done.reason == REASON_NONE
+                 ? ask->answer.op_done.value
+                 : index;
+    }
+    return s->commit >= index;
+}
+
+bool scenario_write_snapshots(struct operator_desk *o, const struct scene *s, uint64_t index)
+{
+    const struct msg m = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_SNAPSHOT};
+    bool all = true;
+    for (struct proc_id id = {1}; id.v <= operator_topology(o)->procs_n; id.v++) {
+        if (s->procs[id.v - 1].node.lease && s->procs[id.v - 1].node.snapshot < index) {
+            (void)operator_ask_one(o, id, &m, ORDER_MS);
+            all = false;
+        }
+    }
+    return all;
 }

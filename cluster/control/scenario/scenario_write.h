@@ -13,5 +13,9 @@ bool scenario_write_is(struct operator_desk *o, const struct topology *t, const 
                        enum scenario_write write, bool accepted, char ret_why[SCENE_WHY_LEN]);
 /* The nth of a steady flow of them, at the nodes in turn; its answer is hardly waited for. */
 void scenario_write_one(struct operator_desk *o, const struct topology *t, uint32_t nth);
+/* Whether the log is committed up to `index`; if not, write some entries at the leader. */
+bool scenario_write_until(struct operator_desk *o, const struct scene *s, uint64_t index);
+/* Whether all nodes with a lease have a snapshot that holds `index`; if not, ask for them. */
+bool scenario_write_snapshots(struct operator_desk *o, const struct scene *s, uint64_t index);
 
 #endif

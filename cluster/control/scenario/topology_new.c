@@ -13,10 +13,12 @@
 #define DIALLED        8
 #define PHONES_MAX     (DEVICES_MAX - GATEWAYS - DIALLED)
 #define CHANNELS_LEAST 60
+#define CHANNELS_MOST  1000
 
 /* Calls of this laboratory are short, so that a minute shows many: an agent has one every 12 s. */
 #define CALLS_PER_AGENT_M 80 /* a second, in thousandths */
 #define CALLS_PER_PHONE_M 12
+#define CALLS_MOST_M      180000 /* of each kind: one fleet carries the media of 2,048 calls */
 
 static const char *const skills[] = {"sales", "service", "billing", "support"};
 #define SKILLS (sizeof skills / sizeof skills[0])
@@ -237,6 +239,7 @@ static void write_devices(const struct site *s, FILE *f)
 {
     uint32_t channels =
         s->agents / GATEWAYS > CHANNELS_LEAST ? s->agents / GATEWAYS : CHANNELS_LEAST;
+    channels = channels < CHANNELS_MOST ? channels : CHANNELS_MOST;
     uint32_t first = FIRST_PHONE;
     fputs("\nphones:\n", f);
     for (uint32_t i = 0; i < homes(s) && share(s, s->phones, i) > 0; i++) {
@@ -280,6 +283,7 @@ static void write_agents(const struct site *s, FILE *f)
 
 static void write_rate(const char *key, uint32_t thousandths, FILE *f)
 {
+    thousandths = thousandths < CALLS_MOST_M ? thousandths : CALLS_MOST_M;
     fprintf(f, "  %s: %u.%03u\n", key, thousandths / 1000, thousandths % 1000);
 }
 

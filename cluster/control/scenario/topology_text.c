@@ -16,9 +16,18 @@ struct topology_text_quoted topology_text_quote(const char *name)
     return q;
 }
 
+static void begin_list(FILE *f, const char *key, uint32_t n)
+{
+    fprintf(f, "%s:%s\n", key, n == 0 ? " []" : "");
+}
+
 static void write_procs(FILE *f, const struct topology *t, const char *key, enum proc_kind kind)
 {
-    fprintf(f, "%s:\n", key);
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        n += t->procs[i].kind == kind;
+    }
+    begin_list(f, key, n);
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];
         const char side = p->side == SIDE_B ? 'B' : 'A';
@@ -26,10 +35,11 @@ static void write_procs(FILE *f, const struct topology *t, const char *key, enum
             continue;
         }
         if (kind == PROC_NODE) {
-            fprintf(f, "  - {name: %s, role: %s, host: %u, services: [%s%s%s]}\n", p->name,
+            fprintf(f, "  - {name: %s, role: %s, host: %u, services: [%s%s%s]%s}\n", p->name,
                     p->publisher ? "publisher" : "subscriber", p->host,
                     p->callmanager ? "callmanager" : "",
-                    p->callmanager && p->ctimanager ? ", " : "", p->ctimanager ? "ctimanager" : "");
+                    p->callmanager && p->ctimanager ? ", " : "", p->ctimanager ? "ctimanager" : "",
+                    p->spare ? ", member: false" : "");
         } else if (kind == PROC_PG) {
             fprintf(f, "  - {name: %s, side: %c, host: %u, pair: %u, ctimanager: %s}\n", p->name,
                     side, p->host, p->pair, topology_name(t, p->ctimanager_node));
@@ -51,14 +61,14 @@ static void write_devices(FILE *f, const struct topology *t)
         }
         fputs("]}\n", f);
     }
-    fputs("phones:\n", f);
+    begin_list(f, "phones", t->phones_n);
     for (uint32_t i = 0; i < t->phones_n; i++) {
         const struct topology_phones *p = &t->phones[i];
         fprintf(f, "  - {first: %" PRIu64 ", count: %u, group: %s, fleet: %s}\n", p->first,
                 p->count, topology_text_quote(t->groups[p->group].name).text,
                 topology_name(t, p->fleet));
     }
-    fputs("gateways:\n", f);
+    begin_list(f, "gateways", t->gateways_n);
     for (uint32_t i = 0; i < t->gateways_n; i++) {
         const struct topology_gateway *g = &t->gateways[i];
         fprintf(f, "  - {name: %s, channels: %u, group: %s, fleet: %s}\n", g->name, g->channels,
@@ -68,19 +78,19 @@ static void write_devices(FILE *f, const struct topology *t)
 
 static void write_centre(FILE *f, const struct topology *t)
 {
-    fputs("skills:\n", f);
+    begin_list(f, "skills", t->skills_n);
     for (uint32_t i = 0; i < t->skills_n; i++) {
         fprintf(f, "  - {name: %s, number: %u}\n", topology_text_quote(t->skills[i].name).text,
                 t->skills[i].number);
     }
-    fputs("dialled:\n", f);
+    begin_list(f, "dialled", t->dialled_n);
     for (uint32_t i = 0; i < t->dialled_n; i++) {
         const struct topology_dialled *d = &t->dialled[i];
         fprintf(f, "  - {number: \"%s\", group: %s, skill: %s, pair: %u}\n", d->number,
                 topology_text_quote(t->groups[d->group].name).text,
                 topology_text_quote(t->skills[d->skill].name).text, d->pair);
     }
-    fputs("agents:\n", f);
+    begin_list(f, "agents", t->agents_n);
     for (uint32_t i = 0; i < t->agents_n; i++) {
         const struct topology_agents *a = &t->agents[i];
         fprintf(f,
@@ -116,6 +126,10 @@ void topology_text_write(FILE *f, const struct topology *t)
     if (t->networks.visible_block[0] != '\0') {
         fprintf(f, "networks:\n  visible: %s.0/24\n  private: %s.0/24\n", t->networks.visible_block,
                 t->networks.private_block);
+    }
+    if (t->raft.snapshot_every != 0 || t->raft.snapshot_keeps != 0) {
+        fprintf(f, "raft:\n  snapshot_every: %u\n  snapshot_keeps: %u\n", t->raft.snapshot_every,
+                t->raft.snapshot_keeps);
     }
     struct topology_timers usual;
     if (topology_profile(t->timers.profile, &usual) == ERR_OK &&

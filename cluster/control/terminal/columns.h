@@ -23,6 +23,9 @@
     X(APPLIED, "APPLIED>", "the index up to which this node's registry took the log in")           \
     X(TRAILS, "TRAILS>", "how many entries a node is behind the leader's commit index")            \
     X(SNAPSHOT, "SNAPSHOT>", "the last index that the node's newest snapshot holds; 0: none")      \
+    X(MEMBER, "MEMBER", "the part that a node has in Raft: voter, standby or spare")               \
+    X(MATCH, "MATCH>", "the index up to which the leader knows that a follower stores its log")    \
+    X(SERVED, "SERVED", "how the leader sends its log to a follower: probe, pipeline or snapshot") \
     X(LEASE, "LEASE",                                                                              \
       "the leader's word that a node is not cut off; without it, it accepts nothing "              \
       "new")                                                                                       \

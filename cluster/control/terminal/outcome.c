@@ -105,7 +105,8 @@ enum outcome outcome_of(enum reason reason)
     }
     if (reason == REASON_NO_QUORUM || reason == REASON_ROLLED_BACK || reason == REASON_NOT_ACTIVE ||
         reason == REASON_NODE_LOST || reason == REASON_SERVICE_LOST ||
-        reason == REASON_PROVIDER_LOST || reason == REASON_NO_CONTROLLER) {
+        reason == REASON_PROVIDER_LOST || reason == REASON_NO_CONTROLLER ||
+        reason == REASON_NOT_MEMBER) {
         return OUTCOME_UNREACHABLE;
     }
     if (reason == REASON_TIMEOUT || reason == REASON_THROTTLED || reason == REASON_FULL) {

@@ -9,7 +9,9 @@ void callmanager_init(struct callmanager *cm, const struct topology *topology, s
                       const struct callmanager_raft *raft)
 {
     ASSERT(topology_proc_of(topology, self) != NULL);
-    memset(cm, 0, sizeof *cm);
+    memset(cm, 0,
+           offsetof(struct callmanager, devices) +
+               (topology_devices(topology) + 1) * sizeof cm->devices[0]);
     cm->topology = topology;
     cm->self = self;
     cm->world = world;
@@ -23,10 +25,11 @@ void callmanager_init(struct callmanager *cm, const struct topology *topology, s
 static void forget(struct callmanager *cm)
 {
     cm->local_subscribed = false;
-    memset(cm->devices, 0, sizeof cm->devices);
+    memset(cm->devices, 0, (cm->devices_n + 1) * sizeof cm->devices[0]);
     memset(cm->travellers, 0, sizeof cm->travellers);
     memset(cm->station_up, 0, sizeof cm->station_up);
     memset(cm->mesh, 0, sizeof cm->mesh);
+    cm->proposed_n = cm->line_first = cm->line_last = 0;
     cm->calls_made = 0;
     call_forget_all(cm);
     party_forget_all(cm);

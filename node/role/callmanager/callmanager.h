@@ -53,11 +53,13 @@ struct callmanager {
     uint64_t rejected;     /* messages that made no sense */
     /* device */
     uint32_t devices_n;
-    struct device devices[DEVICES_MAX + 1];
+    uint32_t travellers_n; /* beyond these none was ever used */
     struct device_traveller travellers[DEVICE_TRAVELLERS_MAX];
     bool station_up[PROCS_MAX + 1];
-    struct instant next_turn; /* of the next device that wants to register */
-    struct instant scan_at;   /* next look for missed keepalives */
+    uint32_t proposed_n;            /* registrations without a result yet */
+    uint32_t line_first, line_last; /* devices whose registration waits to be proposed; 0: none */
+    struct instant next_turn;       /* of the next device that wants to register */
+    struct instant scan_at;         /* next look for missed keepalives */
     /* call */
     uint64_t calls_made;
     uint32_t calls_n;
@@ -68,6 +70,8 @@ struct callmanager {
     struct party parties[PARTIES_MAX];
     /* mesh */
     struct mesh_peer mesh[PROCS_MAX + 1];
+    /* Last: only devices_n of them are touched. */
+    struct device devices[DEVICES_MAX + 1];
 };
 
 /* All pointers are borrowed for the whole life. */

@@ -12,6 +12,7 @@ enum tag_kind { TAG_OTHER = 1, TAG_REGISTER };
 #define TAG_KIND_SHIFT        56
 #define TAG_INCARNATION_SHIFT 40
 #define TAG_DEVICE_SHIFT      16
+#define FULL_RETRY_MS         100
 #define SECOND_US             1000000
 
 static uint64_t tag_of(const struct callmanager *cm, enum tag_kind kind, struct device_id device,
@@ -92,7 +93,7 @@ static void lose_legs(struct callmanager *cm, struct device_id device, enum reas
 
 static void leave(struct callmanager *cm, struct device_id device)
 {
-    for (uint32_t i = 0; i < DEVICE_TRAVELLERS_MAX; i++) {
+    for (uint32_t i = 0; i < cm->travellers_n; i++) {
         if (device_id_eq(cm->travellers[i].device, device)) {
             cm->travellers[i].device.v = 0;
         }
@@ -144,8 +145,8 @@ static enum reason misplaced(const struct callmanager *cm, struct proc_id peer,
                              struct device_id device)
 {
     struct device_info info;
-    if (!topology_device(cm->topology, device, &info) || info.kind == DEVICE_KIND_ROUTE_POINT ||
-        !proc_id_eq(info.fleet, peer)) {
+    if (!topology_device_place(cm->topology, device, &info) ||
+        info.kind == DEVICE_KIND_ROUTE_POINT || !proc_id_eq(info.fleet, peer)) {
         return REASON_UNKNOWN_DEVICE;
     }
     return topology_rank(cm->topology, info.group, cm->self) < GROUP_MEMBERS_MAX
@@ -173,6 +174,43 @@ static void registered(struct callmanager *cm, struct device_id device, uint32_t
     acknowledge(cm, device);
 }
 
+/* The line costs four bytes a device, and holds all of them: phones that are told to ask again keep
+ * a busy node from its work. Other commands do not wait behind it. */
+static void stand_in_line(struct callmanager *cm, uint32_t v)
+{
+    if (cm->devices[v].behind == 0) {
+        *(cm->line_first == 0 ? &cm->line_first : &cm->devices[cm->line_last].behind) = v;
+        cm->line_last = cm->devices[v].behind = v;
+    }
+}
+
+static void serve_line(struct callmanager *cm)
+{
+    while (cm->line_first != 0 && cm->proposed_n < DEVICE_PROPOSED_MAX) {
+        struct device *d = &cm->devices[cm->line_first];
+        const struct msg_command c = {.kind = COMMAND_REGISTER,
+                                      .device = {cm->line_first},
+                                      .node = cm->self,
+                                      .incarnation = cm->incarnation,
+                                      .counter = d->pending};
+        cm->line_first = d->behind != c.device.v ? d->behind : 0;
+        d->behind = 0;
+        if (d->pending == 0) {
+            continue; /* it has left meanwhile */
+        }
+        const bool works = callmanager_may_work(cm);
+        if (works && propose(cm, TAG_REGISTER, &c) == ERR_OK) {
+            cm->proposed_n++;
+        } else {
+            d->pending = 0;
+            refuse(cm, d->peer,
+                   &(struct msg_station_register){.device = c.device, .counter = c.counter},
+                   works ? REASON_THROTTLED : REASON_NO_QUORUM, works ? FULL_RETRY_MS : 0);
+            device_registry_changed(cm, c.device);
+        }
+    }
+}
+
 void device_register(struct callmanager *cm, struct proc_id peer,
                      const struct msg_station_register *m)
 {
@@ -193,13 +231,8 @@ void device_register(struct callmanager *cm, struct proc_id peer,
     } else if (m->counter < d->pending || m->counter < d->counter) {
         refuse(cm, peer, m, REASON_OLD_COUNTER, 0);
     } else {
-        int64_t retry_ms = 100;
-        struct msg_command c = {.kind = COMMAND_REGISTER,
-                                .device = m->device,
-                                .node = cm->self,
-                                .incarnation = cm->incarnation,
-                                .counter = m->counter};
-        if (!its_turn(cm, d, &retry_ms) || propose(cm, TAG_REGISTER, &c) != ERR_OK) {
+        int64_t retry_ms = 0;
+        if (!its_turn(cm, d, &retry_ms)) {
             refuse(cm, peer, m, REASON_THROTTLED, retry_ms);
             return;
         }
@@ -208,6 +241,8 @@ void device_register(struct callmanager *cm, struct proc_id peer,
         if (d->epoch == 0) {
             d->peer = peer;
         }
+        stand_in_line(cm, m->device.v);
+        serve_line(cm);
         if (PLANTED(ACK_EARLY)) {
             registered(cm, m->device, registry_device(cm->registry, m->device)->epoch + 1);
         }
@@ -223,12 +258,14 @@ void device_result(struct callmanager *cm, uint64_t tag, const struct msg_comman
     if (kind != TAG_REGISTER || d == NULL || incarnation != (cm->incarnation.v & 0xffff)) {
         return;
     }
+    cm->proposed_n -= cm->proposed_n > 0;
+    serve_line(cm);
     if (d->pending == 0 || (d->pending & 0xffff) != (tag & 0xffff)) {
         device_registry_changed(cm, device); /* nobody waits for it any more */
         return;
     }
     struct device_info info;
-    bool known = topology_device(cm->topology, device, &info);
+    bool known = topology_device_place(cm->topology, device, &info);
     ASSERT(known);
     if (result->reason == REASON_NONE &&
         registry_owns(cm->registry, device, cm->self, cm->incarnation, result->epoch)) {
@@ -419,7 +456,7 @@ struct duration device_travel(const struct topology *t)
 /* Travellers that took too long have not gone; a gateway that has drained has its time from now. */
 static void arrive(struct callmanager *cm)
 {
-    for (uint32_t i = 0; i < DEVICE_TRAVELLERS_MAX; i++) {
+    for (uint32_t i = 0; i < cm->travellers_n; i++) {
         struct device_traveller *t = &cm->travellers[i];
         struct device *d = &cm->devices[t->device.v];
         if (!device_id_some(t->device)) {
@@ -479,7 +516,7 @@ static struct device_traveller *travel(struct callmanager *cm, struct device_id 
     uint32_t same = 0;
     struct device_traveller *place = NULL;
     arrive(cm);
-    for (uint32_t i = 0; i < DEVICE_TRAVELLERS_MAX; i++) {
+    for (uint32_t i = 0; i < cm->travellers_n; i++) {
         struct device_traveller *t = &cm->travellers[i];
         const struct device *d = &cm->devices[t->device.v];
         if (device_id_eq(t->device, device)) {
@@ -491,13 +528,16 @@ static struct device_traveller *travel(struct callmanager *cm, struct device_id 
             same++;
         }
     }
+    if (same < limit && place == NULL && cm->travellers_n < DEVICE_TRAVELLERS_MAX) {
+        place = &cm->travellers[cm->travellers_n++];
+    }
     return same < limit ? place : NULL;
 }
 
 static enum reason may_go(struct callmanager *cm, const struct msg_station_fallback *m)
 {
     struct device_info info;
-    bool known = topology_device(cm->topology, m->device, &info);
+    bool known = topology_device_place(cm->topology, m->device, &info);
     ASSERT(known);
     struct device *d = &cm->devices[m->device.v];
     if (topology_rank(cm->topology, info.group, m->target) >=
@@ -558,7 +598,7 @@ uint32_t device_epoch(const struct callmanager *cm, struct device_id device)
 /* Let go, not yet seen elsewhere, and not overdue. */
 static bool travelling(const struct callmanager *cm, struct device_id device)
 {
-    for (uint32_t i = 0; i < DEVICE_TRAVELLERS_MAX; i++) {
+    for (uint32_t i = 0; i < cm->travellers_n; i++) {
         const struct device_traveller *t = &cm->travellers[i];
         if (device_id_eq(t->device, device)) {
             return !instant_reached(cm->now, t->until);
@@ -594,7 +634,7 @@ enum reason device_may_dial(const struct callmanager *cm, struct device_id devic
         return d->parties != 0 ? REASON_BUSY : REASON_NONE;
     }
     struct device_info info;
-    if (travelling(cm, device) || !topology_device(cm->topology, device, &info)) {
+    if (travelling(cm, device) || !topology_device_place(cm->topology, device, &info)) {
         return REASON_BUSY;
     }
     uint32_t n = 0;

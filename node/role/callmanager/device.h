@@ -17,6 +17,7 @@
 #define DEVICE_TRAVELLERS_MAX  256   /* on their way home at once, whatever the profile says */
 #define DEVICE_TRAVEL_SLACK_MS 1000  /* to settle, and for the way there */
 #define DEVICE_ASK_MS_MAX      10000 /* who waits for his turn to register asks this often */
+#define DEVICE_PROPOSED_MAX    4096  /* registrations at a time; the others stand in line */
 
 struct callmanager;
 struct registry_change;
@@ -27,13 +28,14 @@ struct device {
     struct proc_id peer;  /* the fleet process that speaks for it */
     uint64_t counter;     /* of the registration that is served; a route point: its epoch, as last
                              looked at */
-    uint64_t pending;     /* counter of the registration that is proposed; 0: none */
+    uint64_t pending;     /* counter of the registration in line or proposed; 0: none */
     struct instant heard; /* last keepalive, or the moment that it became an orphan */
     struct instant turn;  /* when it may register, if it had to wait for that; 0: it had not */
     uint32_t parties;     /* its legs; 0: none */
     uint32_t preserved;   /* epoch of a preserved call that the phone reported; 0: none */
     struct call_id preserved_call;
     enum device_kind kind;
+    uint32_t behind; /* the next device in the line; the last one: itself; 0: it is not in line */
 };
 
 struct device_traveller {

@@ -22,7 +22,7 @@ enum err ctimanager_init(struct ctimanager *m, const struct topology *topology, 
     memset(m, 0, offsetof(struct ctimanager, providers));
     memset(m->requests, 0, sizeof m->requests);
     memset(m->points, 0, sizeof m->points);
-    memset(m->devices, 0, sizeof m->devices);
+    memset(m->devices, 0, (topology_devices(topology) + 1) * sizeof m->devices[0]);
     told_init(&m->told, topology);
     m->ahead_n = 0;
     reach_forget(m);
@@ -49,7 +49,8 @@ enum err ctimanager_init(struct ctimanager *m, const struct topology *topology, 
     }
     for (uint32_t i = 0; i < topology->procs_n; i++) {
         if (wired_here(topology, i, self)) {
-            provider_init(&m->providers[m->providers_n++], (struct proc_id){(uint16_t)(i + 1)});
+            provider_init(&m->providers[m->providers_n++], (struct proc_id){(uint16_t)(i + 1)},
+                          topology);
         }
     }
     return ERR_OK;

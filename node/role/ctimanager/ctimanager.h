@@ -48,7 +48,7 @@ struct ctimanager_device {
     bool missed; /* an event that came too early was lost: ask when its owner is known */
 };
 
-/* About 8 MiB; its storage is the caller's. */
+/* Its storage is the caller's. */
 struct ctimanager {
     const struct topology *topology;
     struct proc_id self;

@@ -9,13 +9,6 @@
 
 #define US_PER_S 1000000
 
-void provider_init(struct provider *p, struct proc_id peer)
-{
-    memset(p, 0, sizeof *p);
-    p->peer = peer;
-    p->turn = INSTANT_NEVER;
-}
-
 static void forget_monitors(struct provider *p, uint32_t devices_n)
 {
     memset(p->monitors, 0, (devices_n + 1) * sizeof *p->monitors);
@@ -24,6 +17,15 @@ static void forget_monitors(struct provider *p, uint32_t devices_n)
     p->waiting_first = 0;
     p->waiting_n = 0;
     p->turn = INSTANT_NEVER;
+}
+
+void provider_init(struct provider *p, struct proc_id peer, const struct topology *topology)
+{
+    const uint32_t replay_n = PROVIDER_REPLAY_AN_AGENT * topology_agents_total(topology);
+    memset(p, 0, offsetof(struct provider, monitors));
+    p->peer = peer;
+    p->replay_n = replay_n > PROVIDER_REPLAY_MIN ? replay_n : PROVIDER_REPLAY_MIN;
+    forget_monitors(p, topology_devices(topology));
 }
 
 void provider_forget(struct provider *p, uint32_t devices_n)
@@ -42,7 +44,7 @@ static void send_event(struct ctimanager *m, const struct provider *p, uint64_t 
     struct msg out;
     out.kind = MSG_CTI_EVENT;
     out.cti_event = (struct msg_cti_event){
-        .provider = p->id, .seq = seq, .event = p->replay[seq & (PROVIDER_REPLAY_MAX - 1)]};
+        .provider = p->id, .seq = seq, .event = p->replay[seq % p->replay_n]};
     out.correlation = call_id_some(out.cti_event.event.call) ? out.cti_event.event.call.v
                                                              : out.cti_event.event.device.v;
     world_send(m->world, LINK_JTAPI, p->peer, &out);
@@ -62,7 +64,7 @@ static void send_state(struct ctimanager *m, const struct provider *p, bool in_s
 static void number_event(struct ctimanager *m, struct provider *p,
                          const struct msg_device_event *event)
 {
-    if (p->seq - p->acked == PROVIDER_REPLAY_MAX) {
+    if (p->seq - p->acked == p->replay_n) {
         if (p->state == PROVIDER_OPEN) {
             send_state(m, p, false, REASON_OVERFLOW);
         }
@@ -71,7 +73,7 @@ static void number_event(struct ctimanager *m, struct provider *p,
         return;
     }
     p->seq++;
-    p->replay[p->seq & (PROVIDER_REPLAY_MAX - 1)] = *event;
+    p->replay[p->seq % p->replay_n] = *event;
     if (p->state == PROVIDER_OPEN && !(PLANTED(PASS_OVER) && p->seq % 16 == 0)) {
         send_event(m, p, p->seq);
     }

@@ -14,8 +14,11 @@
 #include "node/base/topology.h"
 #include "proto/msg.h"
 
-#define PROVIDER_REPLAY_MAX   4096 /* events that wait for their acknowledgement; power of two */
-#define PROVIDER_OPEN_WAIT_MS 2000 /* a route point is confirmed out of service after this */
+/* Events that wait for their acknowledgement: when a node fails, a few for every agent at once. */
+#define PROVIDER_REPLAY_MIN      4096
+#define PROVIDER_REPLAY_AN_AGENT 4
+#define PROVIDER_REPLAY_MAX      (PROVIDER_REPLAY_AN_AGENT * AGENTS_MAX)
+#define PROVIDER_OPEN_WAIT_MS    2000 /* a route point is confirmed out of service after this */
 
 struct ctimanager;
 
@@ -39,6 +42,7 @@ struct provider {
     struct instant kept_until;
     uint64_t seq, acked; /* last number given, last one acknowledged */
     uint32_t reach;      /* that it was told last */
+    uint32_t replay_n;   /* places of `replay` that this site uses */
     uint32_t confirmed, opening;
     struct instant opening_until; /* of the last route point that waits */
     uint32_t waiting_first, waiting_n;
@@ -48,7 +52,7 @@ struct provider {
     struct msg_device_event replay[PROVIDER_REPLAY_MAX]; /* by number */
 };
 
-void provider_init(struct provider *p, struct proc_id peer);
+void provider_init(struct provider *p, struct proc_id peer, const struct topology *topology);
 /* Forget it, without a word to the peer. */
 void provider_forget(struct provider *p, uint32_t devices_n);
 

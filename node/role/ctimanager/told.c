@@ -22,12 +22,9 @@ static const enum device_event steps[LEG_COUNT][LEG_COUNT][STEPS_MAX] = {
 
 void told_init(struct told *t, const struct topology *topology)
 {
-    memset(t, 0, sizeof *t);
+    memset(t->first, 0, (topology_devices(topology) + 1) * sizeof t->first[0]);
     t->topology = topology;
-    for (uint32_t i = 1; i < TOLD_LEGS_MAX; i++) {
-        t->legs[i].next = i + 1 < TOLD_LEGS_MAX ? i + 1 : 0;
-    }
-    t->free = 1;
+    t->free = t->used = t->rows_n = 0;
 }
 
 /* The link that leads to the leg, or the last one of the device. */
@@ -49,6 +46,10 @@ static struct told_leg *find(struct told *t, struct device_id device, struct cal
 
 static void add(struct told *t, struct device_id device, struct call_id call, enum leg state)
 {
+    if (t->free == 0 && t->used + 1 < TOLD_LEGS_MAX) {
+        t->free = ++t->used;
+        t->legs[t->free].next = 0;
+    }
     uint32_t i = t->free;
     if (i == 0) {
         return; /* its events are passed on as they come; only a lost one would not be noticed */

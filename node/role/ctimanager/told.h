@@ -28,7 +28,8 @@ struct told_leg {
 
 struct told {
     const struct topology *topology;
-    uint32_t free;
+    uint32_t free,
+        used; /* the first of the legs that are free again; the last that was ever used */
     uint32_t first[DEVICES_MAX + 1]; /* leg of a device; 0: none */
     struct told_leg legs[TOLD_LEGS_MAX];
     uint32_t rows_n;

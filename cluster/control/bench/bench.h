@@ -1,0 +1,23 @@
+/* bench: the measurements. docs/performance.md says what each figure counts, from when to when. */
+#ifndef CLUSTER_CONTROL_BENCH_BENCH_H
+#define CLUSTER_CONTROL_BENCH_BENCH_H
+
+#include <jansson.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+#define BENCH_ROUNDS_MAX 200
+#define BENCH_WORDS_LEN  512
+
+struct bench_options {
+    uint32_t clients, per_s, duration_ms, count;
+    uint32_t rounds;
+    uint32_t phones, agents;
+    bool at_follower, hang;
+};
+
+/* Start a cluster and measure. Answers the figures, and says them in words. */
+typedef json_t *bench_run(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN]);
+bench_run bench_registrations, bench_failover, bench_rehome, bench_events, bench_restart;
+
+#endif

@@ -1,0 +1,231 @@
+#include "cluster/control/bench/bench_load.h"
+
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/tick.h"
+#include "node/runtime/driver.h"
+
+#include <signal.h>
+
+#define SECOND_US     INT64_C(1000000)
+#define SILENCE_US    (30 * SECOND_US)
+#define RETRY_US      2000
+#define LOOK_US       100000              /* for ^C */
+#define COUNTER_FIRST (UINT64_C(1) << 40) /* above all that the fleet has used */
+
+struct request {
+    uint64_t counter; /* 0: this phone has none */
+    int64_t due_us;
+    bool refused;
+};
+
+struct bench_load {
+    struct driver *driver;
+    char state[HOME_PATH_MAX], keys[HOME_PATH_MAX];
+    struct bench_load_plan plan;
+    struct bench_load_result result;
+    bool up;
+    uint32_t phones, phone; /* the last that asked */
+    uint32_t sent;
+    uint64_t counter;
+    int64_t look_us;          /* at the refused requests, and at the clock */
+    struct request *requests; /* by device */
+    int64_t *took_us;
+    struct msg out;
+};
+
+static void ask(struct bench_load *l, uint32_t phone)
+{
+    l->requests[phone].counter = ++l->counter;
+    l->requests[phone].refused = false;
+    l->out.kind = MSG_STATION_REGISTER;
+    l->out.correlation = phone;
+    l->out.station_register =
+        (struct msg_station_register){.device = {phone}, .counter = l->counter};
+    world_send(driver_world(l->driver), LINK_STATION, l->plan.node, &l->out);
+}
+
+/* Of the next request; INT64_MAX: none can go. */
+static int64_t next_due(const struct bench_load *l)
+{
+    if (!l->up || l->sent == l->plan.count || l->sent - l->result.done == l->plan.clients) {
+        return INT64_MAX;
+    }
+    return l->plan.per_s == 0 ? 0 : l->result.began_us + l->sent * SECOND_US / l->plan.per_s;
+}
+
+static void ask_due(struct bench_load *l, int64_t now_us)
+{
+    l->result.began_us = l->sent == 0 ? now_us : l->result.began_us;
+    if (l->plan.for_us != 0 && now_us - l->result.began_us >= l->plan.for_us) {
+        l->plan.count = l->sent;
+    }
+    for (; next_due(l) <= now_us; l->sent++) {
+        do {
+            l->phone = l->phone % l->phones + 1;
+        } while (l->requests[l->phone].counter != 0);
+        l->requests[l->phone].due_us = l->plan.per_s == 0 ? now_us : next_due(l);
+        ask(l, l->phone);
+    }
+    if (l->result.done == l->plan.count) {
+        driver_stop(l->driver);
+    }
+}
+
+static void ask_again(struct bench_load *l, bool all)
+{
+    for (uint32_t phone = 1; phone <= l->phones && l->up; phone++) {
+        if (l->requests[phone].counter != 0 && (all || l->requests[phone].refused)) {
+            ask(l, phone);
+        }
+    }
+}
+
+static struct request *request_of(struct bench_load *l, struct device_id device, uint64_t counter)
+{
+    return device.v <= l->phones && l->requests[device.v].counter == counter
+               ? &l->requests[device.v]
+               : NULL;
+}
+
+static void on_message(void *self, struct instant now, enum link link, struct proc_id peer,
+                       const struct msg *m)
+{
+    struct bench_load *l = self;
+    (void)link;
+    (void)peer;
+    struct request *r =
+        m->kind == MSG_STATION_REGISTERED
+            ? request_of(l, m->station_registered.device, m->station_registered.counter)
+        : m->kind == MSG_STATION_REFUSED
+            ? request_of(l, m->station_refused.device, m->station_refused.counter)
+            : NULL;
+    if (r != NULL && m->kind == MSG_STATION_REFUSED) {
+        r->refused = true;
+        l->result.refused++;
+        l->look_us = l->look_us < now.us + RETRY_US ? l->look_us : now.us + RETRY_US;
+    } else if (r != NULL) {
+        r->counter = 0;
+        l->took_us[l->result.done++] = now.us - r->due_us;
+        l->result.ended_us = now.us;
+        ask_due(l, now.us);
+    }
+}
+
+static void on_up(void *self, struct instant now, enum link link, struct proc_id peer)
+{
+    struct bench_load *l = self;
+    (void)now;
+    if (link == LINK_STATION && proc_id_eq(peer, l->plan.node)) {
+        l->up = true;
+        ask_again(l, true);
+    }
+}
+
+static void on_down(void *self, struct instant now, enum link link, struct proc_id peer,
+                    enum reason reason)
+{
+    struct bench_load *l = self;
+    (void)now;
+    (void)reason;
+    l->up = l->up && !(link == LINK_STATION && proc_id_eq(peer, l->plan.node));
+}
+
+static struct instant on_deadline(const void *self)
+{
+    const struct bench_load *l = self;
+    return instant_min((struct instant){next_due(l)}, (struct instant){l->look_us});
+}
+
+static void on_tick(void *self, struct instant now)
+{
+    struct bench_load *l = self;
+    if (now.us >= l->look_us) {
+        l->look_us = now.us + LOOK_US;
+        ask_again(l, false);
+    }
+    ask_due(l, now.us);
+    if (tick_interrupted() || now.us - l->result.ended_us > SILENCE_US) {
+        driver_stop(l->driver);
+    }
+}
+
+struct bench_load *bench_load_new(const struct bench_site *site)
+{
+    const struct cluster *c = &site->cluster;
+    const struct proc_id fleet = c->topology.phones[0].fleet;
+    struct bench_load *l = memory_new(1, sizeof *l);
+    (void)bench_site_signal(site, fleet, SIGTERM);
+    bench_site_gone(site, fleet);
+    home_path(c, l->state, sizeof l->state, "proc/%s", topology_name(&c->topology, fleet));
+    home_path(c, l->keys, sizeof l->keys, "keys");
+    const struct driver_config config = {.topology = &c->topology,
+                                         .self = fleet,
+                                         .state_dir = l->state,
+                                         .keys_dir = l->keys,
+                                         .block = c->block};
+    const enum err err = driver_new(&config, &l->driver);
+    if (err != ERR_OK) {
+        exit(outcome_error(OUTCOME_IO, NULL, "cannot take the place of the fleet: %s",
+                           err_text(err)));
+    }
+    l->phones = c->topology.phones[0].count;
+    l->counter = COUNTER_FIRST;
+    l->requests = memory_new(l->phones + 1, sizeof *l->requests);
+    l->took_us = memory_new(BENCH_LOAD_MAX, sizeof *l->took_us);
+    return l;
+}
+
+void bench_load_free(struct bench_load **load)
+{
+    driver_free(&(*load)->driver);
+    free((*load)->requests);
+    free((*load)->took_us);
+    free(*load);
+    *load = NULL;
+}
+
+static int by_time(const void *a, const void *b)
+{
+    const int64_t *x = a, *y = b;
+    return (*x > *y) - (*x < *y);
+}
+
+void bench_load_sort(int64_t *times, size_t n)
+{
+    qsort(times, n, sizeof *times, by_time);
+}
+
+struct bench_load_result bench_load_run(struct bench_load *l, const struct bench_load_plan *plan)
+{
+    const struct world *w = driver_world(l->driver);
+    const struct process process = {.self = l,
+                                    .message = on_message,
+                                    .link_up = on_up,
+                                    .link_down = on_down,
+                                    .deadline = on_deadline,
+                                    .tick = on_tick};
+    ASSERT(plan->clients <= l->phones);
+    ASSERT(plan->count <= BENCH_LOAD_MAX);
+    if (!proc_id_eq(plan->node, l->plan.node)) {
+        if (proc_id_some(l->plan.node)) {
+            w->connect(w->context, LINK_STATION, l->plan.node, false);
+        }
+        w->connect(w->context, LINK_STATION, plan->node, true);
+        l->up = false;
+    }
+    l->plan = *plan;
+    l->sent = 0;
+    l->result = (struct bench_load_result){.ended_us = tick_now_us()};
+    err_ignore(driver_run(l->driver, &process), "a fleet has nothing stored");
+    const uint32_t n = l->result.done;
+    if (n < l->plan.count) {
+        exit(tick_interrupted() ? outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted")
+                                : outcome_error(OUTCOME_TIMEOUT, "try again on an idle machine",
+                                                "after %u registrations no more were answered", n));
+    }
+    bench_load_sort(l->took_us, n);
+    l->result.p50_us = l->took_us[n / 2];
+    l->result.p99_us = l->took_us[n * 99 / 100];
+    l->result.max_us = l->took_us[n - 1];
+    return l->result;
+}

@@ -1,0 +1,11 @@
+/* bench_machine: the facts that a figure depends on: processor, memory, kernel, load, and the time
+ * of a synced write. */
+#ifndef CLUSTER_CONTROL_BENCH_BENCH_MACHINE_H
+#define CLUSTER_CONTROL_BENCH_BENCH_MACHINE_H
+
+#include <jansson.h>
+
+/* The disk is that of `folder`. */
+json_t *bench_machine_json(const char *folder);
+
+#endif

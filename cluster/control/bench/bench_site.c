@@ -1,0 +1,132 @@
+#include "cluster/control/bench/bench_site.h"
+
+#include "cluster/control/cluster/cluster_run.h"
+#include "cluster/control/place/proc.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
+#include "cluster/control/terminal/tick.h"
+
+#include <errno.h>
+#include <unistd.h>
+
+#define WAIT_MS   60000
+#define SURVEY_MS 1000
+#define POLL_MS   25
+#define TEXT_LEN  2048
+
+static struct bench_site *current;
+
+static void describe(const struct bench_site_size *size, char text[TEXT_LEN])
+{
+    snprintf(text, TEXT_LEN,
+             "name: bench\n"
+             "nodes:\n"
+             "- {name: pub, role: publisher, host: 1, services: [callmanager, ctimanager]}\n"
+             "- {name: sub1, role: subscriber, host: 2, services: [callmanager, ctimanager]}\n"
+             "- {name: sub2, role: subscriber, host: 3, services: [callmanager, ctimanager]}\n"
+             "fleets: [{name: fleet, host: 41}]\n"
+             "groups: [{name: home, members: [sub1, sub2, pub]}]\n"
+             "phones: [{first: 1001, count: %u, group: home, fleet: fleet}]\n%s",
+             size->phones, size->recorder ? "recorders: [{name: recorder, host: 51}]\n" : "");
+    if (size->agents > 0) {
+        text_add(text, TEXT_LEN,
+                 "peripheral_gateways:\n"
+                 "- {name: pga, side: A, host: 21, pair: 5000, ctimanager: sub1}\n"
+                 "- {name: pgb, side: B, host: 22, pair: 5000, ctimanager: sub2}\n"
+                 "controllers: [{name: icma, side: A, host: 31}]\n"
+                 "skills: [{name: sales, number: 5101}]\n"
+                 "dialled: [{number: '80001', group: home, skill: sales, pair: 5000}]\n"
+                 "agents: [{first: 5001, count: %u, phone: 1001, skill: sales, pair: 5000}]\n",
+                 size->agents);
+    }
+}
+
+void bench_site_down(void)
+{
+    if (current != NULL) {
+        operator_close(&current->desk);
+        err_ignore(cluster_run_down(&current->cluster, true) == OUTCOME_DONE ? ERR_OK : ERR_IO,
+                   "it was said");
+        free(current);
+        current = NULL;
+    }
+}
+
+struct bench_site *bench_site_up(const struct bench_site_size *size)
+{
+    struct home home;
+    char name[NAME_LEN], path[HOME_PATH_MAX + 2 * NAME_LEN], text[TEXT_LEN];
+    bench_site_down();
+    outcome_need(home_find(&home));
+    outcome_need(home_none_up(&home, "rehome down"));
+    outcome_need(home_make_folder(home.root));
+    snprintf(name, sizeof name, "bench-%d", (int)getpid());
+    snprintf(path, sizeof path, "%s/%s.yaml", home.root, name);
+    describe(size, text);
+    if (home_write(path, text, strlen(text)) != ERR_OK) {
+        exit(outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno)));
+    }
+    struct bench_site *site = memory_new(1, sizeof *site);
+    const struct cluster_run_options up = {
+        .topology = path, .cluster = name, .wait = true, .quiet = true};
+    const int64_t began_us = tick_now_us();
+    const int code = cluster_run_up(&home, &up, &site->cluster);
+    site->up_us = tick_now_us() - began_us;
+    unlink(path);
+    if (code != OUTCOME_DONE) {
+        free(site);
+        exit(code);
+    }
+    current = site;
+    (void)atexit(bench_site_down);
+    outcome_need(operator_open(&site->cluster, &site->desk));
+    bench_site_await(site, bench_site_steady, "the nodes agree");
+    return site;
+}
+
+void bench_site_await(struct bench_site *site, bench_site_holds *is, const char *what)
+{
+    const int64_t until_us = tick_now_us() + (int64_t)WAIT_MS * 1000;
+    for (;;) {
+        survey_take(site->desk, &site->cluster, SURVEY_MS, &site->scene);
+        if (tick_interrupted()) {
+            exit(outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted"));
+        }
+        if (is(site)) {
+            return;
+        }
+        if (tick_now_us() > until_us) {
+            exit(outcome_error(OUTCOME_TIMEOUT, "try again on an idle machine",
+                               "waited in vain for %d s until %s", WAIT_MS / 1000, what));
+        }
+        tick_sleep_ms(POLL_MS);
+    }
+}
+
+bool bench_site_steady(const struct bench_site *site)
+{
+    bool steady = proc_id_some(site->scene.leader);
+    for (struct proc_id id = {1}; id.v <= site->scene.nodes; id.v++) {
+        steady = steady && scene_serves(&site->scene, &site->cluster.topology, id) &&
+                 scene_trails(&site->scene, id) == 0;
+    }
+    return steady;
+}
+
+int64_t bench_site_signal(const struct bench_site *site, struct proc_id id, int signal)
+{
+    const char *name = topology_name(&site->cluster.topology, id);
+    int64_t at_us = tick_now_us();
+    if (!proc_signal(&site->cluster, name, signal, &at_us)) {
+        exit(proc_complain(&site->cluster, name, NULL));
+    }
+    return at_us;
+}
+
+void bench_site_gone(const struct bench_site *site, struct proc_id id)
+{
+    const char *name = topology_name(&site->cluster.topology, id);
+    if (!proc_wait_gone(&site->cluster, name, WAIT_MS)) {
+        exit(outcome_error(OUTCOME_TIMEOUT, NULL, "%s does not go", name));
+    }
+}

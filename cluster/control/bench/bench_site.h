@@ -1,0 +1,37 @@
+/* bench_site: the cluster that a measurement starts for itself: three nodes and a fleet, without
+ * calls. */
+#ifndef CLUSTER_CONTROL_BENCH_BENCH_SITE_H
+#define CLUSTER_CONTROL_BENCH_BENCH_SITE_H
+
+#include "cluster/control/cluster/survey.h"
+
+struct bench_site_size {
+    uint32_t phones;
+    uint32_t agents; /* 0: no PG and no controller either */
+    bool recorder;
+};
+
+struct bench_site {
+    struct cluster cluster;
+    struct operator_desk *desk;
+    struct scene scene;
+    int64_t up_us; /* how long it took until it was healthy */
+};
+
+/* Returns when it is healthy. There is one at a time; it is destroyed by the next, or when the
+ * command ends. Like all of this room, it ends the command when something fails. */
+struct bench_site *bench_site_up(const struct bench_site_size *size);
+void bench_site_down(void);
+
+/* Look at the cluster until `is` holds. `what` is said if it does not in time. */
+typedef bool bench_site_holds(const struct bench_site *site);
+void bench_site_await(struct bench_site *site, bench_site_holds *is, const char *what);
+/* There is a leader, and every node has a lease and the whole log. */
+bench_site_holds bench_site_steady;
+
+/* Answers the moment of the signal. */
+int64_t bench_site_signal(const struct bench_site *site, struct proc_id id, int signal);
+/* Wait until a process that was told to end is gone. */
+void bench_site_gone(const struct bench_site *site, struct proc_id id);
+
+#endif

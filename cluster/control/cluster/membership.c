@@ -1,0 +1,151 @@
+#include "cluster/control/cluster/membership.h"
+
+#include "cluster/control/place/patience.h"
+#include "cluster/control/place/proc.h"
+#include "cluster/control/place/script.h"
+#include "cluster/control/terminal/tick.h"
+
+#include <signal.h>
+
+#define CHANGE_MS       10000
+#define ASK_MS          300
+#define POLL_MS         5
+#define DOUBT_ELECTIONS 4 /* timeouts of them: a new leader has heard nobody yet */
+
+/* One step; BUSY if there is no answer. */
+static enum reason ask_leader(struct operator_desk *o, const struct scene *s,
+                              const struct membership_change *change, const char **ret_why)
+{
+    struct msg m = {.kind = MSG_OP_COMMAND,
+                    .op_command = {.verb = OP_VERB_MEMBERSHIP, .value = change->wanted}};
+    snprintf(m.op_command.text, sizeof m.op_command.text, "%s",
+             topology_name(operator_topology(o), change->node));
+    const struct operator_ask *ask =
+        proc_id_some(s->leader) ? operator_ask_one(o, s->leader, &m, ASK_MS) : NULL;
+    if (ask == NULL || ask->err != ERR_OK || ask->answer.kind != MSG_OP_DONE) {
+        *ret_why = "no leader answers";
+        return REASON_BUSY;
+    }
+    const enum reason reason = (enum reason)ask->answer.op_done.reason;
+    *ret_why = ask->answer.op_done.text;
+    return reason == REASON_FULL && change->or_standby ? REASON_NONE : reason;
+}
+
+/* A member has its lease; a spare has stopped its services, or does not run. */
+static bool has_noticed(const struct scene *s, const struct membership_change *change)
+{
+    const struct scene_proc *p = &s->procs[change->node.v - 1];
+    const bool serves = p->node.callmanager || p->node.ctimanager;
+    return change->no_wait || p->state != SCENE_UP ||
+           (change->wanted == MEMBERSHIP_SPARE ? !serves : p->node.lease);
+}
+
+/* Look again, and tell what has changed. */
+static void look(struct operator_desk *o, const struct cluster *c,
+                 const struct membership_change *change, struct scene *s)
+{
+    const enum membership was = members_of(s->members, change->node);
+    const uint64_t term = s->term;
+    survey_take(o, c, ASK_MS, s);
+    if (change->tell && proc_id_some(s->leader) && s->term != term) {
+        outcome_progress("  %s leads in term %llu", topology_name(&c->topology, s->leader),
+                         (unsigned long long)s->term);
+    }
+    if (change->tell && members_of(s->members, change->node) != was) {
+        outcome_progress("  %s becomes a %s", topology_name(&c->topology, change->node),
+                         membership_text(members_of(s->members, change->node)));
+    }
+}
+
+int membership_change(struct operator_desk *o, const struct cluster *c,
+                      const struct membership_change *change, struct scene *s)
+{
+    const struct topology *t = &c->topology;
+    const int64_t until_us = tick_now_us() + (int64_t)CHANGE_MS * 1000 * patience_of(t);
+    enum reason reason = REASON_BUSY;
+    const char *why = "";
+    survey_take(o, c, ASK_MS, s);
+    for (int64_t busy_us = tick_now_us(); tick_now_us() < until_us && !tick_interrupted();) {
+        reason = ask_leader(o, s, change, &why);
+        look(o, c, change, s);
+        busy_us = reason == REASON_BUSY ? tick_now_us() : busy_us;
+        const bool sure = tick_now_us() - busy_us > DOUBT_ELECTIONS * t->timers.raft_election.us;
+        if (sure || reason == REASON_FULL || reason == REASON_BAD_REQUEST ||
+            (reason == REASON_NONE && has_noticed(s, change))) {
+            break;
+        }
+        tick_sleep_ms(POLL_MS * patience_of(t));
+    }
+    if (reason == REASON_NONE) {
+        return OUTCOME_DONE;
+    }
+    const enum outcome code = tick_interrupted() ? OUTCOME_INTERRUPTED
+                              : reason == REASON_NO_QUORUM || !proc_id_some(s->leader)
+                                  ? OUTCOME_UNREACHABLE
+                              : reason == REASON_BUSY ? OUTCOME_TIMEOUT
+                                                      : OUTCOME_NO;
+    const char *next = reason == REASON_FULL ? "rehome raft demote NODE"
+                       : code == OUTCOME_NO
+                           ? "rehome raft members; add or promote another node first"
+                           : "rehome status; then the same command again";
+    return outcome_error(code, next, "%s is a %s, and did not become a %s: %s",
+                         topology_name(t, change->node),
+                         membership_text(members_of(s->members, change->node)),
+                         membership_text(change->wanted), why);
+}
+
+/* -- As a fault. -- */
+
+static struct scene scene;
+
+/* Whether all other nodes run, and none of them counts the vote of this one. */
+static bool all_know(const struct topology *t, struct proc_id node)
+{
+    for (uint16_t v = 1; v <= t->procs_n; v++) {
+        const struct scene_proc *p = &scene.procs[v - 1];
+        const bool campaigns = (p->node.voters >> v & 1) != 0;
+        if (t->procs[v - 1].kind == PROC_NODE &&
+            (p->state != SCENE_UP || (campaigns && (p->node.voters >> node.v & 1) != 0))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static int give_empty_log(const struct cluster *c, struct proc_id node)
+{
+    const char *name = topology_name(&c->topology, node);
+    struct script empty = {
+        .name = "replace", .verb = "on", .as_owner = true, .at = UINT64_C(1) << node.v};
+    if (!all_know(&c->topology, node)) {
+        return outcome_error(OUTCOME_NO, "rehome raft",
+                             "a node is down or trails, so %s keeps its log", name);
+    }
+    if (!proc_signal(c, name, SIGTERM, NULL) ||
+        !proc_wait_gone(c, name, CHANGE_MS * patience_of(&c->topology))) {
+        return outcome_error(OUTCOME_TIMEOUT, "rehome status", "%s does not go", name);
+    }
+    const int code = script_run(c, &empty), started = proc_start(c, node);
+    return code == OUTCOME_DONE ? started : code;
+}
+
+int membership_leave(struct operator_desk *o, const struct cluster *c, struct proc_id node,
+                     bool empty)
+{
+    const struct membership_change change = {.node = node, .wanted = MEMBERSHIP_SPARE};
+    const int code = membership_change(o, c, &change, &scene);
+    return code == OUTCOME_DONE && empty ? give_empty_log(c, node) : code;
+}
+
+int membership_return(struct operator_desk *o, const struct cluster *c, struct proc_id node)
+{
+    const struct membership_change change = {
+        .node = node, .wanted = MEMBERSHIP_VOTER, .or_standby = true};
+    return membership_change(o, c, &change, &scene);
+}
+
+bool membership_left(struct operator_desk *o, const struct cluster *c, struct proc_id node)
+{
+    survey_take(o, c, ASK_MS, &scene);
+    return members_of(scene.members, node) != MEMBERSHIP_VOTER;
+}

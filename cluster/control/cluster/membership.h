@@ -1,0 +1,28 @@
+/* membership: change the members of a living cluster, through whichever node leads at each step. */
+#ifndef CLUSTER_CONTROL_CLUSTER_MEMBERSHIP_H
+#define CLUSTER_CONTROL_CLUSTER_MEMBERSHIP_H
+
+#include "cluster/control/cluster/survey.h"
+
+struct membership_change {
+    struct proc_id node;
+    enum membership wanted;
+    bool or_standby; /* is good enough when five nodes vote already */
+    bool no_wait;    /* for the node itself to start or stop its services */
+    bool tell;       /* each step, on stderr */
+};
+
+/* Returns when the change is committed. After a failure the node may be a standby, and the same
+ * change finishes it. Says what is wrong. `*ret_scene`: the cluster afterwards. */
+MUST_CHECK int membership_change(struct operator_desk *o, const struct cluster *c,
+                                 const struct membership_change *change, struct scene *ret_scene);
+
+/* The faults `remove` and `replace` (`empty`), and their end. OUTCOME_NO: not at the moment. */
+MUST_CHECK int membership_leave(struct operator_desk *o, const struct cluster *c,
+                                struct proc_id node, bool empty);
+MUST_CHECK int membership_return(struct operator_desk *o, const struct cluster *c,
+                                 struct proc_id node);
+/* Whether it does not vote. */
+bool membership_left(struct operator_desk *o, const struct cluster *c, struct proc_id node);
+
+#endif

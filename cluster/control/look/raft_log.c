@@ -1,0 +1,275 @@
+#include "cluster/control/look/raft_log.h"
+
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/table.h"
+#include "cluster/control/terminal/text.h"
+#include "cluster/record/json_text.h"
+
+#define PAGES_MAX 4096
+#define PAGE_MS   2000
+#define NAMES_MAX 3 /* devices that are named; the others are counted */
+#define WORDS_LEN 200
+
+struct log {
+    struct msg_op_log_row *rows;
+    uint32_t n;
+    const struct msg_op_log *page; /* the last one: it says how far the log goes */
+};
+
+/* `*ret` is good until the next question. */
+static enum err ask_page(const struct view *s, struct proc_id node, uint64_t after, uint32_t skip,
+                         const struct msg_op_log **ret)
+{
+    const struct msg m = {.kind = MSG_OP_LOG_READ, .op_log_read = {.after = after, .skip = skip}};
+    const struct operator_ask *ask = operator_ask_one(s->desk, node, &m, PAGE_MS);
+    *ret = &ask->answer.op_log;
+    return ask->err == ERR_OK && ask->answer.kind != MSG_OP_LOG ? ERR_INVALID : ask->err;
+}
+
+/* The last entries, as many as are wanted. The first page says where the log ends, and goes again
+ * unless it is the one that is wanted. */
+static void read_log(const struct view *s, struct proc_id node, uint32_t tail_n, struct log *ret)
+{
+    const struct msg_op_log *page = NULL;
+    enum err err = ask_page(s, node, UINT64_MAX - 1, 0, &page);
+    uint64_t after = err == ERR_OK && page->last_index > tail_n ? page->last_index - tail_n : 0;
+    uint32_t skip = 0;
+    bool last = false;
+    for (uint32_t i = 0; err == ERR_OK && !last && i < PAGES_MAX; i++) {
+        err = ask_page(s, node, after, skip, &page);
+        if (err != ERR_OK) {
+            break;
+        }
+        ret->rows = memory_append(ret->rows, &ret->n, page->rows, page->rows_n, sizeof *ret->rows);
+        ret->page = page;
+        last = page->last || page->rows_n == 0;
+        const struct msg_op_log_row *end = &page->rows[page->rows_n > 0 ? page->rows_n - 1 : 0];
+        bool whole = end->nth == end->of;
+        after = whole ? end->index : end->index - 1;
+        skip = whole ? 0 : end->nth;
+    }
+    if (err != ERR_OK) {
+        exit(outcome_error(err == ERR_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_UNREACHABLE,
+                           "rehome status", "%s does not answer: %s",
+                           topology_name(&s->cluster.topology, node), err_text(err)));
+    }
+}
+
+static const char *state_of(const struct log *log, uint64_t index)
+{
+    return index <= log->page->applied  ? "applied"
+           : index <= log->page->commit ? "committed"
+                                        : "appended";
+}
+
+static json_t *command_json(const struct topology *t, const struct msg_op_log_row *r)
+{
+    const struct device_info device = look_device(t, r->device, "?");
+    bool service = r->command == COMMAND_SERVICE_UP || r->command == COMMAND_SERVICE_DOWN;
+    return json_pack("{s:s, s:s, s:s?, s:s?, s:s?, s:o, s:o}", "command",
+                     command_text((enum command)r->command), "origin", topology_name(t, r->origin),
+                     "device", device_id_some(r->device) ? device.name : NULL, "node",
+                     proc_id_some(r->node) ? topology_name(t, r->node) : NULL, "service",
+                     service ? service_text((enum service)r->service) : NULL, "number",
+                     json_text_of(r->number[0] != '\0' ? r->number : NULL), "text",
+                     json_text_of(r->text[0] != '\0' ? r->text : NULL));
+}
+
+static json_t *log_json(const struct topology *t, const struct log *log, struct proc_id node)
+{
+    json_t *entries = json_array();
+    json_t *commands = NULL;
+    for (uint32_t i = 0; i < log->n; i++) {
+        const struct msg_op_log_row *r = &log->rows[i];
+        bool next = i > 0 && log->rows[i - 1].index == r->index;
+        if (!next) {
+            commands = r->kept ? json_array() : json_null();
+            json_t *e = json_pack(
+                "{s:I, s:I, s:s, s:s, s:i, s:o}", "index", (json_int_t)r->index, "term",
+                (json_int_t)r->term, "kind", log_entry_text((enum log_entry)r->entry), "state",
+                state_of(log, r->index), "bytes", (int)r->bytes, "commands", commands);
+            if (r->entry == LOG_ENTRY_MEMBERS) {
+                json_object_set_new(e, "members", json_text_of(r->text));
+            }
+            json_array_append_new(entries, e);
+        }
+        if (r->of > 0) {
+            json_array_append_new(commands, command_json(t, r));
+        }
+    }
+    return json_pack("{s:i, s:s, s:I, s:I, s:I, s:I, s:I, s:o}", "schema", 1, "node",
+                     topology_name(t, node), "first", (json_int_t)log->page->first, "last",
+                     (json_int_t)log->page->last_index, "commit", (json_int_t)log->page->commit,
+                     "applied", (json_int_t)log->page->applied, "snapshot",
+                     (json_int_t)log->page->snapshot, "entries", entries);
+}
+
+/* Rows that are said in one line: the same thing at the same place. */
+static bool together(const struct msg_op_log_row *a, const struct msg_op_log_row *b)
+{
+    return a->index == b->index && a->of > 0 && a->command == b->command &&
+           a->origin.v == b->origin.v && a->node.v == b->node.v && device_id_some(a->device) &&
+           device_id_some(b->device);
+}
+
+/* "SEP000000000001, SEP000000000002 and 254 more" */
+static void name_devices(const struct topology *t, const struct msg_op_log_row *rows, uint32_t n,
+                         char *ret, size_t size)
+{
+    ret[0] = '\0';
+    uint32_t named = n <= NAMES_MAX ? n : NAMES_MAX - 1;
+    for (uint32_t i = 0; i < named; i++) {
+        text_add(ret, size, "%s%s", i > 0 ? ", " : "", look_device(t, rows[i].device, "?").name);
+    }
+    if (named < n) {
+        text_add(ret, size, " and %u more", n - named);
+    }
+}
+
+/* What an entry, or a part of it, says. */
+static void words_of(const struct topology *t, const struct msg_op_log_row *r, uint32_t n,
+                     char ret[WORDS_LEN])
+{
+    char devices[WORDS_LEN / 2];
+    const char *node = topology_name(t, r->node);
+    name_devices(t, r, n, devices, sizeof devices);
+    switch ((enum command)r->command) {
+    case COMMAND_REGISTER:
+        snprintf(ret, WORDS_LEN, "%u register at %s: %s", n, node, devices);
+        return;
+    case COMMAND_UNREGISTER:
+        snprintf(ret, WORDS_LEN, "%u leave: %s", n, devices);
+        return;
+    case COMMAND_RELEASE:
+        snprintf(ret, WORDS_LEN, "%u given back: %s", n, devices);
+        return;
+    case COMMAND_IN_CALL:
+        snprintf(ret, WORDS_LEN, "%u in a call that goes on: %s", n, devices);
+        return;
+    case COMMAND_ROUTE_POINT_OPEN:
+        snprintf(ret, WORDS_LEN, "%u opened at %s: %s", n, node, devices);
+        return;
+    case COMMAND_SERVICE_UP:
+    case COMMAND_SERVICE_DOWN:
+        snprintf(ret, WORDS_LEN, "the %s of %s is %s", service_meaning((enum service)r->service),
+                 node, r->command == COMMAND_SERVICE_UP ? "up" : "down");
+        return;
+    case COMMAND_NODE_DOWN:
+        snprintf(ret, WORDS_LEN, "%s is taken for dead", node);
+        return;
+    case COMMAND_FORWARD:
+        snprintf(ret, WORDS_LEN, "calls to %s go to %s", r->number,
+                 r->text[0] != '\0' ? r->text : r->number);
+        return;
+    case COMMAND_CONFIG:
+        snprintf(ret, WORDS_LEN, "configuration: %s", r->text);
+        return;
+    case COMMAND_NONE:
+    case COMMAND_COUNT:
+        break;
+    }
+    snprintf(ret, WORDS_LEN, "%s", "");
+}
+
+static void add_line(struct table *table, const struct topology *t, const struct log *log,
+                     uint32_t at, uint32_t n)
+{
+    const struct msg_op_log_row *r = &log->rows[at];
+    bool again = at > 0 && log->rows[at - 1].index == r->index;
+    char words[WORDS_LEN];
+    table_row(table);
+    if (again) {
+        for (int i = 0; i < 4; i++) {
+            table_cell(table, "%s", "");
+        }
+    } else {
+        table_cell(table, "%llu", (unsigned long long)r->index);
+        table_cell(table, "%llu", (unsigned long long)r->term);
+        table_cell(table, "%s", log_entry_text((enum log_entry)r->entry));
+        table_cell(table, "%s", state_of(log, r->index));
+    }
+    table_cell(table, "%s", r->of > 0 ? topology_name(t, r->origin) : "-");
+    if (r->of > 0) {
+        words_of(t, r, n, words);
+        table_cell(table, "%s", words);
+    } else if (!r->kept) {
+        table_cell(table, "%u bytes, not in memory any more", r->bytes);
+    } else {
+        table_cell(table, "%s",
+                   r->entry == LOG_ENTRY_MEMBERS ? r->text
+                                                 : "nothing; what was before it is applied");
+    }
+}
+
+static void log_table(const struct topology *t, const struct log *log)
+{
+    struct table *table =
+        TABLE_OF(COLUMN_INDEX, COLUMN_TERM, COLUMN_KIND, COLUMN_STATE, COLUMN_FROM, COLUMN_WHAT);
+    for (uint32_t at = 0; at < log->n;) {
+        uint32_t n = 1;
+        while (at + n < log->n && together(&log->rows[at], &log->rows[at + n])) {
+            n++;
+        }
+        add_line(table, t, log, at, n);
+        at += n;
+    }
+    table_end(&table);
+}
+
+static void say_extent(const struct topology *t, struct proc_id node, const struct log *log)
+{
+    char snapshot[WORDS_LEN] = "no snapshot was taken yet";
+    if (log->page->snapshot > 0) {
+        snprintf(snapshot, sizeof snapshot, "the snapshot holds all up to %llu",
+                 (unsigned long long)log->page->snapshot);
+    }
+    outcome_progress("the log of %s: %llu to %llu, committed up to %llu, applied up to %llu; %s",
+                     topology_name(t, node), (unsigned long long)log->page->first,
+                     (unsigned long long)log->page->last_index,
+                     (unsigned long long)log->page->commit, (unsigned long long)log->page->applied,
+                     snapshot);
+}
+
+/* Leaves the last rows that name the device; answers how many entries could not be searched. */
+static uint64_t keep_device(const struct topology *t, struct device_id device, uint32_t tail,
+                            struct log *log)
+{
+    uint64_t unread = log->page->first - 1;
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < log->n; i++) {
+        const struct msg_op_log_row r = log->rows[i];
+        unread += !r.kept;
+        if (device_id_eq(r.command == COMMAND_FORWARD ? topology_number(t, r.number) : r.device,
+                         device)) {
+            log->rows[n++] = r;
+        }
+    }
+    log->n = n < tail ? n : tail;
+    if (n > tail) {
+        memmove(log->rows, log->rows + n - tail, tail * sizeof *log->rows);
+    }
+    return unread;
+}
+
+void raft_log_show(const struct view *s, struct proc_id node, uint32_t tail,
+                   struct device_id device, bool json)
+{
+    const struct topology *t = &s->cluster.topology;
+    struct log log = {0};
+    read_log(s, node, device_id_some(device) ? RAFT_LOG_TAIL_MAX : tail, &log);
+    const uint64_t unread = device_id_some(device) ? keep_device(t, device, tail, &log) : 0;
+    if (json) {
+        table_json(log_json(t, &log, node));
+    } else {
+        log_table(t, &log);
+        say_extent(t, node, &log);
+    }
+    if (unread > 0) {
+        char next[2 * NAME_LEN];
+        snprintf(next, sizeof next, "rehome registrations %s", look_device(t, device, "").name);
+        outcome_progress("the oldest %llu entries are no longer in memory, and were not searched",
+                         (unsigned long long)unread);
+        outcome_advice("its whole history:", next);
+    }
+    free(log.rows);
+}

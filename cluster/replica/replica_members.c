@@ -1,0 +1,217 @@
+#include "cluster/replica/replica_members.h"
+
+#include "cluster/replica/replica_progress.h"
+#include "cluster/replica/replica_seam.h"
+
+static struct raft_server *server_of(const struct replica *r, raft_id id)
+{
+    for (unsigned i = 0; i < r->raft.configuration.n; i++) {
+        if (r->raft.configuration.servers[i].id == id) {
+            return &r->raft.configuration.servers[i];
+        }
+    }
+    return NULL;
+}
+
+static enum membership membership_of(const struct raft_server *s)
+{
+    return s == NULL || s->role == RAFT_SPARE ? MEMBERSHIP_SPARE
+           : s->role == RAFT_VOTER            ? MEMBERSHIP_VOTER
+                                              : MEMBERSHIP_STANDBY;
+}
+
+struct members replica_members(const struct replica *r)
+{
+    struct members m = {0};
+    for (unsigned i = 0; r->running && i < r->raft.configuration.n; i++) {
+        const struct raft_server *s = &r->raft.configuration.servers[i];
+        const uint64_t bit = s->id <= PROCS_MAX ? UINT64_C(1) << s->id : 0;
+        m.voters |= s->role == RAFT_VOTER ? bit : 0;
+        m.standbys |= s->role == RAFT_STANDBY ? bit : 0;
+    }
+    return m;
+}
+
+static uint64_t newest_index(const struct replica *r)
+{
+    return r->raft.configuration_uncommitted_index != 0 ? r->raft.configuration_uncommitted_index
+                                                        : r->raft.configuration_committed_index;
+}
+
+uint64_t replica_members_committed(const struct replica *r)
+{
+    return r->raft.configuration_uncommitted_index == 0 ? newest_index(r) : 0;
+}
+
+enum membership replica_members_own(const struct replica *r)
+{
+    return !r->running || r->dismissed > newest_index(r) ? MEMBERSHIP_SPARE
+                                                         : membership_of(server_of(r, r->raft.id));
+}
+
+void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t index)
+{
+    if (!r->running || r->raft.state == RAFT_LEADER ||
+        (!proc_id_eq(by, replica_leader(r)) &&
+         r->config.io->time(r->config.io) < r->leader_heard + r->raft.election_timeout)) {
+        return;
+    }
+    r->dismissed = index > r->dismissed ? index : r->dismissed;
+    r->dismissed_at = r->config.io->time(r->config.io);
+    if (replica_members_own(r) == MEMBERSHIP_SPARE) {
+        replica_seam_forget_leader(r);
+    }
+}
+
+void replica_members_notice(struct replica *r)
+{
+    const struct members now = replica_members(r);
+    if (r->leader_heard > r->dismissed_at + r->raft.election_timeout) {
+        r->dismissed = 0; /* nobody repeats it, and a leader sends its log: that decides again */
+    }
+    if (!members_eq(now, r->members)) {
+        r->members = now;
+        world_trace(r->config.world, &(struct event){.kind = EVENT_RAFT_MEMBERS,
+                                                     .epoch = (uint32_t)newest_index(r),
+                                                     .value = (int64_t)now.voters,
+                                                     .value2 = (int64_t)now.standbys});
+    }
+}
+
+/* -- A change. -- */
+
+/* What comes of it is seen in the log. A node enters libraft's configuration without a role, and
+ * gets one by the next entry. */
+static void propose(struct replica *r, struct proc_id node, enum membership as)
+{
+    /* The entry is tiny, and a member with a full disk may be the one to go. */
+    const unsigned short threshold = r->raft.capacity_threshold;
+    raft_set_capacity_threshold(&r->raft, 0);
+    if (as == MEMBERSHIP_SPARE) {
+        (void)raft_remove(&r->raft, &r->change, node.v, NULL);
+    } else if (server_of(r, node.v) == NULL) {
+        r->followers[node.v - 1] = (struct replica_follower){0};
+        /* The log only needs an address that no other member has: the seam fills in today's. */
+        (void)raft_add(&r->raft, &r->change, node.v, topology_name(r->config.topology, node), NULL);
+    } else {
+        (void)raft_assign(&r->raft, &r->change, node.v,
+                          as == MEMBERSHIP_VOTER ? RAFT_VOTER : RAFT_STANDBY, NULL);
+    }
+    raft_set_capacity_threshold(&r->raft, threshold);
+}
+
+static enum reason say(const char **ret_why, enum reason reason, const char *why)
+{
+    *ret_why = why;
+    return reason;
+}
+
+enum reason replica_members_step(struct replica *r, struct proc_id node, enum membership wanted,
+                                 const char **ret_why)
+{
+    /* Only a leader that has committed an entry of its own term knows of every earlier change. */
+    if (!replica_serving(r) || r->raft.state != RAFT_LEADER || raft_transferee(&r->raft) != 0) {
+        return say(ret_why, REASON_BUSY, "no leader serves");
+    }
+    if (replica_members_committed(r) == 0 || r->raft.leader_state.promotee_id != 0) {
+        return say(ret_why, REASON_BUSY, "a change of the members is under way");
+    }
+    const struct members now = replica_members(r);
+    const enum membership is = members_of(now, node),
+                          next = is != MEMBERSHIP_STANDBY ? MEMBERSHIP_STANDBY : wanted;
+    const char *lack = members_lack(r->config.topology, members_with(now, node, wanted));
+    const uint64_t heard = replica_progress_heard(r);
+    if (is == wanted) {
+        return say(ret_why, REASON_NONE, "");
+    }
+    if (lack != NULL) {
+        return say(ret_why, REASON_BAD_REQUEST, lack);
+    }
+    if (next == MEMBERSHIP_VOTER && members_count(now.voters) == MEMBERS_VOTERS_MAX) {
+        return say(ret_why, REASON_FULL, "five nodes vote already");
+    }
+    if (next == MEMBERSHIP_VOTER && (heard >> node.v & 1) == 0) {
+        return say(ret_why, REASON_BUSY, "it does not answer the leader");
+    }
+    if (!members_majority(members_with(now, node, next), heard)) {
+        return say(ret_why, REASON_NO_QUORUM,
+                   "too few of the remaining voters answer to be a majority");
+    }
+    if (proc_id_eq(node, r->config.self)) {
+        replica_yield(r);
+        return say(ret_why, REASON_BUSY, "it leads, and hands over first");
+    }
+    propose(r, node, next);
+    return say(ret_why, REASON_BUSY, "a change of the members is under way");
+}
+
+/* -- What libraft 0.22.1 does wrong about members (docs/raft.md). -- */
+
+/* A follower takes a change for the first entry of its message, wherever it stands
+ * (replicationAppend), and then never sees it committed: so each change begins a message.
+ *
+ * A node that stores its own demotion no longer campaigns, but refuses the shorter logs of the
+ * others, who still need its vote: so it gets that entry only after the commit. */
+void replica_members_send(const struct replica *r, struct raft_message *message)
+{
+    struct raft_append_entries *m = &message->append_entries;
+    for (unsigned i = 0; message->type == RAFT_APPEND_ENTRIES && i < m->n_entries; i++) {
+        if (m->entries[i].type == RAFT_CHANGE &&
+            (i > 0 || (m->prev_log_index >= m->leader_commit &&
+                       membership_of(server_of(r, message->server_id)) != MEMBERSHIP_VOTER))) {
+            m->n_entries = i;
+        }
+    }
+}
+
+/* A standby refuses its vote (electionVote), though the candidate may hold the entry that promotes
+ * it, and need it. The candidate decides whose vote counts. A dismissed node may have lost its log,
+ * and gives none. */
+static void receive_request(struct replica *r, struct raft_message *message,
+                            struct raft_server *self)
+{
+    const int role = self->role;
+    self->role = replica_members_own(r) == MEMBERSHIP_SPARE ? RAFT_SPARE : RAFT_VOTER;
+    r->io_recv(r->config.io, message);
+    self->role = role;
+}
+
+/* A second change proves that the first is committed. A follower that has not applied the first yet
+ * forgets it (membershipUncommittedChange): a rollback or a snapshot would bring back older
+ * members. */
+static void receive_change(struct replica *r, struct raft_message *message)
+{
+    struct raft *raft = &r->raft;
+    const raft_index first = raft->configuration_uncommitted_index;
+    struct raft_configuration members;
+    raft_configuration_init(&members);
+    for (unsigned i = 0; i < raft->configuration.n; i++) {
+        const struct raft_server *s = &raft->configuration.servers[i];
+        if (raft_configuration_add(&members, s->id, s->address, s->role) != 0) {
+            r->failure = ERR_MEMORY;
+        }
+    }
+    r->io_recv(r->config.io, message);
+    if (raft->configuration_uncommitted_index > first &&
+        raft->configuration_committed_index < first) {
+        raft_configuration_close(&raft->configuration_committed);
+        raft->configuration_committed = members;
+        raft->configuration_committed_index = first;
+    } else {
+        raft_configuration_close(&members);
+    }
+}
+
+void replica_members_receive(struct replica *r, struct raft_message *message)
+{
+    const struct raft_append_entries *m = &message->append_entries;
+    struct raft_server *self = server_of(r, r->raft.id);
+    if (message->type == RAFT_REQUEST_VOTE && self != NULL) {
+        receive_request(r, message, self);
+    } else if (message->type == RAFT_APPEND_ENTRIES && m->n_entries > 0 &&
+               m->entries[0].type == RAFT_CHANGE) {
+        receive_change(r, message);
+    } else {
+        r->io_recv(r->config.io, message);
+    }
+}

@@ -1,0 +1,37 @@
+/* replica_members: who the members are by this node's log, and how a leader changes them.
+ *
+ * One node changes at a time (Ongaro's thesis, 4.1), along spare, standby, voter. The leader keeps
+ * no plan: each call takes the next step from what the log says, so any later leader can finish the
+ * change. */
+#ifndef CLUSTER_REPLICA_REPLICA_MEMBERS_H
+#define CLUSTER_REPLICA_REPLICA_MEMBERS_H
+
+#include "cluster/replica/replica.h"
+
+/* By the newest entry about them, committed or not. */
+struct members replica_members(const struct replica *r);
+/* The index of that entry if it is known to be committed; else 0. */
+uint64_t replica_members_committed(const struct replica *r);
+/* What this node is, by its log or by the later word of a leader. */
+enum membership replica_members_own(const struct replica *r);
+/* A leader says that the committed entry `index` leaves this node out. It is not believed against
+ * another leader that this node hears. */
+void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t index);
+
+/* Bring a node one step nearer to a membership. `*ret_why` goes with every answer but NONE.
+ *
+ * Answers  NONE         it has that membership, and the entry is committed
+ *          BUSY         ask again, perhaps another leader
+ *          FULL         it is a standby, and five nodes vote already
+ *          NO_QUORUM    too few of the remaining voters answer; nothing has changed
+ *          BAD_REQUEST  the site cannot do without it; nothing has changed */
+enum reason replica_members_step(struct replica *r, struct proc_id node, enum membership wanted,
+                                 const char **ret_why);
+/* After every event: trace a change. */
+void replica_members_notice(struct replica *r);
+
+/* For the seam: mend what libraft sends, and hand it what arrives. */
+void replica_members_send(const struct replica *r, struct raft_message *message);
+void replica_members_receive(struct replica *r, struct raft_message *message);
+
+#endif

@@ -1,0 +1,158 @@
+#include "cluster/replica/replica_progress.h"
+
+#include "cluster/replica/replica_members.h"
+#include "cluster/replica/replica_seam.h"
+
+#define LOST_LOG_ELECTIONS 4 /* timeouts of them, until a log counts as lost */
+#define IN_FLIGHT          2 /* entries that a follower lacks without being behind */
+#define KNOWN_VERSION      2201
+
+_Static_assert(MAX_op_follower >= NODES_MAX - 1, "every follower has a row");
+
+/* libraft has no getter for how it serves a follower. In the known version that is the first field
+ * of a private record of this size. It is only read, and only to be shown. */
+struct private_progress {
+    unsigned short state;
+    uint64_t rest[6];
+};
+
+static enum progress progress_at(const struct replica *r, unsigned i)
+{
+    const struct private_progress *all = (const void *)r->raft.leader_state.progress;
+    return RAFT_VERSION_NUMBER == KNOWN_VERSION ? (enum progress)(PROGRESS_PROBE + all[i].state)
+                                                : PROGRESS_UNKNOWN;
+}
+
+uint32_t replica_progress_list(const struct replica *r, struct msg_op_follower ret[MAX_op_follower])
+{
+    uint32_t n = 0;
+    for (unsigned i = 0; r->running && i < r->raft.configuration.n && n < MAX_op_follower; i++) {
+        const struct raft_server *s = &r->raft.configuration.servers[i];
+        raft_index match = 0;
+        if (s->id != r->raft.id && s->id <= PROCS_MAX && s->role != RAFT_SPARE &&
+            raft_match_index(&r->raft, s->id, &match) == 0) {
+            ret[n++] = (struct msg_op_follower){
+                .node = {(uint16_t)s->id}, .progress = progress_at(r, i), .match = match};
+        }
+    }
+    return n;
+}
+
+static uint64_t now_ms(const struct replica *r)
+{
+    return r->config.io->time(r->config.io);
+}
+
+static bool is_heard(const struct replica *r, const struct replica_follower *f)
+{
+    return f->term == replica_term(r) && f->heard != 0 &&
+           now_ms(r) - f->heard < r->raft.election_timeout;
+}
+
+uint64_t replica_progress_heard(const struct replica *r)
+{
+    uint64_t heard = UINT64_C(1) << r->config.self.v;
+    for (uint16_t v = 1; v <= PROCS_MAX; v++) {
+        heard |= (uint64_t)is_heard(r, &r->followers[v - 1]) << v;
+    }
+    return heard;
+}
+
+struct proc_id replica_progress_best(const struct replica *r)
+{
+    const uint64_t able = replica_progress_heard(r) & replica_members(r).voters;
+    struct msg_op_follower all[MAX_op_follower], best = {0};
+    for (uint32_t i = 0, n = replica_progress_list(r, all); i < n; i++) {
+        best = (able >> all[i].node.v & 1) != 0 && all[i].match > best.match ? all[i] : best;
+    }
+    return best.node;
+}
+
+/* NULL: this node does not lead, or there is no such process. */
+static struct replica_follower *follower_of(struct replica *r, raft_id id)
+{
+    if (r->raft.state != RAFT_LEADER || id == 0 || id > PROCS_MAX) {
+        return NULL;
+    }
+    struct replica_follower *f = &r->followers[id - 1];
+    if (f->term != replica_term(r)) {
+        *f = (struct replica_follower){.term = replica_term(r)};
+    }
+    return f;
+}
+
+/* A follower without its log, which was damaged or on another disk, has less than it said before.
+ * libraft 0.22.1 takes its answers for late ones and sends it no entries for as long as it leads
+ * (progressMaybeDecrement and progressMaybeUpdate, src/progress.c). In a later term everybody is
+ * asked anew what he has. Answers may be late indeed, all at once after a node stood still, but not
+ * for long. */
+static void mind_lost_log(const struct replica *r, struct replica_follower *f,
+                          struct raft_append_entries_result *m)
+{
+    if (m->last_log_index >= f->stored) {
+        f->stored = m->last_log_index;
+        f->less_since = 0;
+    } else if (f->less_since == 0) {
+        f->less_since = f->heard;
+    } else if (f->heard - f->less_since >=
+               (uint64_t)LOST_LOG_ELECTIONS * r->raft.election_timeout) {
+        m->term++;
+    }
+}
+
+void replica_progress_receive(struct replica *r, struct raft_message *message)
+{
+    struct raft_append_entries_result *m = &message->append_entries_result;
+    struct replica_follower *f = follower_of(r, message->server_id);
+    if (message->type != RAFT_APPEND_ENTRIES_RESULT || f == NULL || m->term != f->term) {
+        return;
+    }
+    const uint64_t has =
+        f->heard != 0 && f->stored < m->last_log_index ? f->stored : m->last_log_index;
+    if (!is_heard(r, f) && f->lacked == 0 && has + IN_FLIGHT < replica_committed(r)) {
+        f->lacked = replica_committed(r) - has;
+        f->behind_since = now_ms(r);
+    }
+    f->heard = now_ms(r);
+    mind_lost_log(r, f, m);
+}
+
+void replica_progress_awaits(struct replica *r, struct proc_id node, uint64_t index)
+{
+    struct replica_follower *f = follower_of(r, node.v);
+    if (f != NULL) {
+        f->awaits = index;
+    }
+}
+
+static void trace(const struct replica *r, enum event_kind kind, struct proc_id peer,
+                  uint64_t value, uint64_t value2)
+{
+    world_trace(r->config.world, &(struct event){.kind = kind,
+                                                 .peer = peer,
+                                                 .value = (int64_t)value,
+                                                 .value2 = (int64_t)value2});
+}
+
+void replica_progress_poll(struct replica *r)
+{
+    struct msg_op_follower all[MAX_op_follower];
+    for (uint32_t i = 0, n = replica_progress_list(r, all); i < n; i++) {
+        const struct msg_op_follower *is = &all[i];
+        struct replica_follower *f = follower_of(r, is->node.v);
+        if (f->progress != is->progress) {
+            f->progress = (enum progress)is->progress;
+            trace(r, EVENT_RAFT_PROGRESS, is->node, is->progress,
+                  is->match > 0 ? replica_last(r) - is->match : 0);
+        }
+        if (f->lacked != 0 && is->match >= replica_committed(r)) {
+            trace(r, EVENT_RAFT_CAUGHT_UP, is->node, f->lacked,
+                  (now_ms(r) - f->behind_since) * 1000);
+            f->lacked = 0;
+        }
+        if (f->awaits != 0 && is->match >= f->awaits) {
+            replica_seam_heartbeat(r, is->node, is->match);
+            f->awaits = 0;
+        }
+    }
+}

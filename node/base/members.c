@@ -1,0 +1,99 @@
+#include "node/base/members.h"
+
+#include <stdio.h>
+
+struct members members_first(const struct topology *t)
+{
+    struct members m = {0};
+    for (uint16_t v = 1; v <= t->procs_n; v++) {
+        if (t->procs[v - 1].kind == PROC_NODE && !t->procs[v - 1].spare) {
+            const bool votes = members_count(m.voters) < MEMBERS_VOTERS_MAX;
+            m = members_with(m, (struct proc_id){v}, votes ? MEMBERSHIP_VOTER : MEMBERSHIP_STANDBY);
+        }
+    }
+    return m;
+}
+
+static uint64_t bit_of(struct proc_id node)
+{
+    return node.v <= PROCS_MAX ? UINT64_C(1) << node.v : 0;
+}
+
+enum membership members_of(struct members m, struct proc_id node)
+{
+    return (m.voters & bit_of(node)) != 0     ? MEMBERSHIP_VOTER
+           : (m.standbys & bit_of(node)) != 0 ? MEMBERSHIP_STANDBY
+                                              : MEMBERSHIP_SPARE;
+}
+
+struct members members_with(struct members m, struct proc_id node, enum membership as)
+{
+    m.voters = as == MEMBERSHIP_VOTER ? m.voters | bit_of(node) : m.voters & ~bit_of(node);
+    m.standbys = as == MEMBERSHIP_STANDBY ? m.standbys | bit_of(node) : m.standbys & ~bit_of(node);
+    return m;
+}
+
+bool members_eq(struct members a, struct members b)
+{
+    return a.voters == b.voters && a.standbys == b.standbys;
+}
+
+uint32_t members_count(uint64_t nodes)
+{
+    uint32_t n = 0;
+    for (; nodes != 0; nodes &= nodes - 1) {
+        n++;
+    }
+    return n;
+}
+
+bool members_majority(struct members m, uint64_t nodes)
+{
+    return 2 * members_count(m.voters & nodes) > members_count(m.voters);
+}
+
+static uint64_t ctimanagers_of(const struct topology *t, uint32_t pair)
+{
+    uint64_t nodes = 0;
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        nodes |= t->procs[i].pair == pair ? bit_of(t->procs[i].ctimanager_node) : 0;
+    }
+    return nodes;
+}
+
+const char *members_lack(const struct topology *t, struct members m)
+{
+    const uint64_t serve = m.voters | m.standbys;
+    uint32_t nodes = 0;
+    for (uint32_t g = 0; g < t->groups_n; g++) {
+        uint64_t group = 0;
+        for (uint32_t i = 0; i < t->groups[g].members_n; i++) {
+            group |= bit_of(t->groups[g].members[i]);
+        }
+        if ((group & serve) == 0) {
+            return "a group of phones would be left without a CallManager";
+        }
+    }
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        nodes += t->procs[i].kind == PROC_NODE;
+        if (t->procs[i].kind == PROC_PG && (ctimanagers_of(t, t->procs[i].pair) & serve) == 0) {
+            return "a PG would be left without a CTI Manager";
+        }
+    }
+    return m.voters == 0 || (nodes > 1 && members_count(m.voters) < MEMBERS_VOTERS_MIN)
+               ? "fewer than two voters would be left"
+               : NULL;
+}
+
+const char *members_names(const struct topology *t, uint64_t nodes, char ret[MEMBERS_NAMES_LEN])
+{
+    size_t n = 0;
+    snprintf(ret, MEMBERS_NAMES_LEN, "none");
+    for (uint16_t v = 1; v <= t->procs_n; v++) {
+        if ((nodes >> v & 1) != 0 && t->procs[v - 1].kind == PROC_NODE) {
+            n += (size_t)snprintf(ret + n, MEMBERS_NAMES_LEN - n, "%s%s", n > 0 ? "," : "",
+                                  t->procs[v - 1].name);
+        }
+    }
+    return ret;
+}

@@ -1,0 +1,29 @@
+/* members: which nodes vote, and which only get the log. All other nodes are spares. */
+#ifndef NODE_BASE_MEMBERS_H
+#define NODE_BASE_MEMBERS_H
+
+#include "node/base/topology.h"
+
+#define MEMBERS_VOTERS_MAX 5
+#define MEMBERS_VOTERS_MIN 2 /* of a cluster with several nodes: docs/raft.md says why */
+#define MEMBERS_NAMES_LEN  (NODES_MAX * (NAME_LEN + 1))
+
+/* Sets of nodes: bit v stands for the process v. */
+struct members {
+    uint64_t voters, standbys;
+};
+
+/* Those of the first start: the first five nodes that are not spares vote. */
+struct members members_first(const struct topology *t);
+enum membership members_of(struct members m, struct proc_id node);
+struct members members_with(struct members m, struct proc_id node, enum membership as);
+bool members_eq(struct members a, struct members b);
+uint32_t members_count(uint64_t nodes);
+/* Whether `nodes` include a majority of the voters. */
+bool members_majority(struct members m, uint64_t nodes);
+/* Why the site cannot work with these members; NULL: it can. */
+const char *members_lack(const struct topology *t, struct members m);
+/* "pub,sub1"; "none". */
+const char *members_names(const struct topology *t, uint64_t nodes, char ret[MEMBERS_NAMES_LEN]);
+
+#endif

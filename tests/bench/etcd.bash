@@ -1,0 +1,57 @@
+# etcd: three members on the loopback, with the timers of the profile lab and their data in $work.
+#
+#   etcd_measure puts CLIENTS | gap SIGNAL ROUNDS     on a new cluster; prints JSON with the keys of `rehome bench`
+#
+# shellcheck disable=SC2154 # work and client are the caller's
+
+etcd_block=127.$((RANDOM % 100 + 100)).$((RANDOM % 250))
+etcd_pids=()
+
+etcd_start() {
+    local at=http://$etcd_block
+    ETCD_UNSUPPORTED_ARCH=$(dpkg --print-architecture) etcd --name "m$1" --data-dir "$work/etcd/$1" \
+        --election-timeout 150 --heartbeat-interval 30 --pre-vote --logger zap --log-level error \
+        --listen-client-urls "$at.$1:2379" --advertise-client-urls "$at.$1:2379" \
+        --listen-peer-urls "$at.$1:2380" --initial-advertise-peer-urls "$at.$1:2380" \
+        --initial-cluster "m1=$at.1:2380,m2=$at.2:2380,m3=$at.3:2380" >>"$work/etcd.log" 2>&1 &
+    etcd_pids[$1]=$!
+    disown
+}
+
+etcd_gone() { [ ! -e "/proc/$1" ]; }
+
+etcd_stop() {
+    local pid
+    for pid in "${etcd_pids[@]}"; do
+        ! kill -KILL "$pid" 2>/dev/null || until_true 10 etcd_gone "$pid"
+    done
+    etcd_pids=()
+    rm -rf "$work/etcd"
+}
+
+# Sets etcd_leader, when all three name the same one and hold the same log.
+etcd_steady() {
+    etcd_leader=$(curl --noproxy '*' -sfm 1 -d '{}' "http://$etcd_block."{1,2,3}":2379/v3/maintenance/status" |
+        jq -es 'select(length == 3 and (unique_by([.leader, .raftIndex]) | length) == 1) | map(.header.member_id == .leader) | index(true) | values + 1')
+}
+
+etcd_await() { until_true 30 etcd_steady || { tail "$work/etcd.log" >&2 && return 1; }; }
+
+etcd_measure() {
+    local i pid
+    for i in 1 2 3; do etcd_start $i; done
+    etcd_await
+    [ "$1" != puts ] || "$client" "$etcd_block.$etcd_leader" puts "$2" 2000
+    for ((i = 0; i < ${3:-0}; i++)); do
+        etcd_await
+        pid=${etcd_pids[etcd_leader]}
+        "$client" "$etcd_block.$(((etcd_leader + i % 2) % 3 + 1))" gap "$pid" "$(kill -l "$2")"
+        if [ "$2" = STOP ]; then
+            kill -CONT "$pid"
+        else
+            until_true 10 etcd_gone "$pid"
+            etcd_start "$etcd_leader"
+        fi
+    done
+    etcd_stop
+}

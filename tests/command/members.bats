@@ -1,0 +1,61 @@
+#!/usr/bin/env bats
+# The members of a living cluster change.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    rehome_daemons
+}
+
+teardown() { "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true; }
+
+members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
+
+@test "under traffic the leader is removed, stays so over down and up, and returns empty" {
+    "$REHOME" up --topology small --quiet
+    "$REHOME" raft transfer sub1 || [ $? = 73 ]
+    run -0 "$REHOME" raft remove leader
+    [[ "$output" == *"raft add sub1"* ]]
+    run -1 "$REHOME" raft remove sub2
+    [[ "$output" == *"without a CallManager"* ]]
+    run -69 "$REHOME" forward 1001 1002 --node sub1
+    "$REHOME" forward 1001 1002
+    "$REHOME" down --json | jq -e '.verdict != "fail"'
+    "$REHOME" up --topology small --quiet
+    [ "$(members)" = "voter spare voter" ]
+    "$REHOME" kill sub1 --how stop --no-wait
+    rm -r "$REHOME_HOME"/clusters/small/proc/sub1/{raft,joined}
+    run -69 "$REHOME" raft add sub1
+    "$REHOME" start sub1
+    "$REHOME" raft add sub1
+    "$REHOME" raft log sub1 --device 1001 --json | jq -e 'any(.entries[].commands[]; .command == "forward")'
+    "$REHOME" down --json | jq -e '.verdict != "fail"'
+}
+
+@test "five vote and the sixth stands by; each change outlives its leader" {
+    sed '/name: sub4/{p;s/sub4/sub5/;s/host: 5/host: 6/}' deploy/topologies/classroom.yaml >"$BATS_TEST_TMPDIR/six.yaml"
+    "$REHOME" up --topology "$BATS_TEST_TMPDIR/six.yaml" --quiet
+    run -1 "$REHOME" raft promote sub3
+    for node in sub3 sub4 sub5; do "$REHOME" raft add $node; done
+    [ "$(members)" = "voter voter voter voter voter standby" ]
+    run -1 "$REHOME" raft promote sub5
+    for change in "demote sub4" "promote sub5" "remove sub3" "add sub3"; do
+        "$REHOME" raft transfer pub || [ $? = 73 ]
+        # shellcheck disable=SC2086 # two words
+        "$REHOME" raft $change 3>&- &
+        "$REHOME" kill pub --no-wait
+        wait $!
+        "$REHOME" start pub
+    done
+    [ "$(members)" = "voter voter voter voter standby voter" ]
+    "$REHOME" down --json | jq -e '.verdict != "fail"'
+    [ "$("$REHOME" raft --run latest --json | jq -r '.nodes[4].member')" = standby ]
+}
+
+@test "a topology whose spares leave too few members is refused" {
+    sed '/name: sub[12]/s/}/, member: false}/' deploy/topologies/classroom.yaml >"$BATS_TEST_TMPDIR/few.yaml"
+    run -78 "$REHOME" topology check "$BATS_TEST_TMPDIR/few.yaml"
+    [[ "$output" == *"few.yaml:"*"without a CallManager"* ]]
+}
