@@ -4,7 +4,7 @@ rehome_program(rehome-fleet DESTINATION ${REHOME_DAEMON_DIR}
     PACKAGES uv)
 
 rehome_program(rehome-node DESTINATION ${REHOME_DAEMON_DIR}
-    SOURCES node.c main_common.c there.c
+    SOURCES node.c main_common.c there.c without_aio.c
     USES base proto runtime runtime_raft runtime_topology node
     PACKAGES uv)
 

@@ -109,3 +109,7 @@ leader() { "$REHOME" raft --json | jq -r .leader; }
     index=$("$REHOME" raft snapshot sub2 --json | jq .snapshot)
     ls "$REHOME_HOME"/clusters/small/proc/sub2/raft/snapshot-*-"$index"-*.meta
 }
+
+@test "a node has no context of kernel AIO" {
+    run -1 grep -F '[aio]' "/proc/$("$REHOME" status --json | jq '.nodes[0].pid')/maps"
+}

@@ -1,0 +1,78 @@
+/* without_aio: a node writes its log without the kernel's asynchronous I/O (docs/adr/0020).
+ *
+ * libraft reaches that interface through syscall(), so this program has a syscall() of its own. It
+ * refuses writes that must not block. libraft then does what it does on tmpfs: a thread of the pool
+ * submits one write and waits for its result. That write is made here, with the flags that libraft
+ * gave it. All other calls go to the C library. */
+#include <dlfcn.h>
+#include <errno.h>
+#include <linux/aio_abi.h>
+#include <stdarg.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+#define ARGS 6
+
+typedef long call(long number, ...);
+
+static _Thread_local struct io_event result; /* of this thread's last write */
+
+/* The kernel's interface carries addresses as numbers. */
+static void *address(long number)
+{
+    return (void *)number; /* NOLINT(performance-no-int-to-ptr) */
+}
+
+static long submit(long n, struct iocb *const *writes)
+{
+    const struct iocb *w = n == 1 ? writes[0] : NULL;
+    if (w == NULL || w->aio_lio_opcode != IOCB_CMD_PWRITEV || w->aio_flags != 0) {
+        errno = EOPNOTSUPP;
+        return -1;
+    }
+    const ssize_t written =
+        TEMP_FAILURE_RETRY(pwritev2((int)w->aio_fildes, address((long)w->aio_buf),
+                                    (int)w->aio_nbytes, w->aio_offset, w->aio_rw_flags));
+    result = (struct io_event){.data = w->aio_data, .res = written >= 0 ? written : -errno};
+    return 1;
+}
+
+static call *of_the_library(void)
+{
+    static call *_Atomic known;
+    call *next = known;
+    if (next == NULL) {
+        const void *found = dlsym(RTLD_NEXT, "syscall");
+        memcpy(&next, &found, sizeof next);
+        known = next;
+    }
+    return next;
+}
+
+/* Like the C library's, it takes six arguments however many there are. */
+__attribute__((no_sanitize_address)) long syscall(long sysno, ...)
+{
+    long a[ARGS];
+    va_list args;
+    va_start(args, sysno);
+    for (int i = 0; i < ARGS; i++) {
+        a[i] = va_arg(args, long);
+    }
+    va_end(args);
+    switch (sysno) {
+    case SYS_io_setup:
+        *(aio_context_t *)address(a[1]) = 1;
+        return 0;
+    case SYS_io_destroy:
+        return 0;
+    case SYS_io_submit:
+        return submit(a[1], address(a[2]));
+    case SYS_io_getevents:
+        memcpy(address(a[3]), &result, sizeof result);
+        return 1;
+    default:
+        return of_the_library()(sysno, a[0], a[1], a[2], a[3], a[4], a[5]);
+    }
+}
