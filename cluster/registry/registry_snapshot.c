@@ -90,10 +90,10 @@ static void rows_flush_if(struct writer *w, bool full)
     }
 }
 
-static void write_devices(struct writer *w, const struct registry *r, uint32_t *ret_n)
+static void write_devices(struct writer *w, const struct registry *r, uint32_t first)
 {
     struct msg_snapshot_rows *rows = &w->msg->snapshot_rows;
-    for (uint32_t i = 0; i < r->devices_n; i++) {
+    for (uint32_t i = first; i < r->devices_n && i < first + REGISTRY_SNAPSHOT_SLICE; i++) {
         const struct registry_device *d = &r->devices[i];
         if (d->since == 0) {
             continue;
@@ -106,12 +106,11 @@ static void write_devices(struct writer *w, const struct registry *r, uint32_t *
                                          .incarnation = d->incarnation,
                                          .counter = d->counter,
                                          .since = d->since};
-        ++*ret_n;
         rows_flush_if(w, rows->devices_n == MAX_snapshot_device);
     }
 }
 
-static void write_nodes(struct writer *w, const struct registry *r, uint32_t *ret_n)
+static void write_nodes(struct writer *w, const struct registry *r)
 {
     struct msg_snapshot_rows *rows = &w->msg->snapshot_rows;
     for (uint16_t i = 0; i < PROCS_MAX; i++) {
@@ -128,37 +127,35 @@ static void write_nodes(struct writer *w, const struct registry *r, uint32_t *re
             .ctimanager_up = n->service_up[SERVICE_CTIMANAGER],
             .ctimanager = n->service[SERVICE_CTIMANAGER],
         };
-        ++*ret_n;
     }
 }
 
-static struct msg_command *next_text(struct writer *w, enum command kind, uint32_t *ret_n)
+static struct msg_command *next_text(struct writer *w, enum command kind)
 {
     struct msg_snapshot_rows *rows = &w->msg->snapshot_rows;
     rows_flush_if(w, rows->texts_n == MAX_command);
     struct msg_command *c = &rows->texts[rows->texts_n++];
     memset(c, 0, sizeof *c);
     c->kind = (uint32_t)kind;
-    ++*ret_n;
     return c;
 }
 
-static void write_texts(struct writer *w, const struct registry *r, uint32_t *ret_n)
+static void write_texts(struct writer *w, const struct registry *r)
 {
     for (uint32_t i = 0; i < r->forwards_n; i++) {
-        struct msg_command *c = next_text(w, COMMAND_FORWARD, ret_n);
+        struct msg_command *c = next_text(w, COMMAND_FORWARD);
         memcpy(c->number, r->forwards[i].number, sizeof c->number);
         memcpy(c->text, r->forwards[i].to, sizeof r->forwards[i].to);
     }
     for (uint32_t i = 0; i < r->settings_n; i++) {
-        struct msg_command *c = next_text(w, COMMAND_CONFIG, ret_n);
+        struct msg_command *c = next_text(w, COMMAND_CONFIG);
         int len =
             snprintf(c->text, sizeof c->text, "%s=%s", r->settings[i].key, r->settings[i].value);
         ASSERT(len > 0 && (size_t)len < sizeof c->text);
     }
 }
 
-static void write_batches(struct writer *w, const struct registry *r, uint32_t *ret_n)
+static void write_batches(struct writer *w, const struct registry *r)
 {
     for (uint16_t i = 0; i < PROCS_MAX; i++) {
         const struct registry_batch *b = &r->batches[i];
@@ -174,7 +171,6 @@ static void write_batches(struct writer *w, const struct registry *r, uint32_t *
         p->results_n = b->results_n;
         memcpy(p->results, b->results, b->results_n * sizeof b->results[0]);
         write_msg(w);
-        ++*ret_n;
     }
 }
 
@@ -191,40 +187,59 @@ static void count(const struct registry *r, struct msg_snapshot_head *head)
     head->texts = r->forwards_n + r->settings_n;
 }
 
+/* Of the whole, with its padding. */
+static size_t seal(uint8_t *buf, size_t len)
+{
+    const size_t padding = (PADDING - len % PADDING) % PADDING;
+    memcpy(buf, magic, sizeof magic);
+    put64(buf + 8, len - HEAD_LEN);
+    put64(buf + 16, checksum(buf + HEAD_LEN, len - HEAD_LEN));
+    memset(buf + len, 0, padding);
+    return len + padding;
+}
+
+bool registry_snapshot_slice(const struct registry *r, struct msg *scratch,
+                             struct registry_snapshot_part *part)
+{
+    struct writer w = {
+        .msg = scratch, .buf = part->buf, .cap = part->cap - PADDING, .len = part->len};
+    if (part->len == 0) {
+        w.len = HEAD_LEN;
+        scratch->kind = MSG_SNAPSHOT_HEAD;
+        scratch->correlation = 0;
+        scratch->snapshot_head = (struct msg_snapshot_head){
+            .applied = r->applied, .hash = r->hash, .topology = r->topology->hash};
+        count(r, &scratch->snapshot_head);
+        write_msg(&w);
+    }
+    rows_begin(&w);
+    write_devices(&w, r, part->devices);
+    part->devices += REGISTRY_SNAPSHOT_SLICE;
+    const bool last = part->devices >= r->devices_n;
+    if (last) {
+        write_nodes(&w, r);
+        write_texts(&w, r);
+        write_msg(&w);
+        write_batches(&w, r);
+    } else {
+        rows_flush_if(&w, scratch->snapshot_rows.devices_n > 0);
+    }
+    ASSERT(w.err == ERR_OK); /* there is room */
+    part->len = last ? seal(part->buf, w.len) : w.len;
+    return last;
+}
+
 enum err registry_snapshot_encode(const struct registry *r, struct msg *scratch, uint8_t *buf,
                                   size_t cap, size_t *ret_len)
 {
+    struct registry_snapshot_part part = {.cap = cap};
     if (cap < registry_snapshot_room(r)) {
         return ERR_FULL;
     }
-    struct writer w = {.msg = scratch, .buf = buf, .cap = cap - PADDING, .len = HEAD_LEN};
-    struct msg_snapshot_head head = {
-        .applied = r->applied, .hash = r->hash, .topology = r->topology->hash};
-    count(r, &head);
-    scratch->kind = MSG_SNAPSHOT_HEAD;
-    scratch->correlation = 0;
-    scratch->snapshot_head = head;
-    write_msg(&w);
-    uint32_t devices = 0, nodes = 0, texts = 0, batches = 0;
-    rows_begin(&w);
-    write_devices(&w, r, &devices);
-    write_nodes(&w, r, &nodes);
-    write_texts(&w, r, &texts);
-    write_msg(&w);
-    write_batches(&w, r, &batches);
-    ASSERT(devices == head.devices);
-    ASSERT(nodes == head.nodes);
-    ASSERT(texts == head.texts);
-    ASSERT(batches == head.batches);
-    if (w.err != ERR_OK) {
-        return w.err;
+    part.buf = buf;
+    while (!registry_snapshot_slice(r, scratch, &part)) {
     }
-    memcpy(buf, magic, sizeof magic);
-    put64(buf + 8, w.len - HEAD_LEN);
-    put64(buf + 16, checksum(buf + HEAD_LEN, w.len - HEAD_LEN));
-    size_t padding = (PADDING - w.len % PADDING) % PADDING;
-    memset(buf + w.len, 0, padding);
-    *ret_len = w.len + padding;
+    *ret_len = part.len;
     return ERR_OK;
 }
 

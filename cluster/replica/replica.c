@@ -11,6 +11,7 @@
 
 #define ENTRY_ALIGN     8
 #define STAGGER_DIVISOR 8 /* of the election timeout: between voters that begin an election */
+#define SLICE_EVERY_MS  3
 #define LOST_RETRY_MS   5
 #define CATCH_UP_FACTOR                                                                          \
     4                     /* election timeouts for which a promotion keeps other changes waiting \
@@ -143,6 +144,12 @@ static void on_closed(struct raft *raft)
 void replica_close(struct replica *r)
 {
     r->running = false;
+    if (r->taking.copy != NULL) {
+        raft_free(r->taking.copy);
+        r->taking.copy = NULL;
+        r->raft.legacy.closing = true; /* only then does libraft expect it */
+        r->taking.cb(r->taking.req, RAFT_CANCELED);
+    }
     raft_close(&r->raft, on_closed);
 }
 
@@ -358,6 +365,10 @@ void replica_poll(struct replica *r, struct instant now)
     if (!r->running || r->failure != ERR_OK) {
         return; /* a term that is not on disk was never reached */
     }
+    if (r->taking.copy != NULL && instant_reached(now, r->taking.next_at)) {
+        r->taking.next_at = instant_add(now, duration_ms(SLICE_EVERY_MS));
+        replica_fsm_slice(r);
+    }
     notice_standing(r);
     replica_members_notice(r);
     if (r->standing == RAFT_STATE_LEADER) {
@@ -368,7 +379,9 @@ void replica_poll(struct replica *r, struct instant now)
 
 struct instant replica_deadline(const struct replica *r)
 {
-    return r->running ? r->lost_at : INSTANT_NEVER;
+    const bool takes = r->taking.copy != NULL && r->failure == ERR_OK;
+    return r->running ? instant_min(r->lost_at, takes ? r->taking.next_at : INSTANT_NEVER)
+                      : INSTANT_NEVER;
 }
 
 /* -- Requests. -- */

@@ -14,6 +14,7 @@
 #define CLUSTER_REPLICA_REPLICA_H
 
 #include "cluster/registry/registry.h"
+#include "cluster/registry/registry_snapshot.h"
 #include "cluster/replica/replica_log.h"
 #include "node/base/members.h"
 #include "proto/world.h"
@@ -67,6 +68,18 @@ struct replica_ballot {
     uint64_t at; /* its last repeat, by libraft's clock */
 };
 
+/* A large snapshot, which is encoded from a copy of the registry while the loop goes on. */
+struct replica_taking {
+    struct registry *copy; /* NULL: none is being taken */
+    struct registry_snapshot_part part;
+    struct instant next_at;
+    /* What libraft has asked to be stored. */
+    unsigned trailing;
+    struct raft_io_snapshot_put *req;
+    const struct raft_snapshot *snapshot;
+    raft_io_snapshot_put_cb cb;
+};
+
 struct replica {
     struct raft raft;
     struct raft_fsm fsm;
@@ -78,6 +91,8 @@ struct replica {
                    raft_io_send_cb cb);
     int (*io_snapshot_get)(struct raft_io *io, struct raft_io_snapshot_get *req,
                            raft_io_snapshot_get_cb cb);
+    int (*io_snapshot_put)(struct raft_io *io, unsigned trailing, struct raft_io_snapshot_put *req,
+                           const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb cb);
     int (*io_set_term)(struct raft_io *io, raft_term term);
     int (*io_set_vote)(struct raft_io *io, raft_id id);
     int (*io_truncate)(struct raft_io *io, raft_index index);
@@ -93,6 +108,7 @@ struct replica {
     uint64_t dismissed;     /* by a leader's word this entry leaves the node out; 0: no such word */
     uint64_t led_since, ticked_at, leader_heard, dismissed_at; /* by libraft's clock */
     uint32_t snapshot_every;
+    struct replica_taking taking;
     struct raft_change change;
     struct raft_apply apply;
     struct raft_barrier barrier;

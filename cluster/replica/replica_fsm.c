@@ -6,6 +6,7 @@
 #include "proto/codec.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define HASH_EVERY     8       /* log entries */
 #define SNAPSHOT_BYTES 2097152 /* the log is all in memory, and a start applies it again */
@@ -82,14 +83,24 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsign
     size_t room = registry_snapshot_room(r->config.registry);
     struct raft_buffer *buf = raft_malloc(sizeof *buf);
     uint8_t *bytes = raft_malloc(room);
-    if (buf == NULL || bytes == NULL) {
+    const struct registry *now = r->config.registry;
+    const bool large = registry_devices(now) > REGISTRY_SNAPSHOT_SLICE;
+    struct registry *copy = large ? raft_malloc(sizeof *copy) : NULL;
+    if (buf == NULL || bytes == NULL || (large && copy == NULL)) {
         raft_free(buf);
         raft_free(bytes);
+        raft_free(copy);
         return RAFT_NOMEM;
     }
-    enum err err = registry_snapshot_encode(r->config.registry, &r->answer, bytes, room, &buf->len);
-    ASSERT(err == ERR_OK);
-    buf->base = bytes;
+    *buf = (struct raft_buffer){.base = bytes};
+    if (large) {
+        memcpy(copy, now,
+               offsetof(struct registry, devices) + registry_devices(now) * sizeof now->devices[0]);
+        r->taking = (struct replica_taking){.copy = copy, .part = {.buf = bytes, .cap = room}};
+    } else {
+        enum err err = registry_snapshot_encode(now, &r->answer, bytes, room, &buf->len);
+        ASSERT(err == ERR_OK);
+    }
     *bufs = buf;
     *n_bufs = 1;
     r->log_bytes = 0;
@@ -98,6 +109,21 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsign
     event.value = (int64_t)raft_last_applied(&r->raft);
     trace(r, &event);
     return 0;
+}
+
+void replica_fsm_slice(struct replica *r)
+{
+    struct replica_taking *t = &r->taking;
+    if (!registry_snapshot_slice(t->copy, &r->answer, &t->part)) {
+        return;
+    }
+    raft_free(t->copy);
+    t->copy = NULL;
+    t->snapshot->bufs[0].len = t->part.len;
+    const int code = r->io_snapshot_put(r->config.io, t->trailing, t->req, t->snapshot, t->cb);
+    if (code != 0) {
+        t->cb(t->req, code);
+    }
 }
 
 static int fsm_restore(struct raft_fsm *fsm, struct raft_buffer *buf)

@@ -9,5 +9,7 @@
 #define REPLICA_FSM_HEAD   8 /* bytes before its batches */
 
 struct raft_fsm replica_fsm_make(struct replica *r);
+/* Encode the next slice of a large snapshot; after the last it goes to the disk. */
+void replica_fsm_slice(struct replica *r);
 
 #endif

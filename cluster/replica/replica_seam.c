@@ -328,6 +328,23 @@ static int seam_snapshot_get(struct raft_io *io, struct raft_io_snapshot_get *re
     return code;
 }
 
+/* libraft 0.22.1 has no way to take a snapshot beside the loop. A large one waits here until it is
+ * encoded (replica_fsm_slice). */
+static int seam_snapshot_put(struct raft_io *io, unsigned trailing,
+                             struct raft_io_snapshot_put *req, const struct raft_snapshot *snapshot,
+                             raft_io_snapshot_put_cb cb)
+{
+    struct replica *r = replica_of(io);
+    if (r->taking.copy == NULL) {
+        return r->io_snapshot_put(io, trailing, req, snapshot, cb);
+    }
+    r->taking.trailing = trailing;
+    r->taking.req = req;
+    r->taking.snapshot = snapshot;
+    r->taking.cb = cb;
+    return 0;
+}
+
 /* The disk failed in the middle of a step: the process must end.
  *
  * libraft 0.22.1 frees the entries that it was about to store, or that it did not want, and, when
@@ -461,6 +478,8 @@ void replica_seam_join(struct replica *r)
     r->io_set_vote = io->set_vote;
     r->io_truncate = io->truncate;
     r->io_append = io->append;
+    r->io_snapshot_put = io->snapshot_put;
+    io->snapshot_put = seam_snapshot_put;
     io->snapshot_get = seam_snapshot_get;
     io->set_term = seam_set_term;
     io->set_vote = seam_set_vote;

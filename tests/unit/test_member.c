@@ -82,6 +82,37 @@ static void test_member__a_flood_survives_the_death_of_the_leader(void **state)
     cluster_free(c);
 }
 
+static bool takes_snapshot(struct cluster *c)
+{
+    return c->nodes[at_node].member->replica.taking.copy != NULL;
+}
+
+static bool has_snapshot(struct cluster *c)
+{
+    return replica_snapshot(&c->nodes[at_node].member->replica) > 0;
+}
+
+static void test_member__a_large_snapshot_is_whole_though_the_registry_changes_meanwhile(
+    void **state)
+{
+    (void)state;
+    struct cluster *c = serving();
+    const uint32_t node = (cluster_leader(c) + 1) % 3;
+    register_all(c, node, 1);
+    replica_compact(&c->nodes[node].member->replica);
+    assert_true(cluster_until(c, takes_snapshot, 5000));
+    register_all(c, node, 2);
+    assert_true(cluster_until(c, has_snapshot, 5000));
+    /* The end comes in the middle of the next one; a load checks the rows against the hash. */
+    replica_compact(&c->nodes[node].member->replica);
+    assert_true(cluster_until(c, takes_snapshot, 5000));
+    cluster_kill(c, node);
+    cluster_start(c, node);
+    assert_true(has_snapshot(c));
+    assert_true(cluster_until(c, cluster_agrees, 10000));
+    cluster_free(c);
+}
+
 static bool all_leased(struct cluster *c)
 {
     for (uint32_t i = 0; i < c->n; i++) {
@@ -298,6 +329,7 @@ static void test_member__what_makes_no_sense_is_dropped(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_member__a_large_snapshot_is_whole_though_the_registry_changes_meanwhile),
     cmocka_unit_test(test_member__a_flood_of_registrations_is_answered_once_each),
     cmocka_unit_test(test_member__a_flood_survives_the_death_of_the_leader),
     cmocka_unit_test(test_member__without_a_majority_nobody_has_a_lease),
