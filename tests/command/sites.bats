@@ -46,6 +46,7 @@ plays_all() {
     plays_all tests/sites/campus.yaml 10
 }
 
+# bats test_tags=long
 @test "another victim is broken on demand, and the summary names it" {
     run "$REHOME" scenario run subscriber-fails --target nobody
     [ "$status" = 64 ]
