@@ -18,7 +18,7 @@
     X(RAFT, "RAFT", "what the node is to Raft: leader, follower, candidate or unavailable")        \
     X(TERM, "TERM>", "the term of Raft: it rises with every election")                             \
     X(COMMIT, "COMMIT>",                                                                           \
-      "the index up to which a majority holds the log; in a record, the highest "                  \
+      "the index up to which the log can never be lost; in a record, the highest "                 \
       "that any node had applied")                                                                 \
     X(APPLIED, "APPLIED>", "the index up to which this node's registry took the log in")           \
     X(TRAILS, "TRAILS>", "how many entries a node is behind the leader's commit index")            \
