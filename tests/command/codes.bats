@@ -36,7 +36,7 @@ ends() {
 }
 
 @test "explain knows all of them, and no other" {
-    listed=$(for code in $(seq 0 5) $(seq 60 80) $(seq 126 131) 255; do "$REHOME" explain "$code" 2>/dev/null | grep -q "exit code" && echo "$code"; done | paste -sd' ')
+    listed=$(for code in $(seq 0 255); do "$REHOME" explain "$code" 2>/dev/null | grep -q "exit code" && echo "$code"; done | paste -sd' ')
     echo "$listed"
     [ "$listed" = "0 1 3 64 65 69 70 73 74 75 77 78 130" ]
 }

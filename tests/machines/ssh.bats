@@ -128,7 +128,7 @@ pid_on() {
     rehome kill sub2 --how unplug --no-wait --quiet
     [[ "$(on sub2 ip -o link show visible)" == *"state DOWN"* ]]
     [[ "$(on sub2 ip -o link show private)" == *"state DOWN"* ]]
-    is sub2 hung
+    eventually 10 is sub2 hung # for 5 s after its start, a silent process counts as starting
     rehome start sub2 --quiet
     [[ "$(on sub2 ip -o link show visible)" == *"state UP"* ]]
     is sub2 up
