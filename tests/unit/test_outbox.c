@@ -12,7 +12,7 @@
 
 static struct topology topology;
 static char dir[64];
-static uint64_t numbers[4096];
+static uint64_t first_number; /* of the records that came back; the others follow without a gap */
 static unsigned numbers_n, others_n;
 static struct msg msg;
 static struct msg_pg_grant grants[4];
@@ -39,7 +39,8 @@ static void on_one(void *context, const struct msg *m)
 {
     (void)context;
     if (m->kind == MSG_RECORD_TCD) {
-        numbers[numbers_n++] = m->record_tcd.outbox;
+        first_number = numbers_n == 0 ? m->record_tcd.outbox : first_number;
+        assert_true(m->record_tcd.outbox == first_number + numbers_n++);
     } else if (m->kind == MSG_PG_GRANT) {
         grants[others_n++] = m->pg_grant;
     } else {
@@ -89,9 +90,7 @@ static void test_outbox__what_was_committed_comes_back_in_order(void **state)
     store_free(&s);
     restore();
     assert_int_equal(numbers_n, 100);
-    for (unsigned i = 0; i < 100; i++) {
-        assert_true(numbers[i] == i + 1);
-    }
+    assert_true(first_number == 1);
 }
 
 static void test_outbox__what_was_trimmed_is_gone(void **state)
@@ -106,7 +105,7 @@ static void test_outbox__what_was_trimmed_is_gone(void **state)
     store_free(&s);
     restore();
     assert_int_equal(numbers_n, 3);
-    assert_true(numbers[0] == 8);
+    assert_true(first_number == 8);
 }
 
 static void test_outbox__what_was_not_committed_is_not_there(void **state)
