@@ -505,10 +505,17 @@ void sim_vault_last(const struct sim_vault *s, int64_t ret_last[2])
 bool sim_vault_row_after(struct sim_vault *s, int64_t after, const int64_t held[2],
                          struct msg *ret_msg)
 {
-    for (size_t i = 0; i < s->ordered.n; i++) {
+    size_t first = 0;
+    for (size_t end = s->ordered.n; first < end;) {
+        const size_t middle = (first + end) / 2;
+        const bool later = (int64_t)s->ordered.at[middle].number > after;
+        first = later ? first : middle + 1;
+        end = later ? middle : end;
+    }
+    for (size_t i = first; i < s->ordered.n; i++) {
         const struct item *item = &s->ordered.at[i];
         int64_t key = (int64_t)item->number;
-        if (key > after && key > held[key & 1]) {
+        if (key > held[key & 1]) {
             enum err err = codec_unpack_message(item->bytes, item->len, ret_msg);
             ASSERT(err == ERR_OK);
             return true;

@@ -235,8 +235,7 @@ static enum err take_agent(struct icm *icm, const struct msg_mds_agent *m)
     }
     a->state = (enum agent_state)m->state;
     a->since.us = m->since_us;
-    a->reserved = m->reserved;
-    a->reserved_until.us = m->until_us;
+    router_reserve(&icm->router, a, m->reserved, (struct instant){m->until_us});
     a->request = m->request;
     a->day = m->day;
     a->key = m->key;

@@ -7,6 +7,7 @@ void router_init(struct router *r, const struct topology *topology, const struct
     memset(r, 0, sizeof *r);
     r->topology = topology;
     r->world = world;
+    r->first_due = INSTANT_NEVER;
     keys_init(&r->keys, world);
     r->agents_n = topology_agents_total(topology);
     ASSERT(r->agents_n <= AGENTS_MAX);
@@ -38,6 +39,27 @@ static struct router_agent *agent_reserved_for(struct router *r, struct call_id 
         }
     }
     return NULL;
+}
+
+static void release(struct router *r, struct router_agent *a)
+{
+    const bool was_first = call_id_some(a->reserved) && a->reserved_until.us == r->first_due.us;
+    a->reserved = (struct call_id){0};
+    r->first_due = was_first ? INSTANT_NEVER : r->first_due;
+    for (uint32_t i = 0; i < r->agents_n && was_first; i++) {
+        if (call_id_some(r->agents[i].reserved)) {
+            r->first_due = instant_min(r->first_due, r->agents[i].reserved_until);
+        }
+    }
+}
+
+void router_reserve(struct router *r, struct router_agent *a, struct call_id call,
+                    struct instant until)
+{
+    release(r, a);
+    a->reserved = call;
+    a->reserved_until = until;
+    r->first_due = call_id_some(call) ? instant_min(r->first_due, until) : r->first_due;
 }
 
 static bool free_now(const struct router_agent *a)
@@ -92,13 +114,13 @@ static void give(struct router *r, struct instant now, struct router_call *c,
                  struct router_agent *agent)
 {
     ASSERT(free_now(agent));
-    agent->reserved = c->call;
     agent->request = c->request;
     agent->day = c->day;
     agent->key = c->key;
     agent->seq = c->seq + 1;
-    agent->reserved_until =
-        instant_add(instant_add(now, r->topology->timers.reserve_timeout), ROUTER_RESERVE_MORE);
+    router_reserve(
+        r, agent, c->call,
+        instant_add(instant_add(now, r->topology->timers.reserve_timeout), ROUTER_RESERVE_MORE));
     c->seq++;
     r->routed++;
     answer(r, c, ROUTE_LABEL, agent, agent->info.skill);
@@ -115,19 +137,21 @@ static void take_out(struct router_queue *q, uint32_t nth)
 static void serve(struct router *r, struct instant now, uint32_t skill)
 {
     struct router_queue *q = &r->queues[skill];
-    uint32_t i = 0;
+    uint32_t i = 0, busy_pair = 0; /* that has no free agent */
     while (i < q->n) {
         struct router_call *c = &q->calls[i];
         if (c->key == 0 && !keys_take(&r->keys, now, &c->day, &c->key)) {
             return; /* everyone behind waits for a key too */
         }
-        struct router_agent *agent = longest_available(r, skill, c->pair);
+        struct router_agent *agent =
+            c->pair != busy_pair ? longest_available(r, skill, c->pair) : NULL;
         if (agent != NULL) {
             struct router_call served = *c;
             take_out(q, i);
             give(r, now, &served, agent);
             continue;
         }
+        busy_pair = c->pair;
         if (!c->told) {
             c->told = true;
             answer(r, c, ROUTE_QUEUED, NULL, skill);
@@ -148,7 +172,7 @@ void router_forget(struct router *r, uint32_t pair)
     for (uint32_t i = 0; i < r->agents_n; i++) {
         if (r->agents[i].info.pair == pair) {
             r->agents[i].state = AGENT_STATE_UNKNOWN;
-            r->agents[i].reserved = (struct call_id){0};
+            release(r, &r->agents[i]);
         }
     }
     for (uint32_t skill = 0; skill < r->topology->skills_n; skill++) {
@@ -180,7 +204,7 @@ void router_agent(struct router *r, struct instant now, uint32_t pair,
     if (stale) {
         return;
     }
-    a->reserved = (struct call_id){0};
+    release(r, a);
     if (ready) {
         serve(r, now, a->info.skill);
     }
@@ -228,7 +252,7 @@ void router_request(struct router *r, struct instant now, struct proc_id pg, uin
         return;
     }
     if (promised != NULL) {
-        promised->reserved = (struct call_id){0}; /* that answer came to nothing */
+        release(r, promised); /* that answer came to nothing */
     }
     struct router_queue *q = &r->queues[skill];
     struct router_call *waiting = find_call(q, request->call);
@@ -258,7 +282,7 @@ void router_cancel(struct router *r, struct instant now, uint32_t pair,
     }
     struct router_agent *a = agent_reserved_for(r, cancel->call);
     if (a != NULL && a->info.pair == pair) {
-        a->reserved = (struct call_id){0};
+        release(r, a);
         if (a->state == AGENT_STATE_READY) {
             serve(r, now, a->info.skill);
         }
@@ -267,13 +291,7 @@ void router_cancel(struct router *r, struct instant now, uint32_t pair,
 
 struct instant router_deadline(const struct router *r)
 {
-    struct instant first = INSTANT_NEVER;
-    for (uint32_t i = 0; i < r->agents_n; i++) {
-        if (call_id_some(r->agents[i].reserved)) {
-            first = instant_min(first, r->agents[i].reserved_until);
-        }
-    }
-    return first;
+    return r->first_due;
 }
 
 void router_tick(struct router *r, struct instant now)
@@ -281,7 +299,7 @@ void router_tick(struct router *r, struct instant now)
     for (uint32_t i = 0; i < r->agents_n; i++) {
         struct router_agent *a = &r->agents[i];
         if (call_id_some(a->reserved) && instant_reached(now, a->reserved_until)) {
-            a->reserved = (struct call_id){0};
+            release(r, a);
         }
     }
     router_serve(r, now);

@@ -48,12 +48,16 @@ struct router {
     uint32_t agents_n;
     struct router_agent agents[AGENTS_MAX];
     struct router_queue queues[SKILLS_MAX];
+    struct instant first_due; /* of the reservations */
     uint64_t routed;
 };
 
 void router_init(struct router *r, const struct topology *topology, const struct world *world);
 /* NULL: there is no such agent. */
 struct router_agent *router_agent_numbered(struct router *r, struct agent_id id);
+/* Promise an agent to a call, or to none. */
+void router_reserve(struct router *r, struct router_agent *a, struct call_id call,
+                    struct instant until);
 /* Nothing is known of the agents of this pair any more, and none of its callers waits here: its
  * active side changed, or is out of reach. */
 void router_forget(struct router *r, uint32_t pair);

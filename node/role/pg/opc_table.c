@@ -89,10 +89,12 @@ struct opc_leg *opc_table_youngest(struct opc *o, struct device_id device,
                                    const struct opc_leg *other)
 {
     struct opc_leg *found = NULL;
-    for (uint32_t i = 1; i <= o->legs_max; i++) {
+    for (uint32_t i = 1, left = o->devices[device.v].legs; i <= o->legs_max && left > 0; i++) {
         struct opc_leg *leg = &o->legs[i];
-        if (leg == other || !call_id_some(leg->call) || leg->state == LEG_ENDED ||
-            !device_id_eq(leg->device, device)) {
+        const bool live =
+            device_id_eq(leg->device, device) && call_id_some(leg->call) && leg->state != LEG_ENDED;
+        left -= live;
+        if (!live || leg == other) {
             continue;
         }
         if (found == NULL || leg->begin_us > found->begin_us ||
