@@ -6,7 +6,8 @@
 #define START_ELECTIONS     3   /* elections */
 #define PAUSE_MIN_MS        50
 #define PAUSE_MAX_MS        250
-#define ASK_HOME_AGAIN_PART 12     /* of the fall-back watch: 250 ms in lab, 10 s in srnd */
+#define ASK_HOME_AGAIN_PART 12 /* of the fall-back watch: 250 ms in lab, 10 s in srnd */
+#define ASK_HOME_BUSY_MS    500
 #define HOME_SETTLE_MS      300    /* after a call: its end is heard by then, if nothing is wrong */
 #define CROWD               2000   /* so many devices that may stand in line before it */
 #define CROWD_WAIT_US       200000 /* let a device wait so much longer for its answer */
@@ -330,8 +331,12 @@ static void on_fallback_answer(struct station *s, struct site *site, struct inst
     }
     if (m->reason != REASON_NONE || !site_up(site, s->target)) {
         bool by_hand = m->reason == REASON_BY_HAND;
-        stay(s, site, now,
-             by_hand ? site->topology->timers.fallback_watch : ask_home_again(s, site));
+        struct duration pause =
+            by_hand ? site->topology->timers.fallback_watch : ask_home_again(s, site);
+        /* It has just hung up, and the other party's node has not confirmed that yet. After a long
+         * pause an agent would be in the next call. */
+        bool soon = m->reason == REASON_BUSY && duration_to_ms(pause) > ASK_HOME_BUSY_MS;
+        stay(s, site, now, soon ? duration_ms(ASK_HOME_BUSY_MS) : pause);
         return;
     }
     /* From here on the owner lets nobody ring it; it travels when it is idle and has settled. */
