@@ -15,13 +15,15 @@ room(scenario campaign.c campaign_sum.c chaos_draw.c judge.c junit.c nemesis.c o
     scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_shrink.c scenario_sim.c scenario_step.c
     scenario_write.c sim_run.c sim_seed.c sim_shrink.c ticker.c topology_new.c topology_notes.c topology_text.c)
 room(bench bench.c bench_load.c bench_machine.c bench_site.c)
+room(impact account.c basis.c card.c confirm.c design.c fates.c figures.c findings.c gauge.c impact_files.c impact_json.c
+    impact_page.c impact_style.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c study.c wiring.c)
 room(command aftermath.c command_bench.c command_chaos.c command_check.c command_degrade.c command_drive.c command_events.c
-    command_explain.c command_faults.c command_kill.c command_look.c command_partition.c command_raft.c
+    command_explain.c command_faults.c command_impact.c command_kill.c command_look.c command_partition.c command_raft.c
     command_scenario.c command_sim.c command_status.c command_tcd.c command_topology.c command_traffic.c command_up.c
     command_wait.c command_watch.c condition.c degrading.c explain.c main.c status_json.c verdicts.c)
 
 rehome_program(rehome
-    SOURCES ${terminal} ${place} ${cluster} ${look} ${scenario} ${bench} ${command}
+    SOURCES ${terminal} ${place} ${cluster} ${look} ${scenario} ${bench} ${impact} ${command}
     USES base proto runtime runtime_topology check record sim fault
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
 

@@ -7,7 +7,7 @@
 #define IN_FLIGHT          2 /* entries that a follower lacks without being behind */
 #define KNOWN_VERSION      2201
 
-_Static_assert(MAX_op_follower >= NODES_MAX - 1, "every follower has a row");
+_Static_assert(MAX_op_follower >= PEERS_MAX - 1, "every follower has a row");
 
 /* libraft has no getter for how it serves a follower. In the known version that is the first field
  * of a private record of this size. It is only read, and only to be shown. */

@@ -6,14 +6,15 @@
 
 #define MEMBERS_VOTERS_MAX 5
 #define MEMBERS_VOTERS_MIN 2 /* of a cluster with several nodes: docs/raft.md says why */
-#define MEMBERS_NAMES_LEN  (NODES_MAX * (NAME_LEN + 1))
+#define MEMBERS_NAMES_LEN  (PEERS_MAX * (NAME_LEN + 1))
 
 /* Sets of nodes: bit v stands for the process v. */
 struct members {
     uint64_t voters, standbys;
 };
 
-/* Those of the first start: the first five nodes that are not spares vote. */
+/* Those of the first start: the first five nodes that are not spares vote; a witness, which is the
+ * last node, votes alone. */
 struct members members_first(const struct topology *t);
 enum membership members_of(struct members m, struct proc_id node);
 struct members members_with(struct members m, struct proc_id node, enum membership as);

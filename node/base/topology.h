@@ -16,6 +16,7 @@
 
 #define PROCS_MAX         48
 #define NODES_MAX         9
+#define PEERS_MAX         (NODES_MAX + 1) /* of Raft: the nodes, and a witness */
 #define GROUPS_MAX        16
 #define GROUP_MEMBERS_MAX 3
 #define RANGES_MAX        16
@@ -33,13 +34,16 @@ enum side { SIDE_NONE, SIDE_A, SIDE_B };
 struct topology_proc {
     char name[NAME_LEN];
     enum proc_kind kind;
-    uint32_t host;                  /* its address is 127.x.y.host on one machine */
-    bool publisher;                 /* nodes */
-    bool spare;                     /* nodes: not a member at the first start */
-    bool callmanager;               /* nodes: runs the service */
-    bool ctimanager;                /* nodes: runs the service */
-    enum side side;                 /* PG and central controller sides */
-    uint32_t pair;                  /* PGs: the PeripheralID of the pair, from 5000 */
+    uint32_t host;        /* its address is 127.x.y.host on one machine */
+    char place[NAME_LEN]; /* where it stands; empty: the file does not say */
+    uint32_t capacity;    /* nodes: the phones that it can carry; 0: the file does not say */
+    bool witness;         /* nodes, never in a file: it alone votes (ADR 0021) */
+    bool publisher;       /* nodes */
+    bool spare;           /* nodes: not a member at the first start */
+    bool callmanager;     /* nodes: runs the service */
+    bool ctimanager;      /* nodes: runs the service */
+    enum side side;       /* PG and central controller sides */
+    uint32_t pair;        /* PGs: the PeripheralID of the pair, from 5000 */
     struct proc_id ctimanager_node; /* PGs: the one CTI Manager that this side is wired to */
 };
 
@@ -104,6 +108,7 @@ struct topology_policies {
     enum control control;
     enum login login;
     enum cut_row cut_row;
+    bool pg_counts_once; /* towards the device majority, by either of its sides */
 };
 
 /* The networks that its hosts share, for clusters of which every process has a machine of its own:

@@ -30,7 +30,7 @@ struct node_config {
     const struct world *world;
     struct raft_io *io;
     uint32_t peers_n; /* all nodes, with the addresses that the raft_io understands */
-    struct replica_peer peers[NODES_MAX];
+    struct replica_peer peers[PEERS_MAX];
     /* How much memory the process uses, in KiB; may be NULL. */
     uint64_t (*memory_kib)(void);
 };

@@ -16,7 +16,7 @@
 
 /* A process as the checks see it: where its entry stands in the file. */
 struct proc {
-    const char *name;
+    const char *name, *place;
     uint32_t host;
     const char *list; /* "nodes", … */
     uint32_t nth;
@@ -32,34 +32,38 @@ struct check {
 #define AT(c, ...)                   yaml_file_at((c)->f, __VA_ARGS__)
 #define COMPLAIN(c, node, hint, ...) yaml_file_complain((c)->f, node, hint, __VA_ARGS__)
 
-static void gather(struct check *c, const char *list, uint32_t nth, const char *name, uint32_t host)
+static void gather(struct check *c, const char *list, uint32_t nth, const char *name, uint32_t host,
+                   const char *place)
 {
     if (c->procs_n == PROCS_MAX) {
         COMPLAIN(c, AT(c, "%s[%u]", list, nth), "leave some out",
                  "there can be at most %d processes", PROCS_MAX);
         return;
     }
-    c->procs[c->procs_n++] = (struct proc){.name = name, .host = host, .list = list, .nth = nth};
+    c->procs[c->procs_n++] =
+        (struct proc){.name = name, .place = place, .host = host, .list = list, .nth = nth};
 }
 
 static void gather_all(struct check *c)
 {
     const struct raw_topology *raw = c->raw;
     for (uint32_t i = 0; i < raw->nodes_count; i++) {
-        gather(c, "nodes", i, raw->nodes[i].name, raw->nodes[i].host);
+        gather(c, "nodes", i, raw->nodes[i].name, raw->nodes[i].host, raw->nodes[i].place);
     }
     for (uint32_t i = 0; i < raw->peripheral_gateways_count; i++) {
         gather(c, "peripheral_gateways", i, raw->peripheral_gateways[i].name,
-               raw->peripheral_gateways[i].host);
+               raw->peripheral_gateways[i].host, raw->peripheral_gateways[i].place);
     }
     for (uint32_t i = 0; i < raw->controllers_count; i++) {
-        gather(c, "controllers", i, raw->controllers[i].name, raw->controllers[i].host);
+        gather(c, "controllers", i, raw->controllers[i].name, raw->controllers[i].host,
+               raw->controllers[i].place);
     }
     for (uint32_t i = 0; i < raw->fleets_count; i++) {
-        gather(c, "fleets", i, raw->fleets[i].name, raw->fleets[i].host);
+        gather(c, "fleets", i, raw->fleets[i].name, raw->fleets[i].host, raw->fleets[i].place);
     }
     for (uint32_t i = 0; i < raw->recorders_count; i++) {
-        gather(c, "recorders", i, raw->recorders[i].name, raw->recorders[i].host);
+        gather(c, "recorders", i, raw->recorders[i].name, raw->recorders[i].host,
+               raw->recorders[i].place);
     }
 }
 
@@ -75,6 +79,17 @@ static uint32_t free_host(const struct check *c)
         }
     }
     return 0;
+}
+
+/* Two spellings of one place would hide that a pair stands there. */
+static void check_places(struct check *c, const struct proc *p, const struct proc *earlier)
+{
+    if (p->place != NULL && earlier->place != NULL && strcmp(p->place, earlier->place) != 0 &&
+        name_is_same_host(p->place, earlier->place)) {
+        COMPLAIN(c, AT(c, "%s[%u].place", p->list, p->nth), "spell it in one way",
+                 "'%s' stands in '%s', and '%s' in '%s'", earlier->name, earlier->place, p->name,
+                 p->place);
+    }
 }
 
 static void check_procs(struct check *c)
@@ -96,6 +111,7 @@ static void check_procs(struct check *c)
         }
         for (uint32_t k = 0; k < i; k++) {
             const struct proc *q = &c->procs[k];
+            check_places(c, p, q);
             if (name_is_same_host(p->name, q->name)) {
                 COMPLAIN(c, name, "rename one of them",
                          "two processes are named '%s', the first in line %zu", p->name,
@@ -186,6 +202,10 @@ static void check_nodes(struct check *c)
         if (c->raw->nodes[i].role == RAW_PUBLISHER && ++publishers > 1) {
             COMPLAIN(c, AT(c, "nodes[%u].role", i), "make it a subscriber",
                      "a cluster has one publisher, this is another");
+        }
+        if (c->raw->nodes[i].capacity != NULL && *c->raw->nodes[i].capacity == 0) {
+            COMPLAIN(c, AT(c, "nodes[%u].capacity", i), "leave it out, or write for example 2500",
+                     "a capacity is at least 1 phone");
         }
     }
     if (publishers == 0) {

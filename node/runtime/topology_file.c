@@ -23,13 +23,14 @@ static uint64_t hash_of(const char *text, size_t length)
 }
 
 static struct topology_proc *add_proc(struct topology *t, enum proc_kind kind, const char *name,
-                                      uint32_t host)
+                                      uint32_t host, const char *place_or_null)
 {
     ASSERT(t->procs_n < PROCS_MAX);
     struct topology_proc *p = &t->procs[t->procs_n++];
     p->kind = kind;
     p->host = host;
     snprintf(p->name, sizeof p->name, "%s", name);
+    snprintf(p->place, sizeof p->place, "%s", place_or_null != NULL ? place_or_null : "");
     return p;
 }
 
@@ -37,7 +38,8 @@ static void build_procs(const struct raw_topology *raw, struct topology *t)
 {
     for (uint32_t i = 0; i < raw->nodes_count; i++) {
         const struct raw_node *n = &raw->nodes[i];
-        struct topology_proc *p = add_proc(t, PROC_NODE, n->name, n->host);
+        struct topology_proc *p = add_proc(t, PROC_NODE, n->name, n->host, n->place);
+        p->capacity = n->capacity != NULL ? *n->capacity : 0;
         p->publisher = n->role == RAW_PUBLISHER;
         p->spare = n->member != NULL && !*n->member;
         for (uint32_t k = 0; k < n->services_count; k++) {
@@ -47,20 +49,20 @@ static void build_procs(const struct raw_topology *raw, struct topology *t)
     }
     for (uint32_t i = 0; i < raw->peripheral_gateways_count; i++) {
         const struct raw_side *s = &raw->peripheral_gateways[i];
-        struct topology_proc *p = add_proc(t, PROC_PG, s->name, s->host);
+        struct topology_proc *p = add_proc(t, PROC_PG, s->name, s->host, s->place);
         p->side = s->side;
         p->pair = s->pair;
         p->ctimanager_node = topology_proc_named(t, s->ctimanager);
     }
     for (uint32_t i = 0; i < raw->controllers_count; i++) {
-        add_proc(t, PROC_ICM, raw->controllers[i].name, raw->controllers[i].host)->side =
-            raw->controllers[i].side;
+        const struct raw_side *s = &raw->controllers[i];
+        add_proc(t, PROC_ICM, s->name, s->host, s->place)->side = s->side;
     }
     for (uint32_t i = 0; i < raw->fleets_count; i++) {
-        add_proc(t, PROC_FLEET, raw->fleets[i].name, raw->fleets[i].host);
+        add_proc(t, PROC_FLEET, raw->fleets[i].name, raw->fleets[i].host, raw->fleets[i].place);
     }
     for (uint32_t i = 0; i < raw->recorders_count; i++) {
-        add_proc(t, PROC_RECORDER, raw->recorders[i].name, raw->recorders[i].host);
+        add_proc(t, PROC_RECORDER, raw->recorders[i].name, raw->recorders[i].host, NULL);
     }
 }
 
@@ -233,6 +235,8 @@ static enum err build(struct yaml_file *f, struct raw_topology *raw, struct topo
                                                .control = raw->policies.control,
                                                .login = raw->policies.login,
                                                .cut_row = raw->policies.cut_row};
+    ret->policies.pg_counts_once =
+        raw->policies.pg_counts_once != NULL && *raw->policies.pg_counts_once;
     build_networks(&raw->networks, &ret->networks);
     const uint32_t in_half_a_second = 2 * topology_agents_total(ret);
     if (raw->profile == RAW_LAB && in_half_a_second > ret->timers.phone_monitors_per_s) {

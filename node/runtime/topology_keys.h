@@ -17,6 +17,8 @@
     X("nodes", "host", "the last number of its address; no other process has it")                  \
     X("nodes", "services", "what runs on it")                                                      \
     X("nodes", "member", "with `false` it is a spare until `rehome raft add`")                     \
+    X("nodes", "place", "the building or data centre where it stands, for `rehome impact`")        \
+    X("nodes", "capacity", "how many phones it can carry, for `rehome impact`")                    \
     X("", "peripheral_gateways", "the sides of the Peripheral Gateways")                           \
     X("peripheral_gateways", "name", "the name of a PG side")                                      \
     X("peripheral_gateways", "side", "a pair has a side A and a side B")                           \
@@ -24,13 +26,16 @@
     X("peripheral_gateways", "pair", "the same number for both sides, from 5000")                  \
     X("peripheral_gateways", "ctimanager",                                                         \
       "the node whose CTI Manager this side uses, and never another")                              \
+    X("peripheral_gateways", "place", "as of a node")                                              \
     X("", "controllers", "the central controller, which routes calls and keeps their records")     \
     X("controllers", "name", "the name of a side of the central controller")                       \
     X("controllers", "side", "a controller has one side, or A and B")                              \
     X("controllers", "host", "as of a node")                                                       \
+    X("controllers", "place", "as of a node")                                                      \
     X("", "fleets", "where phones live")                                                           \
     X("fleets", "name", "a process in which phones, gateways and agents live")                     \
     X("fleets", "host", "as of a node")                                                            \
+    X("fleets", "place", "where its devices stand; they are cut off together with that place")     \
     X("", "recorders", "what writes down the run")                                                 \
     X("recorders", "name", "the process that writes down what happens, for the report")            \
     X("recorders", "host", "as of a node")                                                         \
@@ -79,6 +84,8 @@
     X("policies", "control", "which calls a PG side controls that took over")                      \
     X("policies", "login", "whether agents log in again by themselves")                            \
     X("policies", "cut_row", "the CallDisposition of a record that was cut by a failure")          \
+    X("policies", "pg_counts_once",                                                                \
+      "with `true` the controller's device majority counts PG pairs, not their sides")             \
     X("", "networks", "only for machines with addresses of their own (docs/vagrant.md)")           \
     X("networks", "visible", "the network of the servers, where each process has a machine")       \
     X("networks", "private", "the network between the sides of a pair")                            \

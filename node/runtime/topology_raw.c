@@ -14,6 +14,8 @@
 #define NAME(key, type, member, flags) \
     CYAML_FIELD_STRING(key, flags, struct type, member, (MAYBE & (flags)) != 0 ? 0 : 1)
 #define UINT(key, type, member, flags) CYAML_FIELD_UINT(key, flags, struct type, member)
+#define PLACE(type) \
+    CYAML_FIELD_STRING_PTR("place", CYAML_FLAG_POINTER | MAYBE, struct type, place, 1, NAME_LEN - 1)
 /* clang-format off */
 #define MAPPING(type, fields) {CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct type, fields)}
 /* clang-format on */
@@ -44,6 +46,8 @@ static const cyaml_schema_field_t node_fields[] = {
     CYAML_FIELD_SEQUENCE("services", LIST | CYAML_FLAG_FLOW, struct raw_node, services,
                          &service_schema, 1, 2),
     CYAML_FIELD_BOOL_PTR("member", CYAML_FLAG_POINTER | MAYBE, struct raw_node, member),
+    PLACE(raw_node),
+    CYAML_FIELD_UINT_PTR("capacity", CYAML_FLAG_POINTER | MAYBE, struct raw_node, capacity),
     CYAML_FIELD_END};
 static const cyaml_schema_field_t pg_fields[] = {
     NAME("name", raw_side, name, ALWAYS),
@@ -51,11 +55,15 @@ static const cyaml_schema_field_t pg_fields[] = {
     UINT("host", raw_side, host, ALWAYS),
     UINT("pair", raw_side, pair, ALWAYS),
     NAME("ctimanager", raw_side, ctimanager, ALWAYS),
+    PLACE(raw_side),
     CYAML_FIELD_END};
 static const cyaml_schema_field_t controller_fields[] = {
     NAME("name", raw_side, name, ALWAYS),
     CYAML_FIELD_ENUM("side", CYAML_FLAG_STRICT, struct raw_side, side, sides, COUNT(sides)),
-    UINT("host", raw_side, host, ALWAYS), CYAML_FIELD_END};
+    UINT("host", raw_side, host, ALWAYS), PLACE(raw_side), CYAML_FIELD_END};
+static const cyaml_schema_field_t fleet_fields[] = {NAME("name", raw_proc, name, ALWAYS),
+                                                    UINT("host", raw_proc, host, ALWAYS),
+                                                    PLACE(raw_proc), CYAML_FIELD_END};
 static const cyaml_schema_field_t proc_fields[] = {
     NAME("name", raw_proc, name, ALWAYS), UINT("host", raw_proc, host, ALWAYS), CYAML_FIELD_END};
 static const cyaml_schema_field_t group_fields[] = {
@@ -102,8 +110,13 @@ static const cyaml_schema_field_t traffic_fields[] = {
 #define POLICY(key, words) \
     CYAML_FIELD_ENUM(#key, CYAML_FLAG_STRICT | MAYBE, struct raw_policies, key, words, COUNT(words))
 static const cyaml_schema_field_t policies_fields[] = {
-    POLICY(fallback, fallbacks), POLICY(control, controls), POLICY(login, logins),
-    POLICY(cut_row, cut_rows), CYAML_FIELD_END};
+    POLICY(fallback, fallbacks),
+    POLICY(control, controls),
+    POLICY(login, logins),
+    POLICY(cut_row, cut_rows),
+    CYAML_FIELD_BOOL_PTR("pg_counts_once", CYAML_FLAG_POINTER | MAYBE, struct raw_policies,
+                         pg_counts_once),
+    CYAML_FIELD_END};
 
 static const cyaml_schema_field_t networks_fields[] = {
     NAME("visible", raw_networks, visible_net, MAYBE),
@@ -120,6 +133,7 @@ static const cyaml_schema_field_t raft_fields[] = {
 static const cyaml_schema_value_t node_schema = MAPPING(raw_node, node_fields);
 static const cyaml_schema_value_t pg_schema = MAPPING(raw_side, pg_fields);
 static const cyaml_schema_value_t controller_schema = MAPPING(raw_side, controller_fields);
+static const cyaml_schema_value_t fleet_schema = MAPPING(raw_proc, fleet_fields);
 static const cyaml_schema_value_t proc_schema = MAPPING(raw_proc, proc_fields);
 static const cyaml_schema_value_t group_schema = MAPPING(raw_group, group_fields);
 static const cyaml_schema_value_t phones_schema = MAPPING(raw_phones, phones_fields);
@@ -138,7 +152,7 @@ static const cyaml_schema_field_t topology_fields[] = {
     SEQUENCE(nodes, LIST, node_schema, 1, NODES_MAX),
     SEQUENCE(peripheral_gateways, MAYLIST, pg_schema, 0, 16),
     SEQUENCE(controllers, MAYLIST, controller_schema, 0, 2),
-    SEQUENCE(fleets, MAYLIST, proc_schema, 0, 16),
+    SEQUENCE(fleets, MAYLIST, fleet_schema, 0, 16),
     SEQUENCE(recorders, MAYLIST, proc_schema, 0, 1),
     SEQUENCE(groups, LIST, group_schema, 1, GROUPS_MAX),
     SEQUENCE(phones, MAYLIST, phones_schema, 0, RANGES_MAX),

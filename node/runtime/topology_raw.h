@@ -24,6 +24,8 @@ struct raw_node {
     enum service *services;
     uint32_t services_count;
     bool *member; /* NULL: it is one */
+    char *place;  /* NULL: none is named; so of the others */
+    uint32_t *capacity;
 };
 
 /* A PG side or a central controller side. */
@@ -33,11 +35,13 @@ struct raw_side {
     uint32_t host;
     uint32_t pair;
     char ctimanager[NAME_LEN];
+    char *place;
 };
 
 struct raw_proc {
     char name[NAME_LEN];
     uint32_t host;
+    char *place; /* of a fleet */
 };
 
 struct raw_group {
@@ -99,6 +103,7 @@ struct raw_policies {
     enum control control;
     enum login login;
     enum cut_row cut_row;
+    bool *pg_counts_once; /* NULL: no */
 };
 
 struct raw_networks {

@@ -105,7 +105,8 @@ static void read_field(struct yaml_file *f, const yaml_node_t *node,
                        const cyaml_schema_field_t *field, char *data)
 {
     if (field->value.type != CYAML_SEQUENCE && (field->value.flags & CYAML_FLAG_POINTER) != 0) {
-        char *part = calloc(1, field->value.data_size);
+        char *part = calloc(1, field->value.type == CYAML_STRING ? field->value.string.max + 1
+                                                                 : field->value.data_size);
         ASSERT(part != NULL);
         memcpy(data + field->data_offset, &part, sizeof part);
         read_value(f, node, field->key, &field->value, part);

@@ -69,8 +69,14 @@ page() {
     page docs/replication.md
 }
 
+# bats test_tags=long
+@test "the guide to impact" {
+    page docs/impact.md
+}
+
 @test "every other page" {
-    others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' ! -name tutorial.md ! -name networks.md ! -name chaos.md ! -name replication.md | sort)
+    others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' ! -name tutorial.md ! -name networks.md ! -name chaos.md ! -name replication.md \
+        ! -name impact.md | sort)
     [ "$(wc -l <<<"$others")" -ge 20 ]
     # shellcheck disable=SC2086
     page $others

@@ -43,6 +43,25 @@ static void test_majority__a_needs_half_of_the_devices_and_b_more(void **state)
     }
 }
 
+static void test_majority__by_policy_either_side_speaks_for_its_pair(void **state)
+{
+    (void)state;
+    const bool b_sides[PROCS_MAX + 1] = {[2] = true, [4] = true},
+                                   one_pair[PROCS_MAX + 1] = {[1] = true, [2] = true};
+    sides(4);
+    for (uint32_t i = 0; i < 4; i++) {
+        cluster.procs[i].pair = 5000 + i / 2;
+    }
+    for (int once = 0; once < 2; once++) {
+        cluster.policies.pg_counts_once = once;
+        struct majority b = waited(SIDE_B, 0);
+        majority_paths(&b, b_sides);
+        assert_int_equal(majority_reached(&b), once);
+        majority_paths(&b, one_pair);
+        assert_false(majority_reached(&b));
+    }
+}
+
 static void test_majority__a_side_waits_for_the_private_link_first(void **state)
 {
     (void)state;
@@ -91,6 +110,7 @@ static void test_majority__the_test_of_the_other_side_decides_between_two_majori
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_majority__a_needs_half_of_the_devices_and_b_more),
+    cmocka_unit_test(test_majority__by_policy_either_side_speaks_for_its_pair),
     cmocka_unit_test(test_majority__a_side_waits_for_the_private_link_first),
     cmocka_unit_test(test_majority__the_test_of_the_other_side_decides_between_two_majorities),
 };

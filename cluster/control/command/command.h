@@ -34,6 +34,7 @@
     X(scenario, NOTHING, "list, show or run a rehearsed failure with a verdict")  \
     X(chaos, NOTHING, "random faults from a seed, under traffic, with a verdict") \
     X(sim, NOTHING, "whole clusters in virtual time, from seeds")                 \
+    X(impact, NOTHING, "what the loss of each server does to a site")             \
     X(bench, NOTHING, "measure registrations, failover, re-homing or events")     \
     X(check, NOTHING, "judge a recorded run again")                               \
     X(report, NOTHING, "write a recorded run as one HTML file")                   \

@@ -357,12 +357,6 @@ static void read_plant(const char *text)
 #endif
 }
 
-static uint32_t read_jobs(const char *text)
-{
-    long cores = sysconf(_SC_NPROCESSORS_ONLN);
-    return text != NULL ? options_number("--jobs", text, 1, 256) : cores > 0 ? (uint32_t)cores : 1;
-}
-
 static int run_range(struct range *r, uint32_t jobs, const struct options *o)
 {
     struct minimum missing[FAULT_COUNT + 8];
@@ -459,7 +453,7 @@ int command_sim(const struct options *o, struct view *view)
     (void)view;
     static struct range r;
     struct scenario_all all = {0};
-    uint32_t jobs = read_jobs(words.jobs);
+    uint32_t jobs = options_jobs(words.jobs);
     read_seeds(&r);
     read_less(&r.ask);
     r.ask.report = words.report;

@@ -8,6 +8,7 @@
  *                  proc/PROCESS/      what it keeps, events.jsonl, log, pid; or what was fetched
  *                  ssh/               how its machines are reached, if it has some
  *     runs/ID/                        a recorded run; runs/latest points to the newest
+ *     impact/KEY/                     the last `rehome impact` of a site
  *     reports/ID.html                 of a run that lies where nothing can be written */
 #ifndef CLUSTER_CONTROL_PLACE_HOME_H
 #define CLUSTER_CONTROL_PLACE_HOME_H

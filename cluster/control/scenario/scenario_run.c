@@ -161,15 +161,13 @@ int scenario_run_copy(const char *run_folder, const char *to_folder)
     return code;
 }
 
-/* The fleets go before the run is judged: legs whose wrap-up or media they still wait for are
- * written when they end politely. Nothing else changes any more. */
-static int stop_fleets(struct run *r)
+int scenario_run_stop_fleets(const struct cluster *c)
 {
-    const struct topology *t = &r->cluster.topology;
+    const struct topology *t = &c->topology;
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const char *name = t->procs[i].name;
-        if (t->procs[i].kind == PROC_FLEET && proc_signal(&r->cluster, name, SIGTERM, NULL) &&
-            !proc_wait_gone(&r->cluster, name, FLEET_STOP_MS)) {
+        if (t->procs[i].kind == PROC_FLEET && proc_signal(c, name, SIGTERM, NULL) &&
+            !proc_wait_gone(c, name, FLEET_STOP_MS)) {
             return outcome_error(OUTCOME_TIMEOUT, NULL, "%s does not end", name);
         }
     }
@@ -180,7 +178,7 @@ static int stop_fleets(struct run *r)
 static int end(struct run *r)
 {
     r->until_us = r->options->here ? judge_until(&r->cluster) : INT64_MAX;
-    return r->options->here ? OUTCOME_DONE : stop_fleets(r);
+    return r->options->here ? OUTCOME_DONE : scenario_run_stop_fleets(&r->cluster);
 }
 
 /* What the file calls the site: the cluster of a run has a name of its own. */

@@ -28,6 +28,9 @@ struct scenario_run_options {
 void scenario_run_cluster(int pid, char ret[NAME_LEN]);
 /* Whether servers can have disks of their own on this machine, for who asks. */
 bool scenario_run_has_disks(void);
+/* The fleets go before the run is judged: legs whose wrap-up or media they still wait for are
+ * written when they end politely. Nothing else changes any more. */
+MUST_CHECK int scenario_run_stop_fleets(const struct cluster *c);
 /* Copy what people read of a run to another folder, which is made. Says what is wrong. */
 MUST_CHECK int scenario_run_copy(const char *run_folder, const char *to_folder);
 /* `*ret_verdict` is set if the run was judged. The answer is 0, 1 or 3 by the verdict, or says why

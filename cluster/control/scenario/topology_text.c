@@ -1,5 +1,7 @@
 #include "cluster/control/scenario/topology_text.h"
 
+#include "cluster/control/terminal/memory.h"
+
 #include <inttypes.h>
 
 struct topology_text_quoted topology_text_quote(const char *name)
@@ -21,6 +23,41 @@ static void begin_list(FILE *f, const char *key, uint32_t n)
     fprintf(f, "%s:%s\n", key, n == 0 ? " []" : "");
 }
 
+void topology_text_proc(FILE *f, const struct topology *t, const struct topology_proc *p)
+{
+    const char side = p->side == SIDE_B ? 'B' : 'A';
+    fprintf(f, "  - {name: %s, ", p->name);
+    if (p->kind == PROC_NODE) {
+        fprintf(f, "role: %s, host: %u, services: [%s%s%s]%s",
+                p->publisher ? "publisher" : "subscriber", p->host,
+                p->callmanager ? "callmanager" : "", p->callmanager && p->ctimanager ? ", " : "",
+                p->ctimanager ? "ctimanager" : "", p->spare ? ", member: false" : "");
+    } else if (p->kind == PROC_PG) {
+        fprintf(f, "side: %c, host: %u, pair: %u, ctimanager: %s", side, p->host, p->pair,
+                topology_name(t, p->ctimanager_node));
+    } else if (p->kind == PROC_ICM) {
+        fprintf(f, "side: %c, host: %u", side, p->host);
+    } else {
+        fprintf(f, "host: %u", p->host);
+    }
+    if (p->place[0] != '\0') {
+        fprintf(f, ", place: %s", topology_text_quote(p->place).text);
+    }
+    if (p->capacity > 0) {
+        fprintf(f, ", capacity: %u", p->capacity);
+    }
+    fputs("}\n", f);
+}
+
+void topology_text_group(FILE *f, const struct topology *t, const struct topology_group *g)
+{
+    fprintf(f, "  - {name: %s, members: [", topology_text_quote(g->name).text);
+    for (uint32_t k = 0; k < g->members_n; k++) {
+        fprintf(f, "%s%s", k > 0 ? ", " : "", topology_name(t, g->members[k]));
+    }
+    fputs("]}\n", f);
+}
+
 static void write_procs(FILE *f, const struct topology *t, const char *key, enum proc_kind kind)
 {
     uint32_t n = 0;
@@ -29,24 +66,8 @@ static void write_procs(FILE *f, const struct topology *t, const char *key, enum
     }
     begin_list(f, key, n);
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct topology_proc *p = &t->procs[i];
-        const char side = p->side == SIDE_B ? 'B' : 'A';
-        if (p->kind != kind) {
-            continue;
-        }
-        if (kind == PROC_NODE) {
-            fprintf(f, "  - {name: %s, role: %s, host: %u, services: [%s%s%s]%s}\n", p->name,
-                    p->publisher ? "publisher" : "subscriber", p->host,
-                    p->callmanager ? "callmanager" : "",
-                    p->callmanager && p->ctimanager ? ", " : "", p->ctimanager ? "ctimanager" : "",
-                    p->spare ? ", member: false" : "");
-        } else if (kind == PROC_PG) {
-            fprintf(f, "  - {name: %s, side: %c, host: %u, pair: %u, ctimanager: %s}\n", p->name,
-                    side, p->host, p->pair, topology_name(t, p->ctimanager_node));
-        } else if (kind == PROC_ICM) {
-            fprintf(f, "  - {name: %s, side: %c, host: %u}\n", p->name, side, p->host);
-        } else {
-            fprintf(f, "  - {name: %s, host: %u}\n", p->name, p->host);
+        if (t->procs[i].kind == kind) {
+            topology_text_proc(f, t, &t->procs[i]);
         }
     }
 }
@@ -55,11 +76,7 @@ static void write_devices(FILE *f, const struct topology *t)
 {
     fputs("groups:\n", f);
     for (uint32_t i = 0; i < t->groups_n; i++) {
-        fprintf(f, "  - {name: %s, members: [", topology_text_quote(t->groups[i].name).text);
-        for (uint32_t k = 0; k < t->groups[i].members_n; k++) {
-            fprintf(f, "%s%s", k > 0 ? ", " : "", topology_name(t, t->groups[i].members[k]));
-        }
-        fputs("]}\n", f);
+        topology_text_group(f, t, &t->groups[i]);
     }
     begin_list(f, "phones", t->phones_n);
     for (uint32_t i = 0; i < t->phones_n; i++) {
@@ -108,6 +125,7 @@ void topology_text_write(FILE *f, const struct topology *t)
     write_procs(f, t, "peripheral_gateways", PROC_PG);
     write_procs(f, t, "controllers", PROC_ICM);
     write_procs(f, t, "fleets", PROC_FLEET);
+    write_procs(f, t, "recorders", PROC_RECORDER);
     write_devices(f, t);
     write_centre(f, t);
     fprintf(f,
@@ -123,6 +141,7 @@ void topology_text_write(FILE *f, const struct topology *t)
     fprintf(f, "policies:\n  fallback: %s\n  control: %s\n  login: %s\n  cut_row: %s\n",
             fallback_text(t->policies.fallback), control_text(t->policies.control),
             login_text(t->policies.login), cut_row_text(t->policies.cut_row));
+    fputs(t->policies.pg_counts_once ? "  pg_counts_once: true\n" : "", f);
     if (t->networks.visible_block[0] != '\0') {
         fprintf(f, "networks:\n  visible: %s.0/24\n  private: %s.0/24\n", t->networks.visible_block,
                 t->networks.private_block);
@@ -138,4 +157,14 @@ void topology_text_write(FILE *f, const struct topology *t)
         fprintf(f, "monitors:\n  route_points_per_s: %u\n  phones_per_s: %u\n",
                 t->timers.point_monitors_per_s, t->timers.phone_monitors_per_s);
     }
+}
+
+char *topology_text_of(const struct topology *t)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *f = memory_text(&text, &length);
+    topology_text_write(f, t);
+    memory_end(f);
+    return text;
 }

@@ -16,5 +16,10 @@ struct topology_text_quoted topology_text_quote(const char *name);
 
 /* Read again it is the same topology, but for its hash, which is that of the text. */
 void topology_text_write(FILE *f, const struct topology *t);
+/* The same in memory; the caller frees it. */
+char *topology_text_of(const struct topology *t);
+/* One line of it. */
+void topology_text_proc(FILE *f, const struct topology *t, const struct topology_proc *p);
+void topology_text_group(FILE *f, const struct topology *t, const struct topology_group *g);
 
 #endif

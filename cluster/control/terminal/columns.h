@@ -120,6 +120,24 @@
     X(CLASS, "CLASS", "of a leg in the ledger: lost, duplicate or unexplained")                    \
     X(BEGAN, "BEGAN", "when the leg began, as the fleet saw it")                                   \
     X(ENDED, "ENDED", "when the leg ended, as the fleet saw it")                                   \
+    X(LOSS, "LOSS", "what a site loses, as `rehome impact --loss` and `--confirm` take it")        \
+    X(EFFECT, "EFFECT",                                                                            \
+      "of a loss: the site recovers by itself, or a part of it stays down, or all routing or all " \
+      "phones do (outage)")                                                                        \
+    X(NO_ROUTING, "NO-ROUTING",                                                                    \
+      "how long no new customer call reaches an agent; part: only for some dialled numbers or "    \
+      "gateways")                                                                                  \
+    X(PHONES_OUT, "PHONES-OUT~", "how many phones cannot call, and for how long at worst")         \
+    X(AGENTS_OUT, "AGENTS-OUT~", "how many agents cannot work, and for how long at worst")         \
+    X(DROPS, "DROPS>", "calls in progress that a loss drops")                                      \
+    X(SITE, "SITE~", "what a loss does to the site that `rehome impact` was given first")          \
+    X(AGAINST, "AGAINST~", "what the same loss does to the site of --against")                     \
+    X(FIGURE, "FIGURE", "a figure of a loss; docs/impact.md defines each")                         \
+    X(COMPUTED, "COMPUTED", "its least and its greatest value over the seeds, in virtual time")    \
+    X(MEASURED, "MEASURED", "its value on real processes")                                         \
+    X(AGREES, "AGREES",                                                                            \
+      "whether the measured value lies within the computed ones, with an allowance for chance "    \
+      "and for the machine")                                                                       \
     X(RECOVERY_KEY, "RecoveryKey>", NULL)                                                          \
     X(ROUTER_CALL_KEY, "RouterCallKey>", NULL)                                                     \
     X(PERIPHERAL_CALL_KEY, "PeripheralCallKey>", NULL)                                             \

@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define KEY_ROWS     1000 /* of the first row; above every letter */
 #define SHARED_MAX   7
@@ -252,4 +253,10 @@ uint32_t options_duration_ms(const char *what, const char *text)
                            what, text));
     }
     return (uint32_t)duration_to_ms(d);
+}
+
+uint32_t options_jobs(const char *text)
+{
+    long cores = sysconf(_SC_NPROCESSORS_ONLN);
+    return text != NULL ? options_number("--jobs", text, 1, 256) : cores > 0 ? (uint32_t)cores : 1;
 }

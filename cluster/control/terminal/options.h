@@ -64,6 +64,8 @@ void options_parse(const struct options_spec *spec, int argc, char **argv, struc
 uint32_t options_choice(const char *kind, const char *text_or_null, const char *words);
 /* Text as a number; complains and exits with 64 if it is none. `what` names the option. */
 uint32_t options_number(const char *what, const char *text, uint32_t min, uint32_t max);
+/* Of --jobs; NULL: as many as there are cores. */
+uint32_t options_jobs(const char *text_or_null);
 /* "8", "0.5"; in thousandths. */
 uint32_t options_rate(const char *what, const char *text);
 /* "20s", "500ms"; in milliseconds, at least 1. */

@@ -164,8 +164,12 @@ static size_t fit(const struct table *t, struct column_of_table columns[COLUMN_C
 }
 
 /* Without the blanks that fill the last column. */
-static void put_part(int indent, const char *text, size_t length)
+static void put_part(int indent, const char *text, size_t length, uint32_t *lines_left)
 {
+    if (*lines_left == 0) {
+        return;
+    }
+    --*lines_left;
     while (length > 0 && text[length - 1] == ' ') {
         length--;
     }
@@ -174,13 +178,14 @@ static void put_part(int indent, const char *text, size_t length)
 
 /* A line whose words do not fit, however narrow the columns are, goes on below with the next ones.
  */
-static void put_line(const char *line, const struct column_of_table *columns, size_t n)
+static void put_line(const char *line, const struct column_of_table *columns, size_t n,
+                     uint32_t *lines_left)
 {
     int room = wrap_room(stdout), indent = 0, used = 0;
     size_t begin = 0, end = 0, length = strlen(line);
     for (size_t i = 0; i < n && end < length; i++) {
         if (used > 0 && indent + used + columns[i].width > room) {
-            put_part(indent, line + begin, end - begin);
+            put_part(indent, line + begin, end - begin, lines_left);
             begin = end;
             indent = INDENT;
             used = 0;
@@ -188,11 +193,12 @@ static void put_line(const char *line, const struct column_of_table *columns, si
         used += columns[i].width + 1;
         end += wrap_bytes(line + end, columns[i].width + 1);
     }
-    put_part(indent, line + begin, length - begin);
+    put_part(indent, line + begin, length - begin, lines_left);
 }
 
-void table_end(struct table **t)
+uint32_t table_end_within(struct table **t, uint32_t lines_max)
 {
+    uint32_t lines_left = lines_max;
     char *text = NULL;
     struct column_of_table columns[COLUMN_COUNT];
     size_t n = fit(*t, columns);
@@ -200,12 +206,18 @@ void table_end(struct table **t)
         memory_need(scols_print_table_to_string((*t)->scols, &text) == 0);
     }
     for (char *rest = text; rest != NULL && *rest != '\0';) {
-        put_line(strsep(&rest, "\n"), columns, n);
+        put_line(strsep(&rest, "\n"), columns, n, &lines_left);
     }
     free(text);
     scols_unref_table((*t)->scols);
     free(*t);
     *t = NULL;
+    return lines_max - lines_left;
+}
+
+void table_end(struct table **t)
+{
+    (void)table_end_within(t, UINT32_MAX);
 }
 
 void table_end_or(struct table **t, const char *none)

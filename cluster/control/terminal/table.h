@@ -22,6 +22,8 @@ void table_cell(struct table *t, const char *format, ...) __attribute__((format(
 void table_number(struct table *t, bool known, uint64_t v);
 /* Print and free. */
 void table_end(struct table **t);
+/* The same for a table that will be drawn again: only its first lines; answers how many. */
+uint32_t table_end_within(struct table **t, uint32_t lines_max);
 /* The same; says so on stderr if there is no row. */
 void table_end_or(struct table **t, const char *none);
 

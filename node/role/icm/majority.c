@@ -1,11 +1,28 @@
 #include "node/role/icm/majority.h"
 
+/* `linked` is by proc.v; NULL: all are. */
+static uint32_t count(const struct topology *t, const bool *linked)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        bool counts = t->procs[i].kind == PROC_PG && (linked == NULL || linked[i + 1]);
+        for (uint32_t k = 0; k < i && counts && t->policies.pg_counts_once; k++) {
+            counts = t->procs[k].pair != t->procs[i].pair || (linked != NULL && !linked[k + 1]);
+        }
+        n += counts;
+    }
+    return n;
+}
+
 void majority_init(struct majority *m, const struct topology *topology, enum side side)
 {
-    *m = (struct majority){.topology = topology, .side = side};
-    for (uint32_t i = 0; i < topology->procs_n; i++) {
-        m->devices_all += topology->procs[i].kind == PROC_PG ? 1 : 0;
-    }
+    *m =
+        (struct majority){.topology = topology, .side = side, .devices_all = count(topology, NULL)};
+}
+
+void majority_paths(struct majority *m, const bool linked[PROCS_MAX + 1])
+{
+    m->devices = count(m->topology, linked);
 }
 
 void majority_wait(struct majority *m, struct instant now)

@@ -23,6 +23,9 @@ struct majority {
 };
 
 void majority_init(struct majority *m, const struct topology *topology, enum side side);
+/* The PG sides that have a path to here, by proc.v. Under the policy `pg_counts_once` a pair is one
+ * device. */
+void majority_paths(struct majority *m, const bool linked[PROCS_MAX + 1]);
 /* From now on, and for as long as a link may be silent, this side waits for the other one. */
 void majority_wait(struct majority *m, struct instant now);
 /* It has met the other one. */

@@ -392,7 +392,7 @@ static void device_link(struct mds *m, struct proc_id pg, bool up)
         return;
     }
     m->linked[pg.v] = up;
-    m->majority.devices += up ? 1u : UINT32_MAX;
+    majority_paths(&m->majority, m->linked);
     if (reached != majority_reached(&m->majority)) {
         say_status(m);
     }

@@ -1,0 +1,226 @@
+/* impact: what the loss of each server does to a site. */
+#include "cluster/control/command/command.h"
+#include "cluster/control/impact/impact_files.h"
+#include "cluster/control/impact/phrase.h"
+#include "cluster/control/impact/progress.h"
+#include "cluster/control/terminal/table.h"
+#include "cluster/control/terminal/text.h"
+#include "cluster/control/terminal/tick.h"
+#include "node/base/nearest.h"
+
+#include <errno.h>
+#include <libgen.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#define SEEDS_MAX 100
+
+static const char *against, *confirm, *loss, *output, *profile, *how, *seeds, *jobs, *backend;
+static bool quick, crash;
+static struct impact impact;
+static struct progress_view progress;
+static struct study_work work = {.context = &progress, .progress = progress_show};
+
+static void refuse(bool wrong, const char *why)
+{
+    if (wrong) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome impact --help", "%s", why));
+    }
+}
+
+static void check_words(const struct options *o)
+{
+    const struct backend_place *p = &impact.confirm.place;
+    refuse((against != NULL) + (confirm != NULL) + (loss != NULL) > 1,
+           "--against, --confirm and --loss exclude each other");
+    loss = confirm != NULL ? confirm : loss;
+    refuse(loss != NULL && output != NULL,
+           "a page shows all losses: --output does not go with --loss or --confirm");
+    refuse(confirm == NULL &&
+               (backend != NULL || p->ssh_config != NULL || p->prefix != NULL || p->power != NULL),
+           "only --confirm uses a backend");
+    refuse(o->args_n > 0 && o->cluster != NULL, "name a topology or a cluster, not both");
+    profile = profile != NULL ? profile : "srnd";
+    (void)options_choice("profile", profile, COMMAND_PROFILES);
+    crash = options_choice("way", how, "power|crash") == 1;
+    work.jobs = options_jobs(jobs);
+    work.seeds = seeds != NULL     ? options_number("--seeds", seeds, 1, SEEDS_MAX)
+                 : quick           ? 1
+                 : confirm != NULL ? STUDY_SEEDS_MOST
+                                   : 0;
+    outcome_need(backend_named(backend, &impact.confirm.backend));
+}
+
+const struct options_spec command_impact_spec = {
+    .examples = "rehome impact mysite.yaml -o mysite.html\nrehome impact default --against "
+                "balanced\nrehome impact small --confirm sub1 --profile lab",
+    .args_doc = "[TOPOLOGY]",
+    .lacks = OPTIONS_NO_WAIT,
+    .doc = "Lose each server, service and network of a site in virtual time, then each pair of "
+           "servers. Print the flaws of the design "
+           "and a table, and write one HTML page. Without TOPOLOGY the site is that of the running "
+           "cluster, or else `default`.",
+    .rows = {{"against", 0, "OTHER", "compare with another topology, loss by loss", NULL, &against},
+             {"loss", 0, "TARGET", "tell one loss in full: sub1, sub1:ctimanager, sub1+pgb", NULL,
+              &loss},
+             {"confirm", 0, "TARGET", "play one loss on real processes, too, and compare", NULL,
+              &confirm},
+             {"output", 'o', "FILE", "write the page there", NULL, &output},
+             {"how", 0, "power|crash", "how servers are lost (default: power)", NULL, &how},
+             {"profile", 0, COMMAND_PROFILES, "the timers (default: srnd, whatever the file says)",
+              NULL, &profile},
+             {"seeds", 0, "N", "for each loss (default: 3 to 9, until they agree)", NULL, &seeds},
+             {"quick", 0, NULL, "one seed, and no pairs of servers", &quick, NULL},
+             {"jobs", 'j', "N", "losses at a time (default: one for each core)", NULL, &jobs},
+             {"backend", 0, "local|netns|ssh|vagrant", "of --confirm (default: local)", NULL,
+              &backend},
+             BACKEND_PLACE_ROWS(impact.confirm.place)},
+    .args_max = 1,
+    .check = check_words};
+
+/* The word that names the site, as it can be typed again. */
+static const char *site_meant(const struct options *o, const struct home *home)
+{
+    static struct cluster cluster;
+    static char path[HOME_PATH_MAX];
+    char name[NAME_LEN];
+    if (o->args_n > 0) {
+        return o->args[0];
+    }
+    if (o->cluster == NULL && !home_running_one(home, name)) {
+        return impact.confirm.backend->topology != NULL ? impact.confirm.backend->topology
+                                                        : "default";
+    }
+    outcome_need(home_cluster(o->cluster, &cluster));
+    home_path(&cluster, path, sizeof path, "topology.yaml");
+    return path;
+}
+
+static void load(struct impact_site *site, const char *word)
+{
+    static struct topology topology;
+    char path[HOME_PATH_MAX];
+    outcome_need(cluster_run_topology(word, path, sizeof path));
+    if (topology_file_prepare(path, &(struct topology_change){.profile = profile}, stderr,
+                              &topology, NULL, NULL) != ERR_OK) {
+        exit(OUTCOME_CONFIG);
+    }
+    site->study = study_new(&topology, crash);
+    const bool namesake = strcmp(topology.name, impact.site.label) == 0;
+    snprintf(site->label, sizeof site->label, "%s%s", topology.name, namesake ? " (other)" : "");
+}
+
+/* Two servers may be named in either order. */
+static const struct study_row *loss_meant(const struct study *s)
+{
+    struct nearest near = nearest_to(loss);
+    STUDY_EACH (row, s) {
+        const char *id = row->loss.id, *plus = row->loss.kind == LOSS_PAIR ? strchr(id, '+') : NULL;
+        if (strcmp(id, loss) == 0 ||
+            (plus != NULL &&
+             strcmp(phrase_of("%s+%.*s", plus + 1, (int)(plus - id), id).text, loss) == 0)) {
+            return row;
+        }
+        nearest_offer(&near, id);
+    }
+    exit(outcome_no_such("loss", &near));
+}
+
+/* Before minutes are spent. */
+static void check_output(void)
+{
+    char path[HOME_PATH_MAX];
+    errno = ENAMETOOLONG;
+    if (snprintf(path, sizeof path, "%s", output) >= (int)sizeof path ||
+        access(access(path, F_OK) == 0 ? path : dirname(path), W_OK) != 0) {
+        exit(outcome_error(OUTCOME_EXISTS, "name another file", "cannot write %s: %s", output,
+                           strerror(errno)));
+    }
+}
+
+static void compute(struct impact_site *site, const struct options *o)
+{
+    const bool all = work.only == NULL;
+    progress.study = all && !o->json ? site->study : NULL;
+    int code = study_singles(site->study, &work);
+    code = code == OUTCOME_DONE && all ? findings_find(site->study, &work, &site->findings) : code;
+    code = code == OUTCOME_DONE && all && !quick && site == &impact.site
+               ? study_pairs(site->study, &work)
+               : code;
+    progress_show(&progress, NULL, 0, 0);
+    if (code == OUTCOME_INTERRUPTED && progress.study != NULL) {
+        (void)impact_text_table(site->study, UINT32_MAX);
+        fflush(stdout);
+    }
+    outcome_need(
+        code == OUTCOME_INTERRUPTED
+            ? outcome_error(OUTCOME_INTERRUPTED, "add --quick",
+                            "interrupted: the study is not complete, and no page was written")
+            : code);
+}
+
+static void play_for_real(const struct home *home, bool quiet)
+{
+    const struct figures *run = impact.only->typical;
+    char path[HOME_PATH_MAX];
+    if (!quiet) {
+        outcome_progress("on real processes, the loss and the repair take about %s",
+                         phrase_time((run->lost.length_us + run->back.length_us) / 1000).text);
+    }
+    impact.confirm.quiet = quiet;
+    impact_files_path(home, &impact.site.study->site, "site.yaml", path);
+    confirm_play(&impact.confirm, home, path);
+}
+
+static void print(void)
+{
+    impact_text_print(&impact);
+    const char *const files[][2] = {
+        {"page", impact.page}, {"mended", impact.mended}, {"run", impact.confirm.run}};
+    for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
+        if (files[i][1][0] != '\0') {
+            printf("%-7s %s\n", files[i][0], files[i][1]);
+        }
+    }
+}
+
+int command_impact(const struct options *o, struct view *s)
+{
+    struct home home;
+    (void)s;
+    outcome_need(home_find(&home));
+    load(&impact.site, site_meant(o, &home));
+    if (against != NULL) {
+        load(&impact.against, against);
+    }
+    if (output != NULL) {
+        check_output();
+    }
+    work.only = impact.only = loss != NULL ? loss_meant(impact.site.study) : NULL;
+    impact.confirm.row = confirm != NULL ? impact.only : NULL;
+    outcome_need(confirm != NULL ? confirm_possible(&impact.confirm, &home, impact.site.study)
+                                 : OUTCOME_DONE);
+    outcome_need(impact_files_begin(&home, &impact.site.study->site));
+    tick_catch_interrupts();
+    tick_stamp(tick_wall_us(), impact.date);
+    text_add(impact.again, sizeof impact.again, "rehome impact site.yaml%s --profile %s%s%s%s%s",
+             against != NULL ? " --against other.yaml" : "", profile, crash ? " --how crash" : "",
+             quick ? " --quick" : "", seeds != NULL ? " --seeds " : "", seeds != NULL ? seeds : "");
+    progress = (struct progress_view){.quiet = o->quiet, .began_us = tick_now_us()};
+    compute(&impact.site, o);
+    if (against != NULL) {
+        compute(&impact.against, o);
+    }
+    if (confirm != NULL) {
+        play_for_real(&home, o->quiet);
+    }
+    outcome_need(loss == NULL ? impact_files_keep(&home, &impact, output) : OUTCOME_DONE);
+    if (o->json) {
+        table_json(impact_json_of(&impact));
+    } else {
+        print();
+    }
+    return confirm != NULL && confirm_differences(&impact.confirm, impact.site.study) > 0
+               ? OUTCOME_NO
+               : OUTCOME_DONE;
+}

@@ -1,0 +1,13 @@
+/* account: one loss in plain sentences, topic by topic. */
+#ifndef CLUSTER_CONTROL_IMPACT_ACCOUNT_H
+#define CLUSTER_CONTROL_IMPACT_ACCOUNT_H
+
+#include "cluster/control/impact/basis.h"
+
+/* `timers`: a bit for each basis_timer that its times come from. */
+typedef void account_line(void *context, const char *topic, const char *text, uint32_t timers);
+/* A topic with nothing to say is left out. */
+void account_tell(const struct study *s, const struct study_row *row, account_line *each,
+                  void *context);
+
+#endif

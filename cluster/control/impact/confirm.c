@@ -1,0 +1,214 @@
+#include "cluster/control/impact/confirm.h"
+
+#include "cluster/control/cluster/break.h"
+#include "cluster/control/cluster/tail.h"
+#include "cluster/control/look/recorded_run.h"
+#include "cluster/control/scenario/judge.h"
+#include "cluster/control/scenario/scenario_run.h"
+#include "cluster/control/terminal/tick.h"
+#include "cluster/record/json_text.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#define MACHINE_MS   1000 /* real processes start, elect a leader and wait for disks */
+#define TIME_PART    10
+#define CHANCE_TIMES 3 /* standard deviations of a count of calls */
+
+static struct {
+    struct cluster cluster;
+    struct operator_desk *desk;
+    struct tail *tail;
+    struct play play;
+    uint32_t cuts[CUT_NETS]; /* the numbers of the faults; 0: none */
+    bool quiet;
+} live;
+
+int confirm_possible(const struct confirm *c, const struct home *h, const struct study *s)
+{
+    const struct loss *loss = &c->row->loss;
+    const uint64_t left = design_kind(&s->site, PROC_NODE) & ~loss_takes(loss, SERVICE_NONE);
+    if (loss_is_cut(loss) && c->backend->cut == NULL) {
+        return outcome_error(OUTCOME_USAGE, "add --backend netns",
+                             "the backend %s cannot cut a network", c->backend->word);
+    }
+    if (left != 0 && !members_majority(members_first(&s->site), left)) {
+        return outcome_error(OUTCOME_UNREACHABLE,
+                             "confirm another loss, or put nodes without phones first in the file",
+                             "real processes cannot show the loss of %s: it takes the majority of "
+                             "their Raft voters, which Unified CM does not need",
+                             loss->title);
+    }
+    return home_none_up(h, "rehome down");
+}
+
+static void hear(void *context, const struct event *e, const char *line)
+{
+    (void)line;
+    gauge_take(context, e);
+}
+
+static int64_t pass(void *context, int64_t us)
+{
+    (void)context;
+    tick_sleep_ms((uint32_t)((us + 999) / 1000));
+    tail_read(live.tail, hear, &live.play.gauge);
+    return tick_now_us();
+}
+
+static struct fault make(struct fault fault)
+{
+    outcome_need(break_make(live.desk, &live.cluster, &fault));
+    return fault;
+}
+
+static int64_t cut_off(const struct loss *loss)
+{
+    int64_t at_us = 0;
+    for (struct cut cut = {0}; cut.net < CUT_NETS; cut.net++) {
+        loss_sides(loss, &live.cluster.topology, &cut.from, &cut.to);
+        const bool spared = loss->kind == (cut.net == CUT_PRIVATE ? LOSS_NETWORK : LOSS_PRIVATE);
+        if (!spared && cut_separates(&cut, &live.cluster.topology)) {
+            const struct fault made = make(break_network(&cut));
+            live.cuts[cut.net] = made.id;
+            at_us = at_us == 0 ? made.at_us : at_us;
+        }
+    }
+    return at_us;
+}
+
+/* Every backend can make the silence of a power cut: the process hangs, and is killed before the
+ * repair. */
+static int64_t lose(const struct loss *loss)
+{
+    int64_t at_us = 0;
+    DESIGN_EACH (id, loss->procs) {
+        const int64_t made_us = make(break_process(&live.cluster, id, loss->service,
+                                                   loss->silent ? FAULT_HANG : FAULT_CRASH))
+                                    .at_us;
+        at_us = at_us == 0 ? made_us : at_us;
+    }
+    return at_us;
+}
+
+static int64_t repair(const struct loss *loss)
+{
+    const int64_t at_us = tick_now_us();
+    if (loss_is_cut(loss)) {
+        for (int net = 0; net < CUT_NETS; net++) {
+            outcome_need(live.cuts[net] != 0 ? break_undo(live.desk, &live.cluster, live.cuts[net])
+                                             : OUTCOME_DONE);
+        }
+        return at_us;
+    }
+    DESIGN_EACH (id, loss->silent ? loss->procs : 0) {
+        (void)make(break_process(&live.cluster, id, SERVICE_NONE, FAULT_CRASH));
+    }
+    DESIGN_EACH (id, loss->procs) {
+        outcome_need(break_start(live.desk, &live.cluster, id, loss->service));
+    }
+    return at_us;
+}
+
+static int64_t set(void *context, const struct loss *loss, bool on)
+{
+    (void)context;
+    if (!live.quiet) {
+        outcome_progress("%s %s; waiting until the site has settled", on ? "losing" : "repairing",
+                         loss->title);
+    }
+    return !on ? repair(loss) : loss_is_cut(loss) ? cut_off(loss) : lose(loss);
+}
+
+static void take_down(void)
+{
+    if (live.tail != NULL) {
+        tail_free(&live.tail);
+        operator_close(&live.desk);
+        gauge_deinit(&live.play.gauge);
+        tick_forget_interrupt();
+        err_ignore(cluster_run_down(&live.cluster, true) == OUTCOME_DONE ? ERR_OK : ERR_IO,
+                   "it was said");
+    }
+}
+
+static void measure(struct confirm *c)
+{
+    json_t *verdict = NULL;
+    struct recorded_run *past = NULL;
+    outcome_need(scenario_run_stop_fleets(&live.cluster));
+    outcome_need(judge_cluster(&live.cluster, judge_until(&live.cluster), &verdict));
+    outcome_need(recorded_run_open(
+        json_text_bytes(json_object_get(verdict, "run"), c->run, sizeof c->run), &past));
+    figures_find(&past->load.history, &live.play, &c->row->loss, &c->measured);
+    recorded_run_close(&past);
+    json_decref(verdict);
+}
+
+void confirm_play(struct confirm *c, const struct home *h, const char *path)
+{
+    char name[NAME_LEN];
+    scenario_run_cluster((int)getpid(), name);
+    const struct cluster_run_options up = {.topology = path,
+                                           .backend = c->backend->word,
+                                           .place = c->place,
+                                           .cluster = name,
+                                           .wait = true,
+                                           .quiet = c->quiet};
+    outcome_need(cluster_run_up(h, &up, &live.cluster));
+    live.quiet = c->quiet;
+    live.tail = tail_new(&live.cluster, 0);
+    live.play = (struct play){.pass = pass, .set = set};
+    gauge_init(&live.play.gauge, &live.cluster.topology);
+    (void)atexit(take_down);
+    outcome_need(operator_open(&live.cluster, &live.desk));
+    const char *why = play_warm(&live.play, 1);
+    if (why != NULL) {
+        exit(outcome_error(OUTCOME_TIMEOUT, "try again on an idle machine",
+                           "the real cluster does not settle: %s", why));
+    }
+    if (!tick_interrupted()) {
+        play_loss(&live.play, &c->row->loss, true);
+    }
+    if (tick_interrupted()) {
+        exit(outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted; the cluster is taken down"));
+    }
+    measure(c);
+    take_down();
+}
+
+static int64_t allowance(const struct topology *t, const struct study_row *row, enum figure figure)
+{
+    int64_t root = 1;
+    if (row->max[figure] == FIGURES_NEVER) {
+        return 0;
+    }
+    if (figure == FIGURE_BACK_HOME) {
+        return row->max[figure] / 2 + MACHINE_MS; /* the longest calls decide it */
+    }
+    if (figures_is_time(figure)) {
+        const bool by_calls = figure == FIGURE_ROUTING_GAP || figure == FIGURE_BACK_ROUTING_GAP;
+        return MACHINE_MS + row->max[figure] / TIME_PART +
+               (by_calls ? play_usual_gap_us(t) / 1000 : 0);
+    }
+    while (root * root < row->max[figure]) {
+        root++;
+    }
+    return figure >= FIGURE_LOGGED_OUT && figure <= FIGURE_BACK_LOGGED_OUT ? CHANCE_TIMES * root
+                                                                           : 0;
+}
+
+bool confirm_agrees(const struct confirm *c, const struct study *s, enum figure figure)
+{
+    const int64_t measured = c->measured.of[figure], more = allowance(&s->site, c->row, figure);
+    return measured >= c->row->min[figure] - more && measured <= c->row->max[figure] + more;
+}
+
+uint32_t confirm_differences(const struct confirm *c, const struct study *s)
+{
+    uint32_t n = 0;
+    for (enum figure f = 0; f < FIGURE_COUNT; f++) {
+        n += !confirm_agrees(c, s, f);
+    }
+    return n;
+}

@@ -1,0 +1,29 @@
+/* confirm: one loss on real processes, in a cluster of its own, read by the same gauge. */
+#ifndef CLUSTER_CONTROL_IMPACT_CONFIRM_H
+#define CLUSTER_CONTROL_IMPACT_CONFIRM_H
+
+#include "cluster/control/cluster/cluster_run.h"
+#include "cluster/control/impact/study.h"
+
+struct confirm {
+    const struct study_row *row; /* NULL: nothing is confirmed */
+    const struct backend *backend;
+    struct backend_place place;
+    bool quiet;
+    /* What confirm_play adds. */
+    struct figures measured;
+    char run[HOME_PATH_MAX];
+};
+
+/* Whether it can be played here and now; says why not. */
+MUST_CHECK int confirm_possible(const struct confirm *c, const struct home *h,
+                                const struct study *s);
+/* `path` is the file of the site. It ends the command if something fails; the cluster is destroyed
+ * in any case. */
+void confirm_play(struct confirm *c, const struct home *h, const char *path);
+/* Whether a measured figure lies within the spread of the seeds, widened by what one more run may
+ * add. */
+bool confirm_agrees(const struct confirm *c, const struct study *s, enum figure figure);
+uint32_t confirm_differences(const struct confirm *c, const struct study *s);
+
+#endif

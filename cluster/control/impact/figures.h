@@ -1,0 +1,70 @@
+/* figures: what one loss cost in one run, read from its history. docs/impact.md defines each. */
+#ifndef CLUSTER_CONTROL_IMPACT_FIGURES_H
+#define CLUSTER_CONTROL_IMPACT_FIGURES_H
+
+#include "cluster/check/history.h"
+#include "cluster/control/impact/play.h"
+
+#define FIGURES_NEVER  INT64_MAX /* of a time: it had not ended when the site had settled */
+#define FIGURES_POINTS 60
+
+/* X(NAME, key). The five of each kind of the gauge come first, in its order: how many did not work,
+ * how many of those stayed so, and the times of the others. */
+#define FIGURES_OF(X, KIND, kind)       \
+    X(KIND##_HIT, kind##_hit)           \
+    X(KIND##_STRANDED, kind##_stranded) \
+    X(KIND##_P50, kind##_p50_ms) X(KIND##_P99, kind##_p99_ms) X(KIND##_MAX, kind##_max_ms)
+#define FIGURES_MAP(X)                         \
+    FIGURES_OF(X, PHONES, phones)              \
+    FIGURES_OF(X, GATEWAYS, gateways)          \
+    FIGURES_OF(X, AGENTS, agents)              \
+    FIGURES_OF(X, NUMBERS, numbers)            \
+    X(ROUTING_GAP, routing_gap_ms)             \
+    X(CONTROL_GAP, control_gap_ms)             \
+    X(LOGGED_OUT, agents_logged_out)           \
+    X(CALLS_GO_ON, calls_go_on)                \
+    X(CALLS_PRESERVED, calls_preserved)        \
+    X(CALLS_DROPPED, calls_dropped)            \
+    X(RECORDS_CUT, records_cut)                \
+    X(RECORDS_DOUBLED, records_doubled)        \
+    X(RECORDS_MISSING, records_missing)        \
+    X(BACK_WORKS, back_works_ms)               \
+    X(BACK_HOME, back_home_ms)                 \
+    X(BACK_ROUTING_GAP, back_routing_gap_ms)   \
+    X(BACK_LOGGED_OUT, back_agents_logged_out) \
+    X(BACK_AGENTS_MAX, back_agents_max_ms)     \
+    X(LEFT_AWAY, left_devices_away)            \
+    X(LEFT_AGENTS, left_agents_out)
+
+#define FIGURES_ENUM(name, key) FIGURE_##name,
+enum figure { FIGURES_MAP(FIGURES_ENUM) FIGURE_COUNT };
+#undef FIGURES_ENUM
+
+/* One part of the run in equal slices: the least that worked in each, in percent. */
+struct figures_course {
+    int64_t length_us;
+    uint8_t works[GAUGE_KINDS][FIGURES_POINTS];
+    uint8_t away[FIGURES_POINTS]; /* the most phones that were not at home */
+};
+
+struct figures {
+    int64_t of[FIGURE_COUNT];
+    struct figures_course lost, back;
+    /* When the site had settled without what it lost; by proc.v. */
+    uint32_t arrived[PROCS_MAX + 1], carried[PROCS_MAX + 1]; /* phones */
+    uint32_t groups[PROCS_MAX + 1];   /* of those that arrived, a bit for each */
+    uint64_t took_over, stays_active; /* PG sides, then and at the end */
+    uint64_t disabled;                /* controller sides that live, and serve nobody */
+    bool restless;
+};
+
+const char *figures_key(enum figure figure);
+bool figures_is_time(enum figure figure);
+/* The same figure of another kind: figures_like(FIGURE_PHONES_MAX, GAUGE_AGENTS). */
+enum figure figures_like(enum figure of_phones, enum gauge_kind kind);
+
+/* `h` is the prepared history of what `p` played. */
+void figures_find(const struct history *h, const struct play *p, const struct loss *loss,
+                  struct figures *ret);
+
+#endif

@@ -1,0 +1,289 @@
+#include "cluster/control/impact/findings.h"
+
+#include "cluster/control/impact/phrase.h"
+#include "cluster/control/scenario/topology_text.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/outcome.h"
+#include "node/base/members.h"
+#include "node/runtime/topology_file.h"
+
+#include <stdarg.h>
+
+struct search {
+    const struct study *study;
+    struct findings *all;
+};
+
+__attribute__((format(printf, 4, 5))) static struct finding *add(const struct search *s,
+                                                                 const char *kind,
+                                                                 const struct study_row *row,
+                                                                 const char *format, ...)
+{
+    struct finding f = {.kind = kind, .row = row, .change.site = &s->all->mended};
+    va_list args;
+    va_start(args, format);
+    vsnprintf(f.reason, sizeof f.reason, format, args);
+    va_end(args);
+    snprintf(f.harm, sizeof f.harm, "The loss of %s %s.", row->loss.title, phrase_harm(row).text);
+    s->all->at = memory_append(s->all->at, &s->all->n, &f, 1, sizeof f);
+    return &s->all->at[s->all->n - 1];
+}
+
+/* The loss of one server, or else of one place, that takes some of both sets, and so leaves
+ * something down. */
+static const struct study_row *fatal(const struct search *s, uint64_t some, uint64_t others,
+                                     bool all_others)
+{
+    STUDY_EACH (row, s->study) {
+        const uint64_t taken = row->loss.procs;
+        if ((row->loss.kind == LOSS_SERVER || row->loss.kind == LOSS_PLACE) &&
+            row->effect >= STUDY_PARTIAL && (taken & some) != 0 &&
+            (all_others ? (others & ~taken) == 0 : (taken & others) != 0)) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
+static const char *place_of(const struct search *s, const struct study_row *row)
+{
+    return topology_proc_of(&s->study->site, design_first(row->loss.procs))->place;
+}
+
+/* -- The flaws. -- */
+
+static bool has_devices(const struct topology *t, uint32_t group)
+{
+    struct device_info info;
+    for (struct device_id id = {1}; topology_device_place(t, id, &info); id.v++) {
+        if (info.group == group) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void find_group(const struct search *s, uint32_t group)
+{
+    const struct topology *t = &s->study->site;
+    const uint64_t members = design_members(t, group);
+    const struct study_row *row = has_devices(t, group) ? fatal(s, members, members, true) : NULL;
+    const char *name = t->groups[group].name;
+    if (row != NULL) {
+        struct finding *f =
+            row->loss.kind == LOSS_SERVER
+                ? add(s, "group_without_backup", row,
+                      "CallManager group '%s' has no backup for %s.", name, row->loss.title)
+                : add(s, "group_in_one_place", row, "All CallManagers of group '%s' stand in %s.",
+                      name, place_of(s, row));
+        redesign_backup(&f->change, group);
+    }
+}
+
+static void find_sides(const struct search *s, uint64_t sides)
+{
+    const struct topology *t = &s->study->site;
+    const struct proc_id first = design_first(sides), second = design_next(sides, first);
+    const bool pg = topology_proc_of(t, first)->kind == PROC_PG;
+    const char *what = pg ? "Peripheral Gateway" : "central controller";
+    const struct study_row *row = fatal(s, sides, sides, true);
+    if (row != NULL && !proc_id_some(second)) {
+        redesign_partner(&add(s, pg ? "pg_without_partner" : "controller_without_partner", row,
+                              "The %s %s has no partner.", what, topology_name(t, first))
+                              ->change,
+                         first);
+    } else if (row != NULL) {
+        redesign_move(&add(s, pg ? "pg_in_one_place" : "controller_in_one_place", row,
+                           "Both sides of the %s, %s and %s, stand in %s.", what,
+                           topology_name(t, first), topology_name(t, second), place_of(s, row))
+                           ->change,
+                      second);
+    }
+}
+
+/* A side and its CTI Manager; everybody, if that one never serves: then any loss takes the side. */
+static uint64_t needs_of(const struct topology *t, struct proc_id side)
+{
+    const struct proc_id node = topology_proc_of(t, side)->ctimanager_node;
+    const struct topology_proc *p = topology_proc_of(t, node);
+    return p->spare || !p->callmanager ? design_servers(t) : design_bit(side) | design_bit(node);
+}
+
+static void find_wiring(const struct search *s, uint64_t sides)
+{
+    const struct topology *t = &s->study->site, *mended = &s->all->mended;
+    const struct proc_id a = design_first(sides), b = design_next(sides, a);
+    const struct study_row *row = fatal(s, needs_of(t, a), needs_of(t, b), false);
+    const struct proc_id idle = design_has(needs_of(t, a), b)   ? a
+                                : design_has(needs_of(t, b), a) ? b
+                                                                : (struct proc_id){0};
+    struct finding *f = NULL;
+    if (row != NULL && proc_id_some(idle)) {
+        f = add(s, "ctimanager_out_of_service", row,
+                "%s is wired to a node without a running CallManager, so it can never take over.",
+                topology_name(t, idle));
+    } else if (row != NULL && row->loss.kind == LOSS_SERVER) {
+        f = add(s, "one_ctimanager", row, "%s carries the CTI Manager of both PG sides, %s and %s.",
+                row->loss.title, topology_name(t, a), topology_name(t, b));
+    } else if (row != NULL &&
+               proc_id_some(design_together(mended, needs_of(t, a), needs_of(t, b)))) {
+        f = add(s, "wiring_through_one_place", row,
+                "Both PG sides, %s and %s, depend on %s: each stands there or has its CTI Manager "
+                "there.",
+                topology_name(t, a), topology_name(t, b), place_of(s, row));
+    }
+    if (f != NULL) {
+        redesign_wiring(&f->change, sides);
+    }
+}
+
+static void find_login(const struct search *s)
+{
+    STUDY_EACH (row, s->study) {
+        if (s->study->site.policies.login == LOGIN_MANUAL && row->median[FIGURE_LEFT_AGENTS] > 0) {
+            redesign_login(&add(s, "login_by_hand", row,
+                                "Agents whose phone was lost have to log in again by hand.")
+                                ->change);
+            return;
+        }
+    }
+}
+
+static void find_flaws(const struct search *s)
+{
+    const struct topology *t = &s->study->site;
+    for (uint32_t group = 0; group < t->groups_n; group++) {
+        find_group(s, group);
+    }
+    DESIGN_EACH (id, design_kind(t, PROC_PG) | design_kind(t, PROC_ICM)) {
+        const uint64_t sides = design_sides(t, id);
+        if (proc_id_eq(design_first(sides), id)) {
+            find_sides(s, sides);
+        } else if (topology_proc_of(t, id)->kind == PROC_PG) {
+            find_wiring(s, sides);
+        }
+    }
+    find_login(s);
+}
+
+/* -- The trial, and what only it can show. -- */
+
+/* Through its text: what is tried is the file that the user gets. */
+static int try_changes(const struct search *s, const struct study_work *work)
+{
+    struct topology *read = memory_new(1, sizeof *read);
+    char *text = topology_text_of(&s->all->mended);
+    const enum err err = topology_file_parse("mended.yaml", text, stderr, read);
+    s->all->trial = err == ERR_OK ? study_new(read, s->study->crash) : NULL;
+    free(text);
+    free(read);
+    return err == ERR_OK
+               ? study_trial(s->all->trial, work)
+               : outcome_error(OUTCOME_BUG, NULL, "the changes make a file that is wrong");
+}
+
+static const struct study_row *tried(const struct search *s, const struct study_row *row)
+{
+    const struct study_row *again =
+        s->all->trial != NULL ? study_find(s->all->trial, row->loss.id) : NULL;
+    return again != NULL ? again : row;
+}
+
+static void judge_change(const struct search *s, struct finding *f)
+{
+    const struct study_row *again = tried(s, f->row);
+    if (study_harm(again) >= study_harm(f->row)) {
+        f->change = (struct redesign){.site = f->change.site};
+        return;
+    }
+    if (f->change.text[0] == '\0') {
+        snprintf(f->change.text, sizeof f->change.text, "The other changes mend this, too.");
+    }
+    snprintf(f->after, sizeof f->after, "Tried%s: the same loss %s.",
+             s->all->n > 1 ? " with all changes" : "", phrase_harm(again).text);
+}
+
+/* The single loss after which a node has the most phones. */
+static const struct study_row *heaviest(const struct study *study, const char *node,
+                                        uint32_t *ret_phones)
+{
+    const struct proc_id id = topology_proc_named(&study->site, node);
+    const struct study_row *worst = NULL;
+    STUDY_EACH (row, study) {
+        if (study_is_single(row) && row->typical->carried[id.v] > *ret_phones) {
+            *ret_phones = row->typical->carried[id.v];
+            worst = row;
+        }
+    }
+    return worst;
+}
+
+static void find_capacity(const struct search *s, struct proc_id id)
+{
+    const struct topology_proc p = *topology_proc_of(&s->all->mended, id);
+    uint32_t now = p.capacity, then = p.capacity;
+    const struct study_row *row = heaviest(s->study, p.name, &now);
+    const struct study_row *later =
+        s->all->trial != NULL ? heaviest(s->all->trial, p.name, &then) : NULL;
+    if (p.capacity == 0 || (row == NULL && later == NULL)) {
+        return;
+    }
+    struct finding *f = add(s, "over_capacity", row != NULL ? row : later,
+                            "%s cannot carry its load: its capacity is %s.", p.name,
+                            phrase_count(p.capacity, "phone").text);
+    if (row != NULL && row->typical->arrived[id.v] == 0) {
+        snprintf(f->harm, sizeof f->harm, "It has %s even without a loss.",
+                 phrase_count(now, "phone").text);
+    } else {
+        snprintf(f->harm, sizeof f->harm, "%s loss of %s leaves it with %s.",
+                 row != NULL ? "The" : "After the other changes, the", f->row->loss.title,
+                 phrase_count(row != NULL ? now : then, "phone").text);
+    }
+    redesign_capacity(&f->change, id, now > then ? now : then);
+    snprintf(f->after, sizeof f->after, "No single loss brings it more than %s.",
+             phrase_count(now > then ? now : then, "phone").text);
+}
+
+static void find_unexplained(const struct search *s, const struct study_row *row)
+{
+    bool told = !study_is_single(row) || row->effect < STUDY_PARTIAL ||
+                tried(s, row)->effect < STUDY_PARTIAL ||
+                loss_is_island(&row->loss, &s->study->site);
+    for (uint32_t i = 0; i < s->all->n; i++) {
+        told = told || s->all->at[i].row->loss.procs == row->loss.procs;
+    }
+    if (!told) {
+        (void)add(s, "single_point_of_failure", row, "The site depends on %s.", row->loss.title);
+    }
+}
+
+static int worst_first(const void *a, const void *b)
+{
+    const struct finding *x = a, *y = b;
+    const int64_t more = study_harm(y->row) - study_harm(x->row);
+    return more != 0 ? (more > 0) - (more < 0) : strcmp(x->reason, y->reason);
+}
+
+int findings_find(const struct study *study, const struct study_work *work, struct findings *ret)
+{
+    const struct search s = {study, ret};
+    *ret = (struct findings){.mended = study->site};
+    find_flaws(&s);
+    const int code = ret->n > 0 ? try_changes(&s, work) : OUTCOME_DONE;
+    if (code != OUTCOME_DONE) {
+        return code;
+    }
+    for (uint32_t i = 0; i < ret->n; i++) {
+        judge_change(&s, &ret->at[i]);
+    }
+    STUDY_EACH (row, study) {
+        find_unexplained(&s, row);
+    }
+    if (ret->n > 0) {
+        qsort(ret->at, ret->n, sizeof ret->at[0], worst_first);
+    }
+    DESIGN_EACH (id, design_kind(&ret->mended, PROC_NODE)) {
+        find_capacity(&s, id);
+    }
+    return OUTCOME_DONE;
+}

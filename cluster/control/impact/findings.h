@@ -1,0 +1,34 @@
+/* findings: what is wrong with the design of a site, worst first.
+ *
+ * The file suggests a flaw; a loss of the study has to show it. All remedies go into one mended
+ * site, because one flaw can hide another, and that site suffers every single loss again. A loss
+ * that leaves something down and fits no known flaw is a finding, too. */
+#ifndef CLUSTER_CONTROL_IMPACT_FINDINGS_H
+#define CLUSTER_CONTROL_IMPACT_FINDINGS_H
+
+#include "cluster/control/impact/redesign.h"
+#include "cluster/control/impact/study.h"
+
+#define FINDINGS_TEXT_LEN  400
+#define FINDINGS_NO_CHANGE "We found no change that mends this."
+
+struct finding {
+    const char *kind;            /* "one_ctimanager" */
+    const struct study_row *row; /* the loss that shows it */
+    char reason[FINDINGS_TEXT_LEN], harm[FINDINGS_TEXT_LEN];
+    struct redesign change;        /* without text: no change helped */
+    char after[FINDINGS_TEXT_LEN]; /* what the same loss does to the mended site */
+};
+
+struct findings {
+    struct finding *at;
+    uint32_t n;
+    struct topology mended;
+    struct study *trial; /* of that site; NULL: it behaves as the site does */
+};
+
+/* Errors as study_trial. `ret` must not move. */
+MUST_CHECK int findings_find(const struct study *s, const struct study_work *work,
+                             struct findings *ret);
+
+#endif

@@ -1,0 +1,32 @@
+/* impact: the answer of `rehome impact`, and the three ways to show it: impact_text.c,
+ * impact_json.c and impact_page.c. */
+#ifndef CLUSTER_CONTROL_IMPACT_IMPACT_H
+#define CLUSTER_CONTROL_IMPACT_IMPACT_H
+
+#include "cluster/control/impact/confirm.h"
+#include "cluster/control/impact/findings.h"
+
+#include <jansson.h>
+
+struct impact_site {
+    struct study *study; /* NULL: there is no such site */
+    struct findings findings;
+    char label[NAME_LEN + 8]; /* its name, or what tells it from a namesake */
+};
+
+struct impact {
+    struct impact_site site, against;
+    const struct study_row *only; /* NULL: all losses, with findings */
+    struct confirm confirm;
+    char date[NAME_LEN];
+    char again[ADVICE_MAX]; /* the command that computes it from the file on the page */
+    char page[HOME_PATH_MAX], mended[HOME_PATH_MAX]; /* paths; empty: not written */
+};
+
+/* The losses that are felt, so far; at most so many lines. Answers how many it printed. */
+uint32_t impact_text_table(const struct study *s, uint32_t lines_max);
+void impact_text_print(const struct impact *i);
+json_t *impact_json_of(const struct impact *i);
+void impact_page_write(FILE *f, const struct impact *i);
+
+#endif

@@ -1,0 +1,17 @@
+/* impact_files: what `rehome impact` keeps of a site, in $REHOME_HOME/impact/KEY: site.yaml,
+ * impact.html, impact.json and mended.yaml. The next study of the same site replaces them. */
+#ifndef CLUSTER_CONTROL_IMPACT_IMPACT_FILES_H
+#define CLUSTER_CONTROL_IMPACT_IMPACT_FILES_H
+
+#include "cluster/control/impact/impact.h"
+
+/* The path of one of them. The key is the same whatever the site is called, and for every profile.
+ */
+void impact_files_path(const struct home *h, const struct topology *site, const char *name,
+                       char ret[HOME_PATH_MAX]);
+/* Make the folder, with site.yaml in it. Says what is wrong, as does the next. */
+MUST_CHECK int impact_files_begin(const struct home *h, const struct topology *site);
+/* Write the others, and a copy of the page; fills in the paths. */
+MUST_CHECK int impact_files_keep(const struct home *h, struct impact *i, const char *copy_or_null);
+
+#endif

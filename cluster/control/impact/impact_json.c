@@ -1,0 +1,117 @@
+#include "cluster/control/impact/impact.h"
+
+#include "cluster/control/impact/account.h"
+#include "cluster/record/json_text.h"
+
+#include <stdlib.h>
+
+static json_t *value_of(int64_t value)
+{
+    return value == FIGURES_NEVER ? json_null() : json_integer(value);
+}
+
+static json_t *text_or_null(const char *text)
+{
+    return json_text_of(text[0] != '\0' ? text : NULL);
+}
+
+static void add_line(void *context, const char *topic, const char *text, uint32_t timers)
+{
+    json_t *places = json_array();
+    for (int timer = 0; timer < BASIS_TIMERS; timer++) {
+        if ((timers >> timer & 1) != 0) {
+            json_array_append_new(places, json_integer(timer));
+        }
+    }
+    json_array_append_new(context, json_pack("{s:s, s:o, s:o}", "topic", topic, "text",
+                                             json_text_of(text), "timers", places));
+}
+
+static json_t *loss_json(const struct study *s, const struct study_row *row)
+{
+    json_t *figures = json_object(), *moves = json_object(), *account = json_array();
+    const bool repaired = row->typical->back.length_us > 0;
+    for (enum figure f = 0; f < (repaired ? FIGURE_COUNT : FIGURE_CALLS_GO_ON); f++) {
+        json_object_set_new(figures, figures_key(f),
+                            json_pack("{s:o, s:o, s:o}", "median", value_of(row->median[f]), "min",
+                                      value_of(row->min[f]), "max", value_of(row->max[f])));
+    }
+    DESIGN_EACH (id, design_kind(&s->site, PROC_NODE)) {
+        if (row->typical->arrived[id.v] > 0) {
+            json_object_set_new(moves, topology_name(&s->site, id),
+                                json_integer(row->typical->arrived[id.v]));
+        }
+    }
+    account_tell(s, row, add_line, account);
+    return json_pack("{s:o, s:s, s:s, s:s++++, s:i, s:b, s:o, s:o, s:o}", "loss",
+                     json_text_of(row->loss.id), "kind", loss_word(row->loss.kind), "effect",
+                     study_effect_word(row->effect), "summary", "The loss of ", row->loss.title,
+                     " ", phrase_harm(row).text, ".", "seeds", (int)row->seeds, "stands",
+                     study_stands(row), "phones_move_to", moves, "figures", figures, "account",
+                     account);
+}
+
+static json_t *finding_json(const struct finding *f)
+{
+    char *lines = redesign_lines(&f->change);
+    json_t *json = json_pack("{s:s, s:o, s:o, s:o, s:o, s:o, s:o}", "kind", f->kind, "loss",
+                             json_text_of(f->row->loss.id), "reason", json_text_of(f->reason),
+                             "harm", json_text_of(f->harm), "change", text_or_null(f->change.text),
+                             "lines", text_or_null(lines), "after", text_or_null(f->after));
+    free(lines);
+    return json;
+}
+
+static json_t *site_json(const struct impact_site *site, const struct study_row *only)
+{
+    const struct study *s = site->study;
+    json_t *findings = only == NULL ? json_array() : NULL, *losses = json_array(),
+           *pairs = json_array(), *timers = json_array();
+    for (uint32_t n = 0; n < site->findings.n; n++) {
+        json_array_append_new(findings, finding_json(&site->findings.at[n]));
+    }
+    STUDY_EACH (row, s) {
+        if (row->seeds > 0) {
+            json_array_append_new(study_is_single(row) || row == only ? losses : pairs,
+                                  loss_json(s, row));
+        }
+    }
+    for (enum basis_timer timer = 0; timer < BASIS_TIMERS; timer++) {
+        const struct basis b = basis_of(&s->site, timer);
+        json_array_append_new(timers, json_pack("{s:s, s:s, s:s, s:s}", "name", b.name, "value",
+                                                b.value.text, "source", b.source, "reference",
+                                                b.reference));
+    }
+    return json_pack("{s:o, s:s, s:s, s:o*, s:o, s:o, s:o, s:o}", "site",
+                     json_text_of(s->site.name), "profile", s->site.timers.profile, "how",
+                     s->crash ? "crash" : "power", "findings", findings, "losses", losses, "pairs",
+                     pairs, "timers", timers, "assumptions", basis_assumptions(s));
+}
+
+static json_t *confirm_json(const struct confirm *c, const struct study *s)
+{
+    json_t *figures = json_object();
+    for (enum figure f = 0; f < FIGURE_COUNT; f++) {
+        json_object_set_new(figures, figures_key(f),
+                            json_pack("{s:o, s:b}", "measured", value_of(c->measured.of[f]),
+                                      "agrees", confirm_agrees(c, s, f)));
+    }
+    return json_pack("{s:s, s:o, s:b, s:o}", "backend", c->backend->word, "run",
+                     json_text_of(c->run), "agrees", confirm_differences(c, s) == 0, "figures",
+                     figures);
+}
+
+json_t *impact_json_of(const struct impact *i)
+{
+    json_t *root =
+        json_pack("{s:i, s:s, s:s, s:o, s:o}", "schema", 1, "version", REHOME_VERSION, "computed",
+                  i->date, "page", text_or_null(i->page), "mended", text_or_null(i->mended));
+    json_object_update_new(root, site_json(&i->site, i->only));
+    if (i->against.study != NULL) {
+        json_object_set_new(root, "against", site_json(&i->against, NULL));
+    }
+    if (i->confirm.row != NULL) {
+        json_object_set_new(root, "confirm", confirm_json(&i->confirm, i->site.study));
+    }
+    return root;
+}

@@ -1,0 +1,166 @@
+#include "cluster/control/impact/impact.h"
+
+#include "cluster/control/impact/account.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/table.h"
+#include "cluster/control/terminal/wrap.h"
+
+#include <stdarg.h>
+
+#define TOPIC_WIDTH 19
+
+/* A paragraph behind a label, which is `indent` columns wide. */
+__attribute__((format(printf, 3, 4))) static void say(int indent, const char *label,
+                                                      const char *format, ...)
+{
+    char *text = NULL;
+    va_list args;
+    va_start(args, format);
+    memory_need(vasprintf(&text, format, args) >= 0);
+    va_end(args);
+    wrap_put(stdout, text, indent, printf("%-*s", indent, label));
+    free(text);
+}
+
+uint32_t impact_text_table(const struct study *s, uint32_t lines_max)
+{
+    struct table *t = TABLE_OF(COLUMN_LOSS, COLUMN_EFFECT, COLUMN_NO_ROUTING, COLUMN_PHONES_OUT,
+                               COLUMN_AGENTS_OUT, COLUMN_DROPS);
+    STUDY_EACH (row, s) {
+        if (study_is_single(row) && (row->effect != STUDY_NONE || row->loss.kind == LOSS_SERVER)) {
+            table_row(t);
+            table_cell(t, "%s", row->loss.id);
+            table_cell(t, "%s%s", study_effect_text(row->effect),
+                       loss_is_island(&row->loss, &s->site) ? "*" : "");
+            table_cell(t, "%s", phrase_routing(row).text);
+            table_cell(t, "%s", phrase_out(row, GAUGE_PHONES).text);
+            table_cell(t, "%s", phrase_out(row, GAUGE_AGENTS).text);
+            table_number(t, row->median[FIGURE_CALLS_DROPPED] > 0,
+                         (uint64_t)row->median[FIGURE_CALLS_DROPPED]);
+        }
+    }
+    return table_end_within(&t, lines_max);
+}
+
+static bool is_harmless(const struct study *s, const struct study_row *row)
+{
+    (void)s;
+    return study_is_single(row) && row->effect == STUDY_NONE && row->loss.kind != LOSS_SERVER;
+}
+
+static bool is_island(const struct study *s, const struct study_row *row)
+{
+    return loss_is_island(&row->loss, &s->site);
+}
+
+static bool is_fatal_pair(const struct study *s, const struct study_row *row)
+{
+    bool worse = row->loss.kind == LOSS_PAIR && row->seeds > 0;
+    DESIGN_EACH (id, row->loss.procs) {
+        worse = worse && study_harm(row) > study_harm(study_of(s, design_bit(id)));
+    }
+    return worse;
+}
+
+static void list(const struct study *s, const char *lead,
+                 bool (*is)(const struct study *s, const struct study_row *row))
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *f = memory_text(&text, &length);
+    STUDY_EACH (row, s) {
+        if (is(s, row)) {
+            fprintf(f, ", %s", row->loss.id);
+        }
+    }
+    memory_end(f);
+    if (length > 0) {
+        say(0, "", "%s:%s.", lead, text + 1);
+    }
+    free(text);
+}
+
+static void print_findings(const struct impact_site *site)
+{
+    say(0, "", "%s: %s, timers %s", site->label, phrase_size(site->study).text,
+        site->study->site.timers.profile);
+    if (site->findings.n == 0) {
+        say(0, "", "No findings: the design has no single point of failure.");
+    }
+    for (uint32_t n = 0; n < site->findings.n; n++) {
+        const struct finding *f = &site->findings.at[n];
+        say(4, phrase_of("%2u. ", n + 1).text, "%s %s\n%s %s", f->reason, f->harm,
+            f->change.text[0] != '\0' ? f->change.text : FINDINGS_NO_CHANGE, f->after);
+    }
+    putchar('\n');
+}
+
+static void add_both(void *context, const struct study_row *one, const struct study_row *other)
+{
+    table_row(context);
+    table_cell(context, "%s", (one != NULL ? one : other)->loss.id);
+    table_cell(context, "%s", phrase_brief(one).text);
+    table_cell(context, "%s", phrase_brief(other).text);
+}
+
+static void print_line(void *context, const char *topic, const char *text, uint32_t timers)
+{
+    say(TOPIC_WIDTH, topic, "%s", text);
+    for (enum basis_timer timer = 0; timer < BASIS_TIMERS; timer++) {
+        const struct basis b = basis_of(context, timer);
+        if ((timers >> timer & 1) != 0) {
+            say(TOPIC_WIDTH + 2, "", "%s: %s (%s)", b.name, b.value.text, b.source);
+        }
+    }
+}
+
+static void print_confirm(const struct confirm *c, const struct study *s)
+{
+    struct table *t = TABLE_OF(COLUMN_FIGURE, COLUMN_COMPUTED, COLUMN_MEASURED, COLUMN_AGREES);
+    for (enum figure f = 0; f < FIGURE_COUNT; f++) {
+        if (c->row->max[f] > 0 || c->measured.of[f] > 0) {
+            table_row(t);
+            table_cell(t, "%.*s", (int)strlen(figures_key(f)) - (figures_is_time(f) ? 3 : 0),
+                       figures_key(f));
+            table_cell(t, "%s", phrase_range(c->row, f).text);
+            table_cell(t, "%s", phrase_figure(f, c->measured.of[f]).text);
+            table_cell(t, "%s", confirm_agrees(c, s, f) ? "yes" : "NO");
+        }
+    }
+    table_end(&t);
+    const uint32_t differ = confirm_differences(c, s);
+    say(0, "", "Real processes and %s of the model %s.", phrase_count(c->row->seeds, "seed").text,
+        differ == 0 ? "agree"
+                    : phrase_of("differ in %s", phrase_count(differ, "figure").text).text);
+}
+
+void impact_text_print(const struct impact *i)
+{
+    struct study *s = i->site.study;
+    if (i->only != NULL) {
+        say(0, "", "The loss of %s %s.", i->only->loss.title, phrase_harm(i->only).text);
+    } else {
+        print_findings(&i->site);
+    }
+    if (i->confirm.row != NULL) {
+        print_confirm(&i->confirm, s);
+        return;
+    }
+    if (i->only != NULL) {
+        account_tell(s, i->only, print_line, &s->site);
+    } else if (i->against.study != NULL) {
+        struct table *t = TABLE_OF(COLUMN_LOSS, COLUMN_SITE, COLUMN_AGAINST);
+        print_findings(&i->against);
+        study_compare(s, i->against.study, add_both, t);
+        table_end(&t);
+    } else {
+        (void)impact_text_table(s, UINT32_MAX);
+        putchar('\n');
+        list(s, "* Unified CM keeps local calls going where the model does not", is_island);
+        list(s, "No effect", is_harmless);
+        list(s, "Pairs of servers that must not fail together", is_fatal_pair);
+    }
+    say(0, "", "%s%s",
+        s->traffic_assumed ? "The file names no customer calls, so some are assumed. " : "",
+        phrase_seeds(s).text);
+}

@@ -1,0 +1,52 @@
+/* loss: what a site can lose, as a list that follows from its file. */
+#ifndef CLUSTER_CONTROL_IMPACT_LOSS_H
+#define CLUSTER_CONTROL_IMPACT_LOSS_H
+
+#include "cluster/control/impact/design.h"
+
+#define LOSS_ID_LEN    (2 * NAME_LEN)
+#define LOSS_TITLE_LEN (4 * NAME_LEN)
+
+/* X(NAME, word, heading) */
+#define LOSS_MAP(X)                         \
+    X(SERVER, server, "Servers")            \
+    X(SERVICE, service, "Services")         \
+    X(NETWORK, network, "Visible networks") \
+    X(PRIVATE, private, "Private networks") \
+    X(PLACE, place, "Places")               \
+    X(WAN, wan, "Links to places")          \
+    X(PAIR, pair, "Two servers")
+
+#define LOSS_ENUM(name, word, heading) LOSS_##name,
+enum loss_kind { LOSS_MAP(LOSS_ENUM) };
+#undef LOSS_ENUM
+
+struct loss {
+    enum loss_kind kind;
+    uint64_t procs; /* that die or are cut off; of a private network, its two ends */
+    enum service service;
+    bool silent;                /* no connection is closed: only missed heartbeats tell */
+    char id[LOSS_ID_LEN];       /* "sub1", "sub1:ctimanager", "wan:Leeds" */
+    char title[LOSS_TITLE_LEN]; /* "the CTI Manager of sub1" */
+};
+
+struct loss_list {
+    struct loss *at; /* kind after kind; the caller frees it */
+    uint32_t n;
+};
+
+/* `crash`: servers lose their processes, not their power. */
+struct loss_list loss_list(const struct topology *t, bool crash);
+const char *loss_word(enum loss_kind kind);
+const char *loss_heading(enum loss_kind kind);
+bool loss_is_cut(const struct loss *loss);
+/* Whether it cuts phones off: then the model and Unified CM differ (ADR 0005). */
+bool loss_is_island(const struct loss *loss, const struct topology *t);
+/* Who can serve nobody meanwhile; with a service, which nodes cannot give that. A CTI Manager needs
+ * the CallManager of its node. */
+uint64_t loss_takes(const struct loss *loss, enum service service);
+/* The two sides of a cut. */
+void loss_sides(const struct loss *loss, const struct topology *t, uint64_t *ret_from,
+                uint64_t *ret_to);
+
+#endif

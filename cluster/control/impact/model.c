@@ -1,0 +1,111 @@
+#include "cluster/control/impact/model.h"
+
+#include "cluster/control/terminal/memory.h"
+#include "cluster/sim/sim_world.h"
+
+#define DELAY_MIN_US    60 /* of the network: a LAN */
+#define DELAY_MAX_US    300
+#define START_ELECTIONS 20
+
+struct model {
+    struct topology topology;
+    struct sim_world *world;
+    struct play play;
+    size_t heard; /* events */
+};
+
+static int64_t pass(void *context, int64_t us)
+{
+    struct model *m = context;
+    const struct sim_history *record = sim_world_record(m->world);
+    sim_world_run(m->world, sim_world_now(m->world) + us);
+    for (; m->heard < record->events_n; m->heard++) {
+        gauge_take(&m->play.gauge, &record->events[m->heard]);
+    }
+    return sim_world_now(m->world);
+}
+
+static int64_t set(void *context, const struct loss *loss, bool on)
+{
+    struct model *m = context;
+    struct sim_fault fault = {.service = loss->service,
+                              .kind = loss->kind == LOSS_PRIVATE   ? FAULT_PRIVATE
+                                      : loss->kind == LOSS_NETWORK ? FAULT_PARTITION
+                                      : loss->kind == LOSS_WAN     ? FAULT_UNPLUG
+                                      : loss->kind == LOSS_SERVICE ? FAULT_SERVICE_CRASH
+                                      : loss->silent               ? FAULT_POWER
+                                                                   : FAULT_CRASH};
+    uint64_t targets = loss->procs;
+    if (loss_is_cut(loss)) {
+        loss_sides(loss, &m->topology, &fault.group, &fault.others);
+        targets = design_bit(design_first(targets));
+    }
+    DESIGN_EACH (id, targets) {
+        fault.target = id;
+        if (!on) {
+            sim_world_mend(m->world, &fault);
+        } else if (!sim_world_break(m->world, &fault)) {
+            UNREACHABLE("a warm site has all that it can lose");
+        }
+    }
+    return sim_world_now(m->world);
+}
+
+/* The nodes first, so that no phone begins at its backup. */
+static void start(struct model *m)
+{
+    const struct topology *t = &m->topology;
+    for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+        if (topology_proc_of(t, id)->kind == PROC_NODE) {
+            sim_proc_start(sim_world_proc(m->world, id));
+        }
+    }
+    sim_world_run(m->world, START_ELECTIONS * t->timers.raft_election.us);
+    sim_world_start(m->world);
+}
+
+const char *model_new(const struct topology *site, uint64_t seed, struct model **ret_model)
+{
+    struct model *m = *ret_model = memory_new(1, sizeof *m);
+    struct topology *t = &m->topology;
+    *t = *site;
+    t->traffic.seed += seed;
+    ASSERT(t->procs_n < PROCS_MAX); /* the lists of a file hold 44 */
+    t->procs[t->procs_n++] =
+        (struct topology_proc){.name = "(witness)", .kind = PROC_NODE, .witness = true};
+    /* Nobody has to miss this leader quickly, and its heartbeats are most of a quiet site's work.
+     */
+    t->timers.raft_heartbeat.us = t->timers.raft_election.us * 2 / 3;
+    t->timers.lease_renew.us = t->timers.lease_grant.us / 3;
+    m->world = sim_world_new(&(struct sim_world_config){.topology = t,
+                                                        .seed = seed,
+                                                        .keep = true,
+                                                        .true_clocks = true,
+                                                        .delay_min = {DELAY_MIN_US},
+                                                        .delay_max = {DELAY_MAX_US}});
+    m->play = (struct play){.context = m, .pass = pass, .set = set};
+    gauge_init(&m->play.gauge, t);
+    start(m);
+    return play_warm(&m->play, seed);
+}
+
+void model_free(struct model **model)
+{
+    gauge_deinit(&(*model)->play.gauge);
+    sim_world_free(&(*model)->world);
+    free(*model);
+    *model = NULL;
+}
+
+void model_lose(struct model *m, const struct loss *loss, bool and_back, struct figures *ret)
+{
+    struct history h;
+    struct history_row *rows = NULL;
+    play_loss(&m->play, loss, and_back);
+    sim_world_finish(m->world);
+    sim_world_history(m->world, &h, &rows);
+    memory_need(history_prepare(&h) == ERR_OK);
+    figures_find(&h, &m->play, loss, ret);
+    history_free(&h);
+    free(rows);
+}

@@ -1,0 +1,37 @@
+/* phrase: figures in a few words, for the cells of tables and the middle of sentences. */
+#ifndef CLUSTER_CONTROL_IMPACT_PHRASE_H
+#define CLUSTER_CONTROL_IMPACT_PHRASE_H
+
+#include "cluster/control/impact/study.h"
+
+#define PHRASE_LEN 200
+
+struct phrase {
+    char text[PHRASE_LEN];
+};
+
+__attribute__((format(printf, 1, 2))) struct phrase phrase_of(const char *format, ...);
+/* "70 ms", "1.7 s", "106 s", "9 min"; "never" */
+struct phrase phrase_time(int64_t ms);
+/* "16,000" */
+struct phrase phrase_number(int64_t n);
+/* "1 phone", "1,000 phones" */
+struct phrase phrase_count(int64_t n, const char *noun);
+/* One value of a figure; from its least to its most over the seeds. */
+struct phrase phrase_figure(enum figure figure, int64_t value);
+struct phrase phrase_range(const struct study_row *row, enum figure figure);
+
+/* What follows "The loss of sub1": "stops all routing until the repair". */
+struct phrase phrase_harm(const struct study_row *row);
+/* "1,000 for 99 s", "500 stay out"; "-" */
+struct phrase phrase_out(const struct study_row *row, enum gauge_kind kind);
+/* "106 s", "stops", "part 16 s"; "-" */
+struct phrase phrase_routing(const struct study_row *row);
+/* "outage", "106 s pause, 500 phones out"; of NULL, that the site has no such loss. */
+struct phrase phrase_brief(const struct study_row *row_or_null);
+/* "1,000 phones, 350 agents, 7 servers" */
+struct phrase phrase_size(const struct study *s);
+/* How many seeds the figures are from, and how far these differ. */
+struct phrase phrase_seeds(const struct study *s);
+
+#endif

@@ -1,0 +1,18 @@
+/* progress: what one sees while a study is computed. A terminal shows the table so far and a bar,
+ * drawn again in place; a log gets a line for each round. */
+#ifndef CLUSTER_CONTROL_IMPACT_PROGRESS_H
+#define CLUSTER_CONTROL_IMPACT_PROGRESS_H
+
+#include "cluster/control/impact/study.h"
+
+struct progress_view {
+    const struct study *study; /* NULL: no table */
+    bool quiet;
+    int64_t began_us;
+    uint32_t lines; /* of the table that is on the screen */
+};
+
+/* As study_work wants it. */
+void progress_show(void *progress, const char *what, uint32_t done, uint32_t of);
+
+#endif

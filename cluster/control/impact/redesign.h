@@ -1,0 +1,31 @@
+/* redesign: the small changes to a site from which remedies are made. Each notes what it touched.
+ */
+#ifndef CLUSTER_CONTROL_IMPACT_REDESIGN_H
+#define CLUSTER_CONTROL_IMPACT_REDESIGN_H
+
+#include "cluster/control/impact/design.h"
+
+#define REDESIGN_TEXT_LEN 512 /* four sentences with three names each */
+
+struct redesign {
+    struct topology *site;
+    char text[REDESIGN_TEXT_LEN]; /* "Wire pgb to sub1."; empty: a limit of the file left no way */
+    uint64_t procs;               /* whose lines are new or changed */
+    uint32_t groups;              /* likewise, a bit for each */
+    bool login;
+};
+
+/* Give a lone PG side or controller side its partner. */
+void redesign_partner(struct redesign *r, struct proc_id side);
+/* Give a group a member that is not lost together with its first one. */
+void redesign_backup(struct redesign *r, uint32_t group);
+/* Put a server into another place. */
+void redesign_move(struct redesign *r, struct proc_id server);
+/* Wire the sides of a PG pair so that no node and no place takes both. */
+void redesign_wiring(struct redesign *r, uint64_t sides);
+void redesign_login(struct redesign *r);
+void redesign_capacity(struct redesign *r, struct proc_id node, uint32_t phones);
+/* The lines of the file that it touched, as they are now; the caller frees them. */
+char *redesign_lines(const struct redesign *r);
+
+#endif

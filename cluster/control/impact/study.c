@@ -1,0 +1,304 @@
+#include "cluster/control/impact/study.h"
+
+#include "cluster/control/impact/model.h"
+#include "cluster/control/scenario/pool.h"
+#include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/outcome.h"
+#include "cluster/control/terminal/tick.h"
+
+#define RUN_LIMIT_S  3600
+#define BUSY_PERCENT 70 /* of the agents, where traffic is assumed */
+#define SPREAD_PART  5
+#define SPREAD_MS    1000
+
+#define ROW(name, word, text) [STUDY_##name] = {#word, text},
+static const char *const effects[][2] = {STUDY_EFFECT_MAP(ROW)};
+
+const char *study_effect_word(enum study_effect effect)
+{
+    return effects[effect][0];
+}
+
+const char *study_effect_text(enum study_effect effect)
+{
+    return effects[effect][1];
+}
+
+struct study *study_new(const struct topology *site, bool crash)
+{
+    struct study *s = memory_new(1, sizeof *s);
+    struct loss_list losses = loss_list(site, crash);
+    struct topology_traffic *traffic = &s->site.traffic;
+    s->site = *site;
+    s->site.policies.pg_counts_once = true; /* ADR 0021 */
+    s->crash = crash;
+    s->traffic_assumed = design_routes(site) && traffic->agent_calls_mps == 0;
+    if (s->traffic_assumed) {
+        const int64_t busy = (int64_t)topology_agents_total(site) * BUSY_PERCENT * 10000000;
+        traffic->agent_calls_mps = (uint32_t)(1 + busy / (play_call_us(site) + 1000));
+    }
+    s->rows = memory_new(losses.n, sizeof *s->rows);
+    for (; s->rows_n < losses.n; s->rows_n++) {
+        s->rows[s->rows_n].loss = losses.at[s->rows_n];
+    }
+    free(losses.at);
+    return s;
+}
+
+/* -- The seeds of one loss together. -- */
+
+static int64_t sum_of_kinds(const int64_t *of, enum figure of_phones)
+{
+    int64_t sum = 0;
+    for (enum gauge_kind kind = 0; kind < GAUGE_KINDS; kind++) {
+        sum += of[figures_like(of_phones, kind)];
+    }
+    return sum;
+}
+
+static enum study_effect effect_of(const struct topology *t, const int64_t *of)
+{
+    const int64_t phones = topology_devices(t) - t->gateways_n - t->dialled_n;
+    if (of[FIGURE_ROUTING_GAP] == FIGURES_NEVER ||
+        (phones > 0 && of[FIGURE_PHONES_STRANDED] == phones)) {
+        return STUDY_OUTAGE;
+    }
+    if (sum_of_kinds(of, FIGURE_PHONES_STRANDED) > 0) {
+        return STUDY_PARTIAL;
+    }
+    const int64_t felt = sum_of_kinds(of, FIGURE_PHONES_HIT) + of[FIGURE_ROUTING_GAP] +
+                         of[FIGURE_CALLS_DROPPED] + of[FIGURE_CALLS_PRESERVED] +
+                         of[FIGURE_RECORDS_CUT] + of[FIGURE_RECORDS_MISSING];
+    return felt > 0 ? STUDY_RECOVERS : STUDY_NONE;
+}
+
+/* Of the runs with the worst effect, the one that has the median of a figure. */
+static const struct figures *median_run(const struct topology *t, const struct study_row *row,
+                                        enum figure figure)
+{
+    for (const struct figures *run = row->runs;; run++) {
+        uint32_t before = 0;
+        for (const struct figures *other = row->runs; other < row->runs + row->seeds; other++) {
+            const bool less = other->of[figure] < run->of[figure] ||
+                              (other->of[figure] == run->of[figure] && other < run);
+            before += less && effect_of(t, other->of) == row->effect;
+        }
+        if (before == row->seeds_worst / 2 && effect_of(t, run->of) == row->effect) {
+            return run;
+        }
+    }
+}
+
+static void add_run(const struct topology *t, struct study_row *row, const struct figures *run)
+{
+    const enum study_effect effect = effect_of(t, run->of);
+    row->runs = memory_append(row->runs, &row->seeds, run, 1, sizeof *run);
+    row->seeds_worst = effect > row->effect ? 1 : row->seeds_worst + (effect == row->effect);
+    row->effect = effect > row->effect ? effect : row->effect;
+    row->typical = median_run(t, row, FIGURE_ROUTING_GAP);
+    for (enum figure f = 0; f < FIGURE_COUNT; f++) {
+        row->median[f] = median_run(t, row, f)->of[f];
+        row->min[f] = row->seeds == 1 || run->of[f] < row->min[f] ? run->of[f] : row->min[f];
+        row->max[f] = run->of[f] > row->max[f] ? run->of[f] : row->max[f];
+    }
+}
+
+static const enum figure leading[] = {FIGURE_ROUTING_GAP, FIGURE_PHONES_MAX, FIGURE_AGENTS_MAX};
+
+static int64_t spread_of(const struct study_row *row, enum figure f)
+{
+    return row->max[f] != FIGURES_NEVER ? row->max[f] - row->min[f] : 0;
+}
+
+int64_t study_spread_ms(const struct study_row *row)
+{
+    int64_t most = 0;
+    for (size_t i = 0; i < sizeof leading / sizeof leading[0]; i++) {
+        most = spread_of(row, leading[i]) > most ? spread_of(row, leading[i]) : most;
+    }
+    return most;
+}
+
+bool study_stands(const struct study_row *row)
+{
+    bool stands = row->seeds >= STUDY_SEEDS_LEAST && row->seeds_worst == row->seeds;
+    for (size_t i = 0; i < sizeof leading / sizeof leading[0]; i++) {
+        const int64_t spread = spread_of(row, leading[i]);
+        stands = stands && (spread <= SPREAD_MS || spread <= row->median[leading[i]] / SPREAD_PART);
+    }
+    return stands;
+}
+
+/* -- One seed for many losses. -- */
+
+struct round {
+    struct study *study;
+    const struct study_work *work;
+    char what[NAME_LEN];
+    uint32_t seed;
+    bool pairs, and_back;
+    struct model *model;
+    uint32_t *rows, rows_n, done;
+    int code;
+};
+
+static void run(void *context, uint64_t piece, void *ret_result)
+{
+    const struct round *r = context;
+    model_lose(r->model, &r->study->rows[r->rows[piece]].loss, r->and_back, ret_result);
+}
+
+static bool stop(void *context)
+{
+    const struct round *r = context;
+    return r->code != OUTCOME_DONE || tick_interrupted();
+}
+
+static void done(void *context, uint64_t piece, const void *result, const char *words)
+{
+    struct round *r = context;
+    struct study_row *row = &r->study->rows[r->rows[piece]];
+    if (stop(r)) {
+        return;
+    }
+    if (result == NULL) {
+        r->work->progress(r->work->context, NULL, 0, 0);
+        r->code = outcome_error(OUTCOME_BUG, "if memory ran out, try again with --jobs 1",
+                                "cannot compute the loss of %s with seed %u: %s", row->loss.title,
+                                r->seed, words);
+        return;
+    }
+    add_run(&r->study->site, row, result);
+    r->work->progress(r->work->context, r->what, ++r->done, r->rows_n);
+}
+
+static bool is_due(const struct round *r, const struct study_row *row)
+{
+    const struct study_work *w = r->work;
+    return (w->only != NULL ? row == w->only : (row->loss.kind == LOSS_PAIR) == r->pairs) &&
+           row->seeds + 1 == r->seed && (w->seeds > 0 || !study_stands(row));
+}
+
+static int play_round(struct round r)
+{
+    for (uint32_t i = 0; i < r.study->rows_n; i++) {
+        r.rows = memory_append(r.rows, &r.rows_n, &i, is_due(&r, &r.study->rows[i]), sizeof i);
+    }
+    if (r.rows == NULL) {
+        return OUTCOME_DONE;
+    }
+    r.work->progress(r.work->context, r.what, 0, r.rows_n);
+    const char *why = model_new(&r.study->site, r.seed, &r.model);
+    if (why != NULL) {
+        r.work->progress(r.work->context, NULL, 0, 0);
+        r.code = outcome_error(
+            OUTCOME_CONFIG,
+            "check the `ctimanager` of each PG side, and the skills of agents and dialled numbers",
+            "the site '%s' does not work even without a loss: %s", r.study->site.name, why);
+    }
+    const struct pool_work pool = {.context = &r,
+                                   .n = r.rows_n,
+                                   .jobs = r.work->jobs,
+                                   .limit_s = RUN_LIMIT_S,
+                                   .result_size = sizeof(struct figures),
+                                   .run = run,
+                                   .done = done,
+                                   .stop = stop};
+    if (!stop(&r) && !pool_run(&pool) && !stop(&r)) {
+        r.code =
+            outcome_error(OUTCOME_IO, "try again with --jobs 1", "cannot start one more process");
+    }
+    model_free(&r.model);
+    free(r.rows);
+    return tick_interrupted() ? OUTCOME_INTERRUPTED : r.code;
+}
+
+int study_singles(struct study *s, const struct study_work *work)
+{
+    struct round r = {.study = s, .work = work, .and_back = true};
+    const uint32_t seeds = work->seeds > 0 ? work->seeds : STUDY_SEEDS_MOST;
+    for (r.seed = 1; r.seed <= seeds && r.code == OUTCOME_DONE; r.seed++) {
+        snprintf(r.what, sizeof r.what, "seed %u", r.seed);
+        r.code = play_round(r);
+    }
+    return r.code;
+}
+
+int study_pairs(struct study *s, const struct study_work *work)
+{
+    return play_round((struct round){
+        .study = s, .work = work, .what = "pairs of servers", .seed = 1, .pairs = true});
+}
+
+int study_trial(struct study *s, const struct study_work *work)
+{
+    return play_round(
+        (struct round){.study = s, .work = work, .what = "trying the changes", .seed = 1});
+}
+
+/* -- Questions. -- */
+
+const struct study_row *study_find(const struct study *s, const char *id)
+{
+    for (uint32_t i = 0; i < s->rows_n; i++) {
+        if (strcmp(s->rows[i].loss.id, id) == 0) {
+            return &s->rows[i];
+        }
+    }
+    return NULL;
+}
+
+const struct study_row *study_of(const struct study *s, uint64_t servers)
+{
+    STUDY_EACH (row, s) {
+        if ((row->loss.kind == LOSS_SERVER || row->loss.kind == LOSS_PAIR) &&
+            row->loss.procs == servers && row->seeds > 0) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
+bool study_is_single(const struct study_row *row)
+{
+    return row->seeds > 0 && row->loss.kind != LOSS_PAIR;
+}
+
+int64_t study_harm(const struct study_row *row)
+{
+    return (row->effect == STUDY_OUTAGE ? 2 * DEVICES_MAX : 0) +
+           sum_of_kinds(row->median, FIGURE_PHONES_STRANDED);
+}
+
+static int64_t lasting(const struct study_row *row, enum figure figure)
+{
+    return figures_is_time(figure) ? row->median[figure] == FIGURES_NEVER : row->median[figure];
+}
+
+uint64_t study_further(const struct study *s, const struct study_row *row, enum figure figure)
+{
+    uint64_t set = 0;
+    DESIGN_EACH (id, row->loss.kind == LOSS_SERVER ? design_servers(&s->site) : 0) {
+        const struct study_row *both = study_of(s, row->loss.procs | design_bit(id));
+        set |= both != NULL && lasting(both, figure) > lasting(row, figure) ? design_bit(id) : 0;
+    }
+    return set;
+}
+
+void study_compare(const struct study *s, const struct study *other, study_both *each,
+                   void *context)
+{
+    STUDY_EACH (row, s) {
+        const struct study_row *same = study_find(other, row->loss.id);
+        if (study_is_single(row) &&
+            (row->effect != STUDY_NONE || (same != NULL && same->effect != STUDY_NONE))) {
+            each(context, row, same);
+        }
+    }
+    STUDY_EACH (row, other) {
+        if (study_is_single(row) && row->effect != STUDY_NONE &&
+            study_find(s, row->loss.id) == NULL) {
+            each(context, NULL, row);
+        }
+    }
+}
