@@ -311,7 +311,7 @@ static int make_vagrant(const struct cluster *c)
                      " [ \"$(cat '%s/cluster')\" = '%s' ] ||"
                      " ! /usr/local/bin/rehome down --destroy >/dev/null 2>&1 || echo down",
                      l.etc, l.etc, l.owner);
-    int code = machines_do(c, job, MACHINES_START_MS, "ask for room", &said);
+    int code = machines_do(c, job, MACHINES_COMMAND_MS, "ask for room", &said);
     if (code == OUTCOME_DONE && said.n > 0) {
         outcome_progress("the cluster that the machines had started themselves is taken down");
     }

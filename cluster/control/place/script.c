@@ -100,7 +100,7 @@ static int run_there(const struct cluster *c, struct script *s, FILE *text, cons
             jobs[n++].to.v = v;
         }
     }
-    machines_run(c, jobs, n, MACHINES_ASK_MS);
+    machines_run(c, jobs, n, MACHINES_START_MS);
     for (uint32_t i = 0; i < n; i++) {
         code = code == OUTCOME_DONE ? machines_judge(c, &jobs[i], what) : code;
         (void)shell_first_line(&jobs[i].said, s->said, sizeof s->said);
