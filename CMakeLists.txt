@@ -40,7 +40,9 @@ rehome_folder(cluster/fault)
 rehome_folder(cluster/check)
 rehome_folder(cluster/sim)
 rehome_folder(cluster/record)
-# Floor 6: programs and tests.
+# Floor 6: the live page.
+rehome_folder(cluster/live)
+# Floor 7: programs and tests.
 rehome_folder(node/main)
 rehome_folder(cluster/control)
 if(BUILD_TESTING)

@@ -5,26 +5,27 @@ function(room name)
 endfunction()
 
 room(terminal advice.c columns.c frame.c options.c outcome.c output.c screen.c table.c tick.c wrap.c)
-room(place backend.c backend_local.c backend_netns.c backend_ssh.c clocks.c delivered.c deploy.c draft.c fetch.c home.c
+room(place address.c backend.c backend_local.c backend_netns.c backend_ssh.c clocks.c delivered.c deploy.c draft.c fetch.c home.c
     loopback.c machines.c owner.c patience.c proc.c proc_here.c proc_there.c run_folder.c script.c ssh_path.c)
 room(cluster break.c call_traffic.c cluster_run.c cut_sides.c degrade.c ended.c fault_log.c faults.c injection.c
     membership.c narrate.c operator.c startup.c survey.c tail.c target.c)
-room(look event_text.c look.c picture.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c)
+room(look browse.c event_text.c look.c picture.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c)
 room(scenario campaign.c campaign_sum.c chaos_draw.c judge.c junit.c nemesis.c overview.c pool.c promised.c scenario.c
     scenario_break.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_live.c
     scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_shrink.c scenario_sim.c scenario_step.c
     scenario_write.c sim_run.c sim_seed.c sim_shrink.c ticker.c topology_new.c topology_notes.c topology_text.c)
 room(bench bench.c bench_load.c bench_machine.c bench_site.c)
-room(impact account.c basis.c card.c confirm.c design.c fates.c figures.c findings.c gauge.c impact_files.c impact_json.c
-    impact_page.c impact_style.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c study.c wiring.c)
+room(impact account.c basis.c card.c confirm.c fates.c figures.c findings.c gauge.c impact_files.c impact_json.c
+    impact_page.c impact_style.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c study.c wiring_svg.c)
 room(command aftermath.c command_bench.c command_chaos.c command_check.c command_degrade.c command_drive.c command_events.c
-    command_explain.c command_faults.c command_impact.c command_kill.c command_look.c command_partition.c command_raft.c
+    command_explain.c command_faults.c command_impact.c command_kill.c command_look.c command_open.c
+    command_partition.c command_raft.c
     command_scenario.c command_sim.c command_status.c command_tcd.c command_topology.c command_traffic.c command_up.c
     command_wait.c command_watch.c condition.c degrading.c explain.c main.c status_json.c verdicts.c)
 
 rehome_program(rehome
     SOURCES ${terminal} ${place} ${cluster} ${look} ${scenario} ${bench} ${impact} ${command}
-    USES base proto runtime runtime_topology check record sim fault
+    USES base proto runtime runtime_topology check record live sim fault
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
 
 rehome_test(loopback USES base proto SOURCES place/loopback.c)
@@ -46,7 +47,7 @@ rehome_test(cut_sides USES base SOURCES ${outcome} cluster/cut_sides.c cluster/t
 rehome_test(ssh_path SOURCES place/ssh_path.c)
 rehome_test(story USES base SOURCES look/story.c look/story_words.c)
 rehome_test(target USES base SOURCES ${outcome} cluster/target.c terminal/tick.c)
-set(on_place USES base proto runtime runtime_topology record fault PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${place})
+set(on_place USES base proto runtime runtime_topology record live fault PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${place})
 rehome_test(proc ${on_place})
 rehome_test(clocks ${on_place})
 rehome_test(tail ${on_place} cluster/tail.c)

@@ -26,6 +26,7 @@ rehome_library(record FLOOR 5
         against.c
         bands.c
         chart.c
+        design.c
         jepsen.c
         json_text.c
         judged.c
@@ -49,6 +50,7 @@ rehome_library(record FLOOR 5
         runfile.c
         scene.c
         summary.c
+        wiring.c
         ${glossary_source}
     USES base proto database check
     PACKAGES sqlite3 jansson)

@@ -41,7 +41,7 @@ static int64_t count(sqlite3 *db, const char *sql)
     return n;
 }
 
-static void read_event(const struct topology *t, sqlite3_stmt *s, struct event *e)
+void load_event(const struct topology *t, sqlite3_stmt *s, struct event *e)
 {
     memset(e, 0, sizeof *e);
     e->at.us = sqlite3_column_int64(s, 0);
@@ -69,8 +69,7 @@ static enum err read_events(sqlite3 *db, const struct topology *t, struct load *
     int64_t n = count(db, "SELECT count(*) FROM event");
     sqlite3_stmt *s = NULL;
     if (n < 0 || sqlite3_prepare_v2(db,
-                                    "SELECT at_us, wall_us, hlc, process, incarnation, seq, kind,"
-                                    " peer, device, call, epoch, reason, value, value2, text"
+                                    "SELECT " LOAD_EVENT_COLUMNS
                                     " FROM event ORDER BY process, incarnation, seq",
                                     -1, &s, NULL) != SQLITE_OK) {
         return why(db);
@@ -80,7 +79,7 @@ static enum err read_events(sqlite3 *db, const struct topology *t, struct load *
     size_t k = 0;
     int rc = SQLITE_ROW;
     while (err == ERR_OK && k < (size_t)n && (rc = sqlite3_step(s)) == SQLITE_ROW) {
-        read_event(t, s, &l->events[k++]);
+        load_event(t, s, &l->events[k++]);
     }
     sqlite3_finalize(s);
     l->history.events = l->events;
@@ -535,6 +534,12 @@ static int64_t limit_of(struct runfile *runfile, const char *key, int64_t none)
     char text[RUNFILE_META_LEN];
     const char *at_us = runfile_meta(runfile, key, text);
     return at_us[0] != '\0' ? strtoll(at_us, NULL, 10) : none;
+}
+
+void load_limits(struct runfile *runfile, int64_t *ret_from_us, int64_t *ret_until_us)
+{
+    *ret_from_us = limit_of(runfile, META_FROM, 0);
+    *ret_until_us = limit_of(runfile, META_UNTIL, INT64_MAX);
 }
 
 enum err load_begin_at(struct runfile *runfile, int64_t from_us)

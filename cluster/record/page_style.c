@@ -102,7 +102,14 @@ static const char narrow[] =
     "*{print-color-adjust:exact;-webkit-print-color-adjust:exact}details{display:block}.scroll{"
     "overflow:visible}.scroll.tall{max-height:none}}";
 
+void page_style_rules(FILE *f)
+{
+    fprintf(f, "%s%s%s%s", frame, tables, drawings, narrow);
+}
+
 void page_style_write(FILE *f)
 {
-    fprintf(f, "<style>%s%s%s%s</style>", frame, tables, drawings, narrow);
+    fputs("<style>", f);
+    page_style_rules(f);
+    fputs("</style>", f);
 }

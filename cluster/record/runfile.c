@@ -387,8 +387,9 @@ static enum err follow_file(struct runfile *r, const char *path, const char *nam
     if (fd < 0) {
         return errno == ENOENT ? ERR_OK : ERR_IO;
     }
-    enum err err = run_sql(r->db, "BEGIN IMMEDIATE");
-    if (err == ERR_OK) {
+    const bool changed = lseek(fd, 0, SEEK_END) != offset_of(r, path);
+    enum err err = changed ? run_sql(r->db, "BEGIN IMMEDIATE") : ERR_OK;
+    if (changed && err == ERR_OK) {
         err = read_on(r, fd, path, is_event, lines);
         enum err end = run_sql(r->db, err == ERR_OK ? "COMMIT" : "ROLLBACK");
         err = err != ERR_OK ? err : end;

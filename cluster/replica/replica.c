@@ -451,6 +451,11 @@ uint64_t replica_committed(const struct replica *r)
     return raft_commit_index(&r->raft);
 }
 
+uint64_t replica_stored(const struct replica *r)
+{
+    return r->raft.last_stored;
+}
+
 uint64_t replica_last(const struct replica *r)
 {
     return raft_last_index(raft_at(r));

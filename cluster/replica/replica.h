@@ -191,6 +191,8 @@ enum raft_standing replica_standing(const struct replica *r);
 uint64_t replica_applied(const struct replica *r);
 uint64_t replica_committed(const struct replica *r);
 uint64_t replica_last(const struct replica *r);
+/* Index of the last entry that is on this node's disk. */
+uint64_t replica_stored(const struct replica *r);
 /* Index that the last snapshot covers, taken here or installed; 0: none. One that is just being
  * installed counts. */
 uint64_t replica_snapshot(const struct replica *r);

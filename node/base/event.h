@@ -128,7 +128,9 @@
       "value2: how many")                                                                          \
     X(RAFT_MEMBERS, raft_members,                                                                  \
       "the members by this node's log; value: voters; value2: standbys; bit n is the nth node; "   \
-      "epoch: index of the entry")
+      "epoch: index of the entry")                                                                 \
+    X(RAFT_LOG, raft_log,                                                                          \
+      "how far a node's log is; value: stored; value2: committed; text: applied")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -23,7 +23,7 @@ rehome_test(node USES node runtime_raft TIMEOUT 60)
 
 rehome_program(rehome-recorder DESTINATION ${REHOME_DAEMON_DIR}
     SOURCES recorder.c main_common.c there.c
-    USES base proto runtime runtime_topology process_recorder record
+    USES base proto runtime runtime_topology process_recorder record live
     PACKAGES uv)
 
 # What the scripts of deploy/faults start.

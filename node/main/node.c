@@ -21,6 +21,8 @@
 #define FOLDER_LEN  512
 #define CLOSE_TURNS 10000 /* of the loop, until libraft has closed its files and sockets */
 
+#define MARKS_EVERY_MS 10
+
 struct program {
     struct driver *driver;
     struct node *node;
@@ -29,6 +31,8 @@ struct program {
     char folder[FOLDER_LEN]; /* of the log, in it */
     bool joined;             /* it is noted that there is a vote */
     uv_prepare_t prepare;
+    uint64_t marks[3]; /* of the log, as last traced */
+    struct instant marks_due;
     enum err why; /* what libraft's world failed of */
 };
 
@@ -108,12 +112,29 @@ static void note_vote(struct program *p)
 /* Before the end of each turn: what libraft did in this one reaches the node, and what the node
  * says to it leaves with this turn. (libuv calls the prepare handle that was started last first.)
  */
+/* For the live page. The simulation leaves these out: no judge reads them. */
+static void trace_marks(struct program *p, struct instant now)
+{
+    const struct replica *r = member_replica(&p->node->member);
+    const uint64_t marks[] = {replica_stored(r), replica_committed(r), replica_applied(r)};
+    if (instant_reached(now, p->marks_due) && memcmp(marks, p->marks, sizeof marks) != 0) {
+        struct event e = {
+            .kind = EVENT_RAFT_LOG, .value = (int64_t)marks[0], .value2 = (int64_t)marks[1]};
+        snprintf(e.text, sizeof e.text, "%llu", (unsigned long long)marks[2]);
+        world_trace(driver_world(p->driver), &e);
+        memcpy(p->marks, marks, sizeof marks);
+        p->marks_due = instant_add(now, duration_ms(MARKS_EVERY_MS));
+    }
+}
+
 static void before_end_of_turn(uv_prepare_t *handle)
 {
     struct program *p = handle->data;
     note_vote(p);
     if (!p->node->ended) {
-        node_poll(p->node, loop_now());
+        const struct instant now = loop_now();
+        node_poll(p->node, now);
+        trace_marks(p, now);
     }
     if (p->node->failure != ERR_OK) {
         driver_fail(p->driver, p->node->failure);

@@ -1,15 +1,20 @@
 /* rehome-recorder: follows the event files and call logs of its cluster into one run file.
  *
  * It only reads: nobody waits for it, and after a restart it goes on where it was. Told to, it
- * looks devices up as well, so that the record shows what clients are told. */
+ * looks devices up as well, so that the record shows what clients are told. It serves the live
+ * page, if its standard input is a socket to listen on. */
 #include "node/process/recorder.h"
+#include "cluster/live/live.h"
 #include "cluster/record/runfile.h"
 #include "node/main/main_common.h"
 #include "node/runtime/log.h"
 #include "node/runtime/topology_file.h"
 
+#include <fcntl.h>
 #include <stdio.h>
+#include <sys/stat.h>
 #include <sysexits.h>
+#include <unistd.h>
 
 #define FOLLOW_MS 250
 
@@ -58,6 +63,27 @@ static int open_files(struct program *p, const struct main_options *options,
     return EX_OK;
 }
 
+static struct live *serve_page(struct program *p, const struct topology *topology)
+{
+    char path[sizeof p->cluster + sizeof "/../" SETTINGS_FILE];
+    struct stat input;
+    struct live_config config = {.loop = driver_loop(p->driver),
+                                 .topology = topology,
+                                 .file = p->runfile,
+                                 .folder = p->cluster};
+    snprintf(path, sizeof path, "%s/../" SETTINGS_FILE, p->cluster);
+    if (fstat(STDIN_FILENO, &input) != 0 || !S_ISSOCK(input.st_mode) ||
+        !settings_read(path, &config.settings)) {
+        return NULL;
+    }
+    config.socket = fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0);
+    struct live *live = live_new(&config);
+    if (live == NULL) {
+        log_line(LOG_ERROR, "event=page_failed carry_on=\"without the live page\"");
+    }
+    return live;
+}
+
 int main(int argc, char **argv)
 {
     static struct topology topology;
@@ -79,7 +105,9 @@ int main(int argc, char **argv)
         uv_timer_init(driver_loop(p.driver), &p.timer);
         p.timer.data = &p;
         uv_timer_start(&p.timer, on_timer, 0, FOLLOW_MS);
+        struct live *live = serve_page(&p, &topology);
         code = main_serve(p.driver, &process);
+        live_free(&live);
         uv_timer_stop(&p.timer);
         follow(&p);
         runfile_free(&p.runfile);

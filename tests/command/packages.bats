@@ -114,6 +114,7 @@ END
     cat >"$BATS_TEST_TMPDIR/list" <<'END'
 # a comment
 dpkg                               # installed
+awk                                # provided by another
 no-such-package-anywhere
 bash >= 999:1.0                    # too old
 dpkg >= 1.0                        # new enough

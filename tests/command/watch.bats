@@ -76,7 +76,9 @@ press() {
     drawn "fault: kill sub1 (crash)"
     drawn "sub1     down"
     drawn "pgb      up       active"
-    drawn "pg_active "
+    press e
+    drawn "pga lost its CTI Manager on sub1"
+    drawn "phones moved to the backup sub2"
     run "$REHOME" start sub1 --quiet
     press q
     wait "$watching"
@@ -87,6 +89,36 @@ press() {
     most=$(awk -v RS='\033\\[H' '{if (last > most) most = last; last = gsub(/\n/, "")} END {print most}' "$screen")
     [ "$most" -ge 10 ]
     [ "$most" -lt 24 ]
+}
+
+# shown: the last whole picture.
+shown() { awk -v RS='\033\\[H' '{ whole = last; last = $0 } END { print whole }' "$screen" | sed -e 's/\x1b\[[0-9;?]*[A-Za-z]//g'; }
+shows() { shown | grep -- "$1"; }
+
+@test "letters choose a view, a filter narrows it, Enter goes in and Esc back" {
+    watch_begin
+    press '?'
+    drawn "Go into the process or call"
+    press $'p/pgq\177b\n'
+    eventually 10 shows '^/pgb  *Esc'
+    shows "> pgb  *active  *since .*: pga lost its CTI Manager"
+    run -1 shows "^  sub2"
+    press $'\n'
+    eventually 10 shows "The last events of this process"
+    shows "pgb is now the active PG side"
+    run -1 shows "phones moved"
+    press $'\e'
+    eventually 10 shows "^> pub"
+    press $'\e[B'
+    eventually 10 shows "^> sub1"
+    press r
+    drawn "starts as a follower"
+    press $'c/connected\n'
+    eventually 20 shows "^> .*connected"
+    press $'\n'
+    drawn " dials "
+    press q
+    wait "$watching"
 }
 
 @test "it replays a recorded run on the same screen" {

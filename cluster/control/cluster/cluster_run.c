@@ -350,7 +350,8 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
     c->began_us = tick_now_us();
     c->wall_us = c->began_us + loop_wall_offset_us();
     c->clock = loop_clock();
-    return home_save(c, true);
+    code = address_prepare(c, options->page);
+    return code == OUTCOME_DONE ? home_save(c, true) : code;
 }
 
 /* One `up` in a home at a time, from before it looks until its processes can be seen. */

@@ -3,6 +3,7 @@
 #define CLUSTER_CONTROL_CLUSTER_CLUSTER_RUN_H
 
 #include "cluster/control/cluster/survey.h"
+#include "cluster/control/place/address.h"
 #include "cluster/control/place/backend.h"
 #include "node/runtime/topology_file.h"
 
@@ -14,7 +15,8 @@ struct cluster_run_options {
     const char *again;   /* the command that starts it so again; NULL: nobody will */
     const char *instead; /* the command for who may not use the backend; NULL: `up` on local */
     struct topology_change change;
-    bool disks; /* of their own, for the servers */
+    const struct address_wish *page; /* NULL: the recorder serves none */
+    bool disks;                      /* of their own, for the servers */
     bool wait;
     bool quiet;
 };

@@ -14,6 +14,7 @@
     X(down, NOTHING, "stop it; --destroy also removes its state")                 \
     X(status, ALIVE, "one screen: nodes, Raft, phones, calls, PG sides, faults")  \
     X(watch, ALIVE, "the same, live on the terminal; a recorded run, replayed")   \
+    X(open, NOTHING, "the live page: watch, break by a click, wind time back")    \
     X(wait, ASKED, "return when a key of the status has a value")                 \
     X(registrations, ALIVE, "who serves what; with a device, its history")        \
     X(raft, ALIVE, "terms, logs, votes and snapshots; change the members")        \

@@ -21,13 +21,15 @@
 
 static json_t *all_words;
 
-static void add_word(const char *kind, const char *word)
+static void add_word(const char *kind, const char *word, const char *text)
 {
-    json_array_append_new(all_words, json_pack("{s:s, s:s}", "kind", kind, "word", word));
+    json_array_append_new(all_words,
+                          json_pack("{s:s, s:s, s:s}", "kind", kind, "word", word, "text", text));
 }
 
-static void print_word(const char *kind, const char *word)
+static void print_word(const char *kind, const char *word, const char *text)
 {
+    (void)text;
     printf("%s (%s)\n", word, kind);
 }
 

@@ -3,6 +3,7 @@
 #include "cluster/control/impact/impact_files.h"
 #include "cluster/control/impact/phrase.h"
 #include "cluster/control/impact/progress.h"
+#include "cluster/control/scenario/judge.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
@@ -16,7 +17,7 @@
 #define SEEDS_MAX 100
 
 static const char *against, *confirm, *loss, *output, *profile, *how, *seeds, *jobs, *backend;
-static bool quick, crash;
+static bool quick, crash, last;
 static struct impact impact;
 static struct progress_view progress;
 static struct study_work work = {.context = &progress, .progress = progress_show};
@@ -31,8 +32,8 @@ static void refuse(bool wrong, const char *why)
 static void check_words(const struct options *o)
 {
     const struct backend_place *p = &impact.confirm.place;
-    refuse((against != NULL) + (confirm != NULL) + (loss != NULL) > 1,
-           "--against, --confirm and --loss exclude each other");
+    refuse((against != NULL) + (confirm != NULL) + (loss != NULL) + last > 1,
+           "--against, --confirm, --last and --loss exclude each other");
     loss = confirm != NULL ? confirm : loss;
     refuse(loss != NULL && output != NULL,
            "a page shows all losses: --output does not go with --loss or --confirm");
@@ -71,6 +72,8 @@ const struct options_spec command_impact_spec = {
               NULL, &profile},
              {"seeds", 0, "N", "for each loss (default: 3 to 9, until they agree)", NULL, &seeds},
              {"quick", 0, NULL, "one seed, and no pairs of servers", &quick, NULL},
+             {"last", 0, NULL, "compute nothing: the page or the JSON of the last time", &last,
+              NULL},
              {"jobs", 'j', "N", "losses at a time (default: one for each core)", NULL, &jobs},
              {"backend", 0, "local|netns|ssh|vagrant", "of --confirm (default: local)", NULL,
               &backend},
@@ -184,12 +187,35 @@ static void print(void)
     }
 }
 
+static int print_last(const struct home *home, bool json)
+{
+    char path[HOME_PATH_MAX];
+    impact_files_path(home, &impact.site.study->site, "impact.json", path);
+    json_t *kept = json_load_file(path, 0, NULL);
+    if (kept == NULL) {
+        return outcome_error(OUTCOME_NO, "leave out --last",
+                             "the impact of this site has not been computed yet");
+    }
+    impact_files_path(home, &impact.site.study->site, "impact.html", path);
+    outcome_need(output != NULL ? judge_copy(path, output) : OUTCOME_DONE);
+    if (json) {
+        table_json(kept);
+    } else {
+        puts(output != NULL ? output : path);
+        json_decref(kept);
+    }
+    return OUTCOME_DONE;
+}
+
 int command_impact(const struct options *o, struct view *s)
 {
     struct home home;
     (void)s;
     outcome_need(home_find(&home));
     load(&impact.site, site_meant(o, &home));
+    if (last) {
+        return print_last(&home, o->json);
+    }
     if (against != NULL) {
         load(&impact.against, against);
     }

@@ -12,6 +12,7 @@
 #include "cluster/control/terminal/wrap.h"
 #include "cluster/record/json_text.h"
 #include "cluster/record/judged.h"
+#include "cluster/record/line.h"
 
 #include <inttypes.h>
 #include <sqlite3.h>
@@ -28,7 +29,12 @@
 #define LEDGER_LEN  512
 
 static bool check;
-static const char *call;
+static const char *call, *tail, *before;
+static int64_t rows_max = -1, before_us = INT64_MAX;
+
+#define LAST_ROWS(from, once)                                        \
+    "SELECT * FROM (SELECT * FROM " from " WHERE WallUs <= ?1 " once \
+    " ORDER BY RecoveryKey DESC LIMIT ?2) ORDER BY RecoveryKey"
 
 static json_t *cell(sqlite3_stmt *q, int i)
 {
@@ -52,7 +58,8 @@ static int read_rows(sqlite3 *db, const char *path, const char *sql, int64_t unt
     sqlite3_stmt *q = NULL;
     int step = SQLITE_DONE;
     if (sqlite3_prepare_v2(db, sql, -1, &q, NULL) != SQLITE_OK ||
-        sqlite3_bind_int64(q, 1, until_us) != SQLITE_OK) {
+        sqlite3_bind_int64(q, 1, until_us < before_us ? until_us : before_us) != SQLITE_OK ||
+        sqlite3_bind_int64(q, 2, rows_max) != SQLITE_OK) {
         sqlite3_finalize(q);
         return outcome_error(OUTCOME_DATA, "rehome status", "%s: %s", path, sqlite3_errmsg(db));
     }
@@ -104,8 +111,7 @@ static int read_live(const struct view *s, json_t *rows)
         code = outcome_error(OUTCOME_DATA, "rehome status", "%s: %s", path,
                              db != NULL ? sqlite3_errmsg(db) : "cannot be opened");
     } else {
-        code = read_rows(db, path, "SELECT * FROM " TABLE " WHERE WallUs <= ? ORDER BY RecoveryKey",
-                         INT64_MAX, rows);
+        code = read_rows(db, path, LAST_ROWS(TABLE, ""), INT64_MAX, rows);
     }
     sqlite3_close(db);
     return code;
@@ -118,10 +124,8 @@ static int read_past(const struct view *s, json_t *rows)
     if (!p->load.history.rows_known) {
         return outcome_error(OUTCOME_DATA, NULL, "%s holds no call records", p->path);
     }
-    return read_rows(
-        runfile_db(p->file), p->path,
-        "SELECT * FROM tcd WHERE WallUs <= ? GROUP BY RecoveryKey ORDER BY RecoveryKey",
-        s->scene.wall_us, rows);
+    return read_rows(runfile_db(p->file), p->path, LAST_ROWS("tcd", "GROUP BY RecoveryKey"),
+                     s->scene.wall_us, rows);
 }
 
 static int make_ledger(const struct view *s, json_t **ret_ledger)
@@ -312,18 +316,6 @@ struct telling {
     bool begun;
 };
 
-static void link_event(void *context, const struct event *e, const char *line)
-{
-    (void)line;
-    story_link(((struct telling *)context)->story, e);
-}
-
-static void take_event(void *context, const struct event *e, const char *line)
-{
-    (void)line;
-    story_take(((struct telling *)context)->story, e);
-}
-
 static void tell_sentence(void *context, const struct event *e, const char *text)
 {
     struct telling *t = context;
@@ -367,11 +359,8 @@ static int tell_call(const struct view *s, json_t *rows, bool json)
 {
     const struct call_id id = find_call(call, rows);
     char number[CALL_DIGITS + 1];
-    struct telling t = {
-        .topology = &s->cluster.topology, .story = story_new(&s->cluster.topology, id), .call = id};
+    struct telling t = {.topology = &s->cluster.topology, .story = look_story(s, id), .call = id};
     if (call_id_some(id)) {
-        look_events(s, link_event, &t);
-        look_events(s, take_event, &t);
         keep_rows(rows, t.story);
     }
     snprintf(number, sizeof number, "%016" PRIx64, id.v);
@@ -413,6 +402,12 @@ static void check_words(const struct options *o)
     if (check && call != NULL) {
         exit(outcome_error(OUTCOME_USAGE, NULL, "--check is about all calls, --call about one"));
     }
+    rows_max = tail != NULL ? options_number("--tail", tail, 1, INT32_MAX) : rows_max;
+    if (before != NULL &&
+        (line_wall(before, &before_us) != ERR_OK || before[strlen(before) - 1] != 'Z')) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome tcd --before 2026-11-23T20:15:00Z",
+                           "--before '%s' is not a time in UTC", before));
+    }
 }
 
 const struct options_spec command_tcd_spec = {
@@ -424,6 +419,8 @@ const struct options_spec command_tcd_spec = {
               "the story of one call: RouterCallKeyDay-RouterCallKey, CallReferenceID, a "
               "RecoveryKey, or last",
               NULL, &call},
+             {"tail", 0, "N", "only the last N rows; a ledger is still of all", NULL, &tail},
+             {"before", 0, "STAMP", "only rows until then: 2026-11-23T20:15:00Z", NULL, &before},
              OPTIONS_RUN},
     .check = check_words};
 

@@ -19,6 +19,7 @@
 
 static const char *topology, *backend_word, *phones, *agents, *calls, *profile;
 static struct backend_place place;
+static struct address_wish page;
 static bool disks;
 
 /* Numbers out of words; a wrong one ends the program with 64. */
@@ -28,6 +29,7 @@ static struct cluster_run_options read_words(const struct options *o)
                                     .backend = backend_word,
                                     .place = place,
                                     .cluster = o->cluster,
+                                    .page = &page,
                                     .disks = disks,
                                     .wait = !o->no_wait,
                                     .quiet = o->quiet};
@@ -67,6 +69,7 @@ const struct options_spec command_up_spec = {
          "was not synced; takes root",
          &disks, NULL},
         {"block", 0, "127.X.Y", "use these addresses, not any free ones", NULL, &place.block},
+        ADDRESS_ROWS(page),
         BACKEND_PLACE_ROWS(place)}};
 
 static bool add_option(char command[ADVICE_MAX], const char *name, const char *value)
@@ -94,6 +97,7 @@ static int again_text(const char *cluster, char ret[ADVICE_MAX])
         fits = fits && add_option(ret, row->name, file ? path : value);
     }
     fits = fits && (!disks || advice_add(ret, ADVICE_MAX, "--disks"));
+    fits = fits && (!page.read_only || advice_add(ret, ADVICE_MAX, "--read-only"));
     fits = fits && (cluster == NULL || add_option(ret, "cluster", cluster));
     return fits ? OUTCOME_DONE
                 : outcome_error(OUTCOME_USAGE, NULL, "the options are longer than any that can be");
@@ -136,10 +140,20 @@ int command_up(const struct options *o, struct view *s)
         outcome_need(home_none_up(&home, "rehome status      rehome down"));
     }
     outcome_need(cluster_run_up(&home, &r, c));
+    struct settings settings;
+    char room[ADDRESS_URL_LEN];
+    const char *url = address_of(c, &settings) ? address_url(&settings, room) : NULL;
+    if (url != NULL && !o->json && !o->quiet) {
+        fprintf(stderr, "page:  %s\n", url);
+    }
+    if (url != NULL) {
+        address_warn(&settings);
+    }
     if (o->json) {
-        table_json(json_pack("{s:i, s:o, s:s, s:s, s:o, s:b}", "schema", 1, "cluster",
+        table_json(json_pack("{s:i, s:o, s:s, s:s, s:o, s:b, s:s?}", "schema", 1, "cluster",
                              json_text_of(c->name), "backend", c->backend, "block", c->block,
-                             "folder", json_text_of(c->folder), "healthy", r.wait ? 1 : 0));
+                             "folder", json_text_of(c->folder), "healthy", r.wait ? 1 : 0, "page",
+                             url));
     } else if (!o->quiet) {
         say_next(c);
     }

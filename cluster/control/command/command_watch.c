@@ -1,7 +1,9 @@
 /* watch: the live terminal view, of a living cluster or of a recorded run. */
 #include "cluster/control/command/command.h"
+#include "cluster/control/look/browse.h"
 #include "cluster/control/look/picture.h"
 #include "cluster/control/look/recorded_run.h"
+#include "cluster/control/place/backend.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/screen.h"
 #include "cluster/control/terminal/tick.h"
@@ -22,10 +24,27 @@ static uint32_t speed_m = 1000; /* thousandths */
 struct watching {
     struct view *s;
     struct picture picture;
+    struct board *board;
+    struct browse browse;
     struct frame frame;
 };
 
-static void show(struct watching *w)
+static void forget(struct watching *w)
+{
+    free(w->board);
+    w->browse.board = w->board = board_new(w->picture.topology);
+}
+
+/* One that the lists do not take. */
+static int next_key(struct watching *w, uint32_t wait_ms)
+{
+    const int key = screen_key(wait_ms);
+    return browse_key(&w->browse, key) ? SCREEN_KEY_NONE
+           : key == 'q' || key == 'Q'  ? SCREEN_KEY_GONE
+                                       : key;
+}
+
+static void show(struct watching *w, const char *keys)
 {
     struct picture *p = &w->picture;
     p->scene = w->s->scene;
@@ -34,45 +53,50 @@ static void show(struct watching *w)
     look_faults(w->s, &p->faults);
     p->healthy = scene_healthy(&p->scene, p->topology, &p->homes, p->why);
     screen_frame(&w->frame);
-    picture_draw(p, &w->frame);
+    picture_draw(p, &w->frame, w->browse.view == BROWSE_OVERVIEW);
+    browse_draw(&w->browse, &w->frame, keys);
+    frame_end(&w->frame);
     screen_show(&w->frame);
 }
 
 static void each_event(void *context, const struct event *e, const char *line)
 {
     (void)line;
-    picture_event(context, e);
+    struct watching *w = context;
+    /* Not those of an earlier life of the cluster, where this clock can tell. */
+    const int64_t since_us = e->at.us - w->s->cluster.began_us;
+    if (backend_of(&w->s->cluster)->away || (since_us >= 0 && e->at.us <= tick_now_us())) {
+        board_take(w->board, e);
+    }
 }
 
 static void live(struct watching *w)
 {
     struct tail *tail = tail_new(&w->s->cluster, 0);
     char stamp[TICK_STAMP_LEN];
-    snprintf(w->picture.help, sizeof w->picture.help, "q quits");
     while (!tick_interrupted()) {
         survey_take(w->s->desk, &w->s->cluster, ANSWER_MS, &w->s->scene);
-        tail_read(tail, each_event, &w->picture);
+        tail_read(tail, each_event, w);
         snprintf(w->picture.title, sizeof w->picture.title, "%.8s",
                  tick_stamp(w->s->scene.wall_us, stamp) + sizeof "2026-11-23");
-        show(w);
-        if (screen_key(LIVE_MS) == SCREEN_KEY_QUIT) {
+        show(w, "e events  r Raft  p processes  c calls  Esc back");
+        if (next_key(w, LIVE_MS) == SCREEN_KEY_GONE) {
             break;
         }
     }
     tail_free(&tail);
 }
 
-/* The events that matter up to the moment; the ring keeps the last of them. */
 static void take_events(struct watching *w, int64_t from_us, int64_t to_us)
 {
     const struct history *h = &w->s->past->load.history;
     if (to_us < from_us) {
-        w->picture.events_n = 0;
+        forget(w);
         from_us = INT64_MIN;
     }
     for (size_t i = 0; i < h->events_n && h->events[i].at.us <= to_us; i++) {
         if (h->events[i].at.us > from_us) {
-            picture_event(&w->picture, &h->events[i]);
+            board_take(w->board, &h->events[i]);
         }
     }
 }
@@ -100,22 +124,21 @@ static void replayed(struct watching *w, bool from_begin)
                  paused            ? "  paused"
                  : at == p->end_us ? "  end"
                                    : "");
-        snprintf(w->picture.help, sizeof w->picture.help,
-                 "q quits   space %s   left, right: a second   f: to the fault   speed %.3g",
+        snprintf(moment, sizeof moment, "space %s  left, right  f fault  speed %.3g",
                  paused ? "goes on" : "pauses", (double)speed_m / 1000);
-        show(w);
-        enum screen_key key = screen_key(REPLAY_MS);
+        show(w, moment);
+        const int key = next_key(w, REPLAY_MS);
         int64_t now = tick_now_us();
         at += paused ? 0 : (now - last) * speed_m / 1000;
         last = now;
-        if (key == SCREEN_KEY_QUIT) {
+        if (key == SCREEN_KEY_GONE) {
             break;
         }
-        paused = key == SCREEN_KEY_PAUSE ? !paused : paused;
-        at = key == SCREEN_KEY_BACK                        ? shown - STEP_US
-             : key == SCREEN_KEY_ON                        ? at + STEP_US
-             : key == SCREEN_KEY_FAULT && p->fault != NULL ? p->fault->from
-                                                           : at;
+        paused = key == ' ' ? !paused : paused;
+        at = key == SCREEN_KEY_LEFT                           ? shown - STEP_US
+             : key == SCREEN_KEY_RIGHT                        ? at + STEP_US
+             : (key == 'f' || key == 'F') && p->fault != NULL ? p->fault->from
+                                                              : at;
         at = clamp(at, p->begin_us, p->end_us);
     }
 }
@@ -141,7 +164,7 @@ const struct options_spec command_watch_spec = {
     .examples = "rehome watch\nrehome watch --run latest --at fault-1s --speed 0.2",
     .lacks = OPTIONS_JSON | OPTIONS_NO_WAIT,
     .doc = "The cluster as it is, drawn anew all the time; or a recorded run from its begin (or "
-           "--at T) on. It needs a terminal. q quits.",
+           "--at T) on. It needs a terminal. ? lists the keys, and q quits.",
     .rows = {OPTIONS_RUN,
              {"speed", 0, "X", "of a recorded run: 2 is twice as fast (default: 1)", NULL, &speed}},
     .check = read_speed};
@@ -149,9 +172,10 @@ const struct options_spec command_watch_spec = {
 int command_watch(const struct options *o, struct view *s)
 {
     static struct watching w;
-    w.s = s;
+    w.browse.s = w.s = s;
     w.picture.topology = &s->cluster.topology;
     w.picture.name = s->cluster.name;
+    forget(&w);
     tick_catch_interrupts();
     if (!screen_open()) {
         return outcome_error(OUTCOME_IO, NULL, "the terminal cannot be drawn on");

@@ -24,7 +24,8 @@ struct row {
 };
 
 struct search {
-    void (*tell)(const char *kind, const char *word); /* of every word; else one is searched for */
+    void (*tell)(const char *kind, const char *word,
+                 const char *text); /* of every word; else one is searched for */
     const char *word;
     struct explain_found *found;
     uint32_t n;
@@ -113,7 +114,7 @@ static bool is_asked(const char *word, const char *asked)
 static void offer(struct search *s, const char *kind, const char *word, const char *text)
 {
     if (s->tell != NULL) {
-        s->tell(kind, word);
+        s->tell(kind, word, text);
         return;
     }
     if (is_asked(word, s->word) && s->n < EXPLAIN_FOUND_MAX) {
@@ -298,7 +299,7 @@ static void offer_everything(struct search *s)
     offer_glossary(s);
 }
 
-void explain_all(void (*tell)(const char *kind, const char *word))
+void explain_all(void (*tell)(const char *kind, const char *word, const char *text))
 {
     offer_everything(&(struct search){.tell = tell});
 }

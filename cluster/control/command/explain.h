@@ -19,7 +19,7 @@ struct explain_found {
 
 /* Hand over every word that can be explained, with its kind; one that means several things comes
  * several times. */
-void explain_all(void (*tell)(const char *kind, const char *word));
+void explain_all(void (*tell)(const char *kind, const char *word, const char *text));
 
 /* Everything that a word means; 0: nothing, and `ret_near` knows the nearest word. */
 uint32_t explain_find(const char *word, struct explain_found ret_found[EXPLAIN_FOUND_MAX],

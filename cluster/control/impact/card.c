@@ -1,7 +1,7 @@
 #include "cluster/control/impact/card.h"
 
 #include "cluster/control/impact/account.h"
-#include "cluster/control/impact/wiring.h"
+#include "cluster/control/impact/wiring_svg.h"
 #include "cluster/record/page.h"
 
 #define BAR_STEP 10 /* percent; the smallest outage is still seen */
@@ -103,7 +103,7 @@ void card_write(FILE *f, const struct study *s, const struct study_row *row)
     if (row->effect != STUDY_NONE) {
         fputs("<figure>", f);
         draw_timeline(f, &s->site, row->typical);
-        wiring_draw_loss(f, &s->site, &row->loss);
+        wiring_svg_draw_loss(f, &s->site, &row->loss);
         fputs("</figure>", f);
     }
     fputs("</article>\n", f);

@@ -3,7 +3,7 @@
 #include "cluster/control/impact/basis.h"
 #include "cluster/control/impact/card.h"
 #include "cluster/control/impact/impact_style.h"
-#include "cluster/control/impact/wiring.h"
+#include "cluster/control/impact/wiring_svg.h"
 #include "cluster/control/scenario/topology_text.h"
 #include "cluster/record/page.h"
 
@@ -289,10 +289,11 @@ void impact_page_write(FILE *f, const struct impact *i)
     }
     fputs("<section><h2>Who is wired to whom</h2><p class=lead>Phones register with their first "
           "CallManager (solid) or a backup (dashed). "
-          "Each side of a Peripheral Gateway (PG) uses the CTI Manager of one node. A double line "
+          "Each side of a Peripheral Gateway (PG) uses the CTI Manager of one node. A thick grey "
+          "line "
           "is a private network.</p>",
           f);
-    wiring_draw(f, &s->site, critical(s));
+    wiring_svg_draw(f, &s->site, critical(s));
     fputs("</section>\n", f);
     write_matrix(f, s);
     write_pairs(f, s);

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_IMPACT_LOSS_H
 #define CLUSTER_CONTROL_IMPACT_LOSS_H
 
-#include "cluster/control/impact/design.h"
+#include "cluster/record/design.h"
 
 #define LOSS_ID_LEN    (2 * NAME_LEN)
 #define LOSS_TITLE_LEN (4 * NAME_LEN)

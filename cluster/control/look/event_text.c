@@ -52,6 +52,7 @@ static const struct naming {
     [EVENT_RAFT_CAUGHT_UP] = {{"entries", "took"}, {NUMBER, TIME}},
     [EVENT_RAFT_TRUNCATED] = {{"index", "entries"}, {NUMBER, NUMBER}},
     [EVENT_RAFT_MEMBERS] = {{"voters", "standbys"}, {NODES, NODES}},
+    [EVENT_RAFT_LOG] = {{"stored", "committed"}, {NUMBER, NUMBER}},
     [EVENT_STATE_HASH] = {{"index", "hash"}, {NUMBER, HEX}},
     [EVENT_NODE_DOWN] = {{"incarnation", NULL}, {NUMBER, NUMBER}},
     [EVENT_REGISTER_SENT] = {{"counter", NULL}, {NUMBER, NUMBER}},
@@ -193,22 +194,4 @@ void event_text_put(const struct topology *t, const struct event *e, int room)
     } else {
         wrap_put_within(stdout, line, room, BELOW_AT, at);
     }
-}
-
-bool event_text_matters(const struct topology *t, const struct event *e)
-{
-    static const bool matters[EVENT_COUNT] = {
-        [EVENT_PROCESS_START] = true, [EVENT_PROCESS_STOP] = true,   [EVENT_FAULT] = true,
-        [EVENT_HEAL] = true,          [EVENT_SERVICE_START] = true,  [EVENT_SERVICE_CRASH] = true,
-        [EVENT_SERVICE_STOP] = true,  [EVENT_RAFT_STATE] = true,     [EVENT_RAFT_SERVING] = true,
-        [EVENT_RAFT_SNAPSHOT] = true, [EVENT_LEASE_GOT] = true,      [EVENT_LEASE_LOST] = true,
-        [EVENT_NODE_DOWN] = true,     [EVENT_PROVIDER_UP] = true,    [EVENT_PROVIDER_DOWN] = true,
-        [EVENT_CTI_GAP] = true,       [EVENT_PG_ACTIVE] = true,      [EVENT_PG_STANDBY] = true,
-        [EVENT_PG_GRANTED] = true,    [EVENT_PG_REFUSED] = true,     [EVENT_MDS_STATE] = true,
-        [EVENT_RECOVERED] = true,     [EVENT_CONFIG_WRITTEN] = true, [EVENT_WRITE_REFUSED] = true,
-        [EVENT_LOOP_LATE] = true,     [EVENT_MEDIA_DROPPED] = true,  [EVENT_RAFT_MEMBERS] = true};
-    if (e->kind == EVENT_LINK_DOWN) {
-        return topology_proc_of(t, e->peer) != NULL; /* not the comings and goings of commands */
-    }
-    return e->kind < EVENT_COUNT && matters[e->kind];
 }

@@ -13,7 +13,5 @@ const char *event_text_line(const struct topology *t, const struct event *e, cha
 /* Print it with its time and its process; where there is no room for it (wrap_room), broken at
  * blanks. */
 void event_text_put(const struct topology *t, const struct event *e, int room);
-/* Whether it is about the cluster, rather than about one of its thousand phones. */
-bool event_text_matters(const struct topology *t, const struct event *e);
 
 #endif

@@ -235,3 +235,25 @@ struct device_id look_find_device(const struct topology *t, const char *word)
     }
     exit(outcome_no_such("device", &near));
 }
+
+static void link_event(void *context, const struct event *e, const char *line)
+{
+    (void)line;
+    story_link(context, e);
+}
+
+static void take_event(void *context, const struct event *e, const char *line)
+{
+    (void)line;
+    story_take(context, e);
+}
+
+struct story *look_story(const struct view *s, struct call_id call)
+{
+    struct story *story = story_new(&s->cluster.topology, call);
+    if (call_id_some(call)) {
+        look_events(s, link_event, story);
+        look_events(s, take_event, story);
+    }
+    return story;
+}

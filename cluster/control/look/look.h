@@ -10,6 +10,7 @@
 #include "cluster/control/cluster/operator.h"
 #include "cluster/control/cluster/survey.h"
 #include "cluster/control/cluster/tail.h"
+#include "cluster/control/look/story.h"
 #include "cluster/control/place/home.h"
 #include "cluster/control/terminal/options.h"
 
@@ -52,6 +53,8 @@ struct msg_op_agent *look_agents(struct view *s, uint32_t *ret_n);
 void look_faults(const struct view *s, struct faults *ret);
 /* All events until now, or until the moment. */
 void look_events(const struct view *s, tail_event *each, void *context);
+/* Those of one call; the caller frees it. */
+struct story *look_story(const struct view *s, struct call_id call);
 
 /* A time on the clock of the cluster as RFC 3339; "-" for 0. */
 const char *look_stamp(const struct view *s, int64_t at_us, char *ret, size_t size);

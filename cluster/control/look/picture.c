@@ -1,7 +1,5 @@
 #include "cluster/control/look/picture.h"
 
-#include "cluster/control/look/event_text.h"
-#include "cluster/control/terminal/tick.h"
 #include "node/base/plural.h"
 
 #include <stdio.h>
@@ -9,15 +7,6 @@
 
 #define BAR_AT    47 /* column where the bars of phones begin */
 #define NUMBER_AT 8  /* width of the number behind a bar */
-#define TIME_AT   11 /* where in an RFC 3339 stamp the time of the day begins */
-#define EVENT_LEN 256
-
-void picture_event(struct picture *p, const struct event *e)
-{
-    if (event_text_matters(p->topology, e)) {
-        p->events[p->events_n++ % PICTURE_EVENTS_MAX] = *e;
-    }
-}
 
 static void first_lines(const struct picture *p, struct frame *f)
 {
@@ -153,37 +142,12 @@ static void sums(const struct picture *p, struct frame *f)
     frame_line_end(f);
 }
 
-static void last_events(const struct picture *p, struct frame *f)
-{
-    uint64_t known = p->events_n < PICTURE_EVENTS_MAX ? p->events_n : PICTURE_EVENTS_MAX;
-    uint32_t room = frame_left(f) > 1 ? frame_left(f) - 1 : 0; /* the last line is the keys' */
-    uint64_t n = known < room ? known : room;
-    for (uint64_t i = p->events_n - n; i < p->events_n; i++) {
-        const struct event *e = &p->events[i % PICTURE_EVENTS_MAX];
-        char stamp[TICK_STAMP_LEN];
-        char line[EVENT_LEN];
-        bool fault = e->kind == EVENT_FAULT;
-        tick_stamp(e->wall_us, stamp);
-        stamp[strlen(stamp) - 1] = '\0'; /* Z */
-        frame_put(f, FRAME_DIM, "%s ", stamp + TIME_AT);
-        frame_put(f, fault ? FRAME_BAD : FRAME_PLAIN, "%-8s %s",
-                  topology_name(p->topology, e->proc),
-                  event_text_line(p->topology, e, line, sizeof line));
-        frame_line_end(f);
-    }
-    while (frame_left(f) > 1) {
-        frame_line_end(f);
-    }
-}
-
-void picture_draw(const struct picture *p, struct frame *f)
+void picture_draw(const struct picture *p, struct frame *f, bool whole)
 {
     first_lines(p, f);
-    nodes(p, f);
-    gateways(p, f);
-    sums(p, f);
-    last_events(p, f);
-    frame_put(f, FRAME_DIM, "%s", p->help);
-    frame_line_end(f);
-    frame_end(f);
+    if (whole) {
+        nodes(p, f);
+        gateways(p, f);
+        sums(p, f);
+    }
 }

@@ -1,5 +1,6 @@
 #include "cluster/control/place/backend.h"
 
+#include "cluster/control/place/address.h"
 #include "cluster/control/place/proc_here.h"
 #include "cluster/control/place/script.h"
 #include "cluster/fault/network.h"
@@ -87,6 +88,7 @@ static int visit(const struct cluster *c)
 {
     struct network n = network(c);
     struct tool_said said = {0};
+    address_hold();
     enum err err = network_enter(&n, NETWORK_SWITCH);
     return complain(err == ERR_UNKNOWN ? ERR_OK : err, "enter the network of the cluster", &said);
 }

@@ -4,6 +4,7 @@
  *     clusters/NAME/cluster.json      backend, addresses, state; written by up and down
  *                  topology.yaml      the effective one
  *                  faults.json        what is broken on purpose at the moment; faults.lock
+ *                  page.json          address and token of the live page; every `up` makes it anew
  *                  keys/              CURVE keys, 0600
  *                  proc/PROCESS/      what it keeps, events.jsonl, log, pid; or what was fetched
  *                  ssh/               how its machines are reached, if it has some

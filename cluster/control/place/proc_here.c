@@ -1,5 +1,6 @@
 #include "cluster/control/place/proc_here.h"
 
+#include "cluster/control/place/address.h"
 #include "cluster/control/place/backend.h"
 #include "cluster/control/place/owner.h"
 #include "cluster/control/terminal/tick.h"
@@ -148,10 +149,10 @@ static bool let_go_from(int first)
 /* In the child. Its pid is on disk before it is a daemon: whoever ends this program in between
  * leaves none that nobody knows. */
 static _Noreturn void become(const char *program, const char *log, const char *pid_path,
-                             char *const argv[], int report)
+                             char *const argv[], int input, int report)
 {
     (void)setsid();
-    int in = open("/dev/null", O_RDONLY);
+    int in = input >= 0 ? input : open("/dev/null", O_RDONLY);
     int out = open(log, O_WRONLY | O_CREAT | O_APPEND, 0600);
     if (in < 0 || out < 0 || dup2(in, 0) < 0 || dup2(out, 1) < 0 || dup2(out, 2) < 0) {
         give_up(report, STEP_LOG);
@@ -252,6 +253,7 @@ static int start(const struct cluster *c, struct proc_id id)
     if (pipe2(report, O_CLOEXEC) != 0) {
         return outcome_error(OUTCOME_IO, NULL, "cannot start %s: %s", p->name, strerror(errno));
     }
+    const int input = p->kind == PROC_RECORDER ? address_take(c) : -1;
     pid_t pid = fork();
     if (pid == 0) {
         if (backend_of(c)->enter(c, id) != ERR_OK) {
@@ -260,10 +262,13 @@ static int start(const struct cluster *c, struct proc_id id)
         if (!owner_become(c->folder, program)) {
             give_up(report[1], STEP_OWNER);
         }
-        become(program, log, pid_path, argv, report[1]);
+        become(program, log, pid_path, argv, input, report[1]);
     }
     int error = errno;
     close(report[1]);
+    if (input >= 0) {
+        close(input);
+    }
     if (pid > 0) {
         remember(pid, log_from);
         code = hear(report[0], p->name, log, pid_path);

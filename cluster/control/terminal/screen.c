@@ -79,24 +79,24 @@ void screen_show(const struct frame *f)
 }
 
 /* What was read and not looked at yet: two keys may come together. */
-static char pending[16];
+static char pending[256];
 static size_t pending_n;
 
 /* The meaning of the first key, and how long it is. Arrows come as ESC [ C or ESC O C. */
-static enum screen_key meaning(const char *keys, size_t n, size_t *ret_n)
+static int meaning(const char *keys, size_t n, size_t *ret_n)
 {
     if (n >= 3 && keys[0] == '\033' && (keys[1] == '[' || keys[1] == 'O')) {
-        *ret_n = 3;
-        return keys[2] == 'C' ? SCREEN_KEY_ON : keys[2] == 'D' ? SCREEN_KEY_BACK : SCREEN_KEY_NONE;
+        for (*ret_n = 3; *ret_n < n && keys[*ret_n - 1] < '@'; ++*ret_n) {
+        }
+        return keys[2] >= 'A' && keys[2] <= 'D' ? SCREEN_KEY_UP + keys[2] - 'A' : SCREEN_KEY_NONE;
     }
     *ret_n = 1;
-    return keys[0] == 'q' || keys[0] == 'Q'   ? SCREEN_KEY_QUIT
-           : keys[0] == ' '                   ? SCREEN_KEY_PAUSE
-           : keys[0] == 'f' || keys[0] == 'F' ? SCREEN_KEY_FAULT
-                                              : SCREEN_KEY_NONE;
+    return keys[0] == '\r'   ? SCREEN_KEY_ENTER
+           : keys[0] == '\b' ? SCREEN_KEY_ERASE
+                             : (unsigned char)keys[0];
 }
 
-enum screen_key screen_key(uint32_t wait_ms)
+int screen_key(uint32_t wait_ms)
 {
     struct pollfd p = {.fd = STDIN_FILENO, .events = POLLIN};
     if (pending_n == 0) {
@@ -105,12 +105,12 @@ enum screen_key screen_key(uint32_t wait_ms)
         }
         ssize_t n = read(STDIN_FILENO, pending, sizeof pending);
         if (n <= 0) {
-            return n < 0 && (errno == EINTR || errno == EAGAIN) ? SCREEN_KEY_NONE : SCREEN_KEY_QUIT;
+            return n < 0 && (errno == EINTR || errno == EAGAIN) ? SCREEN_KEY_NONE : SCREEN_KEY_GONE;
         }
         pending_n = (size_t)n;
     }
     size_t taken_n = 0;
-    enum screen_key key = meaning(pending, pending_n, &taken_n);
+    int key = meaning(pending, pending_n, &taken_n);
     pending_n -= taken_n;
     memmove(pending, pending + taken_n, pending_n);
     return key;

@@ -5,13 +5,17 @@
 
 #include "cluster/control/terminal/frame.h"
 
-enum screen_key {
-    SCREEN_KEY_NONE,
-    SCREEN_KEY_QUIT, /* q, or the terminal is gone */
-    SCREEN_KEY_PAUSE,
-    SCREEN_KEY_BACK,
-    SCREEN_KEY_ON,
-    SCREEN_KEY_FAULT
+/* A key is its byte, or one of these. */
+enum {
+    SCREEN_KEY_NONE = 0,
+    SCREEN_KEY_ENTER = '\n',
+    SCREEN_KEY_ESCAPE = 0x1b,
+    SCREEN_KEY_ERASE = 0x7f,
+    SCREEN_KEY_UP = 0x100,
+    SCREEN_KEY_DOWN,
+    SCREEN_KEY_RIGHT,
+    SCREEN_KEY_LEFT,
+    SCREEN_KEY_GONE /* the terminal is */
 };
 
 /* Whether standard input and output are a terminal that can be drawn on. */
@@ -23,6 +27,6 @@ void screen_close(void);
 void screen_frame(struct frame *ret);
 void screen_show(const struct frame *f);
 /* Wait for a key; NONE after the time, or when a signal came. */
-enum screen_key screen_key(uint32_t wait_ms);
+int screen_key(uint32_t wait_ms);
 
 #endif

@@ -1,6 +1,7 @@
-#include "cluster/control/impact/design.h"
+#include "cluster/record/design.h"
 
-#include "cluster/control/terminal/text.h"
+#include <stdio.h>
+#include <string.h>
 
 struct proc_id design_next(uint64_t set, struct proc_id after)
 {
@@ -112,7 +113,8 @@ const char *design_names(const struct topology *t, uint64_t set, const char *las
     ret[0] = '\0';
     DESIGN_EACH (id, set) {
         const bool last = !proc_id_some(design_next(set, id));
-        text_add(ret, DESIGN_NAMES_LEN, "%s%s",
+        const size_t n = strlen(ret);
+        snprintf(ret + n, DESIGN_NAMES_LEN - n, "%s%s",
                  ret[0] == '\0' ? ""
                  : last         ? last_word
                                 : ", ",

@@ -1,7 +1,7 @@
 /* design: questions about a site that its file alone answers. Sets of processes are bits:
  * 1 << proc.v. */
-#ifndef CLUSTER_CONTROL_IMPACT_DESIGN_H
-#define CLUSTER_CONTROL_IMPACT_DESIGN_H
+#ifndef CLUSTER_RECORD_DESIGN_H
+#define CLUSTER_RECORD_DESIGN_H
 
 #include "node/base/topology.h"
 

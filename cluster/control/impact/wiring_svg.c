@@ -1,0 +1,99 @@
+#include "cluster/control/impact/wiring_svg.h"
+
+#include "cluster/control/impact/phrase.h"
+#include "cluster/control/terminal/wrap.h"
+#include "cluster/record/page.h"
+#include "cluster/record/wiring.h"
+
+#include <string.h>
+
+#define BOX  34
+#define DOWN 14
+
+static void lay_out(const struct topology *t, struct wiring *ret)
+{
+    wiring_lay_out(t, design_servers(t), (struct wiring_size){66, BOX, 34, DOWN}, ret);
+}
+
+static void draw_frame(FILE *f, const struct wiring_box *b, const char *class)
+{
+    fprintf(f, "<rect class=%s x=%d y=%d width=%d height=%d rx='%d'/>", class, b->x, b->y - BOX / 2,
+            b->width, BOX, b->column == 0 ? BOX / 2 : 6);
+}
+
+static void draw_text(FILE *f, int x, int y, const char *class, const char *text)
+{
+    fprintf(f, "<text class=%s x=%d y=%d>", class, x, y);
+    page_text(f, text);
+    fputs("</text>", f);
+}
+
+static void draw_badge(FILE *f, int x, int y, const char *word)
+{
+    const int width = 10 + 6 * wrap_width(word);
+    fprintf(f, "<rect class=badge x=%d y=%d width=%d height=13 rx='6'/>", x - width / 2, y - 7,
+            width);
+    draw_text(f, x, y + 3, "badged", word);
+}
+
+static void mark(FILE *f, const struct wiring_box *b, const char *word)
+{
+    draw_frame(f, b, "lost");
+    draw_badge(f, b->x + b->width / 2, b->y - BOX / 2 - 3, word);
+}
+
+static void begin(FILE *f, const struct wiring *l, const char *label)
+{
+    fprintf(f, "<svg class=wiring style='--w:%dpx' viewBox='0 0 %d %d' role=img aria-label='",
+            l->width, l->width, l->height);
+    page_text(f, label);
+    fputs("'>", f);
+}
+
+void wiring_svg_draw(FILE *f, const struct topology *t, uint64_t weak)
+{
+    struct wiring l;
+    lay_out(t, &l);
+    begin(f, &l, "Who is wired to whom");
+    fputs("<g id=wiring>", f);
+    for (uint32_t i = 0; i < l.wires_n; i++) {
+        if (strcmp(l.wires[i].kind, "far") != 0) {
+            fprintf(f, "<path class='wire %s' d='%s'/>", l.wires[i].kind, l.wires[i].path);
+        }
+    }
+    for (const struct wiring_box *b = l.boxes; b < l.boxes + WIRING_BOXES_MAX; b++) {
+        if (b->name != NULL) {
+            draw_frame(f, b, "box");
+            draw_text(f, b->x + b->width / 2, b->y - 1, "name", b->name);
+            draw_text(f, b->x + b->width / 2, b->y + 11, "aside", b->note);
+        }
+        if (b->head != NULL) {
+            draw_text(f, b->x + b->width / 2, 14, "aside", b->head);
+        }
+    }
+    fputs("</g>", f);
+    DESIGN_EACH (id, weak) {
+        mark(f, &l.boxes[id.v], "critical");
+    }
+    fputs("</svg>", f);
+}
+
+void wiring_svg_draw_loss(FILE *f, const struct topology *t, const struct loss *loss)
+{
+    struct wiring l;
+    lay_out(t, &l);
+    begin(f, &l, phrase_of("The site without %s", loss->title).text);
+    fputs("<use href='#wiring'/>", f);
+    if (loss->kind == LOSS_PRIVATE) {
+        const struct wiring_box *b = &l.boxes[design_first(loss->procs).v];
+        draw_badge(f, b->x + b->width / 2, b->y + (BOX + DOWN) / 2, "cut");
+    }
+    DESIGN_EACH (id, loss_takes(loss, loss->service) & design_servers(t)) {
+        mark(f, &l.boxes[id.v],
+             loss_is_cut(loss)                      ? "cut off"
+             : loss->service == SERVICE_NONE        ? "lost"
+             : loss->service == SERVICE_CALLMANAGER ? "CM lost"
+                                                    : "CTI lost");
+    }
+    fputs("</svg>", f);
+}

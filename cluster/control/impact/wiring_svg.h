@@ -1,0 +1,14 @@
+/* wiring_svg: the wiring of a site on the impact page. The page holds it once; each further picture
+ * refers to it, and adds its marks. */
+#ifndef CLUSTER_CONTROL_IMPACT_WIRING_SVG_H
+#define CLUSTER_CONTROL_IMPACT_WIRING_SVG_H
+
+#include "cluster/control/impact/loss.h"
+
+#include <stdio.h>
+
+/* The picture itself; the servers of `weak` are marked as single points of failure. */
+void wiring_svg_draw(FILE *f, const struct topology *t, uint64_t weak);
+void wiring_svg_draw_loss(FILE *f, const struct topology *t, const struct loss *loss);
+
+#endif

@@ -1,0 +1,48 @@
+/* browse: the lists of `rehome watch`, and the keys that move among them: a letter for a view, /
+ * for a filter, Enter to go into a line, Esc to go back. */
+#ifndef CLUSTER_CONTROL_LOOK_BROWSE_H
+#define CLUSTER_CONTROL_LOOK_BROWSE_H
+
+#include "cluster/control/look/look.h"
+#include "cluster/control/look/story.h"
+#include "cluster/control/terminal/frame.h"
+#include "cluster/live/board.h"
+
+enum browse_view {
+    BROWSE_OVERVIEW,
+    BROWSE_EVENTS,
+    BROWSE_RAFT,
+    BROWSE_PROCESSES,
+    BROWSE_CALLS,
+    BROWSE_HELP,
+    BROWSE_PROCESS,
+    BROWSE_CALL,
+    BROWSE_VIEWS
+};
+
+struct browse_line {
+    enum frame_style style;
+    uint64_t subject; /* the process or call that Enter goes into */
+    char text[STORY_TEXT_LEN + 16];
+};
+
+/* All zero at first, but for the first two. */
+struct browse {
+    struct view *s;
+    const struct board *board;
+    enum browse_view view;
+    uint64_t subject;
+    struct story *story; /* of that call */
+    char filter[NAME_LEN];
+    bool typing;
+    size_t cursor; /* from the top; in lists of events, from the bottom */
+    struct browse_line *lines;
+    size_t lines_n, lines_cap;
+};
+
+/* false: the key means nothing here. */
+bool browse_key(struct browse *b, int key);
+/* Fill the rest of the frame. `more` names further keys. */
+void browse_draw(struct browse *b, struct frame *f, const char *more);
+
+#endif

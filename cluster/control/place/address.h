@@ -1,0 +1,43 @@
+/* address: where the live page of a cluster is. The command makes the socket, because the recorder
+ * may run in a network namespace that no browser reaches. */
+#ifndef CLUSTER_CONTROL_PLACE_ADDRESS_H
+#define CLUSTER_CONTROL_PLACE_ADDRESS_H
+
+#include "cluster/control/place/home.h"
+#include "cluster/live/settings.h"
+
+#define ADDRESS_URL_LEN 512
+
+/* What the options say. */
+struct address_wish {
+    const char *listen; /* NULL: the loopback, on any port */
+    bool read_only;
+};
+
+/* clang-format off */
+#define ADDRESS_ROWS(wish) \
+    {"listen", 0, "[ADDRESS:]PORT", "of the live page (default: 127.0.0.1:7346, or a free port)", NULL, &(wish).listen}, \
+    {"read-only", 0, NULL, "the live page can break nothing", &(wish).read_only, NULL}
+/* clang-format on */
+
+/* Before the command leaves the network that it was started in. */
+void address_hold(void);
+/* Settings with a new token, for a cluster (whose name may be empty); it listens from now on. Says
+ * what is wrong, as does the next. */
+MUST_CHECK int address_make(const struct cluster *c, const struct address_wish *wish,
+                            struct settings *ret);
+/* The same for the recorder of a cluster that is about to start; with NULL it will serve no page.
+ */
+MUST_CHECK int address_prepare(const struct cluster *c, const struct address_wish *wish_or_null);
+/* The socket that listens, for the caller to close. For a recorder that starts again, it listens
+ * where it did before. -1: there is no page. */
+int address_take(const struct cluster *c);
+
+/* false: the recorder of this cluster serves no page. */
+bool address_of(const struct cluster *c, struct settings *ret);
+/* With the token. */
+const char *address_url(const struct settings *s, char ret[ADDRESS_URL_LEN]);
+/* Say so on stderr if other machines reach it. */
+void address_warn(const struct settings *s);
+
+#endif

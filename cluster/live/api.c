@@ -1,0 +1,354 @@
+#include "cluster/live/api.h"
+
+#include "cluster/live/frame_json.h"
+#include "cluster/live/metrics.h"
+#include "cluster/record/json_text.h"
+#include "cluster/record/page_style.h"
+#include "cluster/record/record.h"
+#include "node/base/number.h"
+#include "node/runtime/spine.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define BEARER      "Bearer "
+#define PIECE_BYTES 65536 /* of a stream of events */
+#define BEHIND_US   1000000
+#define NO_CLUSTER  "this page has no running cluster; after `rehome up`, run `rehome open` again"
+
+struct call {
+    struct api *api;
+    struct http_request *request;
+    struct gate_visitor visitor;
+    struct tape *tape;
+};
+
+static bool admit(const struct call *c, enum gate_need need)
+{
+    const struct gate_answer answer = gate_admit(c->api->settings, &c->visitor, need);
+    if (answer.status != 0) {
+        http_refuse(c->request, answer.status, answer.why);
+    }
+    return answer.status == 0;
+}
+
+/* Leaves `*value` alone if there is no text; refuses the request if that is no number. */
+static bool read_number(const struct call *c, const char *text, int64_t *value)
+{
+    uint64_t read = 0;
+    if (text != NULL && !number_read(text, INT64_MAX / 2, &read)) {
+        http_refuse(c->request, 400, "times and numbers of events are whole numbers, not below 0");
+        return false;
+    }
+    *value = text != NULL ? (int64_t)read : *value;
+    return true;
+}
+
+/* -- Texts. -- */
+
+static void write_page(FILE *f, const struct call *c)
+{
+    (void)c;
+    fputs("<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport "
+          "content='width=device-width,initial-scale=1'>"
+          "<title>rehome</title><link rel=icon href=icon.svg><link rel=stylesheet "
+          "href=style.css><script src=live.js defer></script>"
+          "<body><noscript>The live page needs JavaScript. <code>rehome watch</code> shows the "
+          "cluster in a terminal.</noscript>",
+          f);
+}
+
+static void write_icon(FILE *f, const struct call *c)
+{
+    (void)c;
+    fputs("<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'><path fill='#0f9c8a' d='M0 "
+          "0h7v7H0zM9 0h7v7H9zM0 9h7v7H0z'/>"
+          "<circle cx='12.5' cy='12.5' r='3.5' fill='#8456c8'/></svg>",
+          f);
+}
+
+static void write_script(FILE *f, const struct call *c)
+{
+    (void)c;
+    fwrite(api_script, 1, api_script_size, f);
+}
+
+static void write_style(FILE *f, const struct call *c)
+{
+    (void)c;
+    page_style_rules(f);
+}
+
+static void write_metrics(FILE *f, const struct call *c)
+{
+    metrics_write(f, c->tape->head.board, c->tape->head.at_us);
+}
+
+/* -- JSON. -- */
+
+static const char *why_stale(const struct api *api)
+{
+    return api->trouble != ERR_OK ? err_text(api->trouble)
+           : api->tape != NULL && api->tape->end_us - api->tape->head.at_us > BEHIND_US
+               ? "the record is still being read"
+               : NULL;
+}
+
+static void answer_health(const struct call *c)
+{
+    const char *why = why_stale(c->api);
+    http_json(c->request, why == NULL ? 200 : 503,
+              json_pack("{s:s}", "status", why == NULL ? "ok" : why));
+}
+
+static void answer_session(const struct call *c)
+{
+    const struct settings *s = c->api->settings;
+    http_json(
+        c->request, 200,
+        json_pack("{s:o, s:b, s:s?}", "cluster",
+                  json_text_of(c->api->tape != NULL ? s->cluster : NULL), "cuts", s->cuts,
+                  "cannot_break",
+                  c->api->tape != NULL ? gate_admit(s, &c->visitor, GATE_BREAK).why : NO_CLUSTER));
+}
+
+static void answer_site(const struct call *c)
+{
+    char text[RUNFILE_META_LEN];
+    json_t *site = frame_json_site(c->tape->config.topology);
+    json_object_set_new(
+        site, "rehearsed_us",
+        json_integer(
+            strtoll(runfile_meta(c->tape->config.file, RUNFILE_META_REHEARSED, text), NULL, 10)));
+    if (runfile_meta(c->tape->config.file, "site", text)[0] != '\0') {
+        json_object_set_new(site, "name", json_text_of(text));
+    }
+    http_json(c->request, 200, site);
+}
+
+static json_t *frame_of(const struct api *api, const struct tape *t, const struct tape_cursor *at)
+{
+    json_t *frame = frame_json_board(at->board, at->at_us);
+    json_object_update_new(frame,
+                           json_pack("{s:i, s:I, s:I, s:I, s:I, s:s?}", "schema", 1, "begin_us",
+                                     (json_int_t)t->config.from_us, "read_us",
+                                     (json_int_t)t->head.at_us, "end_us", (json_int_t)t->end_us,
+                                     "course", (json_int_t)course_version(t->course), "stale",
+                                     t == api->tape ? why_stale(api) : NULL));
+    return frame;
+}
+
+static void answer_frame(const struct call *c)
+{
+    const struct tape_cursor *cursor = NULL;
+    int64_t at_us = INT64_MAX;
+    if (!read_number(c, http_query(c->request, "at_us"), &at_us)) {
+        return;
+    }
+    const enum err err = tape_wind(c->tape, at_us, &cursor);
+    if (err == ERR_OK) {
+        http_json(c->request, 200, frame_of(c->api, c->tape, cursor));
+    } else {
+        http_refuse(c->request, 500, err_text(err));
+    }
+}
+
+static void answer_course(const struct call *c)
+{
+    int64_t from_us = c->tape->config.from_us, until_us = c->tape->end_us;
+    if (read_number(c, http_query(c->request, "from_us"), &from_us) &&
+        read_number(c, http_query(c->request, "until_us"), &until_us)) {
+        http_json(c->request, 200,
+                  course_json(c->tape->course, c->tape->config.topology, from_us, until_us));
+    }
+}
+
+static void answer_runs(const struct call *c)
+{
+    http_json(c->request, 200, shelf_list(&c->api->shelf));
+}
+
+static void answer_report(const struct call *c)
+{
+    char path[PATH_MAX];
+    const char *run = http_query(c->request, "run");
+    if (run == NULL || !shelf_path(&c->api->shelf, run, RECORD_REPORT, path) ||
+        !http_report(c->request, path)) {
+        http_refuse(c->request, 404, "this run has no report; `rehome report RUN` writes one");
+    }
+}
+
+static void answer_command(const struct call *c)
+{
+    json_t *words = json_loads(http_body(c->request), 0, NULL);
+    const struct gate_command *command = gate_command(words);
+    if (command == NULL) {
+        http_refuse(c->request, 400,
+                    "this is not a command that the page may run; docs/live.md lists them");
+    } else if (command->of_cluster && c->api->tape == NULL) {
+        http_refuse(c->request, 404, NO_CLUSTER);
+    } else if (admit(c, command->need)) {
+        jobs_run(&c->api->jobs, c->request, command, words);
+    }
+    json_decref(words);
+}
+
+/* -- Streams. -- */
+
+static bool next_frame(void *context, int64_t *position, FILE *out)
+{
+    const struct api *api = context;
+    if (*position != api->tape->end_us) {
+        json_t *frame = frame_of(api, api->tape, &api->tape->head);
+        *position = api->tape->end_us;
+        fputs("retry: 500\ndata: ", out);
+        json_dumpf(frame, out, JSON_COMPACT);
+        fputs("\n\n", out);
+        json_decref(frame);
+    }
+    return true;
+}
+
+struct piece {
+    const struct topology *topology;
+    int64_t id;
+    FILE *out;
+};
+
+static bool add_event(void *context, int64_t id, const struct event *e)
+{
+    struct piece *p = context;
+    char line[SPINE_LINE_MAX];
+    const size_t length = spine_format(p->topology, e, line);
+    fprintf(p->out, "id: %lld\ndata: %.*s\n", (long long)id, (int)length, line);
+    p->id = id;
+    return ftell(p->out) < PIECE_BYTES;
+}
+
+static bool next_events(void *context, int64_t *position, FILE *out)
+{
+    const struct api *api = context;
+    struct piece piece = {api->tape->config.topology, *position, out};
+    const enum err err = tape_events(api->tape, *position, add_event, &piece);
+    *position = piece.id;
+    return err == ERR_OK;
+}
+
+static void answer_frames(const struct call *c)
+{
+    http_stream(c->request, next_frame, 0);
+}
+
+static void answer_events(const struct call *c)
+{
+    int64_t after = c->tape->head.id;
+    if (!read_number(c, http_query(c->request, "after"), &after) ||
+        !read_number(c, http_header(c->request, "Last-Event-ID"), &after)) {
+        return;
+    }
+    if (after > tape_ask(c->tape->config.file, "SELECT max(id) FROM event", 0)) {
+        http_refuse(c->request, 410, "this record has no such event; begin again with after=0");
+    } else {
+        http_stream(c->request, next_events, after);
+    }
+}
+
+/* -- Addresses. -- */
+
+enum subject { OF_NOTHING, OF_CLUSTER, OF_CURRENT_CLUSTER, OF_CLUSTER_OR_RUN };
+
+static const struct address {
+    const char *method, *path;
+    enum gate_need need;
+    enum subject subject;
+    void (*answer)(const struct call *c);
+    void (*write)(FILE *f, const struct call *c); /* else */
+    const char *type;
+} routes[] = {
+    {"GET", "/", GATE_NOTHING, OF_NOTHING, NULL, write_page, "text/html; charset=utf-8"},
+    {"GET", "/icon.svg", GATE_NOTHING, OF_NOTHING, NULL, write_icon, "image/svg+xml"},
+    {"GET", "/live.js", GATE_NOTHING, OF_NOTHING, NULL, write_script, "text/javascript"},
+    {"GET", "/style.css", GATE_NOTHING, OF_NOTHING, NULL, write_style, "text/css"},
+    {"GET", "/healthz", GATE_NOTHING, OF_NOTHING, answer_health, NULL, NULL},
+    {"GET", "/metrics", GATE_READ, OF_CURRENT_CLUSTER, NULL, write_metrics,
+     "text/plain; version=0.0.4"},
+    {"GET", "/api/v1/session", GATE_READ, OF_NOTHING, answer_session, NULL, NULL},
+    {"GET", "/api/v1/site", GATE_READ, OF_CLUSTER_OR_RUN, answer_site, NULL, NULL},
+    {"GET", "/api/v1/frame", GATE_READ, OF_CLUSTER_OR_RUN, answer_frame, NULL, NULL},
+    {"GET", "/api/v1/course", GATE_READ, OF_CLUSTER_OR_RUN, answer_course, NULL, NULL},
+    {"GET", "/api/v1/frames", GATE_READ, OF_CLUSTER, answer_frames, NULL, NULL},
+    {"GET", "/api/v1/events", GATE_READ, OF_CLUSTER, answer_events, NULL, NULL},
+    {"GET", "/api/v1/runs", GATE_READ, OF_NOTHING, answer_runs, NULL, NULL},
+    {"GET", "/api/v1/report", GATE_READ, OF_NOTHING, answer_report, NULL, NULL},
+    {"POST", "/api/v1/commands", GATE_READ, OF_NOTHING, answer_command, NULL, NULL},
+};
+
+static bool find_subject(struct call *c, enum subject subject)
+{
+    const char *run = http_query(c->request, "run");
+    c->tape = c->api->tape;
+    const enum err err = run != NULL && subject == OF_CLUSTER_OR_RUN
+                             ? shelf_tape(&c->api->shelf, run, &c->tape)
+                             : ERR_OK;
+    if (err != ERR_OK) {
+        http_refuse(c->request, err == ERR_UNKNOWN ? 404 : 500,
+                    err == ERR_UNKNOWN ? "there is no such run"
+                                       : "this run cannot be read; `rehome check RUN` says why");
+    } else if (run != NULL && subject != OF_CLUSTER_OR_RUN) {
+        http_refuse(c->request, 400,
+                    "only the running cluster has this; for a run, use `rehome events --run`");
+    } else if (c->tape == NULL) {
+        http_refuse(c->request, 404, NO_CLUSTER);
+    } else if (subject == OF_CURRENT_CLUSTER && why_stale(c->api) != NULL) {
+        http_refuse(c->request, 503, why_stale(c->api));
+    } else {
+        return true;
+    }
+    return false;
+}
+
+static void answer_text(const struct call *c, const struct address *route)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *f = open_memstream(&text, &length);
+    ASSERT(f != NULL);
+    route->write(f, c);
+    fclose(f);
+    http_answer(c->request, 200, route->type, text, length);
+    free(text);
+}
+
+/* Links and EventSource cannot send a header, so a GET may have it in its query. */
+static const char *token_of(const struct http_request *r, const char *method)
+{
+    const char *header = http_header(r, "Authorization");
+    return header != NULL && strncmp(header, BEARER, strlen(BEARER)) == 0 ? header + strlen(BEARER)
+           : strcmp(method, "GET") == 0                                   ? http_query(r, "token")
+                                                                          : NULL;
+}
+
+void api_answer(void *context, struct http_request *r, const char *method, const char *path)
+{
+    struct call c = {context,
+                     r,
+                     {http_header(r, "Host"), http_header(r, "Origin"),
+                      http_header(r, "Sec-Fetch-Site"), token_of(r, method)},
+                     NULL};
+    const struct address *route = routes, *end = routes + sizeof routes / sizeof routes[0];
+    while (route < end && strcmp(route->path, path) != 0) {
+        route++;
+    }
+    if (route == end) {
+        http_refuse(r, 404, "there is no such address; docs/live.md lists them");
+    } else if (strcmp(strcmp(method, "HEAD") == 0 ? "GET" : method, route->method) != 0) {
+        http_refuse(r, 405, "this address takes another method");
+    } else if (!admit(&c, route->need) ||
+               (route->subject != OF_NOTHING && !find_subject(&c, route->subject))) {
+        return;
+    } else if (route->answer != NULL) {
+        route->answer(&c);
+    } else {
+        answer_text(&c, route);
+    }
+}

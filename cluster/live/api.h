@@ -1,0 +1,23 @@
+/* api: what each address of the live page answers. */
+#ifndef CLUSTER_LIVE_API_H
+#define CLUSTER_LIVE_API_H
+
+#include "cluster/live/jobs.h"
+#include "cluster/live/shelf.h"
+
+struct api {
+    const struct settings *settings;
+    struct tape *tape; /* of the cluster; NULL: there is none */
+    enum err trouble;  /* of the last try to follow it */
+    struct shelf shelf;
+    struct jobs jobs;
+};
+
+/* With the api as its context. */
+http_handler api_answer;
+
+/* live.js, which the build makes an array of. */
+extern const unsigned char api_script[];
+extern const size_t api_script_size;
+
+#endif

@@ -1,0 +1,157 @@
+#include "cluster/live/frame_json.h"
+
+#include "cluster/record/json_text.h"
+#include "cluster/record/wiring.h"
+
+#include <stdlib.h>
+
+static json_t *names_of(const struct topology *t, uint64_t set)
+{
+    json_t *names = json_array();
+    DESIGN_EACH (id, set) {
+        json_array_append_new(names, json_string(topology_name(t, id)));
+    }
+    return names;
+}
+
+static json_t *wiring_of(const struct topology *t)
+{
+    struct wiring w;
+    json_t *boxes = json_array(), *wires = json_array();
+    uint64_t servers = 0;
+    for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+        servers |= topology_proc_of(t, id)->kind <= PROC_ICM ? design_bit(id) : 0;
+    }
+    wiring_lay_out(t, servers, (struct wiring_size){116, 66, 46, 40}, &w);
+    for (const struct wiring_box *b = w.boxes; b < w.boxes + WIRING_BOXES_MAX; b++) {
+        if (b->name != NULL) {
+            json_array_append_new(boxes,
+                                  json_pack("{s:o, s:o, s:s?, s:b, s:i, s:i, s:i, s:i}", "name",
+                                            json_text_of(b->name), "note", json_text_of(b->note),
+                                            "head", b->head, "group", b->column == 0, "x", b->x,
+                                            "y", b->y, "width", b->width, "height", w.size.height));
+        }
+    }
+    for (const struct wiring_wire *one = w.wires; one < w.wires + w.wires_n; one++) {
+        json_array_append_new(wires,
+                              json_pack("{s:s, s:s, s:o, s:o, s:s}", "kind", one->kind, "path",
+                                        one->path, "box", json_text_of(one->from->name), "from",
+                                        names_of(t, one->from->procs), "to", one->to->name));
+    }
+    return json_pack("{s:i, s:i, s:o, s:o}", "width", w.width, "height", w.height, "boxes", boxes,
+                     "wires", wires);
+}
+
+json_t *frame_json_site(const struct topology *t)
+{
+    static const char *const kinds[] = {"", "node", "pg", "controller", "fleet", "recorder"};
+    json_t *procs = json_array(), *phones = json_array();
+    for (const struct topology_proc *p = t->procs; p < t->procs + t->procs_n; p++) {
+        json_array_append_new(
+            procs,
+            json_pack("{s:s, s:s, s:b, s:b, s:b, s:i, s:s?}", "name", p->name, "kind",
+                      kinds[p->kind], "publisher", p->publisher, "callmanager", p->callmanager,
+                      "ctimanager", p->ctimanager, "pair", (int)p->pair, "wired_to",
+                      p->kind == PROC_PG ? topology_name(t, p->ctimanager_node) : NULL));
+    }
+    for (const struct topology_phones *r = t->phones; r < t->phones + t->phones_n; r++) {
+        json_array_append_new(phones, json_pack("{s:I, s:i, s:o, s:i}", "first",
+                                                (json_int_t)r->first, "count", (int)r->count,
+                                                "group", json_text_of(t->groups[r->group].name),
+                                                "home", design_home(t, r->group).v - 1));
+    }
+    return json_pack("{s:o, s:s, s:i, s:o, s:o, s:o}", "name", json_text_of(t->name), "profile",
+                     t->timers.profile, "agents", (int)topology_agents_total(t), "processes", procs,
+                     "phones", phones, "wiring", wiring_of(t));
+}
+
+static json_t *index_of(int64_t index)
+{
+    return index >= 0 ? json_integer(index) : json_null();
+}
+
+static json_t *process_of(const struct board *b, struct proc_id id)
+{
+    const struct board_proc *p = &b->procs[id.v];
+    json_t *registered = json_object();
+    for (uint32_t g = 0; id.v <= NODES_MAX && g < b->topology->groups_n; g++) {
+        if (b->registered_us[id.v][g] != 0) {
+            json_object_set_new(registered, b->topology->groups[g].name,
+                                json_integer(b->registered_us[id.v][g]));
+        }
+    }
+    json_t *raft = topology_proc_of(b->topology, id)->kind != PROC_NODE
+                       ? NULL
+                       : json_pack("{s:s, s:I, s:s, s:s, s:o, s:o, s:I, s:I}", "state",
+                                   raft_standing_text((enum raft_standing)b->raft.state[id.v]),
+                                   "term", (json_int_t)b->raft.term[id.v], "member",
+                                   membership_text(members_of(b->members, id)), "served",
+                                   progress_text(p->progress), "stored", index_of(p->stored),
+                                   "committed", index_of(p->committed), "applied",
+                                   (json_int_t)p->applied, "snapshot", (json_int_t)p->snapshot);
+    return json_pack("{s:s, s:s, s:I, s:s, s:b, s:i, s:i, s:I, s:o, s:o*}", "name",
+                     topology_name(b->topology, id), "standing", board_word(p->standing),
+                     "since_us", (json_int_t)p->since_us, "why", board_why(b, id), "serves",
+                     board_serves(b, id), "phones", (int)p->phones, "gateways", (int)p->gateways,
+                     "call_us", (json_int_t)p->call_us, "registered_us", registered, "raft", raft);
+}
+
+static json_t *phones_of(const struct board *b)
+{
+    char *cells = malloc(b->phones_n + 1);
+    ASSERT(cells != NULL);
+    for (uint32_t i = 0; i < b->phones_n; i++) {
+        const struct board_device *d = &b->devices[i + 1];
+        const bool served = board_serves(b, (struct proc_id){d->node});
+        cells[i] = (d->legs > 0 ? "!ABCDEFGHI" : ".abcdefghi")[served ? d->node : 0];
+    }
+    json_t *text = json_stringn_nocheck(cells, b->phones_n);
+    free(cells);
+    return text;
+}
+
+static json_t *news_of(const struct news *all)
+{
+    static const char *const tones[] = {"plain", "fault", "bad", "good"};
+    json_t *items = json_array();
+    for (const struct news_item *n = all->items; n < all->items + all->n; n++) {
+        json_array_append_new(items,
+                              json_pack("{s:I, s:I, s:s, s:o}", "at_us", (json_int_t)n->at_us,
+                                        "last_us", (json_int_t)n->last_us, "tone", tones[n->tone],
+                                        "text", json_text_of(n->text)));
+    }
+    return items;
+}
+
+json_t *frame_json_fault(const struct topology *t, const struct board_fault *f)
+{
+    char text[NEWS_TEXT_LEN];
+    news_fault(t, f->kind, f->detail, f->sides, text);
+    return json_pack("{s:s, s:o, s:o, s:I, s:[oo]}", "kind", fault_word(f->kind), "detail",
+                     json_text_of(f->detail), "text", json_text_of(text), "from_us",
+                     (json_int_t)f->from_us, "sides", names_of(t, f->sides[0]),
+                     names_of(t, f->sides[1]));
+}
+
+json_t *frame_json_board(const struct board *b, int64_t at_us)
+{
+    const struct topology *t = b->topology;
+    json_t *procs = json_array(), *faults = json_array(), *terms = json_array();
+    for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+        json_array_append_new(procs, process_of(b, id));
+    }
+    for (uint32_t i = 0; i < b->faults_n; i++) {
+        json_array_append_new(faults, frame_json_fault(t, &b->faults[i]));
+    }
+    for (const struct board_term *one = b->terms; one < b->terms + b->terms_n; one++) {
+        json_array_append_new(terms, json_pack("{s:I, s:I, s:s}", "term", (json_int_t)one->term,
+                                               "at_us", (json_int_t)one->at_us, "leader",
+                                               topology_name(t, one->leader)));
+    }
+    return json_pack(
+        "{s:I, s:I, s:I, s:I, s:i, s:i, s:o, s:o, s:o, s:o, s:o, s:o}", "at_us", (json_int_t)at_us,
+        "wall_us", (json_int_t)(at_us + b->wall_offset_us), "events", (json_int_t)b->total.events,
+        "events_missing", (json_int_t)b->total.missing, "faults_left_out", (int)b->faults_more,
+        "agents", (int)b->agents, "processes", procs, "phones", phones_of(b), "faults", faults,
+        "terms", terms, "news", news_of(&b->news), "raft_news", news_of(&b->raft_news));
+}

@@ -1,0 +1,46 @@
+/* http: libmicrohttpd in a libuv loop. An answer is a text, now or later, or a stream of
+ * server-sent events. Every answer forbids the browser all that the page does not need. */
+#ifndef CLUSTER_LIVE_HTTP_H
+#define CLUSTER_LIVE_HTTP_H
+
+#include <jansson.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <uv.h>
+
+#define HTTP_BODY_MAX        2048 /* a longer one gets 413 */
+#define HTTP_CONNECTIONS_MAX 128  /* further ones wait */
+#define HTTP_STREAMS_MAX     32   /* further ones get 503 */
+
+struct http;
+struct http_request;
+
+/* Called once for each whole request. Until it is answered, the request waits. */
+typedef void http_handler(void *context, struct http_request *r, const char *method,
+                          const char *path);
+/* Write what is new since `*position`, if anything, and move that on. false ends the stream. */
+typedef bool http_source(void *context, int64_t *position, FILE *out);
+
+/* Takes the socket, which listens. NULL: the library failed. */
+struct http *http_new(uv_loop_t *loop, int socket, http_handler *handler, void *context);
+/* All requests have been answered. Its memory goes with the next turn of the loop. */
+void http_free(struct http **http);
+
+/* NULL: the request has none. */
+const char *http_header(const struct http_request *r, const char *name);
+const char *http_query(const struct http_request *r, const char *name);
+const char *http_body(const struct http_request *r);
+
+void http_answer(struct http_request *r, unsigned status, const char *type, const void *text,
+                 size_t length);
+/* Takes the object, and adds "schema". */
+void http_json(struct http_request *r, unsigned status, json_t *object);
+void http_refuse(struct http_request *r, unsigned status, const char *why);
+/* A report, in a sandbox: it has styles of its own, and no script. false: the file cannot be read.
+ */
+bool http_report(struct http_request *r, const char *path);
+void http_stream(struct http_request *r, http_source *source, int64_t position);
+/* Ask the sources of all streams again; answers how many there are. */
+unsigned http_wake(struct http *h);
+
+#endif

@@ -1,0 +1,104 @@
+#include "cluster/live/live.h"
+
+#include "cluster/live/api.h"
+#include "node/runtime/loop.h"
+
+#include <stdlib.h>
+
+#define WATCHED_MS 40
+#define IDLE_MS    250
+#define META_LIFE  "life" /* when the cluster was started last, and the last row before that */
+
+struct live {
+    struct live_config config;
+    struct api api;
+    struct http *http;
+    struct tape tape;
+    uv_timer_t timer;
+    uint64_t followed_ms;
+    unsigned streams;
+};
+
+static void on_timer(uv_timer_t *timer)
+{
+    struct live *l = timer->data;
+    struct tape *tape = l->api.tape;
+    const bool due = uv_now(timer->loop) - l->followed_ms >= WATCHED_MS;
+    bool more = shelf_read(&l->api.shelf);
+    if (tape != NULL) {
+        const int64_t end_us = due ? loop_now().us : tape->end_us;
+        const enum err followed =
+            due ? runfile_follow(l->config.file, l->config.folder, NULL) : l->api.trouble;
+        const enum err read = tape_read(tape, end_us);
+        l->api.trouble = followed != ERR_OK ? followed : read;
+        more = more || (read == ERR_OK && tape->head.at_us < end_us);
+    }
+    if (due) {
+        l->followed_ms = uv_now(timer->loop);
+        l->streams = http_wake(l->http);
+    }
+    uv_timer_start(timer, on_timer, more ? 1 : l->streams > 0 ? WATCHED_MS : IDLE_MS, 0);
+}
+
+/* Times alone do not tell the lives of a cluster apart: each boot of the machine begins them anew.
+ */
+static int64_t last_row_before(struct runfile *file, int64_t began_us)
+{
+    char text[RUNFILE_META_LEN], *rest = NULL;
+    if (strtoll(runfile_meta(file, META_LIFE, text), &rest, 10) == began_us) {
+        return strtoll(rest, NULL, 10);
+    }
+    const int64_t id = tape_ask(file, "SELECT max(id) FROM event", 0);
+    snprintf(text, sizeof text, "%lld %lld", (long long)began_us, (long long)id);
+    err_ignore(runfile_meta_set(file, META_LIFE, text), "then no row can be added, either");
+    return id;
+}
+
+struct live *live_new(const struct live_config *config)
+{
+    struct live *l = calloc(1, sizeof *l);
+    ASSERT(l != NULL);
+    const struct settings *s = &l->config.settings;
+    l->config = *config;
+    l->api = (struct api){
+        .settings = s, .shelf.home = s->home, .jobs = {.loop = config->loop, .settings = s}};
+    l->http = setenv("REHOME_HOME", s->home, 1) == 0
+                  ? http_new(config->loop, config->socket, api_answer, &l->api)
+                  : NULL;
+    if (l->http == NULL) {
+        free(l);
+        return NULL;
+    }
+    if (config->file != NULL) {
+        tape_init(&l->tape,
+                  &(struct tape_config){config->file, config->topology, s->began_us,
+                                        last_row_before(config->file, s->began_us), TAPE_MEMORY});
+        l->api.tape = &l->tape;
+        l->tape.end_us = loop_now().us;
+    }
+    uv_timer_init(config->loop, &l->timer);
+    l->timer.data = l;
+    uv_timer_start(&l->timer, on_timer, 0, 0);
+    return l;
+}
+
+static void on_closed(uv_handle_t *handle)
+{
+    free(handle->data);
+}
+
+void live_free(struct live **live)
+{
+    struct live *l = *live;
+    if (l == NULL) {
+        return;
+    }
+    jobs_end(&l->api.jobs);
+    http_free(&l->http);
+    shelf_deinit(&l->api.shelf);
+    if (l->api.tape != NULL) {
+        tape_deinit(&l->tape);
+    }
+    uv_close((uv_handle_t *)&l->timer, on_closed);
+    *live = NULL;
+}

@@ -1,0 +1,212 @@
+#include "cluster/live/news.h"
+
+#include "cluster/check/effects.h"
+#include "cluster/record/design.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#define WAVE_US  4000000 /* a longer pause begins a new wave */
+#define FAULT_US 20000   /* within which everybody is told of one fault */
+#define LATE_US  200000  /* of a loop: less is not news */
+
+__attribute__((format(printf, 2, 0))) static void write_list(char ret[NEWS_TEXT_LEN],
+                                                             const char *format, va_list args)
+{
+    if (vsnprintf(ret, NEWS_TEXT_LEN, format, args) >= NEWS_TEXT_LEN) {
+        memcpy(ret + NEWS_TEXT_LEN - sizeof "...", "...", sizeof "...");
+    }
+}
+
+__attribute__((format(printf, 2, 3))) static void write_text(char ret[NEWS_TEXT_LEN],
+                                                             const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    write_list(ret, format, args);
+    va_end(args);
+}
+
+static struct news_item *insert(struct news *all, const struct event *e, enum news_tone tone)
+{
+    if (all->n == NEWS_MAX) {
+        memmove(all->items, all->items + 1, --all->n * sizeof all->items[0]);
+    }
+    struct news_item *item = &all->items[all->n++];
+    for (; item > all->items && item[-1].at_us > e->at.us; item--) {
+        *item = item[-1];
+    }
+    *item = (struct news_item){
+        .at_us = e->at.us, .last_us = e->at.us, .wall_us = e->wall_us, .tone = tone};
+    return item;
+}
+
+void news_add(struct news *all, const struct event *e, enum news_tone tone, const char *format, ...)
+{
+    va_list args;
+    va_start(args, format);
+    write_list(insert(all, e, tone)->text, format, args);
+    va_end(args);
+}
+
+/* The item of the wave that the event belongs to, which counts it. A new fault ends all waves. */
+static struct news_item *wave(struct news *all, const struct event *e, enum news_tone tone,
+                              uint64_t which, int64_t within_us)
+{
+    const uint64_t key = which * EVENT_COUNT + e->kind;
+    struct news_item *item = NULL;
+    for (uint32_t i = all->n; i-- > 0 && item == NULL;) {
+        if (all->items[i].key == key && e->at.us - all->items[i].last_us <= within_us) {
+            item = &all->items[i];
+        } else if (all->items[i].tone == NEWS_FAULT) {
+            break;
+        }
+    }
+    item = item != NULL ? item : insert(all, e, tone);
+    item->key = key;
+    item->last_us = e->at.us;
+    item->count++;
+    return item;
+}
+
+static void count(struct news *all, const struct event *e, enum news_tone tone, const char *noun,
+                  const char *what, const char *whom)
+{
+    struct news_item *item =
+        wave(all, e, tone, (uint64_t)e->peer.v << 16 | (uint64_t)noun[0] << 8 | (uint64_t)what[0],
+             WAVE_US);
+    write_text(item->text, "%llu %s%s %s%s", (unsigned long long)item->count, noun,
+               item->count == 1 ? "" : "s", what, whom);
+}
+
+void news_fault(const struct topology *t, enum fault_kind kind, const char *detail,
+                const uint64_t sides[2], char ret[NEWS_TEXT_LEN])
+{
+    const struct fault_row *row = fault_row(kind);
+    char whom[EFFECTS_WHOM_LEN];
+    effects_whom(t, sides, whom);
+    if (row->meets == FAULT_MEETS_SERVICE) {
+        write_text(ret, "the %s of %s was %s", service_meaning(fault_service(detail)), whom,
+                   row->done);
+    } else if (row->meets == FAULT_MEETS_SIDES) {
+        const char *slash = strstr(whom, " / "), *other = slash != NULL ? slash + 3 : "rest";
+        write_text(ret, "%.*s was cut off from %s%s%s", (int)strcspn(whom, " "), whom,
+                   strcmp(other, "rest") == 0 ? "the rest" : other,
+                   kind == FAULT_PRIVATE ? " on the private network" : "",
+                   strstr(detail, "one-way") != NULL ? ", one way" : "");
+    } else if (kind == FAULT_POWER || kind == FAULT_HANG) {
+        write_text(ret, "%s %s", whom, kind == FAULT_POWER ? "lost its power" : "was made to hang");
+    } else if (row->meets == FAULT_MEETS_PROCESS || row->meets == FAULT_MEETS_MEMBERS) {
+        write_text(ret, "%s was %s", whom, row->done);
+    } else {
+        write_text(ret, "%s got the fault '%s'", whom, detail);
+    }
+}
+
+static void take_fault(struct news *all, const struct topology *t, const struct event *e)
+{
+    const enum fault_kind kind = event_fault(e);
+    char whom[EFFECTS_WHOM_LEN];
+    struct news_item *item =
+        wave(all, e, e->kind == EVENT_FAULT ? NEWS_FAULT : NEWS_GOOD,
+             (uint64_t)kind << 8 | (fault_has_sides(kind) ? 0 : e->peer.v), FAULT_US);
+    item->sides[e->value == FAULT_TOLD_OTHER] |= design_bit(e->peer);
+    if (e->kind == EVENT_FAULT) {
+        news_fault(t, kind, e->text, item->sides, item->text);
+    } else {
+        write_text(item->text, "the fault at %s was undone", effects_whom(t, item->sides, whom));
+    }
+}
+
+static void take_device(struct news *all, const struct topology *t, const struct event *e)
+{
+    struct device_info info = {0};
+    if (e->kind == EVENT_REGISTERED || e->kind == EVENT_DEVICE_LOST) {
+        (void)topology_device_place(t, e->device, &info);
+    }
+    const char *noun = device_kind_text(info.kind), *peer = topology_name(t, e->peer);
+    if (e->kind == EVENT_REGISTERED) {
+        const bool home = proc_id_eq(e->peer, design_home(t, info.group));
+        count(all, e, NEWS_GOOD, noun,
+              e->epoch <= 1 ? "registered with "
+              : home        ? "came home to "
+                            : "moved to the backup ",
+              peer);
+    } else if (e->kind == EVENT_DEVICE_LOST) {
+        count(all, e, NEWS_BAD, noun,
+              e->value != 0 ? "kept talking without " : "lost the connection to ", peer);
+    } else if (e->kind == EVENT_AGENT_LOGOUT && e->value2 == LOGOUT_PHONE_LOST) {
+        count(all, e, NEWS_BAD, "agent", "got logged out when the phone left its server", "");
+    }
+}
+
+#define TELL(tone, ...) news_add(all, e, NEWS_##tone, __VA_ARGS__)
+
+static void take_centre(struct news *all, const struct event *e, const char *who, const char *peer)
+{
+    const bool paired =
+        e->value == MDS_STATE_PAIRED_ENABLED || e->value == MDS_STATE_PAIRED_DISABLED;
+    switch ((int)e->kind) {
+    case EVENT_PROVIDER_UP:
+        TELL(PLAIN, "%s is connected to its CTI Manager on %s", who, peer);
+        break;
+    case EVENT_PROVIDER_DOWN:
+        TELL(BAD, "%s lost its CTI Manager on %s", who, peer);
+        break;
+    case EVENT_PG_ACTIVE:
+        TELL(GOOD, "%s is now the active PG side, and routes calls", who);
+        break;
+    case EVENT_PG_STANDBY:
+        TELL(BAD, "%s is no longer the active PG side", who);
+        break;
+    case EVENT_PG_REFUSED:
+        write_text(wave(all, e, NEWS_BAD, e->peer.v, WAVE_US)->text,
+                   "the controller refused %s as the active side", peer);
+        break;
+    case EVENT_CTI_GAP:
+        TELL(BAD, "%s missed events of its CTI Manager", who);
+        break;
+    case EVENT_MDS_STATE:
+        TELL(PLAIN, "%s %s", who,
+             paired                                   ? "serves together with its partner"
+             : e->value == MDS_STATE_ISOLATED_ENABLED ? "serves alone"
+                                                      : "is alone, and does not serve");
+        break;
+    case EVENT_CONFIG_WRITTEN:
+        TELL(PLAIN, "%s stored the setting %s", who, e->text);
+        break;
+    case EVENT_WRITE_REFUSED:
+        TELL(BAD, "%s refused the setting %s: %s", who, e->text, reason_meaning(e->reason));
+        break;
+    default:
+        break;
+    }
+}
+
+void news_take(struct news *all, const struct topology *t, const struct event *e)
+{
+    const char *who = topology_name(t, e->proc), *peer = topology_name(t, e->peer);
+    if (device_id_some(e->device)) {
+        take_device(all, t, e);
+    } else if (e->kind == EVENT_FAULT || e->kind == EVENT_HEAL) {
+        take_fault(all, t, e);
+    } else if (e->kind == EVENT_PROCESS_START) {
+        struct news_item *item = wave(all, e, NEWS_PLAIN, 0, WAVE_US);
+        char names[DESIGN_NAMES_LEN];
+        item->sides[0] |= design_bit(e->proc);
+        write_text(item->text, "%s started", design_names(t, item->sides[0], " and ", names));
+    } else if (e->kind == EVENT_PROCESS_STOP) {
+        TELL(BAD, "%s shut down%s%s", who, e->text[0] != '\0' ? ": " : "", e->text);
+    } else if (e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER) {
+        TELL(GOOD, "%s was elected Raft leader (term %lld)", who, (long long)e->value2);
+    } else if (e->kind == EVENT_LEASE_LOST) {
+        TELL(BAD, "%s lost its lease, and accepts no new calls", who);
+    } else if (e->kind == EVENT_LEASE_GOT) {
+        TELL(PLAIN, "%s accepts phones and calls", who);
+    } else if (e->kind == EVENT_LOOP_LATE && e->value >= LATE_US) {
+        TELL(PLAIN, "%s stood still for %.1f s", who, (double)e->value / 1e6);
+    } else {
+        take_centre(all, e, who, peer);
+    }
+}

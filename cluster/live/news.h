@@ -1,0 +1,38 @@
+/* news: the last important events of a cluster in words, for the live page and `rehome watch`. What
+ * happens to many at once is one item: "907 phones moved to sub2". */
+#ifndef CLUSTER_LIVE_NEWS_H
+#define CLUSTER_LIVE_NEWS_H
+
+#include "node/base/event.h"
+#include "node/base/topology.h"
+
+#define NEWS_MAX      48  /* the oldest gives way */
+#define NEWS_TEXT_LEN 160 /* a longer text ends in "..." */
+
+enum news_tone { NEWS_PLAIN, NEWS_FAULT, NEWS_BAD, NEWS_GOOD };
+
+struct news_item {
+    int64_t at_us, last_us, wall_us;
+    enum news_tone tone;
+    uint64_t key; /* of its wave; 0: it stands alone */
+    uint64_t count;
+    uint64_t sides[2]; /* of a fault */
+    char text[NEWS_TEXT_LEN];
+};
+
+/* All zero at first. */
+struct news {
+    struct news_item items[NEWS_MAX]; /* the oldest first */
+    uint32_t n;
+};
+
+/* Any event, also one that is a little late. */
+void news_take(struct news *all, const struct topology *t, const struct event *e);
+/* An item in the caller's own words. */
+__attribute__((format(printf, 4, 5))) void news_add(struct news *all, const struct event *e,
+                                                    enum news_tone tone, const char *format, ...);
+/* "sub1 was killed"; `sides` and `detail` are as the events of the fault tell them. */
+void news_fault(const struct topology *t, enum fault_kind kind, const char *detail,
+                const uint64_t sides[2], char ret[NEWS_TEXT_LEN]);
+
+#endif

@@ -1,0 +1,42 @@
+#include "cluster/live/settings.h"
+
+#include "cluster/record/json_text.h"
+
+#include <string.h>
+
+#define READ_TEXT(key) json_text_bytes(json_object_get(root, #key), ret->key, sizeof ret->key)
+
+bool settings_read(const char *path, struct settings *ret)
+{
+    json_t *root = json_load_file(path, 0, NULL);
+    *ret = (struct settings){.port = (int)json_integer_value(json_object_get(root, "port")),
+                             .any_port = json_is_true(json_object_get(root, "any_port")),
+                             .read_only = !json_is_false(json_object_get(root, "read_only")),
+                             .cuts = json_is_true(json_object_get(root, "cuts")),
+                             .began_us = json_integer_value(json_object_get(root, "began_us"))};
+    READ_TEXT(address);
+    READ_TEXT(token);
+    READ_TEXT(home);
+    READ_TEXT(command);
+    READ_TEXT(cluster);
+    json_decref(root);
+    return strlen(ret->token) == SETTINGS_TOKEN_LEN - 1;
+}
+
+char *settings_text(const struct settings *s)
+{
+    json_t *root = json_pack("{s:s, s:i, s:b, s:s, s:b, s:b, s:o, s:o, s:o, s:I}", "address",
+                             s->address, "port", s->port, "any_port", s->any_port, "token",
+                             s->token, "read_only", s->read_only, "cuts", s->cuts, "home",
+                             json_text_of(s->home), "command", json_text_of(s->command), "cluster",
+                             json_text_of(s->cluster), "began_us", (json_int_t)s->began_us);
+    char *text = json_dumps(root, JSON_INDENT(1));
+    ASSERT(text != NULL);
+    json_decref(root);
+    return text;
+}
+
+bool settings_is_loopback(const struct settings *s)
+{
+    return strncmp(s->address, "127.", 4) == 0;
+}

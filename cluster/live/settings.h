@@ -1,0 +1,31 @@
+/* settings: how a live page is served. `rehome up` writes them into the folder of the cluster; only
+ * its owner can read the file. */
+#ifndef CLUSTER_LIVE_SETTINGS_H
+#define CLUSTER_LIVE_SETTINGS_H
+
+#include "node/base/err.h"
+#include "node/base/id.h"
+
+#define SETTINGS_FILE      "page.json"
+#define SETTINGS_PATH_LEN  1024
+#define SETTINGS_TOKEN_LEN 33
+
+struct settings {
+    char address[16]; /* IPv4 */
+    int port;
+    bool any_port; /* will do, if that one is taken */
+    char token[SETTINGS_TOKEN_LEN];
+    bool read_only, cuts; /* the backend can cut networks */
+    char home[SETTINGS_PATH_LEN],
+        command[SETTINGS_PATH_LEN]; /* $REHOME_HOME; the program `rehome` */
+    char cluster[NAME_LEN];         /* empty: there are only recorded runs */
+    int64_t began_us;
+};
+
+/* false: there is no such file, or it is damaged. */
+bool settings_read(const char *path, struct settings *ret);
+/* As a text that the caller frees. */
+char *settings_text(const struct settings *s);
+bool settings_is_loopback(const struct settings *s);
+
+#endif

@@ -1,0 +1,98 @@
+// A button that runs a command, with a second one that copies it; and the notice of how it went.
+import { signal } from "@preact/signals";
+import { reason, rehome, session } from "./api";
+import { link, route } from "./route";
+
+const notice = signal<{ text: string; tone: string; run?: string } | null>(null);
+/** Rises when a command has ended. */
+export const commandsDone = signal(0);
+
+const typed = (words: string[]) =>
+  [
+    "rehome",
+    ...words.filter((word) => word !== "--no-wait").map((word) => (word.includes(" ") ? `'${word}'` : word)),
+  ].join(" ");
+
+async function run(words: string[]) {
+  notice.value = { text: `Running ${typed(words)} …`, tone: "neutral" };
+  try {
+    const { verdict, summary, run } = (await rehome<Record<string, string> | null>(...words)) ?? {};
+    notice.value = verdict
+      ? { text: `Verdict: ${verdict}. ${summary}`, tone: verdict, run: run?.split("/").pop() }
+      : null;
+  } catch (error) {
+    notice.value = { text: reason(error), tone: "fail" };
+  }
+  commandsDone.value++;
+}
+
+async function copy(words: string[]) {
+  // Only a page on the loopback has a clipboard.
+  const copied = await navigator.clipboard?.writeText(typed(words)).then(
+    () => true,
+    () => false,
+  );
+  notice.value = { text: `${copied ? "Copied" : "The command is"}: ${typed(words)}`, tone: "neutral" };
+}
+
+/** Why nothing can be broken from this page; empty if it can. */
+export const whyNot = () =>
+  route.value.run && route.value.view !== "runs" ? "this is a recorded run" : (session.value?.cannot_break ?? "");
+
+interface Props {
+  label: string;
+  words: string[];
+  lacks?: string | false;
+  before?: () => void;
+}
+
+export function Action({ label, words, lacks, before }: Props) {
+  const why = whyNot() || lacks;
+  return (
+    <span class="action">
+      <button
+        type="button"
+        disabled={!!why}
+        title={why || typed(words)}
+        onClick={() => {
+          before?.();
+          run(words);
+        }}
+      >
+        {label}
+      </button>
+      <button
+        type="button"
+        title="Copy as command"
+        aria-label={`Copy as command: ${typed(words)}`}
+        onClick={() => copy(words)}
+      >
+        ❐
+      </button>
+    </span>
+  );
+}
+
+export function Notice() {
+  const now = notice.value;
+  return (
+    <output>
+      {now && (
+        <p class={`notice ${now.tone}`}>
+          <span>
+            {now.text} {now.run && <a href={link({ run: now.run })}>Open the run</a>}
+          </span>
+          <button
+            type="button"
+            aria-label="Dismiss"
+            onClick={() => {
+              notice.value = null;
+            }}
+          >
+            ✕
+          </button>
+        </p>
+      )}
+    </output>
+  );
+}

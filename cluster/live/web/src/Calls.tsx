@@ -1,0 +1,151 @@
+// The ledger, the call records until the moment of the time bar, and one call from its first ring to its record.
+import { useMemo, useState } from "preact/hooks";
+import { rehome, useAnswer } from "./api";
+import { Ladder } from "./Ladder";
+import { link, route } from "./route";
+import type { Tape } from "./tape";
+import type { Frame, Scene } from "./types";
+import { number } from "./words";
+
+type Row = Record<string, string | number | null>;
+type Explain = (word: string, kind: string) => string | undefined;
+
+const COLUMNS = {
+  DigitsDialed: "Dialled",
+  AgentPeripheralNumber: "Agent",
+  CallDisposition: "Disposition",
+  Duration: "Seconds",
+  FailCause: "Cut by",
+};
+const CLASSES = {
+  ok: "pass",
+  truncated: "inconclusive",
+  split: "inconclusive",
+  unseen: "inconclusive",
+  lost: "fail",
+  duplicate: "fail",
+  unexplained: "fail",
+};
+
+function Ledger({ of, round, explain }: { of: string[]; round: number; explain: Explain }) {
+  const { value, error } = useAnswer(`${round}`, () => rehome<{ ledger: Row }>("tcd", "--tail", "1", "--check", ...of));
+  if (!value) return <p class="soft">{error ?? "Checking every call against its record …"}</p>;
+  return (
+    <details class="ledger">
+      <summary>
+        {Object.entries(CLASSES).map(([word, tone]) => (
+          <span key={word} class={`pill ${value.ledger[word] ? tone : "neutral"}`}>
+            {number(Number(value.ledger[word]))} {word}
+          </span>
+        ))}
+        {value.ledger.inconclusive && ` Inconclusive: ${value.ledger.inconclusive}`}
+      </summary>
+      {Object.keys(CLASSES).map((word) => (
+        <p key={word}>
+          <b>{word}</b>: {explain(word, "class of the ledger")}
+        </p>
+      ))}
+    </details>
+  );
+}
+
+function Rows({ rows, explain }: { rows: Row[]; explain: Explain }) {
+  return (
+    <table class="rows">
+      <thead>
+        <tr>
+          <th title={explain("DateTime", "column")}>Written</th>
+          {Object.entries(COLUMNS).map(([name, head]) => (
+            <th key={name} title={`${name}, ${explain(name, "column")}`}>
+              {head}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.toReversed().map((row) => (
+          <tr
+            key={row.RecoveryKey}
+            class={row.FailCause ? "worst" : ""}
+            aria-current={`${row.RecoveryKey}` === route.value.call}
+          >
+            <td>
+              <a href={link({ ...route.value, call: `${row.RecoveryKey}` })}>{`${row.DateTime}`.slice(11, 23)}</a>
+            </td>
+            {Object.keys(COLUMNS).map((name) => (
+              <td key={name}>{row[name] ?? "–"}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Records({ tape, frame, round, refresh }: { tape: Tape; frame: Frame; round: number; refresh: () => void }) {
+  const of = tape.run ? ["--run", tape.run] : [];
+  const until = new Date(frame.wall_us / 1000).toISOString();
+  const words = useAnswer("", () => rehome<{ words: Record<string, string>[] }>("explain")).value?.words;
+  const explain: Explain = (word, kind) =>
+    words?.findLast((one) => one.word === word && one.kind === kind)?.text?.replace("of a record: ", "");
+  const { value, error } = useAnswer(
+    until,
+    () => rehome<{ rows: Row[] }>("tcd", "--tail", "100", "--before", until, ...of),
+    200,
+  );
+  const call = route.value.call ?? value?.rows.at(-1)?.RecoveryKey?.toString();
+  const row = value?.rows.find((one) => `${one.RecoveryKey}` === call);
+  return (
+    <div class="halves calls">
+      <section>
+        <h2>
+          Ledger <small>every leg of the whole run against its record</small>
+        </h2>
+        <Ledger of={of} round={round} explain={explain} />
+        <h2>
+          Records <small>the last 100 until {until.slice(11, 19)}</small>
+          {!tape.run && (
+            <button type="button" onClick={refresh}>
+              Refresh
+            </button>
+          )}
+        </h2>
+        {value?.rows.length ? (
+          <Rows rows={value.rows} explain={explain} />
+        ) : (
+          <p class="soft">{error ?? (value && "There is no record yet.")}</p>
+        )}
+      </section>
+      <section>
+        <h2>
+          One call <small>click the time of a record for another</small>
+        </h2>
+        {call && <Ladder call={call} tape={tape} frame={frame} />}
+        {row && <h2>Its record</h2>}
+        <table class="record">
+          <tbody>
+            {Object.entries(row ?? {}).map(([name, cell]) => (
+              <tr key={name}>
+                <td>
+                  <b>{name}</b>
+                </td>
+                <td>{cell ?? "–"}</td>
+                <td class="soft">{explain(name, "column")}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </section>
+    </div>
+  );
+}
+
+/** The list stands still while time runs, so that it can be read and clicked. */
+export function Calls({ tape, frame }: Scene & { tape: Tape }) {
+  const [round, setRound] = useState(0);
+  const runs = tape.playing.value || (tape.at.value === null && !tape.run);
+  return useMemo(
+    () => <Records tape={tape} frame={frame} round={round} refresh={() => setRound(round + 1)} />,
+    [round, runs || frame.at_us],
+  );
+}

@@ -1,0 +1,158 @@
+// A run along its time axis: who served the phones, a lane a process, and the faults as bands over both.
+import { scaleLinear, scaleUtc } from "d3-scale";
+import { area, curveStepAfter } from "d3-shape";
+import { useMemo } from "preact/hooks";
+import { SECOND, type Tape } from "./tape";
+import type { Course, Moment, Scene, Site } from "./types";
+import { clock, colourOf, toneOf } from "./words";
+
+const WIDTH = 1000;
+const FAR = 1e15;
+const sum = (values: number[]) => values.reduce((a, b) => a + b, 0);
+
+function spansOf(moments: Moment[], index: number) {
+  const changes = moments.filter((m, i) => m.standings[index] !== moments[i - 1]?.standings[index]);
+  return changes.map((m, i) => ({
+    standing: m.standings[index] ?? "",
+    from: m.at_us,
+    until: changes[i + 1]?.at_us ?? FAR,
+  }));
+}
+
+interface PlotProps {
+  site: Site;
+  course: Course;
+  from: number;
+  until: number;
+  end: number;
+  lanes: boolean;
+}
+
+function Plot({ site, course, from, until, end, lanes }: PlotProps) {
+  const scale = scaleLinear([from, until], [0, WIDTH]).clamp(true);
+  const x = (us: number) => scale(Math.min(us, end));
+  const place = (a: number, b: number) => ({ left: `${x(a) / 10}%`, width: `${(x(b) - x(a)) / 10}%` });
+  const total = Math.max(1, sum(site.phones.map((range) => range.count)));
+  const starts = course.moments[0]?.standings.includes("absent"); // no phone is lost before one has had a server
+  const first = starts ? course.moments.findIndex((m) => sum(m.phones) > 0) : 0;
+  const last = course.moments.at(-1);
+  const moments = last ? [...course.moments.slice(first), { ...last, at_us: FAR }] : [];
+  const below = (m: Moment, node: number) => 100 - (100 * sum(m.phones.slice(0, node))) / total;
+  const layer = (node: number, top: (m: Moment) => number) =>
+    area<Moment>()
+      .curve(curveStepAfter)
+      .x((m) => x(m.at_us))
+      .y0((m) => below(m, node))
+      .y1(top)(moments) ?? "";
+  return (
+    <>
+      <svg viewBox={`0 0 ${WIDTH} 100`} preserveAspectRatio="none" aria-hidden="true">
+        {last?.phones.map((_, node) => (
+          <path key={node} fill={colourOf(node)} d={layer(node, (m) => below(m, node + 1))} />
+        ))}
+        <path fill="var(--fail)" d={layer(Infinity, () => 0)} />
+      </svg>
+      {lanes &&
+        site.processes.map(
+          (m, index) =>
+            m.kind !== "recorder" && (
+              <div key={m.name} class="lane">
+                {spansOf(course.moments, index).map(
+                  (span) =>
+                    span.standing !== "absent" &&
+                    x(span.until) > x(span.from) && (
+                      <i
+                        key={span.from}
+                        class={toneOf(span.standing)}
+                        style={place(span.from, span.until)}
+                        title={`${m.name}: ${span.standing}`}
+                      >
+                        {x(span.until) - x(span.from) > 40 && span.standing}
+                      </i>
+                    ),
+                )}
+              </div>
+            ),
+        )}
+      {course.faults
+        .filter((f) => f.from_us <= until && (f.until_us ?? FAR) >= from)
+        .map((f, i, all) => (
+          <div key={i}>
+            <div class="band" style={place(f.from_us, f.until_us ?? FAR)} />
+            <b class="flag" style={place(f.from_us, all[i + 1]?.from_us ?? FAR)} title={f.text}>
+              {f.text}
+            </b>
+          </div>
+        ))}
+    </>
+  );
+}
+
+interface Props extends Scene {
+  tape: Tape;
+  lanes: boolean;
+  window: [number, number];
+  seek: (us: number) => void;
+}
+
+export function Chart({ site, frame, tape, lanes, window: [from, until], seek }: Props) {
+  const course = tape.course.value;
+  const end = Math.min(tape.head.value?.read_us ?? 0, until);
+  const grain = Math.min((until - from) / 100, SECOND / 5);
+  const step = 2 ** Math.floor(Math.log2(grain));
+  const plot = useMemo(
+    () => <Plot {...{ site, course, from, until, end, lanes }} />,
+    [course, ...[from, until, end].map((us) => Math.floor(us / step))],
+  );
+  const at = tape.at.value ?? frame.at_us;
+  const left = (us: number) => ({ left: `${(100 * (us - from)) / (until - from)}%` });
+  const offset = frame.wall_us - frame.at_us;
+  const ticks = scaleUtc([(from + offset) / 1000, (until + offset) / 1000], [0, 1]).ticks(
+    lanes && innerWidth > 700 ? 7 : 2,
+  );
+  const drag = (e: PointerEvent & { currentTarget: HTMLElement }) => {
+    const box = e.currentTarget.getBoundingClientRect();
+    if (e.type === "pointerdown") e.currentTarget.setPointerCapture(e.pointerId);
+    if (e.currentTarget.hasPointerCapture(e.pointerId))
+      seek(scaleLinear([box.left, box.right], [from, until]).clamp(true)(e.clientX));
+  };
+  return (
+    <div class="chart">
+      <div class="names">
+        <span>phones</span>
+        {lanes &&
+          site.processes.map(
+            (m, i) =>
+              m.kind !== "recorder" && (
+                <span key={m.name}>
+                  {m.name}
+                  <i style={{ background: m.kind === "node" ? colourOf(i) : undefined }} />
+                </span>
+              ),
+          )}
+      </div>
+      <div
+        class="plot"
+        role="slider"
+        tabIndex={0}
+        aria-label="Time"
+        aria-valuemin={from}
+        aria-valuemax={until}
+        aria-valuenow={at}
+        aria-valuetext={clock(frame, at, 3)}
+        onPointerDown={drag}
+        onPointerMove={drag}
+      >
+        {plot}
+        {at >= from && at <= until && <div class="cursor" style={left(at)} />}
+        <div class="ticks">
+          {ticks.map((tick) => (
+            <time key={+tick} style={left(+tick * 1000 - offset)}>
+              {clock(frame, +tick * 1000 - offset, until - from < 6 * SECOND ? 1 : 0)}
+            </time>
+          ))}
+        </div>
+      </div>
+    </div>
+  );
+}

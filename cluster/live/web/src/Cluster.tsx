@@ -1,0 +1,122 @@
+// The first view: the state in one sentence, who is active since when and why, the wiring, the phones, the story.
+import { signal } from "@preact/signals";
+import { Action, whyNot } from "./Action";
+import { Carpet } from "./Carpet";
+import { Diagram } from "./Diagram";
+import { News } from "./News";
+import { Panel } from "./Panel";
+import { type Census, census } from "./phones";
+import type { Tape } from "./tape";
+import type { Frame, Process, Scene } from "./types";
+import { count, duration, isGone, number } from "./words";
+
+export const chosen = signal("");
+
+function titleOf(frame: Frame, all: Census): [tone: string, title: string, aside?: string] {
+  const fault = frame.faults.at(-1);
+  const ill = frame.processes.find((p) => isGone(p.standing) || p.standing === "impaired");
+  const more = frame.faults.length > 1 ? `, after ${count(frame.faults.length - 1, "other fault")}` : "";
+  if (fault) return ["fail", fault.text, `${duration(frame.at_us - fault.from_us)} ago${more}`];
+  if (ill) return ["inconclusive", ill.why ? `${ill.name}: ${ill.why}` : `${ill.name} is ${ill.standing}`];
+  if (all.idle + all.talking > 0) return ["inconclusive", "Phones are looking for a server"];
+  return ["pass", "All servers are up"];
+}
+
+function storyOf({ site }: Scene, all: Census): string {
+  const parts = [...all.guests].map(
+    ([node, n]) => `${site.processes[node]?.name} has taken over ${count(n, "phone")}.`,
+  );
+  if (all.idle > 0) parts.push(`${count(all.idle, "phone")} cannot call.`);
+  if (all.talking > 0) parts.push(`${count(all.talking, "phone")} can only finish the current call.`);
+  return parts.join(" ") || "Every phone is with its home server.";
+}
+
+function Role({ title, holder, frame, without }: { title: string; holder?: Process; frame: Frame; without: string }) {
+  return (
+    <div class={`card ${holder ? "" : "fail"}`}>
+      <span>{title}</span>
+      <b>
+        {holder?.name ?? "none"} {holder && <small>for {duration(frame.at_us - holder.since_us)}</small>}
+      </b>
+      <span>{holder?.why ?? without}</span>
+    </div>
+  );
+}
+
+function Summary({ site, frame, tape, all }: Scene & { tape: Tape; all: Census }) {
+  const [tone, title, aside] = titleOf(frame, all);
+  const pairs = [...new Set(site.processes.filter((m) => m.kind === "pg").map((m) => m.pair))];
+  const newest = (holds: (p: Process, i: number) => boolean) =>
+    frame.processes.filter(holds).sort((a, b) => b.since_us - a.since_us)[0];
+  const leader = newest((p) => p.raft?.state === "leader" && !isGone(p.standing));
+  return (
+    <div class="summary">
+      <div class={`headline ${tone}`}>
+        <div>
+          <h1>
+            {title} <small>{aside}</small>
+          </h1>
+          <p>{storyOf({ site, frame }, all)}</p>
+        </div>
+        {!!tape.head.value?.faults.length && !whyNot() && (
+          <Action label="Heal" words={["heal", "--no-wait"]} before={() => tape.follow()} />
+        )}
+      </div>
+      {pairs.map((pair) => (
+        <Role
+          key={pair}
+          title={`Active PG side${pairs.length > 1 ? `, ${pair}` : ""}`}
+          frame={frame}
+          without="no caller reaches an agent"
+          holder={newest((p, i) => p.standing === "active" && site.processes[i]?.pair === pair)}
+        />
+      ))}
+      <Role title="Raft leader" frame={frame} holder={leader} without="no phone can register" />
+      {site.agents > 0 && (
+        <div class="card narrow">
+          <span>Agents</span>
+          <b>{number(frame.agents)}</b>
+          <span>of {number(site.agents)} logged in</span>
+        </div>
+      )}
+    </div>
+  );
+}
+
+export function Cluster({ tape, ...scene }: Scene & { tape: Tape }) {
+  const all = census(scene);
+  const choose = (name: string) => {
+    chosen.value = chosen.value === name ? "" : name;
+  };
+  return (
+    <div class="cluster">
+      <Summary {...scene} tape={tape} all={all} />
+      <section>
+        <h2>
+          Servers <small>click one {whyNot() ? "to learn more" : "to break it"}</small>
+        </h2>
+        <Diagram {...scene} census={all} chosen={chosen.value} choose={choose} />
+        <p class="key">
+          <span>• • calls</span>
+          <span>▬ ▬ registrations</span>
+          <span>- - backup</span>
+          <span>✕ cut</span>
+        </p>
+      </section>
+      <section>
+        <h2>
+          Phones <small>one cell each</small>
+        </h2>
+        <Carpet {...scene} />
+      </section>
+      {chosen.value ? (
+        <Panel {...scene} name={chosen.value} tape={tape} close={() => choose("")} />
+      ) : (
+        <section>
+          <h2>What happened</h2>
+          <News items={scene.frame.news} frame={scene.frame} seek={tape.pauseAt} />
+        </section>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,144 @@
+// Who is wired to whom, and what flows. The server lays the picture out, as it does for the impact page.
+import type { Census } from "./phones";
+import type { Box, Fault, Scene, Wire } from "./types";
+import { colourOf, count, isGone, toneOf } from "./words";
+
+const FLOW_US = 1.5e6; // how long a call or a registration shows on its wire
+
+interface Props extends Scene {
+  census: Census;
+  chosen: string;
+  choose: (name: string) => void;
+}
+
+/** Whether what `from` sends to `to` is lost. */
+function blocks(fault: Fault, wire: Wire, from: string[], to: string[]): boolean {
+  const meets = (side: string[], ends: string[]) => ends.some((name) => side.includes(name));
+  const [first, second] = fault.sides;
+  if (fault.kind === "unplug") return meets(first, from) || meets(first, to);
+  if (!fault.detail.startsWith("partition") || fault.detail.includes("private") !== (wire.kind === "private"))
+    return false;
+  return (
+    (meets(first, from) && meets(second, to)) ||
+    (!fault.detail.includes("one-way") && meets(second, from) && meets(first, to))
+  );
+}
+
+function Link({ wire, frame, census }: Props & { wire: Wire }) {
+  const index = frame.processes.findIndex((p) => p.name === wire.to);
+  const to = frame.processes[index];
+  const from = frame.processes.find((p) => wire.from.includes(p.name));
+  const forth = frame.faults.some((f) => blocks(f, wire, wire.from, [wire.to]));
+  const back = frame.faults.some((f) => blocks(f, wire, [wire.to], wire.from));
+  if (!to || (wire.kind === "far" && !forth && !back)) return null;
+  if (forth || back) {
+    // Of a link that is cut one way, the half of the end that is still heard remains.
+    return (
+      <g class={`cut ${forth && back ? "" : "one-way"}`}>
+        <title>{forth && back ? "cut" : `cut one way: ${forth ? wire.to : wire.box} hears nothing`}</title>
+        <path
+          d={wire.path}
+          pathLength={100}
+          stroke-dasharray={`${forth ? 0 : 50} ${forth && back ? 100 : 50} ${back ? 0 : 50} 100`}
+        />
+        <path class="trace" d={wire.path} />
+        <path class="cross" d="M-4-4l8 8m0-8l-8 8" style={{ offsetPath: `path("${wire.path}")` }} />
+      </g>
+    );
+  }
+  const dead = isGone(to.standing) || isGone(from?.standing ?? "");
+  const ofPhones = wire.kind === "home" || wire.kind === "backup";
+  const pg = wire.kind === "cti" ? to : wire.kind === "controller" ? from : undefined;
+  const used = !dead && (ofPhones ? census.groups.get(wire.box)?.[index] !== undefined : pg?.standing === "active");
+  const registers = ofPhones && frame.at_us - (to.registered_us[wire.box] ?? -Infinity) < FLOW_US;
+  return (
+    <g
+      class={`link ${wire.kind} ${used ? "used" : dead ? "dead" : ""}`}
+      style={{ color: ofPhones ? colourOf(index) : undefined }}
+    >
+      <path d={wire.path} />
+      {used && (registers || frame.at_us - Math.min(to.call_us, (pg ?? to).call_us) < FLOW_US) && (
+        <path
+          class={registers ? "registrations" : "calls"}
+          d={wire.path}
+          stroke-dashoffset={-((frame.at_us / 25000) % 16)}
+        />
+      )}
+    </g>
+  );
+}
+
+const HEADS: Record<string, string> = { "Unified CM": "Call servers", PG: "Peripheral Gateway" };
+
+function Server({ box, frame, chosen, choose }: Props & { box: Box }) {
+  const index = frame.processes.findIndex((p) => p.name === box.name);
+  const p = frame.processes[index];
+  if (!p) return null;
+  const state =
+    p.standing === "impaired" ? p.why : p.standing === "leader" ? `leader, term ${p.raft?.term}` : p.standing;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG has no button
+    <g
+      class={`server ${toneOf(p.standing)}`}
+      role="button"
+      tabindex={0}
+      aria-pressed={chosen === p.name}
+      aria-label={`${p.name}: ${state}`}
+      onClick={() => choose(p.name)}
+      onKeyDown={(e) => e.key === "Enter" && choose(p.name)}
+    >
+      <rect x={box.x} y={-box.height / 2} width={box.width} height={box.height} rx={9} />
+      {p.raft && <path d={`M${box.x + 10} ${-box.height / 2}h${box.width - 20}`} stroke={colourOf(index)} />}
+      <text class="name" x={box.x + box.width / 2} y={-9}>
+        {p.name}
+      </text>
+      <text class="state" x={box.x + box.width / 2} y={8}>
+        {isGone(p.standing) && "✕ "}
+        {state}
+      </text>
+      <text x={box.x + box.width / 2} y={23}>
+        {p.serves && p.phones > 0 ? count(p.phones, "phone") : box.note}
+      </text>
+    </g>
+  );
+}
+
+function Group({ box }: { box: Box }) {
+  return (
+    <g class="group">
+      <rect x={box.x} y={-24} width={box.width} height={48} rx={24} />
+      <text class="state" x={box.x + box.width / 2} y={-2}>
+        {box.note}
+      </text>
+      <text x={box.x + box.width / 2} y={13}>
+        “{box.name}”
+      </text>
+    </g>
+  );
+}
+
+export function Diagram(props: Props) {
+  const { width, height, boxes, wires } = props.site.wiring;
+  return (
+    <svg
+      class="diagram"
+      viewBox={`0 0 ${width} ${height}`}
+      style={{ minHeight: `${height * 0.55}px` }}
+      aria-label="The cluster"
+    >
+      {wires.map((wire) => (
+        <Link key={wire.path} {...props} wire={wire} />
+      ))}
+      {boxes.map((box) => (
+        <g key={`${box.x} ${box.y}`} transform={`translate(0 ${box.y})`}>
+          {box.head && (
+            <text x={box.x + box.width / 2} y={18 - box.y}>
+              {HEADS[box.head] ?? box.head}
+            </text>
+          )}
+          {box.group ? <Group box={box} /> : <Server {...props} box={box} />}
+        </g>
+      ))}
+    </svg>
+  );
+}

@@ -1,0 +1,71 @@
+// One call over all processes: a rung for each step, from the process of the step before.
+import { rehome, useAnswer } from "./api";
+import type { Tape } from "./tape";
+import type { Frame } from "./types";
+import { duration } from "./words";
+
+const COLUMN = 46;
+
+interface Step {
+  at: string | null;
+  process: string | null;
+  kind: string;
+  text: string;
+}
+
+export function Ladder({ call, tape, frame }: { call: string; tape: Tape; frame: Frame }) {
+  const { value, error } = useAnswer(call, () =>
+    rehome<{ story: Step[] }>("tcd", "--call", call, ...(tape.run ? ["--run", tape.run] : [])),
+  );
+  if (!value) return <p class="soft">{error ?? "Reading the events of this call …"}</p>;
+  const names = [...new Set(value.story.map((step) => step.process).filter((name) => name && name !== "guest"))];
+  const x = (step?: Step) => (names.indexOf(step?.process ?? null) + 0.5) * COLUMN;
+  const timeOf = (step?: Step) => Date.parse(step?.at ?? "") * 1000;
+  return (
+    <table class="ladder">
+      <thead>
+        <tr>
+          <th class="n">Later by</th>
+          <th>
+            {names.map((name) => (
+              <span key={name} title={name ?? ""}>
+                {name}
+              </span>
+            ))}
+          </th>
+          <th />
+        </tr>
+      </thead>
+      <tbody>
+        {value.story.map((step, i, all) => {
+          const from = x(all.findLast((other, k) => k < i && x(other) > 0) ?? step);
+          const later = timeOf(step) - timeOf(all[i - 1] ?? step);
+          return (
+            <tr key={i} class={step.kind === "fault" ? "worst" : ""}>
+              <td class="n">
+                {step.at && (
+                  <button
+                    type="button"
+                    title="Wind to this step"
+                    onClick={() => tape.pauseAt(timeOf(step) - frame.wall_us + frame.at_us + 1000)}
+                  >
+                    +{duration(later)}
+                  </button>
+                )}
+              </td>
+              <td class="rungs" style={{ width: `${names.length * COLUMN}px` }}>
+                {x(step) > 0 && (
+                  <svg aria-label={step.process ?? ""}>
+                    <path d={`M${from} 10H${x(step)}`} />
+                    <circle cx={x(step)} cy={10} r={4} />
+                  </svg>
+                )}
+              </td>
+              <td>{step.text}</td>
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}

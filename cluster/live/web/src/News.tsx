@@ -1,0 +1,31 @@
+// What happened, in order. What follows a fault is timed from it; a click winds there.
+import { SECOND } from "./tape";
+import type { Frame, NewsItem } from "./types";
+import { clock, duration } from "./words";
+
+const SIGNS = { plain: "·", fault: "✕", bad: "▼", good: "✓" };
+
+export function News({ items, frame, seek }: { items: NewsItem[]; frame: Frame; seek: (us: number) => void }) {
+  return (
+    <div class="news">
+      <ol>
+        {items.map((item, i) => {
+          const fault = items.findLast((other, k) => k < i && other.tone === "fault");
+          const since = fault && item.tone !== "fault" ? item.at_us - fault.at_us : Infinity;
+          return (
+            <li key={i} class={item.tone}>
+              <button type="button" onClick={() => seek(item.last_us)}>
+                <time>{since < 120 * SECOND ? `+${duration(since)}` : clock(frame, item.at_us)}</time>
+                <i>{SIGNS[item.tone]}</i>
+                <span>
+                  {item.text}
+                  {item.last_us - item.at_us > SECOND && <small> within {duration(item.last_us - item.at_us)}</small>}
+                </span>
+              </button>
+            </li>
+          );
+        })}
+      </ol>
+    </div>
+  );
+}

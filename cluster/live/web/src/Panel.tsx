@@ -1,0 +1,115 @@
+// One process: what it is, what its loss would do, and the ways to break it.
+import { useState } from "preact/hooks";
+import { Action, whyNot } from "./Action";
+import { rehome, session, useAnswer } from "./api";
+import type { Tape } from "./tape";
+import type { Member, Scene } from "./types";
+import { clock, toneOf } from "./words";
+
+function purposeOf(m: Member): string {
+  if (m.kind === "controller")
+    return "A side of the central controller. It picks an agent for each caller, and keeps the call records.";
+  if (m.kind === "pg")
+    return `A side of a Peripheral Gateway. While active, it links the controller to agents' phones, through the CTI Manager of ${m.wired_to}.`;
+  return m.publisher
+    ? "The publisher of Unified CM. It alone takes changes of the configuration."
+    : "A subscriber of Unified CM. Phones register with it, and it sets up their calls.";
+}
+
+function Impact({ name }: { name: string }) {
+  const { value, error } = useAnswer("", () =>
+    rehome<{ profile: string; how: string; losses: { loss: string; summary: string }[] }>("impact", "--last"),
+  );
+  const summary = value?.losses.find((one) => one.loss === name)?.summary;
+  if (error)
+    return (
+      <p class="soft">
+        Run <code>rehome impact</code> to see here what its loss would do.
+      </p>
+    );
+  return (
+    <p>
+      {summary}{" "}
+      {summary && (
+        <small class="soft">
+          (computed for a {value.how === "power" ? "power cut" : "crash"}, with {value.profile} timers)
+        </small>
+      )}
+    </p>
+  );
+}
+
+function Cuts({ member, others, before }: { member: Member; others: Member[]; before: () => void }) {
+  const [other, setOther] = useState("rest");
+  const partner = others.find((m) => m.kind === member.kind && m.pair === member.pair && m.kind !== "node");
+  const cut = (from: string, ...how: string[]) => ["partition", `${member.name} / ${from}`, ...how, "--no-wait"];
+  if (!session.value?.cuts)
+    return (
+      <p class="soft">
+        Cuts need <code>rehome up --backend netns</code>.
+      </p>
+    );
+  return (
+    <div class="actions">
+      <select aria-label="The other side of the cut" value={other} onChange={(e) => setOther(e.currentTarget.value)}>
+        <option value="rest">from all</option>
+        {others.map((m) => (
+          <option key={m.name} value={m.name}>
+            from {m.name}
+          </option>
+        ))}
+      </select>
+      <Action label="Cut" words={cut(other)} before={before} />
+      <Action label="Cut one way" words={cut(other, "--one-way")} before={before} />
+      {partner && <Action label="Cut private" words={cut(partner.name, "--net", "private")} before={before} />}
+    </div>
+  );
+}
+
+export function Panel({ site, frame, name, tape, close }: Scene & { name: string; tape: Tape; close: () => void }) {
+  const member = site.processes.find((m) => m.name === name);
+  const p = frame.processes.find((one) => one.name === name);
+  if (!member || !p) return null;
+  const down = tape.head.value?.processes.find((one) => one.name === name)?.standing === "down" && `${name} is down`;
+  const before = () => {
+    tape.follow();
+    close();
+  };
+  const kill = (label: string, ...how: string[]) => (
+    <Action label={label} words={["kill", name, ...how, "--no-wait"]} lacks={down} before={before} />
+  );
+  return (
+    <section class="panel">
+      <h2>
+        {name} <span class={`pill ${toneOf(p.standing)}`}>{p.standing}</span>
+        <button type="button" aria-label="Close" onClick={close}>
+          ✕
+        </button>
+      </h2>
+      <p class="soft">
+        since {clock(frame, p.since_us)}
+        {p.why && `: ${p.why}`}
+      </p>
+      <div class="actions">
+        {kill("Kill", "--how", "crash")}
+        {kill("Hang", "--how", "hang")}
+        {kill("Stop", "--how", "stop")}
+        <Action label="Start" words={["start", name, "--no-wait"]} before={before} />
+        {member.callmanager && kill("Kill CallManager", "--service", "callmanager")}
+        {member.ctimanager && kill("Kill CTI Manager", "--service", "ctimanager")}
+      </div>
+      {whyNot() ? (
+        <p class="soft">Nothing can be broken here: {whyNot()}.</p>
+      ) : (
+        <Cuts
+          key={name}
+          member={member}
+          others={site.processes.filter((m) => m !== member && m.kind !== "recorder")}
+          before={before}
+        />
+      )}
+      <p>{purposeOf(member)}</p>
+      {!tape.run && <Impact name={name} />}
+    </section>
+  );
+}

@@ -1,0 +1,111 @@
+// Earlier runs with their verdicts, and the start of a new one in the running cluster.
+import { useState } from "preact/hooks";
+import { Action, commandsDone, whyNot } from "./Action";
+import { address, get, rehome, session, useAnswer } from "./api";
+import { link } from "./route";
+import type { Run } from "./types";
+
+export const useRuns = () => useAnswer(`${commandsDone.value}`, () => get<{ total: number; runs: Run[] }>("runs"));
+/** A run's name begins with its date. */
+export const dateOf = (run: string) => run.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d).*/, "$1-$2-$3 $4:$5:$6");
+
+function Start({ watch }: { watch: () => void }) {
+  const { value, error } = useAnswer("", () =>
+    rehome<{ scenarios: { name: string; title: string; backends: string[] }[] }>("scenario", "list"),
+  );
+  const lacks = (backends: string[]) =>
+    !backends.includes("local") && !session.value?.cuts && "this needs rehome up --backend netns";
+  return (
+    <section>
+      <h2>
+        Start one <small>in the running cluster</small>
+      </h2>
+      {(whyNot() || error) && <p class="soft">Nothing can be started here: {whyNot() || error}.</p>}
+      <table>
+        <tbody>
+          <tr>
+            <td>Chaos: random faults for one minute</td>
+            <td>
+              <Action label="Run" words={["chaos", "--here", "--duration", "1m"]} before={watch} />
+            </td>
+          </tr>
+          {value?.scenarios.map((s) => (
+            <tr key={s.name}>
+              <td>{s.title}</td>
+              <td>
+                <Action
+                  label="Run"
+                  words={["scenario", "run", s.name, "--here"]}
+                  lacks={lacks(s.backends)}
+                  before={watch}
+                />
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+export function Runs({ watch }: { watch: () => void }) {
+  const { value, error } = useRuns();
+  const [ticked, setTicked] = useState<string[]>([]);
+  const tick = (run: string) =>
+    setTicked(ticked.includes(run) ? ticked.filter((one) => one !== run) : [...ticked.slice(-1), run]);
+  return (
+    <div class="halves">
+      <section>
+        <h2>
+          Recorded runs{" "}
+          {ticked.length === 2 ? (
+            <a href={link({ view: "compare", run: ticked[0], other: ticked[1] })}>Compare these two</a>
+          ) : (
+            <small>tick two to compare them</small>
+          )}
+        </h2>
+        <p class="soft">
+          {error ?? (value?.total === 0 && "There are none yet. A scenario, chaos and rehome down each leave one.")}
+        </p>
+        <table class="runs">
+          <tbody>
+            {value?.runs.map((r) => (
+              <tr key={r.run}>
+                <td>
+                  <input
+                    type="checkbox"
+                    aria-label={`Compare ${r.run}`}
+                    checked={ticked.includes(r.run)}
+                    onChange={() => tick(r.run)}
+                  />
+                </td>
+                <td>
+                  <span class={`pill ${r.verdict ?? "neutral"}`}>{r.verdict ?? "no verdict"}</span>{" "}
+                  <a href={link({ run: r.run })}>
+                    <b>{r.scenario || (r.verdict ? "by hand" : r.run)}</b>
+                  </a>{" "}
+                  {r.site && `on ${r.site}`} <small>{dateOf(r.run)}</small>
+                  <br />
+                  <small>{r.summary}</small>
+                </td>
+                <td>
+                  {r.verdict && (
+                    <a href={address("report", { run: r.run })} target="_blank" rel="noreferrer">
+                      report
+                    </a>
+                  )}
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+        {value && value.total > value.runs.length && (
+          <p class="soft">
+            These are the newest {value.runs.length} of {value.total}.
+          </p>
+        )}
+      </section>
+      <Start watch={watch} />
+    </div>
+  );
+}

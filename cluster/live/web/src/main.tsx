@@ -1,0 +1,166 @@
+// The frame of the page: the views, the keys, and what is wrong with the record.
+import { render } from "preact";
+import { useEffect, useMemo } from "preact/hooks";
+import { Notice } from "./Action";
+import { get, reason, session } from "./api";
+import { Calls } from "./Calls";
+import { Cluster, chosen } from "./Cluster";
+import { Compare } from "./Compare";
+import { Raft } from "./Raft";
+import { dateOf, Runs } from "./Runs";
+import { link, route } from "./route";
+import style from "./style.css";
+import { TIME_KEYS, TimeBar } from "./TimeBar";
+import { type Tape, useTape } from "./tape";
+import type { Session } from "./types";
+import { count } from "./words";
+
+const VIEWS = { cluster: "Cluster", raft: "Raft", runs: "Runs", calls: "Calls" };
+const showHelp = () => document.querySelector("dialog")?.showModal();
+
+function onKey(e: KeyboardEvent, tape: Tape | null) {
+  const taken = (e.target as Element).closest(e.key === " " ? "button, input, select, summary" : "select");
+  const view = Object.keys(VIEWS)[Number(e.key) - 1];
+  const deed = TIME_KEYS[e.key]?.[2];
+  if (taken || e.ctrlKey || e.metaKey || e.altKey) return;
+  if (view) location.hash = link({ view, run: route.value.run });
+  if (e.key === "?") showHelp();
+  if (e.key === "Escape") chosen.value = "";
+  if (deed && tape) {
+    e.preventDefault();
+    deed(tape);
+  }
+}
+
+function Help() {
+  const keys = [
+    ["1 to 4", "the views"],
+    ["Tab, Enter", "choose a server or a button"],
+    ["Esc", "close"],
+    ...Object.values(TIME_KEYS),
+  ];
+  return (
+    <dialog>
+      <h2>
+        Keys{" "}
+        <button type="button" aria-label="Close the help" onClick={(e) => e.currentTarget.closest("dialog")?.close()}>
+          ✕
+        </button>
+      </h2>
+      <table>
+        <tbody>
+          {keys.map(([key, text]) => (
+            <tr key={key}>
+              <td>
+                <b>{key}</b>
+              </td>
+              <td>{text}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </dialog>
+  );
+}
+
+function Trouble({ tape }: { tape: Tape }) {
+  const head = tape.head.value;
+  const text =
+    tape.trouble.value ||
+    (head?.stale && `The page is behind: ${head.stale}.`) ||
+    (head?.events_missing && `The record has a gap: ${count(head.events_missing, "event")} missing.`) ||
+    (head?.faults_left_out && "There were too many faults at once; `rehome faults` lists them all.");
+  return text ? (
+    <p class="notice inconclusive" role="alert">
+      {text}
+    </p>
+  ) : null;
+}
+
+function Shown({ tape, view }: { tape: Tape | null; view: string }) {
+  const [site, frame] = [tape?.site.value, tape?.frame.value];
+  const scene = tape && site && frame && { tape, site, frame };
+  const { other } = route.value;
+  const runs = useMemo(
+    () => (
+      <Runs
+        watch={() => {
+          tape?.follow();
+          location.hash = "";
+        }}
+      />
+    ),
+    [tape],
+  );
+  const View = { raft: Raft, calls: Calls }[view] ?? Cluster;
+  return (
+    <>
+      <main>
+        {view === "runs" ? runs : scene && (other ? <Compare tape={tape} other={other} /> : <View {...scene} />)}
+      </main>
+      {scene && <TimeBar {...scene} />}
+    </>
+  );
+}
+
+function App() {
+  const { run } = route.value;
+  const tape = useTape(run, !!(run ?? session.value?.cluster));
+  const view = tape ? (route.value.view ?? "cluster") : "runs";
+  const name = tape?.site.value?.name;
+  useEffect(() => {
+    document.title = name ? `${name} · rehome` : "rehome";
+    document.onkeydown = (e) => onKey(e, tape);
+  }, [name, tape]);
+  return (
+    <>
+      <header>
+        <img src="icon.svg" alt="" />
+        <b>rehome</b>
+        <nav>
+          {Object.entries(VIEWS).map(
+            ([to, title]) =>
+              (tape || to === "runs") && (
+                <a key={to} href={link({ view: to, run })} aria-current={to === view}>
+                  {title}
+                </a>
+              ),
+          )}
+        </nav>
+        <span class="where">
+          {name && (
+            <>
+              site <b>{name}</b>
+            </>
+          )}
+          {run && `, recorded ${dateOf(run)} `}
+          {run && session.value?.cluster && <a href={link({})}>back to the running cluster</a>}
+        </span>
+        <button type="button" aria-label="Keys" onClick={showHelp}>
+          ?
+        </button>
+      </header>
+      {tape && <Trouble tape={tape} />}
+      <Notice />
+      <Shown key={run} tape={tape} view={view} />
+      <Help />
+    </>
+  );
+}
+
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(style);
+document.adoptedStyleSheets = [sheet];
+get<Session>("session").then(
+  (answer) => {
+    session.value = answer;
+    render(<App />, document.body);
+  },
+  (error) =>
+    render(
+      <p class="notice fail" role="alert">
+        The page cannot be shown: {reason(error)}.
+      </p>,
+      document.body,
+    ),
+);

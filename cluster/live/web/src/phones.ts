@@ -1,0 +1,32 @@
+// The string of phones in a frame, read.
+import type { Scene } from "./types";
+
+/** The index of a phone's node; -1: it has none. */
+export const nodeOf = (code: number) => (code < 65 ? -1 : (code & 31) - 1);
+export const inCall = (code: number) => code === 33 || (code >= 65 && code < 97);
+
+export interface Census {
+  idle: number; // without a server
+  talking: number; // likewise
+  /** By node: the phones that it serves as their backup. */
+  guests: Map<number, number>;
+  /** By group, and then by node. */
+  groups: Map<string, number[]>;
+}
+
+export function census({ site, frame }: Scene): Census {
+  const all: Census = { idle: 0, talking: 0, guests: new Map(), groups: new Map() };
+  let i = 0;
+  for (const range of site.phones) {
+    const nodes = all.groups.get(range.group) ?? [];
+    all.groups.set(range.group, nodes);
+    for (const end = i + range.count; i < end; i++) {
+      const code = frame.phones.charCodeAt(i);
+      const node = nodeOf(code);
+      if (node < 0) all[inCall(code) ? "talking" : "idle"]++;
+      else nodes[node] = (nodes[node] ?? 0) + 1;
+      if (node >= 0 && node !== range.home) all.guests.set(node, (all.guests.get(node) ?? 0) + 1);
+    }
+  }
+  return all;
+}

@@ -1,0 +1,29 @@
+// Where the user is. It lives in the fragment of the address, so links and the back button work.
+import { signal } from "@preact/signals";
+
+export interface Route {
+  view?: string;
+  run?: string;
+  other?: string;
+  call?: string;
+}
+
+const given = new URLSearchParams(location.hash.slice(1));
+export const token = given.get("token") ?? sessionStorage.getItem("token") ?? "";
+sessionStorage.setItem("token", token);
+given.delete("token");
+history.replaceState(null, "", `#${given}`);
+
+export const route = signal<Route>(Object.fromEntries(given));
+
+addEventListener("hashchange", () => {
+  const now = new URLSearchParams(location.hash.slice(1));
+  if (now.has("token")) location.reload();
+  else route.value = Object.fromEntries(now);
+});
+
+export function query(values: object): string {
+  return `${new URLSearchParams(Object.entries(values).filter(([, value]) => value !== undefined))}`;
+}
+
+export const link = (to: Route) => `#${query(to)}`;

@@ -1,0 +1,135 @@
+#!/usr/bin/env bats
+# The server of the live page, without a browser: who may do what, events that resume, metrics, `rehome open`, `./demo --watch`.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    rehome_daemons
+    body=$BATS_TEST_TMPDIR/body
+}
+
+teardown() {
+    [ -z "${server:-}" ] || kill "$server" 2>/dev/null || true
+    "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
+}
+
+use() { base=${1%/#*} bearer="Authorization: Bearer ${1#*token=}"; }
+up() { use "$("$REHOME" up --topology small --listen 0 --json --quiet "$@" | jq -r .page)"; }
+# answers STATUS PATH [OPTION OF CURL...]
+answers() { [ "$(curl --noproxy '*' -s -m 30 -o "$body" -w '%{http_code}' "${@:3}" "$base/$2")" = "$1" ] || { cat "$body"; return 1; }; }
+frame() { answers 200 "api/v1/frame?${2:-}" && jq -e "$1" "$body"; }
+kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
+
+@test "only the page's own origin with its token breaks something, and only by the listed commands" {
+    up
+    answers 401 api/v1/commands -d "$kill_sub1"
+    answers 401 api/v1/commands -d "$kill_sub1" -H "${bearer%?}x"
+    answers 403 api/v1/commands -d "$kill_sub1" -H "$bearer" -H "Origin: http://other.example"
+    answers 403 api/v1/frame -H "Sec-Fetch-Site: cross-site"
+    answers 401 api/v1/frame -H "Host: rebound.example"
+    answers 405 api/v1/commands -H "$bearer"
+    for words in '["down"]' '["start", "--help", "--no-wait"]' '["scenario", "run", "../a.yaml", "--here"]' '["heal", "--no-wait", 1]' '{'; do
+        answers 400 api/v1/commands -d "$words" -H "$bearer"
+    done
+    answers 413 api/v1/commands -d "$(printf '%3000s' x)" -H "$bearer"
+    answers 404 'api/v1/frame?run=../clusters/small/proc/recorder'
+    answers 400 'api/v1/frame?at_us=-1'
+    [ "$("$REHOME" faults --json | jq '.faults | length')" = 0 ]
+    answers 200 api/v1/commands -d "$kill_sub1" -H "$bearer" -H "Origin: $base"
+    [ "$("$REHOME" faults --json | jq -r '.faults[0].target')" = sub1 ]
+    answers 200 "" -I
+    grep -q "^Content-Security-Policy: default-src 'none'; .*script-src 'self';" "$body"
+    [ "$(stat -c %a "$REHOME_HOME/clusters/small/page.json")" = 600 ]
+}
+
+@test "a page that is read-only stays so, and a port that is taken starts nothing" {
+    up --read-only
+    answers 403 api/v1/commands -d "$kill_sub1" -H "$bearer"
+    run -73 env REHOME_HOME="$BATS_TEST_TMPDIR/other" "$REHOME" up --topology small --listen "${base##*:}"
+    [ -z "$(processes_of "$BATS_TEST_TMPDIR/other")" ]
+    run -64 "$REHOME" open --listen nowhere:80
+    run -0 "$REHOME" down --no-report
+    [[ "$output" == *--read-only* ]]
+}
+
+@test "an address that others reach says so, and wants the token for a look" {
+    unshare --net true 2>/dev/null || skip "network namespaces are for root"
+    export -f use answers
+    # shellcheck disable=SC2016 # for the shell in there
+    run -0 env body="$body" unshare --net bash -ec 'ip link set lo up
+        use "$("$REHOME" up --topology small --listen 0.0.0.0:8080 --json --quiet | jq -r .page)"
+        base=http://127.0.0.1:8080
+        answers 401 api/v1/site && answers 401 metrics && answers 200 api/v1/site -H "$bearer"'
+    [[ "$output" == *"even a look needs its token"* ]]
+}
+
+@test "events resume by number over the death of the recorder; a hole in the record is told" {
+    up
+    stream() { curl --noproxy '*' -sN -m 30 "$base/api/v1/events?after=0" "${@:2}" | sed -n "/^id: /s///p; /$1/q"; }
+    before=$(stream pg_active)
+    "$REHOME" kill recorder --no-wait
+    "$REHOME" kill sub1 --quiet
+    "$REHOME" start recorder --quiet
+    after=$(stream '"provider_down"' -H "Last-Event-ID: ${before##*$'\n'}")
+    diff <(printf '%s\n' "$before" "$after") <(seq "${after##*$'\n'}")
+    answers 410 'api/v1/events?after=99999999'
+    eventually 10 frame '.events_missing == 0 and any(.news[]; .text == "pga lost its CTI Manager on sub1")'
+    frame '.phones | test("^[bB]{60}$")' "at_us=$(jq '.faults[0].from_us - 1' "$body")"
+    "$REHOME" kill recorder --no-wait
+    sqlite3 -cmd '.timeout 5000' "$REHOME_HOME/clusters/small/proc/recorder/run.db" "DELETE FROM event WHERE process = 'fleet' AND seq IN (20, 21)"
+    "$REHOME" start recorder --quiet
+    eventually 10 frame '.events_missing == 2'
+}
+
+@test "metrics follow a kill from outside, and have all that the Grafana page asks for" {
+    up
+    has() { answers 200 metrics && grep -xF "$1" "$body"; }
+    eventually 10 has 'rehome_node_phones{process="sub1"} 60'
+    kill -KILL "$(cut -d ' ' -f 1 "$REHOME_HOME/clusters/small/proc/sub1/pid")"
+    eventually 15 has 'rehome_process_up{process="sub1"} 0'
+    eventually 15 has 'rehome_pg_active{process="pgb"} 1'
+    [ -z "$(comm -23 <(grep -o 'rehome_[a-z_]*' deploy/grafana/rehome.json | sort -u) <(grep -o '^rehome_[a-z_]*' "$body" | sort -u))" ]
+    eventually 10 answers 200 healthz
+}
+
+# bats test_tags=long
+@test "promtool accepts the metrics, and the queries of the Grafana page" {
+    up
+    eventually 10 answers 200 metrics
+    promtool check metrics <"$body"
+    jq '{groups: [{name: "page", rules: [.panels[].targets[].expr] | to_entries | map({record: "r\(.key)", expr: .value})}]}' deploy/grafana/rehome.json >"$body"
+    promtool check rules "$body"
+}
+
+@test "open starts the browser; a second life shows nothing of the first; without a cluster it serves the runs" {
+    up
+    printf '#!/bin/sh\necho "$1" >"%s"\n' "$body.opened" >"$body.browser"
+    chmod +x "$body.browser"
+    BROWSER=$body.browser "$REHOME" open
+    eventually 10 grep -F "$base/#token=" "$body.opened"
+    "$REHOME" kill sub1 --quiet
+    "$REHOME" down --quiet
+    up
+    eventually 10 frame '.faults == [] and (.phones | test("^[bB]{60}$"))'
+    "$REHOME" down --no-report --quiet
+    run -69 "$REHOME" open
+    "$REHOME" open --print --listen 0 >"$body.url" 3>&- &
+    server=$!
+    eventually 10 grep token "$body.url"
+    use "$(cat "$body.url")"
+    answers 404 api/v1/frame
+    answers 200 api/v1/runs
+    eventually 10 frame '.faults[0].text == "sub1 was killed"' "run=$(jq -r '.runs[0].run' "$body")"
+    kill "$server"
+    wait "$server"
+}
+
+# bats test_tags=long
+@test "the tour of the demo pauses three times, and ends in a verdict with nothing left" {
+    run -0 env BROWSER=true deploy/tour <<<$'\n\n'
+    [ "$(grep -c 'Press Enter' <<<"$output")" = 3 ]
+    [[ "$output" == *"http://127.0.0.1:"*"verdict: pass"* ]]
+    [ -z "$(processes_of "$REHOME_HOME")" ]
+}

@@ -1,0 +1,64 @@
+/* Bytes from a browser, through the HTTP library and the API of the live page. No program stands
+ * behind its commands. */
+#include "cluster/live/api.h"
+#include "tests/fuzz/hostile.h"
+
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#define TURNS 8
+
+static struct hostile h; /* for its topology */
+static struct settings settings = {.address = "127.0.0.1",
+                                   .token = "0123456789abcdef0123456789abcdef",
+                                   .home = "/dev/null",
+                                   .command = "/dev/null"};
+
+static void ask(struct api *api, const uint8_t *data, size_t size)
+{
+    struct sockaddr_un address = {.sun_family = AF_UNIX};
+    socklen_t length = sizeof address;
+    char answer[8192] = "";
+    const int door = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0),
+              browser = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
+    const bool sent = bind(door, (struct sockaddr *)&address, sizeof address.sun_family) == 0 &&
+                      listen(door, 1) == 0 &&
+                      getsockname(door, (struct sockaddr *)&address, &length) == 0 &&
+                      connect(browser, (struct sockaddr *)&address, length) == 0 &&
+                      send(browser, data, size, 0) >= 0;
+    struct http *http = http_new(api->jobs.loop, door, api_answer, api);
+    ASSERT(sent && http != NULL);
+    for (int i = 0; i < TURNS; i++) {
+        uv_run(api->jobs.loop,
+               uv_backend_timeout(api->jobs.loop) == 1 ? UV_RUN_ONCE : UV_RUN_NOWAIT);
+    }
+    (void)recv(browser, answer, sizeof answer - 1, 0);
+    ASSERT(strstr(answer, settings.token) == NULL);
+    ASSERT(strncmp(answer, "HTTP/1.1 200", 12) != 0 ||
+           strstr(answer, "default-src 'none'") != NULL);
+    jobs_end(&api->jobs);
+    http_free(&http);
+    uv_run(api->jobs.loop, UV_RUN_DEFAULT);
+    close(browser);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    struct tape tape;
+    struct tape_config config = {.topology = &h.topology};
+    struct api api = {.settings = &settings,
+                      .tape = &tape,
+                      .shelf.home = settings.home,
+                      .jobs = {.loop = uv_default_loop(), .settings = &settings}};
+    hostile_init(&h, "pub");
+    const enum err err = runfile_open(":memory:", &h.topology, &config.file);
+    ASSERT(err == ERR_OK);
+    tape_init(&tape, &config);
+    ask(&api, data, size);
+    tape_deinit(&tape);
+    runfile_free(&config.file);
+    hostile_deinit(&h);
+    return 0;
+}

@@ -1,0 +1,83 @@
+// node tests/web/bench.cjs: the figures of the live page in docs/performance.md. It needs 2 GB of disk.
+const { execFileSync } = require("node:child_process");
+const { mkdirSync, readFileSync } = require("node:fs");
+const { stage } = require("./stage.cjs");
+
+const HOUR = 3600e6;
+const SECONDS = 20;
+
+async function spread(what, rounds, measure) {
+  const all = [];
+  for (let i = 0; i < rounds; i++) all.push(await measure(i));
+  all.sort((a, b) => a - b);
+  console.log(`${what}: median ${Math.round(all[rounds >> 1])} ms, worst of ${rounds} ${Math.round(all.at(-1))} ms`);
+}
+
+/** In the page: notes the time of the frame after the one in which each text first shows. */
+function watchTexts() {
+  window.seen = {};
+  const asked = new Set();
+  new MutationObserver(() => {
+    for (const text of document.querySelector("main")?.textContent.match(/note\.n=\d+x|one cell each/g) ?? []) {
+      if (!asked.has(text))
+        requestAnimationFrame(() => {
+          window.seen[text] = Date.now();
+        });
+      asked.add(text);
+    }
+  }).observe(document, { subtree: true, childList: true, characterData: true });
+}
+
+stage(["--phones", "10000", "--agents", "1000", "--calls-per-second", "190"], async ({ page, url, home, rehome }) => {
+  const api = async (path) => (await fetch(new URL(`api/v1/${path}`, url))).json();
+  const seen = async (text) =>
+    (await page.waitForFunction((text) => window.seen[text], text, { polling: 200 })).jsonValue();
+  const recorder = `${home}/clusters/default/proc/recorder`;
+  const proc = (file) => readFileSync(`/proc/${parseInt(readFileSync(`${recorder}/pid`, "utf8"), 10)}/${file}`, "utf8");
+  const ticks = () =>
+    proc("stat")
+      .split(" ")
+      .slice(13, 15)
+      .reduce((a, b) => +a + +b);
+  const sql = (file, text) => execFileSync("sqlite3", [file, text]);
+  await page.addInitScript(watchTexts);
+  await spread("first paint of the whole view", 5, async () => {
+    await page.reload();
+    return (await seen("one cell each")) - (await page.evaluate(() => performance.timeOrigin));
+  });
+  await spread("an event on the screen", 30, async (i) => {
+    rehome("config", "set", `note.n=${i}x`);
+    const shown = await seen(`note.n=${i}x`);
+    const frame = await api("frame");
+    return shown - (frame.news.find((item) => item.text.endsWith(`=${i}x`)).at_us - frame.at_us + frame.wall_us) / 1000;
+  });
+  const [before, used] = [await api("frame"), ticks()];
+  await page.waitForTimeout(SECONDS * 1000);
+  const after = await api("frame");
+  console.log(
+    `${Math.round((after.events - before.events) / SECONDS)} events a second; the recorder takes ${(ticks() - used) / SECONDS} % of a core`,
+  );
+
+  // An hour of such events is made by repeating those seconds.
+  rehome("traffic", "off", "--no-wait");
+  await page.goto("about:blank");
+  mkdirSync(`${home}/runs/1-hour`, { recursive: true });
+  sql(`${recorder}/run.db`, `VACUUM INTO '${home}/runs/1-hour/run.db'`);
+  sql(
+    `${home}/runs/1-hour/run.db`,
+    `PRAGMA journal_mode = OFF; CREATE TEMP TABLE part AS SELECT * FROM event WHERE at_us > ${after.at_us - SECONDS * 1e6} AND at_us <= ${after.at_us};
+    INSERT INTO event SELECT NULL, at_us + shift.value, wall_us + shift.value, hlc, process, incarnation, seq, kind, peer, device, call, epoch, reason, part.value, value2, text
+    FROM generate_series(${SECONDS * 1e6}, ${HOUR}, ${SECONDS * 1e6}) AS shift CROSS JOIN part`,
+  );
+  const began = Date.now();
+  let end = await api("frame?run=1-hour");
+  for (; end.read_us < end.end_us; end = await api("frame?run=1-hour")) await page.waitForTimeout(200);
+  console.log(
+    `${end.events} events are read in ${Math.round((Date.now() - began) / 1000)} s; the recorder has ${proc("status").match(/VmHWM:\s*(\d+)/)[1] >> 10} MiB`,
+  );
+  await spread("winding back, up to an hour", 30, async (i) => {
+    const asked = performance.now();
+    await api(`frame?run=1-hour&at_us=${end.end_us - (HOUR * (i + 1)) / 30}`);
+    return performance.now() - asked;
+  });
+});
