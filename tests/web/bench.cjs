@@ -29,7 +29,8 @@ function watchTexts() {
 }
 
 stage(["--phones", "10000", "--agents", "1000", "--calls-per-second", "190"], async ({ page, url, home, rehome }) => {
-  const api = async (path) => (await fetch(new URL(`api/v1/${path}`, url))).json();
+  const api = async (path) =>
+    (await fetch(new URL(`api/v1/${path}`, url), { headers: { connection: "close" } })).json();
   const seen = async (text) =>
     (await page.waitForFunction((text) => window.seen[text], text, { polling: 200 })).jsonValue();
   const recorder = `${home}/clusters/default/proc/recorder`;

@@ -145,7 +145,9 @@ static void compute(struct impact_site *site, const struct options *o)
 {
     const bool all = work.only == NULL;
     progress.study = all && !o->json ? site->study : NULL;
-    int code = study_singles(site->study, &work);
+    const bool watched = progress.study != NULL && !o->quiet && !quick;
+    int code = watched ? study_first_look(site->study, &work) : OUTCOME_DONE;
+    code = code == OUTCOME_DONE ? study_singles(site->study, &work) : code;
     code = code == OUTCOME_DONE && all ? findings_find(site->study, &work, &site->findings) : code;
     code = code == OUTCOME_DONE && all && !quick && site == &impact.site
                ? study_pairs(site->study, &work)

@@ -298,8 +298,8 @@ void figures_find(const struct history *h, const struct play *p, const struct lo
     r.usual_gap_us = play_usual_gap_us(h->topology);
     raise_to(&r.usual_gap_us, 2 * r.longest_gap_us);
     read_loss(&r, p, loss, ret);
+    fates_count(h, loss, p->lost_us, ret->of);
     if (p->end_us > p->back_us) {
-        fates_count(h, loss, p->lost_us, ret->of);
         read_return(&r, p, ret);
         count_records(h, p, ret->of);
     }

@@ -31,7 +31,7 @@ static json_t *loss_json(const struct study *s, const struct study_row *row)
 {
     json_t *figures = json_object(), *moves = json_object(), *account = json_array();
     const bool repaired = row->typical->back.length_us > 0;
-    for (enum figure f = 0; f < (repaired ? FIGURE_COUNT : FIGURE_CALLS_GO_ON); f++) {
+    for (enum figure f = 0; f < (repaired ? FIGURE_COUNT : FIGURE_RECORDS_CUT); f++) {
         json_object_set_new(figures, figures_key(f),
                             json_pack("{s:o, s:o, s:o}", "median", value_of(row->median[f]), "min",
                                       value_of(row->min[f]), "max", value_of(row->max[f])));

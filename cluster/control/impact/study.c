@@ -89,9 +89,18 @@ static const struct figures *median_run(const struct topology *t, const struct s
     }
 }
 
+/* Not a first look, which had no repair: the first whole run takes its place. */
+static uint32_t whole_runs(const struct study_row *row)
+{
+    return row->seeds > 0 && row->typical->back.length_us > 0 ? row->seeds : 0;
+}
+
 static void add_run(const struct topology *t, struct study_row *row, const struct figures *run)
 {
     const enum study_effect effect = effect_of(t, run->of);
+    if (whole_runs(row) == 0) {
+        *row = (struct study_row){.loss = row->loss, .runs = row->runs};
+    }
     row->runs = memory_append(row->runs, &row->seeds, run, 1, sizeof *run);
     row->seeds_worst = effect > row->effect ? 1 : row->seeds_worst + (effect == row->effect);
     row->effect = effect > row->effect ? effect : row->effect;
@@ -176,7 +185,7 @@ static bool is_due(const struct round *r, const struct study_row *row)
 {
     const struct study_work *w = r->work;
     return (w->only != NULL ? row == w->only : (row->loss.kind == LOSS_PAIR) == r->pairs) &&
-           row->seeds + 1 == r->seed && (w->seeds > 0 || !study_stands(row));
+           whole_runs(row) + 1 == r->seed && (w->seeds > 0 || !study_stands(row));
 }
 
 static int play_round(struct round r)
@@ -228,6 +237,11 @@ int study_pairs(struct study *s, const struct study_work *work)
 {
     return play_round((struct round){
         .study = s, .work = work, .what = "pairs of servers", .seed = 1, .pairs = true});
+}
+
+int study_first_look(struct study *s, const struct study_work *work)
+{
+    return play_round((struct round){.study = s, .work = work, .what = "first look", .seed = 1});
 }
 
 int study_trial(struct study *s, const struct study_work *work)

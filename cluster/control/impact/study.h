@@ -58,6 +58,7 @@ struct study *study_new(const struct topology *site, bool crash);
 MUST_CHECK int study_singles(struct study *s, const struct study_work *work);
 /* One seed, and without the repair: of each two servers; of each single loss. */
 MUST_CHECK int study_pairs(struct study *s, const struct study_work *work);
+MUST_CHECK int study_first_look(struct study *s, const struct study_work *work);
 MUST_CHECK int study_trial(struct study *s, const struct study_work *work);
 
 /* NULL: the site has no such loss. */
