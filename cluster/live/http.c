@@ -12,8 +12,10 @@
 
 #define IDLE_S      20u
 #define BLOCK_BYTES 16384
-#define QUIET_MS    2000 /* then a stream gets a comment, which finds a reader who has gone */
-#define FORBID      "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+#define QUIET_MS    2000 /* then a stream gets a comment, to find a reader who has gone */
+
+#define FORBID "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+
 #define PAGE_POLICY                                                                    \
     FORBID "script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'; " \
            "require-trusted-types-for 'script'"

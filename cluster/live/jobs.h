@@ -6,7 +6,8 @@
 #include "cluster/live/gate.h"
 #include "cluster/live/http.h"
 
-#define JOBS_MAX        12 /* at a time, of which those that only read get half; further ones get 503 */
+/* At a time, of which those that only read get half; further ones get 503. */
+#define JOBS_MAX        12
 #define JOBS_OUTPUT_MAX (8 << 20) /* more gets 502 */
 
 struct jobs {

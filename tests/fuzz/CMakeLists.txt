@@ -12,7 +12,7 @@ rehome_fuzz(node USES node SOURCES ${hostile} ${PROJECT_SOURCE_DIR}/tests/fuzz/m
 rehome_fuzz(codec USES proto SEEDS 20000)
 rehome_fuzz(hub USES hub SOURCES ${hostile} SEEDS 300)
 rehome_fuzz(line USES record SOURCES ${hostile} PACKAGES jansson SEEDS 5000)
-rehome_fuzz(request USES live SOURCES ${hostile} SEEDS 500)
+rehome_fuzz(request USES live SEEDS 500)
 rehome_fuzz(snapshot USES registry SOURCES ${hostile} SEEDS 5000)
 rehome_fuzz(topology USES runtime_topology PACKAGES cyaml yaml SEEDS 500
     CORPUS tests/unit/topology/bad deploy/topologies)

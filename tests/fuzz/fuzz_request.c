@@ -1,7 +1,7 @@
 /* Bytes from a browser, through the HTTP library and the API of the live page. No program stands
  * behind its commands. */
 #include "cluster/live/api.h"
-#include "tests/fuzz/hostile.h"
+#include "tests/unit/small.h"
 
 #include <string.h>
 #include <sys/socket.h>
@@ -10,7 +10,9 @@
 
 #define TURNS 8
 
-static struct hostile h; /* for its topology */
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static struct topology topology;
 static struct settings settings = {.address = "127.0.0.1",
                                    .token = "0123456789abcdef0123456789abcdef",
                                    .home = "/dev/null",
@@ -47,18 +49,18 @@ static void ask(struct api *api, const uint8_t *data, size_t size)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct tape tape;
-    struct tape_config config = {.topology = &h.topology};
+    struct tape_config config = {.topology = &topology};
     struct api api = {.settings = &settings,
                       .tape = &tape,
                       .shelf.home = settings.home,
                       .jobs = {.loop = uv_default_loop(), .settings = &settings}};
-    hostile_init(&h, "pub");
-    const enum err err = runfile_open(":memory:", &h.topology, &config.file);
+    small_topology(&topology);
+    topology.groups[0] = (struct topology_group){"home", 1, {{2}}};
+    const enum err err = runfile_open(":memory:", &topology, &config.file);
     ASSERT(err == ERR_OK);
     tape_init(&tape, &config);
     ask(&api, data, size);
     tape_deinit(&tape);
     runfile_free(&config.file);
-    hostile_deinit(&h);
     return 0;
 }

@@ -16,7 +16,8 @@ struct address_wish {
 
 /* clang-format off */
 #define ADDRESS_ROWS(wish) \
-    {"listen", 0, "[ADDRESS:]PORT", "of the live page (default: 127.0.0.1:7346, or a free port)", NULL, &(wish).listen}, \
+    {"listen", 0, "[ADDRESS:]PORT", "of the live page (default: 127.0.0.1:7346, or a free port)", \
+     NULL, &(wish).listen}, \
     {"read-only", 0, NULL, "the live page can break nothing", &(wish).read_only, NULL}
 /* clang-format on */
 
