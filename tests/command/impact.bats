@@ -69,6 +69,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     finds tests/impact/one-server.yaml "group_without_backup pg_without_partner controller_without_partner"
 }
 
+# bats test_tags=long
 @test "flaws of places are found" {
     planted '/icmb/s/West/East/' "controller_in_one_place"
     planted '/pgb/s/West/East/' "pg_in_one_place"

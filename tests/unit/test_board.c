@@ -24,7 +24,7 @@ static int set_up(void **state)
     small_topology(&topology);
     topology.groups[0] = (struct topology_group){"home", 2, {{SUB1}, {SUB2}}};
     b = board_new(&topology);
-    for (uint16_t v = PUB; v <= FLEET; v++) {
+    for (uint16_t v = PUB; v <= (uint16_t)FLEET; v++) {
         happens(v, (struct event){.kind = EVENT_PROCESS_START});
     }
     return 0;
