@@ -36,7 +36,8 @@ void gauge_deinit(struct gauge *g)
 
 struct device_id gauge_device(const struct gauge *g, enum gauge_kind kind, uint32_t nth)
 {
-    return kind == GAUGE_PHONES     ? (struct device_id){nth + 1}
+    const struct device_id phone = {nth + 1};
+    return kind == GAUGE_PHONES     ? phone
            : kind == GAUGE_GATEWAYS ? topology_gateway(g->topology, nth)
            : kind == GAUGE_AGENTS   ? g->agents[nth].device
                                     : topology_route_point(g->topology, nth);
