@@ -64,7 +64,7 @@ test("a scenario is started and watched, and two runs stand side by side at thei
     );
     await page.getByRole("link", { name: "Runs" }).click();
     await page
-      .locator("tr", { hasText: "The active PG side dies" })
+      .locator("tr", { hasText: /^The active PG side dies/ })
       .getByRole("button", { name: "Run", exact: true })
       .click();
     await sees("pga was killed", 60000);
