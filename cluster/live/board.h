@@ -13,13 +13,16 @@
 #define BOARD_TERMS_MAX  16 /* the newest */
 
 /* What a process is, in one word; it serves from BOARD_UP on. */
-#define BOARD_STANDING_MAP(X)                                                                 \
-    X(ABSENT, absent)                                                                         \
-    X(DOWN, down)                                                                             \
-    X(HUNG, hung)                                                                             \
-    X(UNREACHABLE, unreachable)                                                               \
-    X(IMPAIRED, impaired) X(SPARE, spare) X(UP, up) X(STANDBY, standby) X(FOLLOWER, follower) \
-        X(CANDIDATE, candidate) X(LEADER, leader) X(ACTIVE, active)
+#define BOARD_STANDING_MAP(X)   \
+    X(ABSENT, absent)           \
+    X(DOWN, down)               \
+    X(HUNG, hung)               \
+    X(UNREACHABLE, unreachable) \
+    X(IMPAIRED, impaired)       \
+    X(SPARE, spare)             \
+    X(UP, up)                   \
+    X(STANDBY, standby)         \
+    X(FOLLOWER, follower) X(CANDIDATE, candidate) X(LEADER, leader) X(ACTIVE, active)
 
 #define BOARD_ENUM(name, word) BOARD_##name,
 enum board_standing { BOARD_STANDING_MAP(BOARD_ENUM) };

@@ -15,10 +15,10 @@
 #include "cluster/control/place/backend.h"
 #include "cluster/fault/shell.h"
 
-#define MACHINES_ASK_MS    30000 /* for something small; a machine may be an emulated one */
-#define MACHINES_START_MS  120000
+#define MACHINES_ASK_MS     30000 /* for something small; a machine may be an emulated one */
+#define MACHINES_START_MS   120000
 #define MACHINES_COMMAND_MS 600000 /* for a `rehome` there, which asks all other machines */
-#define MACHINES_CONNECT_S 10 /* until a machine has said who it is; by our patience */
+#define MACHINES_CONNECT_S  10     /* until a machine has said who it is; by our patience */
 
 /* Where things are on a machine. */
 struct machines_layout {
