@@ -9,11 +9,12 @@ setup_file() {
     rehome_find
     rehome_daemons
     export REHOME_HOME="$BATS_FILE_TMPDIR/home"
-    "$REHOME" up --topology small --quiet 2>"$BATS_FILE_TMPDIR/err" || {
-        cat "$BATS_FILE_TMPDIR/err" >&2
-        return 1
-    }
-    "$REHOME" down --no-report --quiet
+    # A node that is stopped on a busy disk leaves its segment open, and closes it at the next start.
+    for _ in 1 2 3; do
+        "$REHOME" up --topology small --quiet
+        "$REHOME" down --no-report --quiet
+        ! compgen -G "$REHOME_HOME/clusters/small/proc/sub1/raft/0000000000000002-*" >/dev/null || break
+    done
     cp -a "$REHOME_HOME/clusters/small" "$BATS_FILE_TMPDIR/whole"
 }
 

@@ -3,7 +3,8 @@
 A fence of the kind `console` is a transcript: a line with `$ ` is a command, what follows it is what one sees (both
 streams). It is found again if some line of the real output is the same but for numbers, and the words that follow them
 ("1 caller waits", "2 callers wait"), spaces, and what stands for an ellipsis. A fence of the kind `sh` is a list of commands. A command ends well, unless a comment says ` # exit N` or ` # exit N or M`. The
-commands of one page are run in order by one shell, in a folder that looks like the root of the repository.
+commands of one page are run in order by one shell, in a folder that looks like the root of the repository. A reader takes seconds between
+two commands, so a command that only looks at the cluster is repeated until it shows its lines, for ten seconds at most.
 
 Some are run in another way: scenarios in virtual time, because there are many and each takes a minute; `watch` and
 `--follow` for a moment; ./demo and ./check, which call this, not at all. A fence of any other kind is not looked at, but a
@@ -15,10 +16,13 @@ import os
 import re
 import subprocess
 import sys
+import time
 from pathlib import Path
 
 MARK = "@@@ "
 COMMAND_S = 120
+READER_S = 10
+LOOKS = re.compile(r"\./rehome (status|calls|agents|pg|tcd|events|registrations|raft( log| trace| members|$))\b[^;&]*$")
 INLINE = re.compile(r"`(?:\./)?rehome ([a-z]+)((?: [^`]*)?)`")
 PLURAL = re.compile(r'plural_of\([^"]*"([^"]+)",\s*"([^"]+)"')
 
@@ -117,23 +121,29 @@ def read(page):
     return steps, named
 
 
+def type_in(shell, step):
+    """Run one step in the shell of its page, and keep what it prints."""
+    shell.stdin.write(f"( exit ${{status:-0}} ); {{ {step.to_run()}\n}} </dev/null\nstatus=$?\necho; echo '{MARK}'$status\n")
+    shell.stdin.flush()
+    step.printed, step.ended = [], None
+    for line in shell.stdout:
+        if line.startswith(MARK):
+            step.ended = line[len(MARK):].strip()
+            return
+        step.printed.append(line.rstrip("\n"))
+
+
 def play(root, steps):
     """Run the steps of a page."""
-    if not steps:
-        return
-    script = "".join(
-        f"echo; echo '{MARK}{i}'; ( exit ${{status:-0}} ); {step.to_run()}\nstatus=$?\necho; echo '{MARK}{i} '$status\n"
-        for i, step in enumerate(steps))
-    done = subprocess.run(["bash", "-c", script], cwd=root, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                          stderr=subprocess.STDOUT, text=True, errors="replace", timeout=COMMAND_S * len(steps), check=False)
-    now = None
-    for line in done.stdout.splitlines():
-        if line.startswith(MARK):
-            words = line[len(MARK):].split()
-            now = steps[int(words[0])]
-            now.ended = words[1] if len(words) > 1 else now.ended
-        elif now is not None:
-            now.printed.append(line)
+    with subprocess.Popen(["timeout", str(COMMAND_S * len(steps)), "bash"], cwd=root, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True, errors="replace") as shell:
+        for step in steps:
+            end = time.monotonic() + READER_S
+            type_in(shell, step)
+            while step.ended and LOOKS.match(step.command) and any(step.complaints()) and time.monotonic() < end:
+                type_in(shell, step)
+            if step.ended is None:
+                return
 
 
 def unknown(root, named):

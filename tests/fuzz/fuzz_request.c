@@ -33,8 +33,11 @@ static void ask(struct api *api, const uint8_t *data, size_t size)
     struct http *http = http_new(api->jobs.loop, door, api_answer, api);
     ASSERT(sent && http != NULL);
     for (int i = 0; i < TURNS; i++) {
-        uv_run(api->jobs.loop,
-               uv_backend_timeout(api->jobs.loop) == 1 ? UV_RUN_ONCE : UV_RUN_NOWAIT);
+        /* The loop must never wait: its next timer may be that of an idle connection. */
+        if (uv_backend_timeout(api->jobs.loop) == 1) {
+            uv_sleep(1);
+        }
+        uv_run(api->jobs.loop, UV_RUN_NOWAIT);
     }
     (void)recv(browser, answer, sizeof answer - 1, 0);
     ASSERT(strstr(answer, settings.token) == NULL);
