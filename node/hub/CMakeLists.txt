@@ -5,3 +5,4 @@ rehome_library(hub FLOOR 2
     USES base proto)
 
 rehome_test(mailbox USES hub proto)
+rehome_test(hub USES hub proto)

@@ -510,8 +510,12 @@ void hub_send(struct hub *hub, enum link link, struct proc_id proc, const struct
 static struct instant give_up_at(const struct peer *p)
 {
     bool waits = !p->dials && p->session.state == SESSION_DOWN;
-    bool matters = p->wanted || p->proc.v > PROCS_MAX;
-    return waits && matters ? instant_add(p->idle_since, duration_ms(HUB_GRACE_MS)) : INSTANT_NEVER;
+    bool guest = p->proc.v > PROCS_MAX;
+    struct duration grace = duration_ms(HUB_GRACE_MS);
+    if (guest && p->session.candidate_id != 0) { /* a slow machine takes seconds to confirm */
+        grace.us += p->session.config.heartbeat.us * p->session.config.misses;
+    }
+    return waits && (p->wanted || guest) ? instant_add(p->idle_since, grace) : INSTANT_NEVER;
 }
 
 void hub_turn(struct hub *hub, struct instant now)

@@ -41,7 +41,7 @@ static bool set_options(void *socket, const struct caller_config *c)
     return set_int(socket, ZMQ_LINGER, 0) && set_int(socket, ZMQ_SNDHWM, c->hwm) &&
            set_int(socket, ZMQ_RCVHWM, c->hwm) &&
            zmq_setsockopt(socket, ZMQ_MAXMSGSIZE, &bytes, sizeof bytes) == 0 &&
-           set_int(socket, ZMQ_HANDSHAKE_IVL, DOOR_HANDSHAKE_MS) &&
+           set_int(socket, ZMQ_HANDSHAKE_IVL, DOOR_HANDSHAKE_MS + (int)c->slack_ms) &&
            set_text(socket, ZMQ_CURVE_SECRETKEY, c->keys->own_secret) &&
            set_text(socket, ZMQ_CURVE_PUBLICKEY, c->keys->own_public) &&
            set_text(socket, ZMQ_CURVE_SERVERKEY, c->server_key) &&
@@ -79,7 +79,7 @@ static void on_event(void *context, uint16_t event, uint32_t value)
     struct caller *c = context;
     (void)value;
     if (event == ZMQ_EVENT_CONNECTED) {
-        wait(c, GREETS, GREETING_MS);
+        wait(c, GREETS, GREETING_MS + c->config.slack_ms);
     } else if (event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED) {
         uv_timer_stop(&c->timer);
         c->state = TALKS;
@@ -105,7 +105,7 @@ static enum err dial(struct caller *c)
     if (c->socket != NULL && set_options(c->socket, g) &&
         zmonitor_new(g->loop, g->zmq, c->socket, events, on_event, c, &c->monitor) == ERR_OK &&
         zmq_connect(c->socket, g->endpoint) == 0) {
-        wait(c, DIALS, CALLER_ANSWER_MS);
+        wait(c, DIALS, CALLER_ANSWER_MS + g->slack_ms);
         g->socket(g->context, c->socket);
         return ERR_OK;
     }

@@ -35,6 +35,7 @@ struct caller_config {
     char server_key[KEYS_TEXT_LEN];
     int hwm;            /* messages that wait in either direction */
     uint32_t bytes_max; /* of one message */
+    uint32_t slack_ms;  /* added to the limits of connection and handshake */
     void *context;
     /* This is the socket from now on. NULL: there is none for a while; the last one closes when
      * this returns, and may still have something to read. */

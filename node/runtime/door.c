@@ -63,7 +63,7 @@ static bool set_options(const struct door_config *c)
 {
     int64_t bytes = c->bytes_max;
     return set_int(c->socket, ZMQ_LINGER, 0) &&
-           set_int(c->socket, ZMQ_HANDSHAKE_IVL, DOOR_HANDSHAKE_MS) &&
+           set_int(c->socket, ZMQ_HANDSHAKE_IVL, DOOR_HANDSHAKE_MS + (int)c->slack_ms) &&
            set_int(c->socket, ZMQ_CURVE_SERVER, 1) &&
            zmq_setsockopt(c->socket, ZMQ_MAXMSGSIZE, &bytes, sizeof bytes) == 0 &&
            zmq_setsockopt(c->socket, ZMQ_CURVE_SECRETKEY, c->keys->own_secret, KEYS_TEXT_LEN - 1) ==
@@ -94,9 +94,10 @@ static void shut(struct door *d)
         return;
     }
     d->shut = true;
-    log_line(LOG_WARN, "event=door_shut endpoint=%s carry_on=\"open again in %d ms\"", d->endpoint,
-             DOOR_SHUT_MS);
-    int rc = uv_timer_start(&d->timer, open_again, DOOR_SHUT_MS, 0);
+    const uint32_t shut_ms = DOOR_SHUT_MS + d->config.slack_ms;
+    log_line(LOG_WARN, "event=door_shut endpoint=%s carry_on=\"open again in %u ms\"", d->endpoint,
+             shut_ms);
+    int rc = uv_timer_start(&d->timer, open_again, shut_ms, 0);
     ASSERT(rc == 0);
 }
 

@@ -29,6 +29,7 @@ struct door_config {
     const char *address; /* "127.7.3.5" */
     uint16_t port;
     uint32_t bytes_max; /* of one message; who sends a larger one is disconnected */
+    uint32_t slack_ms;  /* added to DOOR_HANDSHAKE_MS and DOOR_SHUT_MS */
     void *context;
     /* Some connection is gone. May be NULL. */
     void (*left)(void *context);

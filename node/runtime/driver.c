@@ -1,6 +1,7 @@
 #include "node/runtime/driver.h"
 
 #include "node/hub/mailbox.h"
+#include "node/runtime/door.h"
 #include "node/runtime/journal.h"
 #include "node/runtime/log.h"
 #include "node/runtime/media.h"
@@ -423,6 +424,8 @@ static enum err open_hub(struct driver *d, const char *block)
                                   .ground = {.loop = &d->loop, .zmq = d->zmq, .keys = &d->keys},
                                   .context = d,
                                   .rejected = on_rejected};
+    const int64_t slack_ms = d->config.topology->timers.raft_election.us / 1000 - DOOR_HANDSHAKE_MS;
+    config.ground.slack_ms = slack_ms > 0 ? (uint32_t)slack_ms : 0;
     bool guest = !proc_id_some(d->config.self);
     snprintf(config.name, sizeof config.name, "%s",
              guest ? KEYS_OPERATOR : topology_name(d->config.topology, d->config.self));

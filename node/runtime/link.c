@@ -109,6 +109,7 @@ enum err link_listen(const struct link_ground *ground, const char *address, uint
                                      .address = address,
                                      .port = port,
                                      .bytes_max = bytes_max + CURVE_BYTES,
+                                     .slack_ms = ground->slack_ms,
                                      .context = events->context,
                                      .left = events->someone_left,
                                      .turned_away = events->turned_away};
@@ -161,6 +162,7 @@ enum err link_dial(const struct link_ground *ground, const char *from, const cha
                                    .keys = ground->keys,
                                    .hwm = LINK_HWM,
                                    .bytes_max = bytes_max + CURVE_BYTES,
+                                   .slack_ms = ground->slack_ms,
                                    .context = s,
                                    .socket = on_socket,
                                    .told = on_told};

@@ -38,6 +38,7 @@ struct link_ground {
     struct loop *loop;
     void *zmq; /* the one context */
     const struct keys *keys;
+    uint32_t slack_ms; /* slow machines may take this much longer for a handshake */
 };
 
 struct link_socket;

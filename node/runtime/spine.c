@@ -245,6 +245,7 @@ static enum err tap_open(struct spine *s, const struct link_ground *ground, cons
                                      .address = address,
                                      .port = TAP_PORT,
                                      .bytes_max = SPINE_LINE_MAX,
+                                     .slack_ms = ground->slack_ms,
                                      .context = s,
                                      .turned_away = on_turned_away};
     enum err err = door_open(&door, &s->door);

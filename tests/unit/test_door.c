@@ -24,7 +24,7 @@ static struct keys server_keys, client_keys;
 static struct zap *zap;
 static char dir[64], block[32], address[48];
 static struct link_socket *server, *client;
-static unsigned left, away, ups, losts, frames;
+static unsigned left, away, ups, losts, frames, slack_ms;
 
 static void on_frame(void *context, const char *user, const char *routing, const uint8_t *bytes,
                      size_t len)
@@ -58,7 +58,8 @@ static void on_away(void *context)
 
 static void listen_here(void)
 {
-    struct link_ground ground = {.loop = &loop, .zmq = zmq, .keys = &server_keys};
+    struct link_ground ground = {
+        .loop = &loop, .zmq = zmq, .keys = &server_keys, .slack_ms = slack_ms};
     struct link_events events = {NULL, on_frame, NULL, on_left, on_away};
     assert_int_equal(link_listen(&ground, address, PORT, 65536, &events, &server), ERR_OK);
 }
@@ -80,7 +81,7 @@ static int set_up(void **state)
     small_folder(dir, sizeof dir);
     small_block(block, sizeof block);
     snprintf(address, sizeof address, "%s.12", block);
-    left = away = ups = losts = frames = 0;
+    left = away = ups = losts = frames = slack_ms = 0;
     assert_int_equal(keys_make(dir, &topology), ERR_OK);
     assert_int_equal(keys_load(dir, "sub1", &topology, &server_keys), ERR_OK);
     assert_int_equal(keys_load(dir, "fleet", &topology, &client_keys), ERR_OK);
@@ -126,6 +127,20 @@ static int stranger(const void *bytes, size_t len)
     }
     assert_int_equal(send(fd, bytes, len, MSG_NOSIGNAL), len);
     return fd;
+}
+
+static void test_door__a_slow_machine_has_longer_for_its_handshake(void **state)
+{
+    (void)state;
+    slack_ms = 500;
+    listen_here();
+    const struct instant before = loop_now();
+    const int fd = stranger("", 0);
+    wait_for(&away, 1, 10000);
+    assert_int_equal(away, 1);
+    assert_true(
+        instant_reached(loop_now(), instant_add(before, duration_ms(DOOR_HANDSHAKE_MS + 400))));
+    close(fd);
 }
 
 static void test_door__everybody_without_a_key_is_counted(void **state)
@@ -222,6 +237,8 @@ static void test_door__a_crowd_finds_it_shut_and_it_opens_again(void **state)
 #define DOOR_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
+    cmocka_unit_test_setup_teardown(test_door__a_slow_machine_has_longer_for_its_handshake, set_up,
+                                    tear_down),
     DOOR_TEST(test_door__everybody_without_a_key_is_counted),
     DOOR_TEST(test_door__who_was_inside_is_not_counted),
     DOOR_TEST(test_door__a_flood_that_nobody_looks_at_does_not_lock_the_door),

@@ -1,0 +1,99 @@
+#include "node/hub/hub.h"
+
+#include "tests/unit/small.h"
+#include "tests/unit/unit.h"
+
+static struct topology topology;
+static struct hlc hlc;
+static struct instant now;
+static struct codec_frame answer;
+static unsigned ups;
+
+static struct instant read_clock(void *context)
+{
+    (void)context;
+    return now;
+}
+
+static int64_t read_wall(void *context)
+{
+    return read_clock(context).us / 1000;
+}
+
+static enum err on_listen(void *context, enum link link, bool on)
+{
+    (void)context;
+    assert_true(link == LINK_OPERATOR && on);
+    return ERR_OK;
+}
+
+static enum err on_send(void *context, enum link link, struct proc_id peer, bool dialled,
+                        const char *routing, const struct codec_frame *frame)
+{
+    (void)context;
+    assert_true(link == LINK_OPERATOR && peer.v > PROCS_MAX && !dialled);
+    assert_string_equal(routing, "first");
+    answer = *frame;
+    return ERR_OK;
+}
+
+static void on_up(void *context, enum link link, struct proc_id peer)
+{
+    (void)context;
+    ups += link == LINK_OPERATOR && peer.v > PROCS_MAX;
+}
+
+static void hear(struct hub *hub, enum codec_frame_kind kind)
+{
+    const struct codec_frame frame = {.kind = kind,
+                                      .incarnation = {1},
+                                      .session = 7,
+                                      .peer_session = answer.session,
+                                      .topology = topology.hash};
+    hub_accepted_frame(hub, LINK_OPERATOR, hub_guest(hub, "first"), "first", &frame);
+    hub_turn(hub, now);
+}
+
+/* A PG side with the profile slow that answered the greeting of an operator `ms` ago. */
+static struct hub *greeted(int64_t ms)
+{
+    small_topology(&topology);
+    assert_int_equal(topology_profile("slow", &topology.timers), ERR_OK);
+    struct hub *hub = hub_new(&(struct hub_config){
+        .topology = &topology,
+        .self = {4},
+        .incarnation = {1},
+        .hlc = &hlc,
+        .ground = {.now = read_clock, .wall_ms = read_wall, .listen = on_listen, .send = on_send},
+        .events.up = on_up});
+    assert_int_equal(hub_listen(hub, LINK_OPERATOR, true), ERR_OK);
+    answer = (struct codec_frame){0};
+    hear(hub, CODEC_FRAME_HELLO);
+    now = instant_add(now, duration_ms(ms));
+    hub_turn(hub, now);
+    return hub;
+}
+
+static void test_hub__an_operator_on_a_slow_machine_gets_a_session(void **state)
+{
+    (void)state;
+    struct hub *hub = greeted(3000);
+    hear(hub, CODEC_FRAME_HEARTBEAT);
+    assert_int_equal(ups, 1);
+    hub_free(&hub);
+}
+
+static void test_hub__an_operator_who_never_confirms_loses_the_slot(void **state)
+{
+    (void)state;
+    struct hub *hub = greeted(21000);
+    assert_int_equal(hub_guest(hub, "second").v, PROCS_MAX + 1);
+    hub_free(&hub);
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test(test_hub__an_operator_on_a_slow_machine_gets_a_session),
+    cmocka_unit_test(test_hub__an_operator_who_never_confirms_loses_the_slot),
+};
+
+UNIT_MAIN(tests);
