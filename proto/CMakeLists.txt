@@ -1,19 +1,17 @@
+set(links controller.proto desktop.proto jtapi.proto mds.proto member.proto operator.proto private.proto sdl.proto station.proto)
+
+# Nearly every source includes it, so it is made before the build begins.
+execute_process(COMMAND awk -f fields.awk ${links} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
+                OUTPUT_VARIABLE fields COMMAND_ERROR_IS_FATAL ANY)
+file(CONFIGURE OUTPUT fields.h CONTENT "@fields@" @ONLY)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS fields.awk ${links})
+
 rehome_library(proto FLOOR 1
     SOURCES
         codec.c
         msg.c
         peers.c
-    PROTO
-        controller.proto
-        desktop.proto
-        frame.proto
-        jtapi.proto
-        mds.proto
-        member.proto
-        operator.proto
-        private.proto
-        sdl.proto
-        station.proto
+    PROTO frame.proto ${links}
     USES base)
 
 # A build that takes the part of the next version of the protocol: tests/packages upgrades to it.

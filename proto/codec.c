@@ -149,7 +149,7 @@ static enum err first(enum err a, enum err b)
 /* -- From a struct of ours to protobuf-c's. `m` is ours, `pb` the one that is packed, `s` the room
  * for its parts. -- */
 
-#define PB_TYPE(name, Pb) typedef Rehome__##Pb pb_##name;
+#define PB_TYPE(NAME, name, Pb) typedef Rehome__##Pb pb_##name;
 PART_MAP(PB_TYPE)
 #undef PB_TYPE
 
@@ -233,11 +233,11 @@ static enum err known(const struct arena *arena, const ProtobufCMessage *message
 }
 
 /* A part that is left out is all zero. */
-#define PART(word, Pb, FIELDS)                                                         \
+#define PART(NAME, word, Pb)                                                           \
     static void part_##word##_to(const struct msg_##word *m, pb_##word *pb)            \
     {                                                                                  \
         rehome__##word##__init(pb);                                                    \
-        FIELDS(TO)                                                                     \
+        FIELDS_##NAME(TO)                                                              \
     }                                                                                  \
     static enum err part_##word##_from(const struct arena *arena, const pb_##word *pb, \
                                        struct msg_##word *m)                           \
@@ -247,20 +247,9 @@ static enum err known(const struct arena *arena, const ProtobufCMessage *message
             return ERR_OK;                                                             \
         }                                                                              \
         enum err err = known(arena, &pb->base);                                        \
-        FIELDS(FROM)                                                                   \
-        return err;                                                                    \
+        FIELDS_##NAME(FROM) return err;                                                \
     }
-PART(device_event, DeviceEvent, FIELDS_DEVICE_EVENT)
-PART(device_ref, DeviceRef, FIELDS_DEVICE_REF)
-PART(command, Command, FIELDS_COMMAND)
-PART(command_result, CommandResult, FIELDS_COMMAND_RESULT)
-PART(op_device, OpDevice, FIELDS_OP_DEVICE)
-PART(op_call, OpCall, FIELDS_OP_CALL)
-PART(op_agent, OpAgent, FIELDS_OP_AGENT)
-PART(op_follower, OpFollower, FIELDS_OP_FOLLOWER)
-PART(op_log_row, OpLogRow, FIELDS_OP_LOG_ROW)
-PART(snapshot_device, SnapshotDevice, FIELDS_SNAPSHOT_DEVICE)
-PART(snapshot_node, SnapshotNode, FIELDS_SNAPSHOT_NODE)
+PART_MAP(PART)
 #undef PART
 
 /* One body. A function for each kind, so that only the large kinds use a large piece of stack. */

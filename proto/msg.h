@@ -9,15 +9,7 @@
 #include "node/base/err.h"
 #include "node/base/id.h"
 #include "node/base/vocabulary.h"
-#include "proto/fields_controller.h"
-#include "proto/fields_desktop.h"
-#include "proto/fields_jtapi.h"
-#include "proto/fields_mds.h"
-#include "proto/fields_member.h"
-#include "proto/fields_operator.h"
-#include "proto/fields_private.h"
-#include "proto/fields_sdl.h"
-#include "proto/fields_station.h"
+#include "proto/fields.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -148,19 +140,19 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
     X(PG_PATH, pg_path, PgPath, LINK_BIT(CONTROLLER))                                             \
     X(DISMISSED, dismissed, Dismissed, LINK_BIT(MEMBER))
 
-/* Parts of messages. X(name, ProtobufName) */
-#define PART_MAP(X)                    \
-    X(device_event, DeviceEvent)       \
-    X(device_ref, DeviceRef)           \
-    X(command, Command)                \
-    X(command_result, CommandResult)   \
-    X(op_device, OpDevice)             \
-    X(op_call, OpCall)                 \
-    X(op_agent, OpAgent)               \
-    X(op_follower, OpFollower)         \
-    X(op_log_row, OpLogRow)            \
-    X(snapshot_device, SnapshotDevice) \
-    X(snapshot_node, SnapshotNode)
+/* Parts of messages. X(NAME, name, ProtobufName) */
+#define PART_MAP(X)                                     \
+    X(DEVICE_EVENT, device_event, DeviceEvent)          \
+    X(DEVICE_REF, device_ref, DeviceRef)                \
+    X(COMMAND, command, Command)                        \
+    X(COMMAND_RESULT, command_result, CommandResult)    \
+    X(OP_DEVICE, op_device, OpDevice)                   \
+    X(OP_CALL, op_call, OpCall)                         \
+    X(OP_AGENT, op_agent, OpAgent)                      \
+    X(OP_FOLLOWER, op_follower, OpFollower)             \
+    X(OP_LOG_ROW, op_log_row, OpLogRow)                 \
+    X(SNAPSHOT_DEVICE, snapshot_device, SnapshotDevice) \
+    X(SNAPSHOT_NODE, snapshot_node, SnapshotNode)
 
 #define MSG_ENUM(NAME, name, Pb, links) MSG_##NAME,
 /* The numbers are the wire's and the log's: MSG_MAP is append-only, so a new kind goes to its end,
@@ -198,345 +190,13 @@ enum msg_kind { MSG_NONE, MSG_MAP(MSG_ENUM) MSG_COUNT };
     struct msg_##part name[MAX_##part];
 
 #define FIELD(type, name, bound) FIELD_##type(name, bound)
-struct msg_device_event {
-    FIELDS_DEVICE_EVENT(FIELD)
-};
-struct msg_device_ref {
-    FIELDS_DEVICE_REF(FIELD)
-};
-struct msg_command {
-    FIELDS_COMMAND(FIELD)
-};
-struct msg_command_result {
-    FIELDS_COMMAND_RESULT(FIELD)
-};
-struct msg_op_device {
-    FIELDS_OP_DEVICE(FIELD)
-};
-struct msg_op_call {
-    FIELDS_OP_CALL(FIELD)
-};
-struct msg_op_agent {
-    FIELDS_OP_AGENT(FIELD)
-};
-struct msg_op_follower {
-    FIELDS_OP_FOLLOWER(FIELD)
-};
-struct msg_op_log_row {
-    FIELDS_OP_LOG_ROW(FIELD)
-};
-struct msg_snapshot_device {
-    FIELDS_SNAPSHOT_DEVICE(FIELD)
-};
-struct msg_snapshot_node {
-    FIELDS_SNAPSHOT_NODE(FIELD)
-};
-struct msg_station_register {
-    FIELDS_STATION_REGISTER(FIELD)
-};
-struct msg_station_registered {
-    FIELDS_STATION_REGISTERED(FIELD)
-};
-struct msg_station_refused {
-    FIELDS_STATION_REFUSED(FIELD)
-};
-struct msg_station_unregister {
-    FIELDS_STATION_UNREGISTER(FIELD)
-};
-struct msg_station_keepalive {
-    FIELDS_STATION_KEEPALIVE(FIELD)
-};
-struct msg_station_keepalive_ack {
-    FIELDS_STATION_KEEPALIVE_ACK(FIELD)
-};
-struct msg_station_reset {
-    FIELDS_STATION_RESET(FIELD)
-};
-struct msg_station_preserved {
-    FIELDS_STATION_PRESERVED(FIELD)
-};
-struct msg_station_fallback {
-    FIELDS_STATION_FALLBACK(FIELD)
-};
-struct msg_station_fallback_answer {
-    FIELDS_STATION_FALLBACK_ANSWER(FIELD)
-};
-struct msg_station_dial {
-    FIELDS_STATION_DIAL(FIELD)
-};
-struct msg_station_key {
-    FIELDS_STATION_KEY(FIELD)
-};
-struct msg_station_key_result {
-    FIELDS_STATION_KEY_RESULT(FIELD)
-};
-struct msg_station_call {
-    FIELDS_STATION_CALL(FIELD)
-};
-struct msg_sdl_offer {
-    FIELDS_SDL_OFFER(FIELD)
-};
-struct msg_sdl_session {
-    FIELDS_SDL_SESSION(FIELD)
-};
-struct msg_op_log_read {
-    FIELDS_OP_LOG_READ(FIELD)
-};
-struct msg_op_log {
-    FIELDS_OP_LOG(FIELD)
-};
-struct msg_dismissed {
-    FIELDS_DISMISSED(FIELD)
-};
-struct msg_op_transfer {
-    FIELDS_OP_TRANSFER(FIELD)
-};
-struct msg_sdl_offered {
-    FIELDS_SDL_OFFERED(FIELD)
-};
-struct msg_sdl_leg {
-    FIELDS_SDL_LEG(FIELD)
-};
-struct msg_sdl_key {
-    FIELDS_SDL_KEY(FIELD)
-};
-struct msg_sdl_key_result {
-    FIELDS_SDL_KEY_RESULT(FIELD)
-};
-struct msg_sdl_gone {
-    FIELDS_SDL_GONE(FIELD)
-};
-struct msg_sdl_subscribe {
-    FIELDS_SDL_SUBSCRIBE(FIELD)
-};
-struct msg_sdl_event {
-    FIELDS_SDL_EVENT(FIELD)
-};
-struct msg_sdl_request {
-    FIELDS_SDL_REQUEST(FIELD)
-};
-struct msg_sdl_request_result {
-    FIELDS_SDL_REQUEST_RESULT(FIELD)
-};
-struct msg_sdl_snapshot {
-    FIELDS_SDL_SNAPSHOT(FIELD)
-};
-struct msg_provider_open {
-    FIELDS_PROVIDER_OPEN(FIELD)
-};
-struct msg_provider_opened {
-    FIELDS_PROVIDER_OPENED(FIELD)
-};
-struct msg_provider_state {
-    FIELDS_PROVIDER_STATE(FIELD)
-};
-struct msg_provider_reach {
-    FIELDS_PROVIDER_REACH(FIELD)
-};
-struct msg_provider_close {
-    FIELDS_PROVIDER_CLOSE(FIELD)
-};
-struct msg_monitor {
-    FIELDS_MONITOR(FIELD)
-};
-struct msg_monitor_confirmed {
-    FIELDS_MONITOR_CONFIRMED(FIELD)
-};
-struct msg_cti_event {
-    FIELDS_CTI_EVENT(FIELD)
-};
-struct msg_cti_event_ack {
-    FIELDS_CTI_EVENT_ACK(FIELD)
-};
-struct msg_cti_request {
-    FIELDS_CTI_REQUEST(FIELD)
-};
-struct msg_cti_result {
-    FIELDS_CTI_RESULT(FIELD)
-};
-struct msg_propose {
-    FIELDS_PROPOSE(FIELD)
-};
-struct msg_proposed {
-    FIELDS_PROPOSED(FIELD)
-};
-struct msg_not_leader {
-    FIELDS_NOT_LEADER(FIELD)
-};
-struct msg_lease_renew {
-    FIELDS_LEASE_RENEW(FIELD)
-};
-struct msg_lease_granted {
-    FIELDS_LEASE_GRANTED(FIELD)
-};
-struct msg_read_index {
-    FIELDS_READ_INDEX(FIELD)
-};
-struct msg_read_index_answer {
-    FIELDS_READ_INDEX_ANSWER(FIELD)
-};
-struct msg_desktop_open {
-    FIELDS_DESKTOP_OPEN(FIELD)
-};
-struct msg_desktop_opened {
-    FIELDS_DESKTOP_OPENED(FIELD)
-};
-struct msg_desktop_request {
-    FIELDS_DESKTOP_REQUEST(FIELD)
-};
-struct msg_desktop_result {
-    FIELDS_DESKTOP_RESULT(FIELD)
-};
-struct msg_desktop_agent {
-    FIELDS_DESKTOP_AGENT(FIELD)
-};
-struct msg_desktop_call {
-    FIELDS_DESKTOP_CALL(FIELD)
-};
-struct msg_desktop_wrapup {
-    FIELDS_DESKTOP_WRAPUP(FIELD)
-};
-struct msg_desktop_control {
-    FIELDS_DESKTOP_CONTROL(FIELD)
-};
-struct msg_desktop_control_result {
-    FIELDS_DESKTOP_CONTROL_RESULT(FIELD)
-};
-struct msg_desktop_closed {
-    FIELDS_DESKTOP_CLOSED(FIELD)
-};
-struct msg_private_status {
-    FIELDS_PRIVATE_STATUS(FIELD)
-};
-struct msg_private_give_up {
-    FIELDS_PRIVATE_GIVE_UP(FIELD)
-};
-struct msg_private_input {
-    FIELDS_PRIVATE_INPUT(FIELD)
-};
-struct msg_private_input_ack {
-    FIELDS_PRIVATE_INPUT_ACK(FIELD)
-};
-struct msg_private_state_request {
-    FIELDS_PRIVATE_STATE_REQUEST(FIELD)
-};
-struct msg_private_agent {
-    FIELDS_PRIVATE_AGENT(FIELD)
-};
-struct msg_private_leg {
-    FIELDS_PRIVATE_LEG(FIELD)
-};
-struct msg_pg_hello {
-    FIELDS_PG_HELLO(FIELD)
-};
-struct msg_pg_weight {
-    FIELDS_PG_WEIGHT(FIELD)
-};
-struct msg_pg_grant {
-    FIELDS_PG_GRANT(FIELD)
-};
-struct msg_route_request {
-    FIELDS_ROUTE_REQUEST(FIELD)
-};
-struct msg_route_answer {
-    FIELDS_ROUTE_ANSWER(FIELD)
-};
-struct msg_route_cancel {
-    FIELDS_ROUTE_CANCEL(FIELD)
-};
-struct msg_agent_update {
-    FIELDS_AGENT_UPDATE(FIELD)
-};
-struct msg_record_tcd {
-    FIELDS_RECORD_TCD(FIELD)
-};
-struct msg_record_logout {
-    FIELDS_RECORD_LOGOUT(FIELD)
-};
-struct msg_record_state {
-    FIELDS_RECORD_STATE(FIELD)
-};
-struct msg_record_ack {
-    FIELDS_RECORD_ACK(FIELD)
-};
-struct msg_op_status {
-    FIELDS_OP_STATUS(FIELD)
-};
-struct msg_op_node_status {
-    FIELDS_OP_NODE_STATUS(FIELD)
-};
-struct msg_op_pg_status {
-    FIELDS_OP_PG_STATUS(FIELD)
-};
-struct msg_op_icm_status {
-    FIELDS_OP_ICM_STATUS(FIELD)
-};
-struct msg_op_fleet_status {
-    FIELDS_OP_FLEET_STATUS(FIELD)
-};
-struct msg_op_list {
-    FIELDS_OP_LIST(FIELD)
-};
-struct msg_op_devices {
-    FIELDS_OP_DEVICES(FIELD)
-};
-struct msg_op_calls {
-    FIELDS_OP_CALLS(FIELD)
-};
-struct msg_op_agents {
-    FIELDS_OP_AGENTS(FIELD)
-};
-struct msg_op_command {
-    FIELDS_OP_COMMAND(FIELD)
-};
-struct msg_op_done {
-    FIELDS_OP_DONE(FIELD)
-};
-struct msg_mds_status {
-    FIELDS_MDS_STATUS(FIELD)
-};
-struct msg_mds_input {
-    FIELDS_MDS_INPUT(FIELD)
-};
-struct msg_mds_ack {
-    FIELDS_MDS_ACK(FIELD)
-};
-struct msg_mds_state_request {
-    FIELDS_MDS_STATE_REQUEST(FIELD)
-};
-struct msg_mds_pair {
-    FIELDS_MDS_PAIR(FIELD)
-};
-struct msg_mds_agent {
-    FIELDS_MDS_AGENT(FIELD)
-};
-struct msg_mds_call {
-    FIELDS_MDS_CALL(FIELD)
-};
-struct msg_mds_path {
-    FIELDS_MDS_PATH(FIELD)
-};
-struct msg_mds_end {
-    FIELDS_MDS_END(FIELD)
-};
-struct msg_recovery_ask {
-    FIELDS_RECOVERY_ASK(FIELD)
-};
-struct msg_recovery_end {
-    FIELDS_RECOVERY_END(FIELD)
-};
-struct msg_recovery_held {
-    FIELDS_RECOVERY_HELD(FIELD)
-};
-struct msg_pg_path {
-    FIELDS_PG_PATH(FIELD)
-};
-struct msg_snapshot_head {
-    FIELDS_SNAPSHOT_HEAD(FIELD)
-};
-struct msg_snapshot_rows {
-    FIELDS_SNAPSHOT_ROWS(FIELD)
-};
+#define STRUCT(NAME, name, ...) \
+    struct msg_##name {         \
+        FIELDS_##NAME(FIELD)    \
+    };
+PART_MAP(STRUCT)
+MSG_MAP(STRUCT)
+#undef STRUCT
 #undef FIELD
 
 struct msg {

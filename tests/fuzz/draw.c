@@ -198,28 +198,18 @@ static uint32_t count(struct draw *d, uint32_t max)
         hear_part_##part(d, &m->name[i]);                 \
     }
 
-#define PART(word, FIELDS)                                                   \
+#define PART(NAME, word, Pb)                                                 \
     static void draw_part_##word(struct draw *d, struct msg_##word *m)       \
     {                                                                        \
-        FIELDS(DRAW)                                                         \
+        FIELDS_##NAME(DRAW)                                                  \
     }                                                                        \
     static void hear_part_##word(struct draw *d, const struct msg_##word *m) \
     {                                                                        \
         (void)d;                                                             \
         (void)m;                                                             \
-        FIELDS(HEAR)                                                         \
+        FIELDS_##NAME(HEAR)                                                  \
     }
-PART(device_event, FIELDS_DEVICE_EVENT)
-PART(device_ref, FIELDS_DEVICE_REF)
-PART(command, FIELDS_COMMAND)
-PART(command_result, FIELDS_COMMAND_RESULT)
-PART(op_device, FIELDS_OP_DEVICE)
-PART(op_call, FIELDS_OP_CALL)
-PART(op_agent, FIELDS_OP_AGENT)
-PART(op_follower, FIELDS_OP_FOLLOWER)
-PART(op_log_row, FIELDS_OP_LOG_ROW)
-PART(snapshot_device, FIELDS_SNAPSHOT_DEVICE)
-PART(snapshot_node, FIELDS_SNAPSHOT_NODE)
+PART_MAP(PART)
 #undef PART
 
 #define MESSAGE(NAME, word, Pb, links)                                  \
@@ -312,22 +302,12 @@ static void row(struct fields *f, const char *name, const char *type, void *at, 
         rows_part_##part(f, &m->name[0]); \
     }
 
-#define PART(word, FIELDS)                                               \
+#define PART(NAME, word, Pb)                                             \
     static void rows_part_##word(struct fields *f, struct msg_##word *m) \
     {                                                                    \
-        FIELDS(ROW)                                                      \
+        FIELDS_##NAME(ROW)                                               \
     }
-PART(device_event, FIELDS_DEVICE_EVENT)
-PART(device_ref, FIELDS_DEVICE_REF)
-PART(command, FIELDS_COMMAND)
-PART(command_result, FIELDS_COMMAND_RESULT)
-PART(op_device, FIELDS_OP_DEVICE)
-PART(op_call, FIELDS_OP_CALL)
-PART(op_agent, FIELDS_OP_AGENT)
-PART(op_follower, FIELDS_OP_FOLLOWER)
-PART(op_log_row, FIELDS_OP_LOG_ROW)
-PART(snapshot_device, FIELDS_SNAPSHOT_DEVICE)
-PART(snapshot_node, FIELDS_SNAPSHOT_NODE)
+PART_MAP(PART)
 #undef PART
 
 #define MESSAGE(NAME, word, Pb, links)                              \

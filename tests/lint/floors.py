@@ -30,7 +30,7 @@ def judge(root, floors, path, quoted, system):
     if quoted.endswith(".pb-c.h"):
         codec = folder == "proto" and path.endswith(".c")
         return None if codec or folder == "tests" else f'"{quoted}" is for the codec files of proto'
-    if not os.path.exists(os.path.join(root, quoted)):
+    if quoted not in lint.GENERATED and not os.path.exists(os.path.join(root, quoted)):
         return f'"{quoted}" is not a path from the root of the repository'
     target = floors.folder(quoted)
     if target is None:

@@ -5,6 +5,7 @@ import sys
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SKIPPED = {"build", ".git", "planted", "node_modules"}
+GENERATED = {"proto/fields.h"}
 
 
 def rows(name):

@@ -37,22 +37,12 @@ static inline uint32_t sample_next(uint32_t *n)
     sample_part_##part(&m->name[0], n); \
     sample_part_##part(&m->name[1], n);
 
-#define SAMPLE_PART(word, FIELDS)                                            \
+#define SAMPLE_PART(NAME, word, Pb)                                          \
     static inline void sample_part_##word(struct msg_##word *m, uint32_t *n) \
     {                                                                        \
-        FIELDS(SAMPLE)                                                       \
+        FIELDS_##NAME(SAMPLE)                                                \
     }
-SAMPLE_PART(device_event, FIELDS_DEVICE_EVENT)
-SAMPLE_PART(device_ref, FIELDS_DEVICE_REF)
-SAMPLE_PART(command, FIELDS_COMMAND)
-SAMPLE_PART(command_result, FIELDS_COMMAND_RESULT)
-SAMPLE_PART(op_device, FIELDS_OP_DEVICE)
-SAMPLE_PART(op_call, FIELDS_OP_CALL)
-SAMPLE_PART(op_agent, FIELDS_OP_AGENT)
-SAMPLE_PART(op_follower, FIELDS_OP_FOLLOWER)
-SAMPLE_PART(op_log_row, FIELDS_OP_LOG_ROW)
-SAMPLE_PART(snapshot_device, FIELDS_SNAPSHOT_DEVICE)
-SAMPLE_PART(snapshot_node, FIELDS_SNAPSHOT_NODE)
+PART_MAP(SAMPLE_PART)
 #undef SAMPLE_PART
 
 #define SAMPLE_MSG(NAME, word, Pb, links)                                  \
