@@ -1,13 +1,14 @@
 #include "cluster/live/tape.h"
 
 #include "cluster/record/load.h"
+#include "node/base/event_columns.h"
 #include "node/database/database.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #define ROWS(how, order)                                \
-    "SELECT " LOAD_EVENT_COLUMNS ", id FROM event " how \
+    "SELECT " EVENT_COLUMN_NAMES ", id FROM event " how \
     " WHERE id > ?1 AND id <= ?2 AND at_us > ?3 AND at_us <= ?4 ORDER BY " order
 
 /* Rows after `ids[0]` up to `ids[1]`, and likewise in time. */
@@ -28,7 +29,7 @@ static enum err run(const struct tape *t, const struct query *q)
     }
     for (bool more = rc == SQLITE_OK; more && (rc = sqlite3_step(s)) == SQLITE_ROW;) {
         load_event(t->config.topology, s, &e);
-        more = q->each(q->context, sqlite3_column_int64(s, LOAD_EVENT_COLUMNS_N), &e);
+        more = q->each(q->context, sqlite3_column_int64(s, sqlite3_column_count(s) - 1), &e);
     }
     sqlite3_finalize(s);
     return rc == SQLITE_ROW ? ERR_OK : database_err(rc);

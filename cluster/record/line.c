@@ -88,7 +88,7 @@ struct device_id line_device(const struct topology *topology, const char *name)
             return id;
         }
     }
-    return topology_device_named(topology, name);
+    return name[0] != '\0' ? topology_device_named(topology, name) : (struct device_id){0};
 }
 
 struct proc_id line_proc(const struct topology *topology, const char *name)
@@ -112,35 +112,17 @@ enum reason line_reason(const char *text)
 
 static enum err event_of(const struct topology *topology, const json_t *o, struct event *e)
 {
-    const char *peer = word(o, "peer");
-    const char *device = word(o, "device");
     if (!json_is_integer(json_object_get(o, "at_us"))) {
         return ERR_INVALID;
     }
-    e->kind = event_named(word(o, "kind"));
-    e->proc = line_proc(topology, word(o, "process"));
+    e->at.us = number(o, "at_us");
+#define NUMBER(column, member, type, always) e->member = (type)number(o, #column);
+#define WORD(column, member, noun)           LINE_READ_##noun(topology, word(o, #column), e->member);
+    EVENT_COLUMNS(NUMBER, WORD)
     if (e->kind == EVENT_NONE || !proc_id_some(e->proc)) {
         return ERR_UNKNOWN;
     }
-    if (line_wall(word(o, "at"), &e->wall_us) != ERR_OK) {
-        return ERR_INVALID;
-    }
-    e->peer = line_proc(topology, peer);
-    e->device = device[0] != '\0' ? line_device(topology, device) : (struct device_id){0};
-    e->call.v = strtoull(word(o, "call"), NULL, 16);
-    e->reason = line_reason(word(o, "reason"));
-    e->at.us = number(o, "at_us");
-    e->hlc.v = (uint64_t)number(o, "hlc");
-    e->incarnation.v = (uint64_t)number(o, "incarnation");
-    e->seq = (uint64_t)number(o, "seq");
-    e->epoch = (uint32_t)number(o, "epoch");
-    if (!is_time(e->at.us)) {
-        return ERR_INVALID;
-    }
-    e->value = number(o, "value");
-    e->value2 = number(o, "value2");
-    snprintf(e->text, sizeof e->text, "%s", word(o, "text"));
-    return ERR_OK;
+    return is_time(e->at.us) ? line_wall(word(o, "at"), &e->wall_us) : ERR_INVALID;
 }
 
 enum err line_event(const struct topology *topology, const char *text, size_t n,

@@ -6,6 +6,7 @@
 #define CLUSTER_RECORD_LINE_H
 
 #include "cluster/check/history.h"
+#include "node/base/event_columns.h"
 
 /* Errors   ERR_TRUNCATED  no whole JSON object: the torn end of a file
  *          ERR_UNKNOWN    a kind or a name that this topology does not have
@@ -25,5 +26,13 @@ const char *line_stamp(int64_t wall_us, char ret_text[LINE_STAMP_LEN]);
 struct device_id line_device(const struct topology *topology, const char *name);
 struct proc_id line_proc(const struct topology *topology, const char *name);
 enum reason line_reason(const char *word);
+
+/* Reads a word of EVENT_COLUMNS into the member `to`. */
+#define LINE_READ_proc(t, word, to)   ((to) = line_proc(t, word))
+#define LINE_READ_kind(t, word, to)   ((to) = event_named(word))
+#define LINE_READ_device(t, word, to) ((to) = line_device(t, word))
+#define LINE_READ_call(t, word, to)   ((to).v = strtoull(word, NULL, 16))
+#define LINE_READ_reason(t, word, to) ((to) = line_reason(word))
+#define LINE_READ_text(t, word, to)   snprintf(to, sizeof(to), "%s", word)
 
 #endif

@@ -44,23 +44,12 @@ static int64_t count(sqlite3 *db, const char *sql)
 void load_event(const struct topology *t, sqlite3_stmt *s, struct event *e)
 {
     memset(e, 0, sizeof *e);
-    e->at.us = sqlite3_column_int64(s, 0);
-    e->wall_us = sqlite3_column_int64(s, 1);
-    e->hlc.v = (uint64_t)sqlite3_column_int64(s, 2);
-    e->proc = line_proc(t, text_of(s, 3));
-    e->incarnation.v = (uint64_t)sqlite3_column_int64(s, 4);
-    e->seq = (uint64_t)sqlite3_column_int64(s, 5);
-    e->kind = event_named(text_of(s, 6));
-    e->peer = line_proc(t, text_of(s, 7));
-    if (sqlite3_column_type(s, 8) != SQLITE_NULL) {
-        e->device = line_device(t, text_of(s, 8));
-    }
-    e->call.v = strtoull(text_of(s, 9), NULL, 16);
-    e->epoch = (uint32_t)sqlite3_column_int64(s, 10);
-    e->reason = line_reason(text_of(s, 11));
-    e->value = sqlite3_column_int64(s, 12);
-    e->value2 = sqlite3_column_int64(s, 13);
-    snprintf(e->text, sizeof e->text, "%s", text_of(s, 14));
+    int n = 0;
+    e->at.us = sqlite3_column_int64(s, n);
+    e->wall_us = sqlite3_column_int64(s, ++n);
+#define NUMBER(column, member, type, always) e->member = (type)sqlite3_column_int64(s, ++n);
+#define WORD(column, member, noun)           LINE_READ_##noun(t, text_of(s, ++n), e->member);
+    EVENT_COLUMNS(NUMBER, WORD)
     event_complete(e);
 }
 
@@ -69,7 +58,7 @@ static enum err read_events(sqlite3 *db, const struct topology *t, struct load *
     int64_t n = count(db, "SELECT count(*) FROM event");
     sqlite3_stmt *s = NULL;
     if (n < 0 || sqlite3_prepare_v2(db,
-                                    "SELECT " LOAD_EVENT_COLUMNS
+                                    "SELECT " EVENT_COLUMN_NAMES
                                     " FROM event ORDER BY process, incarnation, seq",
                                     -1, &s, NULL) != SQLITE_OK) {
         return why(db);

@@ -31,12 +31,8 @@ MUST_CHECK enum err load_end_at(struct runfile *runfile, int64_t until_us);
 MUST_CHECK enum err load_cut(struct load *load, int64_t at_us);
 void load_free(struct load *load);
 
-/* For those who read a run file piece by piece: the event in a row that begins with these columns,
- * and the two limits above. */
-#define LOAD_EVENT_COLUMNS                                                                      \
-    "at_us, wall_us, hlc, process, incarnation, seq, kind, peer, device, call, epoch, reason, " \
-    "value, value2, text"
-#define LOAD_EVENT_COLUMNS_N 15
+/* For those who read a run file piece by piece: the event in a row that begins with
+ * EVENT_COLUMN_NAMES, and the two limits above. */
 void load_event(const struct topology *topology, sqlite3_stmt *row, struct event *ret_event);
 void load_limits(struct runfile *runfile, int64_t *ret_from_us, int64_t *ret_until_us);
 

@@ -29,13 +29,15 @@ struct runfile {
     uint64_t strange;
 };
 
+#define INTEGER(column, ...) ", " #column " INTEGER"
+#define TEXT(column, ...)    ", " #column " TEXT"
+#define MARK(...)            ", ?"
+#define EVENT_TABLE          "at_us INTEGER, wall_us INTEGER" EVENT_COLUMNS(INTEGER, TEXT)
+
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS meta(key TEXT PRIMARY KEY, value TEXT) WITHOUT ROWID;"
     "CREATE TABLE IF NOT EXISTS source(path TEXT PRIMARY KEY, offset INTEGER) WITHOUT ROWID;"
-    "CREATE TABLE IF NOT EXISTS event("
-    " id INTEGER PRIMARY KEY, at_us INTEGER, wall_us INTEGER, hlc INTEGER, process TEXT,"
-    " incarnation INTEGER, seq INTEGER, kind TEXT, peer TEXT, device TEXT, call TEXT,"
-    " epoch INTEGER, reason TEXT, value INTEGER, value2 INTEGER, text TEXT);"
+    "CREATE TABLE IF NOT EXISTS event(id INTEGER PRIMARY KEY, " EVENT_TABLE ");"
     "CREATE INDEX IF NOT EXISTS event_at ON event(at_us);"
     "CREATE TABLE IF NOT EXISTS leg("
     " id INTEGER PRIMARY KEY, device TEXT, number TEXT, agent INTEGER, call TEXT, direction TEXT,"
@@ -105,9 +107,8 @@ enum err runfile_open(const char *path, const struct topology *topology,
         goto fail;
     }
     if (sqlite3_prepare_v2(r->db,
-                           "INSERT INTO event(at_us, wall_us, hlc, process, incarnation, seq, kind,"
-                           " peer, device, call, epoch, reason, value, value2, text)"
-                           " VALUES(?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)",
+                           "INSERT INTO event(" EVENT_COLUMN_NAMES
+                           ") VALUES(?, ?" EVENT_COLUMNS(MARK, MARK) ")",
                            -1, &r->add_event, NULL) != SQLITE_OK ||
         sqlite3_prepare_v2(r->db,
                            "INSERT INTO leg(device, number, agent, call, direction, from_number,"
@@ -204,11 +205,8 @@ static void bind_text(sqlite3_stmt *s, int n, const char *text)
 
 static void bind_call(sqlite3_stmt *s, int n, struct call_id call)
 {
-    char text[20] = "";
-    if (call_id_some(call)) {
-        snprintf(text, sizeof text, "%016llx", (unsigned long long)call.v);
-    }
-    bind_text(s, n, text);
+    char text[CALL_ID_DIGITS + 1];
+    bind_text(s, n, call_id_some(call) ? call_id_text(call, text) : "");
 }
 
 static void bind_device(const struct topology *t, sqlite3_stmt *s, int n, struct device_id device)
@@ -228,21 +226,14 @@ static bool step(sqlite3_stmt *s)
 static bool add_event(struct runfile *r, const struct event *e)
 {
     sqlite3_stmt *s = r->add_event;
-    sqlite3_bind_int64(s, 1, e->at.us);
-    sqlite3_bind_int64(s, 2, e->wall_us);
-    sqlite3_bind_int64(s, 3, (int64_t)e->hlc.v);
-    bind_text(s, 4, topology_name(r->topology, e->proc));
-    sqlite3_bind_int64(s, 5, (int64_t)e->incarnation.v);
-    sqlite3_bind_int64(s, 6, (int64_t)e->seq);
-    bind_text(s, 7, event_word(e->kind));
-    bind_text(s, 8, proc_id_some(e->peer) ? topology_name(r->topology, e->peer) : "");
-    bind_device(r->topology, s, 9, e->device);
-    bind_call(s, 10, e->call);
-    sqlite3_bind_int64(s, 11, e->epoch);
-    bind_text(s, 12, e->reason != REASON_NONE ? reason_text(e->reason) : "");
-    sqlite3_bind_int64(s, 13, e->value);
-    sqlite3_bind_int64(s, 14, e->value2);
-    bind_text(s, 15, e->text);
+    struct device_info room;
+    int n = 0;
+    sqlite3_bind_int64(s, ++n, e->at.us);
+    sqlite3_bind_int64(s, ++n, e->wall_us);
+#define NUMBER(column, member, type, always) sqlite3_bind_int64(s, ++n, (int64_t)e->member);
+#define WORD(column, member, noun) \
+    bind_text(s, ++n, EVENT_WORD_##noun(r->topology, e->member, room));
+    EVENT_COLUMNS(NUMBER, WORD)
     return step(s);
 }
 

@@ -61,6 +61,18 @@ static inline struct proc_id call_id_owner(struct call_id id)
     return (struct proc_id){(uint16_t)(id.v >> CALL_ID_NODE_SHIFT)};
 }
 
+#define CALL_ID_DIGITS 16
+
+/* The call as files show it: in hexadecimal digits. */
+static inline const char *call_id_text(struct call_id id, char ret_text[CALL_ID_DIGITS + 1])
+{
+    for (unsigned i = CALL_ID_DIGITS; i > 0; i--, id.v >>= 4) {
+        ret_text[i - 1] = "0123456789abcdef"[id.v & 15u];
+    }
+    ret_text[CALL_ID_DIGITS] = '\0';
+    return ret_text;
+}
+
 /* Epochs of a PG pair grow by one. One that is far beyond what is known here is garbage; to believe
  * it would leave no room for the next. Who knows nothing yet (0) believes more. */
 #define EPOCH_AHEAD_MAX 1024

@@ -75,7 +75,6 @@ rehome_library(runtime FLOOR 5
 
 rehome_test(door USES runtime PACKAGES uv zmq TIMEOUT 60)
 rehome_test(link USES runtime PACKAGES uv zmq TIMEOUT 60)
-rehome_test(driver USES runtime PACKAGES uv zmq TIMEOUT 60)
 
 rehome_test(journal USES runtime)
 rehome_test(keys USES runtime)
@@ -84,5 +83,4 @@ rehome_test(loop USES runtime)
 rehome_test(media USES runtime)
 rehome_test(notify USES runtime)
 rehome_test(outbox USES runtime)
-rehome_test(spine USES runtime)
 rehome_test(store USES runtime TIMEOUT 60)

@@ -1,5 +1,6 @@
 #include "node/runtime/spine.h"
 
+#include "node/base/event_columns.h"
 #include "node/base/utf8.h"
 #include "node/runtime/door.h"
 #include "node/runtime/log.h"
@@ -9,7 +10,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -84,13 +84,6 @@ static void put_padded(struct line *l, uint64_t v, unsigned width)
     l->n += width;
 }
 
-static void put_hex(struct line *l, uint64_t v)
-{
-    for (int shift = 60; shift >= 0; shift -= 4) {
-        l->text[l->n++] = "0123456789abcdef"[(v >> shift) & 15u];
-    }
-}
-
 /* JSON's own escapes. A byte that is no UTF-8 becomes `?`: a text that was cut in the middle of a
  * character must not make the line unreadable. */
 static void put_escaped(struct line *l, const char *text)
@@ -144,43 +137,19 @@ static inline void put_key(struct line *l, const char *key)
 
 static inline void put_word(struct line *l, const char *key, const char *word)
 {
-    put_key(l, key);
-    put_text(l, "\"");
-    put_escaped(l, word);
-    put_text(l, "\"");
+    if (word[0] != '\0') {
+        put_key(l, key);
+        put_text(l, "\"");
+        put_escaped(l, word);
+        put_text(l, "\"");
+    }
 }
 
-static void put_number(struct line *l, const char *key, int64_t value)
+static inline void put_number(struct line *l, const char *key, int64_t value, bool always)
 {
-    if (value != 0) {
+    if (value != 0 || always) {
         put_key(l, key);
         put_i64(l, value);
-    }
-}
-
-static void put_what(struct line *l, const struct topology *topology, const struct event *e)
-{
-    struct device_info device;
-    if (proc_id_some(e->peer)) {
-        put_word(l, "peer", topology_name(topology, e->peer));
-    }
-    if (device_id_some(e->device) && topology_device(topology, e->device, &device)) {
-        put_word(l, "device", device.name);
-    }
-    if (call_id_some(e->call)) {
-        put_key(l, "call");
-        put_text(l, "\"");
-        put_hex(l, e->call.v);
-        put_text(l, "\"");
-    }
-    put_number(l, "epoch", (int64_t)e->epoch);
-    if (e->reason != REASON_NONE) {
-        put_word(l, "reason", reason_text(e->reason));
-    }
-    put_number(l, "value", e->value);
-    put_number(l, "value2", e->value2);
-    if (e->text[0] != '\0') {
-        put_word(l, "text", e->text);
     }
 }
 
@@ -192,17 +161,13 @@ size_t spine_format(const struct topology *topology, const struct event *e,
     struct line l = {.text = ret_line};
     put_text(&l, "{\"at\":\"");
     put_wall(&l, e->wall_us);
-    put_text(&l, "\",\"at_us\":");
-    put_i64(&l, e->at.us);
-    put_key(&l, "hlc");
-    put_u64(&l, e->hlc.v);
-    put_word(&l, "process", topology_name(topology, e->proc));
-    put_key(&l, "incarnation");
-    put_u64(&l, e->incarnation.v);
-    put_key(&l, "seq");
-    put_u64(&l, e->seq);
-    put_word(&l, "kind", event_word(e->kind));
-    put_what(&l, topology, e);
+    put_text(&l, "\"");
+    put_number(&l, "at_us", e->at.us, true);
+    struct device_info room;
+#define NUMBER(column, member, type, always) put_number(&l, #column, (int64_t)e->member, always);
+#define WORD(column, member, noun) \
+    put_word(&l, #column, EVENT_WORD_##noun(topology, e->member, room));
+    EVENT_COLUMNS(NUMBER, WORD)
     put_text(&l, "}\n");
     return l.n;
 }
@@ -361,168 +326,4 @@ uint64_t spine_turned_away(const struct spine *s)
 uint64_t spine_lost(const struct spine *s)
 {
     return s->lost;
-}
-
-/* -- Reading a line. -- */
-
-static bool read_i64(const json_t *object, const char *key, int64_t *ret)
-{
-    const json_t *v = json_object_get(object, key);
-    if (v == NULL) {
-        return true;
-    }
-    *ret = json_integer_value(v);
-    return json_is_integer(v);
-}
-
-static const char *read_word(const json_t *object, const char *key)
-{
-    return json_string_value(json_object_get(object, key));
-}
-
-/* The number in the `n` digits at *at, which moves behind them and behind `end`; -1: that is no
- * such thing. */
-static int64_t read_digits(const char **at, unsigned n, char end)
-{
-    int64_t v = 0;
-    for (unsigned i = 0; i < n; i++) {
-        char digit = (*at)[i];
-        if (digit < '0' || digit > '9') {
-            return -1;
-        }
-        v = v * 10 + (digit - '0');
-    }
-    if ((*at)[n] != end) {
-        return -1;
-    }
-    *at += n + 1;
-    return v;
-}
-
-/* "2026-11-23T20:15:00.123456Z" as microseconds since 1970. */
-static bool read_wall(const char *text, int64_t *ret_us)
-{
-    static const struct {
-        unsigned digits;
-        char end;
-    } parts[7] = {{4, '-'}, {2, '-'}, {2, 'T'}, {2, ':'}, {2, ':'}, {2, '.'}, {6, 'Z'}};
-    int64_t v[7];
-    for (unsigned i = 0; i < 7; i++) {
-        v[i] = text != NULL ? read_digits(&text, parts[i].digits, parts[i].end) : -1;
-        if (v[i] < 0) {
-            return false;
-        }
-    }
-    struct tm tm = {.tm_year = (int)v[0] - 1900,
-                    .tm_mon = (int)v[1] - 1,
-                    .tm_mday = (int)v[2],
-                    .tm_hour = (int)v[3],
-                    .tm_min = (int)v[4],
-                    .tm_sec = (int)v[5]};
-    *ret_us = (int64_t)timegm(&tm) * 1000000 + v[6];
-    return *text == '\0';
-}
-
-/* 16 hexadecimal digits. */
-static bool read_call(const char *text, struct call_id *ret_call)
-{
-    char *end = NULL;
-    if (strlen(text) != 16 || strspn(text, "0123456789abcdef") != 16) {
-        return false;
-    }
-    ret_call->v = strtoull(text, &end, 16);
-    return *end == '\0';
-}
-
-static bool read_proc(const struct topology *topology, const char *name, struct proc_id *ret_proc)
-{
-    if (strcmp(name, "guest") == 0) {
-        ret_proc->v = PROCS_MAX + 1;
-        return true;
-    }
-    *ret_proc = topology_proc_named(topology, name);
-    return proc_id_some(*ret_proc);
-}
-
-static bool read_reason(const char *word, enum reason *ret_reason)
-{
-    for (unsigned i = 0; i < REASON_COUNT; i++) {
-        if (strcmp(reason_text((enum reason)i), word) == 0) {
-            *ret_reason = (enum reason)i;
-            return true;
-        }
-    }
-    return false;
-}
-
-static enum err read_names(const struct topology *topology, const json_t *o, struct event *e)
-{
-    const char *process = read_word(o, "process");
-    const char *kind = read_word(o, "kind");
-    const char *peer = read_word(o, "peer");
-    const char *device = read_word(o, "device");
-    const char *reason = read_word(o, "reason");
-    const char *call = read_word(o, "call");
-    const char *text = read_word(o, "text");
-    if (process == NULL || kind == NULL) {
-        return ERR_INVALID;
-    }
-    e->kind = event_named(kind);
-    bool known = e->kind != EVENT_NONE && read_proc(topology, process, &e->proc);
-    known = known && (peer == NULL || read_proc(topology, peer, &e->peer));
-    if (known && device != NULL) {
-        e->device = topology_device_named(topology, device);
-        known = device_id_some(e->device);
-    }
-    known = known && (reason == NULL || read_reason(reason, &e->reason));
-    if (!known) {
-        return ERR_UNKNOWN;
-    }
-    if (call != NULL && !read_call(call, &e->call)) {
-        return ERR_INVALID;
-    }
-    if (text != NULL) {
-        snprintf(e->text, sizeof e->text, "%s", text);
-    }
-    return ERR_OK;
-}
-
-static enum err read_numbers(const json_t *o, struct event *e)
-{
-    int64_t hlc = 0;
-    int64_t incarnation = 0;
-    int64_t seq = 0;
-    int64_t epoch = 0;
-    bool good = read_wall(read_word(o, "at"), &e->wall_us) && read_i64(o, "at_us", &e->at.us) &&
-                read_i64(o, "hlc", &hlc) && read_i64(o, "incarnation", &incarnation) &&
-                read_i64(o, "seq", &seq) && read_i64(o, "epoch", &epoch) &&
-                read_i64(o, "value", &e->value) && read_i64(o, "value2", &e->value2);
-    if (!good || hlc < 0 || incarnation < 0 || seq < 0 || epoch < 0 || epoch > UINT32_MAX) {
-        return ERR_INVALID;
-    }
-    e->hlc.v = (uint64_t)hlc;
-    e->incarnation.v = (uint64_t)incarnation;
-    e->seq = (uint64_t)seq;
-    e->epoch = (uint32_t)epoch;
-    return ERR_OK;
-}
-
-enum err spine_parse_line(const struct topology *topology, const char *line, size_t len,
-                          struct event *ret_event)
-{
-    struct event e = {0};
-    json_t *object = json_loadb(line, len, JSON_REJECT_DUPLICATES, NULL);
-    if (!json_is_object(object)) {
-        json_decref(object);
-        return ERR_TRUNCATED;
-    }
-    enum err err = read_names(topology, object, &e);
-    if (err == ERR_OK) {
-        err = read_numbers(object, &e);
-    }
-    json_decref(object);
-    if (err == ERR_OK) {
-        *ret_event = e;
-    }
-    return err;
 }

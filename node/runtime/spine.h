@@ -37,10 +37,4 @@ uint64_t spine_turned_away(const struct spine *spine);
 size_t spine_format(const struct topology *topology, const struct event *event,
                     char ret_line[SPINE_LINE_MAX]);
 
-/* Errors  ERR_TRUNCATED  no JSON object
- *         ERR_UNKNOWN    a kind, process, device or reason that is not known here
- *         ERR_INVALID    a field of the wrong type, or none of those that every line has */
-MUST_CHECK enum err spine_parse_line(const struct topology *topology, const char *line, size_t len,
-                                     struct event *ret_event);
-
 #endif

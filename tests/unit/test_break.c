@@ -4,6 +4,7 @@
 #include "cluster/control/cluster/fault_log.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/record/line.h"
 #include "node/base/rand.h"
 #include "node/runtime/spine.h"
 #include "tests/unit/unit.h"
@@ -99,7 +100,7 @@ static int told(const struct stage *s, const char *target, const char *how)
     FILE *in = fopen(path, "re");
     while (in != NULL && fgets(line, sizeof line, in) != NULL) {
         struct event e;
-        assert_int_equal(spine_parse_line(&s->c.topology, line, strlen(line) - 1, &e), ERR_OK);
+        assert_int_equal(line_event(&s->c.topology, line, strlen(line) - 1, &e), ERR_OK);
         assert_int_equal(e.seq, ++lines);
         if (strcmp(topology_name(&s->c.topology, e.peer), target) == 0 &&
             strcmp(e.text, how) == 0) {

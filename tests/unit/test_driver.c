@@ -1,6 +1,7 @@
 /* Processes that speak over real sockets: each is a fork with a driver and a role that counts. */
 #include "node/runtime/driver.h"
 
+#include "cluster/record/line.h"
 #include "node/runtime/link.h"
 #include "node/runtime/log.h"
 #include "node/runtime/spine.h"
@@ -224,7 +225,7 @@ static unsigned events_of(unsigned self, enum event_kind kind, const char *text,
     }
     while (fgets(line, sizeof line, file) != NULL) {
         struct event e;
-        assert_int_equal(spine_parse_line(&topology, line, strlen(line), &e), ERR_OK);
+        assert_int_equal(line_event(&topology, line, strlen(line), &e), ERR_OK);
         if (e.kind == kind && (text == NULL || strcmp(e.text, text) == 0)) {
             *ret_sum += e.value;
             found = e;

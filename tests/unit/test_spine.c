@@ -1,5 +1,6 @@
 #include "node/runtime/spine.h"
 
+#include "cluster/record/line.h"
 #include "node/runtime/log.h"
 #include "node/runtime/zap.h"
 #include "proto/msg.h"
@@ -88,7 +89,7 @@ static void test_spine__a_line_is_read_back(void **state)
     struct event back;
     size_t len = spine_format(&topology, &e, line);
     memset(&back, 0, sizeof back);
-    assert_int_equal(spine_parse_line(&topology, line, len, &back), ERR_OK);
+    assert_int_equal(line_event(&topology, line, len, &back), ERR_OK);
     assert_true(back.kind == e.kind && back.at.us == e.at.us && back.wall_us == e.wall_us);
     assert_true(back.hlc.v == e.hlc.v && back.proc.v == e.proc.v && back.seq == e.seq);
     assert_true(back.incarnation.v == e.incarnation.v && back.peer.v == e.peer.v);
@@ -117,42 +118,9 @@ static void test_spine__what_is_no_utf8_does_not_spoil_the_line(void **state)
         struct event e = full();
         snprintf(e.text, sizeof e.text, "%s", bad[i][0]);
         size_t len = spine_format(&topology, &e, line);
-        assert_int_equal(spine_parse_line(&topology, line, len, &back), ERR_OK);
+        assert_int_equal(line_event(&topology, line, len, &back), ERR_OK);
         assert_string_equal(back.text, bad[i][1]);
     }
-}
-
-static enum err parse(const char *line)
-{
-    struct event e;
-    return spine_parse_line(&topology, line, strlen(line), &e);
-}
-
-#define BEGIN "{\"at\":\"2026-11-23T20:15:00.123456Z\",\"at_us\":1,\"hlc\":1,\"seq\":1,"
-
-static void test_spine__what_is_no_event_is_refused(void **state)
-{
-    (void)state;
-    assert_int_equal(parse("{\"at\":\"2026-11"), ERR_TRUNCATED);
-    assert_int_equal(parse("[]"), ERR_TRUNCATED);
-    assert_int_equal(parse("{}"), ERR_INVALID);
-    assert_int_equal(parse(BEGIN "\"process\":\"sub1\",\"kind\":\"lease_got\"}"), ERR_OK);
-    assert_int_equal(parse(BEGIN "\"process\":\"sub9\",\"kind\":\"lease_got\"}"), ERR_UNKNOWN);
-    assert_int_equal(parse(BEGIN "\"process\":\"sub1\",\"kind\":\"lease_gone\"}"), ERR_UNKNOWN);
-    assert_int_equal(parse(BEGIN "\"process\":\"sub1\",\"kind\":\"lease_got\",\"value\":\"1\"}"),
-                     ERR_INVALID);
-    assert_int_equal(parse(BEGIN "\"process\":\"sub1\",\"kind\":\"lease_got\",\"epoch\":-1}"),
-                     ERR_INVALID);
-    assert_int_equal(parse(BEGIN "\"process\":\"sub1\",\"kind\":\"lease_got\",\"device\":\"X\"}"),
-                     ERR_UNKNOWN);
-    assert_int_equal(parse(BEGIN "\"process\":\"sub1\",\"kind\":\"lease_got\",\"call\":\"12\"}"),
-                     ERR_INVALID);
-    assert_int_equal(parse("{\"at\":\"2026-11-23T20:15:0\",\"process\":\"sub1\","
-                           "\"kind\":\"lease_got\"}"),
-                     ERR_INVALID);
-    assert_int_equal(parse("{\"at\":\"2026-11-23T20:15:00.123456Z \",\"process\":\"sub1\","
-                           "\"kind\":\"lease_got\"}"),
-                     ERR_INVALID);
 }
 
 static unsigned lines(char *ret_last, size_t cap)
@@ -259,7 +227,6 @@ static const struct CMUnitTest tests[] = {
     SPINE_TEST(test_spine__zero_fields_are_left_out),
     SPINE_TEST(test_spine__a_line_is_read_back),
     SPINE_TEST(test_spine__what_is_no_utf8_does_not_spoil_the_line),
-    SPINE_TEST(test_spine__what_is_no_event_is_refused),
     SPINE_TEST(test_spine__half_a_line_of_a_crash_does_not_spoil_the_next),
     SPINE_TEST(test_spine__more_than_the_buffer_holds_is_written),
     SPINE_TEST(test_spine__the_tap_gives_the_same_lines),

@@ -2,6 +2,7 @@
 
 #include "cluster/control/place/backend.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/record/line.h"
 #include "node/runtime/loop.h"
 #include "node/runtime/spine.h"
 
@@ -80,7 +81,7 @@ static void keep(struct tail *t, size_t file, const char *line, size_t length)
 {
     t->found = memory_grow(t->found, t->found_n, &t->found_cap, sizeof *t->found);
     struct found *f = &t->found[t->found_n];
-    if (spine_parse_line(&t->cluster->topology, line, length, &f->event) != ERR_OK) {
+    if (line_event(&t->cluster->topology, line, length, &f->event) != ERR_OK) {
         return; /* half a line after a crash */
     }
     event_complete(&f->event);
@@ -105,8 +106,7 @@ static long begin_of(struct tail *t, size_t i, long end)
         bool whole = fgets(line, sizeof line, t->files[i]) != NULL; /* from the next line on */
         long here = ftell(t->files[i]);
         whole = whole && fgets(line, sizeof line, t->files[i]) != NULL;
-        if (whole &&
-            spine_parse_line(&t->cluster->topology, line, strcspn(line, "\n"), &e) == ERR_OK &&
+        if (whole && line_event(&t->cluster->topology, line, strcspn(line, "\n"), &e) == ERR_OK &&
             when(t, i, &e) < t->from_us - BACK_US) {
             at = here;
         }

@@ -1,0 +1,38 @@
+/* event_columns: the fields of an event as keys of a JSON line and as columns of a run file.
+ *
+ * All writers and readers are made from this list. The two times come before it: `at` (text) and
+ * `at_us` in a line, `at_us` and `wall_us` in a row. */
+#ifndef NODE_BASE_EVENT_COLUMNS_H
+#define NODE_BASE_EVENT_COLUMNS_H
+
+#include "node/base/event.h"
+#include "node/base/topology.h"
+
+/* NUMBER(column, member, C type, whether a line has it when it is 0); WORD(column, member, noun) */
+#define EVENT_COLUMNS(NUMBER, WORD)                    \
+    NUMBER(hlc, hlc.v, uint64_t, true)                 \
+    WORD(process, proc, proc)                          \
+    NUMBER(incarnation, incarnation.v, uint64_t, true) \
+    NUMBER(seq, seq, uint64_t, true)                   \
+    WORD(kind, kind, kind)                             \
+    WORD(peer, peer, proc)                             \
+    WORD(device, device, device)                       \
+    WORD(call, call, call)                             \
+    NUMBER(epoch, epoch, uint32_t, false)              \
+    WORD(reason, reason, reason)                       \
+    NUMBER(value, value, int64_t, false)               \
+    NUMBER(value2, value2, int64_t, false)             \
+    WORD(text, text, text)
+
+#define EVENT_COLUMN_NAME(column, ...) ", " #column
+#define EVENT_COLUMN_NAMES             "at_us, wall_us" EVENT_COLUMNS(EVENT_COLUMN_NAME, EVENT_COLUMN_NAME)
+
+/* The word for each noun, empty for none. It may lie in `room`, a struct device_info. */
+#define EVENT_WORD_proc(t, id, room)       (proc_id_some(id) ? topology_name(t, id) : "")
+#define EVENT_WORD_kind(t, kind, room)     event_word(kind)
+#define EVENT_WORD_device(t, id, room)     (topology_device(t, id, &(room)) ? (room).name : "")
+#define EVENT_WORD_call(t, id, room)       (call_id_some(id) ? call_id_text(id, (room).name) : "")
+#define EVENT_WORD_reason(t, reason, room) ((reason) != REASON_NONE ? reason_text(reason) : "")
+#define EVENT_WORD_text(t, text, room)     (text)
+
+#endif
