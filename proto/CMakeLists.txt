@@ -11,6 +11,7 @@ rehome_library(proto FLOOR 1
         codec.c
         msg.c
         peers.c
+        record.c
     PROTO frame.proto ${links}
     USES base)
 

@@ -212,12 +212,6 @@ struct msg {
 /* "station_register"; "?" for what is no kind. */
 const char *msg_name(enum msg_kind kind);
 bool msg_allowed(enum msg_kind kind, enum link link);
-/* Of a record: which are RECORD_TCD, RECORD_LOGOUT and RECORD_STATE. */
-bool msg_is_record(enum msg_kind kind);
-struct proc_id msg_record_sender(const struct msg *record);
-int64_t msg_record_key(const struct msg *record);
-/* A duplexed controller says who sent a record and in which order it came. */
-void msg_record_order(struct msg *record, struct proc_id sender, int64_t recovery_key);
 const char *msg_link_name(enum link link);
 uint16_t msg_link_port(enum link link);
 uint32_t msg_link_frame_max(enum link link);

@@ -37,12 +37,12 @@ uint64_t history_row_sum(const struct history_row *row)
     sum = checksum_number(sum, row->duration_s);
     sum = checksum_number(sum, row->talk_s);
     sum = checksum_number(sum, row->work_s);
-    sum = checksum_number(sum, row->key >> 16);
+    sum = checksum_number(sum, tcd_key_call(row->key));
     sum = text(sum, row->wrapup);
     sum = text(sum, call);
     sum = text(sum, agent);
     sum = text(sum, row->instrument);
-    sum = checksum_number(sum, row->key >> 8 & 255);
+    sum = checksum_number(sum, tcd_key_leg(row->key));
     sum = checksum_number(sum, row->segment);
     sum = text(sum, row->partial ? "Y" : "N");
     return text(sum, row->fail_cause);

@@ -66,12 +66,12 @@ static bool put_row(sqlite3_stmt *statement, const struct topology *t, const str
     put_int(&r, h->duration_s);
     put_int(&r, h->talk_s);
     put_int(&r, h->work_s);
-    put_int(&r, h->key >> 16);
+    put_int(&r, tcd_key_call(h->key));
     put_text(&r, h->wrapup);
     put_text(&r, call);
     put_text(&r, agent);
     put_text(&r, h->instrument);
-    put_int(&r, h->key >> 8 & 255);
+    put_int(&r, tcd_key_leg(h->key));
     put_int(&r, h->segment);
     put_text(&r, h->partial ? "Y" : "N");
     put_text(&r, h->fail_cause);

@@ -300,7 +300,7 @@ static void read_row(sqlite3_stmt *s, struct history_row *row)
     row->recovery_key = number(s, "RecoveryKey");
     int64_t leg = number(s, column(s, "LegNumber") >= 0 ? "LegNumber" : "Leg");
     row->segment = (uint32_t)number(s, "Segment");
-    row->key = number(s, "ICRCallKey") * 65536 + (leg & 255) * 256 + (row->segment & 255);
+    row->key = tcd_key(number(s, "ICRCallKey"), leg, row->segment);
     row->at_us = row_time(s); /* of the wall, until date_rows */
     row->pair = (uint32_t)number(s, "PeripheralID");
     row->day = (uint32_t)number(s, "RouterCallKeyDay");

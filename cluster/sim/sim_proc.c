@@ -3,6 +3,7 @@
 #include "cluster/sim/sim_life.h"
 #include "node/hub/hub.h"
 #include "node/hub/mailbox.h"
+#include "proto/record.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -160,8 +161,8 @@ static uint64_t store_put(void *context, const struct msg *msg)
 {
     struct sim_proc *p = context;
     ASSERT(p->store != NULL); /* only PG and controller sides store */
-    bool ordered = msg_is_record(msg->kind) && proc_id_some(msg_record_sender(msg));
-    return sim_vault_put(p->store, ordered ? msg_record_sender(msg) : p->sender, msg);
+    bool ordered = record_is(msg->kind) && proc_id_some(record_sender(msg));
+    return sim_vault_put(p->store, ordered ? record_sender(msg) : p->sender, msg);
 }
 
 static bool store_row_after(void *context, int64_t after, const int64_t held[2],

@@ -2,6 +2,7 @@
 
 #include "node/base/plant.h"
 #include "proto/codec.h"
+#include "proto/record.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -28,8 +29,13 @@ struct items {
     size_t n, cap;
 };
 
+struct slot {
+    uint64_t identity; /* as a hash; 0: free */
+    int64_t recovery_key;
+};
+
 struct set {
-    uint64_t *slots; /* 0: free */
+    struct slot *slots;
     size_t n, cap;
 };
 
@@ -139,12 +145,10 @@ static void trim(struct items *items, uint64_t number)
 
 static uint64_t number_of(const struct msg *msg)
 {
-    return msg->kind == MSG_RECORD_TCD      ? msg->record_tcd.outbox
-           : msg->kind == MSG_RECORD_LOGOUT ? msg->record_logout.outbox
-           : msg->kind == MSG_RECORD_STATE  ? msg->record_state.outbox
-           : msg->kind == MSG_PG_GRANT      ? (uint64_t)msg->kind << 32 | msg->pg_grant.pair
-           : msg->kind == MSG_PG_HELLO      ? (uint64_t)msg->kind << 32 | msg->pg_hello.pair
-                                            : (uint64_t)msg->kind << 32;
+    return record_is(msg->kind)        ? record_outbox(msg)
+           : msg->kind == MSG_PG_GRANT ? (uint64_t)msg->kind << 32 | msg->pg_grant.pair
+           : msg->kind == MSG_PG_HELLO ? (uint64_t)msg->kind << 32 | msg->pg_hello.pair
+                                       : (uint64_t)msg->kind << 32;
 }
 
 uint64_t sim_vault_put(struct sim_vault *s, struct proc_id sender, const struct msg *msg)
@@ -200,84 +204,52 @@ static uint64_t scramble(uint64_t v)
     return v ^ (v >> 31);
 }
 
-static bool set_put(struct set *set, uint64_t key)
+/* The slot that holds `identity`, or the free one where it belongs. */
+static struct slot *slot_of(const struct set *set, uint64_t identity)
 {
-    ASSERT(set->n < set->cap);
-    for (size_t at = scramble(key) % set->cap;; at = (at + 1) % set->cap) {
-        if (set->slots[at] == key) {
-            return false;
-        }
-        if (set->slots[at] == 0) {
-            set->slots[at] = key;
-            set->n++;
-            return true;
-        }
-    }
-}
-
-static bool set_has(const struct set *set, uint64_t key)
-{
-    if (set->cap == 0) {
-        return false;
-    }
-    size_t at = scramble(key) % set->cap;
-    while (set->slots[at] != 0 && set->slots[at] != key) {
+    size_t at = identity % set->cap;
+    while (set->slots[at].identity != 0 && set->slots[at].identity != identity) {
         at = (at + 1) % set->cap;
     }
-    return set->slots[at] == key;
+    return &set->slots[at];
 }
 
-/* False: it is there already. */
-static bool set_add(struct set *set, uint64_t key)
+static void grow(struct set *set)
 {
-    if (2 * set->n >= set->cap) {
-        struct set more = {.cap = set->cap == 0 ? 1024 : 2 * set->cap};
-        more.slots = calloc(more.cap, sizeof more.slots[0]);
-        ASSERT(more.slots != NULL);
-        for (size_t i = 0; i < set->cap; i++) {
-            if (set->slots[i] != 0) {
-                set_put(&more, set->slots[i]);
-            }
+    struct set more = {.n = set->n, .cap = set->cap == 0 ? 1024 : 2 * set->cap};
+    more.slots = calloc(more.cap, sizeof more.slots[0]);
+    ASSERT(more.slots != NULL);
+    for (size_t i = 0; i < set->cap; i++) {
+        if (set->slots[i].identity != 0) {
+            *slot_of(&more, set->slots[i].identity) = set->slots[i];
         }
-        free(set->slots);
-        *set = more;
     }
-    return set_put(set, key);
+    free(set->slots);
+    *set = more;
 }
 
-/* What must be the only one of its kind: the UNIQUE constraints of the tables. */
-static uint64_t key_of(const struct msg *msg)
+/* The RecoveryKey of the row that has the identity of `msg`; 0 until the caller sets it. */
+static int64_t *find_held(struct sim_vault *s, const struct msg *msg)
 {
-    if (msg->kind == MSG_RECORD_TCD) {
-        const struct msg_record_tcd *t = &msg->record_tcd;
-        return (uint64_t)t->peripheral << 48 | (uint64_t)t->icr_call_key << 16 |
-               (uint64_t)(t->leg & 255) << 8 | (t->segment & 255);
+    const struct record_identity identity = record_identity(msg);
+    uint64_t hash = scramble((uint64_t)msg->kind);
+    for (size_t i = 0; i < RECORD_IDENTITY_MAX; i++) {
+        hash = scramble(hash ^ (uint64_t)identity.columns[i]);
     }
-    const struct msg_record_logout *l = &msg->record_logout;
-    const struct msg_record_state *a = &msg->record_state;
-    bool logout = msg->kind == MSG_RECORD_LOGOUT;
-    uint64_t sum = scramble((uint64_t)msg->kind);
-    sum = scramble(sum ^ (logout ? l->peripheral : a->peripheral));
-    sum = scramble(sum ^ (logout ? l->agent.v : a->agent.v));
-    sum = scramble(sum ^ (uint64_t)(logout ? l->wall_us : a->wall_us));
-    return logout ? sum
-                  : scramble(sum ^ ((uint64_t)a->event << 48 | (uint64_t)a->state << 32 |
-                                    a->reason_code));
-}
-
-/* False: a row of this key was stored before. */
-static bool is_new(struct sim_vault *s, uint64_t key)
-{
-    key = key != 0 ? key : 1;
-    if (set_has(&s->older, key)) {
-        return false;
-    }
+    hash = hash != 0 ? hash : 1;
     if (!s->config.keep && s->keys.n == KEYS_MAX) {
         free(s->older.slots);
         s->older = s->keys;
         s->keys = (struct set){0};
     }
-    return set_add(&s->keys, key);
+    if (2 * s->keys.n >= s->keys.cap) {
+        grow(&s->keys);
+    }
+    const bool old = s->older.cap > 0 && slot_of(&s->older, hash)->identity != 0;
+    struct slot *slot = slot_of(old ? &s->older : &s->keys, hash);
+    s->keys.n += slot->identity == 0 ? 1 : 0;
+    slot->identity = hash;
+    return &slot->recovery_key;
 }
 
 static void fill_row(const struct sim_vault *s, const struct msg_record_tcd *t,
@@ -285,8 +257,7 @@ static void fill_row(const struct sim_vault *s, const struct msg_record_tcd *t,
 {
     struct device_info device = {.number = ""};
     *ret = (struct history_row){.recovery_key = s->recovery_key,
-                                .key = (int64_t)t->icr_call_key * 65536 + (int64_t)t->leg * 256 +
-                                       t->segment,
+                                .key = record_key(t),
                                 .at_us = t->wall_us,
                                 .pair = t->peripheral,
                                 .day = t->key != 0 ? t->day : 0,
@@ -349,42 +320,29 @@ static void amend(struct sim_vault *s, const struct msg_record_tcd *t, int64_t k
     }
 }
 
-/* As in the logger: a row that comes late from the other logger takes the place of one of its key
- * that was ordered later. */
-static bool take_away_later(struct sim_vault *s, const struct msg *msg)
+static void remove_row(struct sim_vault *s, int64_t recovery_key)
 {
-    static struct msg other;
-    size_t n = s->ordered.n;
-    int64_t key = msg_record_key(msg);
-    bool is_later = true;
-    if (key == 0 || n == 0 || key >= (int64_t)s->ordered.at[n - 1].number) {
-        return false;
-    }
-    for (size_t i = 0; i < n && is_later; i++) {
-        enum err err = codec_unpack_message(s->ordered.at[i].bytes, s->ordered.at[i].len, &other);
-        ASSERT(err == ERR_OK);
-        is_later = other.kind != msg->kind || key_of(&other) != key_of(msg) ||
-                   msg_record_key(&other) > key;
-    }
-    for (size_t i = s->rows_n; i > 0 && is_later && msg->kind == MSG_RECORD_TCD; i--) {
-        const struct history_row *row = &s->rows[i - 1].row;
-        if (row->pair == msg->record_tcd.peripheral &&
-            row->key == (int64_t)msg->record_tcd.icr_call_key * 65536 +
-                            (int64_t)msg->record_tcd.leg * 256 + msg->record_tcd.segment) {
+    for (size_t i = s->rows_n; i > 0; i--) {
+        if (s->rows[i - 1].row.recovery_key == recovery_key) {
             memmove(&s->rows[i - 1], &s->rows[i], (s->rows_n - i) * sizeof s->rows[0]);
             s->rows_n--;
+            return;
         }
     }
-    return is_later;
 }
 
 static void add_row(struct sim_vault *s, struct item *item)
 {
     const struct msg *msg = &s->message;
-    int64_t ordered = msg_record_key(msg);
-    bool stored = is_new(s, key_of(msg)) || take_away_later(s, msg);
+    const int64_t ordered = record_recovery_key(msg);
+    int64_t *held = find_held(s, msg);
+    const enum record_fate fate = record_fate(msg, *held);
+    const bool stored = fate != RECORD_DUPLICATE;
+    if (fate == RECORD_REPLACES) {
+        remove_row(s, *held);
+    }
     if (stored) {
-        s->recovery_key = ordered != 0 ? ordered : s->recovery_key + 1;
+        *held = s->recovery_key = ordered != 0 ? ordered : s->recovery_key + 1;
     }
     if (stored && ordered != 0) {
         item->number = (uint64_t)ordered;
@@ -395,13 +353,7 @@ static void add_row(struct sim_vault *s, struct item *item)
         return;
     }
     const struct msg_record_tcd *t = &msg->record_tcd;
-    struct event e = {.kind = stored ? EVENT_TCD_STORED : EVENT_TCD_DUPLICATE,
-                      .device = t->device,
-                      .call = t->call,
-                      .reason = (enum reason)t->fail_cause,
-                      .value =
-                          (int64_t)t->icr_call_key * 65536 + (int64_t)t->leg * 256 + t->segment,
-                      .value2 = stored ? s->recovery_key : 0};
+    struct event e = record_event(t, stored ? s->recovery_key : 0);
     if (stored) {
         struct sim_vault_row row = {.sender = item->sender, .outbox = t->outbox};
         fill_row(s, t, &row.row);
@@ -427,7 +379,7 @@ static void apply(struct sim_vault *s)
         }
         enum err err = codec_unpack_message(item->bytes, item->len, &s->message);
         ASSERT(err == ERR_OK); /* packed by sim_vault_put */
-        if (!msg_is_record(s->message.kind)) {
+        if (!record_is(s->message.kind)) {
             replace(&s->last, item);
             item->bytes = NULL;
         } else if (s->config.rows) {

@@ -73,6 +73,22 @@ static inline const char *call_id_text(struct call_id id, char ret_text[CALL_ID_
     return ret_text;
 }
 
+/* The key of a call record within its PG pair, and two of its parts. */
+static inline int64_t tcd_key(int64_t icr_call_key, int64_t leg, int64_t segment)
+{
+    return icr_call_key * 65536 + (leg & 255) * 256 + (segment & 255);
+}
+
+static inline int64_t tcd_key_call(int64_t key)
+{
+    return key >> 16;
+}
+
+static inline int64_t tcd_key_leg(int64_t key)
+{
+    return key >> 8 & 255;
+}
+
 /* Epochs of a PG pair grow by one. One that is far beyond what is known here is garbage; to believe
  * it would leave no room for the next. Who knows nothing yet (0) believes more. */
 #define EPOCH_AHEAD_MAX 1024

@@ -10,6 +10,7 @@
 #include "node/runtime/store.h"
 #include "node/runtime/wires.h"
 #include "node/runtime/zap.h"
+#include "proto/record.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -177,8 +178,8 @@ static uint64_t store(void *context, const struct msg *msg)
 {
     struct driver *d = context;
     ASSERT(d->store != NULL); /* only PG and controller sides store */
-    bool ordered = msg_is_record(msg->kind) && proc_id_some(msg_record_sender(msg));
-    struct proc_id sender = ordered ? msg_record_sender(msg) : d->sender;
+    bool ordered = record_is(msg->kind) && proc_id_some(record_sender(msg));
+    struct proc_id sender = ordered ? record_sender(msg) : d->sender;
     return store_put(d->store, topology_name(d->config.topology, sender), msg);
 }
 

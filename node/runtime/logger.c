@@ -2,6 +2,7 @@
 
 #include "node/base/checksum.h"
 #include "node/runtime/loop.h"
+#include "proto/record.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -9,7 +10,12 @@
 #include <string.h>
 #include <time.h>
 
-#define OUTCOMES_MAX 4096 /* events of one transaction; more are not traced one by one */
+#define TABLES 3
+
+/* The columns of record_identity. */
+#define TCD_IDENTITY    "PeripheralID, ICRCallKey, Leg, Segment"
+#define LOGOUT_IDENTITY "PeripheralID, SkillTargetID, WallUs"
+#define STATE_IDENTITY  "PeripheralID, SkillTargetID, WallUs, EventName, AgentState, ReasonCode"
 
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS Termination_Call_Detail ("
@@ -28,13 +34,13 @@ static const char schema[] =
     " AgentPeripheralNumber TEXT, InstrumentPortNumber TEXT, TimeZone INTEGER, DbDateTime TEXT,"
     " Leg INTEGER, Segment INTEGER, Partial TEXT, FailCause TEXT, WallUs INTEGER,"
     " DurationMs INTEGER, TalkMs INTEGER, RowChecksum INTEGER,"
-    " UNIQUE (PeripheralID, ICRCallKey, Leg, Segment));"
+    " UNIQUE (" TCD_IDENTITY "));"
     "CREATE TABLE IF NOT EXISTS Agent_Logout ("
     " RecoveryKey REAL NOT NULL PRIMARY KEY, LogoutDateTime TEXT NOT NULL, LoginDuration INTEGER,"
     " NetworkTargetID INTEGER, ReasonCode INTEGER, SkillTargetID INTEGER NOT NULL,"
     " MRDomainID INTEGER, TimeZone INTEGER, PeripheralID INTEGER NOT NULL,"
     " SkillGroupSkillTargetID INTEGER, WallUs INTEGER, RowChecksum INTEGER,"
-    " UNIQUE (PeripheralID, SkillTargetID, WallUs));"
+    " UNIQUE (" LOGOUT_IDENTITY "));"
     "CREATE TABLE IF NOT EXISTS Agent_State_Trace ("
     " RecoveryKey REAL NOT NULL PRIMARY KEY, DateTime TEXT NOT NULL,"
     " SkillTargetID INTEGER NOT NULL, MRDomainID INTEGER, SkillGroupSkillTargetID INTEGER,"
@@ -42,7 +48,7 @@ static const char schema[] =
     " ICRCallKey INTEGER, PeripheralCallKey INTEGER, RouterCallKeyDay INTEGER,"
     " RouterCallKey INTEGER, RouterCallKeySequenceNumber INTEGER, TimeZone INTEGER,"
     " PeripheralID INTEGER NOT NULL, WallUs INTEGER, RowChecksum INTEGER,"
-    " UNIQUE (PeripheralID, SkillTargetID, WallUs, EventName, AgentState, ReasonCode));"
+    " UNIQUE (" STATE_IDENTITY "));"
     "CREATE TABLE IF NOT EXISTS Cursor (Sender TEXT PRIMARY KEY, Outbox INTEGER) WITHOUT ROWID;"
     "CREATE TABLE IF NOT EXISTS Counter (Name TEXT PRIMARY KEY, Value INTEGER) WITHOUT ROWID;"
     "INSERT OR IGNORE INTO Counter VALUES ('RecoveryKey', 0);"
@@ -50,26 +56,17 @@ static const char schema[] =
     "CREATE TABLE IF NOT EXISTS Recovery (RecoveryKey INTEGER PRIMARY KEY, Item BLOB NOT NULL,"
     " Checksum INTEGER NOT NULL);";
 
-struct outcome {
-    bool stored;
-    int64_t recovery_key, checksum;
-    int64_t key;
-    struct call_id call;
-    struct device_id device;
-    enum reason fail_cause;
-};
-
 struct logger {
     sqlite3 *db;
     const struct topology *topology;
     sqlite3_stmt *tcd, *logout, *state, *cursor, *counter, *keep, *after;
-    sqlite3_stmt *later[3]; /* take away a row of a key that was ordered later */
-    int64_t recovery_key, recovery_key_durable; /* the last that was given here */
-    int64_t next_key;                           /* of the record at hand */
-    struct world_rows rows, rows_new;           /* durable; of this transaction */
-    struct msg message;                         /* that is read back */
-    uint32_t outcomes_n;
-    struct outcome outcomes[OUTCOMES_MAX];
+    sqlite3_stmt *find[TABLES], *remove[TABLES]; /* by identity; by RecoveryKey */
+    int64_t recovery_key, recovery_key_durable;  /* the last that was given here */
+    int64_t next_key;                            /* of the record at hand */
+    struct world_rows rows, rows_new;            /* durable; of this transaction */
+    struct msg message;                          /* that is read back */
+    struct event *outcomes;                      /* of this transaction */
+    size_t outcomes_n, outcomes_cap;
 };
 
 /* -- A row that is bound and summed column by column. -- */
@@ -212,7 +209,7 @@ static void tcd_who(struct row *r, const struct logger *l, const struct msg_reco
     put_time(r, loop_wall_us());
 }
 
-static bool tcd_row(struct logger *l, const struct msg_record_tcd *t, struct outcome *ret_outcome)
+static bool tcd_row(struct logger *l, const struct msg_record_tcd *t, int64_t *ret_checksum)
 {
     struct row r = row_begin(l->tcd, l->next_key);
     put_time(&r, t->wall_us);
@@ -246,12 +243,7 @@ static bool tcd_row(struct logger *l, const struct msg_record_tcd *t, struct out
     put_int(&r, t->wall_us);
     put_int(&r, t->duration_ms);
     put_int(&r, t->talk_ms);
-    *ret_outcome = (struct outcome){.checksum = row_end(&r),
-                                    .key = (int64_t)t->icr_call_key * 65536 +
-                                           (int64_t)t->leg * 256 + t->segment,
-                                    .call = t->call,
-                                    .device = t->device,
-                                    .fail_cause = (enum reason)t->fail_cause};
+    *ret_checksum = row_end(&r);
     return store_step(l->tcd);
 }
 
@@ -305,9 +297,11 @@ static void logger_close(void *self)
     sqlite3_finalize(l->counter);
     sqlite3_finalize(l->keep);
     sqlite3_finalize(l->after);
-    for (unsigned i = 0; i < 3; i++) {
-        sqlite3_finalize(l->later[i]);
+    for (unsigned i = 0; i < TABLES; i++) {
+        sqlite3_finalize(l->find[i]);
+        sqlite3_finalize(l->remove[i]);
     }
+    free(l->outcomes);
     free(l);
 }
 
@@ -362,14 +356,24 @@ static bool count_rows(sqlite3 *db, struct world_rows *ret_rows)
     return got;
 }
 
-static const char *const later_sql[3] = {
-    "DELETE FROM Termination_Call_Detail WHERE RecoveryKey > ?1 AND PeripheralID = ?2"
-    " AND ICRCallKey = ?3 AND Leg = ?4 AND Segment = ?5",
-    "DELETE FROM Agent_Logout WHERE RecoveryKey > ?1 AND PeripheralID = ?2 AND SkillTargetID = ?3"
-    " AND WallUs = ?4",
-    "DELETE FROM Agent_State_Trace WHERE RecoveryKey > ?1 AND PeripheralID = ?2"
-    " AND SkillTargetID = ?3 AND WallUs = ?4 AND EventName = ?5 AND AgentState = ?6"
-    " AND ReasonCode = ?7"};
+static bool prepare_lookups(struct logger *l)
+{
+    static const char *const tables[TABLES][2] = {
+        {"Termination_Call_Detail", "(" TCD_IDENTITY ") = (?, ?, ?, ?)"},
+        {"Agent_Logout", "(" LOGOUT_IDENTITY ") = (?, ?, ?)"},
+        {"Agent_State_Trace", "(" STATE_IDENTITY ") = (?, ?, ?, ?, ?, ?)"}};
+    bool good = true;
+    for (unsigned i = 0; i < TABLES && good; i++) {
+        char sql[256];
+        snprintf(sql, sizeof sql, "SELECT RecoveryKey FROM %s WHERE %s", tables[i][0],
+                 tables[i][1]);
+        l->find[i] = store_prepare(l->db, sql);
+        snprintf(sql, sizeof sql, "DELETE FROM %s WHERE RecoveryKey = ?", tables[i][0]);
+        l->remove[i] = store_prepare(l->db, sql);
+        good = l->find[i] != NULL && l->remove[i] != NULL;
+    }
+    return good;
+}
 
 static void *logger_open(sqlite3 *db, const struct topology *topology)
 {
@@ -387,13 +391,10 @@ static void *logger_open(sqlite3 *db, const struct topology *topology)
     l->after = store_prepare(db, "SELECT Item, Checksum FROM Recovery WHERE RecoveryKey > ?1 AND"
                                  " RecoveryKey > iif(RecoveryKey & 1, ?3, ?2)"
                                  " ORDER BY RecoveryKey LIMIT 1");
-    for (unsigned i = 0; i < 3; i++) {
-        l->later[i] = store_prepare(db, later_sql[i]);
-    }
-    if (l->later[0] == NULL || l->later[1] == NULL || l->later[2] == NULL || l->tcd == NULL ||
-        l->logout == NULL || l->state == NULL || l->cursor == NULL || l->counter == NULL ||
-        l->keep == NULL || l->after == NULL || !read_counter(db, &l->recovery_key_durable) ||
-        !count_rows(db, &l->rows) || !last_keys(db, l->rows.last)) {
+    if (!prepare_lookups(l) || l->tcd == NULL || l->logout == NULL || l->state == NULL ||
+        l->cursor == NULL || l->counter == NULL || l->keep == NULL || l->after == NULL ||
+        !read_counter(db, &l->recovery_key_durable) || !count_rows(db, &l->rows) ||
+        !last_keys(db, l->rows.last)) {
         logger_close(l);
         return NULL;
     }
@@ -408,70 +409,68 @@ static bool move_cursor(struct logger *l, const char *sender, uint64_t outbox)
     return store_step(l->cursor);
 }
 
-/* Two sides of a PG may both write the row of a failure. Which came first is said by the order of
- * the controller, not by what this database heard of first: a row that comes late from the other
- * logger takes the place of one that was ordered later. */
-static bool take_away_later(struct logger *l, const struct msg *msg, uint64_t *rows)
+/* The RecoveryKey of the row that has the identity of `msg`, or 0. */
+static bool find_held(sqlite3_stmt *find, const struct msg *msg, int64_t *ret_held)
 {
-    const struct msg_record_tcd *t = &msg->record_tcd;
-    const struct msg_record_logout *o = &msg->record_logout;
-    const struct msg_record_state *a = &msg->record_state;
-    bool tcd = msg->kind == MSG_RECORD_TCD, logout = msg->kind == MSG_RECORD_LOGOUT;
-    sqlite3_stmt *s = l->later[tcd ? 0 : logout ? 1 : 2];
-    const int64_t of_tcd[] = {t->peripheral, t->icr_call_key, t->leg, t->segment};
-    const int64_t of_logout[] = {o->peripheral, o->agent.v, o->wall_us};
-    const int64_t of_state[] = {a->peripheral, a->agent.v, a->wall_us,
-                                a->event,      a->state,   (int32_t)a->reason_code};
-    const int64_t *key = tcd ? of_tcd : logout ? of_logout : of_state;
-    sqlite3_bind_int64(s, 1, l->next_key);
-    for (int i = 2; i <= sqlite3_bind_parameter_count(s); i++) {
-        sqlite3_bind_int64(s, i, key[i - 2]);
+    const struct record_identity identity = record_identity(msg);
+    for (int i = 0; i < sqlite3_bind_parameter_count(find); i++) {
+        sqlite3_bind_int64(find, i + 1, identity.columns[i]);
     }
-    bool done = store_step(s);
-    *rows -= done ? (uint64_t)sqlite3_changes(l->db) : 0;
-    return done;
+    const int rc = sqlite3_step(find);
+    *ret_held = rc == SQLITE_ROW ? sqlite3_column_int64(find, 0) : 0;
+    sqlite3_reset(find);
+    return rc == SQLITE_ROW || rc == SQLITE_DONE;
+}
+
+static void note_outcome(struct logger *l, const struct msg_record_tcd *t, bool stored,
+                         int64_t checksum)
+{
+    if (l->outcomes_n == l->outcomes_cap) {
+        l->outcomes_cap = 2 * l->outcomes_cap + 64;
+        l->outcomes = realloc(l->outcomes, l->outcomes_cap * sizeof l->outcomes[0]);
+        ASSERT(l->outcomes != NULL);
+    }
+    struct event *e = &l->outcomes[l->outcomes_n++];
+    *e = record_event(t, stored ? l->next_key : 0);
+    if (stored) {
+        snprintf(e->text, sizeof e->text, "%016" PRIx64, (uint64_t)checksum);
+    }
 }
 
 static bool logger_record(void *self, const char *sender, const struct msg *msg,
                           const uint8_t *item, size_t len)
 {
     struct logger *l = self;
-    struct outcome outcome = {0};
-    bool done = false;
-    uint64_t outbox = 0;
-    bool ordered = msg_record_key(msg) != 0;
-    l->next_key = ordered ? msg_record_key(msg) : l->recovery_key + 1;
-    uint64_t *rows = msg->kind == MSG_RECORD_TCD      ? &l->rows_new.tcd
-                     : msg->kind == MSG_RECORD_LOGOUT ? &l->rows_new.logout
-                                                      : &l->rows_new.state;
-    if (ordered && !take_away_later(l, msg, rows)) {
-        return false;
+    const bool tcd = msg->kind == MSG_RECORD_TCD, logout = msg->kind == MSG_RECORD_LOGOUT;
+    const bool ordered = record_recovery_key(msg) != 0;
+    const unsigned table = tcd ? 0 : logout ? 1 : 2;
+    uint64_t *rows = tcd ? &l->rows_new.tcd : logout ? &l->rows_new.logout : &l->rows_new.state;
+    int64_t held = 0, checksum = 0;
+    bool done = find_held(l->find[table], msg, &held), stored = false;
+    const enum record_fate fate = record_fate(msg, held);
+    l->next_key = ordered ? record_recovery_key(msg) : l->recovery_key + 1;
+    if (fate == RECORD_REPLACES) {
+        sqlite3_bind_int64(l->remove[table], 1, held);
+        done = store_step(l->remove[table]);
+        --*rows;
     }
-    if (msg->kind == MSG_RECORD_TCD) {
-        done = tcd_row(l, &msg->record_tcd, &outcome);
-        outbox = msg->record_tcd.outbox;
-    } else if (msg->kind == MSG_RECORD_LOGOUT) {
-        done = logout_row(l, &msg->record_logout);
-        outbox = msg->record_logout.outbox;
-    } else {
-        done = state_row(l, &msg->record_state);
-        outbox = msg->record_state.outbox;
+    if (done && fate != RECORD_DUPLICATE) {
+        done = tcd      ? tcd_row(l, &msg->record_tcd, &checksum)
+               : logout ? logout_row(l, &msg->record_logout)
+                        : state_row(l, &msg->record_state);
+        stored = done && sqlite3_changes(l->db) == 1;
     }
-    outcome.stored = done && sqlite3_changes(l->db) == 1;
-    if (outcome.stored) {
-        outcome.recovery_key = l->next_key;
-        l->recovery_key += ordered ? 0 : 1;
-        ++*rows;
-    }
-    if (outcome.stored && ordered) {
+    *rows += stored ? 1 : 0;
+    l->recovery_key += stored && !ordered ? 1 : 0;
+    if (stored && ordered) {
         sqlite3_bind_int64(l->keep, 1, l->next_key);
         store_bind_item(l->keep, 2, item, len);
         done = store_step(l->keep);
     }
-    if (msg->kind == MSG_RECORD_TCD && l->outcomes_n < OUTCOMES_MAX) {
-        l->outcomes[l->outcomes_n++] = outcome;
+    if (tcd) {
+        note_outcome(l, &msg->record_tcd, stored, checksum);
     }
-    return done && move_cursor(l, sender, outbox);
+    return done && move_cursor(l, sender, record_outbox(msg));
 }
 
 static bool logger_trim(void *self, uint64_t outbox)
@@ -497,18 +496,8 @@ static void logger_settled(void *self, bool committed,
         l->rows.tcd += l->rows_new.tcd;
         l->rows.logout += l->rows_new.logout;
         l->rows.state += l->rows_new.state;
-        for (uint32_t i = 0; i < l->outcomes_n; i++) {
-            const struct outcome *o = &l->outcomes[i];
-            struct event e = {.kind = o->stored ? EVENT_TCD_STORED : EVENT_TCD_DUPLICATE,
-                              .device = o->device,
-                              .call = o->call,
-                              .reason = o->fail_cause,
-                              .value = o->key,
-                              .value2 = o->recovery_key};
-            if (o->stored) {
-                snprintf(e.text, sizeof e.text, "%016" PRIx64, (uint64_t)o->checksum);
-            }
-            trace(context, &e);
+        for (size_t i = 0; i < l->outcomes_n; i++) {
+            trace(context, &l->outcomes[i]);
         }
     }
     l->recovery_key = l->recovery_key_durable;

@@ -2,6 +2,8 @@
  * central controller has them. */
 #include "node/runtime/store.h"
 
+#include "proto/record.h"
+
 #include <stdlib.h>
 
 struct outbox {
@@ -33,19 +35,12 @@ static void *outbox_open(sqlite3 *db, const struct topology *topology)
     return o;
 }
 
-static uint64_t number_of(const struct msg *msg)
-{
-    return msg->kind == MSG_RECORD_TCD      ? msg->record_tcd.outbox
-           : msg->kind == MSG_RECORD_LOGOUT ? msg->record_logout.outbox
-                                            : msg->record_state.outbox;
-}
-
 static bool outbox_record(void *self, const char *sender, const struct msg *msg,
                           const uint8_t *item, size_t len)
 {
     struct outbox *o = self;
     (void)sender;
-    sqlite3_bind_int64(o->put, 1, (sqlite3_int64)number_of(msg));
+    sqlite3_bind_int64(o->put, 1, (sqlite3_int64)record_outbox(msg));
     store_bind_item(o->put, 2, item, len);
     return store_step(o->put);
 }

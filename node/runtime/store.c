@@ -5,6 +5,7 @@
 #include "node/runtime/log.h"
 #include "node/runtime/store_file.h"
 #include "proto/codec.h"
+#include "proto/record.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -207,7 +208,7 @@ static bool apply(struct store *s, const struct entry *entry, const uint8_t *ite
     }
     enum err err = codec_unpack_message(item, entry->len, &s->message);
     ASSERT(err == ERR_OK); /* packed by store_put */
-    if (msg_is_record(s->message.kind)) {
+    if (record_is(s->message.kind)) {
         return s->backend->record(s->self, entry->sender, &s->message, item, entry->len);
     }
     return keep_last(s, item, entry->len);

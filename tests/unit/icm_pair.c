@@ -1,6 +1,7 @@
 #include "tests/unit/icm_pair.h"
 
 #include "proto/codec.h"
+#include "proto/record.h"
 
 struct pair_side *pair_of(struct pair *p, struct proc_id side)
 {
@@ -34,7 +35,7 @@ static const struct msg *unpack(const struct pair_packed *p)
 
 static int64_t key_of(const struct pair_packed *p)
 {
-    return msg_record_key(unpack(p));
+    return record_recovery_key(unpack(p));
 }
 
 static uint32_t call_key_of(const struct pair_packed *p)

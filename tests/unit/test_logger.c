@@ -2,6 +2,7 @@
 
 #include "node/runtime/log.h"
 #include "node/runtime/loop.h"
+#include "proto/record.h"
 #include "tests/unit/sample.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
@@ -59,7 +60,7 @@ static int64_t ask(const char *sql)
 static void a_record(enum msg_kind kind)
 {
     sample_msg(kind, &msg);
-    msg_record_order(&msg, (struct proc_id){0}, 0);
+    record_order(&msg, (struct proc_id){0}, 0);
 }
 
 static void put_tcd(const char *sender, uint64_t outbox, uint32_t call_key, uint32_t disposition)
@@ -91,7 +92,7 @@ static void put_ordered(uint32_t call_key, int64_t recovery_key)
     msg.record_tcd.outbox = call_key;
     msg.record_tcd.icr_call_key = call_key;
     msg.record_tcd.wall_us = INT64_C(1795464900123456);
-    msg_record_order(&msg, (struct proc_id){4}, recovery_key);
+    record_order(&msg, (struct proc_id){4}, recovery_key);
     store_put(store, "pga", &msg);
 }
 
@@ -208,11 +209,11 @@ static void test_logger__a_record_that_was_ordered_keeps_its_key_and_can_be_had_
     assert_int_equal(rows.last[0], 3000);
     assert_int_equal(rows.last[1], 1003);
     assert_true(store_row_after(store, 0, (const int64_t[2]){0, 0}, &back));
-    assert_int_equal(msg_record_key(&back), 998);
+    assert_int_equal(record_recovery_key(&back), 998);
     assert_true(store_row_after(store, 0, (const int64_t[2]){1000, 0}, &back));
     assert_int_equal(back.record_tcd.icr_call_key, 2);
     assert_true(store_row_after(store, 1003, (const int64_t[2]){0, 0}, &back));
-    assert_int_equal(msg_record_key(&back), 1004);
+    assert_int_equal(record_recovery_key(&back), 1004);
     assert_false(store_row_after(store, 0, (const int64_t[2]){3000, 1003}, &back));
 }
 

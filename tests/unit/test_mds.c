@@ -1,5 +1,6 @@
 #include "node/role/icm/mds.h"
 
+#include "proto/record.h"
 #include "tests/unit/icm_pair.h"
 #include "tests/unit/unit.h"
 
@@ -432,11 +433,11 @@ static void test_mds__a_pg_cannot_give_a_recovery_key(void **state)
     msg.record_state = (struct msg_record_state){
         .outbox = 1, .peripheral = 5000, .agent = {5001}, .wall_us = PAIR_WALL_US};
     uint32_t stored = pair.sides[0].stored_n;
-    msg_record_order(&msg, PAIR_PGA, 7);
+    record_order(&msg, PAIR_PGA, 7);
     mds_message(&alone, pair.now, LINK_CONTROLLER, PAIR_PGA, &msg);
     assert_int_equal(pair.sides[0].stored_n, stored);
     assert_int_equal(alone.icm.rejected, 1);
-    msg_record_order(&msg, nobody, 0);
+    record_order(&msg, nobody, 0);
     mds_message(&alone, pair.now, LINK_CONTROLLER, PAIR_PGA, &msg);
     assert_int_equal(pair.sides[0].stored_n, stored + 1);
 }

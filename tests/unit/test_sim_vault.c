@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_vault.h"
 
+#include "proto/record.h"
 #include "tests/unit/unit.h"
 
 #include <string.h>
@@ -208,7 +209,7 @@ static void test_sim_vault__rows_are_read_by_recovery_key_from_what_each_side_ho
     assert_true(last[0] == 0 && last[1] == 0);
     for (uint32_t i = 0; i < 4; i++) {
         m = record(i + 1, i + 1);
-        msg_record_order(&m, PG, keys[i]);
+        record_order(&m, PG, keys[i]);
         put(&b, &m);
     }
     assert_false(sim_vault_row_after(b.vault, 0, (const int64_t[2]){0}, &m)); /* not committed */
@@ -220,12 +221,12 @@ static void test_sim_vault__rows_are_read_by_recovery_key_from_what_each_side_ho
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         bool found = sim_vault_row_after(b.vault, cases[i].after, cases[i].held, &m);
         assert_int_equal(found, cases[i].next != 0);
-        assert_true(!found || msg_record_key(&m) == cases[i].next);
+        assert_true(!found || record_recovery_key(&m) == cases[i].next);
     }
     int64_t after = 0;
     for (size_t i = 0; i < 4; i++) {
         assert_true(sim_vault_row_after(b.vault, after, (const int64_t[2]){0}, &m));
-        after = msg_record_key(&m);
+        after = record_recovery_key(&m);
         assert_true(after == all[i]);
     }
     end(&b);

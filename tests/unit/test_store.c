@@ -3,6 +3,7 @@
 #include "node/runtime/log.h"
 #include "node/runtime/logger.h"
 #include "node/runtime/loop.h"
+#include "proto/record.h"
 #include "tests/unit/sample.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
@@ -63,7 +64,7 @@ static void put_records(struct store *s, uint32_t from, uint32_t to)
 {
     for (uint32_t i = from; i <= to; i++) {
         sample_msg(MSG_RECORD_TCD, &msg);
-        msg_record_order(&msg, (struct proc_id){0}, 0);
+        record_order(&msg, (struct proc_id){0}, 0);
         msg.record_tcd.outbox = i;
         msg.record_tcd.icr_call_key = i;
         store_put(s, "pga", &msg);

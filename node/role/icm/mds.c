@@ -2,6 +2,7 @@
 
 #include "node/role/icm/icm_state.h"
 #include "node/role/icm/mds_order.h"
+#include "proto/record.h"
 
 #include <stddef.h>
 #include <string.h>
@@ -355,8 +356,8 @@ static void private_message(struct mds *m, const struct msg *msg)
 /* A controller with one side: the logger gives the keys, and nobody else. */
 static void alone(struct mds *m, struct instant now, struct proc_id peer, const struct msg *msg)
 {
-    if (msg_is_record(msg->kind) &&
-        (msg_record_key(msg) != 0 || proc_id_some(msg_record_sender(msg)))) {
+    if (record_is(msg->kind) &&
+        (record_recovery_key(msg) != 0 || proc_id_some(record_sender(msg)))) {
         icm_reject(&m->icm, peer, REASON_BAD_REQUEST, "a record that was ordered already");
         return;
     }

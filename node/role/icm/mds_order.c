@@ -1,6 +1,7 @@
 #include "node/role/icm/mds_order.h"
 
 #include "node/role/icm/icm_state.h"
+#include "proto/record.h"
 
 #include <string.h>
 
@@ -128,8 +129,8 @@ static uint64_t inner_store(void *context, const struct msg *msg)
 {
     struct mds *m = context;
     m->ticket++;
-    note_ticket(m, msg_is_record(msg->kind) ? recovery_store(&m->recovery, msg)
-                                            : m->world->store(m->world->context, msg));
+    note_ticket(m, record_is(msg->kind) ? recovery_store(&m->recovery, msg)
+                                        : m->world->store(m->world->context, msg));
     return m->ticket;
 }
 
@@ -242,9 +243,9 @@ static void give_key(struct mds *m, struct mds_item *item)
 {
     struct msg msg;
     int64_t wall_us = item->head.at_us - m->clock_us + m->wall_offset_us;
-    if (msg_is_record(item->kind)) {
+    if (record_is(item->kind)) {
         body_to(item, &msg);
-        msg_record_order(&msg, item->head.peer, recovery_key(&m->recovery, m->side, wall_us));
+        record_order(&msg, item->head.peer, recovery_key(&m->recovery, m->side, wall_us));
         body_from(item, &msg);
     }
 }

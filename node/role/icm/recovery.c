@@ -1,6 +1,7 @@
 #include "node/role/icm/recovery.h"
 
 #include "node/role/icm/record_check.h"
+#include "proto/record.h"
 
 void recovery_init(struct recovery *r, const struct topology *topology, struct proc_id peer,
                    const struct world *world)
@@ -75,7 +76,7 @@ int64_t recovery_key(struct recovery *r, enum side side, int64_t wall_us)
 
 uint64_t recovery_store(struct recovery *r, const struct msg *record)
 {
-    int64_t key = msg_record_key(record);
+    int64_t key = record_recovery_key(record);
     if (key > r->last[key & 1]) {
         r->last[key & 1] = key;
     }
@@ -106,8 +107,8 @@ static void answer(struct recovery *r)
     int64_t after = r->question.after;
     uint32_t n = 0;
     while (n < RECOVERY_PAGE && r->world->row_after(r->world->context, after, held, &msg)) {
-        ASSERT(msg_record_key(&msg) > after);
-        after = msg_record_key(&msg);
+        ASSERT(record_recovery_key(&msg) > after);
+        after = record_recovery_key(&msg);
         n++;
         world_send(r->world, LINK_PRIVATE, r->peer, &msg);
     }
@@ -157,7 +158,7 @@ static bool row(struct recovery *r, const struct msg *msg)
                     : msg->kind == MSG_RECORD_LOGOUT ? msg->record_logout.peripheral
                                                      : msg->record_state.peripheral;
     if (!r->asking || record_check_wrong(r->topology, pair, msg) != NULL ||
-        msg_record_key(msg) <= 0) {
+        record_recovery_key(msg) <= 0) {
         return false;
     }
     r->came++;
@@ -180,5 +181,5 @@ bool recovery_message(struct recovery *r, const struct msg *msg)
         }
         return true;
     }
-    return msg_is_record(msg->kind) && row(r, msg);
+    return record_is(msg->kind) && row(r, msg);
 }

@@ -1,6 +1,7 @@
 #include "node/role/pg/pg_out.h"
 
 #include "node/base/plant.h"
+#include "proto/record.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -161,9 +162,7 @@ static void write_row(struct pg *pg, const struct msg_record_tcd *row)
                           .device = row->device,
                           .reason = (enum reason)row->fail_cause,
                           .epoch = pg->duplex.epoch,
-                          .value = ((int64_t)row->icr_call_key << 16) |
-                                   (int64_t)((row->leg & 0xff) << 8) |
-                                   (int64_t)(row->segment & 0xff),
+                          .value = record_key(row),
                           .value2 = row->disposition};
     if (row->partial) {
         snprintf(event.text, sizeof event.text, "partial");

@@ -1,5 +1,7 @@
 #include "node/role/pg/records.h"
 
+#include "proto/record.h"
+
 #include <stddef.h>
 #include <stdio.h>
 #include <string.h>
@@ -49,12 +51,10 @@ static void drop(struct records *r, const struct msg *msg)
 
 void records_restore(struct records *r, const struct msg *msg)
 {
-    if (!msg_is_record(msg->kind) || r->head - r->first == RECORDS_MAX) {
+    if (!record_is(msg->kind) || r->head - r->first == RECORDS_MAX) {
         return;
     }
-    uint64_t number = msg->kind == MSG_RECORD_TCD      ? msg->record_tcd.outbox
-                      : msg->kind == MSG_RECORD_LOGOUT ? msg->record_logout.outbox
-                                                       : msg->record_state.outbox;
+    uint64_t number = record_outbox(msg);
     keep(r, msg, number, 0);
     r->stored = r->head;
     if (number > r->last) {
@@ -98,7 +98,7 @@ static void send_more(struct records *r)
 
 void records_add(struct records *r, struct msg *msg)
 {
-    ASSERT(msg_is_record(msg->kind));
+    ASSERT(record_is(msg->kind));
     uint64_t waiting = r->head - r->first;
     if (waiting == RECORDS_MAX ||
         (msg->kind == MSG_RECORD_STATE && waiting >= RECORDS_STATES_MAX)) {

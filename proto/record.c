@@ -1,0 +1,70 @@
+#include "proto/record.h"
+
+/* A field that all three kinds have. */
+#define COMMON(r, field)                                            \
+    (*((r)->kind == MSG_RECORD_TCD      ? &(r)->record_tcd.field    \
+       : (r)->kind == MSG_RECORD_LOGOUT ? &(r)->record_logout.field \
+                                        : &(r)->record_state.field))
+
+bool record_is(enum msg_kind kind)
+{
+    return kind == MSG_RECORD_TCD || kind == MSG_RECORD_LOGOUT || kind == MSG_RECORD_STATE;
+}
+
+struct record_identity record_identity(const struct msg *r)
+{
+    if (r->kind == MSG_RECORD_TCD) {
+        const struct msg_record_tcd *t = &r->record_tcd;
+        return (struct record_identity){{t->peripheral, t->icr_call_key, t->leg, t->segment}};
+    }
+    if (r->kind == MSG_RECORD_LOGOUT) {
+        const struct msg_record_logout *o = &r->record_logout;
+        return (struct record_identity){{o->peripheral, o->agent.v, o->wall_us}};
+    }
+    const struct msg_record_state *s = &r->record_state;
+    return (struct record_identity){
+        {s->peripheral, s->agent.v, s->wall_us, s->event, s->state, (int32_t)s->reason_code}};
+}
+
+uint64_t record_outbox(const struct msg *r)
+{
+    return COMMON(r, outbox);
+}
+
+int64_t record_key(const struct msg_record_tcd *t)
+{
+    return tcd_key(t->icr_call_key, t->leg, t->segment);
+}
+
+void record_order(struct msg *r, struct proc_id sender, int64_t recovery_key)
+{
+    ASSERT(record_is(r->kind));
+    COMMON(r, sender) = sender;
+    COMMON(r, recovery_key) = recovery_key;
+}
+
+struct proc_id record_sender(const struct msg *r)
+{
+    return COMMON(r, sender);
+}
+
+int64_t record_recovery_key(const struct msg *r)
+{
+    return COMMON(r, recovery_key);
+}
+
+enum record_fate record_fate(const struct msg *r, int64_t held)
+{
+    const int64_t own = record_recovery_key(r);
+    return held == 0 ? RECORD_NEW : own != 0 && own < held ? RECORD_REPLACES : RECORD_DUPLICATE;
+}
+
+struct event record_event(const struct msg_record_tcd *t, int64_t recovery_key)
+{
+    return (struct event){.kind = recovery_key != 0 ? EVENT_TCD_STORED : EVENT_TCD_DUPLICATE,
+                          .device = t->device,
+                          .call = t->call,
+                          .reason = (enum reason)t->fail_cause,
+                          .value = record_key(t),
+                          .value2 = recovery_key};
+}

@@ -1,0 +1,41 @@
+/* record: a row for the controller's database (RECORD_TCD, RECORD_LOGOUT or RECORD_STATE), and the
+ * rule by which the real logger and the simulated one store it. */
+#ifndef PROTO_RECORD_H
+#define PROTO_RECORD_H
+
+#include "node/base/event.h"
+#include "proto/msg.h"
+
+#define RECORD_IDENTITY_MAX 6
+
+/* The columns that make a row unique in its table, in the order of the table's constraint. */
+struct record_identity {
+    int64_t columns[RECORD_IDENTITY_MAX];
+};
+
+enum record_fate { RECORD_NEW, RECORD_REPLACES, RECORD_DUPLICATE };
+
+bool record_is(enum msg_kind kind);
+struct record_identity record_identity(const struct msg *record);
+/* Its number in the outbox of the PG side that wrote it. */
+uint64_t record_outbox(const struct msg *record);
+/* The key of a call record within its PG pair (tcd_key). */
+int64_t record_key(const struct msg_record_tcd *tcd);
+
+/* A duplexed controller stamps each record with its sender and its RecoveryKey; both are 0 before.
+ */
+void record_order(struct msg *record, struct proc_id sender, int64_t recovery_key);
+struct proc_id record_sender(const struct msg *record);
+int64_t record_recovery_key(const struct msg *record);
+
+/* The first row of an identity wins. Both sides of a PG may write the row of a failure, and the
+ * controller's order decides which was first: a row that arrives late from the other logger
+ * replaces one that was ordered after it.
+ *
+ * held  the RecoveryKey of the stored row with this identity; 0 if there is none */
+enum record_fate record_fate(const struct msg *record, int64_t held);
+
+/* The event for a call record that was stored under `recovery_key`; with 0, for a duplicate. */
+struct event record_event(const struct msg_record_tcd *tcd, int64_t recovery_key);
+
+#endif
