@@ -92,7 +92,7 @@ struct sim_life *sim_life_new(const struct sim_life_config *c)
         l->fleet = fleet_init(zeroed(fleet_size(c->topology, c->self)), c->topology, c->self,
                               c->incarnation, c->world);
         fleet_set_log(l->fleet, c->context, c->log_leg);
-        l->process = fleet_process(l->fleet);
+        l->process = fleet_entries(l->fleet);
         break;
     case PROC_NONE:
     case PROC_RECORDER:

@@ -4,7 +4,6 @@
 #include "node/main/main_common.h"
 #include "node/runtime/call_log.h"
 #include "node/runtime/log.h"
-#include "node/runtime/topology_file.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -38,38 +37,24 @@ static void end_of_turn(void *context)
 
 int main(int argc, char **argv)
 {
-    static struct topology topology;
+    static struct main_options options;
     static struct program p;
-    struct main_options options;
-    main_options_parse(argc, argv, &options);
-    if (topology_file_load(options.topology_file, stderr, &topology) != ERR_OK) {
-        return EX_CONFIG;
-    }
-    int code = main_driver(&options, &topology, &p.driver);
-    if (code != EX_OK) {
-        return code;
-    }
-    struct proc_id self = topology_proc_named(&topology, options.name);
-    if (topology_proc_of(&topology, self)->kind != PROC_FLEET) {
-        fprintf(stderr, "%s is not a fleet\n", options.name);
-        driver_free(&p.driver);
-        return EX_CONFIG;
-    }
-    if (call_log_new(options.state_dir, &topology, driver_incarnation(p.driver), &p.log) !=
+    p.driver = main_begin(argc, argv, PROC_FLEET, &options);
+    if (call_log_new(options.state_dir, &options.topology, driver_incarnation(p.driver), &p.log) !=
         ERR_OK) {
         fprintf(stderr, "%s/" CALL_LOG_FILE " cannot be opened\n", options.state_dir);
         driver_free(&p.driver);
         return EX_IOERR;
     }
     tell_clock(p.log);
-    void *memory = malloc(fleet_size(&topology, self));
+    void *memory = malloc(fleet_size(&options.topology, options.self));
     ASSERT(memory != NULL);
-    p.fleet =
-        fleet_init(memory, &topology, self, driver_incarnation(p.driver), driver_world(p.driver));
+    p.fleet = fleet_init(memory, &options.topology, options.self, driver_incarnation(p.driver),
+                         driver_world(p.driver));
     fleet_set_log(p.fleet, p.log, call_log_write);
-    struct process process = fleet_process(p.fleet);
+    struct process process = fleet_entries(p.fleet);
     driver_after_turn(p.driver, end_of_turn, &p);
-    code = main_serve(p.driver, &process);
+    int code = main_serve(p.driver, &process);
     fleet_stop(p.fleet, loop_now());
     call_log_free(&p.log);
     driver_free(&p.driver);

@@ -2,7 +2,6 @@
 #include "node/process/icm.h"
 
 #include "node/main/main_common.h"
-#include "node/runtime/topology_file.h"
 
 #include <sqlite3.h>
 #include <stdio.h>
@@ -32,31 +31,17 @@ static int copy(const char *from, const char *to)
 
 int main(int argc, char **argv)
 {
-    static struct topology topology;
+    static struct main_options options;
     static struct icm_process icm;
-    struct main_options options;
-    struct driver *driver = NULL;
     if (argc == 4 && strcmp(argv[1], "--copy") == 0) {
         return copy(argv[2], argv[3]);
     }
-    main_options_parse(argc, argv, &options);
-    if (topology_file_load(options.topology_file, stderr, &topology) != ERR_OK) {
-        return EX_CONFIG;
-    }
-    int code = main_driver(&options, &topology, &driver);
-    if (code != EX_OK) {
-        return code;
-    }
-    struct proc_id self = topology_proc_named(&topology, options.name);
-    if (topology_proc_of(&topology, self)->kind != PROC_ICM) {
-        fprintf(stderr, "%s is not a central controller side\n", options.name);
-        driver_free(&driver);
-        return EX_CONFIG;
-    }
-    icm_process_init(&icm, &topology, self, driver_world(driver), loop_wall_us() - loop_now().us);
+    struct driver *driver = main_begin(argc, argv, PROC_ICM, &options);
+    icm_process_init(&icm, &options.topology, options.self, driver_world(driver),
+                     loop_wall_us() - loop_now().us);
     struct process process = icm_process_entries(&icm);
     main_end_when(driver, &icm.ended);
-    code = main_serve(driver, &process);
+    int code = main_serve(driver, &process);
     driver_free(&driver);
     return code;
 }

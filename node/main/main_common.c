@@ -6,6 +6,7 @@
 #include "node/runtime/log.h"
 #include "node/runtime/notify.h"
 #include "node/runtime/standard.h"
+#include "node/runtime/topology_file.h"
 
 #include <argp.h>
 #include <errno.h>
@@ -57,7 +58,7 @@ static error_t option(int key, char *arg, struct argp_state *state)
     }
 }
 
-void main_options_parse(int argc, char **argv, struct main_options *ret_options)
+static void parse_options(int argc, char **argv, struct main_options *ret_options)
 {
     static const struct argp_option options[] = {
         {"topology", 't', "FILE", 0, "the topology of the cluster", 0},
@@ -134,12 +135,11 @@ int main_exit_code(enum err err)
                                                          : EX_IOERR;
 }
 
-int main_driver(const struct main_options *options, const struct topology *topology,
-                struct driver **ret_driver)
+static int make_driver(const struct main_options *options, enum proc_kind kind)
 {
     log_setup(options->name, LOG_INFO);
-    struct driver_config config = {.topology = topology,
-                                   .self = topology_proc_named(topology, options->name),
+    struct driver_config config = {.topology = &options->topology,
+                                   .self = options->self,
                                    .state_dir = options->state_dir,
                                    .keys_dir = options->keys_dir,
                                    .block = options->block,
@@ -148,18 +148,22 @@ int main_driver(const struct main_options *options, const struct topology *topol
         fprintf(stderr, "%s is not a process of %s\n", options->name, options->topology_file);
         return EX_CONFIG;
     }
+    if (topology_proc_of(config.topology, config.self)->kind != kind) {
+        fprintf(stderr, "%s is another kind of process than %s runs\n", options->name,
+                program_invocation_short_name);
+        return EX_CONFIG;
+    }
     if (mkdir(options->state_dir, 0700) != 0 && errno != EEXIST) {
         fprintf(stderr, "%s cannot be made; look at the folder above it\n", options->state_dir);
         return EX_IOERR;
     }
     door_raise_limit();
-    enum err err = driver_new(&config, ret_driver);
+    enum err err = driver_new(&config, &served);
     if (err != ERR_OK) {
         fprintf(stderr, "%s cannot start: %s (state %s, keys %s, block %s)\n", options->name,
                 err_text(err), options->state_dir, options->keys_dir, options->block);
         return main_exit_code(err);
     }
-    served = *ret_driver;
     const int numbers[2] = {SIGTERM, SIGINT};
     for (unsigned i = 0; i < 2; i++) {
         uv_signal_init(driver_loop(served), &signals[i]);
@@ -169,6 +173,20 @@ int main_driver(const struct main_options *options, const struct topology *topol
     plant_as_told();
     signal(SIGPIPE, SIG_IGN);
     return EX_OK;
+}
+
+struct driver *main_begin(int argc, char **argv, enum proc_kind kind, struct main_options *o)
+{
+    parse_options(argc, argv, o);
+    if (topology_file_load(o->topology_file, stderr, &o->topology) != ERR_OK) {
+        exit(EX_CONFIG);
+    }
+    o->self = topology_proc_named(&o->topology, o->name);
+    const int code = make_driver(o, kind);
+    if (code != EX_OK) {
+        exit(code);
+    }
+    return served;
 }
 
 static void look_for_end(void *context)

@@ -12,19 +12,21 @@ struct main_options {
     const char *keys_dir;
     const char *block;         /* "127.7.3" */
     const char *private_block; /* NULL: the private network is the same one */
+    struct topology topology;
+    struct proc_id self;
 };
 
-/* argv: --topology FILE --name NAME --state DIR --keys DIR --block 127.x.y [--private-block x.y.z].
- * Wrong ones end the process with 64; `--clock` alone is another task (there.h), and ends it, too.
- */
-void main_options_parse(int argc, char **argv, struct main_options *ret_options);
-
-/* Make the driver of the process NAME and let SIGTERM and SIGINT stop it. An error is said on
- * stderr; the exit code is answered: 0, 65 (state or keys are damaged), 73 (addresses in use), 74
- * (state or keys cannot be read or written), 75 (another program has locked a database), 78
- * (unknown name, or a key that is open to others). */
-MUST_CHECK int main_driver(const struct main_options *options, const struct topology *topology,
-                           struct driver **ret_driver);
+/* Reads the options and the topology, makes the driver, and lets SIGTERM and SIGINT stop it.
+ *
+ * argv  --topology FILE --name NAME --state DIR --keys DIR --block 127.x.y [--private-block x.y.z];
+ *       `--clock` alone answers the command's question about the clock and exits
+ * kind  the kind that the topology must give NAME
+ *
+ * After an error it explains on stderr and exits with 64 (options), 65 (state or keys are damaged),
+ * 73 (addresses in use), 74 (state or keys cannot be read or written), 75 (another program has
+ * locked a database) or 78 (topology, name, or a key that others can read). */
+struct driver *main_begin(int argc, char **argv, enum proc_kind kind,
+                          struct main_options *ret_options);
 
 /* Stop the driver at the end of the turn in which *ended became true. `ended` outlives the driver.
  */

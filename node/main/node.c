@@ -7,7 +7,6 @@
 #include "node/runtime/log.h"
 #include "node/runtime/raft_disk.h"
 #include "node/runtime/state.h"
-#include "node/runtime/topology_file.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -245,9 +244,10 @@ static void close_all(struct program *p)
     uv_run(driver_loop(p->driver), UV_RUN_NOWAIT);
 }
 
-static int serve(struct program *p, const struct topology *topology,
-                 const struct main_options *options, struct proc_id self)
+static int serve(struct program *p, const struct main_options *options)
 {
+    const struct topology *topology = &options->topology;
+    const struct proc_id self = options->self;
     static struct raft_greeting_book book;
     if (fill_book(p, topology, self, &book) != ERR_OK) {
         fprintf(stderr, "%s: a key in %s is no key\n", options->name, options->keys_dir);
@@ -314,26 +314,12 @@ static int start_later(const struct main_options *options, struct incarnation kn
 
 int main(int argc, char **argv)
 {
-    static struct topology topology;
+    static struct main_options options;
     static struct program p;
-    struct main_options options;
-    main_options_parse(argc, argv, &options);
-    if (topology_file_load(options.topology_file, stderr, &topology) != ERR_OK) {
-        return EX_CONFIG;
-    }
-    int code = main_driver(&options, &topology, &p.driver);
-    if (code != EX_OK) {
-        return code;
-    }
-    struct proc_id self = topology_proc_named(&topology, options.name);
-    if (topology_proc_of(&topology, self)->kind != PROC_NODE) {
-        fprintf(stderr, "%s is not a node\n", options.name);
-        driver_free(&p.driver);
-        return EX_CONFIG;
-    }
+    p.driver = main_begin(argc, argv, PROC_NODE, &options);
     p.node = calloc(1, sizeof *p.node);
     ASSERT(p.node != NULL);
-    code = serve(&p, &topology, &options, self);
+    int code = serve(&p, &options);
     driver_free(&p.driver);
     struct incarnation known = p.node->outlived;
     free(p.node);

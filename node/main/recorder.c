@@ -8,7 +8,6 @@
 #include "cluster/record/runfile.h"
 #include "node/main/main_common.h"
 #include "node/runtime/log.h"
-#include "node/runtime/topology_file.h"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -86,26 +85,18 @@ static struct live *serve_page(struct program *p, const struct topology *topolog
 
 int main(int argc, char **argv)
 {
-    static struct topology topology;
+    static struct main_options options;
     static struct program p;
-    struct main_options options;
-    main_options_parse(argc, argv, &options);
-    if (topology_file_load(options.topology_file, stderr, &topology) != ERR_OK) {
-        return EX_CONFIG;
-    }
-    int code = main_driver(&options, &topology, &p.driver);
-    if (code != EX_OK) {
-        return code;
-    }
-    code = open_files(&p, &options, &topology);
+    p.driver = main_begin(argc, argv, PROC_RECORDER, &options);
+    int code = open_files(&p, &options, &options.topology);
     if (code == EX_OK) {
-        recorder_init(&p.recorder, &topology, driver_world(p.driver));
+        recorder_init(&p.recorder, &options.topology, driver_world(p.driver));
         struct process process = recorder_entries(&p.recorder);
         main_end_when(p.driver, &p.recorder.ended);
         uv_timer_init(driver_loop(p.driver), &p.timer);
         p.timer.data = &p;
         uv_timer_start(&p.timer, on_timer, 0, FOLLOW_MS);
-        struct live *live = serve_page(&p, &topology);
+        struct live *live = serve_page(&p, &options.topology);
         code = main_serve(p.driver, &process);
         live_free(&live);
         uv_timer_stop(&p.timer);

@@ -622,7 +622,7 @@ static void fleet_tick(void *self, struct instant now)
     fleet_order_tick(f);
 }
 
-struct process fleet_process(struct fleet *f)
+struct process fleet_entries(struct fleet *f)
 {
     return (struct process){.self = f,
                             .start = fleet_start,

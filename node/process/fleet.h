@@ -69,7 +69,7 @@ struct fleet *fleet_init(void *memory, const struct topology *topology, struct p
 void fleet_set_log(struct fleet *f, void *context,
                    void (*write)(void *context, const struct leg_record *record));
 /* The entry points for a driver. */
-struct process fleet_process(struct fleet *f);
+struct process fleet_entries(struct fleet *f);
 /* The end is near and polite: log what is held back and what is still open. */
 void fleet_stop(struct fleet *f, struct instant now);
 

@@ -19,7 +19,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     ASSERT(memory != NULL);
     struct fleet *f = fleet_init(memory, &h.topology, h.self, (struct incarnation){1}, &h.world);
     fleet_set_log(f, NULL, on_record);
-    h.process = fleet_process(f);
+    h.process = fleet_entries(f);
     hostile_run(&h, data, size);
     fleet_stop(f, h.now);
     free(memory);

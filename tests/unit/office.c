@@ -506,7 +506,7 @@ static void seat_others(struct office *o)
                           &o->seats[OFFICE_FLEET.v].world);
     struct process pg = pg_process_entries(&o->pg);
     struct process icm = icm_process_entries(&o->icm);
-    struct process fleet = fleet_process(o->fleet);
+    struct process fleet = fleet_entries(o->fleet);
     seat(o, OFFICE_PG, &pg);
     seat(o, OFFICE_ICM, &icm);
     seat(o, OFFICE_FLEET, &fleet);

@@ -194,7 +194,7 @@ static void start(uint64_t seed)
     assert_non_null(c.memory);
     c.fleet = fleet_init(c.memory, &c.topology, FAKE_FLEET, (struct incarnation){1}, &c.w.world);
     fleet_set_log(c.fleet, &c, on_record);
-    c.process = fleet_process(c.fleet);
+    c.process = fleet_entries(c.fleet);
     c.process.start(c.process.self, c.now);
     c.process.link_up(c.process.self, c.now, LINK_STATION, FAKE_SUB1);
     settle();
