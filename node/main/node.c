@@ -18,7 +18,8 @@
 
 #define JOINED      "joined" /* noted when the node has begun to keep a term and a vote */
 #define FOLDER_LEN  512
-#define CLOSE_TURNS 10000 /* of the loop, until libraft has closed its files and sockets */
+#define CLOSE_MS    2000  /* libraft gets at least this long to close its files and sockets, */
+#define CLOSE_TURNS 10000 /* and at least this many turns of the loop */
 
 #define MARKS_EVERY_MS 10
 
@@ -233,7 +234,10 @@ static int refuse_disk(const struct program *p, enum err err)
 
 static void close_all(struct program *p)
 {
-    for (uint32_t i = 0; i < CLOSE_TURNS && !node_closed(p->node); i++) {
+    const struct instant end = instant_add(loop_now(), duration_ms(CLOSE_MS));
+    /* Turns alone pass in milliseconds on a loop that does not sleep. */
+    for (uint32_t i = 0;
+         !node_closed(p->node) && (i < CLOSE_TURNS || !instant_reached(loop_now(), end)); i++) {
         uv_run(driver_loop(p->driver), UV_RUN_ONCE);
     }
     if (!node_closed(p->node)) {
