@@ -1,7 +1,7 @@
 # rehome: one static library per floor and per role, linked downward only (docs/style.md).
 #
 # A folder has a CMakeLists.txt of its own, which names its sources and its tests; the functions are in
-# deploy/cmake/rehome.cmake. A folder that does not exist yet is passed over, so that the list below can be the whole plan.
+# deploy/cmake/rehome.cmake.
 cmake_minimum_required(VERSION 3.25)
 project(rehome VERSION 0.1.0 DESCRIPTION "A contact-centre cluster to break on purpose" LANGUAGES C)
 
@@ -13,40 +13,39 @@ include(packages)
 include(rehome)
 
 # Floor 0: the toolbox.
-rehome_folder(node/base)
+add_subdirectory(node/base)
 # Floor 1: the wire.
-rehome_folder(proto)
+add_subdirectory(proto)
 # Floor 2: what the nodes agree on.
-rehome_folder(cluster/registry)
-rehome_folder(cluster/replica)
-rehome_folder(node/station)
-rehome_folder(node/hub)
+add_subdirectory(cluster/registry)
+add_subdirectory(cluster/replica)
+add_subdirectory(node/station)
+add_subdirectory(node/hub)
 # What SQLite answers, for all who keep something in it.
-rehome_folder(node/database)
+add_subdirectory(node/database)
 # Floor 3: the roles; they meet only in messages.
-rehome_folder(node/role/callmanager)
-rehome_folder(node/role/ctimanager)
-rehome_folder(node/role/pg)
-rehome_folder(node/role/icm)
-rehome_folder(node/role/phone)
-rehome_folder(node/role/gateway)
-rehome_folder(node/role/agent)
-rehome_folder(node/role/queue)
+add_subdirectory(node/role/callmanager)
+add_subdirectory(node/role/ctimanager)
+add_subdirectory(node/role/pg)
+add_subdirectory(node/role/icm)
+add_subdirectory(node/role/phone)
+add_subdirectory(node/role/gateway)
+add_subdirectory(node/role/agent)
 # Floor 4: which roles make one process.
-rehome_folder(node/process)
+add_subdirectory(node/process)
 # Floor 5: the worlds, the judges, breaking and recording.
-rehome_folder(node/runtime)
-rehome_folder(cluster/fault)
-rehome_folder(cluster/check)
-rehome_folder(cluster/sim)
-rehome_folder(cluster/record)
+add_subdirectory(node/runtime)
+add_subdirectory(cluster/fault)
+add_subdirectory(cluster/check)
+add_subdirectory(cluster/sim)
+add_subdirectory(cluster/record)
 # Floor 6: the live page.
-rehome_folder(cluster/live)
+add_subdirectory(cluster/live)
 # Floor 7: programs and tests.
-rehome_folder(node/main)
-rehome_folder(cluster/control)
+add_subdirectory(node/main)
+add_subdirectory(cluster/control)
 if(BUILD_TESTING)
-    rehome_folder(tests)
+    add_subdirectory(tests)
 endif()
 
 rehome_install()

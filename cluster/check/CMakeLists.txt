@@ -14,7 +14,7 @@ rehome_library(check FLOOR 4
         check_reg.c
         check_reg_3.c
         check_tcd.c
-        deeds.c
+        operations.c
         effects.c
         expect.c
         expect_course.c
@@ -22,30 +22,30 @@ rehome_library(check FLOOR 4
         history.c
         history_index.c
         history_row.c
-        homes.c
-        lasting.c
+        device_history.c
+        intervals.c
         ledger.c
         linear.c
         match.c
         outages.c
         phones_out.c
-        places.c
+        key_index.c
         promise.c
-        sentence.c
-        sentence_agents.c
-        sentence_calls.c
-        sentence_control.c
-        sentence_cut.c
-        sentence_flap.c
-        sentence_gone.c
-        sentence_home.c
-        sentence_icm.c
-        sentence_pg.c
-        sentence_raft.c
-        sentence_registry.c
-        sentence_return.c
-        sentence_rolling.c
-        sentence_split.c
+        incident.c
+        promise_agents.c
+        promise_calls.c
+        promise_control.c
+        promise_cut.c
+        promise_flap.c
+        promise_gone.c
+        promise_home.c
+        promise_icm.c
+        promise_pg.c
+        promise_raft.c
+        promise_registry.c
+        promise_return.c
+        promise_rolling.c
+        promise_split.c
         standstill.c
         stored.c
         timings.c
@@ -61,9 +61,9 @@ function(judge_test name)
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_entries.c
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_needs.c ${ARGN})
 endfunction()
-rehome_test(lasting USES check)
+rehome_test(intervals USES check)
 rehome_test(linear USES check)
-rehome_test(places USES check)
+rehome_test(key_index USES check)
 rehome_test(history USES check SOURCES ${unit}/good_run.c)
 rehome_test(ledger USES check SOURCES ${unit}/good_run.c)
 rehome_test(ledger_faults USES check SOURCES ${unit}/good_run.c)

@@ -37,7 +37,7 @@ struct agents_out agents_out_find(const struct history *h)
         if (!topology_agent(h->topology, i, &info)) {
             continue;
         }
-        struct places_row row = places_of(&h->index.by_value, info.id.v);
+        struct key_index_row row = key_index_of(&h->index.by_value, info.id.v);
         for (uint32_t k = 0; k < row.n; k++) {
             const struct event *e = &h->events[row.at[k]];
             if (e->kind == EVENT_AGENT_LOGOUT && e->at.us >= fault->from &&

@@ -1,9 +1,9 @@
 #include "cluster/check/check.h"
 
+#include "cluster/check/incident.h"
 #include "cluster/check/judges.h"
 #include "cluster/check/ledger.h"
 #include "cluster/check/promise.h"
-#include "cluster/check/sentence.h"
 #include "cluster/check/standstill.h"
 
 #include <stdarg.h>
@@ -233,7 +233,7 @@ static bool applies(const struct history *h, const struct promise *p, struct che
         check_say(result, VERDICT_INCONCLUSIVE, "this version has no condition '%s'", p->when);
         return false;
     }
-    if (sentence_fault(h, result) == NULL) {
+    if (incident_fault(h, result) == NULL) {
         return false;
     }
     check_say(result, VERDICT_DOES_NOT_APPLY, "this is promised when %s", when->meaning);
@@ -270,7 +270,7 @@ static void judge_promise(const struct history *h, struct second *second, const 
     }
     for (size_t i = 0; i < known_n; i++) {
         if (strcmp(known[i].id, p->judge) == 0) {
-            if (sentence_fault(h, result) != NULL) {
+            if (incident_fault(h, result) != NULL) {
                 result->verdict = known[i].verdict;
                 memcpy(result->observed, known[i].observed, sizeof result->observed);
                 memcpy(result->same_as, known[i].id, sizeof result->same_as);

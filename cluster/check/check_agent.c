@@ -79,7 +79,7 @@ static bool was_touched(const struct history *h, struct device_id device, uint32
     }
     /* A busy phone is lost long before its agent is told; and of a CallManager that is silent the
      * registry knows before its phones do. */
-    struct proc_id home = history_home(h, device, at);
+    struct proc_id home = history_server(h, device, at);
     return !proc_id_some(home) || !history_up(h, home, SERVICE_CALLMANAGER, at) ||
            history_disturbed(h, home, since, at);
 }

@@ -24,7 +24,7 @@ static bool fleet_failed(const struct history *h, int64_t from, int64_t until, b
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
         if (history_kind(h, o->proc) == PROC_FLEET && o->injected && o->from <= until &&
-            o->until >= from && !(only && fault_has_sides(o->fault)) &&
+            o->until >= from && !(only && fault_has_parts(o->fault)) &&
             (paused || !o->outside || !history_hangs(o))) {
             return true;
         }
@@ -40,7 +40,7 @@ static int64_t silence_after_hangup(const struct history *h, const struct histor
     if (leg->open) {
         return 0;
     }
-    struct places_row legs = places_of(&h->index.legs_by_call, leg->call.v);
+    struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < legs.n; i++) {
         const struct history_leg *other = &h->legs[legs.at[i]];
         if (call_id_eq(other->call, leg->call) && !device_id_eq(other->device, leg->device) &&
@@ -48,7 +48,7 @@ static int64_t silence_after_hangup(const struct history *h, const struct histor
             longest = leg->end_us - other->end_us;
         }
     }
-    struct places_row events = places_of(&h->index.by_call, leg->call.v);
+    struct key_index_row events = key_index_of(&h->index.by_call, leg->call.v);
     for (uint32_t i = 0; i < events.n && h->events[events.at[i]].at.us < leg->end_us; i++) {
         const struct event *e = &h->events[events.at[i]];
         if (e->kind == EVENT_CALL_END && call_id_eq(e->call, leg->call) &&
@@ -62,7 +62,7 @@ static int64_t silence_after_hangup(const struct history *h, const struct histor
 /* Whether a party of one call came into another one. */
 static bool came_over(const struct history *h, struct call_id from, struct call_id to)
 {
-    struct places_row legs = places_of(&h->index.legs_by_origin, from.v);
+    struct key_index_row legs = key_index_of(&h->index.legs_by_origin, from.v);
     for (uint32_t i = 0; i < legs.n; i++) {
         const struct history_leg *leg = &h->legs[legs.at[i]];
         if (call_id_eq(leg->moved_from, from) && call_id_eq(leg->call, to)) {
@@ -77,7 +77,7 @@ static bool came_over(const struct history *h, struct call_id from, struct call_
 static int64_t silence_of_third(const struct history *h, const struct history_leg *leg)
 {
     int64_t since = leg->end_us;
-    struct places_row legs = places_of(&h->index.legs_by_call, leg->call.v);
+    struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < legs.n; i++) {
         const struct history_leg *here = &h->legs[legs.at[i]];
         uint32_t n =
@@ -102,7 +102,7 @@ static int64_t silence_of_third(const struct history *h, const struct history_le
 static bool nobody_spoke(const struct history *h, const struct history_leg *leg)
 {
     bool known = false, spoke = false;
-    struct places_row legs = places_of(&h->index.legs_by_call, leg->call.v);
+    struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < legs.n; i++) {
         const struct history_leg *other = &h->legs[legs.at[i]];
         if (call_id_eq(other->call, leg->call) && !device_id_eq(other->device, leg->device)) {
@@ -117,8 +117,8 @@ static bool nobody_spoke(const struct history *h, const struct history_leg *leg)
 static bool told_to_talk(const struct history *h, struct device_id device, struct device_id other,
                          int64_t from, int64_t until)
 {
-    struct places_row row = places_of(&h->index.by_device, device.v);
-    for (uint32_t i = places_before(row, history_from(h, from));
+    struct key_index_row row = key_index_of(&h->index.by_device, device.v);
+    for (uint32_t i = key_index_before(row, history_from(h, from));
          i < row.n && h->events[row.at[i]].at.us <= until; i++) {
         const struct event *e = &h->events[row.at[i]];
         if (e->kind == EVENT_MEDIA_BEGIN && device_id_eq(e->device, device) &&
@@ -133,16 +133,16 @@ static bool told_to_talk(const struct history *h, struct device_id device, struc
  * tell, does not know of it: nobody hears the other. How long that may have been at most. */
 static int64_t silence_of_joined(const struct history *h, const struct history_leg *leg)
 {
-    struct places_row row = places_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = places_before(row, history_from(h, leg->begin_us));
+    struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us));
          i < row.n && h->events[row.at[i]].at.us <= leg->end_us; i++) {
         const struct event *begin = &h->events[row.at[i]];
         struct device_id joined = {(uint32_t)begin->value};
         if (begin->kind == EVENT_MEDIA_BEGIN && call_id_eq(begin->call, leg->call) &&
             device_id_eq(begin->device, leg->device) &&
             !told_to_talk(h, joined, leg->device, leg->begin_us, leg->end_us) &&
-            history_mute(h, history_home(h, joined, begin->at.us), begin->at.us - expect_news_us(h),
-                         begin->at.us + expect_news_us(h))) {
+            history_mute(h, history_server(h, joined, begin->at.us),
+                         begin->at.us - expect_news_us(h), begin->at.us + expect_news_us(h))) {
             return leg->end_us - begin->at.us;
         }
     }
@@ -161,8 +161,8 @@ static int64_t silence_of_parted(const struct history *h, const struct history_l
 {
     bool asked = false;
     int64_t since = leg->end_us;
-    struct places_row row = places_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = places_before(row, history_from(h, leg->begin_us)); i < row.n; i++) {
+    struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us)); i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         bool other = call_id_eq(e->call, leg->call) && !device_id_eq(e->device, leg->device);
         if (e->at.us > leg->end_us) {
@@ -286,8 +286,8 @@ void check_call_2(const struct history *h, struct check_result *ret)
             continue;
         }
         preserved++;
-        struct places_row row = places_of(&h->index.by_call, e->call.v);
-        for (uint32_t k = places_before(row, i + 1); k < row.n; k++) {
+        struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
+        for (uint32_t k = key_index_before(row, i + 1); k < row.n; k++) {
             const struct event *later = &h->events[row.at[k]];
             if (!device_id_eq(later->device, e->device) || !proc_id_eq(later->proc, e->proc)) {
                 continue;

@@ -32,7 +32,7 @@ static bool stayed(const struct history *h, struct device_id id, const struct hi
         bool later = proc_id_eq(next->proc, o->proc) && next->from > o->until;
         at = later && next->from <= at ? next->from - 1 : at;
     }
-    return proc_id_eq(history_home(h, id, at), o->proc);
+    return proc_id_eq(history_server(h, id, at), o->proc);
 }
 
 /* Whether a device that loses `lost` had somewhere to go all the time: a sound member of its group,
@@ -76,7 +76,7 @@ static void follow(const struct history *h, const struct history_outage *o, stru
         struct device_id id = {d};
         struct device_info info;
         if (!topology_device(h->topology, id, &info) || info.kind == DEVICE_KIND_ROUTE_POINT ||
-            !proc_id_eq(history_home(h, id, o->from), o->proc)) {
+            !proc_id_eq(history_server(h, id, o->from), o->proc)) {
             continue;
         }
         int64_t from = o->from;
@@ -126,7 +126,7 @@ static bool before_it(const struct history *h, struct device_id device, uint32_t
 {
     struct device_info info;
     return topology_device(h->topology, device, &info) && info.kind == DEVICE_KIND_GATEWAY &&
-           (info.group == group || proc_id_eq(history_home(h, device, at), node));
+           (info.group == group || proc_id_eq(history_server(h, device, at), node));
 }
 
 /* When the last gateway has hung up that goes home before this one: of those that have calls at
@@ -134,7 +134,7 @@ static bool before_it(const struct history *h, struct device_id device, uint32_t
 static int64_t drained_at(const struct history *h, struct device_id device, uint32_t group,
                           int64_t at)
 {
-    struct proc_id node = history_home(h, device, h->end_us);
+    struct proc_id node = history_server(h, device, h->end_us);
     int64_t last = at;
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct device_id id = {d};
@@ -145,8 +145,8 @@ static int64_t drained_at(const struct history *h, struct device_id device, uint
     }
     size_t place = history_from(h, at);
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
-        struct places_row row = history_told(h, EVENT_DRAIN, (struct proc_id){v});
-        for (uint32_t i = places_before(row, place); i < row.n; i++) {
+        struct key_index_row row = history_told(h, EVENT_DRAIN, (struct proc_id){v});
+        for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
             const struct event *e = &h->events[row.at[i]];
             if (e->kind == EVENT_DRAIN && e->proc.v == v &&
                 before_it(h, e->device, group, node, e->at.us)) {
@@ -184,7 +184,7 @@ static void settled(const struct history *h, struct tally *t)
         if (!proc_id_some(target)) {
             continue;
         }
-        bool there = proc_id_eq(history_home(h, id, h->end_us), target);
+        bool there = proc_id_eq(history_server(h, id, h->end_us), target);
         if (from > h->end_us - settle || calm > h->end_us - settle) {
             early += there ? 1 : 0;
             on_the_way += there ? 0 : 1;
@@ -304,8 +304,8 @@ static bool too_early(const struct history *h, struct proc_id home, int64_t move
     if (start != NULL && start < end) {
         return true;
     }
-    struct places_row row = history_told(h, EVENT_SERVICE_START, home);
-    for (uint32_t i = places_before(row, from); i < row.n && &h->events[row.at[i]] < end; i++) {
+    struct key_index_row row = history_told(h, EVENT_SERVICE_START, home);
+    for (uint32_t i = key_index_before(row, from); i < row.n && &h->events[row.at[i]] < end; i++) {
         const struct event *e = &h->events[row.at[i]];
         if (e->kind == EVENT_SERVICE_START && proc_id_eq(e->proc, home) &&
             strcmp(e->text, "callmanager") == 0) {

@@ -65,8 +65,8 @@ static bool applied(const struct history *h, const struct event *e, struct proc_
 static bool is_witness_gone(const struct history *h, size_t ack, struct proc_id node)
 {
     const struct event *e = &h->events[ack];
-    struct places_row row = places_of(&h->index.by_device, e->device.v);
-    for (uint32_t k = places_before(row, ack + 1); k > 0; k--) {
+    struct key_index_row row = key_index_of(&h->index.by_device, e->device.v);
+    for (uint32_t k = key_index_before(row, ack + 1); k > 0; k--) {
         const struct event *own = &h->events[row.at[k - 1]];
         if (own->kind == EVENT_REGISTER_ACKED && proc_id_eq(own->proc, node) &&
             own->device.v == e->device.v && own->epoch == e->epoch) {
@@ -187,8 +187,9 @@ static void note_node(const struct history *h, struct fence *f, const struct eve
 static bool asked_since(const struct history *h, size_t i, int64_t since)
 {
     const struct event *ack = &h->events[i];
-    struct places_row row = places_of(&h->index.by_device, ack->device.v);
-    for (uint32_t k = places_before(row, i); k > 0 && h->events[row.at[k - 1]].at.us > since; k--) {
+    struct key_index_row row = key_index_of(&h->index.by_device, ack->device.v);
+    for (uint32_t k = key_index_before(row, i); k > 0 && h->events[row.at[k - 1]].at.us > since;
+         k--) {
         const struct event *e = &h->events[row.at[k - 1]];
         if (e->kind == EVENT_REGISTER_SENT && e->device.v == ack->device.v &&
             e->value == ack->value) {

@@ -1,17 +1,17 @@
 #include "cluster/check/judges.h"
 
-#include "cluster/check/deeds.h"
+#include "cluster/check/operations.h"
 
 #include <stdlib.h>
 
 struct findings {
     uint64_t devices, registrations, lookups, beyond, wrong;
-    struct deed example;
+    struct operation example;
 };
 
 /* A device that nobody looked up has no order that could be wrong but that of its own epochs, which
  * REG-1 and REG-2 judge; it is judged here as well, and not counted. */
-static void judge_devices(const struct history *h, struct deeds *l, struct linear *search,
+static void judge_devices(const struct history *h, struct operations *l, struct linear *search,
                           struct linear_op *ops, struct findings *f)
 {
     size_t end = 0;
@@ -48,7 +48,7 @@ static const char *who_did_not(const struct topology *t)
     return "that is for a recorder, and the topology has none";
 }
 
-static void say(const struct history *h, const struct deeds *l, const struct findings *f,
+static void say(const struct history *h, const struct operations *l, const struct findings *f,
                 struct check_result *ret)
 {
     uint64_t nodes = 0;
@@ -82,11 +82,11 @@ static void say(const struct history *h, const struct deeds *l, const struct fin
 
 void check_reg_3(const struct history *h, struct check_result *ret)
 {
-    struct deeds l = {0};
+    struct operations l = {0};
     struct findings f = {0};
     struct linear_op *ops = NULL;
     struct linear *search = linear_new();
-    if (deeds_find(h, &l) == ERR_OK) {
+    if (operations_find(h, &l) == ERR_OK) {
         ops = calloc(l.n + 1, sizeof ops[0]);
     }
     if (search == NULL || ops == NULL) {
@@ -97,5 +97,5 @@ void check_reg_3(const struct history *h, struct check_result *ret)
     }
     linear_free(&search);
     free(ops);
-    deeds_free(&l);
+    operations_free(&l);
 }

@@ -72,8 +72,8 @@ static bool is_unheld(const struct history *h, struct device_id point,
 static bool was_given(const struct history *h, const struct history_leg *leg, struct agent_id agent,
                       int64_t by)
 {
-    struct places_row row = places_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = places_before(row, history_from(h, leg->begin_us)); i < row.n; i++) {
+    struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us)); i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         if (e->at.us > by) {
             return false;
@@ -101,7 +101,7 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
     if (leg->answer_us != 0) {
         what.end_us = leg->answer_us;
     }
-    struct places_row row = places_of(&h->index.legs_by_call, leg->call.v);
+    struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct history_leg *other = &h->legs[row.at[i]];
         bool rang =
@@ -136,7 +136,7 @@ static bool near_callmanager_fault(const struct history *h, int64_t from, int64_
  * the phone not, which kept its half of the call. Answers when; 0: nobody did. */
 static int64_t hung_up_unheard(const struct history *h, const struct expect_leg *what)
 {
-    struct places_row row = places_of(&h->index.legs_by_call, what->leg->call.v);
+    struct key_index_row row = key_index_of(&h->index.legs_by_call, what->leg->call.v);
     for (uint32_t i = 0; i < row.n && what->leg->preserved && !what->at_point; i++) {
         const struct history_leg *other = &h->legs[row.at[i]];
         if (other != what->leg && other->reason == REASON_HUNG_UP && !other->preserved &&
@@ -163,7 +163,7 @@ static bool end_is_open(const struct history *h, const struct expect_leg *what)
  * finds his key when it wakes up, offers the call again, and finds then that it was given up. */
 static uint32_t lost_its_call(const struct history *h, const struct expect_leg *what)
 {
-    struct proc_id home = history_home(h, what->leg->device, what->begin_us);
+    struct proc_id home = history_server(h, what->leg->device, what->begin_us);
     uint32_t cuts = 0;
     for (HISTORY_OUTAGES(i, h, what->begin_us, what->end_us + EXPECT_SLACK_US)) {
         const struct history_outage *o = &h->outages[i];

@@ -37,7 +37,7 @@ static int64_t cut_of_phone(const struct history *h, const struct expect_leg *wh
     for (HISTORY_OUTAGES(i, h, begin, end)) {
         const struct history_outage *o = &h->outages[i];
         if (expect_course_callmanager(h, o) && begin < o->from && o->from < end &&
-            o->from < first && proc_id_eq(history_home(h, what->device, o->from), o->proc) &&
+            o->from < first && proc_id_eq(history_server(h, what->device, o->from), o->proc) &&
             lost_by(h, what->device, o, woke ? end : HISTORY_FOREVER)) {
             first = o->from;
         }

@@ -101,7 +101,7 @@ static bool both_saw_the_end(const struct history *h, const struct expect_leg *w
  * the caller was there. */
 static uint32_t taken_at_point(const struct history *h, const struct expect_leg *what)
 {
-    struct proc_id home = history_home(h, what->leg->device, what->begin_us);
+    struct proc_id home = history_server(h, what->leg->device, what->begin_us);
     int64_t down = 0;
     uint32_t n = 0, epoch = 0; /* the nodes tell the same change one after the other */
     for (size_t i = history_from(h, what->begin_us);

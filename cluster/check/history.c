@@ -1,6 +1,6 @@
 #include "cluster/check/history.h"
 
-#include "cluster/check/homes.h"
+#include "cluster/check/device_history.h"
 #include "cluster/check/outages.h"
 #include "cluster/check/standstill.h"
 #include "cluster/check/windows.h"
@@ -50,7 +50,7 @@ static void forget(struct history *h)
 static enum err find_all(struct history *h)
 {
     enum err err = history_index_make(h);
-    err = err == ERR_OK ? homes_find(h) : err;
+    err = err == ERR_OK ? device_history_find(h) : err;
     err = err == ERR_OK ? outages_find(h) : err;
     err = err == ERR_OK ? history_index_outages(h) : err;
     err = err == ERR_OK ? windows_find(h) : err;

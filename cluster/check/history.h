@@ -207,7 +207,7 @@ bool history_majority(const struct history *h, int64_t from, int64_t until);
 /* Whether a majority of the voters runs at `at`. */
 bool history_quorum(const struct history *h, int64_t at);
 /* The CallManager that the device knew as its own at `at`; none: lost or never registered. */
-struct proc_id history_home(const struct history *h, struct device_id device, int64_t at);
+struct proc_id history_server(const struct history *h, struct device_id device, int64_t at);
 /* The nth word of any node, from 0 and in the order of time, about who owns the device by its
  * registry (an event owner_changed), or NULL. */
 const struct event *history_owner_change(const struct history *h, struct device_id device,

@@ -46,8 +46,8 @@ enum err history_index_make(struct history *h)
     const struct {
         const void *list;
         size_t n;
-        places_key *key;
-        struct places *places;
+        key_index_key *key;
+        struct key_index *places;
     } all[] = {{h->events, h->events_n, call_of, &h->index.by_call},
                {h->events, h->events_n, device_of, &h->index.by_device},
                {h->events, h->events_n, who_of, &h->index.by_who},
@@ -56,7 +56,7 @@ enum err history_index_make(struct history *h)
                {h->legs, h->legs_n, origin_of_leg, &h->index.legs_by_origin}};
     enum err err = ERR_OK;
     for (size_t i = 0; i < sizeof all / sizeof all[0] && err == ERR_OK; i++) {
-        err = places_make(all[i].list, all[i].n, all[i].key, all[i].places);
+        err = key_index_make(all[i].list, all[i].n, all[i].key, all[i].places);
     }
     return err;
 }
@@ -73,9 +73,9 @@ static uint32_t first_fault(const struct history *h, bool outside)
 
 enum err history_index_outages(struct history *h)
 {
-    enum err err = lasting_make(h->outages_n, &h->index.outages_last);
+    enum err err = intervals_make(h->outages_n, &h->index.outages_last);
     for (uint32_t i = 0; i < h->outages_n && err == ERR_OK; i++) {
-        lasting_set(&h->index.outages_last, i, h->outages[i].until);
+        intervals_set(&h->index.outages_last, i, h->outages[i].until);
     }
     h->index.first_fault = first_fault(h, false);
     if (h->index.first_fault == h->outages_n) {
@@ -86,25 +86,25 @@ enum err history_index_outages(struct history *h)
 
 void history_index_free(struct history_index *index)
 {
-    lasting_free(&index->outages_last);
-    places_free(&index->by_call);
-    places_free(&index->by_device);
-    places_free(&index->by_who);
-    places_free(&index->by_value);
-    places_free(&index->legs_by_call);
-    places_free(&index->legs_by_origin);
+    intervals_free(&index->outages_last);
+    key_index_free(&index->by_call);
+    key_index_free(&index->by_device);
+    key_index_free(&index->by_who);
+    key_index_free(&index->by_value);
+    key_index_free(&index->legs_by_call);
+    key_index_free(&index->legs_by_origin);
 }
 
-struct places_row history_told(const struct history *h, enum event_kind kind, struct proc_id who)
+struct key_index_row history_told(const struct history *h, enum event_kind kind, struct proc_id who)
 {
-    return places_of(&h->index.by_who, told_key(kind, who));
+    return key_index_of(&h->index.by_who, told_key(kind, who));
 }
 
 const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id who,
                                  size_t place)
 {
-    struct places_row row = history_told(h, kind, who);
-    for (uint32_t i = places_before(row, place); i < row.n; i++) {
+    struct key_index_row row = history_told(h, kind, who);
+    for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
         if (who_of(h->events, row.at[i]) == told_key(kind, who)) {
             return &h->events[row.at[i]];
         }
@@ -115,8 +115,8 @@ const struct event *history_next(const struct history *h, enum event_kind kind, 
 const struct event *history_last(const struct history *h, enum event_kind kind, struct proc_id who,
                                  size_t place)
 {
-    struct places_row row = history_told(h, kind, who);
-    for (uint32_t i = places_before(row, place); i > 0; i--) {
+    struct key_index_row row = history_told(h, kind, who);
+    for (uint32_t i = key_index_before(row, place); i > 0; i--) {
         if (who_of(h->events, row.at[i - 1]) == told_key(kind, who)) {
             return &h->events[row.at[i - 1]];
         }
@@ -127,8 +127,8 @@ const struct event *history_last(const struct history *h, enum event_kind kind, 
 const struct history_leg *history_leg(const struct history *h, struct device_id device,
                                       struct call_id call, int64_t at)
 {
-    const struct places_row rows[] = {places_of(&h->index.legs_by_call, call.v),
-                                      places_of(&h->index.legs_by_origin, call.v)};
+    const struct key_index_row rows[] = {key_index_of(&h->index.legs_by_call, call.v),
+                                         key_index_of(&h->index.legs_by_origin, call.v)};
     const struct history_leg *found = NULL;
     for (size_t k = 0; k < sizeof rows / sizeof rows[0]; k++) {
         for (uint32_t i = 0; i < rows[k].n; i++) {
@@ -147,7 +147,7 @@ const struct history_leg *history_leg(const struct history *h, struct device_id 
 
 uint32_t history_outage(const struct history *h, uint32_t i, int64_t from, int64_t until)
 {
-    uint32_t next = lasting_next(&h->index.outages_last, i, from);
+    uint32_t next = intervals_next(&h->index.outages_last, i, from);
     return next < h->outages_n && h->outages[next].from <= until ? next : h->outages_n;
 }
 

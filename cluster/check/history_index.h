@@ -3,8 +3,8 @@
 #ifndef CLUSTER_CHECK_HISTORY_INDEX_H
 #define CLUSTER_CHECK_HISTORY_INDEX_H
 
-#include "cluster/check/lasting.h"
-#include "cluster/check/places.h"
+#include "cluster/check/intervals.h"
+#include "cluster/check/key_index.h"
 
 #include "node/base/event.h"
 #include "node/base/topology.h"
@@ -22,11 +22,11 @@ struct history_pair {
 };
 
 struct history_index {
-    struct places by_call, by_device; /* events */
-    struct places by_who;             /* events: history_told */
-    struct places by_value;           /* events about an agent or a record, by what `value` says */
-    struct places legs_by_call, legs_by_origin; /* moved_from */
-    struct lasting outages_last;
+    struct key_index by_call, by_device; /* events */
+    struct key_index by_who;             /* events: history_told */
+    struct key_index by_value; /* events about an agent or a record, by what `value` says */
+    struct key_index legs_by_call, legs_by_origin; /* moved_from */
+    struct intervals outages_last;
     uint32_t first_fault; /* history_first */
     uint32_t pairs_n;
     struct history_pair pairs[PROCS_MAX];
@@ -39,7 +39,8 @@ MUST_CHECK enum err history_index_outages(struct history *h);
 void history_index_free(struct history_index *index);
 
 /* Events of a kind, and others, by `who`; of grants and of dead nodes: about `who`. */
-struct places_row history_told(const struct history *h, enum event_kind kind, struct proc_id who);
+struct key_index_row history_told(const struct history *h, enum event_kind kind,
+                                  struct proc_id who);
 /* The first event of that kind, by or about `who`, from a place among all events on, or NULL. */
 const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id who,
                                  size_t place);

@@ -143,7 +143,7 @@ static struct told told_of(const struct history *h, const struct history_row *ro
 {
     struct device_id device = {0}; /* the phone of the row, or who dialled the route point */
     struct told told = {HISTORY_FOREVER, 0};
-    struct places_row events = places_of(&h->index.by_call, row->call.v);
+    struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
     for (uint32_t i = 0; i < events.n; i++) {
         const struct event *e = &h->events[events.at[i]];
         struct device_info info;

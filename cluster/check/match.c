@@ -76,7 +76,7 @@ struct match {
     uint32_t *taken, *taken_by; /* rows, as they found their entry, and that */
     bool *done;                 /* by row */
     uint32_t taken_n;
-    struct places alone; /* entries without a row: each twice, by its number and by its agent */
+    struct key_index alone; /* entries without a row: each twice, by its number and by its agent */
     const struct history_row *row;
     int least;
     struct ledger_entry *found;
@@ -99,7 +99,7 @@ static void consider(struct match *m, struct ledger_entry *entry)
     }
 }
 
-static void consider_legs(struct match *m, struct places_row legs)
+static void consider_legs(struct match *m, struct key_index_row legs)
 {
     for (uint32_t i = 0; i < legs.n; i++) {
         for (uint32_t k = m->entry_of[legs.at[i]]; k < m->entry_of[legs.at[i] + 1]; k++) {
@@ -123,7 +123,7 @@ static uint64_t alone_key(const void *match, size_t i)
 
 static void consider_alone(struct match *m, uint64_t key)
 {
-    struct places_row row = places_of(&m->alone, key);
+    struct key_index_row row = key_index_of(&m->alone, key);
     for (uint32_t i = 0; i < row.n; i++) {
         consider(m, &m->l->entries[row.at[i] / 2]);
     }
@@ -134,8 +134,8 @@ static struct ledger_entry *best(struct match *m, const struct history_row *row,
     m->row = row;
     m->least = least;
     m->found = NULL;
-    consider_legs(m, places_of(&m->h->index.legs_by_call, row->call.v));
-    consider_legs(m, places_of(&m->h->index.legs_by_origin, row->call.v));
+    consider_legs(m, key_index_of(&m->h->index.legs_by_call, row->call.v));
+    consider_legs(m, key_index_of(&m->h->index.legs_by_origin, row->call.v));
     if (least < 3) {
         consider_alone(m, number_key(row->instrument));
         consider_alone(m, row->instrument[0] == '\0' ? row->agent.v : 0);
@@ -214,14 +214,14 @@ enum err match_rows(const struct history *h, struct ledger *l)
     if (ready) {
         find_entries(&m);
         find_legs(&m, 3);
-        ready = places_make(&m, 2 * l->entries_n, alone_key, &m.alone) == ERR_OK;
+        ready = key_index_make(&m, 2 * l->entries_n, alone_key, &m.alone) == ERR_OK;
     }
     if (ready) {
         find_legs(&m, 1);
         enter_others(&m);
         hand_out(&m);
     }
-    places_free(&m.alone);
+    key_index_free(&m.alone);
     free(m.entry_of);
     free(m.taken);
     free(m.taken_by);

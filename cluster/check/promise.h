@@ -30,194 +30,193 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
 /* X(word, function, bounds, what it judges). "In time" is as the timers of the topology have it. */
 #define PROMISE_JUDGE_MAP(X)                                                                       \
     /* phones and gateways */                                                                      \
-    X(idle_phones_rehome, sentence_home_phones, BOTH,                                              \
+    X(idle_phones_rehome, promise_home_phones, BOTH,                                               \
       "phones without a call whose CallManager died register with the first living member of "     \
       "their group in time")                                                                       \
-    X(gateways_rehome, sentence_home_gateways, BOTH,                                               \
+    X(gateways_rehome, promise_home_gateways, BOTH,                                                \
       "gateways whose CallManager died register with the first living member of their group "      \
       "within 3 s")                                                                                \
-    X(no_device_lost, sentence_home_none_lost, SHARE,                                              \
+    X(no_device_lost, promise_home_none_lost, SHARE,                                               \
       "each device of a CallManager that died moved, or kept its call")                            \
-    X(none_at_publisher, sentence_home_publisher, NONE,                                            \
+    X(none_at_publisher, promise_home_publisher, NONE,                                             \
       "no device registers with the publisher after the fault")                                    \
-    X(nobody_else_moves, sentence_home_unmoved, SHARE,                                             \
+    X(nobody_else_moves, promise_home_unmoved, SHARE,                                              \
       "phones and gateways whose CallManager lives go nowhere, except home")                       \
-    X(idle_phones_go_home, sentence_return_idle, SHARE,                                            \
+    X(idle_phones_go_home, promise_return_idle, SHARE,                                             \
       "when what failed is back, phones without a call go home")                                   \
-    X(busy_phones_go_home, sentence_return_busy, SHARE,                                            \
+    X(busy_phones_go_home, promise_return_busy, SHARE,                                             \
       "when what failed is back, phones in a call go home after it")                               \
-    X(gateways_go_home, sentence_return_gateways, NONE,                                            \
+    X(gateways_go_home, promise_return_gateways, NONE,                                             \
       "when what failed is back, gateways drain, and go home one at a time")                       \
     /* calls */                                                                                    \
-    X(busy_phones_wait, sentence_calls_stay, SHARE,                                                \
+    X(busy_phones_wait, promise_calls_stay, SHARE,                                                 \
       "phones whose call outlives its CallManager register nowhere until it is over")              \
-    X(busy_phones_rehome, sentence_calls_after_hangup, BOTH,                                       \
+    X(busy_phones_rehome, promise_calls_after_hangup, BOTH,                                        \
       "phones whose call outlived its CallManager register elsewhere in time once it is over")     \
-    X(preserved_media, sentence_calls_media, BOTH,                                                 \
+    X(preserved_media, promise_calls_media, BOTH,                                                  \
       "the media of calls that outlive their CallManager does not pause")                          \
-    X(preserved_features, sentence_calls_features, NONE,                                           \
+    X(preserved_features, promise_calls_features, NONE,                                            \
       "in calls that outlive their CallManager hold, transfer and conference are refused")         \
-    X(setup_drops, sentence_calls_setup, SHARE,                                                    \
+    X(setup_drops, promise_calls_setup, SHARE,                                                     \
       "calls that were being set up or transferred when their CallManager died drop, and are "     \
       "logged as dropped")                                                                         \
-    X(calls_go_on, sentence_calls_go_on, NONE,                                                     \
+    X(calls_go_on, promise_calls_go_on, NONE,                                                      \
       "connected calls whose CallManager lives go on, and no media pauses")                        \
-    X(features_work, sentence_calls_features_stay, NONE,                                           \
+    X(features_work, promise_calls_features_stay, NONE,                                            \
       "calls from before the fault are put on hold and colleagues consulted, and no key is "       \
       "refused for want of a CallManager")                                                         \
     /* call records */                                                                             \
-    X(records_at_fault, sentence_calls_records, SHARE,                                             \
+    X(records_at_fault, promise_calls_records, SHARE,                                              \
       "each call that the fault takes out of the PG's sight has a record of what was known until " \
       "then")                                                                                      \
-    X(second_record, sentence_calls_second, NONE,                                                  \
+    X(second_record, promise_calls_second, NONE,                                                   \
       "a call that the fault takes out of the PG's sight has one further record at most if the "   \
       "PG switches, none if it does not, and no linked one")                                       \
-    X(late_wrapup, sentence_calls_wrapup, NONE,                                                    \
+    X(late_wrapup, promise_calls_wrapup, NONE,                                                     \
       "wrap-up that is entered after the fault is in no record of a call that it cut")             \
-    X(cut_data, sentence_calls_data_lost, NONE,                                                    \
+    X(cut_data, promise_calls_data_lost, NONE,                                                     \
       "what was entered for calls and wrap-ups that a PG switch cut is in no record")              \
     /* agents */                                                                                   \
-    X(agents_logged_out, sentence_agents_out, NONE,                                                \
+    X(agents_logged_out, promise_agents_out, NONE,                                                 \
       "agents whose phone lost its CallManager are logged out with 50003, and get no call until "  \
       "it is registered")                                                                          \
-    X(agents_return, sentence_agents_back, BOTH,                                                   \
+    X(agents_return, promise_agents_back, BOTH,                                                    \
       "agents who were logged out log in again once their phone is registered")                    \
-    X(other_agents_stay, sentence_agents_others, SHARE,                                            \
+    X(other_agents_stay, promise_agents_others, SHARE,                                             \
       "agents whose CallManager lives while another one dies stay logged in")                      \
-    X(no_agent_logged_out, sentence_agents_none_out, SHARE,                                        \
-      "the fault logs nobody out with 50003")                                                      \
-    X(agents_keep_state, sentence_agents_states, NONE,                                             \
+    X(no_agent_logged_out, promise_agents_none_out, SHARE, "the fault logs nobody out with 50003") \
+    X(agents_keep_state, promise_agents_states, NONE,                                              \
       "available stays available, not ready stays not ready, and a call or wrap-up that was cut "  \
       "ends in what was before")                                                                   \
     /* PG sides */                                                                                 \
-    X(provider_lost, sentence_pg_lost, TIME,                                                       \
+    X(provider_lost, promise_pg_lost, TIME,                                                        \
       "the active PG side loses its provider, and turns to no other CTI Manager")                  \
-    X(heartbeats_missed, sentence_pg_noticed, TIME,                                                \
+    X(heartbeats_missed, promise_pg_noticed, TIME,                                                 \
       "the other PG side misses the heartbeats of the one that died in time")                      \
-    X(pg_switches, sentence_pg_taken, TIME,                                                        \
+    X(pg_switches, promise_pg_taken, TIME,                                                         \
       "the other PG side confirms all its monitors, then is active")                               \
-    X(pg_as_wired, sentence_pg_as_due, TIME,                                                       \
+    X(pg_as_wired, promise_pg_as_due, TIME,                                                        \
       "the other PG side takes over if the fault took the active one its life or its CTI "         \
       "Manager; else that one stays active")                                                       \
-    X(pg_routes, sentence_pg_routed, TIME,                                                         \
+    X(pg_routes, promise_pg_routed, TIME,                                                          \
       "calls to dialled numbers are routed by the side that has to be active")                     \
-    X(pg_stands_by, sentence_pg_stands_by, NONE,                                                   \
+    X(pg_stands_by, promise_pg_stands_by, NONE,                                                    \
       "the PG side that was active is back, holds the state of the other one, and is not active")  \
-    X(pg_stays, sentence_pg_stays, NONE,                                                           \
+    X(pg_stays, promise_pg_stays, NONE,                                                            \
       "the active PG side does not change when what failed is back")                               \
     /* times without control */                                                                    \
-    X(no_control, sentence_control_none, NONE,                                                     \
+    X(no_control, promise_control_none, NONE,                                                      \
       "while neither PG side can act none is active, and nothing is routed")                       \
-    X(control_returns, sentence_control_back, TIME,                                                \
+    X(control_returns, promise_control_back, TIME,                                                 \
       "a PG side is active in time after a PG side returned, and after a CTI Manager did")         \
-    X(control_routes, sentence_control_routed, NONE,                                               \
+    X(control_routes, promise_control_routed, NONE,                                                \
       "calls are routed after each time without control")                                          \
     /* cuts around a PG side */                                                                    \
-    X(cut_noticed, sentence_cut_noticed, TIME,                                                     \
+    X(cut_noticed, promise_cut_noticed, TIME,                                                      \
       "both PG sides miss the heartbeats of the other one in time when the private network is "    \
       "cut")                                                                                       \
-    X(cut_keeps, sentence_cut_keeps, NONE,                                                         \
+    X(cut_keeps, promise_cut_keeps, NONE,                                                          \
       "at the first cut of the private network the active PG side stays active")                   \
-    X(cut_heavier, sentence_cut_heavier, TIME,                                                     \
+    X(cut_heavier, promise_cut_heavier, TIME,                                                      \
       "at the last cut of the private network the other PG side takes over in time, with all "     \
       "monitors")                                                                                  \
-    X(cut_lets_go, sentence_cut_lets_go, TIME,                                                     \
+    X(cut_lets_go, promise_cut_lets_go, TIME,                                                      \
       "the PG side that is cut off gives up the control in time")                                  \
-    X(cut_taken, sentence_cut_taken, TIME,                                                         \
+    X(cut_taken, promise_cut_taken, TIME,                                                          \
       "when the active PG side is cut off the other one takes over in time, with all monitors")    \
-    X(cut_one_active, sentence_cut_one, NONE,                                                      \
+    X(cut_one_active, promise_cut_one, NONE,                                                       \
       "the controller accepts one PG side at a time, each under a newer epoch")                    \
-    X(cut_routes, sentence_cut_routed, NONE, "calls are routed during each cut")                   \
-    X(cut_stands_by, sentence_cut_stands_by, NONE,                                                 \
+    X(cut_routes, promise_cut_routed, NONE, "calls are routed during each cut")                    \
+    X(cut_stands_by, promise_cut_stands_by, NONE,                                                  \
       "the PG side that was cut off holds the state of the other one, and is not active once the " \
       "network is whole")                                                                          \
-    X(cut_stays, sentence_cut_stays, NONE,                                                         \
+    X(cut_stays, promise_cut_stays, NONE,                                                          \
       "the active PG side does not change when the network is whole")                              \
-    X(flap_noticed, sentence_flap_noticed, NONE,                                                   \
+    X(flap_noticed, promise_flap_noticed, NONE,                                                    \
       "the active PG side notices most cuts of a link to its CTI Manager that comes and goes")     \
-    X(flap_moves, sentence_flap_moves, NONE,                                                       \
+    X(flap_moves, promise_flap_moves, NONE,                                                        \
       "the active PG side changes twice at most while a link to its CTI Manager comes and goes")   \
-    X(flap_taken, sentence_flap_taken, TIME,                                                       \
+    X(flap_taken, promise_flap_taken, TIME,                                                        \
       "the other PG side takes over in time after the first cut of a link that comes and goes, "   \
       "with all monitors")                                                                         \
-    X(flap_routes, sentence_flap_routed, NONE,                                                     \
+    X(flap_routes, promise_flap_routed, NONE,                                                      \
       "calls are routed after the last cut of a link that comes and goes")                         \
     /* the registry */                                                                             \
-    X(new_leader, sentence_registry_leader, TIME,                                                  \
+    X(new_leader, promise_registry_leader, TIME,                                                   \
       "if the fault took the leader of the registry, another node leads in time; else nobody "     \
       "else does")                                                                                 \
-    X(registers_without_publisher, sentence_registry_registers, NONE,                              \
+    X(registers_without_publisher, promise_registry_registers, NONE,                               \
       "devices register while the publisher is away")                                              \
-    X(config_refused, sentence_registry_config_refused, NONE,                                      \
+    X(config_refused, promise_registry_config_refused, NONE,                                       \
       "configuration is refused, and none is written, while the publisher is away")                \
-    X(user_data_written, sentence_registry_user_data, NONE,                                        \
+    X(user_data_written, promise_registry_user_data, NONE,                                         \
       "user data is written, and none is refused, while the publisher is away")                    \
-    X(no_leader, sentence_registry_no_leader, TIME,                                                \
+    X(no_leader, promise_registry_no_leader, TIME,                                                 \
       "without a majority of the nodes nobody leads, and no node keeps its lease")                 \
-    X(registrations_refused, sentence_registry_none_registers, NONE,                               \
+    X(registrations_refused, promise_registry_none_registers, NONE,                                \
       "without a majority registrations are refused with NO_QUORUM")                               \
-    X(user_data_refused, sentence_registry_user_data_refused, NONE,                                \
+    X(user_data_refused, promise_registry_user_data_refused, NONE,                                 \
       "without a majority user data is refused, and none is written")                              \
-    X(new_calls_refused, sentence_registry_no_new_call, NONE,                                      \
+    X(new_calls_refused, promise_registry_no_new_call, NONE,                                       \
       "without a majority new calls are refused with NO_QUORUM")                                   \
-    X(leader_returns, sentence_registry_again, TIME,                                               \
+    X(leader_returns, promise_registry_again, TIME,                                                \
       "with a majority again there is a leader in time, and devices register")                     \
-    X(vote_splits, sentence_raft_split, NONE,                                                      \
+    X(vote_splits, promise_raft_split, NONE,                                                       \
       "two candidates of one term refuse each other, that term has no leader, and a later one "    \
       "has")                                                                                       \
-    X(caught_up_by_log, sentence_raft_by_log, TIME,                                                \
+    X(caught_up_by_log, promise_raft_by_log, TIME,                                                 \
       "the node that failed gets the entries that it missed in time, and no snapshot")             \
-    X(caught_up_by_snapshot, sentence_raft_by_snapshot, TIME,                                      \
+    X(caught_up_by_snapshot, promise_raft_by_snapshot, TIME,                                       \
       "the node that failed installs a snapshot, and is up to date in time")                       \
-    X(leader_deposed, sentence_raft_deposed, TIME,                                                 \
+    X(leader_deposed, promise_raft_deposed, TIME,                                                  \
       "a leader that is cut off steps down in time, another one leads, and the old one raises no " \
       "term")                                                                                      \
-    X(member_returns, sentence_raft_member, NONE,                                                  \
+    X(member_returns, promise_raft_member, NONE,                                                   \
       "the node that was removed stopped its services, and is a member again in the end")          \
-    X(same_state, sentence_return_hash, NONE,                                                      \
+    X(same_state, promise_return_hash, NONE,                                                       \
       "when what failed is back all nodes hold the same state of the registry")                    \
     /* restarts */                                                                                 \
-    X(all_restarted, sentence_rolling_all, NONE,                                                   \
+    X(all_restarted, promise_rolling_all, NONE,                                                    \
       "every node, PG side and controller side is started anew, and never two at once")            \
-    X(control_gaps, sentence_rolling_control, TIME,                                                \
+    X(control_gaps, promise_rolling_control, TIME,                                                 \
       "no PG pair is without an active side for longer than a switch may take")                    \
-    X(restart_routes, sentence_rolling_routed, NONE, "calls are routed after each restart")        \
+    X(restart_routes, promise_rolling_routed, NONE, "calls are routed after each restart")         \
     /* the central controller */                                                                   \
-    X(controller_alone, sentence_icm_alone, TIME,                                                  \
+    X(controller_alone, promise_icm_alone, TIME,                                                   \
       "when a side of a duplexed controller fails the other one serves alone in time")             \
-    X(controller_returns, sentence_icm_returns, NONE,                                              \
+    X(controller_returns, promise_icm_returns, NONE,                                               \
       "the side that failed returns, and is given the state and the records that it lacks")        \
-    X(controller_routes, sentence_icm_routed, BOTH,                                                \
+    X(controller_routes, promise_icm_routed, BOTH,                                                 \
       "when a side of the controller fails each request for a route is answered, and none waits "  \
       "longer than that may last")                                                                 \
-    X(controller_pg_stays, sentence_icm_pg_stays, NONE,                                            \
+    X(controller_pg_stays, promise_icm_pg_stays, NONE,                                             \
       "no PG side becomes active or gives up when a side of the controller fails")                 \
-    X(no_record_cut, sentence_icm_whole, NONE,                                                     \
+    X(no_record_cut, promise_icm_whole, NONE,                                                      \
       "no record says that a call was cut when a side of the controller fails")                    \
-    X(gone_none_routed, sentence_gone_none_routed, NONE,                                           \
+    X(gone_none_routed, promise_gone_none_routed, NONE,                                            \
       "while no side of the controller lives no call is routed")                                   \
-    X(gone_wait, sentence_gone_wait, NONE,                                                         \
+    X(gone_wait, promise_gone_wait, NONE,                                                          \
       "while no side of the controller lives callers are turned away only when the time for an "   \
       "answer is up")                                                                              \
-    X(gone_outbox, sentence_gone_outbox, SHARE,                                                    \
+    X(gone_outbox, promise_gone_outbox, SHARE,                                                     \
       "records that are written while no side of the controller lives are stored afterwards")      \
-    X(gone_routes, sentence_gone_routed, BOTH,                                                     \
+    X(gone_routes, promise_gone_routed, BOTH,                                                      \
       "callers who still wait when a side of the controller serves again are answered in time")    \
-    X(gone_pair, sentence_gone_pair, NONE,                                                         \
+    X(gone_pair, promise_gone_pair, NONE,                                                          \
       "after both sides of the controller were gone they are a pair again, and each logger asked " \
       "the other one for what it lacks")                                                           \
-    X(split_alone, sentence_split_alone, TIME,                                                     \
+    X(split_alone, promise_split_alone, TIME,                                                      \
       "when the sides of the controller lose each other the one that the paths of the PG sides "   \
       "name serves alone in time")                                                                 \
-    X(split_one, sentence_split_one, NONE,                                                         \
+    X(split_one, promise_split_one, NONE,                                                          \
       "at no time do both sides of the controller serve alone")                                    \
-    X(split_routes, sentence_split_routed, BOTH,                                                   \
+    X(split_routes, promise_split_routed, BOTH,                                                    \
       "while the sides of the controller lose each other each request for a route is answered, "   \
       "and none waits longer than a change of the path may take")                                  \
-    X(split_records, sentence_split_records, SHARE,                                                \
+    X(split_records, promise_split_records, SHARE,                                                 \
       "every record that a PG side writes since the sides of the controller lost each other is "   \
       "stored")                                                                                    \
-    X(split_returns, sentence_split_returns, NONE,                                                 \
+    X(split_returns, promise_split_returns, NONE,                                                  \
       "after each cut between the sides of the controller the one that had left is given the "     \
       "state and the records that it lacks")
 
@@ -227,11 +226,11 @@ PROMISE_JUDGE_MAP(PROMISE_JUDGE)
 
 /* X(word, function, when it holds); something failed. */
 #define PROMISE_CONDITION_MAP(X)                                                    \
-    X(callmanager_lost, sentence_callmanager_lost, "the fault takes a CallManager") \
-    X(pg_lost, sentence_pg_died, "the fault takes the active PG side")              \
-    X(pg_lost_ctimanager, sentence_pg_lost_ctimanager,                              \
+    X(callmanager_lost, incident_callmanager_lost, "the fault takes a CallManager") \
+    X(pg_lost, promise_pg_died, "the fault takes the active PG side")               \
+    X(pg_lost_ctimanager, promise_pg_lost_ctimanager,                               \
       "the fault takes the active PG side its CTI Manager")                         \
-    X(leader_lost, sentence_registry_leader_lost, "the fault takes the leader of the registry")
+    X(leader_lost, promise_registry_leader_lost, "the fault takes the leader of the registry")
 
 typedef bool promise_holds(const struct history *h);
 #define PROMISE_CONDITION(word, function, meaning) promise_holds function;

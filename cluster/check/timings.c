@@ -88,7 +88,7 @@ static void from_device(const struct history *h, const struct history_outage *fa
 {
     struct device_info info;
     if (!topology_device(h->topology, id, &info) || info.kind == DEVICE_KIND_ROUTE_POINT ||
-        !proc_id_eq(history_home(h, id, fault->from), fault->proc)) {
+        !proc_id_eq(history_server(h, id, fault->from), fault->proc)) {
         return;
     }
     const struct history_move *move = history_rehomed(h, id, fault->from);
@@ -107,7 +107,7 @@ static void from_device(const struct history *h, const struct history_outage *fa
     t->idle++;
     if (move != NULL) {
         times[t->moved++] = since(t, move->at);
-    } else if (fault->until == HISTORY_FOREVER || !proc_id_some(history_home(h, id, h->end_us))) {
+    } else if (fault->until == HISTORY_FOREVER || !proc_id_some(history_server(h, id, h->end_us))) {
         t->lost++; /* else: the fault was over before the device noticed */
     }
 }

@@ -279,8 +279,8 @@ static bool synced(const struct history *h, struct proc_id side, int64_t at)
         (standby != NULL && standby > synced)) {
         return false;
     }
-    struct places_row row = history_told(h, EVENT_LINK_DOWN, side);
-    for (uint32_t i = places_before(row, (size_t)(synced - h->events)); i < row.n; i++) {
+    struct key_index_row row = history_told(h, EVENT_LINK_DOWN, side);
+    for (uint32_t i = key_index_before(row, (size_t)(synced - h->events)); i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         if (e->at.us > at) {
             break;

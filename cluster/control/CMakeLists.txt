@@ -5,17 +5,17 @@ function(room name)
 endfunction()
 
 room(terminal advice.c columns.c frame.c options.c outcome.c output.c screen.c table.c tick.c wrap.c)
-room(place address.c backend.c backend_local.c backend_netns.c backend_ssh.c clocks.c delivered.c deploy.c draft.c fetch.c home.c
-    loopback.c machines.c owner.c patience.c proc.c proc_here.c proc_there.c run_folder.c script.c ssh_path.c)
-room(cluster break.c call_traffic.c cluster_run.c cut_sides.c degrade.c ended.c fault_log.c faults.c injection.c
+room(place address.c backend.c backend_local.c backend_netns.c backend_ssh.c clocks.c delivered.c deploy.c out_file.c fetch.c workdir.c
+    loopback.c machines.c owner.c slowdown.c proc.c proc_local.c proc_remote.c run_folder.c script.c ssh_path.c)
+room(cluster break.c call_traffic.c cluster_run.c cut_parts.c degrade.c ended.c fault_log.c faults.c injection.c
     membership.c narrate.c operator.c startup.c survey.c tail.c target.c)
-room(look browse.c event_text.c look.c picture.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c)
+room(look browse.c event_text.c look.c watch_screen.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c)
 room(scenario campaign.c campaign_sum.c chaos_draw.c judge.c junit.c nemesis.c overview.c pool.c promised.c scenario.c
     scenario_break.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_live.c
     scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_shrink.c scenario_sim.c scenario_step.c
-    scenario_write.c sim_run.c sim_seed.c sim_shrink.c ticker.c topology_new.c topology_notes.c topology_text.c)
+    scenario_write.c sim_run.c sim_seed.c sim_shrink.c fault_lines.c topology_new.c topology_text.c)
 room(bench bench.c bench_load.c bench_machine.c bench_site.c)
-room(impact account.c basis.c card.c confirm.c fates.c figures.c findings.c gauge.c impact_files.c impact_json.c
+room(impact account.c assumptions.c card.c confirm.c call_outcomes.c figures.c findings.c gauge.c impact_files.c impact_json.c
     impact_page.c impact_style.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c study.c wiring_svg.c)
 room(command aftermath.c command_bench.c command_chaos.c command_check.c command_degrade.c command_drive.c command_events.c
     command_explain.c command_faults.c command_impact.c command_kill.c command_look.c command_open.c
@@ -43,7 +43,7 @@ rehome_test(pool USES base SOURCES scenario/pool.c terminal/tick.c)
 set(outcome terminal/advice.c terminal/wrap.c terminal/outcome.c)
 rehome_test(outcome USES base SOURCES ${outcome})
 rehome_test(advice USES base SOURCES terminal/advice.c)
-rehome_test(cut_sides USES base SOURCES ${outcome} cluster/cut_sides.c cluster/target.c terminal/tick.c)
+rehome_test(cut_parts USES base SOURCES ${outcome} cluster/cut_parts.c cluster/target.c terminal/tick.c)
 rehome_test(ssh_path SOURCES place/ssh_path.c)
 rehome_test(story USES base SOURCES look/story.c look/story_words.c)
 rehome_test(target USES base SOURCES ${outcome} cluster/target.c terminal/tick.c)

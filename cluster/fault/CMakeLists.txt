@@ -6,7 +6,7 @@ rehome_library(fault FLOOR 5
         network.c
         network_list.c
         shell.c
-        tool.c
+        subprocess.c
         unsynced.c
     USES base)
 

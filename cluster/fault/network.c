@@ -73,19 +73,19 @@ static void sheet_open(struct sheet *s)
 /* Let ip do all that was written, in a namespace of the network (NULL: here). With `force`, what
  * cannot be done does not keep it from the rest. */
 static enum err sheet_run(struct sheet *s, const char *netns, bool force,
-                          struct tool_said *ret_said)
+                          struct subprocess_said *ret_said)
 {
     const char *const plain[] = {"ip", "-batch", "-", NULL};
     const char *const forced[] = {"ip", "-force", "-batch", "-", NULL};
     if (fclose(s->out) != 0) {
         abort();
     }
-    enum err err = tool_run(force ? forced : plain, netns, s->text, ret_said);
+    enum err err = subprocess_run(force ? forced : plain, netns, s->text, ret_said);
     free(s->text);
     return err;
 }
 
-static enum err make_spaces(const struct network *n, struct tool_said *ret_said)
+static enum err make_spaces(const struct network *n, struct subprocess_said *ret_said)
 {
     struct sheet s;
     sheet_open(&s);
@@ -97,7 +97,7 @@ static enum err make_spaces(const struct network *n, struct tool_said *ret_said)
 }
 
 /* Without addresses of IPv6: they would only chatter. */
-static enum err make_switch(const struct network *n, struct tool_said *ret_said)
+static enum err make_switch(const struct network *n, struct subprocess_said *ret_said)
 {
     struct sheet s;
     char path[NETWORK_PATH_LEN];
@@ -127,7 +127,7 @@ static enum err make_switch(const struct network *n, struct tool_said *ret_said)
 }
 
 static enum err make_proc(const struct network *n, const struct topology_proc *p,
-                          struct tool_said *ret_said)
+                          struct subprocess_said *ret_said)
 {
     struct sheet s;
     char path[NETWORK_PATH_LEN];
@@ -145,7 +145,7 @@ static enum err make_proc(const struct network *n, const struct topology_proc *p
     return sheet_run(&s, path, false, ret_said);
 }
 
-enum err network_make(const struct network *n, struct tool_said *ret_said)
+enum err network_make(const struct network *n, struct subprocess_said *ret_said)
 {
     enum err err = make_spaces(n, ret_said);
     if (err == ERR_OK) {
@@ -186,7 +186,7 @@ static bool kill_all(const struct network_list *list)
     return false;
 }
 
-enum err network_remove(const struct network *n, struct tool_said *ret_said)
+enum err network_remove(const struct network *n, struct subprocess_said *ret_said)
 {
     struct network_list *list = calloc(1, sizeof *list);
     struct sheet s;
@@ -194,7 +194,7 @@ enum err network_remove(const struct network *n, struct tool_said *ret_said)
     if (list == NULL) {
         abort();
     }
-    *ret_said = (struct tool_said){0};
+    *ret_said = (struct subprocess_said){0};
     network_list_find(n, list);
     if (list->n == 0) {
         goto done;
@@ -235,11 +235,11 @@ enum err network_enter(const struct network *n, const char *who)
 {
     char path[NETWORK_PATH_LEN];
     network_list_path(n, who, path);
-    return tool_enter(path);
+    return subprocess_enter(path);
 }
 
 enum err network_plug(const struct network *n, struct proc_id proc, bool in,
-                      struct tool_said *ret_said)
+                      struct subprocess_said *ret_said)
 {
     struct sheet s;
     char path[NETWORK_PATH_LEN];
@@ -257,7 +257,7 @@ enum err network_plug(const struct network *n, struct proc_id proc, bool in,
 
 bool network_plugged(const struct network *n, struct proc_id proc)
 {
-    struct tool_said said;
+    struct subprocess_said said;
     char path[NETWORK_PATH_LEN];
     char port[CUT_PORT_LEN];
     const struct topology_proc *p = topology_proc_of(n->topology, proc);
@@ -265,7 +265,8 @@ bool network_plugged(const struct network *n, struct proc_id proc)
     ASSERT(p != NULL);
     cut_port(CUT_VISIBLE, p->host, port);
     network_list_path(n, NETWORK_SWITCH, path);
-    return tool_run(show, path, "", &said) != ERR_OK || said.n > 0; /* only what is up is shown */
+    return subprocess_run(show, path, "", &said) != ERR_OK ||
+           said.n > 0; /* only what is up is shown */
 }
 
 uint32_t network_kill(const struct network *n, struct proc_id proc)
@@ -288,20 +289,20 @@ uint32_t network_kill(const struct network *n, struct proc_id proc)
 static const char *const feed[] = {"nft", "-f", "-", NULL};
 
 static enum err feed_it(const struct network *n, const char *who, struct sheet *s,
-                        struct tool_said *ret_said)
+                        struct subprocess_said *ret_said)
 {
     char path[NETWORK_PATH_LEN];
     network_list_path(n, who, path);
     if (fclose(s->out) != 0) {
         abort();
     }
-    enum err err = tool_run(feed, path, s->text, ret_said);
+    enum err err = subprocess_run(feed, path, s->text, ret_said);
     free(s->text);
     return err;
 }
 
 enum err network_cut(const struct network *n, const struct cut *cuts, uint32_t cuts_n,
-                     struct tool_said *ret_said)
+                     struct subprocess_said *ret_said)
 {
     struct sheet s;
     const struct cut_ground ground = {n->topology,
@@ -320,14 +321,14 @@ enum err network_cut(const struct network *n, const struct cut *cuts, uint32_t c
 static int64_t counted_at(const struct network *n, const char *who, const char *table,
                           const struct cut *cut)
 {
-    struct tool_said said;
+    struct subprocess_said said;
     char path[NETWORK_PATH_LEN];
     char name[CUT_WORD_LEN];
     const char *const list[] = {"nft", "list", "counter", cut->reject ? "inet" : "bridge",
                                 table, name,   NULL};
     snprintf(name, sizeof name, "cut%u", cut->id);
     network_list_path(n, who, path);
-    return tool_run(list, path, "", &said) == ERR_OK ? (int64_t)cut_counted(said.text) : -1;
+    return subprocess_run(list, path, "", &said) == ERR_OK ? (int64_t)cut_counted(said.text) : -1;
 }
 
 int64_t network_counted(const struct network *n, const struct cut *cut)

@@ -14,7 +14,7 @@
 #define CLUSTER_FAULT_NETWORK_H
 
 #include "cluster/fault/cut.h"
-#include "cluster/fault/tool.h"
+#include "cluster/fault/subprocess.h"
 
 #define NETWORK_PREFIX_LEN 80
 #define NETWORK_PATH_LEN   160
@@ -33,28 +33,28 @@ MUST_CHECK enum err network_permitted(void);
 
 /* Make all namespaces of the topology, with nothing cut. What is left of an earlier network has to
  * be removed before.
- * Errors  as tool_run; a part of it may be there */
-MUST_CHECK enum err network_make(const struct network *n, struct tool_said *ret_said);
+ * Errors  as subprocess_run; a part of it may be there */
+MUST_CHECK enum err network_make(const struct network *n, struct subprocess_said *ret_said);
 /* Kill who is left in the namespaces of processes, and take all namespaces away, whatever the
  * topology says. Nothing to do is no error.
- * Errors  as tool_run, ERR_TIMEOUT */
-MUST_CHECK enum err network_remove(const struct network *n, struct tool_said *ret_said);
+ * Errors  as subprocess_run, ERR_TIMEOUT */
+MUST_CHECK enum err network_remove(const struct network *n, struct subprocess_said *ret_said);
 /* How many namespaces there are. */
 uint32_t network_found(const struct network *n);
 
-/* Let this thread be where `who` is: a process, or NETWORK_SWITCH.  Errors as tool_enter */
+/* Let this thread be where `who` is: a process, or NETWORK_SWITCH.  Errors as subprocess_enter */
 MUST_CHECK enum err network_enter(const struct network *n, const char *who);
 /* Put the plugs of a process in, or pull them out: then it sees that there is no carrier.
- * Errors  as tool_run */
+ * Errors  as subprocess_run */
 MUST_CHECK enum err network_plug(const struct network *n, struct proc_id proc, bool in,
-                                 struct tool_said *ret_said);
+                                 struct subprocess_said *ret_said);
 /* Whether they are in; true if nobody knows. */
 bool network_plugged(const struct network *n, struct proc_id proc);
 /* SIGKILL to everybody who is in the namespace of a process, at once; how many. */
 uint32_t network_kill(const struct network *n, struct proc_id proc);
-/* Let these be the active cuts, and no others.  Errors as tool_run */
+/* Let these be the active cuts, and no others.  Errors as subprocess_run */
 MUST_CHECK enum err network_cut(const struct network *n, const struct cut *cuts, uint32_t cuts_n,
-                                struct tool_said *ret_said);
+                                struct subprocess_said *ret_said);
 /* How many packets a cut had; -1: there never was one with this number, or nobody knows. */
 int64_t network_counted(const struct network *n, const struct cut *cut);
 

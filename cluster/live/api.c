@@ -4,7 +4,7 @@
 #include "cluster/live/metrics.h"
 #include "cluster/record/json_text.h"
 #include "cluster/record/page_style.h"
-#include "cluster/record/record.h"
+#include "cluster/record/recording.h"
 #include "node/base/number.h"
 #include "node/runtime/spine.h"
 
@@ -19,13 +19,13 @@
 struct call {
     struct api *api;
     struct http_request *request;
-    struct gate_visitor visitor;
-    struct tape *tape;
+    struct access_visitor visitor;
+    struct playback *playback;
 };
 
-static bool admit(const struct call *c, enum gate_need need)
+static bool admit(const struct call *c, enum access_need need)
 {
-    const struct gate_answer answer = gate_admit(c->api->settings, &c->visitor, need);
+    const struct access_answer answer = access_admit(c->api->settings, &c->visitor, need);
     if (answer.status != 0) {
         http_refuse(c->request, answer.status, answer.why);
     }
@@ -81,7 +81,7 @@ static void write_style(FILE *f, const struct call *c)
 
 static void write_metrics(FILE *f, const struct call *c)
 {
-    metrics_write(f, c->tape->head.board, c->tape->head.at_us);
+    metrics_write(f, c->playback->head.board, c->playback->head.at_us);
 }
 
 /* -- JSON. -- */
@@ -89,7 +89,7 @@ static void write_metrics(FILE *f, const struct call *c)
 static const char *why_stale(const struct api *api)
 {
     return api->trouble != ERR_OK ? err_text(api->trouble)
-           : api->tape != NULL && api->tape->end_us - api->tape->head.at_us > BEHIND_US
+           : api->playback != NULL && api->playback->end_us - api->playback->head.at_us > BEHIND_US
                ? "the record is still being read"
                : NULL;
 }
@@ -104,50 +104,51 @@ static void answer_health(const struct call *c)
 static void answer_session(const struct call *c)
 {
     const struct settings *s = c->api->settings;
-    http_json(
-        c->request, 200,
-        json_pack("{s:o, s:b, s:s?}", "cluster",
-                  json_text_of(c->api->tape != NULL ? s->cluster : NULL), "cuts", s->cuts,
-                  "cannot_break",
-                  c->api->tape != NULL ? gate_admit(s, &c->visitor, GATE_BREAK).why : NO_CLUSTER));
+    http_json(c->request, 200,
+              json_pack("{s:o, s:b, s:s?}", "cluster",
+                        json_text_of(c->api->playback != NULL ? s->cluster : NULL), "cuts", s->cuts,
+                        "cannot_break",
+                        c->api->playback != NULL ? access_admit(s, &c->visitor, ACCESS_BREAK).why
+                                                 : NO_CLUSTER));
 }
 
 static void answer_site(const struct call *c)
 {
     char text[RUNFILE_META_LEN];
-    json_t *site = frame_json_site(c->tape->config.topology);
+    json_t *site = frame_json_site(c->playback->config.topology);
     json_object_set_new(
         site, "rehearsed_us",
-        json_integer(
-            strtoll(runfile_meta(c->tape->config.file, RUNFILE_META_REHEARSED, text), NULL, 10)));
-    if (runfile_meta(c->tape->config.file, "site", text)[0] != '\0') {
+        json_integer(strtoll(runfile_meta(c->playback->config.file, RUNFILE_META_REHEARSED, text),
+                             NULL, 10)));
+    if (runfile_meta(c->playback->config.file, "site", text)[0] != '\0') {
         json_object_set_new(site, "name", json_text_of(text));
     }
     http_json(c->request, 200, site);
 }
 
-static json_t *frame_of(const struct api *api, const struct tape *t, const struct tape_cursor *at)
+static json_t *frame_of(const struct api *api, const struct playback *t,
+                        const struct playback_cursor *at)
 {
     json_t *frame = frame_json_board(at->board, at->at_us);
     json_object_update_new(frame,
                            json_pack("{s:i, s:I, s:I, s:I, s:I, s:s?}", "schema", 1, "begin_us",
                                      (json_int_t)t->config.from_us, "read_us",
                                      (json_int_t)t->head.at_us, "end_us", (json_int_t)t->end_us,
-                                     "course", (json_int_t)course_version(t->course), "stale",
-                                     t == api->tape ? why_stale(api) : NULL));
+                                     "course", (json_int_t)timeline_version(t->course), "stale",
+                                     t == api->playback ? why_stale(api) : NULL));
     return frame;
 }
 
 static void answer_frame(const struct call *c)
 {
-    const struct tape_cursor *cursor = NULL;
+    const struct playback_cursor *cursor = NULL;
     int64_t at_us = INT64_MAX;
     if (!read_number(c, http_query(c->request, "at_us"), &at_us)) {
         return;
     }
-    const enum err err = tape_wind(c->tape, at_us, &cursor);
+    const enum err err = playback_wind(c->playback, at_us, &cursor);
     if (err == ERR_OK) {
-        http_json(c->request, 200, frame_of(c->api, c->tape, cursor));
+        http_json(c->request, 200, frame_of(c->api, c->playback, cursor));
     } else {
         http_refuse(c->request, 500, err_text(err));
     }
@@ -155,24 +156,25 @@ static void answer_frame(const struct call *c)
 
 static void answer_course(const struct call *c)
 {
-    int64_t from_us = c->tape->config.from_us, until_us = c->tape->end_us;
+    int64_t from_us = c->playback->config.from_us, until_us = c->playback->end_us;
     if (read_number(c, http_query(c->request, "from_us"), &from_us) &&
         read_number(c, http_query(c->request, "until_us"), &until_us)) {
-        http_json(c->request, 200,
-                  course_json(c->tape->course, c->tape->config.topology, from_us, until_us));
+        http_json(
+            c->request, 200,
+            timeline_json(c->playback->course, c->playback->config.topology, from_us, until_us));
     }
 }
 
 static void answer_runs(const struct call *c)
 {
-    http_json(c->request, 200, shelf_list(&c->api->shelf));
+    http_json(c->request, 200, run_list_list(&c->api->run_list));
 }
 
 static void answer_report(const struct call *c)
 {
     char path[PATH_MAX];
     const char *run = http_query(c->request, "run");
-    if (run == NULL || !shelf_path(&c->api->shelf, run, RECORD_REPORT, path) ||
+    if (run == NULL || !run_list_path(&c->api->run_list, run, RECORDING_REPORT, path) ||
         !http_report(c->request, path)) {
         http_refuse(c->request, 404, "this run has no report; `rehome report RUN` writes one");
     }
@@ -181,11 +183,11 @@ static void answer_report(const struct call *c)
 static void answer_command(const struct call *c)
 {
     json_t *words = json_loads(http_body(c->request), 0, NULL);
-    const struct gate_command *command = gate_command(words);
+    const struct access_command *command = access_command(words);
     if (command == NULL) {
         http_refuse(c->request, 400,
                     "this is not a command that the page may run; docs/live.md lists them");
-    } else if (command->of_cluster && c->api->tape == NULL) {
+    } else if (command->of_cluster && c->api->playback == NULL) {
         http_refuse(c->request, 404, NO_CLUSTER);
     } else if (admit(c, command->need)) {
         jobs_run(&c->api->jobs, c->request, command, words);
@@ -198,9 +200,9 @@ static void answer_command(const struct call *c)
 static bool next_frame(void *context, int64_t *position, FILE *out)
 {
     const struct api *api = context;
-    if (*position != api->tape->end_us) {
-        json_t *frame = frame_of(api, api->tape, &api->tape->head);
-        *position = api->tape->end_us;
+    if (*position != api->playback->end_us) {
+        json_t *frame = frame_of(api, api->playback, &api->playback->head);
+        *position = api->playback->end_us;
         fputs("retry: 500\ndata: ", out);
         json_dumpf(frame, out, JSON_COMPACT);
         fputs("\n\n", out);
@@ -228,8 +230,8 @@ static bool add_event(void *context, int64_t id, const struct event *e)
 static bool next_events(void *context, int64_t *position, FILE *out)
 {
     const struct api *api = context;
-    struct piece piece = {api->tape->config.topology, *position, out};
-    const enum err err = tape_events(api->tape, *position, add_event, &piece);
+    struct piece piece = {api->playback->config.topology, *position, out};
+    const enum err err = playback_events(api->playback, *position, add_event, &piece);
     *position = piece.id;
     return err == ERR_OK;
 }
@@ -241,12 +243,12 @@ static void answer_frames(const struct call *c)
 
 static void answer_events(const struct call *c)
 {
-    int64_t after = c->tape->head.id;
+    int64_t after = c->playback->head.id;
     if (!read_number(c, http_query(c->request, "after"), &after) ||
         !read_number(c, http_header(c->request, "Last-Event-ID"), &after)) {
         return;
     }
-    if (after > tape_ask(c->tape->config.file, "SELECT max(id) FROM event", 0)) {
+    if (after > playback_ask(c->playback->config.file, "SELECT max(id) FROM event", 0)) {
         http_refuse(c->request, 410, "this record has no such event; begin again with after=0");
     } else {
         http_stream(c->request, next_events, after);
@@ -259,36 +261,36 @@ enum subject { OF_NOTHING, OF_CLUSTER, OF_CURRENT_CLUSTER, OF_CLUSTER_OR_RUN };
 
 static const struct address {
     const char *method, *path;
-    enum gate_need need;
+    enum access_need need;
     enum subject subject;
     void (*answer)(const struct call *c);
     void (*write)(FILE *f, const struct call *c); /* else */
     const char *type;
 } routes[] = {
-    {"GET", "/", GATE_NOTHING, OF_NOTHING, NULL, write_page, "text/html; charset=utf-8"},
-    {"GET", "/icon.svg", GATE_NOTHING, OF_NOTHING, NULL, write_icon, "image/svg+xml"},
-    {"GET", "/live.js", GATE_NOTHING, OF_NOTHING, NULL, write_script, "text/javascript"},
-    {"GET", "/style.css", GATE_NOTHING, OF_NOTHING, NULL, write_style, "text/css"},
-    {"GET", "/healthz", GATE_NOTHING, OF_NOTHING, answer_health, NULL, NULL},
-    {"GET", "/metrics", GATE_READ, OF_CURRENT_CLUSTER, NULL, write_metrics,
+    {"GET", "/", ACCESS_NOTHING, OF_NOTHING, NULL, write_page, "text/html; charset=utf-8"},
+    {"GET", "/icon.svg", ACCESS_NOTHING, OF_NOTHING, NULL, write_icon, "image/svg+xml"},
+    {"GET", "/live.js", ACCESS_NOTHING, OF_NOTHING, NULL, write_script, "text/javascript"},
+    {"GET", "/style.css", ACCESS_NOTHING, OF_NOTHING, NULL, write_style, "text/css"},
+    {"GET", "/healthz", ACCESS_NOTHING, OF_NOTHING, answer_health, NULL, NULL},
+    {"GET", "/metrics", ACCESS_READ, OF_CURRENT_CLUSTER, NULL, write_metrics,
      "text/plain; version=0.0.4"},
-    {"GET", "/api/v1/session", GATE_READ, OF_NOTHING, answer_session, NULL, NULL},
-    {"GET", "/api/v1/site", GATE_READ, OF_CLUSTER_OR_RUN, answer_site, NULL, NULL},
-    {"GET", "/api/v1/frame", GATE_READ, OF_CLUSTER_OR_RUN, answer_frame, NULL, NULL},
-    {"GET", "/api/v1/course", GATE_READ, OF_CLUSTER_OR_RUN, answer_course, NULL, NULL},
-    {"GET", "/api/v1/frames", GATE_READ, OF_CLUSTER, answer_frames, NULL, NULL},
-    {"GET", "/api/v1/events", GATE_READ, OF_CLUSTER, answer_events, NULL, NULL},
-    {"GET", "/api/v1/runs", GATE_READ, OF_NOTHING, answer_runs, NULL, NULL},
-    {"GET", "/api/v1/report", GATE_READ, OF_NOTHING, answer_report, NULL, NULL},
-    {"POST", "/api/v1/commands", GATE_READ, OF_NOTHING, answer_command, NULL, NULL},
+    {"GET", "/api/v1/session", ACCESS_READ, OF_NOTHING, answer_session, NULL, NULL},
+    {"GET", "/api/v1/site", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_site, NULL, NULL},
+    {"GET", "/api/v1/frame", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_frame, NULL, NULL},
+    {"GET", "/api/v1/course", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_course, NULL, NULL},
+    {"GET", "/api/v1/frames", ACCESS_READ, OF_CLUSTER, answer_frames, NULL, NULL},
+    {"GET", "/api/v1/events", ACCESS_READ, OF_CLUSTER, answer_events, NULL, NULL},
+    {"GET", "/api/v1/runs", ACCESS_READ, OF_NOTHING, answer_runs, NULL, NULL},
+    {"GET", "/api/v1/report", ACCESS_READ, OF_NOTHING, answer_report, NULL, NULL},
+    {"POST", "/api/v1/commands", ACCESS_READ, OF_NOTHING, answer_command, NULL, NULL},
 };
 
 static bool find_subject(struct call *c, enum subject subject)
 {
     const char *run = http_query(c->request, "run");
-    c->tape = c->api->tape;
+    c->playback = c->api->playback;
     const enum err err = run != NULL && subject == OF_CLUSTER_OR_RUN
-                             ? shelf_tape(&c->api->shelf, run, &c->tape)
+                             ? run_list_tape(&c->api->run_list, run, &c->playback)
                              : ERR_OK;
     if (err != ERR_OK) {
         http_refuse(c->request, err == ERR_UNKNOWN ? 404 : 500,
@@ -297,7 +299,7 @@ static bool find_subject(struct call *c, enum subject subject)
     } else if (run != NULL && subject != OF_CLUSTER_OR_RUN) {
         http_refuse(c->request, 400,
                     "only the running cluster has this; for a run, use `rehome events --run`");
-    } else if (c->tape == NULL) {
+    } else if (c->playback == NULL) {
         http_refuse(c->request, 404, NO_CLUSTER);
     } else if (subject == OF_CURRENT_CLUSTER && why_stale(c->api) != NULL) {
         http_refuse(c->request, 503, why_stale(c->api));

@@ -3,13 +3,13 @@
 #define CLUSTER_LIVE_API_H
 
 #include "cluster/live/jobs.h"
-#include "cluster/live/shelf.h"
+#include "cluster/live/run_list.h"
 
 struct api {
     const struct settings *settings;
-    struct tape *tape; /* of the cluster; NULL: there is none */
-    enum err trouble;  /* of the last try to follow it */
-    struct shelf shelf;
+    struct playback *playback; /* of the cluster; NULL: there is none */
+    enum err trouble;          /* of the last try to follow it */
+    struct run_list run_list;
     struct jobs jobs;
 };
 

@@ -177,7 +177,7 @@ static void begin_fault(struct board *b, const struct event *e)
 {
     const struct fault_row *row = fault_row(event_fault(e));
     struct board_fault *f = b->faults;
-    while (f < b->faults + b->faults_n && !(fault_has_sides(f->kind) && f->from_us == e->at.us &&
+    while (f < b->faults + b->faults_n && !(fault_has_parts(f->kind) && f->from_us == e->at.us &&
                                             strcmp(f->detail, e->text) == 0)) {
         f++;
     }

@@ -62,9 +62,9 @@ static int spawn(const struct jobs *all, struct job *j, bool of_cluster, const j
 {
     const char *const last[] = {"--json", "--quiet", of_cluster ? "--cluster" : NULL,
                                 all->settings->cluster, NULL};
-    char *argv[1 + GATE_WORDS_MAX + sizeof last / sizeof last[0]] = {strdup("rehome")};
+    char *argv[1 + ACCESS_WORDS_MAX + sizeof last / sizeof last[0]] = {strdup("rehome")};
     size_t n = 1;
-    ASSERT(json_array_size(words) <= GATE_WORDS_MAX);
+    ASSERT(json_array_size(words) <= ACCESS_WORDS_MAX);
     for (size_t i = 0; i < json_array_size(words); i++) {
         argv[n++] = strdup(json_string_value(json_array_get(words, i)));
     }
@@ -77,7 +77,7 @@ static int spawn(const struct jobs *all, struct job *j, bool of_cluster, const j
     const uv_process_options_t options = {.exit_cb = on_ended,
                                           .file = all->settings->command,
                                           .args = argv,
-                                          .cwd = all->settings->home,
+                                          .cwd = all->settings->workdir,
                                           .stdio_count = 3,
                                           .stdio = files};
     const int rc = uv_spawn(all->loop, &j->process, &options);
@@ -87,10 +87,10 @@ static int spawn(const struct jobs *all, struct job *j, bool of_cluster, const j
     return rc;
 }
 
-void jobs_run(struct jobs *all, struct http_request *r, const struct gate_command *command,
+void jobs_run(struct jobs *all, struct http_request *r, const struct access_command *command,
               const json_t *words)
 {
-    struct job **place = &all->at[command->need == GATE_BREAK ? 0 : JOBS_MAX / 2];
+    struct job **place = &all->at[command->need == ACCESS_BREAK ? 0 : JOBS_MAX / 2];
     while (place < all->at + JOBS_MAX && *place != NULL) {
         place++;
     }

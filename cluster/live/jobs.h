@@ -3,7 +3,7 @@
 #ifndef CLUSTER_LIVE_JOBS_H
 #define CLUSTER_LIVE_JOBS_H
 
-#include "cluster/live/gate.h"
+#include "cluster/live/access.h"
 #include "cluster/live/http.h"
 
 /* At a time, of which those that only read get half; further ones get 503. */
@@ -16,7 +16,7 @@ struct jobs {
     struct job *at[JOBS_MAX];
 };
 
-void jobs_run(struct jobs *all, struct http_request *r, const struct gate_command *command,
+void jobs_run(struct jobs *all, struct http_request *r, const struct access_command *command,
               const json_t *words);
 /* Interrupt them, and answer their requests. */
 void jobs_end(struct jobs *all);

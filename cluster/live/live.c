@@ -13,7 +13,7 @@ struct live {
     struct live_config config;
     struct api api;
     struct http *http;
-    struct tape tape;
+    struct playback playback;
     uv_timer_t timer;
     uint64_t followed_ms;
     unsigned streams;
@@ -22,16 +22,16 @@ struct live {
 static void on_timer(uv_timer_t *timer)
 {
     struct live *l = timer->data;
-    struct tape *tape = l->api.tape;
+    struct playback *playback = l->api.playback;
     const bool due = uv_now(timer->loop) - l->followed_ms >= WATCHED_MS;
-    bool more = shelf_read(&l->api.shelf);
-    if (tape != NULL) {
-        const int64_t end_us = due ? loop_now().us : tape->end_us;
+    bool more = run_list_read(&l->api.run_list);
+    if (playback != NULL) {
+        const int64_t end_us = due ? loop_now().us : playback->end_us;
         const enum err followed =
             due ? runfile_follow(l->config.file, l->config.folder, NULL) : l->api.trouble;
-        const enum err read = tape_read(tape, end_us);
+        const enum err read = playback_read(playback, end_us);
         l->api.trouble = followed != ERR_OK ? followed : read;
-        more = more || (read == ERR_OK && tape->head.at_us < end_us);
+        more = more || (read == ERR_OK && playback->head.at_us < end_us);
     }
     if (due) {
         l->followed_ms = uv_now(timer->loop);
@@ -48,7 +48,7 @@ static int64_t last_row_before(struct runfile *file, int64_t began_us)
     if (strtoll(runfile_meta(file, META_LIFE, text), &rest, 10) == began_us) {
         return strtoll(rest, NULL, 10);
     }
-    const int64_t id = tape_ask(file, "SELECT max(id) FROM event", 0);
+    const int64_t id = playback_ask(file, "SELECT max(id) FROM event", 0);
     snprintf(text, sizeof text, "%lld %lld", (long long)began_us, (long long)id);
     err_ignore(runfile_meta_set(file, META_LIFE, text), "then no row can be added, either");
     return id;
@@ -60,9 +60,10 @@ struct live *live_new(const struct live_config *config)
     ASSERT(l != NULL);
     const struct settings *s = &l->config.settings;
     l->config = *config;
-    l->api = (struct api){
-        .settings = s, .shelf.home = s->home, .jobs = {.loop = config->loop, .settings = s}};
-    l->http = setenv("REHOME_HOME", s->home, 1) == 0
+    l->api = (struct api){.settings = s,
+                          .run_list.workdir = s->workdir,
+                          .jobs = {.loop = config->loop, .settings = s}};
+    l->http = setenv("REHOME_HOME", s->workdir, 1) == 0
                   ? http_new(config->loop, config->socket, api_answer, &l->api)
                   : NULL;
     if (l->http == NULL) {
@@ -70,11 +71,12 @@ struct live *live_new(const struct live_config *config)
         return NULL;
     }
     if (config->file != NULL) {
-        tape_init(&l->tape,
-                  &(struct tape_config){config->file, config->topology, s->began_us,
-                                        last_row_before(config->file, s->began_us), TAPE_MEMORY});
-        l->api.tape = &l->tape;
-        l->tape.end_us = loop_now().us;
+        playback_init(&l->playback,
+                      &(struct playback_config){config->file, config->topology, s->began_us,
+                                                last_row_before(config->file, s->began_us),
+                                                PLAYBACK_MEMORY});
+        l->api.playback = &l->playback;
+        l->playback.end_us = loop_now().us;
     }
     uv_timer_init(config->loop, &l->timer);
     l->timer.data = l;
@@ -95,9 +97,9 @@ void live_free(struct live **live)
     }
     jobs_end(&l->api.jobs);
     http_free(&l->http);
-    shelf_deinit(&l->api.shelf);
-    if (l->api.tape != NULL) {
-        tape_deinit(&l->tape);
+    run_list_deinit(&l->api.run_list);
+    if (l->api.playback != NULL) {
+        playback_deinit(&l->playback);
     }
     uv_close((uv_handle_t *)&l->timer, on_closed);
     *live = NULL;

@@ -89,7 +89,7 @@ void news_fault(const struct topology *t, enum fault_kind kind, const char *deta
     if (row->meets == FAULT_MEETS_SERVICE) {
         write_text(ret, "the %s of %s was %s", service_meaning(fault_service(detail)), whom,
                    row->done);
-    } else if (row->meets == FAULT_MEETS_SIDES) {
+    } else if (row->meets == FAULT_MEETS_PARTS) {
         const char *slash = strstr(whom, " / "), *other = slash != NULL ? slash + 3 : "rest";
         write_text(ret, "%.*s was cut off from %s%s%s", (int)strcspn(whom, " "), whom,
                    strcmp(other, "rest") == 0 ? "the rest" : other,
@@ -110,7 +110,7 @@ static void take_fault(struct news *all, const struct topology *t, const struct 
     char whom[EFFECTS_WHOM_LEN];
     struct news_item *item =
         wave(all, e, e->kind == EVENT_FAULT ? NEWS_FAULT : NEWS_GOOD,
-             (uint64_t)kind << 8 | (fault_has_sides(kind) ? 0 : e->peer.v), FAULT_US);
+             (uint64_t)kind << 8 | (fault_has_parts(kind) ? 0 : e->peer.v), FAULT_US);
     item->sides[e->value == FAULT_TOLD_OTHER] |= design_bit(e->peer);
     if (e->kind == EVENT_FAULT) {
         news_fault(t, kind, e->text, item->sides, item->text);

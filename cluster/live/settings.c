@@ -16,7 +16,7 @@ bool settings_read(const char *path, struct settings *ret)
                              .began_us = json_integer_value(json_object_get(root, "began_us"))};
     READ_TEXT(address);
     READ_TEXT(token);
-    READ_TEXT(home);
+    READ_TEXT(workdir);
     READ_TEXT(command);
     READ_TEXT(cluster);
     json_decref(root);
@@ -25,11 +25,11 @@ bool settings_read(const char *path, struct settings *ret)
 
 char *settings_text(const struct settings *s)
 {
-    json_t *root = json_pack("{s:s, s:i, s:b, s:s, s:b, s:b, s:o, s:o, s:o, s:I}", "address",
-                             s->address, "port", s->port, "any_port", s->any_port, "token",
-                             s->token, "read_only", s->read_only, "cuts", s->cuts, "home",
-                             json_text_of(s->home), "command", json_text_of(s->command), "cluster",
-                             json_text_of(s->cluster), "began_us", (json_int_t)s->began_us);
+    json_t *root = json_pack(
+        "{s:s, s:i, s:b, s:s, s:b, s:b, s:o, s:o, s:o, s:I}", "address", s->address, "port",
+        s->port, "any_port", s->any_port, "token", s->token, "read_only", s->read_only, "cuts",
+        s->cuts, "home", json_text_of(s->workdir), "command", json_text_of(s->command), "cluster",
+        json_text_of(s->cluster), "began_us", (json_int_t)s->began_us);
     char *text = json_dumps(root, JSON_INDENT(1));
     ASSERT(text != NULL);
     json_decref(root);

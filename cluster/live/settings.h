@@ -16,7 +16,7 @@ struct settings {
     bool any_port; /* will do, if that one is taken */
     char token[SETTINGS_TOKEN_LEN];
     bool read_only, cuts; /* the backend can cut networks */
-    char home[SETTINGS_PATH_LEN],
+    char workdir[SETTINGS_PATH_LEN],
         command[SETTINGS_PATH_LEN]; /* $REHOME_HOME; the program `rehome` */
     char cluster[NAME_LEN];         /* empty: there are only recorded runs */
     int64_t began_us;

@@ -30,7 +30,7 @@ rehome_library(record FLOOR 5
         jepsen.c
         json_text.c
         judged.c
-        keep.c
+        save.c
         line.c
         outside.c
         lives.c
@@ -39,7 +39,7 @@ rehome_library(record FLOOR 5
         page_style.c
         plot.c
         promises.c
-        record.c
+        recording.c
         replay.c
         replay_legs.c
         replay_lives.c

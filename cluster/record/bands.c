@@ -11,7 +11,7 @@ static const struct {
     const char *name, *colour;
 } families[] = {[FAULT_MEETS_PROCESS] = {"process", "#b3261e"},
                 [FAULT_MEETS_SERVICE] = {"service", "#b8326f"},
-                [FAULT_MEETS_SIDES] = {"cut network", "#6a3fb5"},
+                [FAULT_MEETS_PARTS] = {"cut network", "#6a3fb5"},
                 [FAULT_MEETS_NETWORK] = {"slow network", "#1d6a96"},
                 [FAULT_MEETS_DISK] = {"disk", "#9a5b00"},
                 [FAULT_MEETS_CLOCK] = {"clock", "#56616e"},

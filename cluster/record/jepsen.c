@@ -1,10 +1,10 @@
 #include "cluster/record/jepsen.h"
 
-#include "cluster/check/deeds.h"
+#include "cluster/check/operations.h"
 
 #include <stdlib.h>
 
-struct operation {
+struct step {
     struct device_id device;
     struct linear_op op;
     uint32_t client;
@@ -13,19 +13,19 @@ struct operation {
 struct line {
     int64_t at;
     bool answers;
-    struct operation *of;
+    struct step *of;
 };
 
 struct sheet {
-    struct operation *operations;
+    struct step *operations;
     struct line *lines;
     size_t n;
 };
 
 static void add(struct sheet *s, uint32_t device, const struct linear_op *op)
 {
-    struct operation *o = &s->operations[s->n];
-    *o = (struct operation){.device = {device}, .op = *op};
+    struct step *o = &s->operations[s->n];
+    *o = (struct step){.device = {device}, .op = *op};
     s->lines[2 * s->n] = (struct line){op->call, false, o};
     s->lines[2 * s->n++ + 1] = (struct line){op->answer, true, o};
 }
@@ -99,22 +99,22 @@ static void write_all(FILE *f, const struct history *h, struct sheet *s, uint32_
 
 enum err jepsen_write(FILE *f, const struct history *h)
 {
-    struct deeds deeds;
+    struct operations operations;
     const size_t most = h->events_n + 1; /* each operation has an event of its own */
     struct sheet s = {calloc(most, sizeof s.operations[0]), calloc(2 * most, sizeof s.lines[0]), 0};
     uint32_t *idle = calloc(most, sizeof *idle);
-    bool ready =
-        deeds_find(h, &deeds) == ERR_OK && s.operations != NULL && s.lines != NULL && idle != NULL;
+    bool ready = operations_find(h, &operations) == ERR_OK && s.operations != NULL &&
+                 s.lines != NULL && idle != NULL;
     if (ready) {
-        for (size_t i = 0; i < deeds.n; i++) {
-            add(&s, deeds.all[i].device, &deeds.all[i].op);
+        for (size_t i = 0; i < operations.n; i++) {
+            add(&s, operations.all[i].device, &operations.all[i].op);
         }
         for (uint32_t device = 1; device <= h->devices_n; device++) {
             add_own(&s, h, device);
         }
         write_all(f, h, &s, idle);
     }
-    deeds_free(&deeds);
+    operations_free(&operations);
     free(s.operations);
     free(s.lines);
     free(idle);

@@ -91,7 +91,7 @@ static void count_agents(const struct history *h, struct plot_span s, struct plo
 {
     struct agent_info info;
     for (uint32_t i = 0; topology_agent(h->topology, i, &info); i++) {
-        struct places_row row = places_of(&h->index.by_value, info.id.v);
+        struct key_index_row row = key_index_of(&h->index.by_value, info.id.v);
         bool was = false;
         for (uint32_t k = 0; k < row.n; k++) {
             const struct event *e = &h->events[row.at[k]];

@@ -214,7 +214,7 @@ static void fill_fleet(struct replay *r, struct proc_id proc, struct msg_op_flee
         if (!topology_device(r->topology, device, &info) || !proc_id_eq(info.fleet, proc)) {
             continue;
         }
-        bool served = proc_id_some(history_home(r->history, device, r->at_us));
+        bool served = proc_id_some(history_server(r->history, device, r->at_us));
         bool phone = info.kind == DEVICE_KIND_PHONE;
         f->phones += phone ? 1 : 0;
         f->phones_registered += phone && served ? 1 : 0;
@@ -391,7 +391,7 @@ enum err replay_agents(const struct replay *r, struct msg_op_agent **ret_rows, u
         if (!has_desktop(r, a->info.pair)) {
             continue;
         }
-        struct proc_id home = history_home(r->history, a->info.device, r->at_us);
+        struct proc_id home = history_server(r->history, a->info.device, r->at_us);
         rows[n++] = (struct msg_op_agent){.agent = a->info.id,
                                           .state = a->state,
                                           .device = a->info.device,

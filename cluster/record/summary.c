@@ -37,7 +37,7 @@ static void say_faults(struct summary *s, const struct judged *j)
     if (n > 1) {
         say(s, "%u faults, the first: ", n);
     }
-    if (row->meets == FAULT_MEETS_SIDES) {
+    if (row->meets == FAULT_MEETS_PARTS) {
         say(s, n > 1 ? "a network was cut. " : "A network was cut. ");
     } else if (row->meets == FAULT_MEETS_NETWORK) {
         say(s, n > 1 ? "a network was slowed. " : "A network was slowed. ");

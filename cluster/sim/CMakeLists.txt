@@ -6,7 +6,7 @@ rehome_library(sim FLOOR 5
         sim_heap.c
         sim_history.c
         sim_life.c
-        sim_looker.c
+        sim_probe.c
         sim_media.c
         sim_members.c
         sim_message.c
@@ -16,7 +16,7 @@ rehome_library(sim FLOOR 5
         sim_store.c
         sim_swarm.c
         sim_topology.c
-        sim_vault.c
+        sim_db.c
         sim_world.c
     USES base proto hub station check node process_pg process_icm process_recorder fleet
     PACKAGES raft)
@@ -26,7 +26,7 @@ rehome_test(sim_seeds USES sim TIMEOUT 240)
 if(REHOME_PLANTS)
     rehome_test(plants USES sim TIMEOUT 120)
 endif()
-rehome_test(sim_vault USES sim)
+rehome_test(sim_db USES sim)
 rehome_test(sim_world USES sim TIMEOUT 60)
 rehome_test(sim_raft USES sim replica TIMEOUT 240
     SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)

@@ -18,7 +18,7 @@ struct op {
     void *tag;
     struct instant at; /* when it ends */
     uint64_t number;   /* order of arrival */
-    struct sim_record *records;
+    struct sim_history *records;
     unsigned records_n;
     uint64_t index; /* TRUNCATE */
     struct sim_image *image;
@@ -172,7 +172,7 @@ static int trouble(const struct sim_disk *d, const struct op *o)
     }
     uint64_t more = o->image != NULL ? o->image->len : 0;
     for (unsigned i = 0; i < o->records_n; i++) {
-        more += sim_store_record_bytes(&o->records[i]);
+        more += sim_store_item_bytes(&o->records[i]);
     }
     bool fits = d->faults.capacity == 0 || sim_store_bytes(&d->store) + more <= d->faults.capacity;
     return d->faults.full || !fits ? RAFT_NOSPACE : 0;
@@ -231,7 +231,7 @@ void sim_disk_set(struct sim_disk *d, const struct sim_disk_faults *faults)
 /* Half of a record got to the disk. */
 static void tear(struct sim_disk *d, struct op *o)
 {
-    struct sim_record *r = &o->records[0];
+    struct sim_history *r = &o->records[0];
     size_t len = (size_t)rand_below(&d->rand, r->len > 0 ? r->len : 1);
     r->sum = r->len > 0 ? r->sum : ~r->sum;
     r->len = len;
@@ -353,7 +353,7 @@ static int write_configuration(struct sim_disk *d, const struct raft_configurati
         code = raft_configuration_encode(configuration, &entry.buf);
     }
     if (code == 0) {
-        sim_store_add(&d->store, sim_store_record(&entry, sim_store_last(&d->store) + 1));
+        sim_store_add(&d->store, sim_store_item(&entry, sim_store_last(&d->store) + 1));
         d->store.synced = sim_store_last(&d->store);
         raft_free(entry.buf.base);
     }
@@ -408,7 +408,7 @@ void sim_disk_append(struct sim_disk *d, struct instant now, void *tag,
     size_t len = 0;
     op.records = must(calloc(n > 0 ? n : 1, sizeof *op.records));
     for (unsigned i = 0; i < n; i++) {
-        op.records[i] = sim_store_record(&entries[i], index + i);
+        op.records[i] = sim_store_item(&entries[i], index + i);
         len += entries[i].buf.len;
     }
     push(d, LANE_LOG, now, len, op);

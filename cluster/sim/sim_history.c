@@ -74,7 +74,7 @@ void sim_history_event(struct sim_history *r, const struct event *e)
     }
 }
 
-void sim_history_leg(struct sim_history *r, const struct leg_record *l, const char *number)
+void sim_history_leg(struct sim_history *r, const struct leg_entry *l, const char *number)
 {
     struct history_leg leg = {.device = l->device,
                               .agent = l->agent,

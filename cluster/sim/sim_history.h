@@ -24,7 +24,7 @@ void sim_history_init(struct sim_history *r, bool keep);
 void sim_history_deinit(struct sim_history *r);
 void sim_history_event(struct sim_history *r, const struct event *event);
 /* `number` is the device's; times are true times. */
-void sim_history_leg(struct sim_history *r, const struct leg_record *leg, const char *number);
+void sim_history_leg(struct sim_history *r, const struct leg_entry *leg, const char *number);
 void sim_history_row(struct sim_history *r, const struct history_row *row);
 
 #endif

@@ -22,7 +22,7 @@ struct sim_life_config {
     void *context;
     struct instant (*now)(void *context);
     void (*send)(void *context, struct proc_id to, const uint8_t *bytes, size_t len);
-    void (*log_leg)(void *context, const struct leg_record *leg); /* fleets */
+    void (*log_leg)(void *context, const struct leg_entry *leg); /* fleets */
 };
 
 /* Never NULL. */

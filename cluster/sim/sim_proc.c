@@ -32,7 +32,7 @@ struct sim_proc {
     struct proc_id self;
     enum proc_kind kind;
     struct sim_clock clock;
-    struct sim_vault *store;
+    struct sim_db *store;
     struct sim_disk *disk;
     uint64_t starts;
     int64_t *skews; /* of the wall at each start */
@@ -162,29 +162,29 @@ static uint64_t store_put(void *context, const struct msg *msg)
     struct sim_proc *p = context;
     ASSERT(p->store != NULL); /* only PG and controller sides store */
     bool ordered = record_is(msg->kind) && proc_id_some(record_sender(msg));
-    return sim_vault_put(p->store, ordered ? record_sender(msg) : p->sender, msg);
+    return sim_db_put(p->store, ordered ? record_sender(msg) : p->sender, msg);
 }
 
 static bool store_row_after(void *context, int64_t after, const int64_t held[2],
                             struct msg *ret_msg)
 {
     struct sim_proc *p = context;
-    return sim_vault_row_after(p->store, after, held, ret_msg);
+    return sim_db_row_after(p->store, after, held, ret_msg);
 }
 
 static void store_trim(void *context, uint64_t outbox)
 {
     struct sim_proc *p = context;
-    sim_vault_trim(p->store, outbox);
+    sim_db_trim(p->store, outbox);
 }
 
 static void store_rows(void *context, struct world_rows *ret_rows)
 {
     struct sim_proc *p = context;
     size_t n = 0;
-    (void)sim_vault_rows(p->store, &n);
+    (void)sim_db_rows(p->store, &n);
     *ret_rows = (struct world_rows){.tcd = n}; /* it keeps no others */
-    sim_vault_last(p->store, ret_rows->last);
+    sim_db_last(p->store, ret_rows->last);
 }
 
 static void order_media(void *context, const struct media_order *order)
@@ -197,7 +197,7 @@ static void order_media(void *context, const struct media_order *order)
     }
 }
 
-static void log_leg(void *context, const struct leg_record *leg)
+static void log_leg(void *context, const struct leg_entry *leg)
 {
     struct sim_proc *p = context;
     struct device_info device;
@@ -302,7 +302,7 @@ static void give_media(struct sim_proc *p)
 static void give_stored(struct sim_proc *p)
 {
     p->stored_waits = false;
-    uint64_t ticket = sim_vault_settle(p->store, trace, p);
+    uint64_t ticket = sim_db_settle(p->store, trace, p);
     if (ticket > p->stored) {
         p->stored = ticket;
         p->process->stored(p->process->self, p->now, ticket);
@@ -343,7 +343,7 @@ static void end_turn(struct sim_proc *p)
         run_due(p);
     }
     if (p->store != NULL) {
-        sim_vault_commit(p->store);
+        sim_db_commit(p->store);
     }
     hub_turn(p->hub, p->now);
     for (unsigned why = 0; why < ERR_COUNT; why++) {
@@ -532,14 +532,14 @@ struct sim_proc *sim_proc_new(struct sim_ground *ground, struct proc_id self,
     if (p->kind == PROC_NODE) {
         p->disk = sim_disk_new(rand_next(&p->rand));
     } else if (p->kind == PROC_PG || p->kind == PROC_ICM) {
-        p->store = sim_vault_new(&(struct sim_vault_config){.topology = ground->topology,
-                                                            .heap = &ground->heap,
-                                                            .self = self,
-                                                            .rows = p->kind == PROC_ICM,
-                                                            .keep = ground->record.keep,
-                                                            .seed = rand_next(&p->rand),
-                                                            .context = p,
-                                                            .done = on_stored});
+        p->store = sim_db_new(&(struct sim_db_config){.topology = ground->topology,
+                                                      .heap = &ground->heap,
+                                                      .self = self,
+                                                      .rows = p->kind == PROC_ICM,
+                                                      .keep = ground->record.keep,
+                                                      .seed = rand_next(&p->rand),
+                                                      .context = p,
+                                                      .done = on_stored});
     }
     return p;
 }
@@ -554,7 +554,7 @@ void sim_proc_free(struct sim_proc **proc)
         sim_proc_kill(p, SIM_END_SILENT);
     }
     sim_disk_free(&p->disk);
-    sim_vault_free(&p->store);
+    sim_db_free(&p->store);
     free(p->pending);
     mailbox_free(&p->local);
     free(p->skews);
@@ -636,9 +636,9 @@ void sim_proc_start(struct sim_proc *p)
     struct event e = {.kind = EVENT_PROCESS_START, .value = p->self.v};
     trace(p, &e);
     if (p->store != NULL) {
-        p->stored = sim_vault_settle(p->store, trace, p);
+        p->stored = sim_db_settle(p->store, trace, p);
         if (p->process->restore != NULL) {
-            sim_vault_restore(p->store, restore_one, p);
+            sim_db_restore(p->store, restore_one, p);
         }
     }
     p->process->start(p->process->self, p->now);
@@ -670,7 +670,7 @@ void sim_proc_kill(struct sim_proc *p, enum sim_end how)
         sim_disk_crash(p->disk);
     }
     if (p->store != NULL) {
-        sim_vault_crash(p->store);
+        sim_db_crash(p->store);
     }
 }
 
@@ -684,7 +684,7 @@ void sim_proc_stop(struct sim_proc *p)
     hub_turn(p->hub, p->now);
     sim_life_last(p->life, p->now);
     if (p->store != NULL) {
-        sim_vault_stop(p->store, trace, p);
+        sim_db_stop(p->store, trace, p);
     }
     bury(p, SIM_END_CLOSED);
 }
@@ -759,7 +759,7 @@ struct sim_disk *sim_proc_disk(struct sim_proc *p)
     return p->disk;
 }
 
-struct sim_vault *sim_proc_store(struct sim_proc *p)
+struct sim_db *sim_proc_store(struct sim_proc *p)
 {
     return p->store;
 }

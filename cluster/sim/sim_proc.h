@@ -9,11 +9,11 @@
 #define CLUSTER_SIM_SIM_PROC_H
 
 #include "cluster/sim/sim_clock.h"
+#include "cluster/sim/sim_db.h"
 #include "cluster/sim/sim_disk.h"
 #include "cluster/sim/sim_history.h"
 #include "cluster/sim/sim_media.h"
 #include "cluster/sim/sim_net.h"
-#include "cluster/sim/sim_vault.h"
 #include "proto/world.h"
 
 /* What all processes share. */
@@ -69,7 +69,7 @@ void sim_proc_rearm(struct sim_proc *p);
 void sim_proc_skew(struct sim_proc *p, int64_t skew_us);
 /* NULL: it has none. */
 struct sim_disk *sim_proc_disk(struct sim_proc *p);
-struct sim_vault *sim_proc_store(struct sim_proc *p);
+struct sim_db *sim_proc_store(struct sim_proc *p);
 /* What its clock shows at a true time. */
 struct instant sim_proc_clock_at(const struct sim_proc *p, int64_t true_us);
 /* True time of what a process called `wall_us` in its life number `starts`. */

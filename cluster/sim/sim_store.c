@@ -29,7 +29,7 @@ static uint64_t sum_number(uint64_t sum, uint64_t v)
 
 /* -- Records and images. -- */
 
-static uint64_t record_sum(const struct sim_record *r, uint64_t index)
+static uint64_t record_sum(const struct sim_history *r, uint64_t index)
 {
     uint64_t sum = sum_number(CHECKSUM_BEGIN, index);
     sum = sum_number(sum, r->term);
@@ -37,9 +37,9 @@ static uint64_t record_sum(const struct sim_record *r, uint64_t index)
     return checksum_bytes(sum, r->bytes, r->len);
 }
 
-struct sim_record sim_store_record(const struct raft_entry *entry, uint64_t index)
+struct sim_history sim_store_item(const struct raft_entry *entry, uint64_t index)
 {
-    struct sim_record r = {.term = entry->term, .type = entry->type, .len = entry->buf.len};
+    struct sim_history r = {.term = entry->term, .type = entry->type, .len = entry->buf.len};
     r.bytes = must(calloc(1, r.len > 0 ? r.len : 1));
     if (r.len > 0 && entry->type != RAFT_BARRIER) { /* which libraft does not initialise */
         memcpy(r.bytes, entry->buf.base, r.len);
@@ -48,7 +48,7 @@ struct sim_record sim_store_record(const struct raft_entry *entry, uint64_t inde
     return r;
 }
 
-uint64_t sim_store_record_bytes(const struct sim_record *record)
+uint64_t sim_store_item_bytes(const struct sim_history *record)
 {
     return RECORD_HEAD_BYTES + record->len;
 }
@@ -103,14 +103,14 @@ uint64_t sim_store_last(const struct sim_store *s)
     return s->first + s->records_n - 1;
 }
 
-void sim_store_add(struct sim_store *s, struct sim_record record)
+void sim_store_add(struct sim_store *s, struct sim_history record)
 {
     if (s->records_n == s->records_room) {
         s->records_room = s->records_room == 0 ? ROOM_FIRST : s->records_room * 2;
         s->records = must(realloc(s->records, s->records_room * sizeof *s->records));
     }
     s->records[s->records_n++] = record;
-    s->log_bytes += sim_store_record_bytes(&record);
+    s->log_bytes += sim_store_item_bytes(&record);
 }
 
 static void drop(struct sim_store *s, size_t from, size_t n)
@@ -119,7 +119,7 @@ static void drop(struct sim_store *s, size_t from, size_t n)
         return;
     }
     for (size_t i = from; i < from + n; i++) {
-        s->log_bytes -= sim_store_record_bytes(&s->records[i]);
+        s->log_bytes -= sim_store_item_bytes(&s->records[i]);
         free(s->records[i].bytes);
     }
     memmove(s->records + from, s->records + from + n,
@@ -220,7 +220,7 @@ struct raft_entry *sim_store_entries(const struct sim_store *s)
     uint8_t *batch = must(raft_calloc(1, total > 0 ? total : 1));
     size_t at = 0;
     for (size_t i = 0; i < s->records_n; i++) {
-        const struct sim_record *r = &s->records[i];
+        const struct sim_history *r = &s->records[i];
         entries[i] = (struct raft_entry){.term = r->term,
                                          .type = (enum raft_entry_type)r->type,
                                          .buf = {batch + at, r->len},
@@ -267,7 +267,7 @@ bool sim_store_damage(struct sim_store *s, uint64_t which, uint64_t bit)
         return false;
     }
     which %= all;
-    struct sim_record *r = which < n ? &s->records[which] : NULL;
+    struct sim_history *r = which < n ? &s->records[which] : NULL;
     ASSERT(r != NULL || s->image != NULL);
     uint8_t *bytes = r != NULL ? r->bytes : s->image->bytes;
     size_t len = r != NULL ? r->len : s->image->len;

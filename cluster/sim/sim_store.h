@@ -11,7 +11,7 @@ struct raft_entry;
 struct raft_snapshot;
 
 /* An entry of the log. */
-struct sim_record {
+struct sim_history {
     uint64_t term, type;
     size_t len;
     uint8_t *bytes;
@@ -31,7 +31,7 @@ struct sim_image {
 struct sim_store {
     uint64_t term, vote;
     /* records[i] is of index first + i; of them those up to `synced` are safe. */
-    struct sim_record *records;
+    struct sim_history *records;
     size_t records_n, records_room;
     uint64_t first, synced;
     uint64_t log_bytes;
@@ -40,16 +40,16 @@ struct sim_store {
 
 /* Copies. The record is to be given to sim_store_add or freed, the image to sim_store_put or
  * sim_image. */
-struct sim_record sim_store_record(const struct raft_entry *entry, uint64_t index);
+struct sim_history sim_store_item(const struct raft_entry *entry, uint64_t index);
 struct sim_image *sim_store_image(const struct raft_snapshot *snapshot);
 void sim_store_image_free(struct sim_image *image);
 /* That a record takes, and all that is written. */
-uint64_t sim_store_record_bytes(const struct sim_record *record);
+uint64_t sim_store_item_bytes(const struct sim_history *record);
 uint64_t sim_store_bytes(const struct sim_store *s);
 
 /* Index of the last record; first - 1: there is none. */
 uint64_t sim_store_last(const struct sim_store *s);
-void sim_store_add(struct sim_store *s, struct sim_record record);
+void sim_store_add(struct sim_store *s, struct sim_history record);
 /* Drop the record at `index` and what follows. */
 void sim_store_cut(struct sim_store *s, uint64_t index);
 /* The image is the snapshot now, unless there is a newer one. trailing 0: the log begins anew

@@ -182,7 +182,7 @@ void sim_swarm_traffic(struct sim_case *c, uint32_t percent)
 
 void sim_swarm_count(const struct sim_world *w, const struct history *h, struct sim_outcome *ret)
 {
-    const struct sim_history *r = sim_world_record(w);
+    const struct sim_history *r = sim_world_recording(w);
     ret->digest = r->digest;
     ret->events = r->total;
     ret->legs = h->legs_n;

@@ -1,7 +1,7 @@
 #include "cluster/sim/sim_world.h"
 
-#include "cluster/sim/sim_looker.h"
 #include "cluster/sim/sim_members.h"
+#include "cluster/sim/sim_probe.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -38,7 +38,7 @@ struct sim_world {
     struct struck *struck; /* by index in the plan */
     uint64_t fired[FAULT_COUNT];
     uint64_t guest_seq, orders; /* events of the guest; its orders */
-    struct sim_looker looker;
+    struct sim_probe looker;
     struct sim_members members;
     struct proc_id leader;
     struct active active[PAIRS_MAX];
@@ -95,7 +95,7 @@ static void on_answer(void *context, struct proc_id from, const struct msg *msg)
 {
     struct sim_world *w = context;
     sim_members_answer(&w->members, msg);
-    sim_looker_answer(&w->looker, from, msg);
+    sim_probe_answer(&w->looker, from, msg);
     if (w->config.answer != NULL) {
         w->config.answer(w->config.context, from, msg);
     }
@@ -179,12 +179,12 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
                                                   .changed = on_net_changed});
     g->media = sim_media_new(config->topology, &g->heap, g->net, rand_next(&g->rand));
     sim_members_init(&w->members, g, w->procs);
-    sim_looker_init(&w->looker, &(struct sim_looker_config){.topology = config->topology,
-                                                            .heap = &g->heap,
-                                                            .context = w,
-                                                            .alive = looker_alive,
-                                                            .ask = looker_ask,
-                                                            .trace = looker_trace});
+    sim_probe_init(&w->looker, &(struct sim_probe_config){.topology = config->topology,
+                                                          .heap = &g->heap,
+                                                          .context = w,
+                                                          .alive = looker_alive,
+                                                          .ask = looker_ask,
+                                                          .trace = looker_trace});
     for (uint16_t v = 1; v <= config->topology->procs_n; v++) {
         const struct topology_proc *p = &config->topology->procs[v - 1];
         if (p->kind == PROC_RECORDER) {
@@ -235,7 +235,7 @@ void sim_world_start(struct sim_world *w)
         }
     }
     if (w->config.lookups > 0) {
-        sim_looker_begin(&w->looker, w->config.lookups);
+        sim_probe_begin(&w->looker, w->config.lookups);
     }
 }
 
@@ -287,7 +287,7 @@ static bool is_disturbed(const struct sim_world *w, const struct sim_fault *f, u
         const struct topology_proc *own = topology_proc_of(t, f->target);
         return p->kind == own->kind && p->pair == own->pair;
     }
-    return fault_row(f->kind)->meets == FAULT_MEETS_SIDES || f->others != 0
+    return fault_row(f->kind)->meets == FAULT_MEETS_PARTS || f->others != 0
                ? in_group(f, v) || is_cut_off(f, v)
                : v == f->target.v;
 }
@@ -382,11 +382,11 @@ static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
         sim_disk_set(sim_proc_disk(p), &faults);
     }
     if (sim_proc_store(p) != NULL) {
-        struct sim_vault_faults faults = {0};
+        struct sim_db_faults faults = {0};
         faults.slow_us = on && f->kind == FAULT_DISK_SLOW ? f->amount : 0;
         faults.stall_us = on && f->kind == FAULT_DISK_STALL ? f->until_us : 0;
         faults.fails = fails || (on && f->kind == FAULT_DISK_FULL);
-        sim_vault_set(sim_proc_store(p), &faults);
+        sim_db_set(sim_proc_store(p), &faults);
     }
 }
 
@@ -422,7 +422,7 @@ static bool makes_sense(const struct sim_world *w, const struct sim_fault *f)
                (f->service == SERVICE_CALLMANAGER ? t->callmanager : t->ctimanager);
     case FAULT_MEETS_DISK:
         return has_disk(w, f->target);
-    case FAULT_MEETS_SIDES:
+    case FAULT_MEETS_PARTS:
         return f->kind != FAULT_PRIVATE || t->kind == PROC_PG || t->kind == PROC_ICM ||
                f->others != 0;
     case FAULT_MEETS_MEMBERS:
@@ -652,7 +652,7 @@ void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones
 
 void sim_world_finish(struct sim_world *w)
 {
-    sim_looker_end(&w->looker);
+    sim_probe_end(&w->looker);
     for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
         if (w->config.topology->procs[v - 1].kind == PROC_FLEET && sim_proc_alive(w->procs[v])) {
             sim_proc_stop(w->procs[v]);
@@ -686,7 +686,7 @@ struct proc_id sim_world_active(const struct sim_world *w, uint32_t pair)
     return (struct proc_id){0};
 }
 
-const struct sim_history *sim_world_record(const struct sim_world *w)
+const struct sim_history *sim_world_recording(const struct sim_world *w)
 {
     return &w->ground.record;
 }
@@ -712,7 +712,7 @@ static size_t gather(struct sim_world *w, struct history_row **rows)
         if (w->config.topology->procs[v - 1].kind != PROC_ICM) {
             continue;
         }
-        const struct sim_vault_row *from = sim_vault_rows(sim_proc_store(w->procs[v]), &n);
+        const struct sim_db_row *from = sim_db_rows(sim_proc_store(w->procs[v]), &n);
         *rows = realloc(*rows, (total + n + 1) * sizeof **rows);
         ASSERT(*rows != NULL);
         for (size_t i = 0; i < n; i++) {

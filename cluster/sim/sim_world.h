@@ -46,7 +46,7 @@ const struct topology *sim_world_topology(const struct sim_world *w);
 /* None: there is none, as far as was traced. */
 struct proc_id sim_world_leader(const struct sim_world *w);
 struct proc_id sim_world_active(const struct sim_world *w, uint32_t pair);
-const struct sim_history *sim_world_record(const struct sim_world *w);
+const struct sim_history *sim_world_recording(const struct sim_world *w);
 struct sim_net *sim_world_net(struct sim_world *w);
 /* How many faults of a kind really happened. */
 uint64_t sim_world_fired(const struct sim_world *w, enum fault_kind kind);

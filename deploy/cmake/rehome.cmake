@@ -101,12 +101,6 @@ macro(rehome_no_leftovers)
     endif()
 endmacro()
 
-function(rehome_folder folder)
-    if(EXISTS ${PROJECT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-        add_subdirectory(${folder})
-    endif()
-endfunction()
-
 # proto/x.proto becomes "proto/x.pb-c.h" and a library of its own, because generated code has looser warnings.
 # An import in a .proto file is written from the root of the repository, as an #include is.
 function(rehome_generated target)

@@ -38,10 +38,10 @@ bool fault_survived(enum fault_kind kind)
     return life == FAULT_LIFE_SLEEPS || life == FAULT_LIFE_ALONE;
 }
 
-bool fault_has_sides(enum fault_kind kind)
+bool fault_has_parts(enum fault_kind kind)
 {
     enum fault_meets meets = fault_row(kind)->meets;
-    return meets == FAULT_MEETS_SIDES || meets == FAULT_MEETS_NETWORK;
+    return meets == FAULT_MEETS_PARTS || meets == FAULT_MEETS_NETWORK;
 }
 
 enum fault_kind fault_named(const char *word)

@@ -15,7 +15,7 @@
 enum fault_meets {
     FAULT_MEETS_PROCESS,
     FAULT_MEETS_SERVICE, /* of a node, whose process lives */
-    FAULT_MEETS_SIDES,   /* the network between two sides: everybody on a side is told of it */
+    FAULT_MEETS_PARTS,   /* the network between two sides: everybody on a side is told of it */
     FAULT_MEETS_NETWORK, /* the same, or all around a process; it is not cut */
     FAULT_MEETS_DISK,
     FAULT_MEETS_CLOCK,
@@ -72,11 +72,11 @@ enum fault_place {
       "a service of a node leaves politely; the process lives")                                 \
     P(UNPLUG, unplug, "unplug", "", PROCESS, ALONE, SILENCE, CUTS, "unplugged",                 \
       "both of its networks are unplugged: it lives, and reaches nobody")                       \
-    X(PARTITION, partition, "partition", "", SIDES, RUNS, SILENCE, CUTS, "cut off",             \
+    X(PARTITION, partition, "partition", "", PARTS, RUNS, SILENCE, CUTS, "cut off",             \
       "the network between two sides loses, or refuses, what they send")                        \
-    X(ONE_WAY, one_way, "partition", "one-way", SIDES, RUNS, SILENCE, CUTS, "cut off",          \
+    X(ONE_WAY, one_way, "partition", "one-way", PARTS, RUNS, SILENCE, CUTS, "cut off",          \
       "the network between two sides loses what one of them sends")                             \
-    X(PRIVATE, private, "partition", "private", SIDES, RUNS, SILENCE, CUTS, "cut off",          \
+    X(PRIVATE, private, "partition", "private", PARTS, RUNS, SILENCE, CUTS, "cut off",          \
       "the private network between two sides of a pair is cut")                                 \
     X(SLOW, slow, "slow", "", NETWORK, RUNS, DELAY, CUTS, "slowed",                             \
       "the network between two sides is late, or loses some of what they send")                 \
@@ -123,7 +123,7 @@ struct fault_row {
 /* FAULT_NONE, for what nobody broke, is as a process that ended by itself. */
 const struct fault_row *fault_row(enum fault_kind kind);
 /* Whether it is of the network between two sides, and has no one target. */
-bool fault_has_sides(enum fault_kind kind);
+bool fault_has_parts(enum fault_kind kind);
 /* Whether only a node can have it. */
 bool fault_needs_node(enum fault_kind kind);
 /* Whether it leaves whom it meets running, with something wrong around it. */

@@ -6,7 +6,7 @@
  * PROCS_MAX for as long as its session lasts.
  *
  * Below a hub is a ground: what carries frames, and the clock. There are two, as for everything:
- * sockets (node/runtime/wires) and the simulated network (cluster/sim/sim_net). The ground knows
+ * sockets (node/runtime/sockets) and the simulated network (cluster/sim/sim_net). The ground knows
  * who sent a frame before it hands it over. */
 #ifndef NODE_HUB_HUB_H
 #define NODE_HUB_HUB_H

@@ -1,20 +1,20 @@
 rehome_program(rehome-fleet DESTINATION ${REHOME_DAEMON_DIR}
-    SOURCES fleet.c main_common.c there.c
+    SOURCES fleet.c main_common.c
     USES base proto runtime runtime_topology call_log fleet
     PACKAGES uv)
 
 rehome_program(rehome-node DESTINATION ${REHOME_DAEMON_DIR}
-    SOURCES node.c main_common.c there.c without_aio.c
+    SOURCES node.c main_common.c without_aio.c
     USES base proto runtime runtime_raft runtime_topology node
     PACKAGES uv)
 
 rehome_program(rehome-pg DESTINATION ${REHOME_DAEMON_DIR}
-    SOURCES pg.c main_common.c there.c
+    SOURCES pg.c main_common.c
     USES base proto runtime runtime_topology process_pg
     PACKAGES uv)
 
 rehome_program(rehome-icm DESTINATION ${REHOME_DAEMON_DIR}
-    SOURCES icm.c main_common.c there.c
+    SOURCES icm.c main_common.c
     USES base proto runtime runtime_topology process_icm
     PACKAGES uv sqlite3)
 
@@ -22,7 +22,7 @@ rehome_program(rehome-icm DESTINATION ${REHOME_DAEMON_DIR}
 rehome_test(node USES node runtime_raft TIMEOUT 60)
 
 rehome_program(rehome-recorder DESTINATION ${REHOME_DAEMON_DIR}
-    SOURCES recorder.c main_common.c there.c
+    SOURCES recorder.c main_common.c
     USES base proto runtime runtime_topology process_recorder record live
     PACKAGES uv)
 

@@ -1,15 +1,15 @@
 #include "node/main/main_common.h"
 
 #include "node/base/plant.h"
-#include "node/main/there.h"
-#include "node/runtime/door.h"
+#include "node/runtime/listener.h"
 #include "node/runtime/log.h"
 #include "node/runtime/notify.h"
-#include "node/runtime/standard.h"
+#include "node/runtime/std_fds.h"
 #include "node/runtime/topology_file.h"
 
 #include <argp.h>
 #include <errno.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <signal.h>
 #include <stdio.h>
@@ -58,6 +58,16 @@ static error_t option(int key, char *arg, struct argp_state *state)
     }
 }
 
+/* `--clock`: answers each line of stdin with "MONOTONIC WALL", both in microseconds. */
+static void tell_clocks(void)
+{
+    char line[64];
+    while (fgets(line, sizeof line, stdin) != NULL) {
+        printf("%" PRId64 " %" PRId64 "\n", loop_now().us, loop_wall_us());
+        fflush(stdout);
+    }
+}
+
 static void parse_options(int argc, char **argv, struct main_options *ret_options)
 {
     static const struct argp_option options[] = {
@@ -72,8 +82,9 @@ static void parse_options(int argc, char **argv, struct main_options *ret_option
     };
     const struct argp argp = {options, option, NULL, "One process of a rehome cluster.",
                               NULL,    NULL,   NULL};
-    standard_hold();
-    if (there_clock(argc, argv)) {
+    std_fds_hold();
+    if (argc == 2 && strcmp(argv[1], "--clock") == 0) {
+        tell_clocks();
         exit(EX_OK);
     }
     *ret_options = (struct main_options){0};
@@ -157,7 +168,7 @@ static int make_driver(const struct main_options *options, enum proc_kind kind)
         fprintf(stderr, "%s cannot be made; look at the folder above it\n", options->state_dir);
         return EX_IOERR;
     }
-    door_raise_limit();
+    listener_raise_limit();
     enum err err = driver_new(&config, &served);
     if (err != ERR_OK) {
         fprintf(stderr, "%s cannot start: %s (state %s, keys %s, block %s)\n", options->name,

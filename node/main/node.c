@@ -2,7 +2,7 @@
 #include "node/process/node.h"
 
 #include "node/main/main_common.h"
-#include "node/runtime/keys.h"
+#include "node/runtime/curve_keys.h"
 #include "node/runtime/listen.h"
 #include "node/runtime/log.h"
 #include "node/runtime/raft_disk.h"
@@ -147,7 +147,7 @@ static void before_end_of_turn(uv_prepare_t *handle)
 static enum err fill_book(struct program *p, const struct topology *topology, struct proc_id self,
                           struct raft_greeting_book *book)
 {
-    const struct keys *keys = driver_keys(p->driver);
+    const struct curve_keys *keys = driver_keys(p->driver);
     enum err err = ERR_OK;
     *book = (struct raft_greeting_book){.self = self};
     for (uint16_t v = 1; v <= topology->procs_n && book->n < NODES_MAX && err == ERR_OK; v++) {
@@ -157,9 +157,9 @@ static enum err fill_book(struct program *p, const struct topology *topology, st
         char ip[RAFT_ADDRESS_LEN - 8];
         char address[RAFT_ADDRESS_LEN];
         bool known = driver_address(p->driver, (struct proc_id){v}, ip, sizeof ip);
-        const struct keys_known *key = keys_of(keys, topology->procs[v - 1].name);
+        const struct curve_keys_known *key = curve_keys_of(keys, topology->procs[v - 1].name);
         ASSERT(known);
-        ASSERT(key != NULL); /* keys_load read one for everybody */
+        ASSERT(key != NULL); /* curve_keys_load read one for everybody */
         snprintf(address, sizeof address, "%s:%d", ip, RAFT_PORT);
         err = raft_greeting_know(book, (struct proc_id){v}, address, keys->own_secret_bytes,
                                  key->bytes);

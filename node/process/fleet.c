@@ -205,10 +205,10 @@ static void agent_wrapup(void *context, struct device_id device, struct call_id 
     leg_log_wrapup(&f->log, device, call, text);
 }
 
-static void leg_ended(void *context, const struct leg_record *record)
+static void leg_ended(void *context, const struct leg_entry *record)
 {
     struct fleet *f = context;
-    struct leg_record r = *record;
+    struct leg_entry r = *record;
     const struct agent *a = fleet_agent_at(f, r.device);
     bool wrapup = a != NULL && r.answer.us != INSTANT_NEVER.us;
     int64_t ms = LOG_MEDIA_MS;
@@ -319,7 +319,7 @@ struct fleet *fleet_init(void *memory, const struct topology *topology, struct p
 }
 
 void fleet_set_log(struct fleet *f, void *context,
-                   void (*write)(void *context, const struct leg_record *record))
+                   void (*write)(void *context, const struct leg_entry *record))
 {
     f->log.context = context;
     f->log.write = write;
@@ -636,11 +636,11 @@ struct process fleet_entries(struct fleet *f)
 
 static void log_open(struct fleet *f, const struct call_leg *leg, struct device_id device)
 {
-    struct leg_record r;
+    struct leg_entry r;
     if (leg->state == LEG_IDLE || !call_id_some(leg->call)) {
         return;
     }
-    call_leg_record(leg, device, f->now, &r);
+    call_leg_entry(leg, device, f->now, &r);
     const struct agent *a = fleet_agent_at(f, device);
     r.agent = a != NULL ? a->id : r.agent;
     r.open = true;

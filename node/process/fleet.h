@@ -67,7 +67,7 @@ struct fleet *fleet_init(void *memory, const struct topology *topology, struct p
                          struct incarnation incarnation, const struct world *world);
 /* Where legs go that are over (docs/protocol.md, "The fleet's call log"). Before start. */
 void fleet_set_log(struct fleet *f, void *context,
-                   void (*write)(void *context, const struct leg_record *record));
+                   void (*write)(void *context, const struct leg_entry *record));
 /* The entry points for a driver. */
 struct process fleet_entries(struct fleet *f);
 /* The end is near and polite: log what is held back and what is still open. */

@@ -46,7 +46,7 @@ static struct leg_log_wait *slot(struct leg_log *l)
     return oldest;
 }
 
-void leg_log_add(struct leg_log *l, const struct leg_record *record, struct instant until,
+void leg_log_add(struct leg_log *l, const struct leg_entry *record, struct instant until,
                  bool wrapup)
 {
     struct leg_log_wait *w = slot(l);

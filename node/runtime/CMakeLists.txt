@@ -45,11 +45,11 @@ rehome_test(replica_log USES runtime_raft SOURCES ${PROJECT_SOURCE_DIR}/tests/un
 
 rehome_library(runtime FLOOR 5
     SOURCES
-        caller.c
-        door.c
+        dialler.c
+        listener.c
         driver.c
         journal.c
-        keys.c
+        curve_keys.c
         link.c
         listen.c
         log.c
@@ -57,15 +57,15 @@ rehome_library(runtime FLOOR 5
         loop.c
         media.c
         notify.c
-        outbox.c
+        outbox_db.c
         rescue.c
         spine.c
-        standard.c
+        std_fds.c
         state.c
         store.c
         store_file.c
         whole_file.c
-        wires.c
+        sockets.c
         zap.c
         zmonitor.c
         zpart.c
@@ -73,14 +73,14 @@ rehome_library(runtime FLOOR 5
     USES base proto database hub
     PACKAGES uv zmq czmq sqlite3 jansson systemd)
 
-rehome_test(door USES runtime PACKAGES uv zmq TIMEOUT 60)
+rehome_test(listener USES runtime PACKAGES uv zmq TIMEOUT 60)
 rehome_test(link USES runtime PACKAGES uv zmq TIMEOUT 60)
 
 rehome_test(journal USES runtime)
-rehome_test(keys USES runtime)
+rehome_test(curve_keys USES runtime)
 rehome_test(logger USES runtime TIMEOUT 60)
 rehome_test(loop USES runtime)
 rehome_test(media USES runtime)
 rehome_test(notify USES runtime)
-rehome_test(outbox USES runtime)
+rehome_test(outbox_db USES runtime)
 rehome_test(store USES runtime TIMEOUT 60)

@@ -92,7 +92,7 @@ static json_t *words_json(const char *words)
     return json_string(utf8_fit(words, text, sizeof text));
 }
 
-static json_t *record_json(struct call_log *log, const struct leg_record *r)
+static json_t *record_json(struct call_log *log, const struct leg_entry *r)
 {
     struct device_info device = {0};
     char call[20];
@@ -138,7 +138,7 @@ static json_t *record_json(struct call_log *log, const struct leg_record *r)
     return o;
 }
 
-void call_log_write(void *log, const struct leg_record *record)
+void call_log_write(void *log, const struct leg_entry *record)
 {
     struct call_log *l = log;
     if (l->used + CALL_LOG_LINE_MAX > BUFFER_BYTES) {

@@ -1,14 +1,14 @@
 #include "node/runtime/driver.h"
 
 #include "node/hub/mailbox.h"
-#include "node/runtime/door.h"
 #include "node/runtime/journal.h"
+#include "node/runtime/listener.h"
 #include "node/runtime/log.h"
 #include "node/runtime/media.h"
+#include "node/runtime/sockets.h"
 #include "node/runtime/spine.h"
 #include "node/runtime/state.h"
 #include "node/runtime/store.h"
-#include "node/runtime/wires.h"
 #include "node/runtime/zap.h"
 #include "proto/record.h"
 
@@ -27,7 +27,7 @@
 #define WALL_STEP_US  500000 /* and everybody if it stepped */
 
 /* Where somebody may be turned away: at the links, and at two doors that are not the hub's. */
-enum { DOOR_RAFT = LINK_COUNT, DOOR_TAP, DOORS };
+enum { LISTENER_RAFT = LINK_COUNT, LISTENER_TAP, LISTENERS };
 #define ZMQ_SOCKETS_MAX 4096
 
 struct rejected {
@@ -41,9 +41,9 @@ struct driver {
     struct world world;
     struct loop loop;
     void *zmq;
-    struct keys keys;
+    struct curve_keys keys;
     struct zap *zap;
-    struct wires *wires;
+    struct sockets *wires;
     struct hub *hub;
     struct spine *spine;
     struct store *store;           /* PG and central controller sides */
@@ -60,7 +60,7 @@ struct driver {
     bool wall_seen; /* since the loop waited */
     struct mailbox local;
     struct msg message; /* the local one that is being delivered */
-    struct rejected rejected[DOORS][ERR_COUNT];
+    struct rejected rejected[LISTENERS][ERR_COUNT];
     uint64_t untold;                   /* in all of them */
     uint64_t at_tap;                   /* spine_turned_away, as far as it is counted */
     void (*after_turn)(void *context); /* NULL: nothing */
@@ -98,27 +98,27 @@ static void trace_link(struct driver *d, enum event_kind kind, enum link link, s
     trace(d, &e);
 }
 
-static void count_rejected(struct driver *d, unsigned door, struct proc_id peer, enum err why)
+static void count_rejected(struct driver *d, unsigned listener, struct proc_id peer, enum err why)
 {
-    struct rejected *r = &d->rejected[door][why];
+    struct rejected *r = &d->rejected[listener][why];
     d->counts.rejected++;
     d->untold++;
     r->waiting++;
     r->peer = peer;
 }
 
-static void trace_rejected(struct driver *d, unsigned door, enum err why)
+static void trace_rejected(struct driver *d, unsigned listener, enum err why)
 {
-    struct rejected *r = &d->rejected[door][why];
+    struct rejected *r = &d->rejected[listener][why];
     if (r->waiting == 0 ||
         !instant_reached(d->now, instant_add(r->told, duration_ms(REJECTED_EVERY)))) {
         return;
     }
     struct event e = {
         .kind = EVENT_MESSAGE_REJECTED, .peer = r->peer, .value = (int64_t)r->waiting};
-    const char *where = door == DOOR_RAFT  ? "raft"
-                        : door == DOOR_TAP ? "tap"
-                                           : msg_link_name((enum link)door);
+    const char *where = listener == LISTENER_RAFT  ? "raft"
+                        : listener == LISTENER_TAP ? "tap"
+                                                   : msg_link_name((enum link)listener);
     snprintf(e.text, sizeof e.text, "%s: %s", where, err_text(why));
     trace(d, &e);
     d->untold -= r->waiting;
@@ -129,11 +129,11 @@ static void trace_rejected(struct driver *d, unsigned door, enum err why)
 static void trace_all_rejected(struct driver *d)
 {
     for (; d->spine != NULL && d->at_tap < spine_turned_away(d->spine); d->at_tap++) {
-        count_rejected(d, DOOR_TAP, (struct proc_id){0}, ERR_PERMISSION);
+        count_rejected(d, LISTENER_TAP, (struct proc_id){0}, ERR_PERMISSION);
     }
-    for (unsigned door = 0; door < DOORS && d->untold > 0; door++) {
+    for (unsigned listener = 0; listener < LISTENERS && d->untold > 0; listener++) {
         for (unsigned why = 0; why < ERR_COUNT; why++) {
-            trace_rejected(d, door, (enum err)why);
+            trace_rejected(d, listener, (enum err)why);
         }
     }
 }
@@ -390,7 +390,7 @@ static enum err open_kind(struct driver *d, const char *block)
     const struct driver_config *c = &d->config;
     switch (topology_proc_of(c->topology, c->self)->kind) {
     case PROC_PG:
-        return store_new(c->state_dir, c->topology, &outbox_backend, &d->store);
+        return store_new(c->state_dir, c->topology, &outbox_db_backend, &d->store);
     case PROC_ICM:
         return store_new(c->state_dir, c->topology, &logger_backend, &d->store);
     case PROC_FLEET:
@@ -403,39 +403,40 @@ static enum err open_kind(struct driver *d, const char *block)
     return ERR_OK;
 }
 
-static void make_hub(struct driver *d, const struct wires_config *wires)
+static void make_hub(struct driver *d, const struct sockets_config *wires)
 {
-    d->wires = wires_new(wires);
+    d->wires = sockets_new(wires);
     struct hub_config config = {.topology = d->config.topology,
                                 .self = d->config.self,
                                 .incarnation = d->incarnation,
                                 .seed = d->seed,
                                 .hlc = &d->hlc,
-                                .ground = wires_ground(d->wires),
+                                .ground = sockets_ground(d->wires),
                                 .events = {d, on_message, on_up, on_down, on_rejected}};
     memcpy(config.name, wires->name, sizeof config.name);
     d->hub = hub_new(&config);
-    wires_attach(d->wires, d->hub);
+    sockets_attach(d->wires, d->hub);
 }
 
 static enum err open_hub(struct driver *d, const char *block)
 {
-    struct wires_config config = {.topology = d->config.topology,
-                                  .self = d->config.self,
-                                  .ground = {.loop = &d->loop, .zmq = d->zmq, .keys = &d->keys},
-                                  .context = d,
-                                  .rejected = on_rejected};
-    const int64_t slack_ms = d->config.topology->timers.raft_election.us / 1000 - DOOR_HANDSHAKE_MS;
+    struct sockets_config config = {.topology = d->config.topology,
+                                    .self = d->config.self,
+                                    .ground = {.loop = &d->loop, .zmq = d->zmq, .keys = &d->keys},
+                                    .context = d,
+                                    .rejected = on_rejected};
+    const int64_t slack_ms =
+        d->config.topology->timers.raft_election.us / 1000 - LISTENER_HANDSHAKE_MS;
     config.ground.slack_ms = slack_ms > 0 ? (uint32_t)slack_ms : 0;
     bool guest = !proc_id_some(d->config.self);
     snprintf(config.name, sizeof config.name, "%s",
-             guest ? KEYS_OPERATOR : topology_name(d->config.topology, d->config.self));
+             guest ? CURVE_KEYS_OPERATOR : topology_name(d->config.topology, d->config.self));
     snprintf(config.guest, sizeof config.guest, "%s", guest ? d->config.guest : "");
     snprintf(config.block, sizeof config.block, "%s.", block);
     snprintf(config.private_block, sizeof config.private_block, "%s.",
              d->config.private_block != NULL ? d->config.private_block : block);
     make_hub(d, &config);
-    enum err err = keys_load(d->config.keys_dir, config.name, d->config.topology, &d->keys);
+    enum err err = curve_keys_load(d->config.keys_dir, config.name, d->config.topology, &d->keys);
     if (err != ERR_OK || guest) {
         return err;
     }
@@ -444,7 +445,7 @@ static enum err open_hub(struct driver *d, const char *block)
         return err;
     }
     char address[LINK_ADDRESS_LEN];
-    if (!wires_address(d->wires, LINK_OPERATOR, d->config.self, address)) {
+    if (!sockets_address(d->wires, LINK_OPERATOR, d->config.self, address)) {
         return ERR_INVALID;
     }
     err = spine_new(d->config.state_dir, d->config.topology, &config.ground, address, &d->spine);
@@ -498,7 +499,7 @@ void driver_free(struct driver **driver)
         return;
     }
     hub_free(&d->hub);
-    wires_free(&d->wires);
+    sockets_free(&d->wires);
     spine_free(&d->spine);
     media_free(&d->media);
     store_free(&d->store);
@@ -522,14 +523,14 @@ uv_loop_t *driver_loop(struct driver *d)
     return &d->loop.uv;
 }
 
-const struct keys *driver_keys(const struct driver *d)
+const struct curve_keys *driver_keys(const struct driver *d)
 {
     return &d->keys;
 }
 
 void driver_refused(struct driver *d, enum err why)
 {
-    count_rejected(d, DOOR_RAFT, (struct proc_id){0}, why);
+    count_rejected(d, LISTENER_RAFT, (struct proc_id){0}, why);
 }
 
 struct incarnation driver_incarnation(const struct driver *d)
@@ -545,7 +546,7 @@ uint64_t driver_seed(const struct driver *d)
 bool driver_address(const struct driver *d, struct proc_id proc, char *ret_address, size_t cap)
 {
     char address[LINK_ADDRESS_LEN];
-    if (!wires_address(d->wires, LINK_OPERATOR, proc, address)) {
+    if (!sockets_address(d->wires, LINK_OPERATOR, proc, address)) {
         return false;
     }
     snprintf(ret_address, cap, "%s", address);

@@ -15,7 +15,7 @@
 #include "proto/world.h"
 
 struct driver;
-struct keys; /* node/runtime/keys.h */
+struct curve_keys; /* node/runtime/curve_keys.h */
 
 struct driver_config {
     const struct topology *topology; /* borrowed */
@@ -44,7 +44,7 @@ const struct world *driver_world(struct driver *driver);
  * deadlines and messages that they cause need no more. */
 uv_loop_t *driver_loop(struct driver *driver);
 /* The keys of the cluster, as they were read at the start. */
-const struct keys *driver_keys(const struct driver *driver);
+const struct curve_keys *driver_keys(const struct driver *driver);
 /* How often this process has started, this start included. */
 struct incarnation driver_incarnation(const struct driver *driver);
 /* A seed for the roles' random numbers; logged. */

@@ -1,6 +1,6 @@
 #include "node/runtime/link.h"
 
-#include "node/runtime/door.h"
+#include "node/runtime/listener.h"
 #include "node/runtime/zpart.h"
 #include "node/runtime/zwatch.h"
 
@@ -16,12 +16,12 @@
 struct link_socket {
     struct link_ground ground;
     struct link_events events;
-    bool listener;
+    bool listens;
     void *zmq; /* NULL: a connector between two tries */
     struct zwatch *watch;
-    struct door *door;     /* of a listener */
-    struct caller *caller; /* of a connector; its sockets are the caller's */
-    bool *closed;          /* set by link_close while frames are read */
+    struct listener *listener; /* of a listener */
+    struct dialler *caller;    /* of a connector; its sockets are the caller's */
+    bool *closed;              /* set by link_close while frames are read */
 };
 
 static bool set_int(void *socket, int option, int value)
@@ -48,7 +48,7 @@ static void skip_parts(void *socket)
 static bool take_frame(struct link_socket *s)
 {
     char routing[LINK_ROUTING_LEN] = "";
-    if (s->listener) {
+    if (s->listens) {
         int n = zpart_recv(s->zmq, routing, sizeof routing - 1, ZMQ_DONTWAIT);
         if (n < 0) {
             return false;
@@ -64,8 +64,8 @@ static bool take_frame(struct link_socket *s)
     if (zmq_msg_more(&message)) {
         skip_parts(s->zmq);
     }
-    const char *user = s->listener ? zmq_msg_gets(&message, "User-Id") : NULL;
-    if (!s->listener || user != NULL) {
+    const char *user = s->listens ? zmq_msg_gets(&message, "User-Id") : NULL;
+    if (!s->listens || user != NULL) {
         s->events.frame(s->events.context, user, routing, zmq_msg_data(&message),
                         zmq_msg_size(&message));
     }
@@ -99,24 +99,24 @@ enum err link_listen(const struct link_ground *ground, const char *address, uint
 {
     struct link_socket *s = calloc(1, sizeof *s);
     ASSERT(s != NULL);
-    *s = (struct link_socket){.ground = *ground, .events = *events, .listener = true};
+    *s = (struct link_socket){.ground = *ground, .events = *events, .listens = true};
     s->zmq = zmq_socket(ground->zmq, ZMQ_ROUTER);
     ASSERT(s->zmq != NULL); /* out of file descriptors or memory: the process cannot work */
-    const struct door_config door = {.loop = ground->loop,
-                                     .zmq = ground->zmq,
-                                     .socket = s->zmq,
-                                     .keys = ground->keys,
-                                     .address = address,
-                                     .port = port,
-                                     .bytes_max = bytes_max + CURVE_BYTES,
-                                     .slack_ms = ground->slack_ms,
-                                     .context = events->context,
-                                     .left = events->someone_left,
-                                     .turned_away = events->turned_away};
+    const struct listener_config listener = {.loop = ground->loop,
+                                             .zmq = ground->zmq,
+                                             .socket = s->zmq,
+                                             .keys = ground->keys,
+                                             .address = address,
+                                             .port = port,
+                                             .bytes_max = bytes_max + CURVE_BYTES,
+                                             .slack_ms = ground->slack_ms,
+                                             .context = events->context,
+                                             .left = events->someone_left,
+                                             .turned_away = events->turned_away};
     enum err err = ERR_IO;
     if (set_int(s->zmq, ZMQ_SNDHWM, LINK_HWM) && set_int(s->zmq, ZMQ_RCVHWM, LINK_HWM) &&
         set_int(s->zmq, ZMQ_ROUTER_HANDOVER, 1) && set_int(s->zmq, ZMQ_ROUTER_MANDATORY, 1)) {
-        err = door_open(&door, &s->door);
+        err = listener_open(&listener, &s->listener);
     }
     if (err != ERR_OK) {
         link_close(&s);
@@ -140,7 +140,7 @@ static void on_socket(void *context, void *socket)
     }
 }
 
-static void on_told(void *context, enum caller_news news)
+static void on_told(void *context, enum dialler_news news)
 {
     struct link_socket *s = context;
     s->events.told(s->events.context, news);
@@ -150,27 +150,27 @@ enum err link_dial(const struct link_ground *ground, const char *from, const cha
                    uint16_t port, uint32_t bytes_max, const char *server, const char *routing,
                    const struct link_events *events, struct link_socket **ret_socket)
 {
-    const struct keys_known *key = keys_of(ground->keys, server);
+    const struct curve_keys_known *key = curve_keys_of(ground->keys, server);
     if (key == NULL) {
         return ERR_UNKNOWN;
     }
     struct link_socket *s = calloc(1, sizeof *s);
     ASSERT(s != NULL);
     *s = (struct link_socket){.ground = *ground, .events = *events};
-    struct caller_config caller = {.loop = ground->loop,
-                                   .zmq = ground->zmq,
-                                   .keys = ground->keys,
-                                   .hwm = LINK_HWM,
-                                   .bytes_max = bytes_max + CURVE_BYTES,
-                                   .slack_ms = ground->slack_ms,
-                                   .context = s,
-                                   .socket = on_socket,
-                                   .told = on_told};
+    struct dialler_config caller = {.loop = ground->loop,
+                                    .zmq = ground->zmq,
+                                    .keys = ground->keys,
+                                    .hwm = LINK_HWM,
+                                    .bytes_max = bytes_max + CURVE_BYTES,
+                                    .slack_ms = ground->slack_ms,
+                                    .context = s,
+                                    .socket = on_socket,
+                                    .told = on_told};
     snprintf(caller.endpoint, sizeof caller.endpoint, "tcp://%s%s%s:%u", from,
              from[0] != '\0' ? ":0;" : "", address, port);
     snprintf(caller.routing, sizeof caller.routing, "%s", routing);
     memcpy(caller.server_key, key->text, sizeof caller.server_key);
-    enum err err = caller_new(&caller, &s->caller);
+    enum err err = dialler_new(&caller, &s->caller);
     if (err != ERR_OK) {
         link_close(&s);
     }
@@ -195,7 +195,7 @@ enum err link_send(struct link_socket *s, const char *routing, struct link_out *
         return ERR_FULL;
     }
     zwatch_used(s->watch);
-    if (s->listener &&
+    if (s->listens &&
         zpart_send(s->zmq, routing, strlen(routing), ZMQ_SNDMORE | ZMQ_DONTWAIT) < 0) {
         int error = zmq_errno();
         zmq_msg_close(message);
@@ -225,9 +225,9 @@ void link_close(struct link_socket **socket)
         *s->closed = true;
     }
     zwatch_free(&s->watch);
-    caller_free(&s->caller);
-    door_close(&s->door);
-    if (s->listener) {
+    dialler_free(&s->caller);
+    listener_close(&s->listener);
+    if (s->listens) {
         zmq_close(s->zmq);
     }
     free(s);

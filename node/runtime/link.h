@@ -7,8 +7,8 @@
 #ifndef NODE_RUNTIME_LINK_H
 #define NODE_RUNTIME_LINK_H
 
-#include "node/runtime/caller.h"
-#include "node/runtime/keys.h"
+#include "node/runtime/curve_keys.h"
+#include "node/runtime/dialler.h"
 #include "node/runtime/loop.h"
 
 #include <stddef.h>
@@ -26,7 +26,7 @@ struct link_events {
     void (*frame)(void *context, const char *user, const char *routing, const uint8_t *bytes,
                   size_t len);
     /* Connectors: how the calling goes. */
-    void (*told)(void *context, enum caller_news news);
+    void (*told)(void *context, enum dialler_news news);
     /* Listeners: some connection is gone; try to send, and see whose. */
     void (*someone_left)(void *context);
     /* Listeners: somebody without a known key was turned away. */
@@ -37,7 +37,7 @@ struct link_events {
 struct link_ground {
     struct loop *loop;
     void *zmq; /* the one context */
-    const struct keys *keys;
+    const struct curve_keys *keys;
     uint32_t slack_ms; /* slow machines may take this much longer for a handshake */
 };
 

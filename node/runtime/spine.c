@@ -2,7 +2,7 @@
 
 #include "node/base/event_columns.h"
 #include "node/base/utf8.h"
-#include "node/runtime/door.h"
+#include "node/runtime/listener.h"
 #include "node/runtime/log.h"
 #include "node/runtime/zpart.h"
 #include "node/runtime/zwatch.h"
@@ -25,7 +25,7 @@ struct spine {
     const struct topology *topology;
     int fd;
     void *tap; /* XPUB; NULL: none */
-    struct door *door;
+    struct listener *listener;
     struct zwatch *watch;
     unsigned subscribers;
     bool broken; /* the last write failed: said once */
@@ -203,17 +203,17 @@ static enum err tap_open(struct spine *s, const struct link_ground *ground, cons
         zmq_setsockopt(s->tap, ZMQ_XPUB_VERBOSER, &on, sizeof on) != 0) {
         return ERR_IO;
     }
-    const struct door_config door = {.loop = ground->loop,
-                                     .zmq = ground->zmq,
-                                     .socket = s->tap,
-                                     .keys = ground->keys,
-                                     .address = address,
-                                     .port = TAP_PORT,
-                                     .bytes_max = SPINE_LINE_MAX,
-                                     .slack_ms = ground->slack_ms,
-                                     .context = s,
-                                     .turned_away = on_turned_away};
-    enum err err = door_open(&door, &s->door);
+    const struct listener_config listener = {.loop = ground->loop,
+                                             .zmq = ground->zmq,
+                                             .socket = s->tap,
+                                             .keys = ground->keys,
+                                             .address = address,
+                                             .port = TAP_PORT,
+                                             .bytes_max = SPINE_LINE_MAX,
+                                             .slack_ms = ground->slack_ms,
+                                             .context = s,
+                                             .turned_away = on_turned_away};
+    enum err err = listener_open(&listener, &s->listener);
     if (err == ERR_OK) {
         s->watch = zwatch_new(ground->loop, s->tap, on_subscription, s);
     }
@@ -269,7 +269,7 @@ void spine_free(struct spine **spine)
     }
     spine_flush(s);
     zwatch_free(&s->watch);
-    door_close(&s->door);
+    listener_close(&s->listener);
     if (s->tap != NULL) {
         zmq_close(s->tap);
     }

@@ -46,7 +46,7 @@ struct store_backend {
 };
 
 /* The PG's outbox: records under their outbox numbers, as bytes, until they are trimmed. */
-extern const struct store_backend outbox_backend;
+extern const struct store_backend outbox_db_backend;
 /* The logger of the central controller (node/runtime/logger.h). */
 extern const struct store_backend logger_backend;
 

@@ -16,7 +16,7 @@
 struct zap {
     void *socket;
     struct zwatch *watch;
-    const struct keys *keys;
+    const struct curve_keys *keys;
     uint64_t refused, told;
     struct instant told_at;
 };
@@ -58,17 +58,17 @@ static bool receive(struct zap *zap, struct request *ret_request)
     return true;
 }
 
-static const struct keys_known *judge(const struct zap *zap, const struct request *r)
+static const struct curve_keys_known *judge(const struct zap *zap, const struct request *r)
 {
     if (r->parts_n != 7 || strcmp(r->parts[0], "1.0") != 0 ||
         strcmp(r->parts[2], ZAP_DOMAIN) != 0 || strcmp(r->parts[5], "CURVE") != 0 ||
         r->len[6] != 32) {
         return NULL;
     }
-    return keys_owner(zap->keys, (const uint8_t *)r->parts[6]);
+    return curve_keys_owner(zap->keys, (const uint8_t *)r->parts[6]);
 }
 
-static void answer(struct zap *zap, const struct request *r, const struct keys_known *owner)
+static void answer(struct zap *zap, const struct request *r, const struct curve_keys_known *owner)
 {
     const char *parts[] = {"1.0",
                            r->parts_n > 1 ? r->parts[1] : "",
@@ -102,7 +102,7 @@ static void on_readable(void *context)
     struct zap *zap = context;
     struct request r;
     for (unsigned i = 0; i < REQUESTS_TURN && receive(zap, &r); i++) {
-        const struct keys_known *owner = judge(zap, &r);
+        const struct curve_keys_known *owner = judge(zap, &r);
         if (owner == NULL) {
             zap->refused++;
             tell(zap, r.parts_n > 3 ? r.parts[3] : "?");
@@ -111,7 +111,8 @@ static void on_readable(void *context)
     }
 }
 
-enum err zap_new(struct loop *loop, void *context, const struct keys *keys, struct zap **ret_zap)
+enum err zap_new(struct loop *loop, void *context, const struct curve_keys *keys,
+                 struct zap **ret_zap)
 {
     struct zap *zap = calloc(1, sizeof *zap);
     ASSERT(zap != NULL);

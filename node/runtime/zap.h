@@ -5,7 +5,7 @@
 #ifndef NODE_RUNTIME_ZAP_H
 #define NODE_RUNTIME_ZAP_H
 
-#include "node/runtime/keys.h"
+#include "node/runtime/curve_keys.h"
 #include "node/runtime/loop.h"
 
 #define ZAP_DOMAIN "rehome"
@@ -14,7 +14,7 @@ struct zap;
 
 /* context  of ZeroMQ; one handler in each
  * keys     borrowed; may be replaced in place */
-MUST_CHECK enum err zap_new(struct loop *loop, void *context, const struct keys *keys,
+MUST_CHECK enum err zap_new(struct loop *loop, void *context, const struct curve_keys *keys,
                             struct zap **ret_zap);
 void zap_free(struct zap **zap);
 uint64_t zap_refused(const struct zap *zap);

@@ -175,14 +175,14 @@ void call_leg_apply(struct call_leg *leg, struct site *site, struct instant now,
                                        .incoming = leg->incoming});
 }
 
-void call_leg_record(const struct call_leg *leg, struct device_id device, struct instant now,
-                     struct leg_record *ret_record)
+void call_leg_entry(const struct call_leg *leg, struct device_id device, struct instant now,
+                    struct leg_entry *ret_record)
 {
     int64_t held = leg->held_us;
     if (leg->state == LEG_HOLDING) {
         held += instant_since(now, leg->hold_since).us;
     }
-    *ret_record = (struct leg_record){
+    *ret_record = (struct leg_entry){
         .device = device,
         .call = leg->call,
         .moved_from = leg->moved_from,
@@ -208,8 +208,8 @@ void call_leg_end(struct call_leg *leg, struct site *site, struct instant now,
     ASSERT(leg->state != LEG_IDLE);
     media_stop(leg, site, device);
     leg->transferred = leg->transferred || reason == REASON_TRANSFERRED;
-    struct leg_record record;
-    call_leg_record(leg, device, now, &record);
+    struct leg_entry record;
+    call_leg_entry(leg, device, now, &record);
     record.reason = reason;
     bool answered = record.answer.us != INSTANT_NEVER.us;
     struct notice notice = {.kind = NOTICE_ENDED,

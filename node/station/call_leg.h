@@ -50,7 +50,7 @@ void call_leg_preserve(struct call_leg *leg, struct site *site, struct device_id
 /* Count what the media told. true: this leg's other party has just fallen silent. */
 bool call_leg_media(struct call_leg *leg, const struct media_report *report);
 /* Its line in the call log as it stands now. */
-void call_leg_record(const struct call_leg *leg, struct device_id device, struct instant now,
-                     struct leg_record *ret_record);
+void call_leg_entry(const struct call_leg *leg, struct device_id device, struct instant now,
+                    struct leg_entry *ret_record);
 
 #endif

@@ -34,7 +34,7 @@ struct notice {
 };
 
 /* A leg that is over (or, at a polite stop, still open): one line of the fleet's call log. */
-struct leg_record {
+struct leg_entry {
     struct device_id device;
     struct agent_id agent; /* none: no agent's phone */
     struct call_id call;
@@ -67,7 +67,7 @@ struct site {
     uint64_t notices_lost;
     void *context;
     /* A leg is over. Called once for each leg that had a call; it keeps a copy. */
-    void (*ended)(void *context, const struct leg_record *record);
+    void (*ended)(void *context, const struct leg_entry *record);
 };
 
 void site_init(struct site *s, const struct topology *topology, const struct world *world,

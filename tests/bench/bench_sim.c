@@ -34,7 +34,7 @@ int main(int argc, char **argv)
     double took = chaos_cpu_s() - began;
     struct rusage usage;
     getrusage(RUSAGE_SELF, &usage);
-    const struct sim_history *r = sim_world_record(w);
+    const struct sim_history *r = sim_world_recording(w);
     struct sim_net_stats net = sim_net_stats(sim_world_net(w));
     double virtual_s = (double)(sim_world_now(w)) / 1e6;
     printf("%s: %u phones, %.0f virtual s in %.2f s of CPU: %.0f times real time\n", profile,

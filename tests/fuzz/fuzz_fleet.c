@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-static void on_record(void *context, const struct leg_record *record)
+static void on_record(void *context, const struct leg_entry *record)
 {
     (void)context;
     ASSERT(record->call.v != 0);

@@ -15,7 +15,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 static struct topology topology;
 static struct settings settings = {.address = "127.0.0.1",
                                    .token = "0123456789abcdef0123456789abcdef",
-                                   .home = "/dev/null",
+                                   .workdir = "/dev/null",
                                    .command = "/dev/null"};
 
 static void ask(struct api *api, const uint8_t *data, size_t size)
@@ -23,14 +23,14 @@ static void ask(struct api *api, const uint8_t *data, size_t size)
     struct sockaddr_un address = {.sun_family = AF_UNIX};
     socklen_t length = sizeof address;
     char answer[8192] = "";
-    const int door = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0),
+    const int listener = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0),
               browser = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
-    const bool sent = bind(door, (struct sockaddr *)&address, sizeof address.sun_family) == 0 &&
-                      listen(door, 1) == 0 &&
-                      getsockname(door, (struct sockaddr *)&address, &length) == 0 &&
+    const bool sent = bind(listener, (struct sockaddr *)&address, sizeof address.sun_family) == 0 &&
+                      listen(listener, 1) == 0 &&
+                      getsockname(listener, (struct sockaddr *)&address, &length) == 0 &&
                       connect(browser, (struct sockaddr *)&address, length) == 0 &&
                       send(browser, data, size, 0) >= 0;
-    struct http *http = http_new(api->jobs.loop, door, api_answer, api);
+    struct http *http = http_new(api->jobs.loop, listener, api_answer, api);
     ASSERT(sent && http != NULL);
     for (int i = 0; i < TURNS; i++) {
         /* The loop must never wait: its next timer may be that of an idle connection. */
@@ -51,19 +51,19 @@ static void ask(struct api *api, const uint8_t *data, size_t size)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
-    struct tape tape;
-    struct tape_config config = {.topology = &topology};
+    struct playback playback;
+    struct playback_config config = {.topology = &topology};
     struct api api = {.settings = &settings,
-                      .tape = &tape,
-                      .shelf.home = settings.home,
+                      .playback = &playback,
+                      .run_list.workdir = settings.workdir,
                       .jobs = {.loop = uv_default_loop(), .settings = &settings}};
     small_topology(&topology);
     topology.groups[0] = (struct topology_group){"home", 1, {{2}}};
     const enum err err = runfile_open(":memory:", &topology, &config.file);
     ASSERT(err == ERR_OK);
-    tape_init(&tape, &config);
+    playback_init(&playback, &config);
     ask(&api, data, size);
-    tape_deinit(&tape);
+    playback_deinit(&playback);
     runfile_free(&config.file);
     return 0;
 }

@@ -281,16 +281,18 @@ static bool come_in(struct caller *k)
     return settled(k);
 }
 
-static void open_socket(struct caller *k, void *zmq, const struct keys *keys, const char *routing)
+static void open_socket(struct caller *k, void *zmq, const struct curve_keys *keys,
+                        const char *routing)
 {
     char endpoint[128];
     int zero = 0;
-    const struct keys_known *key = keys_of(keys, topology_name(&k->c->topology, k->target->proc));
+    const struct curve_keys_known *key =
+        curve_keys_of(keys, topology_name(&k->c->topology, k->target->proc));
     k->socket = zmq_socket(zmq, ZMQ_DEALER);
     zmq_setsockopt(k->socket, ZMQ_LINGER, &zero, sizeof zero);
-    zmq_setsockopt(k->socket, ZMQ_CURVE_SERVERKEY, key->text, KEYS_TEXT_LEN - 1);
-    zmq_setsockopt(k->socket, ZMQ_CURVE_PUBLICKEY, keys->own_public, KEYS_TEXT_LEN - 1);
-    zmq_setsockopt(k->socket, ZMQ_CURVE_SECRETKEY, keys->own_secret, KEYS_TEXT_LEN - 1);
+    zmq_setsockopt(k->socket, ZMQ_CURVE_SERVERKEY, key->text, CURVE_KEYS_TEXT_LEN - 1);
+    zmq_setsockopt(k->socket, ZMQ_CURVE_PUBLICKEY, keys->own_public, CURVE_KEYS_TEXT_LEN - 1);
+    zmq_setsockopt(k->socket, ZMQ_CURVE_SECRETKEY, keys->own_secret, CURVE_KEYS_TEXT_LEN - 1);
     zmq_setsockopt(k->socket, ZMQ_ROUTING_ID, routing, strlen(routing));
     snprintf(endpoint, sizeof endpoint, "tcp://%s:%u", k->target->text, k->target->port);
     if (zmq_connect(k->socket, endpoint) != 0) {
@@ -309,10 +311,10 @@ static bool link_of(const struct target *t, enum link *ret_link)
     return false;
 }
 
-static unsigned at_one(struct caller *k, void *zmq, const struct keys *keys)
+static unsigned at_one(struct caller *k, void *zmq, const struct curve_keys *keys)
 {
     char routing[256];
-    bool operator_there = k->link == LINK_OPERATOR && strcmp(k->name, KEYS_OPERATOR) == 0;
+    bool operator_there = k->link == LINK_OPERATOR && strcmp(k->name, CURVE_KEYS_OPERATOR) == 0;
     snprintf(routing, sizeof routing, "%s/hostile", k->name);
     open_socket(k, zmq, keys, routing);
     bad_parts(k);
@@ -343,11 +345,11 @@ static unsigned at_one(struct caller *k, void *zmq, const struct keys *keys)
 
 unsigned frames_attack(struct cluster_seen *c, const char *name)
 {
-    static struct keys keys;
+    static struct curve_keys keys;
     unsigned n = 0;
     void *zmq = zmq_ctx_new();
     uint8_t *ring = malloc(RING_BYTES);
-    if (ring == NULL || keys_load(c->keys_dir, name, &c->topology, &keys) != ERR_OK) {
+    if (ring == NULL || curve_keys_load(c->keys_dir, name, &c->topology, &keys) != ERR_OK) {
         hostile_give_up("no key of %s in %s", name, c->keys_dir);
     }
     for (uint32_t i = 0; i < c->n; i++) {

@@ -8,7 +8,7 @@
 
 #include "node/base/rand.h"
 #include "node/base/topology.h"
-#include "node/runtime/keys.h"
+#include "node/runtime/curve_keys.h"
 
 #include <netinet/in.h>
 

@@ -33,8 +33,8 @@ static struct stranger begin(void *zmq, const struct target *t, enum mechanism m
                              const char *server_key)
 {
     char endpoint[128];
-    char public_key[KEYS_TEXT_LEN];
-    char secret[KEYS_TEXT_LEN];
+    char public_key[CURVE_KEYS_TEXT_LEN];
+    char secret[CURVE_KEYS_TEXT_LEN];
     struct stranger s = {.socket = zmq_socket(zmq, t->port == TAP_PORT ? ZMQ_SUB : ZMQ_DEALER)};
     set_int(s.socket, ZMQ_LINGER, 0);
     if (mechanism == WITH_PASSWORD) {
@@ -84,16 +84,17 @@ static void end(struct stranger *s, const struct target *t)
 unsigned strangers_attack(struct cluster_seen *c)
 {
     static struct stranger strangers[HOSTILE_SOCKETS_MAX][MECHANISMS];
-    static struct keys keys;
+    static struct curve_keys keys;
     unsigned n = 0;
     void *zmq = zmq_ctx_new();
     zmq_ctx_set(zmq, ZMQ_MAX_SOCKETS, 4096);
-    if (keys_load(c->keys_dir, KEYS_OPERATOR, &c->topology, &keys) != ERR_OK) {
+    if (curve_keys_load(c->keys_dir, CURVE_KEYS_OPERATOR, &c->topology, &keys) != ERR_OK) {
         hostile_give_up("no keys in %s", c->keys_dir);
     }
     for (uint32_t i = 0; i < c->n; i++) {
         const struct target *t = &c->targets[i];
-        const struct keys_known *key = keys_of(&keys, topology_name(&c->topology, t->proc));
+        const struct curve_keys_known *key =
+            curve_keys_of(&keys, topology_name(&c->topology, t->proc));
         if (t->udp || key == NULL) {
             continue;
         }

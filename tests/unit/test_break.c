@@ -39,7 +39,7 @@ static void nobody_answers(void *context, struct operator_ask *asks, uint32_t n,
 
 static void put_daemon(const char *folder)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     snprintf(path, sizeof path, "%s/rehome-recorder", folder);
     FILE *out = fopen(path, "we");
     assert_non_null(out);
@@ -74,7 +74,7 @@ static void tear_down(struct stage *s)
         (void)proc_signal(&s->c, s->c.topology.procs[i].name, SIGKILL, NULL);
     }
     operator_close(&s->desk);
-    home_remove(s->c.folder);
+    workdir_remove(s->c.folder);
 }
 
 /* How many faults of a process there are that say so. */
@@ -93,10 +93,10 @@ static uint32_t listed(const struct faults *f, const char *target, const char *h
  */
 static int told(const struct stage *s, const char *target, const char *how)
 {
-    char path[HOME_PATH_MAX], line[SPINE_LINE_MAX];
+    char path[WORKDIR_PATH_MAX], line[SPINE_LINE_MAX];
     int n = 0;
     uint64_t lines = 0;
-    home_proc_path(&s->c, "operator", SPINE_FILE, path, sizeof path);
+    workdir_proc_path(&s->c, "operator", SPINE_FILE, path, sizeof path);
     FILE *in = fopen(path, "re");
     while (in != NULL && fgets(line, sizeof line, in) != NULL) {
         struct event e;
@@ -252,11 +252,11 @@ static void test_break__a_line_that_was_torn_off_is_written_anew(void **state)
 {
     (void)state;
     struct stage s;
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     set_up(&s);
     struct fault f = break_process(&s.c, (struct proc_id){1}, SERVICE_NONE, FAULT_HANG);
     assert_int_equal(break_make(s.desk, &s.c, &f), OUTCOME_DONE);
-    home_proc_path(&s.c, "operator", SPINE_FILE, path, sizeof path);
+    workdir_proc_path(&s.c, "operator", SPINE_FILE, path, sizeof path);
     int64_t whole = fault_log_size(&s.c);
     FILE *out = fopen(path, "ae");
     assert_non_null(out);
@@ -319,10 +319,10 @@ static void test_break__a_damaged_list_is_not_an_empty_one(void **state)
 {
     (void)state;
     struct stage s;
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     set_up(&s);
-    home_path(&s.c, path, sizeof path, "faults.json");
-    assert_int_equal(home_write(path, "{\"last_id\": 7, \"fau", 20), ERR_OK);
+    workdir_path(&s.c, path, sizeof path, "faults.json");
+    assert_int_equal(workdir_write(path, "{\"last_id\": 7, \"fau", 20), ERR_OK);
     struct fault f = break_process(&s.c, (struct proc_id){1}, SERVICE_NONE, FAULT_CRASH);
     assert_int_equal(break_make(s.desk, &s.c, &f), OUTCOME_DATA);
     assert_int_equal(state_of(&s, 0), PROC_STATE_ALIVE);

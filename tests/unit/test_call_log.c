@@ -33,7 +33,7 @@ static int remove_folder(void **state)
     return rmdir(dir);
 }
 
-static const struct leg_record record = {
+static const struct leg_entry record = {
     .device = {1},
     .agent = {5001},
     .call = {0x0200010000000007u},
@@ -115,7 +115,7 @@ static void test_call_log__an_unanswered_gateway_leg_has_a_line_and_no_answer(vo
 {
     (void)state;
     struct call_log *log = NULL;
-    struct leg_record r = record;
+    struct leg_entry r = record;
     r.device.v = 11;
     r.line = 7;
     r.answer = INSTANT_NEVER;

@@ -249,7 +249,7 @@ static void check_truth(struct bed *b)
         uint32_t legs = 0, believed = 0;
         for (uint32_t i = cm->devices[d].parties; i != 0; i = party_at(cm, i)->next) {
             const struct party *p = party_at(cm, i);
-            if (p->home.v == b->c->owners[d]) {
+            if (p->server.v == b->c->owners[d]) {
                 const struct seen *s = seen_leg(b, d, p->call);
                 assert_non_null(s);
                 enum leg is = truth(p);

@@ -253,7 +253,7 @@ static int set_up(void **state)
     small_folder(dir, sizeof dir);
     small_block(block, sizeof block);
     snprintf(keys_dir, sizeof keys_dir, "%s", dir);
-    assert_int_equal(keys_make(dir, &topology), ERR_OK);
+    assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     return 0;
 }
 
@@ -367,7 +367,7 @@ static void on_stolen(void *context, const char *user, const char *routing, cons
     ++*(unsigned *)context;
 }
 
-static void on_called(void *context, enum caller_news news)
+static void on_called(void *context, enum dialler_news news)
 {
     (void)context;
     (void)news;
@@ -376,13 +376,13 @@ static void on_called(void *context, enum caller_news news)
 /* Who holds a key of the cluster says at sub2's door that he is sub1, and listens. */
 static unsigned listen_in(void)
 {
-    static struct keys keys;
+    static struct curve_keys keys;
     struct loop loop;
     unsigned stolen = 0;
     char address[48];
     void *zmq = zmq_ctx_new();
     assert_int_equal(loop_init(&loop), ERR_OK);
-    assert_int_equal(keys_load(keys_dir, "pga", &topology, &keys), ERR_OK);
+    assert_int_equal(curve_keys_load(keys_dir, "pga", &topology, &keys), ERR_OK);
     snprintf(address, sizeof address, "%s.13", block);
     const struct link_ground ground = {.loop = &loop, .zmq = zmq, .keys = &keys};
     const struct link_events events = {.context = &stolen, .frame = on_stolen, .told = on_called};

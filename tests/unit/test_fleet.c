@@ -38,7 +38,7 @@ struct cluster {
 static struct cluster c;
 static struct msg m;
 
-static void on_record(void *context, const struct leg_record *record)
+static void on_record(void *context, const struct leg_entry *record)
 {
     struct cluster *k = context;
     k->records++;

@@ -15,10 +15,10 @@ static struct site site;
 static struct gateway g;
 static struct gateway_channel channels[N];
 static struct msg m;
-static struct leg_record last;
+static struct leg_entry last;
 static uint32_t ended;
 
-static void on_ended(void *context, const struct leg_record *record)
+static void on_ended(void *context, const struct leg_entry *record)
 {
     (void)context;
     last = *record;

@@ -378,12 +378,12 @@ static void test_icm__more_records_than_the_ring_holds_are_all_acknowledged(void
     (void)state;
     started();
     struct msg msg = a_state();
-    for (uint64_t i = 1; i <= OUTBOX_WAITING_MAX + 100; i++) {
+    for (uint64_t i = 1; i <= ACKS_WAITING_MAX + 100; i++) {
         msg.record_state.outbox = i;
         icm_message(&icm, now, PGA, &msg);
     }
     icm_stored(&icm, now, seen.stored_n);
-    assert_int_equal(last_sent(MSG_RECORD_ACK)->msg.record_ack.outbox, OUTBOX_WAITING_MAX + 100);
+    assert_int_equal(last_sent(MSG_RECORD_ACK)->msg.record_ack.outbox, ACKS_WAITING_MAX + 100);
 }
 
 static void test_icm__a_hello_in_the_name_of_the_other_side_is_rejected(void **state)

@@ -29,7 +29,7 @@ struct seen {
 static struct topology topology;
 static struct loop loop;
 static void *zmq;
-static struct keys server_keys, client_keys;
+static struct curve_keys server_keys, client_keys;
 static struct zap *zap;
 static char dir[64], block[32], address[48];
 static struct seen at_server, at_client;
@@ -46,14 +46,14 @@ static void on_frame(void *context, const char *user, const char *routing, const
     snprintf(s->bytes, sizeof s->bytes, "%.*s", (int)(len < 60 ? len : 60), (const char *)bytes);
 }
 
-static void on_told(void *context, enum caller_news news)
+static void on_told(void *context, enum dialler_news news)
 {
     struct seen *s = context;
-    unsigned *const counts[] = {[CALLER_IN] = &s->ups,
-                                [CALLER_OUT] = &s->losts,
-                                [CALLER_REFUSED] = &s->refusals,
-                                [CALLER_UNANSWERED] = &s->unanswered,
-                                [CALLER_STRANGER] = &s->strangers};
+    unsigned *const counts[] = {[DIALLER_IN] = &s->ups,
+                                [DIALLER_OUT] = &s->losts,
+                                [DIALLER_REFUSED] = &s->refusals,
+                                [DIALLER_UNANSWERED] = &s->unanswered,
+                                [DIALLER_STRANGER] = &s->strangers};
     ++*counts[news];
 }
 
@@ -72,7 +72,7 @@ static struct link_events events_of(struct seen *seen)
     return (struct link_events){seen, on_frame, on_told, on_left, on_away};
 }
 
-static struct link_ground ground_of(const struct keys *keys)
+static struct link_ground ground_of(const struct curve_keys *keys)
 {
     return (struct link_ground){.loop = &loop, .zmq = zmq, .keys = keys};
 }
@@ -87,9 +87,9 @@ static int set_up(void **state)
     snprintf(address, sizeof address, "%s.12", block);
     memset(&at_server, 0, sizeof at_server);
     memset(&at_client, 0, sizeof at_client);
-    assert_int_equal(keys_make(dir, &topology), ERR_OK);
-    assert_int_equal(keys_load(dir, "sub1", &topology, &server_keys), ERR_OK);
-    assert_int_equal(keys_load(dir, "fleet", &topology, &client_keys), ERR_OK);
+    assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
+    assert_int_equal(curve_keys_load(dir, "sub1", &topology, &server_keys), ERR_OK);
+    assert_int_equal(curve_keys_load(dir, "fleet", &topology, &client_keys), ERR_OK);
     assert_int_equal(loop_init(&loop), ERR_OK);
     zmq = zmq_ctx_new();
     assert_int_equal(zap_new(&loop, zmq, &server_keys, &zap), ERR_OK);
@@ -127,7 +127,7 @@ static struct link_socket *listener(void)
     return s;
 }
 
-static struct link_socket *dialler(const struct keys *keys, const char *routing)
+static struct link_socket *dialler(const struct curve_keys *keys, const char *routing)
 {
     struct link_ground ground = ground_of(keys);
     struct link_events events = events_of(&at_client);
@@ -179,7 +179,7 @@ static void test_link__a_key_that_is_not_known_gets_nothing(void **state)
 {
     (void)state;
     server = listener();
-    struct keys strange = client_keys;
+    struct curve_keys strange = client_keys;
     assert_int_equal(zmq_curve_keypair(strange.own_public, strange.own_secret), 0);
     client = dialler(&strange, "fleet/station");
     wait_for(&at_client.ups, 1, 500);
@@ -191,7 +191,7 @@ static void test_link__a_key_that_is_not_known_gets_nothing(void **state)
 static void test_link__a_server_with_another_key_gets_nothing(void **state)
 {
     (void)state;
-    struct keys wrong = server_keys;
+    struct curve_keys wrong = server_keys;
     assert_int_equal(zmq_curve_keypair(wrong.own_public, wrong.own_secret), 0);
     struct link_ground ground = ground_of(&wrong);
     struct link_events events = events_of(&at_server);
@@ -388,12 +388,12 @@ static void test_link__secret_keys_are_private(void **state)
     snprintf(path, sizeof path, "%s/sub1.cert_secret", dir);
     assert_int_equal(stat(path, &st), 0);
     assert_int_equal(st.st_mode & 0777, 0600);
-    struct keys keys;
+    struct curve_keys keys;
     assert_int_equal(chmod(path, 0640), 0);
-    assert_int_equal(keys_load(dir, "sub1", &topology, &keys), ERR_PERMISSION);
+    assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_PERMISSION);
     snprintf(path, sizeof path, "%s/sub1.cert", dir);
     assert_int_equal(unlink(path), 0);
-    assert_int_equal(keys_load(dir, "fleet", &topology, &keys), ERR_IO);
+    assert_int_equal(curve_keys_load(dir, "fleet", &topology, &keys), ERR_IO);
 }
 
 #define LINK_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)

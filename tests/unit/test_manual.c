@@ -2,8 +2,8 @@
 #include "cluster/check/promise.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/scenario/scenario_needs.h"
-#include "node/runtime/topology_keys.h"
 #include "node/runtime/topology_raw.h"
+#include "node/runtime/topology_schema.h"
 #include "tests/unit/manual.h"
 #include "tests/unit/unit.h"
 
@@ -17,14 +17,15 @@ struct file_key {
 };
 
 #define KEY(where, key, meaning) {where, key, meaning},
-static const struct file_key topology_keys[] = {TOPOLOGY_KEY_MAP(KEY)};
-#define TOPOLOGY_KEYS (sizeof topology_keys / sizeof topology_keys[0])
+static const struct file_key topology_schema[] = {TOPOLOGY_KEY_MAP(KEY)};
+#define TOPOLOGY_KEYS (sizeof topology_schema / sizeof topology_schema[0])
 
 static const char *meaning_of(const char *where, const char *key)
 {
     for (size_t i = 0; i < TOPOLOGY_KEYS; i++) {
-        if (strcmp(topology_keys[i].where, where) == 0 && strcmp(topology_keys[i].key, key) == 0) {
-            return topology_keys[i].meaning;
+        if (strcmp(topology_schema[i].where, where) == 0 &&
+            strcmp(topology_schema[i].key, key) == 0) {
+            return topology_schema[i].meaning;
         }
     }
     fail_msg("%s.%s has no row in TOPOLOGY_KEY_MAP", where, key);
@@ -191,7 +192,7 @@ static void put_faults(FILE *f)
                                         [FAULT_PLACE_ROOT] = "root "};
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         const struct fault_row *row = fault_row(k);
-        fprintf(f, "| `%s` | `%s` %s", row->word, fault_has_sides(k) ? "sides" : "target",
+        fprintf(f, "| `%s` | `%s` %s", row->word, fault_has_parts(k) ? "sides" : "target",
                 row->meets == FAULT_MEETS_SERVICE ? "`service` " : "");
         for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
             if ((dose_parts(k) >> p & 1) != 0) {

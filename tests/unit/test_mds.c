@@ -238,8 +238,8 @@ static void test_mds__keys_of_sides_that_were_alone_are_never_the_same(void **st
     pair_pass(&pair, 3000, nobody);
     assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_ISOLATED_ENABLED);
     uint32_t alone_b = pair.sides[1].mds.icm.router.keys.next;
-    assert_int_equal(alone_a / KEYS_ALONE % 2, 0);
-    assert_int_equal(alone_b / KEYS_ALONE % 2, 1);
+    assert_int_equal(alone_a / CALL_KEYS_ALONE % 2, 0);
+    assert_int_equal(alone_b / CALL_KEYS_ALONE % 2, 1);
 }
 
 static uint32_t granted_to(struct proc_id pg)
@@ -277,11 +277,12 @@ static void test_mds__keys_of_sides_that_both_go_on_are_never_the_same(void **st
         pair_private(&pair, true);
         assert_lockstep();
     }
-    assert_int_equal(keys[0][0] / KEYS_ALONE, keys[1][0] / KEYS_ALONE); /* A's, which is known */
-    assert_int_equal(keys[0][0] / KEYS_ALONE % 2, 0);
-    assert_int_equal(keys[0][1] / KEYS_ALONE % 2, 1);
-    assert_int_equal(keys[1][1] / KEYS_ALONE % 2, 1);
-    assert_true(keys[1][1] / KEYS_ALONE > keys[0][1] / KEYS_ALONE);
+    assert_int_equal(keys[0][0] / CALL_KEYS_ALONE,
+                     keys[1][0] / CALL_KEYS_ALONE); /* A's, which is known */
+    assert_int_equal(keys[0][0] / CALL_KEYS_ALONE % 2, 0);
+    assert_int_equal(keys[0][1] / CALL_KEYS_ALONE % 2, 1);
+    assert_int_equal(keys[1][1] / CALL_KEYS_ALONE % 2, 1);
+    assert_true(keys[1][1] / CALL_KEYS_ALONE > keys[0][1] / CALL_KEYS_ALONE);
 }
 
 static void test_mds__epochs_of_sides_that_were_alone_are_never_the_same(void **state)

@@ -17,12 +17,12 @@ static const struct topology topology = {.procs_n = 2,
                                          .procs = {{.name = "pga", .kind = PROC_PG, .host = 11},
                                                    {.name = "pgb", .kind = PROC_PG, .host = 12}}};
 static struct network network;
-static struct tool_said said;
+static struct subprocess_said said;
 
 static void claim(enum err err)
 {
     if (err != ERR_OK) {
-        struct tool_said unheard;
+        struct subprocess_said unheard;
         err_ignore(network_remove(&network, &unheard), "the first error is the one to report");
         fail_msg("%s: %s", err_text(err), said.text);
     }
@@ -100,7 +100,7 @@ static void test_network__a_program_that_is_not_there_is_named(void **state)
 {
     (void)state;
     const char *const argv[] = {"no-such-program", NULL};
-    assert_int_equal(tool_run(argv, NULL, "", &said), ERR_UNKNOWN);
+    assert_int_equal(subprocess_run(argv, NULL, "", &said), ERR_UNKNOWN);
     assert_non_null(strstr(said.text, "no-such-program"));
 }
 
@@ -109,9 +109,9 @@ static void test_network__a_program_gets_its_text_and_its_words_are_kept(void **
     (void)state;
     const char *const cat[] = {"cat", NULL};
     const char *const bad[] = {"sh", "-c", "echo why >&2; exit 3", NULL};
-    assert_int_equal(tool_run(cat, NULL, "some text", &said), ERR_OK);
+    assert_int_equal(subprocess_run(cat, NULL, "some text", &said), ERR_OK);
     assert_string_equal(said.text, "some text");
-    assert_int_equal(tool_run(bad, NULL, "", &said), ERR_IO);
+    assert_int_equal(subprocess_run(bad, NULL, "", &said), ERR_IO);
     assert_string_equal(said.text, "why\n");
 }
 

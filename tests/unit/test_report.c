@@ -1,7 +1,7 @@
 #include "cluster/record/report.h"
 
 #include "cluster/record/page.h"
-#include "cluster/record/record.h"
+#include "cluster/record/recording.h"
 #include "tests/unit/good_files.h"
 #include "tests/unit/unit.h"
 
@@ -24,10 +24,10 @@ static void judged_run(void)
     good_files_folder(dir);
     good_files_database(dir);
     good_files_write(dir, 0, INT64_MAX);
-    assert_int_equal(record_collect(dir, dir, &good_topology, &rehearsal), ERR_OK);
+    assert_int_equal(recording_collect(dir, dir, &good_topology, &rehearsal), ERR_OK);
     /* Collecting goes on while a cluster runs: the second time adds nothing. */
-    assert_int_equal(record_collect(dir, dir, &good_topology, &rehearsal), ERR_OK);
-    assert_int_equal(record_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_int_equal(recording_collect(dir, dir, &good_topology, &rehearsal), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
 }
 
 static void freed(void)
@@ -347,8 +347,8 @@ static void test_report__what_comes_after_the_end_of_a_run_is_not_judged(void **
     judged_run();
     assert_string_equal(verdict_of("LIVE-1"), "fail");
     json_decref(answer);
-    assert_int_equal(record_limit(dir, &good_topology, 0, GOOD_END), ERR_OK);
-    assert_int_equal(record_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_int_equal(recording_limit(dir, &good_topology, 0, GOOD_END), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
     assert_string_equal(verdict_of("LIVE-1"), "pass");
     assert_int_equal(verdict, VERDICT_PASS);
     freed();
@@ -369,8 +369,8 @@ static void test_report__who_is_still_in_a_call_needs_no_line_in_the_call_log(vo
     json_decref(answer);
     int64_t bound = good_topology.timers.home_bound.us;
     assert_true(GOOD_FAULT + bound < kept.end_us - GOOD_MS);
-    assert_int_equal(record_limit(dir, &good_topology, 0, kept.end_us - GOOD_MS), ERR_OK);
-    assert_int_equal(record_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_int_equal(recording_limit(dir, &good_topology, 0, kept.end_us - GOOD_MS), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
     assert_string_equal(verdict_of("HOME-1"), "pass");
     freed();
 }
@@ -401,8 +401,8 @@ static void test_report__what_was_before_the_begin_of_a_run_is_not_judged(void *
     assert_true(number("ledger", "calls") > 0);
     json_decref(answer);
     int64_t from_us = GOOD_END + GOOD_MS; /* the cluster was started again then */
-    assert_int_equal(record_limit(dir, &good_topology, from_us, INT64_MAX), ERR_OK);
-    assert_int_equal(record_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_int_equal(recording_limit(dir, &good_topology, from_us, INT64_MAX), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
     assert_int_equal(number("devices", "moved"), 0);
     assert_int_equal(number("ledger", "calls"), 0);
     assert_string_equal(verdict_of("LIVE-1"), "inconclusive");
@@ -418,8 +418,8 @@ static void test_report__a_pause_that_ends_after_the_run_is_not_judged(void **st
     judged_run();
     assert_string_equal(verdict_of("CALL-1"), "fail");
     json_decref(answer);
-    assert_int_equal(record_limit(dir, &good_topology, 0, leg->end_us - GOOD_MS), ERR_OK);
-    assert_int_equal(record_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
+    assert_int_equal(recording_limit(dir, &good_topology, 0, leg->end_us - GOOD_MS), ERR_OK);
+    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
     assert_string_equal(verdict_of("CALL-1"), "pass");
     freed();
 }

@@ -42,12 +42,12 @@ static struct proc_id named(const char *name)
 
 static uint64_t count(struct sim_world *w, enum event_kind kind)
 {
-    return sim_world_record(w)->counts[kind];
+    return sim_world_recording(w)->counts[kind];
 }
 
 static struct proc_id home_of(struct sim_world *w, uint32_t device)
 {
-    const struct sim_history *r = sim_world_record(w);
+    const struct sim_history *r = sim_world_recording(w);
     struct proc_id at = {0};
     for (size_t i = 0; i < r->events_n; i++) {
         const struct event *e = &r->events[i];
@@ -117,7 +117,7 @@ static void test_sim_world__every_node_is_asked_for_registrations(void **state)
 {
     (void)state;
     struct sim_world *w = asked(20, 5, 12 * S, 10);
-    const struct sim_history *r = sim_world_record(w);
+    const struct sim_history *r = sim_world_recording(w);
     uint64_t through[PROCS_MAX + 1] = {0};
     for (size_t i = 0; i < r->events_n; i++) {
         through[r->events[i].peer.v] += r->events[i].kind == EVENT_LOOKUP_ASKED ? 1 : 0;
@@ -199,7 +199,7 @@ static void test_sim_world__media_pauses_with_the_network_between_two_fleets(voi
     sim_world_traffic(w, 0, 0);
     sim_world_run(w, 40 * S);
     sim_world_finish(w);
-    const struct sim_history *r = sim_world_record(w);
+    const struct sim_history *r = sim_world_recording(w);
     int64_t longest = 0;
     for (size_t i = 0; i < r->legs_n; i++) {
         longest = r->legs[i].gap_us > longest ? r->legs[i].gap_us : longest;
@@ -219,7 +219,7 @@ static void test_sim_world__one_seed_is_one_history(void **state)
         const struct sim_fault crash = {.kind = FAULT_CRASH, .target = named("sub1")};
         assert_true(sim_world_break(w, &crash));
         sim_world_run(w, 20 * S);
-        digests[i] = sim_world_record(w)->digest;
+        digests[i] = sim_world_recording(w)->digest;
         sim_world_free(&w);
     }
     assert_true(digests[0] == digests[1]);
@@ -238,8 +238,8 @@ static void test_sim_world__what_is_not_kept_has_the_same_digest(void **state)
             .topology = &topology, .seed = 3, .keep = i == 0, .delay_max = {300}});
         sim_world_start(w);
         sim_world_run(w, 15 * S);
-        assert_int_equal(sim_world_record(w)->events_n > 0, i == 0);
-        digests[i] = sim_world_record(w)->digest;
+        assert_int_equal(sim_world_recording(w)->events_n > 0, i == 0);
+        digests[i] = sim_world_recording(w)->digest;
         sim_world_free(&w);
     }
     assert_true(digests[0] == digests[1]);

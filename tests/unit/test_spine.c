@@ -179,7 +179,7 @@ static void test_spine__the_tap_gives_the_same_lines(void **state)
 {
     (void)state;
     struct loop loop;
-    struct keys keys, mine;
+    struct curve_keys keys, mine;
     struct zap *zap = NULL;
     struct spine *spine = NULL;
     char block[32], address[48], endpoint[80], line[SPINE_LINE_MAX];
@@ -187,9 +187,9 @@ static void test_spine__the_tap_gives_the_same_lines(void **state)
     int n = -1;
     small_block(block, sizeof block);
     snprintf(address, sizeof address, "%s.12", block);
-    assert_int_equal(keys_make(dir, &topology), ERR_OK);
-    assert_int_equal(keys_load(dir, "sub1", &topology, &keys), ERR_OK);
-    assert_int_equal(keys_load(dir, "recorder", &topology, &mine), ERR_OK);
+    assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
+    assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_OK);
+    assert_int_equal(curve_keys_load(dir, "recorder", &topology, &mine), ERR_OK);
     assert_int_equal(loop_init(&loop), ERR_OK);
     void *context = zmq_ctx_new();
     struct link_ground ground = {.loop = &loop, .zmq = context, .keys = &keys};
@@ -197,9 +197,9 @@ static void test_spine__the_tap_gives_the_same_lines(void **state)
     assert_int_equal(spine_new(dir, &topology, &ground, address, &spine), ERR_OK);
     void *sub = zmq_socket(context, ZMQ_SUB);
     zmq_setsockopt(sub, ZMQ_LINGER, &linger, sizeof linger);
-    zmq_setsockopt(sub, ZMQ_CURVE_SERVERKEY, keys.own_public, KEYS_TEXT_LEN - 1);
-    zmq_setsockopt(sub, ZMQ_CURVE_PUBLICKEY, mine.own_public, KEYS_TEXT_LEN - 1);
-    zmq_setsockopt(sub, ZMQ_CURVE_SECRETKEY, mine.own_secret, KEYS_TEXT_LEN - 1);
+    zmq_setsockopt(sub, ZMQ_CURVE_SERVERKEY, keys.own_public, CURVE_KEYS_TEXT_LEN - 1);
+    zmq_setsockopt(sub, ZMQ_CURVE_PUBLICKEY, mine.own_public, CURVE_KEYS_TEXT_LEN - 1);
+    zmq_setsockopt(sub, ZMQ_CURVE_SECRETKEY, mine.own_secret, CURVE_KEYS_TEXT_LEN - 1);
     zmq_setsockopt(sub, ZMQ_SUBSCRIBE, "", 0);
     snprintf(endpoint, sizeof endpoint, "tcp://%s:%d", address, TAP_PORT);
     assert_int_equal(zmq_connect(sub, endpoint), 0);

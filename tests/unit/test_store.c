@@ -132,9 +132,9 @@ static void test_store__a_lock_that_passes_is_waited_for(void **state)
 {
     (void)state;
     struct store *s = NULL;
-    fill(&outbox_backend);
-    pid_t pid = lock(&outbox_backend, 300);
-    assert_int_equal(store_new(dir, &topology, &outbox_backend, &s), ERR_OK);
+    fill(&outbox_db_backend);
+    pid_t pid = lock(&outbox_db_backend, 300);
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
     assert_int_equal(store_restore(s, on_one, NULL), ERR_OK);
     assert_int_equal(given, RECORDS);
     store_free(&s);
@@ -160,9 +160,9 @@ static void test_store__who_serves_does_not_wait_for_a_lock(void **state)
     (void)state;
     struct store *s = NULL;
     sqlite3 *db = NULL;
-    fill(&outbox_backend);
-    assert_int_equal(store_new(dir, &topology, &outbox_backend, &s), ERR_OK);
-    assert_int_equal(sqlite3_open(path_of(&outbox_backend, ""), &db), SQLITE_OK);
+    fill(&outbox_db_backend);
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
+    assert_int_equal(sqlite3_open(path_of(&outbox_db_backend, ""), &db), SQLITE_OK);
     assert_int_equal(sqlite3_exec(db, "BEGIN IMMEDIATE", NULL, NULL, NULL), SQLITE_OK);
     sample_msg(MSG_RECORD_TCD, &msg);
     msg.record_tcd.outbox = RECORDS + 1;
@@ -181,12 +181,12 @@ static void test_store__what_can_be_read_of_a_damaged_outbox_goes_on(void **stat
 {
     (void)state;
     struct store *s = NULL;
-    fill(&outbox_backend);
-    damage(&outbox_backend, pages_of(&outbox_backend) / 2);
-    assert_int_equal(store_new(dir, &topology, &outbox_backend, &s), ERR_CORRUPT);
-    assert_int_equal(store_new(dir, &topology, &outbox_backend, &s), ERR_CORRUPT); /* it stays */
-    move_away(&outbox_backend);
-    assert_int_equal(store_new(dir, &topology, &outbox_backend, &s), ERR_OK);
+    fill(&outbox_db_backend);
+    damage(&outbox_db_backend, pages_of(&outbox_db_backend) / 2);
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_CORRUPT);
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_CORRUPT); /* it stays */
+    move_away(&outbox_db_backend);
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
     assert_int_equal(store_restore(s, on_one, NULL), ERR_OK);
     print_message("%u of %u records\n", given, RECORDS);
     assert_in_range(given, RECORDS * 3 / 4, RECORDS - 1);
@@ -198,18 +198,18 @@ static void test_store__a_row_that_was_changed_is_left_out(void **state)
     (void)state;
     struct store *s = NULL;
     sqlite3 *db = NULL;
-    fill(&outbox_backend);
-    assert_int_equal(sqlite3_open(path_of(&outbox_backend, ""), &db), SQLITE_OK);
+    fill(&outbox_db_backend);
+    assert_int_equal(sqlite3_open(path_of(&outbox_db_backend, ""), &db), SQLITE_OK);
     assert_int_equal(
         sqlite3_exec(db, "UPDATE Outbox SET Checksum = 1 WHERE Number = 7", NULL, NULL, NULL),
         SQLITE_OK);
     sqlite3_close(db);
-    assert_int_equal(store_new(dir, &topology, &outbox_backend, &s), ERR_OK);
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
     assert_int_equal(store_restore(s, on_one, NULL), ERR_CORRUPT);
     store_free(&s);
-    move_away(&outbox_backend);
+    move_away(&outbox_db_backend);
     given = 0;
-    assert_int_equal(store_new(dir, &topology, &outbox_backend, &s), ERR_OK);
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
     assert_int_equal(store_restore(s, on_one, NULL), ERR_OK);
     assert_int_equal(given, RECORDS - 1);
     store_free(&s);

@@ -27,10 +27,10 @@ static void put(FILE *out, const struct topology *t, int64_t at_us, uint64_t seq
  * reads the whole file finds it. */
 static void make_file(const struct cluster *c, int64_t from_us, uint32_t before, uint32_t wanted)
 {
-    char path[HOME_PATH_MAX];
-    home_proc_path(c, "one", "", path, sizeof path);
-    assert_int_equal(home_make_folder(path), OUTCOME_DONE);
-    home_proc_path(c, "one", SPINE_FILE, path, sizeof path);
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, "one", "", path, sizeof path);
+    assert_int_equal(workdir_make_folder(path), OUTCOME_DONE);
+    workdir_proc_path(c, "one", SPINE_FILE, path, sizeof path);
     FILE *out = fopen(path, "we");
     assert_non_null(out);
     put(out, &c->topology, from_us + 60000000, 1);

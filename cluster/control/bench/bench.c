@@ -177,11 +177,11 @@ static int64_t events_wanted;
 
 static int64_t recorded(const struct bench_site *site)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     struct runfile *run = NULL;
     sqlite3_stmt *query = NULL;
     int64_t n = 0;
-    home_path(&site->cluster, path, sizeof path, "proc/recorder/" RUNFILE_NAME);
+    workdir_path(&site->cluster, path, sizeof path, "proc/recorder/" RUNFILE_NAME);
     if (runfile_look(path, &run) == ERR_OK &&
         sqlite3_prepare_v2(runfile_db(run), "SELECT max(id) FROM event", -1, &query, NULL) ==
             SQLITE_OK &&

@@ -20,7 +20,7 @@ struct request {
 
 struct bench_load {
     struct driver *driver;
-    char state[HOME_PATH_MAX], keys[HOME_PATH_MAX];
+    char state[WORKDIR_PATH_MAX], keys[WORKDIR_PATH_MAX];
     struct bench_load_plan plan;
     struct bench_load_result result;
     bool up;
@@ -156,8 +156,8 @@ struct bench_load *bench_load_new(const struct bench_site *site)
     struct bench_load *l = memory_new(1, sizeof *l);
     (void)bench_site_signal(site, fleet, SIGTERM);
     bench_site_gone(site, fleet);
-    home_path(c, l->state, sizeof l->state, "proc/%s", topology_name(&c->topology, fleet));
-    home_path(c, l->keys, sizeof l->keys, "keys");
+    workdir_path(c, l->state, sizeof l->state, "proc/%s", topology_name(&c->topology, fleet));
+    workdir_path(c, l->keys, sizeof l->keys, "keys");
     const struct driver_config config = {.topology = &c->topology,
                                          .self = fleet,
                                          .state_dir = l->state,

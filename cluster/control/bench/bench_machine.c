@@ -21,7 +21,7 @@
 static int64_t sync_us(const char *folder)
 {
     static const char block[BLOCK] = {1};
-    char path[HOME_PATH_MAX + NAME_LEN];
+    char path[WORKDIR_PATH_MAX + NAME_LEN];
     int64_t took_us[WRITES];
     snprintf(path, sizeof path, "%s/bench-XXXXXX", folder);
     const int fd = mkstemp(path);

@@ -54,23 +54,23 @@ void bench_site_down(void)
 
 struct bench_site *bench_site_up(const struct bench_site_size *size)
 {
-    struct home home;
-    char name[NAME_LEN], path[HOME_PATH_MAX + 2 * NAME_LEN], text[TEXT_LEN];
+    struct workdir workdir;
+    char name[NAME_LEN], path[WORKDIR_PATH_MAX + 2 * NAME_LEN], text[TEXT_LEN];
     bench_site_down();
-    outcome_need(home_find(&home));
-    outcome_need(home_none_up(&home, "rehome down"));
-    outcome_need(home_make_folder(home.root));
+    outcome_need(workdir_find(&workdir));
+    outcome_need(workdir_none_up(&workdir, "rehome down"));
+    outcome_need(workdir_make_folder(workdir.root));
     snprintf(name, sizeof name, "bench-%d", (int)getpid());
-    snprintf(path, sizeof path, "%s/%s.yaml", home.root, name);
+    snprintf(path, sizeof path, "%s/%s.yaml", workdir.root, name);
     describe(size, text);
-    if (home_write(path, text, strlen(text)) != ERR_OK) {
+    if (workdir_write(path, text, strlen(text)) != ERR_OK) {
         exit(outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno)));
     }
     struct bench_site *site = memory_new(1, sizeof *site);
     const struct cluster_run_options up = {
         .topology = path, .cluster = name, .wait = true, .quiet = true};
     const int64_t began_us = tick_now_us();
-    const int code = cluster_run_up(&home, &up, &site->cluster);
+    const int code = cluster_run_up(&workdir, &up, &site->cluster);
     site->up_us = tick_now_us() - began_us;
     unlink(path);
     if (code != OUTCOME_DONE) {

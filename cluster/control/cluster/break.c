@@ -2,15 +2,15 @@
 
 #include "cluster/control/cluster/degrade.h"
 #include "cluster/control/cluster/fault_log.h"
-#include "cluster/control/cluster/halt.h"
 #include "cluster/control/cluster/injection.h"
 #include "cluster/control/place/backend.h"
-#include "cluster/control/place/patience.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/place/script.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -41,7 +41,7 @@ int break_possible(const struct cluster *c, enum service service, enum fault_kin
         return outcome_error(OUTCOME_PRIVILEGES, "be root",
                              "%s needs a control group, which only root can make", fault_word(how));
     }
-    snprintf(what, sizeof what, "%s%s", fault_has_sides(how) ? "" : "--how ", fault_word(how));
+    snprintf(what, sizeof what, "%s%s", fault_has_parts(how) ? "" : "--how ", fault_word(how));
     int code = place == FAULT_PLACE_CUTS ? backend_cuts(c, what) : OUTCOME_DONE;
     return code == OUTCOME_DONE && how == FAULT_POWER && backend_of(c)->can_power != NULL
                ? backend_of(c)->can_power(c)
@@ -80,6 +80,21 @@ struct work {
     int lock;
     struct faults all;
 };
+
+/* A test ends the command here, to see what the next one makes of the remains. Only a build with
+ * planted bugs reads REHOME_HALT=PLACE:SIGNAL. */
+static void halt_at(const char *place)
+{
+#ifdef REHOME_PLANTS
+    const char *where = getenv("REHOME_HALT");
+    size_t length = strlen(place);
+    if (where != NULL && strncmp(where, place, length) == 0 && where[length] == ':') {
+        (void)raise((int)strtol(where + length + 1, NULL, 10));
+    }
+#else
+    (void)place;
+#endif
+}
 
 /* Tell of all faults that are at a step, and let them be at the next. */
 static int tell(struct work *w, enum event_kind kind, enum fault_step at, enum fault_step then)
@@ -122,7 +137,7 @@ static bool is_felt(const struct fault *f)
 static bool takes_effect(struct work *w, const struct fault *f, uint32_t within_ms)
 {
     const int64_t until_us =
-        tick_now_us() + (int64_t)within_ms * 1000 * patience_of(&w->cluster->topology);
+        tick_now_us() + (int64_t)within_ms * 1000 * slowdown_of(&w->cluster->topology);
     bool is = injection_is_so(w->desk, w->cluster, f);
     while (!is && is_felt(f) && tick_now_us() < until_us) {
         tick_sleep_ms(POLL_MS);
@@ -200,7 +215,7 @@ static int begin(struct work *w, struct operator_desk *o, const struct cluster *
     *w = (struct work){.desk = o, .cluster = c, .lock = -1};
     tick_catch_interrupts();
     int code = faults_lock(c, &w->lock);
-    code = code == OUTCOME_DONE ? home_same_life(c) : code;
+    code = code == OUTCOME_DONE ? workdir_same_life(c) : code;
     code = code == OUTCOME_DONE ? faults_read(c, &w->all) : code;
     return code == OUTCOME_DONE ? settle(w) : code;
 }

@@ -6,14 +6,14 @@
 #include "cluster/control/place/backend.h"
 #include "cluster/control/place/delivered.h"
 #include "cluster/control/place/owner.h"
-#include "cluster/control/place/patience.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/place/script.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/name.h"
 #include "node/base/nearest.h"
-#include "node/runtime/keys.h"
+#include "node/runtime/curve_keys.h"
 #include "node/runtime/loop.h"
 
 #include <errno.h>
@@ -150,7 +150,7 @@ static bool is_ready_for_b(const struct topology *t, const struct scene *s)
 /* Side B and the phones come after that, or after a while. */
 static int wait_active(struct operator_desk *o, const struct cluster *c)
 {
-    int64_t until = tick_now_us() + (int64_t)ACTIVE_WAIT_MS * 1000 * patience_of(&c->topology);
+    int64_t until = tick_now_us() + (int64_t)ACTIVE_WAIT_MS * 1000 * slowdown_of(&c->topology);
     struct scene *s = memory_new(1, sizeof *s);
     int code = OUTCOME_DONE;
     bool active = false;
@@ -190,8 +190,8 @@ static int start_all(struct operator_desk *o, const struct cluster *c, bool wait
 
 static void read_old_block(struct cluster *c)
 {
-    char path[HOME_PATH_MAX];
-    home_path(c, path, sizeof path, "cluster.json");
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "cluster.json");
     json_t *root = json_load_file(path, 0, NULL);
     const char *block = json_string_value(json_object_get(root, "block"));
     snprintf(c->block, sizeof c->block, "%s", block != NULL ? block : "");
@@ -230,10 +230,10 @@ struct source {
 };
 
 /* What is to be started, read and checked; nothing is made. */
-static int read_all(const struct home *h, const struct cluster_run_options *options,
+static int read_all(const struct workdir *h, const struct cluster_run_options *options,
                     struct cluster *c, struct source *ret)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     const struct backend *backend = NULL;
     int code = backend_named(options->backend, &backend);
     code = code == OUTCOME_DONE ? place_fits(&options->place, backend) : code;
@@ -262,9 +262,9 @@ static int read_all(const struct home *h, const struct cluster_run_options *opti
     if (realpath(path, ret->path) == NULL) {
         return outcome_error(OUTCOME_CONFIG, NULL, "%s: %s", path, strerror(errno));
     }
-    c->home = *h;
+    c->workdir = *h;
     snprintf(c->name, sizeof c->name, "%s", c->topology.name);
-    snprintf(c->folder, sizeof c->folder, "%.*s/clusters/%s", HOME_PATH_MAX / 2 + 8, h->root,
+    snprintf(c->folder, sizeof c->folder, "%.*s/clusters/%s", WORKDIR_PATH_MAX / 2 + 8, h->root,
              c->name);
     snprintf(c->backend, sizeof c->backend, "%s", backend->word);
     snprintf(c->again, sizeof c->again, "%s", options->again != NULL ? options->again : "");
@@ -300,7 +300,7 @@ static int clear_last_life(const struct cluster *c)
     char unsaid[1];
     struct cluster *last = memory_new(1, sizeof *last);
     outcome_keep(unsaid, sizeof unsaid);
-    bool left = home_load(&c->home, c->name, last) == OUTCOME_DONE && last->up;
+    bool left = workdir_load(&c->workdir, c->name, last) == OUTCOME_DONE && last->up;
     outcome_keep(NULL, 0);
     if (left) {
         degrade_clear(last);
@@ -314,16 +314,16 @@ static int clear_last_life(const struct cluster *c)
 static int prepare(const struct cluster_run_options *options, struct cluster *c,
                    const struct source *source, int *ret_fd)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     struct backend_place place = options->place;
     place.topology = source->path;
-    if (home_running(&c->home, c->name)) {
+    if (workdir_running(&c->workdir, c->name)) {
         return outcome_error(OUTCOME_EXISTS, "rehome status      rehome down",
                              "cluster '%s' is up already", c->name);
     }
-    int code = home_make_folder(c->folder);
+    int code = workdir_make_folder(c->folder);
     owner_keep(c->folder);
-    code = code == OUTCOME_DONE ? home_room(c->folder, room_mib(&c->topology)) : code;
+    code = code == OUTCOME_DONE ? workdir_room(c->folder, room_mib(&c->topology)) : code;
     code = code == OUTCOME_DONE ? clear_last_life(c) : code;
     if (code != OUTCOME_DONE) {
         return code;
@@ -337,12 +337,12 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
     if (code != OUTCOME_DONE) {
         return code;
     }
-    home_path(c, path, sizeof path, "topology.yaml");
-    if (home_write(path, source->text, source->length) != ERR_OK) {
+    workdir_path(c, path, sizeof path, "topology.yaml");
+    if (workdir_write(path, source->text, source->length) != ERR_OK) {
         return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
     }
-    home_path(c, path, sizeof path, "keys");
-    enum err err = keys_make(path, &c->topology); /* it says which, and why */
+    workdir_path(c, path, sizeof path, "keys");
+    enum err err = curve_keys_make(path, &c->topology); /* it says which, and why */
     if (err != ERR_OK) {
         return outcome_error(err == ERR_CORRUPT ? OUTCOME_DATA : OUTCOME_EXISTS, NULL,
                              "cannot make keys in %s", path);
@@ -351,14 +351,14 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
     c->wall_us = c->began_us + loop_wall_offset_us();
     c->clock = loop_clock();
     code = address_prepare(c, options->page);
-    return code == OUTCOME_DONE ? home_save(c, true) : code;
+    return code == OUTCOME_DONE ? workdir_save(c, true) : code;
 }
 
 /* One `up` in a home at a time, from before it looks until its processes can be seen. */
-static int take_lock(const struct home *h, int *ret_lock)
+static int take_lock(const struct workdir *h, int *ret_lock)
 {
-    char path[HOME_PATH_MAX + 8];
-    int code = home_make_folder(h->root);
+    char path[WORKDIR_PATH_MAX + 8];
+    int code = workdir_make_folder(h->root);
     if (code != OUTCOME_DONE) {
         return code;
     }
@@ -377,13 +377,13 @@ static int take_lock(const struct home *h, int *ret_lock)
     return outcome_error(OUTCOME_EXISTS, "wait for it", "another `up` is at work in %s", h->root);
 }
 
-void cluster_run_sweep(const struct home *h)
+void cluster_run_sweep(const struct workdir *h)
 {
-    char path[HOME_PATH_MAX + 8];
+    char path[WORKDIR_PATH_MAX + 8];
     snprintf(path, sizeof path, "%s/lock", h->root);
     int lock = open(path, O_RDWR | O_CLOEXEC);
     if (lock >= 0 && flock(lock, LOCK_EX | LOCK_NB) == 0) {
-        home_sweep(h);
+        workdir_sweep(h);
     }
     if (lock >= 0) {
         close(lock);
@@ -392,10 +392,10 @@ void cluster_run_sweep(const struct home *h)
 
 static void forget_pids(const struct cluster *c)
 {
-    struct home_names procs = home_procs(c);
+    struct workdir_names procs = workdir_procs(c);
     for (uint32_t i = 0; i < procs.n; i++) {
-        char path[HOME_PATH_MAX];
-        home_proc_path(c, procs.at[i], "pid", path, sizeof path);
+        char path[WORKDIR_PATH_MAX];
+        workdir_proc_path(c, procs.at[i], "pid", path, sizeof path);
         unlink(path);
     }
     free(procs.at);
@@ -423,7 +423,7 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
     return code;
 }
 
-int cluster_run_up(const struct home *h, const struct cluster_run_options *options,
+int cluster_run_up(const struct workdir *h, const struct cluster_run_options *options,
                    struct cluster *ret)
 {
     int block = -1;
@@ -436,7 +436,7 @@ int cluster_run_up(const struct home *h, const struct cluster_run_options *optio
         code = take_lock(h, &lock);
     }
     if (code == OUTCOME_DONE) {
-        home_sweep(h);
+        workdir_sweep(h);
         code = prepare(options, ret, &source, &block);
         if (code == OUTCOME_DONE) {
             code = start_prepared(options, ret, began_us);
@@ -466,14 +466,14 @@ static bool stops_now(const struct cluster *c, const char *name, enum proc_kind 
 
 static void stop(const struct cluster *c, const char *name)
 {
-    if (!proc_wait_gone(c, name, STOP_WAIT_MS * patience_of(&c->topology))) {
+    if (!proc_wait_gone(c, name, STOP_WAIT_MS * slowdown_of(&c->topology))) {
         (void)proc_signal(c, name, SIGKILL, NULL);
-        (void)proc_wait_gone(c, name, STOP_WAIT_MS * patience_of(&c->topology));
+        (void)proc_wait_gone(c, name, STOP_WAIT_MS * slowdown_of(&c->topology));
     }
 }
 
 /* In the order in which they need each other. What does not go is named. */
-static int stop_all(const struct cluster *c, const struct home_names *procs)
+static int stop_all(const struct cluster *c, const struct workdir_names *procs)
 {
     static const enum proc_kind order[] = {PROC_FLEET, PROC_PG,       PROC_ICM,
                                            PROC_NODE,  PROC_RECORDER, PROC_NONE};
@@ -503,7 +503,7 @@ static int stop_all(const struct cluster *c, const struct home_names *procs)
 
 static int take_down(const struct cluster *c, bool destroy)
 {
-    struct home_names procs = home_procs(c);
+    struct workdir_names procs = workdir_procs(c);
     (void)order_disks(c, "off"); /* one whose server is gone hides the pid of its process */
     degrade_clear(c);
     int code = stop_all(c, &procs);
@@ -519,9 +519,9 @@ static int take_down(const struct cluster *c, bool destroy)
     }
     faults_forget(c);
     if (destroy) {
-        return home_destroy(c);
+        return workdir_destroy(c);
     }
-    return c->block[0] != '\0' ? home_save(c, false) : OUTCOME_DONE;
+    return c->block[0] != '\0' ? workdir_save(c, false) : OUTCOME_DONE;
 }
 
 /* Whoever makes or undoes a fault comes to its end first, or it would start what is stopped here.

@@ -24,10 +24,10 @@ struct cluster_run_options {
 /* Make the folder, the effective topology and the keys, reserve addresses and make the network;
  * start everything in order; wait until it is healthy. What is wrong is said, and then nothing is
  * left running. */
-MUST_CHECK int cluster_run_up(const struct home *h, const struct cluster_run_options *options,
+MUST_CHECK int cluster_run_up(const struct workdir *h, const struct cluster_run_options *options,
                               struct cluster *ret);
-/* home_sweep, unless an `up` is at work. */
-void cluster_run_sweep(const struct home *h);
+/* workdir_sweep, unless an `up` is at work. */
+void cluster_run_sweep(const struct workdir *h);
 /* Stop everything politely, and what does not go, at once. Clears the faults. */
 MUST_CHECK int cluster_run_down(const struct cluster *c, bool destroy);
 /* Wait until healthy, for a minute, or as long as phones of the profile need that found another

@@ -1,8 +1,8 @@
 #include "cluster/control/cluster/degrade.h"
 
-#include "cluster/control/place/patience.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/place/script.h"
+#include "cluster/control/place/slowdown.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -16,7 +16,7 @@ bool degrade_clashes(const struct fault *a, const struct fault *b)
         strcmp(faults_command(a->kind), faults_command(b->kind)) != 0) {
         return false;
     }
-    if (!faults_has_sides(a)) {
+    if (!faults_has_parts(a)) {
         return strcmp(a->target, b->target) == 0;
     }
     return x->net == y->net && (((x->from & y->from) != 0 && (x->to & y->to) != 0) ||
@@ -46,7 +46,7 @@ static void put_variables(FILE *out, const struct cluster *c, struct proc_id id,
 #define PUT(name, ...) fprintf(out, #name "=%lld\n", (long long)dose_value(&f->dose, DOSE_##name));
     DOSE_MAP(PUT)
 #undef PUT
-    if (faults_has_sides(f)) {
+    if (faults_has_parts(f)) {
         put_link(out, c, &f->cut, id);
     }
 }
@@ -73,7 +73,7 @@ int degrade_undo(const struct cluster *c, const struct fault *f)
     struct script off = script_of(c, f, "off");
     int code = script_run(c, &off);
     if (strtoll(off.said, NULL, 10) > 0) { /* a disk says how many writes it refused */
-        (void)proc_wait_gone(c, f->target, ENDING_MS * patience_of(&c->topology));
+        (void)proc_wait_gone(c, f->target, ENDING_MS * slowdown_of(&c->topology));
     }
     return code;
 }

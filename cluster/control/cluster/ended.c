@@ -15,9 +15,9 @@
 static void read_how(const struct cluster *c, const char *name, char ret_how[FAULTS_TEXT_LEN])
 {
     static const char stop[] = "\"kind\":\"process_stop\"", why[] = "\"text\":\"";
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     char text[4 * SPINE_LINE_MAX + 1] = "";
-    home_proc_path(c, name, SPINE_FILE, path, sizeof path);
+    workdir_proc_path(c, name, SPINE_FILE, path, sizeof path);
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     snprintf(ret_how, FAULTS_TEXT_LEN, "was killed, or crashed");
     if (fd < 0) {

@@ -22,14 +22,14 @@ static int fail(const char *path)
 }
 
 /* The file, which is made if it is not there; -1: it was said why not. */
-static int open_it(const struct cluster *c, char path[HOME_PATH_MAX], int *ret_code)
+static int open_it(const struct cluster *c, char path[WORKDIR_PATH_MAX], int *ret_code)
 {
-    home_proc_path(c, "operator", "", path, HOME_PATH_MAX);
-    *ret_code = home_make_folder(path);
+    workdir_proc_path(c, "operator", "", path, WORKDIR_PATH_MAX);
+    *ret_code = workdir_make_folder(path);
     if (*ret_code != OUTCOME_DONE) {
         return -1;
     }
-    home_proc_path(c, "operator", SPINE_FILE, path, HOME_PATH_MAX);
+    workdir_proc_path(c, "operator", SPINE_FILE, path, WORKDIR_PATH_MAX);
     int fd = open(path, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
     *ret_code = fd < 0 ? fail(path) : OUTCOME_DONE;
     return fd;
@@ -50,8 +50,8 @@ static int64_t size_of(int fd)
 
 int64_t fault_log_size(const struct cluster *c)
 {
-    char path[HOME_PATH_MAX];
-    home_proc_path(c, "operator", SPINE_FILE, path, sizeof path);
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, "operator", SPINE_FILE, path, sizeof path);
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     int64_t size = fd >= 0 ? size_of(fd) : 0;
     if (fd >= 0) {
@@ -63,7 +63,7 @@ int64_t fault_log_size(const struct cluster *c)
 /* A file system that cannot promise room is believed. */
 int fault_log_room(const struct cluster *c)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     int code = OUTCOME_DONE;
     int fd = open_it(c, path, &code);
     if (fd >= 0 && fallocate(fd, FALLOC_FL_KEEP_SIZE, (off_t)fault_log_size(c), ROOM) != 0 &&
@@ -143,7 +143,7 @@ static char *lines_of(const struct cluster *c, enum event_kind kind,
 int fault_log_write(const struct cluster *c, enum event_kind kind,
                     const struct fault *const *faults, uint32_t n)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     size_t size = 0;
     int code = OUTCOME_DONE;
     int fd = n > 0 ? open_it(c, path, &code) : -1;

@@ -1,6 +1,6 @@
 #include "cluster/control/cluster/faults.h"
 
-#include "cluster/control/place/patience.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 
@@ -20,7 +20,7 @@ static const char *const steps[] = {[FAULT_BEGINS] = "begins", [FAULT_ENDS] = "e
 
 static void path_of(const struct cluster *c, char *ret, size_t size)
 {
-    home_path(c, ret, size, "faults.json");
+    workdir_path(c, ret, size, "faults.json");
 }
 
 static void copy_word(char ret[NAME_LEN], const json_t *object, const char *key)
@@ -29,20 +29,20 @@ static void copy_word(char ret[NAME_LEN], const json_t *object, const char *key)
     snprintf(ret, NAME_LEN, "%s", text != NULL ? text : "");
 }
 
-bool faults_has_sides(const struct fault *f)
+bool faults_has_parts(const struct fault *f)
 {
     return f->cut.from != 0;
 }
 
 uint64_t faults_met(const struct topology *t, const struct fault *f)
 {
-    return faults_has_sides(f) ? f->cut.from | f->cut.to
+    return faults_has_parts(f) ? f->cut.from | f->cut.to
                                : UINT64_C(1) << topology_proc_named(t, f->target).v;
 }
 
 bool faults_is_cut(const struct fault *f)
 {
-    return faults_has_sides(f) && f->kind != FAULT_SLOW;
+    return faults_has_parts(f) && f->kind != FAULT_SLOW;
 }
 
 const char *faults_service(const struct fault *f)
@@ -160,7 +160,7 @@ static void read_one(const struct topology *t, const json_t *one, struct faults 
 
 int faults_read(const struct cluster *c, struct faults *ret)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     json_error_t error;
     *ret = (struct faults){0};
     path_of(c, path, sizeof path);
@@ -186,7 +186,7 @@ const char *faults_command(enum fault_kind kind)
 {
     static const char *const commands[] = {
         [FAULT_MEETS_PROCESS] = "kill",    [FAULT_MEETS_SERVICE] = "kill",
-        [FAULT_MEETS_SIDES] = "partition", [FAULT_MEETS_NETWORK] = "slow",
+        [FAULT_MEETS_PARTS] = "partition", [FAULT_MEETS_NETWORK] = "slow",
         [FAULT_MEETS_DISK] = "disk",       [FAULT_MEETS_CLOCK] = "clock",
         [FAULT_MEETS_MACHINE] = "starve",  [FAULT_MEETS_MEMBERS] = "raft remove"};
     return commands[kind == FAULT_ROT ? FAULT_MEETS_DISK : fault_row(kind)->meets];
@@ -204,10 +204,10 @@ json_t *faults_one_json(const struct topology *t, const struct fault *f)
     cut_sides(&f->cut, t, sides, sizeof sides);
     json_t *o =
         json_pack("{s:s, s:i, s:s, s:s, s:s, s:I, s:I, s:s}", "kind", faults_command(f->kind), "id",
-                  (int)f->id, "target", faults_has_sides(f) ? sides : f->target, "service",
+                  (int)f->id, "target", faults_has_parts(f) ? sides : f->target, "service",
                   faults_service(f), "how", fault_row(f->kind)->how, "at_us", (json_int_t)f->at_us,
                   "wall_us", (json_int_t)f->wall_us, "at", tick_stamp(f->wall_us, stamp));
-    if (faults_has_sides(f)) {
+    if (faults_has_parts(f)) {
         json_object_set_new(
             o, "sides", json_pack("[o, o]", side_json(t, f->cut.from), side_json(t, f->cut.to)));
         json_object_set_new(o, "net", json_string(cut_net_word(f->cut.net)));
@@ -237,7 +237,7 @@ json_t *faults_json(const struct topology *t, const struct faults *f)
 
 static enum err write_list(const struct cluster *c, const struct faults *f)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     path_of(c, path, sizeof path);
     json_t *root =
         json_pack("{s:i, s:o}", "last_id", (int)f->last_id, "faults", faults_json(&c->topology, f));
@@ -246,14 +246,14 @@ static enum err write_list(const struct cluster *c, const struct faults *f)
     if (text == NULL) {
         abort();
     }
-    enum err err = home_write(path, text, strlen(text));
+    enum err err = workdir_write(path, text, strlen(text));
     free(text);
     return err;
 }
 
 int faults_save(const struct cluster *c, const struct faults *f)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     path_of(c, path, sizeof path);
     return write_list(c, f) == ERR_OK
                ? OUTCOME_DONE
@@ -262,7 +262,7 @@ int faults_save(const struct cluster *c, const struct faults *f)
 
 void faults_forget(const struct cluster *c)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     path_of(c, path, sizeof path);
     json_t *root = json_load_file(path, 0, NULL);
     const struct faults none = {.last_id =
@@ -275,8 +275,8 @@ void faults_forget(const struct cluster *c)
 
 int faults_try_lock(const struct cluster *c)
 {
-    char path[HOME_PATH_MAX];
-    home_path(c, path, sizeof path, "faults.lock");
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "faults.lock");
     int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
         int error = errno;
@@ -290,7 +290,7 @@ int faults_try_lock(const struct cluster *c)
 int faults_lock(const struct cluster *c, int *ret_lock)
 {
     const int64_t began_us = tick_now_us();
-    const int64_t wait_us = (int64_t)LOCK_MS * 1000 * patience_of(&c->topology);
+    const int64_t wait_us = (int64_t)LOCK_MS * 1000 * slowdown_of(&c->topology);
     bool told = false;
     while ((*ret_lock = faults_try_lock(c)) < 0) {
         const int64_t waited_us = tick_now_us() - began_us;
@@ -317,7 +317,7 @@ int faults_lock(const struct cluster *c, int *ret_lock)
 
 void faults_text(const struct topology *t, const struct fault *f, char ret[FAULTS_TEXT_LEN])
 {
-    if (faults_has_sides(f)) {
+    if (faults_has_parts(f)) {
         size_t used = (size_t)snprintf(ret, FAULTS_TEXT_LEN, "%s ", faults_command(f->kind));
         cut_sides(&f->cut, t, ret + used, FAULTS_TEXT_LEN - used);
         return;

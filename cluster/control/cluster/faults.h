@@ -6,7 +6,7 @@
 #ifndef CLUSTER_CONTROL_CLUSTER_FAULTS_H
 #define CLUSTER_CONTROL_CLUSTER_FAULTS_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 #include "cluster/fault/cut.h"
 #include "cluster/fault/dose.h"
 
@@ -41,7 +41,7 @@ struct faults {
 };
 
 /* Whether it is between two sides, and has no one target. */
-bool faults_has_sides(const struct fault *f);
+bool faults_has_parts(const struct fault *f);
 /* Its target, or all on its sides: 1 << proc.v. */
 uint64_t faults_met(const struct topology *t, const struct fault *f);
 /* Whether networks are cut by it. */

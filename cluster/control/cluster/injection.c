@@ -3,9 +3,9 @@
 #include "cluster/control/cluster/degrade.h"
 #include "cluster/control/cluster/membership.h"
 #include "cluster/control/place/backend.h"
-#include "cluster/control/place/patience.h"
 #include "cluster/control/place/proc.h"
-#include "cluster/control/place/proc_here.h"
+#include "cluster/control/place/proc_local.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 
@@ -88,7 +88,7 @@ int injection_wake(const struct cluster *c, struct proc_id target)
 
 int injection_wait_answer(struct operator_desk *o, const struct cluster *c, struct proc_id target)
 {
-    int64_t until = tick_now_us() + (int64_t)ANSWER_MS * 1000 * patience_of(&c->topology);
+    int64_t until = tick_now_us() + (int64_t)ANSWER_MS * 1000 * slowdown_of(&c->topology);
     const struct topology_proc *p = topology_proc_of(&c->topology, target);
     struct proc_pid pid;
     struct msg *answer = memory_new(1, sizeof *answer);
@@ -182,7 +182,7 @@ static bool refuses(const struct cluster *c, const struct fault *f, uint32_t wit
     }
     bool gone = proc_wait_gone(c, f->target, within_ms);
     (void)proc_read(c, f->target, &pid);
-    (void)proc_here_ended(&pid, &log_from, &ended);
+    (void)proc_local_ended(&pid, &log_from, &ended);
     return gone && ended == OUTCOME_DATA;
 }
 
@@ -190,7 +190,7 @@ static bool refuses(const struct cluster *c, const struct fault *f, uint32_t wit
 static int rot(const struct cluster *c, struct fault *f)
 {
     struct proc_pid pid;
-    const uint32_t patience_ms = ANSWER_MS * patience_of(&c->topology);
+    const uint32_t patience_ms = ANSWER_MS * slowdown_of(&c->topology);
     int code = proc_read(c, f->target, &pid) != PROC_STATE_DEAD ? send_signal(c, f, SIGKILL)
                                                                 : OUTCOME_DONE;
     if (code == OUTCOME_DONE && !proc_wait_gone(c, f->target, patience_ms)) {
@@ -256,7 +256,7 @@ int injection_make(struct operator_desk *o, const struct cluster *c, const struc
 static int revive(const struct cluster *c, const struct faults *all, const struct fault *f)
 {
     struct proc_pid pid;
-    bool stays = faults_has_sides(f) || f->kind == FAULT_CLOCK ||
+    bool stays = faults_has_parts(f) || f->kind == FAULT_CLOCK ||
                  proc_read(c, f->target, &pid) != PROC_STATE_DEAD;
     for (uint32_t i = 0; i < all->n; i++) {
         const struct fault *other = &all->at[i];
@@ -283,7 +283,7 @@ int injection_undo(struct operator_desk *o, const struct cluster *c, const struc
     if (faults_degrades(f->kind)) {
         int code = degrade_undo(c, f);
         /* Who gave up a disk that stalled can end only now: he answers, or he is gone. */
-        if (o != NULL && !faults_has_sides(f) &&
+        if (o != NULL && !faults_has_parts(f) &&
             proc_read(c, f->target, &pid) == PROC_STATE_ALIVE) {
             static const struct msg question = {.kind = MSG_OP_STATUS};
             (void)operator_ask_one(o, target_of(c, f), &question, ORDER_MS);
@@ -336,7 +336,7 @@ const char *injection_already(struct operator_desk *o, const struct cluster *c,
                               const struct fault *f)
 {
     struct proc_pid pid;
-    if (faults_has_sides(f) || f->kind == FAULT_ROT) {
+    if (faults_has_parts(f) || f->kind == FAULT_ROT) {
         return NULL;
     }
     enum proc_state state = proc_read(c, f->target, &pid);

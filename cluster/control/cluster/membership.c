@@ -1,8 +1,8 @@
 #include "cluster/control/cluster/membership.h"
 
-#include "cluster/control/place/patience.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/place/script.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/tick.h"
 
 #include <signal.h>
@@ -61,7 +61,7 @@ int membership_change(struct operator_desk *o, const struct cluster *c,
                       const struct membership_change *change, struct scene *s)
 {
     const struct topology *t = &c->topology;
-    const int64_t until_us = tick_now_us() + (int64_t)CHANGE_MS * 1000 * patience_of(t);
+    const int64_t until_us = tick_now_us() + (int64_t)CHANGE_MS * 1000 * slowdown_of(t);
     enum reason reason = REASON_BUSY;
     const char *why = "";
     survey_take(o, c, ASK_MS, s);
@@ -74,7 +74,7 @@ int membership_change(struct operator_desk *o, const struct cluster *c,
             (reason == REASON_NONE && has_noticed(s, change))) {
             break;
         }
-        tick_sleep_ms(POLL_MS * patience_of(t));
+        tick_sleep_ms(POLL_MS * slowdown_of(t));
     }
     if (reason == REASON_NONE) {
         return OUTCOME_DONE;
@@ -122,7 +122,7 @@ static int give_empty_log(const struct cluster *c, struct proc_id node)
                              "a node is down or trails, so %s keeps its log", name);
     }
     if (!proc_signal(c, name, SIGTERM, NULL) ||
-        !proc_wait_gone(c, name, CHANGE_MS * patience_of(&c->topology))) {
+        !proc_wait_gone(c, name, CHANGE_MS * slowdown_of(&c->topology))) {
         return outcome_error(OUTCOME_TIMEOUT, "rehome status", "%s does not go", name);
     }
     const int code = script_run(c, &empty), started = proc_start(c, node);

@@ -173,7 +173,7 @@ void narrate_tell(struct narrate *u, bool with_sum)
 /* A cut is a fault of each process that it parts from another: it is told once. */
 static void tell_fault(struct narrate *u, const struct event *e, const char *what)
 {
-    bool cut = fault_has_sides(event_fault(e));
+    bool cut = fault_has_parts(event_fault(e));
     if (!cut) {
         tell(u, e->at.us, what, "%s: %s", topology_name(&u->cluster->topology, e->peer), e->text);
     } else if (e->kind != u->cut_told || event_fault(e) != u->cut_fault ||

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CONTROL_CLUSTER_NARRATE_H
 #define CLUSTER_CONTROL_CLUSTER_NARRATE_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 
 struct narrate;
 

@@ -1,8 +1,8 @@
 #include "cluster/control/cluster/operator.h"
 
 #include "cluster/control/place/backend.h"
-#include "cluster/control/place/patience.h"
 #include "cluster/control/place/proc.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/runtime/driver.h"
@@ -204,7 +204,7 @@ int operator_open(const struct cluster *c, struct operator_desk **ret)
 {
     static unsigned opened;
     char guest[NAME_LEN];
-    char keys[HOME_PATH_MAX];
+    char keys[WORKDIR_PATH_MAX];
     snprintf(guest, sizeof guest, "%d-%u", (int)getpid(), ++opened);
     if (c->changed) {
         return outcome_error(OUTCOME_CONFIG, "put it back; or: rehome down, rehome up",
@@ -215,7 +215,7 @@ int operator_open(const struct cluster *c, struct operator_desk **ret)
     if (code != OUTCOME_DONE) {
         return code;
     }
-    home_path(c, keys, sizeof keys, "keys");
+    workdir_path(c, keys, sizeof keys, "keys");
     struct operator_desk *o = operator_open_over(&c->topology, NULL, NULL);
     o->cluster = c;
     log_setup("rehome", LOG_ERROR); /* what is wrong is said in words of the command */
@@ -294,7 +294,7 @@ static void ask_by_link(struct operator_desk *o, struct operator_ask *asks, uint
 void operator_ask(struct operator_desk *o, struct operator_ask *asks, uint32_t n,
                   uint32_t timeout_ms)
 {
-    timeout_ms *= patience_of(o->topology);
+    timeout_ms *= slowdown_of(o->topology);
     for (uint32_t i = 0; i < n; i++) {
         ASSERT(asks[i].to.v >= 1 && asks[i].to.v <= PROCS_MAX);
         struct msg *question = &asks[i].question;

@@ -5,7 +5,7 @@
 #ifndef CLUSTER_CONTROL_CLUSTER_OPERATOR_H
 #define CLUSTER_CONTROL_CLUSTER_OPERATOR_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 #include "proto/msg.h"
 
 struct operator_desk;

@@ -27,9 +27,9 @@ void survey_answer(struct scene_proc *p, const struct msg *answer)
 /* A process that lives and does not answer: has it just begun? */
 static enum scene_state silent_state(const struct cluster *c, const char *name)
 {
-    char path[HOME_PATH_MAX];
-    home_proc_path(c, name, "pid", path, sizeof path);
-    return home_age_ms(path) < 5000 ? SCENE_STARTING : SCENE_HUNG;
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, "pid", path, sizeof path);
+    return workdir_age_ms(path) < 5000 ? SCENE_STARTING : SCENE_HUNG;
 }
 
 void survey_take(struct operator_desk *o, const struct cluster *c, uint32_t timeout_ms,

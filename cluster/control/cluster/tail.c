@@ -120,10 +120,10 @@ static void read_file(struct tail *t, size_t i)
     char line[SPINE_LINE_MAX + 2];
     bool begins = t->files[i] == NULL;
     if (begins) {
-        char path[HOME_PATH_MAX];
+        char path[WORKDIR_PATH_MAX];
         const char *name =
             i < t->cluster->topology.procs_n ? t->cluster->topology.procs[i].name : "operator";
-        home_proc_path(t->cluster, name, SPINE_FILE, path, sizeof path);
+        workdir_proc_path(t->cluster, name, SPINE_FILE, path, sizeof path);
         t->files[i] = fopen(path, "re");
         if (t->files[i] == NULL) {
             return;

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_CLUSTER_TAIL_H
 #define CLUSTER_CONTROL_CLUSTER_TAIL_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 #include "node/base/event.h"
 
 struct tail;

@@ -2,7 +2,7 @@
 
 #include "cluster/control/cluster/break.h"
 #include "cluster/control/cluster/narrate.h"
-#include "cluster/control/place/patience.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/plural.h"
@@ -59,14 +59,14 @@ static void tell_end(const struct view *s, bool calm)
         outcome_advice("next:", "rehome heal");
     } else if (!calm && !tick_interrupted()) {
         outcome_progress("it has not settled after %d s",
-                         SETTLE_MS / 1000 * (int)patience_of(&s->cluster.topology));
+                         SETTLE_MS / 1000 * (int)slowdown_of(&s->cluster.topology));
         outcome_advice("next:", "rehome status");
     }
 }
 
 void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t for_ms, bool quiet)
 {
-    int64_t until = tick_now_us() + (int64_t)SETTLE_MS * 1000 * patience_of(&s->cluster.topology);
+    int64_t until = tick_now_us() + (int64_t)SETTLE_MS * 1000 * slowdown_of(&s->cluster.topology);
     const int64_t over = for_ms > 0 ? t0_us + (int64_t)for_ms * 1000 : INT64_MAX;
     int64_t calm_since = 0;
     bool calm = false;
@@ -79,7 +79,7 @@ void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t
         if (calm && tick_now_us() - calm_since > (int64_t)steady_ms * 1000) {
             break;
         }
-        tick_sleep_ms(POLL_MS * patience_of(&s->cluster.topology));
+        tick_sleep_ms(POLL_MS * slowdown_of(&s->cluster.topology));
     }
     narrate_end(u);
     narrate_free(&u);
@@ -97,7 +97,7 @@ static uint32_t notice_ms(const struct topology *t)
 
 void aftermath_lease(struct view *s, struct proc_id id)
 {
-    int64_t until = tick_now_us() + (int64_t)LEASE_MS * 1000 * patience_of(&s->cluster.topology);
+    int64_t until = tick_now_us() + (int64_t)LEASE_MS * 1000 * slowdown_of(&s->cluster.topology);
     const struct topology_proc *p = topology_proc_of(&s->cluster.topology, id);
     tick_catch_interrupts();
     while (p->kind == PROC_NODE && tick_now_us() < until && !tick_interrupted()) {
@@ -107,7 +107,7 @@ void aftermath_lease(struct view *s, struct proc_id id)
             s->scene.nodes_up * 2 <= s->scene.nodes) {
             return;
         }
-        tick_sleep_ms(POLL_MS * patience_of(&s->cluster.topology));
+        tick_sleep_ms(POLL_MS * slowdown_of(&s->cluster.topology));
     }
 }
 

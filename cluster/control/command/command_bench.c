@@ -92,13 +92,13 @@ static long long fact(const json_t *machine, const char *key)
 
 int command_bench(const struct options *o, struct view *s)
 {
-    struct home home;
+    struct workdir workdir;
     char words[BENCH_WORDS_LEN];
     (void)s;
-    outcome_need(home_find(&home));
-    outcome_need(home_make_folder(home.root));
-    outcome_need(home_room(home.root, SITE_MIB + wish.count / 1024));
-    json_t *machine = bench_machine_json(home.root);
+    outcome_need(workdir_find(&workdir));
+    outcome_need(workdir_make_folder(workdir.root));
+    outcome_need(workdir_room(workdir.root, SITE_MIB + wish.count / 1024));
+    json_t *machine = bench_machine_json(workdir.root);
     const bool durable = json_is_false(json_object_get(machine, "disk_in_memory"));
     json_t *root = json_pack("{s:i, s:s, s:i, s:b}", "schema", 1, "bench", o->args[0], "nodes", 3,
                              "durable", durable);

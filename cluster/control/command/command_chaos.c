@@ -28,7 +28,7 @@ static struct {
     bool print;
 } words = {.duration = "1m"};
 
-static struct home home;
+static struct workdir workdir;
 static struct cluster site;             /* with --here the one that is up; else only its topology */
 static const struct backend *backend;   /* NULL: virtual time */
 static struct scenario_run_options run; /* all but the scenario and the seed */
@@ -94,15 +94,15 @@ const struct options_spec command_chaos_spec = {
 
 static void find_site(void)
 {
-    static char path[HOME_PATH_MAX];
+    static char path[WORKDIR_PATH_MAX];
     char unsaid[1];
     if (run.here) {
-        outcome_need(home_cluster(run.cluster, &site));
-        if (!home_running(&home, site.name)) {
+        outcome_need(workdir_cluster(run.cluster, &site));
+        if (!workdir_running(&workdir, site.name)) {
             exit(outcome_error(OUTCOME_UNREACHABLE, site.again, "cluster '%s' is down", site.name));
         }
         backend = backend_of(&site);
-        home_path(&site, path, sizeof path, "topology.yaml");
+        workdir_path(&site, path, sizeof path, "topology.yaml");
         wish.site = path;
         return;
     }
@@ -220,9 +220,9 @@ static void write_command(char ret[ADVICE_MAX])
 static int play_virtual(json_t **ret_verdict)
 {
     static struct sim_outcome outcome;
-    char folder[HOME_PATH_MAX], name[NAME_LEN];
+    char folder[WORKDIR_PATH_MAX], name[NAME_LEN];
     snprintf(name, sizeof name, "chaos-%" PRIu64, run.seed); /* there may be several in a second */
-    outcome_need(run_folder_make(&home, name, folder));
+    outcome_need(run_folder_make(&workdir, name, folder));
     const struct scenario_sim_options o = {.scenario = run.scenario,
                                            .trigger = run.trigger,
                                            .profile = run.profile,
@@ -233,10 +233,10 @@ static int play_virtual(json_t **ret_verdict)
     tick_catch_interrupts();
     int code = scenario_sim_run(&o, &outcome, ret_verdict);
     if (code != OUTCOME_DONE) {
-        home_remove(folder);
+        workdir_remove(folder);
         return code;
     }
-    run_folder_point(&home, folder);
+    run_folder_point(&workdir, folder);
     code = run.report_folder != NULL ? scenario_run_copy(folder, run.report_folder) : code;
     return code == OUTCOME_DONE ? judge_outcome(*ret_verdict) : code;
 }
@@ -254,9 +254,10 @@ static int play(uint64_t seed, json_t **ret_verdict)
     }
     int code = backend == NULL || run.here
                    ? OUTCOME_DONE
-                   : home_none_up(&home, "rehome down      rehome chaos --here");
+                   : workdir_none_up(&workdir, "rehome down      rehome chaos --here");
     if (code == OUTCOME_DONE) {
-        code = backend != NULL ? scenario_run(&home, &run, ret_verdict) : play_virtual(ret_verdict);
+        code =
+            backend != NULL ? scenario_run(&workdir, &run, ret_verdict) : play_virtual(ret_verdict);
     }
     scenario_file_free(&s);
     return code;
@@ -280,7 +281,8 @@ static int play_one(const struct options *o, const char *command)
 {
     const uint32_t seed = words.seed != NULL ? options_number("--seed", words.seed, 0, UINT32_MAX)
                                              : (uint32_t)(tick_wall_us() % 1000000);
-    char next[ADVICE_MAX], folder[HOME_PATH_MAX], played[HOME_PATH_MAX + sizeof SCENARIO_PLAYED];
+    char next[ADVICE_MAX], folder[WORKDIR_PATH_MAX],
+        played[WORKDIR_PATH_MAX + sizeof SCENARIO_PLAYED];
     json_t *verdict = NULL;
     snprintf(next, sizeof next, "%.*s --seed %u", ADVICE_MAX - 32, command, seed);
     if (words.print) {
@@ -312,8 +314,8 @@ static int play_one(const struct options *o, const char *command)
 
 static int play_range(const struct options *o, const char *command)
 {
-    char folder[HOME_PATH_MAX + NAME_LEN], what[ADVICE_MAX + 2 * NAME_LEN];
-    struct campaign c = {.home = &home,
+    char folder[WORKDIR_PATH_MAX + NAME_LEN], what[ADVICE_MAX + 2 * NAME_LEN];
+    struct campaign c = {.workdir = &workdir,
                          .folder = words.report != NULL ? words.report : folder,
                          .what = what,
                          .quiet = o->quiet,
@@ -325,7 +327,7 @@ static int play_range(const struct options *o, const char *command)
                           : 0;
     snprintf(what, sizeof what, "%s # site %016" PRIx64 ", kinds %x", command, site.topology.hash,
              wish.kinds);
-    snprintf(folder, sizeof folder, "%s/campaigns/%016" PRIx64, home.root,
+    snprintf(folder, sizeof folder, "%s/campaigns/%016" PRIx64, workdir.root,
              checksum_bytes(CHECKSUM_BEGIN, what, strlen(what)));
     if (!o->quiet) {
         fprintf(stderr, "campaign %s\n", c.folder);
@@ -345,7 +347,7 @@ int command_chaos(const struct options *o, struct view *view)
 {
     (void)view;
     static char command[ADVICE_MAX];
-    outcome_need(home_find(&home));
+    outcome_need(workdir_find(&workdir));
     find_site();
     count_faults();
     choose_kinds();

@@ -3,7 +3,7 @@
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/look/recorded_run.h"
 #include "cluster/control/place/backend.h"
-#include "cluster/control/place/draft.h"
+#include "cluster/control/place/out_file.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/record/against.h"
@@ -34,12 +34,12 @@ static void find_run(const char *word_or_null, char *ret_folder, size_t size)
 static json_t *judge_living(const struct options *o)
 {
     static struct cluster cluster;
-    struct home home;
+    struct workdir workdir;
     char name[NAME_LEN];
     json_t *verdict = NULL;
-    outcome_need(home_find(&home));
-    if (o->args_n == 0 && home_running_one(&home, name)) {
-        outcome_need(home_cluster(o->cluster, &cluster));
+    outcome_need(workdir_find(&workdir));
+    if (o->args_n == 0 && workdir_running_one(&workdir, name)) {
+        outcome_need(workdir_cluster(o->cluster, &cluster));
         outcome_need(judge_cluster(&cluster, judge_until(&cluster), &verdict));
     }
     return verdict;
@@ -48,7 +48,7 @@ static json_t *judge_living(const struct options *o)
 /* That one, else the named run, else the newest. */
 static json_t *judge_run(const struct options *o)
 {
-    char folder[HOME_PATH_MAX];
+    char folder[WORKDIR_PATH_MAX];
     json_t *verdict = judge_living(o);
     if (verdict == NULL) {
         find_run(o->args[0], folder, sizeof folder);
@@ -58,7 +58,7 @@ static json_t *judge_run(const struct options *o)
 }
 
 struct opened {
-    char folder[HOME_PATH_MAX];
+    char folder[WORKDIR_PATH_MAX];
     struct topology topology;
     struct judged judged;
 };
@@ -117,10 +117,10 @@ const struct options_spec command_report_spec = {
               &against}},
     .args_max = 1};
 
-static void report_one(const struct options *o, char ret_path[HOME_PATH_MAX])
+static void report_one(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
 {
     json_t *verdict = judge_run(o);
-    json_text_bytes(json_object_get(verdict, "report"), ret_path, HOME_PATH_MAX);
+    json_text_bytes(json_object_get(verdict, "report"), ret_path, WORKDIR_PATH_MAX);
     json_decref(verdict);
     if (ret_path[0] == '\0') {
         exit(outcome_error(OUTCOME_EXISTS, "rehome report -o FILE",
@@ -128,15 +128,15 @@ static void report_one(const struct options *o, char ret_path[HOME_PATH_MAX])
     }
     if (output != NULL && strcmp(ret_path, output) != 0) {
         outcome_need(judge_copy(ret_path, output));
-        snprintf(ret_path, HOME_PATH_MAX, "%s", output);
+        snprintf(ret_path, WORKDIR_PATH_MAX, "%s", output);
     }
 }
 
-static void report_two(const struct options *o, char ret_path[HOME_PATH_MAX])
+static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
 {
     static struct opened runs[2];
     const char *names[2];
-    struct draft page;
+    struct out_file page;
     open_run(against, &runs[1]); /* while `latest` is what it was */
     json_decref(judge_living(o));
     open_run(o->args[0], &runs[0]);
@@ -149,17 +149,17 @@ static void report_two(const struct options *o, char ret_path[HOME_PATH_MAX])
                                runs[i].folder));
         }
     }
-    against_write(draft_begin(&page),
+    against_write(out_file_begin(&page),
                   (const struct judged *const[]){&runs[0].judged, &runs[1].judged}, names);
-    snprintf(ret_path, HOME_PATH_MAX, "%.*s%s", HOME_PATH_MAX - 16,
+    snprintf(ret_path, WORKDIR_PATH_MAX, "%.*s%s", WORKDIR_PATH_MAX - 16,
              output != NULL ? output : runs[0].folder, output != NULL ? "" : "/against.html");
-    outcome_need(draft_end(&page, ret_path));
+    outcome_need(out_file_end(&page, ret_path));
 }
 
 int command_report(const struct options *o, struct view *s)
 {
     (void)s;
-    char path[HOME_PATH_MAX] = "";
+    char path[WORKDIR_PATH_MAX] = "";
     (against != NULL ? report_two : report_one)(o, path);
     if (o->json) {
         table_json(json_pack("{s:i, s:o}", "schema", 1, "report", json_text_of(path)));

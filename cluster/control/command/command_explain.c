@@ -106,11 +106,11 @@ int command_logs(const struct options *o, struct view *s)
     const struct cluster *c = &s->cluster;
     const char *name = o->args[0];
     struct proc_id id;
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     char text[COPY_ROOM];
     long at = 0;
     outcome_need(target_process(name, &c->topology, &id));
-    home_proc_path(c, name, "log", path, sizeof path);
+    workdir_proc_path(c, name, "log", path, sizeof path);
     while (!tick_interrupted()) {
         outcome_need(backend_fetch(c, true));
         FILE *in = fopen(path, "re");

@@ -82,27 +82,27 @@ const struct options_spec command_impact_spec = {
     .check = check_words};
 
 /* The word that names the site, as it can be typed again. */
-static const char *site_meant(const struct options *o, const struct home *home)
+static const char *site_meant(const struct options *o, const struct workdir *workdir)
 {
     static struct cluster cluster;
-    static char path[HOME_PATH_MAX];
+    static char path[WORKDIR_PATH_MAX];
     char name[NAME_LEN];
     if (o->args_n > 0) {
         return o->args[0];
     }
-    if (o->cluster == NULL && !home_running_one(home, name)) {
+    if (o->cluster == NULL && !workdir_running_one(workdir, name)) {
         return impact.confirm.backend->topology != NULL ? impact.confirm.backend->topology
                                                         : "default";
     }
-    outcome_need(home_cluster(o->cluster, &cluster));
-    home_path(&cluster, path, sizeof path, "topology.yaml");
+    outcome_need(workdir_cluster(o->cluster, &cluster));
+    workdir_path(&cluster, path, sizeof path, "topology.yaml");
     return path;
 }
 
 static void load(struct impact_site *site, const char *word)
 {
     static struct topology topology;
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     outcome_need(cluster_run_topology(word, path, sizeof path));
     if (topology_file_prepare(path, &(struct topology_change){.profile = profile}, stderr,
                               &topology, NULL, NULL) != ERR_OK) {
@@ -132,7 +132,7 @@ static const struct study_row *loss_meant(const struct study *s)
 /* Before minutes are spent. */
 static void check_output(void)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     errno = ENAMETOOLONG;
     if (snprintf(path, sizeof path, "%s", output) >= (int)sizeof path ||
         access(access(path, F_OK) == 0 ? path : dirname(path), W_OK) != 0) {
@@ -164,17 +164,17 @@ static void compute(struct impact_site *site, const struct options *o)
             : code);
 }
 
-static void play_for_real(const struct home *home, bool quiet)
+static void play_for_real(const struct workdir *workdir, bool quiet)
 {
     const struct figures *run = impact.only->typical;
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     if (!quiet) {
         outcome_progress("on real processes, the loss and the repair take about %s",
                          phrase_time((run->lost.length_us + run->back.length_us) / 1000).text);
     }
     impact.confirm.quiet = quiet;
-    impact_files_path(home, &impact.site.study->site, "site.yaml", path);
-    confirm_play(&impact.confirm, home, path);
+    impact_files_path(workdir, &impact.site.study->site, "site.yaml", path);
+    confirm_play(&impact.confirm, workdir, path);
 }
 
 static void print(void)
@@ -189,16 +189,16 @@ static void print(void)
     }
 }
 
-static int print_last(const struct home *home, bool json)
+static int print_last(const struct workdir *workdir, bool json)
 {
-    char path[HOME_PATH_MAX];
-    impact_files_path(home, &impact.site.study->site, "impact.json", path);
+    char path[WORKDIR_PATH_MAX];
+    impact_files_path(workdir, &impact.site.study->site, "impact.json", path);
     json_t *kept = json_load_file(path, 0, NULL);
     if (kept == NULL) {
         return outcome_error(OUTCOME_NO, "leave out --last",
                              "the impact of this site has not been computed yet");
     }
-    impact_files_path(home, &impact.site.study->site, "impact.html", path);
+    impact_files_path(workdir, &impact.site.study->site, "impact.html", path);
     outcome_need(output != NULL ? judge_copy(path, output) : OUTCOME_DONE);
     if (json) {
         table_json(kept);
@@ -211,12 +211,12 @@ static int print_last(const struct home *home, bool json)
 
 int command_impact(const struct options *o, struct view *s)
 {
-    struct home home;
+    struct workdir workdir;
     (void)s;
-    outcome_need(home_find(&home));
-    load(&impact.site, site_meant(o, &home));
+    outcome_need(workdir_find(&workdir));
+    load(&impact.site, site_meant(o, &workdir));
     if (last) {
-        return print_last(&home, o->json);
+        return print_last(&workdir, o->json);
     }
     if (against != NULL) {
         load(&impact.against, against);
@@ -226,9 +226,9 @@ int command_impact(const struct options *o, struct view *s)
     }
     work.only = impact.only = loss != NULL ? loss_meant(impact.site.study) : NULL;
     impact.confirm.row = confirm != NULL ? impact.only : NULL;
-    outcome_need(confirm != NULL ? confirm_possible(&impact.confirm, &home, impact.site.study)
+    outcome_need(confirm != NULL ? confirm_possible(&impact.confirm, &workdir, impact.site.study)
                                  : OUTCOME_DONE);
-    outcome_need(impact_files_begin(&home, &impact.site.study->site));
+    outcome_need(impact_files_begin(&workdir, &impact.site.study->site));
     tick_catch_interrupts();
     tick_stamp(tick_wall_us(), impact.date);
     text_add(impact.again, sizeof impact.again, "rehome impact site.yaml%s --profile %s%s%s%s%s",
@@ -240,9 +240,9 @@ int command_impact(const struct options *o, struct view *s)
         compute(&impact.against, o);
     }
     if (confirm != NULL) {
-        play_for_real(&home, o->quiet);
+        play_for_real(&workdir, o->quiet);
     }
-    outcome_need(loss == NULL ? impact_files_keep(&home, &impact, output) : OUTCOME_DONE);
+    outcome_need(loss == NULL ? impact_files_keep(&workdir, &impact, output) : OUTCOME_DONE);
     if (o->json) {
         table_json(impact_json_of(&impact));
     } else {

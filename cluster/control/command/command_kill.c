@@ -40,7 +40,7 @@ static const char how_help[] = FAULT_PROCESS_MAP(HELP) "; the default is crash";
 #define DEED_LEN 80
 
 /* The begin of its meaning: "SIGSTOP: it lives …". */
-static const char *deed_of(const struct cluster *c, enum fault_kind how, char ret[DEED_LEN])
+static const char *operation_of(const struct cluster *c, enum fault_kind how, char ret[DEED_LEN])
 {
     const char *meaning = fault_row(how)->meaning;
     snprintf(ret, DEED_LEN, "%.*s", (int)strcspn(meaning, ",:;"), meaning);
@@ -55,7 +55,7 @@ static void introduce(const struct view *s, struct proc_id id, enum fault_kind h
     const struct topology *t = &s->cluster.topology;
     const struct topology_proc *p = topology_proc_of(t, id);
     const struct scene_proc *sp = &s->scene.procs[id.v - 1];
-    char what[128] = "", deed[DEED_LEN];
+    char what[128] = "", operation[DEED_LEN];
     if (p->kind == PROC_NODE) {
         const uint32_t calls = sp->node.calls;
         snprintf(what, sizeof what, "%s%sserves %u phones and gateways, %u %s",
@@ -67,7 +67,7 @@ static void introduce(const struct view *s, struct proc_id id, enum fault_kind h
                  sp->pg.active ? "active" : "standby");
     }
     outcome_done(undo, "%s %s%s%s.", p->name, what, what[0] != '\0' ? ". " : "",
-                 service_word != NULL ? service_word : deed_of(&s->cluster, how, deed));
+                 service_word != NULL ? service_word : operation_of(&s->cluster, how, operation));
 }
 
 const struct options_spec command_kill_spec = {

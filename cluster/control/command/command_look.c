@@ -120,7 +120,7 @@ static int read_error(const struct view *s, struct proc_id node, bool linear, en
 {
     const struct topology *t = &s->cluster.topology;
     if (s->past != NULL) {
-        char moment[HOME_PATH_MAX];
+        char moment[WORKDIR_PATH_MAX];
         return outcome_error(OUTCOME_UNREACHABLE, NULL, "%s was %s: %s", topology_name(t, node),
                              scene_state_word(s->scene.procs[node.v - 1].state),
                              look_moment(s, moment, sizeof moment));
@@ -154,7 +154,7 @@ static void all_devices(const struct view *s, const struct msg_op_device *rows, 
                                           "registrations", list)));
         return;
     }
-    char moment[HOME_PATH_MAX], how[NAME_LEN];
+    char moment[WORKDIR_PATH_MAX], how[NAME_LEN];
     devices_table(s, rows, n);
     snprintf(how, sizeof how, "%s read", read_kind);
     outcome_progress("%u devices, as %s %s them at index %llu (%s)", n, name,

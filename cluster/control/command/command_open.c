@@ -75,11 +75,11 @@ static bool recorder_serves(const struct cluster *c, struct settings *ret)
 
 static int serve(const struct options *o, const struct cluster *c)
 {
-    char folder[HOME_PATH_MAX];
+    char folder[WORKDIR_PATH_MAX];
     struct live_config config = {
         .loop = uv_default_loop(), .topology = &c->topology, .folder = folder};
-    home_path(c, folder, sizeof folder, "proc");
-    outcome_need(home_make_folder(c->home.root));
+    workdir_path(c, folder, sizeof folder, "proc");
+    outcome_need(workdir_make_folder(c->workdir.root));
     outcome_need(address_make(c, &wish, &config.settings));
     config.socket = address_take(c);
     /* Without a name, SQLite makes a file that goes with this process. */
@@ -110,11 +110,11 @@ int command_open(const struct options *o, struct view *s)
     struct cluster *c = &s->cluster;
     struct settings settings;
     char name[NAME_LEN];
-    outcome_need(home_find(&c->home));
-    if (o->cluster != NULL || home_running_one(&c->home, name)) {
-        outcome_need(home_cluster(o->cluster, c));
+    outcome_need(workdir_find(&c->workdir));
+    if (o->cluster != NULL || workdir_running_one(&c->workdir, name)) {
+        outcome_need(workdir_cluster(o->cluster, c));
     }
-    if (c->name[0] != '\0' && !home_running(&c->home, c->name)) {
+    if (c->name[0] != '\0' && !workdir_running(&c->workdir, c->name)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome up      rehome open",
                              "cluster '%s' is down", c->name);
     }

@@ -1,6 +1,6 @@
 /* partition, slow. */
 #include "cluster/control/cluster/break.h"
-#include "cluster/control/cluster/cut_sides.h"
+#include "cluster/control/cluster/cut_parts.h"
 #include "cluster/control/command/aftermath.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/degrading.h"
@@ -34,7 +34,7 @@ static void check_words(const struct options *o)
 
 static int know_sides(const struct options *o, const struct cluster *c)
 {
-    int code = cut_sides_known(o->args[0], &c->topology);
+    int code = cut_parts_known(o->args[0], &c->topology);
     return code == OUTCOME_DONE ? backend_cuts(c, "a partition") : code;
 }
 
@@ -61,7 +61,7 @@ static struct cut find_link(const struct options *o, const struct view *s)
     const struct topology *t = &s->cluster.topology;
     struct cut cut = {.one_way = one_way, .reject = reject};
     cut.net = (enum cut_net)options_choice("network", net, NETS);
-    outcome_need(cut_sides_find(o->args[0], t, &s->scene, &cut.from, &cut.to));
+    outcome_need(cut_parts_find(o->args[0], t, &s->scene, &cut.from, &cut.to));
     if (!cut_separates(&cut, t)) {
         char who[FAULTS_TEXT_LEN];
         cut_sides(&cut, t, who, sizeof who);
@@ -99,7 +99,7 @@ static void check_dose(const struct options *o)
 
 static int know_link(const struct options *o, const struct cluster *c)
 {
-    int code = cut_sides_known(o->args[0], &c->topology);
+    int code = cut_parts_known(o->args[0], &c->topology);
     return code == OUTCOME_DONE ? backend_cuts(c, "a slow link") : code;
 }
 

@@ -5,7 +5,7 @@
 #include "cluster/control/look/raft_log.h"
 #include "cluster/control/look/raft_show.h"
 #include "cluster/control/look/raft_trace.h"
-#include "cluster/control/place/patience.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 
@@ -134,7 +134,7 @@ static int snapshot(struct view *s, const struct options *o)
     const struct topology *t = &s->cluster.topology;
     const struct proc_id node = find_node(s, o->args[1]);
     const struct msg m = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_SNAPSHOT};
-    const int64_t until_us = tick_now_us() + (int64_t)ORDER_MS * 1000 * patience_of(t);
+    const int64_t until_us = tick_now_us() + (int64_t)ORDER_MS * 1000 * slowdown_of(t);
     const uint64_t *has = &s->scene.procs[node.v - 1].node.snapshot;
     struct msg_op_done done = {0};
     need_up(s, node);

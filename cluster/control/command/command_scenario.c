@@ -44,7 +44,7 @@ static int find_backend(const struct scenario *s, const struct scenario_trigger 
 }
 
 /* The report goes to `folder`, too, unless that is NULL. */
-static int play(const struct home *h, const struct scenario *s, const char *word,
+static int play(const struct workdir *h, const struct scenario *s, const char *word,
                 const char *folder, const struct options *o, json_t **ret_verdict)
 {
     struct scenario_run_options r = {.scenario = s,
@@ -71,7 +71,7 @@ static int play(const struct home *h, const struct scenario *s, const char *word
     return scenario_run(h, &r, ret_verdict);
 }
 
-static int run_one(const struct home *h, const struct scenario *s, const char *word,
+static int run_one(const struct workdir *h, const struct scenario *s, const char *word,
                    const struct options *o)
 {
     json_t *verdict = NULL;
@@ -173,27 +173,28 @@ static const char *text_of(const json_t *verdict, const char *key)
 }
 
 /* Where the report of one of them is put, and where it is seen from the page about all. */
-static void place_report(const struct scenario *s, const struct played *p, char ret[HOME_PATH_MAX])
+static void place_report(const struct scenario *s, const struct played *p,
+                         char ret[WORKDIR_PATH_MAX])
 {
     const char *id = strrchr(text_of(p->verdict, "run"), '/');
     ret[0] = '\0';
     if (report != NULL && p->verdict != NULL) {
-        snprintf(ret, HOME_PATH_MAX, "%s/report.html", s->name);
+        snprintf(ret, WORKDIR_PATH_MAX, "%s/report.html", s->name);
     } else if (id != NULL) {
-        snprintf(ret, HOME_PATH_MAX, "../runs%.*s/report.html", HOME_PATH_MAX - 32, id);
+        snprintf(ret, WORKDIR_PATH_MAX, "../runs%.*s/report.html", WORKDIR_PATH_MAX - 32, id);
     }
 }
 
 /* One page that leads to each report. */
-static int tell_page(const struct home *h, const struct scenario_all *all,
+static int tell_page(const struct workdir *h, const struct scenario_all *all,
                      const struct played played[SCENARIO_MAX])
 {
     static struct overview_row rows[SCENARIO_MAX];
-    char folder[HOME_PATH_MAX], path[HOME_PATH_MAX + 16];
+    char folder[WORKDIR_PATH_MAX], path[WORKDIR_PATH_MAX + 16];
     const char *site = "Each on a site of its own";
-    snprintf(folder, sizeof folder, "%.*s%s", HOME_PATH_MAX - 16, report != NULL ? report : h->root,
-             report != NULL ? "" : "/reports");
-    int code = home_make_folder(folder);
+    snprintf(folder, sizeof folder, "%.*s%s", WORKDIR_PATH_MAX - 16,
+             report != NULL ? report : h->root, report != NULL ? "" : "/reports");
+    int code = workdir_make_folder(folder);
     for (uint32_t i = 0; i < all->n; i++) {
         const struct played *p = &played[i];
         bool applies = p->why_not[0] == '\0';
@@ -217,7 +218,7 @@ static int tell_page(const struct home *h, const struct scenario_all *all,
 
 /* One after the other, each in a cluster of its own; then one table, or one object. A file that is
  * refused is said before the first of them. */
-static int run_all(const struct home *h, const struct scenario_all *all, const struct options *o)
+static int run_all(const struct workdir *h, const struct scenario_all *all, const struct options *o)
 {
     struct played played[SCENARIO_MAX] = {0};
     int code = scenario_refused(all);
@@ -232,7 +233,7 @@ static int run_all(const struct home *h, const struct scenario_all *all, const s
         if (!o->quiet) {
             outcome_progress("%s", all->at[i]->name);
         }
-        char folder[HOME_PATH_MAX];
+        char folder[WORKDIR_PATH_MAX];
         snprintf(folder, sizeof folder, "%s/%s", report != NULL ? report : "", all->at[i]->name);
         played[i].begun = true;
         played[i].code = play(h, all->at[i], all->at[i]->name, report != NULL ? folder : NULL, o,
@@ -258,18 +259,18 @@ static int run_all(const struct home *h, const struct scenario_all *all, const s
 static int aim(const struct options *o, const struct scenario_all *all, const struct scenario *s)
 {
     static struct cluster cluster;
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     if (!here) {
         return scenario_aim(all, s, target, topology);
     }
-    outcome_need(home_cluster(o->cluster, &cluster));
-    home_path(&cluster, path, sizeof path, "topology.yaml");
+    outcome_need(workdir_cluster(o->cluster, &cluster));
+    workdir_path(&cluster, path, sizeof path, "topology.yaml");
     return scenario_aim(all, s, target, path);
 }
 
 static int run_them(const char *word, const struct options *o, struct scenario_all *all)
 {
-    struct home h;
+    struct workdir h;
     const struct scenario *s = NULL;
     const struct backend *backend = NULL;
     bool every = strcmp(word, "all") == 0;
@@ -287,9 +288,9 @@ static int run_them(const char *word, const struct options *o, struct scenario_a
     }
     outcome_need(backend_named(backend_word, &backend));
     (void)options_choice("profile", profile, COMMAND_PROFILES);
-    outcome_need(home_find(&h));
+    outcome_need(workdir_find(&h));
     if (!here) {
-        outcome_need(home_none_up(&h, "rehome down      or run it --here, in that cluster"));
+        outcome_need(workdir_none_up(&h, "rehome down      or run it --here, in that cluster"));
     }
     verdicts_prepare(report, junit);
     return every ? run_all(&h, all, o) : run_one(&h, s, word, o);

@@ -104,7 +104,7 @@ static void headline(const struct view *s, const struct faults *faults, bool hea
                      const char *why)
 {
     const struct scene *v = &s->scene;
-    char moment[HOME_PATH_MAX];
+    char moment[WORKDIR_PATH_MAX];
     if (s->past != NULL) {
         printf("%s\n", look_moment(s, moment, sizeof moment));
     }

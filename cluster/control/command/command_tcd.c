@@ -97,13 +97,13 @@ static int read_live(const struct view *s, json_t *rows)
 {
     const struct cluster *c = &s->cluster;
     const struct topology *t = &c->topology;
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     sqlite3 *db = NULL;
     uint32_t i = logger_of(t, &s->scene);
     if (i == t->procs_n) {
         return OUTCOME_DONE;
     }
-    home_proc_path(c, t->procs[i].name, "icm.db", path, sizeof path);
+    workdir_proc_path(c, t->procs[i].name, "icm.db", path, sizeof path);
     outcome_need(backend_fetch(c, true));
     int code = OUTCOME_DONE;
     if (sqlite3_open_v2(path, &db, SQLITE_OPEN_READONLY, NULL) != SQLITE_OK ||

@@ -1,13 +1,12 @@
 /* topology: a file that describes a site, made, judged, or given its keys. */
 #include "cluster/control/command/command.h"
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 #include "cluster/control/scenario/topology_new.h"
-#include "cluster/control/scenario/topology_notes.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/record/json_text.h"
-#include "node/runtime/keys.h"
+#include "node/runtime/curve_keys.h"
 #include "node/runtime/topology_file.h"
 #include "node/runtime/whole_file.h"
 
@@ -26,6 +25,30 @@ static const char *const option_words[] = {SITE_QUESTION_MAP(WORD)};
 static const char *const questions[] = {SITE_QUESTION_MAP(QUESTION)};
 #undef WORD
 #undef QUESTION
+
+/* Agents whom no caller can reach. */
+static void note_idle_agents(const struct topology *t, FILE *f)
+{
+    uint32_t agents[SKILLS_MAX] = {0};
+    bool dialled[SKILLS_MAX] = {false};
+    for (uint32_t i = 0; i < t->dialled_n; i++) {
+        dialled[t->dialled[i].skill] = true;
+    }
+    for (uint32_t i = 0; i < topology_agents_total(t); i++) {
+        struct agent_info info;
+        if (topology_agent(t, i, &info) && info.skill < SKILLS_MAX) {
+            agents[info.skill]++;
+        }
+    }
+    for (uint32_t i = 0; i < t->skills_n; i++) {
+        if (agents[i] > 0 && !dialled[i]) {
+            fprintf(f,
+                    "note: no dialled number leads to the skill group %s, so its %u agents get no "
+                    "calls\n",
+                    t->skills[i].name, agents[i]);
+        }
+    }
+}
 
 static const char *answers[SITE_QUESTIONS]; /* by options; NULL: none */
 
@@ -119,11 +142,11 @@ static int make_new(const char *path, struct topology *ret)
 /* What is already in the folder stays. */
 static int make_keys(const struct topology *topology, const char *folder)
 {
-    int code = home_make_folder(folder);
+    int code = workdir_make_folder(folder);
     if (code != OUTCOME_DONE) {
         return code;
     }
-    enum err err = keys_make(folder, topology); /* it says which, and why */
+    enum err err = curve_keys_make(folder, topology); /* it says which, and why */
     return err == ERR_OK ? OUTCOME_DONE
                          : outcome_error(err == ERR_CORRUPT ? OUTCOME_DATA : OUTCOME_EXISTS, NULL,
                                          "cannot make keys in %s", folder);
@@ -153,7 +176,7 @@ static void tell(enum action action, const char *path, const char *folder, const
     printf(action == ACTION_NEW ? "wrote %s" : "%s is fine", path);
     printf(": %u processes, %u devices, %u agents, profile %s\n", t->procs_n, topology_devices(t),
            topology_agents_total(t), t->timers.profile);
-    topology_notes(t, stderr);
+    note_idle_agents(t, stderr);
     if (action == ACTION_NEW) {
         say_next(path);
     }

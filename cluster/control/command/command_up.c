@@ -128,18 +128,18 @@ int command_up(const struct options *o, struct view *s)
 {
     static char again[ADVICE_MAX];
     struct cluster *c = &s->cluster;
-    struct home home;
+    struct workdir workdir;
     const struct backend *backend = NULL;
     struct cluster_run_options r = read_words(o);
     r.again = again;
     outcome_need(again_text(o->cluster, again));
     outcome_need(backend_named(backend_word, &backend));
     (void)options_choice("profile", profile, COMMAND_PROFILES);
-    outcome_need(home_find(&home));
+    outcome_need(workdir_find(&workdir));
     if (o->cluster == NULL) {
-        outcome_need(home_none_up(&home, "rehome status      rehome down"));
+        outcome_need(workdir_none_up(&workdir, "rehome status      rehome down"));
     }
-    outcome_need(cluster_run_up(&home, &r, c));
+    outcome_need(cluster_run_up(&workdir, &r, c));
     struct settings settings;
     char room[ADDRESS_URL_LEN];
     const char *url = address_of(c, &settings) ? address_url(&settings, room) : NULL;
@@ -221,16 +221,16 @@ static void tell_down(const struct options *o, const struct cluster *c, bool ran
 int command_down(const struct options *o, struct view *s)
 {
     struct cluster *c = &s->cluster;
-    struct home home;
+    struct workdir workdir;
     json_t *verdict = NULL;
-    outcome_need(home_find(&home));
-    cluster_run_sweep(&home);
-    int complaint = home_cluster(o->cluster, c);
+    outcome_need(workdir_find(&workdir));
+    cluster_run_sweep(&workdir);
+    int complaint = workdir_cluster(o->cluster, c);
     bool damaged = complaint == OUTCOME_DATA || complaint == OUTCOME_CONFIG;
     if (!damaged) {
         outcome_need(complaint);
     }
-    bool ran = home_running(&c->home, c->name);
+    bool ran = workdir_running(&c->workdir, c->name);
     if (ran && !damaged) {
         break_settle(c); /* the judges are to know of it */
     }

@@ -2,7 +2,7 @@
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/condition.h"
 #include "cluster/control/command/status_json.h"
-#include "cluster/control/place/patience.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/record/json_text.h"
@@ -66,8 +66,8 @@ int command_wait(const struct options *o, struct view *s)
     int code = ask(s, &found);
     while (code == OUTCOME_NO && tick_now_us() - began_us < (int64_t)timeout_ms * 1000) {
         json_decref(found);
-        tick_sleep_ms(POLL_MS * patience_of(&s->cluster.topology));
-        outcome_need(home_same_life(&s->cluster));
+        tick_sleep_ms(POLL_MS * slowdown_of(&s->cluster.topology));
+        outcome_need(workdir_same_life(&s->cluster));
         survey_take(s->desk, &s->cluster, SURVEY_MS, &s->scene);
         code = ask(s, &found);
     }

@@ -1,8 +1,8 @@
 /* watch: the live terminal view, of a living cluster or of a recorded run. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/look/browse.h"
-#include "cluster/control/look/picture.h"
 #include "cluster/control/look/recorded_run.h"
+#include "cluster/control/look/watch_screen.h"
 #include "cluster/control/place/backend.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/screen.h"
@@ -23,7 +23,7 @@ static uint32_t speed_m = 1000; /* thousandths */
 
 struct watching {
     struct view *s;
-    struct picture picture;
+    struct watch_screen picture;
     struct board *board;
     struct browse browse;
     struct frame frame;
@@ -46,14 +46,14 @@ static int next_key(struct watching *w, uint32_t wait_ms)
 
 static void show(struct watching *w, const char *keys)
 {
-    struct picture *p = &w->picture;
+    struct watch_screen *p = &w->picture;
     p->scene = w->s->scene;
     look_homes(w->s, &p->homes);
     faults_free(&p->faults);
     look_faults(w->s, &p->faults);
     p->healthy = scene_healthy(&p->scene, p->topology, &p->homes, p->why);
     screen_frame(&w->frame);
-    picture_draw(p, &w->frame, w->browse.view == BROWSE_OVERVIEW);
+    watch_screen_draw(p, &w->frame, w->browse.view == BROWSE_OVERVIEW);
     browse_draw(&w->browse, &w->frame, keys);
     frame_end(&w->frame);
     screen_show(&w->frame);
@@ -118,7 +118,7 @@ static void replayed(struct watching *w, bool from_begin)
         take_events(w, shown, at);
         shown = at;
         memory_need(replay_to(p->replay, at, &s->scene) == ERR_OK);
-        char moment[HOME_PATH_MAX];
+        char moment[WORKDIR_PATH_MAX];
         look_moment(s, moment, sizeof moment);
         snprintf(w->picture.title, sizeof w->picture.title, "%.120s%s", moment,
                  paused            ? "  paused"

@@ -28,7 +28,7 @@ int degrading_do(const struct options *o, struct view *s, struct fault *f, const
     faults_how(f, how);
     faults_undo(f, undo);
     if (!o->quiet) {
-        outcome_done(undo, "%s: %s: %s.", faults_has_sides(f) ? sides : f->target, how,
+        outcome_done(undo, "%s: %s: %s.", faults_has_parts(f) ? sides : f->target, how,
                      fault_row(f->kind)->meaning);
     }
     if (!o->quiet && f->kind == FAULT_ROT) {

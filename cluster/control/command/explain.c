@@ -9,7 +9,7 @@
 #include "cluster/record/glossary.h"
 #include "node/base/event.h"
 #include "node/base/vocabulary.h"
-#include "node/runtime/topology_keys.h"
+#include "node/runtime/topology_schema.h"
 #include "proto/msg.h"
 
 #include <ctype.h>

@@ -4,7 +4,7 @@
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/control/terminal/output.h"
 #include "node/base/nearest.h"
-#include "node/runtime/standard.h"
+#include "node/runtime/std_fds.h"
 
 #include <locale.h>
 #include <signal.h>
@@ -47,7 +47,7 @@ static void close_view(void)
 
 int main(int argc, char **argv)
 {
-    standard_hold();
+    std_fds_hold();
     (void)setlocale(LC_CTYPE, "C.UTF-8"); /* what is printed is UTF-8, wherever it is read */
     (void)signal(SIGPIPE, SIG_DFL);
     output_begin();

@@ -51,9 +51,9 @@ static json_t *icm_json(const struct view *s, const struct topology_proc *t,
                         const struct scene_proc *p)
 {
     const struct cluster *c = &s->cluster;
-    char path[HOME_PATH_MAX] = "";
+    char path[WORKDIR_PATH_MAX] = "";
     if (s->past == NULL) {
-        home_proc_path(c, t->name, "icm.db", path, sizeof path);
+        workdir_proc_path(c, t->name, "icm.db", path, sizeof path);
     }
     return json_pack("{s:s, s:s, s:s, s:s, s:o, s:I, s:o, s:i, s:s}", "name", t->name, "side",
                      t->side == SIDE_A ? "A" : "B", "state", scene_state_word(p->state), "mds",

@@ -96,7 +96,7 @@ void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
     outcome_keep(why, sizeof why);
     int code = folder_or_null != NULL
                    ? (folder_or_null[0] != '\0'
-                          ? home_make_folder(folder_or_null)
+                          ? workdir_make_folder(folder_or_null)
                           : outcome_error(OUTCOME_EXISTS, NULL, "the folder has no name"))
                    : OUTCOME_DONE;
     outcome_keep(NULL, 0);

@@ -19,7 +19,7 @@ struct telling {
 #define COUNT(t, figure, noun) (phrase_count((t)->of[FIGURE_##figure], noun).text)
 #define NUMBER(t, figure)      (phrase_number((t)->of[FIGURE_##figure]).text)
 
-static void rests_on(struct telling *t, bool does, enum basis_timer timer)
+static void rests_on(struct telling *t, bool does, enum assumptions_timer timer)
 {
     t->timers |= (uint32_t)does << timer;
 }
@@ -83,8 +83,8 @@ static void tell_phones(struct telling *t)
         fprintf(t->f, "%s and %s have no CallManager until the repair. ",
                 COUNT(t, PHONES_STRANDED, "phone"), COUNT(t, GATEWAYS_STRANDED, "gateway"));
     }
-    rests_on(t, recovered(t, GAUGE_PHONES) > 0 && t->loss->silent, BASIS_KEEPALIVE);
-    rests_on(t, recovered(t, GAUGE_PHONES) > 0, BASIS_REGISTRATIONS);
+    rests_on(t, recovered(t, GAUGE_PHONES) > 0 && t->loss->silent, ASSUMPTIONS_KEEPALIVE);
+    rests_on(t, recovered(t, GAUGE_PHONES) > 0, ASSUMPTIONS_REGISTRATIONS);
 }
 
 static void tell_calls(struct telling *t)
@@ -125,12 +125,12 @@ static void tell_customers(struct telling *t)
     if (t->of[FIGURE_GATEWAYS_MAX] > gap + gap / 10) {
         fprintf(t->f, "Calls through %s of %u gateways fail for up to %s. ",
                 NUMBER(t, GATEWAYS_HIT), t->site->gateways_n, TIME(t, GATEWAYS_MAX));
-        rests_on(t, t->loss->silent, BASIS_KEEPALIVE);
+        rests_on(t, t->loss->silent, ASSUMPTIONS_KEEPALIVE);
     }
     const bool by_controller =
         gap > 0 && takes_silently(t, PROC_ICM) && t->row->typical->took_over == 0;
-    rests_on(t, by_controller && t->loss->kind != LOSS_NETWORK, BASIS_PRIVATE);
-    rests_on(t, by_controller && t->loss->kind != LOSS_PRIVATE, BASIS_VISIBLE);
+    rests_on(t, by_controller && t->loss->kind != LOSS_NETWORK, ASSUMPTIONS_PRIVATE);
+    rests_on(t, by_controller && t->loss->kind != LOSS_PRIVATE, ASSUMPTIONS_VISIBLE);
 }
 
 static void tell_control(struct telling *t)
@@ -141,10 +141,10 @@ static void tell_control(struct telling *t)
     } else if (run->took_over != 0) {
         fprintf(t->f, "Control passes to %s after %s. ", names(t, run->took_over, " and "),
                 TIME(t, CONTROL_GAP));
-        rests_on(t, takes_silently(t, PROC_NODE) && !takes_silently(t, PROC_PG), BASIS_JTAPI);
-        rests_on(t, takes_silently(t, PROC_PG), BASIS_VISIBLE);
-        rests_on(t, true, BASIS_POINT_MONITORS);
-        rests_on(t, true, BASIS_PHONE_MONITORS);
+        rests_on(t, takes_silently(t, PROC_NODE) && !takes_silently(t, PROC_PG), ASSUMPTIONS_JTAPI);
+        rests_on(t, takes_silently(t, PROC_PG), ASSUMPTIONS_VISIBLE);
+        rests_on(t, true, ASSUMPTIONS_POINT_MONITORS);
+        rests_on(t, true, ASSUMPTIONS_PHONE_MONITORS);
     }
     if (run->disabled != 0) {
         fprintf(t->f, "The controller disables %s. ", names(t, run->disabled, " and "));
@@ -157,7 +157,8 @@ static void tell_agents(struct telling *t)
         fprintf(t->f, "%s cannot work: half are back after %s, the last after %s%s. ",
                 phrase_count(recovered(t, GAUGE_AGENTS), "agent").text, TIME(t, AGENTS_P50),
                 TIME(t, AGENTS_MAX), spread(t, FIGURE_AGENTS_MAX).text);
-        rests_on(t, takes_silently(t, PROC_PG) && t->row->typical->took_over != 0, BASIS_DESKTOP);
+        rests_on(t, takes_silently(t, PROC_PG) && t->row->typical->took_over != 0,
+                 ASSUMPTIONS_DESKTOP);
     }
     if (t->of[FIGURE_AGENTS_STRANDED] > 0) {
         fprintf(t->f, "%s cannot work until %s. ", COUNT(t, AGENTS_STRANDED, "agent"),
@@ -207,16 +208,16 @@ static void tell_repair(struct telling *t)
     if (was_down && ends(t, FIGURE_BACK_WORKS)) {
         fprintf(t->f, "Everything works again after %s. ", TIME(t, BACK_WORKS));
         const bool blind = t->of[FIGURE_CONTROL_GAP] == FIGURES_NEVER;
-        rests_on(t, t->of[FIGURE_PHONES_STRANDED] > 0, BASIS_REGISTRATIONS);
+        rests_on(t, t->of[FIGURE_PHONES_STRANDED] > 0, ASSUMPTIONS_REGISTRATIONS);
         rests_on(t, blind && (t->loss->procs & design_kind(t->site, PROC_NODE)) != 0,
-                 BASIS_HOLD_DOWN);
-        rests_on(t, blind, BASIS_PHONE_MONITORS);
+                 ASSUMPTIONS_HOLD_DOWN);
+        rests_on(t, blind, ASSUMPTIONS_PHONE_MONITORS);
     }
     if (recovered(t, GAUGE_PHONES) + recovered(t, GAUGE_GATEWAYS) > 0 &&
         ends(t, FIGURE_BACK_HOME)) {
         fprintf(t->f, "Devices fall back when idle; all are home after %s%s. ", TIME(t, BACK_HOME),
                 spread(t, FIGURE_BACK_HOME).text);
-        rests_on(t, true, BASIS_FALLBACK);
+        rests_on(t, true, ASSUMPTIONS_FALLBACK);
     }
     if (t->of[FIGURE_BACK_LOGGED_OUT] > 0) {
         fprintf(t->f, "The PG logs %s out%s", COUNT(t, BACK_LOGGED_OUT, "agent"),

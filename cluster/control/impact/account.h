@@ -2,9 +2,9 @@
 #ifndef CLUSTER_CONTROL_IMPACT_ACCOUNT_H
 #define CLUSTER_CONTROL_IMPACT_ACCOUNT_H
 
-#include "cluster/control/impact/basis.h"
+#include "cluster/control/impact/assumptions.h"
 
-/* `timers`: a bit for each basis_timer that its times come from. */
+/* `timers`: a bit for each assumptions_timer that its times come from. */
 typedef void account_line(void *context, const char *topic, const char *text, uint32_t timers);
 /* A topic with nothing to say is left out. */
 void account_tell(const struct study *s, const struct study_row *row, account_line *each,

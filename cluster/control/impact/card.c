@@ -29,8 +29,8 @@ static void write_line(void *context, const char *topic, const char *text, uint3
     const char *before = "<small>";
     fprintf(c->f, "<dt>%s<dd>", topic);
     page_text(c->f, text);
-    for (enum basis_timer timer = 0; timer < BASIS_TIMERS; timer++) {
-        const struct basis b = basis_of(c->site, timer);
+    for (enum assumptions_timer timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
+        const struct assumptions b = assumptions_of(c->site, timer);
         if ((timers >> timer & 1) != 0) {
             fprintf(c->f, "%s%s %s (%s)", before, b.name, b.value.text, b.source);
             before = " · ";

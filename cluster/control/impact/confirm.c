@@ -24,7 +24,7 @@ static struct {
     bool quiet;
 } live;
 
-int confirm_possible(const struct confirm *c, const struct home *h, const struct study *s)
+int confirm_possible(const struct confirm *c, const struct workdir *h, const struct study *s)
 {
     const struct loss *loss = &c->row->loss;
     const uint64_t left = design_kind(&s->site, PROC_NODE) & ~loss_takes(loss, SERVICE_NONE);
@@ -39,7 +39,7 @@ int confirm_possible(const struct confirm *c, const struct home *h, const struct
                              "their Raft voters, which Unified CM does not need",
                              loss->title);
     }
-    return home_none_up(h, "rehome down");
+    return workdir_none_up(h, "rehome down");
 }
 
 static void hear(void *context, const struct event *e, const char *line)
@@ -145,7 +145,7 @@ static void measure(struct confirm *c)
     json_decref(verdict);
 }
 
-void confirm_play(struct confirm *c, const struct home *h, const char *path)
+void confirm_play(struct confirm *c, const struct workdir *h, const char *path)
 {
     char name[NAME_LEN];
     scenario_run_cluster((int)getpid(), name);

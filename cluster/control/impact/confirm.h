@@ -12,15 +12,15 @@ struct confirm {
     bool quiet;
     /* What confirm_play adds. */
     struct figures measured;
-    char run[HOME_PATH_MAX];
+    char run[WORKDIR_PATH_MAX];
 };
 
 /* Whether it can be played here and now; says why not. */
-MUST_CHECK int confirm_possible(const struct confirm *c, const struct home *h,
+MUST_CHECK int confirm_possible(const struct confirm *c, const struct workdir *h,
                                 const struct study *s);
 /* `path` is the file of the site. It ends the command if something fails; the cluster is destroyed
  * in any case. */
-void confirm_play(struct confirm *c, const struct home *h, const char *path);
+void confirm_play(struct confirm *c, const struct workdir *h, const char *path);
 /* Whether a measured figure lies within the spread of the seeds, widened by what one more run may
  * add. */
 bool confirm_agrees(const struct confirm *c, const struct study *s, enum figure figure);

@@ -1,7 +1,7 @@
 #include "cluster/control/impact/figures.h"
 
 #include "cluster/check/ledger.h"
-#include "cluster/control/impact/fates.h"
+#include "cluster/control/impact/call_outcomes.h"
 #include "cluster/control/terminal/memory.h"
 #include "node/base/members.h"
 
@@ -226,7 +226,7 @@ static void read_loss(struct reading *r, const struct play *p, const struct loss
         const struct proc_id node = g->devices[id.v].node;
         struct device_info info;
         if (g->works[GAUGE_PHONES][id.v - 1] && topology_device_place(g->topology, id, &info)) {
-            const bool moved = !proc_id_eq(node, history_home(r->h, id, p->lost_us));
+            const bool moved = !proc_id_eq(node, history_server(r->h, id, p->lost_us));
             ret->carried[node.v]++;
             ret->arrived[node.v] += moved;
             ret->groups[node.v] |= (uint32_t)moved << info.group;
@@ -298,7 +298,7 @@ void figures_find(const struct history *h, const struct play *p, const struct lo
     r.usual_gap_us = play_usual_gap_us(h->topology);
     raise_to(&r.usual_gap_us, 2 * r.longest_gap_us);
     read_loss(&r, p, loss, ret);
-    fates_count(h, loss, p->lost_us, ret->of);
+    call_outcomes_count(h, loss, p->lost_us, ret->of);
     if (p->end_us > p->back_us) {
         read_return(&r, p, ret);
         count_records(h, p, ret->of);

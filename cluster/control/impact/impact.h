@@ -20,7 +20,7 @@ struct impact {
     struct confirm confirm;
     char date[NAME_LEN];
     char again[ADVICE_MAX]; /* the command that computes it from the file on the page */
-    char page[HOME_PATH_MAX], mended[HOME_PATH_MAX]; /* paths; empty: not written */
+    char page[WORKDIR_PATH_MAX], mended[WORKDIR_PATH_MAX]; /* paths; empty: not written */
 };
 
 /* The losses that are felt, so far; at most so many lines. Answers how many it printed. */

@@ -8,15 +8,15 @@
 
 #include <errno.h>
 
-void impact_files_path(const struct home *h, const struct topology *site, const char *name,
-                       char ret[HOME_PATH_MAX])
+void impact_files_path(const struct workdir *h, const struct topology *site, const char *name,
+                       char ret[WORKDIR_PATH_MAX])
 {
     struct topology *plain = memory_new(1, sizeof *plain);
     *plain = *site;
     plain->name[0] = plain->timers.profile[0] = '\0';
     char *text = topology_text_of(plain);
     ret[0] = '\0';
-    text_add(ret, HOME_PATH_MAX, "%s/impact/%08x/%s", h->root,
+    text_add(ret, WORKDIR_PATH_MAX, "%s/impact/%08x/%s", h->root,
              (uint32_t)checksum_bytes(CHECKSUM_BEGIN, text, strlen(text)), name);
     free(text);
     free(plain);
@@ -26,26 +26,26 @@ void impact_files_path(const struct home *h, const struct topology *site, const 
 static int keep(const char *path, char *text)
 {
     const int code =
-        home_write(path, text, strlen(text)) == ERR_OK
+        workdir_write(path, text, strlen(text)) == ERR_OK
             ? OUTCOME_DONE
             : outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
     free(text);
     return code;
 }
 
-int impact_files_begin(const struct home *h, const struct topology *site)
+int impact_files_begin(const struct workdir *h, const struct topology *site)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     impact_files_path(h, site, "", path);
-    const int code = home_make_folder(path);
+    const int code = workdir_make_folder(path);
     impact_files_path(h, site, "site.yaml", path);
     return code == OUTCOME_DONE ? keep(path, topology_text_of(site)) : code;
 }
 
-int impact_files_keep(const struct home *h, struct impact *i, const char *copy_or_null)
+int impact_files_keep(const struct workdir *h, struct impact *i, const char *copy_or_null)
 {
     const struct topology *site = &i->site.study->site;
-    char path[HOME_PATH_MAX], *text = NULL;
+    char path[WORKDIR_PATH_MAX], *text = NULL;
     size_t length = 0;
     FILE *f = memory_text(&text, &length);
     impact_page_write(f, i);

@@ -7,11 +7,12 @@
 
 /* The path of one of them. The key is the same whatever the site is called, and for every profile.
  */
-void impact_files_path(const struct home *h, const struct topology *site, const char *name,
-                       char ret[HOME_PATH_MAX]);
+void impact_files_path(const struct workdir *h, const struct topology *site, const char *name,
+                       char ret[WORKDIR_PATH_MAX]);
 /* Make the folder, with site.yaml in it. Says what is wrong, as does the next. */
-MUST_CHECK int impact_files_begin(const struct home *h, const struct topology *site);
+MUST_CHECK int impact_files_begin(const struct workdir *h, const struct topology *site);
 /* Write the others, and a copy of the page; fills in the paths. */
-MUST_CHECK int impact_files_keep(const struct home *h, struct impact *i, const char *copy_or_null);
+MUST_CHECK int impact_files_keep(const struct workdir *h, struct impact *i,
+                                 const char *copy_or_null);
 
 #endif

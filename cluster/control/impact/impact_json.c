@@ -18,7 +18,7 @@ static json_t *text_or_null(const char *text)
 static void add_line(void *context, const char *topic, const char *text, uint32_t timers)
 {
     json_t *places = json_array();
-    for (int timer = 0; timer < BASIS_TIMERS; timer++) {
+    for (int timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
         if ((timers >> timer & 1) != 0) {
             json_array_append_new(places, json_integer(timer));
         }
@@ -76,8 +76,8 @@ static json_t *site_json(const struct impact_site *site, const struct study_row 
                                   loss_json(s, row));
         }
     }
-    for (enum basis_timer timer = 0; timer < BASIS_TIMERS; timer++) {
-        const struct basis b = basis_of(&s->site, timer);
+    for (enum assumptions_timer timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
+        const struct assumptions b = assumptions_of(&s->site, timer);
         json_array_append_new(timers, json_pack("{s:s, s:s, s:s, s:s}", "name", b.name, "value",
                                                 b.value.text, "source", b.source, "reference",
                                                 b.reference));
@@ -85,7 +85,7 @@ static json_t *site_json(const struct impact_site *site, const struct study_row 
     return json_pack("{s:o, s:s, s:s, s:o*, s:o, s:o, s:o, s:o}", "site",
                      json_text_of(s->site.name), "profile", s->site.timers.profile, "how",
                      s->crash ? "crash" : "power", "findings", findings, "losses", losses, "pairs",
-                     pairs, "timers", timers, "assumptions", basis_assumptions(s));
+                     pairs, "timers", timers, "assumptions", assumptions_assumptions(s));
 }
 
 static json_t *confirm_json(const struct confirm *c, const struct study *s)

@@ -1,6 +1,6 @@
 #include "cluster/control/impact/impact.h"
 
-#include "cluster/control/impact/basis.h"
+#include "cluster/control/impact/assumptions.h"
 #include "cluster/control/impact/card.h"
 #include "cluster/control/impact/impact_style.h"
 #include "cluster/control/impact/wiring_svg.h"
@@ -246,7 +246,7 @@ static void write_cards(FILE *f, const struct study *s)
 
 static void write_basis(FILE *f, const struct study *s)
 {
-    json_t *assumptions = basis_assumptions(s);
+    json_t *assumptions = assumptions_assumptions(s);
     fputs("<section><h2>Assumptions</h2><ul>", f);
     for (size_t n = 0; n < json_array_size(assumptions); n++) {
         element(f, "<li>", json_string_value(json_array_get(assumptions, n)), "");
@@ -256,8 +256,8 @@ static void write_basis(FILE *f, const struct study *s)
             "</ul></section><section><h2>Timers (profile "
             "%s)</h2><table><tr><th>Timer<th>Value<th>Source",
             s->site.timers.profile);
-    for (enum basis_timer timer = 0; timer < BASIS_TIMERS; timer++) {
-        const struct basis b = basis_of(&s->site, timer);
+    for (enum assumptions_timer timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
+        const struct assumptions b = assumptions_of(&s->site, timer);
         fprintf(f, "<tr><td>%s<td style=white-space:nowrap>%s<td><b>%s:</b> %s", b.name,
                 b.value.text, b.source, b.reference);
     }

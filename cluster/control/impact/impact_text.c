@@ -106,8 +106,8 @@ static void add_both(void *context, const struct study_row *one, const struct st
 static void print_line(void *context, const char *topic, const char *text, uint32_t timers)
 {
     say(TOPIC_WIDTH, topic, "%s", text);
-    for (enum basis_timer timer = 0; timer < BASIS_TIMERS; timer++) {
-        const struct basis b = basis_of(context, timer);
+    for (enum assumptions_timer timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
+        const struct assumptions b = assumptions_of(context, timer);
         if ((timers >> timer & 1) != 0) {
             say(TOPIC_WIDTH + 2, "", "%s: %s (%s)", b.name, b.value.text, b.source);
         }

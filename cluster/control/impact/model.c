@@ -17,7 +17,7 @@ struct model {
 static int64_t pass(void *context, int64_t us)
 {
     struct model *m = context;
-    const struct sim_history *record = sim_world_record(m->world);
+    const struct sim_history *record = sim_world_recording(m->world);
     sim_world_run(m->world, sim_world_now(m->world) + us);
     for (; m->heard < record->events_n; m->heard++) {
         gauge_take(&m->play.gauge, &record->events[m->heard]);

@@ -53,7 +53,7 @@ int look_open(const struct options_spec *spec, const struct options *o, enum loo
                              "--at is a moment of a recorded run: name it with --run, for example "
                              "--run latest");
     }
-    int code = need > LOOK_NOTHING ? home_cluster(o->cluster, &ret->cluster) : OUTCOME_DONE;
+    int code = need > LOOK_NOTHING ? workdir_cluster(o->cluster, &ret->cluster) : OUTCOME_DONE;
     if (code == OUTCOME_DONE && spec->fits != NULL) {
         code = spec->fits(o, &ret->cluster);
     }

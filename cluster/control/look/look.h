@@ -11,7 +11,7 @@
 #include "cluster/control/cluster/survey.h"
 #include "cluster/control/cluster/tail.h"
 #include "cluster/control/look/story.h"
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 #include "cluster/control/terminal/options.h"
 
 struct view {

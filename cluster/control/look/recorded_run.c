@@ -17,12 +17,12 @@
 #define LATEST   "latest"
 #define TOPOLOGY "topology.yaml"
 
-static int no_such_run(const struct home *h, const char *word)
+static int no_such_run(const struct workdir *h, const char *word)
 {
-    char folder[HOME_PATH_MAX];
+    char folder[WORKDIR_PATH_MAX];
     char best[NAME_MAX + 1];
     struct nearest near = nearest_to(word);
-    snprintf(folder, sizeof folder, "%.*s/runs", HOME_PATH_MAX / 2 + 8, h->root);
+    snprintf(folder, sizeof folder, "%.*s/runs", WORKDIR_PATH_MAX / 2 + 8, h->root);
     DIR *dir = opendir(folder);
     for (struct dirent *e = dir != NULL ? readdir(dir) : NULL; e != NULL; e = readdir(dir)) {
         if (e->d_name[0] != '.') {
@@ -45,15 +45,15 @@ static int no_such_run(const struct home *h, const char *word)
 
 int recorded_run_find(const char *word_or_null, char *ret_path, size_t size)
 {
-    struct home h;
-    char path[HOME_PATH_MAX];
+    struct workdir h;
+    char path[WORKDIR_PATH_MAX];
     char real[PATH_MAX];
     const char *word = word_or_null != NULL ? word_or_null : LATEST;
-    int code = home_find(&h);
+    int code = workdir_find(&h);
     if (code != OUTCOME_DONE) {
         return code;
     }
-    int n = snprintf(path, sizeof path, "%.*s/runs/%s", HOME_PATH_MAX / 2 + 8, h.root, word);
+    int n = snprintf(path, sizeof path, "%.*s/runs/%s", WORKDIR_PATH_MAX / 2 + 8, h.root, word);
     bool known = n > 0 && (size_t)n < sizeof path && realpath(path, real) != NULL;
     if (word[0] == '\0' || (!known && realpath(word, real) == NULL) || strlen(real) >= size) {
         return no_such_run(&h, word);
@@ -103,7 +103,7 @@ static int find_file(const char *word, struct recorded_run *p)
 /* Of the run file; records that are older have the file beside it. */
 static int read_topology(struct recorded_run *p)
 {
-    char path[HOME_PATH_MAX + sizeof TOPOLOGY];
+    char path[WORKDIR_PATH_MAX + sizeof TOPOLOGY];
     char *text = runfile_topology(p->file);
     enum err err = ERR_OK;
     if (text != NULL) {

@@ -3,13 +3,13 @@
 #ifndef CLUSTER_CONTROL_LOOK_RECORDED_RUN_H
 #define CLUSTER_CONTROL_LOOK_RECORDED_RUN_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 #include "cluster/record/load.h"
 #include "cluster/record/replay.h"
 
 struct recorded_run {
-    char path[HOME_PATH_MAX]; /* of the run file */
-    char name[HOME_PATH_MAX]; /* of its folder */
+    char path[WORKDIR_PATH_MAX]; /* of the run file */
+    char name[WORKDIR_PATH_MAX]; /* of its folder */
     struct topology topology;
     struct runfile *file;
     struct load load;

@@ -300,7 +300,7 @@ static bool node_down(struct story *s, const struct event *e)
 static bool fault(struct story *s, const struct event *e)
 {
     const char *what = e->kind == EVENT_FAULT ? "fault" : "undone";
-    if (fault_row(event_fault(e))->meets != FAULT_MEETS_SIDES) {
+    if (fault_row(event_fault(e))->meets != FAULT_MEETS_PARTS) {
         return say(s, "%s: %s at %s", what, e->text, proc_of(s, e->peer));
     }
     for (const struct event *o = e; o-- > s->events && e->at.us - o->at.us < SAME_CUT_US;) {

@@ -88,7 +88,7 @@ int address_make(const struct cluster *c, const struct address_wish *wish, struc
                              "--listen '%s' is not a port, or an IPv4 address and a port",
                              wish->listen);
     }
-    if (getentropy(secret, sizeof secret) != 0 || !whole_path(c->home.root, ret->home) ||
+    if (getentropy(secret, sizeof secret) != 0 || !whole_path(c->workdir.root, ret->workdir) ||
         !whole_path("/proc/self/exe", ret->command)) {
         return outcome_error(OUTCOME_IO, NULL, "cannot prepare the live page: %s", strerror(errno));
     }
@@ -98,9 +98,9 @@ int address_make(const struct cluster *c, const struct address_wish *wish, struc
 
 static int keep(const struct cluster *c, const struct settings *s)
 {
-    char path[HOME_PATH_MAX], *text = settings_text(s);
-    home_path(c, path, sizeof path, SETTINGS_FILE);
-    const enum err err = home_write(path, text, strlen(text));
+    char path[WORKDIR_PATH_MAX], *text = settings_text(s);
+    workdir_path(c, path, sizeof path, SETTINGS_FILE);
+    const enum err err = workdir_write(path, text, strlen(text));
     free(text);
     return err == ERR_OK
                ? OUTCOME_DONE
@@ -110,8 +110,8 @@ static int keep(const struct cluster *c, const struct settings *s)
 int address_prepare(const struct cluster *c, const struct address_wish *wish)
 {
     struct settings s;
-    char path[HOME_PATH_MAX];
-    home_path(c, path, sizeof path, SETTINGS_FILE);
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, SETTINGS_FILE);
     (void)unlink(path);
     if (wish != NULL && !backend_of(c)->away && design_kind(&c->topology, PROC_RECORDER) != 0) {
         const int code = address_make(c, wish, &s);
@@ -127,8 +127,8 @@ int address_prepare(const struct cluster *c, const struct address_wish *wish)
 
 bool address_of(const struct cluster *c, struct settings *ret)
 {
-    char path[HOME_PATH_MAX];
-    home_path(c, path, sizeof path, SETTINGS_FILE);
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, SETTINGS_FILE);
     return settings_read(path, ret) && ret->began_us == c->began_us;
 }
 

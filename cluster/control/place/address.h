@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CONTROL_PLACE_ADDRESS_H
 #define CLUSTER_CONTROL_PLACE_ADDRESS_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 #include "cluster/live/settings.h"
 
 #define ADDRESS_URL_LEN 512

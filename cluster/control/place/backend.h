@@ -9,8 +9,8 @@
 #ifndef CLUSTER_CONTROL_PLACE_BACKEND_H
 #define CLUSTER_CONTROL_PLACE_BACKEND_H
 
-#include "cluster/control/place/home.h"
 #include "cluster/control/place/proc.h"
+#include "cluster/control/place/workdir.h"
 #include "cluster/fault/cut.h"
 
 /* What the options of `rehome up` say about the place; NULL: nothing. */

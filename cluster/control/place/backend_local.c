@@ -1,7 +1,7 @@
 #include "cluster/control/place/backend.h"
 
 #include "cluster/control/place/loopback.h"
-#include "cluster/control/place/proc_here.h"
+#include "cluster/control/place/proc_local.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -85,5 +85,5 @@ const struct backend backend_local = {.word = "local",
                                       .make = nothing,
                                       .remove = nothing_left,
                                       .visit = nothing,
-                                      .procs = &proc_here,
+                                      .procs = &proc_local,
                                       .enter = stay};

@@ -1,7 +1,7 @@
 #include "cluster/control/place/backend.h"
 
 #include "cluster/control/place/address.h"
-#include "cluster/control/place/proc_here.h"
+#include "cluster/control/place/proc_local.h"
 #include "cluster/control/place/script.h"
 #include "cluster/fault/network.h"
 
@@ -19,7 +19,7 @@ static struct network network(const struct cluster *c)
 }
 
 /* What is wrong, in the words of the program that failed. */
-static int complain(enum err err, const char *what, struct tool_said *said)
+static int complain(enum err err, const char *what, struct subprocess_said *said)
 {
     if (err == ERR_OK) {
         return OUTCOME_DONE;
@@ -40,15 +40,15 @@ static int permitted(const char *instead)
 {
     static const char *const ip[] = {"ip", "-V", NULL};
     static const char *const nft[] = {"nft", "--version", NULL};
-    struct tool_said said;
+    struct subprocess_said said;
     if (network_permitted() != ERR_OK) {
         char next[NEXT_LEN];
         snprintf(next, sizeof next, "be root; or: %s", instead);
         return outcome_error(OUTCOME_PRIVILEGES, next,
                              "network namespaces are for root only (CAP_SYS_ADMIN)");
     }
-    enum err err = tool_run(ip, NULL, "", &said);
-    err = err == ERR_OK ? tool_run(nft, NULL, "", &said) : err;
+    enum err err = subprocess_run(ip, NULL, "", &said);
+    err = err == ERR_OK ? subprocess_run(nft, NULL, "", &said) : err;
     return complain(err, "make networks", &said);
 }
 
@@ -69,14 +69,14 @@ static int remove_it(const struct cluster *c, bool destroy)
 {
     (void)destroy; /* nothing is kept */
     struct network n = network(c);
-    struct tool_said said;
+    struct subprocess_said said;
     return complain(network_remove(&n, &said), "remove the network namespaces", &said);
 }
 
 static int make(const struct cluster *c)
 {
     struct network n = network(c);
-    struct tool_said said;
+    struct subprocess_said said;
     int code = remove_it(c, false);
     return code == OUTCOME_DONE
                ? complain(network_make(&n, &said), "make the network namespaces", &said)
@@ -87,7 +87,7 @@ static int make(const struct cluster *c)
 static int visit(const struct cluster *c)
 {
     struct network n = network(c);
-    struct tool_said said = {0};
+    struct subprocess_said said = {0};
     address_hold();
     enum err err = network_enter(&n, NETWORK_SWITCH);
     return complain(err == ERR_UNKNOWN ? ERR_OK : err, "enter the network of the cluster", &said);
@@ -102,7 +102,7 @@ static enum err enter(const struct cluster *c, struct proc_id id)
 static int plug(const struct cluster *c, struct proc_id id, bool in)
 {
     struct network n = network(c);
-    struct tool_said said;
+    struct subprocess_said said;
     return complain(network_plug(&n, id, in, &said), in ? "put the plugs in" : "pull the plugs out",
                     &said);
 }
@@ -126,7 +126,7 @@ static int power(const struct cluster *c, struct proc_id id, bool on)
 static int cut(const struct cluster *c, const struct cut *cuts, uint32_t cuts_n)
 {
     struct network n = network(c);
-    struct tool_said said;
+    struct subprocess_said said;
     return complain(network_cut(&n, cuts, cuts_n, &said), "cut the network", &said);
 }
 
@@ -148,7 +148,7 @@ const struct backend backend_netns = {.word = "netns",
                                       .make = make,
                                       .remove = remove_it,
                                       .visit = visit,
-                                      .procs = &proc_here,
+                                      .procs = &proc_local,
                                       .enter = enter,
                                       .plug = plug,
                                       .plugged = plugged,

@@ -5,10 +5,10 @@
 #include "cluster/control/place/deploy.h"
 #include "cluster/control/place/fetch.h"
 #include "cluster/control/place/machines.h"
-#include "cluster/control/place/proc_there.h"
+#include "cluster/control/place/proc_remote.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/fault/tool.h"
+#include "cluster/fault/subprocess.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -27,8 +27,8 @@ static int permitted(const char *instead)
 {
     (void)instead;
     static const char *const ssh[] = {"ssh", "-V", NULL};
-    struct tool_said said;
-    return tool_run(ssh, NULL, "", &said) == ERR_OK
+    struct subprocess_said said;
+    return subprocess_run(ssh, NULL, "", &said) == ERR_OK
                ? OUTCOME_DONE
                : outcome_error(OUTCOME_UNREACHABLE, "apt-get install openssh-client",
                                "ssh cannot be run here");
@@ -48,8 +48,8 @@ static int reserve(struct cluster *c, const struct backend_place *place, int *re
                              "the topology '%s' does not say in which networks its machines are",
                              c->topology.name);
     }
-    snprintf(c->block, sizeof c->block, "%.*s", HOME_BLOCK_LEN - 1, n->visible_block);
-    snprintf(c->private_block, sizeof c->private_block, "%.*s", HOME_BLOCK_LEN - 1,
+    snprintf(c->block, sizeof c->block, "%.*s", WORKDIR_BLOCK_LEN - 1, n->visible_block);
+    snprintf(c->private_block, sizeof c->private_block, "%.*s", WORKDIR_BLOCK_LEN - 1,
              n->private_block);
     *ret_hold = -1;
     return machines_remember(c, place);
@@ -117,7 +117,7 @@ static bool plugged(const struct cluster *c, struct proc_id id)
 
 static int can_power(const struct cluster *c)
 {
-    char program[HOME_PATH_MAX], folder[HOME_PATH_MAX];
+    char program[WORKDIR_PATH_MAX], folder[WORKDIR_PATH_MAX];
     return machines_power(c, program, folder)
                ? OUTCOME_DONE
                : outcome_error(OUTCOME_CONFIG, "rehome up --backend ssh --power PROGRAM",
@@ -128,14 +128,14 @@ static int can_power(const struct cluster *c)
  * fails, all that it said is shown: what it was at, and why not. */
 static int run_power(const struct cluster *c, const char *name, const char *what)
 {
-    char program[HOME_PATH_MAX], folder[HOME_PATH_MAX], topology[HOME_PATH_MAX];
+    char program[WORKDIR_PATH_MAX], folder[WORKDIR_PATH_MAX], topology[WORKDIR_PATH_MAX];
     struct shell_said said = {.code = -1};
     int code = can_power(c);
     if (code != OUTCOME_DONE) {
         return code;
     }
     (void)machines_power(c, program, folder);
-    home_path(c, topology, sizeof topology, "topology.yaml");
+    workdir_path(c, topology, sizeof topology, "topology.yaml");
     const char *const argv[] = {"sh", "-s", "--", folder, topology, program, what, name, NULL};
     struct shell *s = shell_open(argv);
     enum err err = s != NULL ? shell_send(s, "( cd \"$1\" && export " TOPOLOGY_VARIABLE
@@ -180,7 +180,7 @@ static int power(const struct cluster *c, struct proc_id id, bool on)
         machines_set_off(c, name, on);
         return code;
     }
-    proc_there_changed();
+    proc_remote_changed();
     if (!on) {
         machines_forget(c, id);
         return OUTCOME_DONE;
@@ -252,20 +252,21 @@ static int64_t counted(const struct cluster *c, const struct cut *one)
 /* -- Vagrant. -- */
 
 /* What `vagrant ssh-config` says, in a file. */
-static int ask_vagrant(const struct cluster *c, const char *topology, char ret_path[HOME_PATH_MAX])
+static int ask_vagrant(const struct cluster *c, const char *topology,
+                       char ret_path[WORKDIR_PATH_MAX])
 {
-    char program[HOME_PATH_MAX];
+    char program[WORKDIR_PATH_MAX];
     const char *const argv[] = {"sh", "-s", "--", program, NULL};
     struct shell_said said = {.code = -1};
     if (!delivered_program("vagrant", "ssh-config", program, sizeof program)) {
         return outcome_error(OUTCOME_UNREACHABLE, NULL, "vagrant/ssh-config is not installed");
     }
-    home_path(c, ret_path, HOME_PATH_MAX, "ssh");
-    int code = home_make_folder(ret_path);
+    workdir_path(c, ret_path, WORKDIR_PATH_MAX, "ssh");
+    int code = workdir_make_folder(ret_path);
     if (code != OUTCOME_DONE) {
         return code;
     }
-    home_path(c, ret_path, HOME_PATH_MAX, "ssh/vagrant");
+    workdir_path(c, ret_path, WORKDIR_PATH_MAX, "ssh/vagrant");
     struct shell *s =
         setenv(TOPOLOGY_VARIABLE, topology, 1) == 0 ? shell_open(argv) : NULL; /* by whole path */
     enum err err = s != NULL ? shell_send(s, "( \"$1\" )") : ERR_IO;
@@ -274,7 +275,7 @@ static int ask_vagrant(const struct cluster *c, const char *topology, char ret_p
         char line[256];
         code = outcome_error(OUTCOME_UNREACHABLE, "vagrant up", "vagrant ssh-config: %s",
                              shell_first_line(&said, line, sizeof line));
-    } else if (home_write(ret_path, said.text, said.n) != ERR_OK) {
+    } else if (workdir_write(ret_path, said.text, said.n) != ERR_OK) {
         code =
             outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", ret_path, strerror(errno));
     }
@@ -285,8 +286,8 @@ static int ask_vagrant(const struct cluster *c, const char *topology, char ret_p
 
 static int reserve_vagrant(struct cluster *c, const struct backend_place *place, int *ret_hold)
 {
-    char config[HOME_PATH_MAX];
-    char program[HOME_PATH_MAX];
+    char config[WORKDIR_PATH_MAX];
+    char program[WORKDIR_PATH_MAX];
     struct backend_place full = *place;
     int code = OUTCOME_DONE;
     if (place->ssh_config == NULL) {
@@ -319,10 +320,10 @@ static int make_vagrant(const struct cluster *c)
     return code == OUTCOME_DONE ? make(c) : code;
 }
 
-#define MACHINES                                                                             \
-    .permitted = permitted, .away = true, .visit = stay, .procs = &proc_there, .plug = plug, \
-    .plugged = plugged, .power = power, .can_power = can_power,                              \
-    .power_words = "The power of its machine is cut", .cut = cut, .counted = counted,        \
+#define MACHINES                                                                              \
+    .permitted = permitted, .away = true, .visit = stay, .procs = &proc_remote, .plug = plug, \
+    .plugged = plugged, .power = power, .can_power = can_power,                               \
+    .power_words = "The power of its machine is cut", .cut = cut, .counted = counted,         \
     .fetch = fetch_take
 
 const struct backend backend_ssh = {

@@ -17,13 +17,13 @@
 #define FAR_US       INT64_C(500000) /* so far from ours a wall clock is worth a word */
 #define FILE_NAME    "ssh/clocks.json"
 #define ANSWER_MS    20000
-#define PROGRAM_LEN  (HOME_PATH_MAX + 64)
+#define PROGRAM_LEN  (WORKDIR_PATH_MAX + 64)
 
 void clocks_read(const struct cluster *c, struct clocks *ret)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     memset(ret, 0, sizeof *ret);
-    home_path(c, path, sizeof path, FILE_NAME);
+    workdir_path(c, path, sizeof path, FILE_NAME);
     json_t *list = json_load_file(path, 0, NULL);
     for (size_t i = 0; i < json_array_size(list) && ret->n < CLOCKS_MAX; i++) {
         const json_t *o = json_array_get(list, i);
@@ -42,9 +42,9 @@ void clocks_read(const struct cluster *c, struct clocks *ret)
 
 static int save(const struct cluster *c, const struct clocks *clocks)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     json_t *list = json_array();
-    home_path(c, path, sizeof path, FILE_NAME);
+    workdir_path(c, path, sizeof path, FILE_NAME);
     for (uint32_t i = 0; i < clocks->n; i++) {
         const struct clocks_one *o = &clocks->at[i];
         json_array_append_new(
@@ -56,7 +56,7 @@ static int save(const struct cluster *c, const struct clocks *clocks)
     char *text = json_dumps(list, JSON_INDENT(1));
     json_decref(list);
     memory_need(text != NULL);
-    enum err err = home_write(path, text, strlen(text));
+    enum err err = workdir_write(path, text, strlen(text));
     free(text);
     return err == ERR_OK ? OUTCOME_DONE : outcome_error(OUTCOME_IO, NULL, "cannot write %s", path);
 }

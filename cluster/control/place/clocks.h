@@ -7,7 +7,7 @@
 #ifndef CLUSTER_CONTROL_PLACE_CLOCKS_H
 #define CLUSTER_CONTROL_PLACE_CLOCKS_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 
 #define CLOCKS_MAX     128
 #define CLOCKS_SAMPLES 15

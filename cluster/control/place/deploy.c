@@ -3,7 +3,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/fault/cut.h"
-#include "node/runtime/keys.h"
+#include "node/runtime/curve_keys.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -35,11 +35,11 @@ static bool put_file(FILE *out, const char *path, const char *folder, const char
 static bool put_key(FILE *out, const struct cluster *c, const struct machines_layout *l,
                     const char *name, bool secret)
 {
-    char path[HOME_PATH_MAX];
-    char folder[HOME_PATH_MAX + 8];
+    char path[WORKDIR_PATH_MAX];
+    char folder[WORKDIR_PATH_MAX + 8];
     char file[NAME_LEN + 16];
     snprintf(file, sizeof file, "%s.cert%s", name, secret ? "_secret" : "");
-    home_path(c, path, sizeof path, "keys/%s", file);
+    workdir_path(c, path, sizeof path, "keys/%s", file);
     snprintf(folder, sizeof folder, "%s/keys", l->etc);
     return put_file(out, path, folder, file, "600");
 }
@@ -72,7 +72,7 @@ static void put_checks(FILE *out, const struct cluster *c, const struct machines
 static bool put_files(FILE *out, const struct cluster *c, const struct machines_layout *l,
                       const struct topology_proc *p)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     fprintf(out,
             "put() {\nmkdir -p '%s' '%s/keys' && chmod 755 '%s' && chmod 700 '%s/keys'\n"
             "echo '%s' >'%s/cluster.%s' && mv '%s/cluster.%s' '%s/cluster'\n"
@@ -80,12 +80,13 @@ static bool put_files(FILE *out, const struct cluster *c, const struct machines_
             "chmod 644 '%s/network' '%s/cluster'\n",
             l->etc, l->etc, l->etc, l->etc, l->owner, l->etc, p->name, l->etc, p->name, l->etc,
             c->block, c->private_block, l->etc, l->etc, l->etc);
-    home_path(c, path, sizeof path, "topology.yaml");
+    workdir_path(c, path, sizeof path, "topology.yaml");
     bool good = put_file(out, path, l->etc, "topology.yaml", "644");
     for (uint32_t i = 0; i < c->topology.procs_n && good; i++) {
         good = put_key(out, c, l, c->topology.procs[i].name, false);
     }
-    good = good && put_key(out, c, l, KEYS_OPERATOR, false) && put_key(out, c, l, p->name, true);
+    good =
+        good && put_key(out, c, l, CURVE_KEYS_OPERATOR, false) && put_key(out, c, l, p->name, true);
     if (l->units) {
         fprintf(out, "chown -R rehome:rehome '%s/keys'\n", l->etc);
     }

@@ -2,7 +2,7 @@
 
 #include "cluster/control/place/clocks.h"
 #include "cluster/control/place/machines.h"
-#include "cluster/control/place/proc_there.h"
+#include "cluster/control/place/proc_remote.h"
 #include "cluster/record/runfile.h"
 #include "node/runtime/call_log.h"
 #include "node/runtime/spine.h"
@@ -37,9 +37,9 @@ struct fetch {
 
 static struct place read_place(const struct cluster *c, const char *proc, const char *name)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     struct place at = {0};
-    home_path(c, path, sizeof path, PLACE_FILE, proc, name);
+    workdir_path(c, path, sizeof path, PLACE_FILE, proc, name);
     FILE *in = fopen(path, "re");
     if (in != NULL) {
         if (fscanf(in, "%" SCNd64 " %" SCNd64 " %" SCNd64, &at.there, &at.here, &at.life_us) < 2) {
@@ -53,12 +53,12 @@ static struct place read_place(const struct cluster *c, const char *proc, const 
 static bool write_place(const struct cluster *c, const char *proc, const char *name,
                         const struct place *at)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     char text[64];
     int n = snprintf(text, sizeof text, "%" PRId64 " %" PRId64 " %" PRId64 "\n", at->there,
                      at->here, at->life_us);
-    home_path(c, path, sizeof path, PLACE_FILE, proc, name);
-    return home_write(path, text, (size_t)n) == ERR_OK;
+    workdir_path(c, path, sizeof path, PLACE_FILE, proc, name);
+    return workdir_write(path, text, (size_t)n) == ERR_OK;
 }
 
 /* Whole lines of `text` to the end of a file; how many bytes they were. -1: not written. */
@@ -93,7 +93,7 @@ static int64_t append(struct fetch *f, const char *proc, const char *path, const
 static bool take(struct fetch *f, const char *proc, const char *name, const struct shell_said *said,
                  struct place *at)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     char *rest = NULL;
     int64_t size = strtoll(said->text, &rest, 10);
     if (rest == said->text || *rest != '\n') {
@@ -105,7 +105,7 @@ static bool take(struct fetch *f, const char *proc, const char *name, const stru
         return true;
     }
     size_t n = said->n - (size_t)(rest - said->text);
-    home_proc_path(f->c, proc, name, path, sizeof path);
+    workdir_proc_path(f->c, proc, name, path, sizeof path);
     int64_t used = n > 0 ? append(f, proc, path, rest, n, at) : 0;
     at->there += used > 0 ? used : 0;
     if (used < 0 || (used > 0 && !write_place(f->c, proc, name, at))) {
@@ -180,18 +180,18 @@ static void take_lines(struct fetch *f, const char *name)
 /* A whole file as a script writes it. */
 static void take_whole(struct fetch *f, struct machines_job job, const char *name)
 {
-    char path[HOME_PATH_MAX];
-    char late[HOME_PATH_MAX + sizeof RUNFILE_LATE];
+    char path[WORKDIR_PATH_MAX];
+    char late[WORKDIR_PATH_MAX + sizeof RUNFILE_LATE];
     machines_run(f->c, &job, 1, FETCH_MS);
     note(f, &job);
-    home_proc_path(f->c, topology_name(&f->c->topology, job.to), name, path, sizeof path);
+    workdir_proc_path(f->c, topology_name(&f->c->topology, job.to), name, path, sizeof path);
     snprintf(late, sizeof late, "%s" RUNFILE_LATE, path);
     if (job.err != ERR_OK && strcmp(name, RECORDS) == 0 && access(path, F_OK) == 0) {
-        err_ignore(home_write(late, "", 0), "then what is here is taken for the newest");
+        err_ignore(workdir_write(late, "", 0), "then what is here is taken for the newest");
     } else {
         (void)unlink(late);
     }
-    if (job.err == ERR_OK && home_write(path, job.said.text, job.said.n) != ERR_OK) {
+    if (job.err == ERR_OK && workdir_write(path, job.said.text, job.said.n) != ERR_OK) {
         f->code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
     }
     shell_said_free(&job.said);
@@ -201,7 +201,7 @@ static void take_log(struct fetch *f, struct proc_id id)
 {
     const struct topology_proc *p = topology_proc_of(&f->c->topology, id);
     char unit[2 * NAME_LEN];
-    proc_there_unit(p, unit, sizeof unit);
+    proc_remote_unit(p, unit, sizeof unit);
     take_whole(f,
                f->layout.units ? machines_job(id, "journalctl -q --no-pager -o cat -u %s", unit)
                                : machines_job(id, "cat '%s/%s/log'", f->layout.state, p->name),
@@ -225,13 +225,13 @@ static void take_records(struct fetch *f, struct proc_id id)
 
 int fetch_take(const struct cluster *c, bool all)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     struct fetch f = {.c = c};
     if (!machines_layout(c, &f.layout)) {
         return OUTCOME_DONE; /* it never was up */
     }
     clocks_read(c, &f.clocks);
-    home_path(c, path, sizeof path, "ssh/fetch.lock");
+    workdir_path(c, path, sizeof path, "ssh/fetch.lock");
     int lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (lock < 0 || flock(lock, LOCK_EX) != 0) {
         f.code = outcome_error(OUTCOME_IO, NULL, "cannot lock %s: %s", path, strerror(errno));

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CONTROL_PLACE_FETCH_H
 #define CLUSTER_CONTROL_PLACE_FETCH_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 
 /* Take what was added to event files and call logs since the last time; with `all`, copy logs and
  * the databases of call records, too. A machine that cannot be reached is named, and what it has is

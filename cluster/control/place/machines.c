@@ -1,11 +1,11 @@
 #include "cluster/control/place/machines.h"
 
-#include "cluster/control/place/patience.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/place/ssh_path.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/fault/tool.h"
+#include "cluster/fault/subprocess.h"
 #include "cluster/record/json_text.h"
 
 #include <errno.h>
@@ -22,22 +22,22 @@
 
 #define SOCKET_MAX 90 /* of the 107 bytes of a socket's name; ssh adds some of its own */
 #define AGAIN_US   3000000
-#define WORD_LEN   (HOME_PATH_MAX + 64)
+#define WORD_LEN   (WORKDIR_PATH_MAX + 64)
 #define ALIVE_S    5 /* between questions whether it is still there; three unanswered: no */
 #define ALIVE_MOST 3 /* times that: who looks waits for one that is gone, a minute at most */
 
 /* The shells of this command, of one cluster. */
 static struct {
-    char folder[HOME_PATH_MAX];
+    char folder[WORKDIR_PATH_MAX];
     struct {
         struct shell *shell;
         int64_t failed_us; /* when it could not be reached; 0: it could */
     } at[PROCS_MAX + 1];
 } open_;
 
-static void file(const struct cluster *c, const char *name, char ret[HOME_PATH_MAX])
+static void file(const struct cluster *c, const char *name, char ret[WORKDIR_PATH_MAX])
 {
-    home_path(c, ret, HOME_PATH_MAX, "ssh/%s", name);
+    workdir_path(c, ret, WORKDIR_PATH_MAX, "ssh/%s", name);
 }
 
 /* -- What is remembered. -- */
@@ -45,10 +45,10 @@ static void file(const struct cluster *c, const char *name, char ret[HOME_PATH_M
 /* Takes `text`. */
 static int write_file(const struct cluster *c, const char *name, char *text)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     memory_need(text != NULL);
     file(c, name, path);
-    enum err err = home_write(path, text, strlen(text));
+    enum err err = workdir_write(path, text, strlen(text));
     free(text);
     return err == ERR_OK
                ? OUTCOME_DONE
@@ -58,7 +58,7 @@ static int write_file(const struct cluster *c, const char *name, char *text)
 /* ssh takes the first word that it finds: the user's comes before ours. */
 static int write_config(const struct cluster *c, const char *own)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     char *text = NULL;
     size_t size = 0;
     FILE *out = memory_text(&text, &size);
@@ -75,7 +75,7 @@ static int write_config(const struct cluster *c, const char *own)
         fprintf(out, "Host %s\n    HostName %s.%u\n", p->name, c->topology.networks.visible_block,
                 p->host);
     }
-    uint32_t patience = patience_of(&c->topology);
+    uint32_t patience = slowdown_of(&c->topology);
     fprintf(out,
             "Host *\n"
             "    BatchMode yes\n"
@@ -94,35 +94,35 @@ static int write_config(const struct cluster *c, const char *own)
 }
 
 /* A file or folder as it is called from everywhere; `none` for NULL. */
-static int whole(const char *path, const char *what, char ret[HOME_PATH_MAX])
+static int whole(const char *path, const char *what, char ret[WORKDIR_PATH_MAX])
 {
     char real[PATH_MAX];
     ret[0] = '\0';
     if (path == NULL) {
         return OUTCOME_DONE;
     }
-    if (realpath(path, real) == NULL || strlen(real) >= HOME_PATH_MAX) {
+    if (realpath(path, real) == NULL || strlen(real) >= WORKDIR_PATH_MAX) {
         return outcome_error(OUTCOME_USAGE, NULL, "%s %s: %s", what, path, strerror(errno));
     }
-    snprintf(ret, HOME_PATH_MAX, "%.*s", HOME_PATH_MAX - 1, real);
+    snprintf(ret, WORKDIR_PATH_MAX, "%.*s", WORKDIR_PATH_MAX - 1, real);
     return OUTCOME_DONE;
 }
 
 /* One of the words that `up` wrote down; "" if there is none. */
-static bool told(const struct cluster *c, const char *key, char ret[HOME_PATH_MAX])
+static bool told(const struct cluster *c, const char *key, char ret[WORKDIR_PATH_MAX])
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     file(c, "machines.json", path);
     json_t *o = json_load_file(path, 0, NULL);
     const json_t *word = json_object_get(o, key);
-    json_text_bytes(word, ret, HOME_PATH_MAX);
+    json_text_bytes(word, ret, WORKDIR_PATH_MAX);
     bool there = json_is_string(word);
     json_decref(o);
     return there;
 }
 
 /* What says whose the state on a machine is; another one for a cluster that is made anew. */
-static void owner_of(const struct cluster *c, char ret[HOME_PATH_MAX])
+static void owner_of(const struct cluster *c, char ret[WORKDIR_PATH_MAX])
 {
     uint64_t lot = 0;
     if (told(c, "owner", ret)) {
@@ -131,13 +131,13 @@ static void owner_of(const struct cluster *c, char ret[HOME_PATH_MAX])
     if (getrandom(&lot, sizeof lot, 0) != sizeof lot) {
         abort();
     }
-    snprintf(ret, HOME_PATH_MAX, "%s-%016" PRIx64, c->name, lot);
+    snprintf(ret, WORKDIR_PATH_MAX, "%s-%016" PRIx64, c->name, lot);
 }
 
 static int write_words(const struct cluster *c, const char *prefix, const char *power,
                        const char *here)
 {
-    char owner[HOME_PATH_MAX];
+    char owner[WORKDIR_PATH_MAX];
     owner_of(c, owner);
     json_t *o =
         json_pack("{s:o, s:o, s:o, s:o}", "owner", json_text_of(owner), "prefix",
@@ -149,8 +149,8 @@ static int write_words(const struct cluster *c, const char *prefix, const char *
 
 int machines_remember(const struct cluster *c, const struct backend_place *place)
 {
-    char path[HOME_PATH_MAX];
-    char own[HOME_PATH_MAX], power[HOME_PATH_MAX], here[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
+    char own[WORKDIR_PATH_MAX], power[WORKDIR_PATH_MAX], here[WORKDIR_PATH_MAX];
     if (place->prefix != NULL && (place->prefix[0] != '/' || strchr(place->prefix, '\'') != NULL)) {
         return outcome_error(OUTCOME_USAGE, "for example --prefix /opt/rehome",
                              "'%s' is not the path of a folder on the machines", place->prefix);
@@ -163,7 +163,7 @@ int machines_remember(const struct cluster *c, const struct backend_place *place
     }
     file(c, "", path);
     path[strlen(path) - 1] = '\0';
-    code = home_make_folder(path);
+    code = workdir_make_folder(path);
     code = code == OUTCOME_DONE ? write_config(c, own[0] != '\0' ? own : NULL) : code;
     return code == OUTCOME_DONE
                ? write_words(c, place->prefix != NULL ? place->prefix : "", power, here)
@@ -172,19 +172,19 @@ int machines_remember(const struct cluster *c, const struct backend_place *place
 
 bool machines_known(const struct cluster *c)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     file(c, "machines.json", path);
     return access(path, R_OK) == 0;
 }
 
 bool machines_layout(const struct cluster *c, struct machines_layout *ret)
 {
-    char owner[HOME_PATH_MAX];
-    char prefix[HOME_PATH_MAX];
+    char owner[WORKDIR_PATH_MAX];
+    char prefix[WORKDIR_PATH_MAX];
     *ret = (struct machines_layout){.units = true};
     bool there = told(c, "prefix", prefix);
     (void)told(c, "owner", owner);
-    int len = HOME_PATH_MAX - 32;
+    int len = WORKDIR_PATH_MAX - 32;
     snprintf(ret->owner, sizeof ret->owner, "%.*s", (int)sizeof ret->owner - 1, owner);
     for (char *p = ret->owner; (p = strpbrk(p, "'\\")) != NULL;) {
         *p = '_'; /* in scripts it stands in quotes, and is given to echo */
@@ -197,25 +197,25 @@ bool machines_layout(const struct cluster *c, struct machines_layout *ret)
     return there;
 }
 
-bool machines_power(const struct cluster *c, char ret_program[HOME_PATH_MAX],
-                    char ret_folder[HOME_PATH_MAX])
+bool machines_power(const struct cluster *c, char ret_program[WORKDIR_PATH_MAX],
+                    char ret_folder[WORKDIR_PATH_MAX])
 {
     return told(c, "power", ret_program) && told(c, "folder", ret_folder) && ret_program[0] != '\0';
 }
 
 bool machines_is_off(const struct cluster *c, const char *name)
 {
-    char path[HOME_PATH_MAX];
-    home_path(c, path, sizeof path, "ssh/%s.off", name);
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "ssh/%s.off", name);
     return access(path, F_OK) == 0;
 }
 
 void machines_set_off(const struct cluster *c, const char *name, bool off)
 {
-    char path[HOME_PATH_MAX];
-    home_path(c, path, sizeof path, "ssh/%s.off", name);
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, "ssh/%s.off", name);
     if (off) {
-        err_ignore(home_write(path, "", 0), "then it is found out by asking it");
+        err_ignore(workdir_write(path, "", 0), "then it is found out by asking it");
     } else {
         (void)unlink(path);
     }
@@ -230,7 +230,7 @@ void machines_set_off(const struct cluster *c, const char *name, bool off)
 
 struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program)
 {
-    char config[HOME_PATH_MAX];
+    char config[WORKDIR_PATH_MAX];
     const char *const argv[] = {"ssh",   "-F", config, "-T", topology_name(&c->topology, to),
                                 program, NULL};
     file(c, "config", config);
@@ -254,8 +254,8 @@ static struct shell *shell_of(const struct cluster *c, struct proc_id id)
 
 void machines_forget(const struct cluster *c, struct proc_id id)
 {
-    char config[HOME_PATH_MAX];
-    struct tool_said said;
+    char config[WORKDIR_PATH_MAX];
+    struct subprocess_said said;
     const char *const end[] = {"ssh", "-F", config, "-O", "exit", topology_name(&c->topology, id),
                                NULL};
     file(c, "config", config);
@@ -263,7 +263,7 @@ void machines_forget(const struct cluster *c, struct proc_id id)
         shell_close(&open_.at[id.v].shell);
         open_.at[id.v].failed_us = 0;
     }
-    err_ignore(tool_run(end, NULL, "", &said), "there may be no connection");
+    err_ignore(subprocess_run(end, NULL, "", &said), "there may be no connection");
 }
 
 bool machines_is_silent(const struct cluster *c, struct proc_id id)
@@ -331,7 +331,7 @@ int machines_judge(const struct cluster *c, const struct machines_job *job, cons
 {
     const char *name = topology_name(&c->topology, job->to);
     char said[WORD_LEN];
-    char config[HOME_PATH_MAX];
+    char config[WORKDIR_PATH_MAX];
     char next[ADVICE_MAX] = "ssh -F";
     file(c, "config", config);
     (void)(advice_add(next, sizeof next, config) && advice_add(next, sizeof next, name));

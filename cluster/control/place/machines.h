@@ -24,9 +24,9 @@
 struct machines_layout {
     bool units;                /* the daemons are units of systemd */
     char owner[NAME_LEN + 24]; /* whose state they keep: a cluster has one as long as its folder */
-    char etc[HOME_PATH_MAX];
-    char state[HOME_PATH_MAX];
-    char programs[HOME_PATH_MAX];
+    char etc[WORKDIR_PATH_MAX];
+    char state[WORKDIR_PATH_MAX];
+    char programs[WORKDIR_PATH_MAX];
 };
 
 /* Remember how to reach them. Says what is wrong. */
@@ -36,8 +36,8 @@ bool machines_known(const struct cluster *c);
 /* What was told; false: nothing. */
 bool machines_layout(const struct cluster *c, struct machines_layout *ret);
 /* The program that cuts and gives power, and the folder in which it runs; false: there is none. */
-bool machines_power(const struct cluster *c, char ret_program[HOME_PATH_MAX],
-                    char ret_folder[HOME_PATH_MAX]);
+bool machines_power(const struct cluster *c, char ret_program[WORKDIR_PATH_MAX],
+                    char ret_folder[WORKDIR_PATH_MAX]);
 
 /* A script for one of them. `script` is freed by machines_run. */
 struct machines_job {

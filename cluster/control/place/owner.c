@@ -1,6 +1,6 @@
 #include "cluster/control/place/owner.h"
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -15,7 +15,7 @@
 #define KEPT_MAX  4 /* a command works in one cluster, and writes one run */
 #define DEPTH_MAX 8
 
-static char kept[KEPT_MAX][HOME_PATH_MAX];
+static char kept[KEPT_MAX][WORKDIR_PATH_MAX];
 
 /* Whether a folder is somebody else's, and this is root. */
 static bool is_anothers(const char *folder, struct stat *ret)
@@ -25,7 +25,7 @@ static bool is_anothers(const char *folder, struct stat *ret)
 
 void owner_inherit(const char *path)
 {
-    char above[HOME_PATH_MAX];
+    char above[WORKDIR_PATH_MAX];
     struct stat st;
     snprintf(above, sizeof above, "%s", path);
     if (is_anothers(dirname(above), &st) && lchown(path, st.st_uid, st.st_gid) != 0) {

@@ -1,7 +1,7 @@
 #include "cluster/control/place/proc.h"
 
 #include "cluster/control/place/backend.h"
-#include "cluster/control/place/proc_here.h"
+#include "cluster/control/place/proc_local.h"
 #include "cluster/control/place/script.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/runtime/log.h"
@@ -50,10 +50,10 @@ bool proc_stat_parse(const char *text, struct proc_stat *ret)
 
 int proc_start(const struct cluster *c, struct proc_id id)
 {
-    char folder[HOME_PATH_MAX];
-    home_proc_path(c, topology_name(&c->topology, id), "", folder, sizeof folder);
+    char folder[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, topology_name(&c->topology, id), "", folder, sizeof folder);
     int code =
-        access(folder, F_OK) != 0 && errno == ENOENT ? home_make_folder(folder) : OUTCOME_DONE;
+        access(folder, F_OK) != 0 && errno == ENOENT ? workdir_make_folder(folder) : OUTCOME_DONE;
     code = code == OUTCOME_DONE ? script_disk(c, UINT64_C(1) << id.v, "mount") : code;
     return code == OUTCOME_DONE ? backend_of(c)->procs->start(c, id) : code;
 }
@@ -90,7 +90,7 @@ bool proc_find(const char *name, char *ret, size_t size)
 {
     static const char *const places[] = {"", "/../../node/main", "/../node/main",
                                          "/../libexec/rehome"};
-    char self[HOME_PATH_MAX];
+    char self[WORKDIR_PATH_MAX];
     const char *folder = getenv("REHOME_BIN");
     if (folder == NULL) {
         ssize_t n = readlink("/proc/self/exe", self, sizeof self - 1);
@@ -111,7 +111,7 @@ bool proc_find(const char *name, char *ret, size_t size)
 
 bool proc_exists(enum proc_kind kind)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     return proc_find(proc_program(kind), path, sizeof path);
 }
 
@@ -138,9 +138,9 @@ long proc_log_size(const char *path)
 static void show_log(const struct cluster *c, const char *name, long from, char *ret_next,
                      size_t next_size)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     char text[LOG_END_MAX + 1];
-    home_proc_path(c, name, "log", path, sizeof path);
+    workdir_proc_path(c, name, "log", path, sizeof path);
     long size = proc_log_size(path);
     FILE *in = fopen(path, "re");
     if (in == NULL) {
@@ -181,13 +181,13 @@ static int outcome_of_exit(int code)
 
 int proc_complain(const struct cluster *c, const char *name, const char *then)
 {
-    char next[LOG_END_MAX] = "", advice[LOG_END_MAX + HOME_PATH_MAX];
+    char next[LOG_END_MAX] = "", advice[LOG_END_MAX + WORKDIR_PATH_MAX];
     struct proc_pid pid;
     long log_from = 0;
     int code = -1;
     err_ignore(backend_fetch(c, true) == OUTCOME_DONE ? ERR_OK : ERR_IO, "it was said");
     (void)proc_read(c, name, &pid);
-    (void)proc_here_ended(&pid, &log_from, &code);
+    (void)proc_local_ended(&pid, &log_from, &code);
     show_log(c, name, log_from, next, sizeof next);
     int outcome = outcome_of_exit(code);
     snprintf(advice, sizeof advice, "%s; %s", next, then);

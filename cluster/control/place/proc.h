@@ -5,7 +5,7 @@
 #ifndef CLUSTER_CONTROL_PLACE_PROC_H
 #define CLUSTER_CONTROL_PLACE_PROC_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 
 #include <stdint.h>
 #include <sys/types.h>

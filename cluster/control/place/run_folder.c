@@ -8,15 +8,15 @@
 #include <time.h>
 #include <unistd.h>
 
-#define ROOT_LEN (HOME_PATH_MAX / 2)
+#define ROOT_LEN (WORKDIR_PATH_MAX / 2)
 
 /* The link changes at once: whoever follows it finds the old run or the new one. It is a comfort
  * only: a run without it is found by its name. */
-void run_folder_point(const struct home *h, const char *folder)
+void run_folder_point(const struct workdir *h, const char *folder)
 {
     const char *id = strrchr(folder, '/');
-    char fresh[HOME_PATH_MAX];
-    char latest[HOME_PATH_MAX];
+    char fresh[WORKDIR_PATH_MAX];
+    char latest[WORKDIR_PATH_MAX];
     snprintf(latest, sizeof latest, "%.*s/runs/latest", ROOT_LEN, h->root);
     snprintf(fresh, sizeof fresh, "%.*s/runs/latest.%d", ROOT_LEN, h->root, (int)getpid());
     ASSERT(id != NULL);
@@ -28,16 +28,16 @@ void run_folder_point(const struct home *h, const char *folder)
     }
 }
 
-int run_folder_make(const struct home *h, const char *what, char ret_folder[HOME_PATH_MAX])
+int run_folder_make(const struct workdir *h, const char *what, char ret_folder[WORKDIR_PATH_MAX])
 {
     char stamp[32];
     time_t now = (time_t)(tick_wall_us() / 1000000);
     struct tm tm;
     (void)gmtime_r(&now, &tm);
     (void)strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", &tm);
-    snprintf(ret_folder, HOME_PATH_MAX, "%.*s/runs/%s-%.32s-%d", ROOT_LEN, h->root, stamp, what,
+    snprintf(ret_folder, WORKDIR_PATH_MAX, "%.*s/runs/%s-%.32s-%d", ROOT_LEN, h->root, stamp, what,
              (int)getpid());
-    int code = home_make_folder(ret_folder);
+    int code = workdir_make_folder(ret_folder);
     owner_keep(ret_folder);
     return code;
 }

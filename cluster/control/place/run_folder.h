@@ -2,12 +2,12 @@
 #ifndef CLUSTER_CONTROL_PLACE_RUN_FOLDER_H
 #define CLUSTER_CONTROL_PLACE_RUN_FOLDER_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 
 /* Make runs/STAMP-WHAT-PID. Says what is wrong. */
-MUST_CHECK int run_folder_make(const struct home *h, const char *what,
-                               char ret_folder[HOME_PATH_MAX]);
+MUST_CHECK int run_folder_make(const struct workdir *h, const char *what,
+                               char ret_folder[WORKDIR_PATH_MAX]);
 /* Let runs/latest point to it: it has its verdict. */
-void run_folder_point(const struct home *h, const char *folder);
+void run_folder_point(const struct workdir *h, const char *folder);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include "cluster/control/place/delivered.h"
 #include "cluster/control/place/machines.h"
-#include "cluster/control/place/proc_there.h"
+#include "cluster/control/place/proc_remote.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/fault/network_list.h"
 
@@ -21,19 +21,19 @@ static void put_variable(FILE *out, const char *name, const char *value)
 static void put_place(FILE *out, const struct cluster *c, const struct topology_proc *p)
 {
     struct machines_layout l = {.units = false};
-    char state[HOME_PATH_MAX + NAME_LEN], unit[2 * NAME_LEN], netns[NETWORK_PATH_LEN];
+    char state[WORKDIR_PATH_MAX + NAME_LEN], unit[2 * NAME_LEN], netns[NETWORK_PATH_LEN];
     struct network n;
     const bool away = backend_of(c)->away && machines_layout(c, &l);
     if (away) {
         snprintf(state, sizeof state, "%s/%s", l.state, p->name);
     } else {
-        home_proc_path(c, p->name, "", state, sizeof state);
+        workdir_proc_path(c, p->name, "", state, sizeof state);
         (void)proc_find(proc_program(p->kind), l.programs, sizeof l.programs);
     }
     network_of(c->name, c->folder, &c->topology, &n);
     network_list_path(&n, p->name, netns);
     put_variable(out, "NETNS", backend_of(c) == &backend_netns ? netns : "");
-    proc_there_unit(p, unit, sizeof unit);
+    proc_remote_unit(p, unit, sizeof unit);
     put_variable(out, "STATE", state);
     put_variable(out, "PROGRAMS", away ? l.programs : dirname(l.programs));
     put_variable(out, "UNIT", l.units ? unit : "");
@@ -64,7 +64,7 @@ static void put_script(FILE *out, const struct cluster *c, const struct script *
 /* They outlive a command that is killed, so whoever comes next waits for them, by a lock. */
 static int run_here(const struct cluster *c, struct script *s, FILE *text, const char *what)
 {
-    struct tool_said said;
+    struct subprocess_said said;
     const char *const argv[] = {"flock", c->folder, "sh", "-s", NULL};
     char *all = NULL;
     size_t length = 0;
@@ -78,7 +78,7 @@ static int run_here(const struct cluster *c, struct script *s, FILE *text, const
     }
     fputs("failed=0; for pid; do wait $pid || failed=1; done; exit $failed\n", out);
     memory_end(out);
-    enum err err = tool_run(argv, NULL, all, &said);
+    enum err err = subprocess_run(argv, NULL, all, &said);
     free(all);
     snprintf(s->said, sizeof s->said, "%.*s", (int)strcspn(said.text, "\n"), said.text);
     return err == ERR_OK
@@ -106,7 +106,7 @@ static int run_there(const struct cluster *c, struct script *s, FILE *text, cons
         (void)shell_first_line(&jobs[i].said, s->said, sizeof s->said);
         shell_said_free(&jobs[i].said);
     }
-    proc_there_changed();
+    proc_remote_changed();
     return code;
 }
 

@@ -6,11 +6,11 @@
 #ifndef CLUSTER_CONTROL_PLACE_SCRIPT_H
 #define CLUSTER_CONTROL_PLACE_SCRIPT_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 
 #include <stdio.h>
 
-#define SCRIPT_SAID_LEN (HOME_PATH_MAX + 256)
+#define SCRIPT_SAID_LEN (WORKDIR_PATH_MAX + 256)
 
 struct script {
     const char *name, *verb;

@@ -1,7 +1,7 @@
 #include "cluster/control/scenario/campaign.h"
 
 #include "cluster/control/cluster/cluster_run.h"
-#include "cluster/control/place/draft.h"
+#include "cluster/control/place/out_file.h"
 #include "cluster/control/place/run_folder.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/scenario_run.h"
@@ -18,9 +18,9 @@
 
 static int save(const json_t *object, const char *path)
 {
-    struct draft file;
-    (void)json_dumpf(object, draft_begin(&file), JSON_INDENT(1));
-    return draft_end(&file, path);
+    struct out_file file;
+    (void)json_dumpf(object, out_file_begin(&file), JSON_INDENT(1));
+    return out_file_end(&file, path);
 }
 
 static int take_lock(const struct campaign *c, int *ret_lock)
@@ -42,7 +42,7 @@ static int clear_cluster(const struct campaign *c, const json_t *before)
     char name[NAME_LEN], unsaid[1];
     scenario_run_cluster((int)json_integer_value(json_object_get(before, "pid")), name);
     outcome_keep(unsaid, sizeof unsaid);
-    int code = home_load(c->home, name, &left);
+    int code = workdir_load(c->workdir, name, &left);
     outcome_keep(NULL, 0);
     return code == OUTCOME_DONE ? cluster_run_down(&left, true) : OUTCOME_DONE;
 }
@@ -73,7 +73,7 @@ static int take_over(const struct campaign *c)
 static int play_one(const struct campaign *c, uint64_t seed, char kept[PATH_MAX],
                     json_t **ret_verdict)
 {
-    char run[HOME_PATH_MAX], path[PATH_MAX];
+    char run[WORKDIR_PATH_MAX], path[PATH_MAX];
     if (!c->quiet) {
         outcome_progress("seed %" PRIu64 ", %" PRIu64 " of %" PRIu64, seed, seed - c->first + 1,
                          c->n);
@@ -91,11 +91,11 @@ static int play_one(const struct campaign *c, uint64_t seed, char kept[PATH_MAX]
         snprintf(path, sizeof path, "%s/seed-%" PRIu64, c->folder, seed);
         return code == OUTCOME_DONE ? scenario_run_copy(run, path) : code;
     }
-    home_remove(run);
+    workdir_remove(run);
     json_object_set_new(*ret_verdict, "run", json_null());
     json_object_set_new(*ret_verdict, "report", json_null());
     if (kept[0] != '\0') {
-        run_folder_point(c->home, kept);
+        run_folder_point(c->workdir, kept);
     }
     return code;
 }
@@ -106,7 +106,7 @@ static int play_all(const struct campaign *c, json_t *verdicts)
     const int64_t began_us = tick_now_us();
     int code = OUTCOME_DONE;
     bool go_on = true;
-    snprintf(path, sizeof path, "%s/runs/latest", c->home->root);
+    snprintf(path, sizeof path, "%s/runs/latest", c->workdir->root);
     if (realpath(path, kept) == NULL) {
         kept[0] = '\0';
     }
@@ -128,7 +128,7 @@ static int play_all(const struct campaign *c, json_t *verdicts)
 int campaign_run(const struct campaign *c, json_t *verdicts)
 {
     int lock = -1;
-    int code = home_make_folder(c->folder);
+    int code = workdir_make_folder(c->folder);
     code = code == OUTCOME_DONE ? take_lock(c, &lock) : code;
     code = code == OUTCOME_DONE ? take_over(c) : code;
     code = code == OUTCOME_DONE ? play_all(c, verdicts) : code;

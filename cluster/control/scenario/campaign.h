@@ -8,12 +8,12 @@
 #ifndef CLUSTER_CONTROL_SCENARIO_CAMPAIGN_H
 #define CLUSTER_CONTROL_SCENARIO_CAMPAIGN_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 
 #include <jansson.h>
 
 struct campaign {
-    const struct home *home;
+    const struct workdir *workdir;
     const char *folder;
     const char *what; /* all that makes the runs what they are, but for the seed */
     uint64_t first, n;

@@ -151,7 +151,7 @@ static void draw_whom(struct draw *d, enum proc_kind of, struct scenario_entry *
         e->service = cti ? SERVICE_CTIMANAGER : SERVICE_CALLMANAGER;
         aim.role = cti ? "pg:ctimanager" : "phones:callmanager";
     }
-    if (!fault_has_sides(e->fault)) {
+    if (!fault_has_parts(e->fault)) {
         snprintf(e->target, sizeof e->target, "%s", aim.role);
         return;
     }

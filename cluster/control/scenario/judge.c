@@ -13,7 +13,7 @@
 #include "cluster/record/json_text.h"
 #include "cluster/record/judged.h"
 #include "cluster/record/load.h"
-#include "cluster/record/record.h"
+#include "cluster/record/recording.h"
 #include "cluster/record/run_clock.h"
 #include "cluster/record/runfile.h"
 #include "node/base/plural.h"
@@ -42,7 +42,7 @@ static int judge_folder(const struct topology *t, const char *folder, const char
                         json_t **ret_verdict)
 {
     enum verdict verdict = VERDICT_INCONCLUSIVE;
-    enum err err = record_judge(folder, t, promised_by, report, &verdict, ret_verdict);
+    enum err err = recording_judge(folder, t, promised_by, report, &verdict, ret_verdict);
     return err == ERR_OK ? OUTCOME_DONE : bad_run(folder, "it cannot be judged", err);
 }
 
@@ -68,9 +68,9 @@ int judge_copy(const char *from, const char *to)
 
 static int copy_topology(const struct cluster *c, const char *folder)
 {
-    char from[HOME_PATH_MAX];
-    char to[HOME_PATH_MAX + sizeof TOPOLOGY_NAME];
-    home_path(c, from, sizeof from, TOPOLOGY_NAME);
+    char from[WORKDIR_PATH_MAX];
+    char to[WORKDIR_PATH_MAX + sizeof TOPOLOGY_NAME];
+    workdir_path(c, from, sizeof from, TOPOLOGY_NAME);
     snprintf(to, sizeof to, "%s/" TOPOLOGY_NAME, folder);
     return judge_copy(from, to);
 }
@@ -113,12 +113,12 @@ int judge_record(const struct cluster *c, const char *run_folder,
     if (code != OUTCOME_DONE) {
         return code;
     }
-    enum err err = record_collect(run_folder, c->folder, &c->topology, rehearsal);
+    enum err err = recording_collect(run_folder, c->folder, &c->topology, rehearsal);
     if (err == ERR_OK) {
         err = keep_clocks(c, run_folder);
     }
     if (err == ERR_OK) {
-        err = record_limit(run_folder, &c->topology, c->began_us, until_us);
+        err = recording_limit(run_folder, &c->topology, c->began_us, until_us);
     }
     return err == ERR_OK ? judge_folder(&c->topology, run_folder, NULL, ret_verdict)
                          : bad_run(run_folder, "the run cannot be recorded", err);
@@ -127,7 +127,7 @@ int judge_record(const struct cluster *c, const char *run_folder,
 int64_t judge_until(const struct cluster *c)
 {
     bool booted = c->clock != 0 && c->clock != loop_clock();
-    if (booted || !home_running(&c->home, c->name)) {
+    if (booted || !workdir_running(&c->workdir, c->name)) {
         return INT64_MAX;
     }
     break_settle(c); /* a fault that was made and not told is to be told */
@@ -138,40 +138,40 @@ int64_t judge_until(const struct cluster *c)
 
 int judge_cluster(const struct cluster *c, int64_t until_us, json_t **ret_verdict)
 {
-    char folder[HOME_PATH_MAX];
-    int code = run_folder_make(&c->home, c->name, folder);
+    char folder[WORKDIR_PATH_MAX];
+    int code = run_folder_make(&c->workdir, c->name, folder);
     if (code != OUTCOME_DONE) {
         return code;
     }
     const struct runfile_rehearsal none = {.seed = c->topology.traffic.seed};
     code = judge_record(c, folder, &none, until_us, ret_verdict);
     if (code == OUTCOME_DONE) {
-        run_folder_point(&c->home, folder);
+        run_folder_point(&c->workdir, folder);
     }
     return code;
 }
 
 /* For the report of a run that lies where nothing can be written; "": there is none here, either.
  */
-static void place_elsewhere(const char *run_folder, char ret[HOME_PATH_MAX])
+static void place_elsewhere(const char *run_folder, char ret[WORKDIR_PATH_MAX])
 {
-    struct home h;
-    char folder[HOME_PATH_MAX];
+    struct workdir h;
+    char folder[WORKDIR_PATH_MAX];
     const char *name = strrchr(run_folder, '/');
     ret[0] = '\0';
-    if (home_find(&h) != OUTCOME_DONE || access(h.root, W_OK) != 0) {
+    if (workdir_find(&h) != OUTCOME_DONE || access(h.root, W_OK) != 0) {
         return;
     }
-    snprintf(folder, sizeof folder, "%.*s/reports", HOME_PATH_MAX / 2 + 8, h.root);
-    if (home_make_folder(folder) == OUTCOME_DONE) {
-        snprintf(ret, HOME_PATH_MAX, "%.*s/%.*s.html", HOME_PATH_MAX / 2 + 16, folder, NAME_MAX - 5,
-                 name != NULL ? name + 1 : run_folder);
+    snprintf(folder, sizeof folder, "%.*s/reports", WORKDIR_PATH_MAX / 2 + 8, h.root);
+    if (workdir_make_folder(folder) == OUTCOME_DONE) {
+        snprintf(ret, WORKDIR_PATH_MAX, "%.*s/%.*s.html", WORKDIR_PATH_MAX / 2 + 16, folder,
+                 NAME_MAX - 5, name != NULL ? name + 1 : run_folder);
     }
 }
 
 static int load_topology(const char *run_folder, struct topology *ret)
 {
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     snprintf(path, sizeof path, "%s/" TOPOLOGY_NAME, run_folder);
     if (access(path, R_OK) != 0) {
         return outcome_error(OUTCOME_DATA, "rehome scenario run subscriber-fails",
@@ -190,14 +190,14 @@ int judge_open(const char *run_folder, struct topology *ret_topology, struct jud
 {
     int code = load_topology(run_folder, ret_topology);
     enum err err =
-        code == OUTCOME_DONE ? record_open(run_folder, ret_topology, promised_by, ret) : ERR_OK;
+        code == OUTCOME_DONE ? recording_open(run_folder, ret_topology, promised_by, ret) : ERR_OK;
     return err == ERR_OK ? code : bad_run(run_folder, "it cannot be judged", err);
 }
 
 int judge_again(const char *run_folder, const char *out_or_null, json_t **ret_verdict)
 {
     static struct topology topology;
-    char elsewhere[HOME_PATH_MAX];
+    char elsewhere[WORKDIR_PATH_MAX];
     bool written = access(run_folder, W_OK) == 0;
     int code = load_topology(run_folder, &topology);
     if (code != OUTCOME_DONE) {
@@ -215,8 +215,8 @@ int judge_again(const char *run_folder, const char *out_or_null, json_t **ret_ve
 
 int judge_ledger(const struct cluster *c, int64_t until_us, json_t **ret_ledger)
 {
-    char folder[HOME_PATH_MAX];
-    char path[HOME_PATH_MAX];
+    char folder[WORKDIR_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     struct runfile *runfile = NULL;
     int code = backend_fetch(c, true);
     struct judged *j = memory_new(1, sizeof *j);
@@ -224,13 +224,13 @@ int judge_ledger(const struct cluster *c, int64_t until_us, json_t **ret_ledger)
         free(j);
         return code;
     }
-    home_path(c, folder, sizeof folder, "ledger.XXXXXX");
+    workdir_path(c, folder, sizeof folder, "ledger.XXXXXX");
     if (mkdtemp(folder) == NULL) {
         free(j);
         return outcome_error(OUTCOME_IO, NULL, "cannot write in %s: %s", c->folder,
                              strerror(errno));
     }
-    snprintf(path, sizeof path, "%.*s/" RUNFILE_NAME, HOME_PATH_MAX - 16, folder);
+    snprintf(path, sizeof path, "%.*s/" RUNFILE_NAME, WORKDIR_PATH_MAX - 16, folder);
     enum err err = runfile_open(path, &c->topology, &runfile);
     if (err == ERR_OK) {
         err = runfile_follow(runfile, c->folder, NULL);
@@ -258,7 +258,7 @@ int judge_ledger(const struct cluster *c, int64_t until_us, json_t **ret_ledger)
         judged_free(j);
     }
     runfile_free(&runfile);
-    home_remove(folder);
+    workdir_remove(folder);
     free(j);
     return code;
 }
@@ -270,9 +270,9 @@ static const char *word(const json_t *object, const char *key)
 }
 
 /* A path, as the system knows it. */
-static const char *path(const json_t *object, const char *key, char ret[HOME_PATH_MAX])
+static const char *path(const json_t *object, const char *key, char ret[WORKDIR_PATH_MAX])
 {
-    return json_text_bytes(json_object_get(object, key), ret, HOME_PATH_MAX);
+    return json_text_bytes(json_object_get(object, key), ret, WORKDIR_PATH_MAX);
 }
 
 static void print_numbers(const json_t *verdict, const char *key)
@@ -385,7 +385,7 @@ void judge_print_short(const json_t *verdict_or_null)
     }
     judge_print_line(verdict_or_null);
     if (verdict_or_null != NULL) {
-        char report[HOME_PATH_MAX];
+        char report[WORKDIR_PATH_MAX];
         fprintf(stderr, "report %s\n", path(verdict_or_null, "report", report)); /* in one piece */
     }
 }
@@ -435,7 +435,7 @@ void judge_print(const json_t *verdict)
     print_numbers(verdict, "agents");
     print_numbers(verdict, "calls");
     print_numbers(verdict, "ledger");
-    char run[HOME_PATH_MAX], report[HOME_PATH_MAX];
+    char run[WORKDIR_PATH_MAX], report[WORKDIR_PATH_MAX];
     printf("run        %s\nreport     %s\n", path(verdict, "run", run),
            path(verdict, "report", report));
 }

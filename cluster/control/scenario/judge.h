@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_SCENARIO_JUDGE_H
 #define CLUSTER_CONTROL_SCENARIO_JUDGE_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 #include "cluster/record/judged.h"
 
 #include <jansson.h>

@@ -1,6 +1,6 @@
 #include "cluster/control/scenario/junit.h"
 
-#include "cluster/control/place/draft.h"
+#include "cluster/control/place/out_file.h"
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/record/page.h"
 
@@ -69,11 +69,11 @@ static void put_suite(FILE *f, const json_t *verdict)
 
 int junit_write(const char *path_or_null, const json_t *verdicts)
 {
-    struct draft file;
+    struct out_file file;
     if (path_or_null == NULL) {
         return OUTCOME_DONE;
     }
-    FILE *f = draft_begin(&file);
+    FILE *f = out_file_begin(&file);
     fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"rehome\">\n", f);
     if (json_is_object(verdicts)) {
         put_suite(f, verdicts);
@@ -82,5 +82,5 @@ int junit_write(const char *path_or_null, const json_t *verdicts)
         put_suite(f, json_array_get(verdicts, i));
     }
     fputs("</testsuites>\n", f);
-    return draft_end(&file, path_or_null);
+    return out_file_end(&file, path_or_null);
 }

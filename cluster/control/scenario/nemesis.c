@@ -1,10 +1,10 @@
 #include "cluster/control/scenario/nemesis.h"
 
-#include "cluster/control/cluster/cut_sides.h"
+#include "cluster/control/cluster/cut_parts.h"
 #include "cluster/control/cluster/target.h"
+#include "cluster/control/scenario/fault_lines.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_write.h"
-#include "cluster/control/scenario/ticker.h"
 #include "cluster/control/terminal/memory.h"
 
 #include <string.h>
@@ -14,7 +14,7 @@
 
 struct nemesis {
     struct scenario_step_stage *st;
-    struct ticker ticker;
+    struct fault_lines ticker;
     int64_t began_us, patience_us;
     int64_t *next_us;        /* when each fault is tried next; INT64_MAX: it is made or left out */
     uint32_t first;          /* that is neither */
@@ -85,7 +85,7 @@ static int aim(const struct scenario_step_stage *st, const struct scenario_entry
                struct scenario_fault *ret)
 {
     const struct topology *t = &st->cluster->topology;
-    const bool sides = fault_has_sides(e->fault);
+    const bool sides = fault_has_parts(e->fault);
     *ret = (struct scenario_fault){.whom = sides ? e->sides : e->target,
                                    .how = e->fault,
                                    .service = e->service,
@@ -94,7 +94,7 @@ static int aim(const struct scenario_step_stage *st, const struct scenario_entry
                                            .one_way = e->fault == FAULT_ONE_WAY,
                                            .reject = e->reject}};
     st->ways->survey(st->ways->context, st->scene);
-    if ((sides ? cut_sides_find(e->sides, t, st->scene, &ret->cut.from, &ret->cut.to)
+    if ((sides ? cut_parts_find(e->sides, t, st->scene, &ret->cut.from, &ret->cut.to)
                : target_find(e->target, t, st->scene, &ret->target)) != OUTCOME_DONE) {
         return OUTCOME_NO;
     }
@@ -204,7 +204,7 @@ static int play(struct nemesis *n)
         code = make_due(n);
         if (now_us(n) >= write_us) {
             scenario_write_one(st->desk, &st->cluster->topology, writes++);
-            ticker_tell(&n->ticker, now_us(n));
+            fault_lines_tell(&n->ticker, now_us(n));
             write_us = now_us(n) + AGAIN_US;
         }
         /* What follows from the last one is told, too. */
@@ -225,7 +225,7 @@ int nemesis_play(struct scenario_step_stage *st, struct duration patience)
                         .patience_us = patience.us,
                         .next_us = memory_new(s->faults_count + 1, sizeof(int64_t))};
     st->ways->survey(st->ways->context, st->scene);
-    ticker_init(&n.ticker, st);
+    fault_lines_init(&n.ticker, st);
     n.began_us = now_us(&n);
     st->played = memory_more(st->played, s->faults_count + 1, sizeof *st->played);
     for (uint32_t i = 0; i < s->faults_count; i++) {
@@ -234,7 +234,7 @@ int nemesis_play(struct scenario_step_stage *st, struct duration patience)
     outcome_keep(n.why, sizeof n.why);
     int code = play(&n);
     outcome_keep(NULL, 0);
-    ticker_end(&n.ticker);
+    fault_lines_end(&n.ticker);
     free(n.next_us);
     snprintf(st->said, sizeof st->said, "%u of %u", st->played_n, s->faults_count);
     if (code != OUTCOME_DONE) {

@@ -60,7 +60,7 @@ int overview_write(const char *path, const char *site, const struct overview_row
     }
     fputs("</tbody></table></section></main></body></html>\n", f);
     memory_end(f);
-    bool written = home_write(path, text, length) == ERR_OK;
+    bool written = workdir_write(path, text, length) == ERR_OK;
     free(text);
     return written ? OUTCOME_DONE
                    : outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));

@@ -2,15 +2,15 @@
 #ifndef CLUSTER_CONTROL_SCENARIO_OVERVIEW_H
 #define CLUSTER_CONTROL_SCENARIO_OVERVIEW_H
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 
 #include <stdbool.h>
 #include <stdint.h>
 
 struct overview_row {
     const char *name, *title, *verdict;
-    const char *text;           /* what the run showed, or why there is none */
-    char report[HOME_PATH_MAX]; /* beside the page; "": there is none */
+    const char *text;              /* what the run showed, or why there is none */
+    char report[WORKDIR_PATH_MAX]; /* beside the page; "": there is none */
 };
 
 /* Written in one piece. OUTCOME_DONE, or says what is wrong. */

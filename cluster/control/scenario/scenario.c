@@ -3,7 +3,7 @@
 #include "cluster/control/cluster/cluster_run.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/place/delivered.h"
-#include "cluster/control/place/draft.h"
+#include "cluster/control/place/out_file.h"
 #include "cluster/control/scenario/promised.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_fit.h"
@@ -149,9 +149,9 @@ int scenario_open(const char *word, struct scenario_all *all, const struct scena
 
 int scenario_save(const struct scenario *s, const char *path)
 {
-    struct draft file;
-    scenario_file_print(draft_begin(&file), s);
-    return draft_end(&file, path);
+    struct out_file file;
+    scenario_file_print(out_file_begin(&file), s);
+    return out_file_end(&file, path);
 }
 
 /* A topology by its name or its file. */

@@ -1,6 +1,6 @@
 #include "cluster/control/scenario/scenario_break.h"
 
-#include "cluster/control/cluster/cut_sides.h"
+#include "cluster/control/cluster/cut_parts.h"
 #include "cluster/control/cluster/target.h"
 
 #include <string.h>
@@ -81,7 +81,7 @@ static int find(struct scenario_step_stage *st, const struct scenario_step *step
         f->whom = step->sides;
         f->cut.net = step->net;
         f->cut.reject = step->reject;
-        return cut_sides_find(step->sides, t, st->scene, &f->cut.from, &f->cut.to);
+        return cut_parts_find(step->sides, t, st->scene, &f->cut.from, &f->cut.to);
     }
     f->whom = step->target[0] != '\0' ? step->target : st->scenario->target;
     f->how = step->how != FAULT_NONE ? step->how : st->trigger->how;

@@ -1,6 +1,6 @@
 #include "cluster/control/scenario/scenario_fit.h"
 
-#include "cluster/control/cluster/cut_sides.h"
+#include "cluster/control/cluster/cut_parts.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/place/delivered.h"
 #include "cluster/control/scenario/scenario_checks.h"
@@ -84,11 +84,11 @@ static void judge_target(struct fit *f, const yaml_node_t *at, const char *word)
 static void judge_whom(struct fit *f, const char *list, uint32_t i, const char *target,
                        const char *sides)
 {
-    struct cut_sides_wrong w;
+    struct cut_parts_wrong w;
     if (target[0] != '\0') {
         judge_target(f, yaml_file_at(&f->file, "%s[%u].target", list, i), target);
     }
-    if (sides[0] != '\0' && !cut_sides_look(sides, f->topology, &w)) {
+    if (sides[0] != '\0' && !cut_parts_look(sides, f->topology, &w)) {
         yaml_file_complain(&f->file, yaml_file_at(&f->file, "%s[%u].sides", list, i),
                            did_you_mean(f, w.near), "%s", w.why);
     }

@@ -30,8 +30,8 @@
 
 struct run {
     const struct scenario_run_options *options;
-    const struct home *home;
-    char folder[HOME_PATH_MAX];
+    const struct workdir *workdir;
+    char folder[WORKDIR_PATH_MAX];
     struct cluster cluster;
     struct operator_desk *desk;
     struct scene scene;
@@ -67,7 +67,7 @@ static int start(struct run *r)
 {
     const struct scenario_run_options *o = r->options;
     if (o->here) {
-        int code = home_cluster(o->cluster, &r->cluster);
+        int code = workdir_cluster(o->cluster, &r->cluster);
         code = code == OUTCOME_DONE ? scenario_suits(o->scenario, &r->cluster.topology) : code;
         return code == OUTCOME_DONE ? operator_open(&r->cluster, &r->desk) : code;
     }
@@ -93,7 +93,7 @@ static int start(struct run *r)
     up.change.profile = o->profile;
     up.change.seed = o->seed;
     up.change.seed_set = o->seed_set;
-    code = cluster_run_up(r->home, &up, &r->cluster);
+    code = cluster_run_up(r->workdir, &up, &r->cluster);
     return code == OUTCOME_DONE ? operator_open(&r->cluster, &r->desk) : code;
 }
 
@@ -149,7 +149,7 @@ int scenario_run_copy(const char *run_folder, const char *to_folder)
     static const char *const names[] = {"report.html", "verdict.json", SCENARIO_PLAYED,
                                         SCENARIO_PLAYED_ON};
     char from[PATH_MAX], to[PATH_MAX];
-    int code = home_make_folder(to_folder);
+    int code = workdir_make_folder(to_folder);
     for (size_t i = 0; i < sizeof names / sizeof names[0] && code == OUTCOME_DONE; i++) {
         snprintf(from, sizeof from, "%s/%s", run_folder, names[i]);
         snprintf(to, sizeof to, "%s/%s", to_folder, names[i]);
@@ -195,7 +195,7 @@ static const char *site_of(const struct run *r)
 
 static int judge(struct run *r, json_t **ret_verdict)
 {
-    char path[HOME_PATH_MAX + 32];
+    char path[WORKDIR_PATH_MAX + 32];
     json_t *steps = scenario_phases_told(&r->phases, r->options->at_most);
     const struct runfile_rehearsal rehearsal = {
         .scenario = r->options->scenario->name,
@@ -230,12 +230,12 @@ static int judge(struct run *r, json_t **ret_verdict)
     return code == OUTCOME_DONE ? judge_outcome(*ret_verdict) : code;
 }
 
-int scenario_run(const struct home *h, const struct scenario_run_options *options,
+int scenario_run(const struct workdir *h, const struct scenario_run_options *options,
                  json_t **ret_verdict)
 {
     struct run *r = memory_new(1, sizeof *r);
     r->options = options;
-    r->home = h;
+    r->workdir = h;
     r->began_us = tick_now_us();
     tick_catch_interrupts();
     int code = run_folder_make(h, options->scenario->name, r->folder);
@@ -271,7 +271,7 @@ int scenario_run(const struct home *h, const struct scenario_run_options *option
     if (*ret_verdict != NULL) {
         run_folder_point(h, r->folder);
     } else if (!recorded) {
-        home_remove(r->folder); /* a run that did not come to its end is none */
+        workdir_remove(r->folder); /* a run that did not come to its end is none */
     }
     operator_close(&r->desk);
     tail_free(&r->live.tail);

@@ -35,7 +35,7 @@ MUST_CHECK int scenario_run_stop_fleets(const struct cluster *c);
 MUST_CHECK int scenario_run_copy(const char *run_folder, const char *to_folder);
 /* `*ret_verdict` is set if the run was judged. The answer is 0, 1 or 3 by the verdict, or says why
  * there is none; a cluster of its own is gone in every case. */
-MUST_CHECK int scenario_run(const struct home *h, const struct scenario_run_options *options,
+MUST_CHECK int scenario_run(const struct workdir *h, const struct scenario_run_options *options,
                             json_t **ret_verdict);
 
 #endif

@@ -185,7 +185,7 @@ static int undo(void *context, const struct scenario_fault *f)
 static void hear(void *context, tail_event *each, void *each_context)
 {
     struct stage *s = context;
-    const struct sim_history *r = sim_world_record(s->world);
+    const struct sim_history *r = sim_world_recording(s->world);
     for (s->heard = s->heard > 0 ? s->heard : r->events_n; s->heard < r->events_n; s->heard++) {
         each(each_context, &r->events[s->heard], "");
     }
@@ -196,7 +196,7 @@ static void hear(void *context, tail_event *each, void *each_context)
 static int load(struct stage *s)
 {
     const struct scenario_sim_options *o = s->options;
-    char path[HOME_PATH_MAX];
+    char path[WORKDIR_PATH_MAX];
     struct topology_change change = {.profile = o->profile, .seed = o->seed, .seed_set = true};
     int code = cluster_run_topology(o->topology != NULL ? o->topology : o->scenario->topology, path,
                                     sizeof path);

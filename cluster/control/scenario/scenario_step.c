@@ -2,7 +2,7 @@
 
 #include "cluster/control/cluster/call_traffic.h"
 #include "cluster/control/cluster/target.h"
-#include "cluster/control/place/patience.h"
+#include "cluster/control/place/slowdown.h"
 #include "cluster/control/scenario/nemesis.h"
 #include "cluster/control/scenario/scenario_break.h"
 #include "cluster/control/scenario/scenario_write.h"
@@ -505,6 +505,6 @@ int scenario_step_run(struct scenario_step_stage *st, const struct scenario_step
                 return OUTCOME_TIMEOUT;
             }
         }
-        st->ways->pass_ms(st->ways->context, POLL_MS * patience_of(&st->cluster->topology));
+        st->ways->pass_ms(st->ways->context, POLL_MS * slowdown_of(&st->cluster->topology));
     }
 }

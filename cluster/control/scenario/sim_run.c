@@ -1,11 +1,11 @@
 #include "cluster/control/scenario/sim_run.h"
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 #include "cluster/control/scenario/topology_text.h"
 #include "cluster/control/terminal/outcome.h"
-#include "cluster/record/keep.h"
-#include "cluster/record/record.h"
+#include "cluster/record/recording.h"
 #include "cluster/record/runfile.h"
+#include "cluster/record/save.h"
 #include "cluster/sim/sim_clock.h"
 #include "node/runtime/topology_file.h"
 
@@ -34,7 +34,7 @@ static int judge(const char *folder, const char *topology_file)
     enum verdict verdict = VERDICT_INCONCLUSIVE;
     enum err err = topology_file_load(topology_file, stderr, &t);
     if (err == ERR_OK) {
-        err = record_judge(folder, &t, NULL, NULL, &verdict, NULL);
+        err = recording_judge(folder, &t, NULL, NULL, &verdict, NULL);
     }
     return err == ERR_OK ? OUTCOME_DONE
                          : outcome_error(OUTCOME_IO, NULL, "%s: it cannot be judged: %s", folder,
@@ -44,24 +44,24 @@ static int judge(const char *folder, const char *topology_file)
 int sim_run_keep(const char *folder, const struct history *h,
                  const struct runfile_rehearsal *rehearsal)
 {
-    char path[HOME_PATH_MAX];
-    char run[HOME_PATH_MAX];
-    int code = home_make_folder(folder);
+    char path[WORKDIR_PATH_MAX];
+    char run[WORKDIR_PATH_MAX];
+    int code = workdir_make_folder(folder);
     if (code != OUTCOME_DONE) {
         return code;
     }
-    snprintf(run, sizeof run, "%.*s/" RUNFILE_NAME, HOME_PATH_MAX - 16, folder);
+    snprintf(run, sizeof run, "%.*s/" RUNFILE_NAME, WORKDIR_PATH_MAX - 16, folder);
     if (unlink(run) != 0 && errno != ENOENT) {
         return outcome_error(OUTCOME_IO, NULL, "cannot replace %s: %s", run, strerror(errno));
     }
-    snprintf(path, sizeof path, "%.*s/topology.yaml", HOME_PATH_MAX - 16, folder);
+    snprintf(path, sizeof path, "%.*s/topology.yaml", WORKDIR_PATH_MAX - 16, folder);
     code = write_topology(path, h->topology);
     if (code != OUTCOME_DONE) {
         return code;
     }
-    const struct keep_run what = {
+    const struct save_run what = {
         .topology_file = path, .rehearsal = *rehearsal, .wall_us = SIM_CLOCK_WALL_US};
-    enum err err = keep_history(folder, h, &what);
+    enum err err = save_history(folder, h, &what);
     return err == ERR_OK
                ? judge(folder, path)
                : outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", run, err_text(err));

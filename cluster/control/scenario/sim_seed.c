@@ -1,6 +1,6 @@
 #include "cluster/control/scenario/sim_seed.h"
 
-#include "cluster/control/place/home.h"
+#include "cluster/control/place/workdir.h"
 #include "cluster/control/scenario/scenario_sim.h"
 #include "cluster/control/scenario/sim_run.h"
 #include "cluster/control/terminal/outcome.h"
@@ -20,7 +20,7 @@ struct keeping {
 static void keep(void *context, const struct history *history)
 {
     const struct keeping *k = context;
-    char folder[HOME_PATH_MAX];
+    char folder[WORKDIR_PATH_MAX];
     if (k->ask->alone) {
         snprintf(folder, sizeof folder, "%s", k->ask->report);
     } else {

@@ -1,7 +1,7 @@
 rehome_library(agent FLOOR 3
     SOURCES
         agent.c
-        desk.c
+        cti_client.c
     USES base proto)
 
 rehome_test(agent USES base proto agent SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/fake_world.c)

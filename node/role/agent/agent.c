@@ -1,6 +1,6 @@
 #include "node/role/agent/agent.h"
 
-#include "node/role/agent/desk.h"
+#include "node/role/agent/cti_client.h"
 
 #include <string.h>
 
@@ -41,30 +41,30 @@ void agent_start(struct agent *a, struct agent_hall *hall, struct instant now)
 void agent_link_up(struct agent *a, struct agent_hall *hall, struct instant now,
                    struct proc_id peer)
 {
-    desk_link_up(a, hall, now, peer);
+    cti_client_link_up(a, hall, now, peer);
 }
 
 void agent_link_down(struct agent *a, struct agent_hall *hall, struct instant now,
                      struct proc_id peer)
 {
-    desk_link_down(a, hall, now, peer);
+    cti_client_link_down(a, hall, now, peer);
 }
 
 void agent_message(struct agent *a, struct agent_hall *hall, struct instant now,
                    struct proc_id peer, const struct msg *msg)
 {
-    desk_message(a, hall, now, peer, msg);
+    cti_client_message(a, hall, now, peer, msg);
 }
 
 enum reason agent_request(struct agent *a, struct agent_hall *hall, struct instant now,
                           enum agent_request request, bool *ret_asked)
 {
-    return desk_request(a, hall, now, request, ret_asked);
+    return cti_client_request(a, hall, now, request, ret_asked);
 }
 
 bool agent_in_call(const struct agent *a)
 {
-    return desk_phase(a) == DESK_CALL;
+    return cti_client_phase(a) == CTI_CLIENT_CALL;
 }
 
 struct instant agent_deadline(const struct agent *a)
@@ -74,7 +74,7 @@ struct instant agent_deadline(const struct agent *a)
 
 static struct instant after(struct agent *a, struct instant now, int64_t mean_ms)
 {
-    return instant_add(now, desk_draw(a, duration_ms(mean_ms)));
+    return instant_add(now, cti_client_draw(a, duration_ms(mean_ms)));
 }
 
 static bool established(enum leg state)
@@ -99,7 +99,7 @@ static void rest(struct agent *a)
 static void plan_call(struct agent *a, const struct agent_hall *hall, struct instant now)
 {
     const struct topology_traffic *t = &hall->topology->traffic;
-    struct duration talk = desk_draw(a, t->talk_mean);
+    struct duration talk = cti_client_draw(a, t->talk_mean);
     uint64_t dice = rand_below(&a->rand, 100);
     a->hangup_at = instant_add(now, talk);
     a->phone_at = INSTANT_NEVER;
@@ -168,7 +168,7 @@ static void call_moved(struct agent *a, const struct agent_hall *hall, struct in
     enum leg was = a->leg;
     a->leg = state;
     if (state == LEG_RINGING && was != LEG_RINGING) {
-        a->phone_at = instant_add(now, desk_draw(a, hall->topology->traffic.ring_mean));
+        a->phone_at = instant_add(now, cti_client_draw(a, hall->topology->traffic.ring_mean));
     } else if (established(state) && !established(was)) {
         plan_call(a, hall, now);
     } else if (state == LEG_HOLDING && was == LEG_CONNECTED && a->plan == AGENT_PLAN_HOLD) {
@@ -244,7 +244,7 @@ static void press(struct agent *a, struct agent_hall *hall, struct instant now, 
 {
     bool either = key == KEY_HOLD || key == KEY_RETRIEVE;
     if (either && rand_below(&a->rand, 100) < DESKTOP_PERCENT &&
-        desk_control(a, hall, a->call, key, number)) {
+        cti_client_control(a, hall, a->call, key, number)) {
         return;
     }
     if (hall->key(hall->context, a->device, key, number) != REASON_NONE) {
@@ -316,7 +316,7 @@ static void step_plan(struct agent *a, struct agent_hall *hall, struct instant n
 
 void agent_tick(struct agent *a, struct agent_hall *hall, struct instant now)
 {
-    desk_tick(a, hall, now);
+    cti_client_tick(a, hall, now);
     if (a->hands_off) {
         a->phone_at = INSTANT_NEVER;
         a->hangup_at = INSTANT_NEVER;

@@ -76,7 +76,7 @@ static void answer_snapshot(struct callmanager *cm, struct proc_id origin, struc
     struct msg_device_event e = {.device = device, .epoch = device_epoch(cm, device)};
     for (uint32_t i = cm->devices[device.v].parties; i != 0; i = party_at(cm, i)->next) {
         const struct party *p = party_at(cm, i);
-        if (!proc_id_eq(p->home, cm->self)) {
+        if (!proc_id_eq(p->server, cm->self)) {
             continue;
         }
         struct msg_device_event row = e;

@@ -173,7 +173,7 @@ void call_fail(struct callmanager *cm, struct call *call, enum reason reason)
     call_end_all(cm, call, reason);
 }
 
-enum reason call_dial(struct callmanager *cm, struct device_id device, struct proc_id home,
+enum reason call_dial(struct callmanager *cm, struct device_id device, struct proc_id server,
                       uint32_t line, const char *number, const char *ani, struct call *consult_of)
 {
     if (cm->parties_free == 0) {
@@ -183,7 +183,7 @@ enum reason call_dial(struct callmanager *cm, struct device_id device, struct pr
     if (call == NULL) {
         return REASON_FULL;
     }
-    struct party *p = party_add(cm, call->id, device, home, cm->self);
+    struct party *p = party_add(cm, call->id, device, server, cm->self);
     ASSERT(p != NULL);
     call->parties[call->parties_n++] = party_index(cm, p);
     p->line = line;
@@ -237,7 +237,7 @@ void call_party_gone(struct callmanager *cm, struct call *call, struct party *p,
     bool rang = p->state == LEG_RINGING;
     bool keep = party_established(p) && !consulting(call) && !call->doomed;
     struct device_id device = p->device;
-    struct proc_id home = p->home;
+    struct proc_id server = p->server;
     char number[NUMBER_LEN];
     memcpy(number, p->to, sizeof number);
     doom_other(cm, call, device);
@@ -247,7 +247,7 @@ void call_party_gone(struct callmanager *cm, struct call *call, struct party *p,
     } else if (sent_on || rang) {
         route_refused(cm, call, number, reason);
     } else if (point) {
-        route_point_lost(cm, call, device, home);
+        route_point_lost(cm, call, device, server);
     } else if (keep) {
         call->lost++;
         for (uint32_t i = 0; i < call->parties_n; i++) {

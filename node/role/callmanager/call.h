@@ -25,12 +25,12 @@
 struct callmanager;
 
 struct call {
-    struct call_id id;          /* none: this slot is free */
-    struct call_id consult_of;  /* this is a consultation about that call */
-    struct call_id consult;     /* the consultation about this call */
-    struct device_id presser;   /* who consults, in both calls */
-    struct device_id routed_by; /* the route point that sent it on */
-    struct proc_id routed_home; /* its node */
+    struct call_id id;            /* none: this slot is free */
+    struct call_id consult_of;    /* this is a consultation about that call */
+    struct call_id consult;       /* the consultation about this call */
+    struct device_id presser;     /* who consults, in both calls */
+    struct device_id routed_by;   /* the route point that sent it on */
+    struct proc_id routed_server; /* its node */
     bool routing; /* it is sent on from a route point and rings nowhere yet (route.h) */
     struct proc_id route_origin; /* whose CTI Manager waits for what comes of it; none: nobody */
     uint64_t route_id;           /* of its request */
@@ -54,7 +54,7 @@ struct party *call_party(struct callmanager *cm, struct call *call, struct devic
  * consult_of  the call that it wants to consult about, or NULL
  * Answers     NONE: the leg exists and was told DIALING; if the number leads nowhere it was told
  *             ENDED too. Otherwise nothing has changed: FULL */
-enum reason call_dial(struct callmanager *cm, struct device_id device, struct proc_id home,
+enum reason call_dial(struct callmanager *cm, struct device_id device, struct proc_id server,
                       uint32_t line, const char *number, const char *ani, struct call *consult_of);
 /* A key pressed on a party, by its user or by CTI. Answers NONE if it is done. */
 enum reason call_key(struct callmanager *cm, struct call *call, struct party *p, enum key key,

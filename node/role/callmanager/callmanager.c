@@ -274,7 +274,7 @@ uint32_t callmanager_legs(const struct callmanager *cm, struct instant now, uint
     for (uint32_t v = 1; v <= cm->devices_n && cm->parties_n > 0; v++) {
         for (uint32_t i = cm->devices[v].parties; i != 0; i = cm->parties[i].next) {
             const struct party *p = &cm->parties[i];
-            if (!proc_id_eq(p->home, cm->self) || seen++ < after) {
+            if (!proc_id_eq(p->server, cm->self) || seen++ < after) {
                 continue;
             }
             if (n == rows_max) {

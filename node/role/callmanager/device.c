@@ -74,7 +74,7 @@ static void lose_legs(struct callmanager *cm, struct device_id device, enum reas
     for (uint32_t i = cm->devices[device.v].parties, next; i != 0; i = next) {
         struct party *p = party_at(cm, i);
         next = p->next;
-        if (!proc_id_eq(p->home, cm->self)) {
+        if (!proc_id_eq(p->server, cm->self)) {
             continue;
         }
         party_tell(cm, p, DEVICE_EVENT_DISCONNECTED, reason, (struct call_id){0});
@@ -316,7 +316,7 @@ void device_registry_changed(struct callmanager *cm, struct device_id device)
     for (uint32_t i = d->parties, next; i != 0; i = next) {
         struct party *p = party_at(cm, i);
         next = p->next;
-        if (!proc_id_eq(p->home, cm->self) && !proc_id_eq(p->home, r->owner) &&
+        if (!proc_id_eq(p->server, cm->self) && !proc_id_eq(p->server, r->owner) &&
             proc_id_some(r->owner)) {
             call_party_gone(cm, call_find(cm, p->call), p, REASON_UNREGISTERED);
             next = d->parties;

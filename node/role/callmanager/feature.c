@@ -88,7 +88,7 @@ enum reason feature_consult(struct callmanager *cm, struct call *call, struct pa
     if (p->state == LEG_CONNECTED) {
         hold(cm, call, p);
     }
-    return call_dial(cm, p->device, p->home, 0, number, "", call);
+    return call_dial(cm, p->device, p->server, 0, number, "", call);
 }
 
 /* The two calls of a presser and who is in them. */

@@ -131,8 +131,9 @@ void mesh_node_lost(struct callmanager *cm, struct proc_id node, uint32_t incarn
     mark_owner_lost(cm, node, incarnation, false);
     for (uint32_t i = 1; i < PARTIES_MAX; i++) {
         struct party *p = &cm->parties[i];
-        if (call_id_some(p->call) && proc_id_eq(p->owner, cm->self) && proc_id_eq(p->home, node) &&
-            (incarnation == MESH_ANY_INCARNATION || p->home_inc == incarnation)) {
+        if (call_id_some(p->call) && proc_id_eq(p->owner, cm->self) &&
+            proc_id_eq(p->server, node) &&
+            (incarnation == MESH_ANY_INCARNATION || p->server_inc == incarnation)) {
             call_party_gone(cm, call_find(cm, p->call), p, REASON_DROPPED_IN_SETUP);
         }
     }
@@ -147,7 +148,7 @@ void mesh_offer(struct callmanager *cm, const struct party *p)
         (struct msg_sdl_offer){.call = p->call, .device = p->device, .from_device = p->other};
     memcpy(m->sdl_offer.from, p->from, NUMBER_LEN);
     memcpy(m->sdl_offer.to, p->to, NUMBER_LEN);
-    world_send(cm->world, LINK_SDL, p->home, m);
+    world_send(cm->world, LINK_SDL, p->server, m);
 }
 
 static void send_gone(struct callmanager *cm, struct proc_id to, struct call_id call,
@@ -186,14 +187,14 @@ static void offered(struct callmanager *cm, struct proc_id peer, const struct ms
     party_show(cm, p, &c, no_call);
 }
 
-void mesh_failed(struct callmanager *cm, struct proc_id home, struct call_id call,
+void mesh_failed(struct callmanager *cm, struct proc_id server, struct call_id call,
                  struct device_id route_point, enum reason reason)
 {
-    if (!proc_id_eq(home, cm->self)) {
+    if (!proc_id_eq(server, cm->self)) {
         struct msg *m = callmanager_out(cm, MSG_SDL_LEG, call.v);
         m->sdl_leg = (struct msg_sdl_leg){
             .call = call, .device = route_point, .state = LEG_ENDED, .reason = reason};
-        world_send(cm->world, LINK_SDL, home, m);
+        world_send(cm->world, LINK_SDL, server, m);
         return;
     }
     struct msg_device_event e = {.device = route_point,
@@ -268,12 +269,12 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
 /* ---- Keys: from the home to the owner of the call ---- */
 
 /* The party of a call of ours on a device of `home`. */
-static struct party *party_of(struct callmanager *cm, struct proc_id home, struct call_id id,
+static struct party *party_of(struct callmanager *cm, struct proc_id server, struct call_id id,
                               struct device_id device)
 {
     struct call *call = call_find(cm, id);
     struct party *p = call != NULL ? call_party(cm, call, device) : NULL;
-    return p != NULL && proc_id_eq(p->home, home) ? p : NULL;
+    return p != NULL && proc_id_eq(p->server, server) ? p : NULL;
 }
 
 static void take_key(struct callmanager *cm, struct proc_id peer, const struct msg_sdl_key *m)
@@ -295,7 +296,7 @@ static void take_key_result(struct callmanager *cm, struct proc_id peer,
     struct party *p = party_find(cm, m->call, m->device);
     enum reason reason = (enum reason)m->reason;
     bool over = p != NULL && reason == REASON_NO_CALL && proc_id_eq(p->owner, peer) &&
-                proc_id_eq(p->home, cm->self);
+                proc_id_eq(p->server, cm->self);
     if (over) {
         bool released = m->key == KEY_HANGUP;
         struct party_change c = {.state = LEG_ENDED,

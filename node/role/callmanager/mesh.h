@@ -34,7 +34,7 @@ void mesh_node_anew(struct callmanager *cm, struct proc_id node, uint32_t incarn
 /* Offer a call to the home of a party. */
 void mesh_offer(struct callmanager *cm, const struct party *p);
 /* A call that the route point had sent on came to nothing. */
-void mesh_failed(struct callmanager *cm, struct proc_id home, struct call_id call,
+void mesh_failed(struct callmanager *cm, struct proc_id server, struct call_id call,
                  struct device_id route_point, enum reason reason);
 
 #endif

@@ -37,7 +37,7 @@ struct party *party_at(struct callmanager *cm, uint32_t index)
 }
 
 struct party *party_add(struct callmanager *cm, struct call_id call, struct device_id device,
-                        struct proc_id home, struct proc_id owner)
+                        struct proc_id server, struct proc_id owner)
 {
     ASSERT(call_id_some(call));
     ASSERT(device.v > 0 && device.v <= cm->devices_n);
@@ -52,7 +52,7 @@ struct party *party_add(struct callmanager *cm, struct call_id call, struct devi
     struct device *d = &cm->devices[device.v];
     *p = (struct party){.call = call,
                         .device = device,
-                        .home = home,
+                        .server = server,
                         .owner = owner,
                         .state = LEG_IDLE,
                         .since = cm->now,
@@ -60,7 +60,7 @@ struct party *party_add(struct callmanager *cm, struct call_id call, struct devi
     d->parties = index;
     const struct registry_device *rd = registry_device(cm->registry, device);
     if (rd != NULL) {
-        p->home_inc = (uint16_t)rd->incarnation.v;
+        p->server_inc = (uint16_t)rd->incarnation.v;
     }
     struct device_info info;
     if (topology_device(cm->topology, device, &info)) {
@@ -252,7 +252,7 @@ static void record(struct callmanager *cm, struct party *p, const struct party_c
 void party_show(struct callmanager *cm, struct party *p, const struct party_change *change,
                 struct call_id moved)
 {
-    ASSERT(proc_id_eq(p->home, cm->self));
+    ASSERT(proc_id_eq(p->server, cm->self));
     struct party was = *p;
     record(cm, p, change);
     if (call_id_some(moved)) {
@@ -268,7 +268,7 @@ void party_set(struct callmanager *cm, struct party *p, const struct party_chang
                struct call_id moved)
 {
     ASSERT(proc_id_eq(p->owner, cm->self));
-    if (proc_id_eq(p->home, cm->self)) {
+    if (proc_id_eq(p->server, cm->self)) {
         party_show(cm, p, change, moved);
         return;
     }
@@ -289,7 +289,7 @@ void party_set(struct callmanager *cm, struct party *p, const struct party_chang
                                            : call_id_some(change->consult_of) ? change->consult_of
                                                                               : p->consult_of};
     copy_number(m->sdl_leg.number, p->number);
-    world_send(cm->world, LINK_SDL, p->home, m);
+    world_send(cm->world, LINK_SDL, p->server, m);
 }
 
 void party_preserve(struct callmanager *cm, struct party *p)
@@ -299,7 +299,7 @@ void party_preserve(struct callmanager *cm, struct party *p)
         return;
     }
     p->preserved = true;
-    if (proc_id_eq(p->home, cm->self)) {
+    if (proc_id_eq(p->server, cm->self)) {
         show_device(cm, p, REASON_PRESERVED, no_call);
         callmanager_trace(cm, &(struct event){.kind = EVENT_CALL_PRESERVED,
                                               .device = p->device,

@@ -20,13 +20,13 @@ struct callmanager;
 struct party {
     struct call_id call; /* none: this slot is free */
     struct device_id device;
-    struct proc_id home;  /* serves the device */
-    struct proc_id owner; /* owns the call */
-    uint16_t home_inc;    /* low bits of the incarnation of the home's CallManager */
-    bool preserved;       /* its call lost a party or its owner: only HANGUP is left */
-    bool hung_up;         /* its device did, and the owner has been told, as far as that goes */
-    bool dialled;         /* this party made the call */
-    bool asked;           /* its home was offered the call and has not answered */
+    struct proc_id server; /* serves the device */
+    struct proc_id owner;  /* owns the call */
+    uint16_t server_inc;   /* low bits of the incarnation of the home's CallManager */
+    bool preserved;        /* its call lost a party or its owner: only HANGUP is left */
+    bool hung_up;          /* its device did, and the owner has been told, as far as that goes */
+    bool dialled;          /* this party made the call */
+    bool asked;            /* its home was offered the call and has not answered */
     enum leg state;
     uint32_t line;
     struct device_id peer, peer2; /* whom it exchanges media with */
@@ -51,7 +51,7 @@ struct party_change {
 void party_forget_all(struct callmanager *cm);
 /* A new party of `device`, IDLE; NULL: the table is full, nothing has changed. */
 struct party *party_add(struct callmanager *cm, struct call_id call, struct device_id device,
-                        struct proc_id home, struct proc_id owner);
+                        struct proc_id server, struct proc_id owner);
 /* Forget it, without a word. */
 void party_drop(struct callmanager *cm, struct party *p);
 struct party *party_find(struct callmanager *cm, struct call_id call, struct device_id device);

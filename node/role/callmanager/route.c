@@ -23,7 +23,7 @@ struct party *route_point_of(struct callmanager *cm, const struct call *call)
 void route_tell_failed(struct callmanager *cm, const struct call *call, enum reason reason)
 {
     if (device_id_some(call->routed_by)) {
-        mesh_failed(cm, call->routed_home, call->id, call->routed_by, reason);
+        mesh_failed(cm, call->routed_server, call->id, call->routed_by, reason);
     }
 }
 
@@ -73,7 +73,7 @@ static void arrive(struct callmanager *cm, struct call *call, struct party *targ
     call_arm(cm, call, point ? timers->route_timeout : timers->ring_timeout);
     if (from != NULL) {
         call->routed_by = from->device;
-        call->routed_home = from->home;
+        call->routed_server = from->server;
         call_end(cm, call, from, REASON_REDIRECTED, no_call);
     }
     if (call->routing) {

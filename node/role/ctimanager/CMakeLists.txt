@@ -3,7 +3,7 @@ rehome_library(ctimanager FLOOR 3
         ctimanager.c
         provider.c
         reach.c
-        told.c
+        cti_view.c
         watch.c
     USES registry)
 

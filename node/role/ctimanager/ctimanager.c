@@ -23,7 +23,7 @@ enum err ctimanager_init(struct ctimanager *m, const struct topology *topology, 
     memset(m->requests, 0, sizeof m->requests);
     memset(m->points, 0, sizeof m->points);
     memset(m->devices, 0, (topology_devices(topology) + 1) * sizeof m->devices[0]);
-    told_init(&m->told, topology);
+    cti_view_init(&m->told, topology);
     m->ahead_n = 0;
     reach_forget(m);
     m->topology = topology;

@@ -11,8 +11,8 @@
 
 #include "cluster/registry/registry.h"
 #include "node/base/topology.h"
+#include "node/role/ctimanager/cti_view.h"
 #include "node/role/ctimanager/provider.h"
-#include "node/role/ctimanager/told.h"
 #include "proto/world.h"
 
 #define CTIMANAGER_PROVIDERS_MAX 8
@@ -71,7 +71,7 @@ struct ctimanager {
     bool sessions[PROCS_MAX + 1]; /* the local CallManager has one with this node */
     struct instant reach_at;      /* when providers are told what they reach; NEVER: no change */
     struct ctimanager_device devices[DEVICES_MAX + 1];
-    struct told told;
+    struct cti_view told;
     uint32_t ahead_n;
     struct msg_device_event ahead[CTIMANAGER_AHEAD_MAX]; /* in the order of their coming */
 };

@@ -311,7 +311,7 @@ void provider_compare(struct ctimanager *m, struct provider *p, struct device_id
     bool moved = now.epoch != was.epoch;
     *monitor = now;
     if (was.in_service && (!now.in_service || moved)) {
-        told_forget(&m->told, device); /* whoever hears this has no calls there any more */
+        cti_view_forget(&m->told, device); /* whoever hears this has no calls there any more */
         tell_service(m, p, device, DEVICE_EVENT_OUT_OF_SERVICE, was.epoch, why_lost(m, was.owner));
     }
     if (p->state != PROVIDER_NONE && now.in_service && (!was.in_service || moved)) {

@@ -15,7 +15,7 @@ static bool watched(const struct ctimanager *m, struct device_id device)
 void watch_begin(struct ctimanager *m, struct device_id device)
 {
     if (!watched(m, device)) {
-        told_forget(&m->told, device);
+        cti_view_forget(&m->told, device);
         m->devices[device.v] = (struct ctimanager_device){.asked = false};
     }
 }
@@ -23,7 +23,7 @@ void watch_begin(struct ctimanager *m, struct device_id device)
 void watch_ask(struct ctimanager *m, struct device_id device)
 {
     m->devices[device.v] = (struct ctimanager_device){.asked = true};
-    told_expect(&m->told, device);
+    cti_view_expect(&m->told, device);
     struct msg out;
     out.kind = MSG_SDL_SNAPSHOT;
     out.correlation = device.v;
@@ -61,17 +61,17 @@ static void tell_missed(void *context, const struct msg_device_event *event, boo
 
 static void take_event(struct ctimanager *m, const struct msg_device_event *event)
 {
-    const struct told_sink sink = {m, tell_missed};
+    const struct cti_view_sink sink = {m, tell_missed};
     struct ctimanager_device *d = &m->devices[event->device.v];
     if (event->kind == DEVICE_EVENT_SNAPSHOT) {
         tell_snapshot(m, event);
-        told_row(&m->told, event, &sink);
+        cti_view_row(&m->told, event, &sink);
     } else if (event->kind == DEVICE_EVENT_SNAPSHOT_END) {
         d->asked = false;
-        told_end(&m->told, event, &sink);
+        cti_view_end(&m->told, event, &sink);
         tell_snapshot(m, event);
-    } else if (!d->asked || event->kind == DEVICE_EVENT_FAILED || told_fits(&m->told, event)) {
-        told_event(&m->told, event);
+    } else if (!d->asked || event->kind == DEVICE_EVENT_FAILED || cti_view_fits(&m->told, event)) {
+        cti_view_event(&m->told, event);
         tell(m, event);
     } /* else something before it was missed: the snapshot that follows says what is now */
 }

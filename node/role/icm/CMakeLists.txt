@@ -3,11 +3,11 @@ rehome_library(icm FLOOR 3
         grants.c
         icm.c
         icm_state.c
-        keys.c
+        call_keys.c
         majority.c
         mds.c
         mds_order.c
-        outbox.c
+        acks.c
         record_check.c
         recovery.c
         router.c

@@ -11,7 +11,7 @@ void icm_init(struct icm *icm, const struct topology *topology, const struct wor
     icm->topology = topology;
     icm->world = world;
     grants_init(&icm->grants, topology, world);
-    outbox_init(&icm->outbox);
+    acks_init(&icm->acks);
     router_init(&icm->router, topology, world);
 }
 
@@ -20,7 +20,7 @@ void icm_restore(struct icm *icm, const struct msg *msg)
     if (msg->kind == MSG_PG_GRANT) {
         grants_restore(&icm->grants, &msg->pg_grant);
     } else if (msg->kind == MSG_ROUTE_ANSWER && msg->route_answer.kind == ROUTE_NONE) {
-        keys_restore(&icm->router.keys, msg->route_answer.day, msg->route_answer.key);
+        call_keys_restore(&icm->router.keys, msg->route_answer.day, msg->route_answer.key);
     }
 }
 
@@ -29,24 +29,24 @@ void icm_heard(struct icm *icm, const struct msg *msg)
     if (msg->kind == MSG_PG_GRANT) {
         grants_heard(&icm->grants, &msg->pg_grant);
     } else if (msg->kind == MSG_ROUTE_ANSWER && msg->route_answer.kind == ROUTE_NONE) {
-        keys_heard(&icm->router.keys, msg->route_answer.day, msg->route_answer.key);
+        call_keys_heard(&icm->router.keys, msg->route_answer.day, msg->route_answer.key);
     }
 }
 
 void icm_start(struct icm *icm, struct instant now, int64_t wall_us)
 {
-    keys_start(&icm->router.keys, now, wall_us);
+    call_keys_start(&icm->router.keys, now, wall_us);
 }
 
 void icm_begin(struct icm *icm, struct instant now, int64_t wall_us, enum side side)
 {
     grants_begin(&icm->grants);
     icm->grants.orders = side;
-    outbox_init(&icm->outbox);
+    acks_init(&icm->acks);
     for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
         router_forget(&icm->router, icm->grants.pairs[i].pair);
     }
-    keys_start_alone(&icm->router.keys, now, wall_us, side);
+    call_keys_start_alone(&icm->router.keys, now, wall_us, side);
 }
 
 void icm_reject(struct icm *icm, struct proc_id peer, enum reason reason, const char *why)
@@ -79,7 +79,7 @@ static void record(struct icm *icm, struct proc_id peer, const struct msg *msg, 
         return;
     }
     uint64_t ticket = icm->world->store(icm->world->context, msg);
-    outbox_add(&icm->outbox, peer, ticket, outbox);
+    acks_add(&icm->acks, peer, ticket, outbox);
 }
 
 static void fenced(struct icm *icm, struct instant now, struct proc_id peer, const struct msg *msg,
@@ -154,12 +154,12 @@ void icm_link_down(struct icm *icm, struct instant now, struct proc_id peer)
 
 void icm_stored(struct icm *icm, struct instant now, uint64_t ticket)
 {
-    keys_stored(&icm->router.keys, ticket);
+    call_keys_stored(&icm->router.keys, ticket);
     for (const struct grants_pair *p; (p = grants_stored(&icm->grants, now, ticket)) != NULL;) {
         router_forget(&icm->router, p->pair);
     }
     for (uint16_t v = 1; v <= icm->topology->procs_n; v++) {
-        uint64_t outbox = outbox_stored(&icm->outbox, (struct proc_id){v}, ticket);
+        uint64_t outbox = acks_stored(&icm->acks, (struct proc_id){v}, ticket);
         if (outbox != 0) {
             struct msg msg = {.kind = MSG_RECORD_ACK};
             msg.record_ack.outbox = outbox;

@@ -6,15 +6,15 @@
 #ifndef NODE_ROLE_ICM_ICM_H
 #define NODE_ROLE_ICM_ICM_H
 
+#include "node/role/icm/acks.h"
 #include "node/role/icm/grants.h"
-#include "node/role/icm/outbox.h"
 #include "node/role/icm/router.h"
 
 struct icm {
     const struct topology *topology;
     const struct world *world;
     struct grants grants;
-    struct outbox outbox;
+    struct acks acks;
     struct router router;
     uint64_t rejected;
 };

@@ -205,7 +205,7 @@ static void apply(struct mds *m, const struct mds_item *item)
         return;
     case MDS_INPUT_SIDE_LOST:
         m->icm.grants.orders = other((enum side)in->via);
-        keys_go_on_alone(&m->icm.router.keys, m->icm.grants.orders);
+        call_keys_go_on_alone(&m->icm.router.keys, m->icm.grants.orders);
         side_lost(m, at, (enum side)in->via);
         return;
     case MDS_INPUT_STORED:
@@ -215,7 +215,7 @@ static void apply(struct mds *m, const struct mds_item *item)
     case MDS_INPUT_TICK:
         m->tick_ordered = false;
         if (in->ticket != 0) {
-            keys_wall(&m->icm.router.keys, (int64_t)in->ticket);
+            call_keys_wall(&m->icm.router.keys, (int64_t)in->ticket);
         }
         icm_tick(&m->icm, at);
         return;

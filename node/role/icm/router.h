@@ -11,7 +11,7 @@
 #define NODE_ROLE_ICM_ROUTER_H
 
 #include "node/base/topology.h"
-#include "node/role/icm/keys.h"
+#include "node/role/icm/call_keys.h"
 #include "proto/world.h"
 
 #define ROUTER_QUEUE_MAX    512 /* callers a skill group */
@@ -44,7 +44,7 @@ struct router_queue {
 struct router {
     const struct topology *topology;
     const struct world *world;
-    struct keys keys;
+    struct call_keys keys;
     uint32_t agents_n;
     struct router_agent agents[AGENTS_MAX];
     struct router_queue queues[SKILLS_MAX];

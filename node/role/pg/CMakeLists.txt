@@ -3,7 +3,7 @@ rehome_library(pg FLOOR 3
         desktop.c
         duplex.c
         feed.c
-        late.c
+        standby_rows.c
         opc.c
         opc_agent.c
         opc_call.c
@@ -15,7 +15,7 @@ rehome_library(pg FLOOR 3
         pg_list.c
         pg_out.c
         pim.c
-        records.c
+        outbox.c
         tcd.c
     USES proto)
 

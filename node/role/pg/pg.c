@@ -35,7 +35,7 @@ enum err pg_init(struct pg *pg, const struct topology *topology, struct proc_id 
         return ERR_INVALID;
     }
     memset(pg, 0, offsetof(struct pg, desktop));
-    late_clear(&pg->late);
+    standby_rows_clear(&pg->late);
     pg->topology = topology;
     pg->self = self;
     pg->world = world;
@@ -47,7 +47,7 @@ enum err pg_init(struct pg *pg, const struct topology *topology, struct proc_id 
     struct opc_sink sink = {.context = pg, .output = pg_out_sink};
     opc_init(&pg->opc, topology, pg->duplex.pair, &sink);
     pim_init(&pg->pim, topology, self, world);
-    records_init(&pg->records, world);
+    outbox_init(&pg->outbox, world);
     desktop_init(&pg->desktop, world, &pg->opc);
     return ERR_OK;
 }
@@ -59,7 +59,7 @@ void pg_deinit(struct pg *pg)
 
 void pg_restore(struct pg *pg, const struct msg *msg)
 {
-    records_restore(&pg->records, msg);
+    outbox_restore(&pg->outbox, msg);
 }
 
 /* The clock of everything below. A side that slept for too long may not act on what it hears now
@@ -199,7 +199,7 @@ void pg_start(struct pg *pg, struct instant now, struct incarnation incarnation,
 {
     pg->now = now;
     pg->wall_offset_us = wall_offset_us;
-    records_start(&pg->records, incarnation);
+    outbox_start(&pg->outbox, incarnation);
     duplex_start(&pg->duplex, now);
     pg->status_at = now;
 }
@@ -313,7 +313,7 @@ static void choose_controller(struct pg *pg)
     }
     pg->controller = chosen;
     duplex_controller(&pg->duplex, pg->now, chosen);
-    records_controller(&pg->records, chosen);
+    outbox_controller(&pg->outbox, chosen);
     settle(pg);
     send_status(pg);
 }
@@ -351,7 +351,7 @@ static void controller_message(struct pg *pg, struct proc_id peer, const struct 
             route_answer(pg, &msg->route_answer);
         }
     } else if (msg->kind == MSG_RECORD_ACK) {
-        records_ack(&pg->records, msg->record_ack.outbox);
+        outbox_ack(&pg->outbox, msg->record_ack.outbox);
     } else {
         pg_out_reject(pg, peer, REASON_BAD_REQUEST, msg_name(msg->kind));
     }
@@ -441,7 +441,7 @@ static void peer_status(struct pg *pg, const struct msg_private_status *m)
     }
     duplex_peer_status(&pg->duplex, pg->now, m);
     if (m->active) {
-        late_heard(&pg->late, pg->now);
+        standby_rows_heard(&pg->late, pg->now);
     }
     if (!m->active && !pg->duplex.peer_lost) {
         pg_inputs_no_state(pg); /* it orders nothing any more, and will not go on where it was */
@@ -530,7 +530,7 @@ void pg_link_down(struct pg *pg, struct instant now, enum link link, struct proc
 void pg_stored(struct pg *pg, struct instant now, uint64_t ticket)
 {
     enter(pg, now);
-    records_stored(&pg->records, ticket);
+    outbox_stored(&pg->outbox, ticket);
 }
 
 /* Time passes for the OPC of the side that orders its inputs, and knows that it does. */
@@ -578,7 +578,7 @@ void pg_status(const struct pg *pg, struct msg_op_pg_status *ret_status)
         .monitors = pg->pim.confirmed,
         .monitors_wanted = pg->pim.monitors_n,
         .calls = pg->opc.calls_n,
-        .outbox = records_waiting(&pg->records),
+        .outbox = outbox_waiting(&pg->outbox),
     };
     for (uint32_t i = 0; i < pg->opc.agents_n; i++) {
         ret_status->agents_logged_in += pg->opc.agents[i].state != AGENT_STATE_LOGGED_OFF;

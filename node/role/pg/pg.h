@@ -16,10 +16,10 @@
 
 #include "node/role/pg/desktop.h"
 #include "node/role/pg/duplex.h"
-#include "node/role/pg/late.h"
 #include "node/role/pg/opc.h"
+#include "node/role/pg/outbox.h"
 #include "node/role/pg/pim.h"
-#include "node/role/pg/records.h"
+#include "node/role/pg/standby_rows.h"
 
 #define PG_ACK_INPUTS 32   /* the standby acknowledges after so many */
 #define PG_HELD_MAX   4096 /* inputs that wait for the controller's word */
@@ -51,8 +51,8 @@ struct pg {
     struct desktop desktop;
     struct pim pim;
     struct opc opc;
-    struct records records;
-    struct late late; /* of the acting peer */
+    struct outbox outbox;
+    struct standby_rows late; /* of the acting peer */
     uint32_t held_n;
     struct msg_private_input held[PG_HELD_MAX]; /* while the side is unsure */
 };

@@ -117,7 +117,7 @@ static void agent_changed(struct pg *pg, const struct opc_output *o)
                                   .skill = skill_of(pg, a),
                                   .icr_call_key = o->icr_call_key,
                                   .peripheral_call_key = (uint32_t)(o->call.v & UINT32_MAX)};
-    records_add(&pg->records, &out);
+    outbox_add(&pg->outbox, &out);
 }
 
 static void logged_out(struct pg *pg, const struct opc_output *o)
@@ -138,7 +138,7 @@ static void logged_out(struct pg *pg, const struct opc_output *o)
                                                    .login_ms = (uint32_t)(o->for_us / 1000),
                                                    .reason_code = o->reason_code,
                                                    .skill = skill_of(pg, a)};
-    records_add(&pg->records, &out);
+    outbox_add(&pg->outbox, &out);
 }
 
 static void write_row(struct pg *pg, const struct msg_record_tcd *row)
@@ -150,12 +150,12 @@ static void write_row(struct pg *pg, const struct msg_record_tcd *row)
     if (PLANTED(ROW_LOST) && row->icr_call_key % 8 == 0) {
         return;
     }
-    records_add(&pg->records, &out);
+    outbox_add(&pg->outbox, &out);
     if (PLANTED(ROW_TWICE) || PLANTED(AMEND)) {
         struct msg again = out;
         again.record_tcd.leg += PLANTED(ROW_TWICE) ? 64 : 0;
         snprintf(again.record_tcd.wrapup, sizeof again.record_tcd.wrapup, "amended");
-        records_add(&pg->records, &again);
+        outbox_add(&pg->outbox, &again);
     }
     struct event event = {.kind = EVENT_TCD_WRITTEN,
                           .call = row->call,
@@ -178,14 +178,14 @@ static void take_row(struct pg *pg, const struct opc_output *o)
     if (duplex_acts(&pg->duplex) || pg->cutting) {
         write_row(pg, &row);
     } else {
-        late_keep(&pg->late, pg->now, &row);
+        standby_rows_keep(&pg->late, pg->now, &row);
     }
 }
 
 void pg_out_late(struct pg *pg)
 {
     struct msg_record_tcd row;
-    while (late_take(&pg->late, &row)) {
+    while (standby_rows_take(&pg->late, &row)) {
         write_row(pg, &row);
     }
 }

@@ -1,0 +1,23 @@
+/* intervals: of many things that began one after the other, those that still lasted at some time.
+ */
+#ifndef CLUSTER_CHECK_INTERVALS_H
+#define CLUSTER_CHECK_INTERVALS_H
+
+#include "node/base/err.h"
+
+#include <stdint.h>
+
+struct intervals {
+    int64_t *latest; /* a tree: of two neighbours the one that lasted longer, up to the root at 1 */
+    uint32_t places; /* a power of two */
+};
+
+/* Room for `n` things, none of which lasts. Errors ERR_MEMORY. Free with intervals_free. */
+MUST_CHECK enum err intervals_make(uint32_t n, struct intervals *ret_lasting);
+void intervals_free(struct intervals *lasting);
+/* When the thing at a place ended. */
+void intervals_set(struct intervals *lasting, uint32_t place, int64_t until);
+/* The first place from `place` on where one ended at `at` or later; UINT32_MAX: none. */
+uint32_t intervals_next(const struct intervals *lasting, uint32_t place, int64_t at);
+
+#endif

@@ -1,0 +1,78 @@
+#include "cluster/check/key_index.h"
+
+#include <stdlib.h>
+
+#define ROWS_2_MIN 6
+#define PER_ROW    4 /* items: keys have some each */
+
+static uint32_t row_of(const struct key_index *p, uint64_t key)
+{
+    return (uint32_t)((key * UINT64_C(0x9e3779b97f4a7c15)) >> (64 - p->rows_2));
+}
+
+enum err key_index_make(const void *list, size_t n, key_index_key *key,
+                        struct key_index *ret_places)
+{
+    struct key_index *p = ret_places;
+    ASSERT(n < UINT32_MAX);
+    *p = (struct key_index){.rows_2 = ROWS_2_MIN};
+    while ((UINT64_C(1) << p->rows_2) < n / PER_ROW) {
+        p->rows_2++;
+    }
+    size_t rows = (size_t)1 << p->rows_2;
+    p->ends = calloc(rows + 1, sizeof p->ends[0]);
+    if (p->ends == NULL) {
+        return ERR_MEMORY;
+    }
+    for (size_t i = 0; i < n; i++) {
+        uint64_t k = key(list, i);
+        p->ends[row_of(p, k) + 1] += k != 0 ? 1 : 0;
+    }
+    for (size_t r = 1; r <= rows; r++) {
+        p->ends[r] += p->ends[r - 1];
+    }
+    p->all = calloc((size_t)p->ends[rows] + 1, sizeof p->all[0]);
+    if (p->all == NULL) {
+        key_index_free(p);
+        return ERR_MEMORY;
+    }
+    /* ends[r] is the begin of row r, and its end when all of it is there. */
+    for (size_t i = 0; i < n; i++) {
+        uint64_t k = key(list, i);
+        if (k != 0) {
+            p->all[p->ends[row_of(p, k)]++] = (uint32_t)i;
+        }
+    }
+    return ERR_OK;
+}
+
+void key_index_free(struct key_index *places)
+{
+    free(places->all);
+    free(places->ends);
+    *places = (struct key_index){0};
+}
+
+struct key_index_row key_index_of(const struct key_index *places, uint64_t key)
+{
+    if (key == 0 || places->all == NULL) {
+        return (struct key_index_row){0};
+    }
+    uint32_t row = row_of(places, key);
+    uint32_t begin = row > 0 ? places->ends[row - 1] : 0;
+    return (struct key_index_row){places->all + begin, places->ends[row] - begin};
+}
+
+uint32_t key_index_before(struct key_index_row row, size_t place)
+{
+    uint32_t low = 0, high = row.n;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (row.at[middle] < place) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}

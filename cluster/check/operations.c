@@ -1,0 +1,174 @@
+#include "cluster/check/operations.h"
+
+#include <stdlib.h>
+
+/* A question of which the answers are still to come; a client has one number only once. */
+struct question {
+    uint16_t proc;
+    uint64_t incarnation;
+    int64_t number, at;
+    uint16_t through;
+};
+
+static int by_device(const void *a, const void *b)
+{
+    const struct operation *x = a, *y = b;
+    if (x->device != y->device) {
+        return x->device < y->device ? -1 : 1;
+    }
+    if (x->op.kind != y->op.kind) {
+        return x->op.kind < y->op.kind ? -1 : 1;
+    }
+    if (x->op.counter != y->op.counter) {
+        return x->op.counter < y->op.counter ? -1 : 1;
+    }
+    return (x->at > y->at) - (x->at < y->at);
+}
+
+static int by_question(const void *a, const void *b)
+{
+    const struct question *x = a, *y = b;
+    if (x->proc != y->proc) {
+        return x->proc < y->proc ? -1 : 1;
+    }
+    if (x->incarnation != y->incarnation) {
+        return x->incarnation < y->incarnation ? -1 : 1;
+    }
+    return (x->number > y->number) - (x->number < y->number);
+}
+
+static const struct question *question_of(const struct operations *l, const struct event *e)
+{
+    const struct question wanted = {
+        .proc = e->proc.v, .incarnation = e->incarnation.v, .number = e->value};
+    return l->questions_n == 0 ? NULL
+                               : bsearch(&wanted, l->questions, l->questions_n,
+                                         sizeof l->questions[0], by_question);
+}
+
+static bool is_deed(const struct history *h, const struct event *e)
+{
+    return (e->kind == EVENT_REGISTER_SENT || e->kind == EVENT_REGISTERED ||
+            e->kind == EVENT_REGISTER_ACKED || e->kind == EVENT_LOOKED_UP ||
+            (e->kind == EVENT_REGISTER_REFUSED && e->reason == REASON_NO_QUORUM)) &&
+           device_id_some(e->device) && e->device.v <= h->devices_n;
+}
+
+/* The answer came with the word of the CallManager or of the device, whichever was first: the
+ * registry has it by then. A registration without answer may have happened; one that was asked for
+ * once, of a node that had no quorum then, has not. */
+static void enter(const struct history *h, struct operations *l, size_t i)
+{
+    const struct event *e = &h->events[i];
+    struct operation *operation = &l->all[l->n++];
+    *operation = (struct operation){.device = e->device.v, .at = i};
+    struct linear_op *op = &operation->op;
+    *op = (struct linear_op){.kind = LINEAR_REGISTER,
+                             .call = h->begin_us,
+                             .answer = LINEAR_NEVER,
+                             .node = e->peer,
+                             .epoch = e->epoch,
+                             .counter = (uint64_t)e->value};
+    if (e->kind == EVENT_REGISTER_SENT) {
+        op->call = e->at.us;
+        operation->sent = 1;
+    } else if (e->kind == EVENT_REGISTER_REFUSED) {
+        operation->nothing = true;
+    } else if (e->kind == EVENT_REGISTERED) {
+        op->answer = e->at.us;
+    } else if (e->kind == EVENT_REGISTER_ACKED) {
+        op->answer = e->at.us;
+        op->node = e->proc;
+    } else {
+        const struct question *q = question_of(l, e);
+        *op = (struct linear_op){.kind = LINEAR_LOOKUP,
+                                 .call = q != NULL ? q->at : h->begin_us,
+                                 .answer = e->at.us,
+                                 .node = e->peer,
+                                 .epoch = e->epoch,
+                                 .state = (enum device_state)e->value2};
+        l->through[q != NULL && q->through <= PROCS_MAX ? q->through : 0]++;
+    }
+}
+
+/* false: no memory. */
+static bool collect(const struct history *h, struct operations *l)
+{
+    size_t operations = 0, questions = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        questions += h->events[i].kind == EVENT_LOOKUP_ASKED ? 1 : 0;
+        operations += is_deed(h, &h->events[i]) ? 1 : 0;
+    }
+    l->all = calloc(operations + 1, sizeof l->all[0]);
+    l->questions = calloc(questions + 1, sizeof l->questions[0]);
+    if (l->all == NULL || l->questions == NULL) {
+        return false;
+    }
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_LOOKUP_ASKED) {
+            l->questions[l->questions_n++] =
+                (struct question){e->proc.v, e->incarnation.v, e->value, e->at.us, e->peer.v};
+        }
+    }
+    if (l->questions_n > 0) {
+        qsort(l->questions, l->questions_n, sizeof l->questions[0], by_question);
+    }
+    for (size_t i = 0; i < h->events_n; i++) {
+        if (is_deed(h, &h->events[i])) {
+            enter(h, l, i);
+        }
+    }
+    if (l->n > 0) {
+        qsort(l->all, l->n, sizeof l->all[0], by_device);
+    }
+    return true;
+}
+
+/* The words about one registration become one operation: its call, its first answer. */
+static void merge(struct operations *l)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < l->n; i++) {
+        struct operation *last = n > 0 ? &l->all[n - 1] : NULL;
+        const struct operation *d = &l->all[i];
+        bool again = last != NULL && d->op.kind == LINEAR_REGISTER &&
+                     last->op.kind == LINEAR_REGISTER && last->device == d->device &&
+                     last->op.counter == d->op.counter && proc_id_eq(last->op.node, d->op.node);
+        if (!again) {
+            l->all[n++] = *d;
+            continue;
+        }
+        last->sent += d->sent;
+        last->nothing = last->nothing || d->nothing;
+        last->op.call = d->op.call > last->op.call ? d->op.call : last->op.call;
+        if (d->op.answer < last->op.answer) {
+            last->op.answer = d->op.answer;
+            last->op.epoch = d->op.epoch;
+        }
+    }
+    l->n = 0;
+    for (size_t i = 0; i < n; i++) {
+        struct linear_op *op = &l->all[i].op;
+        op->call = op->call > op->answer ? op->answer : op->call;
+        if (!l->all[i].nothing || l->all[i].sent > 1 || op->answer != LINEAR_NEVER) {
+            l->all[l->n++] = l->all[i];
+        }
+    }
+}
+
+enum err operations_find(const struct history *h, struct operations *ret)
+{
+    *ret = (struct operations){.all = NULL};
+    if (!collect(h, ret)) {
+        return ERR_MEMORY;
+    }
+    merge(ret);
+    return ERR_OK;
+}
+
+void operations_free(struct operations *l)
+{
+    free(l->all);
+    free(l->questions);
+}

@@ -1,0 +1,30 @@
+/* operations: the registrations and lookups of a history as operations, each with its call and its
+ * answer: what is judged for linearizability, by REG-3 or by somebody else. */
+#ifndef CLUSTER_CHECK_OPERATIONS_H
+#define CLUSTER_CHECK_OPERATIONS_H
+
+#include "cluster/check/history.h"
+#include "cluster/check/linear.h"
+
+/* An operation, and what its answer is found by. */
+struct operation {
+    uint32_t device;
+    size_t at;     /* event of its call, or of its answer if the call is from before the record */
+    uint32_t sent; /* how often it was asked for */
+    bool nothing;  /* one answer was that it never reached the registry */
+    struct linear_op op;
+};
+
+struct operations {
+    struct operation *all;
+    size_t n;
+    struct question *questions;
+    size_t questions_n;
+    uint64_t through[PROCS_MAX + 1]; /* lookups through each node */
+};
+
+/* Device after device.  Errors ERR_MEMORY; it is to be freed in any case. */
+MUST_CHECK enum err operations_find(const struct history *h, struct operations *ret);
+void operations_free(struct operations *l);
+
+#endif

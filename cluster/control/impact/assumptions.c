@@ -1,0 +1,115 @@
+#include "cluster/control/impact/assumptions.h"
+
+#include <string.h>
+
+static struct phrase beats(struct duration every, uint32_t misses)
+{
+    return phrase_of("%u × %s", misses, phrase_time(duration_to_ms(every)).text);
+}
+
+static struct phrase rate(uint32_t per_s)
+{
+    return phrase_of("%s/s", phrase_number(per_s).text);
+}
+
+static struct assumptions in_profile(const struct topology_timers *t, enum assumptions_timer timer)
+{
+    const struct assumptions all[ASSUMPTIONS_TIMERS] = {
+        {"phone keepalive", beats(t->phone_keepalive, t->phone_misses), "Cisco default",
+         "Station Keepalive of Unified CM. Field tests often see phones move after the first miss, "
+         "in 30 to 35 s."},
+        {"registrations", rate(t->registrations_per_s), "design guide",
+         "Cisco IP Telephony SRND, for one CallManager."},
+        {"JTAPI heartbeat", beats(t->jtapi_heartbeat, t->cti_misses), "assumed",
+         "The JTAPI Developers Guide describes it; we found no published default."},
+        {"route point monitors", rate(t->point_monitors_per_s), "design guide",
+         "Unified CCE 7.5 SRND, page 3-26."},
+        {"phone monitors", rate(t->phone_monitors_per_s), "assumed",
+         "Chosen to fit Finesse 12.0, which recovers 2,000 agents in 120 to 150 s."},
+        {"private heartbeat", beats(t->private_heartbeat, t->private_misses), "design guide",
+         "Unified CCE 7.5 SRND, page 12-6."},
+        {"visible heartbeat", beats(t->mesh_heartbeat, t->mesh_misses), "design guide",
+         "Unified CCE 7.5 SRND, page 12-6, between PG and router."},
+        {"desktop heartbeat", beats(t->desktop_heartbeat, t->cti_misses), "assumed",
+         "A CTI client chooses its own; Finesse uses 3 × 5 s."},
+        {"fall-back watch", phrase_time(duration_to_ms(t->fallback_watch)), "assumed",
+         "Borrowed from the Connection Monitor Duration of Unified CM."},
+        {"PG hold-down", phrase_time(duration_to_ms(t->jtapi_heartbeat)), "assumed",
+         "A side that lost its CTI Manager waits so long before it is active again; this prevents "
+         "flapping."}};
+    return all[timer];
+}
+
+struct assumptions assumptions_of(const struct topology *t, enum assumptions_timer timer)
+{
+    struct topology_timers field;
+    err_ignore(topology_profile("srnd", &field), "it is built in");
+    struct assumptions b = in_profile(&t->timers, timer);
+    if (strcmp(b.value.text, in_profile(&field, timer).value.text) != 0) {
+        b.source = "set here";
+        b.reference = "This value comes from the profile or the site's file, not from the field.";
+    }
+    return b;
+}
+
+static void assume(json_t *all, bool matters, const char *sentence)
+{
+    if (matters) {
+        json_array_append_new(all, json_string(sentence));
+    }
+}
+
+json_t *assumptions_assumptions(const struct study *s)
+{
+    const struct topology *t = &s->site;
+    const struct topology_traffic *r = &t->traffic;
+    const bool routes = design_routes(t);
+    bool places = false, capacities = false;
+    DESIGN_EACH (id, design_servers(t)) {
+        places = places || design_place(t, id) != 0;
+        capacities = capacities || topology_proc_of(t, id)->capacity > 0;
+    }
+    json_t *all = json_array();
+    assume(all, true,
+           "The figures come from a model of Unified CM and Unified CCE that follows Cisco's "
+           "design guides. They were not measured on your servers.");
+    assume(all, true,
+           s->crash ? "A lost server or service crashes: its connections close, so the others "
+                      "notice at once. A power cut takes longer to notice."
+                    : "A lost server loses its power, so only missed heartbeats reveal it. A lost "
+                      "service crashes, which the others notice at once.");
+    assume(all, true,
+           "Nothing restarts by itself. The repair comes when the site has settled; a real node "
+           "manager restarts a crashed service sooner.");
+    assume(all, routes,
+           phrase_of("%s %s times an hour and talk for %s on average. Routing pauses below %s can "
+                     "hide in this traffic.",
+                     s->traffic_assumed
+                         ? "The file names no customer calls, so we assume that they call"
+                         : "Customers call",
+                     phrase_number((int64_t)r->agent_calls_mps * 18 / 5).text,
+                     phrase_time(duration_to_ms(r->talk_mean)).text,
+                     phrase_time(play_usual_gap_us(t) / 1000).text)
+               .text);
+    assume(all, routes,
+           "Side A of each PG is active before the loss. With side B active, the two sides and "
+           "their CTI Managers swap roles.");
+    assume(all, routes && t->policies.login == LOGIN_AUTO,
+           "Desktops log in again by themselves, as in release 12.6. In release 7.5 agents do that "
+           "by hand.");
+    assume(all, routes && t->policies.login == LOGIN_MANUAL,
+           "Agents log in again by hand, and the model does not guess how soon.");
+    assume(all, places,
+           "The link to a place carries its visible and its private network. Phones without a "
+           "place are outside of every place.");
+    assume(all, !places,
+           "The file names no places, so the loss of a building or of its link is not computed.");
+    assume(all, true,
+           capacities ? "The load of a node is compared with its capacity, but the model's nodes "
+                        "accept every phone."
+                      : "The file names no capacities, so every node is taken to carry any load.");
+    assume(all, true,
+           "Voice gateways, switches and the carrier never fail here. IVR, SRST and recovery "
+           "numbers are not modelled.");
+    return all;
+}

@@ -1,0 +1,35 @@
+/* assumptions: what the figures rest on: the timers, with their sources (docs/calibration.md), and
+ * the assumptions that matter for a site. */
+#ifndef CLUSTER_CONTROL_IMPACT_ASSUMPTIONS_H
+#define CLUSTER_CONTROL_IMPACT_ASSUMPTIONS_H
+
+#include "cluster/control/impact/phrase.h"
+
+#include <jansson.h>
+
+enum assumptions_timer {
+    ASSUMPTIONS_KEEPALIVE,
+    ASSUMPTIONS_REGISTRATIONS,
+    ASSUMPTIONS_JTAPI,
+    ASSUMPTIONS_POINT_MONITORS,
+    ASSUMPTIONS_PHONE_MONITORS,
+    ASSUMPTIONS_PRIVATE,
+    ASSUMPTIONS_VISIBLE,
+    ASSUMPTIONS_DESKTOP,
+    ASSUMPTIONS_FALLBACK,
+    ASSUMPTIONS_HOLD_DOWN,
+    ASSUMPTIONS_TIMERS
+};
+
+struct assumptions {
+    const char *name;
+    struct phrase value;
+    const char *source; /* in a word or two */
+    const char *reference;
+};
+
+struct assumptions assumptions_of(const struct topology *t, enum assumptions_timer timer);
+/* An array of sentences. */
+json_t *assumptions_assumptions(const struct study *s);
+
+#endif

@@ -1,0 +1,76 @@
+#include "cluster/control/impact/call_outcomes.h"
+
+#include "cluster/control/terminal/memory.h"
+
+/* What is so of any leg of a call. */
+struct call {
+    struct call_id id;
+    bool talked;          /* before the loss, or after it */
+    bool orphaned;        /* its CallManager is lost */
+    bool failed;          /* it ended for a reason that no person has */
+    bool waited;          /* a customer gave up while nobody was routed */
+    bool inside, outside; /* of a place that is cut off */
+};
+
+static bool by_a_person(enum reason reason)
+{
+    return reason == REASON_HUNG_UP || reason == REASON_ABANDONED || reason == REASON_NO_ANSWER ||
+           reason == REASON_BUSY || reason == REASON_TRANSFERRED || reason == REASON_CONFERENCED ||
+           reason == REASON_REDIRECTED;
+}
+
+static void add_leg(struct call *c, const struct history *h, const struct history_leg *leg,
+                    const struct loss *loss, int64_t lost_us)
+{
+    struct device_info info = {0};
+    (void)topology_device_place(h->topology, leg->device, &info);
+    const bool inside = design_has(loss->procs, info.fleet);
+    c->talked = c->talked || leg->answer_us != 0;
+    c->orphaned =
+        c->orphaned || leg->preserved || inside ||
+        design_has(loss_takes(loss, SERVICE_CALLMANAGER), history_server(h, leg->device, lost_us));
+    c->failed = c->failed || (!leg->open && !by_a_person(leg->reason));
+    c->waited = c->waited || (info.kind == DEVICE_KIND_GATEWAY && leg->reason == REASON_ABANDONED);
+    c->inside = c->inside || inside;
+    c->outside = c->outside || !inside;
+}
+
+/* The voice of a call runs between its devices: only a cut between those ends a conversation. */
+static enum figure fate_of(const struct call *c, bool routing_paused)
+{
+    const bool dropped = c->talked ? c->inside && c->outside
+                                   : c->orphaned || c->failed || (c->waited && routing_paused);
+    return dropped       ? FIGURE_CALLS_DROPPED
+           : c->orphaned ? FIGURE_CALLS_PRESERVED
+                         : FIGURE_CALLS_GO_ON;
+}
+
+static int by_call(const void *a, const void *b)
+{
+    const struct history_leg *x = a, *y = b;
+    return (x->call.v > y->call.v) - (x->call.v < y->call.v);
+}
+
+void call_outcomes_count(const struct history *h, const struct loss *loss, int64_t lost_us,
+                         int64_t figures[FIGURE_COUNT])
+{
+    struct history_leg *up = NULL;
+    size_t n = 0, cap = 0;
+    for (size_t i = 0; i < h->legs_n; i++) {
+        if (h->legs[i].begin_us <= lost_us && (h->legs[i].open || h->legs[i].end_us > lost_us)) {
+            up = memory_grow(up, n, &cap, sizeof *up);
+            up[n++] = h->legs[i];
+        }
+    }
+    if (n > 0) {
+        qsort(up, n, sizeof *up, by_call);
+    }
+    for (size_t i = 0; i < n;) {
+        struct call call = {.id = up[i].call};
+        for (; i < n && call_id_eq(up[i].call, call.id); i++) {
+            add_leg(&call, h, &up[i], loss, lost_us);
+        }
+        figures[fate_of(&call, figures[FIGURE_ROUTING_GAP] > 0)]++;
+    }
+    free(up);
+}

@@ -1,0 +1,11 @@
+/* call_outcomes: what became of the calls that were up at the moment of a loss. */
+#ifndef CLUSTER_CONTROL_IMPACT_CALL_OUTCOMES_H
+#define CLUSTER_CONTROL_IMPACT_CALL_OUTCOMES_H
+
+#include "cluster/control/impact/figures.h"
+
+/* Adds each call to FIGURE_CALLS_GO_ON, _PRESERVED or _DROPPED; reads FIGURE_ROUTING_GAP. */
+void call_outcomes_count(const struct history *h, const struct loss *loss, int64_t lost_us,
+                         int64_t figures[FIGURE_COUNT]);
+
+#endif

@@ -1,0 +1,16 @@
+/* proc_local: the daemons of a cluster as processes of this machine: children of who starts them,
+ * and known by `proc/NAME/pid` to who comes later. */
+#ifndef CLUSTER_CONTROL_PLACE_PROC_LOCAL_H
+#define CLUSTER_CONTROL_PLACE_PROC_LOCAL_H
+
+#include "cluster/control/place/proc.h"
+
+extern const struct proc_ways proc_local;
+
+/* Dead if there is no such process, or it is another one. */
+enum proc_state proc_local_look(const struct proc_pid *pid);
+/* How a daemon that this program started ended: where its log began, and its exit code, 128 and
+ * more if it was a signal, -1 if it lives. false: this program did not start it. */
+bool proc_local_ended(const struct proc_pid *pid, long *ret_log_from, int *ret_code);
+
+#endif

@@ -1,0 +1,100 @@
+/* workdir: where the command keeps everything that it knows ($REHOME_HOME), and which cluster is
+ * meant.
+ *
+ *     clusters/NAME/cluster.json      backend, addresses, state; written by up and down
+ *                  topology.yaml      the effective one
+ *                  faults.json        what is broken on purpose at the moment; faults.lock
+ *                  page.json          address and token of the live page; every `up` makes it anew
+ *                  keys/              CURVE keys, 0600
+ *                  proc/PROCESS/      what it keeps, events.jsonl, log, pid; or what was fetched
+ *                  ssh/               how its machines are reached, if it has some
+ *     runs/ID/                        a recorded run; runs/latest points to the newest
+ *     impact/KEY/                     the last `rehome impact` of a site
+ *     reports/ID.html                 of a run that lies where nothing can be written */
+#ifndef CLUSTER_CONTROL_PLACE_WORKDIR_H
+#define CLUSTER_CONTROL_PLACE_WORKDIR_H
+
+#include "cluster/control/terminal/advice.h"
+#include "cluster/control/terminal/outcome.h"
+#include "node/base/topology.h"
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#define WORKDIR_PATH_MAX  1024
+#define WORKDIR_BLOCK_LEN 16
+
+struct workdir {
+    char root[WORKDIR_PATH_MAX];
+};
+
+struct workdir_names {
+    char (*at)[NAME_LEN];
+    uint32_t n;
+};
+
+struct cluster {
+    struct workdir workdir;
+    char name[NAME_LEN];
+    char folder[WORKDIR_PATH_MAX];
+    char backend[NAME_LEN];                /* "local", "netns", "ssh", "vagrant" */
+    char block[WORKDIR_BLOCK_LEN];         /* "127.x.y": the first three numbers of every address */
+    char private_block[WORKDIR_BLOCK_LEN]; /* the same on the private network */
+    bool up;                /* it was started, and not taken down, when it was loaded */
+    bool disks;             /* its servers have disks of their own, which can be broken */
+    bool changed;           /* it runs, and not with the topology that lies there now */
+    char again[ADVICE_MAX]; /* the command that starts it as it was started */
+    int64_t began_us;       /* monotonic: when it was started last; 0: not known */
+    int64_t clock;          /* the number of that clock (loop_clock) */
+    int64_t wall_us;        /* the wall clock then; 0: not known */
+    struct topology topology;
+};
+
+/* Where state lives; nothing is created. An error is said and its exit code answered. */
+MUST_CHECK int workdir_find(struct workdir *ret);
+/* A folder with all above it, mode 0700. */
+MUST_CHECK int workdir_make_folder(const char *path);
+/* That there is room for so much where `path`, which exists, lies. */
+MUST_CHECK int workdir_room(const char *path, uint32_t need_mib);
+/* A whole file at once, by rename; mode 0600. */
+MUST_CHECK enum err workdir_write(const char *path, const char *text, size_t length);
+
+/* The path of something in a cluster's folder. */
+void workdir_path(const struct cluster *c, char *ret, size_t size, const char *format, ...)
+    __attribute__((format(printf, 4, 5)));
+/* The same for `proc/NAME/rest`. */
+void workdir_proc_path(const struct cluster *c, const char *proc, const char *rest, char *ret,
+                       size_t size);
+
+/* The names of the processes that have a folder in a cluster's; the caller frees `at`. */
+struct workdir_names workdir_procs(const struct cluster *c);
+/* Whether any process of it lives; on other machines: whether it was not taken down. */
+bool workdir_running(const struct workdir *h, const char *name);
+/* The name of one that runs, in ret_name; false if none does. */
+bool workdir_running_one(const struct workdir *h, char ret_name[NAME_LEN]);
+
+/* Load the cluster that a command means: the one named, else the one that runs, else the one that
+ * was used last. Says what is wrong and answers an exit code. */
+MUST_CHECK int workdir_cluster(const char *name_or_null, struct cluster *ret);
+/* The same for a name; OUTCOME_USAGE with the nearest name if there is none. Where files of it are
+ * damaged (OUTCOME_DATA, OUTCOME_CONFIG), ret->folder is right all the same. */
+MUST_CHECK int workdir_load(const struct workdir *h, const char *name, struct cluster *ret);
+/* Whether a cluster that was up when it was loaded was not taken down since; says so if it was. */
+MUST_CHECK int workdir_same_life(const struct cluster *c);
+MUST_CHECK int workdir_save(const struct cluster *c, bool up);
+
+/* Take away what was prepared for clusters that never began, because their `up` was killed. Whoever
+ * asks knows that no other is at it. */
+void workdir_sweep(const struct workdir *h);
+
+/* How long ago a file was written; INT64_MAX if it is not there. */
+int64_t workdir_age_ms(const char *path);
+/* Remove a folder and all in it that can be removed. */
+void workdir_remove(const char *path);
+/* Remove the state of a cluster; says so if some of it cannot be removed. */
+MUST_CHECK int workdir_destroy(const struct cluster *c);
+/* Whether nobody else has a cluster up in this home; says so if somebody has. */
+MUST_CHECK int workdir_none_up(const struct workdir *h, const char *next);
+
+#endif

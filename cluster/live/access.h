@@ -1,0 +1,39 @@
+/* access: which requests are let in (SECURITY.md), and which commands a page may run. It does no
+ * I/O.
+ */
+#ifndef CLUSTER_LIVE_ACCESS_H
+#define CLUSTER_LIVE_ACCESS_H
+
+#include "cluster/live/settings.h"
+
+#include <jansson.h>
+
+#define ACCESS_WORDS_MAX 8
+
+/* The headers of a request; NULL: it has no such header. */
+struct access_visitor {
+    const char *host, *origin, *fetch_site, *token;
+};
+
+enum access_need { ACCESS_NOTHING, ACCESS_READ, ACCESS_BREAK };
+
+struct access_answer {
+    unsigned status; /* of HTTP; 0: come in */
+    const char *why;
+};
+
+struct access_answer access_admit(const struct settings *s, const struct access_visitor *v,
+                                  enum access_need need);
+
+struct access_command {
+    const char *pattern;
+    enum access_need need;
+    bool of_cluster;
+};
+
+/* The command that an array of words is; NULL: a page may not run it. */
+const struct access_command *access_command(const json_t *words);
+/* Whether it can be the name of a folder in runs/, and of nothing else. */
+bool access_is_run(const char *name);
+
+#endif

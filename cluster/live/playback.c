@@ -1,0 +1,193 @@
+#include "cluster/live/playback.h"
+
+#include "cluster/record/load.h"
+#include "node/base/event_columns.h"
+#include "node/database/database.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define ROWS(how, order)                                \
+    "SELECT " EVENT_COLUMN_NAMES ", id FROM event " how \
+    " WHERE id > ?1 AND id <= ?2 AND at_us > ?3 AND at_us <= ?4 ORDER BY " order
+
+/* Rows after `ids[0]` up to `ids[1]`, and likewise in time. */
+struct query {
+    const char *sql;
+    int64_t ids[2], times[2];
+    playback_each *each;
+    void *context;
+};
+
+static enum err run(const struct playback *t, const struct query *q)
+{
+    sqlite3_stmt *s = NULL;
+    struct event e;
+    int rc = sqlite3_prepare_v2(runfile_db(t->config.file), q->sql, -1, &s, NULL);
+    for (int i = 0; i < 4 && rc == SQLITE_OK; i++) {
+        rc = sqlite3_bind_int64(s, i + 1, i < 2 ? q->ids[i] : q->times[i - 2]);
+    }
+    for (bool more = rc == SQLITE_OK; more && (rc = sqlite3_step(s)) == SQLITE_ROW;) {
+        load_event(t->config.topology, s, &e);
+        more = q->each(q->context, sqlite3_column_int64(s, sqlite3_column_count(s) - 1), &e);
+    }
+    sqlite3_finalize(s);
+    return rc == SQLITE_ROW ? ERR_OK : database_err(rc);
+}
+
+int64_t playback_ask(struct runfile *file, const char *sql, int64_t value)
+{
+    sqlite3_stmt *s = NULL;
+    int64_t answer = 0;
+    if (sqlite3_prepare_v2(runfile_db(file), sql, -1, &s, NULL) == SQLITE_OK) {
+        sqlite3_bind_int64(s, 1, value);
+        answer = sqlite3_step(s) == SQLITE_ROW ? sqlite3_column_int64(s, 0) : 0;
+    }
+    sqlite3_finalize(s);
+    return answer;
+}
+
+static void copy(const struct playback *t, struct playback_cursor *to,
+                 const struct playback_cursor *from)
+{
+    struct board *board = to->board != NULL ? to->board : board_new(t->config.topology);
+    memcpy(board, from->board, board_size(t->config.topology));
+    *to = (struct playback_cursor){board, from->at_us, from->id, from->late_id};
+}
+
+static void leave_checkpoint(struct playback *t)
+{
+    if (t->checkpoints_n == t->checkpoints_max) {
+        t->checkpoints_n /= 2;
+        t->every *= 2;
+        for (size_t i = 1; i < t->checkpoints_n; i++) {
+            copy(t, &t->checkpoints[i], &t->checkpoints[2 * i]);
+        }
+    }
+    copy(t, &t->checkpoints[t->checkpoints_n++], &t->head);
+}
+
+void playback_init(struct playback *t, const struct playback_config *config)
+{
+    *t = (struct playback){
+        .config = *config,
+        .head = {board_new(config->topology), config->from_us - 1, config->after_id, 0},
+        .end_us = config->from_us,
+        .course = timeline_new(),
+        .checkpoints_max = 2 + config->memory / board_size(config->topology),
+        .every = PLAYBACK_SLICE};
+    t->checkpoints = calloc(t->checkpoints_max, sizeof *t->checkpoints);
+    ASSERT(t->checkpoints != NULL);
+    leave_checkpoint(t);
+}
+
+void playback_deinit(struct playback *t)
+{
+    for (size_t i = 0; i < t->checkpoints_max; i++) {
+        free(t->checkpoints[i].board);
+    }
+    free(t->checkpoints);
+    free(t->head.board);
+    free(t->view.board);
+    timeline_free(&t->course);
+}
+
+struct move {
+    struct playback_cursor *cursor;
+    struct playback *playback;
+    uint64_t most; /* events on its board, after which it stops at the end of a microsecond */
+    bool stopped;
+};
+
+static void note_late(struct playback *t, int64_t id, int64_t at_us)
+{
+    for (struct playback_cursor *c = &t->checkpoints[t->checkpoints_n - 1]; c->at_us >= at_us;
+         c--) {
+        c->late_id = id > c->late_id ? id : c->late_id;
+    }
+    t->view.late_id = t->view.at_us >= at_us && id > t->view.late_id ? id : t->view.late_id;
+}
+
+static bool take(void *context, int64_t id, const struct event *e)
+{
+    struct move *m = context;
+    struct playback_cursor *c = m->cursor;
+    m->stopped = e->at.us > c->at_us && c->board->total.events >= m->most;
+    if (m->stopped) {
+        return false;
+    }
+    c->at_us = e->at.us > c->at_us ? e->at.us : c->at_us;
+    board_take(c->board, e);
+    if (c == &m->playback->head) {
+        timeline_note(m->playback->course, c->board, e);
+        note_late(m->playback, id, e->at.us);
+    }
+    return true;
+}
+
+/* First the rows up to `late_id` that were written after the cursor had passed their time. */
+static enum err advance(struct move m, int64_t late_id, int64_t id, int64_t to_us)
+{
+    const struct playback *t = m.playback;
+    struct playback_cursor *c = m.cursor;
+    const struct query late = {ROWS("NOT INDEXED", "at_us, id"),
+                               {c->id, late_id},
+                               {t->config.from_us - 1, c->at_us},
+                               take,
+                               &m};
+    const struct query next = {ROWS("INDEXED BY event_at", "at_us, id"),
+                               {t->config.after_id, id},
+                               {c->at_us, to_us},
+                               take,
+                               &m};
+    enum err err = c->at_us >= t->config.from_us ? run(t, &late) : ERR_OK;
+    c->id = id;
+    err = err == ERR_OK ? run(t, &next) : err;
+    c->at_us = err == ERR_OK && !m.stopped ? to_us : c->at_us;
+    return err;
+}
+
+enum err playback_read(struct playback *t, int64_t end_us)
+{
+    const int64_t last = playback_ask(t->config.file, "SELECT max(id) FROM event", 0);
+    const int64_t id = last > t->head.id ? last : t->head.id;
+    const uint64_t *events = &t->head.board->total.events;
+    t->end_us = end_us;
+    const enum err err =
+        advance((struct move){.cursor = &t->head, .playback = t, .most = *events + PLAYBACK_SLICE},
+                id, id, end_us);
+    if (*events >= t->checkpoints[t->checkpoints_n - 1].board->total.events + t->every) {
+        leave_checkpoint(t);
+    }
+    return err;
+}
+
+enum err playback_wind(struct playback *t, int64_t at_us, const struct playback_cursor **ret_cursor)
+{
+    size_t k = 0;
+    at_us = at_us > t->config.from_us ? at_us : t->config.from_us;
+    *ret_cursor = at_us >= t->head.at_us ? &t->head : &t->view;
+    if (*ret_cursor == &t->head) {
+        return ERR_OK;
+    }
+    while (k + 1 < t->checkpoints_n && t->checkpoints[k + 1].at_us <= at_us) {
+        k++;
+    }
+    if (t->view.board == NULL || t->view.at_us > at_us ||
+        t->view.at_us <= t->checkpoints[k].at_us) {
+        copy(t, &t->view, &t->checkpoints[k]);
+    }
+    return advance((struct move){.cursor = &t->view, .playback = t, .most = UINT64_MAX},
+                   t->view.late_id, t->head.id, at_us);
+}
+
+enum err playback_events(const struct playback *t, int64_t after_id, playback_each *each,
+                         void *context)
+{
+    after_id = after_id > t->config.after_id ? after_id : t->config.after_id;
+    return run(t, &(struct query){ROWS("NOT INDEXED", "id"),
+                                  {after_id, INT64_MAX},
+                                  {t->config.from_us - 1, INT64_MAX},
+                                  each,
+                                  context});
+}

@@ -1,0 +1,36 @@
+/* run_list: the recorded runs below $REHOME_HOME: their list, and tapes of the few that are being
+ * looked at. */
+#ifndef CLUSTER_LIVE_RUN_LIST_H
+#define CLUSTER_LIVE_RUN_LIST_H
+
+#include "cluster/live/playback.h"
+
+#include <limits.h>
+
+#define RUN_LIST_OPEN_MAX 3   /* the one that was used longest ago is closed */
+#define RUN_LIST_LIST_MAX 200 /* the newest; the list says how many there are */
+
+struct run_list_run {
+    char name[NAME_MAX + 1];
+    struct topology topology;
+    struct playback playback;
+    uint64_t used;
+    enum err err; /* that stopped its head */
+};
+
+struct run_list {
+    const char *workdir;
+    struct run_list_run *open[RUN_LIST_OPEN_MAX];
+    uint64_t uses;
+};
+
+void run_list_deinit(struct run_list *s);
+json_t *run_list_list(const struct run_list *s);
+/* false: no run can have that name. */
+bool run_list_path(const struct run_list *s, const char *run, const char *file, char ret[PATH_MAX]);
+/* Valid until the next call. Errors as runfile_look, and ERR_UNKNOWN. */
+MUST_CHECK enum err run_list_tape(struct run_list *s, const char *run, struct playback **ret_tape);
+/* Move each head on by a slice; answers whether one has further to go. */
+bool run_list_read(struct run_list *s);
+
+#endif

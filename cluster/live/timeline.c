@@ -1,0 +1,144 @@
+#include "cluster/live/timeline.h"
+
+#include "cluster/live/frame_json.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define GRAIN_US 5000 /* phones that move within it make one moment */
+
+struct moment {
+    int64_t at_us;
+    uint16_t phones[NODES_MAX];
+    uint8_t standings[PROCS_MAX];
+};
+
+struct band {
+    struct board_fault fault;
+    int64_t until_us; /* 0: it lasts */
+};
+
+struct timeline {
+    struct moment *moments;
+    struct band *bands; /* by the number of the fault, from 1 */
+    size_t moments_n, moments_cap, bands_n;
+    uint64_t version;
+};
+
+struct timeline *timeline_new(void)
+{
+    struct timeline *c = calloc(1, sizeof *c);
+    ASSERT(c != NULL);
+    return c;
+}
+
+void timeline_free(struct timeline **course)
+{
+    free((*course)->moments);
+    free((*course)->bands);
+    free(*course);
+    *course = NULL;
+}
+
+uint64_t timeline_version(const struct timeline *c)
+{
+    return c->version;
+}
+
+static void note_faults(struct timeline *c, const struct board *b, int64_t at_us)
+{
+    c->bands = realloc(c->bands, (b->total.faults + 1) * sizeof *c->bands);
+    ASSERT(c->bands != NULL);
+    for (size_t i = 0; i < c->bands_n; i++) {
+        c->bands[i].until_us = c->bands[i].until_us == 0 ? at_us : c->bands[i].until_us;
+    }
+    c->bands_n = b->total.faults;
+    for (uint32_t i = 0; i < b->faults_n; i++) {
+        c->bands[b->faults[i].number - 1] = (struct band){.fault = b->faults[i]};
+    }
+    c->version++;
+}
+
+void timeline_note(struct timeline *c, const struct board *b, const struct event *e)
+{
+    struct moment now = {.at_us = e->at.us}, none = {0};
+    struct moment *last = c->moments_n > 0 ? &c->moments[c->moments_n - 1] : &none;
+    if (e->kind == EVENT_FAULT || e->kind == EVENT_HEAL) {
+        note_faults(c, b, e->at.us);
+    }
+    for (struct proc_id id = {1}; id.v <= b->topology->procs_n; id.v++) {
+        now.standings[id.v - 1] = (uint8_t)b->procs[id.v].standing;
+        if (id.v <= NODES_MAX && board_serves(b, id)) {
+            now.phones[id.v - 1] = (uint16_t)b->procs[id.v].phones;
+        }
+    }
+    const bool stands = memcmp(now.standings, last->standings, sizeof now.standings) == 0;
+    if (stands && memcmp(now.phones, last->phones, sizeof now.phones) == 0) {
+        return;
+    }
+    c->version++;
+    if (stands && now.at_us - last->at_us < GRAIN_US) {
+        memcpy(last->phones, now.phones, sizeof now.phones);
+        return;
+    }
+    now.at_us = now.at_us > last->at_us ? now.at_us : last->at_us;
+    if (c->moments_n == c->moments_cap) {
+        c->moments_cap = 2 * c->moments_cap + 256;
+        c->moments = realloc(c->moments, c->moments_cap * sizeof now);
+        ASSERT(c->moments != NULL);
+    }
+    c->moments[c->moments_n++] = now;
+}
+
+static uint32_t health_of(const struct moment *m)
+{
+    uint32_t health = 0;
+    for (int i = 0; i < PROCS_MAX; i++) {
+        health += (m->standings[i] >= BOARD_UP) + (i < NODES_MAX ? m->phones[i] : 0u);
+    }
+    return health;
+}
+
+static void add_moment(json_t *moments, const struct topology *t, const struct moment *m)
+{
+    json_t *phones = json_array(), *standings = json_array();
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        json_array_append_new(standings,
+                              json_string(board_word((enum board_standing)m->standings[i])));
+        if (t->procs[i].kind == PROC_NODE) {
+            json_array_append_new(phones, json_integer(m->phones[i]));
+        }
+    }
+    json_array_append_new(moments, json_pack("{s:I, s:o, s:o}", "at_us", (json_int_t)m->at_us,
+                                             "phones", phones, "standings", standings));
+}
+
+json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t from_us,
+                      int64_t until_us)
+{
+    json_t *moments = json_array(), *faults = json_array();
+    size_t i = 0;
+    while (i + 1 < c->moments_n && c->moments[i + 1].at_us <= from_us) {
+        i++;
+    }
+    for (; i < c->moments_n && c->moments[i].at_us <= until_us; i++) {
+        const struct moment *worst = &c->moments[i];
+        const int64_t end_us = worst->at_us + (until_us - from_us) / TIMELINE_SLICES;
+        while (i + 1 < c->moments_n && c->moments[i + 1].at_us < end_us) {
+            i++;
+            worst = health_of(&c->moments[i]) < health_of(worst) ? &c->moments[i] : worst;
+        }
+        add_moment(moments, t, worst);
+        if (worst != &c->moments[i]) {
+            add_moment(moments, t, &c->moments[i]);
+        }
+    }
+    for (i = 0; i < c->bands_n; i++) {
+        json_t *fault = frame_json_fault(t, &c->bands[i].fault);
+        json_object_set_new(fault, "until_us",
+                            c->bands[i].until_us != 0 ? json_integer(c->bands[i].until_us)
+                                                      : json_null());
+        json_array_append_new(faults, fault);
+    }
+    return json_pack("{s:o, s:o}", "moments", moments, "faults", faults);
+}

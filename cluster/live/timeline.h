@@ -1,0 +1,26 @@
+/* timeline: what the time bar shows of a whole run: the faults, the standing of each process, and
+ * how many phones each node served. It holds changes only, so a calm cluster adds nothing. */
+#ifndef CLUSTER_LIVE_TIMELINE_H
+#define CLUSTER_LIVE_TIMELINE_H
+
+#include "cluster/live/board.h"
+
+#include <jansson.h>
+
+#define TIMELINE_SLICES                                                      \
+    400 /* of an answer; in each, the worst moment and the last one are told \
+         */
+
+struct timeline;
+
+struct timeline *timeline_new(void);
+void timeline_free(struct timeline **course);
+/* After each event. */
+void timeline_note(struct timeline *c, const struct board *b, const struct event *e);
+/* It rises with every change. */
+uint64_t timeline_version(const struct timeline *c);
+/* All faults; the rest within from..until. */
+json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t from_us,
+                      int64_t until_us);
+
+#endif

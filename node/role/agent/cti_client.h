@@ -1,0 +1,36 @@
+/* cti_client: the agent's desktop: opening it at the active PG side, logging in, going ready,
+ * wrap-up.
+ *
+ * What is due next is derived from the PG's last word about the state, never from memory of what
+ * was asked: so a desktop that opens at the other side goes on from what that side knows. */
+#ifndef NODE_ROLE_AGENT_CTI_CLIENT_H
+#define NODE_ROLE_AGENT_CTI_CLIENT_H
+
+#include "node/role/agent/agent.h"
+
+void cti_client_link_up(struct agent *a, struct agent_hall *hall, struct instant now,
+                        struct proc_id peer);
+void cti_client_link_down(struct agent *a, struct agent_hall *hall, struct instant now,
+                          struct proc_id peer);
+void cti_client_message(struct agent *a, struct agent_hall *hall, struct instant now,
+                        struct proc_id peer, const struct msg *msg);
+void cti_client_tick(struct agent *a, struct agent_hall *hall, struct instant now);
+/* Ask the PG to press a key; false: no desktop is open and in service. */
+bool cti_client_control(struct agent *a, struct agent_hall *hall, struct call_id call, enum key key,
+                        const char *number);
+/* What the desktop shows: it decides which buttons there are. */
+enum cti_client_phase {
+    CTI_CLIENT_OUT,
+    CTI_CLIENT_IDLE,
+    CTI_CLIENT_CALL,
+    CTI_CLIENT_WRAPUP,
+    CTI_CLIENT_PHASES
+};
+enum cti_client_phase cti_client_phase(const struct agent *a);
+/* An operator asks for it by hand; see agent_request. */
+enum reason cti_client_request(struct agent *a, struct agent_hall *hall, struct instant now,
+                               enum agent_request request, bool *ret_asked);
+/* From half to one and a half of `mean`. */
+struct duration cti_client_draw(struct agent *a, struct duration mean);
+
+#endif

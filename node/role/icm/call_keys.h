@@ -1,0 +1,51 @@
+/* call_keys: RouterCallKeyDay and RouterCallKey, which together never repeat, not even after a
+ * restart.
+ *
+ * A range of keys is made durable before its first key is given away; after a restart the next
+ * range begins where the last one ended, and what was not used of it is lost. A new day begins at
+ * CALL_KEYS_FIRST again.
+ *
+ * A side of a duplexed controller that is alone cannot know which keys the other one gives
+ * meanwhile. It goes on in a million of its own: A has the even ones, B the odd ones; never in one
+ * that was begun before, by whom ever. */
+#ifndef NODE_ROLE_ICM_CALL_KEYS_H
+#define NODE_ROLE_ICM_CALL_KEYS_H
+
+#include "node/base/topology.h"
+#include "proto/world.h"
+
+#define CALL_KEYS_FIRST 200u
+#define CALL_KEYS_RANGE 1000u
+#define CALL_KEYS_ALONE 1000000u
+
+struct call_keys {
+    const struct world *world;
+    int64_t wall_offset_us; /* wall clock minus the driver's clock */
+    uint32_t day;
+    uint32_t next;             /* the next key of that day */
+    uint32_t durable;          /* keys below this one may be given away */
+    enum side side;            /* that orders; none: there is one */
+    uint32_t begun_day, begun; /* up to here a side that was alone may have given keys */
+    uint64_t ticket;           /* of the range on its way to disk; 0: none */
+    uint32_t ticket_day, ticket_end;
+};
+
+/* `wall_us` is the wall clock when the driver's clock says `now`; only the day depends on it. */
+void call_keys_init(struct call_keys *k, const struct world *world);
+void call_keys_start(struct call_keys *k, struct instant now, int64_t wall_us);
+/* The wall clock is so much ahead of the driver's now: the next key may be of another day. */
+void call_keys_wall(struct call_keys *k, int64_t wall_offset_us);
+/* As call_keys_start, for a side that does not know what the other one gave. */
+void call_keys_start_alone(struct call_keys *k, struct instant now, int64_t wall_us,
+                           enum side side);
+/* The other side is lost, and may give keys, too. */
+void call_keys_go_on_alone(struct call_keys *k, enum side side);
+/* What the other side had made durable while it was alone. */
+void call_keys_heard(struct call_keys *k, uint32_t day, uint32_t end);
+/* A range that an earlier life made durable (route_answer of kind NONE: day, end of the range). */
+void call_keys_restore(struct call_keys *k, uint32_t day, uint32_t end);
+void call_keys_stored(struct call_keys *k, uint64_t ticket);
+/* The next key, or false while none is durable: ask again after the next `stored`. */
+bool call_keys_take(struct call_keys *k, struct instant now, uint32_t *ret_day, uint32_t *ret_key);
+
+#endif

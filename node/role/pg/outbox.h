@@ -1,0 +1,53 @@
+/* outbox: the outbox of a PG side: what it wrote and the controller has not acknowledged yet.
+ *
+ *   added --stored--> durable --sent, at most OUTBOX_WINDOW ahead--> acknowledged: trimmed
+ *
+ * Numbers go on over a restart (incarnation << 32), because the controller acknowledges
+ * cumulatively. When the controller is away for long, records of agent states give way first, then
+ * everything; what is dropped is counted and traced. */
+#ifndef NODE_ROLE_PG_OUTBOX_H
+#define NODE_ROLE_PG_OUTBOX_H
+
+#include "node/base/topology.h"
+#include "proto/world.h"
+
+#define OUTBOX_MAX        65536 /* a power of two */
+#define OUTBOX_STATES_MAX 49152 /* from here on no agent states */
+#define OUTBOX_WINDOW     512
+
+struct outbox_entry {
+    uint64_t number, ticket;
+    enum msg_kind kind;
+    union {
+        struct msg_record_tcd tcd;
+        struct msg_record_logout logout;
+        struct msg_record_state state;
+    };
+};
+
+/* About 16 MiB; its storage is the caller's. */
+struct outbox {
+    const struct world *world;
+    uint64_t last;   /* the last number given */
+    uint64_t head;   /* entries first .. head - 1 are there, by count */
+    uint64_t first;  /* not acknowledged */
+    uint64_t stored; /* entries before this one are durable */
+    uint64_t sent;   /* entries before this one were sent */
+    uint64_t dropped;
+    struct proc_id controller;
+    struct outbox_entry entries[OUTBOX_MAX]; /* a ring; touched only as far as it fills */
+};
+
+void outbox_init(struct outbox *r, const struct world *world);
+/* A record that an earlier life stored. */
+void outbox_restore(struct outbox *r, const struct msg *msg);
+void outbox_start(struct outbox *r, struct incarnation incarnation);
+/* Make a record durable, then send it. */
+void outbox_add(struct outbox *r, struct msg *msg);
+void outbox_stored(struct outbox *r, uint64_t ticket);
+/* The controller that is spoken to; none: no path. Sends again what is not acknowledged. */
+void outbox_controller(struct outbox *r, struct proc_id controller);
+void outbox_ack(struct outbox *r, uint64_t number);
+uint64_t outbox_waiting(const struct outbox *r);
+
+#endif

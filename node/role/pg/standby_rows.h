@@ -1,0 +1,34 @@
+/* standby_rows: the rows that the acting side has just written of what both sides heard. It may die
+ * before they are on its disk, so the standby keeps each for a moment and writes it when it takes
+ * over from a peer that is gone: the keys are the same, and the first one that the controller
+ * stores wins. */
+#ifndef NODE_ROLE_PG_STANDBY_ROWS_H
+#define NODE_ROLE_PG_STANDBY_ROWS_H
+
+#include "node/base/time.h"
+#include "proto/msg.h"
+
+#include <stdbool.h>
+
+#define STANDBY_ROWS_ROWS 256     /* then the oldest gives way: it has had most time */
+#define STANDBY_ROWS_US   1000000 /* a disk that works has stored it long before */
+
+struct standby_rows_row {
+    struct instant at;
+    struct msg_record_tcd tcd;
+};
+
+struct standby_rows {
+    uint32_t first, n;
+    struct standby_rows_row rows[STANDBY_ROWS_ROWS]; /* a ring */
+};
+
+void standby_rows_keep(struct standby_rows *l, struct instant now,
+                       const struct msg_record_tcd *tcd);
+/* The peer acts and lives: what is old is stored. */
+void standby_rows_heard(struct standby_rows *l, struct instant now);
+/* The oldest one, which is kept no more; false: there is none. */
+bool standby_rows_take(struct standby_rows *l, struct msg_record_tcd *ret_tcd);
+void standby_rows_clear(struct standby_rows *l);
+
+#endif

@@ -1,0 +1,53 @@
+/* curve_keys: the CURVE keys of a cluster, one pair per process and one for operators, in czmq's
+ * certificate files.
+ *
+ * DIR/NAME.cert holds the public key, DIR/NAME.cert_secret both (0600, in a folder of 0700). Who
+ * has no certificate in the folder gets nothing. */
+#ifndef NODE_RUNTIME_CURVE_KEYS_H
+#define NODE_RUNTIME_CURVE_KEYS_H
+
+#include "node/base/err.h"
+#include "node/base/topology.h"
+
+#include <stdint.h>
+
+#define CURVE_KEYS_TEXT_LEN 41 /* Z85 with its NUL */
+#define CURVE_KEYS_MAX      (PROCS_MAX + 1)
+#define CURVE_KEYS_OPERATOR "operator"
+
+struct curve_keys_known {
+    char name[NAME_LEN];
+    char text[CURVE_KEYS_TEXT_LEN];
+    uint8_t bytes[32];
+};
+
+struct curve_keys {
+    char own_public[CURVE_KEYS_TEXT_LEN];
+    char own_secret[CURVE_KEYS_TEXT_LEN];
+    uint8_t own_secret_bytes[32];
+    uint32_t known_n;
+    struct curve_keys_known known[CURVE_KEYS_MAX];
+};
+
+/* Make what is missing for all processes of the topology and for operators. An empty file counts as
+ * none, and a public key that is lost is made of its secret one.
+ *
+ * Errors  ERR_CORRUPT  a file holds something that is no key, and stays; the log names it
+ *         ERR_IO, ERR_TOO_BIG */
+MUST_CHECK enum err curve_keys_make(const char *dir, const struct topology *topology);
+
+/* The secret of `name` and everyone's public key. What is wrong is logged with the name of the
+ * file.
+ *
+ * Errors  ERR_IO       a file is missing or unreadable
+ *         ERR_CORRUPT  a file is no certificate
+ *         ERR_PERMISSION  the secret is open to others than its owner */
+MUST_CHECK enum err curve_keys_load(const char *dir, const char *name,
+                                    const struct topology *topology, struct curve_keys *ret_keys);
+
+/* NULL if there is none. */
+const struct curve_keys_known *curve_keys_of(const struct curve_keys *keys, const char *name);
+const struct curve_keys_known *curve_keys_owner(const struct curve_keys *keys,
+                                                const uint8_t bytes[32]);
+
+#endif

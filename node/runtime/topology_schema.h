@@ -1,0 +1,99 @@
+/* topology_schema: every key of a topology file, and what it says of a site.
+ *
+ * The schema (topology_raw) knows which there are and what they take; a test holds the two
+ * together, `rehome explain` and docs/site.md are made of this. */
+#ifndef NODE_RUNTIME_TOPOLOGY_SCHEMA_H
+#define NODE_RUNTIME_TOPOLOGY_SCHEMA_H
+
+/* X(where it stands, key, meaning); keys of the file itself stand in "". */
+#define TOPOLOGY_KEY_MAP(X)                                                                        \
+    X("", "name", "the name of the site; reports and `rehome status` say it")                      \
+    X("", "profile",                                                                               \
+      "how quickly a loss is noticed: `lab` in fractions of a second, `srnd` in the times of the " \
+      "design guide, `slow` in those of the longest settings")                                     \
+    X("", "nodes", "the servers of the Unified CM cluster")                                        \
+    X("nodes", "name", "the name of the server")                                                   \
+    X("nodes", "role", "the publisher takes configuration; there is one")                          \
+    X("nodes", "host", "the last number of its address; no other process has it")                  \
+    X("nodes", "services", "what runs on it")                                                      \
+    X("nodes", "member", "with `false` it is a spare until `rehome raft add`")                     \
+    X("nodes", "place", "the building or data centre where it stands, for `rehome impact`")        \
+    X("nodes", "capacity", "how many phones it can carry, for `rehome impact`")                    \
+    X("", "peripheral_gateways", "the sides of the Peripheral Gateways")                           \
+    X("peripheral_gateways", "name", "the name of a PG side")                                      \
+    X("peripheral_gateways", "side", "a pair has a side A and a side B")                           \
+    X("peripheral_gateways", "host", "as of a node")                                               \
+    X("peripheral_gateways", "pair", "the same number for both sides, from 5000")                  \
+    X("peripheral_gateways", "ctimanager",                                                         \
+      "the node whose CTI Manager this side uses, and never another")                              \
+    X("peripheral_gateways", "place", "as of a node")                                              \
+    X("", "controllers", "the central controller, which routes calls and keeps their records")     \
+    X("controllers", "name", "the name of a side of the central controller")                       \
+    X("controllers", "side", "a controller has one side, or A and B")                              \
+    X("controllers", "host", "as of a node")                                                       \
+    X("controllers", "place", "as of a node")                                                      \
+    X("", "fleets", "where phones live")                                                           \
+    X("fleets", "name", "a process in which phones, gateways and agents live")                     \
+    X("fleets", "host", "as of a node")                                                            \
+    X("fleets", "place", "where its devices stand; they are cut off together with that place")     \
+    X("", "recorders", "what writes down the run")                                                 \
+    X("recorders", "name", "the process that writes down what happens, for the report")            \
+    X("recorders", "host", "as of a node")                                                         \
+    X("", "groups", "CallManager groups")                                                          \
+    X("groups", "name", "a CallManager group")                                                     \
+    X("groups", "members",                                                                         \
+      "its nodes in the order of preference: devices register with the first that lives")          \
+    X("", "phones", "ranges of phones")                                                            \
+    X("phones", "first", "the number of the first phone; the others follow")                       \
+    X("phones", "count", "how many phones")                                                        \
+    X("phones", "group", "their CallManager group")                                                \
+    X("phones", "fleet", "the fleet that they live in")                                            \
+    X("", "gateways", "voice gateways, through which callers come in")                             \
+    X("gateways", "name", "the name of a voice gateway")                                           \
+    X("gateways", "channels", "how many calls it can carry, at most 1000")                         \
+    X("gateways", "group", "its CallManager group")                                                \
+    X("gateways", "fleet", "the fleet that it lives in")                                           \
+    X("", "skills", "skill groups")                                                                \
+    X("skills", "name", "a skill group")                                                           \
+    X("skills", "number", "its number in the call records")                                        \
+    X("", "dialled", "numbers that callers dial")                                                  \
+    X("dialled", "number", "a number that callers dial, in quotes if it begins with 0")            \
+    X("dialled", "group", "the CallManager group of its CTI route point")                          \
+    X("dialled", "skill", "the skill group that answers")                                          \
+    X("dialled", "pair", "the PG pair that routes its calls")                                      \
+    X("", "agents", "ranges of agents")                                                            \
+    X("agents", "first", "the number of the first agent; the others follow")                       \
+    X("agents", "count", "how many agents")                                                        \
+    X("agents", "phone", "the phone of the first agent; the others have those after it")           \
+    X("agents", "skill", "their skill group")                                                      \
+    X("agents", "spread", "with `true` they take all skill groups in turn, from theirs on")        \
+    X("agents", "pair", "the PG pair that they log in to")                                         \
+    X("", "traffic", "the calls")                                                                  \
+    X("traffic", "seed", "the same number draws the same calls again")                             \
+    X("traffic", "agent_calls_per_second", "calls to dialled numbers, such as 8 or 0.5")           \
+    X("traffic", "phone_calls_per_second", "calls from phone to phone")                            \
+    X("traffic", "talk", "how long people talk, on average, such as 5s")                           \
+    X("traffic", "wrapup", "how long an agent works on after a call, on average")                  \
+    X("traffic", "ring", "how long a phone rings, on average")                                     \
+    X("traffic", "patience", "how long a caller waits for an agent")                               \
+    X("traffic", "hold_percent", "how many of the calls are put on hold once")                     \
+    X("traffic", "transfer_percent", "how many are transferred")                                   \
+    X("traffic", "conference_percent", "how many become a conference")                             \
+    X("", "policies", "what differs between releases (docs/policies.md)")                          \
+    X("policies", "fallback", "how devices go home when their server is back")                     \
+    X("policies", "control", "which calls a PG side controls that took over")                      \
+    X("policies", "login", "whether agents log in again by themselves")                            \
+    X("policies", "cut_row", "the CallDisposition of a record that was cut by a failure")          \
+    X("policies", "pg_counts_once",                                                                \
+      "with `true` the controller's device majority counts PG pairs, not their sides")             \
+    X("", "networks", "only for machines with addresses of their own (docs/vagrant.md)")           \
+    X("networks", "visible", "the network of the servers, where each process has a machine")       \
+    X("networks", "private", "the network between the sides of a pair")                            \
+    X("", "monitors", "only if a CTI Manager is quicker or slower than the profile says")          \
+    X("monitors", "route_points_per_s", "how many route points a CTI Manager confirms a second")   \
+    X("monitors", "phones_per_s", "how many phones")                                               \
+    X("", "raft", "how the log of Raft is compacted (docs/raft.md)")                               \
+    X("raft", "snapshot_every", "entries between two snapshots (default: 1024)")                   \
+    X("raft", "snapshot_keeps", "entries before a snapshot that stay in the log (default: 64)")
+
+#endif
