@@ -128,6 +128,12 @@ passes() {
     [ "$(jq -c .failed <<<"$output")" = "[]" ]
 }
 
+@test "sim: records that are cut reach the controller under the policy cut_row: partial" {
+    site=$BATS_TEST_TMPDIR/site.yaml
+    { cat deploy/topologies/default.yaml; echo "policies: {cut_row: partial}"; } >"$site"
+    "$REHOME" sim --scenario subscriber-fails --topology "$site" --seeds 1 --quiet
+}
+
 @test "sim: what seeds of scenarios found before passes" {
     replayed=0
     while read -r scenario trigger seed; do

@@ -2,7 +2,7 @@
 
 #define YEAR_2000_US    INT64_C(946684800000000)
 #define YEAR_2200_US    INT64_C(7258118400000000)
-#define DISPOSITION_MAX 52 /* the last one that the schema knows */
+#define DISPOSITION_MAX 53 /* of a row that was cut, under the policy cut_row: partial */
 
 static bool of_pair(const struct topology *t, uint32_t pair, struct agent_id agent)
 {
