@@ -1,25 +1,14 @@
 #include "cluster/sim/sim_proc.h"
 
 #include "cluster/sim/sim_life.h"
-#include "node/hub/hub.h"
-#include "node/hub/mailbox.h"
-#include "proto/record.h"
+#include "node/hub/turn.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define ROUNDS_MAX     64   /* of local messages and deadlines in one turn */
-#define REJECTED_EVERY 1000 /* ms between two events about the same reason */
-#define LATE_US        50000
-#define OPERATOR       (PROCS_MAX + 1)
-
-struct rejected {
-    uint64_t waiting; /* not yet told */
-    struct proc_id peer;
-    enum link link;
-    struct instant told;
-};
+#define LATE_US  50000
+#define OPERATOR (PROCS_MAX + 1)
 
 /* What came while the process hung, or while it is busy with something else. */
 struct pending {
@@ -41,19 +30,13 @@ struct sim_proc {
     bool alive, paused, stored_waits;
     int64_t paused_at;
     struct sim_life *life;
-    const struct process *process;
     struct world world;
-    struct hub *hub;
+    struct turn turn;
     struct hlc hlc;
-    struct instant now; /* of the event that is being handled */
-    struct proc_id sender;
-    uint64_t event_seq, stored;
-    struct mailbox local;
-    struct rejected rejected[ERR_COUNT];
+    uint64_t event_seq;
     int64_t wake_at; /* the earliest wake that is on the heap */
     struct pending *pending;
     size_t pending_n, pending_cap;
-    struct msg message;
 };
 
 static int64_t true_now(const struct sim_proc *p)
@@ -96,29 +79,6 @@ static void trace(void *context, const struct event *event)
     p->ground->traced(p->ground->context, &e);
 }
 
-static void trace_link(struct sim_proc *p, enum event_kind kind, enum link link,
-                       struct proc_id peer, enum reason reason, int64_t silent_us)
-{
-    struct event e = {.kind = kind, .peer = peer, .reason = reason, .value = silent_us};
-    snprintf(e.text, sizeof e.text, "%s", msg_link_name(link));
-    trace(p, &e);
-}
-
-static void trace_rejected(struct sim_proc *p, enum err why)
-{
-    struct rejected *r = &p->rejected[why];
-    if (r->waiting == 0 ||
-        !instant_reached(p->now, instant_add(r->told, duration_ms(REJECTED_EVERY)))) {
-        return;
-    }
-    struct event e = {
-        .kind = EVENT_MESSAGE_REJECTED, .peer = r->peer, .value = (int64_t)r->waiting};
-    snprintf(e.text, sizeof e.text, "%s: %s", msg_link_name(r->link), err_text(why));
-    trace(p, &e);
-    r->waiting = 0;
-    r->told = p->now;
-}
-
 /* -- What the roles ask for. -- */
 
 static void send_to(void *context, enum link link, struct proc_id peer, const struct msg *msg)
@@ -128,14 +88,10 @@ static void send_to(void *context, enum link link, struct proc_id peer, const st
     if (!p->alive) {
         return;
     }
-    if (link == LINK_LOCAL) {
-        mailbox_put(&p->local, msg);
-    } else if (link == LINK_OPERATOR) {
-        if (p->ground->answer != NULL) {
-            p->ground->answer(p->ground->context, p->self, msg);
-        }
-    } else {
-        hub_send(p->hub, link, peer, msg);
+    if (link != LINK_OPERATOR) {
+        turn_send(&p->turn, link, peer, msg);
+    } else if (p->ground->answer != NULL) {
+        p->ground->answer(p->ground->context, p->self, msg);
     }
 }
 
@@ -143,7 +99,7 @@ static void listen_on(void *context, enum link link, bool on)
 {
     struct sim_proc *p = context;
     if (p->alive) {
-        enum err err = hub_listen(p->hub, link, on);
+        enum err err = hub_listen(p->turn.hub, link, on);
         ASSERT(err == ERR_OK);
     }
 }
@@ -152,7 +108,7 @@ static void connect_to(void *context, enum link link, struct proc_id peer, bool 
 {
     struct sim_proc *p = context;
     if (p->alive) {
-        enum err err = hub_connect(p->hub, link, peer, on);
+        enum err err = hub_connect(p->turn.hub, link, peer, on);
         ASSERT(err == ERR_OK);
     }
 }
@@ -161,8 +117,7 @@ static uint64_t store_put(void *context, const struct msg *msg)
 {
     struct sim_proc *p = context;
     ASSERT(p->store != NULL); /* only PG and controller sides store */
-    bool ordered = record_is(msg->kind) && proc_id_some(record_sender(msg));
-    return sim_db_put(p->store, ordered ? record_sender(msg) : p->sender, msg);
+    return sim_db_put(p->store, turn_author(&p->turn, msg), msg);
 }
 
 static bool store_row_after(void *context, int64_t after, const int64_t held[2],
@@ -206,7 +161,7 @@ static void log_leg(void *context, const struct leg_entry *leg)
     sim_history_leg(&p->ground->record, leg, device.number);
 }
 
-/* -- What the hub asks of the network, and tells. -- */
+/* -- What the hub asks of the network. -- */
 
 static enum err ground_listen(void *context, enum link link, bool on)
 {
@@ -236,77 +191,33 @@ static enum err ground_send(void *context, enum link link, struct proc_id peer, 
     return sim_net_send(p->ground->net, p->self, peer, link, dialled, frame);
 }
 
-static void on_message(void *context, enum link link, struct proc_id peer, const struct msg *msg)
-{
-    struct sim_proc *p = context;
-    p->sender = peer;
-    p->process->message(p->process->self, p->now, link, peer, msg);
-    p->sender = p->self;
-}
-
-static void on_up(void *context, enum link link, struct proc_id peer)
-{
-    struct sim_proc *p = context;
-    trace_link(p, EVENT_LINK_UP, link, peer, REASON_NONE, 0);
-    p->process->link_up(p->process->self, p->now, link, peer);
-}
-
-static void on_down(void *context, enum link link, struct proc_id peer, enum reason reason,
-                    struct instant heard)
-{
-    struct sim_proc *p = context;
-    trace_link(p, EVENT_LINK_DOWN, link, peer, reason, p->now.us - heard.us);
-    p->process->link_down(p->process->self, p->now, link, peer, reason);
-}
-
-static void on_rejected(void *context, enum link link, struct proc_id peer, enum err why)
-{
-    struct sim_proc *p = context;
-    p->rejected[why].waiting++;
-    p->rejected[why].peer = peer;
-    p->rejected[why].link = link;
-}
-
 /* -- A turn. -- */
 
-static void deliver_local(struct sim_proc *p)
+static bool run_raft(void *context)
 {
-    while (mailbox_take(&p->local, &p->message)) {
-        p->process->message(p->process->self, p->now, LINK_LOCAL, p->self, &p->message);
-    }
+    struct sim_proc *p = context;
+    return sim_life_raft_turn(p->life, p->turn.now);
 }
 
-static void run_due(struct sim_proc *p)
+static void commit(void *context)
 {
-    for (unsigned i = 0; i < ROUNDS_MAX; i++) {
-        bool raft = sim_life_raft_turn(p->life, p->now);
-        bool due = instant_reached(p->now, p->process->deadline(p->process->self));
-        if (mailbox_empty(&p->local) && !due && !raft) {
-            return;
-        }
-        deliver_local(p);
-        if (due) {
-            p->process->tick(p->process->self, p->now);
-        }
-    }
+    struct sim_proc *p = context;
+    sim_db_commit(p->store);
 }
 
-static void give_media(struct sim_proc *p)
+static void give_media(void *context)
 {
+    struct sim_proc *p = context;
     struct media_report report;
     while (sim_media_report(p->ground->media, p->self, &report)) {
-        p->process->media(p->process->self, p->now, &report);
+        p->turn.process->media(p->turn.process->self, p->turn.now, &report);
     }
 }
 
 static void give_stored(struct sim_proc *p)
 {
     p->stored_waits = false;
-    uint64_t ticket = sim_db_settle(p->store, trace, p);
-    if (ticket > p->stored) {
-        p->stored = ticket;
-        p->process->stored(p->process->self, p->now, ticket);
-    }
+    turn_stored(&p->turn, sim_db_settle(p->store, trace, p));
 }
 
 static void wake(void *self, void *data, uint64_t number);
@@ -314,8 +225,7 @@ static void wake(void *self, void *data, uint64_t number);
 /* Be called again when something is due. */
 static void sleep_until(struct sim_proc *p)
 {
-    struct instant at = instant_min(p->process->deadline(p->process->self), hub_deadline(p->hub));
-    at = instant_min(at, sim_life_raft_deadline(p->life));
+    struct instant at = instant_min(turn_deadline(&p->turn), sim_life_raft_deadline(p->life));
     int64_t true_at = sim_clock_true(&p->clock, at);
     if (p->kind == PROC_FLEET) {
         int64_t media = sim_media_deadline(p->ground->media, p->self);
@@ -330,25 +240,14 @@ static void sleep_until(struct sim_proc *p)
 
 void sim_proc_rearm(struct sim_proc *p)
 {
-    if (p->alive && p->process != NULL && !p->paused) {
+    if (p->alive && p->turn.process != NULL && !p->paused) {
         sleep_until(p);
     }
 }
 
 static void end_turn(struct sim_proc *p)
 {
-    run_due(p);
-    if (p->kind == PROC_FLEET) {
-        give_media(p);
-        run_due(p);
-    }
-    if (p->store != NULL) {
-        sim_db_commit(p->store);
-    }
-    hub_turn(p->hub, p->now);
-    for (unsigned why = 0; why < ERR_COUNT; why++) {
-        trace_rejected(p, (enum err)why);
-    }
+    turn_end(&p->turn);
     if (sim_life_ended(p->life)) {
         sim_proc_stop(p);
         return;
@@ -365,7 +264,7 @@ static void wake(void *self, void *data, uint64_t number)
     }
     p->wake_at = INT64_MAX;
     if (!p->paused) {
-        p->now = now_of(p);
+        p->turn.now = now_of(p);
         end_turn(p);
     }
 }
@@ -376,16 +275,16 @@ static void take_raft(struct sim_proc *p, const struct sim_news *news)
 {
     switch (news->kind) {
     case SIM_NEWS_DIALLED_UP:
-        sim_life_raft_connected(p->life, p->now, news->peer, true);
+        sim_life_raft_connected(p->life, p->turn.now, news->peer, true);
         return;
     case SIM_NEWS_DIALLED_LOST:
-        sim_life_raft_connected(p->life, p->now, news->peer, false);
+        sim_life_raft_connected(p->life, p->turn.now, news->peer, false);
         return;
     case SIM_NEWS_ACCEPTED_LOST:
-        sim_life_raft_lost(p->life, p->now, news->peer);
+        sim_life_raft_lost(p->life, p->turn.now, news->peer);
         return;
     case SIM_NEWS_ACCEPTED_PACKET:
-        sim_life_raft_receive(p->life, p->now, news->peer, news->packet->frame.batch,
+        sim_life_raft_receive(p->life, p->turn.now, news->peer, news->packet->frame.batch,
                               news->packet->frame.batch_len);
         return;
     case SIM_NEWS_DIALLED_REFUSED:
@@ -404,22 +303,22 @@ static void take(struct sim_proc *p, const struct sim_news *news)
     }
     switch (news->kind) {
     case SIM_NEWS_DIALLED_UP:
-        hub_dialled_up(p->hub, link, news->peer);
+        hub_dialled_up(p->turn.hub, link, news->peer);
         return;
     case SIM_NEWS_DIALLED_LOST:
-        hub_dialled_lost(p->hub, link, news->peer);
+        hub_dialled_lost(p->turn.hub, link, news->peer);
         return;
     case SIM_NEWS_DIALLED_REFUSED:
-        hub_dialled_refused(p->hub, link, news->peer);
+        hub_dialled_refused(p->turn.hub, link, news->peer);
         return;
     case SIM_NEWS_DIALLED_PACKET:
-        hub_dialled_frame(p->hub, link, news->peer, &news->packet->frame);
+        hub_dialled_frame(p->turn.hub, link, news->peer, &news->packet->frame);
         return;
     case SIM_NEWS_ACCEPTED_PACKET:
-        hub_accepted_frame(p->hub, link, news->peer, "", &news->packet->frame);
+        hub_accepted_frame(p->turn.hub, link, news->peer, "", &news->packet->frame);
         return;
     case SIM_NEWS_ACCEPTED_LOST:
-        hub_someone_left(p->hub, link);
+        hub_someone_left(p->turn.hub, link);
         return;
     }
     UNREACHABLE("every kind of news is listed");
@@ -461,7 +360,7 @@ void sim_proc_news(struct sim_proc *p, const struct sim_news *news)
         put_off(p, &(struct pending){.news = *news});
         return;
     }
-    p->now = now_of(p);
+    p->turn.now = now_of(p);
     take(p, news);
     release(p, news);
     end_turn(p);
@@ -470,7 +369,7 @@ void sim_proc_news(struct sim_proc *p, const struct sim_news *news)
 static void take_order(struct sim_proc *p, const struct msg *msg)
 {
     const struct proc_id guest = {OPERATOR};
-    p->process->message(p->process->self, p->now, LINK_OPERATOR, guest, msg);
+    p->turn.process->message(p->turn.process->self, p->turn.now, LINK_OPERATOR, guest, msg);
 }
 
 void sim_proc_ask(struct sim_proc *p, const struct msg *msg)
@@ -485,7 +384,7 @@ void sim_proc_ask(struct sim_proc *p, const struct msg *msg)
         put_off(p, &later);
         return;
     }
-    p->now = now_of(p);
+    p->turn.now = now_of(p);
     take_order(p, msg);
     end_turn(p);
 }
@@ -510,7 +409,7 @@ static void on_stored(void *context, struct proc_id self)
         p->stored_waits = true;
         return;
     }
-    p->now = now_of(p);
+    p->turn.now = now_of(p);
     give_stored(p);
     end_turn(p);
 }
@@ -556,7 +455,6 @@ void sim_proc_free(struct sim_proc **proc)
     sim_disk_free(&p->disk);
     sim_db_free(&p->store);
     free(p->pending);
-    mailbox_free(&p->local);
     free(p->skews);
     free(p);
     *proc = NULL;
@@ -571,9 +469,9 @@ static void make_hub(struct sim_proc *p)
         .seed = rand_next(&p->rand),
         .hlc = &p->hlc,
         .ground = {p, now_of, wall_ms, ground_listen, ground_dial, ground_hang_up, ground_send},
-        .events = {p, on_message, on_up, on_down, on_rejected}};
+        .events = turn_hub_events(&p->turn)};
     snprintf(config.name, sizeof config.name, "%s", topology_name(p->ground->topology, p->self));
-    p->hub = hub_new(&config);
+    p->turn.hub = hub_new(&config);
 }
 
 static void send_raft(void *context, struct proc_id to, const uint8_t *bytes, size_t len)
@@ -587,7 +485,7 @@ static void send_raft(void *context, struct proc_id to, const uint8_t *bytes, si
 static void restore_one(void *context, const struct msg *msg)
 {
     struct sim_proc *p = context;
-    p->process->restore(p->process->self, msg);
+    p->turn.process->restore(p->turn.process->self, msg);
 }
 
 static void join_raft(struct sim_proc *p)
@@ -614,16 +512,17 @@ void sim_proc_start(struct sim_proc *p)
     p->wake_at = INT64_MAX;
     p->event_seq = 0;
     p->hlc.v = 0;
-    mailbox_clear(&p->local);
-    memset(p->rejected, 0, sizeof p->rejected);
-    p->now = now_of(p);
-    p->sender = p->self;
+    p->turn = (struct turn){.self = p->self, .world = &p->world, .now = now_of(p)};
+    p->turn.ground = (struct turn_ground){.now = now_of,
+                                          .raft = run_raft,
+                                          .media = p->kind == PROC_FLEET ? give_media : NULL,
+                                          .commit = p->store != NULL ? commit : NULL};
     make_hub(p);
     struct sim_life_config config = {.topology = p->ground->topology,
                                      .self = p->self,
                                      .incarnation = {p->starts},
                                      .world = &p->world,
-                                     .wall_offset_us = wall_us(p) - p->now.us,
+                                     .wall_offset_us = wall_us(p) - p->turn.now.us,
                                      .disk = p->disk,
                                      .seed = rand_next(&p->rand),
                                      .context = p,
@@ -631,17 +530,17 @@ void sim_proc_start(struct sim_proc *p)
                                      .send = send_raft,
                                      .log_leg = log_leg};
     p->life = sim_life_new(&config);
-    p->process = sim_life_process(p->life);
+    p->turn.process = sim_life_process(p->life);
     sim_net_start(p->ground->net, p->self);
     struct event e = {.kind = EVENT_PROCESS_START, .value = p->self.v};
     trace(p, &e);
     if (p->store != NULL) {
-        p->stored = sim_db_settle(p->store, trace, p);
-        if (p->process->restore != NULL) {
+        p->turn.stored = sim_db_settle(p->store, trace, p);
+        if (p->turn.process->restore != NULL) {
             sim_db_restore(p->store, restore_one, p);
         }
     }
-    p->process->start(p->process->self, p->now);
+    p->turn.process->start(p->turn.process->self, p->turn.now);
     if (p->kind == PROC_NODE) {
         join_raft(p);
     }
@@ -652,10 +551,11 @@ void sim_proc_start(struct sim_proc *p)
 static void bury(struct sim_proc *p, enum sim_end how)
 {
     p->alive = false;
-    p->process = NULL;
+    p->turn.process = NULL;
     sim_life_free(&p->life);
     sim_net_end(p->ground->net, p->self, how);
-    hub_free(&p->hub);
+    hub_free(&p->turn.hub);
+    mailbox_free(&p->turn.local);
     drop_pending(p);
     if (p->kind == PROC_FLEET) {
         sim_media_end(p->ground->media, p->self);
@@ -677,12 +577,12 @@ void sim_proc_kill(struct sim_proc *p, enum sim_end how)
 void sim_proc_stop(struct sim_proc *p)
 {
     ASSERT(p->alive);
-    p->now = now_of(p);
-    sim_life_stop(p->life, p->now);
+    p->turn.now = now_of(p);
+    sim_life_stop(p->life, p->turn.now);
     struct event stop = {.kind = EVENT_PROCESS_STOP};
     trace(p, &stop);
-    hub_turn(p->hub, p->now);
-    sim_life_last(p->life, p->now);
+    hub_turn(p->turn.hub, p->turn.now);
+    sim_life_last(p->life, p->turn.now);
     if (p->store != NULL) {
         sim_db_stop(p->store, trace, p);
     }
@@ -700,7 +600,7 @@ void sim_proc_pause(struct sim_proc *p, bool on)
         return;
     }
     int64_t slept = true_now(p) - p->paused_at;
-    p->now = now_of(p);
+    p->turn.now = now_of(p);
     if (slept > LATE_US) {
         struct event e = {.kind = EVENT_LOOP_LATE, .value = slept};
         trace(p, &e);
@@ -709,7 +609,7 @@ void sim_proc_pause(struct sim_proc *p, bool on)
         sim_media_slept(p->ground->media, p->self, slept);
     }
     /* libraft's timer comes first, as in a real loop; then what piled up. */
-    sim_life_raft_turn(p->life, p->now);
+    sim_life_raft_turn(p->life, p->turn.now);
     for (size_t i = 0; i < p->pending_n; i++) {
         struct pending *one = &p->pending[i];
         if (one->order != NULL) {

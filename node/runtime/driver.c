@@ -1,6 +1,6 @@
 #include "node/runtime/driver.h"
 
-#include "node/hub/mailbox.h"
+#include "node/hub/turn.h"
 #include "node/runtime/journal.h"
 #include "node/runtime/listener.h"
 #include "node/runtime/log.h"
@@ -10,7 +10,6 @@
 #include "node/runtime/state.h"
 #include "node/runtime/store.h"
 #include "node/runtime/zap.h"
-#include "proto/record.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,22 +18,12 @@
 #include <unistd.h>
 #include <zmq.h>
 
-#define ROUNDS_MAX     64   /* of local messages and deadlines in one turn */
-#define REJECTED_EVERY 1000 /* ms between two events about the same reason at the same door */
-#define DROPPED_EVERY  100  /* ms between two about media that was dropped */
+#define DROPPED_EVERY 100 /* ms between two events about media that was dropped */
 
 #define WALL_DRIFT_US 10000  /* the roles hear of it when the wall clock has moved by so much, */
 #define WALL_STEP_US  500000 /* and everybody if it stepped */
 
-/* Where somebody may be turned away: at the links, and at two doors that are not the hub's. */
-enum { LISTENER_RAFT = LINK_COUNT, LISTENER_TAP, LISTENERS };
 #define ZMQ_SOCKETS_MAX 4096
-
-struct rejected {
-    uint64_t waiting; /* not yet told */
-    struct proc_id peer;
-    struct instant told;
-};
 
 struct driver {
     struct driver_config config;
@@ -44,30 +33,21 @@ struct driver {
     struct curve_keys keys;
     struct zap *zap;
     struct sockets *wires;
-    struct hub *hub;
+    struct turn turn;
     struct spine *spine;
-    struct store *store;           /* PG and central controller sides */
-    struct media *media;           /* fleets */
-    uint64_t stored;               /* the last ticket that was told */
-    struct proc_id sender;         /* of the message that is being handled */
-    const struct process *process; /* NULL: not running */
+    struct store *store; /* PG and central controller sides */
+    struct media *media; /* fleets */
     struct incarnation incarnation;
     enum err failure; /* why the process has to end */
     uint64_t seed, event_seq;
     struct hlc hlc;
-    struct instant now; /* of the event that is being handled */
     int64_t wall_offset_us;
-    bool wall_seen; /* since the loop waited */
-    struct mailbox local;
-    struct msg message; /* the local one that is being delivered */
-    struct rejected rejected[LISTENERS][ERR_COUNT];
-    uint64_t untold;                   /* in all of them */
+    bool wall_seen;                    /* since the loop waited */
     uint64_t at_tap;                   /* spine_turned_away, as far as it is counted */
     void (*after_turn)(void *context); /* NULL: nothing */
     void *after_context;
     struct media_counts media_told;
     struct instant media_told_at;
-    struct driver_counts counts;
 };
 
 /* -- Events. -- */
@@ -90,72 +70,18 @@ static void trace(void *context, const struct event *event)
     journal_event(d->config.topology, &e);
 }
 
-static void trace_link(struct driver *d, enum event_kind kind, enum link link, struct proc_id peer,
-                       enum reason reason, int64_t silent_us)
-{
-    struct event e = {.kind = kind, .peer = peer, .reason = reason, .value = silent_us};
-    snprintf(e.text, sizeof e.text, "%s", msg_link_name(link));
-    trace(d, &e);
-}
-
-static void count_rejected(struct driver *d, unsigned listener, struct proc_id peer, enum err why)
-{
-    struct rejected *r = &d->rejected[listener][why];
-    d->counts.rejected++;
-    d->untold++;
-    r->waiting++;
-    r->peer = peer;
-}
-
-static void trace_rejected(struct driver *d, unsigned listener, enum err why)
-{
-    struct rejected *r = &d->rejected[listener][why];
-    if (r->waiting == 0 ||
-        !instant_reached(d->now, instant_add(r->told, duration_ms(REJECTED_EVERY)))) {
-        return;
-    }
-    struct event e = {
-        .kind = EVENT_MESSAGE_REJECTED, .peer = r->peer, .value = (int64_t)r->waiting};
-    const char *where = listener == LISTENER_RAFT  ? "raft"
-                        : listener == LISTENER_TAP ? "tap"
-                                                   : msg_link_name((enum link)listener);
-    snprintf(e.text, sizeof e.text, "%s: %s", where, err_text(why));
-    trace(d, &e);
-    d->untold -= r->waiting;
-    r->waiting = 0;
-    r->told = d->now;
-}
-
-static void trace_all_rejected(struct driver *d)
-{
-    for (; d->spine != NULL && d->at_tap < spine_turned_away(d->spine); d->at_tap++) {
-        count_rejected(d, LISTENER_TAP, (struct proc_id){0}, ERR_PERMISSION);
-    }
-    for (unsigned listener = 0; listener < LISTENERS && d->untold > 0; listener++) {
-        for (unsigned why = 0; why < ERR_COUNT; why++) {
-            trace_rejected(d, listener, (enum err)why);
-        }
-    }
-}
-
 /* -- What the roles ask for. -- */
 
 static void send_to(void *context, enum link link, struct proc_id peer, const struct msg *msg)
 {
     struct driver *d = context;
-    ASSERT(msg_allowed(msg->kind, link));
-    d->counts.messages_out++;
-    if (link == LINK_LOCAL) {
-        mailbox_put(&d->local, msg);
-    } else {
-        hub_send(d->hub, link, peer, msg);
-    }
+    turn_send(&d->turn, link, peer, msg);
 }
 
 static void listen_on(void *context, enum link link, bool on)
 {
     struct driver *d = context;
-    enum err err = hub_listen(d->hub, link, on);
+    enum err err = hub_listen(d->turn.hub, link, on);
     if (err != ERR_OK) {
         /* A service that nobody can reach is worse than none. */
         log_line(LOG_ERROR, "event=link_failed link=%s reason=\"%s\" action=exit",
@@ -167,7 +93,7 @@ static void listen_on(void *context, enum link link, bool on)
 static void connect_to(void *context, enum link link, struct proc_id peer, bool on)
 {
     struct driver *d = context;
-    enum err err = hub_connect(d->hub, link, peer, on);
+    enum err err = hub_connect(d->turn.hub, link, peer, on);
     if (err != ERR_OK) {
         log_line(LOG_ERROR, "event=connect_failed link=%s peer=%s reason=\"%s\"",
                  msg_link_name(link), topology_name(d->config.topology, peer), err_text(err));
@@ -178,9 +104,7 @@ static uint64_t store(void *context, const struct msg *msg)
 {
     struct driver *d = context;
     ASSERT(d->store != NULL); /* only PG and controller sides store */
-    bool ordered = record_is(msg->kind) && proc_id_some(record_sender(msg));
-    struct proc_id sender = ordered ? record_sender(msg) : d->sender;
-    return store_put(d->store, topology_name(d->config.topology, sender), msg);
+    return store_put(d->store, topology_name(d->config.topology, turn_author(&d->turn, msg)), msg);
 }
 
 static bool row_after(void *context, int64_t after, const int64_t held[2], struct msg *ret_msg)
@@ -208,10 +132,10 @@ static void order_media(void *context, const struct media_order *order)
 {
     struct driver *d = context;
     ASSERT(d->media != NULL); /* only fleets have media */
-    media_order(d->media, d->now, order);
+    media_order(d->media, d->turn.now, order);
 }
 
-/* -- What the hub tells. -- */
+/* -- A turn. -- */
 
 /* Whoever dates something needs the wall clock of that moment: the first who is told of anything
  * after the loop has waited looks at it. */
@@ -231,105 +155,34 @@ static void look_at_wall(struct driver *d)
         struct event e = {.kind = EVENT_CLOCK_STEPPED, .value = by_us};
         trace(d, &e);
     }
-    if (d->process->wall != NULL) {
-        d->process->wall(d->process->self, offset_us);
+    if (d->turn.process->wall != NULL) {
+        d->turn.process->wall(d->turn.process->self, offset_us);
     }
 }
 
-static void on_message(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+static struct instant read_clocks(void *context)
 {
-    struct driver *d = context;
-    d->counts.messages_in++;
-    look_at_wall(d);
-    d->now = loop_now();
-    d->sender = peer;
-    d->process->message(d->process->self, d->now, link, peer, msg);
-    d->sender = d->config.self;
-}
-
-static void on_up(void *context, enum link link, struct proc_id peer)
-{
-    struct driver *d = context;
-    d->now = loop_now();
-    trace_link(d, EVENT_LINK_UP, link, peer, REASON_NONE, 0);
-    if (d->process->link_up != NULL) {
-        d->process->link_up(d->process->self, d->now, link, peer);
-    }
-}
-
-static void on_down(void *context, enum link link, struct proc_id peer, enum reason reason,
-                    struct instant heard)
-{
-    struct driver *d = context;
-    d->now = loop_now();
-    trace_link(d, EVENT_LINK_DOWN, link, peer, reason, d->now.us - heard.us);
-    if (d->process->link_down != NULL) {
-        d->process->link_down(d->process->self, d->now, link, peer, reason);
-    }
-}
-
-static void on_rejected(void *context, enum link link, struct proc_id peer, enum err why)
-{
-    count_rejected(context, (unsigned)link, peer, why);
-}
-
-/* -- A turn. -- */
-
-static void deliver_local(struct driver *d)
-{
-    while (mailbox_take(&d->local, &d->message)) {
-        d->process->message(d->process->self, d->now, LINK_LOCAL, d->config.self, &d->message);
-    }
-}
-
-static struct instant process_deadline(const struct driver *d)
-{
-    return d->process->deadline != NULL ? d->process->deadline(d->process->self) : INSTANT_NEVER;
-}
-
-/* Local messages and deadlines, until there are none or it was enough for one turn. */
-static void run_due(struct driver *d)
-{
-    for (unsigned i = 0; i < ROUNDS_MAX; i++) {
-        d->now = loop_now();
-        bool due = instant_reached(d->now, process_deadline(d));
-        if (mailbox_empty(&d->local) && !due) {
-            return;
-        }
-        deliver_local(d);
-        if (due) {
-            d->process->tick(d->process->self, d->now);
-        }
-    }
+    look_at_wall(context);
+    return loop_now();
 }
 
 static void on_media(void *context, const struct media_report *report)
 {
     struct driver *d = context;
-    if (d->process->media != NULL) {
-        d->process->media(d->process->self, d->now, report);
+    if (d->turn.process->media != NULL) {
+        d->turn.process->media(d->turn.process->self, d->turn.now, report);
     }
 }
 
-/* One commit for all that the turn stored, and the news of it. */
-static void commit(struct driver *d)
+static void commit(void *context)
 {
-    uint64_t ticket = store_commit(d->store, d->now, trace, d);
-    if (ticket > d->stored) {
-        d->stored = ticket;
-        d->now = loop_now();
-        if (d->process->stored != NULL) {
-            d->process->stored(d->process->self, d->now, ticket);
-        }
-    }
+    struct driver *d = context;
+    turn_stored(&d->turn, store_commit(d->store, d->turn.now, trace, d));
 }
 
 static struct instant deadline_of(const struct driver *d)
 {
-    if (!mailbox_empty(&d->local)) {
-        return (struct instant){0};
-    }
-    struct instant at = instant_min(process_deadline(d), hub_deadline(d->hub));
+    struct instant at = turn_deadline(&d->turn);
     if (d->media != NULL) {
         at = instant_min(at, media_deadline(d->media));
     }
@@ -344,34 +197,32 @@ static void trace_dropped(struct driver *d, struct duration every)
                       .value = (int64_t)(now.dropped - told->dropped),
                       .value2 = (int64_t)(now.full - told->full)};
     if ((e.value > 0 || e.value2 > 0) &&
-        instant_reached(d->now, instant_add(d->media_told_at, every))) {
+        instant_reached(d->turn.now, instant_add(d->media_told_at, every))) {
         *told = now;
-        d->media_told_at = d->now;
+        d->media_told_at = d->turn.now;
         trace(d, &e);
     }
+}
+
+static void give_media(void *context)
+{
+    struct driver *d = context;
+    media_turn(d->media, d->turn.now, on_media, d);
+    trace_dropped(d, duration_ms(DROPPED_EVERY));
 }
 
 static struct instant turn(void *context, struct instant now, struct duration late)
 {
     struct driver *d = context;
-    d->now = now;
-    d->counts.turns++;
+    d->turn.now = now;
     if (late.us > LOOP_LATE_US) {
         struct event e = {.kind = EVENT_LOOP_LATE, .value = late.us, .value2 = d->loop.still.us};
-        d->counts.late++;
         trace(d, &e);
     }
-    look_at_wall(d);
-    run_due(d);
-    if (d->media != NULL) {
-        media_turn(d->media, d->now, on_media, d);
-        trace_dropped(d, duration_ms(DROPPED_EVERY));
+    for (; d->spine != NULL && d->at_tap < spine_turned_away(d->spine); d->at_tap++) {
+        turn_reject(&d->turn, TURN_AT_TAP, (struct proc_id){0}, ERR_PERMISSION);
     }
-    if (d->store != NULL) {
-        commit(d);
-    }
-    hub_turn(d->hub, d->now);
-    trace_all_rejected(d);
+    turn_end(&d->turn);
     if (d->spine != NULL) {
         spine_flush(d->spine);
     }
@@ -412,10 +263,10 @@ static void make_hub(struct driver *d, const struct sockets_config *wires)
                                 .seed = d->seed,
                                 .hlc = &d->hlc,
                                 .ground = sockets_ground(d->wires),
-                                .events = {d, on_message, on_up, on_down, on_rejected}};
+                                .events = turn_hub_events(&d->turn)};
     memcpy(config.name, wires->name, sizeof config.name);
-    d->hub = hub_new(&config);
-    sockets_attach(d->wires, d->hub);
+    d->turn.hub = hub_new(&config);
+    sockets_attach(d->wires, d->turn.hub);
 }
 
 static enum err open_hub(struct driver *d, const char *block)
@@ -423,8 +274,8 @@ static enum err open_hub(struct driver *d, const char *block)
     struct sockets_config config = {.topology = d->config.topology,
                                     .self = d->config.self,
                                     .ground = {.loop = &d->loop, .zmq = d->zmq, .keys = &d->keys},
-                                    .context = d,
-                                    .rejected = on_rejected};
+                                    .context = &d->turn,
+                                    .rejected = turn_hub_events(&d->turn).rejected};
     const int64_t slack_ms =
         d->config.topology->timers.raft_election.us / 1000 - LISTENER_HANDSHAKE_MS;
     config.ground.slack_ms = slack_ms > 0 ? (uint32_t)slack_ms : 0;
@@ -452,7 +303,7 @@ static enum err open_hub(struct driver *d, const char *block)
     if (err == ERR_OK) {
         err = open_kind(d, config.block);
     }
-    return err != ERR_OK ? err : hub_listen(d->hub, LINK_OPERATOR, true);
+    return err != ERR_OK ? err : hub_listen(d->turn.hub, LINK_OPERATOR, true);
 }
 
 enum err driver_new(const struct driver_config *config, struct driver **ret_driver)
@@ -469,8 +320,9 @@ enum err driver_new(const struct driver_config *config, struct driver **ret_driv
         return err;
     }
     d->loop.context = d;
-    d->sender = config->self;
-    d->now = loop_now();
+    d->turn.self = config->self;
+    d->turn.world = &d->world;
+    d->turn.now = loop_now();
     if (proc_id_some(config->self)) {
         err = state_count_start(config->state_dir, &d->incarnation);
     }
@@ -498,7 +350,7 @@ void driver_free(struct driver **driver)
     if (d == NULL) {
         return;
     }
-    hub_free(&d->hub);
+    hub_free(&d->turn.hub);
     sockets_free(&d->wires);
     spine_free(&d->spine);
     media_free(&d->media);
@@ -508,7 +360,7 @@ void driver_free(struct driver **driver)
     if (d->zmq != NULL) {
         zmq_ctx_term(d->zmq);
     }
-    mailbox_free(&d->local);
+    mailbox_free(&d->turn.local);
     free(d);
     *driver = NULL;
 }
@@ -530,7 +382,7 @@ const struct curve_keys *driver_keys(const struct driver *d)
 
 void driver_refused(struct driver *d, enum err why)
 {
-    count_rejected(d, LISTENER_RAFT, (struct proc_id){0}, why);
+    turn_reject(&d->turn, TURN_AT_RAFT, (struct proc_id){0}, why);
 }
 
 struct incarnation driver_incarnation(const struct driver *d)
@@ -553,25 +405,23 @@ bool driver_address(const struct driver *d, struct proc_id proc, char *ret_addre
     return true;
 }
 
-struct driver_counts driver_counted(const struct driver *d)
-{
-    return d->counts;
-}
-
 static void on_restore(void *context, const struct msg *msg)
 {
     struct driver *d = context;
-    ASSERT(d->process->restore != NULL);
-    d->process->restore(d->process->self, msg);
+    ASSERT(d->turn.process->restore != NULL);
+    d->turn.process->restore(d->turn.process->self, msg);
 }
 
 enum err driver_run(struct driver *d, const struct process *process)
 {
     ASSERT(process->message != NULL);
     ASSERT(process->deadline == NULL || process->tick != NULL);
-    d->process = process;
+    d->turn.process = process;
+    d->turn.ground = (struct turn_ground){.now = read_clocks,
+                                          .media = d->media != NULL ? give_media : NULL,
+                                          .commit = d->store != NULL ? commit : NULL};
     d->loop.turn = turn;
-    d->now = loop_now();
+    d->turn.now = loop_now();
     d->wall_offset_us = loop_wall_offset_us();
     if (proc_id_some(d->config.self)) {
         struct event e = {
@@ -588,20 +438,21 @@ enum err driver_run(struct driver *d, const struct process *process)
         }
     }
     if (process->start != NULL) {
-        process->start(process->self, d->now);
+        process->start(process->self, d->turn.now);
     }
     loop_run(&d->loop);
-    d->now = loop_now();
+    d->turn.now = loop_now();
     if (d->media != NULL) {
         trace_dropped(d, (struct duration){0});
     }
     struct event stop = {.kind = EVENT_PROCESS_STOP};
     snprintf(stop.text, sizeof stop.text, "%s", d->failure != ERR_OK ? err_text(d->failure) : "");
     trace(d, &stop);
-    err_ignore(d->store != NULL && store_commit_last(d->store, d->now, trace, d) == 0 ? ERR_STATE
-                                                                                      : ERR_OK,
+    err_ignore(d->store != NULL && store_commit_last(d->store, d->turn.now, trace, d) == 0
+                   ? ERR_STATE
+                   : ERR_OK,
                "what is not stored was not acknowledged");
-    hub_turn(d->hub, d->now);
+    hub_turn(d->turn.hub, d->turn.now);
     if (d->spine != NULL) {
         spine_flush(d->spine);
     }

@@ -69,10 +69,4 @@ void driver_fail(struct driver *driver, enum err why);
 /* Somebody was not let in at libraft's own port: counted and traced as what the hub rejects. */
 void driver_refused(struct driver *driver, enum err why);
 
-/* Counted since the start. */
-struct driver_counts {
-    uint64_t messages_in, messages_out, rejected, turns, late;
-};
-struct driver_counts driver_counted(const struct driver *driver);
-
 #endif

@@ -1,0 +1,67 @@
+/* turn: the order in which a process hears of things. The real driver and the simulation both run
+ * this code, so a seed proves the order that real processes have.
+ *
+ * A message from the hub goes to the roles at once. A turn then ends with these steps:
+ *
+ *   1. local messages, deadlines and libraft, until none is due
+ *   2. a fleet's media reports, then step 1 again
+ *   3. one commit for all that the turn stored
+ *   4. the hub's timers and sends
+ *   5. events about refused messages */
+#ifndef NODE_HUB_TURN_H
+#define NODE_HUB_TURN_H
+
+#include "node/hub/hub.h"
+#include "node/hub/mailbox.h"
+#include "proto/world.h"
+
+/* Where a peer may be refused: on a link, or at two listeners outside the hub. */
+enum { TURN_AT_RAFT = LINK_COUNT, TURN_AT_TAP, TURN_LISTENERS };
+
+/* The parts of a turn that differ between the worlds. They get the context of `world`; all but
+ * `now` may be NULL. */
+struct turn_ground {
+    struct instant (*now)(void *context);
+    bool (*raft)(void *context); /* runs libraft's due work; false if there was none */
+    void (*media)(void *context);
+    void (*commit)(void *context);
+};
+
+struct turn_rejected {
+    uint64_t waiting; /* not yet traced */
+    struct proc_id peer;
+    struct instant traced;
+};
+
+/* The owner fills the first five fields, zeroes the rest, and frees `hub` and `local`. */
+struct turn {
+    struct proc_id self;
+    const struct world *world;
+    struct turn_ground ground;
+    struct hub *hub;
+    const struct process *process;
+
+    struct instant now;    /* of the event at hand */
+    struct proc_id sender; /* of the message at hand; none: the process itself */
+    uint64_t stored;       /* the last ticket that the roles were given */
+    struct mailbox local;
+    struct msg message;
+    struct turn_rejected rejected[TURN_LISTENERS][ERR_COUNT];
+    uint64_t untraced; /* the sum of all `waiting` */
+};
+
+struct hub_events turn_hub_events(struct turn *t);
+/* As `send` of struct world. */
+void turn_send(struct turn *t, enum link link, struct proc_id peer, const struct msg *msg);
+/* The process in whose name a role stores `msg` now. */
+struct proc_id turn_author(const struct turn *t, const struct msg *msg);
+/* Everything up to this ticket is durable. */
+void turn_stored(struct turn *t, uint64_t ticket);
+/* Counts a refusal. Each listener and reason gets at most one event a second. */
+void turn_reject(struct turn *t, unsigned listener, struct proc_id peer, enum err why);
+
+void turn_end(struct turn *t);
+/* When the roles or the hub need the next turn. */
+struct instant turn_deadline(const struct turn *t);
+
+#endif
