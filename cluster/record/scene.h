@@ -1,6 +1,6 @@
 /* scene: a cluster at one moment: what its processes are, and where the devices are.
  *
- *   living cluster --asked by cluster/control/survey--+
+ *   living cluster --asked by cluster/control/cluster/survey--+
  *                                                     +--> scene --> tables, JSON, live view
  *   recorded run ----replayed by replay---------------+
  *

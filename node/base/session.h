@@ -6,12 +6,13 @@
  * time, and takes frames away with session_next. The connector is the end that dials, the listener
  * waits.
  *
- *            transport_up              HELLO answered
- *     DOWN ────────────────► GREETING ────────────────► UP ◄──────────────┐
- *      ▲   (connector only)                              │ transport_lost  │ HELLO of the same
- * session: │                                                 ▼                 │ what is not
- * acknowledged └──── refused, silent, overflow, BYE, ◄────────  LOST ──────────────┘ is sent again
- *            or the peer is in another session
+ *           transport_up               HELLO answered
+ *    DOWN ────────────────► GREETING ────────────────► UP ◄─────┐ HELLO of the same session:
+ *     ▲   (connector only)                             │        │ unacknowledged frames are
+ *     │                                 transport_lost ▼        │ sent again
+ *     └─────────────────────────────────────────────  LOST ─────┘
+ *       from UP or LOST: refused, silent, overflow,
+ *       BYE, or the peer is in another session
  *
  * Opening: connector HELLO(a, 0); listener HELLO(b, a), and remembers the pair as a candidate; any
  * frame (a, b) makes the listener leave an older session (down, then up) for the candidate. So a

@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #define SD_JOURNAL_SUPPRESS_LOCATION
-#include <systemd/sd-journal.h> /* it includes syslog.h: not together with log.h */
+#include <systemd/sd-journal.h> /* it includes <syslog.h>: not together with log.h */
 
 static const struct {
     const char *id;

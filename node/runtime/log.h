@@ -19,7 +19,7 @@ void log_setup(const char *process, enum log_level level);
 void log_line(enum log_level level, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* After an error: the command that mends it, to be typed before the process is started again. The
- * command that started the process offers it as its own advice (cluster/control/proc.c). */
+ * command that started the process offers it as its own advice (cluster/control/place/proc.c). */
 void log_next(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* A path as it has to stand between the single quotes of such a command. */

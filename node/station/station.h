@@ -2,8 +2,8 @@
  *
  *   UNREGISTERED --start, link up, pause over--> REGISTERING --registered--> REGISTERED
  *        ^                                        |      ^                      |    |
- *        +------- a full round was refused -------+      +------ lost, idle ----+    | lost, in a
- * call
+ *        +------- a full round was refused -------+      +------ lost, idle ----+    | lost,
+ *                                                        |                           v in a call
  *                                                        +------ call over ---- PRESERVED
  *
  * The device says whether it is in an established call; everything else about calls is its own

@@ -1,11 +1,11 @@
 /* route: where a call goes: to a phone that rings, or to a route point where it waits.
  *
- *                     +--no--> it fails
- *   first party --> asked --rings--> RINGBACK
- *                     |
- *   at a route point: QUEUED --ROUTE--> asked --rings--> RINGBACK, the route point is told
- * REDIRECTED ^                |
- *                        +-------no-------+        the CTI Manager hears why
+ *   to a phone:                          asked --rings--> RINGBACK
+ *                                          +-----no-----> the call fails
+ *
+ *   at a route point:  QUEUED --ROUTE--> asked --rings--> RINGBACK; the route point hears REDIRECTED
+ *                        ^                 |
+ *                        +-------no--------+              the CTI Manager hears why
  *
  * A phone of another node is asked by sdl_offer, and one on its way home is asked again. Until it
  * rings a caller who waits at a route point goes on waiting there, so that a busy phone costs him

@@ -1,0 +1,1 @@
+/* PLANTED: field.h does not exist */
