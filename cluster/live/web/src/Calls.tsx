@@ -2,8 +2,8 @@
 import { useMemo, useState } from "preact/hooks";
 import { rehome, useAnswer } from "./api";
 import { Ladder } from "./Ladder";
+import type { Playback } from "./playback";
 import { link, route } from "./route";
-import type { Tape } from "./tape";
 import type { Frame, Scene } from "./types";
 import { number } from "./words";
 
@@ -82,8 +82,18 @@ function Rows({ rows, explain }: { rows: Row[]; explain: Explain }) {
   );
 }
 
-function Records({ tape, frame, round, refresh }: { tape: Tape; frame: Frame; round: number; refresh: () => void }) {
-  const of = tape.run ? ["--run", tape.run] : [];
+function Records({
+  playback,
+  frame,
+  round,
+  refresh,
+}: {
+  playback: Playback;
+  frame: Frame;
+  round: number;
+  refresh: () => void;
+}) {
+  const of = playback.run ? ["--run", playback.run] : [];
   const until = new Date(frame.wall_us / 1000).toISOString();
   const words = useAnswer("", () => rehome<{ words: Record<string, string>[] }>("explain")).value?.words;
   const explain: Explain = (word, kind) =>
@@ -104,7 +114,7 @@ function Records({ tape, frame, round, refresh }: { tape: Tape; frame: Frame; ro
         <Ledger of={of} round={round} explain={explain} />
         <h2>
           Records <small>the last 100 until {until.slice(11, 19)}</small>
-          {!tape.run && (
+          {!playback.run && (
             <button type="button" onClick={refresh}>
               Refresh
             </button>
@@ -120,7 +130,7 @@ function Records({ tape, frame, round, refresh }: { tape: Tape; frame: Frame; ro
         <h2>
           One call <small>click the time of a record for another</small>
         </h2>
-        {call && <Ladder call={call} tape={tape} frame={frame} />}
+        {call && <Ladder call={call} playback={playback} frame={frame} />}
         {row && <h2>Its record</h2>}
         <table class="record">
           <tbody>
@@ -141,11 +151,11 @@ function Records({ tape, frame, round, refresh }: { tape: Tape; frame: Frame; ro
 }
 
 /** The list stands still while time runs, so that it can be read and clicked. */
-export function Calls({ tape, frame }: Scene & { tape: Tape }) {
+export function Calls({ playback, frame }: Scene & { playback: Playback }) {
   const [round, setRound] = useState(0);
-  const runs = tape.playing.value || (tape.at.value === null && !tape.run);
+  const runs = playback.playing.value || (playback.at.value === null && !playback.run);
   return useMemo(
-    () => <Records tape={tape} frame={frame} round={round} refresh={() => setRound(round + 1)} />,
+    () => <Records playback={playback} frame={frame} round={round} refresh={() => setRound(round + 1)} />,
     [round, runs || frame.at_us],
   );
 }

@@ -2,7 +2,7 @@
 import { scaleLinear, scaleUtc } from "d3-scale";
 import { area, curveStepAfter } from "d3-shape";
 import { useMemo } from "preact/hooks";
-import { SECOND, type Tape } from "./tape";
+import { type Playback, SECOND } from "./playback";
 import type { Course, Moment, Scene, Site } from "./types";
 import { clock, colourOf, toneOf } from "./words";
 
@@ -89,22 +89,22 @@ function Plot({ site, course, from, until, end, lanes }: PlotProps) {
 }
 
 interface Props extends Scene {
-  tape: Tape;
+  playback: Playback;
   lanes: boolean;
   window: [number, number];
   seek: (us: number) => void;
 }
 
-export function Chart({ site, frame, tape, lanes, window: [from, until], seek }: Props) {
-  const course = tape.course.value;
-  const end = Math.min(tape.head.value?.read_us ?? 0, until);
+export function Chart({ site, frame, playback, lanes, window: [from, until], seek }: Props) {
+  const course = playback.course.value;
+  const end = Math.min(playback.head.value?.read_us ?? 0, until);
   const grain = Math.min((until - from) / 100, SECOND / 5);
   const step = 2 ** Math.floor(Math.log2(grain));
   const plot = useMemo(
     () => <Plot {...{ site, course, from, until, end, lanes }} />,
     [course, ...[from, until, end].map((us) => Math.floor(us / step))],
   );
-  const at = tape.at.value ?? frame.at_us;
+  const at = playback.at.value ?? frame.at_us;
   const left = (us: number) => ({ left: `${(100 * (us - from)) / (until - from)}%` });
   const offset = frame.wall_us - frame.at_us;
   const ticks = scaleUtc([(from + offset) / 1000, (until + offset) / 1000], [0, 1]).ticks(

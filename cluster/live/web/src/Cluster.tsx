@@ -6,17 +6,22 @@ import { Diagram } from "./Diagram";
 import { News } from "./News";
 import { Panel } from "./Panel";
 import { type Census, census } from "./phones";
-import type { Tape } from "./tape";
+import type { Playback } from "./playback";
 import type { Frame, Process, Scene } from "./types";
 import { count, duration, isGone, number } from "./words";
 
 export const chosen = signal("");
 
-function titleOf(frame: Frame, all: Census): [tone: string, title: string, aside?: string] {
+function titleOf(frame: Frame, all: Census, live: boolean): [tone: string, title: string, aside?: string] {
   const fault = frame.faults.at(-1);
   const ill = frame.processes.find((p) => isGone(p.standing) || p.standing === "impaired");
   const more = frame.faults.length > 1 ? `, after ${count(frame.faults.length - 1, "other fault")}` : "";
-  if (fault) return ["fail", fault.text, `${duration(frame.at_us - fault.from_us)} ago${more}`];
+  if (fault)
+    return [
+      "fail",
+      fault.text,
+      `${duration(frame.at_us - fault.from_us)} ${live ? "ago" : "before this moment"}${more}`,
+    ];
   if (ill) return ["inconclusive", ill.why ? `${ill.name}: ${ill.why}` : `${ill.name} is ${ill.standing}`];
   if (all.idle + all.talking > 0) return ["inconclusive", "Phones are looking for a server"];
   return ["pass", "All servers are up"];
@@ -27,7 +32,8 @@ function storyOf({ site }: Scene, all: Census): string {
     ([node, n]) => `${site.processes[node]?.name} has taken over ${count(n, "phone")}.`,
   );
   if (all.idle > 0) parts.push(`${count(all.idle, "phone")} cannot call.`);
-  if (all.talking > 0) parts.push(`${count(all.talking, "phone")} can only finish the current call.`);
+  if (all.talking > 0)
+    parts.push(`${count(all.talking, "phone")} lost the server during a call; answered calls go on.`);
   return parts.join(" ") || "Every phone is with its home server.";
 }
 
@@ -43,8 +49,8 @@ function Role({ title, holder, frame, without }: { title: string; holder?: Proce
   );
 }
 
-function Summary({ site, frame, tape, all }: Scene & { tape: Tape; all: Census }) {
-  const [tone, title, aside] = titleOf(frame, all);
+function Summary({ site, frame, playback, all }: Scene & { playback: Playback; all: Census }) {
+  const [tone, title, aside] = titleOf(frame, all, playback.at.value === null && !playback.run);
   const pairs = [...new Set(site.processes.filter((m) => m.kind === "pg").map((m) => m.pair))];
   const newest = (holds: (p: Process, i: number) => boolean) =>
     frame.processes.filter(holds).sort((a, b) => b.since_us - a.since_us)[0];
@@ -58,8 +64,8 @@ function Summary({ site, frame, tape, all }: Scene & { tape: Tape; all: Census }
           </h1>
           <p>{storyOf({ site, frame }, all)}</p>
         </div>
-        {!!tape.head.value?.faults.length && !whyNot() && (
-          <Action label="Heal" words={["heal", "--no-wait"]} before={() => tape.follow()} />
+        {!!playback.head.value?.faults.length && !whyNot() && (
+          <Action label="Heal" words={["heal", "--no-wait"]} before={() => playback.follow()} />
         )}
       </div>
       {pairs.map((pair) => (
@@ -83,14 +89,14 @@ function Summary({ site, frame, tape, all }: Scene & { tape: Tape; all: Census }
   );
 }
 
-export function Cluster({ tape, ...scene }: Scene & { tape: Tape }) {
+export function Cluster({ playback, ...scene }: Scene & { playback: Playback }) {
   const all = census(scene);
   const choose = (name: string) => {
     chosen.value = chosen.value === name ? "" : name;
   };
   return (
     <div class="cluster">
-      <Summary {...scene} tape={tape} all={all} />
+      <Summary {...scene} playback={playback} all={all} />
       <section>
         <h2>
           Servers <small>click one {whyNot() ? "to learn more" : "to break it"}</small>
@@ -110,11 +116,11 @@ export function Cluster({ tape, ...scene }: Scene & { tape: Tape }) {
         <Carpet {...scene} />
       </section>
       {chosen.value ? (
-        <Panel {...scene} name={chosen.value} tape={tape} close={() => choose("")} />
+        <Panel {...scene} name={chosen.value} playback={playback} close={() => choose("")} />
       ) : (
         <section>
           <h2>What happened</h2>
-          <News items={scene.frame.news} frame={scene.frame} seek={tape.pauseAt} />
+          <News items={scene.frame.news} frame={scene.frame} seek={playback.pauseAt} />
         </section>
       )}
     </div>

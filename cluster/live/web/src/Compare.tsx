@@ -3,8 +3,8 @@ import { useEffect } from "preact/hooks";
 import { Carpet } from "./Carpet";
 import { Chart } from "./Chart";
 import { News } from "./News";
+import { type Playback, SECOND, usePlayback } from "./playback";
 import { dateOf, useRuns } from "./Runs";
-import { SECOND, type Tape, useTape } from "./tape";
 import type { Run } from "./types";
 import { duration } from "./words";
 
@@ -16,13 +16,13 @@ const TIMES = {
 };
 
 /** A run without a fault counts from its beginning. */
-const originOf = (tape: Tape) => tape.fault.value?.from_us ?? tape.head.value?.begin_us ?? 0;
+const originOf = (playback: Playback) => playback.fault.value?.from_us ?? playback.head.value?.begin_us ?? 0;
 
-function Side({ tape, lead, run }: { tape: Tape; lead: Tape; run?: Run }) {
-  const [site, frame] = [tape.site.value, tape.frame.value];
-  if (!site || !frame) return <section>{tape.trouble.value}</section>;
-  const shift = originOf(tape) - originOf(lead);
-  const since = frame.at_us - originOf(tape);
+function Side({ playback, lead, run }: { playback: Playback; lead: Playback; run?: Run }) {
+  const [site, frame] = [playback.site.value, playback.frame.value];
+  if (!site || !frame) return <section>{playback.trouble.value}</section>;
+  const shift = originOf(playback) - originOf(lead);
+  const since = frame.at_us - originOf(playback);
   const [from, until] = lead.window.value;
   const seek = (us: number) => lead.pauseAt(us - shift);
   const times = Object.entries(TIMES).flatMap(([key, name]) => {
@@ -34,11 +34,19 @@ function Side({ tape, lead, run }: { tape: Tape; lead: Tape; run?: Run }) {
       <h2>
         {run?.scenario || site.name} <span class={`pill ${run?.verdict}`}>{run?.verdict}</span>
         <small>
-          {duration(Math.abs(since))} {since < 0 ? "before" : "after"} {tape.fault.value ? "the fault" : "the start"}
+          {duration(Math.abs(since))} {since < 0 ? "before" : "after"}{" "}
+          {playback.fault.value ? "the fault" : "the start"}
         </small>
       </h2>
-      <p class="soft">{[dateOf(tape.run ?? ""), ...times].join(" · ")}</p>
-      <Chart site={site} frame={frame} tape={tape} lanes={false} window={[from + shift, until + shift]} seek={seek} />
+      <p class="soft">{[dateOf(playback.run ?? ""), ...times].join(" · ")}</p>
+      <Chart
+        site={site}
+        frame={frame}
+        playback={playback}
+        lanes={false}
+        window={[from + shift, until + shift]}
+        seek={seek}
+      />
       <div class="both">
         <Carpet site={site} frame={frame} />
         <News items={frame.news} frame={frame} seek={seek} />
@@ -47,20 +55,20 @@ function Side({ tape, lead, run }: { tape: Tape; lead: Tape; run?: Run }) {
   );
 }
 
-export function Compare({ tape, other }: { tape: Tape; other: string }) {
-  const second = useTape(other) as Tape;
+export function Compare({ playback, other }: { playback: Playback; other: string }) {
+  const second = usePlayback(other) as Playback;
   const runs = useRuns().value?.runs;
-  const origin = originOf(tape);
-  const at = (tape.at.value ?? tape.head.value?.at_us ?? 0) - origin + originOf(second);
+  const origin = originOf(playback);
+  const at = (playback.at.value ?? playback.head.value?.at_us ?? 0) - origin + originOf(second);
   useEffect(() => {
-    tape.pauseAt(origin);
-    tape.zoom((tape.site.value?.profile === "lab" ? 10 : 300) * SECOND);
+    playback.pauseAt(origin);
+    playback.zoom((playback.site.value?.profile === "lab" ? 10 : 300) * SECOND);
   }, [origin]);
   useEffect(() => second.seek(at), [at, second.head.value]);
   return (
     <div class="halves even">
-      {[tape, second].map((one, i) => (
-        <Side key={i} tape={one} lead={tape} run={runs?.find((r) => r.run === one.run)} />
+      {[playback, second].map((one, i) => (
+        <Side key={i} playback={one} lead={playback} run={runs?.find((r) => r.run === one.run)} />
       ))}
     </div>
   );

@@ -1,6 +1,6 @@
 // One call over all processes: a rung for each step, from the process of the step before.
 import { rehome, useAnswer } from "./api";
-import type { Tape } from "./tape";
+import type { Playback } from "./playback";
 import type { Frame } from "./types";
 import { duration } from "./words";
 
@@ -13,9 +13,9 @@ interface Step {
   text: string;
 }
 
-export function Ladder({ call, tape, frame }: { call: string; tape: Tape; frame: Frame }) {
+export function Ladder({ call, playback, frame }: { call: string; playback: Playback; frame: Frame }) {
   const { value, error } = useAnswer(call, () =>
-    rehome<{ story: Step[] }>("tcd", "--call", call, ...(tape.run ? ["--run", tape.run] : [])),
+    rehome<{ story: Step[] }>("tcd", "--call", call, ...(playback.run ? ["--run", playback.run] : [])),
   );
   if (!value) return <p class="soft">{error ?? "Reading the events of this call …"}</p>;
   const names = [...new Set(value.story.map((step) => step.process).filter((name) => name && name !== "guest"))];
@@ -47,7 +47,7 @@ export function Ladder({ call, tape, frame }: { call: string; tape: Tape; frame:
                   <button
                     type="button"
                     title="Wind to this step"
-                    onClick={() => tape.pauseAt(timeOf(step) - frame.wall_us + frame.at_us + 1000)}
+                    onClick={() => playback.pauseAt(timeOf(step) - frame.wall_us + frame.at_us + 1000)}
                   >
                     +{duration(later)}
                   </button>

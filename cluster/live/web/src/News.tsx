@@ -1,5 +1,5 @@
 // What happened, in order. What follows a fault is timed from it; a click winds there.
-import { SECOND } from "./tape";
+import { SECOND } from "./playback";
 import type { Frame, NewsItem } from "./types";
 import { clock, duration } from "./words";
 

@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { Action, whyNot } from "./Action";
 import { rehome, session, useAnswer } from "./api";
-import type { Tape } from "./tape";
+import type { Playback } from "./playback";
 import type { Member, Scene } from "./types";
 import { clock, toneOf } from "./words";
 
@@ -66,13 +66,20 @@ function Cuts({ member, others, before }: { member: Member; others: Member[]; be
   );
 }
 
-export function Panel({ site, frame, name, tape, close }: Scene & { name: string; tape: Tape; close: () => void }) {
+export function Panel({
+  site,
+  frame,
+  name,
+  playback,
+  close,
+}: Scene & { name: string; playback: Playback; close: () => void }) {
   const member = site.processes.find((m) => m.name === name);
   const p = frame.processes.find((one) => one.name === name);
   if (!member || !p) return null;
-  const down = tape.head.value?.processes.find((one) => one.name === name)?.standing === "down" && `${name} is down`;
+  const down =
+    playback.head.value?.processes.find((one) => one.name === name)?.standing === "down" && `${name} is down`;
   const before = () => {
-    tape.follow();
+    playback.follow();
     close();
   };
   const kill = (label: string, ...how: string[]) => (
@@ -109,7 +116,7 @@ export function Panel({ site, frame, name, tape, close }: Scene & { name: string
         />
       )}
       <p>{purposeOf(member)}</p>
-      {!tape.run && <Impact name={name} />}
+      {!playback.run && <Impact name={name} />}
     </section>
   );
 }

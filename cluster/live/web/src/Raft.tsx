@@ -1,6 +1,6 @@
 // Terms, the end of each node's log, and every vote with its reason.
 import { News } from "./News";
-import type { Tape } from "./tape";
+import type { Playback } from "./playback";
 import type { Log, Process, Scene } from "./types";
 import { clock, isGone, number, toneOf } from "./words";
 
@@ -48,7 +48,7 @@ function Row({ p, log, indexes, commit }: { p: Process; log: Log; indexes: numbe
   );
 }
 
-export function Raft({ frame, tape }: Scene & { tape: Tape }) {
+export function Raft({ frame, playback }: Scene & { playback: Playback }) {
   const logs = frame.processes.flatMap((p) => p.raft ?? []);
   const commit = Math.max(...logs.map((log) => log.committed ?? log.applied));
   const last = Math.max(CELLS, commit, ...logs.map((log) => log.stored ?? 0));
@@ -61,7 +61,7 @@ export function Raft({ frame, tape }: Scene & { tape: Tape }) {
         </h2>
         <div class="terms">
           {frame.terms.map((term) => (
-            <button key={term.term} type="button" onClick={() => tape.pauseAt(term.at_us)}>
+            <button key={term.term} type="button" onClick={() => playback.pauseAt(term.at_us)}>
               term {term.term}: <b>{term.leader}</b>
               <br />
               <small>{clock(frame, term.at_us, 3)}</small>
@@ -116,7 +116,7 @@ export function Raft({ frame, tape }: Scene & { tape: Tape }) {
       </section>
       <section>
         <h2>Votes and catch-ups</h2>
-        <News items={frame.raft_news} frame={frame} seek={tape.pauseAt} />
+        <News items={frame.raft_news} frame={frame} seek={playback.pauseAt} />
       </section>
     </div>
   );

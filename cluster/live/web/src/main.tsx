@@ -6,29 +6,29 @@ import { get, reason, session } from "./api";
 import { Calls } from "./Calls";
 import { Cluster, chosen } from "./Cluster";
 import { Compare } from "./Compare";
+import { type Playback, usePlayback } from "./playback";
 import { Raft } from "./Raft";
 import { dateOf, Runs } from "./Runs";
 import { link, route } from "./route";
 import style from "./style.css";
 import { TIME_KEYS, TimeBar } from "./TimeBar";
-import { type Tape, useTape } from "./tape";
 import type { Session } from "./types";
 import { count } from "./words";
 
 const VIEWS = { cluster: "Cluster", raft: "Raft", runs: "Runs", calls: "Calls" };
 const showHelp = () => document.querySelector("dialog")?.showModal();
 
-function onKey(e: KeyboardEvent, tape: Tape | null) {
+function onKey(e: KeyboardEvent, playback: Playback | null) {
   const taken = (e.target as Element).closest(e.key === " " ? "button, input, select, summary" : "select");
   const view = Object.keys(VIEWS)[Number(e.key) - 1];
-  const deed = TIME_KEYS[e.key]?.[2];
+  const action = TIME_KEYS[e.key]?.[2];
   if (taken || e.ctrlKey || e.metaKey || e.altKey) return;
   if (view) location.hash = link({ view, run: route.value.run });
   if (e.key === "?") showHelp();
   if (e.key === "Escape") chosen.value = "";
-  if (deed && tape) {
+  if (action && playback) {
     e.preventDefault();
-    deed(tape);
+    action(playback);
   }
 }
 
@@ -63,10 +63,10 @@ function Help() {
   );
 }
 
-function Trouble({ tape }: { tape: Tape }) {
-  const head = tape.head.value;
+function Trouble({ playback }: { playback: Playback }) {
+  const head = playback.head.value;
   const text =
-    tape.trouble.value ||
+    playback.trouble.value ||
     (head?.stale && `The page is behind: ${head.stale}.`) ||
     (head?.events_missing && `The record has a gap: ${count(head.events_missing, "event")} missing.`) ||
     (head?.faults_left_out && "There were too many faults at once; `rehome faults` lists them all.");
@@ -77,26 +77,28 @@ function Trouble({ tape }: { tape: Tape }) {
   ) : null;
 }
 
-function Shown({ tape, view }: { tape: Tape | null; view: string }) {
-  const [site, frame] = [tape?.site.value, tape?.frame.value];
-  const scene = tape && site && frame && { tape, site, frame };
+function Shown({ playback, view }: { playback: Playback | null; view: string }) {
+  const [site, frame] = [playback?.site.value, playback?.frame.value];
+  const scene = playback && site && frame && { playback, site, frame };
   const { other } = route.value;
   const runs = useMemo(
     () => (
       <Runs
         watch={() => {
-          tape?.follow();
+          playback?.follow();
           location.hash = "";
         }}
       />
     ),
-    [tape],
+    [playback],
   );
   const View = { raft: Raft, calls: Calls }[view] ?? Cluster;
   return (
     <>
       <main>
-        {view === "runs" ? runs : scene && (other ? <Compare tape={tape} other={other} /> : <View {...scene} />)}
+        {view === "runs"
+          ? runs
+          : scene && (other ? <Compare playback={playback} other={other} /> : <View {...scene} />)}
       </main>
       {scene && <TimeBar {...scene} />}
     </>
@@ -105,13 +107,13 @@ function Shown({ tape, view }: { tape: Tape | null; view: string }) {
 
 function App() {
   const { run } = route.value;
-  const tape = useTape(run, !!(run ?? session.value?.cluster));
-  const view = tape ? (route.value.view ?? "cluster") : "runs";
-  const name = tape?.site.value?.name;
+  const playback = usePlayback(run, !!(run ?? session.value?.cluster));
+  const view = playback ? (route.value.view ?? "cluster") : "runs";
+  const name = playback?.site.value?.name;
   useEffect(() => {
     document.title = name ? `${name} · rehome` : "rehome";
-    document.onkeydown = (e) => onKey(e, tape);
-  }, [name, tape]);
+    document.onkeydown = (e) => onKey(e, playback);
+  }, [name, playback]);
   return (
     <>
       <header>
@@ -120,7 +122,7 @@ function App() {
         <nav>
           {Object.entries(VIEWS).map(
             ([to, title]) =>
-              (tape || to === "runs") && (
+              (playback || to === "runs") && (
                 <a key={to} href={link({ view: to, run })} aria-current={to === view}>
                   {title}
                 </a>
@@ -140,9 +142,9 @@ function App() {
           ?
         </button>
       </header>
-      {tape && <Trouble tape={tape} />}
+      {playback && <Trouble playback={playback} />}
       <Notice />
-      <Shown key={run} tape={tape} view={view} />
+      <Shown key={run} playback={playback} view={view} />
       <Help />
     </>
   );

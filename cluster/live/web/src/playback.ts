@@ -8,7 +8,7 @@ export const SECOND = 1e6;
 const TICK_MS = 40;
 const RETRY_MS = 500;
 
-export class Tape {
+export class Playback {
   readonly site = signal<Site | null>(null);
   readonly course = signal<Course>({ moments: [], faults: [] });
   readonly trouble = signal("");
@@ -158,7 +158,7 @@ export class Tape {
     const head = this.head.peek();
     this.keep("site", 0, 0, () => get<Site>("site", { run }), this.site);
     if (!run) this.listen(now);
-    else if (!head || head.read_us < head.end_us)
+    if (!head || (run && head.read_us < head.end_us))
       this.keep("head", now, 100, () => get<Frame>("frame", { run }), this.head);
     if (head && this.playing.peek()) {
       const next = this.now + (now - this.ticked) * 1000 * this.speed.peek();
@@ -181,8 +181,8 @@ export class Tape {
   }
 }
 
-export function useTape(run: string | undefined, wanted = true): Tape | null {
-  const tape = useMemo(() => (wanted ? new Tape(run) : null), [run, wanted]);
-  useEffect(() => () => tape?.close(), [tape]);
-  return tape;
+export function usePlayback(run: string | undefined, wanted = true): Playback | null {
+  const playback = useMemo(() => (wanted ? new Playback(run) : null), [run, wanted]);
+  useEffect(() => () => playback?.close(), [playback]);
+  return playback;
 }
