@@ -1,9 +1,5 @@
 # Tests that belong to no single module. Those of a module are declared in its folder.
 
-# These read back the events that the runtime writes.
-rehome_test(driver USES runtime record PACKAGES uv zmq TIMEOUT 60)
-rehome_test(spine USES runtime record)
-
 # Gates that are shown to fail: each of these must end badly.
 add_executable(planted unit/planted/fails.c)
 rehome_compile(planted 6)

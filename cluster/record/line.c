@@ -117,7 +117,8 @@ static enum err event_of(const struct topology *topology, const json_t *o, struc
     }
     e->at.us = number(o, "at_us");
 #define NUMBER(column, member, type, always) e->member = (type)number(o, #column);
-#define WORD(column, member, noun)           LINE_READ_##noun(topology, word(o, #column), e->member);
+
+#define WORD(column, member, noun) LINE_READ_##noun(topology, word(o, #column), e->member);
     EVENT_COLUMNS(NUMBER, WORD)
     if (e->kind == EVENT_NONE || !proc_id_some(e->proc)) {
         return ERR_UNKNOWN;

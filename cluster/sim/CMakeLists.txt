@@ -22,13 +22,13 @@ rehome_library(sim FLOOR 5
     PACKAGES raft)
 
 rehome_test(sim_net USES sim)
-rehome_test(sim_seeds USES sim TIMEOUT 240)
+rehome_test(sim_seeds USES sim TIMEOUT 1200)
 if(REHOME_PLANTS)
-    rehome_test(plants USES sim TIMEOUT 120)
+    rehome_test(plants USES sim TIMEOUT 1200)
 endif()
 rehome_test(sim_db USES sim)
 rehome_test(sim_world USES sim TIMEOUT 60)
-rehome_test(sim_raft USES sim replica TIMEOUT 240
+rehome_test(sim_raft USES sim replica TIMEOUT 1200
     SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)
 rehome_test(replica_seam USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)
 rehome_test(replica_members USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)

@@ -25,7 +25,8 @@
     WORD(text, text, text)
 
 #define EVENT_COLUMN_NAME(column, ...) ", " #column
-#define EVENT_COLUMN_NAMES             "at_us, wall_us" EVENT_COLUMNS(EVENT_COLUMN_NAME, EVENT_COLUMN_NAME)
+
+#define EVENT_COLUMN_NAMES "at_us, wall_us" EVENT_COLUMNS(EVENT_COLUMN_NAME, EVENT_COLUMN_NAME)
 
 /* The word for each noun, empty for none. It may lie in `room`, a struct device_info. */
 #define EVENT_WORD_proc(t, id, room)       (proc_id_some(id) ? topology_name(t, id) : "")

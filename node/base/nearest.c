@@ -53,7 +53,8 @@ struct nearest nearest_to(const char *word)
 
 void nearest_offer(struct nearest *n, const char *candidate)
 {
-    uint32_t distance = nearest_distance(n->word, candidate);
+    const uint32_t a = length_of(n->word), b = length_of(candidate), least = a > b ? a - b : b - a;
+    uint32_t distance = least >= n->distance ? least : nearest_distance(n->word, candidate);
     distance = distance > 1 && name_is_same_host(n->word, candidate) ? 1 : distance;
     if (distance < n->distance) {
         n->best = candidate;

@@ -84,3 +84,7 @@ rehome_test(media USES runtime)
 rehome_test(notify USES runtime)
 rehome_test(outbox_db USES runtime)
 rehome_test(store USES runtime TIMEOUT 60)
+
+# These read back the events that the runtime writes.
+rehome_test(driver USES runtime record PACKAGES uv zmq TIMEOUT 60)
+rehome_test(spine USES runtime record)

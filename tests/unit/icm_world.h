@@ -73,7 +73,7 @@ static const struct world world = {
 /* pga and pgb are pair 5000; agents 5001..5004 on 2001..2004 of skill 0; 80001 goes to skill 0. */
 static inline void cluster_make(void)
 {
-    memset(&seen, 0, sizeof seen);
+    seen.sent_n = seen.stored_n = seen.events_n = 0; /* the arrays have 200 MB */
     memset(&cluster, 0, sizeof cluster);
     enum err err = topology_profile("lab", &cluster.timers);
     ASSERT(err == ERR_OK);

@@ -1,0 +1,1 @@
+import os  # PLANTED: 'os' imported but unused
