@@ -3,11 +3,11 @@
  * A frame is one ZeroMQ message: a header of the session layer and a batch. A batch is a row of
  * items, an item is one message. Decoding trusts nothing: sizes are capped before anything is
  * parsed, memory comes from a fixed arena, unknown fields, values out of their bounds and strings
- * that are no UTF-8 are refused, unknown kinds are said to be unknown. Nothing is asserted on input
- * and nothing is allocated.
+ * that are not UTF-8 are refused, unknown kinds are said to be unknown. Nothing is asserted on
+ * input and nothing is allocated.
  *
- * Versions that are neighbours understand each other: the fields that a frame of the next one has
- * more, and its messages, are passed over. docs/packages.md says what else they may differ in.
+ * Adjacent versions interoperate: fields and messages added by the next version are skipped.
+ * docs/packages.md says what else they may differ in.
  *
  * The numbers of kinds are their places in MSG_MAP, which is append-only for that reason;
  * tests/unit/golden/messages.txt holds the bytes of every kind. */
@@ -28,7 +28,7 @@
 #define CODEC_HEADER_MAX 256   /* a frame without its batch */
 #define CODEC_ROOM_MORE  2048  /* what decoding a frame needs besides its bytes */
 
-/* Whether who speaks one version of the protocol understands a frame of another. */
+/* Whether a process that speaks one protocol version understands a frame of another. */
 bool codec_understands(uint32_t spoken, uint32_t version);
 
 enum codec_frame_kind {
@@ -68,8 +68,9 @@ MUST_CHECK enum err codec_pack_message(const struct msg *msg, uint8_t *buf, size
  *          ERR_INVALID    a value out of its bounds */
 MUST_CHECK enum err codec_unpack_message(const uint8_t *buf, size_t len, struct msg *ret_msg);
 
-/* The same for an item that came over `link`; `newer`: in a frame of the next version, so that
- * fields that are not known here are passed over, but in what every node has to apply alike.
+/* Like codec_unpack_message, for an item received on `link`. `newer` means that its frame is of the
+ * next version: unknown fields are then skipped, except in messages that every node must apply
+ * identically.
  *
  * Errors   ERR_REFUSED  this kind does not travel on this link */
 MUST_CHECK enum err codec_unpack(enum link link, bool newer, const uint8_t *buf, size_t len,
@@ -78,8 +79,8 @@ MUST_CHECK enum err codec_unpack(enum link link, bool newer, const uint8_t *buf,
 /* One message as a batch of one; batches are joined by writing one behind the other. */
 MUST_CHECK enum err codec_pack(const struct msg *msg, uint8_t *buf, size_t cap, size_t *ret_len);
 
-/* Walk over a batch: ERR_OK with the next item, ERR_UNKNOWN at the end, ERR_TRUNCATED for what is
- * no batch. */
+/* Walk over a batch: ERR_OK with the next item, ERR_UNKNOWN at the end, ERR_TRUNCATED for a
+ * malformed batch. */
 struct codec_batch {
     const uint8_t *at;
     const uint8_t *end;

@@ -1,13 +1,12 @@
-/* peers: who may dial whom on which link (docs/protocol.md, "Links"). Keys say who somebody is;
- * this says where he has business. */
+/* peers: who may dial whom on which link (docs/protocol.md, "Links"). Keys identify a peer; this
+ * module says which links it may use. */
 #ifndef PROTO_PEERS_H
 #define PROTO_PEERS_H
 
 #include "node/base/topology.h"
 #include "proto/msg.h"
 
-/* Both are processes of the topology; any other is nobody, and may dial no one. Operators are not
- * asked about here. */
+/* Returns false unless both are processes of the topology. Operators are not checked here. */
 bool peers_may_dial(const struct topology *t, enum link link, struct proc_id dialler,
                     struct proc_id listener);
 

@@ -7,8 +7,8 @@
  *
  * What a driver promises:
  * - a message sent on a link that is up is delivered once and in order, or the link goes down at
- * both ends; what was sent on a link that is not up is dropped (the role learns of links by
- * `link_up` and `link_down`);
+ *   both ends; a message sent on a link that is not up is dropped (the role learns of links by
+ *   `link_up` and `link_down`);
  * - link_down, then link_up, is a new session: whatever was outstanding is unknown;
  * - LINK_LOCAL messages to one's own process are delivered in order, after the present event;
  * - `stored` tickets come in order. */
@@ -48,17 +48,17 @@ struct world {
     void *context;
     /* Send to `peer` on `link`. The message is copied; a link that is not up drops it. */
     void (*send)(void *context, enum link link, struct proc_id peer, const struct msg *msg);
-    /* Bind or close the listening socket of a link; closing it takes all its sessions down without
-     * a word. */
+    /* Bind or close the listening socket of a link; closing it takes all its sessions down
+     * silently. */
     void (*listen)(void *context, enum link link, bool on);
     /* Keep a connection to the listener of `peer` (again and again), or close it. */
     void (*connect)(void *context, enum link link, struct proc_id peer, bool on);
-    /* Write one event to the spine; the driver adds who and when. */
+    /* Write one event to the spine; the driver adds the process and the time. */
     void (*trace)(void *context, const struct event *event);
-    /* Make a message durable (PG outbox, logger). Answers a ticket; `stored` follows with it or a
+    /* Make a message durable (PG outbox, logger). Returns a ticket; `stored` follows with it or a
      * later one. */
     uint64_t (*store)(void *context, const struct msg *msg);
-    /* What was stored up to and with this outbox number is not needed any more (PG outbox). */
+    /* Discard the stored records up to and including this outbox number (PG outbox). */
     void (*trim)(void *context, uint64_t outbox);
     /* Begin or stop media datagrams (fleet). */
     void (*media)(void *context, const struct media_order *order);
@@ -74,7 +74,7 @@ struct world {
 struct process {
     void *self;
     void (*start)(void *self, struct instant now);
-    /* The wall clock stepped: it is so much ahead of the driver's clock now. */
+    /* The wall clock stepped; it is now `offset_us` ahead of the driver's clock. */
     void (*wall)(void *self, int64_t offset_us);
     /* One stored message from before this start, in order, before `start`. */
     void (*restore)(void *self, const struct msg *msg);

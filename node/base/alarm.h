@@ -1,4 +1,4 @@
-/* alarm: one deadline for each of n numbered things, and the earliest of them at once.
+/* alarm: one deadline for each of n numbered items, with immediate access to the earliest.
  *
  * A binary heap over numbers 0 .. n-1 that knows where each number stands in it, so that a deadline
  * can be moved in O(log n). Equal deadlines come in the order of their numbers. */
@@ -27,7 +27,7 @@ void alarm_init(struct alarm *a, uint32_t n, void *memory);
 void alarm_set(struct alarm *a, uint32_t id, struct instant at);
 /* The earliest deadline; INSTANT_NEVER if there is none. */
 struct instant alarm_next(const struct alarm *a);
-/* Take the earliest that is reached, and disarm it; false: none is. */
+/* Take and disarm the earliest deadline that is due. Returns false if none is due. */
 bool alarm_due(struct alarm *a, struct instant now, uint32_t *ret_id);
 
 #endif

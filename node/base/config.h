@@ -10,7 +10,7 @@
 
 #include "node/base/topology.h"
 
-/* Why "key=value" is not written, in words for who asked; NULL: it makes sense. */
+/* Returns the reason for refusing "key=value", worded for the user, or NULL if it is valid. */
 const char *config_complaint(const struct topology *t, const char *text);
 
 #endif

@@ -1,7 +1,7 @@
 /* id: identifiers as one-field structs, so that the compiler rejects a mix-up.
  *
  * Zero is "none" everywhere. Processes and devices are numbered by the topology, from 1, in its
- * order, and every process of a cluster holds the same topology; so a small number says the same
+ * order, and every process of a cluster holds the same topology; so a small number means the same
  * thing everywhere. */
 #ifndef NODE_BASE_ID_H
 #define NODE_BASE_ID_H
@@ -89,8 +89,8 @@ static inline int64_t tcd_key_leg(int64_t key)
     return key >> 8 & 255;
 }
 
-/* Epochs of a PG pair grow by one. One that is far beyond what is known here is garbage; to believe
- * it would leave no room for the next. Who knows nothing yet (0) believes more. */
+/* Epochs of a PG pair grow by one. An epoch far beyond the known one is garbage, and accepting it
+ * would leave no room for the next. A process that knows no epoch yet (0) accepts a wider range. */
 #define EPOCH_AHEAD_MAX 1024
 #define EPOCH_MAX       (1u << 30)
 

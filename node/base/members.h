@@ -13,8 +13,8 @@ struct members {
     uint64_t voters, standbys;
 };
 
-/* Those of the first start: the first five nodes that are not spares vote; a witness, which is the
- * last node, votes alone. */
+/* The members at the first start: the first five nodes that are not spares vote; a witness, which
+ * is the last node, votes alone. */
 struct members members_first(const struct topology *t);
 enum membership members_of(struct members m, struct proc_id node);
 struct members members_with(struct members m, struct proc_id node, enum membership as);

@@ -1,5 +1,5 @@
-/* name: what people may call things. One rule each, for topology files, scenario files and options.
- */
+/* name: the rules for valid names. One rule each, for topology files, scenario files and
+ * options. */
 #ifndef NODE_BASE_NAME_H
 #define NODE_BASE_NAME_H
 
@@ -8,16 +8,16 @@
 /* The name of a process or a gateway. It is a word of commands, a host name, a network namespace
  * and a part of paths: letters, digits, - and _, a letter first. */
 bool name_is_host(const char *name);
-/* Such as phones and route points have: SEP000000000001, RP80001. */
+/* Whether it has the form of a phone's or route point's name: SEP000000000001, RP80001. */
 bool name_is_device(const char *name);
-/* A word that commands take for something else than a process, such as `leader`. */
+/* A word that commands take for something other than a process, such as `leader`. */
 bool name_is_reserved(const char *name);
-/* Hosts are the same whether they are written in capitals or not. */
+/* Host names are compared without regard to case. */
 bool name_is_same_host(const char *a, const char *b);
 /* The name of a scenario: lower-case letters, digits and dashes, a letter first. */
 bool name_is_scenario(const char *name);
-/* Why there can be no folder of this name, as the end of a sentence that begins with the name;
- * NULL: there can be. Such is the name of a cluster: anything else that a file system takes. */
+/* Returns why a folder cannot have this name, as the end of a sentence that begins with the name,
+ * or NULL if it can. A cluster may have any other name that a file system accepts. */
 const char *name_no_folder(const char *name);
 
 #endif

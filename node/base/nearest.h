@@ -1,4 +1,4 @@
-/* nearest: which word of a list somebody probably meant (edit distance, with swaps of neighbours).
+/* nearest: which word of a list the user probably meant (edit distance, with swaps of neighbours).
  *
  *     struct nearest n = nearest_to("subscribr");
  *     nearest_offer(&n, "publisher");
@@ -19,9 +19,9 @@ struct nearest {
 
 struct nearest nearest_to(const char *word);
 void nearest_offer(struct nearest *n, const char *candidate);
-/* The best offer if it looks like a slip of the pen, or begins with the word; else NULL. */
+/* The best offer if it looks like a typo, or begins with the word; else NULL. */
 const char *nearest_likely(const struct nearest *n);
-/* How many characters must be put in, left out, changed or swapped. */
+/* How many characters must be inserted, deleted, changed or swapped. */
 uint32_t nearest_distance(const char *a, const char *b);
 
 #endif

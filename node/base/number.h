@@ -10,15 +10,15 @@
 
 /* Digits and nothing else. */
 bool number_is_whole(const char *text);
-/* The value of such a text; false: it is none, or greater than `max`. */
+/* Read a whole number. Returns false if the text is not one, or is greater than `max`. */
 bool number_read(const char *text, uint64_t max, uint64_t *ret);
 /* "5s", "300ms", "2m", "1h" (no unit: seconds); false: not a duration, or longer than a year. */
 bool number_read_duration(const char *text, struct duration *ret);
 /* "8", "0.5": in thousandths; false: not a rate, or above a million. */
 bool number_read_rate(const char *text, uint32_t *ret_mps);
 
-/* The number of a phone or an agent: no count, so a zero in front would be a part of it. Phones
- * and agents are counted on from a first one, and such numbers have no zero in front. */
+/* Whether the text can number a phone or an agent. A leading zero would be part of such a number,
+ * and these are counted up from a first number, so they cannot have one. */
 bool number_is_counted(const char *text);
 
 #endif

@@ -1,4 +1,4 @@
-/* plural: words that go by a number: "1 call was dropped", "2 calls were dropped". */
+/* plural: words that agree with a number: "1 call was dropped", "2 calls were dropped". */
 #ifndef NODE_BASE_PLURAL_H
 #define NODE_BASE_PLURAL_H
 

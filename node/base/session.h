@@ -1,8 +1,8 @@
 /* session: numbering, acknowledgement, replay, credit, heartbeat and resumption over a transport
  * that loses, repeats and reorders when it reconnects; one session joins two processes on a link.
  *
- * What is appended while the session is up is delivered once and in order, or the session goes down
- * at both ends. A session does no I/O: the driver brings frames, news of the transport and the
+ * A message appended while the session is up is delivered once and in order, or the session goes
+ * down at both ends. A session does no I/O: the driver brings frames, news of the transport and the
  * time, and takes frames away with session_next. The connector is the end that dials, the listener
  * waits.
  *
@@ -20,13 +20,13 @@
  * and b are random, hence a peer that lost its memory never looks like the one that it was.
  *
  * A gap (a sequence number too high, or a heartbeat that tells of frames that never came) is
- * answered with HELLO(own, peer's, last one received): send again from there. What the sender does
- * not have any more, or an acknowledgement of what was never sent, ends the session.
+ * answered with HELLO(own, peer's, last one received): send again from there. A request for a frame
+ * that the sender no longer has, or an acknowledgement of an unsent frame, ends the session.
  *
  * Silence: a session that heard nothing for heartbeat × misses goes down. When the driver itself
- * was late, that time is not counted. A greeting that nobody answers for as long is told: what was
- * sent may be waiting for the transport to try again, which it does ever less often. A heartbeat is
- * the driver's own message, from its own loop.
+ * was late, that time is not counted. A greeting that goes unanswered for as long is reported: its
+ * frames may be waiting for the transport to try again, which it does ever less often. A heartbeat
+ * is the driver's own message, from its own loop.
  *
  * Memory: frames wait in a ring that the caller owns; messages are appended to the last frame as
  * long as it was never sent, so batches form by themselves. An empty ring starts at its beginning
@@ -76,11 +76,11 @@ struct session_config {
 
 enum session_state { SESSION_DOWN, SESSION_GREETING, SESSION_UP, SESSION_LOST };
 
-/* What an input did, in this order: down, up, deliver. */
+/* The effects of an input, in this order: down, up, deliver. */
 struct session_news {
     bool down;
     enum reason reason;   /* of `down` */
-    struct instant heard; /* of `down`: when the peer was, last */
+    struct instant heard; /* of `down`: when the peer was last heard */
     bool up;
     bool deliver;  /* the payload of the frame that came */
     bool mismatch; /* the peer has another topology; nothing was done */
@@ -137,7 +137,7 @@ struct session_news session_transport_refused(struct session *s, struct instant 
 struct session_news session_tick(struct session *s, struct instant now);
 struct instant session_deadline(const struct session *s);
 
-/* Some connection of the transport has closed, perhaps this one: send something, to find out. */
+/* A connection of the transport closed, perhaps this one. Send a frame to find out. */
 void session_probe(struct session *s);
 
 /* End it from here, politely: a BYE is left for session_next. There is no news. */

@@ -53,8 +53,8 @@ static inline struct instant instant_min(struct instant a, struct instant b)
     return a.us < b.us ? a : b;
 }
 
-/* Hybrid logical clock (Kulkarni et al. 2014): 48 bits of wall milliseconds, 16 bits of counter.
- * Never goes back, and what was caused by a message is later than the message. */
+/* Hybrid logical clock (Kulkarni et al. 2014): 48 bits of wall milliseconds, 16 bits of counter. It
+ * never goes back, and an event caused by a message is later than the message. */
 struct hlc {
     uint64_t v;
 };

@@ -126,7 +126,7 @@ struct topology_raft {
     uint32_t snapshot_keeps; /* before the snapshot, for a follower that is a little late */
 };
 
-/* For so many node_down_after a node tries to have a command or a read done by a majority. */
+/* A node tries for this many times node_down_after to get a command or read through a majority. */
 #define TOPOLOGY_GIVE_UP_FACTOR 4
 
 /* One row of the table of time profiles (docs/protocol.md). */
@@ -201,7 +201,7 @@ struct duration topology_register_wait(const struct topology_timers *timers);
 uint32_t topology_devices(const struct topology *t);
 /* false: no such device. */
 bool topology_device(const struct topology *t, struct device_id id, struct device_info *ret_info);
-/* The same without name and number: for those who ask for thousands. */
+/* Like topology_device, but omits the name and number, for bulk look-ups. */
 bool topology_device_place(const struct topology *t, struct device_id id,
                            struct device_info *ret_info);
 /* none: no device has this number (gateways have none). */
@@ -209,7 +209,7 @@ struct device_id topology_number(const struct topology *t, const char *number);
 struct device_id topology_device_named(const struct topology *t, const char *name);
 struct device_id topology_route_point(const struct topology *t, uint32_t dialled);
 struct device_id topology_gateway(const struct topology *t, uint32_t gateway);
-/* none, or the first phone that is an agent's, and so on; agents in the order of the ranges. */
+/* Count and look up agents, which are in the order of their ranges. */
 uint32_t topology_agents_total(const struct topology *t);
 bool topology_agent(const struct topology *t, uint32_t nth, struct agent_info *ret_info);
 bool topology_agent_by_id(const struct topology *t, struct agent_id id,

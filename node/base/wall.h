@@ -1,13 +1,13 @@
-/* wall: what the wall clock showed at each moment of a monotonic clock. It steps when somebody sets
- * it, and when the machine has slept. */
+/* wall: maps a monotonic clock to the wall clock, which steps when it is set and after the machine
+ * has slept. */
 #ifndef NODE_BASE_WALL_H
 #define NODE_BASE_WALL_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#define WALL_STEPS_MAX 256            /* the newest; what was before them has the oldest's date */
-#define WALL_STEP_US   INT64_C(50000) /* less is no step: the two are not read at once */
+#define WALL_STEPS_MAX 256            /* the newest; earlier times use the oldest step's offset */
+#define WALL_STEP_US   INT64_C(50000) /* smaller differences are jitter between the two readings */
 
 struct wall_step {
     int64_t from_us;   /* on the monotonic clock */
@@ -20,12 +20,12 @@ struct wall {
     struct wall_step steps[WALL_STEPS_MAX];
 };
 
-/* The two clocks at one moment, later than all that were told before. Whether it was a step. */
+/* Record a reading of both clocks, later than all earlier readings. Returns true on a step. */
 bool wall_note(struct wall *w, int64_t at_us, int64_t wall_us);
 /* The wall clock minus the monotonic one at a moment; 0: nothing is known. */
 int64_t wall_offset(const struct wall *w, int64_t at_us);
-/* When the wall clock showed this, on the monotonic one. If it did twice, the second time; if it
- * never did, when it stepped over it. */
+/* Convert a wall time to monotonic time. A time shown twice maps to its second occurrence, and a
+ * skipped time maps to the step that skipped it. */
 int64_t wall_moment(const struct wall *w, int64_t wall_us);
 
 #endif

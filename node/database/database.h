@@ -1,7 +1,7 @@
-/* database: what SQLite answers, as an error of ours, and whether a file is whole.
+/* database: maps SQLite result codes to our errors, and checks that a file is intact.
  *
- * Only SQLITE_CORRUPT, SQLITE_NOTADB and a failed look at the pages speak of the file; all other
- * answers speak of the moment or of the machine, and the file is as good as it was. */
+ * Only SQLITE_CORRUPT, SQLITE_NOTADB and a failed page check mean that the file is damaged. All
+ * other errors are transient or come from the machine, and leave the file as it was. */
 #ifndef NODE_DATABASE_DATABASE_H
 #define NODE_DATABASE_DATABASE_H
 
@@ -11,15 +11,15 @@
 #include <stddef.h>
 
 /* ERR_OK       OK, ROW, DONE
- * ERR_CORRUPT  the file is damaged, or no database
- * ERR_TIMEOUT  somebody else holds it, for longer than the busy timeout of the connection
+ * ERR_CORRUPT  the file is damaged, or is not a database
+ * ERR_TIMEOUT  another connection holds it for longer than the busy timeout of the connection
  * ERR_FULL
  * ERR_MEMORY   there is no memory
  * ERR_IO       anything else: it cannot be opened, read or written */
 MUST_CHECK enum err database_err(int code);
 
-/* Look at all pages. `ret_why` says what is wrong: of the file (ERR_CORRUPT), or that it could not
- * be looked at (as above). */
+/* Check all pages. `ret_why` describes the damage (ERR_CORRUPT), or why the check could not run
+ * (errors as database_err). */
 MUST_CHECK enum err database_check(sqlite3 *db, char *ret_why, size_t size);
 
 #endif

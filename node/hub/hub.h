@@ -5,9 +5,9 @@
  * given up when the winner's greeting comes. Operators share a key; each gets a number above
  * PROCS_MAX for as long as its session lasts.
  *
- * Below a hub is a ground: what carries frames, and the clock. There are two, as for everything:
- * sockets (node/runtime/sockets) and the simulated network (cluster/sim/sim_net). The ground knows
- * who sent a frame before it hands it over. */
+ * A hub runs on a ground, which carries frames and supplies the clock. There are two: sockets
+ * (node/runtime/sockets) and the simulated network (cluster/sim/sim_net). The ground knows who sent
+ * a frame before it hands it over. */
 #ifndef NODE_HUB_HUB_H
 #define NODE_HUB_HUB_H
 
@@ -28,25 +28,25 @@ struct hub_events {
     void *context;
     void (*message)(void *context, enum link link, struct proc_id peer, const struct msg *msg);
     void (*up)(void *context, enum link link, struct proc_id peer);
-    /* heard  when the peer was, last */
+    /* heard  when the peer was last heard */
     void (*down)(void *context, enum link link, struct proc_id peer, enum reason reason,
                  struct instant heard);
-    /* Something came that is not let in, or a peer cannot be dialled. */
+    /* Incoming traffic was rejected, or a peer cannot be dialled. */
     void (*rejected)(void *context, enum link link, struct proc_id peer, enum err why);
 };
 
-/* What a hub asks of the world below it. */
+/* The services that a hub needs from its ground. */
 struct hub_ground {
     void *context;
     struct instant (*now)(void *context);
     int64_t (*wall_ms)(void *context);
-    /* Errors  what keeps the process from listening */
+    /* Errors  any error that prevents listening */
     enum err (*listen)(void *context, enum link link, bool on);
     /* Try for a connection to the listener of `peer`, again and again, until hang_up. Tells
      * hub_dialled_up, _lost, _refused and _unanswered, never from inside a call of the hub.
      * Errors  the peer cannot be dialled at all */
     enum err (*dial)(void *context, enum link link, struct proc_id peer);
-    /* linger  what was sent last gets a moment to leave */
+    /* linger  gives the last frames a moment to leave */
     void (*hang_up)(void *context, enum link link, struct proc_id peer, bool linger);
     /* dialled  over the own connection to `peer`; else over the one that it made as `routing`.
      * Errors   ERR_UNKNOWN  there is no such connection
@@ -73,10 +73,10 @@ void hub_free(struct hub **hub);
 MUST_CHECK enum err hub_listen(struct hub *hub, enum link link, bool on);
 MUST_CHECK enum err hub_connect(struct hub *hub, enum link link, struct proc_id peer, bool on);
 
-/* To a session that is not up: dropped. Leaves with the next hub_turn. */
+/* The message leaves with the next hub_turn. It is dropped if the session is not up. */
 void hub_send(struct hub *hub, enum link link, struct proc_id peer, const struct msg *msg);
 
-/* Let time pass, tell what is owed, send what waits. */
+/* Run the timers, deliver pending notifications and send queued frames. */
 void hub_turn(struct hub *hub, struct instant now);
 struct instant hub_deadline(const struct hub *hub);
 
@@ -85,10 +85,9 @@ struct instant hub_deadline(const struct hub *hub);
 /* A frame of `peer` at our listener. `routing` is the name that its connection has there. */
 void hub_accepted_frame(struct hub *hub, enum link link, struct proc_id peer, const char *routing,
                         const struct codec_frame *frame);
-/* Some connection at our listener is gone; try to send, and see whose. */
+/* A connection to our listener closed. The hub probes its sessions to find out which. */
 void hub_someone_left(struct hub *hub, enum link link);
-/* The same and more of a connection that we dialled. Late news of one that was hung up is dropped.
- */
+/* Frames and events of a connection that we dialled. They are dropped after a hang-up. */
 void hub_dialled_frame(struct hub *hub, enum link link, struct proc_id peer,
                        const struct codec_frame *frame);
 void hub_dialled_up(struct hub *hub, enum link link, struct proc_id peer);

@@ -1,5 +1,5 @@
-/* mailbox: what the roles of a process say to each other (LINK_LOCAL), until it is its turn;
- * packed, so that they meet in the same bytes as over a wire. */
+/* mailbox: queues messages between the roles of a process (LINK_LOCAL). Messages are packed, so the
+ * roles exchange the same bytes as over the network. */
 #ifndef NODE_HUB_MAILBOX_H
 #define NODE_HUB_MAILBOX_H
 
@@ -16,12 +16,12 @@ struct mailbox {
     size_t used, at, cap;
 };
 
-/* Roles answer each other, and none of them for ever: more than MAILBOX_BYTES_MAX is a mistake. */
+/* Roles never answer each other endlessly, so exceeding MAILBOX_BYTES_MAX is a bug. */
 void mailbox_put(struct mailbox *m, const struct msg *msg);
-/* The oldest that was not taken yet; false: there is none. What is put meanwhile comes, too. */
+/* Take the oldest message, including any put meanwhile. Returns false if there is none. */
 bool mailbox_take(struct mailbox *m, struct msg *ret_msg);
 bool mailbox_empty(const struct mailbox *m);
-/* Whatever is in it is gone. */
+/* Discard all messages. */
 void mailbox_clear(struct mailbox *m);
 void mailbox_free(struct mailbox *m);
 

@@ -2,7 +2,7 @@
  * process and passes everything on to it.
  *
  * The files stay where they are, so a cluster may be started with and without such disks in turn.
- * What only witnesses a run (events, log, pid) is spared by every fault. */
+ * Faults spare the files that only record a run (events, log, pid). */
 #ifndef NODE_MAIN_DISK_FS_H
 #define NODE_MAIN_DISK_FS_H
 
@@ -12,13 +12,13 @@
 /* An ioctl on the folder. */
 struct disk_fs_order {
     int32_t fault;      /* from now on, of a disk; FAULT_NONE: it is well; FAULT_POWER: once */
-    int32_t pid;        /* the answer: who serves it, */
-    int64_t refused;    /* and how many writes failed since the order before */
+    int32_t pid;        /* result: the serving process */
+    int64_t refused;    /* result: writes that failed since the previous order */
     int64_t latency_us; /* of FAULT_DISK_SLOW */
 };
 #define DISK_FS_ORDER _IOWR('r', 1, struct disk_fs_order)
 
-/* Mount it, and go on in the background. Answers the exit code; what is wrong is said. */
+/* Mount the disk and serve it in the background. Prints any error and returns the exit code. */
 int disk_fs_serve(const char *folder);
 
 #endif

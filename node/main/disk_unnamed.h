@@ -11,7 +11,7 @@ struct fuse_session;
 
 /* Before the first request. The files are made in the folder `under`. */
 bool disk_unnamed_begin(struct fuse_session *session, int under);
-/* The descriptor that such a path stands for, until the file is released; -1: it is no such. */
+/* The descriptor behind an unnamed file's path, until the file is released; -1 for other paths. */
 int disk_unnamed_fd(const char *path);
 
 #endif

@@ -16,7 +16,7 @@
 
 #define FLEET_WAITS_MAX 64 /* operators who wait for an effect */
 
-/* What an operator waits for. */
+/* An operator's pending order. */
 struct fleet_wait {
     bool used;
     struct proc_id peer;
@@ -25,8 +25,8 @@ struct fleet_wait {
     enum key key;
     struct agent_id agent;
     enum agent_request request;
-    bool closed;  /* it is asked when a desktop is open */
-    bool no_wait; /* it is answered when it was asked */
+    bool closed;  /* the request waits for an open desktop */
+    bool no_wait; /* answer as soon as the request is sent */
     struct instant until;
 };
 
@@ -52,7 +52,7 @@ struct fleet {
     uint32_t next_gateway, next_number;
     struct leg_log log;
     uint64_t calls_done;
-    uint32_t waits_n; /* beyond these none was ever used */
+    uint32_t waits_n; /* high-water mark */
     struct fleet_wait waits[FLEET_WAITS_MAX];
     struct msg msg;     /* the one answer under construction */
     struct instant now; /* of the present event */
@@ -65,18 +65,18 @@ size_t fleet_size(const struct topology *topology, struct proc_id self);
  * outliving the fleet). `topology` and `world` are borrowed for good. */
 struct fleet *fleet_init(void *memory, const struct topology *topology, struct proc_id self,
                          struct incarnation incarnation, const struct world *world);
-/* Where legs go that are over (docs/protocol.md, "The fleet's call log"). Before start. */
+/* Set the sink for finished legs (docs/protocol/call-log.md). Call before the start. */
 void fleet_set_log(struct fleet *f, void *context,
                    void (*write)(void *context, const struct leg_entry *record));
 /* The entry points for a driver. */
 struct process fleet_entries(struct fleet *f);
-/* The end is near and polite: log what is held back and what is still open. */
+/* Prepare for a clean stop: log the legs that are held back or still open. */
 void fleet_stop(struct fleet *f, struct instant now);
 
 /* For fleet_op and fleet_order. NULL: not of this fleet. */
 struct phone *fleet_phone(struct fleet *f, struct device_id device);
 struct agent *fleet_agent_at(struct fleet *f, struct device_id device);
-/* Something was done with this phone or agent from outside an event: hand out what follows. */
+/* Process the effects of an action on this phone or agent that was made outside an event. */
 void fleet_touch(struct fleet *f, struct device_id device);
 
 #endif

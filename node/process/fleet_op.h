@@ -1,4 +1,4 @@
-/* fleet_op: the fleet's answers to operators: status, lists, and whom an order is for. */
+/* fleet_op: the fleet's answers to operators: status, lists, and the dispatch of orders. */
 #ifndef NODE_PROCESS_FLEET_OP_H
 #define NODE_PROCESS_FLEET_OP_H
 

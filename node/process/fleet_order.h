@@ -1,4 +1,4 @@
-/* fleet_order: what an operator lets one phone or one agent do, with its effect awaited.
+/* fleet_order: runs an operator's order on one phone or agent, and waits for its effect.
  *
  *   order --> refused here | asked --> refused there | effect seen | not seen in time
  *                                 \--> noted: an agent in a call is (not) ready after it
@@ -17,7 +17,7 @@
 void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op_command *c);
 /* Let an agent ask the PG for something (agent, request). */
 void fleet_order_agent(struct fleet *f, struct proc_id peer, const struct msg_op_command *c);
-/* Something happened at a phone: whoever waits for it is answered. */
+/* Answer the operators that wait for this notice from a phone. */
 void fleet_order_notice(struct fleet *f, const struct notice *notice);
 /* A desktop message came for an agent; it has been dealt with. */
 void fleet_order_desktop(struct fleet *f, struct agent *a, const struct msg *msg);

@@ -1,13 +1,13 @@
 /* leg_log: legs that are over, held back until their last media reports and their wrap-up data are
  * in, and then handed to the fleet's log.
  *
- * Nothing is held for longer than its deadline: what has not come by then is not in the line. */
+ * A leg is never held past its deadline; its line omits any data that has not arrived by then. */
 #ifndef NODE_PROCESS_LEG_LOG_H
 #define NODE_PROCESS_LEG_LOG_H
 
 #include "node/station/site.h"
 
-#define LEG_LOG_MAX 4096 /* one more pushes the oldest out as it is */
+#define LEG_LOG_MAX 4096 /* when full, the oldest leg is logged as it is */
 
 struct leg_log_wait {
     struct leg_entry record;
@@ -30,7 +30,7 @@ void leg_log_add(struct leg_log *l, const struct leg_entry *record, struct insta
 void leg_log_media(struct leg_log *l, const struct media_report *report);
 void leg_log_wrapup(struct leg_log *l, struct device_id device, struct call_id call,
                     const char *text);
-/* Let go what is due at `now`; INSTANT_NEVER: everything. */
+/* Log the legs that are due at `now`; INSTANT_NEVER logs all of them. */
 void leg_log_flush(struct leg_log *l, struct instant now);
 /* Lines that wait for media or wrap-up. */
 uint32_t leg_log_waiting(const struct leg_log *l);

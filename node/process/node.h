@@ -21,7 +21,7 @@
 #define NODE_OPERATIONS_MAX 64   /* operators that wait for an answer */
 #define NODE_QUIET_MS       200  /* nothing applied for so long: the state's hash is traced */
 #define NODE_START_LIMIT_MS 5000 /* a started service that is not up by then: TIMEOUT */
-#define NODE_TRANSFER_TERMS 4    /* election timeouts until a hand-over came to nothing */
+#define NODE_TRANSFER_TERMS 4    /* election timeouts before a hand-over fails */
 
 struct node_config {
     const struct topology *topology;
@@ -41,7 +41,7 @@ struct node_service {
     struct incarnation incarnation;
 };
 
-/* What an operator waits for. */
+/* An operator's pending request. */
 struct node_operation {
     bool used;
     struct proc_id peer;
@@ -67,7 +67,7 @@ struct node {
     bool again;        /* something was proposed while the member was polled */
     struct instant now;
     uint64_t tickets;
-    uint32_t operations_n; /* beyond these none was ever used */
+    uint32_t operations_n; /* high-water mark */
     struct node_operation operations[NODE_OPERATIONS_MAX];
     bool transferring;                       /* one of them waits for another leader */
     struct instant changed[DEVICES_MAX + 1]; /* when this node saw a device change */
@@ -77,8 +77,8 @@ struct node {
     struct msg out;
     bool ended;       /* SHUTDOWN was asked for, or `failure`: the driver looks after each event */
     enum err failure; /* the member could not start, or its disk failed */
-    /* The others remember a later start of this node than it does, whose state was lost: they hear
-     * nothing that it says. It has to start as a later one. 0: they do not. */
+    /* Non-zero if this node lost its state and the others remember a later incarnation of it. They
+     * ignore the node until it restarts with a still later one. */
     struct incarnation outlived;
 };
 
@@ -98,7 +98,7 @@ void node_peer_lost(struct node *n, struct instant now, struct proc_id peer);
 void node_stop(struct node *n, struct instant now);
 bool node_closed(const struct node *n);
 
-/* For node_op.c. Answer whether anything changed. */
+/* For node_op.c. These return whether anything changed. */
 bool node_service_start(struct node *n, enum service service);
 bool node_service_end(struct node *n, enum service service, bool polite);
 /* Propose for an operator; its result comes to node_op_result. */

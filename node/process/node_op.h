@@ -5,7 +5,7 @@
 #include "node/process/node.h"
 
 void node_op_message(struct node *n, struct proc_id peer, const struct msg *msg);
-/* What became of a proposal, or of a linearizable read, of an operator. */
+/* The result of an operator's proposal or linearizable read. */
 void node_op_result(struct node *n, uint64_t ticket, enum reason reason, uint64_t index);
 void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t index);
 /* The registry changed, or time passed: services that were started may be up, or too late. */

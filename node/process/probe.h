@@ -1,5 +1,5 @@
 /* probe: a client that looks devices up, linearizably, through one living node after another, and
- * traces what it asked and what it was told: what the judge of REG-3 reads.
+ * traces its questions and their answers for the judge of REG-3.
  *
  * It asks again and again about the same few places in the list of devices, so that what changes
  * there is seen from all nodes; each node has one question of it at a time. */
@@ -34,12 +34,12 @@ struct probe {
 
 /* `topology` and `world` are borrowed for good. */
 void probe_init(struct probe *p, const struct topology *topology, const struct world *world);
-/* From now on so many lookups a second; 0 ends it.
+/* Set the number of lookups a second; 0 stops the probe.
  * Errors   ERR_INVALID  more than PROBE_RATE_MAX: nothing has changed */
 MUST_CHECK enum err probe_set(struct probe *p, struct instant now, uint32_t rate);
 /* LINK_OPERATOR to a node came up or went down. */
 void probe_link(struct probe *p, struct proc_id peer, bool up);
-/* A node answered; what is not awaited is passed over. */
+/* Handle a node's answer. Unexpected answers are ignored. */
 void probe_answer(struct probe *p, struct proc_id peer, const struct msg_op_devices *m);
 struct instant probe_deadline(const struct probe *p);
 void probe_tick(struct probe *p, struct instant now);

@@ -1,5 +1,5 @@
 /* recorder: the recorder as its cluster sees it: it takes orders, and looks devices up if it is
- * told to. What it records it reads from files, which is its driver's business. */
+ * told to. Its driver reads the data to record from files. */
 #ifndef NODE_PROCESS_RECORDER_H
 #define NODE_PROCESS_RECORDER_H
 

@@ -24,12 +24,12 @@ struct traffic {
 };
 
 void traffic_init(struct traffic *t, uint64_t seed);
-/* What belongs to this process: `share` of `whole` gateways (or phones). */
+/* Set this process's share: `share` of `whole` gateways (or phones). */
 void traffic_share(struct traffic *t, enum traffic_kind kind, uint32_t share, uint32_t whole);
-/* From now on so many; 0 stops the stream. */
+/* Set the call rate; 0 stops the stream. */
 void traffic_set(struct traffic *t, enum traffic_kind kind, struct instant now, uint32_t mps);
 struct instant traffic_deadline(const struct traffic *t);
-/* A call of this kind is due; the next is drawn. Called until false. */
+/* Returns true if a call of this kind is due, and draws the next. Call until it returns false. */
 bool traffic_due(struct traffic *t, enum traffic_kind kind, struct instant now);
 
 #endif

@@ -1,9 +1,8 @@
 /* call_log: the fleet's calls.log: one JSON object a line for each leg that is over.
  *
- * The fields are in docs/protocol.md, "The fleet's call log". Lines are collected and written with
- * one write() by call_log_flush, once a turn of the loop; what is in the file is whole lines, but
- * for the last one after a crash. Numbers of `seq` that are missing were not written, because the
- * disk was full: the gap says so. */
+ * The fields are in docs/protocol/call-log.md. Lines are collected and written with one write() by
+ * call_log_flush, once a turn of the loop; the file holds whole lines, except for the last one
+ * after a crash. A gap in `seq` marks lines lost to a full disk. */
 #ifndef NODE_RUNTIME_CALL_LOG_H
 #define NODE_RUNTIME_CALL_LOG_H
 
@@ -14,12 +13,12 @@
 
 struct call_log;
 
-/* Append to DIR/calls.log what this life of the fleet sees.
+/* Open DIR/calls.log to append the legs of this incarnation of the fleet.
  * Errors   ERR_IO  the file cannot be opened */
 MUST_CHECK enum err call_log_new(const char *dir, const struct topology *topology,
                                  struct incarnation incarnation, struct call_log **ret_log);
-/* What the wall clock shows at a monotonic instant, told at the start and now and then: the times
- * in the file are those that it showed. */
+/* Give the wall time at a monotonic instant, at the start and periodically. The times in the file
+ * follow these readings. */
 void call_log_clock(struct call_log *log, struct instant now, int64_t wall_us);
 /* Flushes. */
 void call_log_free(struct call_log **log);

@@ -1,8 +1,8 @@
 /* curve_keys: the CURVE keys of a cluster, one pair per process and one for operators, in czmq's
  * certificate files.
  *
- * DIR/NAME.cert holds the public key, DIR/NAME.cert_secret both (0600, in a folder of 0700). Who
- * has no certificate in the folder gets nothing. */
+ * DIR/NAME.cert holds the public key, DIR/NAME.cert_secret both (0600, in a folder of 0700). A peer
+ * without a certificate in the folder is refused. */
 #ifndef NODE_RUNTIME_CURVE_KEYS_H
 #define NODE_RUNTIME_CURVE_KEYS_H
 
@@ -29,18 +29,17 @@ struct curve_keys {
     struct curve_keys_known known[CURVE_KEYS_MAX];
 };
 
-/* Make what is missing for all processes of the topology and for operators. An empty file counts as
- * none, and a public key that is lost is made of its secret one.
+/* Create the missing keys for all processes of the topology and for operators. An empty file counts
+ * as missing, and a lost public key is derived from its secret key.
  *
- * Errors  ERR_CORRUPT  a file holds something that is no key, and stays; the log names it
+ * Errors  ERR_CORRUPT  a file holds an invalid key, and stays; the log names it
  *         ERR_IO, ERR_TOO_BIG */
 MUST_CHECK enum err curve_keys_make(const char *dir, const struct topology *topology);
 
-/* The secret of `name` and everyone's public key. What is wrong is logged with the name of the
- * file.
+/* Load the secret key of `name` and all public keys. Errors are logged with the file name.
  *
  * Errors  ERR_IO       a file is missing or unreadable
- *         ERR_CORRUPT  a file is no certificate
+ *         ERR_CORRUPT  a file is not a certificate
  *         ERR_PERMISSION  the secret is open to others than its owner */
 MUST_CHECK enum err curve_keys_load(const char *dir, const char *name,
                                     const struct topology *topology, struct curve_keys *ret_keys);

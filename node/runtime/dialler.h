@@ -1,12 +1,12 @@
-/* dialler: the ZeroMQ sockets of one who calls at a door until it is let in, by a clock of its own.
+/* dialler: dials a listener over ZeroMQ until it is admitted, retrying on its own timer.
  *
  *     DIALS ──(a connection)──► GREETS ──(the handshake)──► TALKS
  *       ▲                          │                          │
  *       └──(a pause)── RESTS ◄─────┴── failed, late, ended ◄──┘
  *
- * Each try is a socket of its own. libzmq would try again by itself, but not after an answer that
- * is none of its protocol (another program has the port for a moment), and it tells a connection
- * that was refused and one that nobody answered in the same words. */
+ * Each attempt uses a new socket. libzmq would retry by itself, but not after a reply in another
+ * protocol (when another program briefly has the port), and it reports refused and unanswered
+ * connections alike. */
 #ifndef NODE_RUNTIME_DIALLER_H
 #define NODE_RUNTIME_DIALLER_H
 
@@ -21,9 +21,9 @@
 enum dialler_news {
     DIALLER_IN,
     DIALLER_OUT,        /* the connection is gone */
-    DIALLER_REFUSED,    /* there was none: nobody listens */
-    DIALLER_UNANSWERED, /* there was none, or it ended at once: nobody knows why */
-    DIALLER_STRANGER,   /* who answered is somebody else, or takes this one for somebody else */
+    DIALLER_REFUSED,    /* no connection: nothing listens */
+    DIALLER_UNANSWERED, /* no connection, or it ended at once; cause unknown */
+    DIALLER_STRANGER,   /* one end is not the peer that the other expects */
 };
 
 struct dialler_config {
@@ -31,7 +31,7 @@ struct dialler_config {
     void *zmq; /* the context */
     const struct curve_keys *keys;
     char endpoint[DIALLER_TEXT_LEN]; /* "tcp://…" */
-    char routing[DIALLER_TEXT_LEN];  /* the own name there */
+    char routing[DIALLER_TEXT_LEN];  /* our name at the listener */
     char server_key[CURVE_KEYS_TEXT_LEN];
     int hwm;            /* messages that wait in either direction */
     uint32_t bytes_max; /* of one message */
@@ -45,9 +45,9 @@ struct dialler_config {
 
 struct dialler;
 
-/* Errors  ERR_IO  there is no socket to be had */
+/* Errors  ERR_IO  no socket can be created */
 MUST_CHECK enum err dialler_new(const struct dialler_config *config, struct dialler **ret_caller);
-/* NULL is fine; may be called from an event of the caller. */
+/* NULL is fine; may be called from an event of the dialler. */
 void dialler_free(struct dialler **caller);
 
 #endif

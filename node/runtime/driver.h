@@ -1,8 +1,8 @@
 /* driver: the real world behind `struct world` for one process: clock, sessions, disk, media.
  *
  * A turn of the loop: frames that arrived become messages, then messages of LINK_LOCAL, deadlines,
- * what was stored (one commit), and at last everything that the roles sent leaves in batches. Roles
- * are called one event at a time; what they ask for is done after the event.
+ * one store commit, and at last everything that the roles sent leaves in batches. Roles are called
+ * one event at a time; their requests are carried out after the event.
  *
  *     driver_new → driver_world → roles are made → driver_run → driver_free
  *
@@ -24,7 +24,7 @@ struct driver_config {
     const char *state_dir;           /* exists; NULL for operators */
     const char *keys_dir;
     const char *block;         /* "127.7.3": the first three numbers of every address */
-    const char *private_block; /* the same on the private network; NULL: there is one network */
+    const char *private_block; /* the block of the private network; NULL: there is one network */
 };
 
 /* Count this start, load the keys, open the event file.
@@ -40,8 +40,8 @@ void driver_free(struct driver **driver);
 
 /* For the roles, valid as long as the driver. */
 const struct world *driver_world(struct driver *driver);
-/* For others who live in the same loop, as libraft does. A turn follows whatever they do there, so
- * deadlines and messages that they cause need no more. */
+/* The loop, for code that shares it, such as libraft. A turn follows each of its callbacks, so the
+ * deadlines and messages that it causes need no extra handling. */
 uv_loop_t *driver_loop(struct driver *driver);
 /* The keys of the cluster, as they were read at the start. */
 const struct curve_keys *driver_keys(const struct driver *driver);
@@ -53,11 +53,11 @@ uint64_t driver_seed(const struct driver *driver);
 bool driver_address(const struct driver *driver, struct proc_id proc, char *ret_address,
                     size_t cap);
 
-/* Restore what was stored, start the process, and serve it until driver_stop.
+/* Restore the stored state, start the process, and serve it until driver_stop.
  *
- * Errors   ERR_IO, ERR_CORRUPT  what was stored cannot be read; the process did not start
- *          ERR_IN_USE           a role asked to listen where somebody else does
- *          what driver_fail was told */
+ * Errors   ERR_IO, ERR_CORRUPT  the stored state cannot be read; the process did not start
+ *          ERR_IN_USE           a role asked to listen on a port that is taken
+ *          the error passed to driver_fail */
 MUST_CHECK enum err driver_run(struct driver *driver, const struct process *process);
 /* At the end of each turn from now on, when the roles have had their say; it may stop the driver.
  * (A prepare handle of libuv comes before that: the one that was started last is called first.) */
@@ -66,7 +66,7 @@ void driver_stop(struct driver *driver);
 /* As driver_stop, because the process cannot go on: its last event says why. */
 void driver_fail(struct driver *driver, enum err why);
 
-/* Somebody was not let in at libraft's own port: counted and traced as what the hub rejects. */
+/* Count and trace a connection refused at libraft's port, like a rejection by the hub. */
 void driver_refused(struct driver *driver, enum err why);
 
 #endif

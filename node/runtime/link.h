@@ -1,9 +1,9 @@
 /* link: a ZeroMQ socket under sessions: a listener (ROUTER) or a connector (DEALER), CURVE
  * always.
  *
- * The options are those that were measured to be needed (docs/zeromq.md): handover and
- * mandatory routing, linger 0, caps on messages and handshakes, no heartbeats of ZMTP. Frames are
- * opaque here. What a monitor tells is news, never proof. */
+ * The options are those that were measured to be needed (docs/zeromq.md): handover and mandatory
+ * routing, linger 0, caps on messages and handshakes, no heartbeats of ZMTP. Frames are opaque
+ * here. Monitor events are hints, never proof. */
 #ifndef NODE_RUNTIME_LINK_H
 #define NODE_RUNTIME_LINK_H
 
@@ -25,11 +25,11 @@ struct link_events {
      * the server's key was checked. `routing` is the name the peer gives itself; "" there. */
     void (*frame)(void *context, const char *user, const char *routing, const uint8_t *bytes,
                   size_t len);
-    /* Connectors: how the calling goes. */
+    /* Connectors: progress reports from the dialler. */
     void (*told)(void *context, enum dialler_news news);
-    /* Listeners: some connection is gone; try to send, and see whose. */
+    /* Listeners: a connection closed; try sending to find out which. */
     void (*someone_left)(void *context);
-    /* Listeners: somebody without a known key was turned away. */
+    /* Listeners: a peer without a known key was refused. */
     void (*turned_away)(void *context);
 };
 
@@ -51,7 +51,7 @@ MUST_CHECK enum err link_listen(const struct link_ground *ground, const char *ad
                                 uint16_t port, uint32_t bytes_max, const struct link_events *events,
                                 struct link_socket **ret_socket);
 
-/* Call there until link_close.
+/* Keep dialling until link_close.
  *
  * from     the own address, "" for any: faults are injected by address
  * server   whose key is expected at the other end
@@ -76,7 +76,7 @@ void link_out_begin(struct link_out *out, size_t len);
 MUST_CHECK enum err link_send(struct link_socket *socket, const char *routing,
                               struct link_out *out);
 
-/* Let what was sent last have a moment to leave after link_close. */
+/* Give the last frames a moment to leave after link_close. */
 void link_linger(struct link_socket *socket);
 
 /* NULL is fine. May be called from an event of the socket itself. */

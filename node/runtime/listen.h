@@ -1,5 +1,5 @@
-/* listen: what is said where an address of this process cannot be listened at: which one, why, and
- * how to see who has it. */
+/* listen: reports a failure to listen: the address, the cause, and how to find the port's
+ * holder. */
 #ifndef NODE_RUNTIME_LISTEN_H
 #define NODE_RUNTIME_LISTEN_H
 
@@ -7,9 +7,9 @@
 
 #include <stdint.h>
 
-/* `error` is an errno. Answers ERR_IN_USE, or ERR_IO for what is not about the address. */
+/* `error` is an errno. Returns ERR_IN_USE, or ERR_IO if the error is not about the address. */
 MUST_CHECK enum err listen_refused(const char *address, uint16_t port, int error);
-/* Only how to see who has it; for whoever has said the rest. */
+/* Log only how to find the port's holder, for callers that have reported the failure. */
 void listen_advise(uint16_t port);
 
 #endif

@@ -1,14 +1,13 @@
-/* listener: a bound ZeroMQ socket that only the holders of a known key pass, and what happens at
- * it.
+/* listener: a bound ZeroMQ socket that admits only holders of a known key, and its events.
  *
- * Who connects and is gone again without a handshake is counted: garbage, other protocols, strange
- * keys, silence.
+ * Connections that close without a handshake are counted: garbage, other protocols, unknown keys,
+ * silence.
  *
  * libzmq takes every connection that the kernel has, until the process has no descriptor left for
- * anything else. So the door is shut when a connection gets a descriptor near the limit: for
- * LISTENER_SHUT_MS the kernel answers nobody there. Who is inside stays; the strangers among them
- * are sent away meanwhile, because a handshake may take LISTENER_HANDSHAKE_MS. (Unbinding would not
- * do: libzmq closes all connections of a socket that it unbinds.) */
+ * anything else. So the listener shuts when a connection gets a descriptor near the limit: for
+ * LISTENER_SHUT_MS the kernel answers nobody there. Existing connections stay, but unauthenticated
+ * ones are dropped meanwhile, because a handshake is limited to LISTENER_HANDSHAKE_MS. (Unbinding
+ * would not do: libzmq closes all connections of a socket that it unbinds.) */
 #ifndef NODE_RUNTIME_LISTENER_H
 #define NODE_RUNTIME_LISTENER_H
 
@@ -29,12 +28,12 @@ struct listener_config {
     const struct curve_keys *keys;
     const char *address; /* "127.7.3.5" */
     uint16_t port;
-    uint32_t bytes_max; /* of one message; who sends a larger one is disconnected */
+    uint32_t bytes_max; /* of one message; a peer that exceeds it is disconnected */
     uint32_t slack_ms;  /* added to LISTENER_HANDSHAKE_MS and LISTENER_SHUT_MS */
     void *context;
     /* Some connection is gone. May be NULL. */
     void (*left)(void *context);
-    /* Somebody was turned away; at least this often. May be NULL. */
+    /* A peer was refused; there may be more refusals than calls. May be NULL. */
     void (*turned_away)(void *context);
 };
 
@@ -45,7 +44,7 @@ struct listener;
  * Errors  ERR_IN_USE  the port is taken, or the address is not one of this machine
  *         ERR_IO      anything else */
 MUST_CHECK enum err listener_open(const struct listener_config *config, struct listener **ret_door);
-/* Before the socket is closed. NULL is fine; may be called from an event of the door. */
+/* Before the socket is closed. NULL is fine; may be called from an event of the listener. */
 void listener_close(struct listener **listener);
 
 #endif

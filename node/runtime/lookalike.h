@@ -12,8 +12,8 @@ struct lookalike {
     const char *write; /* instead */
 };
 
-/* The first one in a line of YAML that stands where it has a meaning; false: there is none. A
- * quotation mark within a text has none, for example. */
+/* Find the first lookalike that affects the meaning of a YAML line; false if there is none. A
+ * quotation mark inside a text, for example, does not count. */
 bool lookalike_find(const char *line, size_t length, struct lookalike *ret);
 
 #endif

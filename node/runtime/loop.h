@@ -1,8 +1,8 @@
 /* loop: a libuv loop whose turns have an end, a clock, and a deadline.
  *
- * One turn: what arrived on the ZeroMQ sockets is handed to their owners, then `turn` is called,
- * which does all that is due, flushes, and answers when it must be called again. Other libuv
- * handles (libraft's) may live in the same loop; `turn` runs after them, too. */
+ * One turn: input on the ZeroMQ sockets is handed to their owners, then `turn` is called, which
+ * does all that is due, flushes, and returns when it must be called again. Other libuv handles
+ * (libraft's) may live in the same loop; `turn` runs after them, too. */
 #ifndef NODE_RUNTIME_LOOP_H
 #define NODE_RUNTIME_LOOP_H
 
@@ -24,11 +24,11 @@ struct loop {
     uv_timer_t timer;
     struct zwatch *watches; /* node/runtime/zwatch.h */
     void *context;
-    /* Everything due up to `now`; answers the next deadline (`now` or earlier: call again). `late`
-     * is how long after the last deadline, or after what woke it came, or since the begin of a turn
-     * that took its time, it is. */
+    /* Do all work due by `now` and return the next deadline (`now` or earlier: call again). `late`
+     * is the delay since the last deadline, the arrival of the waking input, or the start of a slow
+     * turn. */
     struct instant (*turn)(void *context, struct instant now, struct duration late);
-    struct instant deadline; /* what `turn` answered */
+    struct instant deadline; /* what `turn` returned */
     struct instant turn_begin;
     struct duration ran;   /* processor time of this thread, up to the begin of the last turn */
     struct duration still; /* how much of `late` the machine did not let it run */
@@ -44,11 +44,11 @@ void loop_deinit(struct loop *loop);
 /* CLOCK_MONOTONIC, and microseconds since 1970. */
 struct instant loop_now(void);
 int64_t loop_wall_us(void);
-/* From now on the wall clock of this process is so far ahead of the machine's. */
+/* Set this process's wall clock `skew_us` ahead of the machine's. */
 void loop_wall_skew(int64_t skew_us);
-/* The second minus the first, also if this process has to wait between them. */
+/* The wall clock minus the monotonic clock, correct even if the process stalls between readings. */
 int64_t loop_wall_offset_us(void);
-/* The number of the first clock: each boot of a machine begins another one, and so does a time
+/* Identifies the monotonic clock: each boot of a machine begins another one, and so does a time
  * namespace (boot_id, timens_offsets: proc(5)). 0: it cannot be known. */
 int64_t loop_clock(void);
 

@@ -2,11 +2,12 @@
  *
  * A flow is (device, call, peer): every media interval it sends one datagram to the process that
  * plays the peer, and it counts what the peer sends to it in the same call. A gap is the time
- * between two datagrams that arrived, by the kernel's stamps; what lies before the first and after
- * the last one is none, since the parties begin and hang up at different moments. A flow that heard
- * nothing for media_lost_after (from its beginning, or since the last datagram) is silent: that is
- * reported once, and again only after it was heard in between. What this process slept through (its
- * loop was late by an interval or more) is a gap like any other, but nobody's silence.
+ * between two datagrams that arrived, by the kernel's stamps; the time before the first and after
+ * the last is not a gap, since the parties begin and hang up at different moments. A flow that
+ * heard nothing for media_lost_after (from its beginning, or since the last datagram) is silent:
+ * that is reported once, and again only after it was heard in between. Time that this process slept
+ * through (its loop was late by an interval or more) is a gap like any other, but does not count as
+ * silence.
  *
  * The kernel keeps a few hundred datagrams for a socket, unless it may keep more; what it drops is
  * counted. */
@@ -31,7 +32,7 @@ void media_free(struct media **media);
 
 void media_order(struct media *media, struct instant now, const struct media_order *order);
 
-/* Send what is due, and give what there is to report. */
+/* Send the datagrams that are due and deliver pending reports. */
 void media_turn(struct media *media, struct instant now,
                 void (*report)(void *context, const struct media_report *report), void *context);
 struct instant media_deadline(const struct media *media);

@@ -1,6 +1,6 @@
-/* notify: what a process tells the service manager that started it: ready, alive, stopping.
+/* notify: reports a process's state to its service manager: ready, alive, stopping.
  *
- * The protocol of sd_notify(3). Without a manager ($NOTIFY_SOCKET is not set) nothing is told. The
+ * The protocol of sd_notify(3). Without a manager ($NOTIFY_SOCKET is not set) nothing is sent. The
  * sign of life comes from the loop itself, so a loop that hangs gives none. */
 #ifndef NODE_RUNTIME_NOTIFY_H
 #define NODE_RUNTIME_NOTIFY_H
@@ -14,8 +14,7 @@ struct notify {
     bool ready; /* it has been told */
 };
 
-/* In the first turn of the loop "ready" is told, from then on signs of life, twice as often as the
- * manager wants them. */
+/* Send "ready" in the loop's first turn, then keepalives twice as often as the manager requires. */
 void notify_begin(struct notify *notify, uv_loop_t *loop);
 /* "Stopping": no more signs of life. */
 void notify_end(struct notify *notify);

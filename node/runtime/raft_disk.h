@@ -15,16 +15,16 @@ struct raft_disk;
 struct raft_disk_config {
     struct uv_loop_s *loop;
     const char *folder;                    /* exists; belongs to this process */
-    const struct raft_greeting_book *book; /* who this is, and who its peers are; copied */
+    const struct raft_greeting_book *book; /* this node and its peers; copied */
     void *context;
     /* A connection with a peer closed: news for member_peer_lost. */
     void (*peer_lost)(void *context, struct proc_id peer);
-    /* Somebody who is no node of this cluster was not let in. */
+    /* A connection was refused because it is not from a node of this cluster. */
     void (*refused)(void *context, enum err why);
     /* Storage failed (ERR_IO), or the port is taken (ERR_IN_USE): log `what` and end the process;
      * the log is not trusted any more. */
     void (*failed)(void *context, enum err why, const char *what);
-    /* Storage waits for something, and goes on when that is there: log it. */
+    /* Storage is blocked, and will resume when it can: log `what`. */
     void (*waits)(void *context, const char *what);
 };
 
@@ -32,7 +32,7 @@ struct raft_disk_config {
  * damaged closed segment, a gap, a damaged open segment that goes on with valid data or ends below
  * the mark, a bad snapshot. A torn last write above the mark is fine.
  *
- * ret_text  empty, or a sentence that names the file; a warning if the answer is ERR_OK
+ * ret_text  empty, or a sentence that names the file; a warning if the result is ERR_OK
  * Errors    ERR_CORRUPT, ERR_IO; nothing is ever changed on disk */
 MUST_CHECK enum err raft_disk_check(const char *folder, char ret_text[RAFT_DISK_TEXT_LEN]);
 

@@ -1,4 +1,4 @@
-/* raft_greeting: what two nodes say to each other before libraft may read from their connection.
+/* raft_greeting: the handshake between two nodes before libraft may read from their connection.
  *
  * libraft believes whatever its TCP port hears: a header with a wrong count ends the process, a
  * high term ends the leader. So only a node that holds a key of this cluster gets that far:
@@ -7,8 +7,8 @@
  *     dialler ◄─ ANSWER  magic, nonce, proof of the listener ── listener
  *     dialler ── PROOF   proof of the dialler               ──► listener
  *
- * A proof is an HMAC over who proves, both numbers and both nonces, under a key that only the two
- * can compute: the Diffie-Hellman secret of their CURVE keys. No I/O happens here. */
+ * A proof is an HMAC over the prover's role, both numbers and both nonces, under a key that only
+ * the two can compute: the Diffie-Hellman secret of their CURVE keys. No I/O happens here. */
 #ifndef NODE_RUNTIME_RAFT_GREETING_H
 #define NODE_RUNTIME_RAFT_GREETING_H
 
@@ -43,7 +43,7 @@ struct raft_greeting_book {
 /* Enter a node. `secret` is the own CURVE key, `public_key` the peer's.
  *
  * Errors  ERR_FULL     more than NODES_MAX
- *         ERR_INVALID  a key that is no key, or an address that is too long */
+ *         ERR_INVALID  an invalid key, or an address that is too long */
 MUST_CHECK enum err raft_greeting_know(struct raft_greeting_book *book, struct proc_id id,
                                        const char *address,
                                        const uint8_t secret[RAFT_GREETING_KEY_LEN],
@@ -68,7 +68,7 @@ void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_boo
  *
  * Errors  ERR_INVALID     no HELLO at all
  *         ERR_VERSION     one of another version
- *         ERR_PERMISSION  of nobody in the book; *g is not set */
+ *         ERR_PERMISSION  the sender is not in the book; *g is not set */
 MUST_CHECK enum err raft_greeting_answer(struct raft_greeting *g,
                                          const struct raft_greeting_book *book,
                                          const uint8_t hello[RAFT_GREETING_HELLO_LEN],
@@ -76,14 +76,14 @@ MUST_CHECK enum err raft_greeting_answer(struct raft_greeting *g,
 
 /* Dialler: the ANSWER came; with the PROOF sent, the connection is good.
  *
- * Errors  ERR_INVALID, ERR_VERSION, ERR_PERMISSION  whoever listens there is not the peer */
+ * Errors  ERR_INVALID, ERR_VERSION, ERR_PERMISSION  the listener is not the peer */
 MUST_CHECK enum err raft_greeting_prove(struct raft_greeting *g,
                                         const uint8_t answer[RAFT_GREETING_ANSWER_LEN],
                                         uint8_t ret_proof[RAFT_GREETING_PROOF_LEN]);
 
 /* Listener: the PROOF came.
  *
- * Errors  ERR_PERMISSION  whoever dialled is not the peer */
+ * Errors  ERR_PERMISSION  the dialler is not the peer */
 MUST_CHECK enum err raft_greeting_admit(const struct raft_greeting *g,
                                         const uint8_t proof[RAFT_GREETING_PROOF_LEN]);
 

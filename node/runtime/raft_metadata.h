@@ -15,7 +15,7 @@
  *
  * has_log   there are entries or a snapshot: then there must be a term, too
  * log_term  of the newest entry; no term is older than its entries
- * text      of at least `cap` bytes; a sentence that names the file, if the answer is not ERR_OK
+ * text      of at least `cap` bytes; a sentence that names the file, if the result is not ERR_OK
  * Errors    ERR_CORRUPT, ERR_IO */
 MUST_CHECK enum err raft_metadata_check(const char *folder, bool has_log, uint64_t log_term,
                                         char *text, size_t cap);

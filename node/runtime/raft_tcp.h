@@ -1,12 +1,11 @@
 /* raft_tcp: the connections that libraft speaks over: TCP, opened and accepted by nodes of this
  * cluster only (node/runtime/raft_greeting.h), from the own address, without Nagle's delays; a
  * connection that closes is news. The kernel closes one on which nothing is acknowledged for
- * RAFT_TCP_UNANSWERED_MS: else what is sent while the network is cut follows, after the cut, only
- * at the next of retransmissions that become ever rarer, and the node stays behind for as long
- * again.
+ * RAFT_TCP_UNANSWERED_MS: otherwise data sent during a network cut would wait for the next, ever
+ * rarer, retransmission, and the node would lag for as long again.
  *
- * Whoever has not proved within a second who it is is closed, and so is the one that has been at it
- * for longest when RAFT_TCP_STRANGERS_MAX are. */
+ * A connection is closed if it has not authenticated within a second. When RAFT_TCP_STRANGERS_MAX
+ * connections are unauthenticated, the oldest is closed. */
 #ifndef NODE_RUNTIME_RAFT_TCP_H
 #define NODE_RUNTIME_RAFT_TCP_H
 
@@ -25,9 +24,9 @@ struct raft_tcp_config {
     void *context;
     /* A connection that `peer` had opened closed. */
     void (*peer_lost)(void *context, struct proc_id peer);
-    /* Somebody was not let in. */
+    /* A connection was refused. */
     void (*refused)(void *context, enum err why);
-    /* The own address cannot be listened at; libraft is told, too, and does not start. */
+    /* This node cannot listen on its address. libraft gets the error too, and does not start. */
     void (*failed)(void *context, enum err why, const char *what);
 };
 

@@ -1,6 +1,6 @@
-/* raft_watch: what libraft keeps to itself about its disk. It tries a write that failed again
- * through the wrong timer, which ends the process, and goes on after a cut or a rename of its log
- * that failed (docs/raft.md). So its trace is listened to, and what it was asked is counted.
+/* raft_watch: detects disk failures that libraft does not report. libraft retries a failed write
+ * through the wrong timer, which ends the process, and carries on after a failed truncation or
+ * rename of its log (docs/raft.md). So this module reads its trace and counts its requests.
  *
  * The trace also comes from libraft's threads; all other functions are for the thread of the loop.
  */
@@ -15,17 +15,17 @@
 #define RAFT_WATCH_TURN_MS  500 /* between two calls of raft_watch_turn */
 /* When an append that is not answered is looked into; libraft must not try again before. */
 #define RAFT_WATCH_LOST_MS 10000
-#define RAFT_WATCH_SLOW_MS 60000 /* a snapshot that takes longer is told of */
+#define RAFT_WATCH_SLOW_MS 60000 /* a snapshot that takes longer is reported */
 
-/* Something that was asked of the disk, as long as nothing of its kind is answered: in turns of the
- * loop, so that a process that was stopped does not count the time. */
+/* How long disk requests of one kind have gone unanswered. It is counted in loop turns, to exclude
+ * time during which the process was stopped. */
 struct raft_watch_kind {
     unsigned waiting, turns;
 };
 
 struct raft_watch {
     struct raft_tracer tracer;
-    uv_mutex_t lock; /* what follows it, as far as the next comment */
+    uv_mutex_t lock; /* guards the fields up to the next comment */
     bool cutting;
     char failure[RAFT_WATCH_TEXT_LEN];
     /* The loop's own. */

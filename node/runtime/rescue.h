@@ -1,8 +1,7 @@
-/* rescue: what can still be read of a damaged database, row by row, in a new one.
+/* rescue: copies the readable rows of a damaged database into a new one.
  *
- * Each table is read from its begin up to what is damaged, and from its end down to it: what lies
- * between two damaged pages of one table is lost. A row whose Checksum is not that of its Item is
- * left out. */
+ * Each table is read from both ends up to the damage, so rows between two damaged pages of one
+ * table are lost. A row whose Checksum is not that of its Item is left out. */
 #ifndef NODE_RUNTIME_RESCUE_H
 #define NODE_RUNTIME_RESCUE_H
 

@@ -17,10 +17,10 @@ struct sockets_config {
     char name[NAME_LEN];             /* whose key it is */
     char guest[NAME_LEN];            /* operators: what makes their routing ids differ, "4711-1" */
     char block[NAME_LEN];            /* "127.7.3." */
-    char private_block[NAME_LEN];    /* the same, of the network that LINK_PRIVATE runs over */
+    char private_block[NAME_LEN];    /* the block of the network that LINK_PRIVATE runs over */
     struct link_ground ground;
     void *context;
-    /* Something came that is not let in; `peer` is none if it is not even known who sent it. */
+    /* Incoming traffic was rejected; `peer` is none if the sender is unknown. */
     void (*rejected)(void *context, enum link link, struct proc_id peer, enum err why);
 };
 

@@ -1,10 +1,9 @@
 /* spine: the event file of a process, one JSON object per line, and the same lines published.
  *
- * Lines are collected during a turn of the loop and written with one write(): what is in the file
- * is whole lines, but for the last one after a crash, which readers skip. A line has: `at` (RFC
- * 3339 with microseconds), `at_us` (monotonic), `hlc`, `process`, `incarnation`, `seq`, `kind`, and
- * of the other fields those that are not zero. Numbers of `seq` that are missing were not written,
- * because the disk was full: the gap says so. */
+ * Lines are collected during a turn of the loop and written with one write(): the file holds whole
+ * lines, except for the last one after a crash, which readers skip. A line has: `at` (RFC 3339 with
+ * microseconds), `at_us` (monotonic), `hlc`, `process`, `incarnation`, `seq`, `kind`, and of the
+ * other fields those that are not zero. A gap in `seq` marks lines lost to a full disk. */
 #ifndef NODE_RUNTIME_SPINE_H
 #define NODE_RUNTIME_SPINE_H
 
@@ -30,10 +29,10 @@ void spine_write(struct spine *spine, const struct event *event);
 void spine_flush(struct spine *spine);
 /* Lines that could not be written. */
 uint64_t spine_lost(const struct spine *spine);
-/* Callers at the tap without a known key. */
+/* The number of diallers refused at the tap for lack of a known key. */
 uint64_t spine_turned_away(const struct spine *spine);
 
-/* One event as a line with its newline; answers its length. */
+/* One event as a line with its newline; returns its length. */
 size_t spine_format(const struct topology *topology, const struct event *event,
                     char ret_line[SPINE_LINE_MAX]);
 

@@ -8,16 +8,16 @@
 #include <stdbool.h>
 
 /* Count a start of the process: the number in DIR/incarnation plus one, on disk before it is
- * answered.
+ * returned.
  *
- * What is wrong is logged with the name of the file.
+ * Errors are logged with the name of the file.
  *
  * Errors   ERR_IO       not readable or writable
  *          ERR_CORRUPT  the file holds no number */
 MUST_CHECK enum err state_count_start(const char *dir, struct incarnation *ret_incarnation);
-/* The next start is later than this one, which others remember. Errors as above. */
+/* Make the next incarnation later than this one, which peers remember. Errors as above. */
 MUST_CHECK enum err state_count_reach(const char *dir, struct incarnation incarnation);
-/* Note on disk that something has happened here, once and for all. What is wrong is logged.
+/* Note on disk that something has happened here, once and for all. Errors are logged.
  *
  * Errors   ERR_IO  not writable; nothing is noted */
 MUST_CHECK enum err state_note(const char *dir, const char *what);

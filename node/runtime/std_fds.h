@@ -3,8 +3,8 @@
 #ifndef NODE_RUNTIME_STD_FDS_H
 #define NODE_RUNTIME_STD_FDS_H
 
-/* Take the numbers that are free, before anything else is opened. To write there fails as it did:
- * what is lost is not taken for written. */
+/* Occupy the free descriptors before anything else is opened. Writes to them still fail, so lost
+ * output is not mistaken for written. */
 void std_fds_hold(void);
 
 #endif

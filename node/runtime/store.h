@@ -1,4 +1,4 @@
-/* store: what a process must not forget: a queue in memory, and one SQLite transaction for all of
+/* store: the durable state of a process: a queue in memory, and one SQLite transaction for all of
  * it at the end of a turn (WAL, synchronous=FULL).
  *
  * Records (record_tcd, record_logout, record_state) are the business of a backend: the PG's outbox
@@ -24,7 +24,7 @@ struct store;
 struct store_backend {
     const char *file;   /* in the state folder */
     const char *schema; /* SQL, run at every start */
-    /* SQL, run on what was rescued of a damaged file; may be NULL. */
+    /* SQL, run on the rows rescued from a damaged file; may be NULL. */
     const char *rescued;
     /* Statements prepared; NULL if that failed. */
     void *(*open)(sqlite3 *db, const struct topology *topology);
@@ -34,7 +34,7 @@ struct store_backend {
                    size_t len);
     bool (*trim)(void *self, uint64_t outbox);
     bool (*end)(void *self); /* before the commit */
-    /* After it, or after a rollback. */
+    /* After the commit or a rollback. */
     void (*settled)(void *self, bool committed, void (*trace)(void *context, const struct event *e),
                     void *context);
     enum err (*restore)(void *self, void (*one)(void *context, const struct msg *msg),
@@ -61,20 +61,20 @@ void store_free(struct store **store);
 
 /* Everything from before this start, in order.
  *
- * Errors  ERR_CORRUPT  something is damaged (its checksum says so); what came before it was given
+ * Errors  ERR_CORRUPT  an item fails its checksum; the items before it were delivered
  *         ERR_IO       the file cannot be read */
 MUST_CHECK enum err store_restore(struct store *store,
                                   void (*one)(void *context, const struct msg *msg), void *context);
 
-/* Queue a message; answers its ticket. `sender` is the name of the process that it came from. */
+/* Queue a message; returns its ticket. `sender` is the name of the process that it came from. */
 uint64_t store_put(struct store *store, const char *sender, const struct msg *msg);
 void store_trim(struct store *store, uint64_t outbox);
 
-/* Make durable what is queued. Answers the last ticket that is (0: none yet). `trace` gets the
- * events of what was stored. */
+/* Commit the queue. Returns the last durable ticket (0: none yet). `trace` gets the events of the
+ * stored items. */
 uint64_t store_commit(struct store *store, struct instant now,
                       void (*trace)(void *context, const struct event *e), void *context);
-/* The same before an end: at once, also if the disk failed a moment ago. */
+/* Like store_commit, for shutdown: tries at once, even if the disk has just failed. */
 uint64_t store_commit_last(struct store *store, struct instant now,
                            void (*trace)(void *context, const struct event *e), void *context);
 /* When to call store_commit again although nothing was put. */
@@ -94,7 +94,7 @@ sqlite3_stmt *store_prepare(sqlite3 *db, const char *sql);
 void store_bind_item(sqlite3_stmt *statement, int first, const uint8_t *item, size_t len);
 MUST_CHECK enum err store_each(sqlite3_stmt *select, struct msg *message,
                                void (*one)(void *context, const struct msg *msg), void *context);
-/* Run a statement that answers no rows, and reset it. */
+/* Run a statement that returns no rows, and reset it. */
 bool store_step(sqlite3_stmt *statement);
 
 #endif

@@ -1,9 +1,7 @@
-/* store_file: the database file behind a store: opened, looked at, and, if it is damaged, what can
- * be read of it put beside it.
+/* store_file: opens and checks a store's database file, and rescues its rows if it is damaged.
  *
- * Only a file that is damaged is called so. It stays as it is, and a whole one with the rows that
- * could be read is written beside it, as FILE.rescued; when FILE is not there at the next start,
- * that one takes its place. */
+ * Only real damage is reported as damage. The damaged file is left untouched, and its readable rows
+ * are written to FILE.rescued. If FILE is missing at the next start, FILE.rescued replaces it. */
 #ifndef NODE_RUNTIME_STORE_FILE_H
 #define NODE_RUNTIME_STORE_FILE_H
 
@@ -13,7 +11,7 @@
 
 struct store_file {
     const struct store_backend *backend;
-    bool twin; /* another process keeps the same rows, and gives them to whoever has none */
+    bool twin; /* another process keeps the same rows, and can refill this file */
     char path[STORE_FILE_PATH_LEN];
     sqlite3 *db; /* closed by store_file_close */
 };
@@ -23,7 +21,7 @@ MUST_CHECK enum err store_file_open(struct store_file *file, const char *dir,
                                     const struct store_backend *backend, bool twin);
 void store_file_close(struct store_file *file);
 
-/* Say that the file cannot be used; answers `err`. */
+/* Report that the file cannot be used; returns `err`. */
 enum err store_file_refuse(struct store_file *file, enum err err, const char *why);
 
 #endif

@@ -1,4 +1,4 @@
-/* topology_check: complains about a topology file that can be read and makes no sense. */
+/* topology_check: reports semantic errors in a topology file that parses. */
 #ifndef NODE_RUNTIME_TOPOLOGY_CHECK_H
 #define NODE_RUNTIME_TOPOLOGY_CHECK_H
 
@@ -6,7 +6,7 @@
 
 /* Every complaint goes to the file's stream, with the place of the value that it is about. */
 void topology_check_all(struct yaml_file *f, const struct raw_topology *raw);
-/* The same for a name under which a cluster is to keep its state. */
+/* Check the name under which a cluster will keep its state; complains like topology_check_all. */
 void topology_check_name(struct yaml_file *f, const struct raw_topology *raw);
 
 #endif

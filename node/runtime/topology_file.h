@@ -38,7 +38,7 @@ struct topology_change {
  *          ERR_INVALID  at least one complaint about its content; *ret is unchanged */
 MUST_CHECK enum err topology_file_load(const char *path, FILE *complaints, struct topology *ret);
 
-/* The same for the text of a file that is not there any more; `path` is what complaints name. */
+/* Like topology_file_load, for the text of a file that no longer exists. Complaints name `path`. */
 MUST_CHECK enum err topology_file_parse(const char *path, const char *text, FILE *complaints,
                                         struct topology *ret);
 

@@ -23,7 +23,7 @@ struct raw_node {
     uint32_t host;
     enum service *services;
     uint32_t services_count;
-    bool *member; /* NULL: it is one */
+    bool *member; /* NULL: it is a member */
     char *place;  /* NULL: none is named; so of the others */
     uint32_t *capacity;
 };

@@ -1,5 +1,4 @@
-/* whole_file: a small file that is there whole or not at all, whatever ends the process, the power
- * or the room on the disk. */
+/* whole_file: writes a small file atomically, even across a crash, a power cut or a full disk. */
 #ifndef NODE_RUNTIME_WHOLE_FILE_H
 #define NODE_RUNTIME_WHOLE_FILE_H
 
@@ -10,8 +9,10 @@
 
 #define WHOLE_FILE_PATH_LEN 4096
 
-/* Write PATH.new, to the disk, then give it the name; what had it before is replaced.
- * Errors  ERR_IO (see errno), ERR_TOO_BIG: the path; what was there before still is */
+/* Write and sync PATH.new, then rename it over PATH. After an error the old file remains, unless
+ * only the final sync of the folder failed.
+ * Errors  ERR_IO       see errno
+ *         ERR_TOO_BIG  the path is too long */
 MUST_CHECK enum err whole_file_write(const char *path, const char *text, size_t length,
                                      mode_t mode);
 

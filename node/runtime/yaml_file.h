@@ -31,10 +31,11 @@ struct yaml_file {
     uint32_t faults;
 };
 
-/* Read and parse. ERR_IO: it cannot be read (errno says why, complained about); ERR_INVALID: it is
- * no YAML (complained about, with the place). Call yaml_file_close in every case. */
+/* Read and parse. Call yaml_file_close in every case.
+ * Errors  ERR_IO       the file cannot be read; complains, and errno says why
+ *         ERR_INVALID  the file is not YAML; complains with the position */
 MUST_CHECK enum err yaml_file_open(struct yaml_file *f, const char *path, FILE *complaints);
-/* The same for a text that was read before; `path` is what complaints name. */
+/* Like yaml_file_open, for a text that is already read. Complaints name `path`. */
 MUST_CHECK enum err yaml_file_open_text(struct yaml_file *f, const char *path, const char *text,
                                         FILE *complaints);
 void yaml_file_close(struct yaml_file *f);

@@ -1,7 +1,7 @@
-/* yaml_schema: a YAML file becomes the structs that a libcyaml schema describes, and they a text.
+/* yaml_schema: converts between YAML text and the structs that a libcyaml schema describes.
  *
- * libcyaml's own reader is not used: it takes 010 for 8, and knows no places. What is complained
- * about and what is read is one thing here. */
+ * libcyaml's own reader is not used: it reads 010 as 8 and does not track positions. Here the same
+ * code both validates and reads. */
 #ifndef NODE_RUNTIME_YAML_SCHEMA_H
 #define NODE_RUNTIME_YAML_SCHEMA_H
 

@@ -1,4 +1,4 @@
-/* zap: who may connect: the handler that every CURVE server of this process asks (RFC 27).
+/* zap: the authentication handler that every CURVE server of this process asks (RFC 27).
  *
  * A client with a known key is let in and its messages bear the name of the key's owner as User-Id;
  * any other gets nothing. libzmq accepts every key when there is no handler, so it comes first. */

@@ -1,4 +1,4 @@
-/* zmonitor: what ZeroMQ tells of a socket's connections. News, never proof. */
+/* zmonitor: ZeroMQ's events about a socket's connections. They are hints, never proof. */
 #ifndef NODE_RUNTIME_ZMONITOR_H
 #define NODE_RUNTIME_ZMONITOR_H
 

@@ -3,7 +3,7 @@
  *   IDLE -> DIALING -> RINGBACK | QUEUED -> CONNECTED <-> HOLDING | HELD -> IDLE
  *   IDLE -> RINGING -> CONNECTED
  *
- * ENDED is no state to be in: a leg that ends writes its record and is IDLE again. An established
+ * A leg never stays in ENDED: a leg that ends writes its record and is IDLE again. An established
  * leg (CONNECTED, HOLDING, HELD) survives its CallManager as a preserved one: its media flows, and
  * it can only be hung up. */
 #ifndef NODE_STATION_CALL_LEG_H
@@ -21,7 +21,7 @@ struct call_leg {
     bool incoming, preserved, transferred;
     bool told;                    /* CALL_BEGIN is traced */
     bool silent;                  /* nothing comes from the other party */
-    struct device_id peer, peer2; /* whom media flows with */
+    struct device_id peer, peer2; /* its media peers */
     uint32_t media_open;          /* streams whose last report is still to come */
     struct instant begin, answer; /* answer is NEVER before the first CONNECTED */
     struct instant hold_since;    /* HOLDING: since when */
@@ -47,7 +47,7 @@ void call_leg_end(struct call_leg *leg, struct site *site, struct instant now,
 /* The CallManager is gone and the leg lives. */
 void call_leg_preserve(struct call_leg *leg, struct site *site, struct device_id device,
                        enum reason reason);
-/* Count what the media told. true: this leg's other party has just fallen silent. */
+/* Count a media report. Returns true if this leg's other party has just fallen silent. */
 bool call_leg_media(struct call_leg *leg, const struct media_report *report);
 /* Its line in the call log as it stands now. */
 void call_leg_entry(const struct call_leg *leg, struct device_id device, struct instant now,

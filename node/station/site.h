@@ -15,7 +15,7 @@
 enum notice_kind {
     NOTICE_NONE,
     NOTICE_REGISTERED, /* a CallManager serves the device */
-    NOTICE_LOST,       /* none does any more; reason */
+    NOTICE_LOST,       /* the device lost its CallManager; reason */
     NOTICE_LEG,        /* a leg has another state; call, state, reason */
     NOTICE_PRESERVED,  /* a leg lost its CallManager and lives; call */
     NOTICE_ENDED,      /* a leg is over; call, reason; answered: it was once connected */
@@ -77,7 +77,7 @@ void site_link(struct site *s, struct instant now, struct proc_id node, bool up)
 /* Send s->msg, whose kind and body are filled, as the story of `device`. */
 void site_send(struct site *s, struct proc_id node, struct device_id device, enum msg_kind kind);
 void site_trace(struct site *s, const struct event *event);
-/* Count and trace what a peer should not have said. */
+/* Count and trace an invalid message from a peer. */
 void site_reject(struct site *s, struct device_id device, struct proc_id peer, const char *why);
 /* A full ring drops the notice and counts it. */
 void site_notice(struct site *s, const struct notice *notice);

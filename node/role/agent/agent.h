@@ -7,7 +7,7 @@
  *
  * The agent sees the phone through agent_phone() and works it through `hands`, so that it knows no
  * phone. Logged out with 50003, the agent waits for in_service and logs in again. A preserved call
- * is left to whoever sits behind phones that nobody controls. */
+ * is left to the phone's own simulated person. */
 #ifndef NODE_ROLE_AGENT_AGENT_H
 #define NODE_ROLE_AGENT_AGENT_H
 
@@ -39,7 +39,7 @@ struct agent_hall {
     uint64_t lost;          /* desktop messages that no agent expected */
     bool up[PROCS_MAX + 1]; /* DESKTOP links, by proc_id */
     void *context;
-    /* Press a key on the phone of `device`; answers why not. */
+    /* Press a key on the phone of `device`; returns the reason if it is refused. */
     enum reason (*key)(void *context, struct device_id device, enum key key, const char *number);
     /* Wrap-up data was entered for a call. */
     void (*wrapup)(void *context, struct device_id device, struct call_id call, const char *text);
@@ -87,7 +87,7 @@ void agent_message(struct agent *a, struct agent_hall *hall, struct instant now,
 struct instant agent_deadline(const struct agent *a);
 void agent_tick(struct agent *a, struct agent_hall *hall, struct instant now);
 
-/* News of the phone on the desk: a leg of `call` is in `state` (ENDED: it is over; `answered`: it
+/* An event of the agent's phone: a leg of `call` is in `state` (ENDED: it is over; `answered`: it
  * was once connected). */
 void agent_phone(struct agent *a, struct agent_hall *hall, struct instant now, struct call_id call,
                  enum leg state, bool incoming, bool answered);
@@ -95,14 +95,14 @@ void agent_phone(struct agent *a, struct agent_hall *hall, struct instant now, s
 void agent_refused(struct agent *a, struct agent_hall *hall, struct instant now, enum key key);
 /* From now on to the end of the call the agent leaves the phone alone. */
 void agent_hands_off(struct agent *a);
-/* An operator asks for it by hand.
+/* Make a request on an operator's behalf.
  *
- * ret_asked  set if the answer is NONE: whether the PG was asked; it was not if it is so already
- * Answers    NONE; NOT_ACTIVE: no desktop is open; BAD_STATE, OUT_OF_SERVICE: the desktop does not
+ * ret_asked  set if the result is NONE: whether the PG was asked; false if already in that state
+ * Returns    NONE; NOT_ACTIVE: no desktop is open; BAD_STATE, OUT_OF_SERVICE: the desktop does not
  *            offer it now. Then nothing has changed */
 enum reason agent_request(struct agent *a, struct agent_hall *hall, struct instant now,
                           enum agent_request request, bool *ret_asked);
-/* As the PG says: from the reservation for a call to its end, without the wrap-up. */
+/* Whether the PG reports the agent in a call: from reservation to the end, excluding wrap-up. */
 bool agent_in_call(const struct agent *a);
 
 #endif

@@ -1,8 +1,8 @@
 /* cti_client: the agent's desktop: opening it at the active PG side, logging in, going ready,
  * wrap-up.
  *
- * What is due next is derived from the PG's last word about the state, never from memory of what
- * was asked: so a desktop that opens at the other side goes on from what that side knows. */
+ * The next step follows from the state that the PG last reported, never from earlier requests. A
+ * desktop that opens at the other side therefore continues from that side's state. */
 #ifndef NODE_ROLE_AGENT_CTI_CLIENT_H
 #define NODE_ROLE_AGENT_CTI_CLIENT_H
 
@@ -27,10 +27,10 @@ enum cti_client_phase {
     CTI_CLIENT_PHASES
 };
 enum cti_client_phase cti_client_phase(const struct agent *a);
-/* An operator asks for it by hand; see agent_request. */
+/* Make a request on an operator's behalf; see agent_request. */
 enum reason cti_client_request(struct agent *a, struct agent_hall *hall, struct instant now,
                                enum agent_request request, bool *ret_asked);
-/* From half to one and a half of `mean`. */
+/* A random duration between 0.5 and 1.5 times `mean`. */
 struct duration cti_client_draw(struct agent *a, struct duration mean);
 
 #endif

@@ -6,7 +6,7 @@
  * An event goes to every node whose CTI Manager subscribed. A session of the mesh that is new may
  * have missed some: the local CTI Manager is told (sdl_session) and asks for snapshots.
  *
- * Source: docs/protocol.md, "Route points and CTI". */
+ * Source: docs/protocol/sdl.md, "Device events". */
 #ifndef NODE_ROLE_CALLMANAGER_BROKER_H
 #define NODE_ROLE_CALLMANAGER_BROKER_H
 
@@ -15,16 +15,16 @@
 
 struct callmanager;
 
-/* The session with this node is new; it is lost. */
+/* The session with this node came up, or went down. */
 void broker_link_up(struct callmanager *cm, struct proc_id peer);
 void broker_link_down(struct callmanager *cm, struct proc_id peer);
-/* Subscriptions, snapshots, requests, and what another node has for the CTI Manager of this one.
- * false: it is none of these. */
+/* Handle subscriptions, snapshots, requests, and other nodes' messages for the local CTI Manager.
+ * Returns false for any other message. */
 bool broker_message(struct callmanager *cm, enum link link, struct proc_id peer,
                     const struct msg *msg);
-/* Tell everyone who watches devices. */
+/* Send an event to every subscribed CTI Manager. */
 void broker_publish(struct callmanager *cm, const struct msg_device_event *event);
-/* What came of a request of the CTI Manager of `origin`. */
+/* Send the result of a request to the CTI Manager of `origin`. */
 void broker_answer(struct callmanager *cm, uint64_t id, struct proc_id origin, enum reason reason);
 
 #endif

@@ -5,13 +5,13 @@
  *
  * It reads the node's replica of the registry, and changes it only through proposals; a device is
  * served when its registration is committed and applied here, and not before. Without a lease it
- * takes no registrations and no new calls, and lets what runs run on.
+ * refuses registrations and new calls; existing calls continue.
  *
  * Modules: device (registrations), keypad (what a device asks about calls), call and feature
  * (calls owned here), route (where they go), party (legs), dialplan, mesh (other CallManagers and
  * the local CTI Manager).
  *
- * Source: docs/protocol.md, "Registration", "Calls", "Route points and CTI". */
+ * Source: docs/protocol/station.md, docs/protocol/calls.md, docs/protocol/route-points.md. */
 #ifndef NODE_ROLE_CALLMANAGER_CALLMANAGER_H
 #define NODE_ROLE_CALLMANAGER_CALLMANAGER_H
 
@@ -50,10 +50,10 @@ struct callmanager {
     bool local_subscribed; /* the CTI Manager of this node wants events */
     struct instant now;    /* of the present event */
     struct msg out;        /* the message that is being built */
-    uint64_t rejected;     /* messages that made no sense */
+    uint64_t rejected;     /* invalid messages */
     /* device */
     uint32_t devices_n;
-    uint32_t travellers_n; /* beyond these none was ever used */
+    uint32_t travellers_n; /* high-water mark */
     struct device_traveller travellers[DEVICE_TRAVELLERS_MAX];
     bool station_up[PROCS_MAX + 1];
     uint32_t proposed_n;            /* registrations without a result yet */
@@ -81,10 +81,10 @@ void callmanager_init(struct callmanager *cm, const struct topology *topology, s
 /* The service starts with a new incarnation: listens, connects, and serves nobody until the
  * registry shows it up. */
 void callmanager_start(struct callmanager *cm, struct instant now, struct incarnation incarnation);
-/* The service crashed or was stopped: closes its links without a word and forgets everything. */
+/* The service crashed or was stopped: closes its links silently and forgets everything. */
 void callmanager_reset(struct callmanager *cm);
 
-/* STATION, SDL and LOCAL; what comes while it is down is dropped. */
+/* Handle a STATION, SDL or LOCAL message. Messages are dropped while the service is down. */
 void callmanager_message(struct callmanager *cm, struct instant now, enum link link,
                          struct proc_id peer, const struct msg *msg);
 void callmanager_link_up(struct callmanager *cm, struct instant now, enum link link,
@@ -106,8 +106,7 @@ bool callmanager_may_work(const struct callmanager *cm);
 /* For op_status and op_list: devices with a session here, route points held here, calls owned. */
 uint32_t callmanager_devices(const struct callmanager *cm, enum device_kind kind);
 uint32_t callmanager_calls(const struct callmanager *cm);
-/* Legs on the devices of this node; `after` rows are passed over. Answers how many are in `rows`.
- */
+/* Legs on the devices of this node; `after` rows are skipped. Returns how many are in `rows`. */
 uint32_t callmanager_legs(const struct callmanager *cm, struct instant now, uint32_t after,
                           uint32_t rows_max, struct msg_op_call *rows, bool *ret_last);
 

@@ -7,7 +7,7 @@
  * Pending and served may overlap: a device that registers anew stays served until the new epoch is
  * committed. Route points have no session here: the registry alone says who holds them.
  *
- * Source: docs/protocol.md, "Registration". */
+ * Source: docs/protocol/station.md, "Registration". */
 #ifndef NODE_ROLE_CALLMANAGER_DEVICE_H
 #define NODE_ROLE_CALLMANAGER_DEVICE_H
 
@@ -16,7 +16,7 @@
 
 #define DEVICE_TRAVELLERS_MAX  256   /* on their way home at once, whatever the profile says */
 #define DEVICE_TRAVEL_SLACK_MS 1000  /* to settle, and for the way there */
-#define DEVICE_ASK_MS_MAX      10000 /* who waits for his turn to register asks this often */
+#define DEVICE_ASK_MS_MAX      10000 /* a device waiting to register asks this often */
 #define DEVICE_PROPOSED_MAX    4096  /* registrations at a time; the others stand in line */
 
 struct callmanager;
@@ -43,8 +43,8 @@ struct device_traveller {
     struct instant until;    /* NEVER while a gateway drains: it takes no new calls */
 };
 
-/* So long a device that was let go may be on its way home: while it waits for the answer to its
- * registration there, nobody rings it here, or what rings is dropped when it arrives. */
+/* How long a released device may take to get home. It is not rung here while it waits for the
+ * answer to its registration there, because the ringing call would be dropped on its arrival. */
 struct duration device_travel(const struct topology *t);
 
 /* STATION messages. */
@@ -63,19 +63,19 @@ bool device_check(struct callmanager *cm, struct proc_id peer, struct device_id 
                   uint32_t epoch);
 
 void device_link_down(struct callmanager *cm, struct proc_id peer);
-/* What became of a proposal about a device (tag as given to the proposal). */
+/* The result of a proposal about a device (tag as given to the proposal). */
 void device_result(struct callmanager *cm, uint64_t tag, const struct msg_command_result *result);
 /* The registry changed about one device: compare, and give up or give back. */
 void device_registry_changed(struct callmanager *cm, struct device_id device);
-/* Look for missed keepalives; `late` is what our own loop lost, which is nobody's miss. */
+/* Look for missed keepalives. `late` is our own loop's delay, which does not count as a miss. */
 void device_scan(struct callmanager *cm, struct duration late);
 
 bool device_served(const struct callmanager *cm, struct device_id device);
 /* Epoch of a device that this node holds: of its session, or the one under which it last looked at
  * a route point. */
 uint32_t device_epoch(const struct callmanager *cm, struct device_id device);
-/* May a call ring there (or be offered there)? Otherwise why not: THROTTLED if the phone is on its
- * way home and can be rung in a moment. */
+/* Returns why a call cannot ring or be offered at the device, or NONE if it can. THROTTLED means
+ * that the phone is on its way home and can be rung in a moment. */
 enum reason device_free(const struct callmanager *cm, struct device_id device);
 /* May it dial? */
 enum reason device_may_dial(const struct callmanager *cm, struct device_id device);

@@ -18,11 +18,11 @@ struct dialplan_target {
 /* Forwarding in the registry first, then the topology, then the owner in the registry; a route
  * point without owner leads to its recovery number (configuration recovery.<number>).
  *
- * ret_target  set only if the answer is NONE
- * Answers     NONE, UNKNOWN_NUMBER, UNREGISTERED, BUSY (forwarded in a circle) */
+ * ret_target  set only if the result is NONE
+ * Returns     NONE, UNKNOWN_NUMBER, UNREGISTERED, BUSY (forwarded in a circle) */
 enum reason dialplan_resolve(const struct callmanager *cm, const char *number,
                              struct dialplan_target *ret_target);
-/* Where calls of a route point go that nobody answers for; NULL: nowhere. */
+/* The number that takes a route point's calls when nothing routes them, or NULL. */
 const char *dialplan_recovery(const struct callmanager *cm, const char *number);
 
 #endif

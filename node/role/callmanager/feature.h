@@ -4,7 +4,7 @@
 
 #include "node/role/callmanager/call.h"
 
-/* Each answers NONE if it is done, or why not; then nothing has changed. */
+/* Each returns NONE on success. Otherwise it returns the reason and changes nothing. */
 enum reason feature_hold(struct callmanager *cm, struct call *call, struct party *p,
                          const char *number);
 enum reason feature_retrieve(struct callmanager *cm, struct call *call, struct party *p,

@@ -1,4 +1,4 @@
-/* keypad: what a device asks about calls: to dial, and keys; here or at the owner of the call. */
+/* keypad: handles a device's dialling and key presses, here or at the owner of the call. */
 #ifndef NODE_ROLE_CALLMANAGER_KEYPAD_H
 #define NODE_ROLE_CALLMANAGER_KEYPAD_H
 

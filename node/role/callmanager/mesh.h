@@ -1,10 +1,10 @@
-/* mesh: what CallManagers say to each other (SDL) about calls that span two nodes.
+/* mesh: the SDL messages between CallManagers about calls that span two nodes.
  *
- * Offers and legs go from the owner of a call to the home of a device, keys the other way. A
- * session that goes down, a service or a node that the registry takes down: all that is shared with
- * that node is preserved or dropped.
+ * Offers and legs go from the owner of a call to the server of a device, keys the other way. When a
+ * session goes down, or the registry marks a service or node down, every call shared with that node
+ * is preserved or dropped.
  *
- * Source: docs/protocol.md, "Calls". */
+ * Source: docs/protocol/sdl.md, "Calls and failures". */
 #ifndef NODE_ROLE_CALLMANAGER_MESH_H
 #define NODE_ROLE_CALLMANAGER_MESH_H
 
@@ -29,11 +29,11 @@ void mesh_message(struct callmanager *cm, enum link link, struct proc_id peer,
                   const struct msg *msg);
 /* The CallManager of a node is gone: the one with these low bits of its incarnation, or any. */
 void mesh_node_lost(struct callmanager *cm, struct proc_id node, uint32_t incarnation);
-/* It has a new incarnation: what older ones owned is gone. */
+/* The node's CallManager has a new incarnation; the calls of older ones are gone. */
 void mesh_node_anew(struct callmanager *cm, struct proc_id node, uint32_t incarnation);
-/* Offer a call to the home of a party. */
+/* Offer a call to the server of a party. */
 void mesh_offer(struct callmanager *cm, const struct party *p);
-/* A call that the route point had sent on came to nothing. */
+/* A call that the route point had sent on has failed. */
 void mesh_failed(struct callmanager *cm, struct proc_id server, struct call_id call,
                  struct device_id route_point, enum reason reason);
 

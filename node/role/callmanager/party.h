@@ -1,12 +1,12 @@
 /* party: one leg of a call as this node knows it: on one of its devices, in one of its calls, or
  * both.
  *
- * The owner of a call decides what its parties are; the home, which is the node that serves the
- * device, shows it to the device and tells those who watch devices.
+ * The owner of a call decides the state of its parties. The server, the node that serves the
+ * device, shows that state to the device and reports it to the watchers.
  *
- *   owner (party_set) --here, or sdl_leg to the home--> home (party_show) --> station_call, events
+ *   owner (party_set) --here, or by sdl_leg--> server (party_show) --> station_call, events
  *
- * Source: docs/protocol.md, "Calls". */
+ * Source: docs/protocol/calls.md. */
 #ifndef NODE_ROLE_CALLMANAGER_PARTY_H
 #define NODE_ROLE_CALLMANAGER_PARTY_H
 
@@ -22,14 +22,14 @@ struct party {
     struct device_id device;
     struct proc_id server; /* serves the device */
     struct proc_id owner;  /* owns the call */
-    uint16_t server_inc;   /* low bits of the incarnation of the home's CallManager */
+    uint16_t server_inc;   /* low bits of the incarnation of the server's CallManager */
     bool preserved;        /* its call lost a party or its owner: only HANGUP is left */
-    bool hung_up;          /* its device did, and the owner has been told, as far as that goes */
+    bool hung_up;          /* its device hung up; the owner was told if possible */
     bool dialled;          /* this party made the call */
-    bool asked;            /* its home was offered the call and has not answered */
+    bool asked;            /* its server was offered the call and has not answered */
     enum leg state;
     uint32_t line;
-    struct device_id peer, peer2; /* whom it exchanges media with */
+    struct device_id peer, peer2; /* its media peers */
     struct device_id other;       /* the other party, as events say it */
     struct call_id consult_of;    /* this leg consults about that call */
     struct instant since;         /* of the state */
@@ -39,7 +39,7 @@ struct party {
     char from[NUMBER_LEN], to[NUMBER_LEN];
 };
 
-/* What a leg becomes. */
+/* The new state of a leg. */
 struct party_change {
     enum leg state;
     enum reason reason;
@@ -52,7 +52,7 @@ void party_forget_all(struct callmanager *cm);
 /* A new party of `device`, IDLE; NULL: the table is full, nothing has changed. */
 struct party *party_add(struct callmanager *cm, struct call_id call, struct device_id device,
                         struct proc_id server, struct proc_id owner);
-/* Forget it, without a word. */
+/* Forget the party without sending any message. */
 void party_drop(struct callmanager *cm, struct party *p);
 struct party *party_find(struct callmanager *cm, struct call_id call, struct device_id device);
 uint32_t party_index(const struct callmanager *cm, const struct party *p);
@@ -67,12 +67,12 @@ bool party_consults(struct callmanager *cm, const struct party *p);
  * An ENDED party stays in the table until party_drop. */
 void party_set(struct callmanager *cm, struct party *p, const struct party_change *change,
                struct call_id moved);
-/* The home shows a change: to the device, and to those who watch devices. */
+/* The server shows a change to the device and to the watchers. */
 void party_show(struct callmanager *cm, struct party *p, const struct party_change *change,
                 struct call_id moved);
 /* Its call is preserved from now on: the device is told, features are refused. */
 void party_preserve(struct callmanager *cm, struct party *p);
-/* Tell those who watch devices something about a party of this node. */
+/* Send the watchers an event about a party of this node. */
 void party_tell(struct callmanager *cm, const struct party *p, enum device_event kind,
                 enum reason reason, struct call_id old_call);
 

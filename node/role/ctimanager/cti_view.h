@@ -1,15 +1,13 @@
-/* cti_view: what providers have been told of the calls of each device, and the difference to a
- * snapshot.
+/* cti_view: each device's calls as reported to providers, and their difference from a snapshot.
  *
  *   event ───────────────────────────▶ a leg begins, changes, moves, ends
  *   snapshot: row, row, end ─▶ compare ─▶ the events that lead from what was told to what is
  *
- * Events of a device of another node are lost while the two nodes have no session. A snapshot says
- * what is; those who watch are then told how it came about as far as that can be known: a leg that
- * is gone has ended (NO_CALL), one that is new has begun. A call that began and ended unseen stays
- * so.
+ * Events of a device of another node are lost while the two nodes have no session. A snapshot gives
+ * the current state, and watchers get the events that can be inferred from it: a missing leg has
+ * ended (NO_CALL), a new leg has begun. A call that began and ended in the gap is never reported.
  *
- * Source: docs/protocol.md, "Route points and CTI". */
+ * Source: docs/protocol/sdl.md, "Device events". */
 #ifndef NODE_ROLE_CTIMANAGER_CTI_VIEW_H
 #define NODE_ROLE_CTIMANAGER_CTI_VIEW_H
 
@@ -36,26 +34,26 @@ struct cti_view {
     struct msg_device_event rows[CTI_VIEW_ROWS_MAX];
 };
 
-/* Who is told the difference: an event as the device's node would have sent it. `begins`: of a leg
- * that was in the snapshot and never heard of before. */
+/* Receives the difference as events that the device's node would have sent. `begins` marks a leg
+ * first seen in the snapshot. */
 struct cti_view_sink {
     void *context;
     void (*event)(void *context, const struct msg_device_event *event, bool begins);
 };
 
 void cti_view_init(struct cti_view *t, const struct topology *topology);
-/* Nothing was told of this device. */
+/* Clear the view of this device. */
 void cti_view_forget(struct cti_view *t, struct device_id device);
-/* Does the event follow from what was told? Else others before it were lost. */
+/* Whether the event is consistent with the view. If not, earlier events were lost. */
 bool cti_view_fits(struct cti_view *t, const struct msg_device_event *event);
-/* An event of a device is told. */
+/* Apply a reported event to the view. */
 void cti_view_event(struct cti_view *t, const struct msg_device_event *event);
-/* A snapshot of a device is asked for; what came of an earlier one does not count. */
+/* A snapshot of the device was requested; discard the rows of any earlier one. */
 void cti_view_expect(struct cti_view *t, struct device_id device);
-/* A row of a snapshot: what has changed about its leg; one that is new waits for cti_view_end. */
+/* Report the changes to the leg of one snapshot row. A new leg waits for cti_view_end. */
 void cti_view_row(struct cti_view *t, const struct msg_device_event *row,
                   const struct cti_view_sink *sink);
-/* The snapshot of a device is complete: first what is gone ends, then what is new begins. */
+/* The device's snapshot is complete: end the missing legs, then begin the new ones. */
 void cti_view_end(struct cti_view *t, const struct msg_device_event *end,
                   const struct cti_view_sink *sink);
 

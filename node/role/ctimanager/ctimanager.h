@@ -5,7 +5,7 @@
  * another CTI Manager. IN_SERVICE and OUT_OF_SERVICE are read from this node's replica of the
  * registry.
  *
- * Source: docs/protocol.md, "Route points and CTI", "PG and its CTI Manager". */
+ * Source: docs/protocol/jtapi.md, docs/protocol/route-points.md. */
 #ifndef NODE_ROLE_CTIMANAGER_CTIMANAGER_H
 #define NODE_ROLE_CTIMANAGER_CTIMANAGER_H
 
@@ -19,8 +19,8 @@
 #define CTIMANAGER_REQUESTS_MAX  1024 /* requests on their way at the local CallManager */
 #define CTIMANAGER_AHEAD_MAX     256  /* events that came before this replica knew the owner */
 
-/* How the CTI Manager asks for a change of the registry. Nothing is answered: what came of it is
- * seen in the registry, and asked again after a while if it is still wanted. */
+/* How the CTI Manager asks for a change of the registry. There is no reply: it sees the result in
+ * the registry, and asks again after a while if it still wants the change. */
 struct ctimanager_raft {
     void *context;
     void (*propose)(void *context, const struct msg_command *command);
@@ -42,7 +42,7 @@ struct ctimanager_point {
     struct instant again;
 };
 
-/* What is on its way about a device. */
+/* Pending work for a device. */
 struct ctimanager_device {
     bool asked;  /* a snapshot was asked for, and is not complete yet */
     bool missed; /* an event that came too early was lost: ask when its owner is known */
@@ -61,7 +61,7 @@ struct ctimanager {
     uint32_t devices_n;
     uint64_t providers_made; /* since the start: the low part of a provider's number */
     uint64_t requests_made;
-    uint64_t rejected; /* messages that made no sense */
+    uint64_t rejected; /* invalid messages */
     uint32_t providers_n;
     struct provider providers[CTIMANAGER_PROVIDERS_MAX]; /* of the PG sides that are wired here */
     struct ctimanager_request requests[CTIMANAGER_REQUESTS_MAX];
@@ -73,7 +73,7 @@ struct ctimanager {
     struct ctimanager_device devices[DEVICES_MAX + 1];
     struct cti_view told;
     uint32_t ahead_n;
-    struct msg_device_event ahead[CTIMANAGER_AHEAD_MAX]; /* in the order of their coming */
+    struct msg_device_event ahead[CTIMANAGER_AHEAD_MAX]; /* in order of arrival */
 };
 
 /* `topology`, `world` and `registry` must outlive it.
@@ -82,7 +82,7 @@ MUST_CHECK enum err ctimanager_init(struct ctimanager *m, const struct topology 
                                     struct proc_id self, const struct world *world,
                                     const struct registry *registry,
                                     const struct ctimanager_raft *raft);
-/* The end of its life; nothing is held that would have to be given back. */
+/* The CTI Manager holds no resources that need releasing. */
 void ctimanager_deinit(struct ctimanager *m);
 
 /* The service starts: listens on LINK_JTAPI. The incarnation is the service's. */
@@ -96,7 +96,7 @@ void ctimanager_stop(struct ctimanager *m);
  * LOCAL: sdl_event, sdl_request_result, sdl_session; `peer` is not read. */
 void ctimanager_message(struct ctimanager *m, struct instant now, enum link link,
                         struct proc_id peer, const struct msg *msg);
-/* Sessions of LINK_JTAPI; others are passed over. */
+/* Sessions of LINK_JTAPI; others are ignored. */
 void ctimanager_link_up(struct ctimanager *m, struct instant now, enum link link,
                         struct proc_id peer);
 void ctimanager_link_down(struct ctimanager *m, struct instant now, enum link link,
@@ -104,8 +104,8 @@ void ctimanager_link_down(struct ctimanager *m, struct instant now, enum link li
 /* The CallManager of this node serves (up), or is gone. Called once after _start with the present
  * state, then at each change; telling the same twice changes nothing. */
 void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool up);
-/* The registry was applied to. `device` says which device changed; none: it may be any (a node or
- * a service came or went, a snapshot was installed). */
+/* The registry changed. `device` says which device changed; none: it may be any (a node or a
+ * service came or went, a snapshot was installed). */
 void ctimanager_registry_changed(struct ctimanager *m, struct instant now, struct device_id device);
 
 struct instant ctimanager_deadline(const struct ctimanager *m);
@@ -115,7 +115,7 @@ void ctimanager_tick(struct ctimanager *m, struct instant now);
 uint32_t ctimanager_providers(const struct ctimanager *m);
 uint32_t ctimanager_monitors(const struct ctimanager *m);
 
-/* For provider.c and watch.c: count and trace what a peer should not have said. */
+/* For provider.c and watch.c: count and trace an invalid message from a peer. */
 void ctimanager_reject(struct ctimanager *m, struct proc_id peer, enum reason reason,
                        const char *why);
 

@@ -6,8 +6,8 @@
  *              --owner seen, or waited long enough--> confirmed
  *
  * Confirmations go out one by one at `point_monitors_per_s` and `phone_monitors_per_s`. A provider
- * that goes out of service loses its monitors: events were missed, so whoever wants them must ask,
- * and gets snapshots, anew. */
+ * that goes out of service loses its monitors: events were missed, so the PG side must request the
+ * monitors again, and gets new snapshots. */
 #ifndef NODE_ROLE_CTIMANAGER_PROVIDER_H
 #define NODE_ROLE_CTIMANAGER_PROVIDER_H
 
@@ -41,7 +41,7 @@ struct provider {
     bool lapsed; /* it was out of service and lost its monitors; the peer may not have heard it */
     struct instant kept_until;
     uint64_t seq, acked; /* last number given, last one acknowledged */
-    uint32_t reach;      /* that it was told last */
+    uint32_t reach;      /* as last reported to the PG side */
     uint32_t replay_n;   /* places of `replay` that this site uses */
     uint32_t confirmed, opening;
     struct instant opening_until; /* of the last route point that waits */
@@ -53,7 +53,7 @@ struct provider {
 };
 
 void provider_init(struct provider *p, struct proc_id peer, const struct topology *topology);
-/* Forget it, without a word to the peer. */
+/* Forget the provider without telling the peer. */
 void provider_forget(struct provider *p, uint32_t devices_n);
 
 /* provider_open of `p->peer`: goes on, or begins anew. */
@@ -69,7 +69,7 @@ void provider_link_down(struct ctimanager *m, struct provider *p, struct instant
 void provider_event(struct ctimanager *m, struct provider *p, const struct msg_device_event *event);
 /* The device is monitored here. */
 bool provider_watches(const struct provider *p, struct device_id device);
-/* ... and its first snapshot is still to come. */
+/* The device is monitored here, and its first snapshot is still to come. */
 bool provider_expects(const struct provider *p, struct device_id device);
 /* Compare a monitored device with the registry and tell what changed. */
 void provider_compare(struct ctimanager *m, struct provider *p, struct device_id device);

@@ -4,7 +4,7 @@
  * CallManager has a session with. The side is told when the number has changed, at most every
  * REACH_EVERY_MS.
  *
- * Source: docs/protocol.md, "PG pair". */
+ * Source: docs/protocol/private.md, "Side weight". */
 #ifndef NODE_ROLE_CTIMANAGER_REACH_H
 #define NODE_ROLE_CTIMANAGER_REACH_H
 

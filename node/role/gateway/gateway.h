@@ -1,8 +1,8 @@
 /* gateway: one voice gateway: its registration, its channels, and the callers behind them.
  *
  * A gateway that lost its CallManager registers at once; its established calls live on as preserved
- * channels, which keep their media and can only end. Let go to its home it drains: it takes no new
- * call, and travels when the last one that its CallManager knows has ended. */
+ * channels, which keep their media and can only end. When released to go home, it drains: it takes
+ * no new call, and travels when the last one that its CallManager knows has ended. */
 #ifndef NODE_ROLE_GATEWAY_GATEWAY_H
 #define NODE_ROLE_GATEWAY_GATEWAY_H
 

@@ -1,6 +1,6 @@
 /* acks: which of a PG side's records are on disk, so that they can be acknowledged.
  *
- * A record is accepted under any epoch: what was written at a failure must never be lost. The wait
+ * A record is accepted under any epoch: a record written at a failure must never be lost. The wait
  * is a bounded ring; when it is full the last entry stands for the new record too, and the
  * acknowledgement only comes later. */
 #ifndef NODE_ROLE_ICM_ACKS_H

@@ -2,12 +2,12 @@
  * restart.
  *
  * A range of keys is made durable before its first key is given away; after a restart the next
- * range begins where the last one ended, and what was not used of it is lost. A new day begins at
+ * range begins where the last one ended, and its unused keys are lost. A new day begins at
  * CALL_KEYS_FIRST again.
  *
  * A side of a duplexed controller that is alone cannot know which keys the other one gives
- * meanwhile. It goes on in a million of its own: A has the even ones, B the odd ones; never in one
- * that was begun before, by whom ever. */
+ * meanwhile. It continues in its own block of a million keys: A has the even blocks, B the odd
+ * ones. It never reuses a block that either side has begun. */
 #ifndef NODE_ROLE_ICM_CALL_KEYS_H
 #define NODE_ROLE_ICM_CALL_KEYS_H
 
@@ -33,16 +33,16 @@ struct call_keys {
 /* `wall_us` is the wall clock when the driver's clock says `now`; only the day depends on it. */
 void call_keys_init(struct call_keys *k, const struct world *world);
 void call_keys_start(struct call_keys *k, struct instant now, int64_t wall_us);
-/* The wall clock is so much ahead of the driver's now: the next key may be of another day. */
+/* Set the wall clock's offset from the driver's clock. The next key may belong to another day. */
 void call_keys_wall(struct call_keys *k, int64_t wall_offset_us);
-/* As call_keys_start, for a side that does not know what the other one gave. */
+/* As call_keys_start, for a side that does not know which keys the other side issued. */
 void call_keys_start_alone(struct call_keys *k, struct instant now, int64_t wall_us,
                            enum side side);
 /* The other side is lost, and may give keys, too. */
 void call_keys_go_on_alone(struct call_keys *k, enum side side);
-/* What the other side had made durable while it was alone. */
+/* Note the range that the other side made durable while it was alone. */
 void call_keys_heard(struct call_keys *k, uint32_t day, uint32_t end);
-/* A range that an earlier life made durable (route_answer of kind NONE: day, end of the range). */
+/* Restore a range stored before this start (route_answer of kind NONE: day, end of the range). */
 void call_keys_restore(struct call_keys *k, uint32_t day, uint32_t end);
 void call_keys_stored(struct call_keys *k, uint64_t ticket);
 /* The next key, or false while none is durable: ask again after the next `stored`. */

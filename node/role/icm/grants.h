@@ -5,7 +5,7 @@
  *          hello, and the other side is not active or not linked, or is lighter and the pair apart
  *
  * A controller that has just started, or had lost all sides, gives the active one the time that a
- * link may be silent to come back: whoever comes back first is not granted what that one has
+ * link may be silent to come back, so another side that returns first does not take its grant
  * (PG-2).
  *
  * A grant is durable before it is told, so no restart gives one epoch to two sides. In a pair one
@@ -21,7 +21,7 @@
 
 #define GRANTS_PAIRS_MAX 8
 
-/* What a side said of itself since it is linked. */
+/* The weight that a side has reported since its link came up. */
 struct grants_weight {
     bool told, apart;
     uint32_t devices;
@@ -54,9 +54,9 @@ struct grants {
 };
 
 void grants_init(struct grants *g, const struct topology *topology, const struct world *world);
-/* A grant of an earlier life (pg_grant); not `active`: one that only was. */
+/* Restore a stored grant (pg_grant). Without `active`, the grant has already ended. */
 void grants_restore(struct grants *g, const struct msg_pg_grant *grant);
-/* A grant that the other side of the controller gave while it was alone, and this one was, too. */
+/* Note a grant that the other controller side gave while both sides were alone. */
 void grants_heard(struct grants *g, const struct msg_pg_grant *grant);
 /* No side is linked, and nothing is on its way to disk: a side of the controller begins anew. */
 void grants_begin(struct grants *g);
@@ -69,17 +69,18 @@ void grants_link(struct grants *g, struct instant now, struct proc_id peer, bool
  * has changed.
  *
  * Upholds  PG-1: at most one active side per epoch
- * Source   docs/protocol.md, "PG pair" */
+ * Source   docs/protocol/controller.md, "Grants" */
 MUST_CHECK enum err grants_hello(struct grants *g, struct instant now, struct proc_id peer,
                                  const struct msg_pg_hello *hello);
-/* A side says what it weighs. ERR_INVALID: it is not the side that it says; nothing has changed. */
+/* A side reports its weight.
+ * Errors  ERR_INVALID  the sender is not the side that it claims to be; nothing has changed */
 MUST_CHECK enum err grants_weigh(struct grants *g, struct proc_id peer,
                                  const struct msg_pg_weight *weight);
-/* The pair whose grant became durable with `ticket`, or NULL; call until it answers NULL. */
+/* The pair whose grant became durable with `ticket`, or NULL; call until it returns NULL. */
 const struct grants_pair *grants_stored(struct grants *g, struct instant now, uint64_t ticket);
 /* The pair of a process, or NULL if it is no PG side. */
 const struct grants_pair *grants_of(const struct grants *g, struct proc_id peer);
-/* Whether what `peer` says under `epoch` counts. */
+/* Whether messages from `peer` under `epoch` are valid. */
 bool grants_valid(const struct grants *g, struct proc_id peer, uint32_t epoch);
 
 #endif

@@ -2,7 +2,7 @@
  * records.
  *
  * Route requests and agents' states count only under the epoch of the active side; records count
- * under any (docs/protocol.md, "PG pair", "Agents and records"). */
+ * under any (docs/protocol/controller.md). */
 #ifndef NODE_ROLE_ICM_ICM_H
 #define NODE_ROLE_ICM_ICM_H
 
@@ -20,26 +20,26 @@ struct icm {
 };
 
 void icm_init(struct icm *icm, const struct topology *topology, const struct world *world);
-/* One message that an earlier life stored: grants and ranges of keys; others are passed over. */
+/* Restore one stored grant or key range. Other messages are ignored. */
 void icm_restore(struct icm *icm, const struct msg *msg);
-/* The same of the other side of the controller, which was alone when this one was, too: what it
- * began does not begin again. */
+/* Like icm_restore, for a message that the other side stored while both sides were alone. Epochs
+ * and key ranges that it began are not begun again. */
 void icm_heard(struct icm *icm, const struct msg *msg);
 /* `wall_us` is the wall clock at `now`; RouterCallKeyDay follows from it. */
 void icm_start(struct icm *icm, struct instant now, int64_t wall_us);
-/* The same for a side of a pair that begins without a partner: nothing is known of the PGs, and the
- * other side may have given keys meanwhile. */
+/* Like icm_start, for a side of a pair that begins without a partner: nothing is known of the PGs,
+ * and the other side may have given keys meanwhile. */
 void icm_begin(struct icm *icm, struct instant now, int64_t wall_us, enum side side);
-/* A message on CONTROLLER. What makes no sense is counted and traced. */
+/* A message on CONTROLLER. Invalid messages are counted and traced. */
 void icm_message(struct icm *icm, struct instant now, struct proc_id peer, const struct msg *msg);
-/* Count and trace what makes no sense. */
+/* Count and trace an invalid message. */
 void icm_reject(struct icm *icm, struct proc_id peer, enum reason reason, const char *why);
 void icm_link_up(struct icm *icm, struct instant now, struct proc_id peer);
 void icm_link_down(struct icm *icm, struct instant now, struct proc_id peer);
 void icm_stored(struct icm *icm, struct instant now, uint64_t ticket);
 struct instant icm_deadline(const struct icm *icm);
 void icm_tick(struct icm *icm, struct instant now);
-/* All but how many rows the record store has. */
+/* Fill in the status, except for the record store's row counts. */
 void icm_status(const struct icm *icm, struct msg_op_icm_status *ret_status);
 
 #endif

@@ -8,13 +8,13 @@
  *
  * The enabled side numbers all inputs: what PG sides say, their links, time, what is on disk. It
  * hands each to the other side and applies it when that one has it, so whatever either router did,
- * the other one can do too. A disabled side hands what it hears to the enabled one. Both routers do
- * everything; what they say to a PG side leaves on the side that has the PG's active path, the one
+ * the other one can do too. A disabled side hands its inputs to the enabled one. Both routers do
+ * everything; their messages to a PG side leave on the side that has the PG's active path, the one
  * over which it said hello last.
  *
  * A controller with one side has none of this: its router gets everything at once.
  *
- * Source: docs/adr/0015-duplexed-controller.md; docs/protocol.md, "Central controller pair" */
+ * Source: docs/adr/0015-duplexed-controller.md; docs/protocol/mds.md */
 #ifndef NODE_ROLE_ICM_MDS_H
 #define NODE_ROLE_ICM_MDS_H
 
@@ -25,7 +25,7 @@
 #define MDS_INPUTS_MAX  4096 /* that the other side does not have yet, or has not given back */
 #define MDS_TICKETS_MAX 4096
 
-/* What a PG side may say. X(NAME, name) */
+/* The messages that a PG side may send. X(NAME, name) */
 #define MDS_BODY_MAP(X)             \
     X(PG_HELLO, pg_hello)           \
     X(PG_WEIGHT, pg_weight)         \
@@ -113,7 +113,7 @@ void mds_init(struct mds *m, const struct topology *topology, struct proc_id sel
               const struct world *world, int64_t wall_offset_us);
 /* The wall clock stepped. */
 void mds_wall(struct mds *m, int64_t wall_offset_us);
-/* One message that an earlier life stored. */
+/* Restore one message stored before this start. */
 void mds_restore(struct mds *m, const struct msg *msg);
 void mds_start(struct mds *m, struct instant now);
 /* CONTROLLER: of PG sides, and of the other side as seen over the visible network. PRIVATE: of the

@@ -1,5 +1,4 @@
-/* mds_order: the one order of the routers' inputs: given here, or taken from the side that gives
- * it. */
+/* mds_order: the single order of the routers' inputs, set by this side or taken from the other. */
 #ifndef NODE_ROLE_ICM_MDS_ORDER_H
 #define NODE_ROLE_ICM_MDS_ORDER_H
 
@@ -14,21 +13,21 @@ void mds_order_world(struct mds *m);
 void mds_order_input(struct mds *m, enum mds_input kind, struct proc_id pg, const struct msg *msg);
 /* The other side has all inputs up to `seq`, and what they stored up to `stored`. */
 void mds_order_ack(struct mds *m, const struct msg_mds_ack *ack);
-/* More is on this side's disk. */
+/* This side's store has made more tickets durable. */
 void mds_order_stored(struct mds *m, uint64_t ticket);
-/* MDS_INPUT, or the message that follows it. False: it was none of the two. */
+/* MDS_INPUT, or the message that follows it. False: it was neither. */
 bool mds_order_private(struct mds *m, const struct msg *msg);
 
 /* This side begins to order, alone, with a router that knows nothing. */
 void mds_order_begin(struct mds *m);
-/* This side, which was paired, orders alone from now on: what it has or gave away is its own. */
+/* This side leaves the pair and orders alone, taking over the inputs that it holds or forwarded. */
 void mds_order_alone(struct mds *m);
-/* This side serves nobody any more. */
+/* This side stops serving. */
 void mds_order_end(struct mds *m);
 
 /* Hand over the state of this side, which orders; take the other side's. */
 void mds_order_give_state(struct mds *m);
-/* ERR_OK with *ret_last: this side has the state. */
+/* Returns ERR_OK with *ret_last set once this side has the whole state. */
 MUST_CHECK enum err mds_order_take_state(struct mds *m, const struct msg *msg, bool *ret_last);
 
 #endif

@@ -6,8 +6,8 @@
 #include "node/base/topology.h"
 #include "proto/msg.h"
 
-/* NULL: it may; else what is wrong with it. `msg` is a RECORD_TCD, RECORD_LOGOUT or RECORD_STATE
- * that a side of `pair` sent. */
+/* Returns the record's defect, or NULL if it is plausible. `msg` is a RECORD_TCD, RECORD_LOGOUT or
+ * RECORD_STATE that a side of `pair` sent. */
 const char *record_check_wrong(const struct topology *topology, uint32_t pair,
                                const struct msg *msg);
 

@@ -5,12 +5,12 @@
  * "held up to this key of A and that one of B" says what a database lacks. As long as the sides are
  * paired and nothing is missing it holds all up to its last rows (complete). When they part, and at
  * each start, the bounds are noted before anything newer is stored; when they meet again each side
- * asks for what is behind its bounds, page by page, and is complete when there is no more. A row
+ * asks for the rows after its bounds, page by page, and is complete when there is no more. A row
  * that comes twice changes nothing.
  *
  * Keys of a side must not go back, or its bound would hide rows, whatever its clock did and its
- * disk lost; so they are reserved ahead (stored as a RECOVERY_END), and the next life begins
- * behind. */
+ * disk lost; so they are reserved ahead (stored as a RECOVERY_END), and the next start continues
+ * after the reservation. */
 #ifndef NODE_ROLE_ICM_RECOVERY_H
 #define NODE_ROLE_ICM_RECOVERY_H
 
@@ -34,23 +34,23 @@ struct recovery {
     uint64_t put;       /* the ticket of the last row that was given to the store */
     uint64_t stored;    /* the last ticket that is on disk */
     bool asked;         /* the other side waits for an answer: */
-    uint64_t asked_put; /* what was put before is to be on disk first */
+    uint64_t asked_put; /* rows up to this ticket must be on disk first */
     struct msg_recovery_ask question;
 };
 
 void recovery_init(struct recovery *r, const struct topology *topology, struct proc_id peer,
                    const struct world *world);
-/* RECOVERY_HELD or RECOVERY_END of an earlier life. */
+/* Restore a RECOVERY_HELD or RECOVERY_END stored before this start. */
 void recovery_restore(struct recovery *r, const struct msg *msg);
 void recovery_start(struct recovery *r);
 
 /* A key for a record that is ordered by `side` at `wall_us`. */
 int64_t recovery_key(struct recovery *r, enum side side, int64_t wall_us);
-/* Give a record, which has its key, to the store; answers its ticket. */
+/* Give a record, which has its key, to the store; returns its ticket. */
 uint64_t recovery_store(struct recovery *r, const struct msg *record);
 void recovery_stored(struct recovery *r, uint64_t ticket);
 
-/* The sides serve as a pair from now on, or something changed: they do not, or not as before. */
+/* The sides now serve as a pair; or the pairing has ended or changed. */
 void recovery_paired(struct recovery *r);
 void recovery_parted(struct recovery *r);
 /* RECOVERY_ASK, RECOVERY_END and records of the other logger. False: of another kind. */

@@ -1,4 +1,4 @@
-/* router: who is ready in which skill group, who waits for whom, and which agent is next.
+/* router: tracks the ready agents and waiting calls of each skill group, and picks the next agent.
  *
  *   agent:  (told by the PG)  READY ── label ──▶ reserved here ── RESERVED told ──▶ busy … READY
  *                               ▲                     │ cancel, or reserve_timeout and a bit
@@ -6,7 +6,7 @@
  *   call:   request ── an agent is ready ──▶ LABEL        (longest available first)
  *              └────── nobody is ──▶ QUEUED ── an agent becomes ready ──▶ LABEL (order of arrival)
  *
- * Epochs are checked before (icm.c): whatever comes here counts. */
+ * icm.c checks epochs first, so the router accepts every input. */
 #ifndef NODE_ROLE_ICM_ROUTER_H
 #define NODE_ROLE_ICM_ROUTER_H
 
@@ -58,8 +58,7 @@ struct router_agent *router_agent_numbered(struct router *r, struct agent_id id)
 /* Promise an agent to a call, or to none. */
 void router_reserve(struct router *r, struct router_agent *a, struct call_id call,
                     struct instant until);
-/* Nothing is known of the agents of this pair any more, and none of its callers waits here: its
- * active side changed, or is out of reach. */
+/* Forget this pair's agents and waiting callers: its active side changed, or is out of reach. */
 void router_forget(struct router *r, uint32_t pair);
 void router_agent(struct router *r, struct instant now, uint32_t pair,
                   const struct msg_agent_update *update);
@@ -67,7 +66,7 @@ void router_request(struct router *r, struct instant now, struct proc_id pg, uin
                     const struct msg_route_request *request);
 void router_cancel(struct router *r, struct instant now, uint32_t pair,
                    const struct msg_route_cancel *cancel);
-/* Answer whoever can be answered: keys became durable. */
+/* Answer the waiting requests that can be served now that call keys are durable. */
 void router_serve(struct router *r, struct instant now);
 struct instant router_deadline(const struct router *r);
 void router_tick(struct router *r, struct instant now);

@@ -19,20 +19,18 @@
  * A side that was asleep for as long as its peer needs to miss it may have been replaced without
  * knowing it. It is unsure then, and does nothing until the controller says its epoch again.
  *
- * Source: docs/protocol.md, "PG pair". */
+ * Source: docs/protocol/private.md. */
 #ifndef NODE_ROLE_PG_DUPLEX_H
 #define NODE_ROLE_PG_DUPLEX_H
 
 #include "node/base/topology.h"
 #include "proto/world.h"
 
-#define DUPLEX_START_WAIT_MS 3000 /* side B lets side A go first */
-#define DUPLEX_HOLD_DOUBLINGS                                                                     \
-    3                           /* of the time a side waits in service: below the bound of LIVE-1 \
-                                 */
-#define DUPLEX_CALM_BEATS    60 /* JTAPI heartbeats in the active role that forget old losses */
-#define DUPLEX_ASK_QUICK     8  /* refusals before it asks less often */
-#define DUPLEX_ASK_DOUBLINGS 4
+#define DUPLEX_START_WAIT_MS  3000 /* side B lets side A go first */
+#define DUPLEX_HOLD_DOUBLINGS 3    /* of the hold-down; stays below the bound of LIVE-1 */
+#define DUPLEX_CALM_BEATS     60   /* JTAPI heartbeats in the active role that forget old losses */
+#define DUPLEX_ASK_QUICK      8    /* refusals before it asks less often */
+#define DUPLEX_ASK_DOUBLINGS  4
 
 enum duplex_state { DUPLEX_STANDBY, DUPLEX_ASKING, DUPLEX_MONITORING, DUPLEX_ACTIVE };
 enum duplex_order { DUPLEX_NOTHING, DUPLEX_BEGIN, DUPLEX_ACTIVATE, DUPLEX_GIVE_UP };
@@ -52,7 +50,7 @@ struct duplex {
     uint32_t hellos;  /* the number of the last one */
     uint32_t sure_by; /* a grant that answers this hello, or a later one, ends `unsure` */
 
-    struct proc_id controller; /* the one that is spoken to; none: no path */
+    struct proc_id controller; /* the controller side in use; none: no path */
     bool told;                 /* it answered a hello since it is linked */
     struct instant controller_lost;
 
@@ -68,7 +66,7 @@ struct duplex {
 
     bool peer_up, peer_active, peer_provider, peer_controller;
     struct instant peer_reaches_since; /* it has both; NEVER: it has not */
-    bool peer_lost; /* it was active when its link broke, and nobody has said what became of it */
+    bool peer_lost; /* it was active when its link broke, and its fate is unknown */
     uint32_t peer_epoch;
 
     struct instant start_until, ask_at, active_since;
@@ -81,10 +79,11 @@ void duplex_start(struct duplex *d, struct instant now);
 
 /* How long this side may sleep and still be sure that nobody took over meanwhile. */
 struct duration duplex_sleep_max(const struct duplex *d);
-/* It slept for longer. A side that acts is unsure from now on; one that asks asks anew. */
+/* The side slept for longer than duplex_sleep_max. An acting side becomes unsure, and an asking
+ * side asks again. */
 void duplex_slept(struct duplex *d);
 
-/* News. duplex_step() afterwards says what is to be done. */
+/* Inputs. Call duplex_step() afterwards for the next action. */
 void duplex_controller(struct duplex *d, struct instant now, struct proc_id controller);
 void duplex_grant(struct duplex *d, struct instant now, const struct msg_pg_grant *grant);
 void duplex_provider(struct duplex *d, struct instant now, bool up, enum reason reason);
@@ -96,7 +95,7 @@ void duplex_peer_status(struct duplex *d, struct instant now,
                         const struct msg_private_status *status);
 void duplex_peer_gave_up(struct duplex *d, const struct msg_private_give_up *m);
 
-/* What is to be done now; called until it says DUPLEX_NOTHING. `open`: the provider can be asked.
+/* Returns the next action; call until DUPLEX_NOTHING. `open`: the provider can be asked.
  *   BEGIN     granted: take over what the peer left (d->peer_lost), then ask for all monitors
  *   ACTIVATE  all monitors are confirmed: this side is active
  *   GIVE_UP   this side was MONITORING or ACTIVE and is not any more, because of d->why */

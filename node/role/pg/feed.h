@@ -1,7 +1,7 @@
 /* feed: the numbered events of one provider, taken exactly once and in order (CTI-1).
  *
  * An event is applied if its number is the last one plus one. A repeated one is passed over; one
- * that is too high is a gap, which is traced, and ends the provider: what was missed is not known.
+ * that is too high is a gap, which is traced, and ends the provider: the missed events are unknown.
  */
 #ifndef NODE_ROLE_PG_FEED_H
 #define NODE_ROLE_PG_FEED_H
@@ -25,7 +25,7 @@ struct feed {
 };
 
 void feed_begin(struct feed *f, uint64_t provider);
-/* What is to be done with an event. FEED_STRANGE: of another provider. */
+/* Decide how to handle an event. FEED_STRANGE: it belongs to another provider. */
 enum feed_verdict feed_take(struct feed *f, struct instant now, uint64_t provider, uint64_t seq);
 bool feed_ack_due(const struct feed *f, struct instant now);
 /* All up to `applied` is acknowledged. */

@@ -12,7 +12,7 @@
  * Keys: an ICRCallKey is (epoch << 20) + a count, so that no two activations of a pair, and no side
  * that lost its memory, ever give the same key twice (TCD-1).
  *
- * Source: docs/protocol.md, "PG pair", "Agents and records". */
+ * Source: docs/protocol/private.md, docs/protocol/desktop.md, docs/protocol/call-records.md. */
 #ifndef NODE_ROLE_PG_OPC_H
 #define NODE_ROLE_PG_OPC_H
 
@@ -27,7 +27,7 @@
 #define OPC_REASON_RONA     32767u /* Not Ready: call not answered */
 #define OPC_REASON_BUSY     50005u /* Not Ready: busy on another line */
 #define OPC_REASON_MISSED   50010u /* Not Ready: routed calls in a row did not arrive */
-#define OPC_MISSED_MAX      2      /* so many */
+#define OPC_MISSED_MAX      2      /* the limit for OPC_REASON_MISSED */
 
 enum opc_output_kind {
     OPC_ROUTE_REQUEST, /* call, request, number (dialled), ani */
@@ -69,7 +69,7 @@ struct opc_sink {
 struct opc_agent {
     struct agent_info info;
     enum agent_state state;
-    enum agent_state before; /* READY or NOT_READY: what it is again after the call */
+    enum agent_state before; /* READY or NOT_READY: its state after the call */
     uint32_t reason_code;
     uint32_t epoch; /* of its phone when it logged in */
     int64_t since_us, login_us;
@@ -92,7 +92,7 @@ struct opc_device {
 struct opc_leg {
     struct call_id call; /* none: this place is free */
     struct device_id device;
-    struct agent_id agent; /* who was logged in there */
+    struct agent_id agent; /* the agent logged in there */
     uint32_t next;         /* of the call; in a free place: the next free one */
     enum leg state;
     bool inbound;
@@ -149,8 +149,8 @@ void opc_init(struct opc *o, const struct topology *topology, uint32_t pair,
               const struct opc_sink *sink);
 /* As after opc_init. */
 void opc_clear(struct opc *o);
-/* No calls are in view any more, and nothing is written of them: somebody else had them meanwhile.
- * Agents are what they were; keys go on. */
+/* Forget all calls without writing rows, because another side has handled them meanwhile. Agents
+ * keep their states, and keys continue. */
 void opc_forget_calls(struct opc *o);
 
 /* Apply one input. `in->seq` is o->seq + 1; `in->at_us` never goes back.
@@ -175,12 +175,13 @@ uint64_t opc_state_digest(const struct opc *o);
 /* State transfer: hand over everything as PRIVATE_AGENT and PRIVATE_LEG; take it up. */
 void opc_state_export(const struct opc *o, void *context,
                       void (*give)(void *context, const struct msg *msg));
-/* ERR_INVALID: it makes no sense, alone or (the last one) all together; ERR_FULL; then the state is
- * to be cleared and asked for again. */
+/* Errors  ERR_INVALID  the message is invalid or, at the last one, the whole state is
+ *         ERR_FULL
+ * After an error, clear the state and request it again. */
 MUST_CHECK enum err opc_state_import_agent(struct opc *o, const struct msg_private_agent *m);
 MUST_CHECK enum err opc_state_import_leg(struct opc *o, const struct msg_private_leg *m);
 
-/* Place + 1 of an agent of this pair; 0: it is none. */
+/* Place + 1 of an agent of this pair; 0 for any other agent. */
 uint32_t opc_place(const struct opc *o, struct agent_id agent);
 
 #endif

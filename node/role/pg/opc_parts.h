@@ -14,9 +14,9 @@ struct opc_leg *opc_table_add_leg(struct opc *o, struct opc_call *call, struct d
 void opc_table_move_leg(struct opc *o, struct opc_leg *leg, struct opc_call *to);
 /* The leg is over: it counts no more, but keeps its place. */
 void opc_table_end_leg(struct opc *o, struct opc_leg *leg);
-/* Give the place of an ended leg back, and that of its call if it was the last one. */
+/* Free an ended leg's slot, and its call's slot if it was the last leg. */
 void opc_table_drop_leg(struct opc *o, struct opc_leg *leg);
-/* Give the place of a call without legs back. */
+/* Free the slot of a call without legs. */
 void opc_table_drop_call(struct opc *o, struct opc_call *call);
 void opc_table_clear(struct opc *o);
 /* The live leg that the device began last, besides `other`; which may be NULL. */
@@ -28,12 +28,12 @@ uint32_t opc_table_place(const struct opc *o, const struct opc_leg *leg);
 void opc_agent_request(struct opc *o, const struct msg_private_input *in);
 void opc_agent_wrapup(struct opc *o, const struct msg_private_input *in);
 void opc_agent_set(struct opc *o, struct opc_agent *a, enum agent_state state, uint32_t code);
-/* A call begins, or goes on, at the agent's phone; nothing happens to who is logged off. */
+/* A call begins, or goes on, at the agent's phone; a logged-off agent is unaffected. */
 void opc_agent_busy(struct opc *o, struct opc_agent *a, enum agent_state state);
-/* No call is there any more: the wrap-up of one that ended before the others, or READY or NOT_READY
- * again. */
+/* The agent's last call is gone: wrap up a call that ended earlier, or return to READY or
+ * NOT_READY. */
 void opc_agent_settle(struct opc *o, struct opc_agent *a);
-/* The agent is promised to a call, or no more. */
+/* Reserve the agent for a call, or cancel the reservation. */
 void opc_agent_reserve(struct opc *o, struct opc_agent *a, struct call_id call);
 void opc_agent_release(struct opc *o, struct opc_agent *a);
 /* Write the row of the leg in wrap-up, if there is one. `keep`: with its wrap-up data. */
@@ -45,14 +45,14 @@ void opc_agent_leg_ended(struct opc *o, struct opc_agent *a, struct opc_leg *leg
 struct opc_agent *opc_agent_on(struct opc *o, struct device_id device);
 void opc_agent_tick(struct opc *o);
 
-/* opc_call: what devices tell. */
+/* opc_call: device events. */
 void opc_call_event(struct opc *o, const struct msg_device_event *event);
 void opc_call_monitored(struct opc *o, const struct msg_private_input *in);
 void opc_call_routed(struct opc *o, const struct msg_private_input *in);
 void opc_call_route_failed(struct opc *o, const struct msg_private_input *in);
 /* The reservation of an agent ran out: if the call still waits, it is routed again. */
 void opc_call_unanswered(struct opc *o, struct call_id id, const struct opc_agent *a);
-/* Cut what is in view: a row for each, once, with what is known. */
+/* Cut all calls in view, writing each row once with the data known so far. */
 void opc_call_cut_all(struct opc *o, enum reason reason);
 void opc_call_cut_device(struct opc *o, struct device_id device, enum reason reason);
 void opc_call_tick(struct opc *o);

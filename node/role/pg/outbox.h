@@ -1,10 +1,10 @@
-/* outbox: the outbox of a PG side: what it wrote and the controller has not acknowledged yet.
+/* outbox: the records that a PG side wrote and the controller has not acknowledged yet.
  *
  *   added --stored--> durable --sent, at most OUTBOX_WINDOW ahead--> acknowledged: trimmed
  *
  * Numbers go on over a restart (incarnation << 32), because the controller acknowledges
  * cumulatively. When the controller is away for long, records of agent states give way first, then
- * everything; what is dropped is counted and traced. */
+ * everything; dropped records are counted and traced. */
 #ifndef NODE_ROLE_PG_OUTBOX_H
 #define NODE_ROLE_PG_OUTBOX_H
 
@@ -39,13 +39,13 @@ struct outbox {
 };
 
 void outbox_init(struct outbox *r, const struct world *world);
-/* A record that an earlier life stored. */
+/* Restore a record stored before this start. */
 void outbox_restore(struct outbox *r, const struct msg *msg);
 void outbox_start(struct outbox *r, struct incarnation incarnation);
 /* Make a record durable, then send it. */
 void outbox_add(struct outbox *r, struct msg *msg);
 void outbox_stored(struct outbox *r, uint64_t ticket);
-/* The controller that is spoken to; none: no path. Sends again what is not acknowledged. */
+/* Set the controller to send to (none: no path), and resend the unacknowledged records. */
 void outbox_controller(struct outbox *r, struct proc_id controller);
 void outbox_ack(struct outbox *r, uint64_t number);
 uint64_t outbox_waiting(const struct outbox *r);

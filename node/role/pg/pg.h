@@ -3,14 +3,14 @@
  *   JTAPI ── pim, feed ──┐                         ┌── CONTROLLER: routes, agents, hello
  *   DESKTOP ─ desktop ───┼── inputs ──> opc ── outputs ── JTAPI: requests
  *   CONTROLLER ──────────┘      │                  ├── DESKTOP: states, results
- *                               └── PRIVATE        └── records: rows, logouts, states
+ *                               └── PRIVATE        └── outbox: rows, logouts, states
  *
  * The side that acts (MONITORING, ACTIVE) orders the inputs and sends each to the other, whose OPC
  * applies the same; only the acting side's outputs count, and the rows of PROVIDER_LOST, which both
- * sides may write: their keys are the same and the first one wins. What the acting side wrote in
- * the moment before it was gone the other one writes, too (late).
+ * sides may write: their keys are the same and the first one wins. The standby also writes the rows
+ * that the acting side wrote just before it was lost (standby_rows).
  *
- * Source: docs/protocol.md, "PG and its CTI Manager", "PG pair", "Agents and records". */
+ * Source: docs/protocol/jtapi.md, docs/protocol/private.md, docs/protocol/call-records.md. */
 #ifndef NODE_ROLE_PG_PG_H
 #define NODE_ROLE_PG_PG_H
 
@@ -36,7 +36,7 @@ struct pg {
     struct proc_id peer;             /* the other side; none: simplex */
     bool duplexed;                   /* the controller has two sides, and says which path is open */
     bool controllers[PROCS_MAX + 1]; /* to whom a path is open */
-    struct proc_id controller;       /* the one that is spoken to */
+    struct proc_id controller;       /* the controller side in use */
     struct instant now;
     int64_t clock_us; /* OPC's time minus the driver's clock */
     bool peer_synced; /* the peer has our state: it gets every input */
@@ -61,10 +61,10 @@ struct pg {
  * Errors  ERR_INVALID  not a PG side of the topology */
 MUST_CHECK enum err pg_init(struct pg *pg, const struct topology *topology, struct proc_id self,
                             const struct world *world);
-/* The end of its life; nothing is held that would have to be given back. */
+/* The PG holds no resources that need releasing. */
 void pg_deinit(struct pg *pg);
 
-/* A record that an earlier life stored. */
+/* Restore a record stored before this start. */
 void pg_restore(struct pg *pg, const struct msg *msg);
 /* wall_offset_us  wall clock minus the driver's clock, for the times of records */
 void pg_start(struct pg *pg, struct instant now, struct incarnation incarnation,

@@ -76,7 +76,8 @@ void pim_monitor_all(struct pim *p);
 bool pim_all_confirmed(const struct pim *p);
 /* Close the provider and open another one, without monitors. */
 void pim_close(struct pim *p);
-/* ERR_STATE: no provider; ERR_FULL: too many on their way. */
+/* Errors  ERR_STATE  there is no provider
+ *         ERR_FULL   too many requests are pending */
 MUST_CHECK enum err pim_ask(struct pim *p, const struct pim_request *request,
                             struct device_id device, const char *number);
 

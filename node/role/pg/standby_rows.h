@@ -1,7 +1,7 @@
-/* standby_rows: the rows that the acting side has just written of what both sides heard. It may die
- * before they are on its disk, so the standby keeps each for a moment and writes it when it takes
- * over from a peer that is gone: the keys are the same, and the first one that the controller
- * stores wins. */
+/* standby_rows: the rows that the acting side has just written from inputs that both sides have.
+ * That side may die before they are on its disk, so the standby keeps each for a moment and writes
+ * it when it takes over from a peer that is gone: the keys are the same, and the first one that the
+ * controller stores wins. */
 #ifndef NODE_ROLE_PG_STANDBY_ROWS_H
 #define NODE_ROLE_PG_STANDBY_ROWS_H
 
@@ -25,9 +25,9 @@ struct standby_rows {
 
 void standby_rows_keep(struct standby_rows *l, struct instant now,
                        const struct msg_record_tcd *tcd);
-/* The peer acts and lives: what is old is stored. */
+/* The acting peer is alive, so it has stored the older rows. */
 void standby_rows_heard(struct standby_rows *l, struct instant now);
-/* The oldest one, which is kept no more; false: there is none. */
+/* Remove and return the oldest row; false if there is none. */
 bool standby_rows_take(struct standby_rows *l, struct msg_record_tcd *ret_tcd);
 void standby_rows_clear(struct standby_rows *l);
 

@@ -4,7 +4,7 @@
 
 #include "node/role/pg/opc.h"
 
-/* CallDisposition (docs/protocol.md, "Agents and records"). */
+/* CallDisposition (docs/protocol/call-records.md). */
 enum tcd_disposition {
     TCD_NONE = 0,
     TCD_ABANDONED_IN_NETWORK = 1, /* routed to an agent, never arrived */
@@ -26,18 +26,18 @@ enum tcd_disposition {
 enum tcd_call_type {
     TCD_TYPE_ROUTED = 2,
     TCD_TYPE_TRANSFER_IN = 4,
-    TCD_TYPE_OTHER_IN = 6, /* from somebody whom the PG does not watch */
-    TCD_TYPE_OUT = 9,      /* to somebody whom it does not watch */
+    TCD_TYPE_OTHER_IN = 6, /* from a party that the PG does not watch */
+    TCD_TYPE_OUT = 9,      /* to a party that the PG does not watch */
     TCD_TYPE_INSIDE = 10,
     TCD_TYPE_CONSULT = 12,
     TCD_TYPE_CONSULT_OFFERED = 13,
     TCD_TYPE_CONSULT_CONFERENCE = 14, /* a consultation that became a conference */
-    TCD_TYPE_CONFERENCE = 15          /* of whom was asked to join one */
+    TCD_TYPE_CONFERENCE = 15          /* of a party invited to a conference */
 };
 
-/* The row of a leg now: of an ended one with its wrap-up so far, of a live one as it stands.
- * `cut`: the reason of a failure, or NONE; a row cut by a failure is partial and has the
- * disposition of the policy. wall_us and outbox are whoever's who keeps it. */
+/* The row of a leg now: of an ended one with its wrap-up so far, of a live one as it stands. `cut`:
+ * the reason of a failure, or NONE; a row cut by a failure is partial and has the disposition of
+ * the policy. The code that stores the row sets wall_us and outbox. */
 void tcd_of_leg(const struct opc *o, const struct opc_leg *leg, enum reason cut,
                 struct msg_record_tcd *ret_row);
 

@@ -1,5 +1,5 @@
-/* person: who sits behind a phone that is no agent's: answers, talks, hangs up; and in a preserved
- * call tries a key once, because people do.
+/* person: the simulated user of a phone without an agent. The person answers, talks and hangs up,
+ * and tries a key once in a preserved call, as real people do.
  *
  * A person is deadlines and nothing else; the phone asks which key is due. A phone that is driven
  * by hand has a person who waits. */
@@ -17,7 +17,7 @@ struct person {
     struct instant hangup_at;
 };
 
-/* From half to one and a half of `mean`. */
+/* A random duration between 0.5 and 1.5 times `mean`. */
 struct duration person_draw(struct rand_state *r, struct duration mean);
 /* Nothing to do; the phone is idle. */
 void person_rest(struct person *p);
@@ -25,14 +25,14 @@ void person_dialled(struct person *p, struct rand_state *r, const struct topolog
                     struct instant now);
 void person_rings(struct person *p, struct rand_state *r, const struct topology_traffic *t,
                   struct instant now);
-/* The call is connected: the one who dialled ends it. */
+/* The call is connected: the calling party will end it. */
 void person_connected(struct person *p, struct rand_state *r, const struct topology_traffic *t,
                       struct instant now, bool incoming);
 /* The call lost its CallManager: both parties end it within their talk times. */
 void person_preserved(struct person *p, struct rand_state *r, const struct topology_traffic *t,
                       struct instant now);
 struct instant person_deadline(const struct person *p);
-/* The key that is due, and not due any more; KEY_NONE: none. */
+/* Take the key that is due; KEY_NONE if there is none. */
 enum key person_due(struct person *p, struct instant now);
 
 #endif
