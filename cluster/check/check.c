@@ -186,7 +186,7 @@ static void judge_again(struct second *s, check_judge *judge, struct check_resul
 {
     int64_t tenths = standstill_us(s->h, s->h->begin_us, s->h->end_us) / 100000;
     struct check_result again = {.verdict = VERDICT_INCONCLUSIVE,
-                                 .observed = "there is no memory to judge the rest",
+                                 .observed = "there is not enough memory to judge the rest",
                                  .at_most_us = result->at_most_us,
                                  .at_least = result->at_least};
     if (tenths == 0) {

@@ -237,9 +237,10 @@ void check_call_1(const struct history *h, struct check_result *ret)
     }
     const struct check_talks t = check_call_talks(h);
     if (unheard > 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE,
-                  "the fleet had no room for the media of %llu parties; let a second one play some",
-                  (unsigned long long)unheard);
+        check_say(
+            ret, VERDICT_INCONCLUSIVE,
+            "the fleet had no room for the media of %llu parties; move some to a second fleet",
+            (unsigned long long)unheard);
         return;
     }
     if (t.bad > 0 && dropped > 0) {

@@ -31,8 +31,8 @@ void check_proc_1(const struct history *h, struct check_result *ret)
     }
     if (first != NULL) {
         check_say(ret, VERDICT_FAIL,
-                  "%u times a process ended and nobody had told it to, first %s after %lld s: "
-                  "another tool, the kernel, or a crash; its log may say more",
+                  "%u times a process ended unexpectedly, first %s after %lld s: another tool, the "
+                  "kernel, or a crash; its log may say more",
                   died, topology_name(h->topology, first->proc),
                   (long long)((first->from - h->begin_us) / 1000000));
         return;
@@ -40,5 +40,5 @@ void check_proc_1(const struct history *h, struct check_result *ret)
     check_say(ret, check_verdict(starts, 0),
               "%llu starts, every end was ordered; %u times a process stood still by itself%s",
               (unsigned long long)starts, still,
-              off > 0 ? "; a machine was off, by other hands" : "");
+              off > 0 ? "; a machine was shut down externally" : "");
 }

@@ -42,10 +42,10 @@ static const char *who_did_not(const struct topology *t)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_RECORDER) {
-            return "the recorder does so in scenarios";
+            return "the recorder makes them in scenarios";
         }
     }
-    return "that is for a recorder, and the topology has none";
+    return "lookups need a recorder, and the topology has none";
 }
 
 static void say(const struct history *h, const struct operations *l, const struct findings *f,
@@ -65,12 +65,13 @@ static void say(const struct history *h, const struct operations *l, const struc
                   proc_id_some(op->node) ? topology_name(h->topology, op->node) : "nobody",
                   op->epoch, (double)(op->answer - h->begin_us) / 1e6);
     } else if (f->lookups == 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "nobody looked anything up linearizably: %s",
+        check_say(ret, VERDICT_INCONCLUSIVE, "there were no linearizable lookups: %s",
                   who_did_not(h->topology));
     } else if (f->beyond > 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE,
-                  "too much was unanswered to judge %llu of %llu devices that were looked up",
-                  (unsigned long long)f->beyond, (unsigned long long)f->devices);
+        check_say(
+            ret, VERDICT_INCONCLUSIVE,
+            "too many requests went unanswered to judge %llu of %llu devices that were looked up",
+            (unsigned long long)f->beyond, (unsigned long long)f->devices);
     } else {
         check_say(ret, VERDICT_PASS,
                   "%llu lookups through %llu nodes and %llu registrations of %llu devices, in one "

@@ -69,8 +69,8 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
     }
     if (changed + all.twice + all.gone_n > 0) {
         check_say(ret, VERDICT_FAIL,
-                  "%llu of %zu rows that were stored are gone, %llu are not what was stored (for "
-                  "example RecoveryKey %lld), %llu RecoveryKeys were given twice",
+                  "%llu of %zu rows that were stored are gone, %llu have changed (for example "
+                  "RecoveryKey %lld), %llu RecoveryKeys were given twice",
                   (unsigned long long)all.gone_n, all.rows_n, (unsigned long long)changed,
                   (long long)which, (unsigned long long)all.twice);
     } else {
@@ -166,6 +166,6 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
                   (long long)c.which);
         return;
     }
-    check_say(ret, check_verdict(c.alike, 0), "%llu records are in both databases, the same",
+    check_say(ret, check_verdict(c.alike, 0), "%llu records are identical in both databases",
               (unsigned long long)c.alike);
 }

@@ -156,7 +156,7 @@ bool incident_stuck(const struct history *h, struct check_result *ret)
         return false;
     }
     check_say(ret, VERDICT_DOES_NOT_APPLY,
-              "neither side of the PG can have the control until something returns");
+              "neither side of the PG can take control until something returns");
     return true;
 }
 

@@ -312,8 +312,8 @@ void promise_agents_states(const struct history *h, struct check_result *ret)
     }
     bool tried = ready != 0 && resting != 0;
     check_say(ret, check_verdict(tried ? ready + resting + busy : 0, other),
-              "%llu available agents stayed so, %llu not ready, %llu were after their call or "
-              "wrap-up what they were before; %llu were not",
+              "%llu available agents stayed so, %llu not ready, %llu returned to their state after "
+              "a call or wrap-up; %llu did not",
               (unsigned long long)ready, (unsigned long long)resting, (unsigned long long)busy,
               (unsigned long long)other);
 }

@@ -356,7 +356,7 @@ void promise_calls_data_lost(const struct history *h, struct check_result *ret)
         each_leg(h, ret, wrapping, look_wrapping, counts)) {
         check_say(ret, check_verdict(counts[2] + counts[3], counts[1]),
                   "%llu records of calls that were cut, %llu of wrap-ups that were cut; %llu hold "
-                  "what was entered",
+                  "the entered data",
                   (unsigned long long)counts[2], (unsigned long long)counts[3],
                   (unsigned long long)counts[1]);
     }

@@ -60,8 +60,7 @@ static uint32_t find_gaps(const struct history *h, struct check_result *ret,
                 !is_lost(h, p->pair, o->from - 1)) {
                 if (n == GAPS_MAX) {
                     check_say(ret, VERDICT_INCONCLUSIVE,
-                              "more than %d times without control, which is what can be judged",
-                              GAPS_MAX);
+                              "more than %d times without control: too many to judge", GAPS_MAX);
                     return 0;
                 }
                 gaps[n] = (struct gap){.pair = p->pair, .from = o->from};
@@ -70,7 +69,7 @@ static uint32_t find_gaps(const struct history *h, struct check_result *ret,
         }
     }
     if (n == 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "some side could have the control all the time");
+        check_say(ret, VERDICT_INCONCLUSIVE, "some side was able to take control at all times");
     }
     return n;
 }

@@ -32,7 +32,7 @@ static bool find(const struct history *h, struct check_result *ret, struct cuts 
                      fault_row(o->fault)->meets == FAULT_MEETS_PARTS;
         if (about && ret_cuts->all_n == CUTS_MAX) {
             check_say(ret, VERDICT_INCONCLUSIVE,
-                      "more than %d cuts around a PG side, which is what can be judged", CUTS_MAX);
+                      "more than %d cuts around a PG side: too many to judge", CUTS_MAX);
             ret_cuts->private_n = 0;
             return false;
         }
@@ -105,7 +105,7 @@ void promise_cut_noticed(const struct history *h, struct check_result *ret)
     }
     check_say(ret, check_verdict(good, late),
               "%u cuts of the private network, noticed by both sides after %lld ms at most; the "
-              "bound is %lld ms, %llu times it was not kept",
+              "bound is %lld ms, %llu times it was exceeded",
               c.private_n, (long long)(slowest / MS), (long long)(bound / MS),
               (unsigned long long)late);
 }
@@ -252,7 +252,7 @@ void promise_cut_stands_by(const struct history *h, struct check_result *ret)
     bool synced = first(h, EVENT_PG_SYNCED, c.sides.before, &after) != NULL;
     bool active = first(h, EVENT_PG_ACTIVE, c.sides.before, &since) != NULL;
     check_say(ret, check_verdict(synced, !synced || active),
-              "%s was %s the state of %s; since the network is whole it was %s",
+              "%s was %s the state of %s; since the network healed it was %s",
               topology_name(h->topology, c.sides.before), synced ? "given" : "never given",
               topology_name(h->topology, c.sides.other), active ? "active" : "not active");
 }
@@ -276,7 +276,7 @@ void promise_cut_stays(const struct history *h, struct check_result *ret)
     }
     if (since != HISTORY_FOREVER) {
         check_say(ret, check_verdict(proc_id_some(active) ? 1 : 0, changes),
-                  "%s is active; %llu changes since the network is whole",
+                  "%s is active; %llu changes since the network healed",
                   topology_name(h->topology, active), (unsigned long long)changes);
     }
 }

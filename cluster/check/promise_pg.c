@@ -30,7 +30,7 @@ void promise_pg_lost(const struct history *h, struct check_result *ret)
         foreign += opened && !proc_id_eq(e->peer, own) ? 1 : 0;
     }
     if (down < 0) {
-        check_say(ret, VERDICT_FAIL, "%s never said that it lost its provider",
+        check_say(ret, VERDICT_FAIL, "%s never reported that it lost its provider",
                   topology_name(h->topology, sides.before));
         return;
     }
@@ -117,7 +117,7 @@ static void keeps_control(const struct history *h, const struct incident_sides *
         changes += e->at.us >= history_fault(h)->from && (gave_up || other) ? 1 : 0;
     }
     check_say(ret, check_verdict(1, changes),
-              "its CTI Manager lives: %s stays active; %llu times it, or its provider, did not",
+              "its CTI Manager is up: %s stays active; %llu times it, or its provider, did not",
               topology_name(h->topology, sides->before), (unsigned long long)changes);
 }
 

@@ -47,7 +47,7 @@ void promise_raft_split(const struct history *h, struct check_result *ret)
         split = NULL; /* a third node decided it */
     }
     check_say(ret, split != NULL ? VERDICT_FAIL : VERDICT_INCONCLUSIVE, "%s",
-              split != NULL ? "nobody led after the vote had split" : "no vote split");
+              split != NULL ? "no leader was elected after the split vote" : "no vote split");
 }
 
 static void caught_up(const struct history *h, bool by_snapshot, struct check_result *ret)

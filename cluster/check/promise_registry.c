@@ -121,9 +121,9 @@ void promise_registry_leader(const struct history *h, struct check_result *ret)
         check_say(ret, check_verdict(1, replaced ? 1 : 0), "%s led, and %s %s",
                   topology_name(h->topology, leader),
                   replaced ? topology_name(h->topology, next->proc) : "leads",
-                  replaced ? "took its place although it lives" : "on");
+                  replaced ? "took its place although it is up" : "on");
     } else if (next == NULL) {
-        check_say(ret, VERDICT_FAIL, "%s led, and nobody does after it",
+        check_say(ret, VERDICT_FAIL, "%s led, and no node succeeded it",
                   topology_name(h->topology, leader));
     } else {
         int64_t took = next->at.us - fault->from;
@@ -216,15 +216,15 @@ void promise_registry_no_leader(const struct history *h, struct check_result *re
     struct span after = {span.from + h->topology->timers.raft_election.us, span.until};
     uint64_t serving = count(h, &after, EVENT_RAFT_SERVING, REASON_NONE);
     if (lost == HISTORY_FOREVER) {
-        check_say(ret, VERDICT_FAIL, "a node that lives never lost its lease");
+        check_say(ret, VERDICT_FAIL, "a running node never lost its lease");
         return;
     }
     int64_t bound = check_at_most(ret, h->topology->timers.home_bound.us);
     bool late = lost - span.from > bound;
-    check_say(
-        ret, check_verdict(1, serving + (late ? 1 : 0)),
-        "no lease is left after %lld ms (bound %lld ms); %llu times somebody served as leader",
-        (long long)((lost - span.from) / MS), (long long)(bound / MS), (unsigned long long)serving);
+    check_say(ret, check_verdict(1, serving + (late ? 1 : 0)),
+              "no lease is left after %lld ms (bound %lld ms); %llu times a node served as leader",
+              (long long)((lost - span.from) / MS), (long long)(bound / MS),
+              (unsigned long long)serving);
 }
 
 void promise_registry_none_registers(const struct history *h, struct check_result *ret)
@@ -287,7 +287,7 @@ void promise_registry_again(const struct history *h, struct check_result *ret)
     }
     const struct event *serving = first_serving(h, span.until);
     if (span.until == HISTORY_FOREVER || serving == NULL) {
-        check_say(ret, VERDICT_FAIL, "nobody serves as leader since");
+        check_say(ret, VERDICT_FAIL, "no node has served as leader since");
         return;
     }
     struct span after = {span.until, HISTORY_FOREVER};

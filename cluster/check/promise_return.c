@@ -247,5 +247,5 @@ void promise_return_hash(const struct history *h, struct check_result *ret)
             return;
         }
     }
-    check_say(ret, VERDICT_INCONCLUSIVE, "no index whose hash all nodes told since the return");
+    check_say(ret, VERDICT_INCONCLUSIVE, "no index has a hash from every node since the return");
 }

@@ -41,8 +41,8 @@ void promise_rolling_all(const struct history *h, struct check_result *ret)
         }
     }
     check_say(ret, check_verdict(done, due - done + together),
-              "%llu of %llu processes started anew, %llu times two at once",
-              (unsigned long long)done, (unsigned long long)due, (unsigned long long)together);
+              "%llu of %llu processes restarted, %llu times two at once", (unsigned long long)done,
+              (unsigned long long)due, (unsigned long long)together);
 }
 
 /* When the next restart begins. */

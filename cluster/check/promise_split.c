@@ -67,8 +67,7 @@ static uint32_t find(const struct history *h, struct check_result *ret, struct s
         if (o->network && proc_id_eq(o->proc, a) && o->fault == FAULT_PRIVATE) {
             if (n == CUTS_MAX) {
                 check_say(ret, VERDICT_INCONCLUSIVE,
-                          "more than %d cuts between the controller sides, which is what can be "
-                          "judged",
+                          "more than %d cuts between the controller sides: too many to judge",
                           CUTS_MAX);
                 return 0;
             }

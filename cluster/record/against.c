@@ -58,7 +58,7 @@ static void figures(FILE *f, const struct judged *a, const struct judged *b)
     time_row(f, "half of the idle phones have another server", x->p50, y->p50);
     time_row(f, "99 of 100 have", x->p99, y->p99);
     time_row(f, "all have", x->last_rehome, y->last_rehome);
-    time_row(f, "the other PG side has the control", x->pg_active, y->pg_active);
+    time_row(f, "the other PG side has control", x->pg_active, y->pg_active);
     time_row(f, "phones, leader and PG are in place", x->steady, y->steady);
     time_row(f, "no caller reached an agent, at most", a->callers_out.longest,
              b->callers_out.longest);

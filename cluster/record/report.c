@@ -112,7 +112,8 @@ static void timeline(FILE *f, const struct judged *j)
 {
     const struct history *h = &j->run.history;
     const struct timings *t = &j->timings;
-    fputs("<section><h2>Who served the phones</h2><p class=lead>Registered phones and gateways per "
+    fputs("<section><h2>Which nodes served the phones</h2><p class=lead>Registered phones and "
+          "gateways per "
           "node, as the devices themselves knew it.</p>",
           f);
     chart_legend(f, j);
@@ -132,9 +133,8 @@ static void anatomy(FILE *f, const struct judged *j)
     if (j->timings.fault_at == TIMINGS_NONE) {
         return;
     }
-    fputs("<section><h2>Anatomy of the failover</h2><p class=lead>After the first fault. A bar "
-          "begins when its "
-          "cause was there.</p>",
+    fputs("<section><h2>Anatomy of the failover</h2><p class=lead>After the first fault. Each bar "
+          "begins when its cause occurred.</p>",
           f);
     chart_anatomy(f, j);
     fputs("</section>", f);
@@ -424,10 +424,10 @@ static void clocks(FILE *f, const struct judged *j)
     if (c->n == 0) {
         return;
     }
-    fputs("<section><h2>Clocks</h2><p class=note>What each machine recorded was brought to the "
-          "clock of the one that the command ran on. An offset is known to half of the quickest "
-          "round trip.</p><div class=scroll><table><thead><tr><th>Machine<th class=n>Monotonic, "
-          "s<th class=n>Wall, ms<th class=n>Known to, ms<th class=n>Samples</tr></thead><tbody>",
+    fputs("<section><h2>Clocks</h2><p class=note>Each machine’s times were converted to the clock "
+          "of the machine that ran the command. An offset is known to half of the quickest round "
+          "trip.</p><div class=scroll><table><thead><tr><th>Machine<th class=n>Monotonic, s<th "
+          "class=n>Wall, ms<th class=n>Known to, ms<th class=n>Samples</tr></thead><tbody>",
           f);
     for (uint32_t i = 0; i < c->n; i++) {
         const struct run_clock *one = &c->at[i];

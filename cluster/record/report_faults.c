@@ -49,8 +49,8 @@ void report_faults_course(FILE *f, const struct judged *j)
     fputs("<section class=long><h2>What was broken, and what followed</h2><p class=lead>Each band "
           "is a fault, and leads to its row "
           "in the table. Below them: the phones of each node, the parties in calls, the agents who "
-          "are logged in, and who leads. "
-          "A stroke is an election, or a PG side that takes the control.</p>",
+          "are logged in, and the leader. "
+          "A stroke is an election, or a PG side taking control.</p>",
           f);
     bands_legend(f);
     chart_legend(f, j);
@@ -102,14 +102,12 @@ void report_faults_table(FILE *f, const struct judged *j)
 {
     const struct effect *worst = worst_of(&j->effects);
     fputs("<section class=long><h2>Every fault</h2><p class=lead>Times are milliseconds after the "
-          "fault; a cell is empty where nothing "
-          "happened. Of faults that overlap, the likeliest one that met the lost process gets the "
-          "blame.</p>"
-          "<div class=\"scroll tall\"><table class=faults><thead><tr><th class=n>#<th class=n>at, "
-          "s<th>fault<th>target<th class=n>lasted"
-          "<th class=n>noticed<th class=n>elected<th class=n>re-homed<br>half<th class=n>99 %<th "
-          "class=n>all<th class=n>PG<br>switched"
-          "<th class=n>phones<br>moved<th class=n>agents<br>out<th "
+          "fault; a cell is empty where nothing happened. When faults overlap, an effect is "
+          "attributed to the likeliest fault that hit the lost process.</p><div class=\"scroll "
+          "tall\"><table class=faults><thead><tr><th class=n>#<th class=n>at, "
+          "s<th>fault<th>target<th class=n>lasted<th class=n>noticed<th class=n>elected<th "
+          "class=n>re-homed<br>half<th class=n>99 %<th class=n>all<th class=n>PG<br>switched<th "
+          "class=n>phones<br>moved<th class=n>agents<br>out<th "
           "class=n>records<br>cut</tr></thead><tbody>",
           f);
     for (uint32_t i = 0; i < j->effects.n; i++) {

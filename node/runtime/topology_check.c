@@ -87,7 +87,7 @@ static void check_places(struct check *c, const struct proc *p, const struct pro
     if (p->place != NULL && earlier->place != NULL && strcmp(p->place, earlier->place) != 0 &&
         name_is_same_host(p->place, earlier->place)) {
         COMPLAIN(c, AT(c, "%s[%u].place", p->list, p->nth), "spell it in one way",
-                 "'%s' stands in '%s', and '%s' in '%s'", earlier->name, earlier->place, p->name,
+                 "'%s' appears in '%s', and '%s' in '%s'", earlier->name, earlier->place, p->name,
                  p->place);
     }
 }
@@ -102,7 +102,7 @@ static void check_procs(struct check *c)
         if (!name_is_host(p->name)) {
             COMPLAIN(c, name, HOST_NAME, "'%s' cannot be the name of a process", p->name);
         } else if (name_is_reserved(p->name)) {
-            COMPLAIN(c, name, "call it something else", "'%s' is a word of the command line",
+            COMPLAIN(c, name, "call it something else", "'%s' is reserved by the command line",
                      p->name);
         }
         snprintf(hint, sizeof hint, "write another number, for example %u", free_host(c));
@@ -312,7 +312,7 @@ static void check_first(struct check *c, yaml_node_t *node, uint64_t value)
     const char *text = yaml_file_word(node);
     if (value != 0 && !number_is_counted(text)) {
         COMPLAIN(c, node, "for example 1001",
-                 "%s begins with 0: the numbers from it on are counted, and would lose it", text);
+                 "%s begins with 0: the range is counted up from it, which drops the 0", text);
     }
 }
 

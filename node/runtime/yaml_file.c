@@ -317,7 +317,7 @@ static const char *look_at(struct walk *w, yaml_event_type_t type, const char **
         *ret_hint = "leave it out";
         return "this is a second document, a file has one";
     }
-    return w->depth > YAML_FILE_DEPTH_MAX     ? "lists and keys are in each other too deep"
+    return w->depth > YAML_FILE_DEPTH_MAX     ? "lists and keys are nested too deeply"
            : w->values > YAML_FILE_VALUES_MAX ? "no file needs that many keys and values"
                                               : NULL;
 }

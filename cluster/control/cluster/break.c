@@ -27,7 +27,7 @@ int break_possible(const struct cluster *c, enum service service, enum fault_kin
     char what[NAME_LEN];
     if (service != SERVICE_NONE && fault_of_service(how) == FAULT_NONE) {
         return outcome_error(OUTCOME_USAGE, "leave --service out",
-                             "--how %s breaks a whole process, and no service alone",
+                             "--how %s breaks a whole process, not a single service",
                              fault_word(how));
     }
     const enum fault_place place = fault_row(how)->place;
@@ -52,7 +52,7 @@ const char *break_lacks(const struct topology_proc *p, enum service service, enu
 {
     return service == SERVICE_CALLMANAGER && !p->callmanager ? "runs no callmanager"
            : service == SERVICE_CTIMANAGER && !p->ctimanager ? "runs no ctimanager"
-           : fault_needs_node(how) && p->kind != PROC_NODE   ? "is no node, and has no log of Raft"
+           : fault_needs_node(how) && p->kind != PROC_NODE   ? "is not a node, and has no Raft log"
            : fault_row(how)->meets == FAULT_MEETS_DISK && !script_has_disk(p)
                ? "keeps nothing on a disk"
                : NULL;
@@ -264,7 +264,7 @@ static int make_noted(struct work *w, struct fault *f, struct fault *ret)
     halt_at("make-told");
     told = told == OUTCOME_DONE ? save(w) : told;
     if (told != OUTCOME_DONE) {
-        outcome_progress("it was broken all the same, and is in the list of faults");
+        outcome_progress("the fault was still injected, and is in the list of faults");
     }
     return code == OUTCOME_DONE ? told : code;
 }
@@ -294,7 +294,7 @@ static int judge(struct work *w, const struct fault *f)
     }
     if (f->kind == FAULT_STOP && proc_read(w->cluster, f->target, &pid) == PROC_STATE_STOPPED) {
         snprintf(next, sizeof next, "rehome kill %s --how crash", f->target);
-        return outcome_error(OUTCOME_TIMEOUT, next, "%s is hung, and cannot hear SIGTERM",
+        return outcome_error(OUTCOME_TIMEOUT, next, "%s is hung, and cannot handle SIGTERM",
                              f->target);
     }
     return OUTCOME_DONE;
@@ -331,7 +331,7 @@ int break_make(struct operator_desk *o, const struct cluster *c, struct fault *f
     code = code == OUTCOME_DONE ? make_one(&w, fault) : code;
     /* Under the lock: until it is gone, the next one would kill it again. */
     if (code == OUTCOME_DONE && is_felt(fault) && !takes_effect(&w, fault, STOP_MS)) {
-        code = outcome_error(OUTCOME_TIMEOUT, "rehome kill TARGET --how crash", "%s does not go",
+        code = outcome_error(OUTCOME_TIMEOUT, "rehome kill TARGET --how crash", "%s did not exit",
                              fault->target);
     }
     end(&w);

@@ -44,7 +44,7 @@ int cluster_run_topology(const char *name, char *ret_path, size_t size)
     struct nearest near = nearest_to(name);
     delivered_offer("topologies", &files, &near);
     return outcome_error(OUTCOME_CONFIG, NULL, "there is no topology file '%s'%s%s%s", name,
-                         near.best != NULL ? "; delivered is for example '" : "",
+                         near.best != NULL ? "; a bundled example is '" : "",
                          near.best != NULL ? near.best : "", near.best != NULL ? "'" : "");
 }
 
@@ -219,7 +219,7 @@ static int place_fits(const struct backend_place *place, const struct backend *b
                                                  : NULL;
     return word == NULL || b->away ? OUTCOME_DONE
                                    : outcome_error(OUTCOME_USAGE, "--backend ssh",
-                                                   "%s says something of other machines", word);
+                                                   "%s applies to remote machines", word);
 }
 
 /* The topology that a cluster is started with. */
@@ -270,7 +270,7 @@ static int read_all(const struct workdir *h, const struct cluster_run_options *o
     snprintf(c->again, sizeof c->again, "%s", options->again != NULL ? options->again : "");
     c->disks = options->disks;
     if (c->disks && !backend->away && geteuid() != 0) {
-        return outcome_error(OUTCOME_PRIVILEGES, "be root, or do without faults of disks",
+        return outcome_error(OUTCOME_PRIVILEGES, "run as root, or do without disk faults",
                              "only root can mount disks of their own");
     }
     code = backend->away ? OUTCOME_DONE : programs_there(&c->topology);
@@ -365,7 +365,7 @@ static int take_lock(const struct workdir *h, int *ret_lock)
     snprintf(path, sizeof path, "%s/lock", h->root);
     *ret_lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (*ret_lock < 0) {
-        return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a folder that you may write",
+        return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a writable folder",
                              "cannot write %s: %s", path, strerror(errno));
     }
     owner_inherit(path);

@@ -30,8 +30,8 @@ static bool next_word(const char **at, const char *end, char ret[WORD_LEN])
     return true;
 }
 
-#define NO_SIDES    "'%s' has no two sides with a / between them"
-#define SHARED_SIDE "'%s' has somebody on both sides"
+#define NO_SIDES    "'%s' needs two sides separated by /"
+#define SHARED_SIDE "'%s' has a process on both sides"
 
 static int no_sides(const char *text)
 {

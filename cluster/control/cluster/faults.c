@@ -306,7 +306,7 @@ int faults_lock(const struct cluster *c, int *ret_lock)
         }
         if (!told && waited_us > LOCK_TELL_MS * 1000) {
             told = true;
-            outcome_progress("another command makes or undoes a fault; this one waits for it");
+            outcome_progress("another command is injecting or healing a fault; waiting for it");
         }
         tick_sleep_ms(LOCK_POLL_MS);
     }

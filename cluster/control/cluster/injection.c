@@ -194,18 +194,17 @@ static int rot(const struct cluster *c, struct fault *f)
     int code = proc_read(c, f->target, &pid) != PROC_STATE_DEAD ? send_signal(c, f, SIGKILL)
                                                                 : OUTCOME_DONE;
     if (code == OUTCOME_DONE && !proc_wait_gone(c, f->target, patience_ms)) {
-        code = outcome_error(OUTCOME_IO, "rehome status", "%s does not go", f->target);
+        code = outcome_error(OUTCOME_IO, "rehome status", "%s did not exit", f->target);
     }
     code = code == OUTCOME_DONE ? degrade_make(c, f) : code;
     if (code != OUTCOME_DONE) {
         return code;
     }
-    return refuses(c, f, patience_ms)
-               ? OUTCOME_DONE
-               : outcome_error(
-                     OUTCOME_TIMEOUT, "rehome heal",
-                     "%s did not refuse its damaged log: it runs, or ended of something else",
-                     f->target);
+    return refuses(c, f, patience_ms) ? OUTCOME_DONE
+                                      : outcome_error(OUTCOME_TIMEOUT, "rehome heal",
+                                                      "%s did not refuse its damaged log: it is "
+                                                      "running, or exited for another reason",
+                                                      f->target);
 }
 
 int injection_make(struct operator_desk *o, const struct cluster *c, const struct faults *all,

@@ -123,7 +123,7 @@ static int give_empty_log(const struct cluster *c, struct proc_id node)
     }
     if (!proc_signal(c, name, SIGTERM, NULL) ||
         !proc_wait_gone(c, name, CHANGE_MS * slowdown_of(&c->topology))) {
-        return outcome_error(OUTCOME_TIMEOUT, "rehome status", "%s does not go", name);
+        return outcome_error(OUTCOME_TIMEOUT, "rehome status", "%s did not exit", name);
     }
     const int code = script_run(c, &empty), started = proc_start(c, node);
     return code == OUTCOME_DONE ? started : code;

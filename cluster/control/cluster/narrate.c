@@ -206,7 +206,7 @@ static void each_event(void *context, const struct event *e, const char *line)
     case EVENT_NODE_DOWN:
         if (!u->led) {
             u->led = true;
-            tell(u, e->at.us, "raft", "the registry takes %s for dead", topology_name(t, e->peer));
+            tell(u, e->at.us, "raft", "the registry considers %s dead", topology_name(t, e->peer));
         }
         break;
     case EVENT_PROVIDER_DOWN:

@@ -208,7 +208,7 @@ int operator_open(const struct cluster *c, struct operator_desk **ret)
     snprintf(guest, sizeof guest, "%d-%u", (int)getpid(), ++opened);
     if (c->changed) {
         return outcome_error(OUTCOME_CONFIG, "put it back; or: rehome down, rehome up",
-                             "%s/topology.yaml is not what this cluster was started with",
+                             "%s/topology.yaml has changed since this cluster was started",
                              c->folder);
     }
     int code = backend_of(c)->visit(c);

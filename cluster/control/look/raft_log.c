@@ -155,7 +155,7 @@ static void words_of(const struct topology *t, const struct msg_op_log_row *r, u
                  node, r->command == COMMAND_SERVICE_UP ? "up" : "down");
         return;
     case COMMAND_NODE_DOWN:
-        snprintf(ret, WORDS_LEN, "%s is taken for dead", node);
+        snprintf(ret, WORDS_LEN, "%s is considered dead", node);
         return;
     case COMMAND_FORWARD:
         snprintf(ret, WORDS_LEN, "calls to %s go to %s", r->number,
@@ -197,7 +197,7 @@ static void add_line(struct table *table, const struct topology *t, const struct
     } else {
         table_cell(table, "%s",
                    r->entry == LOG_ENTRY_MEMBERS ? r->text
-                                                 : "nothing; what was before it is applied");
+                                                 : "nothing; earlier entries are applied");
     }
 }
 

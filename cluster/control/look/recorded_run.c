@@ -73,7 +73,7 @@ static int bad_file(const char *path, enum err err)
     }
     return outcome_error(OUTCOME_DATA, "rehome scenario run subscriber-fails", "%s: %s", path,
                          err == ERR_VERSION ? "recorded by another version of rehome"
-                                            : "this is no run file");
+                                            : "this is not a run file");
 }
 
 /* The file in the folder that was meant, or the file itself. */
@@ -178,13 +178,13 @@ int recorded_run_moment(const struct recorded_run *p, const char *at_or_null, in
     const char *at = at_or_null != NULL ? at_or_null : "end";
     enum err err = run_time_parse(at, &m, &likely);
     if (err != ERR_OK && likely != NULL) {
-        return outcome_error(OUTCOME_USAGE, NULL, "'%s' is no moment; did you mean '%s'?", at,
+        return outcome_error(OUTCOME_USAGE, NULL, "'%s' is not a moment; did you mean '%s'?", at,
                              likely);
     }
     if (err != ERR_OK) {
         return outcome_error(OUTCOME_USAGE, NULL,
-                             "'%s' is no moment; write for example 12.5s, fault+0.3s, end-2s, or "
-                             "2026-11-23T20:15:00Z",
+                             "'%s' is not a moment; write for example 12.5s, fault+0.3s, end-2s, "
+                             "or 2026-11-23T20:15:00Z",
                              at);
     }
     if (m.origin == RUN_TIME_FAULT && p->fault == NULL) {

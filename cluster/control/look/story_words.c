@@ -170,7 +170,7 @@ static bool routed(struct story *s, const struct event *e)
     return e->value2 == ROUTE_LABEL    ? say(s, "%s routes it to agent %lld (phone %s)", icm,
                                              (long long)e->value, name_of(s, e->device).text)
            : e->value2 == ROUTE_QUEUED ? say(s, "%s queues it: no agent is free", icm)
-                                       : say(s, "%s has nobody who could take it", icm);
+                                       : say(s, "%s has no agent who could take it", icm);
 }
 
 /* -- Records. -- */
@@ -293,7 +293,7 @@ static bool node_down(struct story *s, const struct event *e)
             return false;
         }
     }
-    return say(s, "the registry takes %s for dead", proc_of(s, e->peer));
+    return say(s, "the registry considers %s dead", proc_of(s, e->peer));
 }
 
 /* A cut is a fault of each process that it parts from another: one word for all of them. */
@@ -331,7 +331,7 @@ bool story_words(struct story *s, const struct event *e)
     case EVENT_KEY_REFUSED:
         return key_refused(s, e);
     case EVENT_ROUTE_REQUESTED:
-        return say(s, "%s asks where %s is to go", who, e->text);
+        return say(s, "%s asks where to route %s", who, e->text);
     case EVENT_ROUTED:
         return routed(s, e);
     case EVENT_WRAPUP_ENTERED: /* its PG tells it too */

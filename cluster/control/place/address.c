@@ -158,7 +158,7 @@ const char *address_url(const struct settings *s, char ret[ADDRESS_URL_LEN])
 void address_warn(const struct settings *s)
 {
     if (!settings_is_loopback(s)) {
-        outcome_progress("Other machines can reach this address, so even a look needs its token. "
+        outcome_progress("Other machines can reach this address, so even viewing needs its token. "
                          "The connection is not encrypted.");
     }
 }

@@ -38,7 +38,7 @@ static int port_is_taken(const char *port)
 {
     char next[160];
     snprintf(next, sizeof next,
-             "ss -ltunp 'sport = :%s' says whose it is; or, as root: rehome up --backend netns",
+             "ss -ltunp 'sport = :%s' shows its owner; or, as root: rehome up --backend netns",
              port);
     return outcome_error(OUTCOME_EXISTS, next,
                          "port %s is taken at every address, by a program that is not rehome",
@@ -68,7 +68,7 @@ static int reserve(struct cluster *c, const struct backend_place *place, int *re
         return port_is_taken(taken + strlen(LOOPBACK_EVERYWHERE));
     }
     if (err != ERR_OK) {
-        return outcome_error(OUTCOME_EXISTS, "leave --block out, or take down who uses it",
+        return outcome_error(OUTCOME_EXISTS, "leave --block out, or stop the cluster that uses it",
                              "%s%s is in use", taken[0] != '\0' ? "" : "the block ",
                              taken[0] != '\0' ? taken
                              : wanted != NULL ? wanted

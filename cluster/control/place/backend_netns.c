@@ -43,7 +43,7 @@ static int permitted(const char *instead)
     struct subprocess_said said;
     if (network_permitted() != ERR_OK) {
         char next[NEXT_LEN];
-        snprintf(next, sizeof next, "be root; or: %s", instead);
+        snprintf(next, sizeof next, "run as root; or: %s", instead);
         return outcome_error(OUTCOME_PRIVILEGES, next,
                              "network namespaces are for root only (CAP_SYS_ADMIN)");
     }

@@ -121,7 +121,7 @@ static int can_power(const struct cluster *c)
     return machines_power(c, program, folder)
                ? OUTCOME_DONE
                : outcome_error(OUTCOME_CONFIG, "rehome up --backend ssh --power PROGRAM",
-                               "nobody said how the power of the machines is cut");
+                               "no program was given to cut the machines' power");
 }
 
 /* PROGRAM off|on MACHINE, where `up` was, and with the topology that it is a machine of. If it
@@ -145,7 +145,7 @@ static int run_power(const struct cluster *c, const char *name, const char *what
     if (err != ERR_OK) {
         outcome_progress("%s", said.text != NULL ? said.text : err_text(err));
         code = outcome_error(err == ERR_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_IO, NULL,
-                             "%s %s %s did not do it: see above", program, what, name);
+                             "%s %s %s failed: see above", program, what, name);
     }
     shell_said_free(&said);
     shell_close(&s);

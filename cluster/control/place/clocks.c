@@ -175,15 +175,16 @@ int clocks_measure(const struct cluster *c, struct proc_id one_or_none, bool qui
             continue;
         }
         if (!quiet && llabs(one.wall_shift_us) > FAR_US) {
-            outcome_progress("the clock of %s is %.1f s %s; what it records is brought to ours",
-                             one.name, (double)llabs(one.wall_shift_us) / 1e6,
-                             one.wall_shift_us > 0 ? "behind" : "ahead");
+            outcome_progress(
+                "the clock of %s is %.1f s %s; its times are converted to this machine's clock",
+                one.name, (double)llabs(one.wall_shift_us) / 1e6,
+                one.wall_shift_us > 0 ? "behind" : "ahead");
         }
         if (!clocks_add(&clocks, &one)) {
-            outcome_progress("machines were started %d times, and no more clocks are kept: what %s "
-                             "records from now on may have a wrong time; begin anew: rehome down "
-                             "--destroy",
-                             CLOCKS_MAX, name);
+            outcome_progress(
+                "machines were started %d times, and no more clocks are kept: what %s records from "
+                "now on may have a wrong time; start again: rehome down --destroy",
+                CLOCKS_MAX, name);
         }
     }
     return save(c, &clocks);

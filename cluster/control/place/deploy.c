@@ -190,7 +190,7 @@ int deploy_remove(const struct cluster *c, bool destroy)
         machines_set_off(c, topology_name(&c->topology, job->to), false); /* as far as we know */
     }
     if (gone[0] != '\0') {
-        outcome_progress("not reached: %s; what is there stays", gone);
+        outcome_progress("not reached: %s; nothing was removed there", gone);
     }
     return code;
 }

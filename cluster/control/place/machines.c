@@ -341,7 +341,7 @@ int machines_judge(const struct cluster *c, const struct machines_job *job, cons
         return OUTCOME_DONE;
     case ERR_INVALID:
         return outcome_error(OUTCOME_IO, NULL, "cannot %s: %s: %s", what, name,
-                             said[0] != '\0' ? said : "it failed without a word");
+                             said[0] != '\0' ? said : "it failed without a message");
     case ERR_TIMEOUT:
         return outcome_error(OUTCOME_TIMEOUT, next, "cannot %s: %s does not answer", what, name);
     default:

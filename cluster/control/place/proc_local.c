@@ -196,7 +196,7 @@ static int hear(int report, const char *name, const char *log, const char *pid_p
                              "cannot enter the network of %s: %s", name, strerror(f.error));
     }
     if (f.step == STEP_OWNER) {
-        return outcome_error(OUTCOME_PRIVILEGES, "be who the cluster belongs to",
+        return outcome_error(OUTCOME_PRIVILEGES, "run as the cluster's owner",
                              "cannot start %s as its owner: %s", name, strerror(f.error));
     }
     if (f.step == STEP_FILES) {

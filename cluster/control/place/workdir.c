@@ -74,7 +74,7 @@ int workdir_make_folder(const char *path)
         if (mkdir(part, 0700) == 0) {
             owner_inherit(part);
         } else if (errno != EEXIST) {
-            return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a folder that you may write",
+            return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a writable folder",
                                  "cannot create %s: %s", part, strerror(errno));
         }
         *p = kept;
@@ -83,7 +83,7 @@ int workdir_make_folder(const char *path)
         }
     }
     if (access(path, W_OK | X_OK) != 0) {
-        return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a folder that you may write",
+        return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a writable folder",
                              "cannot write in %s: %s", path, strerror(errno));
     }
     return OUTCOME_DONE;
@@ -225,7 +225,7 @@ static int owned(const struct cluster *c)
 {
     struct stat st;
     if (geteuid() != 0 && stat(c->folder, &st) == 0 && st.st_uid != geteuid()) {
-        return outcome_error(OUTCOME_PRIVILEGES, "be who it belongs to, or set REHOME_HOME",
+        return outcome_error(OUTCOME_PRIVILEGES, "run as its owner, or set REHOME_HOME",
                              "cluster '%s' in %s belongs to user %u", c->name, c->workdir.root,
                              (unsigned)st.st_uid);
     }
@@ -314,7 +314,7 @@ static int readable(const struct workdir *h)
     char path[WORKDIR_PATH_MAX];
     snprintf(path, sizeof path, "%.*s/clusters", WORKDIR_PATH_MAX / 2 + 8, h->root);
     if (access(path, R_OK | X_OK) != 0 && errno != ENOENT) {
-        return outcome_error(OUTCOME_PRIVILEGES, "be who it belongs to, or set REHOME_HOME",
+        return outcome_error(OUTCOME_PRIVILEGES, "run as its owner, or set REHOME_HOME",
                              "cannot read %s: %s", path, strerror(errno));
     }
     return OUTCOME_DONE;

@@ -61,7 +61,7 @@ static int take_over(const struct campaign *c)
                : access(path, F_OK) != 0
                    ? OUTCOME_DONE
                    : outcome_error(OUTCOME_EXISTS, "take another --report DIR",
-                                   "%s is of another campaign: %s", path,
+                                   "%s belongs to another campaign: %s", path,
                                    other != NULL ? other : "it cannot be read");
     code = code == OUTCOME_DONE ? save(now, path) : code;
     json_decref(before);

@@ -46,7 +46,7 @@ static bool add_file(struct scenario_all *all, const char *path, FILE *complaint
         return false;
     }
     if (stat(path, &st) == 0 && !S_ISREG(st.st_mode)) {
-        fprintf(complaints, "%s: it is no regular file\n", path);
+        fprintf(complaints, "%s: it is not a regular file\n", path);
         return false;
     }
     if (scenario_file_load(path, complaints, &s) != ERR_OK ||
@@ -122,7 +122,7 @@ static int find(const struct scenario_all *all, const char *word, const struct s
     int code = scenario_refused(all);
     if (code != OUTCOME_DONE) {
         return outcome_error((enum outcome)code, "mend the file",
-                             "there is no scenario '%s' in the files that are right", word);
+                             "there is no scenario '%s' in the valid files", word);
     }
     return outcome_no_near("scenario", &near, "rehome scenario list");
 }

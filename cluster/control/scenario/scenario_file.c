@@ -140,7 +140,7 @@ static void judge_step(struct yaml_file *f, const char *phase, uint32_t i,
                            step->within);
     }
     if (step->step == SCENARIO_FAULTS && strcmp(phase, "when") != 0) {
-        yaml_file_complain(f, whole, NULL, "the step %s belongs into `when`", word);
+        yaml_file_complain(f, whole, NULL, "the step %s belongs in `when`", word);
     }
     if (step->step == SCENARIO_FLAP && step->count == 0) {
         yaml_file_complain(f, yaml_file_at(f, "%s[%u].count", phase, i), NULL,
@@ -222,7 +222,7 @@ static void judge_id(struct yaml_file *f, const struct promise *promises, uint32
     const yaml_node_t *at = yaml_file_at(f, "promises[%u].id", i);
     if (strspn(id, "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-") != strlen(id)) {
         yaml_file_complain(f, at, "for example MY-PHONES",
-                           "id '%s' is not of capital letters, digits and dashes", id);
+                           "id '%s' must consist of capital letters, digits and dashes", id);
     } else if (is_taken(id)) {
         yaml_file_complain(f, at, "take another one", "every run has a check '%s'", id);
     }
@@ -313,10 +313,10 @@ static void judge_promises(struct yaml_file *f, const struct scenario *s)
 static void judge_name(struct yaml_file *f, const char *name)
 {
     if (!name_is_scenario(name)) {
-        yaml_file_complain(f, yaml_file_at(f, "name"), "for example subscriber-fails",
-                           "name '%s' is not of lower-case letters, digits and dashes, with a "
-                           "letter first",
-                           name);
+        yaml_file_complain(
+            f, yaml_file_at(f, "name"), "for example subscriber-fails",
+            "name '%s' must consist of lower-case letters, digits and dashes, with a letter first",
+            name);
     } else if (strcmp(name, "all") == 0) {
         yaml_file_complain(f, yaml_file_at(f, "name"), "take another one",
                            "the name 'all' means every scenario");

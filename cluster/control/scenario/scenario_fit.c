@@ -38,7 +38,7 @@ static bool load_own(struct fit *f, struct topology *ret)
         if (topology_file_load(path, f->file.complaints, ret) == ERR_OK) {
             return true;
         }
-        yaml_file_complain(&f->file, at, NULL, "the topology '%s' is wrong itself", name);
+        yaml_file_complain(&f->file, at, NULL, "the topology '%s' is itself invalid", name);
         return false;
     }
     struct delivered files;
@@ -153,11 +153,11 @@ enum err scenario_fit_beside(const struct scenario *s, const struct scenario_all
         const struct scenario *other = others->at[i];
         if (strcmp(s->name, other->name) == 0) {
             yaml_file_complain(&f, yaml_file_at(&f, "name"), "take another one",
-                               "the name '%s' is that of %s, too", s->name, other->file);
+                               "the name '%s' is also used by %s", s->name, other->file);
         }
         if (s->number == other->number) {
             yaml_file_complain(&f, yaml_file_at(&f, "number"), "take another one",
-                               "the number %u is that of %s, too", s->number, other->file);
+                               "the number %u is also used by %s", s->number, other->file);
         }
     }
     err = err == ERR_OK && f.faults > 0 ? ERR_INVALID : err;

@@ -264,7 +264,7 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
         code = code == OUTCOME_DONE ? calls : code;
     } else if (code == OUTCOME_INTERRUPTED) {
         (void)(options->here ? outcome_error(OUTCOME_INTERRUPTED, "rehome faults    rehome heal",
-                                             "interrupted; what was broken is left so")
+                                             "interrupted; the faults are left in place")
                              : outcome_error(OUTCOME_INTERRUPTED, NULL,
                                              "interrupted; the cluster is taken down"));
     }

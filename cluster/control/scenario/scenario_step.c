@@ -45,7 +45,7 @@ static bool is_member(const struct scenario_step_stage *st, uint32_t i)
 static bool homes_of(struct scenario_step_stage *st, struct scene_homes *ret)
 {
     enum err err = survey_homes(st->desk, st->cluster, st->scene, ret);
-    return err == ERR_OK ? true : missing(st, "no node tells where the devices are");
+    return err == ERR_OK ? true : missing(st, "no node reports where the devices are");
 }
 
 static bool is_healthy(struct scenario_step_stage *st)
@@ -424,7 +424,8 @@ static int let_lead(struct scenario_step_stage *st, const struct scenario_step *
     m->kind = MSG_OP_TRANSFER;
     int code = target_find(step->target, &st->cluster->topology, st->scene, &m->op_transfer.to);
     if (code == OUTCOME_DONE && !proc_id_some(st->scene->leader)) {
-        code = outcome_error(OUTCOME_UNREACHABLE, "rehome raft", "nobody leads at the moment");
+        code =
+            outcome_error(OUTCOME_UNREACHABLE, "rehome raft", "there is no leader at the moment");
     }
     if (code == OUTCOME_DONE && !proc_id_eq(m->op_transfer.to, st->scene->leader)) {
         code = operator_order(st->desk, st->scene->leader, m, LEAD_MS, NULL);

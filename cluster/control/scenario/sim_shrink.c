@@ -161,7 +161,7 @@ static const char *aim_text(enum sim_aim aim)
     case SIM_AIM_PROC:
         return "";
     case SIM_AIM_LEADER:
-        return ", or whoever leads then";
+        return ", or the leader at that time";
     case SIM_AIM_FOLLOWER:
         return ", or another node if it leads then";
     case SIM_AIM_ACTIVE:

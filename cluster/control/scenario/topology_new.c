@@ -104,7 +104,7 @@ static bool take_servers(struct site *s, const char *answer, char *why)
         }
         memcpy(s->servers[s->servers_n++], name, NAME_LEN);
     }
-    snprintf(why, SITE_WHY_LEN, "a cluster has a publisher at least");
+    snprintf(why, SITE_WHY_LEN, "a cluster needs at least a publisher");
     return s->servers_n > 0;
 }
 
@@ -112,7 +112,7 @@ static bool take_count(uint32_t *ret, const char *answer, uint32_t min, uint32_t
 {
     uint64_t n = 0;
     if (!number_read(answer, max, &n) || n < min) {
-        snprintf(why, SITE_WHY_LEN, "'%.40s' is no number from %u to %u", answer, min, max);
+        snprintf(why, SITE_WHY_LEN, "'%.40s' is not a number from %u to %u", answer, min, max);
         return false;
     }
     *ret = (uint32_t)n;
