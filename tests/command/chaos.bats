@@ -66,7 +66,7 @@ END
 @test "faults that cannot be made are no pass" {
     with "at: 0s, for: 1s, fault: crash, target: sub1" "at: 0s, for: 1s, fault: rot, target: pga" >unfit.yaml
     run -1 "$REHOME" sim --scenario ./unfit.yaml --seeds 1
-    [[ "$output" == *"pga is no node"* ]]
+    [[ "$output" == *"pga is not a node"* ]]
     with 'at: 0s, for: 1s, fault: crash, target: "controller:B"' >nobody.yaml
     run -1 "$REHOME" sim --scenario ./nobody.yaml --seeds 1 --report run
     [[ "$output" == *"only 0 of 1 faults found a target: nobody is controller:B"* ]]

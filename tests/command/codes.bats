@@ -63,7 +63,7 @@ ends() {
 @test "64: what cannot be done is not announced" {
     for how in hang power unplug; do
         ends 64 "$REHOME" kill sub1 --service callmanager --how "$how"
-        [[ "$stderr" == "rehome: --how $how breaks a whole process, and no service alone"* ]]
+        [[ "$stderr" == "rehome: --how $how breaks a whole process, not a single service"* ]]
     done
     for time in 0s 0ms; do
         ends 64 "$REHOME" kill sub1 --how hang --for "$time"

@@ -62,7 +62,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
         use "$("$REHOME" up --topology small --listen 0.0.0.0:8080 --json --quiet | jq -r .page)"
         base=http://127.0.0.1:8080
         answers 401 api/v1/site && answers 401 metrics && answers 200 api/v1/site -H "$bearer"'
-    [[ "$output" == *"even a look needs its token"* ]]
+    [[ "$output" == *"even viewing needs its token"* ]]
 }
 
 @test "events resume by number over the death of the recorder; a hole in the record is told" {

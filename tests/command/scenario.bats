@@ -99,10 +99,10 @@ refuses() {
     refuses 12:29 "within: 20s" "within: 0s" "within '0s' leaves no time"
 }
 
-@test "a topology that there is not, or that is wrong itself, is refused" {
+@test "a topology that there is not, or that is itself invalid, is refused" {
     refuses 5:11 "topology: default" "topology: defualt" "did you mean 'default'?"
     printf 'name: [\n' >"$BATS_TEST_TMPDIR/bad.yaml"
-    refuses 5:11 "topology: defualt" "topology: $BATS_TEST_TMPDIR/bad.yaml" "is wrong itself"
+    refuses 5:11 "topology: defualt" "topology: $BATS_TEST_TMPDIR/bad.yaml" "is itself invalid"
     [[ "$stderr" == *"$BATS_TEST_TMPDIR/bad.yaml:"*": not YAML"* ]]
 }
 
@@ -115,10 +115,10 @@ refuses() {
 }
 
 @test "sides that are not two, or not known, or share somebody, are refused" {
-    refuses 15:24 "sides: pga / pgb" "sides: pga pgb" "no two sides with a / between them"
+    refuses 15:24 "sides: pga / pgb" "sides: pga pgb" "needs two sides separated by /"
     refuses 15:24 "sides: pga pgb" "sides: pga / pgx" "there is no process or role 'pgx'"
-    refuses 15:24 "sides: pga / pgx" "sides: pga / pga" "somebody on both sides"
-    refuses 15:24 "sides: pga / pga" "sides: pga /" "no two sides"
+    refuses 15:24 "sides: pga / pgx" "sides: pga / pga" "a process on both sides"
+    refuses 15:24 "sides: pga / pga" "sides: pga /" "needs two sides"
 }
 
 @test "a result that is no check is refused" {
@@ -181,8 +181,8 @@ EOF
 }
 
 @test "a name that a command line would take for something else is refused" {
-    refuses 1:7 "name: mine" "name: 3" "name '3' is not of lower-case letters, digits and dashes"
-    refuses 1:7 "name: 3" "name: ../x y" "name '../x y' is not of"
+    refuses 1:7 "name: mine" "name: 3" "name '3' must consist of lower-case letters, digits and dashes"
+    refuses 1:7 "name: 3" "name: ../x y" "name '../x y' must consist of"
     refuses 1:7 "name: ../x y" "name: all" "the name 'all' means every scenario"
 }
 
@@ -190,8 +190,8 @@ EOF
     cp "$FILE" "${FILE%.yaml}-too.yaml"
     run --separate-stderr "$REHOME" scenario list
     [ "$status" = 78 ]
-    [[ "$stderr" == *"mine-too.yaml:1:7: the name 'mine' is that of $FILE, too"* ]]
-    [[ "$stderr" == *"mine-too.yaml:2:9: the number 99 is that of $FILE, too"* ]]
+    [[ "$stderr" == *"mine-too.yaml:1:7: the name 'mine' is also used by $FILE"* ]]
+    [[ "$stderr" == *"mine-too.yaml:2:9: the number 99 is also used by $FILE"* ]]
     [ "$(grep -c mine <<<"$output")" = 1 ]
 }
 
@@ -224,7 +224,7 @@ EOF
     run --separate-stderr timeout 10 "$REHOME" scenario list
     [ "$status" = 78 ]
     [[ "$output" == *"mine"* ]]
-    [[ "$stderr" == *"pipe.yaml: it is no regular file"* ]]
+    [[ "$stderr" == *"pipe.yaml: it is not a regular file"* ]]
 }
 
 @test "a name with a slash, or that ends in .yaml, is a file of one's own" {

@@ -106,7 +106,7 @@ END
 @test "a new topology on a terminal: asked until the answer makes sense" {
     printf 'Head office\nPUB SUB\n7\n8\n3\n\n' | script -qec "$REHOME topology new $BATS_TEST_TMPDIR/site.yaml" /dev/null >"$BATS_TEST_TMPDIR/screen"
     cat "$BATS_TEST_TMPDIR/screen"
-    grep -q "'8' is no number from 1 to 7" "$BATS_TEST_TMPDIR/screen"
+    grep -q "'8' is not a number from 1 to 7" "$BATS_TEST_TMPDIR/screen"
     grep -q '^name: "Head office"' "$BATS_TEST_TMPDIR/site.yaml"
     grep -q 'ctimanager: SUB}' "$BATS_TEST_TMPDIR/site.yaml"
 }

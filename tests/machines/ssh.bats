@@ -168,7 +168,7 @@ machine_back() {
     run rehome check --json
     echo "$output"
     [ "$(jq -r '[.checks[] | select(.verdict == "fail")] | length' <<<"$output")" = 0 ]
-    [[ "$(jq -r '.checks[] | select(.id == "PROC-1") | .observed' <<<"$output")" == "8 starts, "*"a machine was off, by other hands" ]]
+    [[ "$(jq -r '.checks[] | select(.id == "PROC-1") | .observed' <<<"$output")" == "8 starts, "*"a machine was shut down externally" ]]
     [ "$(jq -r .devices.moved <<<"$output")" -ge 50 ]
 }
 
@@ -179,7 +179,7 @@ machine_back() {
     run rehome down --no-report
     echo "$output"
     [ "$status" = 0 ]
-    [[ "$output" == *"not reached: sub2; what is there stays"* ]]
+    [[ "$output" == *"not reached: sub2; nothing was removed there"* ]]
     machine_back sub2
     rehome "${up[@]}" --quiet
     is sub2 up
@@ -191,7 +191,7 @@ machine_back() {
     run rehome start sub2
     echo "$output"
     [ "$status" = 74 ]
-    [[ "$output" == *"the fuse is gone"*"power on sub2 did not do it"* ]]
+    [[ "$output" == *"the fuse is gone"*"power on sub2 failed"* ]]
     rehome down --destroy --no-report --quiet
     machine_back sub2
     run rehome "${up[@]}" --quiet

@@ -260,8 +260,8 @@ static void test_check_registry__reg_3_says_so_if_nobody_looked(void **state)
     good_run_finish();
     const struct check_result *r = good_run_judged("REG-3");
     assert_int_equal(r->verdict, VERDICT_INCONCLUSIVE);
-    assert_non_null(strstr(r->observed, "nobody looked anything up"));
-    assert_non_null(strstr(r->observed, "the recorder does so in scenarios"));
+    assert_non_null(strstr(r->observed, "no linearizable lookups"));
+    assert_non_null(strstr(r->observed, "the recorder makes them in scenarios"));
     good_topology.procs_n--;
     assert_non_null(strstr(good_run_judged("REG-3")->observed, "the topology has none"));
     history_free(&good);

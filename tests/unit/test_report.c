@@ -207,7 +207,7 @@ static void test_report__verdict_anatomy_and_timeline_come_first(void **state)
 {
     (void)state;
     static const char *const order[] = {"class=\"banner pass\"", "Anatomy of the failover",
-                                        "Who served the phones", "class=cards",
+                                        "Which nodes served the phones", "class=cards",
                                         "What was promised"};
     good_run_make();
     judged_run();

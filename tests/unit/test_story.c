@@ -109,7 +109,7 @@ static void test_story__failure_and_its_partial_row_are_told_with_the_cause(void
     assert_string_equal(
         story_of(CALL, events, sizeof events / sizeof events[0], "26 s (talk 26), partial"),
         "1009 dials 80001 (route point RP80001), at sub1\n"
-        "pga asks where 80001 is to go\n"
+        "pga asks where to route 80001\n"
         "icma routes it to agent 5001 (phone 1001)\n"
         "1001 rings, at sub1; it is the phone of agent 5001\n"
         "1001 answers\n"
@@ -122,7 +122,7 @@ static void test_story__failure_and_its_partial_row_are_told_with_the_cause(void
         "row 177: 26 s (talk 26), partial, because pga lost its CTI Manager (sub1)\n"
         "pgb writes the same record\n"
         "icma has that record, and changes nothing\n"
-        "the registry takes sub1 for dead\n"
+        "the registry considers sub1 dead\n"
         "pgb is the active side, with 24 monitors\n"
         "1001 is out of the call: no media from the other party; 26.4 s after the answer\n"
         "1001 registers at sub2\n");

@@ -87,15 +87,15 @@ static void test_topology_new__an_answer_that_makes_no_sense_is_refused_with_the
         const char *answer, *why;
     } bad[] = {
         {SITE_NAME, "Site 1/2", "has a /"},
-        {SITE_SERVERS, "", "a publisher at least"},
+        {SITE_SERVERS, "", "at least a publisher"},
         {SITE_SERVERS, "PUB,sub 1", "'1' cannot be the name of a server"},
         {SITE_SERVERS, "PUB,leader", "'leader' cannot be"},
         {SITE_SERVERS, "PUB,Pga", "another process"},
         {SITE_SERVERS, "PUB,pub", "'pub' is there twice"},
         {SITE_SERVERS, "a,b,c,d,e,f,g,h,i,j", "at most 9 servers"},
         {SITE_SERVERS, "a2345678901234567890123456789012", "at most 31"},
-        {SITE_PHONES, "0", "'0' is no number from 1 to 40308"},
-        {SITE_PHONES, "1,000", "'1,000' is no number"},
+        {SITE_PHONES, "0", "'0' is not a number from 1 to 40308"},
+        {SITE_PHONES, "1,000", "'1,000' is not a number"},
         {SITE_AGENTS, "1001", "from 1 to 1000"},
         {SITE_CTIMANAGERS, "sub1", "two sides"},
         {SITE_CTIMANAGERS, "sub1,sub3", "no server is named 'sub3'"},
