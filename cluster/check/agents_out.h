@@ -1,5 +1,6 @@
-/* agents_out: agents whose phone lost its server are logged out, and take no call until they are
- * back: the dearest time of a contact centre. Who still talks then is out when he has hung up. */
+/* agents_out: an agent whose phone loses its server is logged out and takes no calls until it is
+ * back: a contact centre's most expensive time. An agent in a call counts as out from the
+ * hang-up. */
 #ifndef CLUSTER_CHECK_AGENTS_OUT_H
 #define CLUSTER_CHECK_AGENTS_OUT_H
 
@@ -7,7 +8,7 @@
 
 struct agents_out {
     uint32_t agents;  /* that were logged out at least once */
-    int64_t longest;  /* that one was out, in microseconds; who never came back: until the end */
+    int64_t longest;  /* single logout, in microseconds; to the end if the agent never returned */
     int64_t together; /* of all */
 };
 

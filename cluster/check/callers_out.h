@@ -1,10 +1,10 @@
-/* callers_out: how long callers tried to reach an agent, and the controller routed nobody. */
+/* callers_out: how long callers tried to reach an agent while the controller routed no calls. */
 #ifndef CLUSTER_CHECK_CALLERS_OUT_H
 #define CLUSTER_CHECK_CALLERS_OUT_H
 
 #include "cluster/check/history.h"
 
-/* In microseconds. Before the first fault is what is usual: an agent is not always free. */
+/* In microseconds. The time before the first fault is the baseline: an agent is not always free. */
 struct callers_out {
     int64_t usual, longest;
 };

@@ -1,8 +1,8 @@
-/* check: the list of the judges, and what a judge answers.
+/* check: the list of the judges, and the result that a judge returns.
  *
  * A judge reads a prepared history and says pass, fail, or inconclusive (it saw nothing that it
- * could judge), with one sentence of what it observed. No judge includes the code that it judges.
- */
+ * could judge), with one sentence of what it observed. No judge includes the code that it
+ * judges. */
 #ifndef CLUSTER_CHECK_CHECK_H
 #define CLUSTER_CHECK_CHECK_H
 
@@ -12,13 +12,13 @@
 #define CHECK_TITLE_LEN    200
 #define CHECK_OBSERVED_LEN 256
 #define CHECK_RESULTS_MAX  112 /* those of a run, of its scenario, and steps that were missed */
-#define CHECK_RECORD       "RECORD"  /* of a record that is torn */
+#define CHECK_RECORD       "RECORD"  /* of a recording that is torn */
 #define CHECK_STEP         "STEP"    /* of a step of a scenario that did not come in time */
 #define CHECK_AT_MOST      "AT-MOST" /* of a bound on a time, from the command line */
 
 struct promise;
 
-/* The last is of a promise whose condition does not hold: there was nothing to judge by it. */
+/* The last value marks a promise whose condition does not hold, so there was nothing to judge. */
 enum verdict { VERDICT_INCONCLUSIVE, VERDICT_PASS, VERDICT_FAIL, VERDICT_DOES_NOT_APPLY, VERDICTS };
 
 struct check_result {
@@ -28,8 +28,8 @@ struct check_result {
     char observed[CHECK_OBSERVED_LEN];
     char same_as[CHECK_ID_LEN]; /* the invariant whose answer this is; "": it is its own */
     bool must;                  /* the run is inconclusive without it */
-    bool decides;               /* the verdict of the run is what it is because of this one */
-    /* What the promise wants of its judge; 0: what he wants by himself. */
+    bool decides;               /* this result decided the run's verdict */
+    /* The limits that the promise sets; 0: the judge's default. */
     int64_t at_most_us;
     uint32_t at_least; /* thousandths of a percent */
 };
@@ -56,9 +56,9 @@ __attribute__((format(printf, 3, 4))) void check_say(struct check_result *result
                                                      enum verdict verdict, const char *format, ...);
 /* fail if `bad`, pass if `good`, else inconclusive. */
 enum verdict check_verdict(uint64_t good, uint64_t bad);
-/* The same, but so many may be bad as the promise allows. */
+/* As check_verdict, but tolerates the share of bad cases that the promise allows. */
 enum verdict check_share(const struct check_result *result, uint64_t good, uint64_t bad);
-/* How long it may take: as the promise says, else `usual_us`. */
+/* The promise's time limit, or `usual_us` if it sets none. */
 int64_t check_at_most(const struct check_result *result, int64_t usual_us);
 
 #endif

@@ -1,4 +1,4 @@
-/* device_history: device by device, where it lived, who owned it by the registry, and when it had
+/* device_history: for each device, its nodes, its owners in the registry, and the times of its
  * calls. */
 #ifndef CLUSTER_CHECK_DEVICE_HISTORY_H
 #define CLUSTER_CHECK_DEVICE_HISTORY_H
@@ -6,7 +6,7 @@
 #include "cluster/check/history.h"
 
 /* Fill moves, owned, leg_index and busy, with their spans.
- * Errors   ERR_MEMORY; what is there is the caller's to free. */
+ * Errors   ERR_MEMORY; the caller frees the partial result. */
 MUST_CHECK enum err device_history_find(struct history *h);
 
 #endif

@@ -1,8 +1,7 @@
-/* effects: what each fault of a run did, from its events, one after the other: the same while it
- * goes on and afterwards.
+/* effects: the effects of each fault, computed event by event, during a run or after it.
  *
- * Faults overlap, and no event says which one caused it. A consequence goes to the likeliest fault
- * that met the process which was lost, and was there then or a moment before. */
+ * Faults overlap, and events do not name their cause. An effect is attributed to the likeliest
+ * fault that hit the lost process and was active then or just before. */
 #ifndef CLUSTER_CHECK_EFFECTS_H
 #define CLUSTER_CHECK_EFFECTS_H
 
@@ -17,39 +16,39 @@ struct effect {
     int64_t until;             /* HISTORY_FOREVER: it is not undone */
     struct timings timings;    /* without those of calls */
     uint32_t agents_out, records_cut;
-    int64_t *rehomed; /* when each who moved did */
+    int64_t *rehomed; /* when each moved device re-homed */
 };
 
 struct effects_device {
-    int64_t home_at;     /* when it went home last: what that costs is no fault's */
+    int64_t home_at;     /* its last return home; no fault is charged for that */
     struct proc_id node; /* that served it last */
-    uint32_t by;         /* the fault that took it its CallManager last, from 1 on; 0: none */
+    uint32_t by;         /* the last fault that took its CallManager, from 1; 0: none */
     bool waits;          /* it was idle then, and has none yet */
 };
 
 struct effects {
     struct effect *at; /* in the order of their begin */
     uint32_t n;
-    /* The rest is the module's own. */
+    /* The remaining fields are private. */
     const struct topology *topology;
-    uint32_t over; /* so many of the first can be the cause of nothing more */
+    uint32_t over; /* this many leading faults can have no further effect */
     struct proc_id leader, active[PROCS_MAX + 1];
     struct effects_device *devices;
 };
 
-/* Errors ERR_MEMORY, of all that can fail here; it can be freed in any case. */
+/* ERR_MEMORY is the only error in this module; the struct can be freed even on failure. */
 MUST_CHECK enum err effects_init(struct effects *all, const struct topology *topology);
 void effects_deinit(struct effects *all);
 /* The next event. */
 MUST_CHECK enum err effects_take(struct effects *all, const struct event *e);
-/* All of a history, with the faults since its rehearsal began. */
+/* Process a whole history, counting the faults since its rehearsal began. */
 MUST_CHECK enum err effects_find(const struct history *h, struct effects *ret);
 
-/* Whether nothing more can follow from it at that time. */
+/* Whether the fault can have no further effect at that time. */
 bool effects_is_over(const struct effects *all, const struct effect *one, int64_t now);
-/* Every time as long as it was at the worst of them; the devices of all. */
+/* The worst value of each timing over all faults, and their devices together. */
 void effects_worst(const struct effects *all, struct timings *timings);
-/* Of two sides the one that a fault is about: the smaller, else the first. */
+/* The part of a cut that the fault is about: the smaller one, else the first. */
 uint64_t effects_core(uint64_t first, uint64_t second);
 /* "sub1", "pga / pgb", "sub1 / rest" */
 const char *effects_whom(const struct topology *t, const uint64_t sides[2],

@@ -18,12 +18,12 @@
 
 #include "cluster/check/history.h"
 
-/* Nearer than this to a boundary both neighbours are right; nowhere else is anything forgiven. */
+/* Within this distance of a boundary either outcome is accepted. There is no other tolerance. */
 #define EXPECT_SLACK_US     INT64_C(700000)
 #define EXPECT_PARTIALS_MAX 20
 #define EXPECT_WHOLES_MAX   2
 /* A set of outcomes: a bit for each pair of partial rows and whole ones. More partial ones than
- * EXPECT_PARTIALS_MAX are that many. */
+ * EXPECT_PARTIALS_MAX count as that maximum. */
 #define EXPECT_BIT(partial, whole)                                                        \
     (UINT64_C(1) << ((EXPECT_WHOLES_MAX + 1) * ((uint32_t)(partial) < EXPECT_PARTIALS_MAX \
                                                     ? (uint32_t)(partial)                 \
@@ -39,21 +39,21 @@ struct expect_leg {
     int64_t begin_us, end_us; /* of the time there */
     bool went_on;             /* from the route point to an agent */
     bool rang_late;           /* at an agent's phone, when the caller had left */
-    bool crossed;       /* so, and a moment before the controller had given it to that agent */
-    bool sent_on;       /* the controller gave it to an agent, whose phone never rang */
-    bool never_offered; /* it ended for a reason that keeps calls from a route point */
+    bool crossed;             /* as above, just after the controller routed it to that agent */
+    bool sent_on;             /* the controller gave it to an agent, whose phone never rang */
+    bool never_offered;       /* it ended for a reason that keeps calls from a route point */
 };
 
 /* The time for which a leg goes on at its agent after the parties hung up, at most. */
 int64_t expect_wrapup_most(const struct history *h);
-/* So long a party may go on with old news: it has not noticed yet that the other is silent. */
+/* How long a party may act on stale state before it notices that its peer is silent. */
 int64_t expect_news_us(const struct history *h);
 /* A leg of a phone that a PG pair watches. */
 struct expect_leg expect_at_phone(const struct history_leg *leg, uint32_t pair);
 /* A leg at a gateway, or at any phone, that dialled a route point of a pair. */
 struct expect_leg expect_at_point(const struct history *h, const struct history_leg *leg,
                                   uint32_t pair, struct device_id point);
-/* What may be found. *ret_exact: what the times say without any slack, one bit. */
+/* The allowed outcomes. *ret_exact: the single outcome that the times give without tolerance. */
 uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact);
 
 #endif

@@ -1,9 +1,9 @@
 /* history: one recorded run as plain structs: the events in merged time order, the fleet's legs,
- * the call records, and what follows from them at once: who was down when, where each device lived.
+ * the call records, and facts derived from them: each process's outages and each device's nodes.
  *
  * The loader (cluster/record, or the simulator) fills the first part and calls history_prepare.
- * Times are microseconds on one clock; a run on several machines is brought to one by the loader.
- */
+ * Times are microseconds on one clock; a run on several machines is brought to one by the
+ * loader. */
 #ifndef CLUSTER_CHECK_HISTORY_H
 #define CLUSTER_CHECK_HISTORY_H
 
@@ -65,40 +65,38 @@ int history_row_by_key(const void *a, const void *b);
 /* Mark the copies among the rows of all loggers. Errors ERR_MEMORY; nothing is marked then. */
 MUST_CHECK enum err history_row_mark_copies(struct history_row *rows, size_t n);
 
-/* The checksum over the content of a row in a run file, and of a simulated record store: over
- * what is in `struct history_row` but times of the wall and the sum itself. */
+/* The checksum over the content of a row in a run file, and of a simulated record store: over all
+ * of `struct history_row` except wall-clock times and the sum itself. */
 uint64_t history_row_sum(const struct history_row *row);
 
-/* A time in which a process or one service of it was not there or not well. */
+/* A period in which a process, or one of its services, was down or degraded. */
 struct history_outage {
     struct proc_id proc;
     enum service service; /* NONE: the process */
     int64_t from, until;
     bool network; /* it ran, but something was wrong around it */
     bool injected;
-    bool outside;              /* by somebody else than the command */
+    bool outside;              /* not caused by the command */
     enum fault_kind fault;     /* FAULT_NONE: nobody ordered it */
-    char what[EVENT_TEXT_LEN]; /* for people */
+    char what[EVENT_TEXT_LEN]; /* readable description */
 };
 
-/* A time in which a PG pair had no active side. A side that only paused, and went on as before, is
- * no such time. */
+/* A period in which a PG pair had no active side. A pause after which the side carried on as before
+ * does not count. */
 struct history_window {
     uint32_t pair;
     struct proc_id before, after;
     int64_t from, until;
     int64_t
         seen_from; /* the new side was granted: from here on it learns of calls, phone by phone */
-    int64_t
-        told_until; /* the old side, or its CTI Manager's node, woke up from a pause before it
+    int64_t told_until; /* the old side, or its CTI Manager's node, woke up from a pause before it
                        let go: what had piled up may have been told to it by then; else `from` */
     bool injected;
-    bool unwritten; /* the side died, and no other held its state: nobody wrote what it had in view
-                     */
+    bool unwritten; /* the side died and no other held its state, so its calls have no rows */
 };
 
-/* A time in which both sides of a pair acted: one had been granted, and the other one, which was
- * awake and had not heard of it, not let go yet. */
+/* A period in which both sides of a pair acted: one had the grant, while the other was running, had
+ * not heard of it and had not yet given up control. */
 struct history_both {
     uint32_t pair;
     int64_t from, until;
@@ -118,7 +116,7 @@ struct history_move {
     bool in_call;
 };
 
-/* What the nodes had said of a device's row in the registry by one event. */
+/* A device's registry row, as the nodes had reported it up to one event. */
 struct history_owned {
     uint32_t event;        /* owner_changed, by its place */
     struct proc_id owner;  /* under the newest epoch so far */
@@ -126,7 +124,7 @@ struct history_owned {
     uint32_t given, taken; /* the newest under which it had an owner, and had none */
 };
 
-/* Of a device, from the begin of one of its legs on. */
+/* A device's busy period, from the start of one of its legs. */
 struct history_busy {
     int64_t latest; /* end of a leg that has begun by then */
     int64_t until;  /* without a moment between one leg and the next */
@@ -144,23 +142,23 @@ struct history {
     size_t rows_n;
     size_t rows_all_n; /* with those from before and after the run, which come last; 0: no others */
     bool rows_known;   /* the record database was read */
-    uint32_t gaps;     /* events missing between two of one process: the record is torn */
+    uint32_t gaps;     /* events missing between two of one process: the recording is torn */
     uint32_t lines_gone; /* of the call logs of fleets; likewise */
-    /* When the rehearsal began, in a cluster that had been up, and maybe broken, before; 0: it is
-     * all there is. */
+    /* When the rehearsal began, if the cluster was already up and perhaps broken; 0: the rehearsal
+     * is the whole run. */
     int64_t rehearsed_us;
-    /* When somebody asked, and had waited for all that was seen until then; 0: the record speaks
-     * until its last event. */
+    /* When the verdict was requested; all events up to then were awaited. 0: the recording is valid
+     * up to its last event. */
     int64_t asked_us;
-    /* No call was up then, and every record where it belongs; 0: nobody looked. */
+    /* When no call was up and every record was delivered; 0: not checked. */
     int64_t delivered_us;
 
-    /* What history_prepare adds. */
-    int64_t begin_us, end_us; /* of the record; the end is "now" for whoever judges it */
+    /* Filled in by history_prepare. */
+    int64_t begin_us, end_us; /* of the recording; the judges treat it as "now" */
     uint32_t devices_n, outages_n, windows_n, both_n;
     struct history_outage *outages;         /* in the order of their begin */
     struct history_window *windows;         /* pair after pair, each in order of time */
-    struct history_both *both;              /* so, too */
+    struct history_both *both;              /* in the same order */
     struct history_standstill *standstills; /* apart, in order of time */
     size_t standstills_n;
     struct history_move *moves; /* device after device, each in order of time */
@@ -180,14 +178,13 @@ void history_free(struct history *h);
 
 /* The first event at or after `at`; events_n: there is none. */
 size_t history_from(const struct history *h, int64_t at);
-/* The fault that is rehearsed: the first injected one since the rehearsal began, by its place among
- * the outages; outages_n if there was none. What came from outside is it only if nothing else did.
- */
+/* The index among the outages of the rehearsed fault, the first injected since the rehearsal began;
+ * outages_n if none. An external fault counts only if there is no other. */
 uint32_t history_first(const struct history *h);
-/* The same, or NULL. Timings count from its `from`. */
+/* The outage that history_first selects, or NULL. Timings count from its `from`. */
 const struct history_outage *history_fault(const struct history *h);
-/* When the last fault began or ended, or the machine went on after a standstill that was as good as
- * one; begin_us if there was none. */
+/* When the last fault began or ended, or the machine went on after a standstill long enough to
+ * count as a fault; begin_us if there was none. */
 int64_t history_calm_since(const struct history *h);
 /* Whether the process (and the service, unless NONE) was there at `at`. */
 bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at);
@@ -197,8 +194,8 @@ bool history_disturbed(const struct history *h, struct proc_id proc, int64_t fro
 /* Whether the CallManager of `node` may have said nothing within from..until: dead, stopped, or cut
  * off. */
 bool history_mute(const struct history *h, struct proc_id node, int64_t from, int64_t until);
-/* Nothing was wrong with the process in from..until, nor so shortly before that it may still be on
- * its way back. */
+/* Whether the process was free of faults in from..until, and had had time to recover from earlier
+ * ones. */
 bool history_sound(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
 /* The members at `at`, by the newest entry that any node held. */
 struct members history_members(const struct history *h, int64_t at);
@@ -208,25 +205,25 @@ bool history_majority(const struct history *h, int64_t from, int64_t until);
 bool history_quorum(const struct history *h, int64_t at);
 /* The CallManager that the device knew as its own at `at`; none: lost or never registered. */
 struct proc_id history_server(const struct history *h, struct device_id device, int64_t at);
-/* The nth word of any node, from 0 and in the order of time, about who owns the device by its
- * registry (an event owner_changed), or NULL. */
+/* The nth owner_changed event of the device, from any node, counted from 0 in time order; or
+ * NULL. */
 const struct event *history_owner_change(const struct history *h, struct device_id device,
                                          uint32_t nth);
-/* Which of them is the first at or after `at`. */
+/* The number of the device's first owner_changed event at or after `at`. */
 uint32_t history_owner_since(const struct history *h, struct device_id device, int64_t at);
-/* What they had said by then; NULL: nothing. */
+/* The device's ownership as the nodes had reported it by then; NULL: no report. */
 const struct history_owned *history_owned(const struct history *h, struct device_id device,
                                           int64_t at);
-/* The moves of a device up to `at`: how many. */
+/* The number of the device's moves up to `at`. */
 uint32_t history_moves(const struct history *h, struct device_id device, int64_t at);
-/* The node that owns the device at `at` by the newest word of the registry, which knows it before
- * the device does; none: it was lost, or nobody ever did. */
+/* The device's owner at `at` according to the registry, which knows before the device does; none:
+ * the device was lost or never had an owner. */
 struct proc_id history_owner(const struct history *h, struct device_id device, int64_t at);
 /* The first registration of the device at or after `at`, or NULL. */
 const struct history_move *history_rehomed(const struct history *h, struct device_id device,
                                            int64_t at);
 /* At `at` the registry had given the device to a node that the device itself never heard from: the
- * answer to its request was lost. What rings there rings nowhere. */
+ * answer to its request was lost. Calls offered there never ring. */
 bool history_astray(const struct history *h, struct device_id device, int64_t at);
 /* The end of the legs that the device has at `at` (HISTORY_FOREVER: open); `at` if it is idle. */
 int64_t history_busy_until(const struct history *h, struct device_id device, int64_t at);
@@ -236,12 +233,12 @@ uint32_t history_legs(const struct history *h, struct device_id device, int64_t 
 bool history_had_leg(const struct history *h, struct device_id device, int64_t from, int64_t until);
 /* The first member of the device's group with a living CallManager at `at`, or none. */
 struct proc_id history_first_living(const struct history *h, uint32_t group, int64_t at);
-/* Whether the process may go on after it with what it knew: stopped, or without a network, but not
- * ended. */
+/* Whether the process keeps its state through the outage: it was stopped or disconnected, but did
+ * not end. */
 bool history_hangs(const struct history_outage *outage);
-/* Whether it kept news back, or may have, of processes that went on. */
+/* Whether the outage may have delayed messages of processes that kept running. */
 bool history_silences(const struct history_outage *outage);
-/* Whether it is of a network, which it cuts or slows: not of the disk, nor of the clock. */
+/* Whether the outage cuts or slows a network, rather than affecting a disk or clock. */
 bool history_parts(const struct history_outage *outage);
 enum proc_kind history_kind(const struct history *h, struct proc_id proc);
 

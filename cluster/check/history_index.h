@@ -1,5 +1,5 @@
-/* history_index: where to look in a history, so that a judge who asks about one call, device, agent
- * or time need not read all of it. */
+/* history_index: indexes of a history, so that a judge can look up one call, device, agent or time
+ * without a full scan. */
 #ifndef CLUSTER_CHECK_HISTORY_INDEX_H
 #define CLUSTER_CHECK_HISTORY_INDEX_H
 
@@ -32,9 +32,9 @@ struct history_index {
     struct history_pair pairs[PROCS_MAX];
 };
 
-/* Of events and legs. Errors ERR_MEMORY; what is there is the caller's to free. */
+/* Index the events and legs. Errors ERR_MEMORY; the caller frees the partial result. */
 MUST_CHECK enum err history_index_make(struct history *h);
-/* Of the outages, when they are known. Errors as above. */
+/* Index the outages, once they are known. Errors as history_index_make. */
 MUST_CHECK enum err history_index_outages(struct history *h);
 void history_index_free(struct history_index *index);
 
@@ -44,7 +44,7 @@ struct key_index_row history_told(const struct history *h, enum event_kind kind,
 /* The first event of that kind, by or about `who`, from a place among all events on, or NULL. */
 const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id who,
                                  size_t place);
-/* The last one before a place, or NULL. */
+/* As history_next, but the last event before a place, or NULL. */
 const struct event *history_last(const struct history *h, enum event_kind kind, struct proc_id who,
                                  size_t place);
 

@@ -1,5 +1,4 @@
-/* intervals: of many things that began one after the other, those that still lasted at some time.
- */
+/* intervals: finds, among intervals sorted by start, those still open at a given time. */
 #ifndef CLUSTER_CHECK_INTERVALS_H
 #define CLUSTER_CHECK_INTERVALS_H
 

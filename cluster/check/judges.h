@@ -1,4 +1,4 @@
-/* judges: the checkers of the invariants of docs/design (section 9); their list is check.c. */
+/* judges: the checkers of the invariants of docs/protocol.md; their list is check.c. */
 #ifndef CLUSTER_CHECK_JUDGES_H
 #define CLUSTER_CHECK_JUDGES_H
 
@@ -10,7 +10,7 @@ check_judge check_reg_1;
 check_judge check_reg_2;
 /* Registrations and linearizable lookups have an order that explains every answer. */
 check_judge check_reg_3;
-/* The same index, the same hash. */
+/* Nodes at the same index have the same hash. */
 check_judge check_reg_4;
 
 /* After a fault every idle device is at the first living member of its group within the bound. */
@@ -20,7 +20,7 @@ check_judge check_home_2;
 
 /* The media of an established call has no gap of more than 500 ms. */
 check_judge check_call_1;
-/* The same for whoever tells the longest gap: what of it was the machine's is not in it. */
+/* As check_call_1, for callers that report the longest gap. Machine standstills are subtracted. */
 struct check_talks {
     uint64_t judged, bad;
     int64_t longest_us;
@@ -31,17 +31,17 @@ struct check_talks check_call_talks(const struct history *h);
 /* The longest pause of a leg's media, in us; 0 if it is long and came after the other party had
  * hung up. */
 int64_t check_call_pause(const struct history *h, const struct history_leg *leg);
-/* So long it may be, in us: ten intervals of the media; in lab and in srnd half a second. */
+/* The longest allowed pause, in us: ten media intervals, or half a second in lab and srnd. */
 int64_t check_call_pause_max(const struct history *h);
 /* A preserved call refuses everything but hang-up. */
 check_judge check_call_2;
 
-/* Each CTI event once and in order; no gap that is passed over. */
+/* Each CTI event arrives once and in order, and no gap goes unnoticed. */
 check_judge check_cti_1;
-/* A provider only at one's own CTI Manager. */
+/* A client opens a provider only at its own CTI Manager. */
 check_judge check_cti_2;
 
-/* One active side an epoch. */
+/* Each epoch has at most one active side. */
 check_judge check_pg_1;
 /* The active side changes only because it failed. */
 check_judge check_pg_2;
@@ -57,11 +57,12 @@ check_judge check_tcd_3;
 check_judge check_agent_1;
 /* One leader a term, and only the leader serves. */
 check_judge check_raft_1;
-/* A node's term never goes back, not even over a restart; what it has applied not before one. */
+/* A node's term never decreases, even across a restart; its applied index does so only at a
+ * restart. */
 check_judge check_raft_2;
-/* A new leader serves only with everything that anybody applied before. */
+/* A new leader serves only once it has every entry that any node applied before. */
 check_judge check_raft_3;
-/* No process ends that was not told to. */
+/* A process ends only when told to. */
 check_judge check_proc_1;
 /* Healthy again within the bound. */
 check_judge check_live_1;

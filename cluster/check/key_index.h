@@ -1,8 +1,7 @@
-/* key_index: where in a list the things of one key stand: what a call, a device or an agent did,
- * without a look at everything else.
+/* key_index: finds the items of one key (a call, device or agent) in a list without a full scan.
  *
  * The list must not change. The places of a key are in one row, in the order of the list. Keys may
- * share a row: whoever walks it compares, as he would in the whole list. */
+ * share a row: the caller must still compare keys. */
 #ifndef CLUSTER_CHECK_KEY_INDEX_H
 #define CLUSTER_CHECK_KEY_INDEX_H
 

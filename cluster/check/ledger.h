@@ -1,7 +1,8 @@
 /* ledger: every leg that the fleet saw against every record that was written.
  *
- * What a leg must leave is worked out from the fleet's log and the fault times (expect.h) before
- * the rows are looked at. Then the rows are matched by call and phone, and what is found is named:
+ * The rows expected of a leg are worked out from the fleet's log and the fault times (expect.h)
+ * before the rows are looked at. Then the rows are matched by call and phone, and each leg is
+ * classified:
  *
  *   ok         one row
  *   truncated  in progress when its PG or its phone lost the CallManager: one row, partial
@@ -38,7 +39,7 @@ struct ledger_entry {
     uint32_t leg;        /* index into legs; UINT32_MAX: a row without a leg */
     bool at_route_point; /* the caller's part of the call, at the route point */
     bool none_due;       /* it went on to an agent, who has the row, or never came there */
-    uint64_t outcomes;   /* what may be found: bits of expect.h */
+    uint64_t outcomes;   /* allowed outcomes: bits of expect.h */
     uint32_t allowed;    /* the same as classes: bits 1 << class */
     enum ledger_class predicted, found;
     uint32_t rows_n, partials_n;
@@ -56,7 +57,7 @@ struct ledger {
     uint32_t *rows; /* those of the entries, one after the other */
 };
 
-/* Whether what should follow a moment within so long may still be on its way when the run ends. */
+/* Whether an effect due within `within_us` of `after_us` may still be pending when the run ends. */
 bool ledger_may_come(const struct history *h, int64_t after_us, int64_t within_us);
 const char *ledger_class_text(enum ledger_class class);
 /* Errors ERR_MEMORY; nothing is kept then. Free with ledger_free. A verdict needs one: check_run

@@ -7,9 +7,9 @@
  * linearization": Lowe, "Testing for linearizability", 2017). An operation without an answer may
  * have happened at any time after its call, or never.
  *
- * What the row does by itself is part of the rules here, and no operation: an owner may give a
- * device back or lose it (epoch + 1, no owner), a device without owner may be in a preserved call
- * (same epoch), a route point may be opened. */
+ * Spontaneous changes of the row are rules of the model, not operations: an owner may give a device
+ * back or lose it (epoch + 1, no owner), a device without owner may be in a preserved call (same
+ * epoch), a route point may be opened. */
 #ifndef CLUSTER_CHECK_LINEAR_H
 #define CLUSTER_CHECK_LINEAR_H
 
@@ -37,10 +37,10 @@ struct linear_op {
 enum linear_verdict {
     LINEAR_YES,
     LINEAR_NO,
-    LINEAR_BEYOND, /* more is possible than the bounds above allow to look at */
+    LINEAR_BEYOND, /* the search exceeds the bounds above */
 };
 
-/* One after the other, for many devices; about 400 KiB. */
+/* Working memory, reused for one device after another; about 400 KiB. */
 struct linear;
 /* NULL: no memory. */
 struct linear *linear_new(void);

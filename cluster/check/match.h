@@ -1,4 +1,4 @@
-/* match: which row is of which leg. */
+/* match: matches rows to legs. */
 #ifndef CLUSTER_CHECK_MATCH_H
 #define CLUSTER_CHECK_MATCH_H
 
@@ -7,8 +7,8 @@
 /* Give each row to the leg that it fits best, by call and phone, else by phone and time; and make
  * an entry for each row that fits none. Errors   ERR_MEMORY */
 MUST_CHECK enum err match_rows(const struct history *h, struct ledger *l);
-/* It rang where the registry had the phone, and the phone knows nothing of that: none of its legs
- * goes with the time that the row tells, to the second. */
+/* Whether the call was offered at the phone's node in the registry without the phone knowing: none
+ * of its legs matches the row's time, to the second. */
 bool match_astray(const struct history *h, const struct history_row *row);
 
 #endif

@@ -1,15 +1,15 @@
 /* operations: the registrations and lookups of a history as operations, each with its call and its
- * answer: what is judged for linearizability, by REG-3 or by somebody else. */
+ * answer: the input of REG-3 or of an external linearizability checker. */
 #ifndef CLUSTER_CHECK_OPERATIONS_H
 #define CLUSTER_CHECK_OPERATIONS_H
 
 #include "cluster/check/history.h"
 #include "cluster/check/linear.h"
 
-/* An operation, and what its answer is found by. */
+/* An operation, and the keys that identify its answer. */
 struct operation {
     uint32_t device;
-    size_t at;     /* event of its call, or of its answer if the call is from before the record */
+    size_t at;     /* event of its call, or of its answer if the call was not recorded */
     uint32_t sent; /* how often it was asked for */
     bool nothing;  /* one answer was that it never reached the registry */
     struct linear_op op;
@@ -23,7 +23,7 @@ struct operations {
     uint64_t through[PROCS_MAX + 1]; /* lookups through each node */
 };
 
-/* Device after device.  Errors ERR_MEMORY; it is to be freed in any case. */
+/* Device after device.  Errors ERR_MEMORY; the caller frees it even on failure. */
 MUST_CHECK enum err operations_find(const struct history *h, struct operations *ret);
 void operations_free(struct operations *l);
 

@@ -1,5 +1,5 @@
-/* phones_out: phones and gateways that lost their CallManager, by all that failed in a run, and how
- * long they had none. Who still talks misses nothing: for him it begins when he has hung up. */
+/* phones_out: the phones and gateways that lost their CallManager through any failure of a run, and
+ * for how long. For a device in a call, the time starts at the hang-up. */
 #ifndef CLUSTER_CHECK_PHONES_OUT_H
 #define CLUSTER_CHECK_PHONES_OUT_H
 
@@ -9,7 +9,7 @@ struct phones_out {
     uint32_t lost;   /* devices that lost theirs at least once */
     uint32_t talked; /* of them, those that were in a call then, and talked on */
     uint32_t never;  /* of them, those that had none at the end */
-    int64_t longest; /* that one had none, from the failure on, in microseconds */
+    int64_t longest; /* single time without one, from the failure, in microseconds */
 };
 
 /* Since when a device had no CallManager at `at`, by the failure that took it; `at`: it has one. */

@@ -1,5 +1,4 @@
-/* promise_pg: sentences about the sides of a PG pair: who loses the control, who takes it, and who
- * keeps it. */
+/* promise_pg: promises about which side of a PG pair loses, takes or keeps control. */
 #ifndef CLUSTER_CHECK_PROMISE_PG_H
 #define CLUSTER_CHECK_PROMISE_PG_H
 

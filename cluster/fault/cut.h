@@ -1,8 +1,8 @@
 /* cut: networks between processes that are cut on purpose, and the nftables rules that do it.
  *
- * All cuts that are active make one text, which nft takes as a whole or not at all: what is not in
- * it any more is healed, what stays in it is not touched for a moment. Whatever a cut drops or
- * refuses is counted under its number.
+ * All cuts that are active make one text, which nft takes as a whole or not at all: a cut left out
+ * is healed, and a cut that remains is never interrupted. Whatever a cut drops or refuses is
+ * counted under its number.
  *
  * Where there is a switch between the processes, drops are its rules; they catch all frames, ARP as
  * well. Where there is none, each receiver drops by address: the sender feels nothing. Refusals are
@@ -24,7 +24,7 @@
 
 enum cut_net { CUT_VISIBLE, CUT_PRIVATE, CUT_NETS };
 
-/* Who has which address. */
+/* The addresses of the processes. */
 struct cut_ground {
     const struct topology *topology;
     const char *blocks[CUT_NETS]; /* the first three numbers; the last one is the host's */
@@ -32,7 +32,7 @@ struct cut_ground {
 
 struct cut {
     uint32_t id;       /* of its own: counters are kept under it, and outlive it */
-    uint64_t from, to; /* the sides: 1 << proc.v; nobody is on both */
+    uint64_t from, to; /* the parts: 1 << proc.v; no process is in both */
     enum cut_net net;
     bool one_way; /* only what `from` sends is lost */
     bool reject;  /* senders are told at once */
@@ -54,19 +54,20 @@ void cut_table(uint32_t host, char ret[CUT_PORT_LEN]);
 /* "sub1 / pub,sub2" */
 void cut_sides(const struct cut *cut, const struct topology *t, char *ret, size_t size);
 
-/* Whether anybody is cut off from anybody: on the private network there are only the two sides of a
- * PG, or of the central controller, to speak to each other. */
+/* Whether the cut separates any processes. On the private network only the two sides of a PG, or of
+ * the central controller, talk to each other. */
 bool cut_separates(const struct cut *cut, const struct topology *t);
 
 /* Everything that the switch has to drop, for `nft -f`. */
 void cut_drops(FILE *out, const struct cut *cuts, uint32_t n, const struct topology *t);
-/* Everything that has to be refused to what one process sends. */
+/* The rules that refuse one process's outgoing packets. */
 void cut_refusals(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_ground *ground,
                   struct proc_id sender);
-/* Everything that must not reach one process, for one that has no switch before it. */
+/* The rules that drop a process's incoming packets when there is no switch. */
 void cut_losses(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_ground *ground,
                 struct proc_id receiver);
-/* How many packets there were, in what `nft list counter` answers: "… packets 12 bytes 624 …". */
+/* How many packets there were, from the output of `nft list counter`: "… packets 12 bytes 624
+ * …". */
 uint64_t cut_counted(const char *listing);
 
 #endif

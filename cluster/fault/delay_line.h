@@ -1,7 +1,7 @@
 /* delay_line: frames on a slow link: each is lost, or waits for its turn and then for its time.
  *
  * As netem does it: jitter is spread evenly around the latency, so frames overtake each other, and
- * a line that is full loses what comes. */
+ * a line that is full drops new frames. */
 #ifndef CLUSTER_FAULT_DELAY_LINE_H
 #define CLUSTER_FAULT_DELAY_LINE_H
 

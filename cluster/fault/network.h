@@ -8,8 +8,8 @@
  *                              bridge private
  *
  * Their names in /run/netns are PREFIX and the name of the process, and nothing of a cluster is
- * anywhere else: whoever finds the names can take all of it away. Clusters share no address,
- * because they share no network. */
+ * anywhere else: the names are enough to remove all of it. Clusters share no address, because they
+ * share no network. */
 #ifndef CLUSTER_FAULT_NETWORK_H
 #define CLUSTER_FAULT_NETWORK_H
 
@@ -25,34 +25,37 @@ struct network {
     const struct topology *topology; /* borrowed */
 };
 
-/* The one of the cluster `name` whose state is in `folder`; no other folder has the same prefix. */
+/* The network of the cluster `name` whose state is in `folder`; no other folder has the same
+ * prefix. */
 void network_of(const char *name, const char *folder, const struct topology *topology,
                 struct network *ret);
-/* Whether namespaces can be made by who asks: ERR_PERMISSION. */
+/* Check that the caller may create namespaces: ERR_PERMISSION if not. */
 MUST_CHECK enum err network_permitted(void);
 
 /* Make all namespaces of the topology, with nothing cut. What is left of an earlier network has to
  * be removed before.
  * Errors  as subprocess_run; a part of it may be there */
 MUST_CHECK enum err network_make(const struct network *n, struct subprocess_said *ret_said);
-/* Kill who is left in the namespaces of processes, and take all namespaces away, whatever the
- * topology says. Nothing to do is no error.
+/* Kill everything left in the namespaces of processes, and take all namespaces away, whatever the
+ * topology says. Succeeds if there is nothing to do.
  * Errors  as subprocess_run, ERR_TIMEOUT */
 MUST_CHECK enum err network_remove(const struct network *n, struct subprocess_said *ret_said);
 /* How many namespaces there are. */
 uint32_t network_found(const struct network *n);
 
-/* Let this thread be where `who` is: a process, or NETWORK_SWITCH.  Errors as subprocess_enter */
+/* Move this thread into the namespace of `who`: a process, or NETWORK_SWITCH.
+ * Errors  as subprocess_enter */
 MUST_CHECK enum err network_enter(const struct network *n, const char *who);
 /* Put the plugs of a process in, or pull them out: then it sees that there is no carrier.
  * Errors  as subprocess_run */
 MUST_CHECK enum err network_plug(const struct network *n, struct proc_id proc, bool in,
                                  struct subprocess_said *ret_said);
-/* Whether they are in; true if nobody knows. */
+/* Whether the process is plugged in; true if unknown. */
 bool network_plugged(const struct network *n, struct proc_id proc);
-/* SIGKILL to everybody who is in the namespace of a process, at once; how many. */
+/* Send SIGKILL at once to everything in a process's namespace; returns the count. */
 uint32_t network_kill(const struct network *n, struct proc_id proc);
-/* Let these be the active cuts, and no others.  Errors as subprocess_run */
+/* Replace the active cuts with these.
+ * Errors  as subprocess_run */
 MUST_CHECK enum err network_cut(const struct network *n, const struct cut *cuts, uint32_t cuts_n,
                                 struct subprocess_said *ret_said);
 /* How many packets a cut had; -1: there never was one with this number, or nobody knows. */

@@ -1,4 +1,4 @@
-/* network_list: which namespaces there are, and who is in them. */
+/* network_list: lists the namespaces and the processes in them. */
 #ifndef CLUSTER_FAULT_NETWORK_LIST_H
 #define CLUSTER_FAULT_NETWORK_LIST_H
 
@@ -15,8 +15,8 @@ struct network_list {
 void network_list_path(const struct network *n, const char *who, char ret[NETWORK_PATH_LEN]);
 /* All names that begin with the prefix; at most NETWORK_LIST_MAX. */
 void network_list_find(const struct network *n, struct network_list *ret);
-/* Send a signal (0: none) to everybody who is in one of these namespaces, but not to who asks. How
- * many there are. */
+/* Send a signal (0: none) to every process in these namespaces except the caller; returns the
+ * count. */
 uint32_t network_list_signal(const struct network_list *list, int signal);
 
 #endif

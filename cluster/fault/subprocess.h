@@ -1,4 +1,4 @@
-/* subprocess: runs a program of the system (ip, nft), feeds it a text, and keeps what it says. */
+/* subprocess: runs a program of the system (ip, nft), feeds it a text, and keeps its output. */
 #ifndef CLUSTER_FAULT_SUBPROCESS_H
 #define CLUSTER_FAULT_SUBPROCESS_H
 
@@ -23,7 +23,7 @@ struct subprocess_said {
 MUST_CHECK enum err subprocess_run(const char *const argv[], const char *netns, const char *text,
                                    struct subprocess_said *ret_said);
 /* Let this thread, and all that it starts from now on, be in a network namespace.
- * Errors  ERR_UNKNOWN     there is no such
+ * Errors  ERR_UNKNOWN     there is no such namespace
  *         ERR_PERMISSION  it takes privileges
  *         ERR_IO          anything else */
 MUST_CHECK enum err subprocess_enter(const char *netns);

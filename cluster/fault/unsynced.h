@@ -23,9 +23,10 @@ struct unsynced {
 /* Before `length` bytes of a file are written at `at`; `fd` can be read and written.
  * Errors  ERR_IO, ERR_MEMORY; errno says why */
 MUST_CHECK enum err unsynced_note(struct unsynced *u, int fd, off_t at, size_t length);
-/* What the file holds now it keeps. */
+/* Mark the file's current content as synced. */
 void unsynced_keep(struct unsynced *u, int fd);
-/* Take back all other writes.  Errors  ERR_IO: some could not be */
+/* Take back all unsynced writes.
+ * Errors  ERR_IO  some could not be taken back */
 MUST_CHECK enum err unsynced_lose(struct unsynced *u);
 
 #endif

@@ -18,7 +18,7 @@ struct access_visitor {
 enum access_need { ACCESS_NOTHING, ACCESS_READ, ACCESS_BREAK };
 
 struct access_answer {
-    unsigned status; /* of HTTP; 0: come in */
+    unsigned status; /* of HTTP; 0: admitted */
     const char *why;
 };
 
@@ -31,7 +31,7 @@ struct access_command {
     bool of_cluster;
 };
 
-/* The command that an array of words is; NULL: a page may not run it. */
+/* The command that an array of words names; NULL: a page may not run it. */
 const struct access_command *access_command(const json_t *words);
 /* Whether it can be the name of a folder in runs/, and of nothing else. */
 bool access_is_run(const char *name);

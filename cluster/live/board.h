@@ -73,7 +73,7 @@ struct board {
                          [GROUPS_MAX]; /* the last device of each group at each node */
     struct members members;
     uint32_t members_index;
-    uint64_t healed[2]; /* who has been told of the end of a fault so far, by side */
+    uint64_t healed[2]; /* the processes with a heal event so far, by part */
     struct board_fault faults[BOARD_FAULTS_MAX];
     struct board_term terms[BOARD_TERMS_MAX];
     uint32_t faults_n, faults_more, terms_n;

@@ -6,7 +6,7 @@
 
 #include <jansson.h>
 
-/* What never changes: processes, ranges of phones, the picture of the wiring. */
+/* The constant data: processes, ranges of phones, the picture of the wiring. */
 json_t *frame_json_site(const struct topology *t);
 json_t *frame_json_board(const struct board *b, int64_t at_us);
 json_t *frame_json_fault(const struct topology *t, const struct board_fault *fault);

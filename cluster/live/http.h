@@ -40,7 +40,7 @@ void http_refuse(struct http_request *r, unsigned status, const char *why);
  */
 bool http_report(struct http_request *r, const char *path);
 void http_stream(struct http_request *r, http_source *source, int64_t position);
-/* Ask the sources of all streams again; answers how many there are. */
+/* Ask the sources of all streams again; returns how many there are. */
 unsigned http_wake(struct http *h);
 
 #endif

@@ -1,9 +1,8 @@
 /* live: the server of the live page (docs/live.md).
  *
- *     event files --> run file --> tape --> board --> api --> http --> web/
- *          ^                                           |
- *          +------------ processes <-- rehome <-- jobs +
- */
+ *     event files --> run file --> playback --> board --> api --> http --> web/
+ *          ^                                               |
+ *          +---------------- processes <-- rehome <-- jobs + */
 #ifndef CLUSTER_LIVE_LIVE_H
 #define CLUSTER_LIVE_LIVE_H
 

@@ -1,5 +1,5 @@
-/* news: the last important events of a cluster in words, for the live page and `rehome watch`. What
- * happens to many at once is one item: "907 phones moved to sub2". */
+/* news: the last important events of a cluster in words, for the live page and `rehome watch`. An
+ * event that affects many at once is one item: "907 phones moved to sub2". */
 #ifndef CLUSTER_LIVE_NEWS_H
 #define CLUSTER_LIVE_NEWS_H
 

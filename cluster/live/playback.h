@@ -32,7 +32,7 @@ struct playback {
     struct playback_cursor head;
     int64_t end_us; /* where the head is to go */
     struct timeline *course;
-    /* The rest is the module's own. */
+    /* The remaining fields are private. */
     struct playback_cursor view, *checkpoints;
     size_t checkpoints_n, checkpoints_max;
     uint64_t every;
@@ -46,11 +46,11 @@ MUST_CHECK enum err playback_read(struct playback *t, int64_t end_us);
  */
 MUST_CHECK enum err playback_wind(struct playback *t, int64_t at_us,
                                   const struct playback_cursor **ret_cursor);
-/* The events in the order of their numbers in the file, until `each` answers false. */
+/* The events in the order of their numbers in the file, until `each` returns false. */
 typedef bool playback_each(void *context, int64_t id, const struct event *e);
 MUST_CHECK enum err playback_events(const struct playback *t, int64_t after_id, playback_each *each,
                                     void *context);
-/* The number that a query of a run file answers, with ?1 as given; 0 if none. */
+/* The number that a query of a run file returns, with ?1 as given; 0 if none. */
 int64_t playback_ask(struct runfile *file, const char *sql, int64_t value);
 
 #endif

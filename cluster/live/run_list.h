@@ -1,5 +1,5 @@
-/* run_list: the recorded runs below $REHOME_HOME: their list, and tapes of the few that are being
- * looked at. */
+/* run_list: the recorded runs below $REHOME_HOME: their list, and playbacks of the few that are
+ * being looked at. */
 #ifndef CLUSTER_LIVE_RUN_LIST_H
 #define CLUSTER_LIVE_RUN_LIST_H
 
@@ -30,7 +30,7 @@ json_t *run_list_list(const struct run_list *s);
 bool run_list_path(const struct run_list *s, const char *run, const char *file, char ret[PATH_MAX]);
 /* Valid until the next call. Errors as runfile_look, and ERR_UNKNOWN. */
 MUST_CHECK enum err run_list_tape(struct run_list *s, const char *run, struct playback **ret_tape);
-/* Move each head on by a slice; answers whether one has further to go. */
+/* Move each head on by a slice; returns whether one has further to go. */
 bool run_list_read(struct run_list *s);
 
 #endif

@@ -35,7 +35,7 @@ uint64_t design_place(const struct topology *t, struct proc_id id);
 struct proc_id design_together(const struct topology *t, uint64_t some, uint64_t others);
 /* The members of a group that take part. */
 uint64_t design_members(const struct topology *t, uint32_t group);
-/* The first of them. */
+/* The first member of a group that takes part. */
 struct proc_id design_home(const struct topology *t, uint32_t group);
 /* The nodes that a group or a PG side names. */
 uint64_t design_used(const struct topology *t);

@@ -36,11 +36,11 @@ typedef size_t judged_older(const char *scenario, struct promise ret[PROMISES_MA
 MUST_CHECK enum err judged_make(struct runfile *runfile, const struct topology *topology,
                                 judged_older *older, struct judged *ret_judged);
 void judged_free(struct judged *judged);
-/* The contract's `ledger` of a run, a new reference; with `wrong`, one object for each leg that it
- * cannot account for. */
+/* The JSON `ledger` of a run, a new reference; with `wrong`, one object for each leg that it cannot
+ * account for. */
 json_t *judged_ledger(const struct load *run, const struct ledger *ledger);
-/* The object of `rehome scenario run --json` (docs/contract), a new reference; `run` and `report`
- * are paths. */
+/* The object of `rehome scenario run --json` (docs/ci.md), a new reference; `run` and `report` are
+ * paths. */
 json_t *judged_json(const struct judged *judged, const char *run, const char *report);
 
 #endif

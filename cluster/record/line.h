@@ -1,7 +1,7 @@
 /* line: one line of a process's event file or of the fleet's call log as a plain struct.
  *
- * The writers are node/runtime's; the reader is ours, because a judge's eyes must not depend on the
- * hand of the one who is judged. Unknown keys are passed over, so that writers may add some. */
+ * The writers are node/runtime's; the reader is ours, because a judge must not depend on the code
+ * that it judges. Unknown keys are ignored, so that writers may add some. */
 #ifndef CLUSTER_RECORD_LINE_H
 #define CLUSTER_RECORD_LINE_H
 

@@ -1,15 +1,15 @@
 /* lives: the events of a run on one clock.
  *
  * A monotonic clock begins anew with each boot of a machine, and has a number: a process tells its
- * own when it starts, an operator with each event. What is older than the clock by which the run
- * was limited is of an earlier life of the cluster. Records from before the numbers are brought
+ * own when it starts, an operator with each event. An event older than the clock by which the run
+ * was limited is of an earlier life of the cluster. Recordings from before the numbers are brought
  * together by their wall clocks. */
 #ifndef CLUSTER_RECORD_LIVES_H
 #define CLUSTER_RECORD_LIVES_H
 
 #include "cluster/check/history.h"
 
-#define LIVES_BEFORE (INT64_MIN / 4) /* the time of what was before the clock of the run */
+#define LIVES_BEFORE (INT64_MIN / 4) /* the time given to events that predate the run's clock */
 
 /* The clock by which a run was limited. */
 struct lives_clock {
@@ -22,7 +22,7 @@ struct life {
     struct incarnation incarnation;
     int64_t clock;     /* 0: not told */
     int64_t offset_us; /* the wall clock minus the monotonic one, at its first event */
-    int64_t shift_us;  /* what its times lack to be on the clock of the run */
+    int64_t shift_us;  /* add to its times to get the run's clock */
     bool before;
 };
 
@@ -40,8 +40,8 @@ void lives_free(struct lives *lives);
 /* NULL: it left no event. */
 const struct life *lives_of(const struct lives *lives, struct proc_id proc,
                             struct incarnation incarnation);
-/* Something of a life, or (NULL) of one that is not known and whose clocks differed by so much, on
- * the clock of the run. */
+/* Convert a time in a life to the run's clock. For an unknown life (NULL), the given offset between
+ * its clocks is used. */
 int64_t lives_moment(const struct lives *lives, const struct life *life, int64_t offset_us,
                      int64_t at_us);
 

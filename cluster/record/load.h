@@ -19,19 +19,19 @@ struct load {
 /* Errors   ERR_IO, ERR_MEMORY; nothing is kept then. */
 MUST_CHECK enum err load_run(struct runfile *runfile, const struct topology *topology,
                              struct load *ret_load);
-/* From now on whoever loads this run file gets nothing that was before a moment: of a cluster that
- * was stopped and started again, only its last life.
+/* Make later loads of this run file omit everything before a moment, so that a restarted cluster
+ * shows only its last life.
  * Errors   ERR_IO */
 MUST_CHECK enum err load_begin_at(struct runfile *runfile, int64_t from_us);
-/* From now on whoever loads this run file gets it as it was at a moment (load_cut).
+/* Make later loads of this run file end at a moment (load_cut).
  * Errors   ERR_IO */
 MUST_CHECK enum err load_end_at(struct runfile *runfile, int64_t until_us);
-/* Leave only what was so at a moment: later events, legs and rows are gone, legs that were up then
- * are open. Errors ERR_MEMORY: only load_free may be called then. */
+/* Cut the run off at a moment: later events, legs and rows are gone, legs that were up then are
+ * open. Errors ERR_MEMORY: only load_free may be called then. */
 MUST_CHECK enum err load_cut(struct load *load, int64_t at_us);
 void load_free(struct load *load);
 
-/* For those who read a run file piece by piece: the event in a row that begins with
+/* For callers that read a run file piece by piece: the event in a row that begins with
  * EVENT_COLUMN_NAMES, and the two limits above. */
 void load_event(const struct topology *topology, sqlite3_stmt *row, struct event *ret_event);
 void load_limits(struct runfile *runfile, int64_t *ret_from_us, int64_t *ret_until_us);

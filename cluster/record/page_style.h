@@ -6,7 +6,7 @@
 
 /* The style element of the page: all of it, nothing from outside. */
 void page_style_write(FILE *f);
-/* The same as a style sheet of its own. */
+/* The page's rules as a separate style sheet. */
 void page_style_rules(FILE *f);
 
 #endif

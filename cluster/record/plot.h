@@ -15,7 +15,7 @@ struct plot_span {
     int64_t from, until;
 };
 
-/* What there is more or less of as time goes by. */
+/* A quantity that varies over time. */
 enum plot_level { PLOT_PHONES, PLOT_AGENTS, PLOT_TALKS, PLOT_LEVELS };
 
 struct plot_curve {

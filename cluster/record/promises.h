@@ -9,7 +9,7 @@
 json_t *promises_json(const struct promise *promises, size_t n);
 /* The caller frees it. */
 char *promises_write(const struct promise *promises, size_t n);
-/* false: it is no such text. More than PROMISES_MAX are left out. */
+/* false: the text is malformed. More than PROMISES_MAX are left out. */
 bool promises_read(const char *text, struct promise ret_promises[PROMISES_MAX], size_t *ret_n);
 
 #endif

@@ -21,7 +21,7 @@
 MUST_CHECK enum err recording_collect(const char *run_dir, const char *cluster_dir,
                                       const struct topology *topology,
                                       const struct runfile_rehearsal *rehearsal);
-/* The run is what was in from_us..until_us, on the clock of the fleet's machine: what was recorded
+/* Limit the run to from_us..until_us, on the clock of the fleet's machine: anything recorded
  * earlier or later is not judged, and not shown. For a cluster that was started again, that was
  * stopped, or that runs on: what a process has not written yet would be missed.
  * Errors   ERR_IO, ERR_VERSION */
@@ -31,9 +31,9 @@ MUST_CHECK enum err recording_limit(const char *run_dir, const struct topology *
 MUST_CHECK enum err recording_open(const char *run_dir, const struct topology *topology,
                                    judged_older *older, struct judged *ret);
 /* Judge RUN_DIR/run.db, which is only read, as judged_make does. `report`: the file to write the
- * report to ("": none is written); NULL: it and the verdict go to RUN_DIR. The object of the
- * contract is a new reference in *ret_json (may be NULL). Errors   ERR_IO, ERR_MEMORY, ERR_VERSION;
- * *ret_verdict is set on success only */
+ * report to ("": none is written); NULL: it and the verdict go to RUN_DIR. The JSON verdict is a
+ * new reference in *ret_json (may be NULL).
+ * Errors   ERR_IO, ERR_MEMORY, ERR_VERSION; *ret_verdict is set on success only */
 MUST_CHECK enum err recording_judge(const char *run_dir, const struct topology *topology,
                                     judged_older *older, const char *report,
                                     enum verdict *ret_verdict, json_t **ret_json);

@@ -1,5 +1,5 @@
-/* replay: what a recorded run looked like at a moment, as a scene: who was up, who led, which node
- * served which device, which calls were up, what the agents did.
+/* replay: what a recorded run looked like at a moment, as a scene: which processes were up, which
+ * node led, which node served which device, which calls were up, what the agents did.
  *
  * Pure: a prepared history in, a scene and its lists out; no clock, no cluster. It runs forward
  * from event to event and starts anew to go back, so a moment later costs what happened since.
@@ -21,15 +21,15 @@ MUST_CHECK enum err replay_new(const struct history *history, const struct wall 
                                struct replay **ret_replay);
 void replay_free(struct replay **replay);
 
-/* The last moment at which the run was still whole: before its processes were stopped politely for
- * good; the end of the record if none was. */
+/* The last moment at which the run was still whole: before its processes were stopped gracefully
+ * for good; the end of the recording if none was. */
 int64_t replay_end(const struct history *history);
 
 /* Go to a moment; the sums of *ret_scene are made.
  * Errors   ERR_MEMORY */
 MUST_CHECK enum err replay_to(struct replay *replay, int64_t at_us, struct scene *ret_scene);
-/* Of the moment that was gone to. Rows are the caller's, in the order of the live lists; `since_us`
- * and `for_us` are on the history's clock.
+/* The lists at the moment of the last replay_to. Rows are the caller's, in the order of the live
+ * lists; `since_us` and `for_us` are on the history's clock.
  * Errors   ERR_MEMORY; devices also ERR_STATE: the node is not up */
 MUST_CHECK enum err replay_devices(const struct replay *replay, struct proc_id node,
                                    struct msg_op_device **ret_rows, uint32_t *ret_n,

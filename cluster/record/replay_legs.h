@@ -39,7 +39,7 @@ struct replay_legs {
 void replay_legs_init(struct replay_legs *l, const struct history *history);
 void replay_legs_deinit(struct replay_legs *l);
 void replay_legs_clear(struct replay_legs *l);
-/* Any event, in order; those that are not about legs and routes are passed over.
+/* Any event, in order; those that are not about legs and routes are ignored.
  * Errors   ERR_MEMORY */
 MUST_CHECK enum err replay_legs_take(struct replay_legs *l, const struct event *e);
 /* The devices of a fleet have no legs any more. */

@@ -1,5 +1,5 @@
-/* replay_lives: what each process of a recorded run is at a moment, by what it and its peers
- * traced. */
+/* replay_lives: the state of each process of a recorded run at a moment, from its own and its
+ * peers' events. */
 #ifndef CLUSTER_RECORD_REPLAY_LIVES_H
 #define CLUSTER_RECORD_REPLAY_LIVES_H
 

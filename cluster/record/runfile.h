@@ -22,7 +22,7 @@
 #define RUNFILE_NAME           "run.db"
 #define RUNFILE_LATE           ".late"
 #define RUNFILE_META_LEN       512
-#define RUNFILE_META_LOGGERS   "loggers"      /* of how many the records were copied */
+#define RUNFILE_META_LOGGERS   "loggers"      /* how many loggers' records were copied */
 #define RUNFILE_META_REHEARSED "rehearsed_us" /* runfile_rehearsal: from_us */
 #define RUNFILE_META_DELIVERED "delivered_us" /* runfile_rehearsal: delivered_us */
 
@@ -30,20 +30,20 @@ struct runfile;
 
 /* Open or create. `topology` is borrowed.
  * Errors   ERR_IO       not readable or writable
- *          ERR_CORRUPT  no run file, or damaged
+ *          ERR_CORRUPT  not a run file, or damaged
  *          ERR_VERSION  a run file of another version */
 MUST_CHECK enum err runfile_open(const char *path, const struct topology *topology,
                                  struct runfile **ret_runfile);
 /* Open one that exists, to read it: nothing is changed, no file is made beside it.
  * Errors   ERR_IO       not readable
- *          ERR_CORRUPT  no run file
+ *          ERR_CORRUPT  not a run file
  *          ERR_VERSION  a run file of another version */
 MUST_CHECK enum err runfile_look(const char *path, struct runfile **ret_runfile);
 void runfile_free(struct runfile **runfile);
 
 /* Read what was added to the event files and call logs below `dir` (a cluster's folder) since the
  * last time. `*ret_lines` (may be NULL) counts the new lines.
- * Errors   ERR_IO  a file or the run file failed; what was read before stays */
+ * Errors   ERR_IO  a file or the run file failed; lines already read are kept */
 MUST_CHECK enum err runfile_follow(struct runfile *runfile, const char *dir, uint64_t *ret_lines);
 /* One event, one leg that no file holds. */
 MUST_CHECK enum err runfile_event(struct runfile *runfile, const struct event *event);
@@ -52,9 +52,10 @@ MUST_CHECK enum err runfile_leg(struct runfile *runfile, const struct history_le
  * that is older than the events beside it, as the file icm.db.late says. */
 MUST_CHECK enum err runfile_records(struct runfile *runfile, const char *dir);
 
-/* What a run was: the scenario by its name and in words (NULL: none) and what it promises, the seed
- * of the traffic, when the scenario began if the cluster had been up before (0: it had not), and
- * when it was last seen that all calls were over and all records delivered (0: nobody looked). */
+/* The description of a run: the scenario by its name and in words (NULL: none) and what it
+ * promises, the seed of the traffic, when the scenario began if the cluster had been up before (0:
+ * it had not), and when it was last seen that all calls were over and all records delivered (0:
+ * nobody looked). */
 struct runfile_rehearsal {
     const char *scenario, *title;
     /* How the steps went; NULL: all came. {"unjudged": bool, "missed": [{"title", "observed"}]},
@@ -73,8 +74,8 @@ MUST_CHECK enum err runfile_meta_set(struct runfile *runfile, const char *key, c
 /* "" if there is no such key. */
 const char *runfile_meta(struct runfile *runfile, const char *key,
                          char ret_value[RUNFILE_META_LEN]);
-/* Keep the text of a topology file with the run, unless it has one already: whoever looks at the
- * run later needs nothing else. ERR_IO: the file, or the run file. */
+/* Keep the text of a topology file with the run, unless it has one already: a later reader needs
+ * nothing else. ERR_IO: the file, or the run file. */
 MUST_CHECK enum err runfile_topology_keep(struct runfile *runfile, const char *path);
 /* The topology of the run, as the text of its file, which the caller frees; NULL: not recorded. */
 char *runfile_topology(struct runfile *runfile);
@@ -84,7 +85,7 @@ bool runfile_promises(struct runfile *runfile, struct promise ret_promises[PROMI
                       size_t *ret_n);
 /* The steps that did not come, a new reference; NULL: all came, or nobody waited for any. */
 json_t *runfile_steps(struct runfile *runfile);
-/* Lines that were whole and still made no sense. */
+/* The number of complete lines that could not be parsed. */
 uint64_t runfile_strange(const struct runfile *runfile);
 /* For the loader; owned by the run file. */
 sqlite3 *runfile_db(struct runfile *runfile);

@@ -1,5 +1,4 @@
-/* save: a history that is in memory becomes a run file: what the simulation saw opens like a real
- * run. */
+/* save: a history that is in memory becomes a run file: a simulated run opens like a real run. */
 #ifndef CLUSTER_RECORD_SAVE_H
 #define CLUSTER_RECORD_SAVE_H
 

@@ -4,8 +4,9 @@
  *                                                     +--> scene --> tables, JSON, live view
  *   recorded run ----replayed by replay---------------+
  *
- * Whoever shows a cluster shows a scene, and need not know where it came from. What no record holds
- * (memory, the outbox of a PG) is zero in a scene that is `recorded`, and shown as unknown. */
+ * Every view of a cluster shows a scene, and need not know where it came from. Data that is not
+ * recorded (memory, the outbox of a PG) is zero in a scene that is `recorded`, and shown as
+ * unknown. */
 #ifndef CLUSTER_RECORD_SCENE_H
 #define CLUSTER_RECORD_SCENE_H
 
@@ -20,7 +21,7 @@ enum scene_state { SCENE_DOWN, SCENE_UP, SCENE_HUNG, SCENE_STARTING };
 struct scene_proc {
     enum scene_state state;
     int64_t pid; /* 0: none */
-    /* What it is by the topology says which of these is filled, if it is up. */
+    /* If the process is up, its kind in the topology selects which of these is filled. */
     struct msg_op_node_status node;
     struct msg_op_pg_status pg;
     struct msg_op_icm_status icm;
@@ -31,7 +32,7 @@ struct scene {
     bool recorded;
     int64_t at_us, wall_us; /* the moment, on the clock of the cluster and on the wall */
     struct scene_proc procs[PROCS_MAX]; /* procs[v - 1] is the one of proc_id v */
-    /* What scene_sum_up adds. */
+    /* Filled in by scene_sum_up. */
     struct proc_id leader; /* none: no leader is known */
     uint64_t term;
     uint64_t commit; /* the leader's */
@@ -47,7 +48,7 @@ struct scene {
 /* Where the devices are, by the registry of one node. */
 struct scene_homes {
     uint32_t total;         /* phones and gateways */
-    uint32_t registered;    /* with whomever */
+    uint32_t registered;    /* with any node */
     uint32_t at_home;       /* with the first living member of their group */
     uint32_t gateways_away; /* not at home */
     uint32_t in_call;       /* owner lost, call preserved */
@@ -61,10 +62,10 @@ struct scene_homes {
 const char *scene_state_word(enum scene_state state);
 /* Fill the sums of a scene whose processes are filled. */
 void scene_sum_up(const struct topology *t, struct scene *s);
-/* A node that answers whoever looks, and that the cluster has lost: it counts as down. */
+/* Count a node as down that answers the operator but that the cluster has lost. */
 void scene_lose(const struct topology *t, struct scene *s, struct proc_id node);
 
-/* Whose word about the devices counts: the leader's, else that of any node that is up; none. */
+/* The node whose view of the devices counts: the leader, else any node that is up, else none. */
 struct proc_id scene_node(const struct scene *s, const struct topology *t);
 /* The PG side of a pair that is active; none if there is none. */
 struct proc_id scene_active(const struct scene *s, const struct topology *t, uint32_t pair);
@@ -75,16 +76,15 @@ bool scene_spare(const struct scene *s, const struct topology *t, struct proc_id
 /* Entries that a node is behind the leader. */
 uint64_t scene_trails(const struct scene *s, struct proc_id node);
 
-/* Nobody can say where the devices are. */
+/* Mark the devices' locations as unknown. */
 void scene_no_homes(const struct topology *t, struct scene_homes *ret);
-/* Count them. `rows` are all devices as one node has them at `index`; `busy[v]`: device v has a leg
- * (NULL: not known, then away_busy is 0). */
+/* Count the devices by location. `rows` are all devices as one node has them at `index`; `busy[v]`:
+ * device v has a leg (NULL: not known, then away_busy is 0). */
 void scene_count_homes(const struct scene *s, const struct topology *t,
                        const struct msg_op_device *rows, uint32_t n, uint64_t index,
                        const bool *busy, struct scene_homes *ret);
-/* Healthy as the contract has it: everything up, one leader, leases, devices at home or busy, one
- * active side a pair with all monitors, agents logged in. `ret_why`: the first thing that is not.
- */
+/* Whether the cluster is healthy: everything up, one leader, leases, devices at home or busy, one
+ * active side a pair with all monitors, agents logged in. `ret_why`: the first unmet condition. */
 bool scene_healthy(const struct scene *s, const struct topology *t, const struct scene_homes *homes,
                    char ret_why[SCENE_WHY_LEN]);
 

@@ -1,5 +1,5 @@
-/* wiring: who is wired to whom, as boxes and curves in four columns: groups of phones, nodes, PG
- * sides, controller sides. The impact page and the live page both show this picture. */
+/* wiring: the connections of a site, as boxes and curves in four columns: groups of phones, nodes,
+ * PG sides, controller sides. The impact page and the live page both show this picture. */
 #ifndef CLUSTER_RECORD_WIRING_H
 #define CLUSTER_RECORD_WIRING_H
 

@@ -1,5 +1,5 @@
-/* registry: what the nodes agree on, as a pure state machine: who owns which device, which services
- * live, forwards, configuration, and which batches were already applied.
+/* registry: the nodes' agreed state, as a pure state machine: which node owns which device, which
+ * services live, forwards, configuration, and which batches were already applied.
  *
  * Fed with committed batches in the order of the Raft log, on every node alike; no clock, no I/O.
  * The epoch of a device is the only truth about ownership: every change of owner raises it.
@@ -72,7 +72,7 @@ struct registry_change {
     enum device_state state;
 };
 
-/* Told of every change, while it is applied; must not call back into the registry's appliers. */
+/* Called for every change, while it is applied; must not call back into the registry's appliers. */
 struct registry_watch {
     void *context;
     void (*changed)(void *context, const struct registry_change *change);

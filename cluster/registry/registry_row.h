@@ -10,7 +10,7 @@
 uint64_t registry_row_device(struct device_id id, const struct registry_device *d);
 uint64_t registry_row_node(struct proc_id id, const struct registry_node *n);
 uint64_t registry_row_batch(struct proc_id id, const struct registry_batch *b);
-/* Of all rows, the slow way. */
+/* Recompute the hash from all rows. */
 uint64_t registry_row_hash(const struct registry *r);
 
 /* FORWARD and CONFIG. ret_change gets kind and device; it is set if the answer is NONE. */

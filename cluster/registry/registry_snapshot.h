@@ -16,8 +16,8 @@ size_t registry_snapshot_room(const struct registry *r);
  * Errors   ERR_FULL  `cap` is less than registry_snapshot_room() */
 MUST_CHECK enum err registry_snapshot_encode(const struct registry *r, struct msg *scratch,
                                              uint8_t *buf, size_t cap, size_t *ret_len);
-/* The same in slices, for a registry that does not change in between. Begin with `buf` and `cap`,
- * which is registry_snapshot_room() at least, and call until it answers true; `len` is then the
+/* Encode in slices, for a registry that does not change in between. Begin with `buf` and `cap`,
+ * which is registry_snapshot_room() at least, and call until it returns true; `len` is then the
  * length. */
 #define REGISTRY_SNAPSHOT_SLICE 2048 /* devices */
 struct registry_snapshot_part {
@@ -27,8 +27,8 @@ struct registry_snapshot_part {
 };
 bool registry_snapshot_slice(const struct registry *r, struct msg *scratch,
                              struct registry_snapshot_part *part);
-/* Are these the bytes of a snapshot that nobody damaged? ERR_CORRUPT, ERR_TRUNCATED, ERR_VERSION.
- */
+/* Check that the bytes are an undamaged snapshot.
+ * Errors   ERR_CORRUPT, ERR_TRUNCATED, ERR_VERSION */
 MUST_CHECK enum err registry_snapshot_check(const uint8_t *buf, size_t len);
 /* Replace all state; tells REGISTRY_CHANGE_ALL.
  * Errors   as of the check, and ERR_INVALID for rows that do not fit this topology or the hash in

@@ -1,5 +1,5 @@
 /* member: a node as a member of the cluster: brings the commands of the local roles into the
- * registry, whoever is the leader, keeps the lease, and, as leader, answers the others and finds
+ * registry, whichever node leads, keeps the lease, and, as leader, answers the others and finds
  * dead nodes.
  *
  * Sans-I/O over `struct world` on LINK_MEMBER; the replica below it is driven by its raft_io.
@@ -8,8 +8,8 @@
  *   roles <----result-------- once the leader answered AND the local registry holds it
  *
  * Callbacks (hooks) come from member_poll only: never from inside member_propose or any other call
- * of a role. Changes are told before the results that belong to them; so a CallManager that gets
- * the result of a REGISTER finds it in the registry. */
+ * of a role. Changes are reported before the results that belong to them; so a CallManager that
+ * gets the result of a REGISTER finds it in the registry. */
 #ifndef CLUSTER_REPLICA_MEMBER_H
 #define CLUSTER_REPLICA_MEMBER_H
 
@@ -23,18 +23,18 @@
 
 struct member_hooks {
     void *context;
-    /* What became of a command. reason NONE: done, `epoch` is the device's. The registry's own
+    /* The result of a command. reason NONE: done, `epoch` is the device's. The registry's own
      * reasons are final. NO_QUORUM: it was never sent, nothing happened. ROLLED_BACK: it was sent
      * and no answer came in time: unknown; ask the registry, or propose again. */
     void (*result)(void *context, struct instant now, uint64_t tag,
                    const struct msg_command_result *result, uint64_t index);
     /* The registry changed, on this node, in the order of the log. */
     void (*changed)(void *context, struct instant now, const struct registry_change *change);
-    /* What became of member_read: the local registry may be read now, linearizably, at `index`; or
+    /* The result of member_read: the local registry may be read now, linearizably, at `index`; or
      * NO_QUORUM. */
     void (*read)(void *context, struct instant now, uint64_t tag, enum reason reason,
                  uint64_t index);
-    /* The lease was got or lost. */
+    /* The lease was gained or lost. */
     void (*lease)(void *context, struct instant now, bool held);
 };
 
@@ -62,10 +62,10 @@ struct member_item {
 
 /* What is known of another node; the lower part is the leader's. */
 struct member_peer {
-    bool up;                /* our session on LINK_MEMBER */
-    struct instant proven;  /* by our clock: after that it still followed us */
-    struct instant counted; /* last sign of life; time that we ourselves were late is no silence */
-    bool down_proposed;     /* NODE_DOWN is on its way: no lease for it */
+    bool up;                  /* our session on LINK_MEMBER */
+    struct instant proven;    /* by our clock: after that it still followed us */
+    struct instant counted;   /* last sign of life; our own delays do not count as silence */
+    bool down_proposed;       /* NODE_DOWN is on its way: no lease for it */
     struct msg_propose waits; /* its batch that did not fit yet; commands_n 0: none */
     struct incarnation queued_incarnation;
     uint64_t queued_seq;   /* its last batch that is in the replica's hands */
@@ -148,7 +148,7 @@ void member_link_down(struct member *m, struct instant now, struct proc_id peer)
 void member_peer_lost(struct member *m, struct instant now, struct proc_id peer);
 struct instant member_deadline(const struct member *m);
 void member_tick(struct member *m, struct instant now);
-/* After every event of the loop, libraft's own included: delivers hooks, sends what waits. */
+/* After every event of the loop, libraft's own included: delivers hooks, sends pending messages. */
 void member_poll(struct member *m, struct instant now);
 
 /* Bring a command to the registry; `result` follows exactly once, with this tag.
@@ -170,7 +170,7 @@ void member_read_log(struct member *m, uint64_t after, uint32_t skip, struct msg
 
 /* May this node accept new work? */
 bool member_has_lease(const struct member *m, struct instant now);
-/* It was never added to the cluster, or was removed. */
+/* Whether this node was never added to the cluster, or was removed. */
 bool member_is_spare(const struct member *m);
 const struct registry *member_registry(const struct member *m);
 const struct replica *member_replica(const struct member *m);

@@ -5,8 +5,8 @@
 
 #include "cluster/replica/member.h"
 
-/* Whether this node leads, and that one is a spare: it gets no lease, and is soon taken for dead.
- */
+/* Whether this node leads and the other is a spare, which gets no lease and is soon declared
+ * dead. */
 bool member_lead_ignores(const struct member *m, struct proc_id node);
 /* A batch came from a node, ourselves included. */
 void member_lead_propose(struct member *m, struct proc_id from, const struct msg *msg);
@@ -23,9 +23,9 @@ void member_lead_begin(struct member *m, struct instant now);
 void member_lead_end(struct member *m);
 /* Batches that did not fit try again. */
 void member_lead_poll(struct member *m);
-/* Take silent nodes for dead. */
+/* Declare silent nodes dead. */
 void member_lead_tick(struct member *m, struct instant now);
-/* What came of our NODE_DOWN. */
+/* The result of our NODE_DOWN. */
 void member_lead_down_done(struct member *m, struct proc_id node);
 /* Until when a leader may trust itself: a majority of voters followed it. */
 struct instant member_lead_lease(const struct member *m, struct instant now);

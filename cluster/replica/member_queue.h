@@ -11,15 +11,15 @@ MUST_CHECK enum err member_queue_add(struct member *m, struct instant now,
 /* The answer to a batch on its way, from the leader or from the local registry; others are
  * ignored. */
 void member_queue_answer(struct member *m, const struct msg_proposed *proposed, bool own_log);
-/* The leader that has the batch is gone, or is none: send it anew at `at`. */
+/* The node that has the batch is gone or does not lead: resend the batch at `at`. */
 void member_queue_resend(struct member *m, struct instant at);
 void member_queue_read_answer(struct member *m, const struct msg_read_index_answer *answer);
 
-/* Hand over what is answered and applied here. */
+/* Deliver the results that are answered and applied locally. */
 void member_queue_deliver(struct member *m, struct instant now);
 /* Make the next batch, send it or what is due again; ask for reads. */
 void member_queue_send(struct member *m, struct instant now);
-/* Give up on what is too old. */
+/* Give up on requests that are too old. */
 void member_queue_tick(struct member *m, struct instant now);
 struct instant member_queue_deadline(const struct member *m);
 

@@ -2,14 +2,14 @@
  * registry.
  *
  * The one sans-I/O module with callbacks: libraft runs over the `struct raft_io` that the world
- * gives (disk and TCP, or simulated) and calls in from there. What follows is told through hooks,
- * from inside such a callback, or is noticed by `replica_poll`, which the driver calls after every
- * event of its loop.
+ * gives (disk and TCP, or simulated) and calls in from there. The outcome is reported through
+ * hooks, from inside such a callback, or is noticed by `replica_poll`, which the driver calls after
+ * every event of its loop.
  *
  * A log entry is a format number and a length (4 bytes each, little endian), then a codec batch of
  * `propose` messages, padded to 8 bytes. One entry is in flight at a time; what arrives meanwhile
  * forms the next (group commit). libraft never gets a callback for a request: not every raft_io
- * could fire it; what became of a request is seen in the applied index. */
+ * could fire it; a request's result is seen in the applied index. */
 #ifndef CLUSTER_REPLICA_REPLICA_H
 #define CLUSTER_REPLICA_REPLICA_H
 
@@ -34,8 +34,8 @@ struct replica_hooks {
     /* A batch was applied on this node, in log order. */
     void (*applied)(void *context, uint64_t index, const struct msg_propose *propose,
                     const struct msg_proposed *proposed);
-    /* What replica_confirm asked for: everything committed before that is applied here, up to
-     * `index`; or not ok: this node is no leader any more. */
+    /* The result of replica_confirm: everything committed before that is applied here, up to
+     * `index`; or not ok: this node no longer leads. */
     void (*confirmed)(void *context, bool ok, uint64_t index);
 };
 
@@ -130,7 +130,7 @@ struct replica {
     /* From here on, memory is touched only as it is used. */
     uint8_t next[REPLICA_ENTRY_MAX];
     struct msg decoded, answer;
-    struct replica_log log; /* for those who want to read it */
+    struct replica_log log; /* a copy for display */
 };
 
 /* Make a stopped replica over `config->io`.
@@ -147,21 +147,22 @@ MUST_CHECK enum err replica_start(struct replica *r);
 void replica_close(struct replica *r);
 bool replica_closed(const struct replica *r);
 
-/* After every event of the loop: notice leadership, submit what waits. */
+/* After every event of the loop: notice leadership, submit pending batches. */
 void replica_poll(struct replica *r, struct instant now);
 struct instant replica_deadline(const struct replica *r);
 
 /* Leader only: put a batch (a MSG_PROPOSE) into the entry that forms.
  * Errors   ERR_STATE: not the leader; ERR_FULL: the entry is full, come again after a commit */
 MUST_CHECK enum err replica_submit(struct replica *r, const struct msg *propose);
-/* Leader only: confirm by a barrier; those who ask while none is in flight share one. `confirmed`
- * follows, once for all who asked before it began.
+/* Leader only: confirm by a barrier; callers that ask while none is in flight share one.
+ * `confirmed` follows, once for all callers that asked before it began.
  * Errors   ERR_STATE: not the leader */
 MUST_CHECK enum err replica_confirm(struct replica *r);
 
-/* News, not proof: the connection to `peer` closed. If it is the leader, this node believes in none
- * until it hears one, and asks for pre-votes at once, the voters one after the other so that they
- * do not split the vote. Whoever still hears the leader grants none, and the leader stays. */
+/* News, not proof: the connection to `peer` closed. If it is the leader, this node recognises no
+ * leader until it hears one, and asks for pre-votes at once, the voters one after the other so that
+ * they do not split the vote. A voter that still hears the leader grants none, and the leader
+ * stays. */
 void replica_peer_lost(struct replica *r, struct instant now, struct proc_id peer);
 
 /* A leader that is no use to the others hands over to another voter, if it can. */
@@ -169,7 +170,7 @@ void replica_yield(struct replica *r);
 
 /* Hand over to a certain voter; whether it took over is seen in replica_leader.
  * Errors   ERR_STATE    not the leader, or already handing over
- *          ERR_INVALID  it is no other voter */
+ *          ERR_INVALID  it is not another voter */
 MUST_CHECK enum err replica_transfer(struct replica *r, struct proc_id to);
 
 /* Take a snapshot with the next tick, unless the last one holds all that is applied. */
@@ -196,7 +197,8 @@ uint64_t replica_stored(const struct replica *r);
 /* Index that the last snapshot covers, taken here or installed; 0: none. One that is just being
  * installed counts. */
 uint64_t replica_snapshot(const struct replica *r);
-/* What made it stop working; ERR_OK: nothing. The process must end: its disk is not trusted. */
+/* The error that stopped the replica, or ERR_OK. After an error the process must end: its disk is
+ * not trusted. */
 enum err replica_failure(const struct replica *r);
 
 #endif

@@ -1,4 +1,4 @@
-/* replica_log: what stands in the log of Raft, for people to read.
+/* replica_log: a view of the Raft log for people to read.
  *
  * libraft keeps its log to itself; but whatever goes into it goes through the raft_io, so its load,
  * append, truncate and snapshot_put pass through here. The last entries are remembered, committed

@@ -1,4 +1,4 @@
-/* replica_members: who the members are by this node's log, and how a leader changes them.
+/* replica_members: the members according to this node's log, and how a leader changes them.
  *
  * One node changes at a time (Ongaro's thesis, 4.1), along spare, standby, voter. The leader keeps
  * no plan: each call takes the next step from what the log says, so any later leader can finish the
@@ -8,11 +8,11 @@
 
 #include "cluster/replica/replica.h"
 
-/* By the newest entry about them, committed or not. */
+/* The members according to the newest membership entry, committed or not. */
 struct members replica_members(const struct replica *r);
 /* The index of that entry if it is known to be committed; else 0. */
 uint64_t replica_members_committed(const struct replica *r);
-/* What this node is, by its log or by the later word of a leader. */
+/* This node's membership, from its log or a leader's later message. */
 enum membership replica_members_own(const struct replica *r);
 /* A leader says that the committed entry `index` leaves this node out. It is not believed against
  * another leader that this node hears. */
@@ -20,7 +20,7 @@ void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t inde
 
 /* Bring a node one step nearer to a membership. `*ret_why` goes with every answer but NONE.
  *
- * Answers  NONE         it has that membership, and the entry is committed
+ * Returns  NONE         it has that membership, and the entry is committed
  *          BUSY         ask again, perhaps another leader
  *          FULL         it is a standby, and five nodes vote already
  *          NO_QUORUM    too few of the remaining voters answer; nothing has changed

@@ -1,5 +1,5 @@
-/* replica_progress: what a leader knows of its followers: who answers, how far each log agrees with
- * its own, and how each is served. */
+/* replica_progress: what a leader knows of its followers: which of them answer, how far each log
+ * agrees with its own, and how each is served. */
 #ifndef CLUSTER_REPLICA_REPLICA_PROGRESS_H
 #define CLUSTER_REPLICA_REPLICA_PROGRESS_H
 
@@ -10,7 +10,7 @@ uint32_t replica_progress_list(const struct replica *r,
                                struct msg_op_follower ret[MAX_op_follower]);
 /* This node, and those that answered within an election timeout: bit v for the process v. */
 uint64_t replica_progress_heard(const struct replica *r);
-/* The other voter that answers and has most of the log; none: there is no such voter. */
+/* The other voter that returns and has most of the log; none: there is no such voter. */
 struct proc_id replica_progress_best(const struct replica *r);
 
 /* A message arrives; it may be changed. */
@@ -18,7 +18,7 @@ void replica_progress_receive(struct replica *r, struct raft_message *message);
 /* A batch of `node` was applied at `index`. Its phones wait until it knows of the commit, which
  * libraft would tell it with the next heartbeat. */
 void replica_progress_awaits(struct replica *r, struct proc_id node, uint64_t index);
-/* Of a leader, after every event: trace changes, and tell those who wait. */
+/* On a leader, after every event: trace changes and notify waiting followers. */
 void replica_progress_poll(struct replica *r);
 
 #endif

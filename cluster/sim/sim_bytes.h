@@ -2,7 +2,7 @@
  *
  * Numbers are little-endian base 128 (7 bits a byte, the highest bit says that more follow), so
  * that equal values have equal bytes on every machine. A reader never leaves its bounds: from the
- * first thing that does not fit on, all that it answers is 0 and `bad` is set. */
+ * first thing that does not fit on, every read returns 0 and `bad` is set. */
 #ifndef CLUSTER_SIM_SIM_BYTES_H
 #define CLUSTER_SIM_SIM_BYTES_H
 

@@ -1,4 +1,4 @@
-/* sim_clock: what a process takes the time for. True time is the simulation's; a process has a
+/* sim_clock: the clocks of a simulated process. True time is the simulation's; a process has a
  * monotonic clock that began somewhere and drifts, and a wall clock that jumps.
  *
  * The drift swings: for half a period the clock is fast, then as much slow, so that it stays near

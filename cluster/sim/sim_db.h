@@ -1,9 +1,9 @@
-/* sim_db: what a PG side or a controller side must not forget, on a simulated disk: the outbox
- * and the record store, with the rules of node/runtime/{store,outbox,logger}.
+/* sim_db: the durable state of a PG side or controller side, on a simulated disk: the outbox and
+ * the record store, with the rules of node/runtime/{store,outbox,logger}.
  *
- * What is put waits for a commit; one commit takes all that waits, and simulated time. A crash
- * loses what waits; of a commit that is under way either all or nothing stays, and its ticket never
- * comes. Records of a PG are kept under their outbox numbers until they are trimmed; the
+ * A write waits for a commit, which covers all pending writes and takes simulated time. A crash
+ * loses pending writes; of a commit that is under way either all or nothing stays, and its ticket
+ * never comes. Records of a PG are kept under their outbox numbers until they are trimmed; the
  * controller's are rows: the first one of a key wins, and RecoveryKey is given in the order of
  * arrival, or came with the record (a duplexed controller; then the record is kept too, for the
  * other logger). Of any other kind of message the last one of a pair is kept. */
@@ -15,7 +15,7 @@
 #include "node/base/rand.h"
 #include "proto/msg.h"
 
-/* What is wrong with the disk of a store; all zero: nothing. */
+/* The faults of a store's disk; all zero: none. */
 struct sim_db_faults {
     int64_t slow_us;  /* more for each commit */
     int64_t stall_us; /* true time before which no commit ends */

@@ -1,9 +1,9 @@
 /* sim_disk: the disk of a simulated process, as its raft sees it: term, vote, log, snapshots.
  *
- * It outlives the process. What was written and synced stays; what was not is lost when the machine
- * crashes, but for a random part of it: writes may have got so far, and the last record of them may
- * be torn. Each record has a checksum: a torn tail of what was never synced is cut when the disk is
- * loaded; damage to what was synced is found there, and refused.
+ * It outlives the process. Synced data stays; unsynced data is lost when the machine crashes, but
+ * for a random part of it: writes may have got so far, and the last record of them may be torn.
+ * Each record has a checksum: a torn, unsynced tail is cut when the disk is loaded; damage to
+ * synced data is found there, and refused.
  *
  *   append, truncate, install ──> written, one after the other ──(latency)──> synced
  *                                    └── crash: a prefix stays, the next record perhaps torn
@@ -25,8 +25,7 @@ struct raft_entry;
 struct raft_snapshot;
 struct sim_disk;
 
-/* What is wrong with a disk; all zero: nothing. They hold for writes and reads that end from now
- * on. */
+/* The faults of a disk; all zero: none. They apply to writes and reads that end from now on. */
 struct sim_disk_faults {
     struct duration write_min, write_max; /* latency of what begins from now on, write and sync; if
                                              both are 0: SIM_DISK_MIN_US to SIM_DISK_MAX_US */
@@ -46,16 +45,16 @@ struct sim_disk *sim_disk_new(uint64_t seed);
 /* Only when no sim_raft uses it. */
 void sim_disk_free(struct sim_disk **disk);
 
-/* From now on. A process that saw an error gets no write through any more, whatever is set: it must
- * end. */
+/* Set the faults from now on. After a process has seen an error, all its writes fail whatever is
+ * set: it must end. */
 void sim_disk_set(struct sim_disk *disk, const struct sim_disk_faults *faults);
 
-/* The machine of the process crashed: lose what was not synced. The process is dead too: call this
- * after sim_raft_free, or right before it. The faults stay as they are. */
+/* The machine of the process crashed: lose unsynced data. The process is dead too: call this after
+ * sim_raft_free, or right before it. The faults stay as they are. */
 void sim_disk_crash(struct sim_disk *disk);
 
-/* Turn one bit of what was synced: of a record of the log or of the snapshot. The next load answers
- * RAFT_CORRUPT, unless the process lives and overwrites it before. false: there is nothing. */
+/* Flip one synced bit of a log entry or the snapshot. The next load returns RAFT_CORRUPT, unless
+ * the running process overwrites it first. false: there is nothing to damage. */
 bool sim_disk_damage(struct sim_disk *disk);
 
 struct sim_disk_stats {
@@ -88,7 +87,7 @@ int sim_disk_load(struct sim_disk *disk, uint64_t *ret_term, uint64_t *ret_vote,
 /* Copies the entries. */
 void sim_disk_append(struct sim_disk *disk, struct instant now, void *tag,
                      const struct raft_entry *entries, unsigned n);
-/* Drop the entry at `index` and what follows. It has no end of its own to be told. */
+/* Drop the entry at `index` and what follows. Its completion is not reported. */
 void sim_disk_truncate(struct sim_disk *disk, struct instant now, uint64_t index);
 /* Copies the snapshot. trailing 0: it replaces the log, in order with appends; else the log keeps
  * so many entries before it. */
@@ -103,10 +102,10 @@ struct sim_disk_end {
     struct raft_snapshot *snapshot; /* of a get that ended well; the caller's */
 };
 struct instant sim_disk_deadline(const struct sim_disk *disk);
-/* The next that ended by `now`; false: none. */
+/* The next operation that ended by `now`; false: none. */
 bool sim_disk_pop(struct sim_disk *disk, struct instant now, struct sim_disk_end *ret);
-/* The process is gone: nobody waits any more. What was on its way gets to the disk by the next
- * load, unless the machine crashes before. */
+/* The process is gone: nobody waits any more. Pending writes reach the disk by the next load,
+ * unless the machine crashes before. */
 void sim_disk_leave(struct sim_disk *disk);
 /* KiB that are free, as libraft counts them (at most UINT16_MAX). */
 unsigned short sim_disk_room(const struct sim_disk *disk);

@@ -1,9 +1,9 @@
-/* sim_fault: what is broken, as plain data: a plan is a list of faults (node/base/fault.h) with
- * times, so that a shrinker can take entries away and run the rest again.
+/* sim_fault: faults as plain data: a plan is a list of faults (node/base/fault.h) with times, so
+ * that a shrinker can take entries away and run the rest again.
  *
- * A fault may aim at a role instead of a process; who plays it is found out when the time has come.
- * A fault that makes no sense then (a dead process cannot hang) does not happen and is not counted.
- */
+ * A fault may aim at a role instead of a process; the role is resolved when the fault is due. A
+ * fault that makes no sense then (a dead process cannot hang) does not happen and is not
+ * counted. */
 #ifndef CLUSTER_SIM_SIM_FAULT_H
 #define CLUSTER_SIM_SIM_FAULT_H
 
@@ -26,12 +26,12 @@ struct sim_fault {
     int64_t at_us, until_us; /* true time */
     enum fault_kind kind;
     enum sim_aim aim;
-    struct proc_id target; /* SIM_AIM_PROC: it; else, who it is until somebody plays the role */
+    struct proc_id target; /* SIM_AIM_PROC: the target; else used until the role is filled */
     enum service service;  /* SERVICE_* */
     uint64_t
         group; /* PARTITION, ONE_WAY, PRIVATE, SLOW: processes besides the target, 1 << proc.v */
-    uint64_t others; /* from whom they are cut; none: from all others */
-    bool reject;     /* PARTITION, PRIVATE: who sends is told at once */
+    uint64_t others; /* the other part of the cut; none: all others */
+    bool reject;     /* PARTITION, PRIVATE: the sender is told at once */
     /* Microseconds that a packet, a write or a clock is off; of STARVE_CPU those that the process
      * runs in every 100 ms. */
     int64_t amount;

@@ -1,8 +1,7 @@
-/* sim_heap: everything that is going to happen, in the order of its time; what has one time happens
- * in the order in which it was pushed.
+/* sim_heap: all future events in time order; events with equal times run in the order pushed.
  *
- * An item is a call to be made later. Nothing is ever taken out of the middle: whoever changes its
- * mind finds out when its item comes (by a generation or a time of its own) and lets it pass. */
+ * An item is a deferred call. Items are never cancelled: the owner recognises a stale item when it
+ * fires (by its own generation or time) and ignores it. */
 #ifndef CLUSTER_SIM_SIM_HEAP_H
 #define CLUSTER_SIM_SIM_HEAP_H
 

@@ -1,5 +1,5 @@
 /* sim_life: the roles of one process from its start to its end, whichever kind it is of, and
- * libraft if it is a node. What is made here is what main() makes in the real world. */
+ * libraft if it is a node. It builds the same objects as the real main(). */
 #ifndef CLUSTER_SIM_SIM_LIFE_H
 #define CLUSTER_SIM_SIM_LIFE_H
 
@@ -28,17 +28,17 @@ struct sim_life_config {
 /* Never NULL. */
 struct sim_life *sim_life_new(const struct sim_life_config *config);
 const struct process *sim_life_process(const struct sim_life *l);
-/* As SIGTERM does: what is said politely. */
+/* Stop gracefully, as on SIGTERM. */
 void sim_life_stop(struct sim_life *l, struct instant now);
-/* After the last turn: what main() does at the end. */
+/* Run main()'s final clean-up, after the last turn. */
 void sim_life_last(struct sim_life *l, struct instant now);
-/* It wants to end: asked to, or its disk failed. */
+/* Whether the process wants to end, because it was asked to or its disk failed. */
 bool sim_life_ended(const struct sim_life *l);
 void sim_life_free(struct sim_life **l);
 
 /* -- libraft; nothing happens in a process that has none. -- */
 
-/* Let it do what is due. False: nothing was. */
+/* Run libraft's due work; false: there was none. */
 bool sim_life_raft_turn(struct sim_life *l, struct instant now);
 struct instant sim_life_raft_deadline(const struct sim_life *l);
 void sim_life_raft_receive(struct sim_life *l, struct instant now, struct proc_id from,

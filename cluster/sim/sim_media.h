@@ -2,10 +2,10 @@
  * live and a path leads from there to here. No datagram is ever made; how many there would have
  * been, and the longest gap between two, follow from the times.
  *
- * The rules are those of node/runtime/media: a gap lies between two datagrams that arrived; what
- * lies before the first and after the last one is none. A flow that heard nothing for
- * media_lost_after is silent: told once, and again only after it was heard. What a fleet slept
- * through is a gap like any other, but nobody's silence. */
+ * The rules are those of node/runtime/media: a gap lies between two datagrams that arrived; time
+ * before the first or after the last does not count. A flow that heard nothing for media_lost_after
+ * is silent: told once, and again only after it was heard. A fleet's sleep counts as a gap, but not
+ * as silence. */
 #ifndef CLUSTER_SIM_SIM_MEDIA_H
 #define CLUSTER_SIM_SIM_MEDIA_H
 
@@ -20,7 +20,7 @@ struct sim_media *sim_media_new(const struct topology *topology, struct sim_heap
 void sim_media_free(struct sim_media **media);
 
 void sim_media_order(struct sim_media *m, struct proc_id fleet, const struct media_order *order);
-/* Some path or process changed: who hears whom now? */
+/* Recompute which flows hear each other after a path or process changed. */
 void sim_media_changed(struct sim_media *m);
 /* The fleet died: its flows are gone. */
 void sim_media_end(struct sim_media *m, struct proc_id fleet);

@@ -1,5 +1,5 @@
-/* sim_members: the operator of a simulated cluster who removes nodes and adds them again. He asks
- * the leader for one step after the other, while other faults come and go. */
+/* sim_members: a simulated operator that removes nodes and adds them again. It asks the leader for
+ * one step at a time, while other faults come and go. */
 #ifndef CLUSTER_SIM_SIM_MEMBERS_H
 #define CLUSTER_SIM_SIM_MEMBERS_H
 

@@ -1,5 +1,5 @@
-/* sim_message: libraft's messages as bytes. Who sent them is not in them: the connection says
- * that. */
+/* sim_message: libraft's messages as bytes. They omit the sender, which the connection
+ * identifies. */
 #ifndef CLUSTER_SIM_SIM_MESSAGE_H
 #define CLUSTER_SIM_SIM_MESSAGE_H
 

@@ -1,5 +1,5 @@
-/* sim_net: the simulated network: connections between processes, what is on its way in them, and
- * what is wrong with the paths between them.
+/* sim_net: the simulated network: connections between processes, their data in flight, and the
+ * faults of their paths.
  *
  * A path is a directed pair of processes on one of two networks. Within a connection bytes arrive
  * in order; a path that is cut holds them back, as TCP does, and when it is whole again they follow
@@ -77,7 +77,7 @@ enum sim_wire sim_net_wire(uint32_t link);
 
 void sim_net_start(struct sim_net *net, struct proc_id proc);
 void sim_net_end(struct sim_net *net, struct proc_id proc, enum sim_end how);
-/* It does not answer: what arrives is told all the same, and waits there. */
+/* The process stops answering; arrivals are still delivered, and queue there. */
 void sim_net_pause(struct sim_net *net, struct proc_id proc, bool on);
 bool sim_net_answers(const struct sim_net *net, struct proc_id proc);
 
@@ -85,7 +85,7 @@ bool sim_net_answers(const struct sim_net *net, struct proc_id proc);
 
 void sim_net_listen(struct sim_net *net, struct proc_id proc, uint32_t link, bool on);
 void sim_net_dial(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link);
-/* linger  what was sent last still arrives */
+/* linger  data already sent still arrives */
 void sim_net_hang_up(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link,
                      bool linger);
 /* Over the connection that `from` dialled, or (not dialled) that `to` did.
@@ -98,7 +98,8 @@ void sim_net_release(struct sim_net *net, struct sim_packet *packet);
 
 void sim_net_cut(struct sim_net *net, enum sim_wire wire, struct proc_id from, struct proc_id to,
                  bool on);
-/* The same, and what `from` sends is refused: its connections are reset, and it gets no new one. */
+/* Cut the path and refuse packets from `from`: its connections are reset, and it gets no new
+ * one. */
 void sim_net_refuse(struct sim_net *net, enum sim_wire wire, struct proc_id from, struct proc_id to,
                     bool on);
 struct sim_net_slow {

@@ -1,7 +1,7 @@
-/* sim_probe: a client that looks registrations up, as the recorder does while a real run is
- * judged: without it nobody would ask what REG-3 is judged by.
+/* sim_probe: a client that looks registrations up, as the recorder does while a real run is judged:
+ * without it REG-3 would have no lookups to judge.
  *
- * It is the recorder's own probe; only its ways are the simulation's: a node that is alive can be
+ * It is the recorder's own probe; only its transport is simulated: a node that is alive can be
  * asked, at its own machine, and answers when it runs. */
 #ifndef CLUSTER_SIM_SIM_PROBE_H
 #define CLUSTER_SIM_SIM_PROBE_H
@@ -30,7 +30,7 @@ void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config);
 void sim_probe_begin(struct sim_probe *l, uint32_t rate);
 /* Nothing more is asked. */
 void sim_probe_end(struct sim_probe *l);
-/* A node answered an operator; what was not asked here is passed over. */
+/* A node answered an operator; answers to other clients are ignored. */
 void sim_probe_answer(struct sim_probe *l, struct proc_id node, const struct msg *msg);
 
 #endif

@@ -42,7 +42,7 @@ struct sim_proc *sim_proc_new(struct sim_ground *ground, struct proc_id self,
 void sim_proc_free(struct sim_proc **proc);
 
 void sim_proc_start(struct sim_proc *p);
-/* Memory is lost, and what the disk had not synced; others learn of it by `how`. */
+/* Memory and unsynced disk data are lost; `how` decides how other processes find out. */
 void sim_proc_kill(struct sim_proc *p, enum sim_end how);
 /* As after SIGTERM. */
 void sim_proc_stop(struct sim_proc *p);
@@ -62,7 +62,7 @@ void sim_proc_order(struct sim_proc *p, const struct msg_op_command *command);
 /* Ask (op_status, op_list); the answer comes by `answer`. */
 void sim_proc_ask(struct sim_proc *p, const struct msg *msg);
 
-/* What it waits for may be due earlier than it thought. */
+/* Recompute the process's deadline, which may now be earlier. */
 void sim_proc_rearm(struct sim_proc *p);
 
 /* The wall clock jumps. */

@@ -17,7 +17,7 @@
  *     sim_disk_crash(disk);     for a machine that crashed; without it all that was written stays
  *
  * in this order, and not from inside a callback; then the storage of member, registry and roles may
- * go. It is also how a process ends in peace. If member_init failed, sim_raft_free alone is right;
+ * go. It is also how a process ends normally. If member_init failed, sim_raft_free alone is right;
  * if member_start failed, all three are. */
 #ifndef CLUSTER_SIM_SIM_RAFT_H
 #define CLUSTER_SIM_SIM_RAFT_H
@@ -52,15 +52,15 @@ void sim_raft_free(struct sim_raft **r);
 struct instant sim_raft_deadline(const struct sim_raft *r);
 void sim_raft_tick(struct sim_raft *r, struct instant now);
 
-/* Bytes came from a peer. What makes no sense is dropped and counted. */
+/* Bytes came from a peer. Malformed data is dropped and counted. */
 void sim_raft_receive(struct sim_raft *r, struct instant now, struct proc_id from,
                       const uint8_t *bytes, size_t len);
 /* News of the connection that carries what we send to `peer`; it is down at first. Messages to a
  * peer that is not connected are lost; libraft is told so. */
 void sim_raft_connected(struct sim_raft *r, struct proc_id peer, bool up);
 
-/* What went wrong with the disk: ERR_IO, ERR_FULL or ERR_CORRUPT; ERR_OK: nothing. libraft does not
- * go on from there: the process must end, as the real one does. */
+/* The disk's error: ERR_IO, ERR_FULL or ERR_CORRUPT; ERR_OK: nothing. libraft does not go on from
+ * there: the process must end, as the real one does. */
 enum err sim_raft_failure(const struct sim_raft *r);
 
 struct sim_raft_stats {

@@ -1,6 +1,6 @@
-/* sim_store: what is written on a simulated disk: term, vote, one log, one snapshot; each record
- * and the snapshot with a checksum. For sim_disk, which says when something gets here, and what of
- * it is synced. */
+/* sim_store: the content of a simulated disk: term, vote, one log, one snapshot; each record and
+ * the snapshot with a checksum. For sim_disk, which says when something gets here, and what of it
+ * is synced. */
 #ifndef CLUSTER_SIM_SIM_STORE_H
 #define CLUSTER_SIM_SIM_STORE_H
 
@@ -43,7 +43,7 @@ struct sim_store {
 struct sim_history sim_store_item(const struct raft_entry *entry, uint64_t index);
 struct sim_image *sim_store_image(const struct raft_snapshot *snapshot);
 void sim_store_image_free(struct sim_image *image);
-/* That a record takes, and all that is written. */
+/* The bytes that one entry takes, and that the whole store takes. */
 uint64_t sim_store_item_bytes(const struct sim_history *record);
 uint64_t sim_store_bytes(const struct sim_store *s);
 

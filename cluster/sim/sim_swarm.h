@@ -41,15 +41,15 @@ struct sim_outcome {
 /* profile  "lab" or "srnd"; NULL: the seed draws
  * kinds    1 << kind of the faults that may occur */
 void sim_swarm_draw(uint64_t seed, const char *profile, uint32_t kinds, struct sim_case *ret_case);
-/* Less of a case: of its first `most` faults those whose bit is set in `only`, 1 << (number - 1);
- * and so many percent of its traffic. */
+/* Reduce a case: of its first `most` faults keep those set in `only`, 1 << (number - 1), and keep
+ * the given percentage of its traffic. */
 void sim_swarm_keep(struct sim_case *c, uint32_t only, size_t most);
 void sim_swarm_traffic(struct sim_case *c, uint32_t percent);
-/* What is done with a history while it is there; may be NULL. */
+/* A callback that inspects the history before it is freed; may be NULL. */
 typedef void sim_swarm_look(void *context, const struct history *history);
 void sim_swarm_run(const struct sim_case *c, sim_swarm_look *look, void *context,
                    struct sim_outcome *ret_outcome);
-/* What a world came to, but for the judges' results. After sim_world_history. */
+/* Collect a world's totals, except the judges' results. Call after sim_world_history. */
 void sim_swarm_count(const struct sim_world *w, const struct history *h, struct sim_outcome *ret);
 
 #endif

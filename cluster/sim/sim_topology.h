@@ -27,7 +27,7 @@ struct sim_topology_size {
     uint64_t traffic_seed;
 };
 
-/* What a seed of the swarm plays in. */
+/* Draw the cluster for a seed of the swarm. */
 void sim_topology_draw(struct rand_state *rand, const char *profile,
                        struct sim_topology_size *ret_size);
 /* The shape of the delivered default topology with `phones` phones. */

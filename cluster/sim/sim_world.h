@@ -30,7 +30,7 @@ void sim_world_free(struct sim_world **world);
 void sim_world_start(struct sim_world *w);
 /* Faults come when their time has come. The plan is borrowed for as long as the world lives. */
 void sim_world_plan(struct sim_world *w, const struct sim_plan *plan);
-/* One fault now, and its end; for those who decide on the way. false: it makes no sense now. */
+/* Make or end one fault now, outside the plan. false: it does not apply now. */
 bool sim_world_break(struct sim_world *w, const struct sim_fault *fault);
 void sim_world_mend(struct sim_world *w, const struct sim_fault *fault);
 /* Let time pass until then. */
@@ -38,7 +38,7 @@ void sim_world_run(struct sim_world *w, int64_t until_us);
 int64_t sim_world_now(const struct sim_world *w);
 /* Calls per second in thousandths, from now on. */
 void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones_mps);
-/* The fleets end politely, and write down what is still open. */
+/* The fleets end gracefully, and write down what is still open. */
 void sim_world_finish(struct sim_world *w);
 
 struct sim_proc *sim_world_proc(struct sim_world *w, struct proc_id proc);
@@ -51,8 +51,8 @@ struct sim_net *sim_world_net(struct sim_world *w);
 /* How many faults of a kind really happened. */
 uint64_t sim_world_fired(const struct sim_world *w, enum fault_kind kind);
 
-/* What the judges read; not prepared. It points into the world. `rows` is the caller's to free.
- * Ends the digest: no event may come after it. */
+/* The history for the judges; not prepared. It points into the world. `rows` is the caller's to
+ * free. Ends the digest: no event may come after it. */
 void sim_world_history(struct sim_world *w, struct history *ret_history,
                        struct history_row **ret_rows);
 

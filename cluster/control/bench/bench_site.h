@@ -19,17 +19,17 @@ struct bench_site {
 };
 
 /* Returns when it is healthy. There is one at a time; it is destroyed by the next, or when the
- * command ends. Like all of this room, it ends the command when something fails. */
+ * command ends. Like all of bench/, it ends the command when something fails. */
 struct bench_site *bench_site_up(const struct bench_site_size *size);
 void bench_site_down(void);
 
-/* Look at the cluster until `is` holds. `what` is said if it does not in time. */
+/* Poll the cluster until `is` holds. Prints `what` on a timeout. */
 typedef bool bench_site_holds(const struct bench_site *site);
 void bench_site_await(struct bench_site *site, bench_site_holds *is, const char *what);
 /* There is a leader, and every node has a lease and the whole log. */
 bench_site_holds bench_site_steady;
 
-/* Answers the moment of the signal. */
+/* Returns the moment of the signal. */
 int64_t bench_site_signal(const struct bench_site *site, struct proc_id id, int signal);
 /* Wait until a process that was told to end is gone. */
 void bench_site_gone(const struct bench_site *site, struct proc_id id);

@@ -1,35 +1,34 @@
-/* break: make a fault and undo it, each as one thing, whatever interrupts it and whoever else is at
- * it.
+/* break: make and undo a fault atomically, despite interruptions and concurrent commands.
  *
- *   1. lock the list of faults; finish what somebody who was killed began
+ *   1. lock the list of faults; finish the work of any killed command
  *   2. note in the list what is about to be done     nothing is done that could not be noted
  *   3. do it                                         (injection)
  *   4. tell the judges when it was                   (told)
  *   5. note in the list that it is done, and unlock
  *
- * Whoever is killed in between leaves a fault in the list that begins or ends. The next command
- * looks at what is really so, and completes or withdraws it. `kill`, `start`, `partition`, `heal`,
- * the steps of scenarios and `--for` all come here, and nobody else breaks anything. */
+ * A command killed midway leaves a half-made or half-undone fault in the list. The next command
+ * checks the real state, and completes or withdraws it. `kill`, `start`, `partition`, `heal`, the
+ * steps of scenarios and `--for` all come here, and no other module breaks anything. */
 #ifndef CLUSTER_CONTROL_CLUSTER_BREAK_H
 #define CLUSTER_CONTROL_CLUSTER_BREAK_H
 
 #include "cluster/control/cluster/faults.h"
 #include "cluster/control/cluster/operator.h"
 
-/* Whether what breaks a process can be done to a service of it (SERVICE_NONE: to all of it), and by
- * the cluster's backend; says so if not. */
+/* Whether this process fault can be applied to the service (SERVICE_NONE: the whole process) on the
+ * cluster's backend; prints an error if not. */
 MUST_CHECK int break_possible(const struct cluster *c, enum service service, enum fault_kind how);
 
 /* Why this process cannot have it: "runs no ctimanager"; NULL: it can. */
 const char *break_lacks(const struct topology_proc *p, enum service service, enum fault_kind how);
 
-/* The fault of a process, or of one service of it (SERVICE_NONE: all); of a network. */
+/* Build the fault of a process or one of its services (SERVICE_NONE: all), or of a network. */
 struct fault break_process(const struct cluster *c, struct proc_id target, enum service service,
                            enum fault_kind how);
 struct fault break_network(const struct cut *cut);
-/* Make it. Its number is filled in, and the moment at which the signal was sent or the order given.
- * Says what is wrong: OUTCOME_EXISTS if it is broken so already. Then it is not there, unless it is
- * in the list. */
+/* Make the fault, and fill in its number and the time of the signal or order. Prints any error:
+ * OUTCOME_EXISTS if the target already has this fault. After an error the fault is in effect only
+ * if it is in the list. */
 MUST_CHECK int break_make(struct operator_desk *o, const struct cluster *c, struct fault *fault);
 /* Undo the fault with this number, and nothing else; it may be undone already. */
 MUST_CHECK int break_undo(struct operator_desk *o, const struct cluster *c, uint32_t id);
@@ -37,7 +36,7 @@ MUST_CHECK int break_undo(struct operator_desk *o, const struct cluster *c, uint
  * process, start the service, whatever is missing, also if nobody here broke it. */
 MUST_CHECK int break_start(struct operator_desk *o, const struct cluster *c, struct proc_id target,
                            enum service service);
-/* Complete or withdraw what a command that was killed left half done; for those who only look. */
+/* Complete or withdraw the half-done work of a killed command; for read-only commands. */
 void break_settle(const struct cluster *c);
 
 #endif

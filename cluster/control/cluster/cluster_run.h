@@ -13,7 +13,7 @@ struct cluster_run_options {
     struct backend_place place;
     const char *cluster; /* name; NULL: the topology's */
     const char *again;   /* the command that starts it so again; NULL: nobody will */
-    const char *instead; /* the command for who may not use the backend; NULL: `up` on local */
+    const char *instead; /* suggested if the user may not use the backend; NULL: `up` on local */
     struct topology_change change;
     const struct address_wish *page; /* NULL: the recorder serves none */
     bool disks;                      /* of their own, for the servers */
@@ -22,21 +22,21 @@ struct cluster_run_options {
 };
 
 /* Make the folder, the effective topology and the keys, reserve addresses and make the network;
- * start everything in order; wait until it is healthy. What is wrong is said, and then nothing is
- * left running. */
+ * start everything in order; wait until it is healthy. On failure, prints the error and leaves
+ * nothing running. */
 MUST_CHECK int cluster_run_up(const struct workdir *h, const struct cluster_run_options *options,
                               struct cluster *ret);
 /* workdir_sweep, unless an `up` is at work. */
 void cluster_run_sweep(const struct workdir *h);
-/* Stop everything politely, and what does not go, at once. Clears the faults. */
+/* Stop every process gracefully, and kill any that remains. Clears the faults. */
 MUST_CHECK int cluster_run_down(const struct cluster *c, bool destroy);
-/* Wait until healthy, for a minute, or as long as phones of the profile need that found another
- * node first and go home; progress lines as in the contract unless quiet, with the time since
+/* Wait until the cluster is healthy: for a minute, or as long as the profile's phones need to go
+ * home after finding another node first. Unless quiet, prints progress lines with the time since
  * `began_us`. */
 MUST_CHECK int cluster_run_wait_healthy(struct operator_desk *o, const struct cluster *c,
                                         int64_t began_us, bool quiet);
-/* The path of a topology: a file, or one of those that are delivered with the program. Says what is
- * wrong (OUTCOME_CONFIG). */
+/* The path of a topology: a file, or one of those that are delivered with the program. Prints any
+ * error (OUTCOME_CONFIG). */
 MUST_CHECK int cluster_run_topology(const char *name, char *ret_path, size_t size);
 
 #endif

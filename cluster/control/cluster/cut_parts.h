@@ -1,27 +1,27 @@
-/* cut_parts: who is on which side of a partition: "a,b / c,d". */
+/* cut_parts: the processes in each part of a partition: "a,b / c,d". */
 #ifndef CLUSTER_CONTROL_CLUSTER_CUT_PARTS_H
 #define CLUSTER_CONTROL_CLUSTER_CUT_PARTS_H
 
 #include "cluster/control/cluster/survey.h"
 
-/* Whoever is on no other side. */
+/* Every process that is not in the other part. */
 #define CUT_PARTS_REST "rest"
 
-/* Read processes and roles as target_find knows them; one of the sides may be CUT_PARTS_REST. Sides
- * are sets, 1 << proc.v. Says what is wrong: OUTCOME_USAGE, or OUTCOME_UNREACHABLE if nobody plays
- * a role now. */
+/* Read processes and roles as target_find knows them; one of the parts may be CUT_PARTS_REST. Parts
+ * are sets, 1 << proc.v. Prints any error: OUTCOME_USAGE, or OUTCOME_UNREACHABLE if nobody plays a
+ * role now. */
 MUST_CHECK int cut_parts_find(const char *text, const struct topology *t, const struct scene *s,
                               uint64_t *ret_from, uint64_t *ret_to);
-/* What is wrong with sides. */
+/* An error in the parts. */
 struct cut_parts_wrong {
     char why[256];
-    const char *near; /* the process or role that is nearest to what there is not; NULL: none */
+    const char *near; /* the process or role closest to the unknown word; NULL: none */
 };
 
-/* Whether there are two sides, of words that are known, and none is on both of them; so much can be
- * said without a cluster that answers. */
+/* Whether there are two parts, all their words are known, and no word is in both. Needs no running
+ * cluster. */
 bool cut_parts_look(const char *text, const struct topology *t, struct cut_parts_wrong *ret);
-/* The same; what is wrong is said, OUTCOME_USAGE. */
+/* As cut_parts_look, but prints the error and returns OUTCOME_USAGE. */
 MUST_CHECK int cut_parts_known(const char *text, const struct topology *t);
 
 #endif

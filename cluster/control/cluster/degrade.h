@@ -3,22 +3,22 @@
  *
  * Besides those of script.h a script finds FAULT and KIND, the number and the word of the fault;
  * PID, or 0 if the process is down; each part of the dose as a number (LATENCY); and, of a link,
- * FROM and TO: the address of the process, and those of the other side. */
+ * FROM and TO: the address of the process, and those of the other part. */
 #ifndef CLUSTER_CONTROL_CLUSTER_DEGRADE_H
 #define CLUSTER_CONTROL_CLUSTER_DEGRADE_H
 
 #include "cluster/control/cluster/faults.h"
 
-/* Whether the two cannot be at once: a disk has one fault, a link one delay. */
+/* Whether two faults exclude each other: a disk can have one fault, a link one delay. */
 bool degrade_clashes(const struct fault *a, const struct fault *b);
 
-/* These say what is wrong. */
+/* These print any error. */
 MUST_CHECK int degrade_make(const struct cluster *c, const struct fault *f);
-/* If the process is about to end of it, it has ended afterwards. */
+/* If the fault is about to end the process, the process has ended on return. */
 MUST_CHECK int degrade_undo(const struct cluster *c, const struct fault *f);
-/* Make those again that a process, or its machine, forgot with its last life. */
+/* Reapply the faults that a restart of the process or its machine cleared. */
 MUST_CHECK int degrade_again(const struct cluster *c, const struct faults *all, struct proc_id id);
-/* Undo all that are listed, for a cluster that ends: nobody is started or told. */
+/* Undo all listed faults of a cluster that is ending, without starting or notifying any process. */
 void degrade_clear(const struct cluster *c);
 
 #endif

@@ -5,10 +5,10 @@
 
 #include "cluster/control/cluster/faults.h"
 
-/* Those that were started, are gone, and in no fault of the list: an array of `target` and `how`,
- * "was killed, or crashed", "was told to end", "ended by itself: input or output failed". */
+/* The processes that were started, are gone, and in no fault of the list: an array of `target` and
+ * `how`, "was killed, or crashed", "was told to end", "ended by itself: input or output failed". */
 json_t *ended_json(const struct cluster *c, const struct faults *faults);
-/* One of them as a sentence, and the command that brings it back. */
+/* One such process as a sentence, and the command that brings it back. */
 void ended_text(const json_t *one, char ret[FAULTS_TEXT_LEN], char ret_undo[FAULTS_TEXT_LEN]);
 
 #endif

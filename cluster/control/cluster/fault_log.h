@@ -1,20 +1,20 @@
-/* fault_log: what was broken and undone by hand, in the operator's own spine,
- * proc/operator/events.jsonl: what judges, stories and `rehome events` know of it.
+/* fault_log: the log of faults made and undone by hand, in the operator's event file
+ * proc/operator/events.jsonl. Judges, stories and `rehome events` read it.
  *
- * Of a cut everybody is told who is on a side of it. All lines of one telling are written at once,
- * or none is; who holds the lock of the faults writes alone. */
+ * A cut is logged for every process in either part. The lines of one entry are written together or
+ * not at all, and only by the holder of the fault lock. */
 #ifndef CLUSTER_CONTROL_CLUSTER_FAULT_LOG_H
 #define CLUSTER_CONTROL_CLUSTER_FAULT_LOG_H
 
 #include "cluster/control/cluster/faults.h"
 #include "node/base/event.h"
 
-/* How much has been told, in bytes: it grows with each telling. */
+/* The size of the log in bytes; it grows with each entry. */
 int64_t fault_log_size(const struct cluster *c);
-/* That there is room for the next telling. Says what is wrong. */
+/* Check that there is room for the next entry. Prints any error. */
 MUST_CHECK int fault_log_room(const struct cluster *c);
-/* EVENT_FAULT with the moment of each fault, or EVENT_HEAL, which is now. Says what is wrong; then
- * nothing was told. */
+/* EVENT_FAULT with the moment of each fault, or EVENT_HEAL, which is now. Prints any error; then
+ * nothing was logged. */
 MUST_CHECK int fault_log_write(const struct cluster *c, enum event_kind kind,
                                const struct fault *const *faults, uint32_t n);
 

@@ -1,8 +1,8 @@
-/* faults: the list of what is broken on purpose at the moment, kept in the cluster's folder.
+/* faults: the list of the active injected faults, kept in the cluster's folder.
  *
- * A fault is in the list before it is made, and until it is undone: `step` says what a command is
- * at. Whoever holds the lock and finds one that is half made or half undone knows that its maker
- * was killed (break.h). */
+ * A fault is in the list before it is made, and until it is undone: `step` says how far the command
+ * has got. A command that holds the lock and finds one that is half made or half undone knows that
+ * its maker was killed (break.h). */
 #ifndef CLUSTER_CONTROL_CLUSTER_FAULTS_H
 #define CLUSTER_CONTROL_CLUSTER_FAULTS_H
 
@@ -26,7 +26,7 @@ struct fault {
     char target[NAME_LEN];
     enum fault_kind kind; /* FAULT_NONE: of another version */
     enum service service; /* SERVICE_NONE: the whole process */
-    struct cut cut;       /* of a partition or a slow link; else both sides are empty */
+    struct cut cut;       /* of a partition or a slow link; else both parts are empty */
     struct dose dose;
     int64_t at_us; /* monotonic */
     int64_t wall_us;
@@ -40,32 +40,34 @@ struct faults {
     struct fault *at; /* the oldest first */
 };
 
-/* Whether it is between two sides, and has no one target. */
+/* Whether the fault lies between two parts instead of having one target. */
 bool faults_has_parts(const struct fault *f);
-/* Its target, or all on its sides: 1 << proc.v. */
+/* Its target, or all processes in its parts: 1 << proc.v. */
 uint64_t faults_met(const struct topology *t, const struct fault *f);
 /* Whether networks are cut by it. */
 bool faults_is_cut(const struct fault *f);
 /* "callmanager"; empty: the whole process. */
 const char *faults_service(const struct fault *f);
 
-/* One command at a time changes the list and what hangs on it, the others wait. Closed, the lock is
- * given back. Says what is wrong (OUTCOME_TIMEOUT: somebody has held it for too long). */
+/* Lock the list and the state that depends on it; other commands wait. Closing the descriptor
+ * releases the lock. Prints any error (OUTCOME_TIMEOUT: the lock was held for too long). */
 MUST_CHECK int faults_lock(const struct cluster *c, int *ret_lock);
-/* The same without waiting or a word: -1 if somebody has it, or it cannot be had (errno). */
+/* As faults_lock, without waiting or printing: -1 if the lock is held or cannot be taken
+ * (errno). */
 int faults_try_lock(const struct cluster *c);
-/* The list; freed by the caller. A file that cannot be read says so, and the list is empty. */
+/* Read the list, which the caller frees. If the file is unreadable, prints an error and gives an
+ * empty list. */
 int faults_read(const struct cluster *c, struct faults *ret);
 MUST_CHECK int faults_save(const struct cluster *c, const struct faults *f);
 void faults_free(struct faults *f);
-/* Of a cluster that begins anew or ends nothing is broken; numbers go on. */
+/* Empty the list when a cluster restarts or ends. Numbering continues. */
 void faults_forget(const struct cluster *c);
 
-/* At the end of the list; its place is valid until the list changes. */
+/* Append a fault; the pointer is valid until the list changes. */
 struct fault *faults_add(struct faults *f, const struct fault *one);
 /* NULL: there is none with this number. */
 struct fault *faults_find(const struct faults *f, uint32_t id);
-/* Those that are over leave. */
+/* Remove the faults that are over. */
 void faults_sweep(struct faults *f);
 
 /* The command that makes such a fault: "kill", "disk". */
@@ -73,7 +75,7 @@ const char *faults_command(enum fault_kind kind);
 /* Whether it is one of degrade.h. */
 bool faults_degrades(enum fault_kind kind);
 
-/* As the contract's `faults` array, and one of it. */
+/* The `faults` array of the JSON output, and one element of it. */
 json_t *faults_json(const struct topology *t, const struct faults *f);
 json_t *faults_one_json(const struct topology *t, const struct fault *f);
 

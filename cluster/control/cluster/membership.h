@@ -13,7 +13,7 @@ struct membership_change {
 };
 
 /* Returns when the change is committed. After a failure the node may be a standby, and the same
- * change finishes it. Says what is wrong. `*ret_scene`: the cluster afterwards. */
+ * change finishes it. Prints any error. `*ret_scene`: the cluster afterwards. */
 MUST_CHECK int membership_change(struct operator_desk *o, const struct cluster *c,
                                  const struct membership_change *change, struct scene *ret_scene);
 

@@ -1,5 +1,5 @@
-/* narrate: tells a failure as it unfolds, from the events that the processes write: who noticed,
- * who leads, who took over, who moved. */
+/* narrate: describes a failure as it unfolds, from the processes' events: detection, elections,
+ * takeovers and moves. */
 #ifndef CLUSTER_CONTROL_CLUSTER_NARRATE_H
 #define CLUSTER_CONTROL_CLUSTER_NARRATE_H
 
@@ -7,16 +7,16 @@
 
 struct narrate;
 
-/* Tell on stderr what happens from `t0_us` on (quiet: only count). */
+/* Print events from `t0_us` on to stderr (quiet: only count them). */
 struct narrate *narrate_new(const struct cluster *c, int64_t t0_us, bool quiet);
 void narrate_free(struct narrate **u);
-/* Read what is new; tell what nothing earlier can precede any more. The moves of those that were
- * idle, how many and how fast, are summed up once: when all are there, at a heal, or when asked. */
+/* Read new events and print those whose order is final. The number and speed of idle devices' moves
+ * are summarised once: when all have arrived, at a heal, or on request. */
 void narrate_step(struct narrate *u);
-/* Tell all that is known, whatever may still come; `sum`: sum up the moves, too, unless some of
- * them have still to be heard of (those of other machines come later). */
+/* Print all known events without waiting for earlier ones. `sum`: also summarise the moves, unless
+ * some are still unreported (events from other machines arrive later). */
 void narrate_tell(struct narrate *u, bool sum);
-/* Read what is new, then tell all of it. */
+/* Read new events, then print everything. */
 void narrate_end(struct narrate *u);
 
 #endif

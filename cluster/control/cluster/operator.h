@@ -18,40 +18,39 @@ struct operator_ask {
     enum err err;        /* ERR_UNKNOWN: no such process lives; ERR_TIMEOUT: it does not answer */
 };
 
-/* How questions travel if it is not by the OPERATOR link: fill answers and errors of all, within
- * the time. Their ids are set. */
+/* A transport that replaces the OPERATOR link. It fills in the answer or error of every question
+ * within the time. Their ids are already set. */
 typedef void operator_way(void *context, struct operator_ask *asks, uint32_t n,
                           uint32_t timeout_ms);
-/* A desk whose questions go that way. `topology` is borrowed. */
+/* Open a desk that uses this transport. `topology` is borrowed. */
 struct operator_desk *operator_open_over(const struct topology *topology, operator_way *way,
                                          void *context);
 /* Whether `answer`, which came from `from`, is the one to this question. */
 bool operator_fits(const struct operator_ask *ask, struct proc_id from, const struct msg *answer);
 
-/* Says what is wrong and answers an exit code; nothing is contacted yet. */
+/* Prints any error and returns an exit code; nothing is contacted yet. */
 MUST_CHECK int operator_open(const struct cluster *c, struct operator_desk **ret);
 void operator_close(struct operator_desk **o);
-/* Of the cluster that is asked. */
+/* The topology of the cluster being queried. */
 const struct topology *operator_topology(const struct operator_desk *o);
 
 /* Ask, and wait until each is answered, its process is gone, or the time is over; `timeout_ms` is
  * the time in lab. */
 void operator_ask(struct operator_desk *o, struct operator_ask *asks, uint32_t n,
                   uint32_t timeout_ms);
-/* The same for one question; what became of it is good until the next one. */
+/* As operator_ask for one question; the result is valid until the next. */
 const struct operator_ask *operator_ask_one(struct operator_desk *o, struct proc_id to,
                                             const struct msg *question, uint32_t timeout_ms);
 
-/* Let one process do something. OUTCOME_DONE, or what is wrong was said. `*ret_done` may be NULL.
- */
+/* Give one process an order. Returns OUTCOME_DONE or prints the error. `*ret_done` may be NULL. */
 MUST_CHECK int operator_order(struct operator_desk *o, struct proc_id to, const struct msg *command,
                               uint32_t timeout_ms, struct msg_op_done *ret_done);
-/* The same for an order that may be done twice: it is lost if its session breaks, so it is given
- * again when there is no answer. */
+/* As operator_order, for an order that is safe to repeat. A broken session loses the order, so it
+ * is resent if no answer comes. */
 MUST_CHECK int operator_insist(struct operator_desk *o, struct proc_id to,
                                const struct msg *command, uint32_t timeout_ms);
-/* Say it, and wait no longer for an answer than it takes to hear a refusal; without an answer
- * *ret_done is left alone. */
+/* Send the order, and wait no longer for an answer than it takes to hear a refusal; without an
+ * answer *ret_done is left alone. */
 MUST_CHECK int operator_tell(struct operator_desk *o, struct proc_id to, const struct msg *command,
                              uint32_t notice_ms, struct msg_op_done *ret_done);
 

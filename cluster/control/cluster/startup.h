@@ -10,9 +10,9 @@ struct startup {
     bool nodes, raft, pg, fleet; /* told */
 };
 
-/* What is there by now, as far as it was not told. */
+/* Print the progress not yet printed. */
 void startup_tell(struct startup *r, const struct topology *t, const struct scene *s);
-/* It is healthy: what is still to be told, and that. */
+/* Print the remaining lines, then that the cluster is healthy. */
 void startup_end(struct startup *r, const struct topology *t, const struct scene *s);
 
 #endif

@@ -1,11 +1,11 @@
-/* survey: ask all processes of a living cluster what they are, at one moment. */
+/* survey: takes a snapshot of the status of all processes of a running cluster. */
 #ifndef CLUSTER_CONTROL_CLUSTER_SURVEY_H
 #define CLUSTER_CONTROL_CLUSTER_SURVEY_H
 
 #include "cluster/control/cluster/operator.h"
 #include "cluster/record/scene.h"
 
-/* What does not answer within the time is down, hung or starting. */
+/* A process that does not answer within the time is down, hung or starting. */
 void survey_take(struct operator_desk *o, const struct cluster *c, uint32_t timeout_ms,
                  struct scene *ret);
 
@@ -19,7 +19,7 @@ MUST_CHECK enum err survey_devices(struct operator_desk *o, struct proc_id node,
                                    uint64_t *ret_index, enum reason *ret_reason);
 MUST_CHECK enum err survey_calls(struct operator_desk *o, struct proc_id who,
                                  struct msg_op_call **ret_rows, uint32_t *ret_n);
-/* Legs of all fleets; agents of all active PG sides. Whoever does not answer has none. */
+/* Legs of all fleets; agents of all active PG sides. A silent process contributes none. */
 struct msg_op_call *survey_all_calls(struct operator_desk *o, const struct scene *s,
                                      uint32_t *ret_n);
 struct msg_op_agent *survey_all_agents(struct operator_desk *o, const struct scene *s,

@@ -1,18 +1,18 @@
-/* aftermath: what follows a fault, told while it follows, and the wait until it has settled. */
+/* aftermath: prints the effects of a fault as they happen, and waits until the cluster settles. */
 #ifndef CLUSTER_CONTROL_COMMAND_AFTERMATH_H
 #define CLUSTER_CONTROL_COMMAND_AFTERMATH_H
 
 #include "cluster/control/look/look.h"
 
-#define AFTERMATH_STEADY_MS 300 /* for so long nothing must change */
+#define AFTERMATH_STEADY_MS 300 /* nothing may change for this long */
 
-/* Tell what happens from `t0_us` on until the registry, the PG and the phones have been settled for
+/* Print events from `t0_us` on until the registry, the PG and the phones have been settled for
  * `steady_ms`, it takes too long, or the fault is to end (`for_ms`; 0: never). Nothing is printed
  * if `quiet`. */
 void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t for_ms,
                      bool quiet);
 /* The rest of a command whose fault is noticed by silence or delay: watch, undo it after `for_ms`
- * (0: never) unless somebody else did, and print its JSON. Answers the exit code. */
+ * (0: never) unless somebody else did, and print its JSON. Returns the exit code. */
 int aftermath_follow(struct view *s, const struct options *o, const struct fault *f,
                      uint32_t for_ms);
 /* Wait until a node that is back has a lease: it is not cut off any more. Without a leader there is

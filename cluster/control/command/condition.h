@@ -15,14 +15,14 @@
 
 struct condition {
     char key[CONDITION_LEN];
-    bool less, equal, greater; /* what will do */
-    json_t *value;             /* the caller lets go of it */
+    bool less, equal, greater; /* the accepted orderings */
+    json_t *value;             /* the caller releases it */
 };
 
-/* These say what is wrong: OUTCOME_USAGE. */
+/* These print any error: OUTCOME_USAGE. */
 MUST_CHECK int condition_read(const char *text, struct condition *ret);
-/* OUTCOME_DONE: it holds; OUTCOME_NO: not now. `*ret_found` is a new reference to what is there;
- * null for an entry that a list has not at the moment. */
+/* OUTCOME_DONE: it holds; OUTCOME_NO: not now. `*ret_found` is a new reference to the value found;
+ * null for an entry that a list currently lacks. */
 MUST_CHECK int condition_ask(const struct condition *c, json_t *object, json_t **ret_found);
 
 #endif

@@ -8,7 +8,7 @@ json_t *status_json_all(const struct view *s, const struct scene_homes *homes, b
                         const char *why);
 json_t *status_json_pg(const struct view *s, const struct topology_proc *t,
                        const struct scene_proc *p);
-/* Who ended, and not by a fault of the list. */
+/* The processes that ended without a listed fault. */
 json_t *status_json_gone(const struct view *s, const struct faults *faults);
 
 #endif

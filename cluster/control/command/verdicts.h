@@ -1,4 +1,4 @@
-/* verdicts: the options that the commands which end in a verdict share, and that end. */
+/* verdicts: the shared options and final output of the commands that give a verdict. */
 #ifndef CLUSTER_CONTROL_COMMAND_VERDICTS_H
 #define CLUSTER_CONTROL_COMMAND_VERDICTS_H
 
@@ -15,13 +15,13 @@
 json_t *verdicts_bounds(const char *text_or_null);
 /* "crash,hang" as 1 << kind; "none". `example` is a command that lacks only the word. */
 uint32_t verdicts_kinds(const char *text, const char *example);
-/* "7" or "1..100": answers how many. */
+/* "7" or "1..100": returns how many. */
 uint64_t verdicts_seeds(const char *text, const char *example, uint64_t *ret_first);
 
 /* Before a run, and not after it: end with 73 unless these can be written. The folder is made. */
 void verdicts_prepare(const char *folder_or_null, const char *junit_or_null);
-/* Print it, write it as JUnit XML if that is asked for, and let go of it. Answers `code`, or why
- * that could not be done. Without a verdict nothing is. */
+/* Print the verdict, write it as JUnit XML if requested, and release it. Returns `code`, or the
+ * exit code of a failure. Does nothing without a verdict. */
 int verdicts_tell(const struct options *o, json_t *verdict_or_null, const char *junit_or_null,
                   int code);
 

@@ -1,4 +1,4 @@
-/* call_outcomes: what became of the calls that were up at the moment of a loss. */
+/* call_outcomes: the outcomes of the calls that were up at the moment of a loss. */
 #ifndef CLUSTER_CONTROL_IMPACT_CALL_OUTCOMES_H
 #define CLUSTER_CONTROL_IMPACT_CALL_OUTCOMES_H
 

@@ -10,12 +10,12 @@ struct confirm {
     const struct backend *backend;
     struct backend_place place;
     bool quiet;
-    /* What confirm_play adds. */
+    /* Filled in by confirm_play. */
     struct figures measured;
     char run[WORKDIR_PATH_MAX];
 };
 
-/* Whether it can be played here and now; says why not. */
+/* Whether it can be played here and now; prints the reason if not. */
 MUST_CHECK int confirm_possible(const struct confirm *c, const struct workdir *h,
                                 const struct study *s);
 /* `path` is the file of the site. It ends the command if something fails; the cluster is destroyed

@@ -1,4 +1,4 @@
-/* findings: what is wrong with the design of a site, worst first.
+/* findings: the flaws in the design of a site, worst first.
  *
  * The file suggests a flaw; a loss of the study has to show it. All remedies go into one mended
  * site, because one flaw can hide another, and that site suffers every single loss again. A loss

@@ -1,4 +1,4 @@
-/* gauge: what of a site works at this moment, by its events so far and the loss that it suffers.
+/* gauge: which parts of a site work now, given its events so far and the current loss.
  *
  * A phone whose server is lost does not work from that moment on, however late it notices. */
 #ifndef CLUSTER_CONTROL_IMPACT_GAUGE_H
@@ -32,7 +32,7 @@ struct gauge {
     uint64_t unaware[PROCS_MAX + 1]; /* by fleet: lost PG sides that its desktops still wait for */
     int64_t changed_us;              /* when something last moved */
     int64_t reached_us;              /* when a customer last reached an agent */
-    /* What gauge_read adds. */
+    /* Filled in by gauge_read. */
     bool stale;
     bool *works[GAUGE_KINDS];
     uint32_t out[GAUGE_KINDS];
@@ -47,7 +47,7 @@ void gauge_deinit(struct gauge *g);
 void gauge_take(struct gauge *g, const struct event *e);
 /* The loss begins; NULL: it ends. It is borrowed. */
 void gauge_lose(struct gauge *g, const struct loss *loss, int64_t at_us);
-/* Brings the second part up to date; answers whether everything works. */
+/* Brings the second part up to date; returns whether everything works. */
 bool gauge_read(struct gauge *g);
 /* The device of the nth of a kind. */
 struct device_id gauge_device(const struct gauge *g, enum gauge_kind kind, uint32_t nth);

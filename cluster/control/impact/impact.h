@@ -23,7 +23,7 @@ struct impact {
     char page[WORKDIR_PATH_MAX], mended[WORKDIR_PATH_MAX]; /* paths; empty: not written */
 };
 
-/* The losses that are felt, so far; at most so many lines. Answers how many it printed. */
+/* The losses that are felt, so far; at most so many lines. Returns how many it printed. */
 uint32_t impact_text_table(const struct study *s, uint32_t lines_max);
 void impact_text_print(const struct impact *i);
 json_t *impact_json_of(const struct impact *i);

@@ -9,7 +9,7 @@
  */
 void impact_files_path(const struct workdir *h, const struct topology *site, const char *name,
                        char ret[WORKDIR_PATH_MAX]);
-/* Make the folder, with site.yaml in it. Says what is wrong, as does the next. */
+/* Make the folder, with site.yaml in it. Prints any error, as does the next. */
 MUST_CHECK int impact_files_begin(const struct workdir *h, const struct topology *site);
 /* Write the others, and a copy of the page; fills in the paths. */
 MUST_CHECK int impact_files_keep(const struct workdir *h, struct impact *i,

@@ -9,7 +9,7 @@
 
 struct model;
 
-/* Answers as play_warm; it is to be freed in any case. */
+/* Returns as play_warm; the caller frees it even on failure. */
 MUST_CHECK const char *model_new(const struct topology *site, uint64_t seed,
                                  struct model **ret_model);
 void model_free(struct model **model);

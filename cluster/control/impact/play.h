@@ -1,5 +1,5 @@
-/* play: the course of one loss, the same in virtual time and on real processes: the site warms up,
- * loses something, settles, gets it back, and settles again.
+/* play: the timeline of one loss, the same in virtual time and on real processes: the site warms
+ * up, loses something, settles, gets it back, and settles again.
  *
  * A site has settled when everything works, or when nothing has moved for longer than any of its
  * timers lasts. */
@@ -10,9 +10,9 @@
 
 struct play {
     void *context;
-    /* Let time pass, give its events to the gauge, and answer the new time. */
+    /* Let time pass, give its events to the gauge, and return the new time. */
     int64_t (*pass)(void *context, int64_t us);
-    /* Make the loss or undo it, and answer when that was. */
+    /* Make or undo the loss, and return the time of doing so. */
     int64_t (*set)(void *context, const struct loss *loss, bool on);
     struct gauge gauge;
     int64_t now_us;
@@ -21,8 +21,8 @@ struct play {
     bool restless; /* a part was given up, because things kept moving */
 };
 
-/* Until everything works under full traffic, and then for a time that the seed draws.
- * Answers why the site never works; NULL: it does, or the command is interrupted. */
+/* Until everything works under full traffic, and then for a time that the seed draws. Returns why
+ * the site never works; NULL: it does, or the command is interrupted. */
 MUST_CHECK const char *play_warm(struct play *p, uint64_t seed);
 /* Without `and_back` it ends when the site has settled without what it lost. It ends early, too, if
  * the command is interrupted. */

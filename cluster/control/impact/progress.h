@@ -1,4 +1,4 @@
-/* progress: what one sees while a study is computed. A terminal shows the table so far and a bar,
+/* progress: the display while a study is computed. A terminal shows the table so far and a bar,
  * drawn again in place; a log gets a line for each round. */
 #ifndef CLUSTER_CONTROL_IMPACT_PROGRESS_H
 #define CLUSTER_CONTROL_IMPACT_PROGRESS_H
@@ -12,7 +12,7 @@ struct progress_view {
     uint32_t lines; /* of the table that is on the screen */
 };
 
-/* As study_work wants it. */
+/* The progress callback for study_work. */
 void progress_show(void *progress, const char *what, uint32_t done, uint32_t of);
 
 #endif

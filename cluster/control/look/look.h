@@ -1,5 +1,5 @@
-/* look: what the commands that look share: a living cluster or a moment of a recorded run, through
- * the same questions.
+/* look: gives the read-only commands one interface to a running cluster and to a moment of a
+ * recorded run.
  *
  *   rehome status                     asks the processes
  *   rehome status --run R --at T      replays the run file R up to T */
@@ -21,7 +21,7 @@ struct view {
     struct scene scene;
 };
 
-/* What a command needs before it begins, each more than the one before. */
+/* What a command needs before it starts; each level includes the previous one. */
 enum look_need {
     LOOK_NOTHING,
     LOOK_FILES, /* what the command keeps of the cluster; there is no scene */
@@ -29,15 +29,15 @@ enum look_need {
     LOOK_ALIVE  /* a process that answers */
 };
 
-/* Look at the cluster that the options mean, or at the moment of the run. Says what is wrong; *ret
- * was empty, and is to be closed in any case. */
+/* Look at the cluster that the options mean, or at the moment of the run. Prints any error; *ret
+ * must be empty before, and must be closed even on failure. */
 MUST_CHECK int look_open(const struct options_spec *spec, const struct options *o,
                          enum look_need need, struct view *ret);
 void look_close(struct view *s);
 
 /* A node by its name; NULL: the leader, else one that answers. */
 MUST_CHECK int look_node(const struct view *s, const char *word_or_null, struct proc_id *ret);
-/* A device; where there is no such one, only a name: `none`. */
+/* A device, or a placeholder with only the name `none` if it does not exist. */
 struct device_info look_device(const struct topology *t, struct device_id id, const char *none);
 /* By name or number; else the command ends, and offers the nearest one. */
 struct device_id look_find_device(const struct topology *t, const char *word);
@@ -46,21 +46,21 @@ MUST_CHECK enum err look_devices(struct view *s, struct proc_id node, bool linea
                                  struct msg_op_device **ret_rows, uint32_t *ret_n,
                                  uint64_t *ret_index, enum reason *ret_reason);
 void look_homes(struct view *s, struct scene_homes *ret);
-/* Legs of all fleets; agents of all active PG sides. Whoever does not answer has none. */
+/* Legs of all fleets; agents of all active PG sides. A silent process contributes none. */
 struct msg_op_call *look_calls(struct view *s, uint32_t *ret_n);
 struct msg_op_agent *look_agents(struct view *s, uint32_t *ret_n);
 /* Freed by the caller (faults_free). */
 void look_faults(const struct view *s, struct faults *ret);
 /* All events until now, or until the moment. */
 void look_events(const struct view *s, tail_event *each, void *context);
-/* Those of one call; the caller frees it. */
+/* The events of one call; the caller frees the story. */
 struct story *look_story(const struct view *s, struct call_id call);
 
 /* A time on the clock of the cluster as RFC 3339; "-" for 0. */
 const char *look_stamp(const struct view *s, int64_t at_us, char *ret, size_t size);
-/* Say in an answer about a record which moment it is of; answers `root`. */
+/* Add the moment to the JSON about a recorded run; returns `root`. */
 json_t *look_sign(const struct view *s, json_t *root);
-/* The same for people: "" or " of RUN at 12.5 s (fault + 0.3 s)". */
+/* The moment as text: "" or " of RUN at 12.5 s (fault + 0.3 s)". */
 const char *look_moment(const struct view *s, char *ret, size_t size);
 
 #endif

@@ -1,4 +1,4 @@
-/* raft_show: what a node is to Raft, for the commands that show it. */
+/* raft_show: a node's Raft state, for the commands that show it. */
 #ifndef CLUSTER_CONTROL_LOOK_RAFT_SHOW_H
 #define CLUSTER_CONTROL_LOOK_RAFT_SHOW_H
 
@@ -10,10 +10,10 @@
 
 const char *raft_show_word(const struct scene_proc *p);
 uint64_t raft_show_trails(const struct scene *s, const struct scene_proc *p);
-/* Of the state at the applied index; NULL: a record does not know it of that index. */
+/* The state's hash at the applied index; NULL: the recording has none for that index. */
 const char *raft_show_hash(const struct scene *s, const struct scene_proc *p,
                            char ret_hash[RAFT_SHOW_HASH_LEN]);
-/* The contract's `raft` of a node. */
+/* A node's `raft` object in the JSON output. */
 json_t *raft_show_json(const struct scene *s, const struct scene_proc *p);
 enum membership raft_show_membership(const struct scene *s, const struct scene_proc *p);
 /* What the leader knows of it as a follower; NULL: nothing. */

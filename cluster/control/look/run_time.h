@@ -1,4 +1,4 @@
-/* run_time: the moment of a recorded run that somebody means.
+/* run_time: parses a moment of a recorded run.
  *
  *   12.5s  +12.5s  begin+2s      after the begin of the run
  *   fault  fault+0.3s  fault-1s  around its first fault
@@ -18,9 +18,8 @@ struct run_time {
     int64_t us; /* after the origin; of RUN_TIME_WALL since 1970 */
 };
 
-/* Errors   ERR_UNKNOWN  it names an origin that there is not; *ret_likely is the nearest one, or
- *                       NULL
- *          ERR_INVALID  it is no moment; *ret_likely is NULL */
+/* Errors   ERR_UNKNOWN  unknown origin; *ret_likely is the nearest one, or NULL
+ *          ERR_INVALID  not a moment; *ret_likely is NULL */
 MUST_CHECK enum err run_time_parse(const char *text, struct run_time *ret_moment,
                                    const char **ret_likely);
 

@@ -1,5 +1,5 @@
-/* story_parts: what the two files of a story share: what was collected (story), and the words for
- * it (story_words). Nobody else includes this. */
+/* story_parts: shared by the two files of a story: the collected data (story), and the words for it
+ * (story_words). Nobody else includes this. */
 #ifndef CLUSTER_CONTROL_LOOK_STORY_PARTS_H
 #define CLUSTER_CONTROL_LOOK_STORY_PARTS_H
 
@@ -44,8 +44,8 @@ struct story_part *story_part_of(struct story *s, struct device_id device);
 /* NULL: there is no such device. */
 struct story_part *story_need_part(struct story *s, struct device_id device);
 
-/* story_words: the sentence of an event of the story in s->text; false: it needs none. To be asked
- * about one after the other, in their order. */
+/* story_words: the sentence of an event of the story in s->text; false: it needs none. Call it for
+ * each event in order. */
 bool story_words(struct story *s, const struct event *e);
 
 #endif

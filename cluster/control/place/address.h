@@ -8,7 +8,7 @@
 
 #define ADDRESS_URL_LEN 512
 
-/* What the options say. */
+/* The values of the options. */
 struct address_wish {
     const char *listen; /* NULL: the loopback, on any port */
     bool read_only;
@@ -21,14 +21,14 @@ struct address_wish {
     {"read-only", 0, NULL, "the live page can break nothing", &(wish).read_only, NULL}
 /* clang-format on */
 
-/* Before the command leaves the network that it was started in. */
+/* Call before the command leaves the network that it was started in. */
 void address_hold(void);
-/* Settings with a new token, for a cluster (whose name may be empty); it listens from now on. Says
- * what is wrong, as does the next. */
+/* Settings with a new token, for a cluster (whose name may be empty); it listens from now on.
+ * Prints any error, as does the next. */
 MUST_CHECK int address_make(const struct cluster *c, const struct address_wish *wish,
                             struct settings *ret);
-/* The same for the recorder of a cluster that is about to start; with NULL it will serve no page.
- */
+/* As address_make, for the recorder of a cluster that is about to start; with NULL it will serve no
+ * page. */
 MUST_CHECK int address_prepare(const struct cluster *c, const struct address_wish *wish_or_null);
 /* The socket that listens, for the caller to close. For a recorder that starts again, it listens
  * where it did before. -1: there is no page. */
@@ -38,7 +38,7 @@ int address_take(const struct cluster *c);
 bool address_of(const struct cluster *c, struct settings *ret);
 /* With the token. */
 const char *address_url(const struct settings *s, char ret[ADDRESS_URL_LEN]);
-/* Say so on stderr if other machines reach it. */
+/* Warn on stderr if other machines can reach the page. */
 void address_warn(const struct settings *s);
 
 #endif

@@ -1,9 +1,9 @@
 /* clocks: by how much the clocks of other machines differ from those of this one.
  *
  * A program there answers each line with its two clocks; of many round trips the quickest counts,
- * and half of it is what the offset is known to. An offset that is smaller than that is none. The
- * monotonic clock begins anew with each boot of a machine: each gets an entry of its own, and an
- * entry is known by the time of its boot. */
+ * and half of it is the offset's uncertainty. A smaller offset counts as zero. The monotonic clock
+ * begins anew with each boot of a machine: each gets an entry of its own, and an entry is known by
+ * the time of its boot. */
 #ifndef CLUSTER_CONTROL_PLACE_CLOCKS_H
 #define CLUSTER_CONTROL_PLACE_CLOCKS_H
 
@@ -15,8 +15,8 @@
 struct clocks_one {
     char name[NAME_LEN];
     int64_t boot_us;  /* there: its wall clock when its monotonic one was 0 */
-    int64_t here_us;  /* the same of this machine, when it was measured */
-    int64_t shift_us; /* what its monotonic clock lacks to be ours */
+    int64_t here_us;  /* this machine's boot_us at the time of measurement */
+    int64_t shift_us; /* add to its monotonic clock to get ours */
     int64_t wall_shift_us;
     int64_t known_to_us;
     uint32_t samples;
@@ -27,32 +27,32 @@ struct clocks {
     struct clocks_one at[CLOCKS_MAX];
 };
 
-/* What was measured of a cluster's machines so far. */
+/* Read the stored clock measurements of a cluster's machines. */
 void clocks_read(const struct cluster *c, struct clocks *ret);
-/* Measure those of all machines, or of one (none: all), and keep it. Says which could not be
- * measured, and who is far from the others: OUTCOME_DONE all the same. */
+/* Measure and store the clocks of one machine (none: all). Warns of machines that cannot be
+ * measured or are far from the others, but still returns OUTCOME_DONE. */
 MUST_CHECK int clocks_measure(const struct cluster *c, struct proc_id one_or_none, bool quiet);
-/* Whether a machine was not started anew since its clocks were measured; `answer` is what it says
- * when it is asked for them. */
+/* Whether a machine has not rebooted since its clocks were measured; `answer` is its reply to a
+ * clock query. */
 bool clocks_still(const struct cluster *c, const char *name, const char *answer);
 /* The entry for something that was written there when its clocks differed so much; NULL: none. */
 const struct clocks_one *clocks_of(const struct clocks *clocks, const char *name, int64_t boot_us);
 
-/* When it was, by our clock, that a machine was up for so many seconds, "81387.43", which must have
- * been between these two: if it is not known to be, the first of them. */
+/* Convert a machine's uptime in seconds, "81387.43", to our clock. Returns the first bound unless
+ * the result is known to lie between the two. */
 int64_t clocks_moment(const struct clocks *clocks, const char *name, const char *uptime,
                       int64_t since_us, int64_t until_us);
 /* From the two clocks there between two readings of ours: an entry with one sample. `boot_us` is
  * ours: the wall clock when the monotonic one was 0. */
 struct clocks_one clocks_sample(int64_t before_us, int64_t after_us, int64_t there_us,
                                 int64_t there_wall_us, int64_t boot_us);
-/* Keep an entry. The first of a boot stays, as what was written by it does not change, unless this
- * machine began a new monotonic clock since. false: there is no room. */
+/* Keep an entry. The first of a boot stays, because times already converted with it do not change,
+ * unless this machine began a new monotonic clock since. false: there is no room. */
 bool clocks_add(struct clocks *clocks, const struct clocks_one *one);
 /* Keep the better of the two. */
 void clocks_better(struct clocks_one *best, const struct clocks_one *sample);
-/* A line of events.jsonl or calls.log as it were if it had been written by our clocks; freed by the
- * caller. NULL: it is to be left as it is.
+/* A line of events.jsonl or calls.log converted to our clocks; freed by the caller. NULL: it is to
+ * be left as it is.
  *
  * A life stays with the boot that it began in, whatever its wall clock does: `*life_us` carries
  * that from line to line of a file, and is 0 at first. */

@@ -22,10 +22,9 @@ struct delivered {
 /* The files of a kind ("topologies", "scenarios"). They are in $REHOME_SHARE; if that has no folder
  * for them, in the source tree that the program was built in, or where it was installed. */
 void delivered_list(const char *kind, struct delivered *ret);
-/* The same, but $REHOME_SHARE counts only if the program has no such files of its own: those that
- * it knows, whatever somebody wants to see. */
+/* As delivered_list, but uses $REHOME_SHARE only if the program has no such files of its own. */
 void delivered_list_own(const char *kind, struct delivered *ret);
-/* The same, each offered to `near`, whose best is in `ret`. */
+/* List the files and offer each to `near`, whose best is in `ret`. */
 void delivered_offer(const char *kind, struct delivered *ret, struct nearest *near);
 /* The path of one; false if it is not there. */
 bool delivered_path(const char *kind, const char *name, char *ret_path, size_t size);

@@ -18,7 +18,7 @@
 #define MACHINES_ASK_MS     30000 /* for something small; a machine may be an emulated one */
 #define MACHINES_START_MS   120000
 #define MACHINES_COMMAND_MS 600000 /* for a `rehome` there, which asks all other machines */
-#define MACHINES_CONNECT_S  10     /* until a machine has said who it is; by our patience */
+#define MACHINES_CONNECT_S  10     /* for a machine to identify itself; times the slowdown */
 
 /* Where things are on a machine. */
 struct machines_layout {
@@ -29,11 +29,11 @@ struct machines_layout {
     char programs[WORKDIR_PATH_MAX];
 };
 
-/* Remember how to reach them. Says what is wrong. */
+/* Remember how to reach them. Prints any error. */
 MUST_CHECK int machines_remember(const struct cluster *c, const struct backend_place *place);
-/* Whether that was done. */
+/* Whether machines_remember was called for the cluster. */
 bool machines_known(const struct cluster *c);
-/* What was told; false: nothing. */
+/* The stored layout; false: there is none. */
 bool machines_layout(const struct cluster *c, struct machines_layout *ret);
 /* The program that cuts and gives power, and the folder in which it runs; false: there is none. */
 bool machines_power(const struct cluster *c, char ret_program[WORKDIR_PATH_MAX],
@@ -50,22 +50,22 @@ struct machines_job {
 /* A job with a script as by printf. */
 struct machines_job machines_job(struct proc_id to, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-/* Run all, at the same time, one for each machine; what they said is the caller's. */
+/* Run the jobs in parallel, one for each machine; the caller owns their output. */
 void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n,
                   uint32_t timeout_ms);
-/* Run one and say what is wrong: "cannot WHAT: …". `*ret_said` may be NULL. */
+/* Run one and print any error: "cannot WHAT: …". `*ret_said` may be NULL. */
 MUST_CHECK int machines_do(const struct cluster *c, struct machines_job job, uint32_t timeout_ms,
                            const char *what, struct shell_said *ret_said);
-/* Say what became of a job: OUTCOME_DONE, or what is wrong. */
+/* Returns OUTCOME_DONE if the job succeeded; otherwise prints the error. */
 MUST_CHECK int machines_judge(const struct cluster *c, const struct machines_job *job,
                               const char *what);
 /* A program there that answers line by line. NULL: no process can be started. */
 struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program);
 
-/* Let go of a machine: its shell, and the connection that outlives the command. */
+/* Close a machine's shell and the connection that outlives the command. */
 void machines_forget(const struct cluster *c, struct proc_id id);
 
-/* Whether it did not answer when it was spoken to last, and nobody said why. */
+/* Whether the machine failed to answer the last request, for no known reason. */
 bool machines_is_silent(const struct cluster *c, struct proc_id id);
 /* Whether its power was cut, by us. */
 bool machines_is_off(const struct cluster *c, const char *name);

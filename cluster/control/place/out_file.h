@@ -13,7 +13,7 @@ struct out_file {
 };
 
 FILE *out_file_begin(struct out_file *d);
-/* Says what is wrong. */
+/* Prints any error. */
 MUST_CHECK int out_file_end(struct out_file *d, const char *path);
 
 #endif

@@ -1,6 +1,6 @@
-/* owner: what root does in somebody's state folder stays theirs: what is made there belongs to the
- * owner of the folder that it is in, and what is started there runs as the owner of the cluster.
- * For everybody else, and in root's own folders, nothing of this does anything. */
+/* owner: keeps a user's workdir theirs when root works in it. New files belong to the owner of
+ * their folder, and processes run as the cluster's owner. For other users, and in root's own
+ * folders, these functions do nothing. */
 #ifndef CLUSTER_CONTROL_PLACE_OWNER_H
 #define CLUSTER_CONTROL_PLACE_OWNER_H
 
@@ -11,8 +11,8 @@ void owner_inherit(const char *path);
 /* Give all that is root's in a folder to the folder's owner: now, and when this program ends. */
 void owner_keep(const char *folder);
 void owner_give(const char *folder);
-/* Be the owner of a folder from now on, for good. Whoever may not run `program` is not taken for
- * one who would.  false: errno says why not */
+/* Permanently become the owner of a folder, unless that user may not run `program`: then nothing
+ * changes and the result is true. false: see errno. */
 bool owner_become(const char *folder, const char *program);
 
 #endif

@@ -23,10 +23,10 @@ struct proc_stat {
     uint64_t started;
 };
 
-/* false: this is no such line. */
+/* false: the line is malformed. */
 bool proc_stat_parse(const char *text, struct proc_stat *ret);
 
-/* How a backend does the first four of them. */
+/* A backend's implementation of the first four functions below. */
 struct proc_ways {
     int (*start)(const struct cluster *c, struct proc_id id);
     enum proc_state (*read)(const struct cluster *c, const char *name, struct proc_pid *ret);
@@ -38,7 +38,7 @@ struct proc_ways {
 enum proc_state proc_read(const struct cluster *c, const char *name, struct proc_pid *ret);
 /* Whether it was started since the cluster came up, and is gone: not just out of reach. */
 bool proc_ended(const struct cluster *c, const char *name);
-/* Start the daemon of a process of the topology; its output goes to its log. Says what is wrong. */
+/* Start the daemon of a process of the topology; its output goes to its log. Prints any error. */
 MUST_CHECK int proc_start(const struct cluster *c, struct proc_id id);
 /* Send a signal, if the process is still the one that was started. `*ret_at_us`, which may be NULL:
  * when it went, by our clock, as far as the machine's is known. false: it is not there. */
@@ -54,9 +54,9 @@ bool proc_find(const char *program, char *ret, size_t size);
 bool proc_exists(enum proc_kind kind);
 /* How long a log is; 0 if there is none. */
 long proc_log_size(const char *path);
-/* The daemon of `name` is gone although it should not be: show what it logged last (since its
- * start, if this program started it) and answer the exit code that goes with how it ended. What is
- * to be done is what the log says, and `then`, the command that starts it again. */
+/* Report that the daemon of `name` ended unexpectedly: print the end of its log (since its start,
+ * if this program started it) and return the matching exit code. The advice is the log's, followed
+ * by `then`, the command that restarts it. */
 MUST_CHECK int proc_complain(const struct cluster *c, const char *name, const char *then);
 
 #endif

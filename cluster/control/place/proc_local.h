@@ -1,5 +1,5 @@
-/* proc_local: the daemons of a cluster as processes of this machine: children of who starts them,
- * and known by `proc/NAME/pid` to who comes later. */
+/* proc_local: the daemons of a cluster as processes of this machine: children of the command that
+ * starts them, and known by `proc/NAME/pid` to later commands. */
 #ifndef CLUSTER_CONTROL_PLACE_PROC_LOCAL_H
 #define CLUSTER_CONTROL_PLACE_PROC_LOCAL_H
 

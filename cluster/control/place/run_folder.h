@@ -4,7 +4,7 @@
 
 #include "cluster/control/place/workdir.h"
 
-/* Make runs/STAMP-WHAT-PID. Says what is wrong. */
+/* Make runs/STAMP-WHAT-PID. Prints any error. */
 MUST_CHECK int run_folder_make(const struct workdir *h, const char *what,
                                char ret_folder[WORKDIR_PATH_MAX]);
 /* Let runs/latest point to it: it has its verdict. */

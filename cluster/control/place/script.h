@@ -22,7 +22,7 @@ struct script {
     char said[SCRIPT_SAID_LEN]; /* afterwards: its first line */
 };
 
-/* On a machine without power there is nothing to do. Says what is wrong. */
+/* On a machine without power there is nothing to do. Prints any error. */
 MUST_CHECK int script_run(const struct cluster *c, struct script *s);
 
 /* Whether a process keeps anything on a disk, and so has one of its own if the cluster has any. */

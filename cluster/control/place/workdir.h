@@ -1,5 +1,4 @@
-/* workdir: where the command keeps everything that it knows ($REHOME_HOME), and which cluster is
- * meant.
+/* workdir: the folder that holds all the command's state ($REHOME_HOME), and the choice of cluster.
  *
  *     clusters/NAME/cluster.json      backend, addresses, state; written by up and down
  *                  topology.yaml      the effective one
@@ -51,11 +50,11 @@ struct cluster {
     struct topology topology;
 };
 
-/* Where state lives; nothing is created. An error is said and its exit code answered. */
+/* Find the workdir without creating it. Prints any error and returns its exit code. */
 MUST_CHECK int workdir_find(struct workdir *ret);
 /* A folder with all above it, mode 0700. */
 MUST_CHECK int workdir_make_folder(const char *path);
-/* That there is room for so much where `path`, which exists, lies. */
+/* Check for this much free space at `path`, which must exist. */
 MUST_CHECK int workdir_room(const char *path, uint32_t need_mib);
 /* A whole file at once, by rename; mode 0600. */
 MUST_CHECK enum err workdir_write(const char *path, const char *text, size_t length);
@@ -63,7 +62,7 @@ MUST_CHECK enum err workdir_write(const char *path, const char *text, size_t len
 /* The path of something in a cluster's folder. */
 void workdir_path(const struct cluster *c, char *ret, size_t size, const char *format, ...)
     __attribute__((format(printf, 4, 5)));
-/* The same for `proc/NAME/rest`. */
+/* The path of `proc/NAME/rest` in a cluster's folder. */
 void workdir_proc_path(const struct cluster *c, const char *proc, const char *rest, char *ret,
                        size_t size);
 
@@ -75,26 +74,27 @@ bool workdir_running(const struct workdir *h, const char *name);
 bool workdir_running_one(const struct workdir *h, char ret_name[NAME_LEN]);
 
 /* Load the cluster that a command means: the one named, else the one that runs, else the one that
- * was used last. Says what is wrong and answers an exit code. */
+ * was used last. Prints any error and returns an exit code. */
 MUST_CHECK int workdir_cluster(const char *name_or_null, struct cluster *ret);
-/* The same for a name; OUTCOME_USAGE with the nearest name if there is none. Where files of it are
- * damaged (OUTCOME_DATA, OUTCOME_CONFIG), ret->folder is right all the same. */
+/* Load a cluster by name; OUTCOME_USAGE with the nearest name if there is none. Where files of it
+ * are damaged (OUTCOME_DATA, OUTCOME_CONFIG), ret->folder is right all the same. */
 MUST_CHECK int workdir_load(const struct workdir *h, const char *name, struct cluster *ret);
-/* Whether a cluster that was up when it was loaded was not taken down since; says so if it was. */
+/* Whether a cluster that was up when it was loaded was not taken down since; prints an error if it
+ * was. */
 MUST_CHECK int workdir_same_life(const struct cluster *c);
 MUST_CHECK int workdir_save(const struct cluster *c, bool up);
 
-/* Take away what was prepared for clusters that never began, because their `up` was killed. Whoever
- * asks knows that no other is at it. */
+/* Remove the remains of clusters whose `up` was killed before they started. The caller ensures that
+ * no other `up` is running. */
 void workdir_sweep(const struct workdir *h);
 
 /* How long ago a file was written; INT64_MAX if it is not there. */
 int64_t workdir_age_ms(const char *path);
 /* Remove a folder and all in it that can be removed. */
 void workdir_remove(const char *path);
-/* Remove the state of a cluster; says so if some of it cannot be removed. */
+/* Remove the state of a cluster; prints an error if some of it cannot be removed. */
 MUST_CHECK int workdir_destroy(const struct cluster *c);
-/* Whether nobody else has a cluster up in this home; says so if somebody has. */
+/* Whether no other cluster is up in this workdir; prints an error if one is. */
 MUST_CHECK int workdir_none_up(const struct workdir *h, const char *next);
 
 #endif

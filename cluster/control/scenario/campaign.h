@@ -1,6 +1,6 @@
 /* campaign: a range of seeds, one run after the other, in a folder that lets it go on where it was.
  *
- *     campaign.json     what is played, and the cluster of whoever plays it; campaign.lock
+ *     campaign.json     what is played, and the cluster of the running command; campaign.lock
  *     seed-N.json       the verdict of a seed that is done
  *     seed-N/           the report and the scenario of one that did not pass
  *
@@ -23,8 +23,8 @@ struct campaign {
     int (*play)(uint64_t seed, json_t **ret_verdict);
 };
 
-/* Play the seeds that are not done, and add the verdicts of all that are to a list. OUTCOME_DONE,
- * whatever they are; else it says what stopped it. */
+/* Play the remaining seeds, and add the verdicts of all finished seeds to a list. Returns
+ * OUTCOME_DONE whatever the verdicts, or prints the error that stopped it. */
 MUST_CHECK int campaign_run(const struct campaign *c, json_t *verdicts);
 
 #endif

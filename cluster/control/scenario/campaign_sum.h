@@ -1,12 +1,12 @@
-/* campaign_sum: what the verdicts of a campaign come to: a row for each kind of fault, and the
- * seeds that did not pass. */
+/* campaign_sum: a summary of a campaign's verdicts: a row for each kind of fault, and the seeds
+ * that did not pass. */
 #ifndef CLUSTER_CONTROL_SCENARIO_CAMPAIGN_SUM_H
 #define CLUSTER_CONTROL_SCENARIO_CAMPAIGN_SUM_H
 
 #include "cluster/control/scenario/campaign.h"
 
-/* Print it. Answers 1 if a seed failed, else 3 if one was inconclusive, else 75 if some are left.
- */
+/* Print it. Returns 1 if a seed failed, else 3 if one was inconclusive, else 75 if some are
+ * left. */
 int campaign_sum_tell(const struct campaign *c, const json_t *verdicts, bool json);
 
 #endif

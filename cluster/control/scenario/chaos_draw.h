@@ -21,7 +21,7 @@ struct chaos_wish {
     bool lose_quorum;
 };
 
-/* Those that this site has a target for. */
+/* The kinds of fault for which this site has a target. */
 uint32_t chaos_draw_kinds(const struct topology *t, bool lose_quorum);
 /* The same wish and seed give the same scenario, which is freed by scenario_file_free. */
 struct scenario *chaos_draw(const struct chaos_wish *wish, uint64_t seed);

@@ -14,7 +14,7 @@ struct fault_lines {
 /* By the stage's newest scene. On a quiet stage it does nothing. */
 void fault_lines_init(struct fault_lines *t, const struct scenario_step_stage *stage);
 void fault_lines_tell(struct fault_lines *t, int64_t now_us);
-/* Tell the rest, as far as it is known, and let go. */
+/* Print the remaining lines as far as they are known, and free the state. */
 void fault_lines_end(struct fault_lines *t);
 
 #endif

@@ -1,4 +1,5 @@
-/* judge: a cluster's folder, or a recorded run, in; verdict and report out (cluster/record). */
+/* judge: turns a cluster's folder or a recorded run into a verdict and a report
+ * (cluster/record). */
 #ifndef CLUSTER_CONTROL_SCENARIO_JUDGE_H
 #define CLUSTER_CONTROL_SCENARIO_JUDGE_H
 
@@ -11,12 +12,12 @@
  * far; INT64_MAX, and at once, for one that does not run. */
 int64_t judge_until(const struct cluster *c);
 
-/* The ledger of what a cluster has recorded until a moment. Says what is wrong. */
+/* The ledger of what a cluster has recorded until a moment. Prints any error. */
 MUST_CHECK int judge_ledger(const struct cluster *c, int64_t until_us, json_t **ret_ledger);
 
 /* Copy what a cluster has recorded until a moment into the folder of a run, judge it by the
  * invariants and the scenario, and write verdict.json and report.html there. The verdict is as in
- * the contract. */
+ * docs/ci.md. */
 MUST_CHECK int judge_record(const struct cluster *c, const char *run_folder,
                             const struct runfile_rehearsal *rehearsal, int64_t until_us,
                             json_t **ret_verdict);
@@ -26,15 +27,15 @@ MUST_CHECK int judge_cluster(const struct cluster *c, int64_t until_us, json_t *
 /* Judge a run's folder again. Where it cannot be written the report goes to `out`, else to reports/
  * in $REHOME_HOME, and if that cannot be written, either, there is none (""). */
 MUST_CHECK int judge_again(const char *run_folder, const char *out_or_null, json_t **ret_verdict);
-/* The same without writing anything, to look into it; freed by judged_free. */
+/* As judge_again, but writes nothing; free the result with judged_free. */
 MUST_CHECK int judge_open(const char *run_folder, struct topology *ret_topology,
                           struct judged *ret);
 
-/* Copy a file. Says what is wrong. */
+/* Copy a file. Prints any error. */
 MUST_CHECK int judge_copy(const char *from, const char *to);
 
-/* Print a verdict for people: all of it; what is not a pass and where the report is; or one line.
- * Of none (NULL) nothing is printed. */
+/* Print a verdict for people: all of it; the checks that did not pass and the report's path; or one
+ * line. Prints nothing for NULL. */
 void judge_print(const json_t *verdict);
 void judge_print_short(const json_t *verdict_or_null);
 void judge_print_line(const json_t *verdict_or_null);

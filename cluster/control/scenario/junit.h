@@ -9,7 +9,7 @@
 
 #include <jansson.h>
 
-/* One verdict, or a list of them. Without a path nothing is done. Says what is wrong. */
+/* One verdict, or a list of them. Without a path nothing is done. Prints any error. */
 MUST_CHECK int junit_write(const char *path_or_null, const json_t *verdicts);
 
 #endif

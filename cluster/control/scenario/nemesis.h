@@ -9,7 +9,7 @@
 #include "cluster/control/scenario/scenario_step.h"
 
 /* Until the last fault is undone; one that has waited for `patience` is left out. OUTCOME_TIMEOUT:
- * somebody did not go or come back as he should (`why`). Else as scenario_step_run. */
+ * a process did not stop or return as expected (`why`). Else as scenario_step_run. */
 MUST_CHECK int nemesis_play(struct scenario_step_stage *stage, struct duration patience);
 
 #endif

@@ -13,7 +13,7 @@ struct overview_row {
     char report[WORKDIR_PATH_MAX]; /* beside the page; "": there is none */
 };
 
-/* Written in one piece. OUTCOME_DONE, or says what is wrong. */
+/* Written in one piece. OUTCOME_DONE, or prints the error. */
 MUST_CHECK int overview_write(const char *path, const char *site, const struct overview_row *rows,
                               uint32_t n);
 

@@ -8,7 +8,7 @@
 #include <stdint.h>
 
 #define POOL_LAST_WORDS 256
-#define POOL_PATIENCE   10 /* by so much may others have the processors */
+#define POOL_PATIENCE   10 /* allows for other load on the processors */
 
 struct pool_work {
     void *context;

@@ -8,11 +8,11 @@
 MUST_CHECK int scenario_break_make(struct scenario_step_stage *stage,
                                    const struct scenario_step *step);
 /* Do as a step says that is SCENARIO_FLAP: the same cut again and again, healed in between, each
- * for the same part of `within`. Whoever plays a role then is cut every time. OUTCOME_INTERRUPTED:
- * the network is whole. */
+ * for the same part of `within`. The process that plays a role then is cut every time.
+ * OUTCOME_INTERRUPTED: the network is whole. */
 MUST_CHECK int scenario_break_flap(struct scenario_step_stage *stage,
                                    const struct scenario_step *step, struct duration within);
-/* Undo what was done to whom the step names, or everything, the oldest first. */
+/* Undo the faults of the step's target, or all faults, oldest first. */
 MUST_CHECK int scenario_break_undo(struct scenario_step_stage *stage,
                                    const struct scenario_step *step);
 /* Whether a process, or a service of it, is broken now. */

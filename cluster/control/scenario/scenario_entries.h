@@ -7,9 +7,10 @@
 
 extern const cyaml_schema_value_t scenario_entries_schema; /* of one */
 
-/* Complain about what the schema cannot say. Answers whether any needs networks that can be cut. */
+/* Complain about errors that the schema cannot express. Returns whether any needs networks that can
+ * be cut. */
 bool scenario_entries_judge(struct yaml_file *f, const struct scenario *s);
-/* `at` or `lasts` of one that is right, and the other way round. */
+/* Convert a valid entry's `at` or `lasts` to microseconds, and back. */
 int64_t scenario_entries_us(const char *time);
 void scenario_entries_time(int64_t us, char ret[DOSE_LEN]);
 

@@ -11,12 +11,12 @@
  * Errors   ERR_IO       it cannot be read
  *          ERR_INVALID  at least one complaint about its content; *ret is NULL */
 MUST_CHECK enum err scenario_file_load(const char *path, FILE *complaints, struct scenario **ret);
-/* The same for a text; `path` is what complaints name. */
+/* As scenario_file_load for a text; complaints name `path`. */
 MUST_CHECK enum err scenario_file_parse(const char *path, const char *text, FILE *complaints,
                                         struct scenario **ret);
 /* NULL is accepted. */
 void scenario_file_free(struct scenario **scenario);
-/* As a file that is read to the same. */
+/* Print as a file that loads to the same scenario. */
 void scenario_file_print(FILE *out, const struct scenario *s);
 
 #endif

@@ -1,5 +1,5 @@
-/* scenario_fit: whether what a scenario names outside of its file is there: a topology, its
- * processes, checks; and whether no other scenario has its name or number. */
+/* scenario_fit: checks that the topology, processes and checks that a scenario names exist, and
+ * that its name and number are unique. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_FIT_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_FIT_H
 
@@ -8,8 +8,8 @@
 
 #include <stdio.h>
 
-/* Complain, with line and column, about what is not there. `topology_or_null` is what it is to be
- * played on, NULL: the one that it names.
+/* Complain, with line and column, about names that do not exist. `topology_or_null` is what it is
+ * to be played on, NULL: the one that it names.
  * Errors   ERR_INVALID  at least one complaint
  *          ERR_IO       the file cannot be read any more */
 MUST_CHECK enum err scenario_fit(const struct scenario *s, const struct topology *topology_or_null,

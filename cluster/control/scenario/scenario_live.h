@@ -1,4 +1,4 @@
-/* scenario_live: what the steps of a scenario need, of a cluster of real processes. */
+/* scenario_live: runs scenario steps against a cluster of real processes. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_LIVE_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_LIVE_H
 

@@ -16,10 +16,10 @@ struct scenario_phases {
     bool unjudged; /* one in the phase `given`, or one that cannot be done: it says nothing */
 };
 
-/* Play a scenario that suits the topology (scenario.h).
- * Steps that do not come in time are noted, and the run goes on: what follows tells how bad it is.
- * One that cannot be done is noted too, what was broken is undone, and the run ends.
- * OUTCOME_DONE: to the end; OUTCOME_INTERRUPTED; anything else was said. */
+/* Play a scenario that suits the topology (scenario.h). Steps that do not come in time are noted,
+ * and the run goes on: what follows tells how bad it is. One that cannot be done is noted too, all
+ * faults are undone, and the run ends. OUTCOME_DONE: to the end; OUTCOME_INTERRUPTED; any other
+ * error has been printed. */
 MUST_CHECK int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
                                    const struct scenario_trigger *trigger);
 /* How it went, and the bounds on its times, for the run file (runfile_rehearsal); a new reference.

@@ -9,7 +9,7 @@
 
 struct scenario_run_options {
     const struct scenario *scenario;
-    const char *word; /* by which it was asked for; NULL: it was drawn */
+    const char *word; /* the name it was requested by; NULL: it was drawn */
     const struct scenario_trigger *trigger;
     const char *topology; /* NULL: the scenario's */
     const char *backend;  /* NULL: local */
@@ -26,14 +26,14 @@ struct scenario_run_options {
 
 /* The name of the cluster of its own that a process starts. */
 void scenario_run_cluster(int pid, char ret[NAME_LEN]);
-/* Whether servers can have disks of their own on this machine, for who asks. */
+/* Whether this user can give servers their own disks on this machine. */
 bool scenario_run_has_disks(void);
 /* The fleets go before the run is judged: legs whose wrap-up or media they still wait for are
- * written when they end politely. Nothing else changes any more. */
+ * written when they end gracefully. Nothing else changes any more. */
 MUST_CHECK int scenario_run_stop_fleets(const struct cluster *c);
-/* Copy what people read of a run to another folder, which is made. Says what is wrong. */
+/* Copy what people read of a run to another folder, which is made. Prints any error. */
 MUST_CHECK int scenario_run_copy(const char *run_folder, const char *to_folder);
-/* `*ret_verdict` is set if the run was judged. The answer is 0, 1 or 3 by the verdict, or says why
+/* `*ret_verdict` is set if the run was judged. Returns 0, 1 or 3 by the verdict, or the reason why
  * there is none; a cluster of its own is gone in every case. */
 MUST_CHECK int scenario_run(const struct workdir *h, const struct scenario_run_options *options,
                             json_t **ret_verdict);

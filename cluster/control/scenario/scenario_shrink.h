@@ -5,7 +5,7 @@
 
 #include "cluster/control/scenario/sim_seed.h"
 
-/* As sim_shrink. What is left is written beside the file, as NAME.least.yaml. */
+/* As sim_shrink. The shrunk scenario is written beside the file, as NAME.least.yaml. */
 int scenario_shrink(const struct sim_seed *ask, uint64_t seed, uint32_t jobs, bool json,
                     bool quiet);
 

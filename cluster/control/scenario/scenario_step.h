@@ -12,18 +12,18 @@
 
 /* What a step broke or cut. */
 struct scenario_fault {
-    const char *whom;      /* as the file has it: a target, or the sides of a cut */
-    struct proc_id target; /* who that was then; none: a cut */
+    const char *whom;      /* as the file has it: a target, or the parts of a cut */
+    struct proc_id target; /* the process it resolved to; none: a cut */
     enum service service;
     enum fault_kind how;
     struct cut cut;
     struct dose dose;
     int64_t until_us; /* of one of the list `faults`; 0: a step undoes it */
-    uint32_t id;      /* in the list of faults; whoever made it fills it in */
+    uint32_t id;      /* in the list of faults; set when the fault is made */
 };
 
-/* What a step needs of the cluster besides questions: a living one (scenario_live) and a simulated
- * one (scenario_sim) have it each in their way. */
+/* The operations that a step needs besides queries. scenario_live implements them for a real
+ * cluster, scenario_sim for a simulated one. */
 struct scenario_step_ways {
     void *context;
     int64_t (*now_us)(void *context);
@@ -33,7 +33,7 @@ struct scenario_step_ways {
     /* As break_make and break_undo. */
     int (*make)(void *context, struct scenario_fault *fault, int64_t *ret_t0_us);
     int (*undo)(void *context, const struct scenario_fault *fault);
-    /* The events since the last time; the first time none. */
+    /* The events since the previous call; none on the first. */
     void (*hear)(void *context, tail_event *each, void *each_context);
     bool writes; /* events are written below the cluster's folder while they happen */
 };
@@ -49,7 +49,7 @@ struct scenario_step_stage {
     struct scenario_fault faults[SCENARIO_FAULTS_MAX]; /* that are there, the oldest first */
     uint32_t faults_n;
     struct proc_id active; /* the PG side that was active before the first of them */
-    bool pg_lost;          /* one of them took it its life or its CTI Manager */
+    bool pg_lost;          /* one of them took down that side or its CTI Manager */
     uint64_t before;       /* calls that were routed, or entries committed, when the step began */
     bool counted;          /* `before` is set */
     uint64_t told;         /* agents whose PG granted what a REST step told them: a bit for each */
@@ -60,7 +60,7 @@ struct scenario_step_stage {
     struct scenario_entry *played;
     uint32_t played_n;
     bool quiet;
-    struct narrate *narrate;  /* tells what follows the fault; owned by who owns the stage */
+    struct narrate *narrate;  /* prints the fault's effects; the stage's owner frees it */
     char why[SCENE_WHY_LEN];  /* what is still missing */
     char said[SCENE_WHY_LEN]; /* what the step found, or whom it broke; "": its text says all */
 };
@@ -69,7 +69,7 @@ struct scenario_step_stage {
  * take to go home in another one. LOOK_ON is the traffic's time, which is the same in all. */
 struct duration scenario_step_within(const struct scenario_step *step, const struct topology *t);
 /* Do or wait; gives up after the step's time. OUTCOME_TIMEOUT: it did not come (`why` says what was
- * missing, nothing is printed); OUTCOME_INTERRUPTED; anything else was said. */
+ * missing, nothing is printed); OUTCOME_INTERRUPTED; any other error has been printed. */
 MUST_CHECK int scenario_step_run(struct scenario_step_stage *stage,
                                  const struct scenario_step *step);
 

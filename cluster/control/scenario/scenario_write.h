@@ -7,8 +7,8 @@
 #include "cluster/control/scenario/scenario.h"
 
 /* Try it at every node that is up in the scene; a write that is taken has no effect on calls.
- * Whether all who may take it did (`accepted`: configuration only the publisher, user data every
- * node), or all refused; at least one was asked. `ret_why`: who did not. */
+ * Returns whether every eligible node took it (`accepted`: configuration only the publisher, user
+ * data every node), or all refused; at least one was asked. `ret_why`: the node that did not. */
 bool scenario_write_is(struct operator_desk *o, const struct topology *t, const struct scene *s,
                        enum scenario_write write, bool accepted, char ret_why[SCENE_WHY_LEN]);
 /* The nth of a steady flow of them, at the nodes in turn; its answer is hardly waited for. */

@@ -6,7 +6,7 @@
 #include "cluster/check/history.h"
 #include "cluster/record/runfile.h"
 
-/* FOLDER is made. Says what is wrong; answers an outcome. */
+/* FOLDER is made. Prints any error; returns an outcome. */
 MUST_CHECK int sim_run_keep(const char *folder, const struct history *history,
                             const struct runfile_rehearsal *rehearsal);
 

@@ -1,5 +1,4 @@
-/* sim_seed: what one seed of `rehome sim` is played with, the playing, and the line that plays it
- * again. */
+/* sim_seed: the settings of one seed of `rehome sim`, its run, and the command that repeats it. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SIM_SEED_H
 #define CLUSTER_CONTROL_SCENARIO_SIM_SEED_H
 
@@ -16,7 +15,7 @@ struct sim_seed {
     const char *kinds_text;          /* NULL: all */
     const char *report;              /* NULL: no run is kept */
     const struct scenario *scenario; /* NULL: the swarm */
-    const char *scenario_word;       /* by which it was asked for */
+    const char *scenario_word;       /* the name it was requested by */
     const struct scenario_trigger *trigger;
     const char *topology;
     const char *target; /* instead of the scenario's; NULL: that one */

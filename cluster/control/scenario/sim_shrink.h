@@ -5,7 +5,7 @@
 
 #include "cluster/control/scenario/sim_seed.h"
 
-/* Play the seed again and again, `jobs` at a time, and say what is left of it. Answers an outcome:
+/* Play the seed again and again, `jobs` at a time, and print the shrunk case. Returns an outcome:
  * NO (it fails), or DONE (it does not, and nothing was shrunk). */
 int sim_shrink(const struct sim_seed *ask, uint64_t seed, uint32_t jobs, bool json, bool quiet);
 

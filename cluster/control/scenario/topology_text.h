@@ -14,9 +14,9 @@ struct topology_text_quoted {
 };
 struct topology_text_quoted topology_text_quote(const char *name);
 
-/* Read again it is the same topology, but for its hash, which is that of the text. */
+/* The text loads to the same topology, except for the hash, which is that of the text. */
 void topology_text_write(FILE *f, const struct topology *t);
-/* The same in memory; the caller frees it. */
+/* As topology_text_write, into memory; the caller frees the text. */
 char *topology_text_of(const struct topology *t);
 /* One line of it. */
 void topology_text_proc(FILE *f, const struct topology *t, const struct topology_proc *p);

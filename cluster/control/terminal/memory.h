@@ -1,4 +1,4 @@
-/* memory: what no command can go on without; if there is none, it aborts. */
+/* memory: allocation that aborts the command when memory runs out. */
 #ifndef CLUSTER_CONTROL_TERMINAL_MEMORY_H
 #define CLUSTER_CONTROL_TERMINAL_MEMORY_H
 
@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Of what fails for want of memory only. */
+/* For results that fail only for lack of memory. */
 static inline void memory_need(bool got)
 {
     if (!got) {
@@ -24,7 +24,7 @@ static inline void *memory_new(size_t n, size_t size)
     return items;
 }
 
-/* The same items with room for `n`. */
+/* Resize the array to `n` items. */
 static inline void *memory_more(void *items, size_t n, size_t size)
 {
     void *more = realloc(items, n * size);
@@ -32,7 +32,7 @@ static inline void *memory_more(void *items, size_t n, size_t size)
     return more;
 }
 
-/* The same `*n` items, and a copy of more behind them. */
+/* Append a copy of more items to an array of `*n`. */
 static inline void *memory_append(void *items, uint32_t *n, const void *more, uint32_t more_n,
                                   size_t size)
 {
@@ -44,7 +44,7 @@ static inline void *memory_append(void *items, uint32_t *n, const void *more, ui
     return items;
 }
 
-/* The same `n` items with room for one more; there is room for `*cap`. */
+/* Make room for one more item in an array of `n` with capacity `*cap`. */
 static inline void *memory_grow(void *items, size_t n, size_t *cap, size_t size)
 {
     if (n < *cap) {

@@ -25,7 +25,7 @@ struct option_row {
 #define OPTIONS_RUN {.name = "run"}
 /* clang-format on */
 
-/* What was typed: the options that are not of one command alone, and the arguments. */
+/* The parsed command line: the shared options and the arguments. */
 struct options {
     const char *cluster, *run, *at;
     bool json, no_wait, quiet;
@@ -35,7 +35,7 @@ struct options {
 
 struct cluster;
 
-/* What a command can lack, because it has no meaning there. */
+/* The shared options that a command can omit as meaningless for it. */
 #define OPTIONS_CLUSTER 1u
 #define OPTIONS_JSON    2u
 #define OPTIONS_NO_WAIT 4u
@@ -50,8 +50,8 @@ struct options_spec {
     /* Whether the words make sense together, before anything is looked at; ends the program with 64
      * if not. NULL: any do. */
     void (*check)(const struct options *o);
-    /* The same of the cluster that is meant, before its processes are asked; OUTCOME_DONE, or it
-     * says what is wrong. NULL: any do. */
+    /* Check the words against the chosen cluster before its processes are asked. Returns
+     * OUTCOME_DONE or prints the error. NULL: no check. */
     int (*fits)(const struct options *o, const struct cluster *c);
 };
 
@@ -62,7 +62,7 @@ void options_parse(const struct options_spec *spec, int argc, char **argv, struc
 /* Which of the words it is, as in "visible|private"; NULL: the first. Complains that there is no
  * such `kind`, and exits with 64, if it is none. */
 uint32_t options_choice(const char *kind, const char *text_or_null, const char *words);
-/* Text as a number; complains and exits with 64 if it is none. `what` names the option. */
+/* Text as a number; complains and exits with 64 if it is not one. `what` names the option. */
 uint32_t options_number(const char *what, const char *text, uint32_t min, uint32_t max);
 /* Of --jobs; NULL: as many as there are cores. */
 uint32_t options_jobs(const char *text_or_null);

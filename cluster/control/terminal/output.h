@@ -1,14 +1,14 @@
-/* output: standard output as a whole. Whoever prints need not look whether it arrives: it is looked
- * at once, when the program ends, however it ends. */
+/* output: checks standard output for write errors once, however the program ends, so that callers
+ * need not. */
 #ifndef CLUSTER_CONTROL_TERMINAL_OUTPUT_H
 #define CLUSTER_CONTROL_TERMINAL_OUTPUT_H
 
 #include <stdbool.h>
 
-/* Before anything is printed. From then on output that was lost ends the program with OUTCOME_IO
- * and a word about it; if only its reader is gone, with SIGPIPE and without a word. */
+/* Call before printing. Lost output then ends the program with OUTCOME_IO and a message, or
+ * silently with SIGPIPE if only the reader has gone. */
 void output_begin(void);
-/* Whether what is printed arrives: a loop that prints for ever ends when it does not. */
+/* Whether output still arrives; an endless printing loop stops when it does not. */
 bool output_arrives(void);
 
 #endif

@@ -15,12 +15,12 @@ enum {
     SCREEN_KEY_DOWN,
     SCREEN_KEY_RIGHT,
     SCREEN_KEY_LEFT,
-    SCREEN_KEY_GONE /* the terminal is */
+    SCREEN_KEY_GONE /* the terminal has gone */
 };
 
 /* Whether standard input and output are a terminal that can be drawn on. */
 bool screen_possible(void);
-/* Take it. false: it cannot be (it is no terminal). screen_close gives it back. */
+/* Take over the terminal; false: it is not a terminal. screen_close restores it. */
 bool screen_open(void);
 void screen_close(void);
 /* An empty frame for it, as large as it is now. */

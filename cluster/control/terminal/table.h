@@ -22,12 +22,13 @@ void table_cell(struct table *t, const char *format, ...) __attribute__((format(
 void table_number(struct table *t, bool known, uint64_t v);
 /* Print and free. */
 void table_end(struct table **t);
-/* The same for a table that will be drawn again: only its first lines; answers how many. */
+/* As table_end, for a table that will be redrawn: prints only its first lines and returns their
+ * number. */
 uint32_t table_end_within(struct table **t, uint32_t lines_max);
-/* The same; says so on stderr if there is no row. */
+/* As table_end, with a message on stderr if there are no rows. */
 void table_end_or(struct table **t, const char *none);
 
-/* Print an object on stdout in one piece, and let go of it. */
+/* Print an object on stdout in one piece, and release it. */
 void table_json(json_t *root);
 
 #endif

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Add to its end, as by printf; what has no room is cut off. */
+/* Append as by printf; text that does not fit is cut off. */
 __attribute__((format(printf, 3, 4))) static inline void text_add(char *text, size_t size,
                                                                   const char *format, ...)
 {

@@ -13,7 +13,7 @@ int wrap_room(FILE *f);
 /* Put text from column `at` on, into a line that is `now` columns long already; a line break in the
  * text stays one. A word that is too long for any line is not broken. Ends the line. */
 void wrap_put(FILE *f, const char *text, int at, int now);
-/* The same for lines of so many columns. */
+/* As wrap_put, with a given line width. */
 void wrap_put_within(FILE *f, const char *text, int columns, int at, int now);
 
 /* Put a line as it is if there is room for it, else broken at blanks: it goes on where its sentence
