@@ -209,7 +209,7 @@ struct msg {
     };
 };
 
-/* "station_register"; "?" for what is no kind. */
+/* "station_register"; "?" for an unknown kind. */
 const char *msg_name(enum msg_kind kind);
 bool msg_allowed(enum msg_kind kind, enum link link);
 const char *msg_link_name(enum link link);

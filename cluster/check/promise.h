@@ -1,5 +1,5 @@
-/* promise: what is to follow in the runs of a scenario, the judges who can tell whether it did, and
- * the conditions under which it has to.
+/* promise: the expected outcomes of a scenario, their judges, and the conditions under which they
+ * apply.
  *
  * Scenario files name judges and conditions by these words, and `rehome explain` knows them. An
  * invariant judges a promise, too, by its id. */
@@ -24,7 +24,7 @@ struct promise {
     char at_least[PROMISE_BOUND_LEN]; /* "99%": instead of all */
 };
 
-/* What a judge lets a promise say: how long it may take, of how many it must be so. */
+/* The bounds that a judge accepts: a time limit, a minimum share, or both. */
 enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_BOTH = 3 };
 
 /* X(word, function, bounds, what it judges). "In time" is as the timers of the topology have it. */
@@ -41,16 +41,16 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(none_at_publisher, promise_home_publisher, NONE,                                             \
       "no device registers with the publisher after the fault")                                    \
     X(nobody_else_moves, promise_home_unmoved, SHARE,                                              \
-      "phones and gateways whose CallManager lives go nowhere, except home")                       \
+      "phones and gateways with a running CallManager move only to go home")                       \
     X(idle_phones_go_home, promise_return_idle, SHARE,                                             \
-      "when what failed is back, phones without a call go home")                                   \
+      "after recovery, phones without a call go home")                                             \
     X(busy_phones_go_home, promise_return_busy, SHARE,                                             \
-      "when what failed is back, phones in a call go home after it")                               \
+      "after recovery, phones in a call go home after it")                                         \
     X(gateways_go_home, promise_return_gateways, NONE,                                             \
-      "when what failed is back, gateways drain, and go home one at a time")                       \
+      "after recovery, gateways drain, and go home one at a time")                                 \
     /* calls */                                                                                    \
     X(busy_phones_wait, promise_calls_stay, SHARE,                                                 \
-      "phones whose call outlives its CallManager register nowhere until it is over")              \
+      "phones whose call outlives its CallManager do not register until the call ends")            \
     X(busy_phones_rehome, promise_calls_after_hangup, BOTH,                                        \
       "phones whose call outlived its CallManager register elsewhere in time once it is over")     \
     X(preserved_media, promise_calls_media, BOTH,                                                  \
@@ -61,21 +61,21 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "calls that were being set up or transferred when their CallManager died drop, and are "     \
       "logged as dropped")                                                                         \
     X(calls_go_on, promise_calls_go_on, NONE,                                                      \
-      "connected calls whose CallManager lives go on, and no media pauses")                        \
+      "connected calls with a running CallManager continue, and no media pauses")                  \
     X(features_work, promise_calls_features_stay, NONE,                                            \
       "calls from before the fault are put on hold and colleagues consulted, and no key is "       \
       "refused for want of a CallManager")                                                         \
     /* call records */                                                                             \
     X(records_at_fault, promise_calls_records, SHARE,                                              \
-      "each call that the fault takes out of the PG's sight has a record of what was known until " \
-      "then")                                                                                      \
+      "each call that the fault takes out of the PG's sight has a record of its data up to the "   \
+      "fault")                                                                                     \
     X(second_record, promise_calls_second, NONE,                                                   \
       "a call that the fault takes out of the PG's sight has one further record at most if the "   \
       "PG switches, none if it does not, and no linked one")                                       \
     X(late_wrapup, promise_calls_wrapup, NONE,                                                     \
-      "wrap-up that is entered after the fault is in no record of a call that it cut")             \
+      "the record of a cut call holds no wrap-up data entered after the fault")                    \
     X(cut_data, promise_calls_data_lost, NONE,                                                     \
-      "what was entered for calls and wrap-ups that a PG switch cut is in no record")              \
+      "no record holds data entered for calls and wrap-ups that a PG switch cut")                  \
     /* agents */                                                                                   \
     X(agents_logged_out, promise_agents_out, NONE,                                                 \
       "agents whose phone lost its CallManager are logged out with 50003, and get no call until "  \
@@ -87,7 +87,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(no_agent_logged_out, promise_agents_none_out, SHARE, "the fault logs nobody out with 50003") \
     X(agents_keep_state, promise_agents_states, NONE,                                              \
       "available stays available, not ready stays not ready, and a call or wrap-up that was cut "  \
-      "ends in what was before")                                                                   \
+      "returns the agent to the previous state")                                                   \
     /* PG sides */                                                                                 \
     X(provider_lost, promise_pg_lost, TIME,                                                        \
       "the active PG side loses its provider, and turns to no other CTI Manager")                  \
@@ -96,14 +96,13 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(pg_switches, promise_pg_taken, TIME,                                                         \
       "the other PG side confirms all its monitors, then is active")                               \
     X(pg_as_wired, promise_pg_as_due, TIME,                                                        \
-      "the other PG side takes over if the fault took the active one its life or its CTI "         \
-      "Manager; else that one stays active")                                                       \
+      "the other PG side takes over if the active side or its CTI Manager failed; otherwise the "  \
+      "active side stays active")                                                                  \
     X(pg_routes, promise_pg_routed, TIME,                                                          \
       "calls to dialled numbers are routed by the side that has to be active")                     \
     X(pg_stands_by, promise_pg_stands_by, NONE,                                                    \
       "the PG side that was active is back, holds the state of the other one, and is not active")  \
-    X(pg_stays, promise_pg_stays, NONE,                                                            \
-      "the active PG side does not change when what failed is back")                               \
+    X(pg_stays, promise_pg_stays, NONE, "the active PG side does not change after recovery")       \
     /* times without control */                                                                    \
     X(no_control, promise_control_none, NONE,                                                      \
       "while neither PG side can act none is active, and nothing is routed")                       \
@@ -133,18 +132,18 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(cut_stays, promise_cut_stays, NONE,                                                          \
       "the active PG side does not change when the network is whole")                              \
     X(flap_noticed, promise_flap_noticed, NONE,                                                    \
-      "the active PG side notices most cuts of a link to its CTI Manager that comes and goes")     \
+      "the active PG side notices most cuts of a flapping link to its CTI Manager")                \
     X(flap_moves, promise_flap_moves, NONE,                                                        \
-      "the active PG side changes twice at most while a link to its CTI Manager comes and goes")   \
+      "the active PG side changes at most twice while the link to its CTI Manager flaps")          \
     X(flap_taken, promise_flap_taken, TIME,                                                        \
-      "the other PG side takes over in time after the first cut of a link that comes and goes, "   \
-      "with all monitors")                                                                         \
+      "the other PG side takes over in time after the first cut of a flapping link, with all "     \
+      "monitors")                                                                                  \
     X(flap_routes, promise_flap_routed, NONE,                                                      \
-      "calls are routed after the last cut of a link that comes and goes")                         \
+      "calls are routed after the last cut of a flapping link")                                    \
     /* the registry */                                                                             \
     X(new_leader, promise_registry_leader, TIME,                                                   \
-      "if the fault took the leader of the registry, another node leads in time; else nobody "     \
-      "else does")                                                                                 \
+      "if the fault took the leader of the registry, another node leads in time; otherwise the "   \
+      "leader stays the same")                                                                     \
     X(registers_without_publisher, promise_registry_registers, NONE,                               \
       "devices register while the publisher is away")                                              \
     X(config_refused, promise_registry_config_refused, NONE,                                       \
@@ -174,10 +173,10 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(member_returns, promise_raft_member, NONE,                                                   \
       "the node that was removed stopped its services, and is a member again in the end")          \
     X(same_state, promise_return_hash, NONE,                                                       \
-      "when what failed is back all nodes hold the same state of the registry")                    \
+      "after recovery, all nodes hold the same state of the registry")                             \
     /* restarts */                                                                                 \
     X(all_restarted, promise_rolling_all, NONE,                                                    \
-      "every node, PG side and controller side is started anew, and never two at once")            \
+      "every node, PG side and controller side is restarted, and never two at once")               \
     X(control_gaps, promise_rolling_control, TIME,                                                 \
       "no PG pair is without an active side for longer than a switch may take")                    \
     X(restart_routes, promise_rolling_routed, NONE, "calls are routed after each restart")         \
@@ -194,20 +193,20 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(no_record_cut, promise_icm_whole, NONE,                                                      \
       "no record says that a call was cut when a side of the controller fails")                    \
     X(gone_none_routed, promise_gone_none_routed, NONE,                                            \
-      "while no side of the controller lives no call is routed")                                   \
+      "while the whole controller is down, no call is routed")                                     \
     X(gone_wait, promise_gone_wait, NONE,                                                          \
-      "while no side of the controller lives callers are turned away only when the time for an "   \
+      "while the whole controller is down, callers are turned away only when the time for an "     \
       "answer is up")                                                                              \
     X(gone_outbox, promise_gone_outbox, SHARE,                                                     \
-      "records that are written while no side of the controller lives are stored afterwards")      \
+      "records that are written while the whole controller is down are stored afterwards")         \
     X(gone_routes, promise_gone_routed, BOTH,                                                      \
       "callers who still wait when a side of the controller serves again are answered in time")    \
     X(gone_pair, promise_gone_pair, NONE,                                                          \
       "after both sides of the controller were gone they are a pair again, and each logger asked " \
       "the other one for what it lacks")                                                           \
     X(split_alone, promise_split_alone, TIME,                                                      \
-      "when the sides of the controller lose each other the one that the paths of the PG sides "   \
-      "name serves alone in time")                                                                 \
+      "when the sides of the controller lose each other the side chosen by the PG sides' paths "   \
+      "serves alone in time")                                                                      \
     X(split_one, promise_split_one, NONE,                                                          \
       "at no time do both sides of the controller serve alone")                                    \
     X(split_routes, promise_split_routed, BOTH,                                                    \
@@ -255,7 +254,7 @@ const struct promise_condition *promise_conditions(size_t *ret_n);
 /* NULL: there is none of that name. */
 const struct promise_judge *promise_judge(const char *word);
 const struct promise_condition *promise_condition(const char *word);
-/* Read the bounds for the judge; false: one of them is none, and is left out. */
+/* Read the bounds for the judge; false: one of them is invalid, and is left out. */
 bool promise_bounds(const struct promise *promise, struct check_result *ret_result);
 
 #endif

@@ -1,4 +1,4 @@
-/* timings: the anatomy of a failover: what came when after the first fault (docs/contract). */
+/* timings: the time of each stage of a failover, measured from the first fault. */
 #ifndef CLUSTER_CHECK_TIMINGS_H
 #define CLUSTER_CHECK_TIMINGS_H
 

@@ -1,5 +1,5 @@
-/* dose: how much of a fault: so late, so lossy, so little memory. Commands, scenario files and the
- * list of faults say it in the same words, and it is kept as it was written. */
+/* dose: the strength of a fault, such as its latency, loss or memory limit. Commands, scenario
+ * files and the list of faults say it in the same words, and it is kept as it was written. */
 #ifndef CLUSTER_FAULT_DOSE_H
 #define CLUSTER_FAULT_DOSE_H
 
@@ -31,7 +31,7 @@ struct dose {
 };
 
 const char *dose_word(enum dose_part part);
-/* For whoever wrote something else: "a share, as 1% or 0.5%". */
+/* The expected form, for error messages: "a share, as 1% or 0.5%". */
 const char *dose_takes(enum dose_part part);
 /* The parts that a fault can have, 1 << part; if there are any, it needs one of them. */
 unsigned dose_parts(enum fault_kind kind);
@@ -39,7 +39,7 @@ unsigned dose_parts(enum fault_kind kind);
 bool dose_set(struct dose *dose, enum dose_part part, const char *text);
 /* Microseconds, parts of DOSE_ALL, bits a second, or bytes; 0 if it was not said. */
 int64_t dose_value(const struct dose *dose, enum dose_part part);
-/* All that was said, each after a blank: " 80ms ~20ms 1%". */
+/* All parts that are set, each after a space: " 80ms ~20ms 1%". */
 const char *dose_text(const struct dose *dose, char ret[DOSE_TEXT_LEN]);
 
 #endif

@@ -18,7 +18,7 @@
 #define EVENT_MAP(X)                                                                               \
     X(PROCESS_START, process_start,                                                                \
       "a process started; value: its pid; value2: which clock at_us is of, a new one each boot")   \
-    X(PROCESS_STOP, process_stop, "a process ends politely; text: why, if of itself")              \
+    X(PROCESS_STOP, process_stop, "a process stops cleanly; text: why, if it stopped itself")      \
     X(FAULT, fault, "a fault was injected; text: what; value2: its number; peer: at whom")         \
     X(HEAL, heal, "a fault was undone; text: what; value2: its number; peer: at whom")             \
     X(LINK_UP, link_up, "a session with peer is up; text: the link")                               \
@@ -28,10 +28,10 @@
     X(SERVICE_START, service_start, "a service started; value: its incarnation; text: which")      \
     X(SERVICE_CRASH, service_crash, "a service crashed; text: which")                              \
     X(SERVICE_STOP, service_stop,                                                                  \
-      "a service stopped politely; text: which; reason: its node is a spare")                      \
+      "a service stopped cleanly; text: which; reason: its node is a spare")                       \
     X(MESSAGE_REJECTED, message_rejected,                                                          \
       "messages or callers were turned away; text: where, why; peer: whose; value: how many")      \
-    X(RAFT_STATE, raft_state, "what this node is to Raft; value: state; value2: term")             \
+    X(RAFT_STATE, raft_state, "this node's Raft state; value: state; value2: term")                \
     X(RAFT_SERVING, raft_serving,                                                                  \
       "a new leader passed its barrier and serves; value: applied so far; value2: term")           \
     X(RAFT_SNAPSHOT, raft_snapshot,                                                                \
@@ -39,7 +39,7 @@
     X(STATE_HASH, state_hash, "the registry's hash: value: at index; value2: the hash")            \
     X(LEASE_GOT, lease_got, "this node holds a lease again")                                       \
     X(LEASE_LOST, lease_lost, "this node has no lease any more")                                   \
-    X(NODE_DOWN, node_down, "the registry took peer for dead; value: its incarnation")             \
+    X(NODE_DOWN, node_down, "the registry declared peer dead; value: its incarnation")             \
     X(REGISTER_SENT, register_sent, "a device asks peer to serve it; value: its counter")          \
     X(REGISTERED, registered, "a device got the acknowledgement of peer; value: its counter")      \
     X(REGISTER_ACKED, register_acked, "a CallManager acknowledged a device; value: its counter")   \
@@ -47,7 +47,7 @@
     X(OWNER_CHANGED, owner_changed,                                                                \
       "the registry gave a device to peer; value: Raft index; value2: device state")               \
     X(LOOKUP_ASKED, lookup_asked,                                                                  \
-      "somebody asks peer, linearizably, for rows of the registry; value: number of the question") \
+      "a client asks peer, linearizably, for rows of the registry; value: number of the question") \
     X(LOOKED_UP, looked_up,                                                                        \
       "the answer had this row of a device; peer: its owner; value: number of the question; "      \
       "value2: device state")                                                                      \
@@ -106,7 +106,7 @@
       "the machine did not let it run")                                                            \
     X(CLOCK_STEPPED, clock_stepped,                                                                \
       "the wall clock was set, or the machine slept; value: by how many us it stepped")            \
-    X(MDS_STATE, mds_state, "what this side of the controller is to the other; value: state")      \
+    X(MDS_STATE, mds_state, "this controller side's state in its pair; value: state")              \
     X(RECOVERED, recovered,                                                                        \
       "a logger holds what peer held when they met; value: how many rows came")                    \
     X(MEDIA_DROPPED, media_dropped,                                                                \
@@ -130,7 +130,7 @@
       "the members by this node's log; value: voters; value2: standbys; bit n is the nth node; "   \
       "epoch: index of the entry")                                                                 \
     X(RAFT_LOG, raft_log,                                                                          \
-      "how far a node's log is; value: stored; value2: committed; text: applied")
+      "the position of a node's log; value: stored; value2: committed; text: applied")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -11,7 +11,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* What it meets. */
+/* The kind of target. */
 enum fault_meets {
     FAULT_MEETS_PROCESS,
     FAULT_MEETS_SERVICE, /* of a node, whose process lives */
@@ -27,7 +27,7 @@ enum fault_meets {
 #define FAULT_TOLD_TARGET 1 /* or on the first side */
 #define FAULT_TOLD_OTHER  2
 
-/* What becomes of whom it meets; and so, how it is undone. */
+/* The effect on the target, which decides how the fault is undone. */
 enum fault_life {
     FAULT_LIFE_ENDS,   /* with all that it knew; it is started again */
     FAULT_LIFE_SLEEPS, /* it stands still, and goes on with what it knew when it is woken up */
@@ -59,31 +59,31 @@ enum fault_place {
  * is the last. */
 #define FAULT_ROWS(P, X)                                                                        \
     P(CRASH, crash, "crash", "", PROCESS, ENDS, CLOSED, ANY, "killed",                          \
-      "SIGKILL, or a service that is gone without a word")                                      \
+      "SIGKILL, or a service that dies without warning")                                        \
     P(POWER, power, "power", "", PROCESS, ENDS, SILENCE, CUTS, "killed",                        \
-      "SIGKILL to everybody in the namespace of a process, at once")                            \
+      "SIGKILL to all processes in the target's namespace, at once")                            \
     P(STOP, stop, "stop", "", PROCESS, ENDS, FAREWELL, ANY, "stopped",                          \
-      "SIGTERM: it leaves politely")                                                            \
+      "SIGTERM: the process stops cleanly")                                                     \
     P(HANG, hang, "hang", "", PROCESS, SLEEPS, SILENCE, ANY, "hung",                            \
-      "SIGSTOP: it lives and does nothing")                                                     \
+      "SIGSTOP: the process freezes")                                                           \
     X(SERVICE_CRASH, service_crash, "crash", "", SERVICE, ENDS, CLOSED, ANY, "killed",          \
-      "a service of a node is gone without a word; the process lives")                          \
+      "a service of a node dies without warning; the process keeps running")                    \
     X(SERVICE_STOP, service_stop, "stop", "", SERVICE, ENDS, FAREWELL, ANY, "stopped",          \
-      "a service of a node leaves politely; the process lives")                                 \
+      "a service of a node stops cleanly; the process keeps running")                           \
     P(UNPLUG, unplug, "unplug", "", PROCESS, ALONE, SILENCE, CUTS, "unplugged",                 \
-      "both of its networks are unplugged: it lives, and reaches nobody")                       \
+      "both of its networks are unplugged: the process runs in isolation")                      \
     X(PARTITION, partition, "partition", "", PARTS, RUNS, SILENCE, CUTS, "cut off",             \
-      "the network between two sides loses, or refuses, what they send")                        \
+      "the network between two sides drops or rejects their packets")                           \
     X(ONE_WAY, one_way, "partition", "one-way", PARTS, RUNS, SILENCE, CUTS, "cut off",          \
-      "the network between two sides loses what one of them sends")                             \
+      "the network between two sides drops packets in one direction")                           \
     X(PRIVATE, private, "partition", "private", PARTS, RUNS, SILENCE, CUTS, "cut off",          \
       "the private network between two sides of a pair is cut")                                 \
     X(SLOW, slow, "slow", "", NETWORK, RUNS, DELAY, CUTS, "slowed",                             \
-      "the network between two sides is late, or loses some of what they send")                 \
+      "the network between two sides delays packets or drops some")                             \
     X(DISK_SLOW, disk_slow, "disk_slow", "", DISK, RUNS, DELAY, DISKS, "slowed",                \
       "every write of a process takes longer")                                                  \
     X(DISK_STALL, disk_stall, "disk_stall", "", DISK, RUNS, DELAY, DISKS, "stalled",            \
-      "no write of a process ends")                                                             \
+      "every write of a process blocks")                                                        \
     X(DISK_FULL, disk_full, "disk_full", "", DISK, RUNS, DELAY, DISKS, "disk full",             \
       "the disk of a process has no room; it may end")                                          \
     X(DISK_ERROR, disk_error, "disk_error", "", DISK, RUNS, DELAY, DISKS, "disk failed",        \
@@ -126,7 +126,7 @@ const struct fault_row *fault_row(enum fault_kind kind);
 bool fault_has_parts(enum fault_kind kind);
 /* Whether only a node can have it. */
 bool fault_needs_node(enum fault_kind kind);
-/* Whether it leaves whom it meets running, with something wrong around it. */
+/* Whether it leaves its target running in a degraded environment. */
 bool fault_spares(enum fault_kind kind);
 /* Whether the process may go on after it with what it knew: it slept, or had no network. */
 bool fault_survived(enum fault_kind kind);
@@ -136,7 +136,7 @@ enum fault_kind fault_named(const char *word);
 const char *fault_word(enum fault_kind kind);
 /* The text of its events: "crash callmanager", "partition one-way". */
 void fault_text(enum fault_kind kind, enum service service, char *ret, size_t size);
-/* What is the same done to a service alone; FAULT_NONE: that cannot be. */
+/* The equivalent fault for a single service; FAULT_NONE if there is none. */
 enum fault_kind fault_of_service(enum fault_kind kind);
 
 /* What such a text says. Events say it by number, too; those of versions that did not are read by

@@ -177,7 +177,7 @@
 
 /* How the controller answered a route request. */
 #define ROUTE_MAP(X)                                                   \
-    X(ROUTE, NONE, none, "nothing can be had")                         \
+    X(ROUTE, NONE, none, "no route is available")                      \
     X(ROUTE, LABEL, label, "an agent is reserved; here is the number") \
     X(ROUTE, QUEUED, queued, "no agent is free; the caller waits")
 
@@ -201,7 +201,7 @@
     X(MDS_INPUT, STORED, stored, "what the routers stored is on the disks")        \
     X(MDS_INPUT, TICK, tick, "time passed")
 
-/* What a node is to Raft. (libraft has an `enum raft_state` of its own.) */
+/* A node's Raft state. (libraft has an `enum raft_state` of its own.) */
 #define RAFT_STATE_MAP(X)                                  \
     X(RAFT_STATE, UNAVAILABLE, unavailable, "unavailable") \
     X(RAFT_STATE, FOLLOWER, follower, "follower")          \
@@ -236,13 +236,14 @@
     X(BALLOT, LOG_LONGER, log_longer, "no: my log is longer")
 
 /* A kind of entry in the log of Raft. */
-#define LOG_ENTRY_MAP(X)                                                                           \
-    X(LOG_ENTRY, NONE, none, "none")                                                               \
-    X(LOG_ENTRY, COMMANDS, commands, "changes of the registry, of one or more nodes")              \
-    X(LOG_ENTRY, BARRIER, barrier, "changes nothing: who sees it has applied all that was before") \
-    X(LOG_ENTRY, MEMBERS, members, "who the members of the cluster are")
+#define LOG_ENTRY_MAP(X)                                                              \
+    X(LOG_ENTRY, NONE, none, "none")                                                  \
+    X(LOG_ENTRY, COMMANDS, commands, "changes of the registry, of one or more nodes") \
+    X(LOG_ENTRY, BARRIER, barrier,                                                    \
+      "changes nothing: a node that reaches it has applied all earlier entries")      \
+    X(LOG_ENTRY, MEMBERS, members, "the cluster's membership")
 
-/* What an operator asks a list of. */
+/* The lists that an operator can request. */
 #define OP_LIST_MAP(X)                      \
     X(OP_LIST, NONE, none, "nothing")       \
     X(OP_LIST, DEVICES, devices, "devices") \
@@ -250,22 +251,22 @@
     X(OP_LIST, AGENTS, agents, "agents")
 
 /* What an operator can order. */
-#define OP_VERB_MAP(X)                                                                           \
-    X(OP_VERB, NONE, none, "nothing")                                                            \
-    X(OP_VERB, SERVICE_STOP, service_stop, "stop a service politely")                            \
-    X(OP_VERB, SERVICE_CRASH, service_crash, "crash a service")                                  \
-    X(OP_VERB, SERVICE_START, service_start, "start a service")                                  \
-    X(OP_VERB, PHONE, phone, "press a key on a phone (number, key, to)")                         \
-    X(OP_VERB, AGENT, agent, "let an agent ask something")                                       \
-    X(OP_VERB, CONFIG_SET, config_set, "write configuration (text: key=value)")                  \
-    X(OP_VERB, FORWARD, forward, "forward a number")                                             \
-    X(OP_VERB, TRAFFIC, traffic,                                                                 \
-      "set the calls per second in thousandths: value agents, to phones")                        \
-    X(OP_VERB, SHUTDOWN, shutdown, "end the process politely")                                   \
-    X(OP_VERB, LOOKUPS, lookups, "look devices up linearizably, so many times a second (value)") \
-    X(OP_VERB, MEMBERSHIP, membership,                                                           \
-      "bring a node (text) one step nearer to a membership (value); busy: ask again")            \
-    X(OP_VERB, SNAPSHOT, snapshot,                                                               \
+#define OP_VERB_MAP(X)                                                                         \
+    X(OP_VERB, NONE, none, "nothing")                                                          \
+    X(OP_VERB, SERVICE_STOP, service_stop, "stop a service politely")                          \
+    X(OP_VERB, SERVICE_CRASH, service_crash, "crash a service")                                \
+    X(OP_VERB, SERVICE_START, service_start, "start a service")                                \
+    X(OP_VERB, PHONE, phone, "press a key on a phone (number, key, to)")                       \
+    X(OP_VERB, AGENT, agent, "let an agent ask something")                                     \
+    X(OP_VERB, CONFIG_SET, config_set, "write configuration (text: key=value)")                \
+    X(OP_VERB, FORWARD, forward, "forward a number")                                           \
+    X(OP_VERB, TRAFFIC, traffic,                                                               \
+      "set the calls per second in thousandths: value agents, to phones")                      \
+    X(OP_VERB, SHUTDOWN, shutdown, "end the process politely")                                 \
+    X(OP_VERB, LOOKUPS, lookups, "look devices up linearizably, at a rate per second (value)") \
+    X(OP_VERB, MEMBERSHIP, membership,                                                         \
+      "bring a node (text) one step nearer to a membership (value); busy: ask again")          \
+    X(OP_VERB, SNAPSHOT, snapshot,                                                             \
       "take a snapshot; the answer is the index that it will hold at least")
 
 /* The reason code of a logout because the phone went out of service. */
@@ -275,13 +276,13 @@
 #define FALLBACK_MAP(X)                                                     \
     X(FALLBACK, GRACEFUL, graceful, "idle devices go home in small groups") \
     X(FALLBACK, AUTO, auto, "idle devices go home, all at once")            \
-    X(FALLBACK, MANUAL, manual, "nobody goes home until it is allowed by hand")
+    X(FALLBACK, MANUAL, manual, "devices go home only when an operator allows it")
 #define CONTROL_MAP(X)                                                                       \
     X(CONTROL, SNAPSHOT, snapshot, "a side that took over controls the calls that it finds") \
     X(CONTROL, UNTIL_CLEAR, until_clear, "an agent's calls must be over first")
-#define LOGIN_MAP(X)                                                               \
-    X(LOGIN, AUTO, auto, "an agent whose phone was lost logs in again by himself") \
-    X(LOGIN, MANUAL, manual, "he stays logged out until he is logged in by hand")
+#define LOGIN_MAP(X)                                                                  \
+    X(LOGIN, AUTO, auto, "an agent whose phone was lost logs in again automatically") \
+    X(LOGIN, MANUAL, manual, "the agent stays logged out until a manual login")
 #define CUT_ROW_MAP(X)                                                                 \
     X(CUT_ROW, FAILED, failed, "a record that is cut at a failure has disposition 27") \
     X(CUT_ROW, PARTIAL, partial, "it has disposition 53")

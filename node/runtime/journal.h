@@ -1,9 +1,9 @@
 /* journal: what a process tells the journal of its host, where its stderr is the journal.
  *
- * A line of the log becomes an entry with its priority. The few events that somebody who looks
- * after a host must know become entries, too, each kind with an id of its own that the catalogue
- * explains (deploy/systemd/rehome.catalog, `journalctl --catalog`); the newest of them is the
- * status of the process. All other events are for programs, in the spine. */
+ * A line of the log becomes an entry with its priority. The few events that a host's administrator
+ * must know become entries, too, each kind with an id of its own that the catalogue explains
+ * (deploy/systemd/rehome.catalog, `journalctl --catalog`); the newest of them is the status of the
+ * process. All other events are for programs, in the spine. */
 #ifndef NODE_RUNTIME_JOURNAL_H
 #define NODE_RUNTIME_JOURNAL_H
 

@@ -15,34 +15,34 @@
     X("nodes", "name", "the name of the server")                                                   \
     X("nodes", "role", "the publisher takes configuration; there is one")                          \
     X("nodes", "host", "the last number of its address; no other process has it")                  \
-    X("nodes", "services", "what runs on it")                                                      \
+    X("nodes", "services", "the services that the server runs")                                    \
     X("nodes", "member", "with `false` it is a spare until `rehome raft add`")                     \
     X("nodes", "place", "the building or data centre where it stands, for `rehome impact`")        \
     X("nodes", "capacity", "how many phones it can carry, for `rehome impact`")                    \
     X("", "peripheral_gateways", "the sides of the Peripheral Gateways")                           \
     X("peripheral_gateways", "name", "the name of a PG side")                                      \
     X("peripheral_gateways", "side", "a pair has a side A and a side B")                           \
-    X("peripheral_gateways", "host", "as of a node")                                               \
+    X("peripheral_gateways", "host", "the same as for a node")                                     \
     X("peripheral_gateways", "pair", "the same number for both sides, from 5000")                  \
     X("peripheral_gateways", "ctimanager",                                                         \
       "the node whose CTI Manager this side uses, and never another")                              \
-    X("peripheral_gateways", "place", "as of a node")                                              \
+    X("peripheral_gateways", "place", "the same as for a node")                                    \
     X("", "controllers", "the central controller, which routes calls and keeps their records")     \
     X("controllers", "name", "the name of a side of the central controller")                       \
     X("controllers", "side", "a controller has one side, or A and B")                              \
-    X("controllers", "host", "as of a node")                                                       \
-    X("controllers", "place", "as of a node")                                                      \
+    X("controllers", "host", "the same as for a node")                                             \
+    X("controllers", "place", "the same as for a node")                                            \
     X("", "fleets", "where phones live")                                                           \
     X("fleets", "name", "a process in which phones, gateways and agents live")                     \
-    X("fleets", "host", "as of a node")                                                            \
+    X("fleets", "host", "the same as for a node")                                                  \
     X("fleets", "place", "where its devices stand; they are cut off together with that place")     \
-    X("", "recorders", "what writes down the run")                                                 \
-    X("recorders", "name", "the process that writes down what happens, for the report")            \
-    X("recorders", "host", "as of a node")                                                         \
+    X("", "recorders", "the processes that record the run")                                        \
+    X("recorders", "name", "the process that records events, for the report")                      \
+    X("recorders", "host", "the same as for a node")                                               \
     X("", "groups", "CallManager groups")                                                          \
     X("groups", "name", "a CallManager group")                                                     \
     X("groups", "members",                                                                         \
-      "its nodes in the order of preference: devices register with the first that lives")          \
+      "its nodes in the order of preference: devices register with the first running node")        \
     X("", "phones", "ranges of phones")                                                            \
     X("phones", "first", "the number of the first phone; the others follow")                       \
     X("phones", "count", "how many phones")                                                        \
@@ -79,9 +79,9 @@
     X("traffic", "hold_percent", "how many of the calls are put on hold once")                     \
     X("traffic", "transfer_percent", "how many are transferred")                                   \
     X("traffic", "conference_percent", "how many become a conference")                             \
-    X("", "policies", "what differs between releases (docs/policies.md)")                          \
+    X("", "policies", "behaviour that differs between releases (docs/policies.md)")                \
     X("policies", "fallback", "how devices go home when their server is back")                     \
-    X("policies", "control", "which calls a PG side controls that took over")                      \
+    X("policies", "control", "which calls a PG side controls after taking over")                   \
     X("policies", "login", "whether agents log in again by themselves")                            \
     X("policies", "cut_row", "the CallDisposition of a record that was cut by a failure")          \
     X("policies", "pg_counts_once",                                                                \

@@ -37,8 +37,8 @@ struct station {
     uint32_t group;
     enum station_state state;
     enum station_home home;
-    struct proc_id owner;  /* REGISTERED: who serves it; else who did last, or none */
-    struct proc_id asked;  /* REGISTERING, STATION_HOME_SENT: whom it asked */
+    struct proc_id owner;  /* REGISTERED: its node; else its last node, or none */
+    struct proc_id asked;  /* REGISTERING, STATION_HOME_SENT: the node asked */
     struct proc_id target; /* the way home: where to */
     uint32_t cursor;       /* the member that is tried next */
     uint32_t tried;        /* members asked in this round */

@@ -1,5 +1,4 @@
-/* target: whom `kill` and `start` mean: the name of a process, or a role that somebody plays now.
- */
+/* target: the process that `kill` and `start` act on, given by name or by current role. */
 #ifndef CLUSTER_CONTROL_CLUSTER_TARGET_H
 #define CLUSTER_CONTROL_CLUSTER_TARGET_H
 
@@ -7,18 +6,18 @@
 #include "node/base/nearest.h"
 
 /* X(NAME, word, who plays it) */
-#define TARGET_ROLE_MAP(X)                                                                 \
-    X(LEADER, "leader", "the node that leads the registry")                                \
-    X(FOLLOWER, "follower", "a node that follows the leader")                              \
-    X(PUBLISHER, "publisher", "the node that writes configuration")                        \
-    X(ACTIVE, "pg:active", "the active PG side")                                           \
-    X(STANDBY, "pg:standby", "the PG side that stands by")                                 \
-    X(CTIMANAGER, "pg:ctimanager", "the node whose CTI Manager serves the active PG side") \
-    X(CALLMANAGER, "phones:callmanager", "the node that serves the most phones")           \
-    X(APART, "phones:apart", "the same, of the nodes whose CTI Manager serves no PG side") \
-    X(CONTROLLER_A, "controller:A", "side A of the central controller")                    \
-    X(CONTROLLER_B, "controller:B", "side B of the central controller")                    \
-    X(SUBSCRIBER, "any:subscriber", "some subscriber, another one each time")
+#define TARGET_ROLE_MAP(X)                                                                        \
+    X(LEADER, "leader", "the node that leads the registry")                                       \
+    X(FOLLOWER, "follower", "a node that follows the leader")                                     \
+    X(PUBLISHER, "publisher", "the node that writes configuration")                               \
+    X(ACTIVE, "pg:active", "the active PG side")                                                  \
+    X(STANDBY, "pg:standby", "the PG side that stands by")                                        \
+    X(CTIMANAGER, "pg:ctimanager", "the node whose CTI Manager serves the active PG side")        \
+    X(CALLMANAGER, "phones:callmanager", "the node that serves the most phones")                  \
+    X(APART, "phones:apart", "the node with the most phones whose CTI Manager serves no PG side") \
+    X(CONTROLLER_A, "controller:A", "side A of the central controller")                           \
+    X(CONTROLLER_B, "controller:B", "side B of the central controller")                           \
+    X(SUBSCRIBER, "any:subscriber", "any subscriber, chosen afresh each time")
 
 /* Before any of these, or a name: the node to which most phones of that one would go. */
 #define TARGET_BACKUP "backup:"
@@ -27,11 +26,11 @@
  * OUTCOME_USAGE with the nearest name; OUTCOME_UNREACHABLE if nobody plays that role now. */
 MUST_CHECK int target_find(const char *word, const struct topology *t, const struct scene *s,
                            struct proc_id *ret);
-/* A process by its name alone; else it is said, with the nearest one. */
+/* A process by its name alone; otherwise prints an error with the nearest name. */
 MUST_CHECK int target_process(const char *word, const struct topology *t, struct proc_id *ret);
 /* The process or role that a word is (distance 0), or is nearest to. */
 struct nearest target_nearest(const char *word, const struct topology *t);
-/* Whether a word is a process or a role at all; else it is said, with the nearest name. */
+/* Whether a word is a process or a role at all; otherwise prints an error with the nearest name. */
 MUST_CHECK int target_known(const char *word, const struct topology *t);
 
 #endif

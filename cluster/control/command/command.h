@@ -7,8 +7,8 @@
 /* X(word, what it needs, in one line). The order is that of `rehome --help`.
  *
  * main reads the options by command_WORD_spec, opens what is needed (LOOK_…; with --run the run
- * instead), and calls command_WORD, which answers the exit code. What was opened is closed however
- * the command ends. */
+ * instead), and calls command_WORD, which returns the exit code. main closes the view however the
+ * command ends. */
 #define COMMAND_LIST(X)                                                           \
     X(up, NOTHING, "start a cluster; returns when it is healthy")                 \
     X(down, NOTHING, "stop it; --destroy also removes its state")                 \
@@ -26,7 +26,7 @@
     X(kill, ALIVE, "stop, crash or hang a process or a service")                  \
     X(start, ASKED, "bring back what was killed or hung")                         \
     X(partition, ALIVE, "cut the network between processes (backend netns)")      \
-    X(slow, ALIVE, "make it late, lossy or narrow")                               \
+    X(slow, ALIVE, "add network latency or loss")                                 \
     X(disk, ALIVE, "fill, slow down or damage the disk of a process")             \
     X(clock, ALIVE, "set the wall clock of a process wrong")                      \
     X(starve, ALIVE, "give a process too little processor or memory")             \

@@ -80,7 +80,7 @@ const struct options_spec command_bench_spec = {
              {"rounds", 0, "N", "failures of the leader (default: 20)", NULL, &rounds},
              {"how", 0, "crash|hang", "how it fails (default: crash)", NULL, &how},
              {"phones", 0, "N", "default: 10000; restart: 40000", NULL, &phones},
-             {"agents", 0, "N", "rehome: with so many agents and a PG pair", NULL, &agents}},
+             {"agents", 0, "N", "rehome: add this many agents and a PG pair", NULL, &agents}},
     .args_min = 1,
     .args_max = 1,
     .check = check_words};

@@ -63,31 +63,34 @@ const struct options_spec command_chaos_spec = {
     .lacks = OPTIONS_NO_WAIT,
     .doc = "Draws random faults from a seed, plays them under traffic in a cluster of its own, "
            "heals all, and judges the run. Exit 0: pass, 1: fail, 3: inconclusive.",
-    .rows =
-        {{"duration", 0, "TIME", "faults begin for so long (default: 1m)", NULL, &words.duration},
-         {"seed", 0, "N", "of the faults and the traffic (default: a new one)", NULL, &words.seed},
-         {"faults", 0, "KIND,...", "only these (default: all that can be made there)", NULL,
-          &words.faults},
-         {"rate", 0, "R", "faults a minute (default: 12, and fewer with slower timers)", NULL,
-          &words.rate},
-         {"lose-quorum", 0, NULL, "a majority of the nodes may have faults at once",
-          &wish.lose_quorum, NULL},
-         {"topology", 't', "FILE", "a topology file, or the name of a delivered one", NULL,
-          &run.topology},
-         {"profile", 0, COMMAND_PROFILES, "the table of times", NULL, &run.profile},
-         {"backend", 0, BACKENDS,
-          "where; sim is virtual time (default: netns for root, else local)", NULL, &words.backend},
-         BACKEND_PLACE_ROWS(run.place),
-         {"here", 0, NULL, "in the cluster that is up", &run.here, NULL},
-         {"print", 0, NULL, "print the scenario file, and play nothing", &words.print, NULL},
-         {"seeds", 0, "A..B", "a campaign: a run for each; the same command resumes it", NULL,
-          &words.seeds},
-         {"stop-after", 0, "TIME", "begin no more seeds then; exit 75 if some are left", NULL,
-          &words.stop_after},
-         {"report", 0, "DIR", "put report and scenario there, too; keep a campaign there", NULL,
-          &words.report},
-         {"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &words.junit},
-         {"at-most", 0, "KEY=MS,...", VERDICTS_AT_MOST, NULL, &words.at_most}},
+    .rows = {{"duration", 0, "TIME", "the period in which faults begin (default: 1m)", NULL,
+              &words.duration},
+             {"seed", 0, "N", "the seed for faults and traffic (default: a new one)", NULL,
+              &words.seed},
+             {"faults", 0, "KIND,...", "only these (default: all that can be made there)", NULL,
+              &words.faults},
+             {"rate", 0, "R", "faults a minute (default: 12, and fewer with slower timers)", NULL,
+              &words.rate},
+             {"lose-quorum", 0, NULL, "a majority of the nodes may have faults at once",
+              &wish.lose_quorum, NULL},
+             {"topology", 't', "FILE", "a topology file, or the name of a delivered one", NULL,
+              &run.topology},
+             {"profile", 0, COMMAND_PROFILES, "the table of times", NULL, &run.profile},
+             {"backend", 0, BACKENDS,
+              "the backend; sim is virtual time (default: netns for root, else local)", NULL,
+              &words.backend},
+             BACKEND_PLACE_ROWS(run.place),
+             {"here", 0, NULL, "in the cluster that is up", &run.here, NULL},
+             {"print", 0, NULL, "print the scenario file, and play nothing", &words.print, NULL},
+             {"seeds", 0, "A..B", "a campaign: a run for each; the same command resumes it", NULL,
+              &words.seeds},
+             {"stop-after", 0, "TIME",
+              "start no new seed after this time; exit 75 if some are left", NULL,
+              &words.stop_after},
+             {"report", 0, "DIR", "put report and scenario there, too; keep a campaign there", NULL,
+              &words.report},
+             {"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &words.junit},
+             {"at-most", 0, "KEY=MS,...", VERDICTS_AT_MOST, NULL, &words.at_most}},
     .check = check_words};
 
 /* -- What is drawn, and for which site. -- */
@@ -142,7 +145,7 @@ static const char *lack_of(enum fault_kind kind, bool named)
     const enum fault_place place = backend != NULL ? fault_row(kind)->place : FAULT_PLACE_ANY;
     const bool away = backend != NULL && backend->away;
     if ((chaos_draw_kinds(&site.topology, wish.lose_quorum) & CHAOS_DRAW_KIND(kind)) == 0) {
-        return "a target that this site has not, or needs for its quorum";
+        return "a target that this site lacks, or needs for its quorum";
     }
     if (fault_row(kind)->meets == FAULT_MEETS_MEMBERS && (!named || wish.lose_quorum)) {
         return "a word in --faults, and a quorum that is kept";

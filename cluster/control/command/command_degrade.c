@@ -61,10 +61,9 @@ const struct options_spec command_disk_spec = {
         "rehome disk leader --slow 50ms --for 20s\nrehome disk icma --full\nrehome disk sub1 --rot",
     .doc =
         "Breaks the disk of a node, a PG side or a controller side. All but --rot need a cluster "
-        "that was started with --disks. A process that ends of it comes back when it is healed.",
+        "that was started with --disks. If the fault ends the process, healing restarts it.",
     .rows = {{"full", 0, NULL, "every write fails: no space left", &asked[FAULT_DISK_FULL], NULL},
-             {"slow", 0, "TIME", "every sync takes so much longer", NULL,
-              &dose_words[DOSE_LATENCY]},
+             {"slow", 0, "TIME", "add this delay to every sync", NULL, &dose_words[DOSE_LATENCY]},
              {"stall", 0, NULL, "no sync ends", &asked[FAULT_DISK_STALL], NULL},
              {"error", 0, NULL, "every change fails: input/output error", &asked[FAULT_DISK_ERROR],
               NULL},
@@ -91,7 +90,7 @@ const struct options_spec command_clock_spec = {
     .examples = "rehome clock sub1 --skew +3s\nrehome clock pg:active --skew -1h --for 20s",
     .doc = "Sets the wall clock of one process wrong. Its timers, and the clock of the machine, go "
            "on as before.",
-    .rows = {{"skew", 0, "TIME", "so far ahead (+3s) or behind (-1h)", NULL,
+    .rows = {{"skew", 0, "TIME", "the offset: ahead (+3s) or behind (-1h)", NULL,
               &dose_words[DOSE_SKEW]},
              {"for", 0, "TIME", "set it right after this long", NULL, &time_word}},
     .check = check_clock};
@@ -110,10 +109,11 @@ static void check_starve(const struct options *o)
 const struct options_spec command_starve_spec = {
     OF_A_TARGET,
     .examples = "rehome starve leader --cpu 2% --for 20s\nrehome starve pga --memory 0",
-    .doc = "Lets a process have too little processor or memory, by a control group; takes root. A "
-           "process that the kernel kills for it comes back when it is healed.",
-    .rows = {{"cpu", 0, "SHARE", "so much of one processor, as 2%", NULL, &dose_words[DOSE_CPU]},
-             {"memory", 0, "BYTES", "only so much more than it has, as 0 or 256k", NULL,
+    .doc = "Limits the processor time or memory of a process with a control group; needs root. If "
+           "the kernel kills the process, healing restarts it.",
+    .rows = {{"cpu", 0, "SHARE", "the share of one processor, such as 2%", NULL,
+              &dose_words[DOSE_CPU]},
+             {"memory", 0, "BYTES", "the extra memory allowed, such as 0 or 256k", NULL,
               &dose_words[DOSE_MEMORY]},
              {"for", 0, "TIME", "heal it after this long", NULL, &time_word}},
     .check = check_starve};

@@ -238,8 +238,8 @@ static void read_request(const struct options *o)
 const struct options_spec command_agent_spec = {
     .examples = "rehome agent 5001 login\nrehome agent 5001 ready",
     .args_doc = "ID login|logout|ready|notready|wrapup",
-    .doc = "Lets an agent ask something of the PG. In a call, "
-           "ready and notready are noted for after it.",
+    .doc = "Sends an agent's request to the PG. During a call, ready and notready take effect when "
+           "the call ends.",
     .args_min = 2,
     .args_max = 2,
     .check = read_request};
@@ -271,7 +271,7 @@ int command_agent(const struct options *o, struct view *s)
     return done(o, what, undo);
 }
 
-/* Whether the cluster reads it; else it is said, with the nearest that it does. */
+/* Whether the cluster reads it; otherwise prints an error with the nearest that it does. */
 static int config_known(const struct topology *t, const char *text)
 {
     static char known[DIALLED_MAX + FALLBACK_COUNT][2 * NAME_LEN];
@@ -310,10 +310,10 @@ static void read_setting(const struct options *o)
 const struct options_spec command_config_spec = {
     .examples = "rehome config set recovery.80001=1005\nrehome config set fallback=graceful",
     .args_doc = "set KEY=VALUE",
-    .doc = "Writes configuration on the publisher: fallback (how devices go home), "
-           "recovery.NUMBER (where calls to a dialled number go that no node serves), or "
-           "note.NAME, which nothing reads. Without a value it is taken back. The other "
-           "policies are chosen in the topology file (docs/policies.md).",
+    .doc = "Writes configuration on the publisher: fallback (how devices go home), recovery.NUMBER "
+           "(where calls to a dialled number go that no node serves), or note.NAME, which nothing "
+           "reads. An empty value clears the key. The other policies are chosen in the topology "
+           "file (docs/policies.md).",
     .args_min = 2,
     .args_max = 3,
     .check = read_setting};
@@ -343,7 +343,8 @@ static const char *node;
 const struct options_spec command_forward_spec = {
     .examples = "rehome forward 1005 1006\nrehome forward 1005 off",
     .args_doc = "NUMBER TO|off",
-    .doc = "Sends the calls of a number to another; user data, any node takes it.",
+    .doc = "Sends the calls of a number to another. Any node accepts this write, because it is "
+           "user data.",
     .rows = {{"node", 0, "N", "write it at this node (any will do)", NULL, &node}},
     .args_min = 2,
     .args_max = 2};

@@ -50,8 +50,8 @@ const struct options_spec command_explain_spec = {
                 "Manager\nrehome explain 75",
     .lacks = OPTIONS_CLUSTER | OPTIONS_NO_WAIT,
     .args_doc = "[WORD]",
-    .doc = "Says what a word means: of the field, an event, a reason code, a column, a state, a "
-           "number of a verdict, an exit code; without a WORD, which there are.",
+    .doc = "Explains a word: a technical term, an event, a reason code, a column, a state, a "
+           "number of a verdict, an exit code. Without a WORD, lists the known words.",
     .args_max = WORDS_MAX};
 
 int command_explain(const struct options *o, struct view *s)

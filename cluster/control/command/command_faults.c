@@ -55,9 +55,8 @@ static void list_rows(const struct cluster *c, const struct faults *f)
     table_end_or(&table, "nothing is broken on purpose");
 }
 
-const struct options_spec command_faults_spec = {.examples = "rehome faults",
-                                                 .lacks = OPTIONS_NO_WAIT,
-                                                 .doc = "What is broken on purpose at the moment."};
+const struct options_spec command_faults_spec = {
+    .examples = "rehome faults", .lacks = OPTIONS_NO_WAIT, .doc = "Lists the active faults."};
 
 int command_faults(const struct options *o, struct view *s)
 {

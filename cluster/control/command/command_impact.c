@@ -62,7 +62,7 @@ const struct options_spec command_impact_spec = {
            "and a table, and write one HTML page. Without TOPOLOGY the site is that of the running "
            "cluster, or else `default`.",
     .rows = {{"against", 0, "OTHER", "compare with another topology, loss by loss", NULL, &against},
-             {"loss", 0, "TARGET", "tell one loss in full: sub1, sub1:ctimanager, sub1+pgb", NULL,
+             {"loss", 0, "TARGET", "show one loss in full: sub1, sub1:ctimanager, sub1+pgb", NULL,
               &loss},
              {"confirm", 0, "TARGET", "play one loss on real processes, too, and compare", NULL,
               &confirm},
@@ -72,7 +72,7 @@ const struct options_spec command_impact_spec = {
               NULL, &profile},
              {"seeds", 0, "N", "for each loss (default: 3 to 9, until they agree)", NULL, &seeds},
              {"quick", 0, NULL, "one seed, and no pairs of servers", &quick, NULL},
-             {"last", 0, NULL, "compute nothing: the page or the JSON of the last time", &last,
+             {"last", 0, NULL, "compute nothing: the page or the JSON of the last study", &last,
               NULL},
              {"jobs", 'j', "N", "losses at a time (default: one for each core)", NULL, &jobs},
              {"backend", 0, "local|netns|ssh|vagrant", "of --confirm (default: local)", NULL,

@@ -74,9 +74,9 @@ const struct options_spec command_kill_spec = {
     .examples = "rehome kill sub1\nrehome kill leader --how hang --for 5s\nrehome kill sub1 "
                 "--service callmanager\nrehome kill sub2 --how unplug --for 10s",
     .args_doc = "TARGET",
-    .doc = "Breaks a process (sub1, pga, icma, fleet) or whoever plays a role now (leader, "
-           "follower, publisher, pg:active, pg:ctimanager, any:subscriber …), and tells what "
-           "follows.",
+    .doc = "Breaks a process (sub1, pga, icma, fleet) or the one that holds a role now (leader, "
+           "follower, publisher, pg:active, pg:ctimanager, any:subscriber …), and reports the "
+           "effects.",
     .rows = {{"service", 0, SERVICES, "only this service of a node", NULL, &service_word},
              {"how", 0, how_words + 1, how_help + 2, NULL, &how_word},
              {"for", 0, "TIME", "bring it back after this long", NULL, &time_word}},
@@ -141,7 +141,7 @@ static bool is_whole(const struct view *s, struct proc_id id)
 const struct options_spec command_start_spec = {
     .args_doc = "TARGET",
     .examples = "rehome start sub1\nrehome start sub1 --service callmanager",
-    .doc = "Brings back what was killed or hung.",
+    .doc = "Brings back a killed or hung process or service.",
     .rows = {{"service", 0, SERVICES, "only this service of a node", NULL, &service_word}},
     .args_min = 1,
     .args_max = 1,

@@ -127,7 +127,7 @@ static int read_error(const struct view *s, struct proc_id node, bool linear, en
     }
     if (linear && !proc_id_some(s->scene.leader)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome registrations --read local",
-                             "there is no Raft leader, so nobody can say what is the latest: %s",
+                             "there is no Raft leader, so the latest state is unknown: %s",
                              reason_text(REASON_NO_QUORUM));
     }
     if (err == ERR_REFUSED) {
@@ -175,7 +175,7 @@ const struct options_spec command_registrations_spec = {
                 "registrations --node sub2 --read linearizable",
     .lacks = OPTIONS_NO_WAIT,
     .args_doc = "[DEVICE]",
-    .doc = "Who serves what. With a device, its history.",
+    .doc = "Lists the node that serves each device, or shows one device's history.",
     .rows = {OPTIONS_RUN,
              {"node", 0, "N", "as this node answers (default: the leader)", NULL, &node_word},
              {"read", 0, READS, "what kind of read", NULL, &read_kind}},

@@ -101,7 +101,7 @@ static struct proc_id find_node(const struct view *s, const char *word_or_null)
     outcome_need(word_or_null != NULL ? target_find(word_or_null, t, &s->scene, &id)
                                       : look_node(s, NULL, &id));
     if (topology_proc_of(t, id)->kind != PROC_NODE) {
-        exit(outcome_error(OUTCOME_USAGE, "rehome raft", "%s is no node: only nodes have a log",
+        exit(outcome_error(OUTCOME_USAGE, "rehome raft", "%s is not a node: only nodes have a log",
                            word_or_null));
     }
     return id;
@@ -167,8 +167,7 @@ static int transfer(const struct view *s, const struct options *o)
     struct proc_id to = find_node(s, o->args[1]);
     struct msg_op_done done = {0};
     if (!proc_id_some(leader)) {
-        return outcome_error(OUTCOME_UNREACHABLE, "rehome raft",
-                             "there is no leader who could hand over");
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome raft", "there is no leader to hand over");
     }
     if (proc_id_eq(leader, to)) {
         return outcome_error(OUTCOME_EXISTS, "rehome raft", "%s leads already",
@@ -277,7 +276,7 @@ static void check_words(const struct options *o)
     }
     if (action != MEMBERS && action != TRACE && o->run != NULL) {
         exit(outcome_error(OUTCOME_USAGE, "rehome events --run R --kind owner_changed",
-                           "a record does not hold the log; what it led to are its events"));
+                           "a record does not hold the log, only the resulting events"));
     }
     if (action >= TRANSFER && o->args[1] == NULL) {
         exit(
@@ -294,12 +293,12 @@ const struct options_spec command_raft_spec = {
                 "transfer sub2\nrehome raft remove leader",
     .args_doc = "[members | log|trace|snapshot [NODE] |\n"
                 "               transfer|add|remove|promote|demote NODE]",
-    .doc = "What each node is to Raft (exit 69 if there is no leader). `members` shows who votes "
-           "and how each follower is served, `log` the entries of a node (default: the leader), "
-           "and `trace` who asked whom for a vote, and the answer. `snapshot` compacts the log of "
-           "a node, and `transfer` lets another node lead. `add` makes a spare a member, and "
+    .doc = "Shows each node's Raft state (exit 69 if there is no leader). `members` shows the "
+           "voters and how each follower is served, `log` the entries of a node (default: the "
+           "leader), and `trace` the vote requests and their answers. `snapshot` compacts the log "
+           "of a node, and `transfer` lets another node lead. `add` makes a spare a member, and "
            "`remove` undoes that; `demote` takes a member's vote away, and `promote` gives it "
-           "back. A role is as good as a name.",
+           "back. NODE is a name or a role.",
     .rows = {{"tail", 'n', "N",
               "the last N entries of the log (default: 20), or lines of the trace (100)", NULL,
               &tail},

@@ -302,8 +302,8 @@ const struct options_spec command_scenario_spec = {
                 "rehome scenario run all",
     .lacks = OPTIONS_NO_WAIT,
     .args_doc = "list | show NAME | run NAME|all",
-    .doc = "Rehearsed failures with a verdict; a number is as good as a name. A NAME with a "
-           "slash, or that ends in .yaml, is the path of a scenario file of your own.",
+    .doc = "Rehearsed failures with a verdict; choose one by name or number. A NAME with a slash, "
+           "or that ends in .yaml, is the path of a scenario file of your own.",
     .rows = {{"trigger", 0, "T", "which of its faults (default: the first)", NULL, &trigger_word},
              {"target", 0, "NAME", "break this process, or role, instead of the scenario's", NULL,
               &target},

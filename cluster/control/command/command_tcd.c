@@ -261,7 +261,7 @@ static struct call_id find_call(const char *word, const json_t *rows)
     }
     if (!key && !row_key) {
         exit(outcome_error(OUTCOME_USAGE, "rehome tcd --call last",
-                           "'%s' is no call: name it by RouterCallKeyDay-RouterCallKey, by the "
+                           "'%s' is not a call: name it by RouterCallKeyDay-RouterCallKey, by the "
                            "16 digits of CallReferenceID, or by the RecoveryKey of a row",
                            word));
     }
@@ -419,7 +419,7 @@ const struct options_spec command_tcd_spec = {
               "the story of one call: RouterCallKeyDay-RouterCallKey, CallReferenceID, a "
               "RecoveryKey, or last",
               NULL, &call},
-             {"tail", 0, "N", "only the last N rows; a ledger is still of all", NULL, &tail},
+             {"tail", 0, "N", "only the last N rows; the ledger still covers all", NULL, &tail},
              {"before", 0, "STAMP", "only rows until then: 2026-11-23T20:15:00Z", NULL, &before},
              OPTIONS_RUN},
     .check = check_words};

@@ -104,8 +104,9 @@ static int write_new(const struct site *s, const char *path, struct topology *re
     site_write(s, f);
     memory_end(f);
     enum err err = topology_file_parse(path, text, stderr, ret);
-    int code = err == ERR_OK ? OUTCOME_DONE
-                             : outcome_error(OUTCOME_BUG, NULL, "these answers make no good file");
+    int code = err == ERR_OK
+                   ? OUTCOME_DONE
+                   : outcome_error(OUTCOME_BUG, NULL, "these answers do not make a valid file");
     if (code == OUTCOME_DONE && whole_file_write(path, text, length, 0644) != ERR_OK) {
         code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
     }
@@ -190,10 +191,10 @@ const struct options_spec command_topology_spec = {
                 "rehome topology check my.yaml\nrehome topology keys my.yaml keys",
     .lacks = OPTIONS_CLUSTER | OPTIONS_NO_WAIT,
     .args_doc = ARGS,
-    .doc = "Makes a topology file (" NEW_FILE ") of what you say of a site: on a terminal it asks "
-           "for what the options leave out. Or judges such a file without starting anything; or "
-           "makes the keys that its processes lack in a folder, for hosts that are set up by "
-           "hand.",
+    .doc = "Makes a topology file (" NEW_FILE
+           ") from your description of a site; on a terminal it asks for missing options. `check` "
+           "validates a file without starting anything. `keys` creates the missing process keys in "
+           "a folder, for hosts that are set up by hand.",
     .rows = {SITE_QUESTION_MAP(ROW)},
     .args_min = 1,
     .args_max = 3};

@@ -99,8 +99,7 @@ static int again_text(const char *cluster, char ret[ADVICE_MAX])
     fits = fits && (!disks || advice_add(ret, ADVICE_MAX, "--disks"));
     fits = fits && (!page.read_only || advice_add(ret, ADVICE_MAX, "--read-only"));
     fits = fits && (cluster == NULL || add_option(ret, "cluster", cluster));
-    return fits ? OUTCOME_DONE
-                : outcome_error(OUTCOME_USAGE, NULL, "the options are longer than any that can be");
+    return fits ? OUTCOME_DONE : outcome_error(OUTCOME_USAGE, NULL, "the options are too long");
 }
 
 /* Whose loss shows most: the first node that phones register with. */
@@ -197,7 +196,8 @@ const struct options_spec command_down_spec = {
     .lacks = OPTIONS_NO_WAIT,
     .doc = "Stops the cluster, judges what it recorded and writes a report.",
     .rows = {{"destroy", 0, NULL, "remove its state, too", &destroy, NULL},
-             {"verdict", 0, NULL, "end with it: 0 pass, 1 fail, 3 inconclusive", &by_code, NULL},
+             {"verdict", 0, NULL, "exit with the verdict: 0 pass, 1 fail, 3 inconclusive", &by_code,
+              NULL},
              {"no-report", 0, NULL, "do not judge what it recorded", &unjudged, NULL}},
     .check = check_words};
 

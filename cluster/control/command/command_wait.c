@@ -30,7 +30,7 @@ const struct options_spec command_wait_spec = {
     .doc = "Returns when a key of `rehome status --json` has a value (exit 0), or when the time is "
            "over (75). In a list, an entry is found by its name or its place, and `length` counts "
            "them.",
-    .rows = {{"timeout", 0, "TIME", "so long at most (default: 30s)", NULL, &timeout}},
+    .rows = {{"timeout", 0, "TIME", "the time limit (default: 30s)", NULL, &timeout}},
     .args_min = 1,
     .args_max = 1,
     .check = check_words};

@@ -156,15 +156,15 @@ static void read_speed(const struct options *o)
     }
     if (!screen_possible()) {
         exit(outcome_error(OUTCOME_USAGE, "rehome status --json      rehome events --follow",
-                           "watch draws on a terminal, and this is none"));
+                           "watch needs a terminal"));
     }
 }
 
 const struct options_spec command_watch_spec = {
     .examples = "rehome watch\nrehome watch --run latest --at fault-1s --speed 0.2",
     .lacks = OPTIONS_JSON | OPTIONS_NO_WAIT,
-    .doc = "The cluster as it is, drawn anew all the time; or a recorded run from its begin (or "
-           "--at T) on. It needs a terminal. ? lists the keys, and q quits.",
+    .doc = "Shows the cluster live, or replays a recorded run from its start (or --at T). It needs "
+           "a terminal. ? lists the keys, and q quits.",
     .rows = {OPTIONS_RUN,
              {"speed", 0, "X", "of a recorded run: 2 is twice as fast (default: 1)", NULL, &speed}},
     .check = read_speed};

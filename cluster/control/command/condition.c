@@ -46,8 +46,8 @@ int condition_read(const char *text, struct condition *ret)
     ret->equal = sign[1] == '=' && sign[0] != '!';
     return ret->less == ret->greater || json_is_number(ret->value)
                ? OUTCOME_DONE
-               : outcome_error(OUTCOME_USAGE, EXAMPLE, "%s compares numbers, and '%s' is none",
-                               sign, value);
+               : outcome_error(OUTCOME_USAGE, EXAMPLE,
+                               "%s compares numbers, and '%s' is not a number", sign, value);
 }
 
 /* A new reference; NULL: there can be no such, and `near` has what there is. */

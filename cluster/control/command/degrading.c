@@ -10,7 +10,7 @@ uint32_t degrading_dose(const char *const words[DOSE_PARTS], struct dose *ret)
     uint32_t n = 0;
     for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
         if (words[p] != NULL && !dose_set(ret, p, words[p])) {
-            exit(outcome_error(OUTCOME_USAGE, NULL, "'%s' is no %s: that takes %s", words[p],
+            exit(outcome_error(OUTCOME_USAGE, NULL, "'%s' is not a valid %s: it takes %s", words[p],
                                dose_word(p), dose_takes(p)));
         }
         n += words[p] != NULL;

@@ -42,8 +42,8 @@ const char *loss_heading(enum loss_kind kind);
 bool loss_is_cut(const struct loss *loss);
 /* Whether it cuts phones off: then the model and Unified CM differ (ADR 0005). */
 bool loss_is_island(const struct loss *loss, const struct topology *t);
-/* Who can serve nobody meanwhile; with a service, which nodes cannot give that. A CTI Manager needs
- * the CallManager of its node. */
+/* The processes that the loss disables; with a service, the nodes that cannot provide it. A CTI
+ * Manager needs the CallManager of its node. */
 uint64_t loss_takes(const struct loss *loss, enum service service);
 /* The two sides of a cut. */
 void loss_sides(const struct loss *loss, const struct topology *t, uint64_t *ret_from,

@@ -53,8 +53,7 @@ struct study_work {
 /* It lives as long as the command. */
 struct study *study_new(const struct topology *site, bool crash);
 
-/* Each of these says what is wrong, but for OUTCOME_INTERRUPTED; what was computed by then stays.
- */
+/* These print every error except OUTCOME_INTERRUPTED, and keep partial results. */
 MUST_CHECK int study_singles(struct study *s, const struct study_work *work);
 /* One seed, and without the repair: of each two servers; of each single loss. */
 MUST_CHECK int study_pairs(struct study *s, const struct study_work *work);

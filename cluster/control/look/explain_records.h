@@ -73,7 +73,8 @@
     X(WallUs, "of a record, our own: DateTime in microseconds since 1970")                       \
     X(DurationMs, "of a record, our own: Duration in milliseconds")                              \
     X(TalkMs, "of a record, our own: TalkTime in milliseconds")                                  \
-    X(RowChecksum, "of a record, our own: over all columns before it; a row that changed shows") \
+    X(RowChecksum,                                                                               \
+      "of a record, our own: a checksum of all earlier columns, which reveals a changed row")    \
     X(LogoutDateTime, "of a logout: when, UTC")                                                  \
     X(LoginDuration, "of a logout: seconds since the login")                                     \
     X(ReasonCode, "of a logout or a state: why, for example 50003")                              \
@@ -106,9 +107,9 @@
     X(9, "PeripheralCallType", "to a phone that the PG does not watch")              \
     X(10, "PeripheralCallType", "between two phones that the PG watches")            \
     X(12, "PeripheralCallType", "a consultation")                                    \
-    X(13, "PeripheralCallType", "a consultation, at whom was consulted")             \
+    X(13, "PeripheralCallType", "a consultation, at the consulted party")            \
     X(14, "PeripheralCallType", "a consultation that became a conference")           \
-    X(15, "PeripheralCallType", "at whom was asked to join a conference")            \
+    X(15, "PeripheralCallType", "a conference, at the invited party")                \
     X(50003, "reason code", "logged out, because the phone went out of service")     \
     X(50005, "reason code", "not ready, because the phone was busy on another line") \
     X(50010, "reason code", "not ready, because two routed calls did not arrive")    \

@@ -5,7 +5,7 @@
  *     ssh     a machine for each process, reached by ssh
  *     vagrant the same, as `vagrant ssh-config` says
  *
- * Functions that answer an int say what is wrong and answer an exit code. */
+ * Functions that return an int print their errors and return an exit code. */
 #ifndef CLUSTER_CONTROL_PLACE_BACKEND_H
 #define CLUSTER_CONTROL_PLACE_BACKEND_H
 
@@ -17,35 +17,33 @@
 struct backend_place {
     const char *block; /* the addresses on the loopback */
     const char
-        *ssh_config;    /* how the machines are reached; none of it elsewhere than on machines */
-    const char *prefix; /* where the daemons are there */
-    const char *power;  /* the program that cuts their power */
-    const char
-        *topology; /* the file that they are machines of; whoever starts a cluster knows it */
+        *ssh_config;      /* how the machines are reached; none of it elsewhere than on machines */
+    const char *prefix;   /* where the daemons are there */
+    const char *power;    /* the program that cuts their power */
+    const char *topology; /* the machines' topology file; set by the caller */
 };
 
-/* The options that fill it in, for whoever starts a cluster. */
-#define BACKEND_PLACE_ROWS(place)                                                                \
-    {"ssh-config",                                                                               \
-     0,                                                                                          \
-     "FILE",                                                                                     \
-     "how ssh reaches the machines (default: as it does for you, else by "                       \
-     "their addresses)",                                                                         \
-     NULL,                                                                                       \
-     &(place).ssh_config},                                                                       \
-        {"prefix", 0,                                                                            \
-         "DIR",    "the daemons are there in DIR/libexec/rehome, and no units of systemd",       \
-         NULL,     &(place).prefix},                                                             \
-    {                                                                                            \
-        "power", 0, "PROGRAM", "`PROGRAM off|on MACHINE` cuts and gives the power of a machine", \
-            NULL, &(place).power                                                                 \
+/* The options that fill it in, for commands that start a cluster. */
+#define BACKEND_PLACE_ROWS(place)                                                               \
+    {"ssh-config",                                                                              \
+     0,                                                                                         \
+     "FILE",                                                                                    \
+     "how ssh reaches the machines (default: your ssh configuration, or else their addresses)", \
+     NULL,                                                                                      \
+     &(place).ssh_config},                                                                      \
+        {"prefix", 0,                                                                           \
+         "DIR",    "run the daemons from DIR/libexec/rehome, not as systemd units",             \
+         NULL,     &(place).prefix},                                                            \
+    {                                                                                           \
+        "power", 0, "PROGRAM", "`PROGRAM off|on MACHINE` switches a machine off or on", NULL,   \
+            &(place).power                                                                      \
     }
 
 struct backend {
     const char *word;
     const char *topology; /* the one that is meant if none is named; NULL: "default" */
     bool away;            /* the processes run on other machines */
-    /* Whether who asks can use it here; says so if not, and what else would do. Nothing is made. */
+    /* Whether this user can use the backend; if not, prints an alternative. Creates nothing. */
     int (*permitted)(const char *instead);
     /* Fill in c->block and c->private_block; c->block is what it was before or "". `*ret_hold`
      * keeps others from them until it is closed; -1: nobody could. */

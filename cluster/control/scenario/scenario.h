@@ -20,7 +20,7 @@
 
 struct topology;
 
-/* The target of a step: the backup of whom the scenario is about. */
+/* The target of a step: the backup of the scenario's target. */
 #define SCENARIO_ITS_BACKUP "backup:target"
 
 #define SCENARIO_PLAYED    "played.yaml" /* in the folder of a run, with its topology: */
@@ -58,7 +58,7 @@ enum scenario_field {
       "cut the network `net` (else: the visible one) between two `sides`; with `reject` senders "  \
       "are told at once")                                                                          \
     X(FLAP, flap, SCENARIO_FIELDS_FLAP, SCENARIO_FIELDS_CUT,                                       \
-      "cut it and heal it `count` times; cut as long as whole, all of it in the time `within`")    \
+      "cut and heal the network `count` times, at equal intervals over the time `within`")         \
     X(FAULTS, faults, 0, 0,                                                                        \
       "make and undo the scenario's `faults`, each in its time; one that finds no target "         \
       "`within` is left out")                                                                      \
@@ -66,7 +66,7 @@ enum scenario_field {
     X(PG_MOVED, pg_moved, 0, 0, "wait until the other PG side is active with all monitors")        \
     X(PG_BACK, pg_back, 0, 0, "wait until some PG side is active with all monitors")               \
     X(PG_DUE, pg_due, 0, 0,                                                                        \
-      "the other PG side, if the active one lost its CTI Manager; else some")                      \
+      "wait for the other PG side if the active one lost its CTI Manager, otherwise for either")   \
     X(PG_NONE, pg_none, 0, 0, "wait until no PG side is active")                                   \
     X(PAIRED, paired, 0, 0, "wait until the PG sides see each other, and each its CTI Manager")    \
     X(REST, rest, SCENARIO_FIELD_COUNT, 0,                                                         \
@@ -89,14 +89,14 @@ enum scenario_field {
       "break every node, PG side and controller side, one after the other; each is back, and all " \
       "is served, before the next one goes")                                                       \
     X(HEAL, heal, 0, SCENARIO_FIELDS_HEAL,                                                         \
-      "undo what was done to a target or between sides; else all")                                 \
+      "undo the faults of a target or between sides (default: all faults)")                        \
     X(PHONES_HOME, phones_home, 0, 0,                                                              \
       "wait until every phone is at the first member of its group; when time is up, one in a "     \
       "call may still be elsewhere, as it goes home after it")                                     \
     X(HOME, home, 0, 0, "wait until every device is at the first member of its group")             \
     X(TRAFFIC_OFF, traffic_off, 0, 0, "let no new call begin")                                     \
     X(QUIET, quiet, 0, 0, "wait until all calls and wrap-ups are over and all records delivered")  \
-    X(SETTLED, settled, 0, 0, "wait until all nodes hold the same state and have said its hash")
+    X(SETTLED, settled, 0, 0, "wait until all nodes hold the same state and have reported its hash")
 
 #define SCENARIO_ENUM(name, word, must, may, meaning) SCENARIO_##name,
 enum scenario_step_kind { SCENARIO_STEP_MAP(SCENARIO_ENUM) SCENARIO_STEPS };
@@ -140,7 +140,7 @@ struct scenario_trigger {
     char text[SCENARIO_TEXT_LEN];
 };
 
-/* Of a test plan, which is for who reads it. */
+/* A row of the test plan; for human readers only. */
 struct scenario_row {
     char test[SCENARIO_TEXT_LEN];
     char action[SCENARIO_TEXT_LEN];
@@ -190,8 +190,8 @@ MUST_CHECK int scenario_open(const char *word, struct scenario_all *all,
                              const struct scenario **ret);
 /* Write it as a file. Says what is wrong. */
 MUST_CHECK int scenario_save(const struct scenario *s, const char *path);
-/* Let a scenario that was opened break somebody else; `topology` is what it is played on, a file or
- * a delivered one, NULL: its own, or one that is up. OUTCOME_USAGE: nobody there is called so. */
+/* Let a scenario that was opened break another target; `topology` is what it is played on, a file
+ * or a delivered one, NULL: its own, or one that is up. OUTCOME_USAGE: no such target. */
 MUST_CHECK int scenario_aim(const struct scenario_all *all, const struct scenario *s,
                             const char *target, const char *topology);
 /* Whether it can be played on this topology; says with line and column why not, OUTCOME_USAGE. */

@@ -6,7 +6,7 @@
 #include "cluster/control/scenario/scenario.h"
 #include "node/base/topology.h"
 
-/* X(word, function, what the site has, what is said of one that has it not) */
+/* X(word, function, what the site has, the message for a site that lacks it) */
 #define SCENARIO_NEED_MAP(X)                                                                     \
     X(backup, needs_backup, "phones have a second server to go to",                              \
       "no phone has a second server to go to")                                                   \

@@ -1,5 +1,4 @@
-/* topology_new: what somebody says of a site becomes a topology file that works, with comments for
- * whoever goes on from there.
+/* topology_new: turns answers about a site into a working, commented topology file.
  *
  *     for each question:  site_usual, site_answer --> site_write
  *
@@ -39,7 +38,7 @@ struct site {
     uint32_t ctimanagers[2]; /* of side A and B: which of the servers */
 };
 
-/* The answer of somebody who just presses Enter. */
+/* The default answer. */
 void site_usual(const struct site *s, enum site_question q, char ret[SITE_ANSWER_LEN]);
 
 /* false: it makes no sense; `why` says so as a sentence without its end. */

@@ -15,20 +15,20 @@
       "device, a leg or an agent: its state; of a log entry: appended, committed or "              \
       "applied on this node")                                                                      \
     X(ROLE, "ROLE", "publisher (writes configuration) or subscriber")                              \
-    X(RAFT, "RAFT", "what the node is to Raft: leader, follower, candidate or unavailable")        \
+    X(RAFT, "RAFT", "the node's Raft state: leader, follower, candidate or unavailable")           \
     X(TERM, "TERM>", "the term of Raft: it rises with every election")                             \
     X(COMMIT, "COMMIT>",                                                                           \
       "the index up to which the log can never be lost; in a record, the highest "                 \
       "that any node had applied")                                                                 \
-    X(APPLIED, "APPLIED>", "the index up to which this node's registry took the log in")           \
+    X(APPLIED, "APPLIED>", "the index up to which this node's registry has applied the log")       \
     X(TRAILS, "TRAILS>", "how many entries a node is behind the leader's commit index")            \
     X(SNAPSHOT, "SNAPSHOT>", "the last index that the node's newest snapshot holds; 0: none")      \
-    X(MEMBER, "MEMBER", "the part that a node has in Raft: voter, standby or spare")               \
+    X(MEMBER, "MEMBER", "the node's Raft membership: voter, standby or spare")                     \
     X(MATCH, "MATCH>", "the index up to which the leader knows that a follower stores its log")    \
     X(SERVED, "SERVED", "how the leader sends its log to a follower: probe, pipeline or snapshot") \
     X(LEASE, "LEASE",                                                                              \
-      "the leader's word that a node is not cut off; without it, it accepts nothing "              \
-      "new")                                                                                       \
+      "the leader's confirmation that a node is not cut off; a node without a lease refuses new "  \
+      "work")                                                                                      \
     X(HASH, "HASH",                                                                                \
       "of the registry at the applied index; the same on all replicas at the same "                \
       "index")                                                                                     \
@@ -36,21 +36,19 @@
     X(KIND, "KIND",                                                                                \
       "of a device: phone, gateway or route_point; of a log entry: commands, barrier "             \
       "or members")                                                                                \
-    X(FROM, "FROM", "of a leg: who called; of a log entry: the node that asked for the change")    \
-    X(WHAT, "WHAT~", "what a log entry says")                                                      \
+    X(FROM, "FROM", "of a leg: the caller; of a log entry: the node that asked for the change")    \
+    X(WHAT, "WHAT~", "the content of a log entry")                                                 \
     X(PHONES, "PHONES>",                                                                           \
       "phones and gateways that are registered at the node, by the leader's "                      \
       "registry")                                                                                  \
-    X(MESSAGE, "MESSAGE~",                                                                         \
-      "what is to be known of a node: how it was broken, calls that go on without "                \
-      "it")                                                                                        \
+    X(MESSAGE, "MESSAGE~", "notes on a node: its fault, and calls that continue without it")       \
     X(SIDE, "SIDE", "A or B of a Peripheral Gateway or a controller")                              \
     X(NAME, "NAME", "of a process, or of a scenario")                                              \
     X(ACTIVE, "ACTIVE", "whether this PG side controls the devices, or stands by")                 \
     X(EPOCH, "EPOCH>",                                                                             \
-      "of a device: every change of owner raises it, and what comes under an older "               \
-      "one is rejected; of a PG pair: every new active side has a higher one")                     \
-    X(CTI, "CTI", "the node whose CTI Manager this PG side is wired to; there is no other for it") \
+      "of a device: every change of owner raises it, and requests with an older epoch are "        \
+      "rejected; of a PG pair: every new active side has a higher one")                            \
+    X(CTI, "CTI", "the node whose CTI Manager this PG side is wired to; the side uses no other")   \
     X(PROVIDER, "PROVIDER", "whether the PG side's provider at its CTI Manager is in service")     \
     X(CONTROLLER, "ICM", "whether the PG side has a path to the central controller")               \
     X(PEER, "PEER", "whether the PG side hears the other side on the private network")             \
@@ -64,14 +62,14 @@
     X(DEVICE, "DEVICE",                                                                            \
       "a phone (SEP and its number), a gateway, or a route point (RP and the "                     \
       "dialled number)")                                                                           \
-    X(NUMBER, "NUMBER", "the directory number; of a scenario: as good as its name")                \
+    X(NUMBER, "NUMBER", "the directory number; of a scenario: an alternative to its name")         \
     X(SINCE, "SINCE", "when the registry changed last for the device")                             \
     X(CALL, "CALL",                                                                                \
       "the number of a call: node (2 digits), incarnation of its CallManager (4), "                \
       "count (10)")                                                                                \
-    X(OTHER, "OTHER", "with whom the device talks: a phone's number, or a gateway")                \
-    X(TO, "TO", "of a leg: who was called")                                                        \
-    X(FOR, "FOR>", "for how long it has been so")                                                  \
+    X(OTHER, "OTHER", "the other party: a phone's number, or a gateway")                           \
+    X(TO, "TO", "of a leg: the called party")                                                      \
+    X(FOR, "FOR>", "the time spent in this state")                                                 \
     X(AGENT, "AGENT", "the number with which an agent logs in")                                    \
     X(PHONE, "PHONE", "the phone that the agent works with")                                       \
     X(SKILL, "SKILL", "the skill group that the agent belongs to")                                 \
@@ -87,31 +85,30 @@
     X(CUT, "CUT>", "how many call records a fault cut short")                                      \
     X(MADE, "MADE>", "how many faults of a kind a campaign made")                                  \
     X(FELT, "FELT>",                                                                               \
-      "how many of them cost phones their server, or the cluster its leader or its active PG "     \
-      "side")                                                                                      \
+      "how many faults cost phones their server, or the cluster its leader or its active PG side") \
     X(MEDIAN, "MEDIAN>",                                                                           \
       "of the faults that were felt: the median time until phones, leader and PG were in place "   \
       "again")                                                                                     \
-    X(WORST, "WORST>", "the longest of those times")                                               \
-    X(SEED, "SEED>", "the seed of the run that had the worst one")                                 \
+    X(WORST, "WORST>", "the longest recovery time after a fault")                                  \
+    X(SEED, "SEED>", "the seed of the run with the longest recovery time")                         \
     X(PACKETS, "PACKETS>", "how many packets a cut of the network has lost or refused")            \
     X(TARGET, "TARGET", "what is broken on purpose")                                               \
     X(SERVICE, "SERVICE", "callmanager or ctimanager, if only that is broken")                     \
     X(HOW, "HOW",                                                                                  \
       "how it was broken, a word that `rehome explain` knows: crash, hang; of a cut: drop or "     \
       "reject, and where")                                                                         \
-    X(UNDO, "UNDO", "the command that makes it whole again")                                       \
+    X(UNDO, "UNDO", "the command that undoes the fault")                                           \
     X(TITLE, "TITLE~", "what a scenario rehearses")                                                \
     X(TRIGGERS, "TRIGGERS~",                                                                       \
       "the faults that a scenario can begin with; the first is the default")                       \
     X(NEEDS, "NEEDS",                                                                              \
       "of a scenario: root, if it cuts networks (backend netns; `rehome sim --scenario` does "     \
       "without), or nothing")                                                                      \
-    X(TEST, "TEST~", "of a scenario: what is looked at")                                           \
-    X(ACTION, "ACTION~", "of a scenario: what is done")                                            \
+    X(TEST, "TEST~", "of a scenario: the subject of the test")                                     \
+    X(ACTION, "ACTION~", "of a scenario: the action taken")                                        \
     X(EXPECTED, "EXPECTED~",                                                                       \
-      "of a scenario: what must follow; of a leg in the ledger: the classes that "                 \
-      "the faults allow")                                                                          \
+      "of a scenario: the required outcome; of a leg in the ledger: the classes that the faults "  \
+      "allow")                                                                                     \
     X(RESULT, "RESULT~", "of a scenario: the checks that judge it; explain knows each")            \
     X(VERDICT, "VERDICT", "of a check: pass, fail, or inconclusive (it saw nothing to judge)")     \
     X(CHECK, "CHECK", "an invariant, or a sentence of a scenario; explain knows each")             \
@@ -133,8 +130,8 @@
     X(SITE, "SITE~", "what a loss does to the site that `rehome impact` was given first")          \
     X(AGAINST, "AGAINST~", "what the same loss does to the site of --against")                     \
     X(FIGURE, "FIGURE", "a figure of a loss; docs/impact.md defines each")                         \
-    X(COMPUTED, "COMPUTED", "its least and its greatest value over the seeds, in virtual time")    \
-    X(MEASURED, "MEASURED", "its value on real processes")                                         \
+    X(COMPUTED, "COMPUTED", "a figure's minimum and maximum over the seeds, in virtual time")      \
+    X(MEASURED, "MEASURED", "a figure's value on real processes")                                  \
     X(AGREES, "AGREES",                                                                            \
       "whether the measured value lies within the computed ones, with an allowance for chance "    \
       "and for the machine")                                                                       \

@@ -248,9 +248,10 @@ uint32_t options_duration_ms(const char *what, const char *text)
                            what, text));
     }
     if (duration_to_ms(d) <= 0) {
-        exit(outcome_error(OUTCOME_USAGE, NULL,
-                           "%s '%s' is no time; write for example 20s or 500ms, or leave it out",
-                           what, text));
+        exit(outcome_error(
+            OUTCOME_USAGE, NULL,
+            "%s '%s' is not a valid time; write for example 20s or 500ms, or leave it out", what,
+            text));
     }
     return (uint32_t)duration_to_ms(d);
 }

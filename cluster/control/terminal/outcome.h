@@ -19,7 +19,7 @@
     X(USAGE, 64, "the command line makes no sense; the nearest name is offered")                 \
     X(DATA, 65, "a file that was read holds bad data")                                           \
     X(UNREACHABLE, 69, "a process cannot be reached, or there is no quorum")                     \
-    X(BUG, 70, "a bug of rehome's own")                                                          \
+    X(BUG, 70, "a bug in rehome")                                                                \
     X(EXISTS, 73,                                                                                \
       "it is already there or cannot be created: cluster up, folder not writable, "              \
       "port in use")                                                                             \
@@ -39,8 +39,8 @@ int outcome_error(enum outcome code, const char *next, const char *format, ...)
 /* Go on if it is OUTCOME_DONE. Else the program ends with it, and what is wrong was said: for
  * commands, which have nothing to put away. */
 void outcome_need(int code);
-/* From now on what is wrong is written to `ret` instead, without what to type next; NULL: it is
- * said again. For whoever tells it in words of its own. */
+/* Write later errors to `ret`, without advice, for callers that word their own message. NULL: print
+ * them again. */
 void outcome_keep(char *ret, size_t size);
 /* One line of progress. */
 void outcome_progress(const char *format, ...) __attribute__((format(printf, 1, 2)));
