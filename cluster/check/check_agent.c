@@ -7,7 +7,7 @@
 
 /* The phone was lost at `at` and has been for longer than the news takes. Without a majority there
  * is no news: the registry cannot change. And an old request of the phone that arrives late makes
- * the registry believe that it is registered where it is not (docs/protocol.md, rule 8). */
+ * the registry believe that it is registered where it is not (docs/protocol/station.md). */
 static bool long_lost(const struct history *h, struct device_id device, int64_t at)
 {
     uint32_t n = history_moves(h, device, at);

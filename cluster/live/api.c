@@ -134,7 +134,7 @@ static json_t *frame_of(const struct api *api, const struct playback *t,
                            json_pack("{s:i, s:I, s:I, s:I, s:I, s:s?}", "schema", 1, "begin_us",
                                      (json_int_t)t->config.from_us, "read_us",
                                      (json_int_t)t->head.at_us, "end_us", (json_int_t)t->end_us,
-                                     "course", (json_int_t)timeline_version(t->course), "stale",
+                                     "course", (json_int_t)timeline_version(t->timeline), "stale",
                                      t == api->playback ? why_stale(api) : NULL));
     return frame;
 }
@@ -161,7 +161,7 @@ static void answer_course(const struct call *c)
         read_number(c, http_query(c->request, "until_us"), &until_us)) {
         http_json(
             c->request, 200,
-            timeline_json(c->playback->course, c->playback->config.topology, from_us, until_us));
+            timeline_json(c->playback->timeline, c->playback->config.topology, from_us, until_us));
     }
 }
 
@@ -290,7 +290,7 @@ static bool find_subject(struct call *c, enum subject subject)
     const char *run = http_query(c->request, "run");
     c->playback = c->api->playback;
     const enum err err = run != NULL && subject == OF_CLUSTER_OR_RUN
-                             ? run_list_tape(&c->api->run_list, run, &c->playback)
+                             ? run_list_playback(&c->api->run_list, run, &c->playback)
                              : ERR_OK;
     if (err != ERR_OK) {
         http_refuse(c->request, err == ERR_UNKNOWN ? 404 : 500,

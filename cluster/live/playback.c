@@ -73,7 +73,7 @@ void playback_init(struct playback *t, const struct playback_config *config)
         .config = *config,
         .head = {board_new(config->topology), config->from_us - 1, config->after_id, 0},
         .end_us = config->from_us,
-        .course = timeline_new(),
+        .timeline = timeline_new(),
         .checkpoints_max = 2 + config->memory / board_size(config->topology),
         .every = PLAYBACK_SLICE};
     t->checkpoints = calloc(t->checkpoints_max, sizeof *t->checkpoints);
@@ -89,7 +89,7 @@ void playback_deinit(struct playback *t)
     free(t->checkpoints);
     free(t->head.board);
     free(t->view.board);
-    timeline_free(&t->course);
+    timeline_free(&t->timeline);
 }
 
 struct move {
@@ -119,7 +119,7 @@ static bool take(void *context, int64_t id, const struct event *e)
     c->at_us = e->at.us > c->at_us ? e->at.us : c->at_us;
     board_take(c->board, e);
     if (c == &m->playback->head) {
-        timeline_note(m->playback->course, c->board, e);
+        timeline_note(m->playback->timeline, c->board, e);
         note_late(m->playback, id, e->at.us);
     }
     return true;

@@ -31,7 +31,7 @@ struct playback {
     struct playback_config config;
     struct playback_cursor head;
     int64_t end_us; /* where the head is to go */
-    struct timeline *course;
+    struct timeline *timeline;
     /* The remaining fields are private. */
     struct playback_cursor view, *checkpoints;
     size_t checkpoints_n, checkpoints_max;

@@ -99,7 +99,7 @@ static enum err open_run(const char *path, struct run_list_run *run)
     return ERR_OK;
 }
 
-enum err run_list_tape(struct run_list *s, const char *name, struct playback **ret_tape)
+enum err run_list_playback(struct run_list *s, const char *name, struct playback **ret_tape)
 {
     char path[PATH_MAX];
     struct run_list_run **oldest = s->open, *run = NULL;

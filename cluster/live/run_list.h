@@ -29,7 +29,8 @@ json_t *run_list_list(const struct run_list *s);
 /* false: no run can have that name. */
 bool run_list_path(const struct run_list *s, const char *run, const char *file, char ret[PATH_MAX]);
 /* Valid until the next call. Errors as runfile_look, and ERR_UNKNOWN. */
-MUST_CHECK enum err run_list_tape(struct run_list *s, const char *run, struct playback **ret_tape);
+MUST_CHECK enum err run_list_playback(struct run_list *s, const char *run,
+                                      struct playback **ret_tape);
 /* Move each head on by a slice; returns whether one has further to go. */
 bool run_list_read(struct run_list *s);
 

@@ -32,12 +32,12 @@ struct timeline *timeline_new(void)
     return c;
 }
 
-void timeline_free(struct timeline **course)
+void timeline_free(struct timeline **timeline)
 {
-    free((*course)->moments);
-    free((*course)->bands);
-    free(*course);
-    *course = NULL;
+    free((*timeline)->moments);
+    free((*timeline)->bands);
+    free(*timeline);
+    *timeline = NULL;
 }
 
 uint64_t timeline_version(const struct timeline *c)

@@ -7,14 +7,14 @@
 
 #include <jansson.h>
 
-#define TIMELINE_SLICES                                                      \
+#define TIMELINE_SLICES \
     400 /* of an answer; in each, the worst moment and the last one are told \
          */
 
 struct timeline;
 
 struct timeline *timeline_new(void);
-void timeline_free(struct timeline **course);
+void timeline_free(struct timeline **timeline);
 /* After each event. */
 void timeline_note(struct timeline *c, const struct board *b, const struct event *e);
 /* It rises with every change. */

@@ -1,8 +1,8 @@
 /* scene: a cluster at one moment: what its processes are, and where the devices are.
  *
- *   living cluster --asked by cluster/control/cluster/survey--+
- *                                                     +--> scene --> tables, JSON, live view
- *   recorded run ----replayed by replay---------------+
+ *   running cluster --asked by survey.h------+
+ *                                            +--> scene --> tables, JSON, live view
+ *   recorded run -----replayed by replay.h---+
  *
  * Every view of a cluster shows a scene, and need not know where it came from. Data that is not
  * recorded (memory, the outbox of a PG) is zero in a scene that is `recorded`, and shown as

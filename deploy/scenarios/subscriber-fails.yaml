@@ -19,7 +19,7 @@ when:
   - {step: break, within: 5s, text: it fails}
 then:
   - {step: rehomed, within: 10s, text: idle phones and gateways are with their backups}
-  - {step: pg_due, within: 10s, text: the PG has the control}
+  - {step: pg_due, within: 10s, text: a PG side is in control}
   - {step: routed, within: 10s, text: calls are routed again}
   - {step: preserved_over, within: 15s, text: the preserved calls are over}
 finally:

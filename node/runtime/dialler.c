@@ -8,7 +8,7 @@
 #include <string.h>
 #include <zmq.h>
 
-#define GREETING_MS                                                              \
+#define GREETING_MS \
     (LISTENER_HANDSHAKE_MS + LISTENER_HANDSHAKE_MS / 2) /* libzmq ends it before \
                                                          */
 #define NEVER_MS (INT_MAX / 2)                          /* libzmq adds a random part */
@@ -157,13 +157,13 @@ static void on_closed(uv_handle_t *handle)
     free(handle->data);
 }
 
-void dialler_free(struct dialler **caller)
+void dialler_free(struct dialler **dialler)
 {
-    struct dialler *c = *caller;
+    struct dialler *c = *dialler;
     if (c == NULL) {
         return;
     }
-    *caller = NULL;
+    *dialler = NULL;
     c->ended = true;
     zmonitor_free(&c->monitor);
     if (c->socket != NULL) {

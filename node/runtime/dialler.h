@@ -48,6 +48,6 @@ struct dialler;
 /* Errors  ERR_IO  no socket can be created */
 MUST_CHECK enum err dialler_new(const struct dialler_config *config, struct dialler **ret_caller);
 /* NULL is fine; may be called from an event of the dialler. */
-void dialler_free(struct dialler **caller);
+void dialler_free(struct dialler **dialler);
 
 #endif

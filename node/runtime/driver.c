@@ -32,7 +32,7 @@ struct driver {
     void *zmq;
     struct curve_keys keys;
     struct zap *zap;
-    struct sockets *wires;
+    struct sockets *sockets;
     struct turn turn;
     struct spine *spine;
     struct store *store; /* PG and central controller sides */
@@ -254,19 +254,19 @@ static enum err open_kind(struct driver *d, const char *block)
     return ERR_OK;
 }
 
-static void make_hub(struct driver *d, const struct sockets_config *wires)
+static void make_hub(struct driver *d, const struct sockets_config *sockets)
 {
-    d->wires = sockets_new(wires);
+    d->sockets = sockets_new(sockets);
     struct hub_config config = {.topology = d->config.topology,
                                 .self = d->config.self,
                                 .incarnation = d->incarnation,
                                 .seed = d->seed,
                                 .hlc = &d->hlc,
-                                .ground = sockets_ground(d->wires),
+                                .ground = sockets_ground(d->sockets),
                                 .events = turn_hub_events(&d->turn)};
-    memcpy(config.name, wires->name, sizeof config.name);
+    memcpy(config.name, sockets->name, sizeof config.name);
     d->turn.hub = hub_new(&config);
-    sockets_attach(d->wires, d->turn.hub);
+    sockets_attach(d->sockets, d->turn.hub);
 }
 
 static enum err open_hub(struct driver *d, const char *block)
@@ -296,7 +296,7 @@ static enum err open_hub(struct driver *d, const char *block)
         return err;
     }
     char address[LINK_ADDRESS_LEN];
-    if (!sockets_address(d->wires, LINK_OPERATOR, d->config.self, address)) {
+    if (!sockets_address(d->sockets, LINK_OPERATOR, d->config.self, address)) {
         return ERR_INVALID;
     }
     err = spine_new(d->config.state_dir, d->config.topology, &config.ground, address, &d->spine);
@@ -351,7 +351,7 @@ void driver_free(struct driver **driver)
         return;
     }
     hub_free(&d->turn.hub);
-    sockets_free(&d->wires);
+    sockets_free(&d->sockets);
     spine_free(&d->spine);
     media_free(&d->media);
     store_free(&d->store);
@@ -398,7 +398,7 @@ uint64_t driver_seed(const struct driver *d)
 bool driver_address(const struct driver *d, struct proc_id proc, char *ret_address, size_t cap)
 {
     char address[LINK_ADDRESS_LEN];
-    if (!sockets_address(d->wires, LINK_OPERATOR, proc, address)) {
+    if (!sockets_address(d->sockets, LINK_OPERATOR, proc, address)) {
         return false;
     }
     snprintf(ret_address, cap, "%s", address);

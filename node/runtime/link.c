@@ -20,7 +20,7 @@ struct link_socket {
     void *zmq; /* NULL: a connector between two tries */
     struct zwatch *watch;
     struct listener *listener; /* of a listener */
-    struct dialler *caller;    /* of a connector; its sockets are the caller's */
+    struct dialler *dialler;   /* of a connector; its sockets are the caller's */
     bool *closed;              /* set by link_close while frames are read */
 };
 
@@ -157,20 +157,20 @@ enum err link_dial(const struct link_ground *ground, const char *from, const cha
     struct link_socket *s = calloc(1, sizeof *s);
     ASSERT(s != NULL);
     *s = (struct link_socket){.ground = *ground, .events = *events};
-    struct dialler_config caller = {.loop = ground->loop,
-                                    .zmq = ground->zmq,
-                                    .keys = ground->keys,
-                                    .hwm = LINK_HWM,
-                                    .bytes_max = bytes_max + CURVE_BYTES,
-                                    .slack_ms = ground->slack_ms,
-                                    .context = s,
-                                    .socket = on_socket,
-                                    .told = on_told};
-    snprintf(caller.endpoint, sizeof caller.endpoint, "tcp://%s%s%s:%u", from,
+    struct dialler_config dialler = {.loop = ground->loop,
+                                     .zmq = ground->zmq,
+                                     .keys = ground->keys,
+                                     .hwm = LINK_HWM,
+                                     .bytes_max = bytes_max + CURVE_BYTES,
+                                     .slack_ms = ground->slack_ms,
+                                     .context = s,
+                                     .socket = on_socket,
+                                     .told = on_told};
+    snprintf(dialler.endpoint, sizeof dialler.endpoint, "tcp://%s%s%s:%u", from,
              from[0] != '\0' ? ":0;" : "", address, port);
-    snprintf(caller.routing, sizeof caller.routing, "%s", routing);
-    memcpy(caller.server_key, key->text, sizeof caller.server_key);
-    enum err err = dialler_new(&caller, &s->caller);
+    snprintf(dialler.routing, sizeof dialler.routing, "%s", routing);
+    memcpy(dialler.server_key, key->text, sizeof dialler.server_key);
+    enum err err = dialler_new(&dialler, &s->dialler);
     if (err != ERR_OK) {
         link_close(&s);
     }
@@ -225,7 +225,7 @@ void link_close(struct link_socket **socket)
         *s->closed = true;
     }
     zwatch_free(&s->watch);
-    dialler_free(&s->caller);
+    dialler_free(&s->dialler);
     listener_close(&s->listener);
     if (s->listens) {
         zmq_close(s->zmq);

@@ -11,7 +11,7 @@
 #include <sys/random.h>
 
 struct dialer {
-    struct sockets *wires;
+    struct sockets *sockets;
     enum link link;
     struct proc_id peer;
     struct link_socket *socket;
@@ -19,7 +19,7 @@ struct dialer {
 };
 
 struct listener {
-    struct sockets *wires;
+    struct sockets *sockets;
     enum link link;
     struct link_socket *socket;
 };
@@ -55,7 +55,7 @@ static void on_dialer_frame(void *context, const char *user, const char *routing
                             const uint8_t *bytes, size_t len)
 {
     const struct dialer *d = context;
-    struct sockets *w = d->wires;
+    struct sockets *w = d->sockets;
     struct codec_frame frame;
     (void)user;
     (void)routing;
@@ -73,7 +73,7 @@ static void on_dialer_frame(void *context, const char *user, const char *routing
 static void on_dialer_told(void *context, enum dialler_news news)
 {
     const struct dialer *d = context;
-    struct hub *hub = d->wires->hub;
+    struct hub *hub = d->sockets->hub;
     switch (news) {
     case DIALLER_IN:
         hub_dialled_up(hub, d->link, d->peer);
@@ -85,7 +85,7 @@ static void on_dialer_told(void *context, enum dialler_news news)
         hub_dialled_refused(hub, d->link, d->peer);
         return;
     case DIALLER_STRANGER:
-        rejected(d->wires, d->link, d->peer, ERR_PERMISSION);
+        rejected(d->sockets, d->link, d->peer, ERR_PERMISSION);
         hub_dialled_unanswered(hub, d->link, d->peer);
         return;
     case DIALLER_UNANSWERED:
@@ -122,7 +122,7 @@ static enum err wires_dial(void *context, enum link link, struct proc_id peer)
     }
     err_ignore(sockets_address(w, link, c->self, from) ? ERR_OK : ERR_UNKNOWN,
                "an operator has no address of its own");
-    *d = (struct dialer){.wires = w, .link = link, .peer = peer, .secret = secret_of(d)};
+    *d = (struct dialer){.sockets = w, .link = link, .peer = peer, .secret = secret_of(d)};
     snprintf(routing, sizeof routing, "%s/%s/%016" PRIx64, c->name,
              c->guest[0] != '\0' ? c->guest : msg_link_name(link), d->secret);
     struct link_events events = {.context = d, .frame = on_dialer_frame, .told = on_dialer_told};
@@ -170,7 +170,7 @@ static void on_listener_frame(void *context, const char *user, const char *routi
                               const uint8_t *bytes, size_t len)
 {
     const struct listener *l = context;
-    struct sockets *w = l->wires;
+    struct sockets *w = l->sockets;
     struct codec_frame frame;
     struct proc_id proc = {0};
     enum err err = codec_frame_unpack(l->link, bytes, len, w->room, &frame);
@@ -187,13 +187,13 @@ static void on_listener_frame(void *context, const char *user, const char *routi
 static void on_someone_left(void *context)
 {
     const struct listener *l = context;
-    hub_someone_left(l->wires->hub, l->link);
+    hub_someone_left(l->sockets->hub, l->link);
 }
 
 static void on_turned_away(void *context)
 {
     const struct listener *l = context;
-    rejected(l->wires, l->link, (struct proc_id){0}, ERR_PERMISSION);
+    rejected(l->sockets, l->link, (struct proc_id){0}, ERR_PERMISSION);
 }
 
 /* Errors  as link_listen */
@@ -252,7 +252,7 @@ struct sockets *sockets_new(const struct sockets_config *config)
     ASSERT(w != NULL);
     w->config = *config;
     for (enum link link = 0; link < LINK_COUNT; link++) {
-        w->listeners[link] = (struct listener){.wires = w, .link = link};
+        w->listeners[link] = (struct listener){.sockets = w, .link = link};
         if (msg_link_frame_max(link) > w->room.cap) {
             w->room.cap = msg_link_frame_max(link);
         }
@@ -279,9 +279,9 @@ void sockets_attach(struct sockets *w, struct hub *hub)
     w->hub = hub;
 }
 
-void sockets_free(struct sockets **wires)
+void sockets_free(struct sockets **sockets)
 {
-    struct sockets *w = *wires;
+    struct sockets *w = *sockets;
     if (w == NULL) {
         return;
     }
@@ -293,5 +293,5 @@ void sockets_free(struct sockets **wires)
     }
     free(w->room.bytes);
     free(w);
-    *wires = NULL;
+    *sockets = NULL;
 }

@@ -26,13 +26,13 @@ struct sockets_config {
 
 struct sockets *sockets_new(const struct sockets_config *config);
 /* For the hub that stands on it; frames go to the hub given to sockets_attach. */
-struct hub_ground sockets_ground(struct sockets *wires);
-void sockets_attach(struct sockets *wires, struct hub *hub);
+struct hub_ground sockets_ground(struct sockets *sockets);
+void sockets_attach(struct sockets *sockets, struct hub *hub);
 /* After the hub. NULL is fine. */
-void sockets_free(struct sockets **wires);
+void sockets_free(struct sockets **sockets);
 
 /* "127.7.3.12", on the network of that link; false for a peer without an address. */
-bool sockets_address(const struct sockets *wires, enum link link, struct proc_id peer,
+bool sockets_address(const struct sockets *sockets, enum link link, struct proc_id peer,
                      char ret_address[LINK_ADDRESS_LEN]);
 
 #endif

@@ -67,7 +67,7 @@ ends() {
     done
     for time in 0s 0ms; do
         ends 64 "$REHOME" kill sub1 --how hang --for "$time"
-        [[ "$stderr" == "rehome: --for '$time' is no time"* ]]
+        [[ "$stderr" == "rehome: --for '$time' is not a valid time"* ]]
     done
     ends 0 "$REHOME" status
 }

@@ -57,7 +57,7 @@ press() {
     run --separate-stderr "$REHOME" watch
     [ "$status" = 64 ]
     [ -z "$output" ]
-    [[ "$stderr" == *"this is none"*"rehome status --json"* ]]
+    [[ "$stderr" == *"watch needs a terminal"*"rehome status --json"* ]]
     run "$REHOME" watch --speed 2
     [ "$status" = 64 ]
     run "$REHOME" watch --run latest --speed 0

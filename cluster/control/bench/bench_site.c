@@ -127,6 +127,6 @@ void bench_site_gone(const struct bench_site *site, struct proc_id id)
 {
     const char *name = topology_name(&site->cluster.topology, id);
     if (!proc_wait_gone(&site->cluster, name, WAIT_MS)) {
-        exit(outcome_error(OUTCOME_TIMEOUT, NULL, "%s does not go", name));
+        exit(outcome_error(OUTCOME_TIMEOUT, NULL, "%s did not exit", name));
     }
 }
