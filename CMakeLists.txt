@@ -34,11 +34,11 @@ add_subdirectory(node/role/agent)
 # Floor 4: which roles make one process.
 add_subdirectory(node/process)
 # Floor 5: the worlds, the judges, breaking and recording.
+add_subdirectory(node/runtime)
 add_subdirectory(cluster/fault)
 add_subdirectory(cluster/check)
 add_subdirectory(cluster/sim)
 add_subdirectory(cluster/record)
-add_subdirectory(node/runtime)
 # Floor 6: the live page.
 add_subdirectory(cluster/live)
 # Floor 7: programs and tests.

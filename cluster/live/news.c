@@ -125,7 +125,8 @@ static void take_device(struct news *all, const struct topology *t, const struct
     if (e->kind == EVENT_REGISTERED || e->kind == EVENT_DEVICE_LOST) {
         (void)topology_device_place(t, e->device, &info);
     }
-    const char *noun = info.kind == DEVICE_GATEWAY ? "voice gateway" : device_kind_text(info.kind),
+    const char *noun =
+                   info.kind == DEVICE_KIND_GATEWAY ? "voice gateway" : device_kind_text(info.kind),
                *peer = topology_name(t, e->peer);
     if (e->kind == EVENT_REGISTERED) {
         const bool home = proc_id_eq(e->peer, design_home(t, info.group));
