@@ -153,7 +153,7 @@ static void test_spine__half_a_line_of_a_crash_does_not_spoil_the_next(void **st
     spine_write(spine, &e);
     spine_flush(spine);
     assert_int_equal(lines(last, sizeof last), 2);
-    assert_int_equal(parse(last), ERR_OK);
+    assert_int_equal(line_event(&topology, last, strlen(last), &(struct event){0}), ERR_OK);
     spine_free(&spine);
 }
 
@@ -212,7 +212,7 @@ static void test_spine__the_tap_gives_the_same_lines(void **state)
     }
     assert_true(n > 0);
     line[n] = '\0';
-    assert_int_equal(parse(line), ERR_OK);
+    assert_int_equal(line_event(&topology, line, strlen(line), &(struct event){0}), ERR_OK);
     zmq_close(sub);
     spine_free(&spine);
     zap_free(&zap);
