@@ -285,3 +285,8 @@ knock() {
     [ "$(jq '(.faults | length) > 50 and (.faults | map(.fault) | unique | length) == 20' <<<"$output")" = true ]
     nothing_is_left
 }
+
+@test "impact confirms a loss on the machines" {
+    machines_up
+    rehome impact "$TOPOLOGY" --confirm sub1 --profile lab "${up[@]:3}"
+}
