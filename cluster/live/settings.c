@@ -28,8 +28,8 @@ char *settings_text(const struct settings *s)
     json_t *root = json_pack(
         "{s:s, s:i, s:b, s:s, s:b, s:b, s:o, s:o, s:o, s:I}", "address", s->address, "port",
         s->port, "any_port", s->any_port, "token", s->token, "read_only", s->read_only, "cuts",
-        s->cuts, "home", json_text_of(s->workdir), "command", json_text_of(s->command), "cluster",
-        json_text_of(s->cluster), "began_us", (json_int_t)s->began_us);
+        s->cuts, "workdir", json_text_of(s->workdir), "command", json_text_of(s->command),
+        "cluster", json_text_of(s->cluster), "began_us", (json_int_t)s->began_us);
     char *text = json_dumps(root, JSON_INDENT(1));
     ASSERT(text != NULL);
     json_decref(root);
