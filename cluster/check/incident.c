@@ -177,13 +177,13 @@ bool incident_callmanager_lost(const struct history *h)
     return incident_dead_callmanager(h, &unsaid) != NULL;
 }
 
-bool promise_pg_died(const struct history *h)
+bool incident_pg_died(const struct history *h)
 {
     struct incident_sides sides;
     return incident_switches(h, &sides) && hits(h, sides.before);
 }
 
-bool promise_pg_lost_ctimanager(const struct history *h)
+bool incident_pg_lost_ctimanager(const struct history *h)
 {
     struct incident_sides sides;
     return incident_switches(h, &sides) && hits_ctimanager(h, sides.before);

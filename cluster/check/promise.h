@@ -226,8 +226,8 @@ PROMISE_JUDGE_MAP(PROMISE_JUDGE)
 /* X(word, function, when it holds); something failed. */
 #define PROMISE_CONDITION_MAP(X)                                                    \
     X(callmanager_lost, incident_callmanager_lost, "the fault takes a CallManager") \
-    X(pg_lost, promise_pg_died, "the fault takes the active PG side")               \
-    X(pg_lost_ctimanager, promise_pg_lost_ctimanager,                               \
+    X(pg_lost, incident_pg_died, "the fault takes the active PG side")              \
+    X(pg_lost_ctimanager, incident_pg_lost_ctimanager,                              \
       "the fault takes the active PG side its CTI Manager")                         \
     X(leader_lost, promise_registry_leader_lost, "the fault takes the leader of the registry")
 

@@ -13,7 +13,7 @@
 #define STAGGER_DIVISOR 8 /* of the election timeout: between voters that begin an election */
 #define SLICE_EVERY_MS  3
 #define LOST_RETRY_MS   5
-#define CATCH_UP_FACTOR                                                                          \
+#define CATCH_UP_FACTOR \
     4                     /* election timeouts for which a promotion keeps other changes waiting \
                            */
 #define INSTALL_FACTOR 20 /* election timeouts until an InstallSnapshot counts as failed */

@@ -262,15 +262,15 @@ static void test_promise__each_condition_holds_for_its_fault_only(void **state)
     good_run_make();
     good_run_finish();
     assert_true(incident_callmanager_lost(&good));
-    assert_true(promise_pg_lost_ctimanager(&good));
-    assert_false(promise_pg_died(&good));
+    assert_true(incident_pg_lost_ctimanager(&good));
+    assert_false(incident_pg_died(&good));
     history_free(&good);
     good_run_begin("pg-side-fails");
     good_run_fault(EVENT_FAULT, GOOD_PGA, "crash", GOOD_FAULT);
     good_run_finish();
     assert_false(incident_callmanager_lost(&good));
-    assert_false(promise_pg_lost_ctimanager(&good));
-    assert_true(promise_pg_died(&good));
+    assert_false(incident_pg_lost_ctimanager(&good));
+    assert_true(incident_pg_died(&good));
     history_free(&good);
 }
 

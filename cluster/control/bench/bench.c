@@ -11,7 +11,7 @@
 
 #define NODES   3
 #define WARM_UP 20 /* registrations before a figure counts */
-#define EVENTS_EACH                                                              \
+#define EVENTS_EACH \
     (NODES + 1) /* of a registration: owner_changed on each node, register_acked \
                  */
 #define SUB1 ((struct proc_id){2})
