@@ -75,7 +75,7 @@ static void tell_phones(struct telling *t)
         }
     }
     if (recovered(t, GAUGE_PHONES) > 0) {
-        fprintf(t->f, "Half can call again after %s, 99 %% after %s, the last after %s%s. ",
+        fprintf(t->f, "Half cannot call for %s or less, 99 %% for %s or less, the worst for %s%s. ",
                 TIME(t, PHONES_P50), TIME(t, PHONES_P99), TIME(t, PHONES_MAX),
                 spread(t, FIGURE_PHONES_MAX).text);
     }
@@ -154,11 +154,16 @@ static void tell_control(struct telling *t)
 static void tell_agents(struct telling *t)
 {
     if (recovered(t, GAUGE_AGENTS) > 0) {
-        fprintf(t->f, "%s cannot work: half are back after %s, the last after %s%s. ",
-                phrase_count(recovered(t, GAUGE_AGENTS), "agent").text, TIME(t, AGENTS_P50),
-                TIME(t, AGENTS_MAX), spread(t, FIGURE_AGENTS_MAX).text);
-        rests_on(t, takes_silently(t, PROC_PG) && t->row->typical->took_over != 0,
-                 ASSUMPTIONS_DESKTOP);
+        const bool desktops = takes_silently(t, PROC_PG) && t->row->typical->took_over != 0;
+        fprintf(t->f, "%s cannot work for up to %s%s; half lose %s or less. ",
+                phrase_count(recovered(t, GAUGE_AGENTS), "agent").text, TIME(t, AGENTS_MAX),
+                spread(t, FIGURE_AGENTS_MAX).text, TIME(t, AGENTS_P50));
+        if (desktops && t->of[FIGURE_AGENTS_MAX] > 2 * t->of[FIGURE_CONTROL_GAP]) {
+            fputs("Their desktops notice the loss last, so callers may queue although the PG is "
+                  "back. ",
+                  t->f);
+        }
+        rests_on(t, desktops, ASSUMPTIONS_DESKTOP);
     }
     if (t->of[FIGURE_AGENTS_STRANDED] > 0) {
         fprintf(t->f, "%s cannot work until %s. ", COUNT(t, AGENTS_STRANDED, "agent"),

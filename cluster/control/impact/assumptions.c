@@ -1,5 +1,7 @@
 #include "cluster/control/impact/assumptions.h"
 
+#include "node/base/members.h"
+
 #include <string.h>
 
 static struct phrase beats(struct duration every, uint32_t misses)
@@ -59,7 +61,7 @@ static void assume(json_t *all, bool matters, const char *sentence)
     }
 }
 
-json_t *assumptions_assumptions(const struct study *s)
+json_t *assumptions_list(const struct study *s)
 {
     const struct topology *t = &s->site;
     const struct topology_traffic *r = &t->traffic;
@@ -108,6 +110,17 @@ json_t *assumptions_assumptions(const struct study *s)
            capacities ? "The load of a node is compared with its capacity, but the model's nodes "
                         "accept every phone."
                       : "The file names no capacities, so every node is taken to carry any load.");
+    assume(all, true,
+           "The time that a phone or an agent loses counts from the end of the call that it had at "
+           "the loss.");
+    assume(all, routes && members_count(design_kind(t, PROC_ICM)) > 1,
+           "A PG side changes to the other controller side when the visible heartbeat fails. "
+           "Callers wait that long, even where the table shows no effect.");
+    assume(all, routes && !s->crash,
+           phrase_of("The nodes notice a silent node after %s and move its dialled numbers. "
+                     "Unified CM may take longer.",
+                     phrase_time(duration_to_ms(t->timers.node_down_after)).text)
+               .text);
     assume(all, true,
            "Voice gateways, switches and the carrier never fail here. IVR, SRST and recovery "
            "numbers are not modelled.");

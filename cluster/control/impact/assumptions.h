@@ -30,6 +30,6 @@ struct assumptions {
 
 struct assumptions assumptions_of(const struct topology *t, enum assumptions_timer timer);
 /* An array of sentences. */
-json_t *assumptions_assumptions(const struct study *s);
+json_t *assumptions_list(const struct study *s);
 
 #endif

@@ -85,7 +85,7 @@ static json_t *site_json(const struct impact_site *site, const struct study_row 
     return json_pack("{s:o, s:s, s:s, s:o*, s:o, s:o, s:o, s:o}", "site",
                      json_text_of(s->site.name), "profile", s->site.timers.profile, "how",
                      s->crash ? "crash" : "power", "findings", findings, "losses", losses, "pairs",
-                     pairs, "timers", timers, "assumptions", assumptions_assumptions(s));
+                     pairs, "timers", timers, "assumptions", assumptions_list(s));
 }
 
 static json_t *confirm_json(const struct confirm *c, const struct study *s)

@@ -246,7 +246,7 @@ static void write_cards(FILE *f, const struct study *s)
 
 static void write_basis(FILE *f, const struct study *s)
 {
-    json_t *assumptions = assumptions_assumptions(s);
+    json_t *assumptions = assumptions_list(s);
     fputs("<section><h2>Assumptions</h2><ul>", f);
     for (size_t n = 0; n < json_array_size(assumptions); n++) {
         element(f, "<li>", json_string_value(json_array_get(assumptions, n)), "");
