@@ -42,10 +42,12 @@ stage(["--phones", "10000", "--agents", "1000", "--calls-per-second", "190"], as
       .reduce((a, b) => +a + +b);
   const sql = (file, text) => execFileSync("sqlite3", [file, text]);
   await page.addInitScript(watchTexts);
-  await spread("first paint of the whole view", 5, async () => {
-    await page.reload();
+  const firstPaint = async () => {
+    await page.goto("about:blank");
+    await page.goto(url);
     return (await seen("one cell each")) - (await page.evaluate(() => performance.timeOrigin));
-  });
+  };
+  await spread("first paint of the whole view", 5, firstPaint);
   await spread("an event on the screen", 30, async (i) => {
     rehome("config", "set", `note.n=${i}x`);
     const shown = await seen(`note.n=${i}x`);
@@ -58,9 +60,10 @@ stage(["--phones", "10000", "--agents", "1000", "--calls-per-second", "190"], as
   console.log(
     `${Math.round((after.events - before.events) / SECONDS)} events a second; the recorder takes ${(ticks() - used) / SECONDS} % of a core`,
   );
+  rehome("traffic", "off");
+  await spread("first paint without calls", 5, firstPaint);
 
   // An hour of such events is made by repeating those seconds.
-  rehome("traffic", "off", "--no-wait");
   await page.goto("about:blank");
   mkdirSync(`${home}/runs/1-hour`, { recursive: true });
   sql(`${recorder}/run.db`, `VACUUM INTO '${home}/runs/1-hour/run.db'`);
