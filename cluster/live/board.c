@@ -126,7 +126,13 @@ static void take_device(struct board *b, const struct event *e)
         b->total.calls += e->value == DIALLED;
     } else if (e->kind == EVENT_CALL_END) {
         d->legs = (uint16_t)(d->legs - (d->legs > 0));
+        d->talks = d->talks && d->legs > 0;
+    } else if (e->kind == EVENT_CALL_STATE) {
+        d->talks = d->legs > 0 && (d->talks || e->value == LEG_CONNECTED);
     } else if (e->kind == EVENT_AGENT_STATE) {
+        if (!d->logged_in && e->value2 != AGENT_STATE_LOGGED_OFF) {
+            news_login(&b->news, e);
+        }
         b->agents -= d->logged_in;
         d->logged_in = e->value2 != AGENT_STATE_LOGGED_OFF;
         b->agents += d->logged_in;
@@ -152,6 +158,7 @@ static void end_life(struct board *b, struct proc_id id)
         if (proc_id_eq(info.fleet, id)) {
             move(b, d, 0);
             b->devices[d.v].legs = 0;
+            b->devices[d.v].talks = false;
         }
     }
 }

@@ -61,6 +61,7 @@ struct board_term {
 struct board_device {
     uint8_t node;
     bool logged_in;
+    bool talks; /* one of its legs was answered */
     uint16_t legs;
 };
 

@@ -103,7 +103,7 @@ static json_t *phones_of(const struct board *b)
     for (uint32_t i = 0; i < b->phones_n; i++) {
         const struct board_device *d = &b->devices[i + 1];
         const bool served = board_serves(b, (struct proc_id){d->node});
-        cells[i] = (d->legs > 0 ? "!ABCDEFGHI" : ".abcdefghi")[served ? d->node : 0];
+        cells[i] = (d->talks ? "!ABCDEFGHI" : ".abcdefghi")[served ? d->node : 0];
     }
     json_t *text = json_stringn_nocheck(cells, b->phones_n);
     free(cells);

@@ -143,6 +143,11 @@ static void take_device(struct news *all, const struct topology *t, const struct
     }
 }
 
+void news_login(struct news *all, const struct event *e)
+{
+    count(all, e, NEWS_GOOD, "agent", "logged in", "");
+}
+
 #define TELL(tone, ...) news_add(all, e, NEWS_##tone, __VA_ARGS__)
 
 static void take_centre(struct news *all, const struct event *e, const char *who, const char *peer)

@@ -34,5 +34,7 @@ __attribute__((format(printf, 4, 5))) void news_add(struct news *all, const stru
 /* "sub1 was killed"; `sides` and `detail` are as the events of the fault tell them. */
 void news_fault(const struct topology *t, enum fault_kind kind, const char *detail,
                 const uint64_t sides[2], char ret[NEWS_TEXT_LEN]);
+/* Only the board knows that this change of an agent's state is a login. */
+void news_login(struct news *all, const struct event *e);
 
 #endif

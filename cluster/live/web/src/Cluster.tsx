@@ -32,8 +32,7 @@ function storyOf({ site }: Scene, all: Census): string {
     ([node, n]) => `${site.processes[node]?.name} has taken over ${count(n, "phone")}.`,
   );
   if (all.idle > 0) parts.push(`${count(all.idle, "phone")} cannot call.`);
-  if (all.talking > 0)
-    parts.push(`${count(all.talking, "phone")} lost the server during a call; answered calls go on.`);
+  if (all.talking > 0) parts.push(`${count(all.talking, "phone")} can only finish the current call.`);
   return parts.join(" ") || "Every phone is with its home server.";
 }
 
