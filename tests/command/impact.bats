@@ -100,6 +100,9 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     impact tests/impact/three-places.yaml --profile lab --seeds 1 --loss wan:Hull
     figure phones_stranded 300 300
     holds 'any(.losses[0].account[]; .text | test("Unified CM goes on as an island"))'
+    holds 'all(.losses[0].account[]; .text | test("Split brain") | not)'
+    impact tests/impact/three-places.yaml --profile lab --seeds 1 --loss wan:York
+    holds 'any(.losses[0].account[]; .text | test("Split brain"))'
 }
 
 @test "a file without calls gets some, and says so; one without agents has no routing" {

@@ -146,6 +146,11 @@ static void tell_control(struct telling *t)
         rests_on(t, true, ASSUMPTIONS_POINT_MONITORS);
         rests_on(t, true, ASSUMPTIONS_PHONE_MONITORS);
     }
+    if (run->split_brain) {
+        fputs("Split brain: each controller side goes on alone with the PG sides that it reaches. "
+              "The repair can cost another PG switch, and records. ",
+              t->f);
+    }
     if (run->disabled != 0) {
         fprintf(t->f, "The controller disables %s. ", names(t, run->disabled, " and "));
     }

@@ -240,6 +240,9 @@ static void read_loss(struct reading *r, const struct play *p, const struct loss
     ret->of[FIGURE_LOGGED_OUT] = r->logouts;
     ret->took_over = g->control & ~control;
     ret->disabled = g->disabled & ~loss_takes(loss, SERVICE_NONE);
+    const uint64_t serving = design_kind(g->topology, PROC_ICM) & ~g->disabled;
+    const uint64_t inside = serving & loss_takes(loss, SERVICE_NONE);
+    ret->split_brain = loss->kind == LOSS_WAN && inside != 0 && inside != serving;
     ret->lost = r->course;
 }
 

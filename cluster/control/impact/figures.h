@@ -55,6 +55,7 @@ struct figures {
     uint32_t groups[PROCS_MAX + 1];   /* of those that arrived, a bit for each */
     uint64_t took_over, stays_active; /* PG sides, then and at the end */
     uint64_t disabled;                /* controller sides that live, and serve nobody */
+    bool split_brain;                 /* a controller side serves in each part of a cut */
     bool restless;
 };
 
