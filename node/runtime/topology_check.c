@@ -506,7 +506,8 @@ static void check_rate(struct check *c, const char *key, const char *text)
 {
     uint32_t mps = 0;
     if (text[0] != '\0' && !number_read_rate(text, &mps)) {
-        COMPLAIN(c, AT(c, "traffic.%s", key), "write for example 8 or 0.5",
+        COMPLAIN(c, AT(c, "traffic.%s", key),
+                 "write for example 8 or 0.5, with at most three decimals",
                  "%s '%s' is not a number of calls a second", key, text);
     }
 }

@@ -164,8 +164,8 @@ static void tell_agents(struct telling *t)
                 phrase_count(recovered(t, GAUGE_AGENTS), "agent").text, TIME(t, AGENTS_MAX),
                 spread(t, FIGURE_AGENTS_MAX).text, TIME(t, AGENTS_P50));
         if (desktops && t->of[FIGURE_AGENTS_MAX] > 2 * t->of[FIGURE_CONTROL_GAP]) {
-            fputs("Their desktops notice the loss last, so callers may queue although the PG is "
-                  "back. ",
+            fputs("Their desktops notice the loss last. Ready agents still take one call by phone; "
+                  "then callers queue. ",
                   t->f);
         }
         rests_on(t, desktops, ASSUMPTIONS_DESKTOP);

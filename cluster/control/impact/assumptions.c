@@ -21,7 +21,8 @@ static struct assumptions in_profile(const struct topology_timers *t, enum assum
          "Station Keepalive of Unified CM. Field tests often see phones move after the first miss, "
          "in 30 to 35 s."},
         {"registrations", rate(t->registrations_per_s), "design guide",
-         "Cisco IP Telephony SRND, for one CallManager."},
+         "Cisco IP Telephony SRND, for one CallManager. The model lets a first burst through at "
+         "once."},
         {"JTAPI heartbeat", beats(t->jtapi_heartbeat, t->cti_misses), "assumed",
          "The JTAPI Developers Guide describes it; we found no published default."},
         {"route point monitors", rate(t->point_monitors_per_s), "design guide",
@@ -121,6 +122,9 @@ json_t *assumptions_list(const struct study *s)
                      "Unified CM may take longer.",
                      phrase_time(duration_to_ms(t->timers.node_down_after)).text)
                .text);
+    assume(all, true,
+           "Calls in progress include those between two phones. Dropped calls are those of the "
+           "moment of the loss, not the callers who fail to get through afterwards.");
     assume(all, true,
            "Voice gateways, switches and the carrier never fail here. IVR, SRST and recovery "
            "numbers are not modelled.");

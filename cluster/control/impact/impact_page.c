@@ -69,7 +69,8 @@ static void write_answer(FILE *f, const struct impact_site *site)
               f);
         fprintf(f, "%s. ",
                 longest > 0
-                    ? phrase_of(", with interruptions of up to %s", phrase_time(longest).text).text
+                    ? phrase_of(", with interruptions of up to about %s", phrase_time(longest).text)
+                          .text
                     : "");
     }
     if (site->findings.n > 0) {
@@ -299,12 +300,13 @@ void impact_page_write(FILE *f, const struct impact *i)
     write_pairs(f, s);
     write_cards(f, s);
     write_basis(f, s);
-    fprintf(
-        f,
-        "<section><h2>How to compute it again</h2>rehome " REHOME_VERSION
-        " computed this page on %.10s. %s Seeds count from 1. "
-        "The HTML file contains the description of the site; this command gives the same figures: ",
-        i->date, phrase_seeds(s).text);
+    fprintf(f,
+            "<section><h2>How to compute it again</h2>rehome " REHOME_VERSION
+            " computed this page on %.10s. %s A seed is one simulated run with its own random "
+            "calls; seeds count from 1. "
+            "The HTML file contains the description of the site; with it, this command gives the "
+            "same figures: ",
+            i->date, phrase_seeds(s).text);
     element(f, "<code>", i->again, "</code>");
     write_file(f, "site.yaml", s);
     write_file(f, "other.yaml", i->against.study);

@@ -83,8 +83,9 @@ struct phrase phrase_harm(const struct study_row *row)
                              phrase_time(of[figures_like(FIGURE_PHONES_MAX, kind)]).text);
         }
     }
-    return phrase_of("%s", row->effect == STUDY_NONE ? "goes unnoticed by callers and agents"
-                                                     : "affects only calls in progress");
+    return phrase_of("%s", row->effect == STUDY_NONE
+                               ? "has no measurable effect on callers or agents"
+                               : "affects only calls in progress");
 }
 
 struct phrase phrase_out(const struct study_row *row, enum gauge_kind kind)
