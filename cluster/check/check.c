@@ -68,7 +68,7 @@ static void agree(char *text)
         }
         bool ies = strncmp(noun + len - 3, "ies", 3) == 0;
         size_t kept = ies ? len - 2 : len - 1;
-        noun[kept - 1] = ies ? 'y' : noun[kept - 1];
+        noun[kept - 1] = (char)(ies ? 'y' : noun[kept - 1]);
         memmove(noun + kept, noun + len, strlen(noun + len) + 1);
         char *verb = noun + kept + (noun[kept] == ' ' ? 1 : 0);
         size_t end = strcspn(verb, " ,;:");
