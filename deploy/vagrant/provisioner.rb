@@ -10,6 +10,7 @@ require "stringio"
 require "tempfile"
 require_relative "kit"
 require_relative "remedies"
+require_relative "reports"
 
 module Rehome
   class Config < Vagrant.plugin("2", :config)
@@ -174,5 +175,7 @@ module Rehome
     config(:rehome, :provisioner) { Config }
     provisioner(:rehome) { Provisioner }
     action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(Remedies) }
+    action_hook(:rehome, :machine_action_ssh_run) { |hook| hook.prepend(Reports::AfterCommand) }
+    action_hook(:rehome, :machine_action_destroy) { |hook| hook.prepend(Reports::BeforeDestroy) }
   end
 end
