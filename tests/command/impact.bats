@@ -30,6 +30,7 @@ finds() {
 }
 planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 
+# bats test_tags=computes
 @test "a lost CTI Manager costs the time of the monitors: 10 numbers at 5 a second, 100 phones at 25" {
     impact default --loss sub1:ctimanager
     holds '.profile == "srnd" and (.losses[0] | .effect == "recovers" and .seeds == 3 and .stands)'
@@ -41,6 +42,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     figure records_cut 30 100
 }
 
+# bats test_tags=computes
 @test "a subscriber without power costs three keepalives and 100 registrations a second, and logs agents out twice" {
     impact default --loss sub1 --seeds 1
     holds '.losses[0].phones_move_to == {sub2: 1000}'
@@ -55,6 +57,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     figure phones_max_ms 5000 11000
 }
 
+# bats test_tags=computes
 @test "a sound design has no finding, and only the loss of both halves of something stops it" {
     impact "$sound" --profile lab --seeds 1
     holds '.findings == [] and .mended == null and (.losses | length) == 26 and (.pairs | length) == 21'
@@ -63,6 +66,15 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     holds '.losses[] | select(.loss == "pub") | .effect == "none" and any(.account[]; .text | test("configuration"))'
 }
 
+# bats test_tags=computes
+@test "a server that stops routing alone is not named as a further loss" {
+    sed '/icmb/d' "$sound" >"$site"
+    impact "$site" --profile lab --seeds 1
+    holds '.losses[] | select(.loss == "pga") | any(.account[]; .text == "Losing sub2 or pgb as well stops all routing.")'
+    holds '.losses[] | select(.loss == "pub") | all(.account[]; .topic != "A further loss")'
+}
+
+# bats test_tags=computes
 @test "flaws of whole sites are found, also one behind another" {
     finds tests/impact/one-ctimanager.yaml "one_ctimanager"
     finds tests/impact/second-subscriber.yaml "group_without_backup one_ctimanager"
@@ -78,12 +90,14 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     planted 's/West/East/' "group_in_one_place group_in_one_place pg_in_one_place controller_in_one_place"
 }
 
+# bats test_tags=computes
 @test "a backup that is too small or a spare is found, and so are logins by hand" {
     planted '/name: sub2/s/capacity: 40/capacity: 39/' "over_capacity"
     planted '$a policies: {login: manual}' "login_by_hand"
     planted 's/, place: [A-Za-z]*//; /name: sub2/s/}/, member: false}/' "group_without_backup group_without_backup ctimanager_out_of_service"
 }
 
+# bats test_tags=computes
 @test "a part of a site can stay down, and devices can stay away" {
     sed -e 's/\[sub2, sub1\]/[sub2]/; $a policies: {fallback: manual}' "$sound" >"$site"
     impact "$site" --profile lab --loss sub2
@@ -96,6 +110,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     holds '.losses[0].figures.back_home_ms.median == null'
 }
 
+# bats test_tags=computes
 @test "nine nodes have room for the witness, and an island is not blamed on the site" {
     impact tests/impact/three-places.yaml --profile lab --seeds 1 --loss wan:Hull
     figure phones_stranded 300 300
@@ -105,6 +120,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     holds 'any(.losses[0].account[]; .text | test("Split brain"))'
 }
 
+# bats test_tags=computes
 @test "a file without calls gets some, and says so; one without agents has no routing" {
     grep -v '^traffic' "$sound" >"$site"
     impact "$site" --profile lab --loss icmb+icma
@@ -113,6 +129,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     holds '.findings == [] and all(.losses[]; .figures.routing_gap_ms.max == 0)'
 }
 
+# bats test_tags=computes
 @test "the page is one file without a script, keeps names as text, and holds what computes it again" {
     sed -e "s|^name: .*|name: \"<script>a\&b\"|; s|East|\"<img src=x> Köln's\"|; s|\bone\b|\"</pre><i>\"|; /icmb/d" "$sound" >"$site"
     impact "$site" --profile lab --quick -o "$BATS_TEST_TMPDIR/page.html"
@@ -125,6 +142,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     diff <(jq .losses "$json") <("$REHOME" "${again[@]}" --json --jobs 1 | jq .losses)
 }
 
+# bats test_tags=computes
 @test "two designs stand side by side within 80 columns" {
     run -0 --separate-stderr "$REHOME" impact tests/impact/one-server.yaml --against tests/impact/one-ctimanager.yaml --profile lab --quick
     grep -Eq '^pga +outage +[0-9.]+ s pause$' <<<"$output"

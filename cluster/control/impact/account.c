@@ -267,10 +267,10 @@ static void tell_further(struct telling *t)
         fprintf(t->f, "Losing %s as well stops all routing. ", names(t, routing, " or "));
     }
     if (numbers != 0) {
-        fprintf(t->f, "Losing %s as well stops some dialled numbers. ", names(t, numbers, " or "));
+        fprintf(t->f, "Some dialled numbers stop if %s fails too. ", names(t, numbers, " or "));
     }
     if (phones != 0) {
-        fprintf(t->f, "Losing %s as well leaves phones without a CallManager. ",
+        fprintf(t->f, "Phones are left without a CallManager if %s fails too. ",
                 names(t, phones, " or "));
     }
 }

@@ -294,7 +294,11 @@ uint64_t study_further(const struct study *s, const struct study_row *row, enum 
     uint64_t set = 0;
     DESIGN_EACH (id, row->loss.kind == LOSS_SERVER ? design_servers(&s->site) : 0) {
         const struct study_row *both = study_of(s, row->loss.procs | design_bit(id));
-        set |= both != NULL && lasting(both, figure) > lasting(row, figure) ? design_bit(id) : 0;
+        const struct study_row *alone = study_of(s, design_bit(id));
+        if (both != NULL && alone != NULL && lasting(both, figure) > lasting(row, figure) &&
+            lasting(both, figure) > lasting(alone, figure)) {
+            set |= design_bit(id);
+        }
     }
     return set;
 }

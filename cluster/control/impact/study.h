@@ -72,7 +72,8 @@ bool study_stands(const struct study_row *row);
 int64_t study_spread_ms(const struct study_row *row);
 /* How much stays out of service, to compare losses by; 0: nothing. */
 int64_t study_harm(const struct study_row *row);
-/* The servers whose loss together with this one raises a count, or makes a time endless. */
+/* The servers whose loss together with this one is worse than either alone: it raises a count, or
+ * makes a time endless. */
 uint64_t study_further(const struct study *s, const struct study_row *row, enum figure figure);
 /* The single losses of two sites side by side, without those that neither feels. One that a site
  * does not have is NULL. */
