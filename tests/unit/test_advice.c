@@ -37,6 +37,12 @@ static void test_advice__words_of_the_user_are_no_commands(void **state)
     assert_string_equal(typed_when_called("./rehome", "rehome up --topology '/it'\\'' rehome b'"),
                         "./rehome up --topology '/it'\\'' rehome b'");
     assert_string_equal(typed_when_called("./rehome", "/srv/rehome up"), "/srv/rehome up");
+    assert_string_equal(typed_when_called("./rehome", "rehome bench rehome --phones 9"),
+                        "./rehome bench rehome --phones 9");
+    assert_string_equal(typed_when_called("./rehome", "rehome up --cluster rehome -q; rehome up"),
+                        "./rehome up --cluster rehome -q; ./rehome up");
+    assert_string_equal(typed_when_called("./rehome", "rehome down, rehome up or rehome sim"),
+                        "./rehome down, ./rehome up or ./rehome sim");
 }
 
 static void test_advice__the_wrapper_says_how_it_was_called_and_only_once(void **state)

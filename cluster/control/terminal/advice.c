@@ -3,6 +3,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "node/base/utf8.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -55,13 +56,24 @@ static const char *behind(const char *text)
     return end != NULL ? end + 1 : text + (*text == '\\' && text[1] != '\0' ? 2 : 1);
 }
 
+/* Whether the word at `at` follows a subcommand or an option, as in `rehome bench rehome`. */
+static bool is_argument(const char *at, const char *word_before, const char *subcommand)
+{
+    return (word_before == subcommand || word_before[0] == '-') && at[-1] == ' ' &&
+           isalnum((unsigned char)at[-2]);
+}
+
 const char *advice_typed(const char *text, char ret[ADVICE_MAX])
 {
     size_t n = 0;
     ret[0] = '\0';
     bool begins = true; /* a word */
+    const char *word = text, *subcommand = NULL;
     while (*text != '\0' && n + 1 < ADVICE_MAX) {
-        bool command = begins && strncmp(text, NAME " ", sizeof NAME) == 0;
+        bool command = begins && strncmp(text, NAME " ", sizeof NAME) == 0 &&
+                       (subcommand == NULL || !is_argument(text, word, subcommand));
+        word = begins ? text : word;
+        subcommand = command ? text + sizeof NAME : subcommand;
         const char *next = command ? text + sizeof NAME - 1 : behind(text);
         n += (size_t)snprintf(ret + n, ADVICE_MAX - n, "%.*s",
                               command ? (int)sizeof own_name : (int)(next - text),
