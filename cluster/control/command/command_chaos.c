@@ -75,7 +75,7 @@ const struct options_spec command_chaos_spec = {
               &wish.lose_quorum, NULL},
              {"topology", 't', "FILE", "a topology file, or the name of a delivered one", NULL,
               &run.topology},
-             {"profile", 0, COMMAND_PROFILES, "the table of times", NULL, &run.profile},
+             {"profile", 0, COMMAND_PROFILES, "the timer profile", NULL, &run.profile},
              {"backend", 0, BACKENDS,
               "the backend; sim is virtual time (default: netns for root, else local)", NULL,
               &words.backend},

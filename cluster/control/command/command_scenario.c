@@ -311,7 +311,7 @@ const struct options_spec command_scenario_spec = {
              {"backend", 0, "local|netns|ssh|vagrant",
               "where its cluster runs (default: the first that it names)", NULL, &backend_word},
              BACKEND_PLACE_ROWS(place),
-             {"profile", 0, COMMAND_PROFILES, "the table of times", NULL, &profile},
+             {"profile", 0, COMMAND_PROFILES, "the timer profile", NULL, &profile},
              {"seed", 0, "N", "of the traffic", NULL, &seed},
              {"report", 0, "DIR", "put the report there, too", NULL, &report},
              {"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &junit},

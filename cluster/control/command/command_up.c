@@ -63,7 +63,7 @@ const struct options_spec command_up_spec = {
         {"phones", 0, "N", "this many phones", NULL, &phones},
         {"agents", 0, "N", "this many agents", NULL, &agents},
         {"calls-per-second", 0, "R", "this many calls a second, both kinds together", NULL, &calls},
-        {"profile", 0, COMMAND_PROFILES, "the table of times", NULL, &profile},
+        {"profile", 0, COMMAND_PROFILES, "the timer profile", NULL, &profile},
         {"disks", 0, NULL,
          "give each server a disk of its own, for `rehome disk` and for power cuts that lose what "
          "was not synced; takes root",

@@ -111,7 +111,7 @@
       "allow")                                                                                     \
     X(RESULT, "RESULT~", "of a scenario: the checks that judge it; explain knows each")            \
     X(VERDICT, "VERDICT", "of a check: pass, fail, or inconclusive (it saw nothing to judge)")     \
-    X(CHECK, "CHECK", "an invariant, or a sentence of a scenario; explain knows each")             \
+    X(CHECK, "CHECK", "an invariant, or a promise of a scenario; explain knows each")              \
     X(OBSERVED, "OBSERVED~", "what a check saw")                                                   \
     X(RUN, "RUN", "the id of a recorded run, for `rehome report` and `rehome check`")              \
     X(CLASS, "CLASS", "of a leg in the ledger: lost, duplicate or unexplained")                    \
