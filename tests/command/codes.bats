@@ -36,9 +36,10 @@ ends() {
 }
 
 @test "explain knows all of them, and no other" {
-    listed=$(for code in $(seq 0 255); do "$REHOME" explain "$code" 2>/dev/null | grep -q "exit code" && echo "$code"; done | paste -sd' ')
+    listed=$("$REHOME" explain | sed -n 's/^\([0-9]*\) (exit code)$/\1/p' | paste -sd' ')
     echo "$listed"
     [ "$listed" = "0 1 3 64 65 69 70 73 74 75 77 78 130" ]
+    [[ "$("$REHOME" explain 75)" == "75 (exit code): "* ]]
 }
 
 @test "0: done" {

@@ -298,3 +298,31 @@ EOF
     [ "$status" = 64 ]
     [[ "$stderr" != *nearest* ]]
 }
+
+@test "a step that cannot be done is told in the same words in every world, and nobody is judged by it" {
+    cat >"$BATS_TEST_TMPDIR/nobody.yaml" <<'END'
+name: nobody
+number: 102
+title: both PG sides die, then the active one
+backends: [local, sim]
+topology: small
+target: pga
+triggers: [{name: crash, how: crash, text: by SIGKILL}]
+table: [{test: all, action: kill, expected: nothing, result: TCD-1}]
+given: [{step: healthy, within: 20s, text: healthy}]
+when:
+  - {step: break, target: pga, within: 5s, text: one}
+  - {step: break, target: pgb, within: 5s, text: the other}
+then: [{step: break, target: "pg:active", within: 5s, text: who is left}]
+finally: [{step: heal, within: 5s, text: back}]
+END
+    why="it cannot be done: nobody is pg:active at the moment"
+    run "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/nobody.yaml" --seeds 1 --quiet
+    echo "$output"
+    [ "$status" = 1 ]
+    [[ "${lines[0]}" == "seed 1: STEP: who is left: $why" ]]
+    run --separate-stderr "$REHOME" scenario run "$BATS_TEST_TMPDIR/nobody.yaml" --json
+    echo "$stderr"
+    [ "$status" = 3 ]
+    [ "$(jq -r '.checks[] | select(.id == "STEP") | .observed' <<<"$output")" = "$why" ]
+}

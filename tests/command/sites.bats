@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # Scenarios on sites with names and wirings that no delivered topology has.
 
+# bats file_tags=computes
 bats_require_minimum_version 1.5.0
 load helper
 

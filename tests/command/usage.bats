@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # What the command says to a wrong command line, without any cluster.
 
+# bats file_tags=computes
 bats_require_minimum_version 1.5.0
 load helper
 
@@ -119,11 +120,11 @@ widest() {
         run --separate-stderr "$REHOME" scenario show "$name" --json
         [ "$status" = 0 ]
         [ "$(jq '[.triggers, .given, .when, .then, .finally, .table] | all(length > 0)' <<<"$output")" = true ]
-        for id in $(jq -r '.table[].result' <<<"$output" | tr -d ,); do
-            run --separate-stderr "$REHOME" explain "$id"
-            [ "$status" = 0 ]
-        done
+        jq -r '.table[].result | splits(", *")' <<<"$output" >>"$BATS_TEST_TMPDIR/ids"
     done
+    "$REHOME" explain --json | jq -r '.words[].word' >"$BATS_TEST_TMPDIR/known"
+    run -1 grep -vxFf "$BATS_TEST_TMPDIR/known" "$BATS_TEST_TMPDIR/ids"
+    "$REHOME" explain "$(tail -n 1 "$BATS_TEST_TMPDIR/ids")"
 }
 
 @test "a scenario that cuts networks is not played where there are none: 64" {

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # The Vagrantfile, and what the backend vagrant asks Vagrant: no machine is made here (tests/vagrant/run makes them).
 
+# bats file_tags=computes
 bats_require_minimum_version 1.5.0
 load helper
 

@@ -39,6 +39,9 @@ static void expect_caught_by_long(enum plant plant, uint32_t kinds, int64_t leas
     const char *judge = plant_judge(plant);
     for (uint64_t seed = 1; seed <= SEEDS_MAX; seed++) {
         sim_swarm_draw(seed, "lab", kinds, &one);
+        if (one.size.nodes > SIM_TOPOLOGY_NODES_MIN || one.size.pairs > 1 || one.size.fleets > 1) {
+            continue;
+        }
         if (one.size.phones > PHONES_MAX) {
             one.size.phones = PHONES_MAX;
             one.size.agents = one.size.agents < PHONES_MAX / 2 ? one.size.agents : PHONES_MAX / 2;

@@ -114,7 +114,9 @@ static void test_sim_seeds__every_kind_of_fault_happens(void **state)
         uint64_t fired = 0;
         for (uint64_t seed = 100; seed < 104 && fired == 0; seed++) {
             sim_swarm_draw(seed, "lab", SIM_SWARM_KIND(k), &one);
-            one.calm_us = one.faults_us; /* what becomes of it is not the question */
+            sim_swarm_keep(&one, SIM_SWARM_EVERY, 1);
+            /* Only its beginning matters here. */
+            one.calm_us = one.faults_us = one.faults[0].until_us;
             one.size.phones = 10;
             one.size.agents = 4;
             sim_swarm_run(&one, NULL, NULL, &outcome);
