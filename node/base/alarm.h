@@ -1,6 +1,6 @@
 /* alarm: one deadline for each of n numbered items, with immediate access to the earliest.
  *
- * A binary heap over numbers 0 .. n-1 that knows where each number stands in it, so that a deadline
+ * A binary heap over numbers 0 .. n-1 that tracks the position of each number, so that a deadline
  * can be moved in O(log n). Equal deadlines come in the order of their numbers. */
 #ifndef NODE_BASE_ALARM_H
 #define NODE_BASE_ALARM_H
@@ -16,10 +16,10 @@ struct alarm {
     uint32_t armed;     /* how many have a deadline: the heap's length */
     struct instant *at; /* by number; INSTANT_NEVER: none */
     uint32_t *heap;     /* numbers */
-    uint32_t *place;    /* by number: where it stands in the heap */
+    uint32_t *place;    /* by number: its position in the heap */
 };
 
-/* The memory that `n` things need, to be aligned for int64_t. */
+/* The memory needed for `n` items; it must be aligned for int64_t. */
 size_t alarm_size(uint32_t n);
 /* `memory` has alarm_size(n) bytes and outlives the alarm. Nothing is armed. */
 void alarm_init(struct alarm *a, uint32_t n, void *memory);

@@ -2,9 +2,9 @@
  *
  *     fallback=graceful|auto|manual  how devices go home (docs/policies.md)
  *     recovery.NUMBER=TO             where calls to a dialled number go that no node serves
- *     note.NAME=TEXT                 read by nobody: a write that changes nothing
+ *     note.NAME=TEXT                 never read: a write that changes nothing
  *
- * Without a value the key is as if it had never been written. */
+ * An empty value resets the key, as if it had never been written. */
 #ifndef NODE_BASE_CONFIG_H
 #define NODE_BASE_CONFIG_H
 

@@ -1,8 +1,8 @@
-/* err: the one list of errors, and the macros that keep anyone from losing one.
+/* err: the one list of errors, and the macros that keep an error from being ignored.
  *
- * Three kinds of wrong, three answers (docs/style.md): a bug meets ASSERT, on in every build; a
- * world that failed answers `enum err`; a peer that misbehaves is rejected, counted and traced,
- * never asserted on. */
+ * There are three kinds of failure, each with its own response (docs/style.md): a bug trips an
+ * ASSERT, which is on in every build; a failure of the environment returns an `enum err`; a peer
+ * that misbehaves is rejected, counted and traced, never asserted on. */
 #ifndef NODE_BASE_ERR_H
 #define NODE_BASE_ERR_H
 
@@ -43,7 +43,7 @@ static inline void err_ignore(enum err err, const char *why)
     (void)why;
 }
 
-/* A broken promise of our own: says where and aborts, in every build. */
+/* Report a bug in this program with its location, and abort, in every build. */
 _Noreturn void err_bug(const char *file, int line, const char *what);
 
 #define ASSERT(condition) \

@@ -141,7 +141,7 @@ struct event {
     struct instant at;              /* filled by the driver */
     int64_t wall_us;                /* filled by the driver */
     struct hlc hlc;                 /* filled by the driver */
-    struct proc_id proc;            /* who says it; filled by the driver */
+    struct proc_id proc;            /* the source; filled by the driver */
     uint64_t seq;                   /* per process and incarnation; filled by the driver */
     struct incarnation incarnation; /* of the process; filled by the driver */
     struct proc_id peer;
@@ -154,9 +154,10 @@ struct event {
     char text[EVENT_TEXT_LEN];
 };
 
-/* What was broken, or undone; FAULT_NONE: the event is of something else. */
+/* The fault that the event injects or heals; FAULT_NONE for any other event. */
 enum fault_kind event_fault(const struct event *e);
-/* An event that was read: one of a version that told faults in words only gets its number. */
+/* Complete an event read from a file: older versions gave a fault as text only, so this fills in
+ * its number. */
 void event_complete(struct event *e);
 
 const char *event_word(enum event_kind kind);

@@ -1,7 +1,7 @@
 /* fault: what can be broken on purpose, in one list.
  *
- * Commands, scenarios, both worlds, judges and reports read it. To add a fault is to add its row,
- * and its making: in the simulation (cluster/sim/sim_world.c), and for real processes
+ * Commands, scenarios, both worlds, judges and reports read it. To add a fault, add its row and
+ * implement it in the simulation (cluster/sim/sim_world.c) and for real processes
  * (cluster/control/cluster/injection.c, or a script in deploy/faults). */
 #ifndef NODE_BASE_FAULT_H
 #define NODE_BASE_FAULT_H
@@ -15,48 +15,49 @@
 enum fault_meets {
     FAULT_MEETS_PROCESS,
     FAULT_MEETS_SERVICE, /* of a node, whose process lives */
-    FAULT_MEETS_PARTS,   /* the network between two sides: everybody on a side is told of it */
-    FAULT_MEETS_NETWORK, /* the same, or all around a process; it is not cut */
+    FAULT_MEETS_PARTS,   /* the network between two sides; reported for all their processes */
+    FAULT_MEETS_NETWORK, /* the same, or all links of a process; degraded, not cut */
     FAULT_MEETS_DISK,
     FAULT_MEETS_CLOCK,
     FAULT_MEETS_MACHINE, /* the processor or the memory that a process gets */
-    FAULT_MEETS_MEMBERS  /* the part that a node has in the cluster */
+    FAULT_MEETS_MEMBERS  /* a node's membership of the cluster */
 };
 
-/* The value of its events. Of a fault between two sides everybody on a side is told. */
+/* The `value` of a fault's events. A fault between two sides has an event for every process on
+ * either side. */
 #define FAULT_TOLD_TARGET 1 /* or on the first side */
 #define FAULT_TOLD_OTHER  2
 
 /* The effect on the target, which decides how the fault is undone. */
 enum fault_life {
-    FAULT_LIFE_ENDS,   /* with all that it knew; it is started again */
-    FAULT_LIFE_SLEEPS, /* it stands still, and goes on with what it knew when it is woken up */
-    FAULT_LIFE_ALONE,  /* it runs, and reaches nobody until it is plugged in */
-    FAULT_LIFE_RUNS    /* something around it is wrong until that is mended */
+    FAULT_LIFE_ENDS,   /* it loses its memory, and is restarted */
+    FAULT_LIFE_SLEEPS, /* it freezes, and continues with its memory intact when woken */
+    FAULT_LIFE_ALONE,  /* it runs, but is isolated until it is plugged in */
+    FAULT_LIFE_RUNS    /* it runs in a degraded environment until the fault is healed */
 };
 
-/* How the others notice. */
+/* How other processes notice the fault. */
 enum fault_notice {
     FAULT_NOTICE_CLOSED,   /* their connections end, at once */
-    FAULT_NOTICE_FAREWELL, /* it takes its leave */
+    FAULT_NOTICE_FAREWELL, /* it announces that it is leaving */
     FAULT_NOTICE_SILENCE,  /* they miss its heartbeats */
     FAULT_NOTICE_DELAY     /* its answers come late, if at all */
 };
 
-/* Where it can be made, besides the simulation, which can make all. */
+/* Where the fault can be injected. The simulation supports all faults. */
 enum fault_place {
     FAULT_PLACE_ANY,
     FAULT_PLACE_CUTS,  /* where networks can be cut (backends netns, ssh, vagrant) */
     FAULT_PLACE_DISKS, /* where processes have disks of their own (`rehome up --disks`) */
-    FAULT_PLACE_ROOT   /* wherever one is root */
+    FAULT_PLACE_ROOT   /* wherever the user is root */
 };
 
-/* P(NAME, word, how, detail, meets, life, notice, place, done, meaning) for what a whole process
- * can be broken by, as `kill --how` and scenarios say; X(the same) for all others.
+/* P(NAME, word, how, detail, meets, life, notice, place, done, meaning) for the faults of a whole
+ * process that `kill --how` and scenarios name; X(the same) for all others.
  *
- * `how`, and `detail` or the service that was met, are the text of its events. `done` is what
- * `status` says: "hung 4 s ago". Events keep the number of a row, and a seed draws by it: a new one
- * is the last. */
+ * `how`, and `detail` or the affected service, are the text of its events. `done` is what `status`
+ * says: "hung 4 s ago". Events store the row number and seeds draw by it, so add new rows at the
+ * end. */
 #define FAULT_ROWS(P, X)                                                                        \
     P(CRASH, crash, "crash", "", PROCESS, ENDS, CLOSED, ANY, "killed",                          \
       "SIGKILL, or a service that dies without warning")                                        \
@@ -120,15 +121,16 @@ struct fault_row {
     const char *done, *meaning;
 };
 
-/* FAULT_NONE, for what nobody broke, is as a process that ended by itself. */
+/* The row of FAULT_NONE, for a failure that was not injected, describes a process that ended by
+ * itself. */
 const struct fault_row *fault_row(enum fault_kind kind);
-/* Whether it is of the network between two sides, and has no one target. */
+/* Whether the fault affects the network between two sides rather than a single target. */
 bool fault_has_parts(enum fault_kind kind);
-/* Whether only a node can have it. */
+/* Whether the fault applies only to nodes. */
 bool fault_needs_node(enum fault_kind kind);
-/* Whether it leaves its target running in a degraded environment. */
+/* Whether the fault leaves its target running in a degraded environment. */
 bool fault_spares(enum fault_kind kind);
-/* Whether the process may go on after it with what it knew: it slept, or had no network. */
+/* Whether the process keeps its memory through the fault: it was frozen, or had no network. */
 bool fault_survived(enum fault_kind kind);
 /* FAULT_NONE for a word that is not in the list. */
 enum fault_kind fault_named(const char *word);
@@ -139,10 +141,10 @@ void fault_text(enum fault_kind kind, enum service service, char *ret, size_t si
 /* The equivalent fault for a single service; FAULT_NONE if there is none. */
 enum fault_kind fault_of_service(enum fault_kind kind);
 
-/* What such a text says. Events say it by number, too; those of versions that did not are read by
- * this. */
+/* The fault that such a text names. Events also carry the fault's number; this function reads those
+ * of older versions, which did not. */
 enum fault_kind fault_told(const char *text);
-/* The service that it names, at its end; SERVICE_NONE: none. */
+/* The service named at the end of such a text; SERVICE_NONE if there is none. */
 enum service fault_service(const char *text);
 
 #endif

@@ -12,8 +12,7 @@
 #define NAME_LEN   32 /* a process name with its NUL */
 #define NUMBER_LEN 24 /* a directory number with its NUL */
 
-/* A process of the topology (1..PROCS_MAX), or a guest that came by itself (an operator: PROCS_MAX
- * < v). */
+/* A process of the topology (1..PROCS_MAX), or an outside guest (an operator: PROCS_MAX < v). */
 struct proc_id {
     uint16_t v;
 };
@@ -55,7 +54,7 @@ ID_EQ(incarnation)
 
 #define CALL_ID_NODE_SHIFT 56
 
-/* The node whose CallManager made the call, and has it. */
+/* The node whose CallManager created the call and owns it. */
 static inline struct proc_id call_id_owner(struct call_id id)
 {
     return (struct proc_id){(uint16_t)(id.v >> CALL_ID_NODE_SHIFT)};

@@ -5,10 +5,10 @@
 
 #include <stdbool.h>
 
-/* The name of a process or a gateway. It is a word of commands, a host name, a network namespace
- * and a part of paths: letters, digits, - and _, a letter first. */
+/* The name of a process or a gateway. It is used as a command argument, a host name, a network
+ * namespace and a part of paths: letters, digits, - and _, a letter first. */
 bool name_is_host(const char *name);
-/* Whether it has the form of a phone's or route point's name: SEP000000000001, RP80001. */
+/* Whether the name has the form of a phone's or route point's name: SEP000000000001, RP80001. */
 bool name_is_device(const char *name);
 /* A word that commands take for something other than a process, such as `leader`. */
 bool name_is_reserved(const char *name);

@@ -1,16 +1,16 @@
 /* plant: bugs that are planted on purpose, one at a time, to show that each judge of cluster/check
- * finds the one that it is there for (docs/adr/0013-planted-bugs.md).
+ * finds the bug that it is meant to catch (docs/adr/0013-planted-bugs.md).
  *
- * Only a build with REHOME_PLANTS has them, which is the preset `dev`. In every other build
- * PLANTED() is the constant false, so that nothing of a bug is left in the programs. The one that
- * is planted is the only changeable global on the lower floors: it is set before a run begins, and
- * a run that has none planted is the same as without REHOME_PLANTS. */
+ * They exist only in builds with REHOME_PLANTS (the preset `dev`). In every other build PLANTED()
+ * is the constant false, so that nothing of a bug is left in the programs. The selected bug is the
+ * only mutable global on the lower floors: it is set before a run begins, and a run with no bug
+ * selected is the same as one without REHOME_PLANTS. */
 #ifndef NODE_BASE_PLANT_H
 #define NODE_BASE_PLANT_H
 
 #include <stdbool.h>
 
-/* name, word on the command line, the judge that has to catch it, what is wrong then */
+/* X(name, word on the command line, the judge that must catch it, what the bug does) */
 #define PLANT_MAP(X)                                                                              \
     X(ACK_EARLY, "ack-early", "REG-1", "a registration is acknowledged before it is committed")   \
     X(OLD_EPOCH, "old-epoch", "REG-2", "a CallManager forgets to look at epochs")                 \
@@ -50,9 +50,9 @@ enum plant {
 #define PLANTED(name) plant_is(PLANT_##name)
 
 bool plant_is(enum plant plant);
-/* From now on, in this process. NONE: no bug. */
+/* Select the bug for this process from now on. NONE: no bug. */
 void plant_set(enum plant plant);
-/* Never NULL; for NONE empty. */
+/* Never NULL; empty for NONE. */
 const char *plant_text(enum plant plant);
 const char *plant_judge(enum plant plant);
 const char *plant_meaning(enum plant plant);

@@ -16,10 +16,11 @@
  *
  * Opening: connector HELLO(a, 0); listener HELLO(b, a), and remembers the pair as a candidate; any
  * frame (a, b) makes the listener leave an older session (down, then up) for the candidate. So a
- * HELLO that comes late cannot end a living session: nobody confirms its candidate. The numbers a
- * and b are random, hence a peer that lost its memory never looks like the one that it was.
+ * HELLO that comes late cannot end a live session, because its candidate is never confirmed. The
+ * numbers a and b are random, hence a peer that lost its memory is never mistaken for its former
+ * self.
  *
- * A gap (a sequence number too high, or a heartbeat that tells of frames that never came) is
+ * A gap (a sequence number too high, or a heartbeat that reports frames that never arrived) is
  * answered with HELLO(own, peer's, last one received): send again from there. A request for a frame
  * that the sender no longer has, or an acknowledgement of an unsent frame, ends the session.
  *
@@ -56,7 +57,7 @@ struct session_frame {
     uint64_t peer_session; /* the receiver's number of it; 0 if not known */
     uint64_t seq;          /* DATA: its number, from 1; HEARTBEAT: of the last one sent */
     uint64_t ack;          /* all up to here were received */
-    uint32_t credit;       /* how many frames the sender takes beyond `ack` */
+    uint32_t credit;       /* frames that the sender accepts beyond `ack` */
     uint64_t topology;
     const uint8_t *payload; /* DATA; borrowed until the session is touched again */
     size_t len;
@@ -84,7 +85,7 @@ struct session_news {
     bool up;
     bool deliver;  /* the payload of the frame that came */
     bool mismatch; /* the peer has another topology; nothing was done */
-    bool silent;   /* connector: nobody answers over this transport; another one may do better */
+    bool silent;   /* connector: no answer over this transport; a new one may do better */
 };
 
 struct session {
@@ -121,26 +122,26 @@ void session_init(struct session *s, const struct session_config *config, uint8_
 struct session_news session_append(struct session *s, struct instant now, const uint8_t *bytes,
                                    size_t len);
 
-/* A frame came. The transport is there, as far as a listener can know. */
+/* Handle a received frame. For a listener, this is the only sign that the transport is up. */
 struct session_news session_receive(struct session *s, struct instant now,
                                     const struct session_frame *frame);
 
 /* The next frame to send now; false if there is none. Call after every input, until false. */
 bool session_next(struct session *s, struct instant now, struct session_frame *ret_frame);
 
-/* The connection is there (connector), has closed, or could not be made because nobody listens. */
+/* The connection is up (connector), has closed, or could not be made because nobody listens. */
 void session_transport_up(struct session *s, struct instant now);
 void session_transport_lost(struct session *s, struct instant now);
 struct session_news session_transport_refused(struct session *s, struct instant now);
 
-/* Time passes: to be called at session_deadline, or more often. */
+/* Run the timers. Call at session_deadline, or more often. */
 struct session_news session_tick(struct session *s, struct instant now);
 struct instant session_deadline(const struct session *s);
 
 /* A connection of the transport closed, perhaps this one. Send a frame to find out. */
 void session_probe(struct session *s);
 
-/* End it from here, politely: a BYE is left for session_next. There is no news. */
+/* Close the session gracefully: a BYE is queued for session_next. No news is reported. */
 void session_close(struct session *s, struct instant now);
 
 /* Up as far as the user of the session is concerned: a lost transport may still come back. */

@@ -1,8 +1,8 @@
 /* time: instants and durations that cannot be confused, in microseconds; and the hybrid logical
  * clock.
  *
- * An instant is of the monotonic clock of its machine (in the simulation: virtual). Nothing below
- * floor 5 reads a clock: the driver says what time it is with everything that it delivers. */
+ * An instant is a reading of the monotonic clock of its machine (in the simulation: virtual).
+ * Nothing below floor 5 reads a clock: the driver passes the current time with every input. */
 #ifndef NODE_BASE_TIME_H
 #define NODE_BASE_TIME_H
 

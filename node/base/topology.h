@@ -1,5 +1,4 @@
-/* topology: everything that a cluster's file says once, as one plain value that every process
- * holds.
+/* topology: the contents of a cluster's topology file, as one plain value that every process holds.
  *
  * Filled by node/runtime/topology_file (libyaml, libcyaml); constant afterwards. Device numbers run
  * from 1: first the phones, range after range, then the gateways, then the route points (one for
@@ -35,7 +34,7 @@ struct topology_proc {
     char name[NAME_LEN];
     enum proc_kind kind;
     uint32_t host;        /* its address is 127.x.y.host on one machine */
-    char place[NAME_LEN]; /* where it stands; empty: the file does not say */
+    char place[NAME_LEN]; /* its location; empty if the file gives none */
     uint32_t capacity;    /* nodes: the phones that it can carry; 0: the file does not say */
     bool witness;         /* nodes, never in a file: it alone votes (ADR 0021) */
     bool publisher;       /* nodes */
@@ -93,7 +92,7 @@ struct topology_traffic {
     uint64_t seed;
     uint32_t agent_calls_mps;
     uint32_t phone_calls_mps;
-    struct duration talk_mean; /* both kinds; drawn from half to one and a half of it */
+    struct duration talk_mean; /* both kinds of call; drawn from 0.5 to 1.5 times this */
     struct duration wrapup_mean;
     struct duration ring_mean;   /* how long a person lets it ring before answering */
     struct duration patience;    /* a caller gives up after this long in a queue or ringing */
@@ -102,17 +101,17 @@ struct topology_traffic {
     uint32_t conference_percent; /* of agent calls */
 };
 
-/* Where the sources differ (docs/policies.md). */
+/* Behaviour on which the sources differ (docs/policies.md). */
 struct topology_policies {
-    enum fallback fallback; /* the configuration may say something else: registry_config() */
+    enum fallback fallback; /* configuration may override it: registry_config() */
     enum control control;
     enum login login;
     enum cut_row cut_row;
     bool pg_counts_once; /* towards the device majority, by either of its sides */
 };
 
-/* The networks that its hosts share, for clusters of which every process has a machine of its own:
- * the first three numbers of the addresses; empty: none are named. The last number is `host`. */
+/* The shared networks of a cluster in which every process has its own machine: the first three
+ * numbers of the addresses, or empty if the file names none. The last number is `host`. */
 struct topology_networks {
     char visible_block[NAME_LEN];
     char private_block[NAME_LEN];
@@ -153,7 +152,7 @@ struct topology_timers {
 
 struct topology {
     char name[NAME_LEN];
-    uint64_t hash; /* of the whole; a peer with another one is refused */
+    uint64_t hash; /* of the whole; a peer with a different hash is refused */
     uint32_t procs_n, groups_n, phones_n, gateways_n, skills_n, dialled_n, agents_n;
     struct topology_proc procs[PROCS_MAX]; /* proc_id v is procs[v - 1] */
     struct topology_group groups[GROUPS_MAX];
@@ -189,9 +188,9 @@ struct agent_info {
 /* The defaults of a profile: "lab", "srnd" or "slow". ERR_UNKNOWN leaves *ret alone. */
 MUST_CHECK enum err topology_profile(const char *name, struct topology_timers *ret_timers);
 
-/* Once all devices are known: add to the bounds of the profile, which are those of a small site,
- * the time that this one needs at the profile's rates, if one node takes all devices and one PG
- * side of the largest pair all monitors. */
+/* Call once all devices are known. The profile's bounds suit a small site; this adds the time that
+ * this site needs at the profile's rates if one node takes all devices and one PG side of the
+ * largest pair takes all monitors. */
 void topology_fit_bounds(struct topology *t);
 
 /* How long a device waits for the answer to a registration: a leader may have to be elected first.
@@ -218,10 +217,10 @@ bool topology_agent_by_device(const struct topology *t, struct device_id device,
                               struct agent_info *ret_info);
 struct proc_id topology_proc_named(const struct topology *t, const char *name);
 const struct topology_proc *topology_proc_of(const struct topology *t, struct proc_id id);
-/* The name, or "guest" for one that is not of the topology. */
+/* The name, or "guest" for a process that is not in the topology. */
 const char *topology_name(const struct topology *t, struct proc_id id);
 struct proc_id topology_publisher(const struct topology *t);
-/* The place of a node in a group: 0 is first; GROUP_MEMBERS_MAX if it is no member. */
+/* The place of a node in a group: 0 is first; GROUP_MEMBERS_MAX if it is not a member. */
 uint32_t topology_rank(const struct topology *t, uint32_t group, struct proc_id node);
 
 #endif

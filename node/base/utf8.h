@@ -1,5 +1,5 @@
-/* utf8: the characters of a text, and bytes that are meant as text where only text is allowed
- * (JSON): file names, and what was cut in the middle of a character. */
+/* utf8: decodes characters, and makes arbitrary bytes safe where only valid text is allowed (JSON):
+ * file names, and text that was cut in the middle of a character. */
 #ifndef NODE_BASE_UTF8_H
 #define NODE_BASE_UTF8_H
 
@@ -19,7 +19,8 @@ uint32_t utf8_code(const char *text, size_t length);
 const char *utf8_fit(const char *bytes, char *ret, size_t size);
 /* Reverse utf8_fit. The result is never longer than `text`. */
 const char *utf8_bytes(const char *text, char *ret, size_t size);
-/* Whether it moves a terminal's cursor, or worse, and shows nothing. */
+/* Whether the character is an invisible control code, which may move a terminal's cursor or
+ * worse. */
 bool utf8_is_control(uint32_t code);
 
 #endif

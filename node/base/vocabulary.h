@@ -84,7 +84,7 @@
     X(LEG, CONSULTING, consulting, "held while a consultation call is made") \
     X(LEG, ENDED, ended, "over")
 
-/* What a CallManager tells about a device. */
+/* What a CallManager reports about a device. */
 #define DEVICE_EVENT_MAP(X)                                                             \
     X(DEVICE_EVENT, NONE, none, "nothing")                                              \
     X(DEVICE_EVENT, IN_SERVICE, in_service, "the device registered")                    \
@@ -181,7 +181,8 @@
     X(ROUTE, LABEL, label, "an agent is reserved; here is the number") \
     X(ROUTE, QUEUED, queued, "no agent is free; the caller waits")
 
-/* What a side of the central controller is. One without another side is none of these. */
+/* The state of a side of the central controller. A side without a partner has none of these
+ * states. */
 #define MDS_STATE_MAP(X)                                                                    \
     X(MDS_STATE, NONE, none, "there is no other side")                                      \
     X(MDS_STATE, ISOLATED_DISABLED, isolated_disabled,                                      \
@@ -208,7 +209,7 @@
     X(RAFT_STATE, CANDIDATE, candidate, "candidate")       \
     X(RAFT_STATE, LEADER, leader, "leader")
 
-/* The part that a node has in the cluster. A change goes up or down this list, a step at a time. */
+/* A node's membership of the cluster. A change goes up or down this list, a step at a time. */
 #define MEMBERSHIP_MAP(X)                                                                         \
     X(MEMBERSHIP, SPARE, spare, "the node is not a member: it gets no log and runs no service")   \
     X(MEMBERSHIP, STANDBY, standby, "the node gets the log and serves phones, but does not vote") \
