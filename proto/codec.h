@@ -1,10 +1,10 @@
 /* codec: the only place where messages and frames become bytes, and bytes become messages.
  *
- * A frame is one ZeroMQ message: a header of the session layer and a batch. A batch is a row of
- * items, an item is one message. Decoding trusts nothing: sizes are capped before anything is
- * parsed, memory comes from a fixed arena, unknown fields, values out of their bounds and strings
- * that are not UTF-8 are refused, unknown kinds are said to be unknown. Nothing is asserted on
- * input and nothing is allocated.
+ * A frame is one ZeroMQ message: a header of the session layer and a batch. A batch is a sequence
+ * of items, and an item is one message. Decoding trusts nothing: sizes are capped before anything
+ * is parsed, memory comes from a fixed arena, unknown fields, values out of their bounds and
+ * strings that are not UTF-8 are refused, and unknown kinds are reported as unknown. Nothing is
+ * asserted on input and nothing is allocated.
  *
  * Adjacent versions interoperate: fields and messages added by the next version are skipped.
  * docs/packages.md says what else they may differ in.
@@ -59,8 +59,8 @@ struct codec_frame {
 MUST_CHECK enum err codec_pack_message(const struct msg *msg, uint8_t *buf, size_t cap,
                                        size_t *ret_len);
 
-/* An item from a place that carries every kind. Writes only what the kind uses of *ret_msg, which
- * is undefined after an error.
+/* Decode an item from a source that may hold any kind. Writes only the kind's part of *ret_msg,
+ * which is undefined after an error.
  *
  * Errors   ERR_TOO_BIG    more than CODEC_ITEM_MAX, or more parts than the kind may have
  *          ERR_TRUNCATED  not the bytes of an item
@@ -76,7 +76,7 @@ MUST_CHECK enum err codec_unpack_message(const uint8_t *buf, size_t len, struct 
 MUST_CHECK enum err codec_unpack(enum link link, bool newer, const uint8_t *buf, size_t len,
                                  struct msg *ret_msg);
 
-/* One message as a batch of one; batches are joined by writing one behind the other. */
+/* One message as a batch of one; batches are joined by concatenation. */
 MUST_CHECK enum err codec_pack(const struct msg *msg, uint8_t *buf, size_t cap, size_t *ret_len);
 
 /* Walk over a batch: ERR_OK with the next item, ERR_UNKNOWN at the end, ERR_TRUNCATED for a
@@ -98,8 +98,8 @@ struct codec_room {
 size_t codec_frame_len(const struct codec_frame *frame);
 void codec_frame_pack(const struct codec_frame *frame, uint8_t *buf);
 
-/* ret_frame->batch lies in `room`, which has CODEC_ROOM_MORE more than the largest frame, and is
- * aligned for anything.
+/* ret_frame->batch points into `room`, which must be CODEC_ROOM_MORE bytes larger than the largest
+ * frame and aligned for any type.
  *
  * Errors   ERR_TOO_BIG    larger than the link allows
  *          ERR_TRUNCATED  not the bytes of a frame

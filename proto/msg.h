@@ -1,8 +1,8 @@
 /* msg: every message of the system as a bounded plain struct.
  *
  * MSG_MAP is the one list: enum, names, structs, codec and dispatch are made from it. A message
- * says which links may carry it; what comes over another link is dropped and counted. The bytes are
- * the codec's business (proto/codec.h). */
+ * says which links may carry it; a message that arrives on another link is dropped and counted. The
+ * bytes are the codec's business (proto/codec.h). */
 #ifndef PROTO_MSG_H
 #define PROTO_MSG_H
 
@@ -33,7 +33,7 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
 #define LINK_BIT(name) (1u << LINK_##name)
 
 #define RAFT_PORT 8600 /* libraft's own TCP */
-#define TAP_PORT  9001 /* XPUB of every process: its events for anyone who wants to look */
+#define TAP_PORT  9001 /* XPUB of every process: publishes its events to observers */
 
 /* X(NAME, name, ProtobufName, links that may carry it) */
 #define MSG_MAP(X)                                                                                \
@@ -155,8 +155,8 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
     X(SNAPSHOT_NODE, snapshot_node, SnapshotNode)
 
 #define MSG_ENUM(NAME, name, Pb, links) MSG_##NAME,
-/* The numbers are the wire's and the log's: MSG_MAP is append-only, so a new kind goes to its end,
- * whatever its link (tests/unit/golden/messages.txt holds the bytes of every kind). */
+/* These numbers appear on the wire and in the log, so MSG_MAP is append-only: a new kind goes to
+ * its end, whatever its link (tests/unit/golden/messages.txt holds the bytes of every kind). */
 enum msg_kind { MSG_NONE, MSG_MAP(MSG_ENUM) MSG_COUNT };
 #undef MSG_ENUM
 
@@ -201,7 +201,7 @@ MSG_MAP(STRUCT)
 
 struct msg {
     enum msg_kind kind;
-    uint64_t correlation; /* the call or device whose story this is; 0: none */
+    uint64_t correlation; /* the call or device that the message is about; 0: none */
     union {
 #define MSG_MEMBER(NAME, name, Pb, links) struct msg_##name name;
         MSG_MAP(MSG_MEMBER)

@@ -17,7 +17,7 @@ enum record_fate { RECORD_NEW, RECORD_REPLACES, RECORD_DUPLICATE };
 
 bool record_is(enum msg_kind kind);
 struct record_identity record_identity(const struct msg *record);
-/* Its number in the outbox of the PG side that wrote it. */
+/* The record's number in the outbox of the PG side that wrote it. */
 uint64_t record_outbox(const struct msg *record);
 /* The key of a call record within its PG pair (tcd_key). */
 int64_t record_key(const struct msg_record_tcd *tcd);

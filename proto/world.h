@@ -1,8 +1,8 @@
 /* world: what a sans-I/O machine may ask of the world, and how the world speaks to it.
  *
  * A role is a plain struct. The driver hands it an event and the time; it changes its state and
- * asks for effects through `struct world`; no effect calls back into a role before the event is
- * done with. Two drivers stand behind these pointers: node/runtime (libuv, ZeroMQ, SQLite) and
+ * asks for effects through `struct world`; no effect calls back into a role before the event has
+ * been handled. Two drivers implement this interface: node/runtime (libuv, ZeroMQ, SQLite) and
  * cluster/sim (virtual time).
  *
  * What a driver promises:
@@ -27,7 +27,7 @@ struct media_order {
     struct device_id peer; /* none: stop all media of this device in this call */
 };
 
-/* How the media of one (device, call, peer) fares. Told when it falls silent and when it is
+/* Media statistics of one (device, call, peer), reported when the flow falls silent and when it is
  * stopped. */
 struct media_report {
     struct device_id device;
@@ -51,7 +51,7 @@ struct world {
     /* Bind or close the listening socket of a link; closing it takes all its sessions down
      * silently. */
     void (*listen)(void *context, enum link link, bool on);
-    /* Keep a connection to the listener of `peer` (again and again), or close it. */
+    /* Keep a connection to the listener of `peer`, redialling as needed, or close it. */
     void (*connect)(void *context, enum link link, struct proc_id peer, bool on);
     /* Write one event to the spine; the driver adds the process and the time. */
     void (*trace)(void *context, const struct event *event);
