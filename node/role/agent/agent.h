@@ -5,9 +5,9 @@
  *   (OPEN:)   LOGGED_OFF --log in--> NOT_READY --ready--> READY -> (call) -> WORK_READY -> READY
  *   phone:    rings -> answered -> talks [hold, transfer, conference] -> hangs up -> wrap-up data
  *
- * The agent sees the phone through agent_phone() and works it through `hands`, so that it knows no
- * phone. Logged out with 50003, the agent waits for in_service and logs in again. A preserved call
- * is left to the phone's own simulated person. */
+ * The agent sees the phone through agent_phone() and works it through the hall's `key`, so this
+ * module does not depend on the phone. Logged out with 50003, the agent waits for in_service and
+ * logs in again. A preserved call is left to the phone's own simulated person. */
 #ifndef NODE_ROLE_AGENT_AGENT_H
 #define NODE_ROLE_AGENT_AGENT_H
 

@@ -18,7 +18,7 @@ void cti_client_tick(struct agent *a, struct agent_hall *hall, struct instant no
 /* Ask the PG to press a key; false: no desktop is open and in service. */
 bool cti_client_control(struct agent *a, struct agent_hall *hall, struct call_id call, enum key key,
                         const char *number);
-/* What the desktop shows: it decides which buttons there are. */
+/* What the desktop shows, which determines the available buttons. */
 enum cti_client_phase {
     CTI_CLIENT_OUT,
     CTI_CLIENT_IDLE,

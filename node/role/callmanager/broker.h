@@ -3,8 +3,8 @@
  *   CTI Manager --LOCAL--> its own CallManager --SDL--> the one that owns the device or the call
  *               <--LOCAL--                     <--SDL--
  *
- * An event goes to every node whose CTI Manager subscribed. A session of the mesh that is new may
- * have missed some: the local CTI Manager is told (sdl_session) and asks for snapshots.
+ * An event goes to every node whose CTI Manager subscribed. A new mesh session may have missed
+ * events, so the local CTI Manager is told (sdl_session) and asks for snapshots.
  *
  * Source: docs/protocol/sdl.md, "Device events". */
 #ifndef NODE_ROLE_CALLMANAGER_BROKER_H

@@ -10,7 +10,7 @@
  *
  * What a key does depends on the state of the leg on which it is pressed: the table is in call.c.
  * A consultation call belongs to the owner of the call that it is about, so that joining the two
- * is the business of one node.
+ * involves only one node.
  *
  * Source: docs/protocol/calls.md, docs/protocol/route-points.md. */
 #ifndef NODE_ROLE_CALLMANAGER_CALL_H
@@ -31,14 +31,14 @@ struct call {
     struct device_id presser;     /* the consulting device, in both calls */
     struct device_id routed_by;   /* the route point that sent it on */
     struct proc_id routed_server; /* its node */
-    bool routing; /* it is sent on from a route point and rings nowhere yet (route.h) */
-    struct proc_id route_origin; /* the node whose CTI Manager awaits the result, or none */
-    uint64_t route_id;           /* of its request */
-    bool recovers; /* nobody answered for the route point: it was sent to the recovery number */
-    bool doomed;   /* its presser was lost in the other call: it is lost here too */
-    uint32_t lost; /* parties whose CallManager is gone, media perhaps not */
-    struct instant deadline; /* ringing or waiting ends; NEVER: no limit */
-    char again[NUMBER_LEN];  /* not empty: this phone is on its way home, ring it at `deadline` */
+    bool routing;                 /* sent on from a route point, not yet ringing (route.h) */
+    struct proc_id route_origin;  /* the node whose CTI Manager awaits the result, or none */
+    uint64_t route_id;            /* of its request */
+    bool recovers;                /* no route was given: the call went to the recovery number */
+    bool doomed;                  /* its presser was lost in the other call, and so here too */
+    uint32_t lost;                /* parties whose CallManager is gone, media perhaps not */
+    struct instant deadline;      /* ringing or waiting ends; NEVER: no limit */
+    char again[NUMBER_LEN]; /* not empty: this phone is on its way home, ring it at `deadline` */
     struct instant again_until; /* and give up after this */
     uint32_t parties_n;
     uint32_t parties[CALL_PARTIES_MAX]; /* the waiting or calling party is first */
@@ -49,7 +49,7 @@ void call_forget_all(struct callmanager *cm);
 struct call *call_find(struct callmanager *cm, struct call_id id);
 struct party *call_party(struct callmanager *cm, struct call *call, struct device_id device);
 
-/* A device of this node (`server` = self) or a presser elsewhere dials.
+/* Dial for a device of this node (`server` = self), or for a consulting device of another node.
  *
  * consult_of  the call that it wants to consult about, or NULL
  * Returns     NONE: the leg exists and was told DIALING; if the number leads nowhere it was told
@@ -59,7 +59,7 @@ enum reason call_dial(struct callmanager *cm, struct device_id device, struct pr
 /* A key pressed on a party, by its user or by CTI. Returns NONE if it is done. */
 enum reason call_key(struct callmanager *cm, struct call *call, struct party *p, enum key key,
                      const char *number);
-/* A device does not take the call that was offered, or its node lost it: the party is gone. */
+/* Remove a party whose device declined the offered call or was lost by its node. */
 void call_party_gone(struct callmanager *cm, struct call *call, struct party *p,
                      enum reason reason);
 /* Run ring and route timeouts. Returns the next deadline. */

@@ -38,7 +38,7 @@ struct callmanager_raft {
     bool (*lease)(void *context, struct instant now);
 };
 
-/* About 4 MiB; the storage is the caller's and there is no other. */
+/* About 4 MiB, provided by the caller; nothing else is allocated. */
 struct callmanager {
     const struct topology *topology;
     struct proc_id self;
@@ -78,7 +78,7 @@ struct callmanager {
 void callmanager_init(struct callmanager *cm, const struct topology *topology, struct proc_id self,
                       const struct world *world, const struct registry *registry,
                       const struct callmanager_raft *raft);
-/* The service starts with a new incarnation: listens, connects, and serves nobody until the
+/* The service starts with a new incarnation: listens, connects, and serves no devices until the
  * registry shows it up. */
 void callmanager_start(struct callmanager *cm, struct instant now, struct incarnation incarnation);
 /* The service crashed or was stopped: closes its links silently and forgets everything. */

@@ -17,7 +17,7 @@
 #define DEVICE_TRAVELLERS_MAX  256   /* on their way home at once, whatever the profile says */
 #define DEVICE_TRAVEL_SLACK_MS 1000  /* to settle, and for the way there */
 #define DEVICE_ASK_MS_MAX      10000 /* a device waiting to register asks this often */
-#define DEVICE_PROPOSED_MAX    4096  /* registrations at a time; the others stand in line */
+#define DEVICE_PROPOSED_MAX    4096  /* registrations at a time; the others are queued */
 
 struct callmanager;
 struct registry_change;
@@ -30,7 +30,7 @@ struct device {
                              looked at */
     uint64_t pending;     /* counter of the registration in line or proposed; 0: none */
     struct instant heard; /* last keepalive, or the moment that it became an orphan */
-    struct instant turn;  /* when it may register, if it had to wait for that; 0: it had not */
+    struct instant turn;  /* when it may register, if it had to wait; else 0 */
     uint32_t parties;     /* its legs; 0: none */
     uint32_t preserved;   /* epoch of a preserved call that the phone reported; 0: none */
     struct call_id preserved_call;
@@ -65,7 +65,8 @@ bool device_check(struct callmanager *cm, struct proc_id peer, struct device_id 
 void device_link_down(struct callmanager *cm, struct proc_id peer);
 /* The result of a proposal about a device (tag as given to the proposal). */
 void device_result(struct callmanager *cm, uint64_t tag, const struct msg_command_result *result);
-/* The registry changed about one device: compare, and give up or give back. */
+/* The registry changed about one device: compare it with our state, and drop or release the
+ * device. */
 void device_registry_changed(struct callmanager *cm, struct device_id device);
 /* Look for missed keepalives. `late` is our own loop's delay, which does not count as a miss. */
 void device_scan(struct callmanager *cm, struct duration late);
@@ -77,7 +78,7 @@ uint32_t device_epoch(const struct callmanager *cm, struct device_id device);
 /* Returns why a call cannot ring or be offered at the device, or NONE if it can. THROTTLED means
  * that the phone is on its way home and can be rung in a moment. */
 enum reason device_free(const struct callmanager *cm, struct device_id device);
-/* May it dial? */
+/* Returns why the device may not dial, or NONE if it may. */
 enum reason device_may_dial(const struct callmanager *cm, struct device_id device);
 /* Send a station_call to a served device; fills in the epoch. Route points are shown nothing. */
 void device_show(struct callmanager *cm, struct msg_station_call *m);

@@ -9,7 +9,7 @@ struct callmanager;
 
 void keypad_dial(struct callmanager *cm, struct proc_id peer, const struct msg_station_dial *m);
 void keypad_key(struct callmanager *cm, struct proc_id peer, const struct msg_station_key *m);
-/* The answer to a key, to the device. */
+/* Send the result of a key press to the device. */
 void keypad_result(struct callmanager *cm, struct device_id device, struct call_id call,
                    enum key key, enum reason reason);
 

@@ -27,7 +27,8 @@ bool mesh_is_up(const struct callmanager *cm, struct proc_id node);
 /* SDL messages, and those of LINK_LOCAL that are for the CallManager. */
 void mesh_message(struct callmanager *cm, enum link link, struct proc_id peer,
                   const struct msg *msg);
-/* The CallManager of a node is gone: the one with these low bits of its incarnation, or any. */
+/* The CallManager of a node is gone. `incarnation` gives the low bits of its incarnation, or stands
+ * for any. */
 void mesh_node_lost(struct callmanager *cm, struct proc_id node, uint32_t incarnation);
 /* The node's CallManager has a new incarnation; the calls of older ones are gone. */
 void mesh_node_anew(struct callmanager *cm, struct proc_id node, uint32_t incarnation);

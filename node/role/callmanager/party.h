@@ -30,7 +30,7 @@ struct party {
     enum leg state;
     uint32_t line;
     struct device_id peer, peer2; /* its media peers */
-    struct device_id other;       /* the other party, as events say it */
+    struct device_id other;       /* the other party, as events name it */
     struct call_id consult_of;    /* this leg consults about that call */
     struct instant since;         /* of the state */
     uint32_t next;                /* of the same device; in a free slot: the next free one */
@@ -63,14 +63,14 @@ bool party_established(const struct party *p);
 /* The device has a leg that consults: its calls are in the middle of a transfer. */
 bool party_consults(struct callmanager *cm, const struct party *p);
 
-/* The owner moves a party, wherever it lives. `moved` (or none): the leg had that call until now.
- * An ENDED party stays in the table until party_drop. */
+/* The owner changes a party's state, whichever node serves it. `moved` is the leg's previous call,
+ * or none. An ENDED party stays in the table until party_drop. */
 void party_set(struct callmanager *cm, struct party *p, const struct party_change *change,
                struct call_id moved);
 /* The server shows a change to the device and to the watchers. */
 void party_show(struct callmanager *cm, struct party *p, const struct party_change *change,
                 struct call_id moved);
-/* Its call is preserved from now on: the device is told, features are refused. */
+/* Mark the party's call as preserved: the device is told, and features are refused. */
 void party_preserve(struct callmanager *cm, struct party *p);
 /* Send the watchers an event about a party of this node. */
 void party_tell(struct callmanager *cm, const struct party *p, enum device_event kind,

@@ -35,10 +35,10 @@ void route_refused(struct callmanager *cm, struct call *call, const char *number
                    enum reason reason);
 /* Abandon the pending request, because the call is ending. */
 void route_forget(struct callmanager *cm, struct call *call);
-/* The deadline of a call that is not established is over. The call may be freed. */
+/* Handle the timeout of a call that is not established. The call may be freed. */
 void route_expire(struct callmanager *cm, struct call *call);
 
-/* The leg at the route point where the first party waits; NULL: it does not. */
+/* The leg at the route point where the first party waits; NULL if it is not waiting at one. */
 struct party *route_point_of(struct callmanager *cm, const struct call *call);
 /* The call lost its leg at a route point that `from` held. It waits, and is offered to the next
  * node that holds the route point. The call may be freed. */

@@ -26,7 +26,7 @@ struct ctimanager_raft {
     void (*propose)(void *context, const struct msg_command *command);
 };
 
-/* A request of a provider that the local CallManager has. */
+/* A provider's request that is pending at the local CallManager. */
 struct ctimanager_request {
     uint64_t id; /* ours; 0: free */
     uint64_t provider;
@@ -34,7 +34,7 @@ struct ctimanager_request {
     struct instant deadline;
 };
 
-/* A route point that was asked for: not again before `again`. */
+/* A route point that was requested; the request is not repeated before `again`. */
 struct ctimanager_point {
     struct device_id device;
     uint32_t group;
@@ -48,7 +48,7 @@ struct ctimanager_device {
     bool missed; /* an event that came too early was lost: ask when its owner is known */
 };
 
-/* Its storage is the caller's. */
+/* The caller provides the storage. */
 struct ctimanager {
     const struct topology *topology;
     struct proc_id self;
@@ -65,10 +65,10 @@ struct ctimanager {
     uint32_t providers_n;
     struct provider providers[CTIMANAGER_PROVIDERS_MAX]; /* of the PG sides that are wired here */
     struct ctimanager_request requests[CTIMANAGER_REQUESTS_MAX];
-    struct instant requests_at; /* no request runs out before */
+    struct instant requests_at; /* no request expires before this */
     struct ctimanager_point points[DIALLED_MAX];
     struct instant points_at;     /* when to look at the route points again */
-    bool sessions[PROCS_MAX + 1]; /* the local CallManager has one with this node */
+    bool sessions[PROCS_MAX + 1]; /* the local CallManager has a session with that node */
     struct instant reach_at;      /* when providers are told what they reach; NEVER: no change */
     struct ctimanager_device devices[DEVICES_MAX + 1];
     struct cti_view told;
@@ -87,9 +87,10 @@ void ctimanager_deinit(struct ctimanager *m);
 
 /* The service starts: listens on LINK_JTAPI. The incarnation is the service's. */
 void ctimanager_start(struct ctimanager *m, struct instant now, struct incarnation incarnation);
-/* The service crashed: it forgets everything, closes LINK_JTAPI and says nothing to anyone. */
+/* The service crashed: it forgets everything, closes LINK_JTAPI and notifies no peer. */
 void ctimanager_reset(struct ctimanager *m);
-/* The service stops politely: providers are told (out of service, SHUTDOWN), then as a crash. */
+/* The service stops politely: providers are told (out of service, SHUTDOWN), then it is reset as
+ * after a crash. */
 void ctimanager_stop(struct ctimanager *m);
 
 /* JTAPI: provider_open, provider_close, monitor, cti_event_ack, cti_request.
@@ -102,7 +103,7 @@ void ctimanager_link_up(struct ctimanager *m, struct instant now, enum link link
 void ctimanager_link_down(struct ctimanager *m, struct instant now, enum link link,
                           struct proc_id peer, enum reason reason);
 /* The CallManager of this node serves (up), or is gone. Called once after _start with the present
- * state, then at each change; telling the same twice changes nothing. */
+ * state, then at each change; repeating a state changes nothing. */
 void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool up);
 /* The registry changed. `device` says which device changed; none: it may be any (a node or a
  * service came or went, a snapshot was installed). */

@@ -56,7 +56,7 @@ void provider_init(struct provider *p, struct proc_id peer, const struct topolog
 /* Forget the provider without telling the peer. */
 void provider_forget(struct provider *p, uint32_t devices_n);
 
-/* provider_open of `p->peer`: goes on, or begins anew. */
+/* Handle provider_open from `p->peer`: resume the provider, or open a new one. */
 void provider_open(struct ctimanager *m, struct provider *p, const struct msg_provider_open *open);
 void provider_monitor(struct ctimanager *m, struct provider *p, struct instant now,
                       const struct msg_monitor *monitor);
@@ -71,7 +71,7 @@ void provider_event(struct ctimanager *m, struct provider *p, const struct msg_d
 bool provider_watches(const struct provider *p, struct device_id device);
 /* The device is monitored here, and its first snapshot is still to come. */
 bool provider_expects(const struct provider *p, struct device_id device);
-/* Compare a monitored device with the registry and tell what changed. */
+/* Compare a monitored device with the registry and report the changes. */
 void provider_compare(struct ctimanager *m, struct provider *p, struct device_id device);
 struct instant provider_deadline(const struct provider *p);
 void provider_tick(struct ctimanager *m, struct provider *p, struct instant now);

@@ -20,7 +20,7 @@ struct provider;
 void reach_session(struct ctimanager *m, struct instant now, struct proc_id node, bool up);
 /* Owners may have changed. */
 void reach_changed(struct ctimanager *m, struct instant now);
-/* The provider is open, and knows nothing yet. */
+/* A provider has opened and has not yet been told its reach. */
 void reach_opened(struct ctimanager *m, struct provider *p);
 /* No sessions: the local CallManager is gone. */
 void reach_forget(struct ctimanager *m);

@@ -1,8 +1,8 @@
 /* acks: which of a PG side's records are on disk, so that they can be acknowledged.
  *
- * A record is accepted under any epoch: a record written at a failure must never be lost. The wait
- * is a bounded ring; when it is full the last entry stands for the new record too, and the
- * acknowledgement only comes later. */
+ * A record is accepted under any epoch: a record written at a failure must never be lost. Pending
+ * records are kept in a bounded ring. When it is full, the last entry also covers the new record,
+ * which merely delays the acknowledgement. */
 #ifndef NODE_ROLE_ICM_ACKS_H
 #define NODE_ROLE_ICM_ACKS_H
 

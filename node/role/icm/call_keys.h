@@ -1,11 +1,11 @@
 /* call_keys: RouterCallKeyDay and RouterCallKey, which together never repeat, not even after a
  * restart.
  *
- * A range of keys is made durable before its first key is given away; after a restart the next
- * range begins where the last one ended, and its unused keys are lost. A new day begins at
+ * A range of keys is made durable before its first key is issued; after a restart the next range
+ * begins where the last one ended, and its unused keys are lost. A new day begins at
  * CALL_KEYS_FIRST again.
  *
- * A side of a duplexed controller that is alone cannot know which keys the other one gives
+ * A side of a duplexed controller that is alone cannot know which keys the other side issues
  * meanwhile. It continues in its own block of a million keys: A has the even blocks, B the odd
  * ones. It never reuses a block that either side has begun. */
 #ifndef NODE_ROLE_ICM_CALL_KEYS_H
@@ -23,9 +23,9 @@ struct call_keys {
     int64_t wall_offset_us; /* wall clock minus the driver's clock */
     uint32_t day;
     uint32_t next;             /* the next key of that day */
-    uint32_t durable;          /* keys below this one may be given away */
-    enum side side;            /* that orders; none: there is one */
-    uint32_t begun_day, begun; /* up to here a side that was alone may have given keys */
+    uint32_t durable;          /* keys below this one may be issued */
+    enum side side;            /* the ordering side; none: not duplexed */
+    uint32_t begun_day, begun; /* an isolated side may have issued keys up to here */
     uint64_t ticket;           /* of the range on its way to disk; 0: none */
     uint32_t ticket_day, ticket_end;
 };
@@ -38,7 +38,7 @@ void call_keys_wall(struct call_keys *k, int64_t wall_offset_us);
 /* As call_keys_start, for a side that does not know which keys the other side issued. */
 void call_keys_start_alone(struct call_keys *k, struct instant now, int64_t wall_us,
                            enum side side);
-/* The other side is lost, and may give keys, too. */
+/* The other side is lost and may be issuing keys too. */
 void call_keys_go_on_alone(struct call_keys *k, enum side side);
 /* Note the range that the other side made durable while it was alone. */
 void call_keys_heard(struct call_keys *k, uint32_t day, uint32_t end);

@@ -4,15 +4,13 @@
  *   none ───────────────────────────▶ pending ── stored ──▶ granted ── gave up ──▶ none
  *          hello, and the other side is not active or not linked, or is lighter and the pair apart
  *
- * A controller that has just started, or had lost all sides, gives the active one the time that a
- * link may be silent to come back, so another side that returns first does not take its grant
- * (PG-2).
+ * A controller that has just started, or had lost all sides, waits for the active side for as long
+ * as a link may be silent, so that a side that returns first does not take over the grant (PG-2).
  *
- * A grant is durable before it is told, so no restart gives one epoch to two sides. In a pair one
- * side of the controller may know nothing of what the other one granted alone: each begins epochs
- * of its own, A the even ones, B the odd ones. Only a PG side that acts already keeps the epoch it
- * has.
- */
+ * A grant is durable before it is announced, so no restart gives one epoch to two sides. In a pair
+ * one side of the controller may know nothing of what the other side granted alone, so each begins
+ * its own epochs: A the even ones, B the odd ones. Only a PG side that is already acting keeps its
+ * epoch. */
 #ifndef NODE_ROLE_ICM_GRANTS_H
 #define NODE_ROLE_ICM_GRANTS_H
 
@@ -30,13 +28,13 @@ struct grants_weight {
 struct grants_pair {
     uint32_t pair;
     uint32_t highest;        /* the highest epoch that was granted; durable */
-    uint32_t begun;          /* up to here each may have been granted by a side that was alone */
+    uint32_t begun;          /* an isolated side may have granted epochs up to here */
     struct proc_id active;   /* none: nobody, or the side gave up */
     struct proc_id sides[2]; /* A, B; none where the topology has no such side */
-    bool linked[2], met[2];  /* met: since there was no side at all */
+    bool linked[2], met[2];  /* met: linked since all sides were last gone */
     struct grants_weight weight[2];
     bool greeted[2];        /* it said hello over its present path */
-    uint32_t hello[2];      /* the number of its last one, so that it can tell old answers */
+    uint32_t hello[2];      /* number of its last hello, to recognise old answers */
     struct proc_id pending; /* its grant is on its way to disk */
     struct instant pending_since;
     uint32_t pending_epoch;
@@ -58,15 +56,16 @@ void grants_init(struct grants *g, const struct topology *topology, const struct
 void grants_restore(struct grants *g, const struct msg_pg_grant *grant);
 /* Note a grant that the other controller side gave while both sides were alone. */
 void grants_heard(struct grants *g, const struct msg_pg_grant *grant);
-/* No side is linked, and nothing is on its way to disk: a side of the controller begins anew. */
+/* Reset the links and pending grants when a controller side starts afresh. */
 void grants_begin(struct grants *g);
-/* A side has a path, and said hello over it or not, as the other side of the controller tells. */
+/* Note that a PG side has a path, and whether it said hello over it, as reported by the other
+ * controller side. */
 void grants_linked(struct grants *g, struct proc_id peer, bool greeted);
 /* The path that a side spoke over is gone; it may have another one. */
 void grants_path_lost(struct grants *g, struct proc_id peer);
 void grants_link(struct grants *g, struct instant now, struct proc_id peer, bool up);
-/* A side says hello. ERR_INVALID: it is not the side that it says, or its epoch cannot be; nothing
- * has changed.
+/* A side says hello. ERR_INVALID: the sender is not the side that it claims to be, or its epoch is
+ * implausible; nothing has changed.
  *
  * Upholds  PG-1: at most one active side per epoch
  * Source   docs/protocol/controller.md, "Grants" */
@@ -78,7 +77,7 @@ MUST_CHECK enum err grants_weigh(struct grants *g, struct proc_id peer,
                                  const struct msg_pg_weight *weight);
 /* The pair whose grant became durable with `ticket`, or NULL; call until it returns NULL. */
 const struct grants_pair *grants_stored(struct grants *g, struct instant now, uint64_t ticket);
-/* The pair of a process, or NULL if it is no PG side. */
+/* The pair of a process, or NULL if it is not a PG side. */
 const struct grants_pair *grants_of(const struct grants *g, struct proc_id peer);
 /* Whether messages from `peer` under `epoch` are valid. */
 bool grants_valid(const struct grants *g, struct proc_id peer, uint32_t epoch);

@@ -7,8 +7,8 @@
 
 typedef void icm_state_give(void *context, const struct msg *msg);
 
-/* Everything as MDS_PAIR, MDS_AGENT and MDS_CALL, then its counters and the sum of all in `end`;
- * the rest of `end` is left alone. */
+/* Export the state as MDS_PAIR, MDS_AGENT and MDS_CALL, then put its counters and checksum in
+ * `end`; the rest of `end` is left alone. */
 void icm_state_export(const struct icm *icm, void *context, icm_state_give *give,
                       struct msg_mds_end *end);
 /* Forget all PGs, agents and calls. */

@@ -3,9 +3,8 @@
  *
  * Device majority: side A needs paths from at least half of the PG sides, side B from more than
  * half. This is not a quorum, since both may have it, so each side also tests the other one over
- * the visible network. B leaves the control to an A that has the majority; an A that is not enabled
- * leaves it to a B that is. A side that has just started, or slept, waits a while for the private
- * link first.
+ * the visible network. B yields to A if A has the majority; A, if it is not enabled, yields to an
+ * enabled B. A side that has just started, or slept, waits a while for the private link first.
  *
  * Source: docs/adr/0015-duplexed-controller.md */
 #ifndef NODE_ROLE_ICM_MAJORITY_H
@@ -17,7 +16,7 @@
 struct majority {
     const struct topology *topology;
     enum side side;
-    uint32_t devices, devices_all; /* PG sides with a path to here; of the topology */
+    uint32_t devices, devices_all; /* PG sides with a path to here; all in the topology */
     bool tested;                   /* the other side answers over the visible network */
     struct msg_mds_status other;   /* its status; valid only if `tested` */
     struct instant not_before;
@@ -35,13 +34,14 @@ void majority_met(struct majority *m, struct instant now);
 void majority_test(struct majority *m, const struct msg_mds_status *other);
 /* Whether enough PG sides have a path to this side. */
 bool majority_reached(const struct majority *m);
-/* Whether this side, one of a pair until now, may serve alone with what it has. */
+/* Whether this side, paired until now, may continue alone with its present state. */
 bool majority_may_go_on(const struct majority *m, struct instant now);
 /* Whether this isolated side may begin to serve now, with an empty state. It may not while the
  * other side orders: that side is either paired with it already, or will notice its loss and report
  * a new state. */
 bool majority_may_begin(const struct majority *m, struct instant now);
-/* Whether this side, isolated and serving, has to stop: the other one serves, and goes first. */
+/* Whether this side, isolated and serving, must stop because the other side is serving and has
+ * priority. */
 bool majority_must_end(const struct majority *m);
 
 #endif

@@ -7,12 +7,12 @@
  *   any --it slept--> ISOLATED_DISABLED (and a PAIRED_DISABLED side becomes PAIRED_ENABLED)
  *
  * The enabled side numbers all inputs: what PG sides say, their links, time, what is on disk. It
- * hands each to the other side and applies it when that one has it, so whatever either router did,
- * the other one can do too. A disabled side hands its inputs to the enabled one. Both routers do
- * everything; their messages to a PG side leave on the side that has the PG's active path, the one
- * over which it said hello last.
+ * sends each input to the other side and applies it once that side has it, so each router can
+ * repeat whatever the other has done. A disabled side hands its inputs to the enabled one. Both
+ * routers do everything; their messages to a PG side leave on the side that has the PG's active
+ * path, the one over which it said hello last.
  *
- * A controller with one side has none of this: its router gets everything at once.
+ * A controller with one side skips all this: its router gets each input at once.
  *
  * Source: docs/adr/0015-duplexed-controller.md; docs/protocol/mds.md */
 #ifndef NODE_ROLE_ICM_MDS_H
@@ -22,7 +22,7 @@
 #include "node/role/icm/majority.h"
 #include "node/role/icm/recovery.h"
 
-#define MDS_INPUTS_MAX  4096 /* that the other side does not have yet, or has not given back */
+#define MDS_INPUTS_MAX  4096 /* inputs that the other side lacks, or has not returned */
 #define MDS_TICKETS_MAX 4096
 
 /* The messages that a PG side may send. X(NAME, name) */
@@ -59,7 +59,7 @@ struct mds_path {
     enum side active;
 };
 
-/* What the router stored, by its own count of tickets and by the driver's. */
+/* A store request of the router, with its ticket in the router's and the driver's numbering. */
 struct mds_ticket {
     uint64_t driver, router;
 };
@@ -84,7 +84,7 @@ struct mds {
     enum mds_state peer_state; /* as it said last; ISOLATED_DISABLED: nothing yet */
     bool peer_synced;          /* it has our state, and gets every input */
     uint64_t peer_stored;
-    bool state_asked, taking; /* for the peer's state; it comes */
+    bool state_asked, taking; /* the peer's state was requested; is arriving */
     struct instant beat_at;
 
     /* The order. */
@@ -93,16 +93,16 @@ struct mds {
     int64_t at_us;    /* of the last one */
     int64_t clock_us; /* the routers' clock minus the driver's */
     struct mds_path paths[PROCS_MAX + 1];
-    bool tick_ordered; /* here, and not yet applied: there is no need of another one */
+    bool tick_ordered; /* a tick is ordered here but not yet applied, so no other is needed */
     bool head_waits;   /* for its message: */
     struct msg_mds_input head;
-    bool gap; /* the peer's inputs make no sense any more: its state is to be asked for */
+    bool gap; /* the peer's inputs no longer fit: its state must be requested */
 
     /* What the routers stored. */
-    uint64_t ticket, stored, told_stored; /* given; on this disk; ordered as on both */
+    uint64_t ticket, stored, told_stored; /* issued; on this disk; ordered as being on both disks */
     uint32_t tickets_first, tickets_n;
 
-    /* Large, and mostly empty: what is not in use is never touched. */
+    /* Large, and mostly empty: unused memory is never touched. */
     struct mds_queue unheld;    /* ordered here, and not yet held by the peer */
     struct mds_queue forwarded; /* given to the peer to be ordered, and not yet back */
     struct mds_ticket tickets[MDS_TICKETS_MAX];
@@ -126,7 +126,7 @@ void mds_stored(struct mds *m, struct instant now, uint64_t ticket);
 struct instant mds_deadline(const struct mds *m);
 void mds_tick(struct mds *m, struct instant now);
 
-/* A sum of the routers' state: two sides that applied the same inputs have the same. */
+/* A checksum of the router's state; it is equal on two sides that applied the same inputs. */
 uint64_t mds_sum(const struct mds *m);
 
 #endif

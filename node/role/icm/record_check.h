@@ -1,4 +1,4 @@
-/* record_check: whether a record may be one of a PG pair. Records are taken under any epoch, so
+/* record_check: whether a record is plausible for a PG pair. Records are taken under any epoch, so
  * this is all that stands between garbage and the database. */
 #ifndef NODE_ROLE_ICM_RECORD_CHECK_H
 #define NODE_ROLE_ICM_RECORD_CHECK_H

@@ -3,14 +3,14 @@
  * Each row has a RecoveryKey, given when its record was ordered: the time, made unique; even from
  * side A, odd from side B. The rows of one side reach a database in the order of their keys, so
  * "held up to this key of A and that one of B" says what a database lacks. As long as the sides are
- * paired and nothing is missing it holds all up to its last rows (complete). When they part, and at
- * each start, the bounds are noted before anything newer is stored; when they meet again each side
- * asks for the rows after its bounds, page by page, and is complete when there is no more. A row
- * that comes twice changes nothing.
+ * paired and nothing is missing a database holds everything up to its last rows (complete). When
+ * they part, and at each start, the bounds are noted before anything newer is stored; when they
+ * meet again each side asks for the rows after its bounds, page by page, and is complete when there
+ * is no more. A row that comes twice changes nothing.
  *
- * Keys of a side must not go back, or its bound would hide rows, whatever its clock did and its
- * disk lost; so they are reserved ahead (stored as a RECOVERY_END), and the next start continues
- * after the reservation. */
+ * A side's keys must never decrease, even if its clock is set back or its disk loses data;
+ * otherwise its bound would hide rows. Keys are therefore reserved ahead (stored as a
+ * RECOVERY_END), and the next start continues after the reservation. */
 #ifndef NODE_ROLE_ICM_RECOVERY_H
 #define NODE_ROLE_ICM_RECOVERY_H
 
@@ -53,7 +53,8 @@ void recovery_stored(struct recovery *r, uint64_t ticket);
 /* The sides now serve as a pair; or the pairing has ended or changed. */
 void recovery_paired(struct recovery *r);
 void recovery_parted(struct recovery *r);
-/* RECOVERY_ASK, RECOVERY_END and records of the other logger. False: of another kind. */
+/* RECOVERY_ASK, RECOVERY_END and records of the other logger. Returns false for any other
+ * message. */
 bool recovery_message(struct recovery *r, const struct msg *msg);
 
 #endif

@@ -20,7 +20,7 @@
 struct router_agent {
     struct agent_info info;
     enum agent_state state;
-    struct instant since;    /* of the state, as the PG told it */
+    struct instant since;    /* of the state, as the PG reported it */
     struct call_id reserved; /* the call that it was promised to, and how that was answered */
     uint64_t request;
     uint32_t day, key, seq;
@@ -55,7 +55,7 @@ struct router {
 void router_init(struct router *r, const struct topology *topology, const struct world *world);
 /* NULL: there is no such agent. */
 struct router_agent *router_agent_numbered(struct router *r, struct agent_id id);
-/* Promise an agent to a call, or to none. */
+/* Reserve an agent for a call; a call of none cancels the reservation. */
 void router_reserve(struct router *r, struct router_agent *a, struct call_id call,
                     struct instant until);
 /* Forget this pair's agents and waiting callers: its active side changed, or is out of reach. */

@@ -1,7 +1,7 @@
 /* desktop: the CTI server of a PG side: which agent's desktop is open here, and at which process.
  *
- * Only the active side opens desktops; a side that gives up closes them all, and they try the
- * other. Requests are inputs of the OPC; this module only tracks where its outputs go. */
+ * Only the active side opens desktops; a side that gives up closes them all, and they try the other
+ * side. Requests are inputs of the OPC; this module only tracks where its outputs go. */
 #ifndef NODE_ROLE_PG_DESKTOP_H
 #define NODE_ROLE_PG_DESKTOP_H
 
@@ -17,7 +17,7 @@ struct desktop {
 void desktop_init(struct desktop *d, const struct world *world, const struct opc *opc);
 /* Open the desktop, or send the reason for refusing. */
 void desktop_open(struct desktop *d, struct proc_id peer, struct agent_id agent, bool active);
-/* Is it open at this peer? If not, the peer is told that it is closed. */
+/* Whether the agent's desktop is open at this peer. If not, the peer is told that it is closed. */
 bool desktop_check(struct desktop *d, struct proc_id peer, struct agent_id agent);
 void desktop_close_all(struct desktop *d, enum reason reason);
 void desktop_link_down(struct desktop *d, struct proc_id peer);

@@ -13,11 +13,11 @@
  * until it has been in service for a while, twice as long each time (hold-down).
  *
  * Weight is how many devices of the pair a side reaches. While the pair is apart the controller
- * lets the heavier side take over; without a controller nobody can, and the lighter side lets go:
- * it is the one that is cut off.
+ * lets the heavier side take over; without a controller no takeover is possible, and the lighter
+ * side gives up, since it is the one that is cut off.
  *
  * A side that was asleep for as long as its peer needs to miss it may have been replaced without
- * knowing it. It is unsure then, and does nothing until the controller says its epoch again.
+ * knowing it. It is then "unsure", and does nothing until the controller confirms its epoch.
  *
  * Source: docs/protocol/private.md. */
 #ifndef NODE_ROLE_PG_DUPLEX_H
@@ -28,7 +28,7 @@
 
 #define DUPLEX_START_WAIT_MS  3000 /* side B lets side A go first */
 #define DUPLEX_HOLD_DOUBLINGS 3    /* of the hold-down; stays below the bound of LIVE-1 */
-#define DUPLEX_CALM_BEATS     60   /* JTAPI heartbeats in the active role that forget old losses */
+#define DUPLEX_CALM_BEATS     60   /* JTAPI heartbeats as active side that clear old losses */
 #define DUPLEX_ASK_QUICK      8    /* refusals before it asks less often */
 #define DUPLEX_ASK_DOUBLINGS  4
 
@@ -55,7 +55,7 @@ struct duplex {
     struct instant controller_lost;
 
     bool provider_up;
-    bool closed;     /* by this side itself, and not up again since: that is no loss */
+    bool closed;     /* by this side, and not up since; does not count as a loss */
     uint32_t losses; /* of the provider, lately */
     struct instant hold_until;
 
@@ -65,7 +65,7 @@ struct duplex {
     struct instant apart_since; /* NEVER: the peer is linked */
 
     bool peer_up, peer_active, peer_provider, peer_controller;
-    struct instant peer_reaches_since; /* it has both; NEVER: it has not */
+    struct instant peer_reaches_since; /* provider and controller; NEVER: lacks one */
     bool peer_lost; /* it was active when its link broke, and its fate is unknown */
     uint32_t peer_epoch;
 
@@ -77,7 +77,7 @@ void duplex_init(struct duplex *d, const struct topology *topology, struct proc_
                  const struct world *world);
 void duplex_start(struct duplex *d, struct instant now);
 
-/* How long this side may sleep and still be sure that nobody took over meanwhile. */
+/* How long this side may sleep and still be sure that its peer did not take over meanwhile. */
 struct duration duplex_sleep_max(const struct duplex *d);
 /* The side slept for longer than duplex_sleep_max. An acting side becomes unsure, and an asking
  * side asks again. */

@@ -1,8 +1,7 @@
 /* feed: the numbered events of one provider, taken exactly once and in order (CTI-1).
  *
- * An event is applied if its number is the last one plus one. A repeated one is passed over; one
- * that is too high is a gap, which is traced, and ends the provider: the missed events are unknown.
- */
+ * An event is applied if its number is the last one plus one. A repeated one is skipped; one that
+ * is too high is a gap, which is traced, and ends the provider: the missed events are unknown. */
 #ifndef NODE_ROLE_PG_FEED_H
 #define NODE_ROLE_PG_FEED_H
 
@@ -20,7 +19,7 @@ enum feed_verdict { FEED_APPLY, FEED_REPEATED, FEED_STRANGE, FEED_GAP };
 struct feed {
     uint64_t provider; /* 0: none */
     uint64_t applied, acked;
-    uint64_t taken; /* how many were applied, counted one by one: `applied`, or there is a bug */
+    uint64_t taken; /* counted one by one; equals `applied` unless there is a bug */
     struct instant ack_at;
 };
 

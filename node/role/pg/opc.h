@@ -2,7 +2,7 @@
  *
  * Both sides of a pair apply the same inputs (struct msg_private_input) in the same order and hold
  * the same state; only the side that orders the inputs acts on the outputs. Times are `at_us` of
- * the inputs, on the clock of the side that ordered them; nothing else tells time here.
+ * the inputs, on the clock of the side that ordered them; there is no other source of time.
  *
  *   agent:  LOGGED_OFF --login--> NOT_READY <--> READY --routed--> RESERVED --answered--> TALKING
  *           TALKING <--> HELD;  TALKING, HELD --last leg ends--> WORK_READY | WORK_NOT_READY
@@ -34,7 +34,7 @@ enum opc_output_kind {
     OPC_ROUTE_CANCEL,  /* call, request, reason */
     OPC_CTI,           /* device, call, request, key, number */
     OPC_AGENT,         /* agent, device, state, reason_code: it changed */
-    OPC_AGENT_AFTER,   /* agent: what it is after the call changed */
+    OPC_AGENT_AFTER,   /* agent: its state after the call changed */
     OPC_SERVICE,       /* agent: its phone came into service or went out of it */
     OPC_RESULT,        /* agent, asked, reason: of a request */
     OPC_LOGOUT,        /* agent, reason_code, for_us (logged in) */
@@ -84,7 +84,7 @@ struct opc_device {
     uint32_t agent; /* place in agents + 1, or 0 */
     bool point;     /* a route point of the pair */
     bool in_service;
-    bool snapshot; /* monitored, its calls are not all told yet */
+    bool snapshot; /* monitored, but not all its calls are reported yet */
     uint32_t epoch;
     uint32_t legs; /* live ones */
 };
@@ -121,11 +121,11 @@ struct opc_call {
     uint32_t agent;    /* routed to: place in agents + 1 */
     int64_t begin_us;  /* offered */
     int64_t queue_us;  /* waited at the route point */
-    int64_t linger_us; /* sent on and not yet arrived: forgotten then; 0: no */
+    int64_t linger_us; /* sent on, not yet arrived: when to forget it; 0: never */
     char from[NUMBER_LEN], to[NUMBER_LEN];
 };
 
-/* About 5 MiB; its storage is the caller's. */
+/* About 5 MiB; the caller provides the storage. */
 struct opc {
     const struct topology *topology;
     uint32_t pair;
@@ -169,10 +169,10 @@ void opc_input(struct opc *o, const struct msg_private_input *in);
 /* When a TICK is due; 0: none is. */
 int64_t opc_deadline(const struct opc *o);
 
-/* A number that two sides with the same state share. */
+/* A digest of the state; it is equal on two sides with the same state. */
 uint64_t opc_state_digest(const struct opc *o);
 
-/* State transfer: hand over everything as PRIVATE_AGENT and PRIVATE_LEG; take it up. */
+/* State transfer: export everything as PRIVATE_AGENT and PRIVATE_LEG, and import it. */
 void opc_state_export(const struct opc *o, void *context,
                       void (*give)(void *context, const struct msg *msg));
 /* Errors  ERR_INVALID  the message is invalid or, at the last one, the whole state is

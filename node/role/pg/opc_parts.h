@@ -1,4 +1,4 @@
-/* opc_parts: what the files of the OPC share: tables, agents, calls. Nobody else includes this. */
+/* opc_parts: what the files of the OPC share: tables, agents, calls. Private to the OPC. */
 #ifndef NODE_ROLE_PG_OPC_PARTS_H
 #define NODE_ROLE_PG_OPC_PARTS_H
 
@@ -12,14 +12,14 @@ struct opc_leg *opc_table_leg(struct opc *o, struct call_id call, struct device_
 struct opc_leg *opc_table_add_leg(struct opc *o, struct opc_call *call, struct device_id device);
 /* The leg goes over to another call; it keeps its keys. */
 void opc_table_move_leg(struct opc *o, struct opc_leg *leg, struct opc_call *to);
-/* The leg is over: it counts no more, but keeps its place. */
+/* End a leg: it no longer counts as live, but keeps its slot. */
 void opc_table_end_leg(struct opc *o, struct opc_leg *leg);
 /* Free an ended leg's slot, and its call's slot if it was the last leg. */
 void opc_table_drop_leg(struct opc *o, struct opc_leg *leg);
 /* Free the slot of a call without legs. */
 void opc_table_drop_call(struct opc *o, struct opc_call *call);
 void opc_table_clear(struct opc *o);
-/* The live leg that the device began last, besides `other`; which may be NULL. */
+/* The device's newest live leg other than `other`, which may be NULL. */
 struct opc_leg *opc_table_youngest(struct opc *o, struct device_id device,
                                    const struct opc_leg *other);
 uint32_t opc_table_place(const struct opc *o, const struct opc_leg *leg);
@@ -60,11 +60,10 @@ void opc_call_tick(struct opc *o);
 /* opc_kind: what kind of leg it is, and which calls belong together. */
 /* The call type of a leg that no route and no transfer brought here. */
 uint32_t opc_kind_of(const struct opc *o, const struct opc_leg *leg);
-/* The leg was dialled while its device had another one: one call is the other's parent and child.
- */
+/* The leg was dialled while its device had another leg: link the two calls as parent and child. */
 void opc_kind_consult(struct opc *o, struct opc_leg *leg);
-/* The leg is in the call by a transfer: it is one more leg of the router's call, unless it has a
- * key of its own. */
+/* The leg joined the call by a transfer. It becomes one more leg of the router's call, unless it
+ * has a key of its own. */
 void opc_kind_transferred(struct opc_leg *leg, struct opc_call *to);
 
 /* opc: outputs and deadlines. */

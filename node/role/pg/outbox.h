@@ -2,9 +2,9 @@
  *
  *   added --stored--> durable --sent, at most OUTBOX_WINDOW ahead--> acknowledged: trimmed
  *
- * Numbers go on over a restart (incarnation << 32), because the controller acknowledges
- * cumulatively. When the controller is away for long, records of agent states give way first, then
- * everything; dropped records are counted and traced. */
+ * Numbering continues across a restart (incarnation << 32), because the controller acknowledges
+ * cumulatively. When the controller is away for long, records of agent states are dropped first,
+ * then all others; dropped records are counted and traced. */
 #ifndef NODE_ROLE_PG_OUTBOX_H
 #define NODE_ROLE_PG_OUTBOX_H
 
@@ -25,7 +25,7 @@ struct outbox_entry {
     };
 };
 
-/* About 16 MiB; its storage is the caller's. */
+/* About 16 MiB; the caller provides the storage. */
 struct outbox {
     const struct world *world;
     uint64_t last;   /* the last number given */

@@ -22,12 +22,12 @@
 #include "node/role/pg/standby_rows.h"
 
 #define PG_ACK_INPUTS 32   /* the standby acknowledges after so many */
-#define PG_HELD_MAX   4096 /* inputs that wait for the controller's word */
+#define PG_HELD_MAX   4096 /* inputs that wait for the controller's answer */
 
 /* What the standby knows of the acting side's state. */
 enum pg_sync { PG_SYNC_NONE, PG_SYNC_ASKED, PG_SYNC_TAKING, PG_SYNC_DONE };
 
-/* About 23 MiB, most of it never touched; its storage is the caller's. */
+/* About 23 MiB, most of it never touched; the caller provides the storage. */
 struct pg {
     const struct topology *topology;
     struct proc_id self;
@@ -44,7 +44,7 @@ struct pg {
     enum pg_sync sync;
     uint32_t inputs_since_ack;
     struct instant status_at;
-    struct instant asleep_since; /* the last that an unsure side knows of; NEVER: it is sure */
+    struct instant asleep_since; /* when an unsure side was last awake; NEVER: it is sure */
     bool cutting;                /* a PROVIDER_LOST is applied */
     uint64_t inputs, rejected;
     struct duplex duplex;
@@ -87,7 +87,7 @@ void pg_status(const struct pg *pg, struct msg_op_pg_status *ret_status);
 /* A page of agents whose id is above `after` (pg_list.c). The id of the question is the caller's.
  */
 void pg_list_agents(const struct pg *pg, uint32_t after, struct msg_op_agents *ret_rows);
-/* A page of live legs; `after` is how many the asker has already. */
+/* A page of live legs; `after` is how many the requester already has. */
 void pg_list_calls(const struct pg *pg, uint32_t after, struct msg_op_calls *ret_rows);
 
 #endif

@@ -5,11 +5,12 @@
 
 #include "node/role/pg/pg.h"
 
-/* Order an input and apply it, here and at a peer that has our state. While the side is unsure it
- * is held; too many of them, and the side gives up. */
+/* Order an input and apply it, here and at a peer that has our state. While the side is unsure,
+ * inputs are held; if too many pile up, the side gives up. */
 void pg_inputs_apply(struct pg *pg, struct msg_private_input *in);
-/* Write the rows of everything in view: this side, or the peer whose place it takes, has lost it.
- * Held inputs are dropped; an unsure side knows nothing of the time after it fell asleep. */
+/* Write the rows of all calls in view, because this side, or the peer that it replaces, has lost
+ * sight of them. Held inputs are dropped; an unsure side knows nothing of the time after it fell
+ * asleep. */
 void pg_inputs_cut(struct pg *pg, enum reason reason);
 /* The controller has answered, either way: apply the held inputs. */
 void pg_inputs_release(struct pg *pg);
@@ -18,7 +19,8 @@ void pg_inputs_release(struct pg *pg);
 void pg_inputs_ask_state(struct pg *pg);
 /* Abandon the state transfer and discard the partial state. */
 void pg_inputs_no_state(struct pg *pg);
-/* INPUT, INPUT_ACK, STATE_REQUEST, AGENT, LEG of the other side. False: of another kind. */
+/* Handle INPUT, INPUT_ACK, STATE_REQUEST, AGENT or LEG from the other side. Returns false for any
+ * other message. */
 bool pg_inputs_private(struct pg *pg, const struct msg *msg);
 
 #endif

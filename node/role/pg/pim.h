@@ -38,7 +38,7 @@ struct pim {
     bool linked;
     uint32_t opens; /* provider_open without answer */
     bool in_service;
-    uint32_t reach; /* devices that the CTI Manager has a way to */
+    uint32_t reach; /* devices that the CTI Manager can reach */
     bool monitoring;
     struct feed feed;
     struct instant resume_until;
@@ -63,12 +63,12 @@ enum pim_news pim_service(struct pim *p, const struct msg_provider_state *m);
 void pim_reach(struct pim *p, const struct msg_provider_reach *m);
 /* How much of its cluster this side reaches: 0 without a provider in service. */
 uint32_t pim_weight(const struct pim *p);
-/* Is the confirmation one that was waited for? */
+/* Whether the confirmation was expected. */
 bool pim_confirmed(struct pim *p, const struct msg_monitor_confirmed *m);
 /* *ret_apply: the event is next in order. PIM_LOST: there was a gap. */
 enum pim_news pim_event(struct pim *p, struct instant now, const struct msg_cti_event *m,
                         bool *ret_apply);
-/* The request that a result is about; false: none that is known. */
+/* Find the request that a result answers; false if it is unknown. */
 bool pim_result(struct pim *p, const struct msg_cti_result *m, struct pim_request *ret_request);
 
 /* Ask for all monitors of the pair. */

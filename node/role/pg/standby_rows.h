@@ -10,8 +10,8 @@
 
 #include <stdbool.h>
 
-#define STANDBY_ROWS_ROWS 256     /* then the oldest gives way: it has had most time */
-#define STANDBY_ROWS_US   1000000 /* a disk that works has stored it long before */
+#define STANDBY_ROWS_ROWS 256 /* when full, the oldest row is dropped: it has had the most time */
+#define STANDBY_ROWS_US   1000000 /* a working disk stores a row in much less time */
 
 struct standby_rows_row {
     struct instant at;

@@ -1,8 +1,8 @@
 /* person: the simulated user of a phone without an agent. The person answers, talks and hangs up,
  * and tries a key once in a preserved call, as real people do.
  *
- * A person is deadlines and nothing else; the phone asks which key is due. A phone that is driven
- * by hand has a person who waits. */
+ * A person is just a set of deadlines; the phone asks which key is due. While a phone is driven by
+ * hand, its person does nothing. */
 #ifndef NODE_ROLE_PHONE_PERSON_H
 #define NODE_ROLE_PHONE_PERSON_H
 

@@ -40,7 +40,7 @@ const struct call_leg *phone_leg(const struct phone *p);
 /* Dial. Refused (and nothing has changed) with OUT_OF_SERVICE, BUSY or BAD_REQUEST. */
 enum reason phone_dial(struct phone *p, struct site *site, struct instant now, const char *number);
 /* Press a key. NONE: it is on its way to the CallManager (HANGUP has its effect at once); a notice
- * KEY or LEG follows. Else it is refused, by this phone. */
+ * KEY or LEG follows. Any other result is a refusal by the phone itself. */
 enum reason phone_key(struct phone *p, struct site *site, struct instant now, enum key key,
                       const char *number);
 
