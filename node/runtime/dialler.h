@@ -37,8 +37,8 @@ struct dialler_config {
     uint32_t bytes_max; /* of one message */
     uint32_t slack_ms;  /* added to the limits of connection and handshake */
     void *context;
-    /* This is the socket from now on. NULL: there is none for a while; the last one closes when
-     * this returns, and may still have something to read. */
+    /* Reports the current socket, or NULL while there is none; the previous socket closes when this
+     * returns, and may still have data to read. */
     void (*socket)(void *context, void *socket);
     void (*told)(void *context, enum dialler_news news);
 };

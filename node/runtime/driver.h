@@ -32,7 +32,7 @@ struct driver_config {
  * Errors   ERR_IO        state or keys cannot be read or written
  *          ERR_CORRUPT   state or keys are damaged; the log names the file
  *          ERR_VERSION   a database of another program or version
- *          ERR_PERMISSION  the own secret key is open to others
+ *          ERR_PERMISSION  this process's secret key is open to others
  *          ERR_IN_USE    the addresses are taken: the process runs already
  *          ERR_INVALID   not a process of the topology */
 MUST_CHECK enum err driver_new(const struct driver_config *config, struct driver **ret_driver);
@@ -59,8 +59,8 @@ bool driver_address(const struct driver *driver, struct proc_id proc, char *ret_
  *          ERR_IN_USE           a role asked to listen on a port that is taken
  *          the error passed to driver_fail */
 MUST_CHECK enum err driver_run(struct driver *driver, const struct process *process);
-/* At the end of each turn from now on, when the roles have had their say; it may stop the driver.
- * (A prepare handle of libuv comes before that: the one that was started last is called first.) */
+/* Call `after` at the end of each turn, once the roles have run; it may stop the driver. (A prepare
+ * handle of libuv runs earlier, because the handle started last is called first.) */
 void driver_after_turn(struct driver *driver, void (*after)(void *context), void *context);
 void driver_stop(struct driver *driver);
 /* As driver_stop, because the process cannot go on: its last event says why. */

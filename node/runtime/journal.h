@@ -1,4 +1,4 @@
-/* journal: what a process tells the journal of its host, where its stderr is the journal.
+/* journal: what a process writes to its host's journal when its stderr is the journal.
  *
  * A line of the log becomes an entry with its priority. The few events that a host's administrator
  * must know become entries, too, each kind with an id of its own that the catalogue explains
@@ -40,11 +40,11 @@ enum journal_entry { JOURNAL_NONE, JOURNAL_MAP(JOURNAL_ENUM) JOURNAL_COUNT };
 bool journal_reached(void);
 /* A line of the log; `priority` as of syslog(3). Only if the journal is reached. */
 void journal_line(const char *process, int priority, const char *text);
-/* Tell an event of this process, if it is one of those above: the journal, if it is reached, and
- * the service manager. */
+/* Report an event of this process, if it is listed above, to the service manager and, if stderr is
+ * the journal, to the journal. */
 void journal_event(const struct topology *topology, const struct event *event);
 
-/* Which entry an event is, with the sentence of it; JOURNAL_NONE and "" for most. */
+/* The journal entry for an event, and its sentence; JOURNAL_NONE and "" for most events. */
 enum journal_entry journal_of(const struct topology *topology, const struct event *event,
                               char ret_text[JOURNAL_TEXT_LEN]);
 

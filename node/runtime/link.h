@@ -1,9 +1,9 @@
 /* link: a ZeroMQ socket under sessions: a listener (ROUTER) or a connector (DEALER), CURVE
  * always.
  *
- * The options are those that were measured to be needed (docs/zeromq.md): handover and mandatory
- * routing, linger 0, caps on messages and handshakes, no heartbeats of ZMTP. Frames are opaque
- * here. Monitor events are hints, never proof. */
+ * The options are those that measurements showed to be necessary (docs/zeromq.md): handover and
+ * mandatory routing, linger 0, caps on messages and handshakes, no heartbeats of ZMTP. Frames are
+ * opaque here. Monitor events are hints, never proof. */
 #ifndef NODE_RUNTIME_LINK_H
 #define NODE_RUNTIME_LINK_H
 
@@ -21,8 +21,9 @@
 
 struct link_events {
     void *context;
-    /* A frame came. `user` is the owner of the key that it came under; NULL on a connector, where
-     * the server's key was checked. `routing` is the name the peer gives itself; "" there. */
+    /* A frame came. `user` is the owner of the key that authenticated it; NULL on a connector,
+     * where the server's key was checked. `routing` is the name the peer gives itself; "" on a
+     * connector. */
     void (*frame)(void *context, const char *user, const char *routing, const uint8_t *bytes,
                   size_t len);
     /* Connectors: progress reports from the dialler. */
@@ -53,9 +54,9 @@ MUST_CHECK enum err link_listen(const struct link_ground *ground, const char *ad
 
 /* Keep dialling until link_close.
  *
- * from     the own address, "" for any: faults are injected by address
+ * from     the local address, "" for any: faults are injected by address
  * server   whose key is expected at the other end
- * routing  the own name there
+ * routing  our name at the listener
  * Errors   ERR_UNKNOWN  no key of `server` is known */
 MUST_CHECK enum err link_dial(const struct link_ground *ground, const char *from,
                               const char *address, uint16_t port, uint32_t bytes_max,

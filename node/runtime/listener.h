@@ -5,9 +5,10 @@
  *
  * libzmq takes every connection that the kernel has, until the process has no descriptor left for
  * anything else. So the listener shuts when a connection gets a descriptor near the limit: for
- * LISTENER_SHUT_MS the kernel answers nobody there. Existing connections stay, but unauthenticated
- * ones are dropped meanwhile, because a handshake is limited to LISTENER_HANDSHAKE_MS. (Unbinding
- * would not do: libzmq closes all connections of a socket that it unbinds.) */
+ * LISTENER_SHUT_MS the kernel answers no new connection on that port. Existing connections stay,
+ * but unauthenticated ones are dropped meanwhile, because a handshake is limited to
+ * LISTENER_HANDSHAKE_MS. (Unbinding would not do: libzmq closes all connections of a socket that it
+ * unbinds.) */
 #ifndef NODE_RUNTIME_LISTENER_H
 #define NODE_RUNTIME_LISTENER_H
 

@@ -1,5 +1,5 @@
-/* lookalike: characters that nobody sees, or that look like another one: word processors, web pages
- * and keyboards put them into files, and YAML takes them for letters. */
+/* lookalike: characters that are invisible or resemble another character: word processors, web
+ * pages and keyboards put them into files, and YAML takes them for letters. */
 #ifndef NODE_RUNTIME_LOOKALIKE_H
 #define NODE_RUNTIME_LOOKALIKE_H
 
@@ -9,7 +9,7 @@
 struct lookalike {
     size_t column; /* from 0, in characters */
     const char *what;
-    const char *write; /* instead */
+    const char *write; /* what to write instead */
 };
 
 /* Find the first lookalike that affects the meaning of a YAML line; false if there is none. A

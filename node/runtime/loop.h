@@ -30,7 +30,7 @@ struct loop {
     struct instant (*turn)(void *context, struct instant now, struct duration late);
     struct instant deadline; /* what `turn` returned */
     struct instant turn_begin;
-    struct duration ran;   /* processor time of this thread, up to the begin of the last turn */
+    struct duration ran;   /* CPU time of this thread, up to the start of the last turn */
     struct duration still; /* how much of `late` the machine did not let it run */
 };
 

@@ -5,12 +5,12 @@
  * between two datagrams that arrived, by the kernel's stamps; the time before the first and after
  * the last is not a gap, since the parties begin and hang up at different moments. A flow that
  * heard nothing for media_lost_after (from its beginning, or since the last datagram) is silent:
- * that is reported once, and again only after it was heard in between. Time that this process slept
+ * that is reported once, and again only if data arrived in between. Time that this process slept
  * through (its loop was late by an interval or more) is a gap like any other, but does not count as
  * silence.
  *
- * The kernel keeps a few hundred datagrams for a socket, unless it may keep more; what it drops is
- * counted. */
+ * The kernel keeps a few hundred datagrams for a socket, unless it is allowed more; dropped
+ * datagrams are counted. */
 #ifndef NODE_RUNTIME_MEDIA_H
 #define NODE_RUNTIME_MEDIA_H
 

@@ -8,17 +8,17 @@
 #include <stdbool.h>
 #include <uv.h>
 
-/* In storage of the caller, which outlives the loop. */
+/* The caller provides the storage, which must outlive the loop. */
 struct notify {
     uv_timer_t timer;
-    bool ready; /* it has been told */
+    bool ready; /* "ready" has been sent */
 };
 
 /* Send "ready" in the loop's first turn, then keepalives twice as often as the manager requires. */
 void notify_begin(struct notify *notify, uv_loop_t *loop);
 /* "Stopping": no more signs of life. */
 void notify_end(struct notify *notify);
-/* What the process is at the moment, one line for `systemctl status`. */
+/* Report the process's current state, as one line for `systemctl status`. */
 void notify_status(const char *text);
 
 #endif

@@ -13,7 +13,7 @@
 #define RAFT_CHECK_MARK_LEN  24
 #define RAFT_CHECK_FILES_MAX 4096
 
-/* The whole folder, as raft_disk_check() says it. */
+/* Check the whole folder, as described at raft_disk_check(). */
 MUST_CHECK enum err raft_check_folder(const char *folder, char ret_text[RAFT_CHECK_TEXT_LEN]);
 
 /* The mark: "RHMARK01", the index, and its complement. */

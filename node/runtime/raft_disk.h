@@ -1,6 +1,6 @@
 /* raft_disk: libraft's I/O in the real world: its log and snapshots on disk, its messages over
- * raft_tcp, with what it lacks: a check of the files before the start, and a mark of how far the
- * log reached. */
+ * raft_tcp, plus two things that libraft lacks: a check of the files before the start, and a mark
+ * of how far the log reached. */
 #ifndef NODE_RUNTIME_RAFT_DISK_H
 #define NODE_RUNTIME_RAFT_DISK_H
 
@@ -28,16 +28,16 @@ struct raft_disk_config {
     void (*waits)(void *context, const char *what);
 };
 
-/* Read all files of a folder as libraft would, but refuse what it would pass over: a truncated or
- * damaged closed segment, a gap, a damaged open segment that goes on with valid data or ends below
- * the mark, a bad snapshot. A torn last write above the mark is fine.
+/* Read all files of a folder as libraft would, but refuse what libraft would overlook: a truncated
+ * or damaged closed segment, a gap, a damaged open segment that goes on with valid data or ends
+ * below the mark, a bad snapshot. A torn last write above the mark is fine.
  *
  * ret_text  empty, or a sentence that names the file; a warning if the result is ERR_OK
  * Errors    ERR_CORRUPT, ERR_IO; nothing is ever changed on disk */
 MUST_CHECK enum err raft_disk_check(const char *folder, char ret_text[RAFT_DISK_TEXT_LEN]);
 
-/* Whether a node has begun to keep its term and vote in this folder; also if that cannot be seen.
- */
+/* Whether a node has begun to keep its term and vote in this folder; also true if that cannot be
+ * determined. */
 bool raft_disk_has_vote(const char *folder);
 
 /* Make the I/O. Does not check: call raft_disk_check first.
@@ -47,8 +47,8 @@ MUST_CHECK enum err raft_disk_new(const struct raft_disk_config *config, struct 
 struct raft_io *raft_disk_io(struct raft_disk *d);
 /* Only after member_closed(), or if it was never initialised. The loop must run once more. */
 void raft_disk_free(struct raft_disk **d);
-/* A peer has closed its connection. libraft notices that its own to that peer is dead only by
- * writing to it: let that not cost a vote. */
+/* A peer has closed its connection. libraft would notice that its own connection to that peer is
+ * dead only by writing to it; redial now so that this does not cost a vote. */
 void raft_disk_redial(struct raft_disk *disk, struct proc_id peer);
 
 #endif

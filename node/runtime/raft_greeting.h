@@ -1,7 +1,7 @@
 /* raft_greeting: the handshake between two nodes before libraft may read from their connection.
  *
- * libraft believes whatever its TCP port hears: a header with a wrong count ends the process, a
- * high term ends the leader. So only a node that holds a key of this cluster gets that far:
+ * libraft trusts whatever arrives on its TCP port: a header with a wrong count ends the process, a
+ * high term deposes the leader. So only a node that holds a key of this cluster gets that far:
  *
  *     dialler ── HELLO   magic, its number, nonce          ──► listener
  *     dialler ◄─ ANSWER  magic, nonce, proof of the listener ── listener
@@ -40,7 +40,7 @@ struct raft_greeting_book {
     struct raft_greeting_peer peers[NODES_MAX];
 };
 
-/* Enter a node. `secret` is the own CURVE key, `public_key` the peer's.
+/* Add a node. `secret` is this node's CURVE key, `public_key` the peer's.
  *
  * Errors  ERR_FULL     more than NODES_MAX
  *         ERR_INVALID  an invalid key, or an address that is too long */
@@ -55,7 +55,7 @@ const struct raft_greeting_peer *raft_greeting_peer(const struct raft_greeting_b
 /* One greeting, at either end. */
 struct raft_greeting {
     struct proc_id self;
-    const struct raft_greeting_peer *peer;       /* as claimed; true after the last step only */
+    const struct raft_greeting_peer *peer;       /* as claimed; proven only after the last step */
     uint8_t nonces[2 * RAFT_GREETING_NONCE_LEN]; /* the dialler's, then the listener's */
 };
 

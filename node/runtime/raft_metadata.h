@@ -11,7 +11,7 @@
 
 #define RAFT_METADATA_LEN 32
 
-/* What libraft would make of the files in a folder.
+/* Check the files in a folder as libraft would read them.
  *
  * has_log   there are entries or a snapshot: then there must be a term, too
  * log_term  of the newest entry; no term is older than its entries

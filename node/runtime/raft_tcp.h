@@ -1,8 +1,8 @@
 /* raft_tcp: the connections that libraft speaks over: TCP, opened and accepted by nodes of this
- * cluster only (node/runtime/raft_greeting.h), from the own address, without Nagle's delays; a
- * connection that closes is news. The kernel closes one on which nothing is acknowledged for
- * RAFT_TCP_UNANSWERED_MS: otherwise data sent during a network cut would wait for the next, ever
- * rarer, retransmission, and the node would lag for as long again.
+ * cluster only (node/runtime/raft_greeting.h), from this node's address, without Nagle's delays. A
+ * closed connection is reported. The kernel closes a connection on which nothing is acknowledged
+ * for RAFT_TCP_UNANSWERED_MS: otherwise data sent during a network cut would wait for the next,
+ * ever rarer, retransmission, and the node would lag for as long again.
  *
  * A connection is closed if it has not authenticated within a second. When RAFT_TCP_STRANGERS_MAX
  * connections are unauthenticated, the oldest is closed. */

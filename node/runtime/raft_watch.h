@@ -13,7 +13,7 @@
 
 #define RAFT_WATCH_TEXT_LEN 256
 #define RAFT_WATCH_TURN_MS  500 /* between two calls of raft_watch_turn */
-/* When an append that is not answered is looked into; libraft must not try again before. */
+/* When an unanswered append is investigated; libraft must not retry before then. */
 #define RAFT_WATCH_LOST_MS 10000
 #define RAFT_WATCH_SLOW_MS 60000 /* a snapshot that takes longer is reported */
 
@@ -28,7 +28,7 @@ struct raft_watch {
     uv_mutex_t lock; /* guards the fields up to the next comment */
     bool cutting;
     char failure[RAFT_WATCH_TEXT_LEN];
-    /* The loop's own. */
+    /* Used by the loop's thread only. */
     struct raft_watch_kind appends, snapshots;
 };
 

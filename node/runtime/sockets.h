@@ -1,8 +1,8 @@
 /* sockets: the ground of a hub in the real world: a listener for each link, a connector for each
- * peer that was dialled, and who is who on them.
+ * peer that was dialled, and the identities of the peers.
  *
  * Peers are known by the owner of their key: the key, the routing id and the sender in the envelope
- * must say the same name. */
+ * must all give the same name. */
 #ifndef NODE_RUNTIME_SOCKETS_H
 #define NODE_RUNTIME_SOCKETS_H
 

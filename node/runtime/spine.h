@@ -24,7 +24,7 @@ MUST_CHECK enum err spine_new(const char *dir, const struct topology *topology,
                               struct spine **ret_spine);
 void spine_free(struct spine **spine);
 
-/* All fields are the caller's, `seq` too. */
+/* The caller fills in all fields, including `seq`. */
 void spine_write(struct spine *spine, const struct event *event);
 void spine_flush(struct spine *spine);
 /* Lines that could not be written. */

@@ -15,7 +15,7 @@
  * Errors   ERR_IO       not readable or writable
  *          ERR_CORRUPT  the file holds no number */
 MUST_CHECK enum err state_count_start(const char *dir, struct incarnation *ret_incarnation);
-/* Make the next incarnation later than this one, which peers remember. Errors as above. */
+/* Make the next incarnation later than `incarnation`, which peers remember. Errors as above. */
 MUST_CHECK enum err state_count_reach(const char *dir, struct incarnation incarnation);
 /* Note on disk that something has happened here, once and for all. Errors are logged.
  *

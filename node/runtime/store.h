@@ -1,10 +1,10 @@
 /* store: the durable state of a process: a queue in memory, and one SQLite transaction for all of
  * it at the end of a turn (WAL, synchronous=FULL).
  *
- * Records (record_tcd, record_logout, record_state) are the business of a backend: the PG's outbox
- * or the logger. Of any other kind of message the last one is kept, one for each pair where it
- * names a pair, and given back at the next start. When the disk fails, nothing is forgotten: the
- * whole queue is tried again. */
+ * Records (record_tcd, record_logout, record_state) are handled by a backend: the PG's outbox or
+ * the logger. For any other kind, the last message is kept (one per pair, if it names a pair) and
+ * restored at the next start. When the disk fails, nothing is forgotten: the whole queue is tried
+ * again. */
 #ifndef NODE_RUNTIME_STORE_H
 #define NODE_RUNTIME_STORE_H
 
@@ -52,14 +52,14 @@ extern const struct store_backend logger_backend;
 
 /* Errors  ERR_CORRUPT  the file is damaged; it stays as it is
  *         ERR_VERSION  it is another program's, or of another version of this one
- *         ERR_TIMEOUT  another program has locked it for longer than is waited here
+ *         ERR_TIMEOUT  another program has locked it for longer than the timeout
  *         ERR_FULL, ERR_MEMORY, ERR_IO  it cannot be opened or written
  * The log says which file, why, and what to do. */
 MUST_CHECK enum err store_new(const char *dir, const struct topology *topology,
                               const struct store_backend *backend, struct store **ret_store);
 void store_free(struct store **store);
 
-/* Everything from before this start, in order.
+/* Restore everything stored before this start, in order.
  *
  * Errors  ERR_CORRUPT  an item fails its checksum; the items before it were delivered
  *         ERR_IO       the file cannot be read */
@@ -83,7 +83,7 @@ struct instant store_deadline(const struct store *store);
 /* All zero if it keeps no rows. */
 void store_rows(const struct store *store, struct world_rows *ret_rows);
 
-/* As in struct world; false also if what is there cannot be read. */
+/* As in world; also false if the stored data cannot be read. */
 bool store_row_after(struct store *store, int64_t after, const int64_t held[2],
                      struct msg *ret_msg);
 

@@ -3,8 +3,8 @@
  *     my.yaml --load--> struct topology          (daemons read what `rehome up` wrote)
  *     my.yaml + options --prepare--> struct topology + the text of the effective file
  *
- * The hash is that of the effective file's text, which is written in one way only: the same content
- * has the same hash, however the file looked that it came from. */
+ * The hash is that of the effective file's text, which has one canonical form, so the same content
+ * has the same hash however the original file was laid out. */
 #ifndef NODE_RUNTIME_TOPOLOGY_FILE_H
 #define NODE_RUNTIME_TOPOLOGY_FILE_H
 
@@ -16,7 +16,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-/* What the options of `rehome up` change; what is zero or NULL is left as the file says. */
+/* What the options of `rehome up` change; a zero or NULL field keeps the file's value. */
 struct topology_change {
     const char *name;
     bool name_is_folder; /* and so has to be the file's own, if `name` is NULL */

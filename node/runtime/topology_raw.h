@@ -1,6 +1,6 @@
 /* topology_raw: a topology file as it is written, before names become numbers.
  *
- * libcyaml fills it and writes it; topology_check complains about what makes no sense in it;
+ * libcyaml fills it and writes it; topology_check complains about its semantic errors;
  * topology_scale changes it by the options of `rehome up`; topology_file turns it into the plain
  * value that processes hold. */
 #ifndef NODE_RUNTIME_TOPOLOGY_RAW_H
@@ -24,7 +24,7 @@ struct raw_node {
     enum service *services;
     uint32_t services_count;
     bool *member; /* NULL: it is a member */
-    char *place;  /* NULL: none is named; so of the others */
+    char *place;  /* NULL: none is named; likewise elsewhere */
     uint32_t *capacity;
 };
 
@@ -111,7 +111,7 @@ struct raw_networks {
     char private_net[RAW_WORD_LEN];
 };
 
-/* How many a CTI Manager confirms to a PG side a second; 0: as the profile has it. */
+/* How many monitors a CTI Manager confirms to a PG side each second; 0: the profile's value. */
 struct raw_monitors {
     uint32_t route_points_per_s;
     uint32_t phones_per_s;

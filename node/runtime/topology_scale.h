@@ -6,7 +6,8 @@
 #include "node/runtime/topology_raw.h"
 
 /* Apply `change`. Ranges keep their proportions; ranges that would run into the next one push it
- * up, and the agents on it with it. ERR_INVALID: it cannot be done, said on `complaints`. */
+ * up, along with its agents. ERR_INVALID: the change is impossible; the reason goes to
+ * `complaints`. */
 MUST_CHECK enum err topology_scale_apply(struct raw_topology *raw,
                                          const struct topology_change *change, FILE *complaints);
 

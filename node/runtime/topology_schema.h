@@ -1,11 +1,11 @@
 /* topology_schema: every key of a topology file, and what it says of a site.
  *
- * The schema (topology_raw) knows which there are and what they take; a test holds the two
- * together, `rehome explain` and docs/site.md are made of this. */
+ * The schema (topology_raw) defines the keys and their types; a test keeps the two consistent.
+ * `rehome explain` and docs/site.md are made from this list. */
 #ifndef NODE_RUNTIME_TOPOLOGY_SCHEMA_H
 #define NODE_RUNTIME_TOPOLOGY_SCHEMA_H
 
-/* X(where it stands, key, meaning); keys of the file itself stand in "". */
+/* X(parent key, key, meaning); top-level keys have the parent "". */
 #define TOPOLOGY_KEY_MAP(X)                                                                        \
     X("", "name", "the name of the site; reports and `rehome status` say it")                      \
     X("", "profile",                                                                               \

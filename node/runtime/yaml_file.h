@@ -1,7 +1,7 @@
-/* yaml_file: a YAML file that can be complained about: each value knows its line and column.
+/* yaml_file: a YAML file that keeps the line and column of each value, for complaints.
  *
- * libyaml reads it and knows the places; yaml_schema makes structs of it. A complaint looks like
- * this:
+ * libyaml reads it and tracks the positions; yaml_schema converts it to structs. A complaint looks
+ * like this:
  *
  *     my.yaml:12:11: role 'subscribr' is not one of publisher, subscriber
  *        12 |     role: subscribr
@@ -17,7 +17,7 @@
 #include <yaml.h>
 
 #define YAML_FILE_BYTES_MAX  ((size_t)1024 * 1024)
-#define YAML_FILE_DEPTH_MAX  16     /* of lists and keys in each other */
+#define YAML_FILE_DEPTH_MAX  16     /* of nested lists and mappings */
 #define YAML_FILE_VALUES_MAX 100000 /* the longest list of faults has some 60,000 */
 #define YAML_FILE_FAULTS_MAX 20     /* complaints that are printed; the rest is only counted */
 
@@ -43,11 +43,12 @@ void yaml_file_close(struct yaml_file *f);
 /* The text of a node; empty if it is a list or has keys. */
 const char *yaml_file_word(const yaml_node_t *node);
 
-/* The node at a path like "nodes[2].role"; the deepest that exists on the way to it. */
+/* The node at a path like "nodes[2].role"; if it is missing, the deepest existing node on that
+ * path. */
 yaml_node_t *yaml_file_at(struct yaml_file *f, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* One complaint. `hint` stands behind the caret; NULL: none. */
+/* Report one complaint. `hint` is printed after the caret; NULL: none. */
 void yaml_file_complain(struct yaml_file *f, const yaml_node_t *node, const char *hint,
                         const char *format, ...) __attribute__((format(printf, 4, 5)));
 

@@ -1,5 +1,5 @@
 /* yaml_print: structs as a YAML file for people to edit: one line for each entry of a list, and
- * nothing that may be left out and is empty. libcyaml's writer can do neither. */
+ * empty optional fields left out. libcyaml's writer can do neither. */
 #ifndef NODE_RUNTIME_YAML_PRINT_H
 #define NODE_RUNTIME_YAML_PRINT_H
 

@@ -11,8 +11,8 @@
 
 /* Read all that the schema describes; complain about everything that it does not allow: unknown and
  * missing keys, wrong types, words that are not in their list, too many entries.
- * ERR_INVALID if there was any of it, and then *ret_data is NULL; else yaml_schema_free frees it.
- */
+ * After any complaint it returns ERR_INVALID and *ret_data is NULL; otherwise free the data with
+ * yaml_schema_free. */
 MUST_CHECK enum err yaml_schema_read(struct yaml_file *f, const cyaml_schema_value_t *schema,
                                      void **ret_data);
 void yaml_schema_free(const cyaml_schema_value_t *schema, void *data);

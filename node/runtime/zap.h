@@ -1,7 +1,8 @@
 /* zap: the authentication handler that every CURVE server of this process asks (RFC 27).
  *
  * A client with a known key is let in and its messages bear the name of the key's owner as User-Id;
- * any other gets nothing. libzmq accepts every key when there is no handler, so it comes first. */
+ * any other client is refused. libzmq accepts every key when there is no handler, so the handler is
+ * created first. */
 #ifndef NODE_RUNTIME_ZAP_H
 #define NODE_RUNTIME_ZAP_H
 

@@ -1,8 +1,8 @@
-/* zpart: the parts of ZeroMQ messages, whatever signals come.
+/* zpart: sends and receives the parts of ZeroMQ messages, retrying after signals.
  *
  * A call that a signal interrupts has done nothing (EINTR). A caller that gives up then leaves half
- * a message in the socket, and the next one is taken for its rest: it goes to the wrong peer, or a
- * REP socket answers nobody any more. */
+ * a message in the socket, and the next message is taken for the rest of it: it goes to the wrong
+ * peer, or a REP socket stops answering. */
 #ifndef NODE_RUNTIME_ZPART_H
 #define NODE_RUNTIME_ZPART_H
 

@@ -1,10 +1,10 @@
 /* zwatch: a ZeroMQ socket in the loop.
  *
  * The file descriptor of a ZeroMQ socket says only that its state may have changed (it is
- * edge-triggered), so readiness is asked with ZMQ_EVENTS before the loop waits and after it woke,
- * as flux-core's zwatcher does; but only of a socket whose descriptor said so, or that was used
- * since it last said no: any call may swallow what the descriptor had to say. To ask costs two
- * system calls, and a node has thirty sockets. */
+ * edge-triggered), so readiness is queried with ZMQ_EVENTS before the loop waits and after it
+ * wakes, as flux-core's zwatcher does. A socket is queried only if its descriptor fired, or if it
+ * was used since it last reported not ready, because any call may consume the descriptor's signal.
+ * A query costs two system calls, and a node has thirty sockets. */
 #ifndef NODE_RUNTIME_ZWATCH_H
 #define NODE_RUNTIME_ZWATCH_H
 
@@ -16,12 +16,12 @@ struct zwatch;
  * number of messages. It may free any zwatch. */
 struct zwatch *zwatch_new(struct loop *loop, void *socket, void (*readable)(void *context),
                           void *context);
-/* After anything was done to the socket, except by `readable`. */
+/* Call after any use of the socket outside `readable`. */
 void zwatch_used(struct zwatch *watch);
 /* Before the socket is closed. NULL is fine. */
 void zwatch_free(struct zwatch **watch);
 
-/* For the loop: is any readable; call those that are. */
+/* For the loop: check whether any socket is readable; call back those that are. */
 bool zwatch_pending(struct loop *loop);
 void zwatch_dispatch(struct loop *loop);
 
