@@ -1,13 +1,13 @@
 /* hub: all sessions of a process with all its peers: frames below, messages above.
  *
  * One session for each (link, peer). Where both ends dial (SDL, members, PG sides), one connection
- * is enough: the dialling of the process with the lower number wins, the other end's is ignored and
- * given up when the winner's greeting comes. Operators share a key; each gets a number above
+ * is enough: the one dialled by the process with the lower number wins; the other is ignored, and
+ * closed when the winner's greeting arrives. Operators share a key; each gets a number above
  * PROCS_MAX for as long as its session lasts.
  *
  * A hub runs on a ground, which carries frames and supplies the clock. There are two: sockets
  * (node/runtime/sockets) and the simulated network (cluster/sim/sim_net). The ground knows who sent
- * a frame before it hands it over. */
+ * a frame before passing it to the hub. */
 #ifndef NODE_HUB_HUB_H
 #define NODE_HUB_HUB_H
 
@@ -42,13 +42,13 @@ struct hub_ground {
     int64_t (*wall_ms)(void *context);
     /* Errors  any error that prevents listening */
     enum err (*listen)(void *context, enum link link, bool on);
-    /* Try for a connection to the listener of `peer`, again and again, until hang_up. Tells
-     * hub_dialled_up, _lost, _refused and _unanswered, never from inside a call of the hub.
+    /* Keep dialling the listener of `peer` until hang_up. Calls hub_dialled_up, _lost, _refused and
+     * _unanswered, never from inside a call of the hub.
      * Errors  the peer cannot be dialled at all */
     enum err (*dial)(void *context, enum link link, struct proc_id peer);
     /* linger  gives the last frames a moment to leave */
     void (*hang_up)(void *context, enum link link, struct proc_id peer, bool linger);
-    /* dialled  over the own connection to `peer`; else over the one that it made as `routing`.
+    /* dialled  over our connection to `peer`; else over the one that it opened as `routing`.
      * Errors   ERR_UNKNOWN  there is no such connection
      *          others       the frame is lost, as on any bad network */
     enum err (*send)(void *context, enum link link, struct proc_id peer, bool dialled,
@@ -93,11 +93,11 @@ void hub_dialled_frame(struct hub *hub, enum link link, struct proc_id peer,
 void hub_dialled_up(struct hub *hub, enum link link, struct proc_id peer);
 void hub_dialled_lost(struct hub *hub, enum link link, struct proc_id peer);
 void hub_dialled_refused(struct hub *hub, enum link link, struct proc_id peer);
-/* No connection came about, and whether the peer is there is not known. */
+/* The connection attempt failed without showing whether the peer is there. */
 void hub_dialled_unanswered(struct hub *hub, enum link link, struct proc_id proc);
 
-/* The number of the operator that came as `routing`, or a free one for it; none: there are too
- * many. */
+/* The number of the operator connected as `routing`, or a free number for it; none if there are too
+ * many operators. */
 struct proc_id hub_guest(const struct hub *hub, const char *routing);
 
 #endif

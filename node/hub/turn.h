@@ -1,5 +1,5 @@
-/* turn: the order in which a process hears of things. The real driver and the simulation both run
- * this code, so a seed proves the order that real processes have.
+/* turn: the order in which a process handles its inputs. The real driver and the simulation both
+ * run this code, so a seed tests the same order that real processes use.
  *
  * A message from the hub goes to the roles at once. A turn then ends with these steps:
  *
@@ -53,7 +53,7 @@ struct turn {
 struct hub_events turn_hub_events(struct turn *t);
 /* As `send` of struct world. */
 void turn_send(struct turn *t, enum link link, struct proc_id peer, const struct msg *msg);
-/* The process in whose name a role stores `msg` now. */
+/* The process on whose behalf a role is storing `msg`. */
 struct proc_id turn_author(const struct turn *t, const struct msg *msg);
 /* Everything up to this ticket is durable. */
 void turn_stored(struct turn *t, uint64_t ticket);

@@ -1,5 +1,5 @@
-/* disk_fs: a disk that can be broken: a file system in user space that lies over the folder of a
- * process and passes everything on to it.
+/* disk_fs: a disk that can be broken: a file system in user space that is mounted over the folder
+ * of a process and forwards every operation to it.
  *
  * The files stay where they are, so a cluster may be started with and without such disks in turn.
  * Faults spare the files that only record a run (events, log, pid). */
@@ -11,7 +11,7 @@
 
 /* An ioctl on the folder. */
 struct disk_fs_order {
-    int32_t fault;      /* from now on, of a disk; FAULT_NONE: it is well; FAULT_POWER: once */
+    int32_t fault;      /* disk fault from now on; FAULT_NONE: healthy; FAULT_POWER: once */
     int32_t pid;        /* result: the serving process */
     int64_t refused;    /* result: writes that failed since the previous order */
     int64_t latency_us; /* of FAULT_DISK_SLOW */

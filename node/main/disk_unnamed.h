@@ -1,7 +1,8 @@
 /* disk_unnamed: files without a name (O_TMPFILE), which libraft needs and libfuse does not offer.
  *
- * Linux asks for one since 6.1, in the same form as for a file with a name. So the request is
- * changed on its way in: the file is opened at once, and gets a name that no other can have. */
+ * Since 6.1, Linux requests such a file in the same form as a named file. The request is therefore
+ * rewritten on its way in: the file is opened at once, and gets a name that no other file can
+ * have. */
 #ifndef NODE_MAIN_DISK_UNNAMED_H
 #define NODE_MAIN_DISK_UNNAMED_H
 

@@ -1,9 +1,9 @@
 /* fleet: one fleet process: its phones with their people, its gateways with their callers, its
  * agents with their desktops, and the calls that begin.
  *
- * The whole is one sans-I/O machine over tables in one block of memory that the caller gives. No
+ * The fleet is one sans-I/O machine over tables in one block of memory that the caller gives. No
  * phone wakes the process by itself: keepalives go out in STATION_SLOTS bursts an interval, and all
- * other deadlines stand in one heap. */
+ * other deadlines are kept in one heap. */
 #ifndef NODE_PROCESS_FLEET_H
 #define NODE_PROCESS_FLEET_H
 
@@ -56,7 +56,7 @@ struct fleet {
     struct fleet_wait waits[FLEET_WAITS_MAX];
     struct msg msg;     /* the one answer under construction */
     struct instant now; /* of the present event */
-    bool stopping;      /* an operator asked for the end; the driver looks after each event */
+    bool stopping;      /* an operator asked it to stop; the driver checks after each event */
 };
 
 /* The bytes that fleet_init needs for the devices of `self`. */

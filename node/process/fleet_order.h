@@ -19,7 +19,7 @@ void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op
 void fleet_order_agent(struct fleet *f, struct proc_id peer, const struct msg_op_command *c);
 /* Answer the operators that wait for this notice from a phone. */
 void fleet_order_notice(struct fleet *f, const struct notice *notice);
-/* A desktop message came for an agent; it has been dealt with. */
+/* Called after a desktop message for an agent has been handled. */
 void fleet_order_desktop(struct fleet *f, struct agent *a, const struct msg *msg);
 /* The operator went away. */
 void fleet_order_gone(struct fleet *f, struct proc_id peer);

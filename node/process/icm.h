@@ -10,7 +10,7 @@ struct icm_process {
     struct mds mds;
     const struct world *world;
     struct proc_id self;
-    bool ended; /* SHUTDOWN was asked for; the driver looks at it */
+    bool ended; /* SHUTDOWN was requested; the driver checks this */
 };
 
 /* `wall_offset_us`: the wall clock minus the driver's clock, for RouterCallKeyDay.

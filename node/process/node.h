@@ -6,9 +6,10 @@
  *        \                      /
  *         member + registry (always)
  *
- * A service that crashes loses its links and its memory without a word; the process then says so to
- * the registry (SERVICE_DOWN), and to the other service if that is the CTI Manager. A service that
- * starts has a new incarnation: that of the process times NODE_STARTS_MAX, and a count. */
+ * A service that crashes loses its links and its memory without warning; the process then reports
+ * this to the registry (SERVICE_DOWN), and to the other service if that is the CTI Manager. A
+ * service that starts has a new incarnation: that of the process times NODE_STARTS_MAX, plus a
+ * count. */
 #ifndef NODE_PROCESS_NODE_H
 #define NODE_PROCESS_NODE_H
 
@@ -46,9 +47,9 @@ struct node_operation {
     bool used;
     struct proc_id peer;
     uint64_t id;
-    uint64_t ticket;      /* of the proposal or the read: answers to older ones are not for it */
-    uint32_t after, most; /* OP_LIST */
-    enum service service; /* SERVICE_START: until it is up; else none */
+    uint64_t ticket;           /* of the proposal or read; answers with older tickets are ignored */
+    uint32_t after, most;      /* OP_LIST */
+    enum service service;      /* SERVICE_START: until it is up; else none */
     struct proc_id transferee; /* OP_TRANSFER: until it leads; else none */
     struct instant until;      /* of these two */
     char text[EVENT_TEXT_LEN]; /* of a write: key=value */
@@ -62,20 +63,20 @@ struct node {
     struct callmanager callmanager;
     struct ctimanager ctimanager;
     struct node_service services[SERVICE_COUNT];
-    bool spare;        /* as last noticed: its services rest */
+    bool spare;        /* as last noticed: its services are stopped */
     bool serving_told; /* what the CTI Manager knows of the local CallManager */
     bool again;        /* something was proposed while the member was polled */
     struct instant now;
     uint64_t tickets;
     uint32_t operations_n; /* high-water mark */
     struct node_operation operations[NODE_OPERATIONS_MAX];
-    bool transferring;                       /* one of them waits for another leader */
+    bool transferring;                       /* an operation waits for a new leader */
     struct instant changed[DEVICES_MAX + 1]; /* when this node saw a device change */
     uint64_t hashed;                         /* index of the last hash that was traced when quiet */
     uint64_t seen;                           /* index that was applied when we last looked */
     struct instant quiet_at;
     struct msg out;
-    bool ended;       /* SHUTDOWN was asked for, or `failure`: the driver looks after each event */
+    bool ended;       /* SHUTDOWN was requested, or `failure`; the driver checks after each event */
     enum err failure; /* the member could not start, or its disk failed */
     /* Non-zero if this node lost its state and the others remember a later incarnation of it. They
      * ignore the node until it restarts with a still later one. */

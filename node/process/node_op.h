@@ -8,7 +8,8 @@ void node_op_message(struct node *n, struct proc_id peer, const struct msg *msg)
 /* The result of an operator's proposal or linearizable read. */
 void node_op_result(struct node *n, uint64_t ticket, enum reason reason, uint64_t index);
 void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t index);
-/* The registry changed, or time passed: services that were started may be up, or too late. */
+/* Check whether started services are up or have timed out. Call when the registry changes or time
+ * passes. */
 void node_op_look(struct node *n);
 struct instant node_op_deadline(const struct node *n);
 

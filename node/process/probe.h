@@ -1,8 +1,8 @@
 /* probe: a client that looks devices up, linearizably, through one living node after another, and
  * traces its questions and their answers for the judge of REG-3.
  *
- * It asks again and again about the same few places in the list of devices, so that what changes
- * there is seen from all nodes; each node has one question of it at a time. */
+ * It keeps asking about the same few places in the list of devices, so that changes there are seen
+ * through all nodes. It has at most one open question per node. */
 #ifndef NODE_PROCESS_PROBE_H
 #define NODE_PROCESS_PROBE_H
 
@@ -23,10 +23,10 @@ struct probe_node {
 struct probe {
     const struct topology *topology;
     const struct world *world;
-    uint32_t rate; /* lookups a second; 0: it rests, without links */
+    uint32_t rate; /* lookups a second; 0: idle, without links */
     struct instant next;
     uint64_t questions;
-    uint64_t answered, refused; /* refused: no node could say it for certain */
+    uint64_t answered, refused; /* refused: no node could answer for certain */
     uint32_t place;
     uint16_t turn; /* the node that was asked last */
     struct probe_node nodes[PROCS_MAX + 1];

@@ -8,7 +8,7 @@
 struct recorder {
     const struct world *world;
     struct probe probe;
-    bool ended; /* SHUTDOWN was asked for; the driver looks at it after each event */
+    bool ended; /* SHUTDOWN was requested; the driver checks after each event */
 };
 
 /* `topology` and `world` are borrowed for good. */

@@ -41,10 +41,10 @@ bool call_leg_may(const struct call_leg *leg, enum leg state);
 /* Do what the CallManager says: state, call id, media. ENDED ends the leg. */
 void call_leg_apply(struct call_leg *leg, struct site *site, struct instant now,
                     struct device_id device, const struct msg_station_call *m);
-/* Stop the media, hand the record over, leave a notice, and be free. */
+/* Stop the media, hand the record over, leave a notice, and free the leg. */
 void call_leg_end(struct call_leg *leg, struct site *site, struct instant now,
                   struct device_id device, enum reason reason);
-/* The CallManager is gone and the leg lives. */
+/* Preserve the leg: its CallManager is gone, but its media continues. */
 void call_leg_preserve(struct call_leg *leg, struct site *site, struct device_id device,
                        enum reason reason);
 /* Count a media report. Returns true if this leg's other party has just fallen silent. */

@@ -2,7 +2,8 @@
  * STATION links, and the notices that they leave for the people who use them.
  *
  * A device never calls a person. It leaves a notice; the process hands the notices out when the
- * device is done with its event, so that a key pressed in answer meets a device at rest. */
+ * device is done with its event, so that a key pressed in response never interrupts the handling of
+ * an event. */
 #ifndef NODE_STATION_SITE_H
 #define NODE_STATION_SITE_H
 
@@ -74,7 +75,7 @@ void site_init(struct site *s, const struct topology *topology, const struct wor
                struct incarnation incarnation);
 bool site_up(const struct site *s, struct proc_id node);
 void site_link(struct site *s, struct instant now, struct proc_id node, bool up);
-/* Send s->msg, whose kind and body are filled, as the story of `device`. */
+/* Send s->msg, whose kind and body are filled, with `device` as its correlation. */
 void site_send(struct site *s, struct proc_id node, struct device_id device, enum msg_kind kind);
 void site_trace(struct site *s, const struct event *event);
 /* Count and trace an invalid message from a peer. */

@@ -7,7 +7,7 @@
  *                                                        +------ call over ---- PRESERVED
  *
  * The device says whether it is in an established call; everything else about calls is its own
- * business (docs/protocol.md, "Registration"). */
+ * business (docs/protocol/station.md, "Registration"). */
 #ifndef NODE_STATION_STATION_H
 #define NODE_STATION_STATION_H
 
@@ -47,7 +47,7 @@ struct station {
     uint32_t misses;
     bool unanswered;         /* a keepalive is out */
     bool drains;             /* asks for the way home while it has calls (gateways) */
-    struct instant settled;  /* not on the way home before: the end of its last call is heard */
+    struct instant settled;  /* no fall-back before this, so its last call's end is heard */
     struct instant deadline; /* pause over, no answer, or time to think of home */
     struct rand_state rand;
 };
@@ -62,11 +62,12 @@ void station_link_up(struct station *s, struct site *site, struct instant now, s
 /* true: the device was served by `node` and has lost it; the caller answers with station_lose. */
 MUST_CHECK bool station_link_down(struct station *s, struct site *site, struct instant now,
                                   struct proc_id node);
-/* Handle one of the messages about registration. `ret_lost` as above. false: it is not one. */
+/* Handle one of the messages about registration. `ret_lost` as above. Returns false for any other
+ * message. */
 bool station_message(struct station *s, struct site *site, struct instant now, struct proc_id peer,
                      const struct msg *msg, bool *ret_lost);
 /* The slot of this device has come: keepalive, and if `standby` also to the first other member.
- * forgive  the process was late itself: what is unanswered is not the peer's miss
+ * forgive  the process was late itself: an unanswered keepalive does not count as a miss
  * true: too many are unanswered, the CallManager is lost. */
 MUST_CHECK bool station_keepalive(struct station *s, struct site *site, bool standby, bool forgive);
 /* The CallManager is lost. `call`: the established call that lives on (then nothing is asked before
@@ -75,15 +76,16 @@ void station_lose(struct station *s, struct site *site, struct instant now, enum
                   struct call_id call);
 /* The preserved call is over. */
 void station_free(struct station *s, struct site *site, struct instant now);
-/* The device is idle now: it may ask for the way home at once, and travel after a moment. A CTI
- * Manager on a third node hears of the end of the call from the owner, and of a new owner from the
- * registry: in that order, or the call is recorded as cut. Nothing but this moment keeps the order.
- * Nobody rings the device meanwhile: else one that is called again and again never gets home. */
+/* The device is idle now: it may ask to go home at once, and travel after a short pause. A CTI
+ * Manager on a third node must hear of the end of the call (from the owner) before it hears of the
+ * new owner (from the registry), or the call is recorded as cut. Only this pause keeps that order.
+ * The device is not rung meanwhile; otherwise a device that is called repeatedly would never get
+ * home. */
 void station_idle(struct station *s, struct site *site, struct instant now);
-/* Let go by the owner and idle at last: travel (gateways drain first). */
+/* Travel home, now that the owner has released the device and it is idle (gateways drain first). */
 void station_travel(struct station *s, struct site *site, struct instant now);
 void station_tick(struct station *s, struct site *site, struct instant now, bool idle);
-/* A peer served this device under `epoch` and may say what happens to its calls. */
+/* Whether `peer` serves this device under `epoch`, and so may control its calls. */
 bool station_served(const struct station *s, struct proc_id peer, uint32_t epoch);
 
 #endif
