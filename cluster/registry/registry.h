@@ -94,7 +94,7 @@ struct registry_batch {
     struct msg_command_result results[MAX_command_result];
 };
 
-/* Its storage is the caller's. Only the functions here touch the fields. */
+/* The caller provides the storage. Only the functions here touch the fields. */
 struct registry {
     const struct topology *topology;
     struct registry_watch watch;
@@ -111,16 +111,16 @@ struct registry {
 void registry_init(struct registry *r, const struct topology *topology,
                    struct registry_watch watch);
 
-/* Apply one committed batch. `index` is of its log entry and never goes back; an entry may hold
- * several batches. A batch that was applied before gets its old answer and changes nothing; one
- * that is older than the origin's last answers STALE_LINK for each command.
+/* Apply one committed batch. `index` is that of its log entry and never decreases; an entry may
+ * hold several batches. A batch that was applied before gets its old answer and changes nothing;
+ * one that is older than the origin's last answers STALE_LINK for each command.
  *
  * ret_proposed  one result for each command, in their order
  * Upholds  REG-1, REG-2: epochs never fall, and rise with every change of owner */
 void registry_apply(struct registry *r, uint64_t index, const struct msg_propose *propose,
                     struct msg_proposed *ret_proposed);
 
-/* Was this very batch applied already? Then its answer is in *ret_proposed. */
+/* Whether this exact batch was already applied. If so, its answer is in *ret_proposed. */
 bool registry_answered(const struct registry *r, const struct msg_propose *propose,
                        struct msg_proposed *ret_proposed);
 
@@ -135,12 +135,12 @@ uint32_t registry_devices(const struct registry *r);
 const struct registry_device *registry_device(const struct registry *r, struct device_id device);
 /* The owner, if the device is REGISTERED; none otherwise. */
 struct proc_id registry_owner(const struct registry *r, struct device_id device);
-/* Does this CallManager own the device, and under this epoch? The test before anything is done. */
+/* Whether this CallManager owns the device under this epoch. It is checked before any action. */
 bool registry_owns(const struct registry *r, struct device_id device, struct proc_id node,
                    struct incarnation callmanager, uint32_t epoch);
 const struct registry_node *registry_node(const struct registry *r, struct proc_id node);
 bool registry_service_up(const struct registry *r, struct proc_id node, enum service service);
-/* First member of a group whose CallManager lives; none if no one does. */
+/* The first member of a group whose CallManager is up; none if there is no such member. */
 struct proc_id registry_first_living(const struct registry *r, uint32_t group);
 /* Where calls to a number go instead; NULL: nowhere. */
 const char *registry_forward(const struct registry *r, const char *number);

@@ -1,7 +1,8 @@
 /* registry_row: rows of the registry: what each adds to the hash, and the two tables of text.
  *
- * For registry.c and registry_snapshot.c only. The hash of the whole is the XOR of its rows', so a
- * change costs two rows, and neither order nor history matter. A row in its first state adds 0. */
+ * For registry.c and registry_snapshot.c only. The hash of the whole is the XOR of the row hashes,
+ * so a change costs two rows, and neither order nor history matter. A row in its first state adds
+ * 0. */
 #ifndef CLUSTER_REGISTRY_REGISTRY_ROW_H
 #define CLUSTER_REGISTRY_REGISTRY_ROW_H
 

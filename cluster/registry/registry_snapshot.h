@@ -30,7 +30,7 @@ bool registry_snapshot_slice(const struct registry *r, struct msg *scratch,
 /* Check that the bytes are an undamaged snapshot.
  * Errors   ERR_CORRUPT, ERR_TRUNCATED, ERR_VERSION */
 MUST_CHECK enum err registry_snapshot_check(const uint8_t *buf, size_t len);
-/* Replace all state; tells REGISTRY_CHANGE_ALL.
+/* Replace all state; reports REGISTRY_CHANGE_ALL.
  * Errors   as of the check, and ERR_INVALID for rows that do not fit this topology or the hash in
  *          the head: the registry is empty then, and its process must end */
 MUST_CHECK enum err registry_snapshot_decode(struct registry *r, struct msg *scratch,

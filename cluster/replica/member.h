@@ -63,14 +63,14 @@ struct member_item {
 /* What is known of another node; the lower part is the leader's. */
 struct member_peer {
     bool up;                  /* our session on LINK_MEMBER */
-    struct instant proven;    /* by our clock: after that it still followed us */
+    struct instant proven;    /* by our clock: it still followed us after this time */
     struct instant counted;   /* last sign of life; our own delays do not count as silence */
     bool down_proposed;       /* NODE_DOWN is on its way: no lease for it */
     struct msg_propose waits; /* its batch that did not fit yet; commands_n 0: none */
     struct incarnation queued_incarnation;
-    uint64_t queued_seq;   /* its last batch that is in the replica's hands */
+    uint64_t queued_seq;   /* its last batch that was given to the replica */
     uint64_t read_seq;     /* its read that waits to be confirmed; 0: none */
-    uint64_t read_covered; /* the one that the running confirmation is good for; 0: none */
+    uint64_t read_covered; /* the read covered by the running confirmation; 0: none */
 };
 
 struct member_service_state {
@@ -142,9 +142,9 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
                     const struct msg *msg);
 void member_link_up(struct member *m, struct instant now, struct proc_id peer);
 void member_link_down(struct member *m, struct instant now, struct proc_id peer);
-/* The connection of libraft to a peer closed: news. If it is the leader, an election begins at once
- * (the real world: struct raft_disk_config.peer_lost). A link_down alone does not begin one:
- * libraft may still reach the leader. */
+/* libraft's connection to a peer closed. If the peer is the leader, an election begins at once (the
+ * real world: struct raft_disk_config.peer_lost). A link_down alone does not begin one: libraft may
+ * still reach the leader. */
 void member_peer_lost(struct member *m, struct instant now, struct proc_id peer);
 struct instant member_deadline(const struct member *m);
 void member_tick(struct member *m, struct instant now);
@@ -157,8 +157,8 @@ void member_poll(struct member *m, struct instant now);
 MUST_CHECK enum err member_propose(struct member *m, struct instant now,
                                    const struct msg_command *command, uint64_t tag);
 /* A service of this node is up with this incarnation, or down (crashed, stopped). The member keeps
- * the registry saying so: it proposes SERVICE_UP and SERVICE_DOWN, again after a NODE_DOWN that was
- * premature. The service itself watches REGISTRY_CHANGE_SERVICE. */
+ * the registry up to date: it proposes SERVICE_UP and SERVICE_DOWN, again after a NODE_DOWN that
+ * was premature. The service itself watches REGISTRY_CHANGE_SERVICE. */
 void member_service(struct member *m, struct instant now, enum service service,
                     struct incarnation incarnation, bool up);
 /* Ask to read linearizably; `read` follows exactly once. ERR_FULL: MEMBER_READS_MAX wait. */

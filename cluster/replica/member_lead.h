@@ -21,13 +21,14 @@ void member_lead_confirmed(struct member *m, bool ok, uint64_t index);
 /* This node began or ceased to serve. */
 void member_lead_begin(struct member *m, struct instant now);
 void member_lead_end(struct member *m);
-/* Batches that did not fit try again. */
+/* Retry the batches that did not fit. */
 void member_lead_poll(struct member *m);
 /* Declare silent nodes dead. */
 void member_lead_tick(struct member *m, struct instant now);
 /* The result of our NODE_DOWN. */
 void member_lead_down_done(struct member *m, struct proc_id node);
-/* Until when a leader may trust itself: a majority of voters followed it. */
+/* The time until which a leader may trust its leadership, given when a majority of voters last
+ * followed it. */
 struct instant member_lead_lease(const struct member *m, struct instant now);
 
 #endif

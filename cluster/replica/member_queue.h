@@ -17,7 +17,7 @@ void member_queue_read_answer(struct member *m, const struct msg_read_index_answ
 
 /* Deliver the results that are answered and applied locally. */
 void member_queue_deliver(struct member *m, struct instant now);
-/* Make the next batch, send it or what is due again; ask for reads. */
+/* Form the next batch and send it, or resend a batch that is due; request pending reads. */
 void member_queue_send(struct member *m, struct instant now);
 /* Give up on requests that are too old. */
 void member_queue_tick(struct member *m, struct instant now);

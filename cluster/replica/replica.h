@@ -52,9 +52,9 @@ struct replica_config {
 
 /* What a leader hears of a follower. */
 struct replica_follower {
-    uint64_t term, stored; /* in this term it said that it has the log so far */
-    uint64_t less_since;   /* by libraft's clock: it says that it has less; 0: it does not */
-    uint64_t heard;        /* by that clock: its last answer */
+    uint64_t term, stored;         /* the log position that it reported in this term */
+    uint64_t less_since;           /* libraft's clock: since when it reports less; 0: it does not */
+    uint64_t heard;                /* by that clock: its last answer */
     uint64_t lacked, behind_since; /* entries, when it came back; 0: it keeps up */
     uint64_t awaits;               /* it waits to hear that this index is committed; 0: no */
     enum progress progress;        /* as last traced */
@@ -98,14 +98,14 @@ struct replica {
     int (*io_truncate)(struct raft_io *io, raft_index index);
     int (*io_append)(struct raft_io *io, struct raft_io_append *req,
                      const struct raft_entry entries[], unsigned n, raft_io_append_cb cb);
-    struct raft_message *receiving; /* libraft is at it; NULL: none */
+    struct raft_message *receiving; /* being handled by libraft; NULL: none */
     uint64_t last_index, last_term; /* of the log before that */
     uint64_t kept_term;             /* on disk */
     bool refusing;                  /* libraft answers a message of an earlier term */
     struct replica_follower followers[PROCS_MAX];
     struct replica_ballot asked[PROCS_MAX], answered[PROCS_MAX];
     struct members members; /* as last traced */
-    uint64_t dismissed;     /* by a leader's word this entry leaves the node out; 0: no such word */
+    uint64_t dismissed;     /* a leader says that this entry removes the node; 0: none */
     uint64_t led_since, ticked_at, leader_heard, dismissed_at; /* by libraft's clock */
     uint32_t snapshot_every;
     struct replica_taking taking;
@@ -159,10 +159,10 @@ MUST_CHECK enum err replica_submit(struct replica *r, const struct msg *propose)
  * Errors   ERR_STATE: not the leader */
 MUST_CHECK enum err replica_confirm(struct replica *r);
 
-/* News, not proof: the connection to `peer` closed. If it is the leader, this node recognises no
- * leader until it hears one, and asks for pre-votes at once, the voters one after the other so that
- * they do not split the vote. A voter that still hears the leader grants none, and the leader
- * stays. */
+/* The connection to `peer` closed; this is a hint, not proof. If the peer is the leader, this node
+ * recognises no leader until it hears one, and asks for pre-votes at once, the voters one after the
+ * other so that they do not split the vote. A voter that still hears the leader grants no pre-vote,
+ * and the leader stays. */
 void replica_peer_lost(struct replica *r, struct instant now, struct proc_id peer);
 
 /* A leader that is no use to the others hands over to another voter, if it can. */

@@ -1,8 +1,8 @@
 /* replica_log: a view of the Raft log for people to read.
  *
- * libraft keeps its log to itself; but whatever goes into it goes through the raft_io, so its load,
+ * libraft does not expose its log, but every change to it goes through the raft_io, so its load,
  * append, truncate and snapshot_put pass through here. The last entries are remembered, committed
- * or not, and of the newest of them the content. Nothing that libraft does depends on it. */
+ * or not, and the newest ones with their content. Nothing that libraft does depends on it. */
 #ifndef CLUSTER_REPLICA_REPLICA_LOG_H
 #define CLUSTER_REPLICA_REPLICA_LOG_H
 
@@ -35,11 +35,11 @@ struct replica_log {
     uint8_t store[REPLICA_LOG_BYTES];
 };
 
-/* Wrap the functions of an io, that of the replica that the log is a part of. */
+/* Wrap the functions of the io of the replica that this log belongs to. */
 void replica_log_init(struct replica_log *l, struct raft_io *io);
 
-/* Fill a page, but for commit, applied and snapshot: entries after `after`, of the first one what
- * comes after `skip` commands. `scratch` is overwritten. */
+/* Fill a page, except for commit, applied and snapshot, with the entries after `after`, omitting
+ * the first `skip` commands of the first entry. `scratch` is overwritten. */
 void replica_log_page(const struct replica_log *l, uint64_t after, uint32_t skip,
                       struct msg *scratch, struct msg_op_log *ret_page);
 

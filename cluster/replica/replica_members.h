@@ -14,8 +14,8 @@ struct members replica_members(const struct replica *r);
 uint64_t replica_members_committed(const struct replica *r);
 /* This node's membership, from its log or a leader's later message. */
 enum membership replica_members_own(const struct replica *r);
-/* A leader says that the committed entry `index` leaves this node out. It is not believed against
- * another leader that this node hears. */
+/* A leader says that the committed entry `index` leaves this node out. The claim is ignored while
+ * this node hears a different leader. */
 void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t index);
 
 /* Bring a node one step nearer to a membership. `*ret_why` goes with every answer but NONE.

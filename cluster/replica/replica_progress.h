@@ -10,13 +10,14 @@ uint32_t replica_progress_list(const struct replica *r,
                                struct msg_op_follower ret[MAX_op_follower]);
 /* This node, and those that answered within an election timeout: bit v for the process v. */
 uint64_t replica_progress_heard(const struct replica *r);
-/* The other voter that returns and has most of the log; none: there is no such voter. */
+/* The other voter that is answering and holds the most of the log; none if there is no such
+ * voter. */
 struct proc_id replica_progress_best(const struct replica *r);
 
 /* A message arrives; it may be changed. */
 void replica_progress_receive(struct replica *r, struct raft_message *message);
 /* A batch of `node` was applied at `index`. Its phones wait until it knows of the commit, which
- * libraft would tell it with the next heartbeat. */
+ * libraft would report only with the next heartbeat. */
 void replica_progress_awaits(struct replica *r, struct proc_id node, uint64_t index);
 /* On a leader, after every event: trace changes and notify waiting followers. */
 void replica_progress_poll(struct replica *r);

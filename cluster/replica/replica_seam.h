@@ -13,7 +13,7 @@ void replica_seam_forget_leader(struct replica *r);
 /* As if the election timeout were over: a follower, or a candidate of the pre-vote, asks for
  * pre-votes. */
 void replica_seam_campaign(struct replica *r);
-/* A leader's heartbeat out of turn, to a follower whose log agrees up to `match`. */
+/* Send a leader's extra heartbeat to a follower whose log agrees up to `match`. */
 void replica_seam_heartbeat(struct replica *r, struct proc_id to, uint64_t match);
 /* The term of the last entry of libraft's in-memory log; 0: the log is empty. */
 uint64_t replica_seam_last_term(const struct replica *r);
