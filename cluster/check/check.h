@@ -26,7 +26,7 @@ struct check_result {
     char title[CHECK_TITLE_LEN]; /* what is promised */
     enum verdict verdict;
     char observed[CHECK_OBSERVED_LEN];
-    char same_as[CHECK_ID_LEN]; /* the invariant whose answer this is; "": it is its own */
+    char same_as[CHECK_ID_LEN]; /* the invariant that gave this result; "": none */
     bool must;                  /* the run is inconclusive without it */
     bool decides;               /* this result decided the run's verdict */
     /* The limits that the promise sets; 0: the judge's default. */

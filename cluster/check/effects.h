@@ -14,7 +14,7 @@ struct effect {
     char what[EVENT_TEXT_LEN]; /* "crash callmanager", "slow 80ms" */
     uint64_t sides[2];         /* 1 << proc.v; the target alone is the first */
     int64_t until;             /* HISTORY_FOREVER: it is not undone */
-    struct timings timings;    /* without those of calls */
+    struct timings timings;    /* excluding the timings of calls */
     uint32_t agents_out, records_cut;
     int64_t *rehomed; /* when each moved device re-homed */
 };
@@ -23,11 +23,11 @@ struct effects_device {
     int64_t home_at;     /* its last return home; no fault is charged for that */
     struct proc_id node; /* that served it last */
     uint32_t by;         /* the last fault that took its CallManager, from 1; 0: none */
-    bool waits;          /* it was idle then, and has none yet */
+    bool waits;          /* it was idle then, and has no new one yet */
 };
 
 struct effects {
-    struct effect *at; /* in the order of their begin */
+    struct effect *at; /* in the order of their start */
     uint32_t n;
     /* The remaining fields are private. */
     const struct topology *topology;

@@ -8,7 +8,7 @@
  *   begin ── in view ── no side active ── in view again ── end    a partial and a whole one
  *   no side active ── begin ── end                                                 none
  *
- * Where the consequences of faults overlap, or the network kept news back, that much precision
+ * Where the consequences of faults overlap, or the network delayed messages, that much precision
  * would be a guess; then each fault and each switch may explain one partial row, and the end one
  * whole row, or one of each side that acted then.
  *
@@ -44,7 +44,7 @@ struct expect_leg {
     bool never_offered;       /* it ended for a reason that keeps calls from a route point */
 };
 
-/* The time for which a leg goes on at its agent after the parties hung up, at most. */
+/* The longest time for which a leg continues at its agent after the parties hung up. */
 int64_t expect_wrapup_most(const struct history *h);
 /* How long a party may act on stale state before it notices that its peer is silent. */
 int64_t expect_news_us(const struct history *h);

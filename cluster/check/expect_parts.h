@@ -27,7 +27,7 @@ struct expect_variant {
 struct expect_felt {
     uint32_t faults;   /* in its time; one that touched many processes is one */
     uint32_t switches; /* the times without an active side that they led to */
-    bool overlap;      /* one began before the other was over and done with */
+    bool overlap;      /* one began before the effects of another had ended */
     bool silence;      /* the network delayed messages, differently for each party */
     bool unheard;      /* and lasted from the begin to the end */
 };

@@ -17,7 +17,7 @@
 #include <stddef.h>
 
 #define HISTORY_FOREVER INT64_MAX
-#define HISTORY_OUTSIDE (-1) /* the value of a fault, or its end, that nobody ordered */
+#define HISTORY_OUTSIDE (-1) /* the value of a fault or heal that was not injected */
 
 /* One line of the fleet's calls.log. */
 struct history_leg {
@@ -33,7 +33,7 @@ struct history_leg {
     enum reason reason;
     uint64_t received;
     int64_t gap_us;
-    struct incarnation life; /* of the fleet; 0: not told, and the next two neither */
+    struct incarnation life; /* of the fleet; 0: unknown, as are the next two */
     uint64_t seq;            /* of the line in that life */
     int64_t wall_us;         /* the wall clock at begin_us */
 };
@@ -59,8 +59,7 @@ struct history_row {
     bool copy;             /* another logger's row of that key comes first */
 };
 
-/* For qsort over pointers to rows: the rows of one key together, the one that was ordered first in
- * front. */
+/* For qsort over pointers to rows: groups the rows by key, with the earliest ordered first. */
 int history_row_by_key(const void *a, const void *b);
 /* Mark the copies among the rows of all loggers. Errors ERR_MEMORY; nothing is marked then. */
 MUST_CHECK enum err history_row_mark_copies(struct history_row *rows, size_t n);
@@ -74,10 +73,10 @@ struct history_outage {
     struct proc_id proc;
     enum service service; /* NONE: the process */
     int64_t from, until;
-    bool network; /* it ran, but something was wrong around it */
+    bool network; /* it ran, but its environment was degraded */
     bool injected;
     bool outside;              /* not caused by the command */
-    enum fault_kind fault;     /* FAULT_NONE: nobody ordered it */
+    enum fault_kind fault;     /* FAULT_NONE: not injected */
     char what[EVENT_TEXT_LEN]; /* readable description */
 };
 
@@ -120,14 +119,14 @@ struct history_move {
 struct history_owned {
     uint32_t event;        /* owner_changed, by its place */
     struct proc_id owner;  /* under the newest epoch so far */
-    uint32_t epoch;        /* that one */
-    uint32_t given, taken; /* the newest under which it had an owner, and had none */
+    uint32_t epoch;        /* that newest epoch */
+    uint32_t given, taken; /* newest epoch with an owner, and without one */
 };
 
 /* A device's busy period, from the start of one of its legs. */
 struct history_busy {
     int64_t latest; /* end of a leg that has begun by then */
-    int64_t until;  /* without a moment between one leg and the next */
+    int64_t until;  /* end of the unbroken sequence of legs */
 };
 
 struct ledger;
@@ -156,7 +155,7 @@ struct history {
     /* Filled in by history_prepare. */
     int64_t begin_us, end_us; /* of the recording; the judges treat it as "now" */
     uint32_t devices_n, outages_n, windows_n, both_n;
-    struct history_outage *outages;         /* in the order of their begin */
+    struct history_outage *outages;         /* in the order of their start */
     struct history_window *windows;         /* pair after pair, each in order of time */
     struct history_both *both;              /* in the same order */
     struct history_standstill *standstills; /* apart, in order of time */
@@ -186,12 +185,12 @@ const struct history_outage *history_fault(const struct history *h);
 /* When the last fault began or ended, or the machine went on after a standstill long enough to
  * count as a fault; begin_us if there was none. */
 int64_t history_calm_since(const struct history *h);
-/* Whether the process (and the service, unless NONE) was there at `at`. */
+/* Whether the process (and the service, unless NONE) was up at `at`. */
 bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at);
 /* Whether anything was wrong with `proc`, a service of it, its network, disk or clock, within
  * from..until. */
 bool history_disturbed(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
-/* Whether the CallManager of `node` may have said nothing within from..until: dead, stopped, or cut
+/* Whether the CallManager of `node` may have been silent within from..until: dead, stopped, or cut
  * off. */
 bool history_mute(const struct history *h, struct proc_id node, int64_t from, int64_t until);
 /* Whether the process was free of faults in from..until, and had had time to recover from earlier
@@ -199,7 +198,7 @@ bool history_mute(const struct history *h, struct proc_id node, int64_t from, in
 bool history_sound(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
 /* The members at `at`, by the newest entry that any node held. */
 struct members history_members(const struct history *h, int64_t at);
-/* A majority of the voters was sound: the registry could change. */
+/* Whether a majority of the voters was sound, so that the registry could change. */
 bool history_majority(const struct history *h, int64_t from, int64_t until);
 /* Whether a majority of the voters runs at `at`. */
 bool history_quorum(const struct history *h, int64_t at);
@@ -222,8 +221,8 @@ struct proc_id history_owner(const struct history *h, struct device_id device, i
 /* The first registration of the device at or after `at`, or NULL. */
 const struct history_move *history_rehomed(const struct history *h, struct device_id device,
                                            int64_t at);
-/* At `at` the registry had given the device to a node that the device itself never heard from: the
- * answer to its request was lost. Calls offered there never ring. */
+/* Whether at `at` the registry had given the device to a node that the device itself never heard
+ * from: the answer to its request was lost. Calls offered there never ring. */
 bool history_astray(const struct history *h, struct device_id device, int64_t at);
 /* The end of the legs that the device has at `at` (HISTORY_FOREVER: open); `at` if it is idle. */
 int64_t history_busy_until(const struct history *h, struct device_id device, int64_t at);

@@ -38,10 +38,12 @@ MUST_CHECK enum err history_index_make(struct history *h);
 MUST_CHECK enum err history_index_outages(struct history *h);
 void history_index_free(struct history_index *index);
 
-/* Events of a kind, and others, by `who`; of grants and of dead nodes: about `who`. */
+/* The index row with the events of a kind by `who` (for grants and dead nodes: about `who`). The
+ * row may hold other events too. */
 struct key_index_row history_told(const struct history *h, enum event_kind kind,
                                   struct proc_id who);
-/* The first event of that kind, by or about `who`, from a place among all events on, or NULL. */
+/* The first event of that kind, by or about `who`, at or after a position among all events; or
+ * NULL. */
 const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id who,
                                  size_t place);
 /* As history_next, but the last event before a place, or NULL. */
@@ -53,18 +55,18 @@ const struct event *history_last(const struct history *h, enum event_kind kind, 
 const struct history_leg *history_leg(const struct history *h, struct device_id device,
                                       struct call_id call, int64_t at);
 
-/* The first outage at place `i` or later that was there at some time in from..until, or ended or
- * began then; outages_n: there is none. */
+/* The first outage at index `i` or later that overlaps from..until, both ends included; outages_n
+ * if there is none. */
 uint32_t history_outage(const struct history *h, uint32_t i, int64_t from, int64_t until);
-/* for (HISTORY_OUTAGES(i, h, from, until)): the places of all of them. */
+/* for (HISTORY_OUTAGES(i, h, from, until)): loops over the indices of all such outages. */
 #define HISTORY_OUTAGES(i, h, from, until)          \
     uint32_t i = history_outage(h, 0, from, until); \
     i < (h)->outages_n;                             \
     i = history_outage(h, i + 1, from, until)
-/* The windows of a pair that were there in from..until. */
+/* The windows of a pair that overlap from..until. */
 struct history_span history_windows(const struct history *h, uint32_t pair, int64_t from,
                                     int64_t until);
-/* The times in which both sides of a pair acted, but for those that were over before `from`. */
+/* The times in which both sides of a pair acted, except those that ended before `from`. */
 struct history_span history_both(const struct history *h, uint32_t pair, int64_t from);
 
 #endif

@@ -21,7 +21,7 @@ const struct history_outage *incident_dead_callmanager(const struct history *h,
                                                        struct check_result *ret);
 /* Whether the fault took down this node's CallManager. */
 bool incident_took(const struct history *h, struct proc_id node);
-/* When the last part of the fault was made; there is a fault. */
+/* When the last part of the fault was made. There must be a fault. */
 int64_t incident_made(const struct history *h);
 /* When a different fault takes down another CallManager; FOREVER: never. */
 int64_t incident_next(const struct history *h);

@@ -7,16 +7,16 @@
 #include <stdint.h>
 
 struct intervals {
-    int64_t *latest; /* a tree: of two neighbours the one that lasted longer, up to the root at 1 */
+    int64_t *latest; /* a tree: each node holds the later end of its two children; root at 1 */
     uint32_t places; /* a power of two */
 };
 
-/* Room for `n` things, none of which lasts. Errors ERR_MEMORY. Free with intervals_free. */
+/* Make room for `n` intervals, none of them open. Errors ERR_MEMORY. Free with intervals_free. */
 MUST_CHECK enum err intervals_make(uint32_t n, struct intervals *ret_lasting);
 void intervals_free(struct intervals *lasting);
-/* When the thing at a place ended. */
+/* Set the end of the interval at `place`. */
 void intervals_set(struct intervals *lasting, uint32_t place, int64_t until);
-/* The first place from `place` on where one ended at `at` or later; UINT32_MAX: none. */
+/* The first place from `place` on whose interval ends at `at` or later; UINT32_MAX: none. */
 uint32_t intervals_next(const struct intervals *lasting, uint32_t place, int64_t at);
 
 #endif

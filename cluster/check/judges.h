@@ -6,7 +6,8 @@
 
 /* An acknowledged registration is in every later state of the registry until it is replaced. */
 check_judge check_reg_1;
-/* Nothing under an older epoch after the newer one's commit; no new work without a lease. */
+/* Nothing is done under an older epoch once the newer one is committed, and a node without a lease
+ * accepts no new work. */
 check_judge check_reg_2;
 /* Registrations and linearizable lookups have an order that explains every answer. */
 check_judge check_reg_3;
@@ -18,7 +19,7 @@ check_judge check_home_1;
 /* A device of a healthy CallManager stays, or goes to an earlier member of its group. */
 check_judge check_home_2;
 
-/* The media of an established call has no gap of more than 500 ms. */
+/* The media of an established call has no gap longer than check_call_pause_max (500 ms in lab). */
 check_judge check_call_1;
 /* As check_call_1, for callers that report the longest gap. Machine standstills are subtracted. */
 struct check_talks {
@@ -31,7 +32,7 @@ struct check_talks check_call_talks(const struct history *h);
 /* The longest pause of a leg's media, in us; 0 if it is long and came after the other party had
  * hung up. */
 int64_t check_call_pause(const struct history *h, const struct history_leg *leg);
-/* The longest allowed pause, in us: ten media intervals, or half a second in lab and srnd. */
+/* The longest allowed pause, in us: ten media intervals, which is half a second in lab and srnd. */
 int64_t check_call_pause_max(const struct history *h);
 /* A preserved call refuses everything but hang-up. */
 check_judge check_call_2;
@@ -53,7 +54,7 @@ check_judge check_tcd_2;
 /* The loggers of both controller sides hold the same rows, once they have met. */
 check_judge check_tcd_3;
 
-/* No call for an agent whose phone is out of service; no 50003 without cause. */
+/* No call goes to an agent whose phone is out of service, and every 50003 has a cause. */
 check_judge check_agent_1;
 /* One leader a term, and only the leader serves. */
 check_judge check_raft_1;
@@ -64,7 +65,7 @@ check_judge check_raft_2;
 check_judge check_raft_3;
 /* A process ends only when told to. */
 check_judge check_proc_1;
-/* Healthy again within the bound. */
+/* The cluster is healthy again within the bound. */
 check_judge check_live_1;
 
 #endif

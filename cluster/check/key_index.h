@@ -30,7 +30,7 @@ MUST_CHECK enum err key_index_make(const void *list, size_t n, key_index_key *ke
 void key_index_free(struct key_index *places);
 /* The row in which all items of this key are; none for key 0. */
 struct key_index_row key_index_of(const struct key_index *places, uint64_t key);
-/* How many of a row come before a place in the list. */
+/* How many entries of a row come before a position in the list. */
 uint32_t key_index_before(struct key_index_row row, size_t place);
 
 #endif

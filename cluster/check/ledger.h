@@ -9,9 +9,9 @@
  *   split      outlived a PG switch and was seen again: a partial row for each, and one more; or
  *              ended in view of both sides, of which one did not know that it was replaced
  *   unseen     began and ended while no PG side was active, or all that knew of it died: no row
- *   lost       fewer rows than must be, or none although nothing explains that nobody saw it
- *   duplicate  more rows than can be
- *   unexplained  rows of another kind than must be, or of no leg */
+ *   lost       fewer rows than required, or none, and nothing explains why it was unseen
+ *   duplicate  more rows than allowed
+ *   unexplained  rows of the wrong kind, or of no leg */
 #ifndef CLUSTER_CHECK_LEDGER_H
 #define CLUSTER_CHECK_LEDGER_H
 
@@ -19,8 +19,8 @@
 
 /* A row reaches the database at most this long after it was due. */
 #define LEDGER_DELIVERY_US INT64_C(3000000)
-/* The fleet writes a leg into its log at most this long after its end, and twice the mean wrap-up.
- */
+/* The fleet writes a leg into its log at most this long after its end, plus twice the mean
+ * wrap-up. */
 #define LEDGER_LOG_US INT64_C(4000000)
 
 enum ledger_class {
@@ -38,7 +38,7 @@ enum ledger_class {
 struct ledger_entry {
     uint32_t leg;        /* index into legs; UINT32_MAX: a row without a leg */
     bool at_route_point; /* the caller's part of the call, at the route point */
-    bool none_due;       /* it went on to an agent, who has the row, or never came there */
+    bool none_due;       /* it went on to an agent, who has the row, or never arrived */
     uint64_t outcomes;   /* allowed outcomes: bits of expect.h */
     uint32_t allowed;    /* the same as classes: bits 1 << class */
     enum ledger_class predicted, found;

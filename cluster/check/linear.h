@@ -27,10 +27,10 @@ enum linear_kind { LINEAR_REGISTER, LINEAR_LOOKUP };
 
 struct linear_op {
     enum linear_kind kind;
-    int64_t call, answer; /* LINEAR_NEVER: no answer */
-    struct proc_id node;  /* REGISTER: where; LOOKUP: the owner that was found */
-    uint32_t epoch;       /* what the answer said */
-    uint64_t counter; /* REGISTER: of the device; what is not greater than the last is refused */
+    int64_t call, answer;    /* LINEAR_NEVER: no answer */
+    struct proc_id node;     /* REGISTER: where; LOOKUP: the owner that was found */
+    uint32_t epoch;          /* what the answer said */
+    uint64_t counter;        /* REGISTER: the device's; refused unless greater than the last */
     enum device_state state; /* LOOKUP */
 };
 
@@ -47,7 +47,7 @@ struct linear *linear_new(void);
 void linear_free(struct linear **l);
 
 /* Judge the operations of one device, in any order. The first row is not known: the first answer
- * tells it. LINEAR_NO: *ret_where is the operation whose answer is in no order possible. */
+ * reveals it. LINEAR_NO: *ret_where is the operation whose answer no order can explain. */
 enum linear_verdict linear_check(struct linear *l, const struct linear_op *ops, size_t n,
                                  bool route_point, size_t *ret_where);
 

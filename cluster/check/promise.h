@@ -18,7 +18,7 @@ struct promise {
     char judge[PROMISE_WORD_LEN]; /* a word of the list below, or the id of an invariant */
     bool must;                    /* without it the run is inconclusive */
     char text[CHECK_TITLE_LEN];
-    /* "": not said. */
+    /* "": not specified. */
     char when[PROMISE_WORD_LEN];
     char at_most[PROMISE_BOUND_LEN];  /* "200ms": instead of the time that the judge allows */
     char at_least[PROMISE_BOUND_LEN]; /* "99%": instead of all */

@@ -4,7 +4,7 @@
 
 #include "cluster/check/check.h"
 
-/* When the request at place `nth` of the events was answered, or its call over; -1: not within
+/* When the request at index `nth` of the events was answered, or its call ended; -1: not within
  * `bound` us. */
 int64_t promise_icm_answered(const struct history *h, size_t nth, int64_t bound);
 /* Whether some logger stored the record of this key, as in TCD_WRITTEN. */

@@ -1,5 +1,5 @@
 /* standstill: the periods in which the machine was asleep, paused or too busy to run a process that
- * nobody had stopped; and a view of the run on a clock that omits them.
+ * had not been stopped on purpose; and a view of the run on a clock that omits them.
  *
  * A judge measures the cluster's own time, so standstills do not count against its limits: either
  * the judge subtracts them (standstill_us), or check_run judges the run again on that clock. */
@@ -13,8 +13,8 @@ MUST_CHECK enum err standstill_find(struct history *h);
 
 /* For how long the machine stood still within from..until. */
 int64_t standstill_us(const struct history *h, int64_t from, int64_t until);
-/* When the last standstill ended that was long enough for followers to miss their leader; 0: none
- * was. */
+/* The end of the last standstill that was long enough for followers to miss their leader; 0 if
+ * there was none. */
 int64_t standstill_shook(const struct history *h);
 /* The longest single standstill. */
 int64_t standstill_longest_us(const struct history *h, int64_t from, int64_t until);

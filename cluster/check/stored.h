@@ -1,5 +1,5 @@
-/* stored: the rows that the loggers say they stored, against those that are there. A row that was
- * stored and is gone is lost, however young it is. */
+/* stored: the rows that the loggers say they stored, against the rows in their databases. A row
+ * that was stored and is gone is lost, however recent it is. */
 #ifndef CLUSTER_CHECK_STORED_H
 #define CLUSTER_CHECK_STORED_H
 

@@ -34,9 +34,9 @@ struct timings {
 
 /* Nothing has happened. */
 struct timings timings_none(void);
-/* Set the four times of re-homing from those of all who `moved`, which are sorted. */
+/* Set the four re-homing times from the sorted times of all `moved` devices. */
 void timings_rehomed(struct timings *t, const int64_t *times);
-/* A place for the pair of a PG side: the first process of the pair. */
+/* An index for the pair of a PG side: the number of the pair's first process. */
 uint32_t timings_pair(const struct topology *t, struct proc_id side);
 /* Errors ERR_MEMORY. */
 MUST_CHECK enum err timings_find(const struct history *h, struct timings *ret_timings);
