@@ -1,7 +1,7 @@
 /* sim_clock: the clocks of a simulated process. True time is the simulation's; a process has a
- * monotonic clock that began somewhere and drifts, and a wall clock that jumps.
+ * monotonic clock that starts at an arbitrary value and drifts, and a wall clock that jumps.
  *
- * The drift swings: for half a period the clock is fast, then as much slow, so that it stays near
+ * The drift swings: for half a period the clock is fast, then equally slow, so that it stays near
  * the truth, as a clock under NTP does. */
 #ifndef CLUSTER_SIM_SIM_CLOCK_H
 #define CLUSTER_SIM_SIM_CLOCK_H

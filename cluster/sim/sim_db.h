@@ -1,12 +1,12 @@
 /* sim_db: the durable state of a PG side or controller side, on a simulated disk: the outbox and
- * the record store, with the rules of node/runtime/{store,outbox,logger}.
+ * the record store, with the rules of node/runtime/{store,outbox_db,logger}.
  *
  * A write waits for a commit, which covers all pending writes and takes simulated time. A crash
  * loses pending writes; of a commit that is under way either all or nothing stays, and its ticket
  * never comes. Records of a PG are kept under their outbox numbers until they are trimmed; the
  * controller's are rows: the first one of a key wins, and RecoveryKey is given in the order of
  * arrival, or came with the record (a duplexed controller; then the record is kept too, for the
- * other logger). Of any other kind of message the last one of a pair is kept. */
+ * other logger). For any other kind, the last message of each pair is kept. */
 #ifndef CLUSTER_SIM_SIM_DB_H
 #define CLUSTER_SIM_SIM_DB_H
 
@@ -30,8 +30,8 @@ struct sim_db_config {
     bool keep; /* keep the rows for the judges */
     uint64_t seed;
     void *context;
-    /* A commit has ended, well or not. To be answered by sim_db_settle, at once or (the process
-     * hangs) later. */
+    /* A commit has succeeded or failed. Answer with sim_db_settle, at once or, if the process
+     * hangs, later. */
     void (*done)(void *context, struct proc_id self);
 };
 
@@ -50,7 +50,8 @@ void sim_db_commit(struct sim_db *s);
 /* The last ticket that is durable. `trace` gets the events of what was stored. */
 uint64_t sim_db_settle(struct sim_db *s, void (*trace)(void *context, const struct event *e),
                        void *context);
-/* The last commit before an end: all that waits is durable, unless the disk fails. */
+/* The last commit before the process ends: all pending writes become durable, unless the disk
+ * fails. */
 void sim_db_stop(struct sim_db *s, void (*trace)(void *context, const struct event *e),
                  void *context);
 void sim_db_restore(struct sim_db *s, void (*one)(void *context, const struct msg *msg),

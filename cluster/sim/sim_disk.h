@@ -1,15 +1,15 @@
 /* sim_disk: the disk of a simulated process, as its raft sees it: term, vote, log, snapshots.
  *
- * It outlives the process. Synced data stays; unsynced data is lost when the machine crashes, but
- * for a random part of it: writes may have got so far, and the last record of them may be torn.
- * Each record has a checksum: a torn, unsynced tail is cut when the disk is loaded; damage to
- * synced data is found there, and refused.
+ * It outlives the process. Synced data stays; unsynced data is lost when the machine crashes,
+ * except for a random part that had already been written, whose last record may be torn. Each
+ * record has a checksum: a torn, unsynced tail is cut when the disk is loaded; damage to synced
+ * data is found there, and refused.
  *
  *   append, truncate, install ──> written, one after the other ──(latency)──> synced
  *                                    └── crash: a prefix stays, the next record perhaps torn
  *
  * Writes that come while another is going on share the next one (group commit). Term, vote and
- * bootstrap are synced when the call returns. A snapshot is there whole, or not at all. */
+ * bootstrap are synced when the call returns. A snapshot is stored completely or not at all. */
 #ifndef CLUSTER_SIM_SIM_DISK_H
 #define CLUSTER_SIM_SIM_DISK_H
 
@@ -59,12 +59,12 @@ bool sim_disk_damage(struct sim_disk *disk);
 
 struct sim_disk_stats {
     uint64_t first, last; /* indexes of the log as written; last < first: it is empty */
-    uint64_t synced;      /* the last entry, or what the snapshot covers, that no crash takes */
+    uint64_t synced;      /* last entry (or snapshot index) that survives any crash */
     uint64_t snapshot;    /* index of the snapshot; 0: none */
     uint64_t bytes;       /* that log and snapshot take */
     uint64_t lost;        /* entries that crashes took away */
     uint64_t torn;        /* records that crashes left torn */
-    uint64_t appends, snapshots, failed; /* writes that ended well, and badly */
+    uint64_t appends, snapshots, failed; /* writes that succeeded, and that failed */
 };
 struct sim_disk_stats sim_disk_stats(const struct sim_disk *disk);
 
@@ -77,7 +77,7 @@ int sim_disk_set_term(struct sim_disk *disk, uint64_t term);
 int sim_disk_set_vote(struct sim_disk *disk, uint64_t vote);
 /* RAFT_CANTBOOTSTRAP: the disk is not new. */
 int sim_disk_bootstrap(struct sim_disk *disk, const struct raft_configuration *configuration);
-/* Force a configuration behind what is there. */
+/* Force a configuration by appending it to the log. */
 int sim_disk_recover(struct sim_disk *disk, const struct raft_configuration *configuration);
 /* As load of struct raft_io. Cuts a torn tail; what was loaded counts as synced. */
 int sim_disk_load(struct sim_disk *disk, uint64_t *ret_term, uint64_t *ret_vote,
@@ -99,13 +99,13 @@ void sim_disk_get(struct sim_disk *disk, struct instant now, void *tag);
 struct sim_disk_end {
     void *tag; /* NULL: of a truncate that failed */
     int code;
-    struct raft_snapshot *snapshot; /* of a get that ended well; the caller's */
+    struct raft_snapshot *snapshot; /* of a successful get; the caller owns it */
 };
 struct instant sim_disk_deadline(const struct sim_disk *disk);
 /* The next operation that ended by `now`; false: none. */
 bool sim_disk_pop(struct sim_disk *disk, struct instant now, struct sim_disk_end *ret);
-/* The process is gone: nobody waits any more. Pending writes reach the disk by the next load,
- * unless the machine crashes before. */
+/* The process is gone, so completions are no longer reported. Pending writes reach the disk by the
+ * next load, unless the machine crashes before. */
 void sim_disk_leave(struct sim_disk *disk);
 /* KiB that are free, as libraft counts them (at most UINT16_MAX). */
 unsigned short sim_disk_room(const struct sim_disk *disk);

@@ -32,8 +32,8 @@ void sim_heap_deinit(struct sim_heap *h);
 /* at_us  not before now_us */
 void sim_heap_push(struct sim_heap *h, int64_t at_us, sim_call *call, void *self, void *data,
                    uint64_t number);
-/* Pop the first item and make its call, unless it lies after `until_us`; then the time is that.
- * false: nothing was left to do. */
+/* Pop the first item and make its call. If it is later than `until_us`, advance the time to
+ * `until_us` instead. false: nothing was left to do. */
 bool sim_heap_run(struct sim_heap *h, int64_t until_us);
 
 #endif

@@ -1,8 +1,8 @@
 /* sim_history: what happened in a simulated run: the events of all processes in the order of true
  * time, the legs that the fleets saw, and a digest of it all.
  *
- * Two runs with one digest had the same history. The digest is over values, field by field; it
- * knows no address, no padding and no clock of this machine. */
+ * Two runs with one digest had the same history. The digest is over values, field by field; it does
+ * not depend on addresses, padding or this machine's clock. */
 #ifndef CLUSTER_SIM_SIM_HISTORY_H
 #define CLUSTER_SIM_SIM_HISTORY_H
 

@@ -1,5 +1,5 @@
-/* sim_life: the roles of one process from its start to its end, whichever kind it is of, and
- * libraft if it is a node. It builds the same objects as the real main(). */
+/* sim_life: the roles of one process from its start to its end, whatever its kind, and libraft if
+ * it is a node. It builds the same objects as the real main(). */
 #ifndef CLUSTER_SIM_SIM_LIFE_H
 #define CLUSTER_SIM_SIM_LIFE_H
 

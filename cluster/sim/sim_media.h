@@ -4,8 +4,8 @@
  *
  * The rules are those of node/runtime/media: a gap lies between two datagrams that arrived; time
  * before the first or after the last does not count. A flow that heard nothing for media_lost_after
- * is silent: told once, and again only after it was heard. A fleet's sleep counts as a gap, but not
- * as silence. */
+ * is silent: this is reported once, and again only if data arrived in between. A fleet's sleep
+ * counts as a gap, but not as silence. */
 #ifndef CLUSTER_SIM_SIM_MEDIA_H
 #define CLUSTER_SIM_SIM_MEDIA_H
 
@@ -28,7 +28,7 @@ void sim_media_end(struct sim_media *m, struct proc_id fleet);
 void sim_media_slept(struct sim_media *m, struct proc_id fleet, int64_t us);
 /* The next report that this fleet is owed; false: none. */
 bool sim_media_report(struct sim_media *m, struct proc_id fleet, struct media_report *ret_report);
-/* When there will be a report without anything else happening; INT64_MAX: never. */
+/* When the next report is due if nothing else happens; INT64_MAX: never. */
 int64_t sim_media_deadline(const struct sim_media *m, struct proc_id fleet);
 
 #endif

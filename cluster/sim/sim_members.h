@@ -12,7 +12,7 @@ struct sim_members {
     struct members known[PROCS_MAX + 1]; /* what each node last said of the members */
     uint64_t leaders;                    /* sets of nodes, as in struct members */
     uint64_t leaving, joining, to_empty;
-    struct proc_id asked; /* about whom, at the moment */
+    struct proc_id asked; /* the node that the pending request is about */
     bool awake;
 };
 

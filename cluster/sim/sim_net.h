@@ -4,14 +4,15 @@
  * A path is a directed pair of processes on one of two networks. Within a connection bytes arrive
  * in order; a path that is cut holds them back, as TCP does, and when it is whole again they follow
  * at the sender's next retransmission. A connection that ends loses, delays or repeats what was
- * under way. Its end is noticed at once where a path leads there (a closed socket), else only when
- * something is sent over it later (a reset), or never: then only heartbeats find it.
+ * under way. Its end is noticed at once if there is a path to the other end (a closed socket), else
+ * only when something is sent over it later (a reset), or never: then only heartbeats find it.
  *
  *   dial ─> trying ─(a listener answers)─> open ─(closed, reset)─> trying …   until hang_up
  *              └─(nobody listens: refused; no answer: again after a while)
  *
- * Each end has a view of its own of whether a connection is open; that is where silence comes from.
- * libraft's connections are of the pseudo link SIM_NET_RAFT: bytes go from the dialler only. */
+ * Each end has a view of its own of whether a connection is open; this is how silent failures
+ * arise. libraft's connections are of the pseudo link SIM_NET_RAFT: bytes go from the dialler
+ * only. */
 #ifndef CLUSTER_SIM_SIM_NET_H
 #define CLUSTER_SIM_SIM_NET_H
 
@@ -47,13 +48,13 @@ struct sim_news {
     enum sim_news_kind kind;
     uint32_t link; /* SIM_NET_RAFT, or an enum link */
     struct proc_id peer;
-    struct sim_packet *packet; /* of the receiver from now on: sim_net_release */
+    struct sim_packet *packet; /* now owned by the receiver: sim_net_release */
 };
 
 /* How a process ends. */
 enum sim_end {
-    SIM_END_CLOSED, /* its kernel says so to everybody it can reach */
-    SIM_END_SILENT, /* the machine lost its power: nobody is told anything */
+    SIM_END_CLOSED, /* its kernel closes the connections of all reachable peers */
+    SIM_END_SILENT, /* the machine lost power: no peer is notified */
 };
 
 struct sim_net_config {

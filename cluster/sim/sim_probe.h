@@ -26,7 +26,7 @@ struct sim_probe {
 
 /* `l` may not move from then on. Nothing is asked yet. */
 void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config);
-/* From now on so many lookups a second, 1 to PROBE_RATE_MAX. Once. */
+/* Start `rate` lookups a second, 1 to PROBE_RATE_MAX. Call only once. */
 void sim_probe_begin(struct sim_probe *l, uint32_t rate);
 /* Nothing more is asked. */
 void sim_probe_end(struct sim_probe *l);

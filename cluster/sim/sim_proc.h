@@ -3,8 +3,8 @@
  * between them and the world. It is to the simulation what node/runtime/driver and node/main are to
  * the real world.
  *
- * A turn: what came, then libraft, messages to oneself and deadlines until nothing is due, media,
- * stored things; at last everything that the roles sent leaves in batches. */
+ * A turn handles arrivals, then libraft, messages to oneself and deadlines until nothing is due,
+ * then media and the store; finally everything that the roles sent leaves in batches. */
 #ifndef CLUSTER_SIM_SIM_PROC_H
 #define CLUSTER_SIM_SIM_PROC_H
 
@@ -48,7 +48,7 @@ void sim_proc_kill(struct sim_proc *p, enum sim_end how);
 void sim_proc_stop(struct sim_proc *p);
 /* A node stops, and starts again with an empty disk. */
 void sim_proc_replace(struct sim_proc *p);
-/* It hangs: everything piles up. */
+/* Hang or resume the process; its input queues up while it hangs. */
 void sim_proc_pause(struct sim_proc *p, bool on);
 bool sim_proc_alive(const struct sim_proc *p);
 bool sim_proc_paused(const struct sim_proc *p);
@@ -72,7 +72,7 @@ struct sim_disk *sim_proc_disk(struct sim_proc *p);
 struct sim_db *sim_proc_store(struct sim_proc *p);
 /* What its clock shows at a true time. */
 struct instant sim_proc_clock_at(const struct sim_proc *p, int64_t true_us);
-/* True time of what a process called `wall_us` in its life number `starts`. */
+/* The true time at which the process's wall clock showed `wall_us`, in its life number `starts`. */
 int64_t sim_proc_true(const struct sim_proc *p, uint64_t starts, int64_t wall_us);
 
 #endif

@@ -9,16 +9,16 @@
  * of libraft's. After either, as after every event of a loop: member_poll (or replica_poll); then
  * ask for the deadline again, and for sim_raft_failure.
  *
- * How a process dies without a leak, as often as one likes: libraft's requests are libraft's
- * memory, and only its own close gives them back. So:
+ * libraft owns the memory of its requests, and frees it only when it is closed. To kill a process
+ * without a leak, any number of times, call
  *
  *     member_close(m);          (or replica_close) says no more: no hook, no trace, no message
  *     sim_raft_free(&raft);     gives all that is pending back as cancelled; libraft frees itself
  *     sim_disk_crash(disk);     for a machine that crashed; without it all that was written stays
  *
  * in this order, and not from inside a callback; then the storage of member, registry and roles may
- * go. It is also how a process ends normally. If member_init failed, sim_raft_free alone is right;
- * if member_start failed, all three are. */
+ * go. A process also ends this way normally. If member_init failed, call only sim_raft_free; if
+ * member_start failed, call all three. */
 #ifndef CLUSTER_SIM_SIM_RAFT_H
 #define CLUSTER_SIM_SIM_RAFT_H
 
@@ -67,7 +67,7 @@ struct sim_raft_stats {
     uint64_t sent, received; /* messages */
     uint64_t sent_bytes;
     uint64_t unconnected; /* sends that failed for want of a connection */
-    uint64_t dropped;     /* came, but made no sense or too early */
+    uint64_t dropped;     /* received, but malformed or too early */
 };
 struct sim_raft_stats sim_raft_stats(const struct sim_raft *r);
 

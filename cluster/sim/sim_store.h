@@ -1,6 +1,6 @@
 /* sim_store: the content of a simulated disk: term, vote, one log, one snapshot; each record and
- * the snapshot with a checksum. For sim_disk, which says when something gets here, and what of it
- * is synced. */
+ * the snapshot with a checksum. For sim_disk, which decides when data arrives here and how much of
+ * it is synced. */
 #ifndef CLUSTER_SIM_SIM_STORE_H
 #define CLUSTER_SIM_SIM_STORE_H
 
@@ -38,8 +38,8 @@ struct sim_store {
     struct sim_image *image; /* NULL: none */
 };
 
-/* Copies. The record is to be given to sim_store_add or freed, the image to sim_store_put or
- * sim_image. */
+/* Make copies. Give the record to sim_store_add or free it; give the image to sim_store_put or
+ * sim_store_image_free. */
 struct sim_history sim_store_item(const struct raft_entry *entry, uint64_t index);
 struct sim_image *sim_store_image(const struct raft_snapshot *snapshot);
 void sim_store_image_free(struct sim_image *image);
@@ -52,9 +52,9 @@ uint64_t sim_store_last(const struct sim_store *s);
 void sim_store_add(struct sim_store *s, struct sim_history record);
 /* Drop the record at `index` and what follows. */
 void sim_store_cut(struct sim_store *s, uint64_t index);
-/* The image is the snapshot now, unless there is a newer one. trailing 0: the log begins anew
- * behind it; else it keeps so many records before it, and all from `rewritten` on, where a cut is
- * still to come (UINT64_MAX: none). */
+/* Make the image the snapshot, unless there is a newer one. With trailing 0 the log starts afresh
+ * after it. Otherwise the log keeps `trailing` records before it, and all records from `rewritten`
+ * on, where a cut is still to come (UINT64_MAX: none). */
 void sim_store_put(struct sim_store *s, struct sim_image *image, unsigned trailing,
                    uint64_t rewritten);
 
@@ -66,8 +66,8 @@ struct raft_entry *sim_store_entries(const struct sim_store *s);
 /* The snapshot in libraft's memory. Errors: RAFT_NOTFOUND, RAFT_CORRUPT. */
 int sim_store_snapshot(const struct sim_store *s, struct raft_snapshot **ret);
 
-/* Turn bit `bit` of record or snapshot number `which` of those that are safe; false: there are
- * none. */
+/* Flip bit `bit` of item number `which` among the synced records and the snapshot; false if there
+ * is nothing to damage. */
 bool sim_store_damage(struct sim_store *s, uint64_t which, uint64_t bit);
 uint64_t sim_store_digest(const struct sim_store *s);
 void sim_store_deinit(struct sim_store *s);

@@ -39,7 +39,7 @@ struct sim_outcome {
 };
 
 /* profile  "lab" or "srnd"; NULL: the seed draws
- * kinds    1 << kind of the faults that may occur */
+ * kinds    SIM_SWARM_KIND bits of the faults that may occur */
 void sim_swarm_draw(uint64_t seed, const char *profile, uint32_t kinds, struct sim_case *ret_case);
 /* Reduce a case: of its first `most` faults keep those set in `only`, 1 << (number - 1), and keep
  * the given percentage of its traffic. */

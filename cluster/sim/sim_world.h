@@ -1,8 +1,8 @@
 /* sim_world: a whole cluster in one process, in virtual time: the processes of a topology, the
  * networks between them, and a plan of faults.
  *
- * The only inputs are the topology, the plan and the seed. Two worlds that are given the same have
- * the same history, to the last bit (sim_history). */
+ * The only inputs are the topology, the plan and the seed. Two worlds that are given the same
+ * inputs have the same history, to the last bit (sim_history). */
 #ifndef CLUSTER_SIM_SIM_WORLD_H
 #define CLUSTER_SIM_SIM_WORLD_H
 
@@ -28,7 +28,7 @@ void sim_world_free(struct sim_world **world);
 
 /* All processes, within a moment of each other. */
 void sim_world_start(struct sim_world *w);
-/* Faults come when their time has come. The plan is borrowed for as long as the world lives. */
+/* Schedule the faults of a plan. The plan is borrowed for as long as the world lives. */
 void sim_world_plan(struct sim_world *w, const struct sim_plan *plan);
 /* Make or end one fault now, outside the plan. false: it does not apply now. */
 bool sim_world_break(struct sim_world *w, const struct sim_fault *fault);
@@ -43,7 +43,7 @@ void sim_world_finish(struct sim_world *w);
 
 struct sim_proc *sim_world_proc(struct sim_world *w, struct proc_id proc);
 const struct topology *sim_world_topology(const struct sim_world *w);
-/* None: there is none, as far as was traced. */
+/* None if the trace so far shows no such process. */
 struct proc_id sim_world_leader(const struct sim_world *w);
 struct proc_id sim_world_active(const struct sim_world *w, uint32_t pair);
 const struct sim_history *sim_world_recording(const struct sim_world *w);
