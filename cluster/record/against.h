@@ -6,7 +6,7 @@
 
 #include <stdio.h>
 
-/* Both have a fault. */
+/* Both runs must have a fault. */
 void against_write(FILE *f, const struct judged *const runs[2], const char *const names[2]);
 
 #endif

@@ -9,7 +9,7 @@
 
 /* The colour of a node: a CSS variable of page_style. */
 const char *chart_colour(const struct judged *judged, struct proc_id node);
-/* What the colours of the next two stand for. */
+/* The legend for the colours of the next two drawings. */
 void chart_legend(FILE *f, const struct judged *judged);
 /* Only the stack of registered devices per node, inside a drawing, from CHART_TOP down. */
 #define CHART_TOP    26
@@ -19,7 +19,7 @@ void chart_stack(FILE *f, const struct judged *judged, struct plot_span s);
 void chart_phones(FILE *f, const struct judged *judged, int64_t from, int64_t until);
 /* Bars on the time after the fault. Nothing if there was no fault. */
 void chart_anatomy(FILE *f, const struct judged *judged);
-/* Who was there when. */
+/* When each process was up. */
 void chart_processes(FILE *f, const struct judged *judged);
 
 #endif

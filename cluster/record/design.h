@@ -31,7 +31,7 @@ uint64_t design_servers(const struct topology *t);
 uint64_t design_sides(const struct topology *t, struct proc_id side);
 /* All processes in the place of `id`; none if the file does not name it. */
 uint64_t design_place(const struct topology *t, struct proc_id id);
-/* A server of `some` that shares its place with one of `others`; none: they stand apart. */
+/* A server of `some` that shares its place with one of `others`; none if they share no place. */
 struct proc_id design_together(const struct topology *t, uint64_t some, uint64_t others);
 /* The members of a group that take part. */
 uint64_t design_members(const struct topology *t, uint32_t group);

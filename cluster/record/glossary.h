@@ -1,4 +1,5 @@
-/* glossary: the words of docs/glossary.md; CMakeLists.txt makes the source of it. */
+/* glossary: the words of docs/glossary.md; CMakeLists.txt generates the source file from that
+ * page. */
 #ifndef CLUSTER_RECORD_GLOSSARY_H
 #define CLUSTER_RECORD_GLOSSARY_H
 

@@ -28,7 +28,7 @@ struct judged {
     struct ledger ledger;
 };
 
-/* What a scenario promises, for runs of a release that did not keep it with them. */
+/* What a scenario promises, for runs of a release that did not store the promises with the run. */
 typedef size_t judged_older(const char *scenario, struct promise ret[PROMISES_MAX]);
 
 /* Load and judge; scenario, promises and seed come from the run file's meta. `older` may be NULL:

@@ -1,9 +1,9 @@
 /* lives: the events of a run on one clock.
  *
- * A monotonic clock begins anew with each boot of a machine, and has a number: a process tells its
- * own when it starts, an operator with each event. An event older than the clock by which the run
- * was limited is of an earlier life of the cluster. Recordings from before the numbers are brought
- * together by their wall clocks. */
+ * A monotonic clock begins anew with each boot of a machine, and has a number: a process reports
+ * its clock's number when it starts, an operator with each event. An event older than the clock by
+ * which the run was limited belongs to an earlier life of the cluster. Recordings made before
+ * clocks had numbers are aligned by their wall clocks. */
 #ifndef CLUSTER_RECORD_LIVES_H
 #define CLUSTER_RECORD_LIVES_H
 
@@ -20,7 +20,7 @@ struct lives_clock {
 struct life {
     struct proc_id proc;
     struct incarnation incarnation;
-    int64_t clock;     /* 0: not told */
+    int64_t clock;     /* 0: not reported */
     int64_t offset_us; /* the wall clock minus the monotonic one, at its first event */
     int64_t shift_us;  /* add to its times to get the run's clock */
     bool before;

@@ -7,7 +7,7 @@
 
 #define PAGE_TIME_LEN 32
 
-/* Text with & < > " ' escaped; bytes that no text has are left out. */
+/* Text with & < > " ' escaped; control characters below 0x20 are left out. */
 void page_text(FILE *f, const char *text);
 /* printf, then escaped. */
 __attribute__((format(printf, 2, 3))) void page_say(FILE *f, const char *format, ...);

@@ -9,7 +9,7 @@
 #define PLOT_WIDTH   1000
 #define PLOT_LEFT    72
 #define PLOT_COLUMNS (PLOT_WIDTH - PLOT_LEFT - 12)
-#define PLOT_LETTER  7 /* the width of one, about */
+#define PLOT_LETTER  7 /* approximate width of a letter */
 
 struct plot_span {
     int64_t from, until;

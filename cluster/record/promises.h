@@ -7,7 +7,7 @@
 #include <jansson.h>
 
 json_t *promises_json(const struct promise *promises, size_t n);
-/* The caller frees it. */
+/* The promises as JSON text, which the caller frees. */
 char *promises_write(const struct promise *promises, size_t n);
 /* false: the text is malformed. More than PROMISES_MAX are left out. */
 bool promises_read(const char *text, struct promise ret_promises[PROMISES_MAX], size_t *ret_n);

@@ -14,16 +14,15 @@
 #define RECORDING_REPORT  "report.html"
 #define RECORDING_VERDICT "verdict.json"
 
-/* Merge what the processes wrote below `cluster_dir` into RUN_DIR/run.db (both exist); again and
- * again while the cluster runs, and once after the end. What was rehearsed is kept with
- * it.
+/* Merge what the processes wrote below `cluster_dir` into RUN_DIR/run.db (both folders exist). Call
+ * repeatedly while the cluster runs, and once after the end. What was rehearsed is kept with it.
  * Errors   ERR_IO, ERR_VERSION */
 MUST_CHECK enum err recording_collect(const char *run_dir, const char *cluster_dir,
                                       const struct topology *topology,
                                       const struct runfile_rehearsal *rehearsal);
 /* Limit the run to from_us..until_us, on the clock of the fleet's machine: anything recorded
- * earlier or later is not judged, and not shown. For a cluster that was started again, that was
- * stopped, or that runs on: what a process has not written yet would be missed.
+ * earlier or later is not judged, and not shown. Use it for a cluster that was restarted, was
+ * stopped, or is still running, where events not yet written would appear to be missing.
  * Errors   ERR_IO, ERR_VERSION */
 MUST_CHECK enum err recording_limit(const char *run_dir, const struct topology *topology,
                                     int64_t from_us, int64_t until_us);

@@ -2,10 +2,11 @@
  * node led, which node served which device, which calls were up, what the agents did.
  *
  * Pure: a prepared history in, a scene and its lists out; no clock, no cluster. It runs forward
- * from event to event and starts anew to go back, so a moment later costs what happened since.
+ * from event to event and starts anew to go back, so moving forward costs only the events in
+ * between.
  *
  * The registry of a node is never guessed: every node applies the same log, so what one node traced
- * for an index holds for all, and a node knows of it all up to the index that it has shown. */
+ * for an index holds for all, and a node knows everything up to the index that it has shown. */
 #ifndef CLUSTER_RECORD_REPLAY_H
 #define CLUSTER_RECORD_REPLAY_H
 

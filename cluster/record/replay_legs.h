@@ -4,7 +4,7 @@
  *
  * A leg that has not been answered yet tells only that it began. Whether its caller hears ringing
  * or waits in a queue follows from what was routed, and from the leg that rings at the other end.
- * From and to, where an event has one of them only, are the fleet's own log's. */
+ * Where an event has only one of `from` and `to`, they come from the fleet's own log. */
 #ifndef CLUSTER_RECORD_REPLAY_LEGS_H
 #define CLUSTER_RECORD_REPLAY_LEGS_H
 
@@ -46,9 +46,9 @@ MUST_CHECK enum err replay_legs_take(struct replay_legs *l, const struct event *
 void replay_legs_lost(struct replay_legs *l, struct proc_id fleet);
 /* Callers whose last answer was that they have to wait. */
 uint32_t replay_legs_queued(const struct replay_legs *l);
-/* By device, then by begin; until the next event is taken. */
+/* The legs, sorted by device and then by start; valid until the next event is taken. */
 const struct replay_leg *replay_legs_sorted(struct replay_legs *l, size_t *ret_n);
-/* Calls of a fleet: how many, and how many of them are preserved, and have media everywhere. */
+/* Count a fleet's calls: all of them, the preserved ones, and those with media on every leg. */
 void replay_legs_count(struct replay_legs *l, struct proc_id fleet,
                        struct msg_op_fleet_status *ret_status);
 

@@ -2,7 +2,7 @@
  * of a recorded run traced.
  *
  * Every node applies the same log; so what one of them traced for an index holds for all of them,
- * and the state of a device at an index is known though the node that is asked was down then. */
+ * and the state of a device at an index is known even if the queried node was down at the time. */
 #ifndef CLUSTER_RECORD_REPLAY_REGISTRY_H
 #define CLUSTER_RECORD_REPLAY_REGISTRY_H
 

@@ -9,7 +9,7 @@
 
 #define RUN_CLOCKS_MAX 128
 
-/* One boot of a machine, called like its process. */
+/* One boot of a machine, named after its process. */
 struct run_clock {
     char name[NAME_LEN];
     int64_t shift_us; /* added to its monotonic clock to get the recording's */
@@ -20,8 +20,8 @@ struct run_clock {
 
 struct run_clocks {
     struct lives_clock here; /* of the judging machine, which times the run's start and end */
-    uint64_t away; /* 1 << proc.v: whose machines did not answer at the end, and nobody said why */
-    uint32_t n;    /* 0: all was recorded on one machine */
+    uint64_t away;           /* 1 << proc.v: machines silent at the end, for no known reason */
+    uint32_t n;              /* 0: all was recorded on one machine */
     struct run_clock at[RUN_CLOCKS_MAX];
 };
 

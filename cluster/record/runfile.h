@@ -8,8 +8,8 @@
  *   table meta     key, value: scenario, seed, topology (the text of the effective
  *                  file), promises (a JSON list), from_us, until_us
  *
- * Lines and the place up to which they were read go into one transaction, so a follower that dies
- * goes on where it was. The last line of a file may be torn: it is read when it is whole. */
+ * Lines and the place up to which they were read go into one transaction, so a reader that dies
+ * resumes where it stopped. The last line of a file may be torn: it is read when it is whole. */
 #ifndef CLUSTER_RECORD_RUNFILE_H
 #define CLUSTER_RECORD_RUNFILE_H
 
@@ -45,23 +45,23 @@ void runfile_free(struct runfile **runfile);
  * last time. `*ret_lines` (may be NULL) counts the new lines.
  * Errors   ERR_IO  a file or the run file failed; lines already read are kept */
 MUST_CHECK enum err runfile_follow(struct runfile *runfile, const char *dir, uint64_t *ret_lines);
-/* One event, one leg that no file holds. */
+/* Add one event or leg that comes from no file. */
 MUST_CHECK enum err runfile_event(struct runfile *runfile, const struct event *event);
 MUST_CHECK enum err runfile_leg(struct runfile *runfile, const struct history_leg *leg);
-/* Copy the call records of every icm.db below `dir`, replacing what was copied before; not of one
- * that is older than the events beside it, as the file icm.db.late says. */
+/* Copy the call records of every icm.db below `dir`, replacing the earlier copies. A database is
+ * skipped if the file icm.db.late marks it as older than the events beside it. */
 MUST_CHECK enum err runfile_records(struct runfile *runfile, const char *dir);
 
 /* The description of a run: the scenario by its name and in words (NULL: none) and what it
  * promises, the seed of the traffic, when the scenario began if the cluster had been up before (0:
- * it had not), and when it was last seen that all calls were over and all records delivered (0:
- * nobody looked). */
+ * it had not), and when it was last seen that all calls were over and all records delivered (0: not
+ * checked). */
 struct runfile_rehearsal {
     const char *scenario, *title;
     /* How the steps went; NULL: all came. {"unjudged": bool, "missed": [{"title", "observed"}]},
      * with "left_out": n if it played a list of faults, and "at_most": {key of timings: ms}. */
     const json_t *steps;
-    const char *site; /* NULL: it is called as the topology is */
+    const char *site; /* NULL: the topology's name */
     const struct promise *promises;
     size_t promises_n;
     uint64_t seed;
@@ -83,7 +83,8 @@ char *runfile_topology(struct runfile *runfile);
  */
 bool runfile_promises(struct runfile *runfile, struct promise ret_promises[PROMISES_MAX],
                       size_t *ret_n);
-/* The steps that did not come, a new reference; NULL: all came, or nobody waited for any. */
+/* How the steps went (runfile_rehearsal: steps), as a new reference; NULL if all completed or none
+ * was awaited. */
 json_t *runfile_steps(struct runfile *runfile);
 /* The number of complete lines that could not be parsed. */
 uint64_t runfile_strange(const struct runfile *runfile);

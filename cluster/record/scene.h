@@ -62,7 +62,7 @@ struct scene_homes {
 const char *scene_state_word(enum scene_state state);
 /* Fill the sums of a scene whose processes are filled. */
 void scene_sum_up(const struct topology *t, struct scene *s);
-/* Count a node as down that answers the operator but that the cluster has lost. */
+/* Count a node as down if the cluster has lost it, although it answers the operator. */
 void scene_lose(const struct topology *t, struct scene *s, struct proc_id node);
 
 /* The node whose view of the devices counts: the leader, else any node that is up, else none. */
