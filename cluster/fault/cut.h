@@ -5,9 +5,9 @@
  * counted under its number.
  *
  * Where there is a switch between the processes, drops are its rules; they catch all frames, ARP as
- * well. Where there is none, each receiver drops by address: the sender feels nothing. Refusals are
- * rules at each sender, because nobody else can answer it. These are rules for the process's own
- * address, in a table of its own, as several processes may share a machine. */
+ * well. Where there is none, each receiver drops by address: the sender notices nothing. Refusals
+ * are rules at each sender, because only there can the sender be answered. These are rules for the
+ * process's own address, in a table of its own, as several processes may share a machine. */
 #ifndef CLUSTER_FAULT_CUT_H
 #define CLUSTER_FAULT_CUT_H
 
@@ -31,7 +31,7 @@ struct cut_ground {
 };
 
 struct cut {
-    uint32_t id;       /* of its own: counters are kept under it, and outlive it */
+    uint32_t id;       /* unique; its counters are kept under it and outlive the cut */
     uint64_t from, to; /* the parts: 1 << proc.v; no process is in both */
     enum cut_net net;
     bool one_way; /* only what `from` sends is lost */
@@ -40,14 +40,14 @@ struct cut {
 
 /* "visible", "private": also the name of the bridge and of a process's interface. */
 const char *cut_net_word(enum cut_net net);
-/* The first three numbers of the addresses on it, if it is ours alone. */
+/* The first three numbers of the network's addresses, if the cluster has it to itself. */
 const char *cut_net_block(enum cut_net net);
 /* The port of the switch that a process's interface is plugged into: "visible12". */
 void cut_port(enum cut_net net, uint32_t host, char ret[CUT_PORT_LEN]);
 
-/* Which fault it is: of the private network, FAULT_PRIVATE, one way or both. */
+/* The kind of fault. A cut of the private network is FAULT_PRIVATE, whether one-way or not. */
 enum fault_kind cut_kind(const struct cut *cut);
-/* What the events of it say: "partition one-way private". */
+/* The text of the cut's events: "partition one-way private". */
 void cut_word(const struct cut *cut, char ret[CUT_WORD_LEN]);
 /* The table with the rules of one process: "rehome12". */
 void cut_table(uint32_t host, char ret[CUT_PORT_LEN]);

@@ -32,7 +32,7 @@ struct delay_line {
 
 /* false: it is lost. */
 bool delay_line_put(struct delay_line *l, int64_t now_us, const uint8_t *bytes, size_t length);
-/* The next one that is due by now, which the caller frees; NULL: none is. */
+/* The next frame that is due, which the caller frees; NULL if no frame is due. */
 struct delay_frame *delay_line_take(struct delay_line *l, int64_t now_us);
 
 #endif

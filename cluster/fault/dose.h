@@ -1,5 +1,5 @@
 /* dose: the strength of a fault, such as its latency, loss or memory limit. Commands, scenario
- * files and the list of faults say it in the same words, and it is kept as it was written. */
+ * files and the list of faults use the same notation, and it is kept as it was written. */
 #ifndef CLUSTER_FAULT_DOSE_H
 #define CLUSTER_FAULT_DOSE_H
 
@@ -27,7 +27,7 @@ enum dose_part { DOSE_MAP(DOSE_ENUM) DOSE_PARTS };
 #undef DOSE_ENUM
 
 struct dose {
-    char of[DOSE_PARTS][DOSE_LEN]; /* "": not said */
+    char of[DOSE_PARTS][DOSE_LEN]; /* "": not specified */
 };
 
 const char *dose_word(enum dose_part part);
@@ -35,9 +35,9 @@ const char *dose_word(enum dose_part part);
 const char *dose_takes(enum dose_part part);
 /* The parts that a fault can have, 1 << part; if there are any, it needs one of them. */
 unsigned dose_parts(enum fault_kind kind);
-/* false: it is not what this part takes, and nothing is set. */
+/* Returns false, and sets nothing, if the text is not valid for this part. */
 bool dose_set(struct dose *dose, enum dose_part part, const char *text);
-/* Microseconds, parts of DOSE_ALL, bits a second, or bytes; 0 if it was not said. */
+/* Microseconds, parts of DOSE_ALL, bits a second, or bytes; 0 if it was not specified. */
 int64_t dose_value(const struct dose *dose, enum dose_part part);
 /* All parts that are set, each after a space: " 80ms ~20ms 1%". */
 const char *dose_text(const struct dose *dose, char ret[DOSE_TEXT_LEN]);

@@ -8,8 +8,8 @@
  *                              bridge private
  *
  * Their names in /run/netns are PREFIX and the name of the process, and nothing of a cluster is
- * anywhere else: the names are enough to remove all of it. Clusters share no address, because they
- * share no network. */
+ * anywhere else: the names are enough to remove the whole network. Clusters share no address,
+ * because they share no network. */
 #ifndef CLUSTER_FAULT_NETWORK_H
 #define CLUSTER_FAULT_NETWORK_H
 
@@ -34,7 +34,7 @@ MUST_CHECK enum err network_permitted(void);
 
 /* Make all namespaces of the topology, with nothing cut. What is left of an earlier network has to
  * be removed before.
- * Errors  as subprocess_run; a part of it may be there */
+ * Errors  as subprocess_run; part of the network may remain */
 MUST_CHECK enum err network_make(const struct network *n, struct subprocess_said *ret_said);
 /* Kill everything left in the namespaces of processes, and take all namespaces away, whatever the
  * topology says. Succeeds if there is nothing to do.
@@ -46,7 +46,7 @@ uint32_t network_found(const struct network *n);
 /* Move this thread into the namespace of `who`: a process, or NETWORK_SWITCH.
  * Errors  as subprocess_enter */
 MUST_CHECK enum err network_enter(const struct network *n, const char *who);
-/* Put the plugs of a process in, or pull them out: then it sees that there is no carrier.
+/* Plug a process in, or unplug it so that it sees no carrier.
  * Errors  as subprocess_run */
 MUST_CHECK enum err network_plug(const struct network *n, struct proc_id proc, bool in,
                                  struct subprocess_said *ret_said);
@@ -58,7 +58,8 @@ uint32_t network_kill(const struct network *n, struct proc_id proc);
  * Errors  as subprocess_run */
 MUST_CHECK enum err network_cut(const struct network *n, const struct cut *cuts, uint32_t cuts_n,
                                 struct subprocess_said *ret_said);
-/* How many packets a cut had; -1: there never was one with this number, or nobody knows. */
+/* How many packets a cut dropped or refused; -1 if no cut ever had this number, or the count is
+ * unknown. */
 int64_t network_counted(const struct network *n, const struct cut *cut);
 
 #endif

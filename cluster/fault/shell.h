@@ -32,14 +32,14 @@ struct shell *shell_open(const char *const argv[]);
 /* The program gets a SIGKILL; NULL is fine. */
 void shell_close(struct shell **shell);
 
-/* Give it a script of whole commands; what they read from stdin is empty.
- * Errors  ERR_IO  the shell has ended; shell_hear has its last words */
+/* Send a script of complete commands; their stdin is empty.
+ * Errors  ERR_IO  the shell has ended; shell_hear has its last output */
 MUST_CHECK enum err shell_send(struct shell *shell, const char *script);
 /* Wait for the end of the last script.
  *
- * Errors  ERR_INVALID  its last command failed: `ret_said->code`; the shell is as good as before
+ * Errors  ERR_INVALID  its last command failed: `ret_said->code`; the shell is still usable
  *         ERR_TIMEOUT  it did not end in time; the shell is of no use any more
- *         ERR_IO       the shell has ended; `ret_said` has its last words */
+ *         ERR_IO       the shell has ended; `ret_said` has its last output */
 MUST_CHECK enum err shell_hear(struct shell *shell, uint32_t timeout_ms,
                                struct shell_said *ret_said);
 

@@ -14,15 +14,15 @@ struct subprocess_said {
     char text[SUBPROCESS_SAID_LEN];
 };
 
-/* Run argv[0], looked for in the PATH and where the system has its own, with `text` as its stdin.
+/* Run argv[0], looked for in the PATH and in the system directories, with `text` as its stdin.
  *
  * netns    the path of a network namespace to run it in; NULL: this one
  * Errors   ERR_UNKNOWN     there is no such program; `ret_said` names it
  *          ERR_PERMISSION  the namespace cannot be entered
- *          ERR_IO          it failed; `ret_said` has its words */
+ *          ERR_IO          it failed; `ret_said` has its output */
 MUST_CHECK enum err subprocess_run(const char *const argv[], const char *netns, const char *text,
                                    struct subprocess_said *ret_said);
-/* Let this thread, and all that it starts from now on, be in a network namespace.
+/* Move this thread, and everything that it starts from now on, into a network namespace.
  * Errors  ERR_UNKNOWN     there is no such namespace
  *         ERR_PERMISSION  it takes privileges
  *         ERR_IO          anything else */

@@ -1,8 +1,8 @@
-/* unsynced: what files held before the writes that nobody has synced yet, so that a power cut can
- * take these writes back.
+/* unsynced: the contents of files before their unsynced writes, so that a power cut can take these
+ * writes back.
  *
- * Only the content and the length of files are lost. That a file was made, renamed or removed
- * counts at once, as on a disk that is mounted with `dirsync`. */
+ * Only the content and the length of files are lost. Creating, renaming or removing a file takes
+ * effect at once, as on a disk that is mounted with `dirsync`. */
 #ifndef CLUSTER_FAULT_UNSYNCED_H
 #define CLUSTER_FAULT_UNSYNCED_H
 
@@ -11,7 +11,7 @@
 #include <stddef.h>
 #include <sys/types.h>
 
-#define UNSYNCED_BYTES_MAX (64u << 20) /* of a file; beyond it a kernel has written back, too */
+#define UNSYNCED_BYTES_MAX (64u << 20) /* per file; beyond this a kernel would write back too */
 
 struct unsynced_file;
 
