@@ -33,7 +33,7 @@ struct access_command {
 
 /* The command that an array of words names; NULL: a page may not run it. */
 const struct access_command *access_command(const json_t *words);
-/* Whether it can be the name of a folder in runs/, and of nothing else. */
+/* Whether the name can only refer to a folder in runs/. */
 bool access_is_run(const char *name);
 
 #endif

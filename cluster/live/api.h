@@ -16,7 +16,7 @@ struct api {
 /* With the api as its context. */
 http_handler api_answer;
 
-/* live.js, which the build makes an array of. */
+/* live.js, which the build turns into an array. */
 extern const unsigned char api_script[];
 extern const size_t api_script_size;
 

@@ -39,7 +39,7 @@ struct board_proc {
     uint8_t links[PROCS_MAX + 1]; /* that it has to each peer */
     bool callmanager, ctimanager, lease, provider, active, was_active, disabled;
     uint32_t phones, gateways;
-    int64_t call_us; /* the last that went through it */
+    int64_t call_us; /* of the last call that went through it */
     /* Of Raft; -1: the run does not tell. */
     int64_t stored, committed, applied, snapshot;
     enum progress progress;
@@ -95,7 +95,7 @@ void board_take(struct board *b, const struct event *e);
 /* Whether the phones that are registered there can call. */
 bool board_serves(const struct board *b, struct proc_id node);
 const char *board_word(enum board_standing standing);
-/* Why it has its standing; may be empty. */
+/* The reason for a process's standing; may be empty. */
 const char *board_why(const struct board *b, struct proc_id id);
 
 #endif

@@ -23,7 +23,7 @@ typedef bool http_source(void *context, int64_t *position, FILE *out);
 
 /* Takes the socket, which listens. NULL: the library failed. */
 struct http *http_new(uv_loop_t *loop, int socket, http_handler *handler, void *context);
-/* All requests have been answered. Its memory goes with the next turn of the loop. */
+/* Call once all requests have been answered. The memory is freed in the next turn of the loop. */
 void http_free(struct http **http);
 
 /* NULL: the request has none. */

@@ -26,7 +26,7 @@ struct live;
 
 /* NULL: the HTTP library failed. */
 struct live *live_new(const struct live_config *config);
-/* NULL is fine. Its memory goes with the next turn of the loop. */
+/* NULL is fine. The memory is freed in the next turn of the loop. */
 void live_free(struct live **live);
 
 #endif

@@ -6,7 +6,7 @@
 #include "node/base/event.h"
 #include "node/base/topology.h"
 
-#define NEWS_MAX      48  /* the oldest gives way */
+#define NEWS_MAX      48  /* the oldest is dropped */
 #define NEWS_TEXT_LEN 160 /* a longer text ends in "..." */
 
 enum news_tone { NEWS_PLAIN, NEWS_FAULT, NEWS_BAD, NEWS_GOOD };

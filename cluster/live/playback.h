@@ -1,8 +1,8 @@
 /* playback: a run file that can be wound to any moment, also while it grows.
  *
  * The head reads it once, in the order of time, and leaves checkpoints of its board. A moment costs
- * the events since the checkpoint before it. When the checkpoints fill their memory, every other
- * one goes. */
+ * the events since the checkpoint before it. When the checkpoints fill their memory, every second
+ * one is dropped. */
 #ifndef CLUSTER_LIVE_PLAYBACK_H
 #define CLUSTER_LIVE_PLAYBACK_H
 
@@ -40,7 +40,8 @@ struct playback {
 
 void playback_init(struct playback *t, const struct playback_config *config);
 void playback_deinit(struct playback *t);
-/* Move the head towards that time, by one slice. Errors, of all three: those of the database. */
+/* Move the head towards that time, by one slice. This function and the next two return the errors
+ * of the database. */
 MUST_CHECK enum err playback_read(struct playback *t, int64_t end_us);
 /* The board at a moment, or at the nearest one that the head has passed; valid until the next call.
  */

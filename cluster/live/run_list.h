@@ -7,7 +7,7 @@
 
 #include <limits.h>
 
-#define RUN_LIST_OPEN_MAX 3   /* the one that was used longest ago is closed */
+#define RUN_LIST_OPEN_MAX 3   /* the least recently used is closed */
 #define RUN_LIST_LIST_MAX 200 /* the newest; the list says how many there are */
 
 struct run_list_run {

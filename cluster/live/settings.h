@@ -13,7 +13,7 @@
 struct settings {
     char address[16]; /* IPv4 */
     int port;
-    bool any_port; /* will do, if that one is taken */
+    bool any_port; /* use any free port if `port` is taken */
     char token[SETTINGS_TOKEN_LEN];
     bool read_only, cuts; /* the backend can cut networks */
     char workdir[SETTINGS_PATH_LEN],
@@ -24,7 +24,7 @@ struct settings {
 
 /* false: there is no such file, or it is damaged. */
 bool settings_read(const char *path, struct settings *ret);
-/* As a text that the caller frees. */
+/* The settings as text, which the caller frees. */
 char *settings_text(const struct settings *s);
 bool settings_is_loopback(const struct settings *s);
 

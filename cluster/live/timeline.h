@@ -7,9 +7,7 @@
 
 #include <jansson.h>
 
-#define TIMELINE_SLICES \
-    400 /* of an answer; in each, the worst moment and the last one are told \
-         */
+#define TIMELINE_SLICES 400 /* per answer; each gives its worst and its last moment */
 
 struct timeline;
 
@@ -17,7 +15,7 @@ struct timeline *timeline_new(void);
 void timeline_free(struct timeline **timeline);
 /* After each event. */
 void timeline_note(struct timeline *c, const struct board *b, const struct event *e);
-/* It rises with every change. */
+/* A number that rises with every change. */
 uint64_t timeline_version(const struct timeline *c);
 /* All faults; the rest within from..until. */
 json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t from_us,
