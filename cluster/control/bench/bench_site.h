@@ -18,8 +18,9 @@ struct bench_site {
     int64_t up_us; /* how long it took until it was healthy */
 };
 
-/* Returns when it is healthy. There is one at a time; it is destroyed by the next, or when the
- * command ends. Like all of bench/, it ends the command when something fails. */
+/* Start a site and return when it is healthy. There is one site at a time; it is destroyed by the
+ * next call, or when the command ends. Like all of bench/, it ends the command when something
+ * fails. */
 struct bench_site *bench_site_up(const struct bench_site_size *size);
 void bench_site_down(void);
 

@@ -19,7 +19,7 @@
  * cluster's backend; prints an error if not. */
 MUST_CHECK int break_possible(const struct cluster *c, enum service service, enum fault_kind how);
 
-/* Why this process cannot have it: "runs no ctimanager"; NULL: it can. */
+/* Why this process cannot have the fault, such as "runs no ctimanager"; NULL if it can. */
 const char *break_lacks(const struct topology_proc *p, enum service service, enum fault_kind how);
 
 /* Build the fault of a process or one of its services (SERVICE_NONE: all), or of a network. */
@@ -33,7 +33,7 @@ MUST_CHECK int break_make(struct operator_desk *o, const struct cluster *c, stru
 /* Undo the fault with this number, and nothing else; it may be undone already. */
 MUST_CHECK int break_undo(struct operator_desk *o, const struct cluster *c, uint32_t id);
 /* Bring a process back, or one service of it: undo what `kill` did; plug it in, continue, start the
- * process, start the service, whatever is missing, also if nobody here broke it. */
+ * process, start the service, whichever is needed, even if `rehome` did not break it. */
 MUST_CHECK int break_start(struct operator_desk *o, const struct cluster *c, struct proc_id target,
                            enum service service);
 /* Complete or withdraw the half-done work of a killed command; for read-only commands. */

@@ -6,7 +6,8 @@
 
 #define CALL_TRAFFIC_RESTERS_MAX 64
 
-/* At the topology's rates, or none at all; calls that are up go on. Prints any error. */
+/* Start traffic at the topology's rates, or stop it; calls that are up continue. Prints any
+ * error. */
 MUST_CHECK int call_traffic_set(struct operator_desk *o, const struct cluster *c, bool on);
 /* Tell the topology's last `n` agents (at most CALL_TRAFFIC_RESTERS_MAX) to go not ready, except
  * those already `told`; an agent in a call does so afterwards. Returns a bit for each agent told

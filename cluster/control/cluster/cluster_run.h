@@ -12,11 +12,11 @@ struct cluster_run_options {
     const char *backend;  /* NULL: local */
     struct backend_place place;
     const char *cluster; /* name; NULL: the topology's */
-    const char *again;   /* the command that starts it so again; NULL: nobody will */
+    const char *again;   /* the command that restarts it the same way; NULL: `rehome up` */
     const char *instead; /* suggested if the user may not use the backend; NULL: `up` on local */
     struct topology_change change;
-    const struct address_wish *page; /* NULL: the recorder serves none */
-    bool disks;                      /* of their own, for the servers */
+    const struct address_wish *page; /* NULL: the recorder serves no page */
+    bool disks;                      /* give the servers their own disks */
     bool wait;
     bool quiet;
 };
@@ -26,7 +26,7 @@ struct cluster_run_options {
  * nothing running. */
 MUST_CHECK int cluster_run_up(const struct workdir *h, const struct cluster_run_options *options,
                               struct cluster *ret);
-/* workdir_sweep, unless an `up` is at work. */
+/* Run workdir_sweep, unless an `up` is in progress. */
 void cluster_run_sweep(const struct workdir *h);
 /* Stop every process gracefully, and kill any that remains. Clears the faults. */
 MUST_CHECK int cluster_run_down(const struct cluster *c, bool destroy);

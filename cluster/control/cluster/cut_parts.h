@@ -8,8 +8,8 @@
 #define CUT_PARTS_REST "rest"
 
 /* Read processes and roles as target_find knows them; one of the parts may be CUT_PARTS_REST. Parts
- * are sets, 1 << proc.v. Prints any error: OUTCOME_USAGE, or OUTCOME_UNREACHABLE if nobody plays a
- * role now. */
+ * are sets, 1 << proc.v. Prints any error: OUTCOME_USAGE, or OUTCOME_UNREACHABLE if one of the
+ * roles is not filled at the moment. */
 MUST_CHECK int cut_parts_find(const char *text, const struct topology *t, const struct scene *s,
                               uint64_t *ret_from, uint64_t *ret_to);
 /* An error in the parts. */

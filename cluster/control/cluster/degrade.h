@@ -1,9 +1,10 @@
 /* degrade: the faults that a script of deploy/faults makes: of links, disks, clocks, processors and
- * memory. `on` makes one; `off` undoes it, or whatever there is of it, any number of times.
+ * memory. `on` makes a fault; `off` undoes it, even if it is only partly made, and is safe to
+ * repeat.
  *
- * Besides those of script.h a script finds FAULT and KIND, the number and the word of the fault;
- * PID, or 0 if the process is down; each part of the dose as a number (LATENCY); and, of a link,
- * FROM and TO: the address of the process, and those of the other part. */
+ * Besides the variables of script.h, a script gets FAULT and KIND, the number and the word of the
+ * fault; PID, or 0 if the process is down; each part of the dose as a number (LATENCY); and, of a
+ * link, FROM and TO: the address of the process, and those of the other part. */
 #ifndef CLUSTER_CONTROL_CLUSTER_DEGRADE_H
 #define CLUSTER_CONTROL_CLUSTER_DEGRADE_H
 

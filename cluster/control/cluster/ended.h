@@ -1,5 +1,5 @@
-/* ended: processes that ended although nobody broke or stopped them by `rehome`: somebody else's
- * `kill -9`, the kernel for want of memory, a crash, a disk that failed. */
+/* ended: processes that ended without `rehome` breaking or stopping them, for example through
+ * somebody else's `kill -9`, the kernel's out-of-memory killer, a crash, or a disk that failed. */
 #ifndef CLUSTER_CONTROL_CLUSTER_ENDED_H
 #define CLUSTER_CONTROL_CLUSTER_ENDED_H
 

@@ -13,8 +13,8 @@
 int64_t fault_log_size(const struct cluster *c);
 /* Check that there is room for the next entry. Prints any error. */
 MUST_CHECK int fault_log_room(const struct cluster *c);
-/* EVENT_FAULT with the moment of each fault, or EVENT_HEAL, which is now. Prints any error; then
- * nothing was logged. */
+/* Log EVENT_FAULT with the time of each fault, or EVENT_HEAL with the current time. Prints any
+ * error; then nothing was logged. */
 MUST_CHECK int fault_log_write(const struct cluster *c, enum event_kind kind,
                                const struct fault *const *faults, uint32_t n);
 

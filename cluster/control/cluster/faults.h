@@ -1,8 +1,8 @@
 /* faults: the list of the active injected faults, kept in the cluster's folder.
  *
  * A fault is in the list before it is made, and until it is undone: `step` says how far the command
- * has got. A command that holds the lock and finds one that is half made or half undone knows that
- * its maker was killed (break.h). */
+ * has got. A command that holds the lock and finds a half-made or half-undone fault knows that the
+ * previous command was killed (break.h). */
 #ifndef CLUSTER_CONTROL_CLUSTER_FAULTS_H
 #define CLUSTER_CONTROL_CLUSTER_FAULTS_H
 
@@ -22,7 +22,7 @@ enum fault_step {
 };
 
 struct fault {
-    uint32_t id; /* from 1 on; no two faults of a cluster's life have the same */
+    uint32_t id; /* from 1; unique within a cluster's life */
     char target[NAME_LEN];
     enum fault_kind kind; /* FAULT_NONE: of another version */
     enum service service; /* SERVICE_NONE: the whole process */
@@ -44,7 +44,7 @@ struct faults {
 bool faults_has_parts(const struct fault *f);
 /* Its target, or all processes in its parts: 1 << proc.v. */
 uint64_t faults_met(const struct topology *t, const struct fault *f);
-/* Whether networks are cut by it. */
+/* Whether the fault cuts a network. */
 bool faults_is_cut(const struct fault *f);
 /* "callmanager"; empty: the whole process. */
 const char *faults_service(const struct fault *f);
@@ -72,7 +72,7 @@ void faults_sweep(struct faults *f);
 
 /* The command that makes such a fault: "kill", "disk". */
 const char *faults_command(enum fault_kind kind);
-/* Whether it is one of degrade.h. */
+/* Whether this kind of fault is made by degrade.h. */
 bool faults_degrades(enum fault_kind kind);
 
 /* The `faults` array of the JSON output, and one element of it. */

@@ -6,8 +6,8 @@
 #include "cluster/control/cluster/faults.h"
 #include "cluster/control/cluster/operator.h"
 
-/* Make a fault of the list. Its moment becomes that at which the signal was sent or the order
- * given, as far as it is known better. Prints any error. */
+/* Make a fault of the list. Its time is updated to when the signal was sent or the order given, if
+ * that is known more exactly. Prints any error. */
 MUST_CHECK int injection_make(struct operator_desk *o, const struct cluster *c,
                               const struct faults *all, struct fault *f);
 /* Undo only the fault's own effect: a process that was continued meanwhile is not started, and vice

@@ -7,13 +7,13 @@
 struct membership_change {
     struct proc_id node;
     enum membership wanted;
-    bool or_standby; /* is good enough when five nodes vote already */
-    bool no_wait;    /* for the node itself to start or stop its services */
-    bool tell;       /* each step, on stderr */
+    bool or_standby; /* accept standby if five nodes vote already */
+    bool no_wait;    /* do not wait for the node to start or stop its services */
+    bool tell;       /* print each step on stderr */
 };
 
-/* Returns when the change is committed. After a failure the node may be a standby, and the same
- * change finishes it. Prints any error. `*ret_scene`: the cluster afterwards. */
+/* Returns when the change is committed. After a failure the node may be a standby, and repeating
+ * the change completes it. Prints any error. `*ret_scene`: the cluster afterwards. */
 MUST_CHECK int membership_change(struct operator_desk *o, const struct cluster *c,
                                  const struct membership_change *change, struct scene *ret_scene);
 
@@ -22,7 +22,7 @@ MUST_CHECK int membership_leave(struct operator_desk *o, const struct cluster *c
                                 struct proc_id node, bool empty);
 MUST_CHECK int membership_return(struct operator_desk *o, const struct cluster *c,
                                  struct proc_id node);
-/* Whether it does not vote. */
+/* Whether the node is no longer a voter. */
 bool membership_left(struct operator_desk *o, const struct cluster *c, struct proc_id node);
 
 #endif

@@ -1,7 +1,7 @@
 /* operator: the command as a guest on the OPERATOR link of the processes of a cluster.
  *
- * Questions go to many processes at once and their answers are waited for together; a process that
- * does not live costs no time. */
+ * Questions go to many processes at once and their answers are waited for together; a dead process
+ * causes no wait. */
 #ifndef CLUSTER_CONTROL_CLUSTER_OPERATOR_H
 #define CLUSTER_CONTROL_CLUSTER_OPERATOR_H
 
@@ -25,7 +25,7 @@ typedef void operator_way(void *context, struct operator_ask *asks, uint32_t n,
 /* Open a desk that uses this transport. `topology` is borrowed. */
 struct operator_desk *operator_open_over(const struct topology *topology, operator_way *way,
                                          void *context);
-/* Whether `answer`, which came from `from`, is the one to this question. */
+/* Whether `answer`, which came from `from`, answers this question. */
 bool operator_fits(const struct operator_ask *ask, struct proc_id from, const struct msg *answer);
 
 /* Prints any error and returns an exit code; nothing is contacted yet. */

@@ -1,4 +1,4 @@
-/* startup: the lines that tell how a cluster comes up, each of them once. */
+/* startup: prints the progress of a cluster's start, each line once. */
 #ifndef CLUSTER_CONTROL_CLUSTER_STARTUP_H
 #define CLUSTER_CONTROL_CLUSTER_STARTUP_H
 
@@ -7,7 +7,7 @@
 struct startup {
     int64_t began_us; /* monotonic: what the times count from */
     bool quiet;
-    bool nodes, raft, pg, fleet; /* told */
+    bool nodes, raft, pg, fleet; /* already printed */
 };
 
 /* Print the progress not yet printed. */

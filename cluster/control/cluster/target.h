@@ -19,11 +19,12 @@
     X(CONTROLLER_B, "controller:B", "side B of the central controller")                           \
     X(SUBSCRIBER, "any:subscriber", "any subscriber, chosen afresh each time")
 
-/* Before any of these, or a name: the node to which most phones of that one would go. */
+/* A prefix for any of these roles, or for a name: the node to which most of that node's phones
+ * would move. */
 #define TARGET_BACKUP "backup:"
 
 /* A process by name or role.
- * OUTCOME_USAGE with the nearest name; OUTCOME_UNREACHABLE if nobody plays that role now. */
+ * OUTCOME_USAGE with the nearest name; OUTCOME_UNREACHABLE if no process has that role now. */
 MUST_CHECK int target_find(const char *word, const struct topology *t, const struct scene *s,
                            struct proc_id *ret);
 /* A process by its name alone; otherwise prints an error with the nearest name. */

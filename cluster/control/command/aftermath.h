@@ -11,12 +11,12 @@
  * if `quiet`. */
 void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t for_ms,
                      bool quiet);
-/* The rest of a command whose fault is noticed by silence or delay: watch, undo it after `for_ms`
- * (0: never) unless somebody else did, and print its JSON. Returns the exit code. */
+/* Finish a command whose fault is noticed by silence or delay: watch the fault, undo it after
+ * `for_ms` (0: never) unless somebody else did, and print its JSON. Returns the exit code. */
 int aftermath_follow(struct view *s, const struct options *o, const struct fault *f,
                      uint32_t for_ms);
 /* Wait until a node that is back has a lease: it is not cut off any more. Without a leader there is
- * none to wait for. */
+ * no lease to wait for. */
 void aftermath_lease(struct view *s, struct proc_id id);
 /* Sleep until this moment, or until somebody presses ^C. */
 void aftermath_until(int64_t until_us);

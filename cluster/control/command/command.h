@@ -54,7 +54,7 @@
 COMMAND_LIST(COMMAND_DECLARE)
 #undef COMMAND_DECLARE
 
-/* The tables of times. */
+/* The timer profiles. */
 #define COMMAND_PROFILES "lab|srnd|slow"
 
 #endif

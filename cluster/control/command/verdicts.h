@@ -18,7 +18,8 @@ uint32_t verdicts_kinds(const char *text, const char *example);
 /* "7" or "1..100": returns how many. */
 uint64_t verdicts_seeds(const char *text, const char *example, uint64_t *ret_first);
 
-/* Before a run, and not after it: end with 73 unless these can be written. The folder is made. */
+/* Exit with 73 unless these paths can be written, so that this is found before the run rather than
+ * after it. The folder is made. */
 void verdicts_prepare(const char *folder_or_null, const char *junit_or_null);
 /* Print the verdict, write it as JUnit XML if requested, and release it. Returns `code`, or the
  * exit code of a failure. Does nothing without a verdict. */

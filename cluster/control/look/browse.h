@@ -26,7 +26,7 @@ struct browse_line {
     char text[STORY_TEXT_LEN + 16];
 };
 
-/* All zero at first, but for the first two. */
+/* All zero at first, except for the first two fields. */
 struct browse {
     struct view *s;
     const struct board *board;

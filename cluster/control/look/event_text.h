@@ -10,8 +10,7 @@
 /* "fault              peer=sub1 crash": without the time and the process. */
 const char *event_text_line(const struct topology *t, const struct event *e, char *ret,
                             size_t size);
-/* Print it with its time and its process; where there is no room for it (wrap_room), broken at
- * blanks. */
+/* Print the event with its time and process, wrapped at spaces if it does not fit (wrap_room). */
 void event_text_put(const struct topology *t, const struct event *e, int room);
 
 #endif

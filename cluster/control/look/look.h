@@ -17,7 +17,7 @@
 struct view {
     struct cluster cluster;     /* of a run: its name and its topology */
     struct operator_desk *desk; /* NULL: no process was asked */
-    struct recorded_run *past;  /* NULL: the cluster lives, or should */
+    struct recorded_run *past;  /* NULL: a live cluster, running or not */
     struct scene scene;
 };
 
@@ -39,7 +39,8 @@ void look_close(struct view *s);
 MUST_CHECK int look_node(const struct view *s, const char *word_or_null, struct proc_id *ret);
 /* A device, or a placeholder with only the name `none` if it does not exist. */
 struct device_info look_device(const struct topology *t, struct device_id id, const char *none);
-/* By name or number; else the command ends, and offers the nearest one. */
+/* Find a device by name or number. If there is none, the command ends and suggests the nearest
+ * name. */
 struct device_id look_find_device(const struct topology *t, const char *word);
 /* As survey_devices, survey_homes. */
 MUST_CHECK enum err look_devices(struct view *s, struct proc_id node, bool linearizable,

@@ -26,7 +26,7 @@ void story_take(struct story *s, const struct event *e);
 bool story_has(const struct story *s, struct call_id call);
 /* What the logger has in a row of it: "2 s (talk 2)". */
 void story_row(struct story *s, int64_t recovery_key, const char *text);
-/* Whether anything was taken. */
+/* Whether the story has taken anything. */
 bool story_known(const struct story *s);
 
 /* `e` is what the sentence is about; NULL: a row that no event tells of. */

@@ -1,5 +1,5 @@
 /* story_parts: shared by the two files of a story: the collected data (story), and the words for it
- * (story_words). Nobody else includes this. */
+ * (story_words). Private to these two files. */
 #ifndef CLUSTER_CONTROL_LOOK_STORY_PARTS_H
 #define CLUSTER_CONTROL_LOOK_STORY_PARTS_H
 
@@ -35,7 +35,7 @@ struct story {
     size_t events_n, events_cap;
     struct story_row_text *rows;
     size_t rows_n, rows_cap;
-    struct story_part *parts; /* by device; its own is none: it has no part yet */
+    struct story_part *parts; /* by device; `device` is none if it has no part yet */
     uint32_t devices_n;
     char text[STORY_TEXT_LEN];
 };

@@ -24,7 +24,7 @@ struct address_wish {
 /* Call before the command leaves the network that it was started in. */
 void address_hold(void);
 /* Settings with a new token, for a cluster (whose name may be empty); it listens from now on.
- * Prints any error, as does the next. */
+ * Prints any error, as does the next function. */
 MUST_CHECK int address_make(const struct cluster *c, const struct address_wish *wish,
                             struct settings *ret);
 /* As address_make, for the recorder of a cluster that is about to start; with NULL it will serve no
@@ -36,7 +36,7 @@ int address_take(const struct cluster *c);
 
 /* false: the recorder of this cluster serves no page. */
 bool address_of(const struct cluster *c, struct settings *ret);
-/* With the token. */
+/* The page's URL, including the token. */
 const char *address_url(const struct settings *s, char ret[ADDRESS_URL_LEN]);
 /* Warn on stderr if other machines can reach the page. */
 void address_warn(const struct settings *s);

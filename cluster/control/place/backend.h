@@ -15,12 +15,11 @@
 
 /* What the options of `rehome up` say about the place; NULL: nothing. */
 struct backend_place {
-    const char *block; /* the addresses on the loopback */
-    const char
-        *ssh_config;      /* how the machines are reached; none of it elsewhere than on machines */
-    const char *prefix;   /* where the daemons are there */
-    const char *power;    /* the program that cuts their power */
-    const char *topology; /* the machines' topology file; set by the caller */
+    const char *block;      /* the addresses on the loopback */
+    const char *ssh_config; /* how the machines are reached; only for backends with machines */
+    const char *prefix;     /* where the daemons are there */
+    const char *power;      /* the program that cuts their power */
+    const char *topology;   /* the machines' topology file; set by the caller */
 };
 
 /* The options that fill it in, for commands that start a cluster. */
@@ -41,48 +40,52 @@ struct backend_place {
 
 struct backend {
     const char *word;
-    const char *topology; /* the one that is meant if none is named; NULL: "default" */
+    const char *topology; /* used if none is named; NULL: "default" */
     bool away;            /* the processes run on other machines */
     /* Whether this user can use the backend; if not, prints an alternative. Creates nothing. */
     int (*permitted)(const char *instead);
     /* Fill in c->block and c->private_block; c->block is what it was before or "". `*ret_hold`
-     * keeps others from them until it is closed; -1: nobody could. */
+     * reserves the addresses until it is closed; -1: no reservation is needed. */
     int (*reserve)(struct cluster *c, const struct backend_place *place, int *ret_hold);
-    /* Make what the processes need before they start; what an earlier start left goes first. */
+    /* Create what the processes need before they start, after removing the remains of an earlier
+     * start. */
     int (*make)(const struct cluster *c);
-    /* Take it away, whatever is there of it; nothing is fine. No process runs any more. With
-     * `destroy`, what processes keep outside of the cluster's folder goes, too. */
+    /* Remove whatever exists of what `make` created, which may be nothing. No process may be
+     * running. With `destroy`, also remove the processes' data outside the cluster's folder. */
     int (*remove)(const struct cluster *c, bool destroy);
-    /* Let the command be where the processes can be reached; before it opens a socket. */
+    /* Move the command to where it can reach the processes. Call before it opens a socket. */
     int (*visit)(const struct cluster *c);
     const struct proc_ways *procs;
     /* Bring what the processes wrote since the last time to the cluster's folder; NULL: they write
      * there themselves. `all`: logs and call records, too. */
     int (*fetch)(const struct cluster *c, bool all);
-    /* In the child that becomes a process: be where it belongs. errno says why not. */
+    /* In the child that becomes a process: enter that process's environment. On failure, see
+     * errno. */
     enum err (*enter)(const struct cluster *c, struct proc_id id);
-    /* From here on NULL: there are no networks that could be cut. */
+    /* The remaining members are NULL if the backend has no networks that can be cut. */
     int (*plug)(const struct cluster *c, struct proc_id id, bool in);
-    bool (*plugged)(const struct cluster *c, struct proc_id id); /* true if nobody knows */
+    bool (*plugged)(const struct cluster *c, struct proc_id id); /* true if unknown */
     int (*power)(const struct cluster *c, struct proc_id id, bool on);
     int (*can_power)(const struct cluster *c); /* NULL: it can */
-    const char *power_words;                   /* what that is */
+    const char *power_words;                   /* describes what a power cut does */
     int (*cut)(const struct cluster *c, const struct cut *cuts, uint32_t n);
-    /* How many packets a cut had; -1: there never was one with this number, or nobody knows. */
+    /* How many packets a cut dropped or refused; -1 if no cut ever had this number, or the count is
+     * unknown. */
     int64_t (*counted)(const struct cluster *c, const struct cut *cut);
 };
 
 extern const struct backend backend_local, backend_netns, backend_ssh, backend_vagrant;
 
-/* The one that a cluster was started on. */
+/* The backend that a cluster was started on. */
 const struct backend *backend_of(const struct cluster *c);
 /* NULL: the default. OUTCOME_USAGE with the nearest word, OUTCOME_CONFIG if it is not built yet. */
 MUST_CHECK int backend_named(const char *word_or_null, const struct backend **ret);
-/* Whether networks can be cut there; says so if not. `what` was asked for. */
+/* Whether the backend can cut networks; prints an error if not. `what` names the requested
+ * action. */
 MUST_CHECK int backend_cuts(const struct cluster *c, const char *what);
-/* Have what the processes wrote in the cluster's folder. Says what is wrong. */
+/* Bring the processes' output into the cluster's folder. Prints any error. */
 MUST_CHECK int backend_fetch(const struct cluster *c, bool all);
-/* Take away what any of them left of this cluster. */
+/* Remove whatever any backend left of this cluster. */
 MUST_CHECK int backend_remove_all(const struct cluster *c, bool destroy);
 
 #endif

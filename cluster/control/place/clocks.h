@@ -35,7 +35,8 @@ MUST_CHECK int clocks_measure(const struct cluster *c, struct proc_id one_or_non
 /* Whether a machine has not rebooted since its clocks were measured; `answer` is its reply to a
  * clock query. */
 bool clocks_still(const struct cluster *c, const char *name, const char *answer);
-/* The entry for something that was written there when its clocks differed so much; NULL: none. */
+/* The entry of machine `name` whose boot time is nearest to `boot_us`, the difference between its
+ * two clocks when the data was written; NULL: none. */
 const struct clocks_one *clocks_of(const struct clocks *clocks, const char *name, int64_t boot_us);
 
 /* Convert a machine's uptime in seconds, "81387.43", to our clock. Returns the first bound unless

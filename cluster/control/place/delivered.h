@@ -26,9 +26,9 @@ void delivered_list(const char *kind, struct delivered *ret);
 void delivered_list_own(const char *kind, struct delivered *ret);
 /* List the files and offer each to `near`, whose best is in `ret`. */
 void delivered_offer(const char *kind, struct delivered *ret, struct nearest *near);
-/* The path of one; false if it is not there. */
+/* The path of a delivered file; false if it does not exist. */
 bool delivered_path(const char *kind, const char *name, char *ret_path, size_t size);
-/* The path of a file of one's own, or else of one that is delivered. */
+/* The path of the user's own file, or else of a delivered one. */
 bool delivered_find(const char *kind, const char *name, char *ret_path, size_t size);
 /* As delivered_path, for a program. */
 bool delivered_program(const char *kind, const char *name, char *ret_path, size_t size);

@@ -11,7 +11,7 @@
 #define LOOPBACK_LEN 16
 
 #define LOOPBACK_PORT_LEN   32
-#define LOOPBACK_EVERYWHERE "*:" /* and a port that somebody has at every address */
+#define LOOPBACK_EVERYWHERE "*:" /* followed by a port that is taken on every address */
 
 /* Reserve `wanted` ("127.x.y"), or any free block if it is NULL; `seed` says where to look first.
  * Every port that a process of the topology may listen at has to be free.

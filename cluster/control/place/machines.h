@@ -1,5 +1,5 @@
-/* machines: the machines of a cluster whose processes run elsewhere: one for each process, called
- * like it, and reached by the system's ssh.
+/* machines: the machines of a cluster whose processes run elsewhere: one for each process, named
+ * after it, and reached by the system's ssh.
  *
  *     clusters/NAME/ssh/config         how each is reached: as the user's own configuration says,
  *                                      else by its visible address; one connection for all
@@ -7,8 +7,8 @@
  *                       PROCESS        the socket of the connection, while it is there
  *
  * With a prefix the daemons are in PREFIX/libexec/rehome and are started as they are; without one
- * they are units of systemd, as the packages install them. In a command, each machine has one
- * shell, of root, which stays. */
+ * they are units of systemd, as the packages install them. A command keeps one root shell open on
+ * each machine. */
 #ifndef CLUSTER_CONTROL_PLACE_MACHINES_H
 #define CLUSTER_CONTROL_PLACE_MACHINES_H
 
@@ -23,13 +23,13 @@
 /* Where things are on a machine. */
 struct machines_layout {
     bool units;                /* the daemons are units of systemd */
-    char owner[NAME_LEN + 24]; /* whose state they keep: a cluster has one as long as its folder */
+    char owner[NAME_LEN + 24]; /* whose state they keep; lasts as long as the cluster's folder */
     char etc[WORKDIR_PATH_MAX];
     char state[WORKDIR_PATH_MAX];
     char programs[WORKDIR_PATH_MAX];
 };
 
-/* Remember how to reach them. Prints any error. */
+/* Record how to reach the machines. Prints any error. */
 MUST_CHECK int machines_remember(const struct cluster *c, const struct backend_place *place);
 /* Whether machines_remember was called for the cluster. */
 bool machines_known(const struct cluster *c);
@@ -67,7 +67,7 @@ void machines_forget(const struct cluster *c, struct proc_id id);
 
 /* Whether the machine failed to answer the last request, for no known reason. */
 bool machines_is_silent(const struct cluster *c, struct proc_id id);
-/* Whether its power was cut, by us. */
+/* Whether we cut the machine's power. */
 bool machines_is_off(const struct cluster *c, const char *name);
 void machines_set_off(const struct cluster *c, const char *name, bool off);
 

@@ -1,6 +1,6 @@
-/* owner: keeps a user's workdir theirs when root works in it. New files belong to the owner of
- * their folder, and processes run as the cluster's owner. For other users, and in root's own
- * folders, these functions do nothing. */
+/* owner: preserves the ownership of a user's workdir when root works in it. New files belong to the
+ * owner of their folder, and processes run as the cluster's owner. For other users, and in root's
+ * own folders, these functions do nothing. */
 #ifndef CLUSTER_CONTROL_PLACE_OWNER_H
 #define CLUSTER_CONTROL_PLACE_OWNER_H
 
@@ -8,7 +8,7 @@
 
 /* Give a new file or folder to the owner of the folder that it is in. */
 void owner_inherit(const char *path);
-/* Give all that is root's in a folder to the folder's owner: now, and when this program ends. */
+/* Give root's files in a folder to the folder's owner: now, and when this program ends. */
 void owner_keep(const char *folder);
 void owner_give(const char *folder);
 /* Permanently become the owner of a folder, unless that user may not run `program`: then nothing

@@ -1,7 +1,7 @@
 /* proc: the daemons of a cluster as operating-system processes: start, look, signal.
  *
- * A pid goes with its start time, so a number that the system gave to somebody else is never
- * signalled. Whether they are processes of this machine or of others is the backend's business. */
+ * A pid is stored with its start time, so a pid that the system has reused is never signalled.
+ * Whether they are processes of this machine or of others is the backend's business. */
 #ifndef CLUSTER_CONTROL_PLACE_PROC_H
 #define CLUSTER_CONTROL_PLACE_PROC_H
 
@@ -34,23 +34,24 @@ struct proc_ways {
     bool (*ended)(const struct cluster *c, const char *name);
 };
 
-/* The pid of a process, and how it is; dead if there is none. */
+/* The pid and state of a process; dead if there is no such process. */
 enum proc_state proc_read(const struct cluster *c, const char *name, struct proc_pid *ret);
 /* Whether it was started since the cluster came up, and is gone: not just out of reach. */
 bool proc_ended(const struct cluster *c, const char *name);
 /* Start the daemon of a process of the topology; its output goes to its log. Prints any error. */
 MUST_CHECK int proc_start(const struct cluster *c, struct proc_id id);
 /* Send a signal, if the process is still the one that was started. `*ret_at_us`, which may be NULL:
- * when it went, by our clock, as far as the machine's is known. false: it is not there. */
+ * when it was sent, by our clock, as far as that machine's clock is known. false: the process is
+ * gone. */
 bool proc_signal(const struct cluster *c, const char *name, int signal, int64_t *ret_at_us);
-/* Wait until it is gone. false: it is not, after the time. */
+/* Wait until the process is gone; false on timeout. */
 bool proc_wait_gone(const struct cluster *c, const char *name, uint32_t timeout_ms);
 /* The program of a kind of process, "rehome-node". */
 const char *proc_program(enum proc_kind kind);
-/* Where it is on this machine: beside this program (installed), or where the build puts the
- * daemons. false: nowhere. */
+/* Find a program on this machine: beside this one (installed), or where the build puts the daemons.
+ * false: not found. */
 bool proc_find(const char *program, char *ret, size_t size);
-/* Whether it is there. */
+/* Whether the program for this kind of process exists. */
 bool proc_exists(enum proc_kind kind);
 /* How long a log is; 0 if there is none. */
 long proc_log_size(const char *path);

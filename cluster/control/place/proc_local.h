@@ -7,7 +7,7 @@
 
 extern const struct proc_ways proc_local;
 
-/* Dead if there is no such process, or it is another one. */
+/* Dead if there is no such process, or its pid has been reused. */
 enum proc_state proc_local_look(const struct proc_pid *pid);
 /* How a daemon that this program started ended: where its log began, and its exit code, 128 and
  * more if it was a signal, -1 if it lives. false: this program did not start it. */

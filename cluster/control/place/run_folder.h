@@ -7,7 +7,7 @@
 /* Make runs/STAMP-WHAT-PID. Prints any error. */
 MUST_CHECK int run_folder_make(const struct workdir *h, const char *what,
                                char ret_folder[WORKDIR_PATH_MAX]);
-/* Let runs/latest point to it: it has its verdict. */
+/* Point runs/latest to a run that has its verdict. */
 void run_folder_point(const struct workdir *h, const char *folder);
 
 #endif

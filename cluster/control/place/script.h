@@ -1,8 +1,8 @@
-/* script: runs one of deploy/faults where a process of the cluster is: here, or on its machine,
- * which needs no copy of it.
+/* script: runs a script of deploy/faults where a process of the cluster runs: here, or on its
+ * machine, which needs no copy of the script.
  *
- * Every script finds STATE, the folder of the process, PROGRAMS, that of the daemons, and, if the
- * process has one, NETNS, its network namespace, and UNIT, its unit of systemd. */
+ * Every script gets STATE (the process's folder), PROGRAMS (the daemons' folder) and, if the
+ * process has them, NETNS (its network namespace) and UNIT (its systemd unit). */
 #ifndef CLUSTER_CONTROL_PLACE_SCRIPT_H
 #define CLUSTER_CONTROL_PLACE_SCRIPT_H
 
@@ -14,9 +14,9 @@
 
 struct script {
     const char *name, *verb;
-    bool as_owner; /* of the folder of the process, and not as root: it only changes files there */
+    bool as_owner; /* as the folder's owner, not root: it only changes files there */
     uint64_t at;   /* for which processes, all at once: 1 << proc.v */
-    /* Lines of a shell that come before it; may be NULL. */
+    /* Writes shell lines that precede the script; may be NULL. */
     void (*variables)(FILE *out, const struct cluster *c, struct proc_id id, const void *context);
     const void *context;
     char said[SCRIPT_SAID_LEN]; /* afterwards: its first line */

@@ -1,4 +1,4 @@
-/* ssh_path: paths in a configuration of ssh, which reads some characters of them otherwise
+/* ssh_path: escapes paths for an ssh configuration, in which some characters are special
  * (ssh_config(5): patterns, tokens, quotes). */
 #ifndef CLUSTER_CONTROL_PLACE_SSH_PATH_H
 #define CLUSTER_CONTROL_PLACE_SSH_PATH_H

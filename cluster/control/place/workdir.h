@@ -42,7 +42,7 @@ struct cluster {
     char private_block[WORKDIR_BLOCK_LEN]; /* the same on the private network */
     bool up;                /* it was started, and not taken down, when it was loaded */
     bool disks;             /* its servers have disks of their own, which can be broken */
-    bool changed;           /* it runs, and not with the topology that lies there now */
+    bool changed;           /* it runs with a topology other than the stored one */
     char again[ADVICE_MAX]; /* the command that starts it as it was started */
     int64_t began_us;       /* monotonic: when it was started last; 0: not known */
     int64_t clock;          /* the number of that clock (loop_clock) */
@@ -52,11 +52,11 @@ struct cluster {
 
 /* Find the workdir without creating it. Prints any error and returns its exit code. */
 MUST_CHECK int workdir_find(struct workdir *ret);
-/* A folder with all above it, mode 0700. */
+/* Create a folder and its parents, mode 0700. */
 MUST_CHECK int workdir_make_folder(const char *path);
 /* Check for this much free space at `path`, which must exist. */
 MUST_CHECK int workdir_room(const char *path, uint32_t need_mib);
-/* A whole file at once, by rename; mode 0600. */
+/* Write a whole file atomically, by rename; mode 0600. */
 MUST_CHECK enum err workdir_write(const char *path, const char *text, size_t length);
 
 /* The path of something in a cluster's folder. */
@@ -68,19 +68,20 @@ void workdir_proc_path(const struct cluster *c, const char *proc, const char *re
 
 /* The names of the processes that have a folder in a cluster's; the caller frees `at`. */
 struct workdir_names workdir_procs(const struct cluster *c);
-/* Whether any process of it lives; on other machines: whether it was not taken down. */
+/* Whether any process of the cluster is alive; on other machines, whether the cluster has not been
+ * taken down. */
 bool workdir_running(const struct workdir *h, const char *name);
-/* The name of one that runs, in ret_name; false if none does. */
+/* The name of a running cluster, in ret_name; false if no cluster is running. */
 bool workdir_running_one(const struct workdir *h, char ret_name[NAME_LEN]);
 
 /* Load the cluster that a command means: the one named, else the one that runs, else the one that
  * was used last. Prints any error and returns an exit code. */
 MUST_CHECK int workdir_cluster(const char *name_or_null, struct cluster *ret);
-/* Load a cluster by name; OUTCOME_USAGE with the nearest name if there is none. Where files of it
- * are damaged (OUTCOME_DATA, OUTCOME_CONFIG), ret->folder is right all the same. */
+/* Load a cluster by name; OUTCOME_USAGE with the nearest name if there is none. If its files are
+ * damaged (OUTCOME_DATA, OUTCOME_CONFIG), ret->folder is still valid. */
 MUST_CHECK int workdir_load(const struct workdir *h, const char *name, struct cluster *ret);
-/* Whether a cluster that was up when it was loaded was not taken down since; prints an error if it
- * was. */
+/* Check that a cluster that was up when it was loaded has not been taken down since; prints an
+ * error if it has. */
 MUST_CHECK int workdir_same_life(const struct cluster *c);
 MUST_CHECK int workdir_save(const struct cluster *c, bool up);
 

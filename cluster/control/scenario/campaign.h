@@ -1,4 +1,5 @@
-/* campaign: a range of seeds, one run after the other, in a folder that lets it go on where it was.
+/* campaign: a range of seeds, one run after the other, in a folder that lets it resume where it
+ * stopped.
  *
  *     campaign.json     what is played, and the cluster of the running command; campaign.lock
  *     seed-N.json       the verdict of a seed that is done
@@ -15,9 +16,9 @@
 struct campaign {
     const struct workdir *workdir;
     const char *folder;
-    const char *what; /* all that makes the runs what they are, but for the seed */
+    const char *what; /* everything that defines the runs, except the seed */
     uint64_t first, n;
-    int64_t stop_after_us; /* then no seed begins any more; 0: never */
+    int64_t stop_after_us; /* no new seed starts after this; 0: no limit */
     bool quiet;
     /* As scenario_run. */
     int (*play)(uint64_t seed, json_t **ret_verdict);

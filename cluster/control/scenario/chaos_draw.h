@@ -2,8 +2,8 @@
  *
  * The kinds are dealt like cards, so each comes once before any comes again. A PG side, a
  * controller side and a minority of the nodes may have a fault at the same time. A fault lasts from
- * a sixth to twice the time in which phones notice a silent node, so some are over before anybody
- * acts. */
+ * a sixth to twice the time in which phones notice a silent node, so some are over before any
+ * process reacts. */
 #ifndef CLUSTER_CONTROL_SCENARIO_CHAOS_DRAW_H
 #define CLUSTER_CONTROL_SCENARIO_CHAOS_DRAW_H
 
@@ -17,7 +17,7 @@ struct chaos_wish {
     const char *site; /* its file, or the name of a delivered one */
     uint32_t kinds;   /* of chaos_draw_kinds */
     int64_t duration_us;
-    uint32_t faults; /* up to SCENARIO_ENTRIES_MAX; fewer come if so many have no room */
+    uint32_t faults; /* up to SCENARIO_ENTRIES_MAX; fewer if they do not all fit */
     bool lose_quorum;
 };
 

@@ -8,8 +8,8 @@
 
 #include <jansson.h>
 
-/* Up to when a cluster is judged: until now, once all its processes have written what they saw so
- * far; INT64_MAX, and at once, for one that does not run. */
+/* The time up to which a cluster is judged. For a running cluster it is now, returned once all
+ * processes have written their events so far; otherwise INT64_MAX, returned at once. */
 int64_t judge_until(const struct cluster *c);
 
 /* The ledger of what a cluster has recorded until a moment. Prints any error. */
@@ -21,11 +21,11 @@ MUST_CHECK int judge_ledger(const struct cluster *c, int64_t until_us, json_t **
 MUST_CHECK int judge_record(const struct cluster *c, const char *run_folder,
                             const struct runfile_rehearsal *rehearsal, int64_t until_us,
                             json_t **ret_verdict);
-/* Make a run of all that a cluster has recorded until a moment, and judge it by the invariants. It
- * may go on meanwhile, or have been stopped. */
+/* Make a run of all that a cluster has recorded until a moment, and judge it by the invariants. The
+ * cluster may be running or stopped. */
 MUST_CHECK int judge_cluster(const struct cluster *c, int64_t until_us, json_t **ret_verdict);
-/* Judge a run's folder again. Where it cannot be written the report goes to `out`, else to reports/
- * in $REHOME_HOME, and if that cannot be written, either, there is none (""). */
+/* Judge a run's folder again. If the folder cannot be written, the report goes to `out`, else to
+ * reports/ in $REHOME_HOME, and if that fails too, there is no report (""). */
 MUST_CHECK int judge_again(const char *run_folder, const char *out_or_null, json_t **ret_verdict);
 /* As judge_again, but writes nothing; free the result with judged_free. */
 MUST_CHECK int judge_open(const char *run_folder, struct topology *ret_topology,

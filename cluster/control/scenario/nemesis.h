@@ -1,15 +1,16 @@
 /* nemesis: the step that plays a scenario's list of faults, on whichever stage, while
  * configuration and user data are written.
  *
- * A fault waits while nobody plays its role, while another one is at its target, and while it would
- * leave no majority of the nodes alone. Those after it go ahead meanwhile. */
+ * A fault waits while no process has its target role, while its target has another fault, and while
+ * it would leave no majority of the nodes unaffected. Later faults go ahead meanwhile. */
 #ifndef CLUSTER_CONTROL_SCENARIO_NEMESIS_H
 #define CLUSTER_CONTROL_SCENARIO_NEMESIS_H
 
 #include "cluster/control/scenario/scenario_step.h"
 
-/* Until the last fault is undone; one that has waited for `patience` is left out. OUTCOME_TIMEOUT:
- * a process did not stop or return as expected (`why`). Else as scenario_step_run. */
+/* Play until the last fault is undone; a fault that has waited for `patience` is left out.
+ * OUTCOME_TIMEOUT: a process did not stop or return as expected (`why`). Else as
+ * scenario_step_run. */
 MUST_CHECK int nemesis_play(struct scenario_step_stage *stage, struct duration patience);
 
 #endif

@@ -1,5 +1,5 @@
 /* pool: work in child processes, some at a time: each piece of work runs in a process of its own,
- * so that one that crashes takes nothing else with it. */
+ * so that a crash affects no other piece. */
 #ifndef CLUSTER_CONTROL_SCENARIO_POOL_H
 #define CLUSTER_CONTROL_SCENARIO_POOL_H
 
@@ -19,10 +19,10 @@ struct pool_work {
     size_t result_size; /* bytes; what `run` fills */
     /* In the child. */
     void (*run)(void *context, uint64_t piece, void *ret_result);
-    /* In the parent, in the order in which pieces end. `result` is NULL for one that did not get to
-     * its end; `words` is the last line that it wrote to stderr, or how it ended. */
+    /* In the parent, in the order in which pieces end. `result` is NULL for a piece that did not
+     * finish; `words` is the last line that it wrote to stderr, or how it ended. */
     void (*done)(void *context, uint64_t piece, const void *result, const char *words);
-    /* Asked again and again: stop? May be NULL. */
+    /* Polled to ask whether to stop. May be NULL. */
     bool (*stop)(void *context);
 };
 

@@ -1,7 +1,7 @@
 /* scenario: a rehearsed failure as data: given, when, then, finally, and what it promises.
  *
- * The files are delivered with the program (deploy/scenarios); what their steps do is written in
- * scenario_step, who judges their promises in cluster/check/promise.h. */
+ * The files are delivered with the program (deploy/scenarios); their steps are implemented in
+ * scenario_step, and the judges of their promises are listed in cluster/check/promise.h. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_H
 
@@ -109,7 +109,7 @@ struct scenario_step {
     enum scenario_step_kind step;
     char within[NAME_LEN];
     char text[SCENARIO_TEXT_LEN];
-    /* Zero, or empty: not said. */
+    /* Zero or empty: not specified. */
     uint32_t count;
     char target[NAME_LEN];
     enum fault_kind how;
@@ -122,7 +122,7 @@ struct scenario_step {
 
 /* One of the list `faults`. */
 struct scenario_entry {
-    char at[DOSE_LEN]; /* after the begin of the step that plays them */
+    char at[DOSE_LEN]; /* after the start of the step that plays them */
     char lasts[DOSE_LEN];
     enum fault_kind fault;
     char target[NAME_LEN];
@@ -168,40 +168,43 @@ struct scenario {
     uint32_t given_count, when_count, then_count, finally_count;
     struct scenario_entry *faults; /* in the order of time */
     uint32_t faults_count;
-    bool lose_quorum;             /* they need not leave a majority of the nodes alone */
-    char file[SCENARIO_PATH_LEN]; /* that all this was read from; "": it was drawn */
+    bool lose_quorum;             /* the faults may affect a majority of the nodes */
+    char file[SCENARIO_PATH_LEN]; /* the source file; "": drawn from a seed */
 };
 
 struct scenario_all {
     uint32_t n;
     struct scenario *at[SCENARIO_MAX]; /* by number */
-    char *complaints;                  /* about files that are refused; NULL: none is */
+    char *complaints;                  /* about refused files; NULL: no file was refused */
 };
 
-/* All that are delivered, but for files that are refused. OUTCOME_IO if there is none at all. */
+/* Load all delivered scenarios, except refused files. OUTCOME_IO if there is no scenario at all. */
 MUST_CHECK int scenario_load(struct scenario_all *ret);
 void scenario_free(struct scenario_all *all);
-/* Say which files are refused, and why: OUTCOME_CONFIG; else OUTCOME_DONE. */
+/* Print which files were refused and why, and return OUTCOME_CONFIG; OUTCOME_DONE if no file was
+ * refused. */
 MUST_CHECK int scenario_refused(const struct scenario_all *all);
-/* One by its name or number: OUTCOME_USAGE with the nearest name, OUTCOME_CONFIG if it may be one
- * that is refused. Or by its file, a word with a slash or ".yaml": OUTCOME_CONFIG if it is wrong.
- * In every case `all` is filled and freed by the caller. */
+/* Open a scenario by name or number: OUTCOME_USAGE with the nearest name, or OUTCOME_CONFIG if it
+ * may be in a refused file. A word with a slash or ".yaml" names a file: OUTCOME_CONFIG if the file
+ * is invalid. In every case `all` is filled and freed by the caller. */
 MUST_CHECK int scenario_open(const char *word, struct scenario_all *all,
                              const struct scenario **ret);
-/* Write it as a file. Says what is wrong. */
+/* Write the scenario to a file. Prints any error. */
 MUST_CHECK int scenario_save(const struct scenario *s, const char *path);
-/* Let a scenario that was opened break another target; `topology` is what it is played on, a file
- * or a delivered one, NULL: its own, or one that is up. OUTCOME_USAGE: no such target. */
+/* Give an opened scenario another target. `topology` is the file or delivered topology that it is
+ * played on (NULL: the scenario's own), or that of a running cluster. OUTCOME_USAGE: no such
+ * target. */
 MUST_CHECK int scenario_aim(const struct scenario_all *all, const struct scenario *s,
                             const char *target, const char *topology);
-/* Whether it can be played on this topology; says with line and column why not, OUTCOME_USAGE. */
+/* Whether the scenario can be played on this topology. If not, prints why, with line and column,
+ * and returns OUTCOME_USAGE. */
 MUST_CHECK int scenario_suits(const struct scenario *s, const struct topology *t);
 /* The same for a file, or the name of a delivered one. */
 MUST_CHECK int scenario_suits_file(const struct scenario *s, const char *topology);
-/* Whether the scenario applies to the site of such a file, or says in `why` why it does not. What
- * is wrong with the file itself is for scenario_suits_file. */
+/* Whether the scenario applies to the site of such a file, with the reason in `why` if not. Errors
+ * in the file itself are left to scenario_suits_file. */
 bool scenario_applies(const struct scenario *s, const char *topology, char why[SCENARIO_TEXT_LEN]);
-/* Whether real processes can play it for root only: it cuts networks. */
+/* Whether playing the scenario on real processes requires root, because it cuts networks. */
 bool scenario_needs_root(const struct scenario *s);
 /* NULL: the first. OUTCOME_USAGE with the nearest name. */
 MUST_CHECK int scenario_trigger(const struct scenario *s, const char *word_or_null,

@@ -1,15 +1,16 @@
-/* scenario_break: the steps of a scenario that break processes, cut networks, and undo it. */
+/* scenario_break: the steps of a scenario that break processes, cut networks, and undo these
+ * faults. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_BREAK_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_BREAK_H
 
 #include "cluster/control/scenario/scenario_step.h"
 
-/* Do as the step says, SCENARIO_BREAK or SCENARIO_CUT, by the stage's newest scene. */
+/* Run a SCENARIO_BREAK or SCENARIO_CUT step, using the stage's newest scene. */
 MUST_CHECK int scenario_break_make(struct scenario_step_stage *stage,
                                    const struct scenario_step *step);
-/* Do as a step says that is SCENARIO_FLAP: the same cut again and again, healed in between, each
- * for the same part of `within`. The process that plays a role then is cut every time.
- * OUTCOME_INTERRUPTED: the network is whole. */
+/* Run a SCENARIO_FLAP step: make and heal the same cut repeatedly, each for an equal part of
+ * `within`. A role is resolved once, so the same process is cut every time. After
+ * OUTCOME_INTERRUPTED the network is whole. */
 MUST_CHECK int scenario_break_flap(struct scenario_step_stage *stage,
                                    const struct scenario_step *step, struct duration within);
 /* Undo the faults of the step's target, or all faults, oldest first. */

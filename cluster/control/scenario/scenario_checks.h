@@ -13,7 +13,7 @@ bool scenario_checks_next(const char **at, char ret_id[CHECK_ID_LEN]);
  * no such check. `ret_near` (may be NULL) says which is the nearest. */
 const char *scenario_checks_find(const struct scenario *s, const char *id,
                                  struct nearest *ret_near);
-/* Whether the runs of this scenario are judged by it. */
+/* Whether this check judges the runs of this scenario. */
 bool scenario_checks_judges(const struct scenario *s, const char *id);
 
 #endif

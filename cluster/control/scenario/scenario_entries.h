@@ -5,7 +5,7 @@
 #include "cluster/control/scenario/scenario.h"
 #include "node/runtime/yaml_schema.h"
 
-extern const cyaml_schema_value_t scenario_entries_schema; /* of one */
+extern const cyaml_schema_value_t scenario_entries_schema; /* of one entry */
 
 /* Complain about errors that the schema cannot express. Returns whether any needs networks that can
  * be cut. */

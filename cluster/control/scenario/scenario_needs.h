@@ -1,5 +1,5 @@
-/* scenario_needs: what a site must have so that a scenario can show anything there. On another one
- * the scenario does not apply, which is no fault of the site. */
+/* scenario_needs: what a site must have so that a scenario can show anything there. On any other
+ * site the scenario does not apply, which is no fault of the site. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_NEEDS_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_NEEDS_H
 

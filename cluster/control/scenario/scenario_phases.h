@@ -8,24 +8,25 @@
 #include <jansson.h>
 
 struct scenario_phases {
-    struct scenario_step_stage stage; /* filled by the caller, but for target and trigger */
+    struct scenario_step_stage stage; /* filled by the caller, except for target and trigger */
     int64_t began_us;
     int64_t delivered_us; /* when all calls were over and all records delivered; 0: not seen */
-    bool quiet;           /* say nothing of steps that come */
-    json_t *failed;       /* steps that did not come, as checks of the verdict */
-    bool unjudged; /* one in the phase `given`, or one that cannot be done: it says nothing */
+    bool quiet;           /* print nothing about steps that succeed */
+    json_t *failed;       /* failed steps, as checks of the verdict */
+    bool unjudged; /* a `given` step failed, or a step was impossible: the run proves nothing */
 };
 
-/* Play a scenario that suits the topology (scenario.h). Steps that do not come in time are noted,
- * and the run goes on: what follows tells how bad it is. One that cannot be done is noted too, all
- * faults are undone, and the run ends. OUTCOME_DONE: to the end; OUTCOME_INTERRUPTED; any other
- * error has been printed. */
+/* Play a scenario that suits the topology (scenario.h). A step that times out is noted, and the run
+ * continues, so that later steps show how serious it is. A step that cannot be done is noted too,
+ * but then all faults are undone, and the run ends. OUTCOME_DONE: played to the end;
+ * OUTCOME_INTERRUPTED; any other error has been printed. */
 MUST_CHECK int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
                                    const struct scenario_trigger *trigger);
-/* How it went, and the bounds on its times, for the run file (runfile_rehearsal); a new reference.
- */
+/* How the steps went, and the bounds on the run's times, for the run file (runfile_rehearsal); a
+ * new reference. */
 json_t *scenario_phases_told(const struct scenario_phases *p, json_t *at_most_or_null);
-/* If it played a list of faults, keep that as it came about, in a scenario file of the run. */
+/* If the scenario played a list of faults, save the list as it was actually played, in a scenario
+ * file of the run. */
 MUST_CHECK int scenario_phases_keep(const struct scenario_phases *p, const char *run_folder);
 void scenario_phases_free(struct scenario_phases *p);
 

@@ -24,14 +24,14 @@ struct scenario_run_options {
     bool quiet;
 };
 
-/* The name of the cluster of its own that a process starts. */
+/* The name of the private cluster that the process `pid` starts. */
 void scenario_run_cluster(int pid, char ret[NAME_LEN]);
 /* Whether this user can give servers their own disks on this machine. */
 bool scenario_run_has_disks(void);
-/* The fleets go before the run is judged: legs whose wrap-up or media they still wait for are
+/* Stop the fleets before the run is judged: legs whose wrap-up or media they still wait for are
  * written when they end gracefully. Nothing else changes any more. */
 MUST_CHECK int scenario_run_stop_fleets(const struct cluster *c);
-/* Copy what people read of a run to another folder, which is made. Prints any error. */
+/* Copy a run's human-readable files to another folder, which is made. Prints any error. */
 MUST_CHECK int scenario_run_copy(const char *run_folder, const char *to_folder);
 /* `*ret_verdict` is set if the run was judged. Returns 0, 1 or 3 by the verdict, or the reason why
  * there is none; a cluster of its own is gone in every case. */

@@ -1,5 +1,5 @@
-/* scenario_shrink: a scenario that fails in virtual time, with as few of its list of faults as it
- * takes to fail before the same judge. */
+/* scenario_shrink: reduces a scenario that fails in virtual time to as few of its listed faults as
+ * it takes to fail the same judge. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_SHRINK_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_SHRINK_H
 

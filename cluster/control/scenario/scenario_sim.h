@@ -20,9 +20,9 @@ struct scenario_sim_options {
     bool quiet;
 };
 
-/* `*ret_outcome`: the judges' results; a step that did not come is one of them. `*ret_verdict` (may
- * be NULL; only with a folder): the verdict as JSON. Returns OUTCOME_DONE if it was judged,
- * whatever the verdict; else it prints the error. */
+/* `*ret_outcome`: the judges' results, including any step that timed out. `*ret_verdict` (may be
+ * NULL; only with a folder): the verdict as JSON. Returns OUTCOME_DONE if it was judged, whatever
+ * the verdict; else it prints the error. */
 MUST_CHECK int scenario_sim_run(const struct scenario_sim_options *options,
                                 struct sim_outcome *ret_outcome, json_t **ret_verdict);
 

@@ -46,7 +46,7 @@ struct scenario_step_stage {
     struct scene *scene;
     const struct scenario *scenario;
     const struct scenario_trigger *trigger;
-    struct scenario_fault faults[SCENARIO_FAULTS_MAX]; /* that are there, the oldest first */
+    struct scenario_fault faults[SCENARIO_FAULTS_MAX]; /* the active ones, oldest first */
     uint32_t faults_n;
     struct proc_id active; /* the PG side that was active before the first of them */
     bool pg_lost;          /* one of them took down that side or its CTI Manager */
@@ -65,11 +65,12 @@ struct scenario_step_stage {
     char said[SCENE_WHY_LEN]; /* what the step found, or whom it broke; "": its text says all */
 };
 
-/* How long a step may take: what its file says is for the profile lab, and as much longer as phones
- * take to go home in another one. LOOK_ON is the traffic's time, which is the same in all. */
+/* How long a step may take. The file gives the time for the profile lab; in another profile it
+ * grows in proportion to the time that phones take to go home. LOOK_ON depends on the traffic, so
+ * its time is the same in all profiles. */
 struct duration scenario_step_within(const struct scenario_step *step, const struct topology *t);
-/* Do or wait; gives up after the step's time. OUTCOME_TIMEOUT: it did not come (`why` says what was
- * missing, nothing is printed); OUTCOME_INTERRUPTED; any other error has been printed. */
+/* Run a step, giving up after its time. OUTCOME_TIMEOUT: it timed out (`why` says what was missing,
+ * nothing is printed); OUTCOME_INTERRUPTED; any other error has been printed. */
 MUST_CHECK int scenario_step_run(struct scenario_step_stage *stage,
                                  const struct scenario_step *step);
 

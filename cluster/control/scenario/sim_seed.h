@@ -18,18 +18,18 @@ struct sim_seed {
     const char *scenario_word;       /* the name it was requested by */
     const struct scenario_trigger *trigger;
     const char *topology;
-    const char *target; /* instead of the scenario's; NULL: that one */
+    const char *target; /* overrides the scenario's target; NULL: no override */
     const char *plant;  /* NULL: no bug is planted */
     uint32_t kinds, faults_max;
     uint32_t only;    /* of the faults that are left: 1 << (number - 1) */
     uint32_t traffic; /* percent */
-    bool alone;       /* no other seed is played: `report` is its folder, and it may speak */
+    bool alone;       /* the only seed played: `report` is its folder, and it may print */
     bool quiet;
 };
 
 /* The case of the swarm. */
 void sim_seed_case(const struct sim_seed *s, uint64_t seed, struct sim_case *ret_case);
-/* In a process of its own, which it ends if a run cannot be played or kept. */
+/* Play a seed. Call in a separate process, which exits if the run cannot be played or kept. */
 void sim_seed_play(const struct sim_seed *s, uint64_t seed, struct sim_outcome *ret_outcome);
 /* "rehome sim --seeds 42 --faults crash" */
 void sim_seed_line(const struct sim_seed *s, uint64_t seed, char ret[SIM_SEED_LINE_LEN]);

@@ -1,5 +1,5 @@
-/* sim_shrink: a seed that fails, with as few of its faults and as little of its traffic as it takes
- * to fail before the same judge. */
+/* sim_shrink: reduces a failing seed to as few faults and as little traffic as it takes to fail the
+ * same judge. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SIM_SHRINK_H
 #define CLUSTER_CONTROL_SCENARIO_SIM_SHRINK_H
 

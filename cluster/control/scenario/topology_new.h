@@ -2,7 +2,7 @@
  *
  *     for each question:  site_usual, site_answer --> site_write
  *
- * Questions are answered in their order: what is usual depends on the answers before. */
+ * Questions are answered in their order: each default depends on the earlier answers. */
 #ifndef CLUSTER_CONTROL_SCENARIO_TOPOLOGY_NEW_H
 #define CLUSTER_CONTROL_SCENARIO_TOPOLOGY_NEW_H
 
@@ -41,7 +41,7 @@ struct site {
 /* The default answer. */
 void site_usual(const struct site *s, enum site_question q, char ret[SITE_ANSWER_LEN]);
 
-/* false: it makes no sense; `why` says so as a sentence without its end. */
+/* Returns false if the answer is invalid; `why` then gives the reason, without a full stop. */
 bool site_answer(struct site *s, enum site_question q, const char *answer, char why[SITE_WHY_LEN]);
 
 void site_write(const struct site *s, FILE *f);

@@ -8,7 +8,7 @@
 
 #define TOPOLOGY_TEXT_QUOTED_LEN (4 * NAME_LEN + 3)
 
-/* A name as YAML reads it back, whatever is in it. */
+/* A name quoted so that YAML reads it back unchanged, whatever it contains. */
 struct topology_text_quoted {
     char text[TOPOLOGY_TEXT_QUOTED_LEN];
 };
@@ -18,7 +18,7 @@ struct topology_text_quoted topology_text_quote(const char *name);
 void topology_text_write(FILE *f, const struct topology *t);
 /* As topology_text_write, into memory; the caller frees the text. */
 char *topology_text_of(const struct topology *t);
-/* One line of it. */
+/* Write one line of the file. */
 void topology_text_proc(FILE *f, const struct topology *t, const struct topology_proc *p);
 void topology_text_group(FILE *f, const struct topology *t, const struct topology_group *g);
 

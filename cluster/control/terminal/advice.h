@@ -1,7 +1,7 @@
-/* advice: the commands that people are told to type. Each can be typed as it stands: the program is
- * called as it was called, and a shell reads every word as it was meant.
+/* advice: the commands that people are told to type. Each can be typed as it stands: it names the
+ * program as the user invoked it, and a shell reads every word as it was meant.
  *
- * Inside, and where programs read, a command begins with `rehome`. */
+ * Internally, and in output for programs, a command begins with `rehome`. */
 #ifndef CLUSTER_CONTROL_TERMINAL_ADVICE_H
 #define CLUSTER_CONTROL_TERMINAL_ADVICE_H
 

@@ -6,8 +6,8 @@
 
 #include <stdbool.h>
 
-/* X(NAME, head, meaning). A head that ends in '>' is of numbers, and aligned to the right; one that
- * ends in '~' is of sentences, which may be broken. */
+/* X(NAME, head, meaning). A head that ends in '>' marks a right-aligned column of numbers; one that
+ * ends in '~' marks a column of sentences, which may be wrapped. */
 #define COLUMN_MAP(X)                                                                              \
     X(NODE, "NODE", "a node of the Unified CM cluster; of a device: its owner")                    \
     X(STATE, "STATE~",                                                                             \

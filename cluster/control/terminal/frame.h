@@ -1,7 +1,7 @@
 /* frame: one picture of a terminal, built line by line and never larger than the terminal.
  *
- * Drawn over the picture before it: every line clears what is right of it, the end what is below;
- * so nothing flickers. Pure: what comes out is text with its escapes. */
+ * A frame is drawn over the previous one without flicker: each line clears the rest of its row, and
+ * the end clears the rows below. The module is pure: it produces text with escape sequences. */
 #ifndef CLUSTER_CONTROL_TERMINAL_FRAME_H
 #define CLUSTER_CONTROL_TERMINAL_FRAME_H
 
@@ -26,7 +26,7 @@ void frame_begin(struct frame *f, uint32_t columns, uint32_t rows, bool colours,
 /* Text at the present place; what does not fit into the line is cut off. */
 void frame_put(struct frame *f, enum frame_style style, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* A bar of up to `width` columns for `value` of `most`; more than nothing is always seen. */
+/* A bar of up to `width` columns for `value` of `most`; a non-zero value is always visible. */
 void frame_bar(struct frame *f, enum frame_style style, uint32_t width, uint64_t value,
                uint64_t most);
 /* Blanks up to a column. */

@@ -1,7 +1,7 @@
 /* options: the options and arguments of one subcommand as a table.
  *
  * A row with `flag` sets it; a row with `text` keeps the argument (borrowed from argv). Every
- * command also takes what all share, except what it says to lack. */
+ * command also takes the shared options, except those listed in `lacks`. */
 #ifndef CLUSTER_CONTROL_TERMINAL_OPTIONS_H
 #define CLUSTER_CONTROL_TERMINAL_OPTIONS_H
 
@@ -48,7 +48,7 @@ struct options_spec {
     struct option_row rows[OPTIONS_ROWS_MAX + 1]; /* without a name after the last */
     uint32_t args_min, args_max;
     /* Whether the words make sense together, before anything is looked at; ends the program with 64
-     * if not. NULL: any do. */
+     * if not. NULL: no check. */
     void (*check)(const struct options *o);
     /* Check the words against the chosen cluster before its processes are asked. Returns
      * OUTCOME_DONE or prints the error. NULL: no check. */
@@ -59,12 +59,12 @@ struct options_spec {
  * `argument` is a flag. The command is argv[0]. */
 void options_parse(const struct options_spec *spec, int argc, char **argv, struct options *ret);
 
-/* Which of the words it is, as in "visible|private"; NULL: the first. Complains that there is no
- * such `kind`, and exits with 64, if it is none. */
+/* The index of the text among the words, as in "visible|private"; NULL selects the first. If no
+ * word matches, complains that there is no such `kind` and exits with 64. */
 uint32_t options_choice(const char *kind, const char *text_or_null, const char *words);
 /* Text as a number; complains and exits with 64 if it is not one. `what` names the option. */
 uint32_t options_number(const char *what, const char *text, uint32_t min, uint32_t max);
-/* Of --jobs; NULL: as many as there are cores. */
+/* Parse the value of --jobs; NULL: the number of cores. */
 uint32_t options_jobs(const char *text_or_null);
 /* "8", "0.5"; in thousandths. */
 uint32_t options_rate(const char *what, const char *text);

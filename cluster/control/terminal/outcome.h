@@ -1,5 +1,5 @@
-/* outcome: the exit codes of the command, in one list, and how it says that something is wrong.
- * Commands in `next`, `undo` and the like begin with `rehome`; they are said as they can be typed.
+/* outcome: the exit codes of the command, in one list, and how it reports errors. Commands in
+ * `next`, `undo` and the like begin with `rehome`; they are printed in a form that can be typed.
  *
  * An error says what failed, why, and what to type next. Data goes to stdout, all of this to
  * stderr. */
@@ -33,11 +33,11 @@
 enum outcome { OUTCOME_MAP(OUTCOME_ENUM) };
 #undef OUTCOME_ENUM
 
-/* "rehome: what: why", then "  next:  next" if there is one; answers `code`. */
+/* "rehome: what: why", then "  next:  next" if there is one; returns `code`. */
 int outcome_error(enum outcome code, const char *next, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-/* Go on if it is OUTCOME_DONE. Else the program ends with it, and what is wrong was said: for
- * commands, which have nothing to put away. */
+/* Return if the code is OUTCOME_DONE; otherwise exit with it, the error having been printed
+ * already. For commands that have nothing to clean up. */
 void outcome_need(int code);
 /* Write later errors to `ret`, without advice, for callers that word their own message. NULL: print
  * them again. */
@@ -49,10 +49,10 @@ void outcome_advice(const char *label, const char *commands);
 /* What was done, on stderr, and the command that undoes it (NULL or empty: none), on the same line
  * if it is short enough. */
 void outcome_done(const char *undo, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* How a command ends whose order was answered with this reason. */
+/* The exit code of a command whose order was answered with this reason. */
 enum outcome outcome_of(enum reason reason);
-/* How a command ends that could not read or write a file, or its database: OUTCOME_DATA only if the
- * file itself is wrong. */
+/* The exit code of a command that could not read or write a file, or its database: OUTCOME_DATA
+ * only if the file itself is wrong. */
 enum outcome outcome_of_file(enum err err);
 /* What an exit code means; NULL for one that is not in the list. */
 const char *outcome_meaning(int code);
@@ -60,7 +60,8 @@ const char *outcome_meaning(int code);
 /* OUTCOME_USAGE, with the nearest of the names that were offered to `near`. */
 struct nearest;
 int outcome_no_such(const char *kind, const struct nearest *near);
-/* The same among many names: only one that is likely to be meant is offered, else `next` is. */
+/* As outcome_no_such, for many names: suggests a name only if it is a likely match, and otherwise
+ * `next`. */
 int outcome_no_near(const char *kind, const struct nearest *near, const char *next);
 
 #endif

@@ -1,5 +1,5 @@
-/* screen: the terminal while a command has the whole of it: no echo, keys at once, a page of its
- * own that goes away again. */
+/* screen: full-screen use of the terminal: no echo, unbuffered keys, and an alternate page that
+ * disappears afterwards. */
 #ifndef CLUSTER_CONTROL_TERMINAL_SCREEN_H
 #define CLUSTER_CONTROL_TERMINAL_SCREEN_H
 
@@ -23,7 +23,7 @@ bool screen_possible(void);
 /* Take over the terminal; false: it is not a terminal. screen_close restores it. */
 bool screen_open(void);
 void screen_close(void);
-/* An empty frame for it, as large as it is now. */
+/* An empty frame of the terminal's current size. */
 void screen_frame(struct frame *ret);
 void screen_show(const struct frame *f);
 /* Wait for a key; NONE after the time, or when a signal came. */

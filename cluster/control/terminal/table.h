@@ -1,6 +1,6 @@
 /* table: a plain table on stdout, with columns as wide as they must be. On a terminal that is too
- * narrow the columns of sentences are broken at blanks, and what then has no room goes on below;
- * for a pipe a row is one line. */
+ * narrow the columns of sentences are wrapped at spaces, and what still does not fit continues
+ * below; for a pipe a row is one line. */
 #ifndef CLUSTER_CONTROL_TERMINAL_TABLE_H
 #define CLUSTER_CONTROL_TERMINAL_TABLE_H
 
@@ -18,7 +18,7 @@ struct table *table_new(const enum column *columns);
 /* Begin a row; then one cell after the other. */
 void table_row(struct table *t);
 void table_cell(struct table *t, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* A cell with a number, or "-" if nobody knows it. */
+/* A cell with a number, or "-" if it is unknown. */
 void table_number(struct table *t, bool known, uint64_t v);
 /* Print and free. */
 void table_end(struct table **t);

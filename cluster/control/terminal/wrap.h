@@ -10,17 +10,18 @@
 /* How long a line may be where it goes: the width of a terminal, or WRAP_ENDLESS. */
 int wrap_room(FILE *f);
 
-/* Put text from column `at` on, into a line that is `now` columns long already; a line break in the
- * text stays one. A word that is too long for any line is not broken. Ends the line. */
+/* Put text from column `at` on, into a line that is `now` columns long already; line breaks in the
+ * text are kept. A word that is too long for any line is not broken. Ends the line. */
 void wrap_put(FILE *f, const char *text, int at, int now);
 /* As wrap_put, with a given line width. */
 void wrap_put_within(FILE *f, const char *text, int columns, int at, int now);
 
-/* Put a line as it is if there is room for it, else broken at blanks: it goes on where its sentence
- * begins, behind the columns with a time and a word, if it has any. */
+/* Print a line, wrapped at spaces if it does not fit. Continuation lines start where its sentence
+ * begins, after any columns with a time and a word. */
 void wrap_line(FILE *f, const char *text);
 
-/* The bytes of a text that take so many columns, or all. */
+/* The number of bytes of a text that fill `columns` columns, or its whole length if it is
+ * shorter. */
 size_t wrap_bytes(const char *text, int columns);
 /* The columns that a text takes, or its longest word. */
 int wrap_width(const char *text);
