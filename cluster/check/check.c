@@ -146,7 +146,7 @@ static size_t look_at_record(const struct history *h, struct check_result *resul
         return 0;
     }
     *result = (struct check_result){
-        .id = CHECK_RECORD, .title = "Nothing of the record is missing", .must = true};
+        .id = CHECK_RECORD, .title = "The recording is complete", .must = true};
     check_say(
         result, VERDICT_INCONCLUSIVE,
         "events are missing at %u places, and %u lines of the call logs of fleets: a disk was "

@@ -294,7 +294,7 @@ static bool had_reason(const struct history *h, struct proc_id node, int64_t lef
 }
 
 /* A device that lost nobody goes home only to a CallManager that has been there for the watch. (How
- * long a device was connected to one that only hung or was cut off is not in the record.) */
+ * long a device was connected to one that only hung or was cut off is not recorded.) */
 static bool too_early(const struct history *h, struct proc_id home, int64_t moved)
 {
     int64_t watch = h->topology->timers.fallback_watch.us;

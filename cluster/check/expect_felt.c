@@ -120,7 +120,7 @@ static uint32_t taken_at_point(const struct history *h, const struct expect_leg 
     return n;
 }
 
-/* Where faults overlap, or keep news back, the record does not say who noticed what in which order.
+/* Where faults overlap, or keep news back, the events do not say who noticed what in which order.
  * What stays true: each fault and each switch explains one partial row at most, the end one whole
  * row, and no row at all is left only by who was never in anybody's view. A fault that took
  * the route point from its node, or the caller's node for dead, may also have dropped the call when

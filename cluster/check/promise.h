@@ -228,7 +228,7 @@ PROMISE_JUDGE_MAP(PROMISE_JUDGE)
     X(callmanager_lost, incident_callmanager_lost, "the fault takes a CallManager") \
     X(pg_lost, incident_pg_died, "the fault takes the active PG side")              \
     X(pg_lost_ctimanager, incident_pg_lost_ctimanager,                              \
-      "the fault takes the active PG side its CTI Manager")                         \
+      "the fault takes the CTI Manager of the active PG side")                      \
     X(leader_lost, promise_registry_leader_lost, "the fault takes the leader of the registry")
 
 typedef bool promise_holds(const struct history *h);

@@ -110,7 +110,7 @@ static void put_ports(FILE *out, const struct cut *cut, uint64_t side, const str
 }
 
 static void put_addresses(FILE *out, const struct cut *cut, uint64_t side,
-                          const struct cut_ground *g)
+                          const struct cut_networks *g)
 {
     const struct topology *t = g->topology;
     const char *before = "{ ";
@@ -166,7 +166,7 @@ struct owner {
     uint32_t host;
 };
 
-static struct owner owner_of(const struct cut_ground *g, struct proc_id id)
+static struct owner owner_of(const struct cut_networks *g, struct proc_id id)
 {
     ASSERT(id.v >= 1 && id.v <= g->topology->procs_n);
     struct owner o = {.host = topology_proc_of(g->topology, id)->host};
@@ -181,7 +181,7 @@ static void put_own_chain(FILE *out, const struct owner *o, const char *chain, c
     put_chain(out, table, chain, hook);
 }
 
-static void put_refusal(FILE *out, const struct cut *cut, uint64_t to, const struct cut_ground *g,
+static void put_refusal(FILE *out, const struct cut *cut, uint64_t to, const struct cut_networks *g,
                         const struct owner *o)
 {
     fprintf(out, "add counter inet %s cut%u\nadd rule inet %s cuts ip saddr %s.%u ip daddr ",
@@ -195,10 +195,10 @@ static void put_refusal(FILE *out, const struct cut *cut, uint64_t to, const str
     fprintf(out, " reject with icmpx type admin-prohibited\n");
 }
 
-void cut_refusals(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_ground *ground,
-                  struct proc_id sender)
+void cut_refusals(FILE *out, const struct cut *cuts, uint32_t n,
+                  const struct cut_networks *networks, struct proc_id sender)
 {
-    const struct owner o = owner_of(ground, sender);
+    const struct owner o = owner_of(networks, sender);
     put_own_chain(out, &o, "cuts", "output");
     for (uint32_t i = 0; i < n; i++) {
         const struct cut *c = &cuts[i];
@@ -206,14 +206,14 @@ void cut_refusals(FILE *out, const struct cut *cuts, uint32_t n, const struct cu
             continue;
         }
         if (is_in(c->from, sender.v - 1u)) {
-            put_refusal(out, c, c->to, ground, &o);
+            put_refusal(out, c, c->to, networks, &o);
         } else if (!c->one_way && is_in(c->to, sender.v - 1u)) {
-            put_refusal(out, c, c->from, ground, &o);
+            put_refusal(out, c, c->from, networks, &o);
         }
     }
 }
 
-static void put_loss(FILE *out, const struct cut *cut, uint64_t from, const struct cut_ground *g,
+static void put_loss(FILE *out, const struct cut *cut, uint64_t from, const struct cut_networks *g,
                      const struct owner *o)
 {
     fprintf(out, "add counter inet %s cut%u\nadd rule inet %s losses ip daddr %s.%u ip saddr ",
@@ -222,10 +222,10 @@ static void put_loss(FILE *out, const struct cut *cut, uint64_t from, const stru
     fprintf(out, " counter name cut%u drop\n", cut->id);
 }
 
-void cut_losses(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_ground *ground,
+void cut_losses(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_networks *networks,
                 struct proc_id receiver)
 {
-    const struct owner o = owner_of(ground, receiver);
+    const struct owner o = owner_of(networks, receiver);
     put_own_chain(out, &o, "losses", "input");
     for (uint32_t i = 0; i < n; i++) {
         const struct cut *c = &cuts[i];
@@ -233,9 +233,9 @@ void cut_losses(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_
             continue;
         }
         if (is_in(c->to, receiver.v - 1u)) {
-            put_loss(out, c, c->from, ground, &o);
+            put_loss(out, c, c->from, networks, &o);
         } else if (!c->one_way && is_in(c->from, receiver.v - 1u)) {
-            put_loss(out, c, c->to, ground, &o);
+            put_loss(out, c, c->to, networks, &o);
         }
     }
 }

@@ -25,7 +25,7 @@
 enum cut_net { CUT_VISIBLE, CUT_PRIVATE, CUT_NETS };
 
 /* The addresses of the processes. */
-struct cut_ground {
+struct cut_networks {
     const struct topology *topology;
     const char *blocks[CUT_NETS]; /* the first three numbers; the last one is the host's */
 };
@@ -61,10 +61,10 @@ bool cut_separates(const struct cut *cut, const struct topology *t);
 /* Everything that the switch has to drop, for `nft -f`. */
 void cut_drops(FILE *out, const struct cut *cuts, uint32_t n, const struct topology *t);
 /* The rules that refuse one process's outgoing packets. */
-void cut_refusals(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_ground *ground,
-                  struct proc_id sender);
+void cut_refusals(FILE *out, const struct cut *cuts, uint32_t n,
+                  const struct cut_networks *networks, struct proc_id sender);
 /* The rules that drop a process's incoming packets when there is no switch. */
-void cut_losses(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_ground *ground,
+void cut_losses(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_networks *networks,
                 struct proc_id receiver);
 /* How many packets there were, from the output of `nft list counter`: "… packets 12 bytes 624
  * …". */

@@ -90,7 +90,7 @@ static const char *why_stale(const struct api *api)
 {
     return api->trouble != ERR_OK ? err_text(api->trouble)
            : api->playback != NULL && api->playback->end_us - api->playback->head.at_us > BEHIND_US
-               ? "the record is still being read"
+               ? "the recording is still being read"
                : NULL;
 }
 

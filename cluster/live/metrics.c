@@ -48,7 +48,7 @@ void metrics_write(FILE *f, const struct board *b, int64_t at_us)
         {"agents", "Agents of the topology.", topology_agents_total(t), PROC_NONE},
         {"agents_logged_in", "Agents who are logged in.", b->agents, PROC_NONE},
         {"faults_active", "Faults that have not been undone.", b->faults_n, PROC_NONE},
-        {"events_missing", "Events that a process numbered and the record lacks.",
+        {"events_missing", "Events that a process numbered and the recording lacks.",
          (double)b->total.missing, PROC_NONE},
         {"events_total", "Recorded events.", (double)b->total.events, PROC_NONE},
         {"faults_total", "Faults that were made.", (double)b->total.faults, PROC_NONE},

@@ -132,7 +132,7 @@ const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
     struct summary s = {.text = ret};
     ret[0] = '\0';
     if (j->run.history.gaps > 0 || j->run.history.lines_gone > 0) {
-        say(&s, "The record is incomplete, so this run cannot rule out a violation. ");
+        say(&s, "The recording is incomplete, so this run cannot rule out a violation. ");
     }
     if (j->timings.fault_at == TIMINGS_NONE) {
         say(&s, "Nothing was broken. ");

@@ -18,8 +18,8 @@ struct op {
     void *tag;
     struct instant at; /* when it ends */
     uint64_t number;   /* order of arrival */
-    struct sim_history *records;
-    unsigned records_n;
+    struct sim_item *items;
+    unsigned items_n;
     uint64_t index; /* TRUNCATE */
     struct sim_image *image;
     unsigned trailing;
@@ -89,10 +89,10 @@ static void push(struct sim_disk *d, enum lane_name name, struct instant now, si
 
 static void op_free(struct op *o)
 {
-    for (unsigned i = 0; i < o->records_n; i++) {
-        free(o->records[i].bytes);
+    for (unsigned i = 0; i < o->items_n; i++) {
+        free(o->items[i].bytes);
     }
-    free(o->records);
+    free(o->items);
     sim_store_image_free(o->image);
     free(o);
 }
@@ -104,7 +104,7 @@ static uint64_t next_index(const struct sim_disk *d)
     for (const struct op *o = d->lanes[LANE_LOG].head; o != NULL; o = o->next) {
         switch (o->kind) {
         case OP_APPEND:
-            next += o->records_n;
+            next += o->items_n;
             break;
         case OP_TRUNCATE:
             next = o->index;
@@ -119,14 +119,14 @@ static uint64_t next_index(const struct sim_disk *d)
     return next;
 }
 
-/* `n` records of an append are on disk; what is left of them stays with the operation. */
-static void apply_records(struct sim_disk *d, struct op *o, unsigned n)
+/* `n` items of an append are on disk; what is left of them stays with the operation. */
+static void apply_items(struct sim_disk *d, struct op *o, unsigned n)
 {
     for (unsigned i = 0; i < n; i++) {
-        sim_store_add(&d->store, o->records[i]);
+        sim_store_add(&d->store, o->items[i]);
     }
-    memmove(o->records, o->records + n, (o->records_n - n) * sizeof *o->records);
-    o->records_n -= n;
+    memmove(o->items, o->items + n, (o->items_n - n) * sizeof *o->items);
+    o->items_n -= n;
 }
 
 /* The lowest index that a cut still on its way begins at. libraft lets a follower commit, and so
@@ -144,7 +144,7 @@ static void apply(struct sim_disk *d, struct op *o)
 {
     switch (o->kind) {
     case OP_APPEND:
-        apply_records(d, o, o->records_n);
+        apply_items(d, o, o->items_n);
         return;
     case OP_TRUNCATE:
         sim_store_cut(&d->store, o->index);
@@ -171,8 +171,8 @@ static int trouble(const struct sim_disk *d, const struct op *o)
         return 0;
     }
     uint64_t more = o->image != NULL ? o->image->len : 0;
-    for (unsigned i = 0; i < o->records_n; i++) {
-        more += sim_store_item_bytes(&o->records[i]);
+    for (unsigned i = 0; i < o->items_n; i++) {
+        more += sim_store_item_bytes(&o->items[i]);
     }
     bool fits = d->faults.capacity == 0 || sim_store_bytes(&d->store) + more <= d->faults.capacity;
     return d->faults.full || !fits ? RAFT_NOSPACE : 0;
@@ -228,20 +228,20 @@ void sim_disk_set(struct sim_disk *d, const struct sim_disk_faults *faults)
     d->faults = *faults;
 }
 
-/* Half of a record got to the disk. */
+/* Half of an item got to the disk. */
 static void tear(struct sim_disk *d, struct op *o)
 {
-    struct sim_history *r = &o->records[0];
+    struct sim_item *r = &o->items[0];
     size_t len = (size_t)rand_below(&d->rand, r->len > 0 ? r->len : 1);
     r->sum = r->len > 0 ? r->sum : ~r->sum;
     r->len = len;
-    apply_records(d, o, 1);
+    apply_items(d, o, 1);
     d->stats.torn++;
 }
 
 static uint64_t pieces_of(const struct op *o)
 {
-    return o->kind == OP_APPEND ? o->records_n : 1;
+    return o->kind == OP_APPEND ? o->items_n : 1;
 }
 
 void sim_disk_crash(struct sim_disk *d)
@@ -261,13 +261,13 @@ void sim_disk_crash(struct sim_disk *d)
             continue;
         }
         if (o->kind == OP_APPEND) {
-            apply_records(d, o, (unsigned)kept);
+            apply_items(d, o, (unsigned)kept);
             if (torn) {
                 tear(d, o);
             }
         }
         for (; o != NULL; o = o->next) {
-            d->stats.lost += o->kind == OP_APPEND ? o->records_n : 0;
+            d->stats.lost += o->kind == OP_APPEND ? o->items_n : 0;
         }
         break;
     }
@@ -362,7 +362,7 @@ static int write_configuration(struct sim_disk *d, const struct raft_configurati
 
 int sim_disk_bootstrap(struct sim_disk *d, const struct raft_configuration *configuration)
 {
-    if (d->store.term != 0 || d->store.records_n > 0 || d->store.image != NULL) {
+    if (d->store.term != 0 || d->store.items_n > 0 || d->store.image != NULL) {
         return RAFT_CANTBOOTSTRAP;
     }
     d->store.term = 1;
@@ -396,19 +396,19 @@ int sim_disk_load(struct sim_disk *d, uint64_t *ret_term, uint64_t *ret_vote,
     *ret_vote = d->store.vote;
     *ret_first = d->store.first;
     *ret_entries = sim_store_entries(&d->store);
-    *ret_n = d->store.records_n;
+    *ret_n = d->store.items_n;
     return 0;
 }
 
 void sim_disk_append(struct sim_disk *d, struct instant now, void *tag,
                      const struct raft_entry *entries, unsigned n)
 {
-    struct op op = {.kind = OP_APPEND, .tag = tag, .records_n = n};
+    struct op op = {.kind = OP_APPEND, .tag = tag, .items_n = n};
     uint64_t index = next_index(d);
     size_t len = 0;
-    op.records = must(calloc(n > 0 ? n : 1, sizeof *op.records));
+    op.items = must(calloc(n > 0 ? n : 1, sizeof *op.items));
     for (unsigned i = 0; i < n; i++) {
-        op.records[i] = sim_store_item(&entries[i], index + i);
+        op.items[i] = sim_store_item(&entries[i], index + i);
         len += entries[i].buf.len;
     }
     push(d, LANE_LOG, now, len, op);
@@ -469,7 +469,7 @@ static struct sim_disk_end end(struct sim_disk *d, struct op *o)
         d->stats.failed++;
         return e;
     }
-    unsigned n = o->records_n;
+    unsigned n = o->items_n;
     apply(d, o);
     switch (o->kind) {
     case OP_APPEND:

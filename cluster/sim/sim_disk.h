@@ -63,7 +63,7 @@ struct sim_disk_stats {
     uint64_t snapshot;    /* index of the snapshot; 0: none */
     uint64_t bytes;       /* that log and snapshot take */
     uint64_t lost;        /* entries that crashes took away */
-    uint64_t torn;        /* records that crashes left torn */
+    uint64_t torn;        /* log entries that crashes left torn */
     uint64_t appends, snapshots, failed; /* writes that succeeded, and that failed */
 };
 struct sim_disk_stats sim_disk_stats(const struct sim_disk *disk);

@@ -5,10 +5,10 @@
 #define ASK_US_MAX 200000 /* between two steps: slowly enough for other faults to come between */
 #define ORDER_ID   UINT64_MAX
 
-void sim_members_init(struct sim_members *s, struct sim_ground *ground,
+void sim_members_init(struct sim_members *s, struct sim_shared *shared,
                       struct sim_proc *const *procs)
 {
-    *s = (struct sim_members){.ground = ground, .procs = procs};
+    *s = (struct sim_members){.shared = shared, .procs = procs};
 }
 
 static uint64_t bit_of(struct proc_id node)
@@ -19,8 +19,8 @@ static uint64_t bit_of(struct proc_id node)
 void sim_members_traced(struct sim_members *s, const struct event *e)
 {
     if (e->kind == EVENT_PROCESS_START &&
-        topology_proc_of(s->ground->topology, e->proc)->kind == PROC_NODE) {
-        s->known[e->proc.v] = members_first(s->ground->topology);
+        topology_proc_of(s->shared->topology, e->proc)->kind == PROC_NODE) {
+        s->known[e->proc.v] = members_first(s->shared->topology);
     } else if (e->kind == EVENT_RAFT_MEMBERS) {
         s->known[e->proc.v] = (struct members){(uint64_t)e->value, (uint64_t)e->value2};
     } else if (e->kind == EVENT_RAFT_STATE) {
@@ -46,7 +46,7 @@ static bool is_awake(const struct sim_proc *p)
 static void ask(struct sim_members *s, struct proc_id node, enum membership wanted)
 {
     struct msg_op_command order = {.id = ORDER_ID, .verb = OP_VERB_MEMBERSHIP, .value = wanted};
-    snprintf(order.text, sizeof order.text, "%s", topology_name(s->ground->topology, node));
+    snprintf(order.text, sizeof order.text, "%s", topology_name(s->shared->topology, node));
     s->asked = node;
     for (uint16_t v = 1; s->leaders >> v != 0; v++) {
         if ((s->leaders >> v & 1) != 0 && is_awake(s->procs[v])) {
@@ -88,7 +88,7 @@ static void on_turn(void *self, void *data, uint64_t number)
 
 static void wake(struct sim_members *s)
 {
-    struct sim_ground *g = s->ground;
+    struct sim_shared *g = s->shared;
     if (!s->awake && (s->leaving | s->joining | s->to_empty) != 0) {
         s->awake = true;
         sim_heap_push(&g->heap, g->heap.now_us + rand_between(&g->rand, 1, ASK_US_MAX), on_turn, s,

@@ -7,7 +7,7 @@
 #include "node/base/members.h"
 
 struct sim_members {
-    struct sim_ground *ground;
+    struct sim_shared *shared;
     struct sim_proc *const *procs;       /* by process */
     struct members known[PROCS_MAX + 1]; /* what each node last said of the members */
     uint64_t leaders;                    /* sets of nodes, as in struct members */
@@ -16,7 +16,7 @@ struct sim_members {
     bool awake;
 };
 
-void sim_members_init(struct sim_members *s, struct sim_ground *ground,
+void sim_members_init(struct sim_members *s, struct sim_shared *shared,
                       struct sim_proc *const *procs);
 /* `empty`: the node gets a new disk, as soon as all others know that it does not vote. */
 void sim_members_remove(struct sim_members *s, struct proc_id node, bool empty);

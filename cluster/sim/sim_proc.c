@@ -17,7 +17,7 @@ struct pending {
 };
 
 struct sim_proc {
-    struct sim_ground *ground;
+    struct sim_shared *shared;
     struct proc_id self;
     enum proc_kind kind;
     struct sim_clock clock;
@@ -41,7 +41,7 @@ struct sim_proc {
 
 static int64_t true_now(const struct sim_proc *p)
 {
-    return p->ground->heap.now_us;
+    return p->shared->heap.now_us;
 }
 
 static struct instant now_of(void *context)
@@ -75,8 +75,8 @@ static void trace(void *context, const struct event *event)
     e.proc = p->self;
     e.incarnation.v = p->starts;
     e.seq = ++p->event_seq;
-    sim_history_event(&p->ground->record, &e);
-    p->ground->traced(p->ground->context, &e);
+    sim_history_event(&p->shared->history, &e);
+    p->shared->traced(p->shared->context, &e);
 }
 
 /* -- What the roles ask for. -- */
@@ -90,8 +90,8 @@ static void send_to(void *context, enum link link, struct proc_id peer, const st
     }
     if (link != LINK_OPERATOR) {
         turn_send(&p->turn, link, peer, msg);
-    } else if (p->ground->answer != NULL) {
-        p->ground->answer(p->ground->context, p->self, msg);
+    } else if (p->shared->answer != NULL) {
+        p->shared->answer(p->shared->context, p->self, msg);
     }
 }
 
@@ -147,8 +147,8 @@ static void order_media(void *context, const struct media_order *order)
     struct sim_proc *p = context;
     ASSERT(p->kind == PROC_FLEET);
     if (p->alive) {
-        sim_media_order(p->ground->media, p->self, order);
-        p->ground->media_changed(p->ground->context);
+        sim_media_order(p->shared->media, p->self, order);
+        p->shared->media_changed(p->shared->context);
     }
 }
 
@@ -156,9 +156,9 @@ static void log_leg(void *context, const struct leg_entry *leg)
 {
     struct sim_proc *p = context;
     struct device_info device;
-    bool known = topology_device(p->ground->topology, leg->device, &device);
+    bool known = topology_device(p->shared->topology, leg->device, &device);
     ASSERT(known);
-    sim_history_leg(&p->ground->record, leg, device.number);
+    sim_history_leg(&p->shared->history, leg, device.number);
 }
 
 /* -- What the hub asks of the network. -- */
@@ -166,21 +166,21 @@ static void log_leg(void *context, const struct leg_entry *leg)
 static enum err ground_listen(void *context, enum link link, bool on)
 {
     struct sim_proc *p = context;
-    sim_net_listen(p->ground->net, p->self, link, on);
+    sim_net_listen(p->shared->net, p->self, link, on);
     return ERR_OK;
 }
 
 static enum err ground_dial(void *context, enum link link, struct proc_id peer)
 {
     struct sim_proc *p = context;
-    sim_net_dial(p->ground->net, p->self, peer, link);
+    sim_net_dial(p->shared->net, p->self, peer, link);
     return ERR_OK;
 }
 
 static void ground_hang_up(void *context, enum link link, struct proc_id peer, bool linger)
 {
     struct sim_proc *p = context;
-    sim_net_hang_up(p->ground->net, p->self, peer, link, linger);
+    sim_net_hang_up(p->shared->net, p->self, peer, link, linger);
 }
 
 static enum err ground_send(void *context, enum link link, struct proc_id peer, bool dialled,
@@ -188,7 +188,7 @@ static enum err ground_send(void *context, enum link link, struct proc_id peer, 
 {
     struct sim_proc *p = context;
     (void)routing;
-    return sim_net_send(p->ground->net, p->self, peer, link, dialled, frame);
+    return sim_net_send(p->shared->net, p->self, peer, link, dialled, frame);
 }
 
 /* -- A turn. -- */
@@ -209,7 +209,7 @@ static void give_media(void *context)
 {
     struct sim_proc *p = context;
     struct media_report report;
-    while (sim_media_report(p->ground->media, p->self, &report)) {
+    while (sim_media_report(p->shared->media, p->self, &report)) {
         p->turn.process->media(p->turn.process->self, p->turn.now, &report);
     }
 }
@@ -228,13 +228,13 @@ static void sleep_until(struct sim_proc *p)
     struct instant at = instant_min(turn_deadline(&p->turn), sim_life_raft_deadline(p->life));
     int64_t true_at = sim_clock_true(&p->clock, at);
     if (p->kind == PROC_FLEET) {
-        int64_t media = sim_media_deadline(p->ground->media, p->self);
+        int64_t media = sim_media_deadline(p->shared->media, p->self);
         true_at = media < true_at ? media : true_at;
     }
     true_at = true_at > true_now(p) ? true_at : true_now(p) + 1;
     if (true_at < p->wake_at) {
         p->wake_at = true_at;
-        sim_heap_push(&p->ground->heap, true_at, wake, p, NULL, p->starts);
+        sim_heap_push(&p->shared->heap, true_at, wake, p, NULL, p->starts);
     }
 }
 
@@ -327,7 +327,7 @@ static void take(struct sim_proc *p, const struct sim_news *news)
 static void release(struct sim_proc *p, const struct sim_news *news)
 {
     if (news->packet != NULL) {
-        sim_net_release(p->ground->net, news->packet);
+        sim_net_release(p->shared->net, news->packet);
     }
 }
 
@@ -416,26 +416,26 @@ static void on_stored(void *context, struct proc_id self)
 
 /* -- Its life. -- */
 
-struct sim_proc *sim_proc_new(struct sim_ground *ground, struct proc_id self,
+struct sim_proc *sim_proc_new(struct sim_shared *shared, struct proc_id self,
                               const struct sim_clock *clock)
 {
     struct sim_proc *p = calloc(1, sizeof *p);
     ASSERT(p != NULL);
-    p->ground = ground;
+    p->shared = shared;
     p->self = self;
-    p->kind = topology_proc_of(ground->topology, self)->kind;
+    p->kind = topology_proc_of(shared->topology, self)->kind;
     p->clock = *clock;
-    p->rand.v = rand_next(&ground->rand);
+    p->rand.v = rand_next(&shared->rand);
     p->world = (struct world){p,         send_to,    listen_on,   connect_to, trace,
                               store_put, store_trim, order_media, store_rows, store_row_after};
     if (p->kind == PROC_NODE) {
         p->disk = sim_disk_new(rand_next(&p->rand));
     } else if (p->kind == PROC_PG || p->kind == PROC_ICM) {
-        p->store = sim_db_new(&(struct sim_db_config){.topology = ground->topology,
-                                                      .heap = &ground->heap,
+        p->store = sim_db_new(&(struct sim_db_config){.topology = shared->topology,
+                                                      .heap = &shared->heap,
                                                       .self = self,
                                                       .rows = p->kind == PROC_ICM,
-                                                      .keep = ground->record.keep,
+                                                      .keep = shared->history.keep,
                                                       .seed = rand_next(&p->rand),
                                                       .context = p,
                                                       .done = on_stored});
@@ -463,14 +463,14 @@ void sim_proc_free(struct sim_proc **proc)
 static void make_hub(struct sim_proc *p)
 {
     struct hub_config config = {
-        .topology = p->ground->topology,
+        .topology = p->shared->topology,
         .self = p->self,
         .incarnation = {p->starts},
         .seed = rand_next(&p->rand),
         .hlc = &p->hlc,
         .ground = {p, now_of, wall_ms, ground_listen, ground_dial, ground_hang_up, ground_send},
         .events = turn_hub_events(&p->turn)};
-    snprintf(config.name, sizeof config.name, "%s", topology_name(p->ground->topology, p->self));
+    snprintf(config.name, sizeof config.name, "%s", topology_name(p->shared->topology, p->self));
     p->turn.hub = hub_new(&config);
 }
 
@@ -478,7 +478,7 @@ static void send_raft(void *context, struct proc_id to, const uint8_t *bytes, si
 {
     struct sim_proc *p = context;
     struct codec_frame frame = {.kind = CODEC_FRAME_DATA, .batch = bytes, .batch_len = len};
-    err_ignore(sim_net_send(p->ground->net, p->self, to, SIM_NET_RAFT, true, &frame),
+    err_ignore(sim_net_send(p->shared->net, p->self, to, SIM_NET_RAFT, true, &frame),
                "libraft was told that it is not connected, or is going to be");
 }
 
@@ -490,11 +490,11 @@ static void restore_one(void *context, const struct msg *msg)
 
 static void join_raft(struct sim_proc *p)
 {
-    const struct topology *t = p->ground->topology;
-    sim_net_listen(p->ground->net, p->self, SIM_NET_RAFT, true);
+    const struct topology *t = p->shared->topology;
+    sim_net_listen(p->shared->net, p->self, SIM_NET_RAFT, true);
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         if (t->procs[v - 1].kind == PROC_NODE && v != p->self.v) {
-            sim_net_dial(p->ground->net, p->self, (struct proc_id){v}, SIM_NET_RAFT);
+            sim_net_dial(p->shared->net, p->self, (struct proc_id){v}, SIM_NET_RAFT);
         }
     }
 }
@@ -518,7 +518,7 @@ void sim_proc_start(struct sim_proc *p)
                                           .media = p->kind == PROC_FLEET ? give_media : NULL,
                                           .commit = p->store != NULL ? commit : NULL};
     make_hub(p);
-    struct sim_life_config config = {.topology = p->ground->topology,
+    struct sim_life_config config = {.topology = p->shared->topology,
                                      .self = p->self,
                                      .incarnation = {p->starts},
                                      .world = &p->world,
@@ -531,7 +531,7 @@ void sim_proc_start(struct sim_proc *p)
                                      .log_leg = log_leg};
     p->life = sim_life_new(&config);
     p->turn.process = sim_life_process(p->life);
-    sim_net_start(p->ground->net, p->self);
+    sim_net_start(p->shared->net, p->self);
     struct event e = {.kind = EVENT_PROCESS_START, .value = p->self.v};
     trace(p, &e);
     if (p->store != NULL) {
@@ -553,12 +553,12 @@ static void bury(struct sim_proc *p, enum sim_end how)
     p->alive = false;
     p->turn.process = NULL;
     sim_life_free(&p->life);
-    sim_net_end(p->ground->net, p->self, how);
+    sim_net_end(p->shared->net, p->self, how);
     hub_free(&p->turn.hub);
     mailbox_free(&p->turn.local);
     drop_pending(p);
     if (p->kind == PROC_FLEET) {
-        sim_media_end(p->ground->media, p->self);
+        sim_media_end(p->shared->media, p->self);
     }
 }
 
@@ -594,7 +594,7 @@ void sim_proc_pause(struct sim_proc *p, bool on)
     ASSERT(p->alive);
     ASSERT(p->paused != on);
     p->paused = on;
-    sim_net_pause(p->ground->net, p->self, on);
+    sim_net_pause(p->shared->net, p->self, on);
     if (on) {
         p->paused_at = true_now(p);
         return;
@@ -606,7 +606,7 @@ void sim_proc_pause(struct sim_proc *p, bool on)
         trace(p, &e);
     }
     if (p->kind == PROC_FLEET) {
-        sim_media_slept(p->ground->media, p->self, slept);
+        sim_media_slept(p->shared->media, p->self, slept);
     }
     /* libraft's timer comes first, as in a real loop; then what piled up. */
     sim_life_raft_turn(p->life, p->turn.now);

@@ -17,12 +17,12 @@
 #include "proto/world.h"
 
 /* What all processes share. */
-struct sim_ground {
+struct sim_shared {
     const struct topology *topology;
     struct sim_heap heap;
     struct sim_net *net;
     struct sim_media *media;
-    struct sim_history record;
+    struct sim_history history;
     struct rand_state rand;
     void *context;
     /* An operator gets an answer (op_*). May be NULL. */
@@ -35,8 +35,8 @@ struct sim_ground {
 
 struct sim_proc;
 
-/* A process that has not started yet. `ground` is borrowed. */
-struct sim_proc *sim_proc_new(struct sim_ground *ground, struct proc_id self,
+/* A process that has not started yet. `shared` is borrowed. */
+struct sim_proc *sim_proc_new(struct sim_shared *shared, struct proc_id self,
                               const struct sim_clock *clock);
 /* Kills it first if it is alive. */
 void sim_proc_free(struct sim_proc **proc);

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #define ENTRY_ALIGN       8  /* of an entry's data in memory */
-#define RECORD_HEAD_BYTES 32 /* that a record takes beside its data */
+#define RECORD_HEAD_BYTES 32 /* that an item takes beside its data */
 #define ROOM_FIRST        64
 
 static void *must(void *p)
@@ -29,7 +29,7 @@ static uint64_t sum_number(uint64_t sum, uint64_t v)
 
 /* -- Records and images. -- */
 
-static uint64_t record_sum(const struct sim_history *r, uint64_t index)
+static uint64_t item_sum(const struct sim_item *r, uint64_t index)
 {
     uint64_t sum = sum_number(CHECKSUM_BEGIN, index);
     sum = sum_number(sum, r->term);
@@ -37,20 +37,20 @@ static uint64_t record_sum(const struct sim_history *r, uint64_t index)
     return checksum_bytes(sum, r->bytes, r->len);
 }
 
-struct sim_history sim_store_item(const struct raft_entry *entry, uint64_t index)
+struct sim_item sim_store_item(const struct raft_entry *entry, uint64_t index)
 {
-    struct sim_history r = {.term = entry->term, .type = entry->type, .len = entry->buf.len};
+    struct sim_item r = {.term = entry->term, .type = entry->type, .len = entry->buf.len};
     r.bytes = must(calloc(1, r.len > 0 ? r.len : 1));
     if (r.len > 0 && entry->type != RAFT_BARRIER) { /* which libraft does not initialise */
         memcpy(r.bytes, entry->buf.base, r.len);
     }
-    r.sum = record_sum(&r, index);
+    r.sum = item_sum(&r, index);
     return r;
 }
 
-uint64_t sim_store_item_bytes(const struct sim_history *record)
+uint64_t sim_store_item_bytes(const struct sim_item *item)
 {
-    return RECORD_HEAD_BYTES + record->len;
+    return RECORD_HEAD_BYTES + item->len;
 }
 
 static uint64_t image_sum(const struct sim_image *i)
@@ -100,17 +100,17 @@ uint64_t sim_store_bytes(const struct sim_store *s)
 
 uint64_t sim_store_last(const struct sim_store *s)
 {
-    return s->first + s->records_n - 1;
+    return s->first + s->items_n - 1;
 }
 
-void sim_store_add(struct sim_store *s, struct sim_history record)
+void sim_store_add(struct sim_store *s, struct sim_item item)
 {
-    if (s->records_n == s->records_room) {
-        s->records_room = s->records_room == 0 ? ROOM_FIRST : s->records_room * 2;
-        s->records = must(realloc(s->records, s->records_room * sizeof *s->records));
+    if (s->items_n == s->items_room) {
+        s->items_room = s->items_room == 0 ? ROOM_FIRST : s->items_room * 2;
+        s->items = must(realloc(s->items, s->items_room * sizeof *s->items));
     }
-    s->records[s->records_n++] = record;
-    s->log_bytes += sim_store_item_bytes(&record);
+    s->items[s->items_n++] = item;
+    s->log_bytes += sim_store_item_bytes(&item);
 }
 
 static void drop(struct sim_store *s, size_t from, size_t n)
@@ -119,12 +119,11 @@ static void drop(struct sim_store *s, size_t from, size_t n)
         return;
     }
     for (size_t i = from; i < from + n; i++) {
-        s->log_bytes -= sim_store_item_bytes(&s->records[i]);
-        free(s->records[i].bytes);
+        s->log_bytes -= sim_store_item_bytes(&s->items[i]);
+        free(s->items[i].bytes);
     }
-    memmove(s->records + from, s->records + from + n,
-            (s->records_n - from - n) * sizeof *s->records);
-    s->records_n -= n;
+    memmove(s->items + from, s->items + from + n, (s->items_n - from - n) * sizeof *s->items);
+    s->items_n -= n;
 }
 
 void sim_store_cut(struct sim_store *s, uint64_t index)
@@ -140,7 +139,7 @@ void sim_store_cut(struct sim_store *s, uint64_t index)
 /* The log begins anew behind `index`. */
 static void restart(struct sim_store *s, uint64_t index)
 {
-    drop(s, 0, s->records_n);
+    drop(s, 0, s->items_n);
     s->first = index + 1;
     s->synced = index;
 }
@@ -177,7 +176,7 @@ static bool reaches(const struct sim_store *s, const struct sim_image *image)
     if (sim_store_last(s) < image->index) {
         return false;
     }
-    return image->index < s->first || s->records[image->index - s->first].term == image->term;
+    return image->index < s->first || s->items[image->index - s->first].term == image->term;
 }
 
 int sim_store_check(struct sim_store *s)
@@ -185,9 +184,9 @@ int sim_store_check(struct sim_store *s)
     if (s->image != NULL && image_sum(s->image) != s->image->sum) {
         return RAFT_CORRUPT;
     }
-    for (size_t i = 0; i < s->records_n; i++) {
+    for (size_t i = 0; i < s->items_n; i++) {
         uint64_t index = s->first + i;
-        if (record_sum(&s->records[i], index) == s->records[i].sum) {
+        if (item_sum(&s->items[i], index) == s->items[i].sum) {
             continue;
         }
         if (index <= s->synced) {
@@ -210,17 +209,17 @@ static size_t aligned(size_t len)
 struct raft_entry *sim_store_entries(const struct sim_store *s)
 {
     size_t total = 0;
-    for (size_t i = 0; i < s->records_n; i++) {
-        total += aligned(s->records[i].len);
+    for (size_t i = 0; i < s->items_n; i++) {
+        total += aligned(s->items[i].len);
     }
-    if (s->records_n == 0) {
+    if (s->items_n == 0) {
         return NULL;
     }
-    struct raft_entry *entries = must(raft_calloc(s->records_n, sizeof *entries));
+    struct raft_entry *entries = must(raft_calloc(s->items_n, sizeof *entries));
     uint8_t *batch = must(raft_calloc(1, total > 0 ? total : 1));
     size_t at = 0;
-    for (size_t i = 0; i < s->records_n; i++) {
-        const struct sim_history *r = &s->records[i];
+    for (size_t i = 0; i < s->items_n; i++) {
+        const struct sim_item *r = &s->items[i];
         entries[i] = (struct raft_entry){.term = r->term,
                                          .type = (enum raft_entry_type)r->type,
                                          .buf = {batch + at, r->len},
@@ -267,7 +266,7 @@ bool sim_store_damage(struct sim_store *s, uint64_t which, uint64_t bit)
         return false;
     }
     which %= all;
-    struct sim_history *r = which < n ? &s->records[which] : NULL;
+    struct sim_item *r = which < n ? &s->items[which] : NULL;
     ASSERT(r != NULL || s->image != NULL);
     uint8_t *bytes = r != NULL ? r->bytes : s->image->bytes;
     size_t len = r != NULL ? r->len : s->image->len;
@@ -285,16 +284,16 @@ uint64_t sim_store_digest(const struct sim_store *s)
     sum = sum_number(sum, s->vote);
     sum = sum_number(sum, s->first);
     sum = sum_number(sum, s->synced);
-    for (size_t i = 0; i < s->records_n; i++) {
-        sum = sum_number(sum, s->records[i].sum);
+    for (size_t i = 0; i < s->items_n; i++) {
+        sum = sum_number(sum, s->items[i].sum);
     }
     return sum_number(sum, s->image != NULL ? s->image->sum : 0);
 }
 
 void sim_store_deinit(struct sim_store *s)
 {
-    drop(s, 0, s->records_n);
-    free(s->records);
+    drop(s, 0, s->items_n);
+    free(s->items);
     sim_store_image_free(s->image);
     *s = (struct sim_store){0};
 }

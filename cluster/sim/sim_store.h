@@ -1,4 +1,4 @@
-/* sim_store: the content of a simulated disk: term, vote, one log, one snapshot; each record and
+/* sim_store: the content of a simulated disk: term, vote, one log, one snapshot; each item and
  * the snapshot with a checksum. For sim_disk, which decides when data arrives here and how much of
  * it is synced. */
 #ifndef CLUSTER_SIM_SIM_STORE_H
@@ -11,7 +11,7 @@ struct raft_entry;
 struct raft_snapshot;
 
 /* An entry of the log. */
-struct sim_history {
+struct sim_item {
     uint64_t term, type;
     size_t len;
     uint8_t *bytes;
@@ -30,30 +30,30 @@ struct sim_image {
 /* All zero but `first`, which is 1: an empty store. */
 struct sim_store {
     uint64_t term, vote;
-    /* records[i] is of index first + i; of them those up to `synced` are safe. */
-    struct sim_history *records;
-    size_t records_n, records_room;
+    /* items[i] is of index first + i; of them those up to `synced` are safe. */
+    struct sim_item *items;
+    size_t items_n, items_room;
     uint64_t first, synced;
     uint64_t log_bytes;
     struct sim_image *image; /* NULL: none */
 };
 
-/* Make copies. Give the record to sim_store_add or free it; give the image to sim_store_put or
+/* Make copies. Give the item to sim_store_add or free it; give the image to sim_store_put or
  * sim_store_image_free. */
-struct sim_history sim_store_item(const struct raft_entry *entry, uint64_t index);
+struct sim_item sim_store_item(const struct raft_entry *entry, uint64_t index);
 struct sim_image *sim_store_image(const struct raft_snapshot *snapshot);
 void sim_store_image_free(struct sim_image *image);
 /* The bytes that one entry takes, and that the whole store takes. */
-uint64_t sim_store_item_bytes(const struct sim_history *record);
+uint64_t sim_store_item_bytes(const struct sim_item *item);
 uint64_t sim_store_bytes(const struct sim_store *s);
 
-/* Index of the last record; first - 1: there is none. */
+/* Index of the last item; first - 1: there is none. */
 uint64_t sim_store_last(const struct sim_store *s);
-void sim_store_add(struct sim_store *s, struct sim_history record);
-/* Drop the record at `index` and what follows. */
+void sim_store_add(struct sim_store *s, struct sim_item item);
+/* Drop the item at `index` and what follows. */
 void sim_store_cut(struct sim_store *s, uint64_t index);
 /* Make the image the snapshot, unless there is a newer one. With trailing 0 the log starts afresh
- * after it. Otherwise the log keeps `trailing` records before it, and all records from `rewritten`
+ * after it. Otherwise the log keeps `trailing` items before it, and all items from `rewritten`
  * on, where a cut is still to come (UINT64_MAX: none). */
 void sim_store_put(struct sim_store *s, struct sim_image *image, unsigned trailing,
                    uint64_t rewritten);
@@ -61,12 +61,12 @@ void sim_store_put(struct sim_store *s, struct sim_image *image, unsigned traili
 /* Refuse damage (RAFT_CORRUPT), cut what is torn, drop a log that ends before the snapshot; what is
  * left counts as synced. */
 int sim_store_check(struct sim_store *s);
-/* All records as libraft wants them, in one batch; NULL: none. */
+/* All items as libraft wants them, in one batch; NULL: none. */
 struct raft_entry *sim_store_entries(const struct sim_store *s);
 /* The snapshot in libraft's memory. Errors: RAFT_NOTFOUND, RAFT_CORRUPT. */
 int sim_store_snapshot(const struct sim_store *s, struct raft_snapshot **ret);
 
-/* Flip bit `bit` of item number `which` among the synced records and the snapshot; false if there
+/* Flip bit `bit` of item number `which` among the synced items and the snapshot; false if there
  * is nothing to damage. */
 bool sim_store_damage(struct sim_store *s, uint64_t which, uint64_t bit);
 uint64_t sim_store_digest(const struct sim_store *s);

@@ -32,7 +32,7 @@ struct starved {
 
 struct sim_world {
     struct sim_world_config config;
-    struct sim_ground ground;
+    struct sim_shared shared;
     struct sim_proc *procs[PROCS_MAX + 1];
     const struct sim_plan *plan;
     struct struck *struck; /* by index in the plan */
@@ -87,7 +87,7 @@ static void rearm_fleets(void *context)
 static void on_net_changed(void *context)
 {
     struct sim_world *w = context;
-    sim_media_changed(w->ground.media);
+    sim_media_changed(w->shared.media);
     rearm_fleets(w);
 }
 
@@ -105,13 +105,13 @@ static void on_answer(void *context, struct proc_id from, const struct msg *msg)
 
 static void trace_guest(struct sim_world *w, struct event *e)
 {
-    e->at.us = w->ground.heap.now_us;
+    e->at.us = w->shared.heap.now_us;
     e->wall_us = SIM_CLOCK_WALL_US + e->at.us;
     e->hlc.v = (uint64_t)(e->wall_us / 1000) << 16;
     e->proc.v = GUEST;
     e->incarnation.v = 1;
     e->seq = ++w->guest_seq;
-    sim_history_event(&w->ground.record, e);
+    sim_history_event(&w->shared.history, e);
 }
 
 static bool looker_alive(void *context, struct proc_id node)
@@ -139,8 +139,8 @@ static struct sim_clock draw_clock(struct sim_world *w, enum proc_kind kind)
     struct sim_clock clock = {0};
     /* The fleet is the witness: its clock is the true one. */
     if (kind != PROC_FLEET && !w->config.true_clocks) {
-        clock.offset_us = rand_between(&w->ground.rand, 0, OFFSET_MAX_US);
-        clock.drift_ppm = rand_between(&w->ground.rand, 0, DRIFT_PPM_MAX);
+        clock.offset_us = rand_between(&w->shared.rand, 0, OFFSET_MAX_US);
+        clock.drift_ppm = rand_between(&w->shared.rand, 0, DRIFT_PPM_MAX);
     }
     return clock;
 }
@@ -161,7 +161,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     struct sim_world *w = calloc(1, sizeof *w);
     ASSERT(w != NULL);
     w->config = *config;
-    struct sim_ground *g = &w->ground;
+    struct sim_shared *g = &w->shared;
     g->topology = config->topology;
     g->rand.v = config->seed;
     g->context = w;
@@ -169,7 +169,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     g->traced = on_traced;
     g->media_changed = rearm_fleets;
     sim_heap_init(&g->heap);
-    sim_history_init(&g->record, config->keep);
+    sim_history_init(&g->history, config->keep);
     g->net = sim_net_new(&(struct sim_net_config){.heap = &g->heap,
                                                   .seed = rand_next(&g->rand),
                                                   .delay_min = config->delay_min,
@@ -208,10 +208,10 @@ void sim_world_free(struct sim_world **world)
     for (uint32_t v = 1; v <= PROCS_MAX; v++) {
         sim_proc_free(&w->procs[v]);
     }
-    sim_net_free(&w->ground.net);
-    sim_media_free(&w->ground.media);
-    sim_history_deinit(&w->ground.record);
-    sim_heap_deinit(&w->ground.heap);
+    sim_net_free(&w->shared.net);
+    sim_media_free(&w->shared.media);
+    sim_history_deinit(&w->shared.history);
+    sim_heap_deinit(&w->shared.heap);
     free(w->struck);
     free(w);
     *world = NULL;
@@ -230,8 +230,8 @@ void sim_world_start(struct sim_world *w)
 {
     for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
         if (w->procs[v] != NULL) {
-            int64_t at = w->ground.heap.now_us + rand_between(&w->ground.rand, 0, START_SPREAD);
-            sim_heap_push(&w->ground.heap, at, on_start, w, NULL, v);
+            int64_t at = w->shared.heap.now_us + rand_between(&w->shared.rand, 0, START_SPREAD);
+            sim_heap_push(&w->shared.heap, at, on_start, w, NULL, v);
         }
     }
     if (w->config.lookups > 0) {
@@ -241,13 +241,13 @@ void sim_world_start(struct sim_world *w)
 
 void sim_world_run(struct sim_world *w, int64_t until_us)
 {
-    while (sim_heap_run(&w->ground.heap, until_us)) {
+    while (sim_heap_run(&w->shared.heap, until_us)) {
     }
 }
 
 int64_t sim_world_now(const struct sim_world *w)
 {
-    return w->ground.heap.now_us;
+    return w->shared.heap.now_us;
 }
 
 /* -- Faults. -- */
@@ -313,14 +313,14 @@ static void cut_all(struct sim_world *w, const struct sim_fault *f, bool on)
                 continue;
             }
             if (f->kind != FAULT_PRIVATE) {
-                cut(w->ground.net, SIM_WIRE_VISIBLE, from, to, on);
+                cut(w->shared.net, SIM_WIRE_VISIBLE, from, to, on);
             }
             if (f->kind != FAULT_ONE_WAY && f->kind != FAULT_PRIVATE) {
-                cut(w->ground.net, SIM_WIRE_VISIBLE, to, from, on);
+                cut(w->shared.net, SIM_WIRE_VISIBLE, to, from, on);
             }
             if (f->kind == FAULT_UNPLUG || f->kind == FAULT_PRIVATE) {
-                cut(w->ground.net, SIM_WIRE_PRIVATE, from, to, on);
-                cut(w->ground.net, SIM_WIRE_PRIVATE, to, from, on);
+                cut(w->shared.net, SIM_WIRE_PRIVATE, from, to, on);
+                cut(w->shared.net, SIM_WIRE_PRIVATE, to, from, on);
             }
         }
     }
@@ -333,8 +333,8 @@ static void slow_all(struct sim_world *w, const struct sim_fault *f, int sign)
     for (struct proc_id a = {1}; a.v <= w->config.topology->procs_n; a.v++) {
         for (struct proc_id b = {1}; b.v <= w->config.topology->procs_n; b.v++) {
             if (in_group(f, a.v) && is_cut_off(f, b.v)) {
-                sim_net_slow(w->ground.net, wire, a, b, &more);
-                sim_net_slow(w->ground.net, wire, b, a, &more);
+                sim_net_slow(w->shared.net, wire, a, b, &more);
+                sim_net_slow(w->shared.net, wire, b, a, &more);
             }
         }
     }
@@ -354,7 +354,7 @@ static void on_turn(void *self, void *data, uint64_t number)
     sim_proc_pause(p, !sim_proc_paused(p));
     if (s->runs_us > 0) {
         int64_t turn_us = sim_proc_paused(p) ? PERIOD_US - s->runs_us : s->runs_us;
-        sim_heap_push(&w->ground.heap, w->ground.heap.now_us + turn_us, on_turn, w, NULL, number);
+        sim_heap_push(&w->shared.heap, w->shared.heap.now_us + turn_us, on_turn, w, NULL, number);
     }
 }
 
@@ -620,7 +620,7 @@ static void on_fault(void *self, void *data, uint64_t number)
     s->fault.target = resolve(w, &s->fault);
     if (!taken(w, s->fault.target) && sim_world_break(w, &s->fault)) {
         s->on = true;
-        sim_heap_push(&w->ground.heap, s->fault.until_us, on_heal, w, NULL, number);
+        sim_heap_push(&w->shared.heap, s->fault.until_us, on_heal, w, NULL, number);
     }
 }
 
@@ -632,7 +632,7 @@ void sim_world_plan(struct sim_world *w, const struct sim_plan *plan)
     ASSERT(w->struck != NULL);
     for (size_t i = 0; i < plan->n; i++) {
         ASSERT(plan->faults[i].until_us >= plan->faults[i].at_us);
-        sim_heap_push(&w->ground.heap, plan->faults[i].at_us, on_fault, w, NULL, i);
+        sim_heap_push(&w->shared.heap, plan->faults[i].at_us, on_fault, w, NULL, i);
     }
 }
 
@@ -688,12 +688,12 @@ struct proc_id sim_world_active(const struct sim_world *w, uint32_t pair)
 
 const struct sim_history *sim_world_recording(const struct sim_world *w)
 {
-    return &w->ground.record;
+    return &w->shared.history;
 }
 
 struct sim_net *sim_world_net(struct sim_world *w)
 {
-    return w->ground.net;
+    return w->shared.net;
 }
 
 uint64_t sim_world_fired(const struct sim_world *w, enum fault_kind kind)
@@ -721,7 +721,7 @@ static size_t gather(struct sim_world *w, struct history_row **rows)
             row->logger.v = v;
             row->at_us = sim_proc_true(w->procs[from[i].sender.v], from[i].outbox >> OUTBOX_STARTS,
                                        row->at_us);
-            sim_history_row(&w->ground.record, row);
+            sim_history_row(&w->shared.history, row);
         }
     }
     enum err err = history_row_mark_copies(*rows, total);
@@ -748,7 +748,7 @@ static int by_time(const void *a, const void *b)
 
 void sim_world_history(struct sim_world *w, struct history *ret, struct history_row **ret_rows)
 {
-    const struct sim_history *r = &w->ground.record;
+    const struct sim_history *r = &w->shared.history;
     size_t rows_n = gather(w, ret_rows);
     if (r->events_n > 0) {
         qsort(r->events, r->events_n, sizeof r->events[0], by_time);

@@ -24,7 +24,7 @@ module Rehome
       end
     end
 
-    # Where the command runs, and its record is.
+    # The machine that runs the command and keeps the recordings.
     def desk
       machines.last
     end

@@ -82,9 +82,9 @@ enum fault_place {
     X(SLOW, slow, "slow", "", NETWORK, RUNS, DELAY, CUTS, "slowed",                             \
       "the network between two sides delays packets or drops some")                             \
     X(DISK_SLOW, disk_slow, "disk_slow", "", DISK, RUNS, DELAY, DISKS, "slowed",                \
-      "every write of a process takes longer")                                                  \
+      "every sync of a process takes longer")                                                   \
     X(DISK_STALL, disk_stall, "disk_stall", "", DISK, RUNS, DELAY, DISKS, "stalled",            \
-      "every write of a process blocks")                                                        \
+      "every sync of a process blocks")                                                         \
     X(DISK_FULL, disk_full, "disk_full", "", DISK, RUNS, DELAY, DISKS, "disk full",             \
       "the disk of a process has no room; it may end")                                          \
     X(DISK_ERROR, disk_error, "disk_error", "", DISK, RUNS, DELAY, DISKS, "disk failed",        \

@@ -1,7 +1,7 @@
 /* rehome-recorder: follows the event files and call logs of its cluster into one run file.
  *
  * It only reads: nobody waits for it, and after a restart it goes on where it was. Told to, it
- * looks devices up as well, so that the record shows what clients are told. It serves the live
+ * looks devices up as well, so that the events show what clients are told. It serves the live
  * page, if its standard input is a socket to listen on. */
 #include "node/process/recorder.h"
 #include "cluster/live/live.h"

@@ -273,12 +273,12 @@ static enum err open_hub(struct driver *d, const char *block)
 {
     struct sockets_config config = {.topology = d->config.topology,
                                     .self = d->config.self,
-                                    .ground = {.loop = &d->loop, .zmq = d->zmq, .keys = &d->keys},
+                                    .shared = {.loop = &d->loop, .zmq = d->zmq, .keys = &d->keys},
                                     .context = &d->turn,
                                     .rejected = turn_hub_events(&d->turn).rejected};
     const int64_t slack_ms =
         d->config.topology->timers.raft_election.us / 1000 - LISTENER_HANDSHAKE_MS;
-    config.ground.slack_ms = slack_ms > 0 ? (uint32_t)slack_ms : 0;
+    config.shared.slack_ms = slack_ms > 0 ? (uint32_t)slack_ms : 0;
     bool guest = !proc_id_some(d->config.self);
     snprintf(config.name, sizeof config.name, "%s",
              guest ? CURVE_KEYS_OPERATOR : topology_name(d->config.topology, d->config.self));
@@ -299,7 +299,7 @@ static enum err open_hub(struct driver *d, const char *block)
     if (!sockets_address(d->sockets, LINK_OPERATOR, d->config.self, address)) {
         return ERR_INVALID;
     }
-    err = spine_new(d->config.state_dir, d->config.topology, &config.ground, address, &d->spine);
+    err = spine_new(d->config.state_dir, d->config.topology, &config.shared, address, &d->spine);
     if (err == ERR_OK) {
         err = open_kind(d, config.block);
     }

@@ -14,7 +14,7 @@
 #define CURVE_BYTES 64 /* a frame is that much larger, or less, when it is encrypted */
 
 struct link_socket {
-    struct link_ground ground;
+    struct link_shared shared;
     struct link_events events;
     bool listens;
     void *zmq; /* NULL: a connector between two tries */
@@ -93,23 +93,23 @@ static void on_frames(void *context)
     err_ignore(take_frames(s, LINK_FRAMES_TURN) ? ERR_OK : ERR_STATE, "nothing else is done");
 }
 
-enum err link_listen(const struct link_ground *ground, const char *address, uint16_t port,
+enum err link_listen(const struct link_shared *shared, const char *address, uint16_t port,
                      uint32_t bytes_max, const struct link_events *events,
                      struct link_socket **ret_socket)
 {
     struct link_socket *s = calloc(1, sizeof *s);
     ASSERT(s != NULL);
-    *s = (struct link_socket){.ground = *ground, .events = *events, .listens = true};
-    s->zmq = zmq_socket(ground->zmq, ZMQ_ROUTER);
+    *s = (struct link_socket){.shared = *shared, .events = *events, .listens = true};
+    s->zmq = zmq_socket(shared->zmq, ZMQ_ROUTER);
     ASSERT(s->zmq != NULL); /* out of file descriptors or memory: the process cannot work */
-    const struct listener_config listener = {.loop = ground->loop,
-                                             .zmq = ground->zmq,
+    const struct listener_config listener = {.loop = shared->loop,
+                                             .zmq = shared->zmq,
                                              .socket = s->zmq,
-                                             .keys = ground->keys,
+                                             .keys = shared->keys,
                                              .address = address,
                                              .port = port,
                                              .bytes_max = bytes_max + CURVE_BYTES,
-                                             .slack_ms = ground->slack_ms,
+                                             .slack_ms = shared->slack_ms,
                                              .context = events->context,
                                              .left = events->someone_left,
                                              .turned_away = events->turned_away};
@@ -122,7 +122,7 @@ enum err link_listen(const struct link_ground *ground, const char *address, uint
         link_close(&s);
         return err;
     }
-    s->watch = zwatch_new(ground->loop, s->zmq, on_frames, s);
+    s->watch = zwatch_new(shared->loop, s->zmq, on_frames, s);
     *ret_socket = s;
     return ERR_OK;
 }
@@ -136,7 +136,7 @@ static void on_socket(void *context, void *socket)
     zwatch_free(&s->watch);
     s->zmq = socket;
     if (socket != NULL) {
-        s->watch = zwatch_new(s->ground.loop, socket, on_frames, s);
+        s->watch = zwatch_new(s->shared.loop, socket, on_frames, s);
     }
 }
 
@@ -146,23 +146,23 @@ static void on_told(void *context, enum dialler_news news)
     s->events.told(s->events.context, news);
 }
 
-enum err link_dial(const struct link_ground *ground, const char *from, const char *address,
+enum err link_dial(const struct link_shared *shared, const char *from, const char *address,
                    uint16_t port, uint32_t bytes_max, const char *server, const char *routing,
                    const struct link_events *events, struct link_socket **ret_socket)
 {
-    const struct curve_keys_known *key = curve_keys_of(ground->keys, server);
+    const struct curve_keys_known *key = curve_keys_of(shared->keys, server);
     if (key == NULL) {
         return ERR_UNKNOWN;
     }
     struct link_socket *s = calloc(1, sizeof *s);
     ASSERT(s != NULL);
-    *s = (struct link_socket){.ground = *ground, .events = *events};
-    struct dialler_config dialler = {.loop = ground->loop,
-                                     .zmq = ground->zmq,
-                                     .keys = ground->keys,
+    *s = (struct link_socket){.shared = *shared, .events = *events};
+    struct dialler_config dialler = {.loop = shared->loop,
+                                     .zmq = shared->zmq,
+                                     .keys = shared->keys,
                                      .hwm = LINK_HWM,
                                      .bytes_max = bytes_max + CURVE_BYTES,
-                                     .slack_ms = ground->slack_ms,
+                                     .slack_ms = shared->slack_ms,
                                      .context = s,
                                      .socket = on_socket,
                                      .told = on_told};

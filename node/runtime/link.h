@@ -35,7 +35,7 @@ struct link_events {
 };
 
 /* What all sockets of a process share. */
-struct link_ground {
+struct link_shared {
     struct loop *loop;
     void *zmq; /* the one context */
     const struct curve_keys *keys;
@@ -48,7 +48,7 @@ struct link_socket;
  * bytes_max  the largest frame
  * Errors     ERR_IN_USE   the port is taken, or the address is not one of this machine
  *            ERR_IO       anything else */
-MUST_CHECK enum err link_listen(const struct link_ground *ground, const char *address,
+MUST_CHECK enum err link_listen(const struct link_shared *shared, const char *address,
                                 uint16_t port, uint32_t bytes_max, const struct link_events *events,
                                 struct link_socket **ret_socket);
 
@@ -58,7 +58,7 @@ MUST_CHECK enum err link_listen(const struct link_ground *ground, const char *ad
  * server   whose key is expected at the other end
  * routing  our name at the listener
  * Errors   ERR_UNKNOWN  no key of `server` is known */
-MUST_CHECK enum err link_dial(const struct link_ground *ground, const char *from,
+MUST_CHECK enum err link_dial(const struct link_shared *shared, const char *from,
                               const char *address, uint16_t port, uint32_t bytes_max,
                               const char *server, const char *routing,
                               const struct link_events *events, struct link_socket **ret_socket);

@@ -6,14 +6,14 @@
 
 #include <stdlib.h>
 
-struct outbox {
+struct outbox_db {
     sqlite3_stmt *put, *trim, *all;
     struct msg message;
 };
 
 static void outbox_close(void *self)
 {
-    struct outbox *o = self;
+    struct outbox_db *o = self;
     sqlite3_finalize(o->put);
     sqlite3_finalize(o->trim);
     sqlite3_finalize(o->all);
@@ -23,7 +23,7 @@ static void outbox_close(void *self)
 static void *outbox_open(sqlite3 *db, const struct topology *topology)
 {
     (void)topology;
-    struct outbox *o = calloc(1, sizeof *o);
+    struct outbox_db *o = calloc(1, sizeof *o);
     ASSERT(o != NULL);
     o->put = store_prepare(db, "INSERT OR REPLACE INTO Outbox VALUES (?, ?, ?)");
     o->trim = store_prepare(db, "DELETE FROM Outbox WHERE Number <= ?");
@@ -38,7 +38,7 @@ static void *outbox_open(sqlite3 *db, const struct topology *topology)
 static bool outbox_record(void *self, const char *sender, const struct msg *msg,
                           const uint8_t *item, size_t len)
 {
-    struct outbox *o = self;
+    struct outbox_db *o = self;
     (void)sender;
     sqlite3_bind_int64(o->put, 1, (sqlite3_int64)record_outbox(msg));
     store_bind_item(o->put, 2, item, len);
@@ -47,7 +47,7 @@ static bool outbox_record(void *self, const char *sender, const struct msg *msg,
 
 static bool outbox_trim(void *self, uint64_t outbox)
 {
-    struct outbox *o = self;
+    struct outbox_db *o = self;
     sqlite3_bind_int64(o->trim, 1, (sqlite3_int64)outbox);
     return store_step(o->trim);
 }
@@ -70,7 +70,7 @@ static void outbox_settled(void *self, bool committed,
 static enum err outbox_restore(void *self, void (*one)(void *context, const struct msg *msg),
                                void *context)
 {
-    struct outbox *o = self;
+    struct outbox_db *o = self;
     return store_each(o->all, &o->message, one, context);
 }
 

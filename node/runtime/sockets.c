@@ -127,7 +127,7 @@ static enum err wires_dial(void *context, enum link link, struct proc_id peer)
              c->guest[0] != '\0' ? c->guest : msg_link_name(link), d->secret);
     struct link_events events = {.context = d, .frame = on_dialer_frame, .told = on_dialer_told};
     enum err err =
-        link_dial(&c->ground, from, address, msg_link_port(link), msg_link_frame_max(link),
+        link_dial(&c->shared, from, address, msg_link_port(link), msg_link_frame_max(link),
                   topology_name(c->topology, peer), routing, &events, &d->socket);
     if (err != ERR_OK) {
         log_line(LOG_ERROR, "event=dial_failed link=%s peer=%s reason=\"%s\"", msg_link_name(link),
@@ -213,7 +213,7 @@ static enum err wires_listen(void *context, enum link link, bool on)
                                  .frame = on_listener_frame,
                                  .someone_left = on_someone_left,
                                  .turned_away = on_turned_away};
-    return link_listen(&w->config.ground, address, msg_link_port(link), msg_link_frame_max(link),
+    return link_listen(&w->config.shared, address, msg_link_port(link), msg_link_frame_max(link),
                        &events, &l->socket);
 }
 

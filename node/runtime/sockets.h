@@ -18,7 +18,7 @@ struct sockets_config {
     char guest[NAME_LEN];            /* operators: what makes their routing ids differ, "4711-1" */
     char block[NAME_LEN];            /* "127.7.3." */
     char private_block[NAME_LEN];    /* the block of the network that LINK_PRIVATE runs over */
-    struct link_ground ground;
+    struct link_shared shared;
     void *context;
     /* Incoming traffic was rejected; `peer` is none if the sender is unknown. */
     void (*rejected)(void *context, enum link link, struct proc_id peer, enum err why);

@@ -194,28 +194,28 @@ static void on_turned_away(void *context)
     s->turned_away++;
 }
 
-static enum err tap_open(struct spine *s, const struct link_ground *ground, const char *address)
+static enum err tap_open(struct spine *s, const struct link_shared *shared, const char *address)
 {
     int on = 1;
     int hwm = TAP_HWM;
-    s->tap = zmq_socket(ground->zmq, ZMQ_XPUB);
+    s->tap = zmq_socket(shared->zmq, ZMQ_XPUB);
     if (s->tap == NULL || zmq_setsockopt(s->tap, ZMQ_SNDHWM, &hwm, sizeof hwm) != 0 ||
         zmq_setsockopt(s->tap, ZMQ_XPUB_VERBOSER, &on, sizeof on) != 0) {
         return ERR_IO;
     }
-    const struct listener_config listener = {.loop = ground->loop,
-                                             .zmq = ground->zmq,
+    const struct listener_config listener = {.loop = shared->loop,
+                                             .zmq = shared->zmq,
                                              .socket = s->tap,
-                                             .keys = ground->keys,
+                                             .keys = shared->keys,
                                              .address = address,
                                              .port = TAP_PORT,
                                              .bytes_max = SPINE_LINE_MAX,
-                                             .slack_ms = ground->slack_ms,
+                                             .slack_ms = shared->slack_ms,
                                              .context = s,
                                              .turned_away = on_turned_away};
     enum err err = listener_open(&listener, &s->listener);
     if (err == ERR_OK) {
-        s->watch = zwatch_new(ground->loop, s->tap, on_subscription, s);
+        s->watch = zwatch_new(shared->loop, s->tap, on_subscription, s);
     }
     return err;
 }
@@ -229,7 +229,7 @@ static bool ends_in_line(int fd)
 }
 
 enum err spine_new(const char *dir, const struct topology *topology,
-                   const struct link_ground *ground, const char *address, struct spine **ret_spine)
+                   const struct link_shared *shared, const char *address, struct spine **ret_spine)
 {
     char path[4096];
     int n = snprintf(path, sizeof path, "%s/%s", dir, SPINE_FILE);
@@ -249,7 +249,7 @@ enum err spine_new(const char *dir, const struct topology *topology,
         s->buffer[s->used++] = '\n';
     }
     if (address != NULL) {
-        err = tap_open(s, ground, address);
+        err = tap_open(s, shared, address);
         if (err != ERR_OK) {
             goto fail_free;
         }

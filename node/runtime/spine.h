@@ -20,7 +20,7 @@ struct spine;
 
 /* Append to DIR/events.jsonl and, with an address, publish on TAP_PORT (XPUB, CURVE). */
 MUST_CHECK enum err spine_new(const char *dir, const struct topology *topology,
-                              const struct link_ground *ground, const char *address,
+                              const struct link_shared *shared, const char *address,
                               struct spine **ret_spine);
 void spine_free(struct spine **spine);
 

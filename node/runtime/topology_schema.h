@@ -10,7 +10,7 @@
     X("", "name", "the name of the site; reports and `rehome status` say it")                      \
     X("", "profile",                                                                               \
       "how quickly a loss is noticed: `lab` in fractions of a second, `srnd` in the times of the " \
-      "design guide, `slow` in those of the longest settings")                                     \
+      "design guide, `slow` in seconds, for emulated machines")                                    \
     X("", "nodes", "the servers of the Unified CM cluster")                                        \
     X("nodes", "name", "the name of the server")                                                   \
     X("nodes", "role", "the publisher takes configuration; there is one")                          \

@@ -29,9 +29,9 @@ SUBJECTS = [  # what may follow a tag: files, pattern, how it is called on the p
 ]
 HEAD = """# Conformance
 
-What the field's design guide says of redundancy, row by row, and what shows it here. This page is made by
-`tests/lint/conformance.py --write .` of [the checklist](../tests/lint/conformance.txt) and of the tests, and compared with
-them by lint. A name in `code` is a unit test; a check (`rehome explain S1-PHONES`) is judged in every run of its scenario, on
+Each row is a statement about redundancy from Cisco's design guide, with the tests that show it in rehome.
+`tests/lint/conformance.py --write .` generates this page from [the checklist](../tests/lint/conformance.txt) and the tests, and a lint
+keeps it current. A name in `code` is a unit test; a check (`rehome explain S1-PHONES`) is judged in every run of its scenario, on
 real processes and in the simulation; the others are files of `tests/command`.
 
 | # | behaviour | shown by |

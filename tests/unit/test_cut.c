@@ -25,8 +25,8 @@ static const struct topology topology = {.procs_n = 4,
     "add chain inet " table " cuts { type filter hook output priority 0; policy accept; }\n" \
     "flush chain inet " table " cuts\n"
 
-static const struct cut_ground ground = {&topology, {"10.77.0", "10.78.0"}};
-static const struct cut_ground hosts = {&topology, {"192.168.56", "192.168.57"}};
+static const struct cut_networks networks = {&topology, {"10.77.0", "10.78.0"}};
+static const struct cut_networks hosts = {&topology, {"192.168.56", "192.168.57"}};
 
 static char *text;
 
@@ -58,7 +58,7 @@ static const char *refusals(const struct cut *cuts, uint32_t n, uint16_t sender)
     free(text);
     FILE *out = open_memstream(&text, &size);
     assert_non_null(out);
-    cut_refusals(out, cuts, n, &ground, (struct proc_id){sender});
+    cut_refusals(out, cuts, n, &networks, (struct proc_id){sender});
     assert_int_equal(fclose(out), 0);
     return text;
 }

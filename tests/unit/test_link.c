@@ -72,9 +72,9 @@ static struct link_events events_of(struct seen *seen)
     return (struct link_events){seen, on_frame, on_told, on_left, on_away};
 }
 
-static struct link_ground ground_of(const struct curve_keys *keys)
+static struct link_shared ground_of(const struct curve_keys *keys)
 {
-    return (struct link_ground){.loop = &loop, .zmq = zmq, .keys = keys};
+    return (struct link_shared){.loop = &loop, .zmq = zmq, .keys = keys};
 }
 
 static int set_up(void **state)
@@ -120,22 +120,22 @@ static void wait_for(const unsigned *what, unsigned n, int64_t ms)
 
 static struct link_socket *listener(void)
 {
-    struct link_ground ground = ground_of(&server_keys);
+    struct link_shared shared = ground_of(&server_keys);
     struct link_events events = events_of(&at_server);
     struct link_socket *s = NULL;
-    assert_int_equal(link_listen(&ground, address, PORT, BYTES_MAX, &events, &s), ERR_OK);
+    assert_int_equal(link_listen(&shared, address, PORT, BYTES_MAX, &events, &s), ERR_OK);
     return s;
 }
 
 static struct link_socket *dialler(const struct curve_keys *keys, const char *routing)
 {
-    struct link_ground ground = ground_of(keys);
+    struct link_shared shared = ground_of(keys);
     struct link_events events = events_of(&at_client);
     struct link_socket *s = NULL;
     char from[48];
     snprintf(from, sizeof from, "%s.17", block);
     assert_int_equal(
-        link_dial(&ground, from, address, PORT, BYTES_MAX, "sub1", routing, &events, &s), ERR_OK);
+        link_dial(&shared, from, address, PORT, BYTES_MAX, "sub1", routing, &events, &s), ERR_OK);
     return s;
 }
 
@@ -193,9 +193,9 @@ static void test_link__a_server_with_another_key_gets_nothing(void **state)
     (void)state;
     struct curve_keys wrong = server_keys;
     assert_int_equal(zmq_curve_keypair(wrong.own_public, wrong.own_secret), 0);
-    struct link_ground ground = ground_of(&wrong);
+    struct link_shared shared = ground_of(&wrong);
     struct link_events events = events_of(&at_server);
-    assert_int_equal(link_listen(&ground, address, PORT, BYTES_MAX, &events, &server), ERR_OK);
+    assert_int_equal(link_listen(&shared, address, PORT, BYTES_MAX, &events, &server), ERR_OK);
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.ups, 1, 500);
     assert_int_equal(at_client.ups, 0);
@@ -374,10 +374,10 @@ static void test_link__a_taken_address_is_said(void **state)
 {
     (void)state;
     server = listener();
-    struct link_ground ground = ground_of(&server_keys);
+    struct link_shared shared = ground_of(&server_keys);
     struct link_events events = events_of(&at_server);
     struct link_socket *second = NULL;
-    assert_int_equal(link_listen(&ground, address, PORT, BYTES_MAX, &events, &second), ERR_IN_USE);
+    assert_int_equal(link_listen(&shared, address, PORT, BYTES_MAX, &events, &second), ERR_IN_USE);
 }
 
 static void test_link__secret_keys_are_private(void **state)

@@ -192,9 +192,9 @@ static void test_spine__the_tap_gives_the_same_lines(void **state)
     assert_int_equal(curve_keys_load(dir, "recorder", &topology, &mine), ERR_OK);
     assert_int_equal(loop_init(&loop), ERR_OK);
     void *context = zmq_ctx_new();
-    struct link_ground ground = {.loop = &loop, .zmq = context, .keys = &keys};
+    struct link_shared shared = {.loop = &loop, .zmq = context, .keys = &keys};
     assert_int_equal(zap_new(&loop, context, &keys, &zap), ERR_OK);
-    assert_int_equal(spine_new(dir, &topology, &ground, address, &spine), ERR_OK);
+    assert_int_equal(spine_new(dir, &topology, &shared, address, &spine), ERR_OK);
     void *sub = zmq_socket(context, ZMQ_SUB);
     zmq_setsockopt(sub, ZMQ_LINGER, &linger, sizeof linger);
     zmq_setsockopt(sub, ZMQ_CURVE_SERVERKEY, keys.own_public, CURVE_KEYS_TEXT_LEN - 1);

@@ -10,9 +10,9 @@ static struct topology read;
 static char why[SITE_WHY_LEN];
 
 /* NULL: as usual. */
-static struct site site_of(const char *const answers[SITE_QUESTIONS])
+static struct site_answers site_of(const char *const answers[SITE_QUESTIONS])
 {
-    struct site site = {0};
+    struct site_answers site = {0};
     for (enum site_question q = 0; q < SITE_QUESTIONS; q++) {
         char usual[SITE_ANSWER_LEN];
         site_usual(&site, q, usual);
@@ -21,7 +21,7 @@ static struct site site_of(const char *const answers[SITE_QUESTIONS])
     return site;
 }
 
-static void read_back(const struct site *site)
+static void read_back(const struct site_answers *site)
 {
     char *text = NULL;
     size_t length = 0;
@@ -51,7 +51,7 @@ static void test_topology_new__every_size_of_a_site_is_a_good_file(void **state)
     for (int n = 1; n <= NODES_MAX; n++) {
         for (int p = 0; p < 5; p++) {
             for (int a = 0; a <= p; a++) {
-                struct site site = site_of(
+                struct site_answers site = site_of(
                     (const char *[SITE_QUESTIONS]){NULL, servers, phones[p], agents[a], NULL});
                 read_back(&site);
                 assert_int_equal(phones_total(), site.phones);
@@ -65,7 +65,7 @@ static void test_topology_new__every_size_of_a_site_is_a_good_file(void **state)
 static void test_topology_new__the_wiring_is_as_it_was_said(void **state)
 {
     (void)state;
-    struct site site =
+    struct site_answers site =
         site_of((const char *[SITE_QUESTIONS]){"Störung: 1", "P S1 S2", NULL, "350", "s2,P"});
     read_back(&site);
     assert_string_equal(read.name, "Störung: 1");
@@ -102,7 +102,7 @@ static void test_topology_new__an_answer_that_makes_no_sense_is_refused_with_the
         {SITE_CTIMANAGERS, "sub1,sub2,pub", "'pub' would be a third"},
     };
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        struct site site = site_of((const char *[SITE_QUESTIONS]){0});
+        struct site_answers site = site_of((const char *[SITE_QUESTIONS]){0});
         assert_false(site_answer(&site, bad[i].q, bad[i].answer, why));
         if (strstr(why, bad[i].why) == NULL) {
             fail_msg("'%s': %s", bad[i].answer, why);

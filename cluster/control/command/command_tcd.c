@@ -428,7 +428,7 @@ int command_tcd(const struct options *o, struct view *s)
 {
     json_t *rows = json_array();
     int code = OUTCOME_DONE;
-    /* The record of a cluster that lives holds no rows; the story of a call is in its events. */
+    /* A running cluster's recording holds no rows; the story of a call is in its events. */
     if (call == NULL || s->past == NULL || s->past->load.history.rows_known) {
         outcome_need(s->past != NULL ? read_past(s, rows) : read_live(s, rows));
     }

@@ -55,7 +55,7 @@ static const char *answers[SITE_QUESTIONS]; /* by options; NULL: none */
 /* -- new -- */
 
 /* Ask until the answer makes sense. */
-static int ask(struct site *s, enum site_question q, const char *usual)
+static int ask(struct site_answers *s, enum site_question q, const char *usual)
 {
     char why[SITE_WHY_LEN];
     char *line = NULL;
@@ -78,7 +78,7 @@ static int ask(struct site *s, enum site_question q, const char *usual)
 }
 
 /* From the options; what they lack is asked for on a terminal, and elsewhere is as usual. */
-static int answer_all(struct site *s)
+static int answer_all(struct site_answers *s)
 {
     char usual[SITE_ANSWER_LEN];
     char why[SITE_WHY_LEN];
@@ -96,7 +96,7 @@ static int answer_all(struct site *s)
     return code;
 }
 
-static int write_new(const struct site *s, const char *path, struct topology *ret)
+static int write_new(const struct site_answers *s, const char *path, struct topology *ret)
 {
     char *text = NULL;
     size_t length = 0;
@@ -129,7 +129,7 @@ static void say_next(const char *path)
 
 static int make_new(const char *path, struct topology *ret)
 {
-    struct site site = {0};
+    struct site_answers site = {0};
     if (access(path, F_OK) == 0) {
         return outcome_error(OUTCOME_EXISTS, "rehome topology new another.yaml",
                              "%s is there already", path);

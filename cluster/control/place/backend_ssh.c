@@ -192,13 +192,13 @@ static int power(const struct cluster *c, struct proc_id id, bool on)
 /* All rules of one machine, at once. */
 static char *rules(const struct cluster *c, const struct cut *cuts, uint32_t n, struct proc_id id)
 {
-    const struct cut_ground ground = {&c->topology, {c->block, c->private_block}};
+    const struct cut_networks networks = {&c->topology, {c->block, c->private_block}};
     char *text = NULL;
     size_t size = 0;
     FILE *out = memory_text(&text, &size);
     fprintf(out, "nft -f - <<'END'\n");
-    cut_losses(out, cuts, n, &ground, id);
-    cut_refusals(out, cuts, n, &ground, id);
+    cut_losses(out, cuts, n, &networks, id);
+    cut_refusals(out, cuts, n, &networks, id);
     fprintf(out, "END\n");
     memory_end(out);
     return text;

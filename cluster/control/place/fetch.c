@@ -125,7 +125,7 @@ static void note(const struct fetch *f, const struct machines_job *job)
     if (!away || said) {
         return;
     }
-    outcome_progress("%s cannot be reached: its output since the last fetch is not in the record",
+    outcome_progress("%s cannot be reached: its output since the last fetch is not recorded",
                      topology_name(&f->c->topology, job->to));
 }
 

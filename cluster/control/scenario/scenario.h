@@ -62,7 +62,7 @@ enum scenario_field {
     X(FAULTS, faults, 0, 0,                                                                        \
       "make and undo the scenario's `faults`, each in its time; one that finds no target "         \
       "`within` is left out")                                                                      \
-    X(REHOMED, rehomed, 0, 0, "wait until no idle device is away from its first living home")      \
+    X(REHOMED, rehomed, 0, 0, "wait until idle devices are at the first living member")            \
     X(PG_MOVED, pg_moved, 0, 0, "wait until the other PG side is active with all monitors")        \
     X(PG_BACK, pg_back, 0, 0, "wait until some PG side is active with all monitors")               \
     X(PG_DUE, pg_due, 0, 0,                                                                        \

@@ -21,14 +21,14 @@
     X(pg_pair, needs_pg_pair, "a PG has two sides", "no PG has two sides")                       \
     X(two_ctimanagers, needs_two_ctimanagers, "the sides of a PG use two CTI Managers",          \
       "both sides of the PG use the same CTI Manager")                                           \
-    X(cti_apart, needs_cti_apart, "the server that PG side A uses is no phone's home",           \
+    X(cti_apart, needs_cti_apart, "no phone has its home on the server that PG side A uses",     \
       "the server that PG side A uses is home to phones: see subscriber-fails")                  \
     X(controller_pair, needs_controller_pair, "the central controller has two sides",            \
       "the central controller has one side")                                                     \
     X(one_pg, needs_one_pg, "there is one PG", "the site has several PGs, and the others go on") \
     X(majority, needs_majority, "without one of the servers the others are a majority",          \
-      "without one of the servers the others are no majority, and accept nothing new")           \
-    X(two_are_many, needs_two_are_many, "without two of the servers the others are no majority", \
+      "the loss of one server breaks the majority, and the rest accept nothing new")             \
+    X(two_are_many, needs_two_are_many, "the loss of two servers breaks the majority",           \
       "without two of the servers the others are still a majority")                              \
     X(three_voters, needs_three_voters, "three nodes vote",                                      \
       "the site does not have exactly three voters")                                             \

@@ -23,7 +23,7 @@
 static const char *const skills[] = {"sales", "service", "billing", "support"};
 #define SKILLS (sizeof skills / sizeof skills[0])
 
-static uint32_t subscribers(const struct site *s)
+static uint32_t subscribers(const struct site_answers *s)
 {
     return s->servers_n - 1;
 }
@@ -43,7 +43,7 @@ static bool is_other(const char *name)
 
 /* -- Answers -- */
 
-static bool take_name(struct site *s, const char *answer, char *why)
+static bool take_name(struct site_answers *s, const char *answer, char *why)
 {
     const char *wrong = name_no_folder(answer);
     if (wrong != NULL) {
@@ -54,7 +54,7 @@ static bool take_name(struct site *s, const char *answer, char *why)
     return true;
 }
 
-static bool server_named(const struct site *s, const char *name, uint32_t *ret)
+static bool server_named(const struct site_answers *s, const char *name, uint32_t *ret)
 {
     for (uint32_t i = 0; i < s->servers_n; i++) {
         if (name_is_same_host(s->servers[i], name)) {
@@ -77,7 +77,7 @@ static bool next_word(const char **list, char ret[WORD_LEN])
     return n > 0;
 }
 
-static bool take_servers(struct site *s, const char *answer, char *why)
+static bool take_servers(struct site_answers *s, const char *answer, char *why)
 {
     char name[WORD_LEN];
     uint32_t same = 0;
@@ -119,7 +119,7 @@ static bool take_count(uint32_t *ret, const char *answer, uint32_t min, uint32_t
     return true;
 }
 
-static bool take_ctimanagers(struct site *s, const char *answer, char *why)
+static bool take_ctimanagers(struct site_answers *s, const char *answer, char *why)
 {
     char name[WORD_LEN];
     uint32_t n = 0;
@@ -136,7 +136,8 @@ static bool take_ctimanagers(struct site *s, const char *answer, char *why)
     return n == 2;
 }
 
-bool site_answer(struct site *s, enum site_question q, const char *answer, char why[SITE_WHY_LEN])
+bool site_answer(struct site_answers *s, enum site_question q, const char *answer,
+                 char why[SITE_WHY_LEN])
 {
     switch (q) {
     case SITE_NAME:
@@ -156,7 +157,7 @@ bool site_answer(struct site *s, enum site_question q, const char *answer, char 
     UNREACHABLE("not a question");
 }
 
-void site_usual(const struct site *s, enum site_question q, char ret[SITE_ANSWER_LEN])
+void site_usual(const struct site_answers *s, enum site_question q, char ret[SITE_ANSWER_LEN])
 {
     static const char *const anywhere[] = {
         [SITE_NAME] = "site", [SITE_SERVERS] = "pub,sub1,sub2", [SITE_PHONES] = "1000"};
@@ -175,23 +176,23 @@ void site_usual(const struct site *s, enum site_question q, char ret[SITE_ANSWER
 
 /* Phones are at home on a subscriber, and have the next ones as backups. Two subscribers are a
  * primary and its backup; of more, each is home to its share. */
-static uint32_t homes(const struct site *s)
+static uint32_t homes(const struct site_answers *s)
 {
     return subscribers(s) > 2 ? subscribers(s) : 1;
 }
 
-static const char *home_name(const struct site *s, uint32_t home)
+static const char *home_name(const struct site_answers *s, uint32_t home)
 {
     return s->servers[subscribers(s) > 0 ? 1 + home : 0];
 }
 
 /* What home `i` has of `n`: no share of fewer is greater than that of more. */
-static uint32_t share(const struct site *s, uint32_t n, uint32_t i)
+static uint32_t share(const struct site_answers *s, uint32_t n, uint32_t i)
 {
     return n / homes(s) + (i < n % homes(s) ? 1 : 0);
 }
 
-static void write_servers(const struct site *s, FILE *f)
+static void write_servers(const struct site_answers *s, FILE *f)
 {
     fputs("nodes:\n", f);
     for (uint32_t i = 0; i < s->servers_n; i++) {
@@ -222,7 +223,7 @@ static void write_servers(const struct site *s, FILE *f)
         f);
 }
 
-static void write_groups(const struct site *s, FILE *f)
+static void write_groups(const struct site_answers *s, FILE *f)
 {
     fputs("\n# Devices register with the first living member of their group.\ngroups:\n", f);
     for (uint32_t i = 0; i < homes(s); i++) {
@@ -235,7 +236,7 @@ static void write_groups(const struct site *s, FILE *f)
     }
 }
 
-static void write_devices(const struct site *s, FILE *f)
+static void write_devices(const struct site_answers *s, FILE *f)
 {
     uint32_t channels =
         s->agents / GATEWAYS > CHANNELS_LEAST ? s->agents / GATEWAYS : CHANNELS_LEAST;
@@ -254,7 +255,7 @@ static void write_devices(const struct site *s, FILE *f)
     }
 }
 
-static void write_agents(const struct site *s, FILE *f)
+static void write_agents(const struct site_answers *s, FILE *f)
 {
     uint32_t first = FIRST_AGENT;
     uint32_t phone = FIRST_PHONE;
@@ -287,7 +288,7 @@ static void write_rate(const char *key, uint32_t thousandths, FILE *f)
     fprintf(f, "  %s: %u.%03u\n", key, thousandths / 1000, thousandths % 1000);
 }
 
-void site_write(const struct site *s, FILE *f)
+void site_write(const struct site_answers *s, FILE *f)
 {
     fprintf(f,
             "# Every key of this file: docs/site.md\n"

@@ -29,7 +29,7 @@ enum site_question { SITE_QUESTION_MAP(SITE_QUESTION_ENUM) SITE_QUESTIONS };
 #define SITE_ANSWER_LEN (NODES_MAX * (NAME_LEN + 1) + 1)
 #define SITE_WHY_LEN    160
 
-struct site {
+struct site_answers {
     char name[NAME_LEN];
     char servers[NODES_MAX][NAME_LEN]; /* the publisher first */
     uint32_t servers_n;
@@ -39,11 +39,12 @@ struct site {
 };
 
 /* The default answer. */
-void site_usual(const struct site *s, enum site_question q, char ret[SITE_ANSWER_LEN]);
+void site_usual(const struct site_answers *s, enum site_question q, char ret[SITE_ANSWER_LEN]);
 
 /* Returns false if the answer is invalid; `why` then gives the reason, without a full stop. */
-bool site_answer(struct site *s, enum site_question q, const char *answer, char why[SITE_WHY_LEN]);
+bool site_answer(struct site_answers *s, enum site_question q, const char *answer,
+                 char why[SITE_WHY_LEN]);
 
-void site_write(const struct site *s, FILE *f);
+void site_write(const struct site_answers *s, FILE *f);
 
 #endif

@@ -1,4 +1,4 @@
-// The frame of the page: the views, the keys, and what is wrong with the record.
+// The frame of the page: the views, the keys, and what is wrong with the recording.
 import { render } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
 import { Notice } from "./Action";
@@ -68,7 +68,7 @@ function Trouble({ playback }: { playback: Playback }) {
   const text =
     playback.trouble.value ||
     (head?.stale && `The page is behind: ${head.stale}.`) ||
-    (head?.events_missing && `The record has a gap: ${count(head.events_missing, "event")} missing.`) ||
+    (head?.events_missing && `The recording has a gap: ${count(head.events_missing, "event")} missing.`) ||
     (head?.faults_left_out && "There were too many faults at once; `rehome faults` lists them all.");
   return text ? (
     <p class="notice inconclusive" role="alert">
