@@ -188,6 +188,10 @@ static bool deliver(struct pair *p)
     if (to->alive) {
         static struct msg msg;
         msg = *unpack(&mail.msg);
+        if (msg.kind == MSG_MDS_END && p->wrong_sums > 0) {
+            p->wrong_sums--;
+            msg.mds_end.sum++;
+        }
         mds_message(&to->mds, p->now, mail.link, mail.from, &msg);
     }
     return true;

@@ -57,6 +57,7 @@ struct pair {
     struct instant now;
     struct pair_side sides[2];
     bool private_up, visible_up;
+    uint32_t wrong_sums; /* so many of the next state transfers end with a wrong checksum */
     uint32_t mail_n;
     struct pair_mail mail[PAIR_MAIL_MAX];
     uint32_t heard_n;

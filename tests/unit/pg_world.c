@@ -1,5 +1,7 @@
 #include "tests/unit/pg_world.h"
 
+#include "proto/record.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -36,6 +38,20 @@ static void push(struct pg_world *w, enum link link, struct proc_id from, struct
     memcpy(item->msg, msg, sizeof *msg);
 }
 
+static void note_said(struct pg_world_side *s, struct instant now, struct proc_id to,
+                      const struct msg *msg)
+{
+    struct pg_world_said said = {.kind = msg->kind, .to = to, .at = now};
+    if (msg->kind == MSG_PG_HELLO) {
+        said.hello = msg->pg_hello;
+    } else if (record_is(msg->kind)) {
+        said.outbox = record_outbox(msg);
+    }
+    if (s->said_n < PG_WORLD_SAID) {
+        s->said[s->said_n++] = said;
+    }
+}
+
 static void on_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
 {
     struct context *c = context;
@@ -48,6 +64,9 @@ static void on_send(void *context, enum link link, struct proc_id peer, const st
                                         : true;
     if (link == LINK_JTAPI) {
         ASSERT(proc_id_eq(peer, s->cti)); /* CTI-2 */
+    } else if (link == LINK_CONTROLLER) {
+        s->controller = peer;
+        note_said(s, w->now, peer, msg);
     }
     if (up) {
         push(w, link, s->self, peer, msg);
@@ -97,8 +116,8 @@ static uint64_t on_store(void *context, const struct msg *msg)
 
 static void on_trim(void *context, uint64_t outbox)
 {
-    (void)context;
-    (void)outbox;
+    struct context *c = context;
+    c->w->sides[c->side].trimmed = outbox;
 }
 
 static void add_proc(struct topology *t, const char *name, enum proc_kind kind, enum side side,
@@ -266,6 +285,7 @@ static void cti_manager(struct pg_world *w, int side, const struct msg *msg)
         push(w, LINK_JTAPI, s->cti, s->self, &out);
         tell_reach(w, s);
     } else if (msg->kind == MSG_PROVIDER_CLOSE) {
+        s->closed = msg->provider_close.provider;
         s->provider = 0;
         memset(s->monitored, 0, sizeof s->monitored);
         s->monitored_n = 0;
@@ -295,7 +315,7 @@ static void grant(struct pg_world *w, int side)
     if (!w->controller_linked[side]) {
         return;
     }
-    push(w, LINK_CONTROLLER, PG_WORLD_ICM, w->sides[side].self, &out);
+    push(w, LINK_CONTROLLER, w->sides[side].controller, w->sides[side].self, &out);
 }
 
 /* As node/role/icm/grants.c does it, without a disk. */
@@ -383,7 +403,7 @@ static void drain(struct pg_world *w)
     }
     for (int i = 0; i < 2; i++) {
         struct pg_world_side *s = &w->sides[i];
-        if (s->alive && !s->asleep && s->stored != s->tickets) {
+        if (s->alive && !s->asleep && !s->holds_disk && s->stored != s->tickets) {
             s->stored = s->tickets;
             pg_stored(&s->pg, w->now, s->stored);
         }
@@ -654,6 +674,15 @@ uint32_t pg_world_count(const struct pg_world_side *s, enum event_kind kind)
     uint32_t n = 0;
     for (uint32_t i = 0; i < s->events_n; i++) {
         n += s->events[i].kind == kind;
+    }
+    return n;
+}
+
+uint32_t pg_world_said(const struct pg_world_side *s, enum msg_kind kind)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->said_n; i++) {
+        n += s->said[i].kind == kind;
     }
     return n;
 }

@@ -9,6 +9,7 @@
 #define PG_WORLD_ROWS   256
 #define PG_WORLD_EVENTS 4096
 #define PG_WORLD_MISSED 256
+#define PG_WORLD_SAID   256
 #define PG_WORLD_AGENTS 3
 #define PG_WORLD_A      ((struct proc_id){3})
 #define PG_WORLD_B      ((struct proc_id){4})
@@ -22,6 +23,15 @@ struct pg_world_item {
     struct msg *msg;
 };
 
+/* A message of a side to the controller, whether it arrived or not. */
+struct pg_world_said {
+    enum msg_kind kind;
+    struct proc_id to;
+    struct instant at;
+    struct msg_pg_hello hello; /* of a PG_HELLO */
+    uint64_t outbox;           /* of a record */
+};
+
 struct pg_world_side {
     struct pg pg;
     struct world world;
@@ -33,12 +43,17 @@ struct pg_world_side {
     bool cti_up;       /* the JTAPI link and the CTI Manager behind it */
     bool cti_out;      /* its providers are opened out of service, and monitor nothing */
     uint64_t provider; /* of the fake CTI Manager; 0: none is open */
+    uint64_t closed;   /* the last provider that the side closed */
     uint64_t seq;
     uint32_t reach; /* what its CTI Manager tells when a provider is opened */
     bool monitored[64];
     uint32_t monitored_n;
     bool active_before_monitors; /* it said that it is active with a monitor missing */
-    uint64_t tickets, stored;
+    uint64_t tickets, stored, trimmed;
+    bool holds_disk;           /* nothing becomes durable */
+    struct proc_id controller; /* the side of it that was spoken to last, and answers */
+    struct pg_world_said said[PG_WORLD_SAID];
+    uint32_t said_n;
     struct msg_record_tcd rows[PG_WORLD_ROWS];
     uint32_t rows_n;
     struct msg_record_logout logouts[PG_WORLD_ROWS];
@@ -107,6 +122,8 @@ void pg_world_key(struct pg_world *w, int side, uint32_t nth, uint64_t call, enu
 void pg_world_wrapup(struct pg_world *w, int side, uint32_t nth, uint64_t call, const char *text);
 void pg_world_label(struct pg_world *w, int side, uint32_t nth);
 uint32_t pg_world_count(const struct pg_world_side *s, enum event_kind kind);
+/* How many of `said` are of a kind. */
+uint32_t pg_world_said(const struct pg_world_side *s, enum msg_kind kind);
 bool pg_world_is_active(const struct pg_world *w, int side);
 /* A call of agent `nth`, routed and answered; both sides see the CTI event where they are. */
 void pg_world_routed_call(struct pg_world *w, int side, uint32_t nth, uint64_t call);

@@ -252,6 +252,21 @@ static void test_callmanager_device__who_waits_registers_in_his_turn(void **stat
     free(c);
 }
 
+static void test_callmanager_device__registrations_beyond_the_limit_stand_in_line(void **state)
+{
+    (void)state;
+    struct cluster *c = cluster_new();
+    c->sites[1].cm.proposed_n = DEVICE_PROPOSED_MAX - 2; /* more than the fixture has phones */
+    for (uint32_t device = 1; device <= 5; device++) {
+        ask(c, 1, device);
+    }
+    assert_int_equal(c->proposals_n, 2);
+    settle(c);
+    assert_int_equal(count(c, MSG_STATION_REFUSED), 0);
+    assert_int_equal(count(c, MSG_STATION_REGISTERED), 5);
+    free(c);
+}
+
 static void test_callmanager_device__the_old_owner_drops_its_session(void **state)
 {
     (void)state;
@@ -481,6 +496,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_callmanager_device__a_preserved_report_waits_until_the_owner_is_down),
     cmocka_unit_test(test_callmanager_device__a_crash_forgets_everything),
     cmocka_unit_test(test_callmanager_device__it_stays_below_ten_megabytes),
+    cmocka_unit_test(test_callmanager_device__registrations_beyond_the_limit_stand_in_line),
 };
 
 UNIT_MAIN(tests);

@@ -396,6 +396,58 @@ static void test_callmanager_route__the_ring_of_a_phone_elsewhere_runs_out(void 
     free(c);
 }
 
+static void test_callmanager_route__a_consultation_in_the_queue_cannot_be_completed(void **state)
+{
+    (void)state;
+    struct cluster *c = desk(2);
+    struct call_id first = talk(c, 1, 2);
+    assert_int_equal(press(c, 2, first, KEY_TRANSFER, "8000"), REASON_NONE);
+    assert_int_equal(c->legs[2].state, LEG_QUEUED);
+    struct call_id second = call_of(c, 2);
+    assert_int_equal(press(c, 2, first, KEY_TRANSFER_COMPLETE, ""), REASON_BAD_STATE);
+    assert_int_equal(press(c, 2, second, KEY_TRANSFER_COMPLETE, ""), REASON_BAD_STATE);
+    assert_int_equal(press(c, 2, second, KEY_CONFERENCE_COMPLETE, ""), REASON_BAD_STATE);
+    check_leg(c, 1, LEG_HELD, REASON_NONE, 2);
+    assert_int_equal(cti(c, 3, ROUTE_POINT, second, KEY_ROUTE, "1011"), REASON_NONE);
+    assert_int_equal(press(c, 2, second, KEY_TRANSFER_COMPLETE, ""), REASON_NONE);
+    free(c);
+}
+
+static void test_callmanager_route__a_blind_transfer_may_go_to_a_route_point(void **state)
+{
+    (void)state;
+    struct cluster *c = desk(2);
+    struct call_id call = talk(c, 1, 2);
+    assert_int_equal(press(c, 2, call, KEY_TRANSFER_BLIND, "8000"), REASON_NONE);
+    check_leg(c, 2, LEG_ENDED, REASON_TRANSFERRED, 0);
+    still_waits(c);
+    assert_true(call_id_eq(heard(c, ROUTE_POINT, DEVICE_EVENT_OFFERED)->call, call));
+    assert_int_equal(cti(c, 3, ROUTE_POINT, call, KEY_ROUTE, "1011"), REASON_NONE);
+    assert_int_equal(press(c, 11, call, KEY_ANSWER, ""), REASON_NONE);
+    check_leg(c, 1, LEG_CONNECTED, REASON_NONE, 11);
+    free(c);
+}
+
+static void test_callmanager_route__a_route_point_that_is_opened_again_has_the_full_time(
+    void **state)
+{
+    (void)state;
+    /* At the node of the call, and at another one. */
+    for (uint16_t node = 1; node <= 3; node += 2) {
+        struct cluster *c = desk(2);
+        c->topology.timers.route_timeout = duration_ms(1000);
+        queue(c);
+        crash(c, 2);
+        tick(c, 900);
+        hold_route_point(c, node);
+        tick(c, 999);
+        assert_int_equal(c->legs[1].state, LEG_QUEUED);
+        tick(c, 1);
+        check_leg(c, 1, LEG_ENDED, REASON_NO_CONTROLLER, 0);
+        free(c);
+    }
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_callmanager_route__a_busy_phone_leaves_the_caller_in_the_queue),
     cmocka_unit_test(test_callmanager_route__a_phone_that_just_left_leaves_the_caller_there),
@@ -412,6 +464,9 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_callmanager_route__a_phone_that_does_not_arrive_leaves_the_caller),
     cmocka_unit_test(test_callmanager_route__a_caller_gives_up_while_the_phone_travels),
     cmocka_unit_test(test_callmanager_route__the_ring_of_a_phone_elsewhere_runs_out),
+    cmocka_unit_test(test_callmanager_route__a_consultation_in_the_queue_cannot_be_completed),
+    cmocka_unit_test(test_callmanager_route__a_blind_transfer_may_go_to_a_route_point),
+    cmocka_unit_test(test_callmanager_route__a_route_point_that_is_opened_again_has_the_full_time),
 };
 
 UNIT_MAIN(tests);

@@ -177,6 +177,21 @@ static void test_ctimanager__provider_without_its_monitors_is_not_resumed(void *
     stop(c);
 }
 
+static void test_ctimanager__kept_provider_that_goes_out_of_service_is_closed(void **state)
+{
+    (void)state;
+    struct cluster *c = start();
+    uint64_t provider = ready(c);
+    ctimanager_link_down(&c->m, c->now, LINK_JTAPI, PGA, REASON_TIMEOUT);
+    assert_int_equal(ctimanager_providers(&c->m), 1);
+    ctimanager_local_callmanager(&c->m, c->now, false);
+    assert_int_equal(ctimanager_providers(&c->m), 0);
+    ctimanager_local_callmanager(&c->m, c->now, true);
+    assert_true(open_provider(c, provider, 0) != provider);
+    assert_false(last_of(c, MSG_PROVIDER_OPENED)->opened.resumed);
+    stop(c);
+}
+
 static void test_ctimanager__full_replay_buffer_closes_the_provider(void **state)
 {
     (void)state;
@@ -284,6 +299,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_ctimanager__lost_local_callmanager_ends_service_requests_and_monitors),
     cmocka_unit_test(test_ctimanager__result_goes_back_once_under_the_sides_own_number),
     cmocka_unit_test(test_ctimanager__crash_forgets_everything_without_a_word),
+    cmocka_unit_test(test_ctimanager__kept_provider_that_goes_out_of_service_is_closed),
 };
 
 UNIT_MAIN(tests);

@@ -3,6 +3,7 @@
 #include "tests/unit/fake_world.h"
 #include "tests/unit/unit.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -32,6 +33,7 @@ struct cluster {
     uint64_t next_call;
     uint32_t next_agent;
     uint32_t records, preserved, bad_records;
+    uint32_t standby_keepalives[8]; /* by node */
     bool dead[8];
 };
 
@@ -139,6 +141,7 @@ static void answer(const struct fake_sent *s)
                                             .epoch = ++c.epochs[s->reg.device.v]};
         say(LINK_STATION, node, MSG_STATION_REGISTERED);
     } else if (s->kind == MSG_STATION_KEEPALIVE) {
+        c.standby_keepalives[node.v] += s->keepalive.epoch == 0;
         m.station_keepalive_ack = (struct msg_station_keepalive_ack){.device = s->keepalive.device,
                                                                      .epoch = s->keepalive.epoch};
         say(LINK_STATION, node, MSG_STATION_KEEPALIVE_ACK);
@@ -340,6 +343,17 @@ static void test_fleet__keepalives_go_out_in_few_bursts(void **state)
     assert_int_equal(served_by(FAKE_SUB1), PHONES);
 }
 
+static void test_fleet__every_device_sends_standby_keepalives_at_their_interval(void **state)
+{
+    (void)state;
+    start(7);
+    run(1000);
+    memset(c.standby_keepalives, 0, sizeof c.standby_keepalives);
+    run(3 * duration_to_ms(c.topology.timers.standby_keepalive));
+    assert_int_equal(c.standby_keepalives[FAKE_SUB1.v], 0);
+    assert_int_equal(c.standby_keepalives[FAKE_SUB2.v], 3 * (PHONES + 2));
+}
+
 static void test_fleet__an_operator_dials_and_is_told_the_effect(void **state)
 {
     (void)state;
@@ -366,6 +380,56 @@ static void test_fleet__an_operator_dials_and_is_told_the_effect(void **state)
     d = command((struct msg_op_command){
         .verb = OP_VERB_PHONE, .key = KEY_DIAL, .number = "4711", .to = "1102"});
     assert_int_equal(d.reason, REASON_UNKNOWN_NUMBER);
+}
+
+/* The only call of the fleet, from this phone to 1102, has just been hung up. */
+static struct call_id talked(uint32_t number)
+{
+    start(7);
+    command((struct msg_op_command){.verb = OP_VERB_TRAFFIC, .to = "0"});
+    struct msg_op_command key = {.verb = OP_VERB_PHONE, .key = KEY_DIAL, .to = "1102"};
+    snprintf(key.number, sizeof key.number, "%u", number);
+    struct call_id call = {command(key).value};
+    run(10000);
+    key.key = KEY_HANGUP;
+    assert_int_equal(command(key).reason, REASON_NONE);
+    return call;
+}
+
+static void last_report(uint32_t number, struct call_id call)
+{
+    const struct media_report report = {.device = {number - 1000}, .call = call};
+    c.process.media(c.process.self, c.now, &report);
+}
+
+static void test_fleet__a_line_waits_a_while_for_its_last_media_report(void **state)
+{
+    (void)state;
+    struct call_id call = talked(1101);
+    run(1499);
+    assert_int_equal(c.records, 0);
+    last_report(1101, call);
+    assert_int_equal(c.records, 1);
+    run(1000 / STATION_SLOTS); /* the other one never comes */
+    assert_int_equal(c.records, 2);
+}
+
+static void test_fleet__the_line_of_an_agent_waits_longer_for_its_wrapup_data(void **state)
+{
+    (void)state;
+    for (unsigned entered = 0; entered <= 1; entered++) {
+        struct call_id call = talked(1001);
+        last_report(1001, call);
+        last_report(1102, call);
+        run(3999 + 2 * duration_to_ms(c.topology.traffic.wrapup_mean));
+        assert_int_equal(c.records, 1);
+        if (entered == 1) {
+            c.fleet->hall.wrapup(c.fleet->hall.context, (struct device_id){1}, call, "sold");
+        } else {
+            run(1000 / STATION_SLOTS);
+        }
+        assert_int_equal(c.records, 2);
+    }
 }
 
 static void test_fleet__what_is_open_at_the_end_is_logged_as_open(void **state)
@@ -399,6 +463,9 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_fleet__an_operator_dials_and_is_told_the_effect),
     cmocka_unit_test(test_fleet__what_is_open_at_the_end_is_logged_as_open),
     cmocka_unit_test(test_fleet__ten_thousand_phones_fit_into_few_megabytes),
+    cmocka_unit_test(test_fleet__every_device_sends_standby_keepalives_at_their_interval),
+    cmocka_unit_test(test_fleet__a_line_waits_a_while_for_its_last_media_report),
+    cmocka_unit_test(test_fleet__the_line_of_an_agent_waits_longer_for_its_wrapup_data),
 };
 
 UNIT_MAIN(tests);

@@ -249,6 +249,19 @@ static void test_fleet_order__a_link_that_breaks_in_the_middle_is_made_up_for(vo
     office_free(o);
 }
 
+static void test_fleet_order__an_effect_that_does_not_come_is_a_timeout(void **state)
+{
+    (void)state;
+    for (int64_t ms = 4999; ms <= 5000; ms++) {
+        struct office *o = agent_in(READY);
+        const struct msg_op_command c = {
+            .verb = OP_VERB_AGENT, .agent = {5001}, .request = AGENT_REQUEST_NOT_READY};
+        office_lose(o, LINK_DESKTOP);
+        assert_int_equal(office_order(o, &c, ms).reason, ms < 5000 ? REASON_COUNT : REASON_TIMEOUT);
+        office_free(o);
+    }
+}
+
 static void test_fleet_order__who_does_not_wait_is_answered_at_once(void **state)
 {
     (void)state;
@@ -446,6 +459,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_fleet_order__what_a_key_is_pressed_for_is_there_when_it_is_answered),
     cmocka_unit_test(test_fleet_order__a_number_that_cannot_be_reached_is_said),
     cmocka_unit_test(test_fleet_order__a_refused_key_leaves_the_phone_to_its_person),
+    cmocka_unit_test(test_fleet_order__an_effect_that_does_not_come_is_a_timeout),
 };
 
 UNIT_MAIN(tests);

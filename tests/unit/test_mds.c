@@ -486,6 +486,40 @@ static void test_mds__an_input_that_is_missing_is_found_out(void **state)
     assert_lockstep();
 }
 
+static void test_mds__a_state_with_a_wrong_checksum_is_fetched_again(void **state)
+{
+    (void)state;
+    serving(PAIR_ICMA);
+    pair_private(&pair, false);
+    pair.wrong_sums = 2;
+    pair_private(&pair, true);
+    assert_int_equal(pair.wrong_sums, 0);
+    assert_int_equal(pair.sides[1].mds.icm.rejected, 2);
+    assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_PAIRED_DISABLED);
+    assert_lockstep();
+}
+
+static void test_mds__a_side_that_was_disabled_begins_without_agents_and_calls(void **state)
+{
+    (void)state;
+    const struct router *router = &pair.sides[1].mds.icm.router;
+    for (unsigned queued = 0; queued <= 1; queued++) {
+        serving(PAIR_ICMB);
+        if (queued == 1) {
+            pair_agent(&pair, PAIR_PGA, PAIR_ICMB, 5001, AGENT_STATE_TALKING);
+            pair_route(&pair, PAIR_PGA, PAIR_ICMB, 77);
+        }
+        pair_private(&pair, false);
+        assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_ISOLATED_DISABLED);
+        assert_int_equal(router_ready(router) + router_queued(router), 1);
+        assert_false(pair_last(&pair, PAIR_PGA, MSG_PG_PATH)->open);
+        pair_kill(&pair, PAIR_ICMA);
+        assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_ISOLATED_ENABLED);
+        assert_int_equal(router_ready(router) + router_queued(router), 0);
+        assert_true(pair_last(&pair, PAIR_PGA, MSG_PG_PATH)->open);
+    }
+}
+
 static void test_mds__time_is_ordered_once_until_the_other_side_has_it(void **state)
 {
     (void)state;
@@ -551,6 +585,8 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_mds__an_input_that_is_missing_is_found_out),
     cmocka_unit_test(test_mds__time_is_ordered_once_until_the_other_side_has_it),
     cmocka_unit_test(test_mds__a_side_that_holds_no_more_inputs_gets_the_state),
+    cmocka_unit_test(test_mds__a_state_with_a_wrong_checksum_is_fetched_again),
+    cmocka_unit_test(test_mds__a_side_that_was_disabled_begins_without_agents_and_calls),
 };
 
 UNIT_MAIN(tests);

@@ -99,12 +99,56 @@ static void test_pg_feed__long_break_loses_the_provider(void **state)
     pg_world_free(w);
 }
 
+static void test_pg_feed__provider_that_is_of_no_use_is_given_up_at_once(void **state)
+{
+    (void)state;
+    enum { TOLD_OUT, RESUMED_OUT, NOT_RESUMED, CASES };
+    for (int c = 0; c < CASES; c++) {
+        struct pg_world *w = ready();
+        struct pg_world_side *s = &w->sides[A];
+        if (c == TOLD_OUT) {
+            struct msg msg = {.kind = MSG_PROVIDER_STATE};
+            msg.provider_state.provider = s->provider;
+            msg.provider_state.reason = REASON_SERVICE_LOST;
+            pg_message(&s->pg, w->now, LINK_JTAPI, s->cti, &msg);
+        } else {
+            pg_link_down(&s->pg, w->now, LINK_JTAPI, s->cti, REASON_TIMEOUT);
+            assert_true(pg_world_is_active(w, A));
+            s->cti_out = c == RESUMED_OUT;
+            s->provider = c == NOT_RESUMED ? 0 : s->provider;
+            pg_world_cti(w, A, true);
+        }
+        assert_false(pg_world_is_active(w, A));
+        assert_int_equal(pg_world_count(s, EVENT_PG_STANDBY), 1);
+        pg_world_free(w);
+    }
+}
+
+static void test_pg_feed__side_that_gives_up_closes_its_provider_and_opens_another(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    struct pg_world_side *s = &w->sides[A];
+    uint64_t provider = s->provider;
+    struct msg msg = {.kind = MSG_PG_GRANT};
+    msg.pg_grant = (struct msg_pg_grant){.side = SIDE_A, .pair = 5000, .epoch = 9};
+    pg_message(&s->pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM, &msg);
+    pg_world_run(w, 0);
+    assert_int_equal(s->closed, provider);
+    assert_int_not_equal(s->provider, provider);
+    assert_true(s->pg.pim.in_service);
+    assert_int_equal(s->monitored_n, 0);
+    pg_world_free(w);
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_pg_feed__each_number_is_applied_once_and_in_order),
     cmocka_unit_test(test_pg_feed__acknowledgement_is_due_after_a_while_or_many),
     cmocka_unit_test(test_pg_feed__gap_is_traced_and_ends_the_provider),
     cmocka_unit_test(test_pg_feed__short_break_is_resumed_and_replayed_once),
     cmocka_unit_test(test_pg_feed__long_break_loses_the_provider),
+    cmocka_unit_test(test_pg_feed__provider_that_is_of_no_use_is_given_up_at_once),
+    cmocka_unit_test(test_pg_feed__side_that_gives_up_closes_its_provider_and_opens_another),
 };
 
 UNIT_MAIN(tests);

@@ -321,10 +321,10 @@ static void test_pg_opc__keys_of_two_activations_never_meet(void **state)
     free(t);
 }
 
-/* The registry does not know yet that the phone is lost; the caller goes to somebody else. */
-static void test_pg_opc__a_phone_that_nobody_serves_is_not_tried_again_at_once(void **state)
+/* ROUTE to a ready agent is refused, and the caller goes to somebody else. Answers the reason code
+ * with which the agent is NOT_READY then. */
+static uint32_t code_after(enum reason refusal)
 {
-    (void)state;
     struct pg_world *w = pg_world_new();
     struct pg_world_side *s = &w->sides[0];
     pg_world_start(w, 0);
@@ -334,13 +334,28 @@ static void test_pg_opc__a_phone_that_nobody_serves_is_not_tried_again_at_once(v
     pg_world_ask(w, 0, 0, AGENT_REQUEST_READY);
     pg_world_event(w, 0, DEVICE_EVENT_OFFERED, pg_world_point(w), 0x0100010000000001, REASON_NONE);
     uint32_t routes = w->routes;
-    s->refusal = REASON_UNREGISTERED;
+    s->refusal = refusal;
     pg_world_label(w, 0, 0);
     pg_world_run(w, 100);
     assert_int_equal(s->requests[s->requests_n - 1].key, KEY_ROUTE);
     assert_int_equal(s->pg.opc.agents[0].state, AGENT_STATE_NOT_READY);
     assert_int_equal(w->routes, routes + 1);
+    uint32_t code = s->pg.opc.agents[0].reason_code;
     pg_world_free(w);
+    return code;
+}
+
+/* The registry does not know yet that the phone is lost. */
+static void test_pg_opc__a_phone_that_nobody_serves_is_not_tried_again_at_once(void **state)
+{
+    (void)state;
+    assert_int_equal(code_after(REASON_UNREGISTERED), 32767);
+}
+
+static void test_pg_opc__a_busy_phone_sets_its_agent_not_ready(void **state)
+{
+    (void)state;
+    assert_int_equal(code_after(REASON_BUSY), 50005);
 }
 
 static const struct CMUnitTest tests[] = {
@@ -351,6 +366,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_pg_opc__nothing_is_left_behind_in_a_transfer),
     cmocka_unit_test(test_pg_opc__no_key_is_given_to_two_rows),
     cmocka_unit_test(test_pg_opc__keys_of_two_activations_never_meet),
+    cmocka_unit_test(test_pg_opc__a_busy_phone_sets_its_agent_not_ready),
 };
 
 UNIT_MAIN(tests);

@@ -545,6 +545,75 @@ static void test_pg_tcd__reservation_that_runs_out_frees_the_agent_and_asks_agai
     pg_world_free(w);
 }
 
+/* The side loses its provider, and is active again a little later. */
+static void interrupt(struct pg_world *w)
+{
+    pg_world_cti(w, A, false);
+    pg_world_run(w, 1000);
+    pg_world_cti(w, A, true);
+    pg_world_run(w, 3000);
+    assert_true(pg_world_is_active(w, A));
+}
+
+static void test_pg_tcd__leg_that_was_found_is_cut_again_by_the_next_failure(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    pg_world_routed_call(w, A, 0, CALL);
+    interrupt(w);
+    interrupt(w);
+    const struct msg_record_tcd *rows = w->sides[A].rows;
+    assert_int_equal(w->sides[A].rows_n, 2);
+    assert_true(rows[1].call.v == CALL);
+    assert_true(rows[1].partial);
+    assert_int_equal(rows[1].disposition, 27);
+    assert_int_equal(rows[1].segment, 1);
+    assert_int_not_equal(rows[1].icr_call_key, rows[0].icr_call_key);
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__caller_who_was_cut_at_the_point_is_routed_again(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    interrupt(w);
+    assert_true(only_row(w)->partial);
+    assert_int_equal(w->routes, 2);
+    pg_world_open(w, A, 0);
+    pg_world_label(w, A, 0);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
+    HAPPEN(w, DEVICE_EVENT_RINGING, 0, CALL);
+    HAPPEN(w, DEVICE_EVENT_CONNECTED, 0, CALL);
+    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
+    pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+    assert_int_equal(w->sides[A].rows_n, 2);
+    const struct msg_record_tcd *second = &w->sides[A].rows[1];
+    assert_false(second->partial);
+    assert_int_equal(second->agent.v, 5001);
+    assert_int_equal(second->segment, 1);
+    assert_int_equal(second->key, 202); /* of the second request */
+    pg_world_free(w);
+}
+
+static void test_pg_tcd__reason_code_of_an_agent_is_kept(void **state)
+{
+    (void)state;
+    struct pg_world *w = ready();
+    struct pg_world_side *s = &w->sides[A];
+    struct msg msg = {.kind = MSG_DESKTOP_REQUEST};
+    msg.desktop_request = (struct msg_desktop_request){
+        .agent = {5001}, .request = AGENT_REQUEST_NOT_READY, .reason_code = 17};
+    pg_message(&s->pg, w->now, LINK_DESKTOP, PG_WORLD_FLEET, &msg);
+    assert_int_equal(s->pg.opc.agents[0].reason_code, 17);
+    msg.desktop_request.request = AGENT_REQUEST_LOGOUT;
+    msg.desktop_request.reason_code = 18;
+    pg_message(&s->pg, w->now, LINK_DESKTOP, PG_WORLD_FLEET, &msg);
+    assert_int_equal(s->logouts_n, 1);
+    assert_int_equal(s->logouts[0].reason_code, 18);
+    pg_world_free(w);
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup),
     cmocka_unit_test(test_pg_tcd__a_cut_row_may_be_called_partial),
@@ -569,6 +638,9 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_pg_tcd__call_that_vanished_at_the_point_is_cut),
     cmocka_unit_test(test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent),
     cmocka_unit_test(test_pg_tcd__reservation_that_runs_out_frees_the_agent_and_asks_again),
+    cmocka_unit_test(test_pg_tcd__leg_that_was_found_is_cut_again_by_the_next_failure),
+    cmocka_unit_test(test_pg_tcd__caller_who_was_cut_at_the_point_is_routed_again),
+    cmocka_unit_test(test_pg_tcd__reason_code_of_an_agent_is_kept),
 };
 
 UNIT_MAIN(tests);

@@ -81,11 +81,16 @@ static void call(struct proc_id from, int64_t ms, struct msg_station_call c)
     deliver(from, ms, MSG_STATION_CALL);
 }
 
-static void registered_at_sub1(void)
+static void asking_sub1(void)
 {
     setup_at(at(0));
     up(FAKE_SUB1, 1);
     up(FAKE_SUB2, 1);
+}
+
+static void registered_at_sub1(void)
+{
+    asking_sub1();
     accept(FAKE_SUB1, 2, 1);
     fake_world_forget(&w);
 }
@@ -131,9 +136,7 @@ static void test_phone__does_not_wait_for_the_first_member_for_ever(void **state
 static void test_phone__no_quorum_sends_it_to_the_next_member_then_to_a_pause(void **state)
 {
     (void)state;
-    setup_at(at(0));
-    up(FAKE_SUB1, 1);
-    up(FAKE_SUB2, 1);
+    asking_sub1();
     refuse(FAKE_SUB1, 2, REASON_NO_QUORUM, 0);
     (void)fake_world_next(&w);
     assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB2.v);
@@ -150,9 +153,7 @@ static void test_phone__no_quorum_sends_it_to_the_next_member_then_to_a_pause(vo
 static void test_phone__throttled_it_asks_the_same_member_when_told(void **state)
 {
     (void)state;
-    setup_at(at(0));
-    up(FAKE_SUB1, 1);
-    up(FAKE_SUB2, 1);
+    asking_sub1();
     refuse(FAKE_SUB1, 2, REASON_THROTTLED, 700);
     assert_true(phone_deadline(&p).us > at(702).us);
     fake_world_forget(&w);
@@ -163,9 +164,7 @@ static void test_phone__throttled_it_asks_the_same_member_when_told(void **state
 static void test_phone__throttled_it_waits_for_no_member_that_is_gone(void **state)
 {
     (void)state;
-    setup_at(at(0));
-    up(FAKE_SUB1, 1);
-    up(FAKE_SUB2, 1);
+    asking_sub1();
     refuse(FAKE_SUB1, 2, REASON_THROTTLED, 9000);
     fake_world_forget(&w);
     down(FAKE_SUB1, 10);
@@ -175,9 +174,7 @@ static void test_phone__throttled_it_waits_for_no_member_that_is_gone(void **sta
 static void test_phone__without_an_answer_it_asks_the_next(void **state)
 {
     (void)state;
-    setup_at(at(0));
-    up(FAKE_SUB1, 1);
-    up(FAKE_SUB2, 1);
+    asking_sub1();
     fake_world_forget(&w);
     phone_tick(&p, &site, phone_deadline(&p));
     assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB2.v);
@@ -186,6 +183,30 @@ static void test_phone__without_an_answer_it_asks_the_next(void **state)
         .device = {1}, .counter = p.station.counter - 1, .epoch = 9};
     deliver(FAKE_SUB1, 1100, MSG_STATION_REGISTERED);
     assert_int_equal(p.station.state, STATION_REGISTERING);
+}
+
+static void test_phone__a_request_of_unknown_fate_sends_it_to_the_next_member(void **state)
+{
+    (void)state;
+    for (unsigned answered = 0; answered <= 1; answered++) {
+        asking_sub1();
+        fake_world_forget(&w);
+        if (answered == 1) {
+            refuse(FAKE_SUB1, 2, REASON_ROLLED_BACK, 0);
+        } else {
+            down(FAKE_SUB1, 2);
+        }
+        assert_int_equal(fake_world_next_of(&w, MSG_STATION_REGISTER)->peer.v, FAKE_SUB2.v);
+    }
+}
+
+static void test_phone__an_old_counter_is_advanced_by_a_large_step(void **state)
+{
+    (void)state;
+    asking_sub1();
+    uint64_t counter = fake_world_next(&w)->reg.counter;
+    refuse(FAKE_SUB1, 2, REASON_OLD_COUNTER, 0);
+    assert_int_equal(fake_world_next(&w)->reg.counter, counter + 65536 + 1);
 }
 
 /* conforms: 5, 10 */
@@ -400,6 +421,21 @@ static void test_phone__unanswered_keepalives_are_a_loss(void **state)
     assert_int_equal(fake_world_next_of(&w, MSG_STATION_REGISTER)->peer.v, FAKE_SUB2.v);
 }
 
+static void test_phone__a_standby_keepalive_goes_to_the_first_other_live_member(void **state)
+{
+    (void)state;
+    const struct proc_id third = {1};
+    registered_at_sub1();
+    topology.groups[0].members[topology.groups[0].members_n++] = third;
+    up(third, 10);
+    phone_keepalive(&p, &site, at(1000), true, false);
+    assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB2.v);
+    down(FAKE_SUB2, 1500);
+    fake_world_forget(&w);
+    phone_keepalive(&p, &site, at(2000), true, false);
+    assert_int_equal(fake_world_next(&w)->peer.v, third.v);
+}
+
 static void test_phone__a_late_process_counts_no_misses(void **state)
 {
     (void)state;
@@ -455,6 +491,22 @@ static void test_phone__goes_home_only_after_the_watch(void **state)
     accept(FAKE_SUB1, 4002, 3);
     assert_int_equal(p.station.owner.v, FAKE_SUB1.v);
     assert_true(phone_deadline(&p).us == INSTANT_NEVER.us);
+}
+
+static void test_phone__in_a_large_site_it_waits_longer_except_on_the_way_home(void **state)
+{
+    (void)state;
+    registered_at_sub1();
+    topology.phones[0].count = 4000;
+    down(FAKE_SUB1, 100);
+    assert_true(phone_deadline(&p).us == at(100 + 1000 + 2 * 200).us);
+    accept(FAKE_SUB2, 101, 2);
+    up(FAKE_SUB1, 1000);
+    phone_tick(&p, &site, at(4000));
+    m.station_fallback_answer = (struct msg_station_fallback_answer){.device = {1}, .epoch = 2};
+    deliver(FAKE_SUB2, 4001, MSG_STATION_FALLBACK_ANSWER);
+    phone_tick(&p, &site, at(4001));
+    assert_true(phone_deadline(&p).us == at(4001 + 1000).us);
 }
 
 static void test_phone__who_goes_home_by_hand_asks_once_a_watch(void **state)
@@ -710,6 +762,10 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_phone__hung_up_before_the_call_had_a_number_it_is_hung_up_then),
     cmocka_unit_test(test_phone__a_call_that_it_does_not_have_is_hung_up),
     cmocka_unit_test(test_phone__time_on_hold_is_counted),
+    cmocka_unit_test(test_phone__a_request_of_unknown_fate_sends_it_to_the_next_member),
+    cmocka_unit_test(test_phone__an_old_counter_is_advanced_by_a_large_step),
+    cmocka_unit_test(test_phone__a_standby_keepalive_goes_to_the_first_other_live_member),
+    cmocka_unit_test(test_phone__in_a_large_site_it_waits_longer_except_on_the_way_home),
 };
 
 UNIT_MAIN(tests);

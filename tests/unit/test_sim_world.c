@@ -10,6 +10,16 @@
 #define S INT64_C(1000000)
 
 static struct topology topology;
+static struct msg_op_done done; /* the last that an operator got */
+
+static void on_answer(void *context, struct proc_id from, const struct msg *msg)
+{
+    (void)context;
+    (void)from;
+    if (msg->kind == MSG_OP_DONE) {
+        done = msg->op_done;
+    }
+}
 
 /* Three nodes, one pair, so many phones; started, and let run until `us`. */
 static struct sim_world *asked(uint32_t phones, uint64_t seed, int64_t us, uint32_t lookups)
@@ -22,7 +32,8 @@ static struct sim_world *asked(uint32_t phones, uint64_t seed, int64_t us, uint3
                                                                    .keep = true,
                                                                    .lookups = lookups,
                                                                    .delay_min = {60},
-                                                                   .delay_max = {300}});
+                                                                   .delay_max = {300},
+                                                                   .answer = on_answer});
     sim_world_start(w);
     sim_world_run(w, us);
     return w;
@@ -144,6 +155,24 @@ static void test_sim_world__a_lookup_that_nobody_can_answer_waits(void **state)
     sim_world_free(&w);
 }
 
+static void test_sim_world__a_hand_over_to_a_node_that_hangs_fails_in_time(void **state)
+{
+    (void)state;
+    struct sim_world *w = started(20, 3, 3 * S);
+    const struct proc_id leader = sim_world_leader(w);
+    const struct proc_id to = named(proc_id_eq(leader, named("pub")) ? "sub2" : "pub");
+    assert_true(sim_world_break(w, &(struct sim_fault){.kind = FAULT_HANG, .target = to}));
+    const struct msg transfer = {.kind = MSG_OP_TRANSFER, .op_transfer = {.id = 4711, .to = to}};
+    sim_proc_ask(sim_world_proc(w, leader), &transfer);
+    const int64_t limit_us = sim_world_now(w) + 4 * topology.timers.raft_election.us;
+    sim_world_run(w, limit_us - S / 100);
+    assert_int_not_equal(done.id, 4711);
+    sim_world_run(w, limit_us + S / 100);
+    assert_int_equal(done.id, 4711);
+    assert_int_equal(done.reason, REASON_TIMEOUT);
+    sim_world_free(&w);
+}
+
 static void test_sim_world__a_service_crashes_alone(void **state)
 {
     (void)state;
@@ -256,6 +285,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_sim_world__media_pauses_with_the_network_between_two_fleets),
     cmocka_unit_test(test_sim_world__one_seed_is_one_history),
     cmocka_unit_test(test_sim_world__what_is_not_kept_has_the_same_digest),
+    cmocka_unit_test(test_sim_world__a_hand_over_to_a_node_that_hangs_fails_in_time),
 };
 
 UNIT_MAIN(tests);
