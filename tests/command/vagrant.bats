@@ -222,6 +222,28 @@ END
     [ ! -e "$VAGRANT_DOTFILE_PATH/rehome" ]
 }
 
+@test "reports are copied to the host when they are new or changed" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local runs="$BATS_TEST_TMPDIR/.local/state/rehome/runs" host="$BATS_TEST_TMPDIR/a clone"
+    copy() {
+        ruby -r ./deploy/vagrant/reports -e '
+            Dir.chdir(ARGV[0])
+            desk = Object.new
+            def desk.execute(command) = yield(:stdout, `#{command}`)
+            def desk.download(from, to) = FileUtils.cp(from, to)
+            puts Rehome::Reports.copy(desk, ARGV[1]).map { |path| File.basename(path) }.join(" ")' "$BATS_TEST_TMPDIR" "$host"
+    }
+    [ -z "$(copy)" ]
+    mkdir -p "$runs"/{1-first,2-second,3-running}
+    echo one | tee "$runs/1-first/report.html" >"$runs/2-second/report.html"
+    ln -s 2-second "$runs/latest"
+    [ "$(copy)" = "1-first.html 2-second.html" ]
+    [ -z "$(copy)" ]
+    echo two >"$runs/2-second/report.html"
+    [ "$(copy)" = 2-second.html ]
+    [ "$(cat "$host/2-second.html")" = two ]
+}
+
 @test "what fails on a laptop has a remedy" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     remedy() { ruby -r ./deploy/vagrant/remedies -e 'puts Rehome::Remedies.for(ARGV[0])' "$1"; }
