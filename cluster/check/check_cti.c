@@ -91,14 +91,14 @@ void check_cti_1(const struct history *h, struct check_result *ret)
     free(all);
     if (backward + silent + miscounted > 0) {
         check_say(ret, VERDICT_FAIL,
-                  "%llu times an event was applied again, %llu gaps were passed over, %llu times "
+                  "%llu times an event was applied again, %llu gaps were skipped, %llu times "
                   "the number of the last event was not the number of those applied",
                   (unsigned long long)backward, (unsigned long long)silent,
                   (unsigned long long)miscounted);
         return;
     }
     check_say(ret, check_verdict(applied, 0),
-              "%llu events of %zu providers applied in order; %llu gaps, none passed over",
+              "%llu events of %zu providers applied in order; %llu gaps, none skipped",
               (unsigned long long)applied, n, (unsigned long long)gaps);
 }
 

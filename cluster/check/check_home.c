@@ -223,13 +223,14 @@ void check_home_1(const struct history *h, struct check_result *ret)
                  (unsigned long long)moved.moved, (unsigned long long)moved.expected, from,
                  bad > 0 ? " in time" : "", (long long)(moved.slowest / MS));
     } else {
-        snprintf(left, sizeof left, "%s%s",
-                 from[0] == '\0'        ? "no CallManager was lost"
-                 : moved.on_the_way > 0 ? "the run ended before all had left "
-                 : moved.unbound
-                     ? "without a sound backup and majority, no bound held for the devices of "
-                     : "no idle device had to leave ",
-                 from);
+        snprintf(
+            left, sizeof left, "%s%s",
+            from[0] == '\0'        ? "no CallManager was lost"
+            : moved.on_the_way > 0 ? "the run ended before all had left "
+            : moved.unbound
+                ? "without a healthy backup and a majority, no bound applies to the devices of "
+                : "no idle device had to leave ",
+            from);
     }
     if (home.expected > 0) {
         snprintf(end, sizeof end, "; %u of %u %sat home at the end", (unsigned)home.moved,

@@ -38,7 +38,6 @@ void check_proc_1(const struct history *h, struct check_result *ret)
         return;
     }
     check_say(ret, check_verdict(starts, 0),
-              "%llu starts, every end was ordered; %u times a process stood still by itself%s",
-              (unsigned long long)starts, still,
-              off > 0 ? "; a machine was shut down externally" : "");
+              "%llu starts, no unexpected exit; %u unexpected hangs%s", (unsigned long long)starts,
+              still, off > 0 ? "; a machine was turned off from outside" : "");
 }

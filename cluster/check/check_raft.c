@@ -106,8 +106,8 @@ void check_raft_2(const struct history *h, struct check_result *ret)
         }
     }
     check_say(ret, check_verdict(terms, term_back + index_back),
-              "%llu words about terms, %llu of them went back; %llu about applied entries, %llu of "
-              "them went back",
+              "%llu reports of a term, of which %llu went back; %llu of an applied index, of which "
+              "%llu went back",
               (unsigned long long)terms, (unsigned long long)term_back, (unsigned long long)indices,
               (unsigned long long)index_back);
 }

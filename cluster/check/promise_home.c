@@ -167,6 +167,6 @@ void promise_home_unmoved(const struct history *h, struct check_result *ret)
         }
     }
     check_say(ret, check_share(ret, stayed, moved),
-              "%llu of %llu phones and gateways lost no CallManager and went nowhere",
+              "%llu of %llu phones and gateways stayed with their CallManager",
               (unsigned long long)stayed, (unsigned long long)(stayed + moved));
 }

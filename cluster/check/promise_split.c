@@ -120,9 +120,10 @@ void promise_split_alone(const struct history *h, struct check_result *ret)
         slowest = as_due && took > slowest ? took : slowest;
     }
     if (n > 0) {
-        check_say(ret, check_verdict(good, bad),
-                  "%u cuts; alone as due: %s, after %lld ms at most (bound %lld ms)", n, who,
-                  (long long)(slowest / MS), (long long)(bound / MS));
+        check_say(
+            ret, check_verdict(good, bad),
+            "%u cuts; the expected side served alone: %s, after %lld ms at most (bound %lld ms)", n,
+            who, (long long)(slowest / MS), (long long)(bound / MS));
     }
 }
 

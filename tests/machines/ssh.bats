@@ -168,7 +168,7 @@ machine_back() {
     run rehome check --json
     echo "$output"
     [ "$(jq -r '[.checks[] | select(.verdict == "fail")] | length' <<<"$output")" = 0 ]
-    [[ "$(jq -r '.checks[] | select(.id == "PROC-1") | .observed' <<<"$output")" == "8 starts, "*"a machine was shut down externally" ]]
+    [[ "$(jq -r '.checks[] | select(.id == "PROC-1") | .observed' <<<"$output")" == "8 starts, "*"a machine was turned off from outside" ]]
     [ "$(jq -r .devices.moved <<<"$output")" -ge 50 ]
 }
 
