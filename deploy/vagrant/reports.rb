@@ -32,9 +32,9 @@ module Rehome
 
     # Writes to standard error, because scripts read the output of `vagrant ssh -c`. A failure must not stop the user's command.
     def fetch(desk)
-      copy(desk.communicate).each { |path| warn "on this computer:  #{path}" } if desk.state.id == :running
+      copy(desk.communicate).each { |path| $stderr.puts "on this computer:  #{path}" } if desk.state.id == :running
     rescue StandardError => e
-      warn "The reports were not copied from #{desk.name}: #{e.message.lines.first&.chomp}"
+      $stderr.puts "The reports were not copied from #{desk.name}: #{e.message.lines.first&.chomp}"
     end
 
     AfterCommand = Struct.new(:app, :_env) do
