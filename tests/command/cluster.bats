@@ -42,7 +42,7 @@ teardown() {
     run --separate-stderr "$REHOME" status
     [ "${lines[0]}" = "small  healthy" ]
     [ "$(awk '{ if (length($0) > most) most = length($0) } END { print most }' <<<"$output")" -le 80 ]
-    ! grep -q ' $' <<<"$output"
+    run -1 grep ' $' <<<"$output"
     run --separate-stderr "$REHOME" faults
     [ "$output" = "" ]
     [ "$stderr" = "nothing is broken on purpose" ]
@@ -157,7 +157,7 @@ teardown() {
     [ "$status" = 130 ]
     run "$REHOME" status
     [ "$status" = 69 ]
-    ! pgrep -f "$REHOME_HOME/clusters/small" >/dev/null
+    run -1 pgrep -f "$REHOME_HOME/clusters/small"
 }
 
 @test "an up, a down or a scenario that is killed at any moment leaves nothing that down does not take away" {

@@ -173,7 +173,7 @@ same_records() { # of both controller sides, and some
     local a b
     a=$(sqlite3 "$cluster/proc/icma/icm.db" 'SELECT count(*), total(RecoveryKey) FROM Termination_Call_Detail')
     b=$(sqlite3 "$cluster/proc/icmb/icm.db" 'SELECT count(*), total(RecoveryKey) FROM Termination_Call_Detail')
-    [ "$a" = "$b" ] && [ "${a%%|*}" -ge "$1" ]
+    [[ "$a" == "$b" && "${a%%|*}" -ge "$1" ]]
 }
 
 # bats test_tags=long
@@ -340,7 +340,7 @@ BREAKS(fdatasync)'
 @test "a topology that changed under a running cluster: 78, and down stops it all the same" {
     "$REHOME" up --topology small --quiet
     sed -i 's/^name: .*/&\n# changed/; s/count: 60/count: 50/' "$cluster/topology.yaml"
-    ! cmp -s "$cluster/topology.yaml" "$BATS_FILE_TMPDIR/whole/topology.yaml"
+    run -1 cmp "$cluster/topology.yaml" "$BATS_FILE_TMPDIR/whole/topology.yaml"
     run "$REHOME" status
     echo "$output"
     [ "$status" = 78 ]

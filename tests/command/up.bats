@@ -70,7 +70,7 @@ int close_range(unsigned a, unsigned b, int c) { (void)a; (void)b; (void)c; errn
     env LD_PRELOAD="$BATS_TEST_TMPDIR/old.so" "$REHOME" start pub --quiet
     exec 9<&-
     pid=$(cut -d' ' -f1 "$REHOME_HOME/clusters/small/proc/pub/pid")
-    ! find "/proc/$pid/fd" -lname "*/old.so" | grep .
+    [ -z "$(find "/proc/$pid/fd" -lname "*/old.so")" ]
 }
 
 @test "a port that somebody has: 73, with the port, and nothing is made" {

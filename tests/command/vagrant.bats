@@ -136,7 +136,7 @@ plan() {
     mkdir "$BATS_TEST_TMPDIR/there"
     tar -xf "$BATS_TEST_TMPDIR/kit.tar" -C "$BATS_TEST_TMPDIR/there"
     cd "$BATS_TEST_TMPDIR/there"
-    [ ! -e .git ] && [ ! -e tests ] && [ -x deploy/package ] && [ ! -x CMakeLists.txt ]
+    [[ ! -e .git && ! -e tests && -x deploy/package && ! -x CMakeLists.txt ]]
     run grep -rlI $'\r$' .
     echo "$output"
     [ -z "$output" ]
@@ -307,5 +307,5 @@ END
     # Emulated machines answer late, but one that lost its power is given up: ssh asks three times, and waits once more.
     PATH="$BATS_TEST_TMPDIR/bin:$PATH" run "$REHOME" up --backend vagrant --profile slow --cluster slow
     run sed -n 's/.*ServerAliveInterval //p' "$REHOME_HOME/clusters/slow/ssh/config"
-    [ "$output" -gt 5 ] && [ $((4 * output)) -le 60 ]
+    [[ $output -gt 5 && $((4 * output)) -le 60 ]]
 }
