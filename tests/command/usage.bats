@@ -36,7 +36,7 @@ widest() {
         [[ "$output" == "usage: rehome $command"* ]]
         [[ "$output" == *"for example:"*"rehome $command"* ]]
         [ "$(widest <<<"$output")" -le 80 ]
-        ! grep -q ' $' <<<"$output"
+        run -1 grep ' $' <<<"$output"
     done
 }
 
@@ -173,6 +173,8 @@ words() {
 
 @test "what a cluster is asked keeps within a terminal, too, and no line ends in blanks" {
     "$REHOME" sim --scenario subscriber-fails --topology small --seeds 1 --report "$BATS_TEST_TMPDIR/run" --quiet
+    run -69 "$REHOME" registrations --run "$BATS_TEST_TMPDIR/run" --at 0s
+    [[ "$output" == *"no node was up"*"--at"* ]]
     for command in "status --at 0s" status registrations "registrations 1001" calls agents pg raft tcd "tcd --check" "tcd --call last" events; do
         command+=" --run $BATS_TEST_TMPDIR/run"
         [[ $command == *--at* ]] || command+=" --at fault+1s"
@@ -181,7 +183,7 @@ words() {
         # shellcheck disable=SC2086
         "$REHOME" $command >"$BATS_TEST_TMPDIR/piped" || [ $? = 1 ]
         [ "$(widest <"$BATS_TEST_TMPDIR/seen")" -le 80 ]
-        ! grep -n ' $' "$BATS_TEST_TMPDIR/seen"
+        run -1 grep -n ' $' "$BATS_TEST_TMPDIR/seen"
         # A table of devices leaves the year out, one of which the sentence below is on stderr.
         [[ $command == registrations* ]] ||
             diff <(words <"$BATS_TEST_TMPDIR/seen") <(words <"$BATS_TEST_TMPDIR/piped")

@@ -71,8 +71,12 @@ int look_node(const struct view *s, const char *word_or_null, struct proc_id *re
     const struct topology *t = &s->cluster.topology;
     if (word_or_null == NULL) {
         *ret = scene_node(&s->scene, t);
-        return proc_id_some(*ret)
-                   ? OUTCOME_DONE
+        if (proc_id_some(*ret)) {
+            return OUTCOME_DONE;
+        }
+        return s->past != NULL
+                   ? outcome_error(OUTCOME_UNREACHABLE, "choose another moment with --at",
+                                   "no node was up at that moment")
                    : outcome_error(OUTCOME_UNREACHABLE, "rehome status", "no node answers");
     }
     struct nearest near = nearest_to(word_or_null);

@@ -42,10 +42,12 @@ struct device_info look_device(const struct topology *t, struct device_id id, co
 /* Find a device by name or number. If there is none, the command ends and suggests the nearest
  * name. */
 struct device_id look_find_device(const struct topology *t, const char *word);
-/* As survey_devices, survey_homes. */
+/* All devices, route points included, in one node's copy of the registry; the caller frees the
+ * rows. Without a quorum that copy still shows devices at dead nodes. See survey_devices. */
 MUST_CHECK enum err look_devices(struct view *s, struct proc_id node, bool linearizable,
                                  struct msg_op_device **ret_rows, uint32_t *ret_n,
                                  uint64_t *ret_index, enum reason *ret_reason);
+/* Counts the phones and gateways by where they are registered. */
 void look_homes(struct view *s, struct scene_homes *ret);
 /* Legs of all fleets; agents of all active PG sides. A silent process contributes none. */
 struct msg_op_call *look_calls(struct view *s, uint32_t *ret_n);
