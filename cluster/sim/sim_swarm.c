@@ -106,15 +106,29 @@ static uint32_t draw_kinds(struct rand_state *r, uint32_t kinds)
     return (some & kinds) != 0 ? some & kinds : kinds;
 }
 
+_Static_assert(FAULT_COUNT <= 32, "a set of fault kinds has 32 bits");
+
+/* The end of the range that kinds are drawn from. A new kind must not change the range of a seed
+ * that does not name it. */
+static enum fault_kind last_drawn(uint32_t kinds)
+{
+    if (kinds < SIM_SWARM_KIND(FAULT_REMOVE)) {
+        return kinds <= SIM_SWARM_ALL ? SIM_SWARM_LAST : FAULT_ROT;
+    }
+    enum fault_kind last = FAULT_REPLACE;
+    while (kinds >> last != 0) {
+        last++;
+    }
+    return last;
+}
+
 static void draw_faults(struct rand_state *r, const struct tempo *tempo, uint32_t kinds,
                         struct sim_case *c)
 {
     static struct topology t;
     enum err err = sim_topology_make(&c->size, &t);
     ASSERT(err == ERR_OK);
-    const enum fault_kind last = kinds <= SIM_SWARM_ALL                 ? SIM_SWARM_LAST
-                                 : kinds < SIM_SWARM_KIND(FAULT_REMOVE) ? FAULT_ROT
-                                                                        : FAULT_REPLACE;
+    const enum fault_kind last = last_drawn(kinds);
     size_t wanted = kinds == 0 ? 0 : 1 + rand_below(r, SIM_SWARM_FAULTS_MAX);
     for (int tries = 0; tries < 100 * SIM_SWARM_FAULTS_MAX && c->faults_n < wanted; tries++) {
         struct sim_fault f = {0};

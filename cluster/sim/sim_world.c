@@ -368,7 +368,7 @@ static void starve(struct sim_world *w, struct proc_id target, int64_t runs_us)
 static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
 {
     struct sim_proc *p = w->procs[f->target.v];
-    const bool fails = on && (f->kind == FAULT_DISK_ERROR || f->kind == FAULT_DISK_READ_ONLY);
+    const bool fails = on && f->kind != FAULT_DISK_SLOW && f->kind != FAULT_DISK_STALL;
     if (sim_proc_disk(p) != NULL) {
         struct sim_disk_faults faults = {0};
         if (on && f->kind == FAULT_DISK_SLOW) {
@@ -378,14 +378,14 @@ static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
             faults.stall_until = sim_proc_clock_at(p, f->until_us);
         }
         faults.full = on && f->kind == FAULT_DISK_FULL;
-        faults.io_error = fails;
+        faults.io_error = fails && !faults.full;
         sim_disk_set(sim_proc_disk(p), &faults);
     }
     if (sim_proc_store(p) != NULL) {
         struct sim_db_faults faults = {0};
         faults.slow_us = on && f->kind == FAULT_DISK_SLOW ? f->amount : 0;
         faults.stall_us = on && f->kind == FAULT_DISK_STALL ? f->until_us : 0;
-        faults.fails = fails || (on && f->kind == FAULT_DISK_FULL);
+        faults.fails = fails;
         sim_db_set(sim_proc_store(p), &faults);
     }
 }

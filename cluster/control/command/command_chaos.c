@@ -19,8 +19,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#define BACKENDS "local|netns|ssh|vagrant|sim"
-#define RATE     12000 /* thousandths a minute, where phones notice a silent node in 3 s */
+#define BACKENDS     "local|netns|ssh|vagrant|sim"
+#define DEFAULT_LAST FAULT_ROT /* later kinds need --faults, so that seeds keep their meaning */
+#define RATE         12000     /* thousandths a minute, where phones notice a silent node in 3 s */
 
 static struct {
     const char *duration, *seed, *seeds, *stop_after, *faults, *rate, *backend, *junit, *at_most,
@@ -147,8 +148,8 @@ static const char *lack_of(enum fault_kind kind, bool named)
     if ((chaos_draw_kinds(&site.topology, wish.lose_quorum) & CHAOS_DRAW_KIND(kind)) == 0) {
         return "a target that this site lacks, or needs for its quorum";
     }
-    if (fault_row(kind)->meets == FAULT_MEETS_MEMBERS && (!named || wish.lose_quorum)) {
-        return "a word in --faults, and a quorum that is kept";
+    if (fault_row(kind)->meets == FAULT_MEETS_MEMBERS && wish.lose_quorum) {
+        return "a quorum that is kept";
     }
     return place == FAULT_PLACE_CUTS && backend->cut == NULL ? "--backend netns, which takes root"
            : place == FAULT_PLACE_DISKS && !site.disks
@@ -167,14 +168,15 @@ static void choose_kinds(void)
     char left_out[FAULT_COUNT * NAME_LEN] = "", *end = left_out;
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         const bool asked = (named & CHAOS_DRAW_KIND(k)) != 0;
+        if (!asked && k > DEFAULT_LAST) {
+            continue;
+        }
         const char *lack = lack_of(k, asked);
         if (lack != NULL && asked) {
             exit(outcome_error(OUTCOME_CONFIG, "rehome chaos --backend sim",
                                "the fault %s needs %s", fault_word(k), lack));
         }
-        end = lack != NULL && fault_row(k)->meets != FAULT_MEETS_MEMBERS
-                  ? stpcpy(stpcpy(end, ", "), fault_word(k))
-                  : end;
+        end = lack != NULL ? stpcpy(stpcpy(end, ", "), fault_word(k)) : end;
         wish.kinds |= lack == NULL && (asked || words.faults == NULL) ? CHAOS_DRAW_KIND(k) : 0;
     }
     refuse_if(wish.kinds == 0, "there is no kind of fault left to draw");
