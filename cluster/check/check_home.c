@@ -206,7 +206,7 @@ void check_home_1(const struct history *h, struct check_result *ret)
     const char *from = "";
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (!o->network && history_kind(h, o->proc) == PROC_NODE &&
+        if (!o->degraded && history_kind(h, o->proc) == PROC_NODE &&
             o->service != SERVICE_CTIMANAGER) {
             follow(h, o, &moved);
             const char *name = topology_name(h->topology, o->proc);
@@ -268,7 +268,7 @@ static bool was_down(const struct history *h, struct proc_id node, int64_t from,
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, node) && !o->network && o->service != SERVICE_CTIMANAGER &&
+        if (proc_id_eq(o->proc, node) && !o->degraded && o->service != SERVICE_CTIMANAGER &&
             o->from <= until && o->until >= from) {
             return true;
         }

@@ -201,7 +201,7 @@ static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
     for (HISTORY_OUTAGES(i, h, at, at)) {
         const struct history_outage *o = &h->outages[i];
         const struct topology_proc *p = topology_proc_of(h->topology, o->proc);
-        bool silent = !o->network && fault_row(o->fault)->notice == FAULT_NOTICE_SILENCE;
+        bool silent = !o->degraded && fault_row(o->fault)->notice == FAULT_NOTICE_SILENCE;
         if (p != NULL && p->kind == PROC_PG && p->pair == pair && silent && o->from <= at &&
             at < o->until) {
             return true;
@@ -241,7 +241,7 @@ static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_
         int64_t stored = disk->until == HISTORY_FOREVER ? disk->until : disk->until + RETRY_US;
         for (HISTORY_OUTAGES(k, h, from, stored)) {
             const struct history_outage *o = &h->outages[k];
-            if (proc_id_eq(o->proc, disk->proc) && !o->network && !history_hangs(o) &&
+            if (proc_id_eq(o->proc, disk->proc) && !o->degraded && !history_hangs(o) &&
                 o->from >= from && o->from <= stored) {
                 return true;
             }

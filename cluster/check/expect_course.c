@@ -24,7 +24,8 @@ static bool lost_by(const struct history *h, struct device_id device,
 
 bool expect_course_callmanager(const struct history *h, const struct history_outage *o)
 {
-    return !o->network && o->service != SERVICE_CTIMANAGER && history_kind(h, o->proc) == PROC_NODE;
+    return !o->degraded && o->service != SERVICE_CTIMANAGER &&
+           history_kind(h, o->proc) == PROC_NODE;
 }
 
 /* When the leg's phone lost its CallManager, within its time; FOREVER: it did not. A CallManager

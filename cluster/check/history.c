@@ -21,13 +21,13 @@ bool history_hangs(const struct history_outage *outage)
 
 bool history_silences(const struct history_outage *outage)
 {
-    return outage->network || history_hangs(outage);
+    return outage->degraded || history_hangs(outage);
 }
 
 bool history_parts(const struct history_outage *outage)
 {
     enum fault_meets meets = fault_row(outage->fault)->meets;
-    return outage->network && meets != FAULT_MEETS_DISK && meets != FAULT_MEETS_CLOCK;
+    return outage->degraded && meets != FAULT_MEETS_DISK && meets != FAULT_MEETS_CLOCK;
 }
 
 static void forget(struct history *h)
@@ -136,7 +136,7 @@ bool history_up(const struct history *h, struct proc_id proc, enum service servi
 {
     for (HISTORY_OUTAGES(i, h, at, at)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, proc) && !o->network && o->from <= at && at < o->until &&
+        if (proc_id_eq(o->proc, proc) && !o->degraded && o->from <= at && at < o->until &&
             (o->service == SERVICE_NONE || o->service == service)) {
             return false;
         }
@@ -146,7 +146,7 @@ bool history_up(const struct history *h, struct proc_id proc, enum service servi
 
 static bool is_about(const struct history_outage *o, struct proc_id proc)
 {
-    return proc_id_eq(o->proc, proc) || (o->network && !proc_id_some(o->proc));
+    return proc_id_eq(o->proc, proc) || (o->degraded && !proc_id_some(o->proc));
 }
 
 bool history_disturbed(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
@@ -164,7 +164,7 @@ bool history_mute(const struct history *h, struct proc_id node, int64_t from, in
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        bool speaks = o->service == SERVICE_CTIMANAGER || (o->network && !history_parts(o));
+        bool speaks = o->service == SERVICE_CTIMANAGER || (o->degraded && !history_parts(o));
         if (o->from <= until && from < o->until && !speaks && is_about(o, node)) {
             return true;
         }

@@ -73,7 +73,7 @@ struct history_outage {
     struct proc_id proc;
     enum service service; /* NONE: the process */
     int64_t from, until;
-    bool network; /* it ran, but its environment was degraded */
+    bool degraded; /* it kept running, but with a bad network, disk, clock or machine */
     bool injected;
     bool outside;              /* not caused by the command */
     enum fault_kind fault;     /* FAULT_NONE: not injected */
@@ -213,7 +213,7 @@ uint32_t history_owner_since(const struct history *h, struct device_id device, i
 /* The device's ownership as the nodes had reported it by then; NULL: no report. */
 const struct history_owned *history_owned(const struct history *h, struct device_id device,
                                           int64_t at);
-/* The number of the device's moves up to `at`. */
+/* The number of the device's moves up to `at`; the loss of its CallManager is a move, too. */
 uint32_t history_moves(const struct history *h, struct device_id device, int64_t at);
 /* The device's owner at `at` according to the registry, which knows before the device does; none:
  * the device was lost or never had an owner. */

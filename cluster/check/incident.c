@@ -23,7 +23,7 @@ static bool is_of_fault(const struct history *h, const struct history_outage *o)
 static bool takes_callmanager(const struct history *h, const struct history_outage *o)
 {
     return o->injected && history_kind(h, o->proc) == PROC_NODE &&
-           o->service != SERVICE_CTIMANAGER && !o->network;
+           o->service != SERVICE_CTIMANAGER && !o->degraded;
 }
 
 bool incident_took(const struct history *h, struct proc_id node)
@@ -105,7 +105,7 @@ static bool hits(const struct history *h, struct proc_id proc)
 {
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (is_of_fault(h, o) && !o->network && proc_id_eq(o->proc, proc)) {
+        if (is_of_fault(h, o) && !o->degraded && proc_id_eq(o->proc, proc)) {
             return true;
         }
     }
@@ -197,7 +197,7 @@ int64_t incident_returned(const struct history *h, struct check_result *ret)
     }
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (is_of_fault(h, o) && (o->network || o->until == HISTORY_FOREVER)) {
+        if (is_of_fault(h, o) && (o->degraded || o->until == HISTORY_FOREVER)) {
             check_say(ret, VERDICT_INCONCLUSIVE, "%s did not return",
                       topology_name(h->topology, o->proc));
             return -1;

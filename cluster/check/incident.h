@@ -35,7 +35,8 @@ bool incident_stuck(const struct history *h, struct check_result *ret);
 /* As incident_switches; if false, the result states it. */
 bool incident_must_switch(const struct history *h, struct check_result *ret,
                           struct incident_sides *ret_sides);
-/* When everything that failed was back; -1: never, which the result then states. */
+/* When everything that failed ran again, which is a little after the heal. -1, stated in the
+ * result: never, or it was only degraded. */
 int64_t incident_returned(const struct history *h, struct check_result *ret);
 /* Whether a device is a phone. */
 bool incident_is_phone(const struct history *h, struct device_id device);

@@ -276,7 +276,7 @@ static const char *why_inconclusive(const struct history *h)
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         bool paused = o->outside && history_hangs(o); /* it went on, and missed nothing */
-        if (history_kind(h, o->proc) == PROC_FLEET && o->injected && !o->network && !paused) {
+        if (history_kind(h, o->proc) == PROC_FLEET && o->injected && !o->degraded && !paused) {
             return "the fleet was killed, and it is the only witness";
         }
     }

@@ -14,7 +14,7 @@ struct finder {
 /* Faults that end by themselves being undone, without a new start. */
 static bool comes_back_by_heal(const struct history_outage *o)
 {
-    return o->network || history_hangs(o);
+    return o->degraded || history_hangs(o);
 }
 
 static struct history_outage *open_outage(const struct finder *f, struct proc_id proc,
@@ -22,7 +22,7 @@ static struct history_outage *open_outage(const struct finder *f, struct proc_id
 {
     for (uint32_t i = f->open_n; i > 0; i--) {
         struct history_outage *o = &f->h->outages[f->open[i - 1]];
-        if (proc_id_eq(o->proc, proc) && o->service == service && !o->network) {
+        if (proc_id_eq(o->proc, proc) && o->service == service && !o->degraded) {
             return o;
         }
     }
@@ -61,7 +61,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
                                  .service = service,
                                  .from = e->at.us,
                                  .until = HISTORY_FOREVER,
-                                 .network = network,
+                                 .degraded = network,
                                  .injected = injected,
                                  .fault = event_fault(e),
                                  .outside = injected && e->value == HISTORY_OUTSIDE};
@@ -73,7 +73,7 @@ static void end_outage(struct finder *f, uint32_t nth, int64_t at)
 {
     struct history_outage *o = &f->h->outages[f->open[nth]];
     o->until = at;
-    if (!o->network && o->proc.v <= PROCS_MAX) {
+    if (!o->degraded && o->proc.v <= PROCS_MAX) {
         f->back[o->proc.v] = at;
     }
     f->open_n--;
@@ -104,9 +104,9 @@ static void end_outages(struct finder *f, const struct event *e, struct proc_id 
             continue;
         }
         /* A process that is well again says nothing of its network, nor the other way round. */
-        bool fits = heal ? comes_back_by_heal(o) && o->network == fault_spares(event_fault(e)) &&
-                               (service == SERVICE_NONE || o->network || o->service == service)
-                         : !o->network && (o->service == service || service == SERVICE_NONE);
+        bool fits = heal ? comes_back_by_heal(o) && o->degraded == fault_spares(event_fault(e)) &&
+                               (service == SERVICE_NONE || o->degraded || o->service == service)
+                         : !o->degraded && (o->service == service || service == SERVICE_NONE);
         if (fits) {
             end_outage(f, i - 1, e->at.us);
         }
@@ -124,7 +124,7 @@ static void note_crash(struct finder *f, const struct event *start, const struct
     }
     for (uint32_t i = 0; i < f->open_n; i++) {
         const struct history_outage *o = &f->h->outages[f->open[i]];
-        if (proc_id_eq(o->proc, start->proc) && !o->network) {
+        if (proc_id_eq(o->proc, start->proc) && !o->degraded) {
             return;
         }
     }

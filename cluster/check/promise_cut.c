@@ -28,7 +28,7 @@ static bool find(const struct history *h, struct check_result *ret, struct cuts 
     for (uint32_t i = history_first(h); i < h->outages_n && proc_id_some(ret_cuts->sides.before);
          i++) {
         const struct history_outage *o = &h->outages[i];
-        bool about = o->network && proc_id_eq(o->proc, ret_cuts->sides.before) &&
+        bool about = o->degraded && proc_id_eq(o->proc, ret_cuts->sides.before) &&
                      fault_row(o->fault)->meets == FAULT_MEETS_PARTS;
         if (about && ret_cuts->all_n == CUTS_MAX) {
             check_say(ret, VERDICT_INCONCLUSIVE,

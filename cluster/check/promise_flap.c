@@ -35,7 +35,7 @@ static bool find(const struct history *h, struct check_result *ret, struct flaps
     for (uint32_t i = history_first(h); i < h->outages_n && proc_id_some(ret_flaps->sides.before);
          i++) {
         const struct history_outage *o = &h->outages[i];
-        if (!o->network || !proc_id_eq(o->proc, ret_flaps->sides.before)) {
+        if (!o->degraded || !proc_id_eq(o->proc, ret_flaps->sides.before)) {
             continue;
         }
         ret_flaps->n++;

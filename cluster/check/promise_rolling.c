@@ -7,7 +7,7 @@
 
 static bool is_restart(const struct history_outage *o)
 {
-    return o->injected && !o->network && o->service == SERVICE_NONE;
+    return o->injected && !o->degraded && o->service == SERVICE_NONE;
 }
 
 static bool restarted(const struct history *h, struct proc_id proc)

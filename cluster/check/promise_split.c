@@ -64,7 +64,7 @@ static uint32_t find(const struct history *h, struct check_result *ret, struct s
     struct proc_id a = icm_side(h, SIDE_A);
     for (uint32_t i = history_first(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (o->network && proc_id_eq(o->proc, a) && o->fault == FAULT_PRIVATE) {
+        if (o->degraded && proc_id_eq(o->proc, a) && o->fault == FAULT_PRIVATE) {
             if (n == CUTS_MAX) {
                 check_say(ret, VERDICT_INCONCLUSIVE,
                           "more than %d cuts between the controller sides: too many to judge",

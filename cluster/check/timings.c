@@ -80,7 +80,8 @@ static int by_value(const void *a, const void *b)
 
 static bool takes_callmanager(const struct history *h, const struct history_outage *o)
 {
-    return !o->network && history_kind(h, o->proc) == PROC_NODE && o->service != SERVICE_CTIMANAGER;
+    return !o->degraded && history_kind(h, o->proc) == PROC_NODE &&
+           o->service != SERVICE_CTIMANAGER;
 }
 
 static void from_device(const struct history *h, const struct history_outage *fault,

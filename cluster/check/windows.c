@@ -242,7 +242,7 @@ static bool gone(const struct history *h, struct proc_id proc, bool polite, int6
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        bool counts = !o->network && !history_hangs(o) && o->service == SERVICE_NONE &&
+        bool counts = !o->degraded && !history_hangs(o) && o->service == SERVICE_NONE &&
                       (polite || fault_row(o->fault)->notice != FAULT_NOTICE_FAREWELL);
         if (counts && proc_id_eq(o->proc, proc) && o->from < until && o->until > from) {
             return true;

@@ -176,7 +176,7 @@ enum scene_state replay_lives_state(const struct replay_lives *l, struct proc_id
     const struct replay_life *life = &l->of[proc.v - 1];
     for (HISTORY_OUTAGES(i, h, at_us, at_us)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, proc) && o->service == SERVICE_NONE && !o->network &&
+        if (proc_id_eq(o->proc, proc) && o->service == SERVICE_NONE && !o->degraded &&
             o->from <= at_us && at_us < o->until) {
             bool sleeps = fault_row(o->fault)->life == FAULT_LIFE_SLEEPS;
             return life->begun && sleeps ? SCENE_HUNG : SCENE_DOWN;
