@@ -110,6 +110,8 @@ lost() {
     for command in $("$REHOME" --help | awk '/^  [a-z]/ {print $1}'); do
         lost "$command" --help
     done
+    has_records() { [ -n "$("$REHOME" tcd)" ]; }
+    eventually 60 has_records
     for command in status registrations raft pg tcd events "scenario list" "scenario show 1" "explain 75"; do
         # shellcheck disable=SC2086
         lost $command
