@@ -4,6 +4,8 @@
 #include "cluster/control/impact/wiring_svg.h"
 #include "cluster/record/page.h"
 
+#include <ctype.h>
+
 #define BAR_STEP 10 /* percent; the smallest outage is still seen */
 
 struct card {
@@ -23,12 +25,22 @@ void card_link(FILE *f, const struct study *s, const struct study_row *row)
     fputs("</a>", f);
 }
 
+/* A line never breaks between a number and its unit. */
+static void write_sentences(FILE *f, const char *text)
+{
+    for (const char *c = text; *c != '\0'; c++) {
+        const bool unit_follows = *c == ' ' && c > text && isdigit((unsigned char)c[-1]) &&
+                                  (c[1] == '%' || (c[1] == 's' && !isalpha((unsigned char)c[2])));
+        page_text(f, unit_follows ? "\u00a0" : (char[]){*c, '\0'});
+    }
+}
+
 static void write_line(void *context, const char *topic, const char *text, uint32_t timers)
 {
     const struct card *c = context;
     const char *before = "<small>";
     fprintf(c->f, "<dt>%s<dd>", topic);
-    page_text(c->f, text);
+    write_sentences(c->f, text);
     for (enum assumptions_timer timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
         const struct assumptions b = assumptions_of(c->site, timer);
         if ((timers >> timer & 1) != 0) {

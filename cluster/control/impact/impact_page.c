@@ -146,7 +146,7 @@ static void write_matrix(FILE *f, const struct study *s)
             continue;
         }
         if (row == s->rows || row[-1].loss.kind != row->loss.kind) {
-            fprintf(f, "<tr><th colspan=6>%s", loss_heading(row->loss.kind));
+            fprintf(f, "<tr class=kind><th colspan=6>%s", loss_heading(row->loss.kind));
         }
         fputs("<tr><td>", f);
         card_link(f, s, row);

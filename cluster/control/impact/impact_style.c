@@ -73,7 +73,7 @@ static const char narrow[] =
     "@bottom-right{content:counter(page) ' / ' counter(pages);font:9px sans-serif}}"
     "@media print{body,table{font-size:10.5px}th,.pill,.card "
     "span,pre,code,.pairs,.note{font-size:9.5px}"
-    "h2{font-size:14px}h2,.lead{break-after:avoid}p.lead{max-width:none}header "
+    "h2{font-size:14px}h2,.lead,tr.kind{break-after:avoid}p.lead{max-width:none}header "
     ".answer{font-size:14px}"
     "section{border:0;padding:4px 0}article{padding:8px 12px;margin-top:6px;border-radius:6px}"
     "article.e0{padding-block:3px;margin-top:3px}article dl{gap:2px 8px}td,.matrix "
