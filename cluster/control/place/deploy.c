@@ -104,7 +104,8 @@ static char *script(const struct cluster *c, const struct machines_layout *l,
     FILE *out = memory_text(&text, &size);
     put_checks(out, c, l, p);
     bool good = put_files(out, c, l, p);
-    fprintf(out, "check && (set -e; umask 077; put)\n");
+    /* The processes of one machine share these files, so their scripts take turns. */
+    fprintf(out, "check && (set -e; umask 077; flock 9; put) 9<'%s'\n", l->programs);
     memory_end(out);
     if (!good) {
         free(text);
