@@ -7,7 +7,7 @@
 #define CLUSTER_SIM_SIM_HISTORY_H
 
 #include "cluster/check/history.h"
-#include "node/station/site.h"
+#include "node/station/station_env.h"
 
 struct sim_history {
     bool keep; /* else: count and digest only */

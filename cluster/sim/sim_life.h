@@ -4,7 +4,7 @@
 #define CLUSTER_SIM_SIM_LIFE_H
 
 #include "cluster/sim/sim_disk.h"
-#include "node/station/site.h"
+#include "node/station/station_env.h"
 #include "proto/world.h"
 
 #include <stddef.h>

@@ -147,7 +147,7 @@ static void tell_agent(struct fleet *f, struct agent *a, const struct phone *p,
 static void hand_out(struct fleet *f)
 {
     struct notice n;
-    while (site_take_notice(&f->site, &n)) {
+    while (station_env_take_notice(&f->env, &n)) {
         struct phone *p = fleet_phone(f, n.device);
         if (p == NULL) {
             continue;
@@ -193,7 +193,7 @@ static enum reason agent_key(void *context, struct device_id device, enum key ke
     struct fleet *f = context;
     struct phone *p = fleet_phone(f, device);
     ASSERT(p != NULL);
-    enum reason reason = phone_key(p, &f->site, f->now, key, number);
+    enum reason reason = phone_key(p, &f->env, f->now, key, number);
     arm_phone(f, p);
     return reason; /* the notices wait for the end of the agent's event */
 }
@@ -225,9 +225,9 @@ static void leg_ended(void *context, const struct leg_entry *record)
 static void place_devices(struct fleet *f, struct incarnation incarnation)
 {
     const struct topology *t = f->topology;
-    site_init(&f->site, t, f->world, incarnation);
-    f->site.context = f;
-    f->site.ended = leg_ended;
+    station_env_init(&f->env, t, f->world, incarnation);
+    f->env.context = f;
+    f->env.ended = leg_ended;
     uint32_t phones = 0;
     uint32_t gateways = 0;
     uint32_t channels = 0;
@@ -240,11 +240,11 @@ static void place_devices(struct fleet *f, struct incarnation incarnation)
             continue;
         }
         if (info.kind == DEVICE_KIND_PHONE) {
-            phone_init(&f->phones[phones], &f->site, id);
+            phone_init(&f->phones[phones], &f->env, id);
             f->slot[v] = (uint16_t)++phones;
         } else {
             uint32_t n = channels_of(t, info.index);
-            gateway_init(&f->gateways[gateways], &f->site, id, &f->channels[channels], n);
+            gateway_init(&f->gateways[gateways], &f->env, id, &f->channels[channels], n);
             channels += n;
             gateways++;
             f->slot[v] = (uint16_t)(f->phones_n + gateways);
@@ -335,7 +335,7 @@ static void fleet_start(void *self, struct instant now)
     struct fleet *f = self;
     const struct topology *t = f->topology;
     f->now = now;
-    f->site.started = now;
+    f->env.started = now;
     f->world->listen(f->world->context, LINK_OPERATOR, true);
     for (uint32_t i = 0; i < t->procs_n; i++) {
         struct proc_id id = {(uint16_t)(i + 1)};
@@ -346,11 +346,11 @@ static void fleet_start(void *self, struct instant now)
         }
     }
     for (uint32_t i = 0; i < f->phones_n; i++) {
-        phone_start(&f->phones[i], &f->site, now);
+        phone_start(&f->phones[i], &f->env, now);
         after_phone(f, &f->phones[i]);
     }
     for (uint32_t i = 0; i < f->gateways_n; i++) {
-        gateway_start(&f->gateways[i], &f->site, now);
+        gateway_start(&f->gateways[i], &f->env, now);
         after_gateway(f, &f->gateways[i]);
     }
     for (uint32_t i = 0; i < f->agents_n; i++) {
@@ -364,14 +364,14 @@ static void fleet_start(void *self, struct instant now)
 
 static void station_link(struct fleet *f, struct proc_id peer, bool up)
 {
-    site_link(&f->site, f->now, peer, up);
+    station_env_link(&f->env, f->now, peer, up);
     /* Gateways first: the callers behind them have nobody else. */
     for (uint32_t i = 0; i < f->gateways_n; i++) {
-        (up ? gateway_link_up : gateway_link_down)(&f->gateways[i], &f->site, f->now, peer);
+        (up ? gateway_link_up : gateway_link_down)(&f->gateways[i], &f->env, f->now, peer);
         after_gateway(f, &f->gateways[i]);
     }
     for (uint32_t i = 0; i < f->phones_n; i++) {
-        (up ? phone_link_up : phone_link_down)(&f->phones[i], &f->site, f->now, peer);
+        (up ? phone_link_up : phone_link_down)(&f->phones[i], &f->env, f->now, peer);
         after_phone(f, &f->phones[i]);
     }
 }
@@ -430,13 +430,13 @@ static void on_station(struct fleet *f, struct proc_id peer, const struct msg *m
     struct phone *p = fleet_phone(f, device);
     struct gateway *g = gateway_at(f, device);
     if (p != NULL) {
-        phone_message(p, &f->site, f->now, peer, msg);
+        phone_message(p, &f->env, f->now, peer, msg);
         after_phone(f, p);
     } else if (g != NULL) {
-        gateway_message(g, &f->site, f->now, peer, msg);
+        gateway_message(g, &f->env, f->now, peer, msg);
         after_gateway(f, g);
     } else {
-        site_reject(&f->site, device, peer, "no such device in this fleet");
+        station_env_reject(&f->env, device, peer, "no such device in this fleet");
     }
 }
 
@@ -450,7 +450,7 @@ static void on_desktop(struct fleet *f, struct proc_id peer, const struct msg *m
         a = fleet_agent_at(f, info.device);
     }
     if (a == NULL) {
-        site_reject(&f->site, (struct device_id){0}, peer, "no such agent in this fleet");
+        station_env_reject(&f->env, (struct device_id){0}, peer, "no such agent in this fleet");
         return;
     }
     agent_message(a, &f->hall, f->now, peer, msg);
@@ -489,10 +489,10 @@ static void fleet_media(void *self, struct instant now, const struct media_repor
         world_trace(f->world, &e);
     }
     if (p != NULL) {
-        live = phone_media(p, &f->site, now, report);
+        live = phone_media(p, &f->env, now, report);
         after_phone(f, p);
     } else if (g != NULL) {
-        live = gateway_media(g, &f->site, now, report);
+        live = gateway_media(g, &f->env, now, report);
         after_gateway(f, g);
     }
     if (!live) {
@@ -516,12 +516,12 @@ static void keepalives(struct fleet *f)
     f->forgive -= forgive;
     for (uint32_t i = k; i < f->phones_n; i += STATION_SLOTS) {
         bool standby = (f->keepalive_round + i / STATION_SLOTS) % every == 0;
-        phone_keepalive(&f->phones[i], &f->site, f->now, standby, forgive);
+        phone_keepalive(&f->phones[i], &f->env, f->now, standby, forgive);
         after_phone(f, &f->phones[i]);
     }
     for (uint32_t i = k; i < f->gateways_n; i += STATION_SLOTS) {
         bool standby = (f->keepalive_round + i / STATION_SLOTS) % every == 0;
-        gateway_keepalive(&f->gateways[i], &f->site, f->now, standby, forgive);
+        gateway_keepalive(&f->gateways[i], &f->env, f->now, standby, forgive);
         after_gateway(f, &f->gateways[i]);
     }
     f->keepalive_slot = (k + 1) % STATION_SLOTS;
@@ -545,7 +545,7 @@ static void call_agents(struct fleet *f)
                  (unsigned)(f->next_number % 10000000));
         const char *number = t->dialled[f->next_number % t->dialled_n].number;
         f->next_number++;
-        enum reason reason = gateway_call(g, &f->site, f->now, number, ani);
+        enum reason reason = gateway_call(g, &f->env, f->now, number, ani);
         ASSERT(reason == REASON_NONE);
         after_gateway(f, g);
         return;
@@ -571,7 +571,7 @@ static void call_phones(struct fleet *f)
     if (to == NULL) {
         return;
     }
-    err_ignore(phone_dial(from, &f->site, f->now, to->number) == REASON_NONE ? ERR_OK : ERR_REFUSED,
+    err_ignore(phone_dial(from, &f->env, f->now, to->number) == REASON_NONE ? ERR_OK : ERR_REFUSED,
                "a person who cannot dial now does not");
     after_phone(f, from);
 }
@@ -587,11 +587,11 @@ static struct instant fleet_deadline(const void *self)
 static void alarm_rings(struct fleet *f, uint32_t id)
 {
     if (id < f->phones_n) {
-        phone_tick(&f->phones[id], &f->site, f->now);
+        phone_tick(&f->phones[id], &f->env, f->now);
         after_phone(f, &f->phones[id]);
     } else if (id < f->phones_n + f->gateways_n) {
         struct gateway *g = &f->gateways[id - f->phones_n];
-        gateway_tick(g, &f->site, f->now);
+        gateway_tick(g, &f->env, f->now);
         after_gateway(f, g);
     } else {
         struct agent *a = &f->agents[id - f->phones_n - f->gateways_n];

@@ -34,7 +34,7 @@ struct fleet {
     const struct topology *topology;
     const struct world *world;
     struct proc_id self;
-    struct site site;
+    struct station_env env;
     struct agent_hall hall;
     struct phone *phones;
     struct gateway *gateways;

@@ -139,7 +139,7 @@ void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op
     const struct call_leg *leg = phone_leg(p);
     bool answered = key == KEY_ANSWER && leg != NULL && leg->state == LEG_CONNECTED;
     uint64_t call = leg != NULL ? leg->call.v : 0;
-    enum reason reason = answered ? REASON_NONE : phone_key(p, &f->site, f->now, key, c->to);
+    enum reason reason = answered ? REASON_NONE : phone_key(p, &f->env, f->now, key, c->to);
     if (reason == REASON_NONE && !phone_idle(p)) {
         p->person.by_hand = true;
         struct agent *a = fleet_agent_at(f, device);

@@ -5,7 +5,7 @@
 #ifndef NODE_PROCESS_LEG_LOG_H
 #define NODE_PROCESS_LEG_LOG_H
 
-#include "node/station/site.h"
+#include "node/station/station_env.h"
 
 #define LEG_LOG_MAX 4096 /* when full, the oldest leg is logged as it is */
 

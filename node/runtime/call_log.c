@@ -88,7 +88,7 @@ static json_t *time_json(const struct call_log *log, struct instant at)
 /* What somebody dialled or noted: perhaps cut in the middle of a character. */
 static json_t *words_json(const char *words)
 {
-    char text[SITE_WRAPUP_LEN * UTF8_FIT_FACTOR];
+    char text[LEG_WRAPUP_LEN * UTF8_FIT_FACTOR];
     return json_string(utf8_fit(words, text, sizeof text));
 }
 

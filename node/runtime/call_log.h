@@ -6,7 +6,7 @@
 #ifndef NODE_RUNTIME_CALL_LOG_H
 #define NODE_RUNTIME_CALL_LOG_H
 
-#include "node/station/site.h"
+#include "node/station/station_env.h"
 
 #define CALL_LOG_FILE     "calls.log"
 #define CALL_LOG_LINE_MAX 1024

@@ -48,7 +48,7 @@ void call_leg_begin(struct call_leg *leg, struct instant now, struct proc_id ser
     strcpy(leg->to, to);
 }
 
-static void tell_begin(struct call_leg *leg, struct site *site, struct device_id device)
+static void tell_begin(struct call_leg *leg, struct station_env *env, struct device_id device)
 {
     if (leg->told || !call_id_some(leg->call)) {
         return;
@@ -60,34 +60,34 @@ static void tell_begin(struct call_leg *leg, struct site *site, struct device_id
                       .peer = leg->server,
                       .value = leg->incoming ? 2 : 1};
     strcpy(e.text, leg->incoming ? leg->from : leg->to);
-    site_trace(site, &e);
+    station_env_trace(env, &e);
 }
 
-static void media_begin(struct call_leg *leg, struct site *site, struct device_id device,
+static void media_begin(struct call_leg *leg, struct station_env *env, struct device_id device,
                         struct device_id peer)
 {
     struct media_order order = {.device = device, .call = leg->call, .peer = peer};
     struct event e = {
         .kind = EVENT_MEDIA_BEGIN, .device = device, .call = leg->call, .value = peer.v};
-    site_trace(site, &e);
+    station_env_trace(env, &e);
     leg->media_open++;
-    site->world->media(site->world->context, &order);
+    env->world->media(env->world->context, &order);
 }
 
-static void media_stop(struct call_leg *leg, struct site *site, struct device_id device)
+static void media_stop(struct call_leg *leg, struct station_env *env, struct device_id device)
 {
     if (!device_id_some(leg->peer) && !device_id_some(leg->peer2)) {
         return;
     }
     struct media_order order = {.device = device, .call = leg->call};
-    site->world->media(site->world->context, &order);
+    env->world->media(env->world->context, &order);
     leg->peer = (struct device_id){0};
     leg->peer2 = (struct device_id){0};
 }
 
 /* Exchange media with exactly these two from now on, under the call `call`. Streams that can stay
  * are not touched. */
-static void media_set(struct call_leg *leg, struct site *site, struct device_id device,
+static void media_set(struct call_leg *leg, struct station_env *env, struct device_id device,
                       struct call_id call, struct device_id peer, struct device_id peer2)
 {
     if (!device_id_some(peer)) {
@@ -97,7 +97,7 @@ static void media_set(struct call_leg *leg, struct site *site, struct device_id 
     bool kept = call_id_eq(call, leg->call) && device_id_eq(peer, leg->peer) &&
                 (device_id_eq(peer2, leg->peer2) || !device_id_some(leg->peer2));
     if (!kept) {
-        media_stop(leg, site, device);
+        media_stop(leg, env, device);
     }
     if (!call_id_eq(call, leg->call)) {
         leg->media_open = 0; /* the last reports name the call that the leg has left */
@@ -108,13 +108,13 @@ static void media_set(struct call_leg *leg, struct site *site, struct device_id 
         leg->peer = peer;
         leg->silent = false;
         if (device_id_some(peer)) {
-            media_begin(leg, site, device, peer);
+            media_begin(leg, env, device, peer);
         }
     }
     if (!device_id_eq(peer2, leg->peer2)) {
         leg->peer2 = peer2;
         if (device_id_some(peer2)) {
-            media_begin(leg, site, device, peer2);
+            media_begin(leg, env, device, peer2);
         }
     }
 }
@@ -134,7 +134,7 @@ static void move(struct call_leg *leg, struct instant now, enum leg state)
     }
 }
 
-void call_leg_apply(struct call_leg *leg, struct site *site, struct instant now,
+void call_leg_apply(struct call_leg *leg, struct station_env *env, struct instant now,
                     struct device_id device, const struct msg_station_call *m)
 {
     enum leg state = (enum leg)m->state;
@@ -146,16 +146,16 @@ void call_leg_apply(struct call_leg *leg, struct site *site, struct instant now,
         leg->call = m->call;
         leg->consult_of = m->consult_of;
     }
-    tell_begin(leg, site, device);
+    tell_begin(leg, env, device);
     if (state == LEG_ENDED) {
-        call_leg_end(leg, site, now, device, (enum reason)m->reason);
+        call_leg_end(leg, env, now, device, (enum reason)m->reason);
         return;
     }
     if (call_id_some(old) && !call_id_eq(old, m->call)) {
         leg->transferred = true; /* the leg goes on in another call */
         leg->consult_of = (struct call_id){0};
     }
-    media_set(leg, site, device, m->call, m->peer, m->peer2);
+    media_set(leg, env, device, m->call, m->peer, m->peer2);
     move(leg, now, state);
     bool shown = state == LEG_CONNECTED || state == LEG_HOLDING || state == LEG_HELD;
     if (shown && (was != state || !call_id_eq(old, leg->call))) {
@@ -165,14 +165,14 @@ void call_leg_apply(struct call_leg *leg, struct site *site, struct instant now,
                           .reason = (enum reason)m->reason,
                           .value = state};
         e.value2 = call_id_eq(old, leg->call) ? 0 : (int64_t)old.v;
-        site_trace(site, &e);
+        station_env_trace(env, &e);
     }
-    site_notice(site, &(struct notice){.kind = NOTICE_LEG,
-                                       .device = device,
-                                       .call = leg->call,
-                                       .state = state,
-                                       .reason = (enum reason)m->reason,
-                                       .incoming = leg->incoming});
+    station_env_notice(env, &(struct notice){.kind = NOTICE_LEG,
+                                             .device = device,
+                                             .call = leg->call,
+                                             .state = state,
+                                             .reason = (enum reason)m->reason,
+                                             .incoming = leg->incoming});
 }
 
 void call_leg_entry(const struct call_leg *leg, struct device_id device, struct instant now,
@@ -202,11 +202,11 @@ void call_leg_entry(const struct call_leg *leg, struct device_id device, struct 
     memcpy(ret_record->to, leg->to, sizeof leg->to);
 }
 
-void call_leg_end(struct call_leg *leg, struct site *site, struct instant now,
+void call_leg_end(struct call_leg *leg, struct station_env *env, struct instant now,
                   struct device_id device, enum reason reason)
 {
     ASSERT(leg->state != LEG_IDLE);
-    media_stop(leg, site, device);
+    media_stop(leg, env, device);
     leg->transferred = leg->transferred || reason == REASON_TRANSFERRED;
     struct leg_entry record;
     call_leg_entry(leg, device, now, &record);
@@ -222,7 +222,7 @@ void call_leg_end(struct call_leg *leg, struct site *site, struct instant now,
     leg->state = LEG_IDLE;
     leg->call = (struct call_id){0};
     leg->consult_of = (struct call_id){0};
-    site_notice(site, &notice);
+    station_env_notice(env, &notice);
     if (!call_id_some(record.call)) {
         return; /* no CallManager ever made a call of it */
     }
@@ -231,11 +231,11 @@ void call_leg_end(struct call_leg *leg, struct site *site, struct instant now,
                       .call = record.call,
                       .reason = reason,
                       .value = answered ? instant_since(now, record.answer).us : 0};
-    site_trace(site, &e);
-    site->ended(site->context, &record);
+    station_env_trace(env, &e);
+    env->ended(env->context, &record);
 }
 
-void call_leg_preserve(struct call_leg *leg, struct site *site, struct device_id device,
+void call_leg_preserve(struct call_leg *leg, struct station_env *env, struct device_id device,
                        enum reason reason)
 {
     ASSERT(call_leg_established(leg));
@@ -245,13 +245,13 @@ void call_leg_preserve(struct call_leg *leg, struct site *site, struct device_id
     leg->preserved = true;
     struct event e = {
         .kind = EVENT_CALL_PRESERVED, .device = device, .call = leg->call, .reason = reason};
-    site_trace(site, &e);
-    site_notice(site, &(struct notice){.kind = NOTICE_PRESERVED,
-                                       .device = device,
-                                       .call = leg->call,
-                                       .state = leg->state,
-                                       .reason = reason,
-                                       .incoming = leg->incoming});
+    station_env_trace(env, &e);
+    station_env_notice(env, &(struct notice){.kind = NOTICE_PRESERVED,
+                                             .device = device,
+                                             .call = leg->call,
+                                             .state = leg->state,
+                                             .reason = reason,
+                                             .incoming = leg->incoming});
 }
 
 bool call_leg_media(struct call_leg *leg, const struct media_report *report)

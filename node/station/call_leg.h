@@ -9,7 +9,7 @@
 #ifndef NODE_STATION_CALL_LEG_H
 #define NODE_STATION_CALL_LEG_H
 
-#include "node/station/site.h"
+#include "node/station/station_env.h"
 
 struct call_leg {
     struct call_id call;
@@ -39,13 +39,13 @@ void call_leg_begin(struct call_leg *leg, struct instant now, struct proc_id ser
 /* Whether this station_call is possible in the leg's state. */
 bool call_leg_may(const struct call_leg *leg, enum leg state);
 /* Do what the CallManager says: state, call id, media. ENDED ends the leg. */
-void call_leg_apply(struct call_leg *leg, struct site *site, struct instant now,
+void call_leg_apply(struct call_leg *leg, struct station_env *env, struct instant now,
                     struct device_id device, const struct msg_station_call *m);
 /* Stop the media, hand the record over, leave a notice, and free the leg. */
-void call_leg_end(struct call_leg *leg, struct site *site, struct instant now,
+void call_leg_end(struct call_leg *leg, struct station_env *env, struct instant now,
                   struct device_id device, enum reason reason);
 /* Preserve the leg: its CallManager is gone, but its media continues. */
-void call_leg_preserve(struct call_leg *leg, struct site *site, struct device_id device,
+void call_leg_preserve(struct call_leg *leg, struct station_env *env, struct device_id device,
                        enum reason reason);
 /* Count a media report. Returns true if this leg's other party has just fallen silent. */
 bool call_leg_media(struct call_leg *leg, const struct media_report *report);

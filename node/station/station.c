@@ -66,9 +66,9 @@ static void fsm_move(struct station *s, enum input input)
     }
 }
 
-static const struct topology_group *group_of(const struct station *s, const struct site *site)
+static const struct topology_group *group_of(const struct station *s, const struct station_env *env)
 {
-    return &site->topology->groups[s->group];
+    return &env->topology->groups[s->group];
 }
 
 static struct instant after_ms(struct instant now, int64_t ms)
@@ -76,58 +76,58 @@ static struct instant after_ms(struct instant now, int64_t ms)
     return instant_add(now, duration_ms(ms));
 }
 
-void station_init(struct station *s, const struct site *site, struct device_id device,
+void station_init(struct station *s, const struct station_env *env, struct device_id device,
                   uint32_t group)
 {
     ASSERT(device_id_some(device));
-    ASSERT(group < site->topology->groups_n);
+    ASSERT(group < env->topology->groups_n);
     *s = (struct station){
         .device = device,
         .group = group,
-        .counter = site->incarnation.v << COUNTER_BITS,
+        .counter = env->incarnation.v << COUNTER_BITS,
         .deadline = INSTANT_NEVER,
-        .rand = {.v = site->topology->traffic.seed ^ device.v},
+        .rand = {.v = env->topology->traffic.seed ^ device.v},
     };
 }
 
-static void send_register(struct station *s, struct site *site, struct instant now,
+static void send_register(struct station *s, struct station_env *env, struct instant now,
                           struct proc_id node, bool fallback)
 {
     s->counter++;
     s->asked = node;
-    s->deadline = instant_add(now, topology_register_wait(&site->topology->timers));
+    s->deadline = instant_add(now, topology_register_wait(&env->topology->timers));
     s->deadline.us +=
-        fallback ? 0 : (int64_t)(topology_devices(site->topology) / CROWD) * CROWD_WAIT_US;
+        fallback ? 0 : (int64_t)(topology_devices(env->topology) / CROWD) * CROWD_WAIT_US;
     /* Said before it is done: from the word on it may have an effect (REG-3). */
     struct event e = {.kind = EVENT_REGISTER_SENT,
                       .device = s->device,
                       .peer = node,
                       .epoch = s->epoch,
                       .value = (int64_t)s->counter};
-    site_trace(site, &e);
-    site->msg.station_register = (struct msg_station_register){
+    station_env_trace(env, &e);
+    env->msg.station_register = (struct msg_station_register){
         .device = s->device, .counter = s->counter, .fallback = fallback};
-    site_send(site, node, s->device, MSG_STATION_REGISTER);
+    station_env_send(env, node, s->device, MSG_STATION_REGISTER);
 }
 
 /* Ask the next living member, or pause after a full round. Without any link there is nothing to
  * wait for but a link. */
-static void ask_next(struct station *s, struct site *site, struct instant now)
+static void ask_next(struct station *s, struct station_env *env, struct instant now)
 {
-    const struct topology_group *g = group_of(s, site);
+    const struct topology_group *g = group_of(s, env);
     bool any = false;
     while (s->tried < g->members_n) {
         struct proc_id node = g->members[PLANTED(STAY_PUT) ? 0 : s->cursor % g->members_n];
         s->cursor = (s->cursor + 1) % g->members_n;
         s->tried++;
-        if (site_up(site, node)) {
+        if (station_env_up(env, node)) {
             fsm_move(s, INPUT_ASK);
-            send_register(s, site, now, node, false);
+            send_register(s, env, now, node, false);
             return;
         }
     }
     for (uint32_t i = 0; i < g->members_n; i++) {
-        any = any || site_up(site, g->members[i]);
+        any = any || station_env_up(env, g->members[i]);
     }
     fsm_move(s, INPUT_EXHAUSTED);
     s->asked = (struct proc_id){0};
@@ -137,28 +137,28 @@ static void ask_next(struct station *s, struct site *site, struct instant now)
         any ? after_ms(now, rand_between(&s->rand, PAUSE_MIN_MS, PAUSE_MAX_MS)) : INSTANT_NEVER;
 }
 
-void station_start(struct station *s, struct site *site, struct instant now)
+void station_start(struct station *s, struct station_env *env, struct instant now)
 {
     ASSERT(s->state == STATION_UNREGISTERED);
-    int64_t elections = START_ELECTIONS * duration_to_ms(site->topology->timers.raft_election);
+    int64_t elections = START_ELECTIONS * duration_to_ms(env->topology->timers.raft_election);
     s->deadline = after_ms(now, elections > START_GRACE_MS ? elections : START_GRACE_MS);
-    if (site_up(site, group_of(s, site)->members[0])) {
-        ask_next(s, site, now);
+    if (station_env_up(env, group_of(s, env)->members[0])) {
+        ask_next(s, env, now);
     }
 }
 
 /* When an earlier member than the owner may be gone home to; NEVER if there is none. Of several the
  * first one of the group, if it is worth waiting for: each move costs a registration. */
-static struct instant home_time(const struct station *s, const struct site *site,
+static struct instant home_time(const struct station *s, const struct station_env *env,
                                 struct proc_id *ret_target)
 {
-    const struct topology_group *g = group_of(s, site);
-    struct duration watch = {PLANTED(NO_WATCH) ? 0 : site->topology->timers.fallback_watch.us};
+    const struct topology_group *g = group_of(s, env);
+    struct duration watch = {PLANTED(NO_WATCH) ? 0 : env->topology->timers.fallback_watch.us};
     struct instant times[GROUP_MEMBERS_MAX], first = INSTANT_NEVER;
     uint32_t n = 0;
     for (; n < g->members_n && !proc_id_eq(g->members[n], s->owner) && !PLANTED(NO_FALLBACK); n++) {
-        bool up = site_up(site, g->members[n]);
-        times[n] = up ? instant_add(site->up_since[g->members[n].v], watch) : INSTANT_NEVER;
+        bool up = station_env_up(env, g->members[n]);
+        times[n] = up ? instant_add(env->up_since[g->members[n].v], watch) : INSTANT_NEVER;
         first = instant_min(first, times[n]);
     }
     for (uint32_t i = 0; i < n; i++) {
@@ -172,40 +172,42 @@ static struct instant home_time(const struct station *s, const struct site *site
 }
 
 /* When to think of home next, if that is not under way. */
-static void plan_home(struct station *s, const struct site *site)
+static void plan_home(struct station *s, const struct station_env *env)
 {
     struct proc_id target = {0};
     if (s->state == STATION_REGISTERED && s->home == STATION_HOME_NONE) {
-        s->deadline = home_time(s, site, &target);
+        s->deadline = home_time(s, env, &target);
     }
 }
 
-void station_link_up(struct station *s, struct site *site, struct instant now, struct proc_id node)
+void station_link_up(struct station *s, struct station_env *env, struct instant now,
+                     struct proc_id node)
 {
-    if (topology_rank(site->topology, s->group, node) == GROUP_MEMBERS_MAX) {
+    if (topology_rank(env->topology, s->group, node) == GROUP_MEMBERS_MAX) {
         return;
     }
-    bool first = proc_id_eq(node, group_of(s, site)->members[0]);
+    bool first = proc_id_eq(node, group_of(s, env)->members[0]);
     bool waiting = s->deadline.us == INSTANT_NEVER.us;
     if (s->state == STATION_UNREGISTERED && (waiting || first)) {
         s->tried = 0;
         s->cursor = 0;
-        ask_next(s, site, now);
+        ask_next(s, env, now);
     } else {
-        plan_home(s, site);
+        plan_home(s, env);
     }
 }
 
-static void trace_home(const struct station *s, struct site *site, enum event_kind kind)
+static void trace_home(const struct station *s, struct station_env *env, enum event_kind kind)
 {
     struct event e = {.kind = kind, .device = s->device, .peer = s->target, .epoch = s->epoch};
-    site_trace(site, &e);
+    station_env_trace(env, &e);
 }
 
-static void stay(struct station *s, struct site *site, struct instant now, struct duration pause)
+static void stay(struct station *s, struct station_env *env, struct instant now,
+                 struct duration pause)
 {
     if (s->home == STATION_HOME_LET_GO || s->home == STATION_HOME_SENT) {
-        trace_home(s, site, EVENT_FALLBACK_ENDED);
+        trace_home(s, env, EVENT_FALLBACK_ENDED);
     }
     s->home = STATION_HOME_NONE;
     s->asked = (struct proc_id){0};
@@ -213,24 +215,24 @@ static void stay(struct station *s, struct site *site, struct instant now, struc
     s->deadline = instant_add(now, pause);
 }
 
-void station_idle(struct station *s, struct site *site, struct instant now)
+void station_idle(struct station *s, struct station_env *env, struct instant now)
 {
     s->settled = after_ms(now, HOME_SETTLE_MS);
     if (s->state == STATION_REGISTERED && s->home == STATION_HOME_LET_GO && s->drains) {
         s->deadline = s->settled;
     } else if (s->state == STATION_REGISTERED && s->home == STATION_HOME_LET_GO) {
-        stay(s, site, now, duration_ms(0)); /* it was in a call since; the owner may not wait */
+        stay(s, env, now, duration_ms(0)); /* it was in a call since; the owner may not wait */
     } else {
-        plan_home(s, site);
+        plan_home(s, env);
     }
 }
 
-bool station_link_down(struct station *s, struct site *site, struct instant now,
+bool station_link_down(struct station *s, struct station_env *env, struct instant now,
                        struct proc_id node)
 {
     bool asks = s->state == STATION_REGISTERING || s->state == STATION_UNREGISTERED;
     if (asks && proc_id_eq(s->asked, node)) {
-        ask_next(s, site, now);
+        ask_next(s, env, now);
         return false;
     }
     if (s->state != STATION_REGISTERED) {
@@ -240,12 +242,12 @@ bool station_link_down(struct station *s, struct site *site, struct instant now,
         return true;
     }
     if (s->home != STATION_HOME_NONE && proc_id_eq(s->target, node)) {
-        stay(s, site, now, site->topology->timers.fallback_watch);
+        stay(s, env, now, env->topology->timers.fallback_watch);
     }
     return false;
 }
 
-static void on_registered(struct station *s, struct site *site, struct proc_id peer,
+static void on_registered(struct station *s, struct station_env *env, struct proc_id peer,
                           const struct msg_station_registered *m, bool *ret_lost)
 {
     bool travelling = s->state == STATION_REGISTERED && s->home == STATION_HOME_SENT;
@@ -256,7 +258,7 @@ static void on_registered(struct station *s, struct site *site, struct proc_id p
         return;
     }
     if (m->epoch < s->epoch || m->epoch == 0) {
-        site_reject(site, s->device, peer, "registered under an old epoch");
+        station_env_reject(env, s->device, peer, "registered under an old epoch");
         return;
     }
     s->owner = peer;
@@ -274,20 +276,20 @@ static void on_registered(struct station *s, struct site *site, struct proc_id p
                       .peer = peer,
                       .epoch = s->epoch,
                       .value = (int64_t)s->counter};
-    site_trace(site, &e);
-    site_notice(site, &(struct notice){.kind = NOTICE_REGISTERED, .device = s->device});
-    plan_home(s, site);
+    station_env_trace(env, &e);
+    station_env_notice(env, &(struct notice){.kind = NOTICE_REGISTERED, .device = s->device});
+    plan_home(s, env);
     *ret_lost = travelling; /* whatever the old owner knew is not known here */
 }
 
 /* The owner lets few go at a time; the others ask again, spread over as long again. */
-static struct duration ask_home_again(struct station *s, const struct site *site)
+static struct duration ask_home_again(struct station *s, const struct station_env *env)
 {
-    int64_t pause = site->topology->timers.fallback_watch.us / ASK_HOME_AGAIN_PART;
+    int64_t pause = env->topology->timers.fallback_watch.us / ASK_HOME_AGAIN_PART;
     return (struct duration){pause + rand_between(&s->rand, 0, pause)};
 }
 
-static void on_refused(struct station *s, struct site *site, struct instant now,
+static void on_refused(struct station *s, struct station_env *env, struct instant now,
                        struct proc_id peer, const struct msg_station_refused *m)
 {
     if (m->counter != s->counter || !proc_id_eq(peer, s->asked)) {
@@ -299,10 +301,10 @@ static void on_refused(struct station *s, struct site *site, struct instant now,
                           .peer = peer,
                           .reason = (enum reason)m->reason,
                           .value = (int64_t)s->counter};
-        site_trace(site, &e);
+        station_env_trace(env, &e);
     }
     if (s->state == STATION_REGISTERED) {
-        stay(s, site, now, ask_home_again(s, site));
+        stay(s, env, now, ask_home_again(s, env));
         return;
     }
     if (s->state != STATION_REGISTERING) {
@@ -310,8 +312,8 @@ static void on_refused(struct station *s, struct site *site, struct instant now,
     }
     if (m->reason == REASON_THROTTLED) {
         /* The same member once more, when it says. */
-        const struct topology_group *g = group_of(s, site);
-        s->cursor = topology_rank(site->topology, s->group, peer) % g->members_n;
+        const struct topology_group *g = group_of(s, env);
+        s->cursor = topology_rank(env->topology, s->group, peer) % g->members_n;
         s->tried = s->tried > 0 ? s->tried - 1 : 0;
         fsm_move(s, INPUT_EXHAUSTED);
         s->deadline = after_ms(now, (int64_t)m->retry_ms + rand_between(&s->rand, 1, PAUSE_MIN_MS));
@@ -320,44 +322,44 @@ static void on_refused(struct station *s, struct site *site, struct instant now,
     if (m->reason == REASON_OLD_COUNTER) {
         s->counter += COUNTER_JUMP;
     }
-    ask_next(s, site, now);
+    ask_next(s, env, now);
 }
 
-static void on_fallback_answer(struct station *s, struct site *site, struct instant now,
+static void on_fallback_answer(struct station *s, struct station_env *env, struct instant now,
                                struct proc_id peer, const struct msg_station_fallback_answer *m)
 {
     if (!station_served(s, peer, m->epoch) || s->home != STATION_HOME_ASKED) {
         return;
     }
-    if (m->reason != REASON_NONE || !site_up(site, s->target)) {
+    if (m->reason != REASON_NONE || !station_env_up(env, s->target)) {
         bool by_hand = m->reason == REASON_BY_HAND;
         struct duration pause =
-            by_hand ? site->topology->timers.fallback_watch : ask_home_again(s, site);
+            by_hand ? env->topology->timers.fallback_watch : ask_home_again(s, env);
         /* It has just hung up, and the other party's node has not confirmed that yet. After a long
          * pause an agent would be in the next call. */
         bool soon = m->reason == REASON_BUSY && duration_to_ms(pause) > ASK_HOME_BUSY_MS;
-        stay(s, site, now, soon ? duration_ms(ASK_HOME_BUSY_MS) : pause);
+        stay(s, env, now, soon ? duration_ms(ASK_HOME_BUSY_MS) : pause);
         return;
     }
     /* From here on the owner lets nobody ring it; it travels when it is idle and has settled. */
     s->home = STATION_HOME_LET_GO;
     if (s->drains) {
-        trace_home(s, site, EVENT_DRAIN);
+        trace_home(s, env, EVENT_DRAIN);
     }
     s->deadline = s->settled.us > now.us ? s->settled : now;
 }
 
-void station_travel(struct station *s, struct site *site, struct instant now)
+void station_travel(struct station *s, struct station_env *env, struct instant now)
 {
     ASSERT(s->state == STATION_REGISTERED);
     ASSERT(s->home == STATION_HOME_LET_GO);
-    if (!site_up(site, s->target)) {
-        stay(s, site, now, site->topology->timers.fallback_watch);
+    if (!station_env_up(env, s->target)) {
+        stay(s, env, now, env->topology->timers.fallback_watch);
         return;
     }
-    trace_home(s, site, EVENT_FALLBACK);
+    trace_home(s, env, EVENT_FALLBACK);
     s->home = STATION_HOME_SENT;
-    send_register(s, site, now, s->target, true);
+    send_register(s, env, now, s->target, true);
 }
 
 bool station_served(const struct station *s, struct proc_id peer, uint32_t epoch)
@@ -365,16 +367,16 @@ bool station_served(const struct station *s, struct proc_id peer, uint32_t epoch
     return s->state == STATION_REGISTERED && proc_id_eq(s->owner, peer) && s->epoch == epoch;
 }
 
-bool station_message(struct station *s, struct site *site, struct instant now, struct proc_id peer,
-                     const struct msg *msg, bool *ret_lost)
+bool station_message(struct station *s, struct station_env *env, struct instant now,
+                     struct proc_id peer, const struct msg *msg, bool *ret_lost)
 {
     *ret_lost = false;
     if (msg->kind == MSG_STATION_REGISTERED) {
-        on_registered(s, site, peer, &msg->station_registered, ret_lost);
+        on_registered(s, env, peer, &msg->station_registered, ret_lost);
     } else if (msg->kind == MSG_STATION_REFUSED) {
-        on_refused(s, site, now, peer, &msg->station_refused);
+        on_refused(s, env, now, peer, &msg->station_refused);
     } else if (msg->kind == MSG_STATION_FALLBACK_ANSWER) {
-        on_fallback_answer(s, site, now, peer, &msg->station_fallback_answer);
+        on_fallback_answer(s, env, now, peer, &msg->station_fallback_answer);
     } else if (msg->kind == MSG_STATION_KEEPALIVE_ACK) {
         if (station_served(s, peer, msg->station_keepalive_ack.epoch) && !PLANTED(DEAF)) {
             s->unanswered = false;
@@ -391,47 +393,47 @@ bool station_message(struct station *s, struct site *site, struct instant now, s
     return true;
 }
 
-static struct proc_id standby_of(const struct station *s, const struct site *site)
+static struct proc_id standby_of(const struct station *s, const struct station_env *env)
 {
-    const struct topology_group *g = group_of(s, site);
+    const struct topology_group *g = group_of(s, env);
     for (uint32_t i = 0; i < g->members_n; i++) {
-        if (!proc_id_eq(g->members[i], s->owner) && site_up(site, g->members[i])) {
+        if (!proc_id_eq(g->members[i], s->owner) && station_env_up(env, g->members[i])) {
             return g->members[i];
         }
     }
     return (struct proc_id){0};
 }
 
-bool station_keepalive(struct station *s, struct site *site, bool standby, bool forgive)
+bool station_keepalive(struct station *s, struct station_env *env, bool standby, bool forgive)
 {
     bool served = s->state == STATION_REGISTERED;
     if (!served && s->state != STATION_PRESERVED) {
         return false;
     }
-    struct proc_id other = standby ? standby_of(s, site) : (struct proc_id){0};
+    struct proc_id other = standby ? standby_of(s, env) : (struct proc_id){0};
     if (proc_id_some(other)) {
-        site->msg.station_keepalive = (struct msg_station_keepalive){.device = s->device};
-        site_send(site, other, s->device, MSG_STATION_KEEPALIVE);
+        env->msg.station_keepalive = (struct msg_station_keepalive){.device = s->device};
+        station_env_send(env, other, s->device, MSG_STATION_KEEPALIVE);
     }
     if (!served) {
         return false;
     }
     s->misses = forgive ? 0 : s->misses + (s->unanswered ? 1 : 0);
-    if (s->misses >= site->topology->timers.phone_misses) {
+    if (s->misses >= env->topology->timers.phone_misses) {
         return true;
     }
     s->unanswered = true;
-    site->msg.station_keepalive =
+    env->msg.station_keepalive =
         (struct msg_station_keepalive){.device = s->device, .epoch = s->epoch};
-    site_send(site, s->owner, s->device, MSG_STATION_KEEPALIVE);
+    station_env_send(env, s->owner, s->device, MSG_STATION_KEEPALIVE);
     return false;
 }
 
-void station_lose(struct station *s, struct site *site, struct instant now, enum reason reason,
-                  struct call_id call)
+void station_lose(struct station *s, struct station_env *env, struct instant now,
+                  enum reason reason, struct call_id call)
 {
     ASSERT(s->state == STATION_REGISTERED);
-    const struct topology_group *g = group_of(s, site);
+    const struct topology_group *g = group_of(s, env);
     bool busy = call_id_some(call);
     struct event e = {.kind = EVENT_DEVICE_LOST,
                       .device = s->device,
@@ -440,9 +442,10 @@ void station_lose(struct station *s, struct site *site, struct instant now, enum
                       .epoch = s->epoch,
                       .reason = reason,
                       .value = busy};
-    site_trace(site, &e);
+    station_env_trace(env, &e);
     fsm_move(s, busy ? INPUT_LOST_BUSY : INPUT_LOST_IDLE);
-    site_notice(site, &(struct notice){.kind = NOTICE_LOST, .device = s->device, .reason = reason});
+    station_env_notice(
+        env, &(struct notice){.kind = NOTICE_LOST, .device = s->device, .reason = reason});
     s->home = STATION_HOME_NONE;
     s->target = (struct proc_id){0};
     s->asked = (struct proc_id){0};
@@ -450,48 +453,48 @@ void station_lose(struct station *s, struct site *site, struct instant now, enum
     s->unanswered = false;
     s->misses = 0;
     /* One whose link is still up has fallen silent: it is asked last. */
-    uint32_t rank = topology_rank(site->topology, s->group, s->owner);
+    uint32_t rank = topology_rank(env->topology, s->group, s->owner);
     s->cursor = reason == REASON_TIMEOUT ? (rank + 1) % g->members_n : 0;
     s->tried = 0;
     if (!busy) {
-        ask_next(s, site, now);
+        ask_next(s, env, now);
         return;
     }
-    struct proc_id other = standby_of(s, site);
+    struct proc_id other = standby_of(s, env);
     if (proc_id_some(other)) {
-        site->msg.station_preserved =
+        env->msg.station_preserved =
             (struct msg_station_preserved){.device = s->device, .epoch = s->epoch, .call = call};
-        site_send(site, other, s->device, MSG_STATION_PRESERVED);
+        station_env_send(env, other, s->device, MSG_STATION_PRESERVED);
     }
 }
 
-void station_free(struct station *s, struct site *site, struct instant now)
+void station_free(struct station *s, struct station_env *env, struct instant now)
 {
     if (s->state != STATION_PRESERVED) {
         return;
     }
     fsm_move(s, INPUT_CALL_OVER);
     s->tried = 0;
-    ask_next(s, site, now);
+    ask_next(s, env, now);
 }
 
-static void think_of_home(struct station *s, struct site *site, struct instant now)
+static void think_of_home(struct station *s, struct station_env *env, struct instant now)
 {
     struct proc_id target = {0};
-    struct instant at = home_time(s, site, &target);
+    struct instant at = home_time(s, env, &target);
     if (!instant_reached(now, at)) {
         s->deadline = at;
         return;
     }
     s->home = STATION_HOME_ASKED;
     s->target = target;
-    s->deadline = instant_add(now, topology_register_wait(&site->topology->timers));
-    site->msg.station_fallback =
+    s->deadline = instant_add(now, topology_register_wait(&env->topology->timers));
+    env->msg.station_fallback =
         (struct msg_station_fallback){.device = s->device, .epoch = s->epoch, .target = target};
-    site_send(site, s->owner, s->device, MSG_STATION_FALLBACK);
+    station_env_send(env, s->owner, s->device, MSG_STATION_FALLBACK);
 }
 
-void station_tick(struct station *s, struct site *site, struct instant now, bool idle)
+void station_tick(struct station *s, struct station_env *env, struct instant now, bool idle)
 {
     if (!instant_reached(now, s->deadline)) {
         return;
@@ -500,7 +503,7 @@ void station_tick(struct station *s, struct site *site, struct instant now, bool
     switch (s->state) {
     case STATION_UNREGISTERED:
     case STATION_REGISTERING:
-        ask_next(s, site, now);
+        ask_next(s, env, now);
         return;
     case STATION_PRESERVED:
         return;
@@ -512,17 +515,17 @@ void station_tick(struct station *s, struct site *site, struct instant now, bool
     switch (s->home) {
     case STATION_HOME_NONE:
         if (idle || s->drains) {
-            think_of_home(s, site, now); /* else station_idle calls again */
+            think_of_home(s, env, now); /* else station_idle calls again */
         }
         return;
     case STATION_HOME_LET_GO:
         if (idle) {
-            station_travel(s, site, now);
+            station_travel(s, env, now);
         }
         return;
     case STATION_HOME_ASKED:
     case STATION_HOME_SENT:
-        stay(s, site, now, site->topology->timers.fallback_watch);
+        stay(s, env, now, env->topology->timers.fallback_watch);
         return;
     }
 }

@@ -12,7 +12,7 @@
 #define NODE_STATION_STATION_H
 
 #include "node/base/rand.h"
-#include "node/station/site.h"
+#include "node/station/station_env.h"
 
 #define STATION_SLOTS 20 /* keepalives of a process go out in this many bursts an interval */
 
@@ -55,36 +55,38 @@ struct station {
 const char *station_state_text(enum station_state state);
 
 /* Nothing is sent before station_start. */
-void station_init(struct station *s, const struct site *site, struct device_id device,
+void station_init(struct station *s, const struct station_env *env, struct device_id device,
                   uint32_t group);
-void station_start(struct station *s, struct site *site, struct instant now);
-void station_link_up(struct station *s, struct site *site, struct instant now, struct proc_id node);
+void station_start(struct station *s, struct station_env *env, struct instant now);
+void station_link_up(struct station *s, struct station_env *env, struct instant now,
+                     struct proc_id node);
 /* true: the device was served by `node` and has lost it; the caller answers with station_lose. */
-MUST_CHECK bool station_link_down(struct station *s, struct site *site, struct instant now,
+MUST_CHECK bool station_link_down(struct station *s, struct station_env *env, struct instant now,
                                   struct proc_id node);
 /* Handle one of the messages about registration. `ret_lost` as above. Returns false for any other
  * message. */
-bool station_message(struct station *s, struct site *site, struct instant now, struct proc_id peer,
-                     const struct msg *msg, bool *ret_lost);
+bool station_message(struct station *s, struct station_env *env, struct instant now,
+                     struct proc_id peer, const struct msg *msg, bool *ret_lost);
 /* The slot of this device has come: keepalive, and if `standby` also to the first other member.
  * forgive  the process was late itself: an unanswered keepalive does not count as a miss
  * true: too many are unanswered, the CallManager is lost. */
-MUST_CHECK bool station_keepalive(struct station *s, struct site *site, bool standby, bool forgive);
+MUST_CHECK bool station_keepalive(struct station *s, struct station_env *env, bool standby,
+                                  bool forgive);
 /* The CallManager is lost. `call`: the established call that lives on (then nothing is asked before
  * station_free), or none. */
-void station_lose(struct station *s, struct site *site, struct instant now, enum reason reason,
-                  struct call_id call);
+void station_lose(struct station *s, struct station_env *env, struct instant now,
+                  enum reason reason, struct call_id call);
 /* The preserved call is over. */
-void station_free(struct station *s, struct site *site, struct instant now);
+void station_free(struct station *s, struct station_env *env, struct instant now);
 /* The device is idle now: it may ask to go home at once, and travel after a short pause. A CTI
  * Manager on a third node must hear of the end of the call (from the owner) before it hears of the
  * new owner (from the registry), or the call is recorded as cut. Only this pause keeps that order.
  * The device is not rung meanwhile; otherwise a device that is called repeatedly would never get
  * home. */
-void station_idle(struct station *s, struct site *site, struct instant now);
+void station_idle(struct station *s, struct station_env *env, struct instant now);
 /* Travel home, now that the owner has released the device and it is idle (gateways drain first). */
-void station_travel(struct station *s, struct site *site, struct instant now);
-void station_tick(struct station *s, struct site *site, struct instant now, bool idle);
+void station_travel(struct station *s, struct station_env *env, struct instant now);
+void station_tick(struct station *s, struct station_env *env, struct instant now, bool idle);
 /* Whether `peer` serves this device under `epoch`, and so may control its calls. */
 bool station_served(const struct station *s, struct proc_id peer, uint32_t epoch);
 

@@ -18,7 +18,7 @@
 
 struct cluster;
 
-struct site {
+struct fixture_node {
     struct cluster *cluster;
     uint16_t node;
     bool alive, lease;
@@ -44,7 +44,7 @@ struct cluster {
     struct topology topology;
     struct instant now;
     uint64_t index;
-    struct site sites[FIXTURE_NODES + 1]; /* by node */
+    struct fixture_node nodes[FIXTURE_NODES + 1]; /* by node */
     uint32_t letters_n;
     struct letter letters[QUEUE_MAX];
     uint32_t proposals_n;
@@ -63,7 +63,7 @@ struct cluster {
 static inline void fixture_send(void *context, enum link link, struct proc_id peer,
                                 const struct msg *msg)
 {
-    struct site *s = context;
+    struct fixture_node *s = context;
     struct cluster *c = s->cluster;
     assert_true(msg_allowed(msg->kind, link));
     if (link == LINK_SDL) {
@@ -98,14 +98,14 @@ static inline void fixture_connect(void *context, enum link link, struct proc_id
 
 static inline void fixture_trace(void *context, const struct event *event)
 {
-    struct site *s = context;
+    struct fixture_node *s = context;
     s->cluster->traced[event->kind]++;
 }
 
 static inline enum err fixture_propose(void *context, struct instant now,
                                        const struct msg_command *command, uint64_t tag)
 {
-    struct site *s = context;
+    struct fixture_node *s = context;
     struct cluster *c = s->cluster;
     (void)now;
     assert_true(c->proposals_n < QUEUE_MAX);
@@ -116,12 +116,12 @@ static inline enum err fixture_propose(void *context, struct instant now,
 static inline bool fixture_lease(void *context, struct instant now)
 {
     (void)now;
-    return ((struct site *)context)->lease;
+    return ((struct fixture_node *)context)->lease;
 }
 
 static inline void fixture_changed(void *context, const struct registry_change *change)
 {
-    struct cluster *c = ((struct site *)context)->cluster;
+    struct cluster *c = ((struct fixture_node *)context)->cluster;
     assert_true(c->changes_n < QUEUE_MAX);
     c->changes[c->changes_n++] = *change;
 }
@@ -135,12 +135,12 @@ static inline struct msg_command_result commit(struct cluster *c, uint16_t origi
     memset(&propose, 0, sizeof propose);
     propose.origin.v = origin;
     propose.incarnation.v = 1;
-    propose.seq = ++c->sites[origin].seq;
+    propose.seq = ++c->nodes[origin].seq;
     propose.commands_n = 1;
     propose.commands[0] = *command;
     c->index++;
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        struct site *s = &c->sites[n];
+        struct fixture_node *s = &c->nodes[n];
         c->changes_n = 0;
         registry_apply(&s->registry, c->index, &propose, &proposed);
         for (uint32_t i = 0; s->alive && i < c->changes_n; i++) {
@@ -159,8 +159,8 @@ static inline void settle(struct cluster *c)
             l = c->letters[0];
             c->letters_n--;
             memmove(&c->letters[0], &c->letters[1], c->letters_n * sizeof c->letters[0]);
-            if (c->sites[l.to].alive) {
-                callmanager_message(&c->sites[l.to].cm, c->now, l.link, (struct proc_id){l.from},
+            if (c->nodes[l.to].alive) {
+                callmanager_message(&c->nodes[l.to].cm, c->now, l.link, (struct proc_id){l.from},
                                     &l.msg);
             }
             continue;
@@ -169,15 +169,15 @@ static inline void settle(struct cluster *c)
         c->proposals_n--;
         memmove(&c->proposals[0], &c->proposals[1], c->proposals_n * sizeof c->proposals[0]);
         struct msg_command_result result = commit(c, p.from, &p.command);
-        if (c->sites[p.from].alive) {
-            callmanager_result(&c->sites[p.from].cm, c->now, p.tag, &result);
+        if (c->nodes[p.from].alive) {
+            callmanager_result(&c->nodes[p.from].cm, c->now, p.tag, &result);
         }
     }
 }
 
 static inline void service(struct cluster *c, uint16_t node, bool up)
 {
-    struct site *s = &c->sites[node];
+    struct fixture_node *s = &c->nodes[node];
     struct msg_command command = {.kind = up ? COMMAND_SERVICE_UP : COMMAND_SERVICE_DOWN,
                                   .node = {node},
                                   .service = SERVICE_CALLMANAGER,
@@ -189,7 +189,7 @@ static inline void sdl(struct cluster *c, uint16_t a, uint16_t b, bool up)
 {
     uint16_t ends[2] = {a, b};
     for (int i = 0; i < 2; i++) {
-        struct site *s = &c->sites[ends[i]];
+        struct fixture_node *s = &c->nodes[ends[i]];
         struct proc_id peer = {ends[1 - i]};
         if (s->alive && up) {
             callmanager_link_up(&s->cm, c->now, LINK_SDL, peer);
@@ -201,7 +201,7 @@ static inline void sdl(struct cluster *c, uint16_t a, uint16_t b, bool up)
 
 static inline void start(struct cluster *c, uint16_t node)
 {
-    struct site *s = &c->sites[node];
+    struct fixture_node *s = &c->nodes[node];
     s->incarnations++;
     s->alive = true;
     s->lease = true;
@@ -209,7 +209,7 @@ static inline void start(struct cluster *c, uint16_t node)
     service(c, node, true);
     callmanager_link_up(&s->cm, c->now, LINK_STATION, (struct proc_id){FLEET});
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        if (n != node && c->sites[n].alive) {
+        if (n != node && c->nodes[n].alive) {
             sdl(c, node, n, true);
         }
     }
@@ -219,11 +219,11 @@ static inline void start(struct cluster *c, uint16_t node)
 /* The CallManager of a node dies: its peers see the sessions go, then the registry says so. */
 static inline void crash(struct cluster *c, uint16_t node)
 {
-    struct site *s = &c->sites[node];
+    struct fixture_node *s = &c->nodes[node];
     callmanager_reset(&s->cm);
     s->alive = false;
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        if (n != node && c->sites[n].alive) {
+        if (n != node && c->nodes[n].alive) {
             sdl(c, node, n, false);
         }
     }
@@ -241,7 +241,7 @@ static inline struct cluster *cluster_new(void)
     c->topology.gateways[0].channels = 8;
     c->now.us = 1000000;
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        struct site *s = &c->sites[n];
+        struct fixture_node *s = &c->nodes[n];
         s->cluster = c;
         s->node = n;
         s->world = (struct world){.context = s,
@@ -261,7 +261,7 @@ static inline struct cluster *cluster_new(void)
 
 static inline void station(struct cluster *c, uint16_t node, const struct msg *msg)
 {
-    callmanager_message(&c->sites[node].cm, c->now, LINK_STATION, (struct proc_id){FLEET}, msg);
+    callmanager_message(&c->nodes[node].cm, c->now, LINK_STATION, (struct proc_id){FLEET}, msg);
 }
 
 static inline void ask(struct cluster *c, uint16_t node, uint32_t device)
@@ -317,7 +317,7 @@ static inline void tick(struct cluster *c, int64_t ms)
 {
     c->now = instant_add(c->now, duration_ms(ms));
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        struct site *s = &c->sites[n];
+        struct fixture_node *s = &c->nodes[n];
         if (s->alive && instant_reached(c->now, callmanager_deadline(&s->cm))) {
             callmanager_tick(&s->cm, c->now);
         }
@@ -358,7 +358,7 @@ static inline void watch(struct cluster *c, uint16_t node)
     static struct msg m;
     m.kind = MSG_SDL_SUBSCRIBE;
     m.sdl_subscribe.on = true;
-    callmanager_message(&c->sites[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
+    callmanager_message(&c->nodes[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
     settle(c);
 }
 
@@ -386,7 +386,7 @@ static inline enum reason cti(struct cluster *c, uint16_t node, uint32_t device,
     m.sdl_request =
         (struct msg_sdl_request){.id = ++id, .device = {device}, .call = call, .key = key};
     snprintf(m.sdl_request.number, NUMBER_LEN, "%s", number);
-    callmanager_message(&c->sites[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
+    callmanager_message(&c->nodes[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
     settle(c);
     for (uint32_t i = c->log_n; i > 0; i--) {
         const struct msg *got = &c->log[i - 1].msg;
@@ -402,7 +402,7 @@ static inline void hold_route_point(struct cluster *c, uint16_t node)
     struct msg_command command = {.kind = COMMAND_ROUTE_POINT_OPEN,
                                   .device = {ROUTE_POINT},
                                   .node = {node},
-                                  .incarnation = {1000 + c->sites[node].incarnations}};
+                                  .incarnation = {1000 + c->nodes[node].incarnations}};
     assert_int_equal(commit(c, node, &command).reason, REASON_NONE);
     settle(c);
 }

@@ -6,7 +6,7 @@ static void ask_snapshot(struct cluster *c, uint16_t node, uint32_t device)
     static struct msg m;
     m.kind = MSG_SDL_SNAPSHOT;
     m.sdl_snapshot = (struct msg_sdl_snapshot){.origin = {node}, .device = {device}};
-    callmanager_message(&c->sites[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
+    callmanager_message(&c->nodes[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
     settle(c);
 }
 
@@ -54,7 +54,7 @@ static void test_callmanager_broker__the_subscription_goes_before_the_question(v
     static struct msg m;
     m.kind = MSG_SDL_SNAPSHOT;
     m.sdl_snapshot = (struct msg_sdl_snapshot){.device = {11}};
-    callmanager_message(&c->sites[1].cm, c->now, LINK_LOCAL, (struct proc_id){1}, &m);
+    callmanager_message(&c->nodes[1].cm, c->now, LINK_LOCAL, (struct proc_id){1}, &m);
     uint32_t subscribe = UINT32_MAX, question = UINT32_MAX;
     for (uint32_t i = 0; i < c->letters_n; i++) {
         if (c->letters[i].to == 2 && c->letters[i].msg.kind == MSG_SDL_SUBSCRIBE) {
@@ -102,7 +102,7 @@ static void test_callmanager_broker__only_the_owner_answers_for_a_device(void **
     static struct msg m;
     m.kind = MSG_SDL_SNAPSHOT;
     m.sdl_snapshot = (struct msg_sdl_snapshot){.origin = {1}, .device = {11}};
-    callmanager_message(&c->sites[2].cm, c->now, LINK_SDL, (struct proc_id){1}, &m);
+    callmanager_message(&c->nodes[2].cm, c->now, LINK_SDL, (struct proc_id){1}, &m);
     settle(c);
     assert_null(heard(c, 11, DEVICE_EVENT_SNAPSHOT_END));
     free(c);
@@ -116,7 +116,7 @@ static void test_callmanager_broker__its_next_life_does_not_answer_for_the_last(
     watch(c, 1);
     talk(c, 11, 12);
     c->log_n = 0;
-    struct callmanager *next = &c->sites[2].cm;
+    struct callmanager *next = &c->nodes[2].cm;
     callmanager_reset(next);
     callmanager_start(next, c->now, (struct incarnation){5000});
     callmanager_link_up(next, c->now, LINK_SDL, (struct proc_id){1});
@@ -137,7 +137,7 @@ static void test_callmanager_broker__the_answer_goes_to_who_asked(void **state)
     static struct msg m;
     m.kind = MSG_SDL_SNAPSHOT;
     m.sdl_snapshot = (struct msg_sdl_snapshot){.origin = {3}, .device = {11}};
-    callmanager_message(&c->sites[2].cm, c->now, LINK_SDL, (struct proc_id){1}, &m);
+    callmanager_message(&c->nodes[2].cm, c->now, LINK_SDL, (struct proc_id){1}, &m);
     assert_int_equal(c->letters_n, 1);
     assert_int_equal(c->letters[0].to, 1);
     free(c);

@@ -27,7 +27,7 @@ static void test_callmanager_call__dial_answer_hang_up(void **state)
     assert_int_equal(press(c, 1, call, KEY_HANGUP, ""), REASON_NONE);
     check_leg(c, 1, LEG_ENDED, REASON_HUNG_UP, 0);
     check_leg(c, 2, LEG_ENDED, REASON_HUNG_UP, 0);
-    assert_int_equal(callmanager_calls(&c->sites[1].cm), 0);
+    assert_int_equal(callmanager_calls(&c->nodes[1].cm), 0);
     assert_non_null(heard(c, 1, DEVICE_EVENT_ORIGINATED));
     assert_int_equal(heard(c, 2, DEVICE_EVENT_RINGING)->other.v, 1);
     assert_int_equal(heard(c, 2, DEVICE_EVENT_CONNECTED)->other.v, 1);
@@ -44,7 +44,7 @@ static void test_callmanager_call__a_phone_in_a_call_is_busy(void **state)
     check_leg(c, 3, LEG_ENDED, REASON_BUSY, 0);
     dial(c, 1, 4, "1003", "");
     check_leg(c, 1, LEG_ENDED, REASON_BUSY, 0);
-    assert_int_equal(callmanager_calls(&c->sites[1].cm), 1);
+    assert_int_equal(callmanager_calls(&c->nodes[1].cm), 1);
     free(c);
 }
 
@@ -58,7 +58,7 @@ static void test_callmanager_call__a_number_that_leads_nowhere_ends_the_call(voi
     check_leg(c, 1, LEG_ENDED, REASON_UNREGISTERED, 0);
     dial(c, 1, 3, "8000", "");
     check_leg(c, 1, LEG_ENDED, REASON_UNREGISTERED, 0);
-    assert_int_equal(c->sites[1].cm.parties_n, 0);
+    assert_int_equal(c->nodes[1].cm.parties_n, 0);
     free(c);
 }
 
@@ -150,9 +150,9 @@ static void test_callmanager_call__an_announced_transfer_joins_the_others(void *
     assert_true(call_id_eq(c->legs[3].consult_of, second));
     assert_true(call_id_eq(heard(c, 2, DEVICE_EVENT_TRANSFERRED)->old_call, second));
     assert_true(call_id_eq(heard(c, 3, DEVICE_EVENT_CONNECTED)->old_call, second));
-    assert_int_equal(callmanager_calls(&c->sites[1].cm), 1);
+    assert_int_equal(callmanager_calls(&c->nodes[1].cm), 1);
     assert_int_equal(press(c, 3, first, KEY_HANGUP, ""), REASON_NONE);
-    assert_int_equal(c->sites[1].cm.parties_n, 0);
+    assert_int_equal(c->nodes[1].cm.parties_n, 0);
     free(c);
 }
 
@@ -326,7 +326,7 @@ static void test_callmanager_call__a_caller_who_leaves_the_queue_has_abandoned(v
     dial(c, 1, 1, "8000", "");
     assert_int_equal(press(c, 1, call_of(c, 1), KEY_HANGUP, ""), REASON_NONE);
     assert_int_equal(heard(c, ROUTE_POINT, DEVICE_EVENT_DISCONNECTED)->reason, REASON_ABANDONED);
-    assert_int_equal(c->sites[1].cm.parties_n, 0);
+    assert_int_equal(c->nodes[1].cm.parties_n, 0);
     free(c);
 }
 
@@ -390,10 +390,10 @@ static void test_callmanager_call__the_table_is_full_and_recovers(void **state)
 {
     (void)state;
     struct cluster *c = phones(2);
-    c->sites[1].cm.calls_n = CALLS_MAX;
+    c->nodes[1].cm.calls_n = CALLS_MAX;
     dial(c, 1, 1, "1002", "");
     check_leg(c, 1, LEG_ENDED, REASON_FULL, 0);
-    c->sites[1].cm.calls_n = 0;
+    c->nodes[1].cm.calls_n = 0;
     talk(c, 1, 2);
     free(c);
 }
@@ -406,12 +406,12 @@ static void test_callmanager_call__legs_are_listed_in_pages(void **state)
     talk(c, 3, 4);
     struct msg_op_call rows[4];
     bool end = true;
-    assert_int_equal(callmanager_legs(&c->sites[1].cm, c->now, 0, 3, rows, &end), 3);
+    assert_int_equal(callmanager_legs(&c->nodes[1].cm, c->now, 0, 3, rows, &end), 3);
     assert_false(end);
     assert_int_equal(rows[1].device.v, 2);
     assert_int_equal(rows[1].other.v, 1);
     assert_string_equal(rows[1].from, "1001");
-    assert_int_equal(callmanager_legs(&c->sites[1].cm, c->now, 3, 3, rows, &end), 1);
+    assert_int_equal(callmanager_legs(&c->nodes[1].cm, c->now, 3, 3, rows, &end), 1);
     assert_true(end);
     assert_int_equal(rows[0].device.v, 4);
     free(c);

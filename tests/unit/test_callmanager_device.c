@@ -15,7 +15,7 @@ static enum reason refused(const struct cluster *c)
 
 static uint16_t owner(const struct cluster *c, uint32_t device)
 {
-    return registry_owner(&c->sites[1].registry, (struct device_id){device}).v;
+    return registry_owner(&c->nodes[1].registry, (struct device_id){device}).v;
 }
 
 static enum reason fallback(struct cluster *c, uint32_t device, uint16_t target)
@@ -39,7 +39,7 @@ static void test_callmanager_device__registration_is_answered_only_after_its_com
     assert_int_equal(count(c, MSG_STATION_REGISTERED), 1);
     assert_int_equal(c->traced[EVENT_REGISTER_ACKED], 1);
     assert_int_equal(owner(c, 1), 1);
-    assert_int_equal(callmanager_devices(&c->sites[1].cm, DEVICE_KIND_PHONE), 1);
+    assert_int_equal(callmanager_devices(&c->nodes[1].cm, DEVICE_KIND_PHONE), 1);
     free(c);
 }
 
@@ -48,7 +48,7 @@ static void test_callmanager_device__without_a_lease_it_refuses_and_acks(void **
     (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
-    c->sites[1].lease = false;
+    c->nodes[1].lease = false;
     ask(c, 1, 2);
     assert_int_equal(refused(c), REASON_NO_QUORUM);
     assert_int_equal(c->proposals_n, 0);
@@ -67,13 +67,13 @@ static void test_callmanager_device__a_registration_of_unknown_fate_is_refused_a
     assert_int_equal(c->proposals_n, 1);
     struct proposal p = c->proposals[--c->proposals_n];
     const struct msg_command_result lost = {.reason = REASON_ROLLED_BACK};
-    callmanager_result(&c->sites[1].cm, c->now, p.tag, &lost);
+    callmanager_result(&c->nodes[1].cm, c->now, p.tag, &lost);
     assert_int_equal(refused(c), REASON_ROLLED_BACK);
     ask(c, 1, 2);
     assert_int_equal(c->proposals_n, 1);
     p = c->proposals[--c->proposals_n];
     const struct msg_command_result nothing = {.reason = REASON_NO_QUORUM};
-    callmanager_result(&c->sites[1].cm, c->now, p.tag, &nothing);
+    callmanager_result(&c->nodes[1].cm, c->now, p.tag, &nothing);
     assert_int_equal(refused(c), REASON_NO_QUORUM);
     free(c);
 }
@@ -83,7 +83,7 @@ static void test_callmanager_device__nobody_is_served_before_service_up(void **s
     (void)state;
     struct cluster *c = cluster_new();
     crash(c, 1);
-    struct site *s = &c->sites[1];
+    struct fixture_node *s = &c->nodes[1];
     s->alive = true;
     s->incarnations++;
     callmanager_start(&s->cm, c->now, (struct incarnation){1000 + s->incarnations});
@@ -120,15 +120,15 @@ static void test_callmanager_device__what_its_registry_knows_counts_before_it_is
     dial(c, 2, 6, "1003", "");
     assert_int_equal(c->traced[EVENT_KEY_TAKEN], 1);
     /* Applied everywhere; the CallManagers hear of it only at the end of the turn. */
-    const struct registry_node *n = registry_node(&c->sites[1].registry, (struct proc_id){2});
+    const struct registry_node *n = registry_node(&c->nodes[1].registry, (struct proc_id){2});
     struct msg_command command = {.kind = COMMAND_REGISTER,
                                   .device = {1},
                                   .node = {2},
                                   .incarnation = n->service[SERVICE_CALLMANAGER],
                                   .counter = 1000};
-    c->sites[1].alive = c->sites[2].alive = false;
+    c->nodes[1].alive = c->nodes[2].alive = false;
     assert_int_equal(commit(c, 2, &command).reason, REASON_NONE);
-    c->sites[1].alive = c->sites[2].alive = true;
+    c->nodes[1].alive = c->nodes[2].alive = true;
     dial(c, 1, 7, "1003", "");
     assert_int_equal(last(c, MSG_STATION_RESET)->station_reset.reason, REASON_OLD_EPOCH);
     assert_int_equal(c->traced[EVENT_KEY_TAKEN], 1);
@@ -182,7 +182,7 @@ static void test_callmanager_device__a_stranger_may_not_speak_for_a_device(void 
     static struct msg m;
     m.kind = MSG_STATION_REGISTER;
     m.station_register = (struct msg_station_register){.device = {1}, .counter = 1};
-    callmanager_message(&c->sites[1].cm, c->now, LINK_STATION, (struct proc_id){9}, &m);
+    callmanager_message(&c->nodes[1].cm, c->now, LINK_STATION, (struct proc_id){9}, &m);
     assert_int_equal(refused(c), REASON_UNKNOWN_DEVICE);
     m.station_register.device.v = DEVICES_MAX + 7;
     station(c, 1, &m);
@@ -256,7 +256,7 @@ static void test_callmanager_device__registrations_beyond_the_limit_stand_in_lin
 {
     (void)state;
     struct cluster *c = cluster_new();
-    c->sites[1].cm.proposed_n = DEVICE_PROPOSED_MAX - 2; /* more than the fixture has phones */
+    c->nodes[1].cm.proposed_n = DEVICE_PROPOSED_MAX - 2; /* more than the fixture has phones */
     for (uint32_t device = 1; device <= 5; device++) {
         ask(c, 1, device);
     }
@@ -274,7 +274,7 @@ static void test_callmanager_device__the_old_owner_drops_its_session(void **stat
     put(c, 2, 1);
     uint32_t old = c->epochs[1];
     put(c, 1, 1);
-    assert_int_equal(callmanager_devices(&c->sites[2].cm, DEVICE_KIND_PHONE), 0);
+    assert_int_equal(callmanager_devices(&c->nodes[2].cm, DEVICE_KIND_PHONE), 0);
     keepalive(c, 2, 1, old);
     assert_int_equal(last(c, MSG_STATION_RESET)->station_reset.epoch, old);
     assert_int_equal(owner(c, 1), 1);
@@ -286,7 +286,7 @@ static void test_callmanager_device__what_it_owns_without_a_session_it_gives_bac
     (void)state;
     struct cluster *c = cluster_new();
     ask(c, 1, 1);
-    callmanager_link_down(&c->sites[1].cm, c->now, LINK_STATION, (struct proc_id){FLEET});
+    callmanager_link_down(&c->nodes[1].cm, c->now, LINK_STATION, (struct proc_id){FLEET});
     settle(c); /* the registration is committed, but nobody waits for it */
     assert_int_equal(count(c, MSG_STATION_REGISTERED), 0);
     assert_int_equal(owner(c, 1), 0);
@@ -315,7 +315,7 @@ static void test_callmanager_device__a_late_loop_is_nobodys_missed_keepalive(voi
     put(c, 1, 1);
     tick(c, 60000);
     assert_int_equal(owner(c, 1), 1);
-    assert_int_equal(callmanager_devices(&c->sites[1].cm, DEVICE_KIND_PHONE), 1);
+    assert_int_equal(callmanager_devices(&c->nodes[1].cm, DEVICE_KIND_PHONE), 1);
     free(c);
 }
 
@@ -403,12 +403,12 @@ static void test_callmanager_device__a_traveller_is_not_rung_until_it_would_be_b
         put(c, 2, 2);
         assert_int_equal(fallback(c, 1, 1), REASON_NONE);
         c->now = instant_add(c->now, topology_register_wait(&c->topology.timers));
-        callmanager_tick(&c->sites[2].cm, c->now);
+        callmanager_tick(&c->nodes[2].cm, c->now);
         dial(c, 2, 1, "1001", "");
         check_leg(c, 2, LEG_RINGBACK, REASON_NONE, 0);
         check_leg(c, 1, LEG_IDLE, REASON_NONE, 0);
         c->now = instant_add(c->now, duration_ms(DEVICE_TRAVEL_SLACK_MS));
-        callmanager_tick(&c->sites[2].cm, c->now);
+        callmanager_tick(&c->nodes[2].cm, c->now);
         check_leg(c, 1, LEG_RINGING, REASON_NONE, 0);
         free(c);
     }
@@ -442,7 +442,7 @@ static void test_callmanager_device__a_preserved_report_waits_until_the_owner_is
     settle(c);
     assert_int_equal(owner(c, 1), 1);
     crash(c, 1);
-    const struct registry_device *d = registry_device(&c->sites[2].registry, (struct device_id){1});
+    const struct registry_device *d = registry_device(&c->nodes[2].registry, (struct device_id){1});
     assert_int_equal(d->state, DEVICE_STATE_IN_CALL);
     free(c);
 }
@@ -455,9 +455,9 @@ static void test_callmanager_device__a_crash_forgets_everything(void **state)
     put(c, 1, 2);
     talk(c, 1, 2);
     crash(c, 1);
-    assert_int_equal(callmanager_devices(&c->sites[1].cm, DEVICE_KIND_PHONE), 0);
-    assert_int_equal(callmanager_calls(&c->sites[1].cm), 0);
-    assert_int_equal(c->sites[1].cm.parties_n, 0);
+    assert_int_equal(callmanager_devices(&c->nodes[1].cm, DEVICE_KIND_PHONE), 0);
+    assert_int_equal(callmanager_calls(&c->nodes[1].cm), 0);
+    assert_int_equal(c->nodes[1].cm.parties_n, 0);
     start(c, 1);
     keepalive(c, 1, 1, c->epochs[1]);
     assert_int_equal(last(c, MSG_STATION_RESET)->station_reset.reason, REASON_NOT_OWNER);

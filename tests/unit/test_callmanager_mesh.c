@@ -21,8 +21,8 @@ static void test_callmanager_mesh__a_call_spans_two_nodes(void **state)
     watch(c, 3);
     struct call_id call = talk(c, 1, 11);
     assert_int_equal(call_id_owner(call).v, 1);
-    assert_int_equal(callmanager_calls(&c->sites[1].cm), 1);
-    assert_int_equal(callmanager_calls(&c->sites[2].cm), 0);
+    assert_int_equal(callmanager_calls(&c->nodes[1].cm), 1);
+    assert_int_equal(callmanager_calls(&c->nodes[2].cm), 0);
     assert_int_equal(press(c, 11, call, KEY_HOLD, ""), REASON_NONE);
     check_leg(c, 11, LEG_HOLDING, REASON_NONE, 1);
     check_leg(c, 1, LEG_HELD, REASON_NONE, 11);
@@ -31,7 +31,7 @@ static void test_callmanager_mesh__a_call_spans_two_nodes(void **state)
     check_leg(c, 1, LEG_ENDED, REASON_HUNG_UP, 0);
     check_leg(c, 11, LEG_ENDED, REASON_HUNG_UP, 0);
     for (uint16_t n = 1; n <= 2; n++) {
-        assert_int_equal(c->sites[n].cm.parties_n, 0);
+        assert_int_equal(c->nodes[n].cm.parties_n, 0);
     }
     /* The CTI Manager of a third node heard both ends. */
     assert_non_null(heard(c, 1, DEVICE_EVENT_ORIGINATED));
@@ -48,7 +48,7 @@ static void test_callmanager_mesh__a_busy_phone_elsewhere_ends_the_call(void **s
     talk(c, 11, 12);
     dial(c, 1, 1, "1011", "");
     check_leg(c, 1, LEG_ENDED, REASON_BUSY, 0);
-    assert_int_equal(c->sites[1].cm.parties_n, 0);
+    assert_int_equal(c->nodes[1].cm.parties_n, 0);
     free(c);
 }
 
@@ -70,9 +70,9 @@ static void test_callmanager_mesh__a_transfer_works_across_three_nodes(void **st
     assert_true(call_id_eq(call_of(c, 21), first));
     assert_true(call_id_eq(heard(c, 21, DEVICE_EVENT_CONNECTED)->old_call, second));
     assert_true(call_id_eq(heard(c, 11, DEVICE_EVENT_TRANSFERRED)->old_call, second));
-    assert_int_equal(c->sites[2].cm.parties_n, 0);
+    assert_int_equal(c->nodes[2].cm.parties_n, 0);
     assert_int_equal(press(c, 21, first, KEY_HANGUP, ""), REASON_NONE);
-    assert_int_equal(c->sites[1].cm.parties_n + c->sites[3].cm.parties_n, 0);
+    assert_int_equal(c->nodes[1].cm.parties_n + c->nodes[3].cm.parties_n, 0);
     free(c);
 }
 
@@ -106,10 +106,10 @@ static void test_callmanager_mesh__a_dead_owner_leaves_calls_preserved(void **st
     assert_int_equal(c->traced[EVENT_CALL_PRESERVED], 1);
     assert_int_equal(press(c, 11, call, KEY_HOLD, ""), REASON_PRESERVED);
     assert_int_equal(c->traced[EVENT_KEY_REFUSED], 1);
-    assert_int_equal(registry_owner(&c->sites[2].registry, (struct device_id){11}).v, 2);
+    assert_int_equal(registry_owner(&c->nodes[2].registry, (struct device_id){11}).v, 2);
     assert_int_equal(press(c, 11, call, KEY_HANGUP, ""), REASON_NONE);
     check_leg(c, 11, LEG_ENDED, REASON_HUNG_UP, 0);
-    assert_int_equal(c->sites[2].cm.parties_n, 0);
+    assert_int_equal(c->nodes[2].cm.parties_n, 0);
     free(c);
 }
 
@@ -122,8 +122,8 @@ static void test_callmanager_mesh__a_dead_home_leaves_calls_preserved(void **sta
     check_leg(c, 1, LEG_CONNECTED, REASON_PRESERVED, 11);
     assert_int_equal(press(c, 1, call, KEY_TRANSFER, "1002"), REASON_PRESERVED);
     assert_int_equal(press(c, 1, call, KEY_HANGUP, ""), REASON_NONE);
-    assert_int_equal(callmanager_calls(&c->sites[1].cm), 0);
-    assert_int_equal(c->sites[1].cm.parties_n, 0);
+    assert_int_equal(callmanager_calls(&c->nodes[1].cm), 0);
+    assert_int_equal(c->nodes[1].cm.parties_n, 0);
     free(c);
 }
 
@@ -137,7 +137,7 @@ static void test_callmanager_mesh__a_node_that_dies_drops_what_alerts(void **sta
     crash(c, 2);
     check_leg(c, 1, LEG_ENDED, REASON_DROPPED_IN_SETUP, 0);
     check_leg(c, 2, LEG_ENDED, REASON_DROPPED_IN_SETUP, 0);
-    assert_int_equal(c->sites[1].cm.parties_n, 0);
+    assert_int_equal(c->nodes[1].cm.parties_n, 0);
     free(c);
 }
 
@@ -147,12 +147,12 @@ static void test_callmanager_mesh__who_hung_up_before_the_owner_was_found_dead_i
     (void)state;
     struct cluster *c = spread();
     struct call_id call = talk(c, 1, 11);
-    c->sites[1].alive = false;
+    c->nodes[1].alive = false;
     assert_int_equal(press(c, 11, call, KEY_HANGUP, ""), REASON_COUNT);
-    c->sites[1].alive = true;
+    c->nodes[1].alive = true;
     crash(c, 1);
     check_leg(c, 11, LEG_ENDED, REASON_HUNG_UP, 0);
-    assert_int_equal(c->sites[2].cm.parties_n, 0);
+    assert_int_equal(c->nodes[2].cm.parties_n, 0);
     assert_int_equal(c->traced[EVENT_CALL_PRESERVED], 0);
     free(c);
 }
@@ -168,8 +168,8 @@ static void test_callmanager_mesh__a_node_that_dies_drops_a_transfer_on_its_way(
     crash(c, 2); /* the presser's */
     check_leg(c, 1, LEG_ENDED, REASON_DROPPED_IN_SETUP, 0);
     check_leg(c, 21, LEG_ENDED, REASON_DROPPED_IN_SETUP, 0);
-    assert_int_equal(c->sites[1].cm.parties_n + c->sites[3].cm.parties_n, 0);
-    assert_int_equal(callmanager_calls(&c->sites[1].cm), 0);
+    assert_int_equal(c->nodes[1].cm.parties_n + c->nodes[3].cm.parties_n, 0);
+    assert_int_equal(callmanager_calls(&c->nodes[1].cm), 0);
     free(c);
 }
 
@@ -182,7 +182,7 @@ static void test_callmanager_mesh__the_owner_dies_in_the_middle_of_a_transfer(vo
     crash(c, 1);
     check_leg(c, 11, LEG_ENDED, REASON_DROPPED_IN_SETUP, 0);
     check_leg(c, 12, LEG_ENDED, REASON_DROPPED_IN_SETUP, 0);
-    assert_int_equal(c->sites[2].cm.parties_n, 0);
+    assert_int_equal(c->nodes[2].cm.parties_n, 0);
     free(c);
 }
 
@@ -224,10 +224,10 @@ static void test_callmanager_mesh__a_new_incarnation_does_not_end_its_own_calls(
                                     .service = SERVICE_CALLMANAGER,
                                     .incarnation = {1001},
                                     .up = true};
-    callmanager_registry_changed(&c->sites[1].cm, c->now, &again);
+    callmanager_registry_changed(&c->nodes[1].cm, c->now, &again);
     assert_int_equal(press(c, 1, call, KEY_HOLD, ""), REASON_NONE);
     again.incarnation.v = 1002;
-    callmanager_registry_changed(&c->sites[1].cm, c->now, &again);
+    callmanager_registry_changed(&c->nodes[1].cm, c->now, &again);
     check_leg(c, 1, LEG_HOLDING, REASON_PRESERVED, 11);
     free(c);
 }
@@ -239,7 +239,7 @@ static void test_callmanager_mesh__a_phone_that_moves_away_leaves_its_calls(void
     talk(c, 1, 11);
     put(c, 3, 11);
     check_leg(c, 1, LEG_CONNECTED, REASON_PRESERVED, 11);
-    assert_int_equal(c->sites[2].cm.parties_n, 0);
+    assert_int_equal(c->nodes[2].cm.parties_n, 0);
     free(c);
 }
 
@@ -248,12 +248,12 @@ static void test_callmanager_mesh__a_fleet_that_goes_preserves_the_other_side(vo
     (void)state;
     struct cluster *c = spread();
     talk(c, 1, 11);
-    callmanager_link_down(&c->sites[2].cm, c->now, LINK_STATION, (struct proc_id){FLEET});
+    callmanager_link_down(&c->nodes[2].cm, c->now, LINK_STATION, (struct proc_id){FLEET});
     settle(c);
     check_leg(c, 1, LEG_CONNECTED, REASON_PRESERVED, 11);
     /* In a call: given back at once. Idle: it is waited for. */
-    assert_int_equal(registry_owner(&c->sites[1].registry, (struct device_id){11}).v, 0);
-    assert_int_equal(registry_owner(&c->sites[1].registry, (struct device_id){12}).v, 2);
+    assert_int_equal(registry_owner(&c->nodes[1].registry, (struct device_id){11}).v, 0);
+    assert_int_equal(registry_owner(&c->nodes[1].registry, (struct device_id){12}).v, 2);
     free(c);
 }
 
@@ -269,7 +269,7 @@ static void test_callmanager_mesh__a_route_point_elsewhere_is_asked_and_answers(
     assert_non_null(e);
     assert_int_equal(cti(c, 3, ROUTE_POINT, e->call, KEY_ROUTE, "1021"), REASON_NONE);
     check_leg(c, 21, LEG_RINGING, REASON_NONE, 0);
-    assert_int_equal(c->sites[2].cm.parties_n, 0);
+    assert_int_equal(c->nodes[2].cm.parties_n, 0);
     c->now = instant_add(c->now, c->topology.timers.ring_timeout);
     tick(c, 0);
     assert_int_equal(heard(c, ROUTE_POINT, DEVICE_EVENT_FAILED)->reason, REASON_NO_ANSWER);
@@ -300,7 +300,7 @@ static void test_callmanager_mesh__a_route_point_that_is_held_again_lets_in_unde
 {
     (void)state;
     struct cluster *c = spread();
-    struct site *s = &c->sites[2];
+    struct fixture_node *s = &c->nodes[2];
     watch(c, 3);
     hold_route_point(c, 2);
     dial(c, 1, 1, "8000", "");
@@ -318,7 +318,7 @@ static void test_callmanager_mesh__a_route_point_that_is_held_again_lets_in_unde
     s->alive = true;
     settle(c);
     const struct registry_device *r =
-        registry_device(&c->sites[3].registry, (struct device_id){ROUTE_POINT});
+        registry_device(&c->nodes[3].registry, (struct device_id){ROUTE_POINT});
     assert_int_equal(r->owner.v, 2);
     const struct msg_device_event *e = heard(c, ROUTE_POINT, DEVICE_EVENT_OFFERED);
     assert_non_null(e);
@@ -340,7 +340,7 @@ static void test_callmanager_mesh__a_snapshot_tells_the_calls_of_a_device_elsewh
     static struct msg m;
     m.kind = MSG_SDL_SNAPSHOT;
     m.sdl_snapshot = (struct msg_sdl_snapshot){.device = {11}};
-    callmanager_message(&c->sites[3].cm, c->now, LINK_LOCAL, (struct proc_id){3}, &m);
+    callmanager_message(&c->nodes[3].cm, c->now, LINK_LOCAL, (struct proc_id){3}, &m);
     settle(c);
     const struct msg_device_event *e = heard(c, 11, DEVICE_EVENT_SNAPSHOT);
     assert_non_null(e);
@@ -359,12 +359,12 @@ static void test_callmanager_mesh__a_leg_of_nobody_is_given_back(void **state)
     m.kind = MSG_SDL_LEG;
     m.sdl_leg =
         (struct msg_sdl_leg){.call = {(2ull << 56) | 5}, .device = {1}, .state = LEG_CONNECTED};
-    callmanager_message(&c->sites[1].cm, c->now, LINK_SDL, (struct proc_id){2}, &m);
+    callmanager_message(&c->nodes[1].cm, c->now, LINK_SDL, (struct proc_id){2}, &m);
     assert_int_equal(c->letters_n, 1);
     assert_int_equal(c->letters[0].msg.kind, MSG_SDL_GONE);
-    uint64_t rejected = c->sites[1].cm.rejected;
-    callmanager_message(&c->sites[1].cm, c->now, LINK_SDL, (struct proc_id){3}, &m);
-    assert_int_equal(c->sites[1].cm.rejected, rejected + 1);
+    uint64_t rejected = c->nodes[1].cm.rejected;
+    callmanager_message(&c->nodes[1].cm, c->now, LINK_SDL, (struct proc_id){3}, &m);
+    assert_int_equal(c->nodes[1].cm.rejected, rejected + 1);
     free(c);
 }
 

@@ -27,7 +27,7 @@ static void press_only(struct cluster *c, uint32_t device, struct call_id call, 
 
 static void check_free(struct cluster *c, uint32_t device)
 {
-    const struct callmanager *cm = &c->sites[c->owners[device]].cm;
+    const struct callmanager *cm = &c->nodes[c->owners[device]].cm;
     assert_int_equal(cm->devices[device].parties, 0);
     assert_int_equal(device_free(cm, (struct device_id){device}), REASON_NONE);
 }
@@ -35,8 +35,8 @@ static void check_free(struct cluster *c, uint32_t device)
 static void check_no_calls(const struct cluster *c)
 {
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        assert_int_equal(c->sites[n].cm.parties_n, 0);
-        assert_int_equal(callmanager_calls(&c->sites[n].cm), 0);
+        assert_int_equal(c->nodes[n].cm.parties_n, 0);
+        assert_int_equal(callmanager_calls(&c->nodes[n].cm), 0);
     }
 }
 
@@ -110,7 +110,7 @@ static void test_callmanager_moment__who_leaves_a_preserved_conference_is_out_of
     assert_int_equal(c->legs[21].state, LEG_ENDED);
     check_free(c, 21);
     /* The owner of the call knows it too, and has nothing left when the last one goes. */
-    assert_int_equal(c->sites[1].cm.parties_n, 1);
+    assert_int_equal(c->nodes[1].cm.parties_n, 1);
     assert_int_equal(press(c, 1, first, KEY_HANGUP, ""), REASON_NONE);
     check_no_calls(c);
     free(c);
@@ -186,12 +186,12 @@ static void test_callmanager_moment__a_route_point_refused_by_its_node_is_tried_
         m.kind = MSG_SDL_GONE;
         m.sdl_gone = (struct msg_sdl_gone){
             .call = call, .device = {ROUTE_POINT}, .reason = REASON_UNREGISTERED};
-        callmanager_message(&c->sites[1].cm, c->now, LINK_SDL, (struct proc_id){2}, &m);
+        callmanager_message(&c->nodes[1].cm, c->now, LINK_SDL, (struct proc_id){2}, &m);
         assert_int_equal(on_their_way(c, MSG_SDL_OFFER),
                          0); /* not at once: they would go round and round */
         assert_int_equal(c->legs[1].state, LEG_QUEUED);
         c->now = instant_add(c->now, duration_ms(60));
-        callmanager_tick(&c->sites[1].cm, c->now);
+        callmanager_tick(&c->nodes[1].cm, c->now);
     }
     settle(c);
     assert_true(call_id_eq(heard(c, ROUTE_POINT, DEVICE_EVENT_OFFERED)->call, call));
@@ -223,7 +223,7 @@ static void test_callmanager_moment__an_answer_on_its_way_from_a_phone_that_move
     key = c->letters[0];
     c->letters_n = 0;
     put(c, 3, 11);
-    callmanager_message(&c->sites[1].cm, c->now, LINK_SDL, (struct proc_id){2}, &key.msg);
+    callmanager_message(&c->nodes[1].cm, c->now, LINK_SDL, (struct proc_id){2}, &key.msg);
     settle(c);
     check_leg(c, 1, LEG_ENDED, REASON_UNREGISTERED, 0);
     check_no_calls(c);
@@ -245,19 +245,19 @@ static void test_callmanager_moment__a_transfer_completed_as_a_node_dies_leaves_
         settle(c);
         /* Whoever still has a leg can end it, and then nothing is left. */
         for (uint32_t device = 1; device <= 21; device += 10) {
-            uint16_t home = c->owners[device];
-            for (int i = 0; i < 2 && home != dead; i++) {
-                uint32_t leg = c->sites[home].cm.devices[device].parties;
+            uint16_t server = c->owners[device];
+            for (int i = 0; i < 2 && server != dead; i++) {
+                uint32_t leg = c->nodes[server].cm.devices[device].parties;
                 if (leg != 0) {
-                    struct call_id call = c->sites[home].cm.parties[leg].call;
+                    struct call_id call = c->nodes[server].cm.parties[leg].call;
                     assert_int_equal(press(c, device, call, KEY_HANGUP, ""), REASON_NONE);
                 }
             }
         }
         for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
             if (n != dead) {
-                assert_int_equal(c->sites[n].cm.parties_n, 0);
-                assert_int_equal(callmanager_calls(&c->sites[n].cm), 0);
+                assert_int_equal(c->nodes[n].cm.parties_n, 0);
+                assert_int_equal(callmanager_calls(&c->nodes[n].cm), 0);
             }
         }
         free(c);
@@ -288,8 +288,8 @@ static void deliver_some(struct cluster *c, struct rand_state *r)
         l = c->letters[0];
         c->letters_n--;
         memmove(&c->letters[0], &c->letters[1], c->letters_n * sizeof c->letters[0]);
-        if (c->sites[l.to].alive) {
-            callmanager_message(&c->sites[l.to].cm, c->now, l.link, (struct proc_id){l.from},
+        if (c->nodes[l.to].alive) {
+            callmanager_message(&c->nodes[l.to].cm, c->now, l.link, (struct proc_id){l.from},
                                 &l.msg);
         }
     }
@@ -300,11 +300,11 @@ static void live(struct cluster *c, struct rand_state *r)
 {
     static struct msg m;
     uint32_t device = 1 + (uint32_t)rand_below(r, DEVICES);
-    uint16_t home = c->owners[device];
-    if (!c->sites[home].alive) {
+    uint16_t server = c->owners[device];
+    if (!c->nodes[server].alive) {
         return;
     }
-    struct callmanager *cm = &c->sites[home].cm;
+    struct callmanager *cm = &c->nodes[server].cm;
     uint32_t leg = cm->devices[device].parties;
     if (leg != 0 && cm->parties[leg].next != 0 && rand_below(r, 2) == 0) {
         leg = cm->parties[leg].next;
@@ -326,7 +326,7 @@ static void live(struct cluster *c, struct rand_state *r)
             .key = rand_below(r, 3) == 0 ? KEY_ANSWER : (uint32_t)rand_below(r, KEY_ROUTE)};
         memcpy(m.station_key.number, number, sizeof number);
     }
-    station(c, home, &m);
+    station(c, server, &m);
 }
 
 /* CTI sends a call that waits at the route point somewhere. */
@@ -334,26 +334,26 @@ static void route(struct cluster *c, struct rand_state *r)
 {
     static struct msg m;
     uint16_t node = 1 + (uint16_t)rand_below(r, FIXTURE_NODES);
-    const struct callmanager *cm = &c->sites[node].cm;
+    const struct callmanager *cm = &c->nodes[node].cm;
     uint32_t leg = cm->devices[ROUTE_POINT].parties;
-    if (!c->sites[node].alive || leg == 0) {
+    if (!c->nodes[node].alive || leg == 0) {
         return;
     }
     m.kind = MSG_SDL_REQUEST;
     m.sdl_request = (struct msg_sdl_request){
         .id = 1, .device = {ROUTE_POINT}, .call = cm->parties[leg].call, .key = KEY_ROUTE};
     snprintf(m.sdl_request.number, NUMBER_LEN, "%u", 1001u + (unsigned)rand_below(r, DEVICES));
-    callmanager_message(&c->sites[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
+    callmanager_message(&c->nodes[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
 }
 
 static void crash_now(struct cluster *c, uint16_t node)
 {
-    struct site *s = &c->sites[node];
+    struct fixture_node *s = &c->nodes[node];
     callmanager_reset(&s->cm);
     s->alive = false;
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
         lose(c, node, n);
-        if (n != node && c->sites[n].alive && mesh_is_up(&c->sites[n].cm, (struct proc_id){node})) {
+        if (n != node && c->nodes[n].alive && mesh_is_up(&c->nodes[n].cm, (struct proc_id){node})) {
             sdl(c, node, n, false);
         }
     }
@@ -378,36 +378,36 @@ static void break_something(struct cluster *c, struct rand_state *r)
     uint16_t a = 1 + (uint16_t)rand_below(r, FIXTURE_NODES);
     uint16_t b = 1 + (uint16_t)((a + rand_below(r, FIXTURE_NODES - 1)) % FIXTURE_NODES);
     uint32_t device = 1 + (uint32_t)rand_below(r, DEVICES);
-    bool both = c->sites[a].alive && c->sites[b].alive;
+    bool both = c->nodes[a].alive && c->nodes[b].alive;
     switch (rand_below(r, 5)) {
     case 0:
-        if (both && mesh_is_up(&c->sites[a].cm, (struct proc_id){b})) {
+        if (both && mesh_is_up(&c->nodes[a].cm, (struct proc_id){b})) {
             lose(c, a, b);
             sdl(c, a, b, false);
         }
         return;
     case 1:
-        if (both && !mesh_is_up(&c->sites[a].cm, (struct proc_id){b})) {
+        if (both && !mesh_is_up(&c->nodes[a].cm, (struct proc_id){b})) {
             sdl(c, a, b, true);
         }
         return;
     case 2:
-        if (c->sites[a].alive) {
+        if (c->nodes[a].alive) {
             crash_now(c, a);
         } else {
             bring_back(c, a);
         }
         return;
     case 3:
-        if (c->sites[a].alive) {
+        if (c->nodes[a].alive) {
             place(c, a, device);
         }
         return;
     default:
         c->now = instant_add(c->now, duration_ms((int64_t)rand_below(r, 3000)));
         for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-            if (c->sites[n].alive) {
-                callmanager_tick(&c->sites[n].cm, c->now);
+            if (c->nodes[n].alive) {
+                callmanager_tick(&c->nodes[n].cm, c->now);
             }
         }
         return;
@@ -419,25 +419,25 @@ static void calm_down(struct cluster *c)
 {
     settle(c);
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        if (!c->sites[n].alive) {
+        if (!c->nodes[n].alive) {
             bring_back(c, n);
         }
         for (uint16_t k = (uint16_t)(n + 1); k <= FIXTURE_NODES; k++) {
-            if (c->sites[n].alive && c->sites[k].alive &&
-                !mesh_is_up(&c->sites[n].cm, (struct proc_id){k})) {
+            if (c->nodes[n].alive && c->nodes[k].alive &&
+                !mesh_is_up(&c->nodes[n].cm, (struct proc_id){k})) {
                 sdl(c, n, k, true);
                 settle(c);
             }
         }
     }
     for (uint32_t device = 1; device <= DEVICES; device++) {
-        uint16_t home = c->owners[device];
-        if (!device_served(&c->sites[home].cm, (struct device_id){device})) {
-            place(c, home, device);
+        uint16_t server = c->owners[device];
+        if (!device_served(&c->nodes[server].cm, (struct device_id){device})) {
+            place(c, server, device);
         }
-        for (int i = 0; i < 3 && c->sites[home].cm.devices[device].parties != 0; i++) {
-            uint32_t leg = c->sites[home].cm.devices[device].parties;
-            (void)press(c, device, c->sites[home].cm.parties[leg].call, KEY_HANGUP, "");
+        for (int i = 0; i < 3 && c->nodes[server].cm.devices[device].parties != 0; i++) {
+            uint32_t leg = c->nodes[server].cm.devices[device].parties;
+            (void)press(c, device, c->nodes[server].cm.parties[leg].call, KEY_HANGUP, "");
         }
     }
     tick(c, 60000);
@@ -471,9 +471,9 @@ static void test_callmanager_moment__whatever_happens_nobody_stays_in_a_call(voi
         }
         calm_down(c);
         for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-            if (c->sites[n].cm.parties_n != 0 || callmanager_calls(&c->sites[n].cm) != 0) {
+            if (c->nodes[n].cm.parties_n != 0 || callmanager_calls(&c->nodes[n].cm) != 0) {
                 fail_msg("seed %u: %u legs and %u calls are left at node %u", (unsigned)seed,
-                         c->sites[n].cm.parties_n, callmanager_calls(&c->sites[n].cm), n);
+                         c->nodes[n].cm.parties_n, callmanager_calls(&c->nodes[n].cm), n);
             }
         }
         free(c);

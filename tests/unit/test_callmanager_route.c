@@ -32,7 +32,7 @@ static void deliver_until(struct cluster *c, enum msg_kind kind)
         l = c->letters[0];
         c->letters_n--;
         memmove(&c->letters[0], &c->letters[1], c->letters_n * sizeof c->letters[0]);
-        callmanager_message(&c->sites[l.to].cm, c->now, l.link, (struct proc_id){l.from}, &l.msg);
+        callmanager_message(&c->nodes[l.to].cm, c->now, l.link, (struct proc_id){l.from}, &l.msg);
     }
     assert_true(c->letters_n > 0);
 }
@@ -46,7 +46,7 @@ static uint64_t ask_route(struct cluster *c, struct call_id call, const char *nu
     m.sdl_request = (struct msg_sdl_request){
         .id = ++id, .device = {ROUTE_POINT}, .call = call, .key = KEY_ROUTE};
     snprintf(m.sdl_request.number, NUMBER_LEN, "%s", number);
-    callmanager_message(&c->sites[3].cm, c->now, LINK_LOCAL, (struct proc_id){3}, &m);
+    callmanager_message(&c->nodes[3].cm, c->now, LINK_LOCAL, (struct proc_id){3}, &m);
     return id;
 }
 
@@ -67,8 +67,8 @@ static enum reason answer_to(const struct cluster *c, uint64_t id)
 static void nothing_is_left(const struct cluster *c)
 {
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        assert_int_equal(c->sites[n].cm.parties_n, 0);
-        assert_int_equal(callmanager_calls(&c->sites[n].cm), 0);
+        assert_int_equal(c->nodes[n].cm.parties_n, 0);
+        assert_int_equal(callmanager_calls(&c->nodes[n].cm), 0);
     }
 }
 
@@ -204,7 +204,7 @@ static void test_callmanager_route__an_answer_of_the_phone_says_that_it_rang(voi
     m.kind = MSG_SDL_REQUEST;
     m.sdl_request =
         (struct msg_sdl_request){.id = 77, .device = {11}, .call = call, .key = KEY_ANSWER};
-    callmanager_message(&c->sites[1].cm, c->now, LINK_SDL, (struct proc_id){3}, &m);
+    callmanager_message(&c->nodes[1].cm, c->now, LINK_SDL, (struct proc_id){3}, &m);
     settle(c);
     assert_int_equal(answer_to(c, 77), REASON_NONE);
     assert_int_equal(answer_to(c, id), REASON_NONE);
@@ -229,7 +229,7 @@ static void test_callmanager_route__an_offer_without_an_answer_ends(void **state
     still_waits(c);
     check_leg(c, 11, LEG_ENDED, REASON_TIMEOUT, 0);
     /* It comes after all: nobody minds. */
-    callmanager_message(&c->sites[1].cm, c->now, LINK_SDL, (struct proc_id){2}, &late.msg);
+    callmanager_message(&c->nodes[1].cm, c->now, LINK_SDL, (struct proc_id){2}, &late.msg);
     still_waits(c);
     assert_int_equal(cti(c, 3, ROUTE_POINT, call, KEY_ROUTE, "1011"), REASON_NONE);
     check_leg(c, 11, LEG_RINGING, REASON_NONE, 0);
@@ -249,7 +249,7 @@ static void test_callmanager_route__the_node_of_the_route_point_dies_with_the_of
     c->letters_n = 0;
     crash(c, 2);
     assert_int_equal(c->legs[1].state, LEG_QUEUED);
-    callmanager_message(&c->sites[1].cm, c->now, LINK_SDL, (struct proc_id){3}, &yes.msg);
+    callmanager_message(&c->nodes[1].cm, c->now, LINK_SDL, (struct proc_id){3}, &yes.msg);
     settle(c);
     assert_int_equal(answer_to(c, id), REASON_NONE);
     assert_int_equal(c->legs[1].state, LEG_RINGBACK);
@@ -271,7 +271,7 @@ static void test_callmanager_route__a_refusal_finds_the_route_point_at_another_n
     c->letters_n = 0;
     crash(c, 2);
     hold_route_point(c, 1);
-    callmanager_message(&c->sites[3].cm, c->now, LINK_SDL, (struct proc_id){1}, &offer.msg);
+    callmanager_message(&c->nodes[3].cm, c->now, LINK_SDL, (struct proc_id){1}, &offer.msg);
     settle(c);
     assert_int_equal(answer_to(c, id), REASON_BUSY);
     assert_int_equal(c->legs[1].state, LEG_QUEUED);
@@ -288,14 +288,14 @@ static void test_callmanager_route__a_late_former_node_speaks_under_its_own_epoc
     struct cluster *c = desk(2);
     struct call_id call = queue(c);
     uint32_t epoch = heard(c, ROUTE_POINT, DEVICE_EVENT_OFFERED)->epoch;
-    c->sites[2].alive = false;
+    c->nodes[2].alive = false;
     service(c, 2, false);
     hold_route_point(c, 1);
     assert_int_equal(heard(c, ROUTE_POINT, DEVICE_EVENT_OFFERED)->epoch, epoch + 2);
-    c->sites[2].alive = true;
+    c->nodes[2].alive = true;
     c->log_n = 0;
     const struct registry_change change = {.kind = REGISTRY_CHANGE_DEVICE, .device = {ROUTE_POINT}};
-    callmanager_registry_changed(&c->sites[2].cm, c->now, &change);
+    callmanager_registry_changed(&c->nodes[2].cm, c->now, &change);
     settle(c);
     const struct msg_device_event *over = heard(c, ROUTE_POINT, DEVICE_EVENT_DISCONNECTED);
     assert_non_null(over);
@@ -303,7 +303,7 @@ static void test_callmanager_route__a_late_former_node_speaks_under_its_own_epoc
     assert_int_equal(over->epoch, epoch);
     /* The caller waits on elsewhere: cut here, not ended. */
     assert_int_equal(over->reason, REASON_OUT_OF_SERVICE);
-    assert_int_equal(c->sites[2].cm.parties_n, 0);
+    assert_int_equal(c->nodes[2].cm.parties_n, 0);
     free(c);
 }
 

@@ -143,7 +143,7 @@ static void bed_settle(struct bed *b)
         for (uint32_t i = 0; i < n; i++) {
             static struct msg msg;
             msg = b->letters[i];
-            callmanager_message(&c->sites[CTI_NODE].cm, c->now, LINK_LOCAL,
+            callmanager_message(&c->nodes[CTI_NODE].cm, c->now, LINK_LOCAL,
                                 (struct proc_id){CTI_NODE}, &msg);
         }
         memmove(b->letters, &b->letters[n], (b->letters_n - n) * sizeof b->letters[0]);
@@ -166,14 +166,14 @@ static struct bed *bed_new(void)
     t->procs[PG - 1].ctimanager_node.v = CTI_NODE;
     b->world = (struct world){
         .context = b, .send = bed_send, .listen = fixture_listen, .trace = fixture_trace};
-    struct world world = b->c->sites[CTI_NODE].world;
+    struct world world = b->c->nodes[CTI_NODE].world;
     b->world.trace = world.trace;
     for (uint32_t d = 1; d <= DEVICES; d++) {
         put(b->c, d <= DEVICES / 2 ? 2 : 3, d);
     }
     struct ctimanager_raft raft = {b, bed_propose};
     assert_int_equal(ctimanager_init(&b->m, t, (struct proc_id){CTI_NODE}, &b->world,
-                                     &b->c->sites[CTI_NODE].registry, &raft),
+                                     &b->c->nodes[CTI_NODE].registry, &raft),
                      ERR_OK);
     return b;
 }
@@ -245,7 +245,7 @@ static enum leg truth(const struct party *p)
 static void check_truth(struct bed *b)
 {
     for (uint32_t d = 1; d <= DEVICES; d++) {
-        struct callmanager *cm = &b->c->sites[b->c->owners[d]].cm;
+        struct callmanager *cm = &b->c->nodes[b->c->owners[d]].cm;
         uint32_t legs = 0, believed = 0;
         for (uint32_t i = cm->devices[d].parties; i != 0; i = party_at(cm, i)->next) {
             const struct party *p = party_at(cm, i);
@@ -285,7 +285,7 @@ static void live(struct bed *b, struct rand_state *r)
     uint32_t device = 1 + (uint32_t)rand_below(r, DEVICES);
     char number[NUMBER_LEN];
     snprintf(number, sizeof number, "%u", 1001 + (unsigned)rand_below(r, DEVICES));
-    const struct callmanager *cm = &c->sites[c->owners[device]].cm;
+    const struct callmanager *cm = &c->nodes[c->owners[device]].cm;
     uint32_t leg = cm->devices[device].parties;
     if (leg == 0) {
         dial(c, device, 1, number, "");

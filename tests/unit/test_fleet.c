@@ -269,8 +269,8 @@ static void test_fleet__everybody_registers_and_calls_flow(void **state)
     assert_int_equal(s.preserved, 0);
     assert_true(s.legs_logged > 200);
     assert_int_equal(c.bad_records, 0);
-    assert_true(c.fleet->site.notices_lost == 0);
-    assert_true(c.fleet->site.rejected == 0);
+    assert_true(c.fleet->env.notices_lost == 0);
+    assert_true(c.fleet->env.rejected == 0);
 }
 
 static void test_fleet__idle_phones_move_and_busy_ones_follow(void **state)

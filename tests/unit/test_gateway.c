@@ -11,7 +11,7 @@
 
 static struct topology topology;
 static struct fake_world w;
-static struct site site;
+static struct station_env env;
 static struct gateway g;
 static struct gateway_channel channels[N];
 static struct msg m;
@@ -32,14 +32,14 @@ static struct instant at(int64_t ms)
 
 static void link(struct proc_id node, int64_t ms, bool up)
 {
-    site_link(&site, at(ms), node, up);
-    (up ? gateway_link_up : gateway_link_down)(&g, &site, at(ms), node);
+    station_env_link(&env, at(ms), node, up);
+    (up ? gateway_link_up : gateway_link_down)(&g, &env, at(ms), node);
 }
 
 static void deliver(struct proc_id from, int64_t ms, enum msg_kind kind)
 {
     m.kind = kind;
-    gateway_message(&g, &site, at(ms), from, &m);
+    gateway_message(&g, &env, at(ms), from, &m);
 }
 
 static void accept(struct proc_id from, int64_t ms, uint32_t epoch)
@@ -67,11 +67,11 @@ static void setup(void)
 {
     fake_world_topology(&topology, 10, 0);
     fake_world_init(&w);
-    site_init(&site, &topology, &w.world, (struct incarnation){1});
-    site.ended = on_ended;
+    station_env_init(&env, &topology, &w.world, (struct incarnation){1});
+    env.ended = on_ended;
     ended = 0;
-    gateway_init(&g, &site, GATEWAY, channels, N);
-    gateway_start(&g, &site, at(0));
+    gateway_init(&g, &env, GATEWAY, channels, N);
+    gateway_start(&g, &env, at(0));
     link(FAKE_SUB1, 1, true);
     link(FAKE_SUB2, 1, true);
     accept(FAKE_SUB1, 2, 1);
@@ -81,7 +81,7 @@ static void setup(void)
 static void talking(void)
 {
     setup();
-    assert_int_equal(gateway_call(&g, &site, at(10), "80001", "4911"), REASON_NONE);
+    assert_int_equal(gateway_call(&g, &env, at(10), "80001", "4911"), REASON_NONE);
     call(FAKE_SUB1, 11, 1, LEG_DIALING, REASON_NONE);
     call(FAKE_SUB1, 12, 1, LEG_QUEUED, REASON_NONE);
     call(FAKE_SUB1, 20, 1, LEG_CONNECTED, REASON_NONE);
@@ -94,20 +94,20 @@ static void test_gateway__has_as_many_calls_as_channels(void **state)
     setup();
     for (int i = 0; i < N; i++) {
         assert_true(gateway_open(&g));
-        assert_int_equal(gateway_call(&g, &site, at(10), "80001", "4911"), REASON_NONE);
+        assert_int_equal(gateway_call(&g, &env, at(10), "80001", "4911"), REASON_NONE);
     }
     assert_false(gateway_open(&g));
-    assert_int_equal(gateway_call(&g, &site, at(10), "80001", "4911"), REASON_FULL);
+    assert_int_equal(gateway_call(&g, &env, at(10), "80001", "4911"), REASON_FULL);
 }
 
 static void test_gateway__a_caller_loses_patience(void **state)
 {
     (void)state;
     setup();
-    assert_int_equal(gateway_call(&g, &site, at(10), "80001", "4911"), REASON_NONE);
+    assert_int_equal(gateway_call(&g, &env, at(10), "80001", "4911"), REASON_NONE);
     call(FAKE_SUB1, 11, 1, LEG_QUEUED, REASON_NONE);
     fake_world_forget(&w);
-    gateway_tick(&g, &site, gateway_deadline(&g));
+    gateway_tick(&g, &env, gateway_deadline(&g));
     const struct fake_sent *s = fake_world_next(&w);
     assert_non_null(s);
     assert_int_equal(s->key.key, KEY_HANGUP);
@@ -122,7 +122,7 @@ static void test_gateway__lost_it_registers_at_once_and_its_channels_live(void *
 {
     (void)state;
     talking();
-    assert_int_equal(gateway_call(&g, &site, at(30), "80001", "4912"), REASON_NONE);
+    assert_int_equal(gateway_call(&g, &env, at(30), "80001", "4912"), REASON_NONE);
     fake_world_forget(&w);
     uint32_t orders = w.orders_n;
     link(FAKE_SUB1, 100, false);
@@ -146,14 +146,14 @@ static void test_gateway__a_preserved_channel_ends_without_a_word(void **state)
     accept(FAKE_SUB2, 101, 2);
     fake_world_forget(&w);
     assert_true(gateway_deadline(&g).us <= at(100).us + topology.traffic.talk_mean.us * 3 / 2);
-    gateway_tick(&g, &site, gateway_deadline(&g));
+    gateway_tick(&g, &env, gateway_deadline(&g));
     const struct fake_sent *s;
     while ((s = fake_world_next(&w)) != NULL) {
         assert_int_not_equal(s->kind, MSG_STATION_KEY);
     }
     struct media_report r = {.device = GATEWAY, .call = {101}, .peer = PEER, .silent = true};
     if (ended == 0) {
-        assert_true(gateway_media(&g, &site, at(9000), &r));
+        assert_true(gateway_media(&g, &env, at(9000), &r));
     }
     assert_int_equal(ended, 1);
     assert_true(last.preserved);
@@ -164,7 +164,7 @@ static void test_gateway__silence_ends_a_channel(void **state)
     (void)state;
     talking();
     struct media_report r = {.device = GATEWAY, .call = {101}, .peer = PEER, .silent = true};
-    assert_true(gateway_media(&g, &site, at(3000), &r));
+    assert_true(gateway_media(&g, &env, at(3000), &r));
     assert_int_equal(last.reason, REASON_MEDIA_LOST);
     assert_int_equal(fake_world_next(&w)->key.key, KEY_HANGUP);
 }
@@ -174,7 +174,7 @@ static void at_sub2_talking(void)
     setup();
     link(FAKE_SUB1, 100, false);
     accept(FAKE_SUB2, 101, 2);
-    assert_int_equal(gateway_call(&g, &site, at(110), "80001", "4911"), REASON_NONE);
+    assert_int_equal(gateway_call(&g, &env, at(110), "80001", "4911"), REASON_NONE);
     call(FAKE_SUB2, 111, 1, LEG_CONNECTED, REASON_NONE);
     link(FAKE_SUB1, 1000, true);
     fake_world_forget(&w);
@@ -185,19 +185,19 @@ static void test_gateway__drains_before_it_goes_home(void **state)
     (void)state;
     at_sub2_talking();
     call(FAKE_SUB2, 3000, 1, LEG_ENDED, REASON_HUNG_UP);
-    gateway_tick(&g, &site, at(4000));
+    gateway_tick(&g, &env, at(4000));
     assert_int_equal(fake_world_next_of(&w, MSG_STATION_FALLBACK)->peer.v, FAKE_SUB2.v);
-    assert_int_equal(gateway_call(&g, &site, at(4000), "80001", "4911"), REASON_NONE);
+    assert_int_equal(gateway_call(&g, &env, at(4000), "80001", "4911"), REASON_NONE);
     call(FAKE_SUB2, 4001, 2, LEG_CONNECTED, REASON_NONE);
     m.station_fallback_answer = (struct msg_station_fallback_answer){.device = GATEWAY, .epoch = 2};
     deliver(FAKE_SUB2, 4002, MSG_STATION_FALLBACK_ANSWER);
     fake_world_forget(&w);
-    gateway_tick(&g, &site, at(4002));
+    gateway_tick(&g, &env, at(4002));
     assert_null(fake_world_next(&w)); /* one call goes on */
     assert_false(gateway_open(&g));
-    assert_int_equal(gateway_call(&g, &site, at(4003), "80001", "4911"), REASON_BUSY);
+    assert_int_equal(gateway_call(&g, &env, at(4003), "80001", "4911"), REASON_BUSY);
     call(FAKE_SUB2, 5000, 2, LEG_ENDED, REASON_HUNG_UP);
-    gateway_tick(&g, &site, gateway_deadline(&g));
+    gateway_tick(&g, &env, gateway_deadline(&g));
     const struct fake_sent *s = fake_world_next(&w);
     assert_non_null(s);
     assert_int_equal(s->kind, MSG_STATION_REGISTER);
@@ -213,12 +213,12 @@ static void test_gateway__says_that_it_stays_if_its_home_is_gone_meanwhile(void 
 {
     (void)state;
     at_sub2_talking();
-    gateway_tick(&g, &site, at(4000));
+    gateway_tick(&g, &env, at(4000));
     m.station_fallback_answer = (struct msg_station_fallback_answer){.device = GATEWAY, .epoch = 2};
     deliver(FAKE_SUB2, 4002, MSG_STATION_FALLBACK_ANSWER);
     assert_int_equal(fake_world_events(&w, EVENT_DRAIN), 1);
-    site.up[FAKE_SUB1.v] = false;
-    gateway_link_down(&g, &site, at(4003), FAKE_SUB1);
+    env.up[FAKE_SUB1.v] = false;
+    gateway_link_down(&g, &env, at(4003), FAKE_SUB1);
     assert_int_equal(fake_world_events(&w, EVENT_FALLBACK_ENDED), 1);
     assert_true(gateway_open(&g));
 }
@@ -227,7 +227,7 @@ static void test_gateway__under_steady_calls_it_still_goes_home(void **state)
 {
     (void)state;
     at_sub2_talking();
-    gateway_tick(&g, &site, at(4000));
+    gateway_tick(&g, &env, at(4000));
     assert_non_null(fake_world_next_of(&w, MSG_STATION_FALLBACK));
 }
 

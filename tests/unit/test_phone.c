@@ -11,7 +11,7 @@
 
 static struct topology topology;
 static struct fake_world w;
-static struct site site;
+static struct station_env env;
 static struct phone p;
 static struct msg m;
 static struct leg_entry last;
@@ -33,30 +33,30 @@ static void setup_at(struct instant now)
 {
     fake_world_topology(&topology, 10, 0);
     fake_world_init(&w);
-    site_init(&site, &topology, &w.world, (struct incarnation){3});
-    site.ended = on_ended;
+    station_env_init(&env, &topology, &w.world, (struct incarnation){3});
+    env.ended = on_ended;
     ended = 0;
     memset(&last, 0, sizeof last);
-    phone_init(&p, &site, (struct device_id){1});
-    phone_start(&p, &site, now);
+    phone_init(&p, &env, (struct device_id){1});
+    phone_start(&p, &env, now);
 }
 
 static void up(struct proc_id node, int64_t ms)
 {
-    site_link(&site, at(ms), node, true);
-    phone_link_up(&p, &site, at(ms), node);
+    station_env_link(&env, at(ms), node, true);
+    phone_link_up(&p, &env, at(ms), node);
 }
 
 static void down(struct proc_id node, int64_t ms)
 {
-    site_link(&site, at(ms), node, false);
-    phone_link_down(&p, &site, at(ms), node);
+    station_env_link(&env, at(ms), node, false);
+    phone_link_down(&p, &env, at(ms), node);
 }
 
 static void deliver(struct proc_id from, int64_t ms, enum msg_kind kind)
 {
     m.kind = kind;
-    phone_message(&p, &site, at(ms), from, &m);
+    phone_message(&p, &env, at(ms), from, &m);
 }
 
 static void accept(struct proc_id from, int64_t ms, uint32_t epoch)
@@ -127,7 +127,7 @@ static void test_phone__does_not_wait_for_the_first_member_for_ever(void **state
     (void)state;
     setup_at(at(0));
     up(FAKE_SUB2, 1);
-    phone_tick(&p, &site, phone_deadline(&p));
+    phone_tick(&p, &env, phone_deadline(&p));
     const struct fake_sent *s = fake_world_next(&w);
     assert_non_null(s);
     assert_int_equal(s->peer.v, FAKE_SUB2.v);
@@ -146,7 +146,7 @@ static void test_phone__no_quorum_sends_it_to_the_next_member_then_to_a_pause(vo
     int64_t pause = phone_deadline(&p).us - at(3).us;
     assert_true(pause >= 50000);
     assert_true(pause <= 250000);
-    phone_tick(&p, &site, phone_deadline(&p));
+    phone_tick(&p, &env, phone_deadline(&p));
     assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB1.v);
 }
 
@@ -157,7 +157,7 @@ static void test_phone__throttled_it_asks_the_same_member_when_told(void **state
     refuse(FAKE_SUB1, 2, REASON_THROTTLED, 700);
     assert_true(phone_deadline(&p).us > at(702).us);
     fake_world_forget(&w);
-    phone_tick(&p, &site, phone_deadline(&p));
+    phone_tick(&p, &env, phone_deadline(&p));
     assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB1.v);
 }
 
@@ -176,7 +176,7 @@ static void test_phone__without_an_answer_it_asks_the_next(void **state)
     (void)state;
     asking_sub1();
     fake_world_forget(&w);
-    phone_tick(&p, &site, phone_deadline(&p));
+    phone_tick(&p, &env, phone_deadline(&p));
     assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB2.v);
     /* The late answer of the first is an answer to nothing. */
     m.station_registered = (struct msg_station_registered){
@@ -232,7 +232,7 @@ static void test_phone__an_older_epoch_is_not_accepted(void **state)
     p.station.epoch = 5;
     accept(FAKE_SUB2, 101, 4);
     assert_int_equal(p.station.state, STATION_REGISTERING);
-    assert_int_equal(site.rejected, 1);
+    assert_int_equal(env.rejected, 1);
 }
 
 static void test_phone__a_call_under_an_older_epoch_is_rejected(void **state)
@@ -244,7 +244,7 @@ static void test_phone__a_call_under_an_older_epoch_is_rejected(void **state)
     call(FAKE_SUB2, 102, (struct msg_station_call){.call = CALL, .state = LEG_RINGING, .epoch = 1});
     call(FAKE_SUB1, 103, (struct msg_station_call){.call = CALL, .state = LEG_RINGING, .epoch = 2});
     assert_true(phone_idle(&p));
-    assert_int_equal(site.rejected, 2);
+    assert_int_equal(env.rejected, 2);
 }
 
 /* conforms: 6, 7 */
@@ -275,10 +275,10 @@ static void test_phone__a_preserved_call_refuses_every_key_but_hangup(void **sta
         KEY_HOLD,       KEY_RETRIEVE,       KEY_TRANSFER,          KEY_ANSWER,
         KEY_CONFERENCE, KEY_TRANSFER_BLIND, KEY_TRANSFER_COMPLETE, KEY_CONFERENCE_COMPLETE};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
-        assert_int_equal(phone_key(&p, &site, at(101), keys[i], "1003"), REASON_PRESERVED);
+        assert_int_equal(phone_key(&p, &env, at(101), keys[i], "1003"), REASON_PRESERVED);
     }
     assert_int_equal(fake_world_events(&w, EVENT_KEY_REFUSED), sizeof keys / sizeof keys[0]);
-    assert_int_equal(phone_key(&p, &site, at(102), KEY_HANGUP, ""), REASON_NONE);
+    assert_int_equal(phone_key(&p, &env, at(102), KEY_HANGUP, ""), REASON_NONE);
     assert_true(last.preserved);
     assert_int_equal(last.reason, REASON_HUNG_UP);
 }
@@ -290,7 +290,7 @@ static void test_phone__after_the_preserved_call_it_registers(void **state)
     in_call_at_sub1();
     down(FAKE_SUB1, 100);
     fake_world_forget(&w);
-    assert_int_equal(phone_key(&p, &site, at(200), KEY_HANGUP, ""), REASON_NONE);
+    assert_int_equal(phone_key(&p, &env, at(200), KEY_HANGUP, ""), REASON_NONE);
     /* Its media is stopped: that is all that the far end can learn. */
     assert_int_equal(w.orders[w.orders_n - 1].peer.v, 0);
     const struct fake_sent *s = fake_world_next(&w);
@@ -307,7 +307,7 @@ static void test_phone__silence_ends_a_preserved_call(void **state)
     down(FAKE_SUB1, 100);
     struct media_report r = {
         .device = {1}, .call = CALL, .peer = PEER, .silent = true, .gap = duration_ms(2000)};
-    assert_true(phone_media(&p, &site, at(3000), &r));
+    assert_true(phone_media(&p, &env, at(3000), &r));
     assert_true(phone_idle(&p));
     assert_int_equal(last.reason, REASON_MEDIA_LOST);
     assert_true(last.gap_us == 2000000);
@@ -322,7 +322,7 @@ static void test_phone__the_person_hangs_up_a_preserved_call_within_the_talk_tim
     for (int i = 0; i < 3 && !phone_idle(&p); i++) {
         struct instant next = phone_deadline(&p);
         assert_true(next.us <= at(100).us + topology.traffic.talk_mean.us * 3 / 2);
-        phone_tick(&p, &site, next);
+        phone_tick(&p, &env, next);
     }
     assert_true(phone_idle(&p));
 }
@@ -346,7 +346,7 @@ static void test_phone__a_call_with_an_open_consultation_is_dropped(void **state
 {
     (void)state;
     in_call_at_sub1();
-    assert_int_equal(phone_key(&p, &site, at(30), KEY_TRANSFER, "1003"), REASON_NONE);
+    assert_int_equal(phone_key(&p, &env, at(30), KEY_TRANSFER, "1003"), REASON_NONE);
     call(FAKE_SUB1, 31,
          (struct msg_station_call){.call = CALL, .state = LEG_HOLDING, .peer = PEER});
     call(FAKE_SUB1, 32,
@@ -412,10 +412,10 @@ static void test_phone__unanswered_keepalives_are_a_loss(void **state)
     (void)state;
     registered_at_sub1();
     for (int i = 0; i < 3; i++) {
-        phone_keepalive(&p, &site, at(1000 * (i + 1)), false, false);
+        phone_keepalive(&p, &env, at(1000 * (i + 1)), false, false);
         assert_int_equal(p.station.state, STATION_REGISTERED);
     }
-    phone_keepalive(&p, &site, at(4000), false, false);
+    phone_keepalive(&p, &env, at(4000), false, false);
     assert_int_equal(p.station.state, STATION_REGISTERING);
     /* The link of the silent one is up: the next member is asked. */
     assert_int_equal(fake_world_next_of(&w, MSG_STATION_REGISTER)->peer.v, FAKE_SUB2.v);
@@ -428,11 +428,11 @@ static void test_phone__a_standby_keepalive_goes_to_the_first_other_live_member(
     registered_at_sub1();
     topology.groups[0].members[topology.groups[0].members_n++] = third;
     up(third, 10);
-    phone_keepalive(&p, &site, at(1000), true, false);
+    phone_keepalive(&p, &env, at(1000), true, false);
     assert_int_equal(fake_world_next(&w)->peer.v, FAKE_SUB2.v);
     down(FAKE_SUB2, 1500);
     fake_world_forget(&w);
-    phone_keepalive(&p, &site, at(2000), true, false);
+    phone_keepalive(&p, &env, at(2000), true, false);
     assert_int_equal(fake_world_next(&w)->peer.v, third.v);
 }
 
@@ -441,7 +441,7 @@ static void test_phone__a_late_process_counts_no_misses(void **state)
     (void)state;
     registered_at_sub1();
     for (int i = 0; i < 10; i++) {
-        phone_keepalive(&p, &site, at(1000 * (i + 1)), false, true);
+        phone_keepalive(&p, &env, at(1000 * (i + 1)), false, true);
     }
     assert_int_equal(p.station.state, STATION_REGISTERED);
 }
@@ -472,16 +472,16 @@ static void test_phone__goes_home_only_after_the_watch(void **state)
     at_sub2();
     up(FAKE_SUB1, 1000);
     assert_true(phone_deadline(&p).us == at(4000).us);
-    phone_tick(&p, &site, at(3999));
+    phone_tick(&p, &env, at(3999));
     assert_null(fake_world_next(&w));
-    phone_tick(&p, &site, at(4000));
+    phone_tick(&p, &env, at(4000));
     const struct fake_sent *s = fake_world_next(&w);
     assert_non_null(s);
     assert_int_equal(s->kind, MSG_STATION_FALLBACK);
     assert_int_equal(s->peer.v, FAKE_SUB2.v);
     m.station_fallback_answer = (struct msg_station_fallback_answer){.device = {1}, .epoch = 2};
     deliver(FAKE_SUB2, 4001, MSG_STATION_FALLBACK_ANSWER);
-    phone_tick(&p, &site, at(4001));
+    phone_tick(&p, &env, at(4001));
     s = fake_world_next(&w);
     assert_non_null(s);
     assert_int_equal(s->kind, MSG_STATION_REGISTER);
@@ -502,10 +502,10 @@ static void test_phone__in_a_large_site_it_waits_longer_except_on_the_way_home(v
     assert_true(phone_deadline(&p).us == at(100 + 1000 + 2 * 200).us);
     accept(FAKE_SUB2, 101, 2);
     up(FAKE_SUB1, 1000);
-    phone_tick(&p, &site, at(4000));
+    phone_tick(&p, &env, at(4000));
     m.station_fallback_answer = (struct msg_station_fallback_answer){.device = {1}, .epoch = 2};
     deliver(FAKE_SUB2, 4001, MSG_STATION_FALLBACK_ANSWER);
-    phone_tick(&p, &site, at(4001));
+    phone_tick(&p, &env, at(4001));
     assert_true(phone_deadline(&p).us == at(4001 + 1000).us);
 }
 
@@ -514,7 +514,7 @@ static void test_phone__who_goes_home_by_hand_asks_once_a_watch(void **state)
     (void)state;
     at_sub2();
     up(FAKE_SUB1, 1000);
-    phone_tick(&p, &site, at(4000));
+    phone_tick(&p, &env, at(4000));
     m.station_fallback_answer =
         (struct msg_station_fallback_answer){.device = {1}, .epoch = 2, .reason = REASON_BY_HAND};
     deliver(FAKE_SUB2, 4001, MSG_STATION_FALLBACK_ANSWER);
@@ -527,7 +527,7 @@ static void test_phone__refused_just_after_its_call_it_asks_again_before_the_nex
     at_sub2();
     topology.timers.fallback_watch = duration_ms(120000);
     up(FAKE_SUB1, 1000);
-    phone_tick(&p, &site, at(121000));
+    phone_tick(&p, &env, at(121000));
     m.station_fallback_answer =
         (struct msg_station_fallback_answer){.device = {1}, .epoch = 2, .reason = REASON_BUSY};
     deliver(FAKE_SUB2, 121001, MSG_STATION_FALLBACK_ANSWER);
@@ -549,7 +549,7 @@ static void test_phone__goes_home_in_one_move(void **state)
         up(FAKE_SUB2, 1000);
         up(FAKE_SUB1, late == 1 ? 2000 : 1100);
         fake_world_forget(&w);
-        phone_tick(&p, &site, phone_deadline(&p));
+        phone_tick(&p, &env, phone_deadline(&p));
         assert_int_equal(fake_world_next(&w)->kind, MSG_STATION_FALLBACK);
         assert_int_equal(p.station.target.v, late == 1 ? FAKE_SUB2.v : FAKE_SUB1.v);
     }
@@ -560,7 +560,7 @@ static void test_phone__throttled_on_the_way_home_it_asks_again(void **state)
     (void)state;
     at_sub2();
     up(FAKE_SUB1, 1000);
-    phone_tick(&p, &site, at(4000));
+    phone_tick(&p, &env, at(4000));
     fake_world_forget(&w);
     m.station_fallback_answer =
         (struct msg_station_fallback_answer){.device = {1}, .epoch = 2, .reason = REASON_THROTTLED};
@@ -568,7 +568,7 @@ static void test_phone__throttled_on_the_way_home_it_asks_again(void **state)
     /* A twelfth of the watch of 3 s, and up to as long again. */
     assert_true(phone_deadline(&p).us >= at(4251).us);
     assert_true(phone_deadline(&p).us <= at(4501).us);
-    phone_tick(&p, &site, phone_deadline(&p));
+    phone_tick(&p, &env, phone_deadline(&p));
     assert_int_equal(fake_world_next(&w)->kind, MSG_STATION_FALLBACK);
 }
 
@@ -577,11 +577,11 @@ static void test_phone__reset_by_the_old_owner_on_the_way_home_it_waits_for_the_
     (void)state;
     at_sub2();
     up(FAKE_SUB1, 1000);
-    phone_tick(&p, &site, at(4000));
+    phone_tick(&p, &env, at(4000));
     m.station_fallback_answer =
         (struct msg_station_fallback_answer){.device = {1}, .epoch = 2, .reason = REASON_NONE};
     deliver(FAKE_SUB2, 4001, MSG_STATION_FALLBACK_ANSWER);
-    phone_tick(&p, &site, at(4001));
+    phone_tick(&p, &env, at(4001));
     m.station_reset = (struct msg_station_reset){.device = {1}, .epoch = 2};
     deliver(FAKE_SUB2, 4002, MSG_STATION_RESET);
     assert_int_equal(p.station.state, STATION_REGISTERED);
@@ -597,9 +597,9 @@ static void hung_up_away_from_home(void)
          (struct msg_station_call){.call = CALL, .state = LEG_RINGING, .number = "1002"});
     p.person.by_hand = true;
     up(FAKE_SUB1, 1000);
-    phone_tick(&p, &site, at(4000));
+    phone_tick(&p, &env, at(4000));
     assert_null(fake_world_next(&w));
-    assert_int_equal(phone_key(&p, &site, at(9000), KEY_HANGUP, ""), REASON_NONE);
+    assert_int_equal(phone_key(&p, &env, at(9000), KEY_HANGUP, ""), REASON_NONE);
     fake_world_forget(&w);
 }
 
@@ -608,14 +608,14 @@ static void test_phone__goes_home_a_moment_after_its_call(void **state)
     (void)state;
     hung_up_away_from_home();
     /* It asks at once, so that nobody rings it any more ... */
-    phone_tick(&p, &site, at(9000));
+    phone_tick(&p, &env, at(9000));
     assert_int_equal(fake_world_next(&w)->kind, MSG_STATION_FALLBACK);
     m.station_fallback_answer = (struct msg_station_fallback_answer){.device = {1}, .epoch = 2};
     deliver(FAKE_SUB2, 9001, MSG_STATION_FALLBACK_ANSWER);
     /* ... and travels later: who hears of the end from sub2 must hear that before sub1 owns it. */
-    phone_tick(&p, &site, at(9299));
+    phone_tick(&p, &env, at(9299));
     assert_null(fake_world_next(&w));
-    phone_tick(&p, &site, at(9300));
+    phone_tick(&p, &env, at(9300));
     assert_int_equal(fake_world_next(&w)->kind, MSG_STATION_REGISTER);
 }
 
@@ -623,14 +623,14 @@ static void test_phone__that_dialled_after_it_was_let_go_asks_again(void **state
 {
     (void)state;
     hung_up_away_from_home();
-    phone_tick(&p, &site, at(9000));
+    phone_tick(&p, &env, at(9000));
     m.station_fallback_answer = (struct msg_station_fallback_answer){.device = {1}, .epoch = 2};
     deliver(FAKE_SUB2, 9001, MSG_STATION_FALLBACK_ANSWER);
-    assert_int_equal(phone_dial(&p, &site, at(9100), "1002"), REASON_NONE);
-    phone_tick(&p, &site, at(12000));
-    assert_int_equal(phone_key(&p, &site, at(14000), KEY_HANGUP, ""), REASON_NONE);
+    assert_int_equal(phone_dial(&p, &env, at(9100), "1002"), REASON_NONE);
+    phone_tick(&p, &env, at(12000));
+    assert_int_equal(phone_key(&p, &env, at(14000), KEY_HANGUP, ""), REASON_NONE);
     fake_world_forget(&w);
-    phone_tick(&p, &site, at(14000));
+    phone_tick(&p, &env, at(14000));
     assert_int_equal(fake_world_next(&w)->kind, MSG_STATION_FALLBACK);
 }
 
@@ -639,13 +639,13 @@ static void test_phone__a_target_that_falls_is_not_gone_home_to(void **state)
     (void)state;
     at_sub2();
     up(FAKE_SUB1, 1000);
-    phone_tick(&p, &site, at(4000));
+    phone_tick(&p, &env, at(4000));
     fake_world_forget(&w);
     down(FAKE_SUB1, 4001);
     assert_int_equal(p.station.state, STATION_REGISTERED);
     m.station_fallback_answer = (struct msg_station_fallback_answer){.device = {1}, .epoch = 2};
     deliver(FAKE_SUB2, 4002, MSG_STATION_FALLBACK_ANSWER);
-    phone_tick(&p, &site, at(9000));
+    phone_tick(&p, &env, at(9000));
     assert_null(fake_world_next(&w));
 }
 
@@ -653,8 +653,8 @@ static void test_phone__dials_rings_back_talks_and_hangs_up_by_itself(void **sta
 {
     (void)state;
     registered_at_sub1();
-    assert_int_equal(phone_dial(&p, &site, at(10), "1002"), REASON_NONE);
-    assert_int_equal(phone_dial(&p, &site, at(10), "1003"), REASON_BUSY);
+    assert_int_equal(phone_dial(&p, &env, at(10), "1002"), REASON_NONE);
+    assert_int_equal(phone_dial(&p, &env, at(10), "1003"), REASON_BUSY);
     const struct fake_sent *s = fake_world_next(&w);
     assert_non_null(s);
     assert_int_equal(s->kind, MSG_STATION_DIAL);
@@ -666,7 +666,7 @@ static void test_phone__dials_rings_back_talks_and_hangs_up_by_itself(void **sta
     call(FAKE_SUB1, 900,
          (struct msg_station_call){
              .call = CALL, .line = line, .state = LEG_CONNECTED, .peer = PEER});
-    phone_tick(&p, &site, phone_deadline(&p));
+    phone_tick(&p, &env, phone_deadline(&p));
     assert_true(phone_idle(&p));
     assert_int_equal(fake_world_next_of(&w, MSG_STATION_KEY)->key.key, KEY_HANGUP);
     assert_false(last.incoming);
@@ -679,8 +679,8 @@ static void test_phone__hung_up_before_the_call_had_a_number_it_is_hung_up_then(
 {
     (void)state;
     registered_at_sub1();
-    assert_int_equal(phone_dial(&p, &site, at(10), "1002"), REASON_NONE);
-    assert_int_equal(phone_key(&p, &site, at(11), KEY_HANGUP, ""), REASON_NONE);
+    assert_int_equal(phone_dial(&p, &env, at(10), "1002"), REASON_NONE);
+    assert_int_equal(phone_key(&p, &env, at(11), KEY_HANGUP, ""), REASON_NONE);
     fake_world_forget(&w);
     call(FAKE_SUB1, 12, (struct msg_station_call){.call = CALL, .line = 1, .state = LEG_DIALING});
     const struct fake_sent *s = fake_world_next(&w);
@@ -695,7 +695,7 @@ static void test_phone__a_call_that_it_does_not_have_is_hung_up(void **state)
     (void)state;
     /* The key that hung it up was lost with the CallManager that it was for. */
     in_call_at_sub1();
-    assert_int_equal(phone_key(&p, &site, at(30), KEY_HANGUP, ""), REASON_NONE);
+    assert_int_equal(phone_key(&p, &env, at(30), KEY_HANGUP, ""), REASON_NONE);
     fake_world_forget(&w);
     call(FAKE_SUB1, 40,
          (struct msg_station_call){

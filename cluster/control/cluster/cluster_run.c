@@ -354,7 +354,7 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
     return code == OUTCOME_DONE ? workdir_save(c, true) : code;
 }
 
-/* One `up` in a home at a time, from before it looks until its processes can be seen. */
+/* One `up` in a workdir at a time, from before it looks until its processes can be seen. */
 static int take_lock(const struct workdir *h, int *ret_lock)
 {
     char path[WORKDIR_PATH_MAX + 8];

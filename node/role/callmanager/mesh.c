@@ -139,7 +139,7 @@ void mesh_node_lost(struct callmanager *cm, struct proc_id node, uint32_t incarn
     }
 }
 
-/* ---- Offers and legs: from the owner of the call to the home of the device ---- */
+/* ---- Offers and legs: from the owner of the call to the server of the device ---- */
 
 void mesh_offer(struct callmanager *cm, const struct party *p)
 {
@@ -266,9 +266,9 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
     }
 }
 
-/* ---- Keys: from the home to the owner of the call ---- */
+/* ---- Keys: from the server of the device to the owner of the call ---- */
 
-/* The party of a call of ours on a device of `home`. */
+/* The party of a call of ours on a device of `server`. */
 static struct party *party_of(struct callmanager *cm, struct proc_id server, struct call_id id,
                               struct device_id device)
 {

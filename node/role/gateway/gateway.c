@@ -5,16 +5,16 @@
 #define CALLER_FIRST_PERCENT 25 /* of callers hang up before the agent does */
 #define CALLER_TALKS_TIMES   6  /* the others stay this many mean talk times at most */
 
-void gateway_init(struct gateway *g, const struct site *site, struct device_id device,
+void gateway_init(struct gateway *g, const struct station_env *env, struct device_id device,
                   struct gateway_channel *channels, uint32_t n)
 {
     struct device_info info;
-    bool known = topology_device(site->topology, device, &info);
+    bool known = topology_device(env->topology, device, &info);
     ASSERT(known);
     ASSERT(info.kind == DEVICE_KIND_GATEWAY);
     ASSERT(n <= GATEWAY_CHANNELS_MAX);
     memset(g, 0, sizeof *g);
-    station_init(&g->station, site, device, info.group);
+    station_init(&g->station, env, device, info.group);
     g->station.drains = true;
     g->channels = channels;
     g->channels_n = n;
@@ -45,20 +45,21 @@ static bool drained(const struct gateway *g)
     return true;
 }
 
-static void end_leg(struct gateway *g, struct site *site, struct instant now,
+static void end_leg(struct gateway *g, struct station_env *env, struct instant now,
                     struct gateway_channel *c, enum reason reason)
 {
     c->hangup_at = INSTANT_NEVER;
     if (c->leg.state != LEG_IDLE) {
-        call_leg_end(&c->leg, site, now, device_of(g), reason);
+        call_leg_end(&c->leg, env, now, device_of(g), reason);
     }
     if (drained(g)) {
-        station_idle(&g->station, site, now);
+        station_idle(&g->station, env, now);
     }
 }
 
 /* The CallManager of these calls is gone. */
-static void orphan(struct gateway *g, struct site *site, struct instant now, enum reason reason)
+static void orphan(struct gateway *g, struct station_env *env, struct instant now,
+                   enum reason reason)
 {
     for (uint32_t i = 0; i < g->channels_n; i++) {
         struct gateway_channel *c = &g->channels[i];
@@ -67,62 +68,63 @@ static void orphan(struct gateway *g, struct site *site, struct instant now, enu
         }
         if (!call_leg_established(&c->leg)) {
             c->hangup_at = INSTANT_NEVER;
-            call_leg_end(&c->leg, site, now, device_of(g), REASON_DROPPED_IN_SETUP);
+            call_leg_end(&c->leg, env, now, device_of(g), REASON_DROPPED_IN_SETUP);
             continue;
         }
-        call_leg_preserve(&c->leg, site, device_of(g), reason);
-        struct instant latest = instant_add(now, draw(g, site->topology->traffic.talk_mean));
+        call_leg_preserve(&c->leg, env, device_of(g), reason);
+        struct instant latest = instant_add(now, draw(g, env->topology->traffic.talk_mean));
         c->hangup_at = instant_min(c->hangup_at, latest);
     }
 }
 
-static void lose(struct gateway *g, struct site *site, struct instant now, enum reason reason)
+static void lose(struct gateway *g, struct station_env *env, struct instant now, enum reason reason)
 {
-    orphan(g, site, now, reason);
-    station_lose(&g->station, site, now, reason, (struct call_id){0});
+    orphan(g, env, now, reason);
+    station_lose(&g->station, env, now, reason, (struct call_id){0});
 }
 
-void gateway_start(struct gateway *g, struct site *site, struct instant now)
+void gateway_start(struct gateway *g, struct station_env *env, struct instant now)
 {
-    station_start(&g->station, site, now);
+    station_start(&g->station, env, now);
 }
 
-void gateway_link_up(struct gateway *g, struct site *site, struct instant now, struct proc_id node)
+void gateway_link_up(struct gateway *g, struct station_env *env, struct instant now,
+                     struct proc_id node)
 {
-    station_link_up(&g->station, site, now, node);
+    station_link_up(&g->station, env, now, node);
 }
 
-void gateway_link_down(struct gateway *g, struct site *site, struct instant now,
+void gateway_link_down(struct gateway *g, struct station_env *env, struct instant now,
                        struct proc_id node)
 {
-    if (station_link_down(&g->station, site, now, node)) {
-        lose(g, site, now, REASON_SERVICE_LOST);
+    if (station_link_down(&g->station, env, now, node)) {
+        lose(g, env, now, REASON_SERVICE_LOST);
     }
 }
 
-void gateway_keepalive(struct gateway *g, struct site *site, struct instant now, bool standby,
+void gateway_keepalive(struct gateway *g, struct station_env *env, struct instant now, bool standby,
                        bool forgive)
 {
-    if (station_keepalive(&g->station, site, standby, forgive)) {
-        lose(g, site, now, REASON_TIMEOUT);
+    if (station_keepalive(&g->station, env, standby, forgive)) {
+        lose(g, env, now, REASON_TIMEOUT);
     }
 }
 
-static void send_hangup(struct gateway *g, struct site *site, struct call_id call)
+static void send_hangup(struct gateway *g, struct station_env *env, struct call_id call)
 {
-    site->msg.station_key = (struct msg_station_key){
+    env->msg.station_key = (struct msg_station_key){
         .device = device_of(g), .epoch = g->station.epoch, .call = call, .key = KEY_HANGUP};
-    site_send(site, g->station.owner, device_of(g), MSG_STATION_KEY);
+    station_env_send(env, g->station.owner, device_of(g), MSG_STATION_KEY);
 }
 
 /* The caller hangs up: the channel is free at once, and the CallManager is told if it can be. */
-static void hang_up(struct gateway *g, struct site *site, struct instant now,
+static void hang_up(struct gateway *g, struct station_env *env, struct instant now,
                     struct gateway_channel *c, enum reason reason)
 {
     if (!c->leg.preserved && g->station.state == STATION_REGISTERED && call_id_some(c->leg.call)) {
-        send_hangup(g, site, c->leg.call);
+        send_hangup(g, env, c->leg.call);
     }
-    end_leg(g, site, now, c, reason);
+    end_leg(g, env, now, c, reason);
 }
 
 static struct gateway_channel *channel_of(struct gateway *g, const struct msg_station_call *m)
@@ -147,10 +149,10 @@ static struct gateway_channel *channel_of(struct gateway *g, const struct msg_st
 }
 
 /* What the caller makes of the news. */
-static void live_on(struct gateway *g, const struct site *site, struct instant now,
+static void live_on(struct gateway *g, const struct station_env *env, struct instant now,
                     struct gateway_channel *c, bool was_established)
 {
-    const struct topology_traffic *t = &site->topology->traffic;
+    const struct topology_traffic *t = &env->topology->traffic;
     bool is_established = call_leg_established(&c->leg);
     if (is_established == was_established) {
         return;
@@ -164,17 +166,17 @@ static void live_on(struct gateway *g, const struct site *site, struct instant n
     }
 }
 
-static void on_call(struct gateway *g, struct site *site, struct instant now, struct proc_id peer,
-                    const struct msg_station_call *m)
+static void on_call(struct gateway *g, struct station_env *env, struct instant now,
+                    struct proc_id peer, const struct msg_station_call *m)
 {
     if (!station_served(&g->station, peer, m->epoch)) {
-        site_reject(site, device_of(g), peer, "a call under an old epoch");
+        station_env_reject(env, device_of(g), peer, "a call under an old epoch");
         return;
     }
     struct gateway_channel *c = channel_of(g, m);
     if (c == NULL) {
         if (m->state != LEG_ENDED) {
-            send_hangup(g, site, m->call); /* the caller gave up before the call had a number */
+            send_hangup(g, env, m->call); /* the caller gave up before the call had a number */
         }
         return;
     }
@@ -182,31 +184,31 @@ static void on_call(struct gateway *g, struct site *site, struct instant now, st
         return;
     }
     if (!call_leg_may(&c->leg, (enum leg)m->state)) {
-        site_reject(site, device_of(g), peer, "a leg cannot go there");
+        station_env_reject(env, device_of(g), peer, "a leg cannot go there");
         return;
     }
     if (m->state == LEG_ENDED && c->leg.preserved) {
-        end_leg(g, site, now, c, (enum reason)m->reason);
+        end_leg(g, env, now, c, (enum reason)m->reason);
         return;
     }
     bool was = call_leg_established(&c->leg);
-    call_leg_apply(&c->leg, site, now, device_of(g), m);
+    call_leg_apply(&c->leg, env, now, device_of(g), m);
     if (c->leg.state == LEG_IDLE) {
-        end_leg(g, site, now, c, (enum reason)m->reason);
+        end_leg(g, env, now, c, (enum reason)m->reason);
         return;
     }
-    live_on(g, site, now, c, was);
+    live_on(g, env, now, c, was);
     bool orphaned = m->reason == REASON_NODE_LOST || m->reason == REASON_SERVICE_LOST ||
                     m->reason == REASON_PRESERVED;
     if (orphaned && call_leg_established(&c->leg)) {
-        call_leg_preserve(&c->leg, site, device_of(g), (enum reason)m->reason);
-        struct instant latest = instant_add(now, draw(g, site->topology->traffic.talk_mean));
+        call_leg_preserve(&c->leg, env, device_of(g), (enum reason)m->reason);
+        struct instant latest = instant_add(now, draw(g, env->topology->traffic.talk_mean));
         c->hangup_at = instant_min(c->hangup_at, latest);
     }
 }
 
 /* A dialling that was refused before there was a call: answers come in the order of the asking. */
-static void on_key_result(struct gateway *g, struct site *site, struct instant now,
+static void on_key_result(struct gateway *g, struct station_env *env, struct instant now,
                           struct proc_id peer, const struct msg_station_key_result *m)
 {
     if (!station_served(&g->station, peer, m->epoch) || m->key != KEY_DIAL ||
@@ -222,30 +224,30 @@ static void on_key_result(struct gateway *g, struct site *site, struct instant n
         }
     }
     if (first != NULL) {
-        end_leg(g, site, now, first, (enum reason)m->reason);
+        end_leg(g, env, now, first, (enum reason)m->reason);
     }
 }
 
-void gateway_message(struct gateway *g, struct site *site, struct instant now, struct proc_id peer,
-                     const struct msg *msg)
+void gateway_message(struct gateway *g, struct station_env *env, struct instant now,
+                     struct proc_id peer, const struct msg *msg)
 {
     bool lost = false;
-    if (station_message(&g->station, site, now, peer, msg, &lost)) {
+    if (station_message(&g->station, env, now, peer, msg, &lost)) {
         if (lost && msg->kind == MSG_STATION_REGISTERED) {
-            orphan(g, site, now, REASON_NOT_OWNER);
+            orphan(g, env, now, REASON_NOT_OWNER);
         } else if (lost) {
-            lose(g, site, now, REASON_SERVICE_LOST);
+            lose(g, env, now, REASON_SERVICE_LOST);
         }
     } else if (msg->kind == MSG_STATION_CALL) {
-        on_call(g, site, now, peer, &msg->station_call);
+        on_call(g, env, now, peer, &msg->station_call);
     } else if (msg->kind == MSG_STATION_KEY_RESULT) {
-        on_key_result(g, site, now, peer, &msg->station_key_result);
+        on_key_result(g, env, now, peer, &msg->station_key_result);
     } else {
-        site_reject(site, device_of(g), peer, "not for a gateway");
+        station_env_reject(env, device_of(g), peer, "not for a gateway");
     }
 }
 
-bool gateway_media(struct gateway *g, struct site *site, struct instant now,
+bool gateway_media(struct gateway *g, struct station_env *env, struct instant now,
                    const struct media_report *report)
 {
     for (uint32_t i = 0; i < g->channels_n; i++) {
@@ -254,7 +256,7 @@ bool gateway_media(struct gateway *g, struct site *site, struct instant now,
             continue;
         }
         if (call_leg_media(&c->leg, report) && !device_id_some(c->leg.peer2)) {
-            hang_up(g, site, now, c, REASON_MEDIA_LOST);
+            hang_up(g, env, now, c, REASON_MEDIA_LOST);
         }
         return true;
     }
@@ -270,9 +272,9 @@ struct instant gateway_deadline(const struct gateway *g)
     return first;
 }
 
-void gateway_tick(struct gateway *g, struct site *site, struct instant now)
+void gateway_tick(struct gateway *g, struct station_env *env, struct instant now)
 {
-    station_tick(&g->station, site, now, drained(g));
+    station_tick(&g->station, env, now, drained(g));
     for (uint32_t i = 0; i < g->channels_n; i++) {
         struct gateway_channel *c = &g->channels[i];
         if (!instant_reached(now, c->hangup_at)) {
@@ -280,7 +282,7 @@ void gateway_tick(struct gateway *g, struct site *site, struct instant now)
         }
         ASSERT(c->leg.state != LEG_IDLE);
         bool answered = c->leg.answer.us != INSTANT_NEVER.us;
-        hang_up(g, site, now, c, answered ? REASON_HUNG_UP : REASON_ABANDONED);
+        hang_up(g, env, now, c, answered ? REASON_HUNG_UP : REASON_ABANDONED);
     }
 }
 
@@ -304,7 +306,7 @@ bool gateway_open(const struct gateway *g)
     return g->station.state == STATION_REGISTERED && !draining(g) && free_channel(g) != NULL;
 }
 
-enum reason gateway_call(struct gateway *g, struct site *site, struct instant now,
+enum reason gateway_call(struct gateway *g, struct station_env *env, struct instant now,
                          const char *number, const char *ani)
 {
     ASSERT(strlen(number) < NUMBER_LEN);
@@ -322,12 +324,12 @@ enum reason gateway_call(struct gateway *g, struct site *site, struct instant no
     g->lines++;
     g->called++;
     call_leg_begin(&c->leg, now, g->station.owner, g->lines, false, ani, number);
-    c->hangup_at = instant_add(now, draw(g, site->topology->traffic.patience));
-    struct msg_station_dial *m = &site->msg.station_dial;
+    c->hangup_at = instant_add(now, draw(g, env->topology->traffic.patience));
+    struct msg_station_dial *m = &env->msg.station_dial;
     *m = (struct msg_station_dial){
         .device = device_of(g), .epoch = g->station.epoch, .line = g->lines};
     strcpy(m->number, number);
     strcpy(m->ani, ani);
-    site_send(site, g->station.owner, device_of(g), MSG_STATION_DIAL);
+    station_env_send(env, g->station.owner, device_of(g), MSG_STATION_DIAL);
     return REASON_NONE;
 }

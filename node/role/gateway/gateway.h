@@ -26,25 +26,26 @@ struct gateway {
 };
 
 /* `channels` has room for `n` and outlives the gateway. */
-void gateway_init(struct gateway *g, const struct site *site, struct device_id device,
+void gateway_init(struct gateway *g, const struct station_env *env, struct device_id device,
                   struct gateway_channel *channels, uint32_t n);
-void gateway_start(struct gateway *g, struct site *site, struct instant now);
-void gateway_link_up(struct gateway *g, struct site *site, struct instant now, struct proc_id node);
-void gateway_link_down(struct gateway *g, struct site *site, struct instant now,
+void gateway_start(struct gateway *g, struct station_env *env, struct instant now);
+void gateway_link_up(struct gateway *g, struct station_env *env, struct instant now,
+                     struct proc_id node);
+void gateway_link_down(struct gateway *g, struct station_env *env, struct instant now,
                        struct proc_id node);
-void gateway_message(struct gateway *g, struct site *site, struct instant now, struct proc_id peer,
-                     const struct msg *msg);
-void gateway_keepalive(struct gateway *g, struct site *site, struct instant now, bool standby,
+void gateway_message(struct gateway *g, struct station_env *env, struct instant now,
+                     struct proc_id peer, const struct msg *msg);
+void gateway_keepalive(struct gateway *g, struct station_env *env, struct instant now, bool standby,
                        bool forgive);
-bool gateway_media(struct gateway *g, struct site *site, struct instant now,
+bool gateway_media(struct gateway *g, struct station_env *env, struct instant now,
                    const struct media_report *report);
 struct instant gateway_deadline(const struct gateway *g);
-void gateway_tick(struct gateway *g, struct site *site, struct instant now);
+void gateway_tick(struct gateway *g, struct station_env *env, struct instant now);
 
 /* It is registered, does not drain, and has a free channel. */
 bool gateway_open(const struct gateway *g);
 /* A caller dials. OUT_OF_SERVICE, BUSY (drains) or FULL: nothing has changed. */
-enum reason gateway_call(struct gateway *g, struct site *site, struct instant now,
+enum reason gateway_call(struct gateway *g, struct station_env *env, struct instant now,
                          const char *number, const char *ani);
 
 #endif

@@ -18,18 +18,18 @@ static const uint32_t key_states[KEY_COUNT] = {
     [KEY_CONFERENCE_COMPLETE] = BIT(HOLDING) | BIT(CONSULTING),
 };
 
-void phone_init(struct phone *p, const struct site *site, struct device_id device)
+void phone_init(struct phone *p, const struct station_env *env, struct device_id device)
 {
     struct device_info info;
     struct agent_info agent;
-    bool known = topology_device(site->topology, device, &info);
+    bool known = topology_device(env->topology, device, &info);
     ASSERT(known);
     ASSERT(info.kind == DEVICE_KIND_PHONE);
     memset(p, 0, sizeof *p);
-    station_init(&p->station, site, device, info.group);
+    station_init(&p->station, env, device, info.group);
     person_rest(&p->person);
     memcpy(p->number, info.number, sizeof p->number);
-    if (topology_agent_by_device(site->topology, device, &agent)) {
+    if (topology_agent_by_device(env->topology, device, &agent)) {
         p->agent = agent.id;
     }
 }
@@ -45,38 +45,38 @@ static struct device_id device_of(const struct phone *p)
 }
 
 /* Whatever happened to the legs: if all are over, the phone may move. */
-static void settle(struct phone *p, struct site *site, struct instant now)
+static void settle(struct phone *p, struct station_env *env, struct instant now)
 {
     if (phone_idle(p)) {
         person_rest(&p->person);
-        station_free(&p->station, site, now);
-        station_idle(&p->station, site, now);
+        station_free(&p->station, env, now);
+        station_idle(&p->station, env, now);
     }
 }
 
-static void end_leg(struct phone *p, struct site *site, struct instant now, struct call_leg *leg,
-                    enum reason reason)
+static void end_leg(struct phone *p, struct station_env *env, struct instant now,
+                    struct call_leg *leg, enum reason reason)
 {
-    call_leg_end(leg, site, now, device_of(p), reason);
-    settle(p, site, now);
+    call_leg_end(leg, env, now, device_of(p), reason);
+    settle(p, env, now);
 }
 
-static void preserve(struct phone *p, struct site *site, struct instant now, struct call_leg *leg,
-                     enum reason reason)
+static void preserve(struct phone *p, struct station_env *env, struct instant now,
+                     struct call_leg *leg, enum reason reason)
 {
     if (!leg->preserved) {
-        call_leg_preserve(leg, site, device_of(p), reason);
+        call_leg_preserve(leg, env, device_of(p), reason);
         if (PLANTED(MUTE)) {
             struct media_order silence = {.device = device_of(p), .call = leg->call};
-            site->world->media(site->world->context, &silence);
+            env->world->media(env->world->context, &silence);
         }
-        person_preserved(&p->person, &p->station.rand, &site->topology->traffic, now);
+        person_preserved(&p->person, &p->station.rand, &env->topology->traffic, now);
     }
 }
 
 /* The CallManager that moved these legs is gone: what is established lives, and if anything was
  * being set up or changed, all is dropped. Answers the call that lives. */
-static struct call_id orphan(struct phone *p, struct site *site, struct instant now,
+static struct call_id orphan(struct phone *p, struct station_env *env, struct instant now,
                              enum reason reason)
 {
     struct call_id lives = {0};
@@ -92,9 +92,9 @@ static struct call_id orphan(struct phone *p, struct site *site, struct instant 
             continue;
         }
         if (setup && !leg->preserved) {
-            call_leg_end(leg, site, now, device_of(p), REASON_DROPPED_IN_SETUP);
+            call_leg_end(leg, env, now, device_of(p), REASON_DROPPED_IN_SETUP);
         } else {
-            preserve(p, site, now, leg, reason);
+            preserve(p, env, now, leg, reason);
             lives = leg->call;
         }
     }
@@ -104,56 +104,58 @@ static struct call_id orphan(struct phone *p, struct site *site, struct instant 
     return lives;
 }
 
-static void lose(struct phone *p, struct site *site, struct instant now, enum reason reason)
+static void lose(struct phone *p, struct station_env *env, struct instant now, enum reason reason)
 {
-    struct call_id lives = orphan(p, site, now, reason);
-    station_lose(&p->station, site, now, reason, lives);
+    struct call_id lives = orphan(p, env, now, reason);
+    station_lose(&p->station, env, now, reason, lives);
 }
 
-void phone_start(struct phone *p, struct site *site, struct instant now)
+void phone_start(struct phone *p, struct station_env *env, struct instant now)
 {
-    station_start(&p->station, site, now);
+    station_start(&p->station, env, now);
 }
 
-void phone_link_up(struct phone *p, struct site *site, struct instant now, struct proc_id node)
+void phone_link_up(struct phone *p, struct station_env *env, struct instant now,
+                   struct proc_id node)
 {
-    station_link_up(&p->station, site, now, node);
+    station_link_up(&p->station, env, now, node);
 }
 
-void phone_link_down(struct phone *p, struct site *site, struct instant now, struct proc_id node)
+void phone_link_down(struct phone *p, struct station_env *env, struct instant now,
+                     struct proc_id node)
 {
-    if (station_link_down(&p->station, site, now, node)) {
-        lose(p, site, now, REASON_SERVICE_LOST);
+    if (station_link_down(&p->station, env, now, node)) {
+        lose(p, env, now, REASON_SERVICE_LOST);
     }
 }
 
-void phone_keepalive(struct phone *p, struct site *site, struct instant now, bool standby,
+void phone_keepalive(struct phone *p, struct station_env *env, struct instant now, bool standby,
                      bool forgive)
 {
-    if (station_keepalive(&p->station, site, standby, forgive)) {
-        lose(p, site, now, REASON_TIMEOUT);
+    if (station_keepalive(&p->station, env, standby, forgive)) {
+        lose(p, env, now, REASON_TIMEOUT);
     }
 }
 
-static void send_key(struct phone *p, struct site *site, struct call_id call, enum key key,
+static void send_key(struct phone *p, struct station_env *env, struct call_id call, enum key key,
                      const char *number)
 {
-    struct msg_station_key *m = &site->msg.station_key;
+    struct msg_station_key *m = &env->msg.station_key;
     *m = (struct msg_station_key){
         .device = device_of(p), .epoch = p->station.epoch, .call = call, .key = key};
     strcpy(m->number, number);
-    site_send(site, p->station.owner, device_of(p), MSG_STATION_KEY);
+    station_env_send(env, p->station.owner, device_of(p), MSG_STATION_KEY);
 }
 
-static void key_refused(const struct phone *p, struct site *site, struct call_id call, enum key key,
-                        enum reason reason)
+static void key_refused(const struct phone *p, struct station_env *env, struct call_id call,
+                        enum key key, enum reason reason)
 {
     struct event e = {.kind = EVENT_KEY_REFUSED,
                       .device = device_of(p),
                       .call = call,
                       .reason = reason,
                       .value = key};
-    site_trace(site, &e);
+    station_env_trace(env, &e);
 }
 
 /* The leg that the message is about, or the one that it makes; NULL: there is none. */
@@ -229,10 +231,10 @@ static struct call_leg *leg_of(struct phone *p, struct instant now, struct proc_
 }
 
 /* What a person makes of the news about the leg. */
-static void live_on(struct phone *p, const struct site *site, struct instant now,
+static void live_on(struct phone *p, const struct station_env *env, struct instant now,
                     const struct call_leg *leg, enum leg was)
 {
-    const struct topology_traffic *t = &site->topology->traffic;
+    const struct topology_traffic *t = &env->topology->traffic;
     if (agent_id_some(p->agent) || leg->state == was) {
         return;
     }
@@ -244,18 +246,18 @@ static void live_on(struct phone *p, const struct site *site, struct instant now
     }
 }
 
-static void on_call(struct phone *p, struct site *site, struct instant now, struct proc_id peer,
-                    const struct msg_station_call *m)
+static void on_call(struct phone *p, struct station_env *env, struct instant now,
+                    struct proc_id peer, const struct msg_station_call *m)
 {
     if (!station_served(&p->station, peer, m->epoch)) {
-        site_reject(site, device_of(p), peer, "a call under an old epoch");
+        station_env_reject(env, device_of(p), peer, "a call under an old epoch");
         return;
     }
     struct call_leg *leg = leg_of(p, now, peer, m);
     if (leg == NULL) {
         if (m->state != LEG_ENDED) {
             /* Hung up before the call had a number, or the key was lost with a CallManager. */
-            send_key(p, site, m->call, KEY_HANGUP, "");
+            send_key(p, env, m->call, KEY_HANGUP, "");
         }
         return;
     }
@@ -264,28 +266,28 @@ static void on_call(struct phone *p, struct site *site, struct instant now, stru
         return; /* its end is all that can still be told */
     }
     if (!call_leg_may(leg, (enum leg)m->state)) {
-        site_reject(site, device_of(p), peer, "a leg cannot go there");
+        station_env_reject(env, device_of(p), peer, "a leg cannot go there");
         return;
     }
     if (leg->preserved) {
-        end_leg(p, site, now, leg, (enum reason)m->reason);
+        end_leg(p, env, now, leg, (enum reason)m->reason);
         return;
     }
     enum leg was = fresh ? LEG_IDLE : leg->state;
-    call_leg_apply(leg, site, now, device_of(p), m);
+    call_leg_apply(leg, env, now, device_of(p), m);
     if (leg->state == LEG_IDLE) {
-        settle(p, site, now);
+        settle(p, env, now);
         return;
     }
-    live_on(p, site, now, leg, was);
+    live_on(p, env, now, leg, was);
     bool orphaned = m->reason == REASON_NODE_LOST || m->reason == REASON_SERVICE_LOST ||
                     m->reason == REASON_PRESERVED;
     if (orphaned && call_leg_established(leg)) {
-        preserve(p, site, now, leg, (enum reason)m->reason);
+        preserve(p, env, now, leg, (enum reason)m->reason);
     }
 }
 
-static void on_key_result(struct phone *p, struct site *site, struct instant now,
+static void on_key_result(struct phone *p, struct station_env *env, struct instant now,
                           struct proc_id peer, const struct msg_station_key_result *m)
 {
     if (!station_served(&p->station, peer, m->epoch)) {
@@ -293,41 +295,41 @@ static void on_key_result(struct phone *p, struct site *site, struct instant now
     }
     enum reason reason = (enum reason)m->reason;
     if (reason != REASON_NONE) {
-        key_refused(p, site, m->call, (enum key)m->key, reason);
+        key_refused(p, env, m->call, (enum key)m->key, reason);
     }
-    site_notice(site, &(struct notice){.kind = NOTICE_KEY,
-                                       .device = device_of(p),
-                                       .call = m->call,
-                                       .key = (enum key)m->key,
-                                       .reason = reason});
+    station_env_notice(env, &(struct notice){.kind = NOTICE_KEY,
+                                             .device = device_of(p),
+                                             .call = m->call,
+                                             .key = (enum key)m->key,
+                                             .reason = reason});
     /* A dialling that came to nothing has no call to end. */
     struct call_leg *leg = &p->legs[0];
     if (m->key == KEY_DIAL && reason != REASON_NONE && leg->state == LEG_DIALING &&
         !call_id_some(leg->call)) {
-        end_leg(p, site, now, leg, reason);
+        end_leg(p, env, now, leg, reason);
     }
 }
 
-void phone_message(struct phone *p, struct site *site, struct instant now, struct proc_id peer,
-                   const struct msg *msg)
+void phone_message(struct phone *p, struct station_env *env, struct instant now,
+                   struct proc_id peer, const struct msg *msg)
 {
     bool lost = false;
-    if (station_message(&p->station, site, now, peer, msg, &lost)) {
+    if (station_message(&p->station, env, now, peer, msg, &lost)) {
         if (lost && msg->kind == MSG_STATION_REGISTERED) {
-            (void)orphan(p, site, now, REASON_NOT_OWNER);
+            (void)orphan(p, env, now, REASON_NOT_OWNER);
         } else if (lost) {
-            lose(p, site, now, REASON_SERVICE_LOST);
+            lose(p, env, now, REASON_SERVICE_LOST);
         }
     } else if (msg->kind == MSG_STATION_CALL) {
-        on_call(p, site, now, peer, &msg->station_call);
+        on_call(p, env, now, peer, &msg->station_call);
     } else if (msg->kind == MSG_STATION_KEY_RESULT) {
-        on_key_result(p, site, now, peer, &msg->station_key_result);
+        on_key_result(p, env, now, peer, &msg->station_key_result);
     } else {
-        site_reject(site, device_of(p), peer, "not for a phone");
+        station_env_reject(env, device_of(p), peer, "not for a phone");
     }
 }
 
-bool phone_media(struct phone *p, struct site *site, struct instant now,
+bool phone_media(struct phone *p, struct station_env *env, struct instant now,
                  const struct media_report *report)
 {
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
@@ -337,9 +339,9 @@ bool phone_media(struct phone *p, struct site *site, struct instant now,
         }
         if (call_leg_media(leg, report) && !device_id_some(leg->peer2)) {
             if (p->station.state == STATION_REGISTERED) {
-                send_key(p, site, leg->call, KEY_HANGUP, "");
+                send_key(p, env, leg->call, KEY_HANGUP, "");
             }
-            end_leg(p, site, now, leg, REASON_MEDIA_LOST);
+            end_leg(p, env, now, leg, REASON_MEDIA_LOST);
         }
         return true;
     }
@@ -351,13 +353,13 @@ struct instant phone_deadline(const struct phone *p)
     return instant_min(p->station.deadline, person_deadline(&p->person));
 }
 
-void phone_tick(struct phone *p, struct site *site, struct instant now)
+void phone_tick(struct phone *p, struct station_env *env, struct instant now)
 {
-    station_tick(&p->station, site, now, phone_idle(p));
+    station_tick(&p->station, env, now, phone_idle(p));
     enum key key = person_due(&p->person, now);
     if (key != KEY_NONE) {
         /* A refusal is traced, and a person shrugs. */
-        (void)phone_key(p, site, now, key, p->number);
+        (void)phone_key(p, env, now, key, p->number);
     }
 }
 
@@ -376,7 +378,8 @@ const struct call_leg *phone_leg(const struct phone *p)
     return NULL;
 }
 
-enum reason phone_dial(struct phone *p, struct site *site, struct instant now, const char *number)
+enum reason phone_dial(struct phone *p, struct station_env *env, struct instant now,
+                       const char *number)
 {
     if (strlen(number) == 0 || strlen(number) >= NUMBER_LEN) {
         return REASON_BAD_REQUEST;
@@ -389,16 +392,16 @@ enum reason phone_dial(struct phone *p, struct site *site, struct instant now, c
     }
     p->lines++;
     call_leg_begin(&p->legs[0], now, p->station.owner, p->lines, false, p->number, number);
-    struct msg_station_dial *m = &site->msg.station_dial;
+    struct msg_station_dial *m = &env->msg.station_dial;
     *m = (struct msg_station_dial){
         .device = device_of(p), .epoch = p->station.epoch, .line = p->lines};
     strcpy(m->number, number);
-    site_send(site, p->station.owner, device_of(p), MSG_STATION_DIAL);
-    person_dialled(&p->person, &p->station.rand, &site->topology->traffic, now);
+    station_env_send(env, p->station.owner, device_of(p), MSG_STATION_DIAL);
+    person_dialled(&p->person, &p->station.rand, &env->topology->traffic, now);
     return REASON_NONE;
 }
 
-static enum reason hang_up(struct phone *p, struct site *site, struct instant now)
+static enum reason hang_up(struct phone *p, struct station_env *env, struct instant now)
 {
     struct call_leg *leg = NULL;
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
@@ -412,15 +415,16 @@ static enum reason hang_up(struct phone *p, struct site *site, struct instant no
     bool served = p->station.state == STATION_REGISTERED &&
                   proc_id_eq(leg->server, p->station.owner) && call_id_some(leg->call);
     if (served) {
-        send_key(p, site, leg->call, KEY_HANGUP, "");
+        send_key(p, env, leg->call, KEY_HANGUP, "");
     }
     bool abandoned = !leg->incoming && leg->answer.us == INSTANT_NEVER.us;
-    end_leg(p, site, now, leg, abandoned ? REASON_ABANDONED : REASON_HUNG_UP);
+    end_leg(p, env, now, leg, abandoned ? REASON_ABANDONED : REASON_HUNG_UP);
     return REASON_NONE;
 }
 
 /* Only for PLANTED(FEATURES). */
-static void hold_alone(struct phone *p, struct site *site, struct instant now, struct call_leg *leg)
+static void hold_alone(struct phone *p, struct station_env *env, struct instant now,
+                       struct call_leg *leg)
 {
     const struct msg_station_call m = {.device = device_of(p),
                                        .call = leg->call,
@@ -428,18 +432,18 @@ static void hold_alone(struct phone *p, struct site *site, struct instant now, s
                                        .peer = leg->peer,
                                        .peer2 = leg->peer2};
     leg->preserved = false;
-    call_leg_apply(leg, site, now, device_of(p), &m);
+    call_leg_apply(leg, env, now, device_of(p), &m);
     leg->preserved = true;
 }
 
-enum reason phone_key(struct phone *p, struct site *site, struct instant now, enum key key,
+enum reason phone_key(struct phone *p, struct station_env *env, struct instant now, enum key key,
                       const char *number)
 {
     if (key == KEY_HANGUP) {
-        return hang_up(p, site, now);
+        return hang_up(p, env, now);
     }
     if (key == KEY_DIAL) {
-        return phone_dial(p, site, now, number);
+        return phone_dial(p, env, now, number);
     }
     if (phone_idle(p)) {
         return REASON_NO_CALL;
@@ -450,18 +454,18 @@ enum reason phone_key(struct phone *p, struct site *site, struct instant now, en
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
         const struct call_leg *leg = &p->legs[i];
         if (leg->state == LEG_CONNECTED && leg->preserved && PLANTED(FEATURES)) {
-            hold_alone(p, site, now, &p->legs[i]);
+            hold_alone(p, env, now, &p->legs[i]);
             return REASON_NONE;
         }
         if (leg->state != LEG_IDLE && leg->preserved) {
-            key_refused(p, site, leg->call, key, REASON_PRESERVED);
+            key_refused(p, env, leg->call, key, REASON_PRESERVED);
             return REASON_PRESERVED;
         }
         if ((key_states[key] & (1u << leg->state)) != 0 && call_id_some(leg->call)) {
-            send_key(p, site, leg->call, key, number);
+            send_key(p, env, leg->call, key, number);
             return REASON_NONE;
         }
     }
-    key_refused(p, site, p->legs[0].call, key, REASON_BAD_STATE);
+    key_refused(p, env, p->legs[0].call, key, REASON_BAD_STATE);
     return REASON_BAD_STATE;
 }

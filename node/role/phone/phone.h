@@ -1,6 +1,6 @@
 /* phone: one phone: its registration, one line and one consultation, and the person behind it.
  *
- * Sans-I/O: events in, effects through the site's world. docs/protocol/station.md, "Loss of the
+ * Sans-I/O: events in, effects through the fleet's world. docs/protocol/station.md, "Loss of the
  * CallManager", describes how idle and busy phones fail over. */
 #ifndef NODE_ROLE_PHONE_PHONE_H
 #define NODE_ROLE_PHONE_PHONE_H
@@ -20,28 +20,31 @@ struct phone {
     char number[NUMBER_LEN];
 };
 
-void phone_init(struct phone *p, const struct site *site, struct device_id device);
-void phone_start(struct phone *p, struct site *site, struct instant now);
-void phone_link_up(struct phone *p, struct site *site, struct instant now, struct proc_id node);
-void phone_link_down(struct phone *p, struct site *site, struct instant now, struct proc_id node);
-void phone_message(struct phone *p, struct site *site, struct instant now, struct proc_id peer,
-                   const struct msg *msg);
-void phone_keepalive(struct phone *p, struct site *site, struct instant now, bool standby,
+void phone_init(struct phone *p, const struct station_env *env, struct device_id device);
+void phone_start(struct phone *p, struct station_env *env, struct instant now);
+void phone_link_up(struct phone *p, struct station_env *env, struct instant now,
+                   struct proc_id node);
+void phone_link_down(struct phone *p, struct station_env *env, struct instant now,
+                     struct proc_id node);
+void phone_message(struct phone *p, struct station_env *env, struct instant now,
+                   struct proc_id peer, const struct msg *msg);
+void phone_keepalive(struct phone *p, struct station_env *env, struct instant now, bool standby,
                      bool forgive);
 /* false: no leg of this phone has this call. */
-bool phone_media(struct phone *p, struct site *site, struct instant now,
+bool phone_media(struct phone *p, struct station_env *env, struct instant now,
                  const struct media_report *report);
 struct instant phone_deadline(const struct phone *p);
-void phone_tick(struct phone *p, struct site *site, struct instant now);
+void phone_tick(struct phone *p, struct station_env *env, struct instant now);
 
 bool phone_idle(const struct phone *p);
 /* The leg that a person would look at: the consultation if there is one, else the call; NULL. */
 const struct call_leg *phone_leg(const struct phone *p);
 /* Dial. Refused (and nothing has changed) with OUT_OF_SERVICE, BUSY or BAD_REQUEST. */
-enum reason phone_dial(struct phone *p, struct site *site, struct instant now, const char *number);
+enum reason phone_dial(struct phone *p, struct station_env *env, struct instant now,
+                       const char *number);
 /* Press a key. NONE: it is on its way to the CallManager (HANGUP has its effect at once); a notice
  * KEY or LEG follows. Any other result is a refusal by the phone itself. */
-enum reason phone_key(struct phone *p, struct site *site, struct instant now, enum key key,
+enum reason phone_key(struct phone *p, struct station_env *env, struct instant now, enum key key,
                       const char *number);
 
 #endif

@@ -1,17 +1,17 @@
-/* site: what all devices of one fleet process share: the topology, the world, the state of its
+/* station_env: what all devices of one fleet process share: the topology, the world, the state of its
  * STATION links, and the notices that they leave for the people who use them.
  *
  * A device never calls a person. It leaves a notice; the process hands the notices out when the
  * device is done with its event, so that a key pressed in response never interrupts the handling of
  * an event. */
-#ifndef NODE_STATION_SITE_H
-#define NODE_STATION_SITE_H
+#ifndef NODE_STATION_STATION_ENV_H
+#define NODE_STATION_STATION_ENV_H
 
 #include "node/base/topology.h"
 #include "proto/world.h"
 
-#define SITE_NOTICES_MAX 256 /* one event leaves less than 2 * channels of a gateway */
-#define SITE_WRAPUP_LEN  40
+#define NOTICES_MAX    256 /* one event leaves less than 2 * channels of a gateway */
+#define LEG_WRAPUP_LEN 40
 
 enum notice_kind {
     NOTICE_NONE,
@@ -51,10 +51,10 @@ struct leg_entry {
     int64_t gap_us;      /* the longest silence */
     uint32_t media_open; /* streams whose last report is still to come */
     char from[NUMBER_LEN], to[NUMBER_LEN];
-    char wrapup[SITE_WRAPUP_LEN];
+    char wrapup[LEG_WRAPUP_LEN];
 };
 
-struct site {
+struct station_env {
     const struct topology *topology;
     const struct world *world;
     struct incarnation incarnation; /* of the fleet process: where counters begin */
@@ -63,7 +63,7 @@ struct site {
     struct instant up_since[PROCS_MAX + 1];
     struct msg msg; /* the one message under construction: a message is too big for every stack */
     uint64_t rejected;
-    struct notice notices[SITE_NOTICES_MAX];
+    struct notice notices[NOTICES_MAX];
     uint32_t notices_first, notices_n;
     uint64_t notices_lost;
     void *context;
@@ -71,17 +71,19 @@ struct site {
     void (*ended)(void *context, const struct leg_entry *record);
 };
 
-void site_init(struct site *s, const struct topology *topology, const struct world *world,
-               struct incarnation incarnation);
-bool site_up(const struct site *s, struct proc_id node);
-void site_link(struct site *s, struct instant now, struct proc_id node, bool up);
-/* Send s->msg, whose kind and body are filled, with `device` as its correlation. */
-void site_send(struct site *s, struct proc_id node, struct device_id device, enum msg_kind kind);
-void site_trace(struct site *s, const struct event *event);
+void station_env_init(struct station_env *env, const struct topology *topology,
+                      const struct world *world, struct incarnation incarnation);
+bool station_env_up(const struct station_env *env, struct proc_id node);
+void station_env_link(struct station_env *env, struct instant now, struct proc_id node, bool up);
+/* Send env->msg, whose kind and body are filled, with `device` as its correlation. */
+void station_env_send(struct station_env *env, struct proc_id node, struct device_id device,
+                      enum msg_kind kind);
+void station_env_trace(struct station_env *env, const struct event *event);
 /* Count and trace an invalid message from a peer. */
-void site_reject(struct site *s, struct device_id device, struct proc_id peer, const char *why);
+void station_env_reject(struct station_env *env, struct device_id device, struct proc_id peer,
+                        const char *why);
 /* A full ring drops the notice and counts it. */
-void site_notice(struct site *s, const struct notice *notice);
-bool site_take_notice(struct site *s, struct notice *ret_notice);
+void station_env_notice(struct station_env *env, const struct notice *notice);
+bool station_env_take_notice(struct station_env *env, struct notice *ret_notice);
 
 #endif
