@@ -164,7 +164,7 @@ struct fence {
     bool no_lease[PROCS_MAX + 1];
     int64_t lost_at[PROCS_MAX + 1]; /* since when there is none */
     uint32_t *known;                /* the newest epoch that each node applied, by device */
-    uint64_t acks, keys, old_epoch, no_right;
+    uint64_t acks, presses, old_epoch, no_right;
     const struct event *first; /* that is wrong */
 };
 
@@ -209,7 +209,7 @@ static void judge_work(const struct history *h, struct fence *f, size_t i, uint3
     bool no_right = f->no_lease[e->proc.v] &&
                     (ack ? asked_since(h, i, f->lost_at[e->proc.v]) : e->value == KEY_DIAL);
     f->acks += ack ? 1 : 0;
-    f->keys += ack ? 0 : 1;
+    f->presses += ack ? 0 : 1;
     f->old_epoch += old ? 1 : 0;
     f->no_right += no_right ? 1 : 0;
     if ((old || no_right) && f->first == NULL) {
@@ -251,10 +251,10 @@ void check_reg_2(const struct history *h, struct check_result *ret)
                   (unsigned long long)f.old_epoch, (unsigned long long)f.no_right,
                   topology_name(h->topology, f.first->proc), f.first->device.v);
     } else {
-        check_say(ret, check_verdict(f.acks + f.keys, 0),
+        check_say(ret, check_verdict(f.acks + f.presses, 0),
                   "%llu acknowledgements and %llu keys, each under the newest epoch and with a "
                   "lease",
-                  (unsigned long long)f.acks, (unsigned long long)f.keys);
+                  (unsigned long long)f.acks, (unsigned long long)f.presses);
     }
 }
 

@@ -43,11 +43,11 @@ struct sim_db {
     struct sim_db_config config;
     struct rand_state rand;
     struct sim_db_faults faults;
-    struct items queue;     /* waits; the first `committing` are in the commit under way */
-    struct items records;   /* durable, by outbox number (a PG's) */
-    struct items last;      /* durable, by kind and pair */
-    struct items ordered;   /* durable, by RecoveryKey (a duplexed controller's) */
-    struct set keys, older; /* of rows (the controller's) */
+    struct items queue;           /* waits; the first `committing` are in the commit under way */
+    struct items records;         /* durable, by outbox number (a PG's) */
+    struct items last;            /* durable, by kind and pair */
+    struct items ordered;         /* durable, by RecoveryKey (a duplexed controller's) */
+    struct set identities, older; /* of rows (the controller's) */
     struct sim_db_row *rows;
     size_t rows_n, rows_cap;
     struct event *outcomes; /* not yet traced */
@@ -92,7 +92,7 @@ void sim_db_free(struct sim_db **store)
         }
         free(all[i]->at);
     }
-    free(s->keys.slots);
+    free(s->identities.slots);
     free(s->older.slots);
     free(s->rows);
     free(s->outcomes);
@@ -237,17 +237,17 @@ static int64_t *find_held(struct sim_db *s, const struct msg *msg)
         hash = scramble(hash ^ (uint64_t)identity.columns[i]);
     }
     hash = hash != 0 ? hash : 1;
-    if (!s->config.keep && s->keys.n == KEYS_MAX) {
+    if (!s->config.keep && s->identities.n == KEYS_MAX) {
         free(s->older.slots);
-        s->older = s->keys;
-        s->keys = (struct set){0};
+        s->older = s->identities;
+        s->identities = (struct set){0};
     }
-    if (2 * s->keys.n >= s->keys.cap) {
-        grow(&s->keys);
+    if (2 * s->identities.n >= s->identities.cap) {
+        grow(&s->identities);
     }
     const bool old = s->older.cap > 0 && slot_of(&s->older, hash)->identity != 0;
-    struct slot *slot = slot_of(old ? &s->older : &s->keys, hash);
-    s->keys.n += slot->identity == 0 ? 1 : 0;
+    struct slot *slot = slot_of(old ? &s->older : &s->identities, hash);
+    s->identities.n += slot->identity == 0 ? 1 : 0;
     slot->identity = hash;
     return &slot->recovery_key;
 }

@@ -44,8 +44,8 @@ static bool set_options(void *socket, const struct dialler_config *c)
            set_int(socket, ZMQ_RCVHWM, c->hwm) &&
            zmq_setsockopt(socket, ZMQ_MAXMSGSIZE, &bytes, sizeof bytes) == 0 &&
            set_int(socket, ZMQ_HANDSHAKE_IVL, LISTENER_HANDSHAKE_MS + (int)c->slack_ms) &&
-           set_text(socket, ZMQ_CURVE_SECRETKEY, c->keys->own_secret) &&
-           set_text(socket, ZMQ_CURVE_PUBLICKEY, c->keys->own_public) &&
+           set_text(socket, ZMQ_CURVE_SECRETKEY, c->curve_keys->own_secret) &&
+           set_text(socket, ZMQ_CURVE_PUBLICKEY, c->curve_keys->own_public) &&
            set_text(socket, ZMQ_CURVE_SERVERKEY, c->server_key) &&
            set_text(socket, ZMQ_ROUTING_ID, c->routing) &&
            set_int(socket, ZMQ_RECONNECT_IVL, NEVER_MS);

@@ -29,7 +29,7 @@ enum dialler_news {
 struct dialler_config {
     struct loop *loop;
     void *zmq; /* the context */
-    const struct curve_keys *keys;
+    const struct curve_keys *curve_keys;
     char endpoint[DIALLER_TEXT_LEN]; /* "tcp://…" */
     char routing[DIALLER_TEXT_LEN];  /* our name at the listener */
     char server_key[CURVE_KEYS_TEXT_LEN];

@@ -30,7 +30,7 @@ struct driver {
     struct world world;
     struct loop loop;
     void *zmq;
-    struct curve_keys keys;
+    struct curve_keys curve_keys;
     struct zap *zap;
     struct sockets *sockets;
     struct turn turn;
@@ -271,11 +271,12 @@ static void make_hub(struct driver *d, const struct sockets_config *sockets)
 
 static enum err open_hub(struct driver *d, const char *block)
 {
-    struct sockets_config config = {.topology = d->config.topology,
-                                    .self = d->config.self,
-                                    .shared = {.loop = &d->loop, .zmq = d->zmq, .keys = &d->keys},
-                                    .context = &d->turn,
-                                    .rejected = turn_hub_events(&d->turn).rejected};
+    struct sockets_config config = {
+        .topology = d->config.topology,
+        .self = d->config.self,
+        .shared = {.loop = &d->loop, .zmq = d->zmq, .curve_keys = &d->curve_keys},
+        .context = &d->turn,
+        .rejected = turn_hub_events(&d->turn).rejected};
     const int64_t slack_ms =
         d->config.topology->timers.raft_election.us / 1000 - LISTENER_HANDSHAKE_MS;
     config.shared.slack_ms = slack_ms > 0 ? (uint32_t)slack_ms : 0;
@@ -287,11 +288,12 @@ static enum err open_hub(struct driver *d, const char *block)
     snprintf(config.private_block, sizeof config.private_block, "%s.",
              d->config.private_block != NULL ? d->config.private_block : block);
     make_hub(d, &config);
-    enum err err = curve_keys_load(d->config.keys_dir, config.name, d->config.topology, &d->keys);
+    enum err err =
+        curve_keys_load(d->config.keys_dir, config.name, d->config.topology, &d->curve_keys);
     if (err != ERR_OK || guest) {
         return err;
     }
-    err = zap_new(&d->loop, d->zmq, &d->keys, &d->zap);
+    err = zap_new(&d->loop, d->zmq, &d->curve_keys, &d->zap);
     if (err != ERR_OK) {
         return err;
     }
@@ -377,7 +379,7 @@ uv_loop_t *driver_loop(struct driver *d)
 
 const struct curve_keys *driver_keys(const struct driver *d)
 {
-    return &d->keys;
+    return &d->curve_keys;
 }
 
 void driver_refused(struct driver *d, enum err why)

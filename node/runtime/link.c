@@ -105,7 +105,7 @@ enum err link_listen(const struct link_shared *shared, const char *address, uint
     const struct listener_config listener = {.loop = shared->loop,
                                              .zmq = shared->zmq,
                                              .socket = s->zmq,
-                                             .keys = shared->keys,
+                                             .curve_keys = shared->curve_keys,
                                              .address = address,
                                              .port = port,
                                              .bytes_max = bytes_max + CURVE_BYTES,
@@ -150,7 +150,7 @@ enum err link_dial(const struct link_shared *shared, const char *from, const cha
                    uint16_t port, uint32_t bytes_max, const char *server, const char *routing,
                    const struct link_events *events, struct link_socket **ret_socket)
 {
-    const struct curve_keys_known *key = curve_keys_of(shared->keys, server);
+    const struct curve_keys_known *key = curve_keys_of(shared->curve_keys, server);
     if (key == NULL) {
         return ERR_UNKNOWN;
     }
@@ -159,7 +159,7 @@ enum err link_dial(const struct link_shared *shared, const char *from, const cha
     *s = (struct link_socket){.shared = *shared, .events = *events};
     struct dialler_config dialler = {.loop = shared->loop,
                                      .zmq = shared->zmq,
-                                     .keys = shared->keys,
+                                     .curve_keys = shared->curve_keys,
                                      .hwm = LINK_HWM,
                                      .bytes_max = bytes_max + CURVE_BYTES,
                                      .slack_ms = shared->slack_ms,

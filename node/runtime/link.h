@@ -38,7 +38,7 @@ struct link_events {
 struct link_shared {
     struct loop *loop;
     void *zmq; /* the one context */
-    const struct curve_keys *keys;
+    const struct curve_keys *curve_keys;
     uint32_t slack_ms; /* slow machines may take this much longer for a handshake */
 };
 

@@ -66,7 +66,7 @@ static bool set_options(const struct listener_config *c)
            set_int(c->socket, ZMQ_HANDSHAKE_IVL, LISTENER_HANDSHAKE_MS + (int)c->slack_ms) &&
            set_int(c->socket, ZMQ_CURVE_SERVER, 1) &&
            zmq_setsockopt(c->socket, ZMQ_MAXMSGSIZE, &bytes, sizeof bytes) == 0 &&
-           zmq_setsockopt(c->socket, ZMQ_CURVE_SECRETKEY, c->keys->own_secret,
+           zmq_setsockopt(c->socket, ZMQ_CURVE_SECRETKEY, c->curve_keys->own_secret,
                           CURVE_KEYS_TEXT_LEN - 1) == 0 &&
            zmq_setsockopt(c->socket, ZMQ_ZAP_DOMAIN, ZAP_DOMAIN, strlen(ZAP_DOMAIN)) == 0;
 }

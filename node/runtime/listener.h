@@ -26,7 +26,7 @@ struct listener_config {
     struct loop *loop;
     void *zmq;    /* the context */
     void *socket; /* borrowed; open, not bound */
-    const struct curve_keys *keys;
+    const struct curve_keys *curve_keys;
     const char *address; /* "127.7.3.5" */
     uint16_t port;
     uint32_t bytes_max; /* of one message; a peer that exceeds it is disconnected */

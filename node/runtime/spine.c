@@ -206,7 +206,7 @@ static enum err tap_open(struct spine *s, const struct link_shared *shared, cons
     const struct listener_config listener = {.loop = shared->loop,
                                              .zmq = shared->zmq,
                                              .socket = s->tap,
-                                             .keys = shared->keys,
+                                             .curve_keys = shared->curve_keys,
                                              .address = address,
                                              .port = TAP_PORT,
                                              .bytes_max = SPINE_LINE_MAX,

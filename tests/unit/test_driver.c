@@ -384,7 +384,7 @@ static unsigned listen_in(void)
     assert_int_equal(loop_init(&loop), ERR_OK);
     assert_int_equal(curve_keys_load(keys_dir, "pga", &topology, &keys), ERR_OK);
     snprintf(address, sizeof address, "%s.13", block);
-    const struct link_shared shared = {.loop = &loop, .zmq = zmq, .keys = &keys};
+    const struct link_shared shared = {.loop = &loop, .zmq = zmq, .curve_keys = &keys};
     const struct link_events events = {.context = &stolen, .frame = on_stolen, .told = on_called};
     struct link_socket *thief = NULL;
     assert_int_equal(link_dial(&shared, "", address, msg_link_port(LINK_TESTED),

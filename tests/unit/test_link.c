@@ -74,7 +74,7 @@ static struct link_events events_of(struct seen *seen)
 
 static struct link_shared ground_of(const struct curve_keys *keys)
 {
-    return (struct link_shared){.loop = &loop, .zmq = zmq, .keys = keys};
+    return (struct link_shared){.loop = &loop, .zmq = zmq, .curve_keys = keys};
 }
 
 static int set_up(void **state)

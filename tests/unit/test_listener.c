@@ -59,14 +59,14 @@ static void on_away(void *context)
 static void listen_here(void)
 {
     struct link_shared shared = {
-        .loop = &loop, .zmq = zmq, .keys = &server_keys, .slack_ms = slack_ms};
+        .loop = &loop, .zmq = zmq, .curve_keys = &server_keys, .slack_ms = slack_ms};
     struct link_events events = {NULL, on_frame, NULL, on_left, on_away};
     assert_int_equal(link_listen(&shared, address, PORT, 65536, &events, &server), ERR_OK);
 }
 
 static void dial(void)
 {
-    struct link_shared shared = {.loop = &loop, .zmq = zmq, .keys = &client_keys};
+    struct link_shared shared = {.loop = &loop, .zmq = zmq, .curve_keys = &client_keys};
     struct link_events events = {NULL, on_frame, on_told, NULL, NULL};
     assert_int_equal(
         link_dial(&shared, "", address, PORT, 65536, "sub1", "fleet/station", &events, &client),

@@ -17,7 +17,7 @@ static void assert_lockstep(void)
     const struct mds *a = &pair.sides[0].mds, *b = &pair.sides[1].mds;
     assert_int_equal(a->seq, b->seq);
     assert_true(mds_sum(a) == mds_sum(b));
-    assert_int_equal(a->icm.router.keys.next, b->icm.router.keys.next);
+    assert_int_equal(a->icm.router.call_keys.next, b->icm.router.call_keys.next);
 }
 
 /* A pair of which pga is active, with its path over `side`; agent 5001 is ready. */
@@ -230,14 +230,14 @@ static void test_mds__keys_of_sides_that_were_alone_are_never_the_same(void **st
     (void)state;
     pair_start(&pair);
     pair_kill(&pair, PAIR_ICMB);
-    uint32_t alone_a = pair.sides[0].mds.icm.router.keys.next;
+    uint32_t alone_a = pair.sides[0].mds.icm.router.call_keys.next;
     pair_kill(&pair, PAIR_ICMA);
     pair_start_side(&pair, PAIR_ICMB); /* B comes back first, and knows nothing of A's keys */
     pair_link(&pair, PAIR_PGA, PAIR_ICMB, true);
     pair_link(&pair, PAIR_PGB, PAIR_ICMB, true);
     pair_pass(&pair, 3000, nobody);
     assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_ISOLATED_ENABLED);
-    uint32_t alone_b = pair.sides[1].mds.icm.router.keys.next;
+    uint32_t alone_b = pair.sides[1].mds.icm.router.call_keys.next;
     assert_int_equal(alone_a / CALL_KEYS_ALONE % 2, 0);
     assert_int_equal(alone_b / CALL_KEYS_ALONE % 2, 1);
 }
@@ -270,8 +270,8 @@ static void test_mds__keys_of_sides_that_both_go_on_are_never_the_same(void **st
         for (unsigned side = 0; side < 2; side++) {
             const struct mds *m = &pair.sides[side].mds;
             assert_int_equal(m->state, MDS_STATE_ISOLATED_ENABLED);
-            keys[time][side] = m->icm.router.keys.next;
-            assert_true(m->icm.router.keys.durable > m->icm.router.keys.next);
+            keys[time][side] = m->icm.router.call_keys.next;
+            assert_true(m->icm.router.call_keys.durable > m->icm.router.call_keys.next);
         }
         pair_visible(&pair, true);
         pair_private(&pair, true);
@@ -453,8 +453,9 @@ static void test_mds__both_routers_have_the_day_of_the_side_that_orders(void **s
     mds_wall(b, b->wall_offset_us + 5 * day_us); /* it orders nothing */
     mds_wall(a, a->wall_offset_us + day_us);
     pair_settle(&pair);
-    assert_int_equal(a->icm.router.keys.wall_offset_us, a->wall_offset_us - a->clock_us);
-    assert_int_equal(b->icm.router.keys.wall_offset_us, a->icm.router.keys.wall_offset_us);
+    assert_int_equal(a->icm.router.call_keys.wall_offset_us, a->wall_offset_us - a->clock_us);
+    assert_int_equal(b->icm.router.call_keys.wall_offset_us,
+                     a->icm.router.call_keys.wall_offset_us);
     assert_lockstep();
 }
 

@@ -315,8 +315,8 @@ static void test_pg_opc__keys_of_two_activations_never_meet(void **state)
         in.event.device.v = 1;
         in.event.call.v = 77;
         opc_input(&o, &in);
-        assert_true(o.keys > last);
-        last = o.keys;
+        assert_true(o.last_icr_call_key > last);
+        last = o.last_icr_call_key;
     }
     free(t);
 }

@@ -14,8 +14,8 @@ static void started(void)
     cluster_make();
     now = (struct instant){.us = 1000000};
     router_init(&router, &cluster, &world);
-    call_keys_start(&router.keys, now, WALL_US);
-    call_keys_stored(&router.keys, seen.stored_n);
+    call_keys_start(&router.call_keys, now, WALL_US);
+    call_keys_stored(&router.call_keys, seen.stored_n);
 }
 
 static void agent_is(uint32_t agent, enum agent_state state)
@@ -167,7 +167,7 @@ static void test_router__a_full_queue_gets_none(void **state)
     started();
     for (uint64_t call = 1; call <= ROUTER_QUEUE_MAX; call++) {
         call_comes(call);
-        call_keys_stored(&router.keys, seen.stored_n);
+        call_keys_stored(&router.call_keys, seen.stored_n);
         router_serve(&router, now);
     }
     call_comes(100000);
@@ -192,10 +192,10 @@ static void test_router__no_answer_before_a_range_of_keys_is_durable(void **stat
     (void)state;
     cluster_make();
     router_init(&router, &cluster, &world);
-    call_keys_start(&router.keys, now, WALL_US);
+    call_keys_start(&router.call_keys, now, WALL_US);
     call_comes(1);
     assert_null(last_sent(MSG_ROUTE_ANSWER));
-    call_keys_stored(&router.keys, seen.stored_n);
+    call_keys_stored(&router.call_keys, seen.stored_n);
     router_serve(&router, now);
     assert_int_equal(answer()->kind, ROUTE_QUEUED);
 }
@@ -206,13 +206,13 @@ static void test_router__a_key_never_repeats_after_a_restart(void **state)
     started();
     struct msg_route_answer range = seen.stored[0].route_answer;
     uint32_t day = 0, key = 0, last = 0;
-    while (call_keys_take(&router.keys, now, &day, &last)) {
+    while (call_keys_take(&router.call_keys, now, &day, &last)) {
     }
-    call_keys_init(&router.keys, &world);
-    call_keys_restore(&router.keys, range.day, range.key);
-    call_keys_start(&router.keys, now, WALL_US);
-    call_keys_stored(&router.keys, seen.stored_n);
-    assert_true(call_keys_take(&router.keys, now, &day, &key));
+    call_keys_init(&router.call_keys, &world);
+    call_keys_restore(&router.call_keys, range.day, range.key);
+    call_keys_start(&router.call_keys, now, WALL_US);
+    call_keys_stored(&router.call_keys, seen.stored_n);
+    assert_true(call_keys_take(&router.call_keys, now, &day, &key));
     assert_true(key > last);
 }
 
@@ -222,12 +222,12 @@ static void test_router__a_new_day_begins_at_200_again(void **state)
     (void)state;
     started();
     uint32_t day = 0, key = 0, next_day = 0;
-    assert_true(call_keys_take(&router.keys, now, &day, &key));
+    assert_true(call_keys_take(&router.call_keys, now, &day, &key));
     now.us += INT64_C(86400000000);
-    err_ignore(call_keys_take(&router.keys, now, &next_day, &key) ? ERR_OK : ERR_STATE,
+    err_ignore(call_keys_take(&router.call_keys, now, &next_day, &key) ? ERR_OK : ERR_STATE,
                "the range of the new day is only asked for here");
-    call_keys_stored(&router.keys, seen.stored_n);
-    assert_true(call_keys_take(&router.keys, now, &next_day, &key));
+    call_keys_stored(&router.call_keys, seen.stored_n);
+    assert_true(call_keys_take(&router.call_keys, now, &next_day, &key));
     assert_int_equal(next_day, day + 1);
     assert_int_equal(key, CALL_KEYS_FIRST);
 }
@@ -237,12 +237,12 @@ static void test_router__the_day_is_that_of_the_wall_clock_after_a_sleep(void **
     (void)state;
     started();
     uint32_t day = 0, key = 0, next_day = 0;
-    assert_true(call_keys_take(&router.keys, now, &day, &key));
-    call_keys_wall(&router.keys, WALL_US - now.us + 2 * INT64_C(86400000000));
-    err_ignore(call_keys_take(&router.keys, now, &next_day, &key) ? ERR_OK : ERR_STATE,
+    assert_true(call_keys_take(&router.call_keys, now, &day, &key));
+    call_keys_wall(&router.call_keys, WALL_US - now.us + 2 * INT64_C(86400000000));
+    err_ignore(call_keys_take(&router.call_keys, now, &next_day, &key) ? ERR_OK : ERR_STATE,
                "the range of the new day is only asked for here");
-    call_keys_stored(&router.keys, seen.stored_n);
-    assert_true(call_keys_take(&router.keys, now, &next_day, &key));
+    call_keys_stored(&router.call_keys, seen.stored_n);
+    assert_true(call_keys_take(&router.call_keys, now, &next_day, &key));
     assert_int_equal(next_day, day + 2);
 }
 

@@ -192,7 +192,7 @@ static void test_spine__the_tap_gives_the_same_lines(void **state)
     assert_int_equal(curve_keys_load(dir, "recorder", &topology, &mine), ERR_OK);
     assert_int_equal(loop_init(&loop), ERR_OK);
     void *context = zmq_ctx_new();
-    struct link_shared shared = {.loop = &loop, .zmq = context, .keys = &keys};
+    struct link_shared shared = {.loop = &loop, .zmq = context, .curve_keys = &keys};
     assert_int_equal(zap_new(&loop, context, &keys, &zap), ERR_OK);
     assert_int_equal(spine_new(dir, &topology, &shared, address, &spine), ERR_OK);
     void *sub = zmq_socket(context, ZMQ_SUB);

@@ -20,7 +20,7 @@ struct request {
 
 struct bench_load {
     struct driver *driver;
-    char state[WORKDIR_PATH_MAX], keys[WORKDIR_PATH_MAX];
+    char state[WORKDIR_PATH_MAX], keys_dir[WORKDIR_PATH_MAX];
     struct bench_load_plan plan;
     struct bench_load_result result;
     bool up;
@@ -157,11 +157,11 @@ struct bench_load *bench_load_new(const struct bench_site *site)
     (void)bench_site_signal(site, fleet, SIGTERM);
     bench_site_gone(site, fleet);
     workdir_path(c, l->state, sizeof l->state, "proc/%s", topology_name(&c->topology, fleet));
-    workdir_path(c, l->keys, sizeof l->keys, "keys");
+    workdir_path(c, l->keys_dir, sizeof l->keys_dir, "keys");
     const struct driver_config config = {.topology = &c->topology,
                                          .self = fleet,
                                          .state_dir = l->state,
-                                         .keys_dir = l->keys,
+                                         .keys_dir = l->keys_dir,
                                          .block = c->block};
     const enum err err = driver_new(&config, &l->driver);
     if (err != ERR_OK) {

@@ -204,7 +204,7 @@ int operator_open(const struct cluster *c, struct operator_desk **ret)
 {
     static unsigned opened;
     char guest[NAME_LEN];
-    char keys[WORKDIR_PATH_MAX];
+    char keys_dir[WORKDIR_PATH_MAX];
     snprintf(guest, sizeof guest, "%d-%u", (int)getpid(), ++opened);
     if (c->changed) {
         return outcome_error(OUTCOME_CONFIG, "put it back; or: rehome down, rehome up",
@@ -215,22 +215,23 @@ int operator_open(const struct cluster *c, struct operator_desk **ret)
     if (code != OUTCOME_DONE) {
         return code;
     }
-    workdir_path(c, keys, sizeof keys, "keys");
+    workdir_path(c, keys_dir, sizeof keys_dir, "keys");
     struct operator_desk *o = operator_open_over(&c->topology, NULL, NULL);
     o->cluster = c;
     log_setup("rehome", LOG_ERROR); /* what is wrong is said in words of the command */
     const struct driver_config config = {
-        .topology = &c->topology, .guest = guest, .keys_dir = keys, .block = c->block};
+        .topology = &c->topology, .guest = guest, .keys_dir = keys_dir, .block = c->block};
     enum err err = driver_new(&config, &o->driver);
     if (err != ERR_OK) {
         char close_them[sizeof(struct log_quoted) + 32];
-        snprintf(close_them, sizeof close_them, "chmod 600 '%s'/*_secret", log_quote(keys).text);
+        snprintf(close_them, sizeof close_them, "chmod 600 '%s'/*_secret",
+                 log_quote(keys_dir).text);
         free(o);
         return outcome_error(err == ERR_CORRUPT      ? OUTCOME_DATA
                              : err == ERR_PERMISSION ? OUTCOME_CONFIG
                                                      : OUTCOME_IO,
                              err == ERR_PERMISSION ? close_them : "rehome down; rehome up",
-                             "cannot use the keys in %s: %s", keys, err_text(err));
+                             "cannot use the keys in %s: %s", keys_dir, err_text(err));
     }
     o->world = driver_world(o->driver);
     o->process = (struct process){.self = o,

@@ -221,7 +221,7 @@ static int start(const struct cluster *c, struct proc_id id)
     char program[WORKDIR_PATH_MAX];
     char topology[WORKDIR_PATH_MAX];
     char state[WORKDIR_PATH_MAX];
-    char keys[WORKDIR_PATH_MAX];
+    char keys_dir[WORKDIR_PATH_MAX];
     char log[WORKDIR_PATH_MAX];
     char name[NAME_LEN];
     char block[WORKDIR_BLOCK_LEN];
@@ -231,7 +231,7 @@ static int start(const struct cluster *c, struct proc_id id)
                              "the program %s is not beside this one", proc_program(p->kind));
     }
     workdir_path(c, topology, sizeof topology, "topology.yaml");
-    workdir_path(c, keys, sizeof keys, "keys");
+    workdir_path(c, keys_dir, sizeof keys_dir, "keys");
     workdir_proc_path(c, p->name, "", state, sizeof state);
     workdir_proc_path(c, p->name, "log", log, sizeof log);
     snprintf(name, sizeof name, "%s", p->name);
@@ -244,7 +244,7 @@ static int start(const struct cluster *c, struct proc_id id)
     owner_give(c->folder); /* the daemon has to read and write there */
     char words[][16] = {"--topology", "--name", "--state", "--keys", "--block", "--private-block"};
     char *const argv[] = {program,  words[0], topology, words[1], name,     words[2],      state,
-                          words[3], keys,     words[4], block,    words[5], private_block, NULL};
+                          words[3], keys_dir, words[4], block,    words[5], private_block, NULL};
     char pid_path[WORKDIR_PATH_MAX];
     int report[2];
     workdir_proc_path(c, p->name, "pid", pid_path, sizeof pid_path);

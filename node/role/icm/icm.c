@@ -20,7 +20,7 @@ void icm_restore(struct icm *icm, const struct msg *msg)
     if (msg->kind == MSG_PG_GRANT) {
         grants_restore(&icm->grants, &msg->pg_grant);
     } else if (msg->kind == MSG_ROUTE_ANSWER && msg->route_answer.kind == ROUTE_NONE) {
-        call_keys_restore(&icm->router.keys, msg->route_answer.day, msg->route_answer.key);
+        call_keys_restore(&icm->router.call_keys, msg->route_answer.day, msg->route_answer.key);
     }
 }
 
@@ -29,13 +29,13 @@ void icm_heard(struct icm *icm, const struct msg *msg)
     if (msg->kind == MSG_PG_GRANT) {
         grants_heard(&icm->grants, &msg->pg_grant);
     } else if (msg->kind == MSG_ROUTE_ANSWER && msg->route_answer.kind == ROUTE_NONE) {
-        call_keys_heard(&icm->router.keys, msg->route_answer.day, msg->route_answer.key);
+        call_keys_heard(&icm->router.call_keys, msg->route_answer.day, msg->route_answer.key);
     }
 }
 
 void icm_start(struct icm *icm, struct instant now, int64_t wall_us)
 {
-    call_keys_start(&icm->router.keys, now, wall_us);
+    call_keys_start(&icm->router.call_keys, now, wall_us);
 }
 
 void icm_begin(struct icm *icm, struct instant now, int64_t wall_us, enum side side)
@@ -46,7 +46,7 @@ void icm_begin(struct icm *icm, struct instant now, int64_t wall_us, enum side s
     for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
         router_forget(&icm->router, icm->grants.pairs[i].pair);
     }
-    call_keys_start_alone(&icm->router.keys, now, wall_us, side);
+    call_keys_start_alone(&icm->router.call_keys, now, wall_us, side);
 }
 
 void icm_reject(struct icm *icm, struct proc_id peer, enum reason reason, const char *why)
@@ -154,7 +154,7 @@ void icm_link_down(struct icm *icm, struct instant now, struct proc_id peer)
 
 void icm_stored(struct icm *icm, struct instant now, uint64_t ticket)
 {
-    call_keys_stored(&icm->router.keys, ticket);
+    call_keys_stored(&icm->router.call_keys, ticket);
     for (const struct grants_pair *p; (p = grants_stored(&icm->grants, now, ticket)) != NULL;) {
         router_forget(&icm->router, p->pair);
     }

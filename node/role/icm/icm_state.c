@@ -133,7 +133,7 @@ void icm_state_export(const struct icm *icm, void *context, icm_state_give *give
                       struct msg_mds_end *end)
 {
     struct out out = {.context = context, .give = give, .sum = CHECKSUM_BEGIN};
-    const struct call_keys *k = &icm->router.keys;
+    const struct call_keys *k = &icm->router.call_keys;
     put_all(icm, &out);
     end->wall_offset_us = k->wall_offset_us;
     end->day = k->day;
@@ -170,7 +170,7 @@ void icm_state_durable(const struct icm *icm, void *context, icm_state_give *giv
             give(context, &msg);
         }
     }
-    const struct call_keys *k = &icm->router.keys;
+    const struct call_keys *k = &icm->router.call_keys;
     msg.kind = MSG_ROUTE_ANSWER;
     msg.route_answer =
         (struct msg_route_answer){.kind = ROUTE_NONE, .day = k->day, .key = k->durable};
@@ -279,7 +279,7 @@ enum err icm_state_import(struct icm *icm, const struct msg *msg)
 enum err icm_state_import_end(struct icm *icm, const struct msg_mds_end *end)
 {
     struct out out = {.sum = CHECKSUM_BEGIN};
-    struct call_keys *k = &icm->router.keys;
+    struct call_keys *k = &icm->router.call_keys;
     put_all(icm, &out);
     if (out.sum != end->sum || end->durable < end->next ||
         (end->key_ticket != 0 && end->key_end < end->next && end->key_day == end->day)) {

@@ -217,7 +217,7 @@ void mds_wall(struct mds *m, int64_t wall_offset_us)
 {
     m->wall_offset_us = wall_offset_us;
     if (!paired(m)) {
-        call_keys_wall(&m->icm.router.keys, wall_offset_us);
+        call_keys_wall(&m->icm.router.call_keys, wall_offset_us);
     } else if (enables(m->state)) {
         mds_order_input(m, MDS_INPUT_TICK, (struct proc_id){0}, NULL);
     }

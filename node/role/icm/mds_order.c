@@ -205,7 +205,7 @@ static void apply(struct mds *m, const struct mds_item *item)
         return;
     case MDS_INPUT_SIDE_LOST:
         m->icm.grants.orders = other((enum side)in->via);
-        call_keys_go_on_alone(&m->icm.router.keys, m->icm.grants.orders);
+        call_keys_go_on_alone(&m->icm.router.call_keys, m->icm.grants.orders);
         side_lost(m, at, (enum side)in->via);
         return;
     case MDS_INPUT_STORED:
@@ -215,7 +215,7 @@ static void apply(struct mds *m, const struct mds_item *item)
     case MDS_INPUT_TICK:
         m->tick_ordered = false;
         if (in->ticket != 0) {
-            call_keys_wall(&m->icm.router.keys, (int64_t)in->ticket);
+            call_keys_wall(&m->icm.router.call_keys, (int64_t)in->ticket);
         }
         icm_tick(&m->icm, at);
         return;
@@ -554,7 +554,7 @@ static enum err take_end(struct mds *m, const struct msg_mds_end *end)
     m->told_stored = 0;
     m->tickets_n = 0;
     m->stored = 0;
-    m->icm.grants.orders = m->icm.router.keys.side = other(m->side);
+    m->icm.grants.orders = m->icm.router.call_keys.side = other(m->side);
     icm_state_durable(&m->icm, m, store_durable);
     return ERR_OK;
 }

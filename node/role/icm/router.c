@@ -8,7 +8,7 @@ void router_init(struct router *r, const struct topology *topology, const struct
     r->topology = topology;
     r->world = world;
     r->first_due = INSTANT_NEVER;
-    call_keys_init(&r->keys, world);
+    call_keys_init(&r->call_keys, world);
     r->agents_n = topology_agents_total(topology);
     ASSERT(r->agents_n <= AGENTS_MAX);
     for (uint32_t i = 0; i < r->agents_n; i++) {
@@ -140,7 +140,7 @@ static void serve(struct router *r, struct instant now, uint32_t skill)
     uint32_t i = 0, busy_pair = 0; /* that has no free agent */
     while (i < q->n) {
         struct router_call *c = &q->calls[i];
-        if (c->key == 0 && !call_keys_take(&r->keys, now, &c->day, &c->key)) {
+        if (c->key == 0 && !call_keys_take(&r->call_keys, now, &c->day, &c->key)) {
             return; /* everyone behind waits for a key too */
         }
         struct router_agent *agent =

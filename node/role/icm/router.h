@@ -44,7 +44,7 @@ struct router_queue {
 struct router {
     const struct topology *topology;
     const struct world *world;
-    struct call_keys keys;
+    struct call_keys call_keys;
     uint32_t agents_n;
     struct router_agent agents[AGENTS_MAX];
     struct router_queue queues[SKILLS_MAX];

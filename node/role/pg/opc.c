@@ -57,7 +57,7 @@ void opc_clear(struct opc *o)
     o->at_us = 0;
     o->seq = 0;
     o->epoch = 0;
-    o->keys = 0;
+    o->last_icr_call_key = 0;
     o->requests = 0;
     o->deadline_us = 0;
     fill(o);
@@ -112,8 +112,8 @@ static void activate(struct opc *o, uint32_t epoch)
 {
     o->epoch = epoch;
     uint32_t first = epoch << OPC_KEY_BITS;
-    if (o->keys < first) {
-        o->keys = first;
+    if (o->last_icr_call_key < first) {
+        o->last_icr_call_key = first;
     }
     uint64_t requests = (uint64_t)epoch << 32;
     if (o->requests < requests) {

@@ -133,7 +133,7 @@ struct opc {
     int64_t at_us;  /* of the last input */
     uint64_t seq;   /* of the last input */
     uint32_t epoch; /* of the last activation */
-    uint32_t keys;  /* the last ICRCallKey */
+    uint32_t last_icr_call_key;
     uint64_t requests;
     int64_t deadline_us; /* no reservation or lingering call ends before; 0: there is none */
     uint32_t agents_n, devices_n, legs_max, calls_max;

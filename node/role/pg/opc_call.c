@@ -34,7 +34,7 @@ static struct opc_call *need_call(struct opc *o, struct call_id id, bool snapsho
         full(o, id);
         return NULL;
     }
-    call->icr_call_key = ++o->keys;
+    call->icr_call_key = ++o->last_icr_call_key;
     call->segment = snapshot ? 1 : 0;
     return call;
 }

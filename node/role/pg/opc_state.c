@@ -139,7 +139,7 @@ static void of_end(const struct opc *o, struct msg_private_leg *m)
 {
     *m = (struct msg_private_leg){.seq = o->seq,
                                   .last = true,
-                                  .icr_call_key = o->keys,
+                                  .icr_call_key = o->last_icr_call_key,
                                   .segment = o->epoch,
                                   .request = o->requests,
                                   .begin_us = o->at_us,
@@ -329,7 +329,7 @@ enum err opc_state_import_leg(struct opc *o, const struct msg_private_leg *m)
             return ERR_INVALID;
         }
         o->seq = m->seq;
-        o->keys = m->icr_call_key;
+        o->last_icr_call_key = m->icr_call_key;
         o->epoch = m->segment;
         o->requests = m->request;
         o->at_us = m->begin_us;
