@@ -38,7 +38,7 @@ add_subdirectory(node/runtime)
 add_subdirectory(cluster/fault)
 add_subdirectory(cluster/check)
 add_subdirectory(cluster/sim)
-add_subdirectory(cluster/record)
+add_subdirectory(cluster/recording)
 # Floor 6: the live page.
 add_subdirectory(cluster/live)
 # Floor 7: programs and tests.

@@ -58,7 +58,7 @@ bool effects_is_over(const struct effects *all, const struct effect *one, int64_
  * other side; it is still there; it is of a kind that always hurts, or was seen to. */
 static int likelihood(const struct effect *f, uint64_t lost, int64_t at)
 {
-    const bool about = (effects_core(f->sides[0], f->sides[1]) & lost) != 0;
+    const bool about = (effects_core(f->parts[0], f->parts[1]) & lost) != 0;
     const bool hurts =
         fault_row(f->kind)->notice != FAULT_NOTICE_DELAY || f->timings.detect != TIMINGS_NONE;
     return 4 * about + 2 * (at <= f->until) + hurts;
@@ -71,7 +71,7 @@ static struct effect *cause_of(const struct effects *all, uint64_t lost, int64_t
     for (uint32_t i = all->over; i < all->n; i++) {
         struct effect *f = &all->at[i];
         if (f->kind != FAULT_CLOCK && f->timings.fault_at <= at && is_felt(all, f, at) &&
-            ((f->sides[0] | f->sides[1]) & lost) != 0 &&
+            ((f->parts[0] | f->parts[1]) & lost) != 0 &&
             (best == NULL || likelihood(f, lost, at) >= likelihood(best, lost, at))) {
             best = f;
         }
@@ -112,7 +112,7 @@ static void latest(int64_t *time, int64_t since)
     *time = since > *time ? since : *time;
 }
 
-/* Everybody on a side is told of it, at one moment. */
+/* Everybody in a part is told of it, at one moment. */
 static enum err on_fault(struct effects *all, const struct event *e)
 {
     struct effect *f = all->n > 0 ? &all->at[all->n - 1] : NULL;
@@ -129,21 +129,21 @@ static enum err on_fault(struct effects *all, const struct event *e)
         f->timings.steady = 0;
         memcpy(f->what, e->text, sizeof f->what);
     }
-    f->sides[e->value == FAULT_TOLD_OTHER] |= bit(e->peer);
+    f->parts[e->value == FAULT_TOLD_OTHER] |= bit(e->peer);
     while (all->over < all->n && !is_felt(all, &all->at[all->over], e->at.us)) {
         all->over++;
     }
     return ERR_OK;
 }
 
-/* Of all who are told of its end, the first on the side that it is about counts. */
+/* Of all who are told of its end, the first in the part that it is about counts. */
 static void on_heal(struct effects *all, const struct event *e)
 {
     for (uint32_t i = all->over; i < all->n; i++) {
         struct effect *f = &all->at[i];
-        uint64_t core = effects_core(f->sides[0], f->sides[1]);
+        uint64_t core = effects_core(f->parts[0], f->parts[1]);
         if (f->until == HISTORY_FOREVER && strcmp(f->what, e->text) == 0 &&
-            core == f->sides[e->value == FAULT_TOLD_OTHER] &&
+            core == f->parts[e->value == FAULT_TOLD_OTHER] &&
             (core & (~core + 1)) == bit(e->peer)) {
             f->until = e->at.us;
             return;
@@ -314,21 +314,21 @@ void effects_worst(const struct effects *all, struct timings *timings)
 
 /* -- Words. -- */
 
-const char *effects_whom(const struct topology *t, const uint64_t sides[2],
+const char *effects_whom(const struct topology *t, const uint64_t parts[2],
                          char ret[EFFECTS_WHOM_LEN])
 {
-    bool everybody = sides[1] != 0; /* a simulation has no recorder */
+    bool everybody = parts[1] != 0; /* a simulation has no recorder */
     int n = 0;
     for (uint16_t v = 1; v <= t->procs_n; v++) {
-        everybody = everybody && (((sides[0] | sides[1]) >> v & 1) != 0 ||
+        everybody = everybody && (((parts[0] | parts[1]) >> v & 1) != 0 ||
                                   t->procs[v - 1].kind == PROC_RECORDER);
     }
     ret[0] = '\0';
     for (int i = 0; i < 2; i++) {
         const char *before = i == 0 ? "" : " / ";
-        bool rest = everybody && sides[i] != effects_core(sides[0], sides[1]);
+        bool rest = everybody && parts[i] != effects_core(parts[0], parts[1]);
         for (uint16_t v = 1; v <= t->procs_n && !(rest && before[0] == ','); v++) {
-            if ((sides[i] >> v & 1) != 0) {
+            if ((parts[i] >> v & 1) != 0) {
                 n += snprintf(ret + n, EFFECTS_WHOM_LEN - (size_t)n, "%s%s", before,
                               rest ? "rest" : t->procs[v - 1].name);
                 before = ",";

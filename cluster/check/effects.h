@@ -12,7 +12,7 @@
 struct effect {
     enum fault_kind kind;
     char what[EVENT_TEXT_LEN]; /* "crash callmanager", "slow 80ms" */
-    uint64_t sides[2];         /* 1 << proc.v; the target alone is the first */
+    uint64_t parts[2];         /* 1 << proc.v; the target alone is the first */
     int64_t until;             /* HISTORY_FOREVER: it is not undone */
     struct timings timings;    /* excluding the timings of calls */
     uint32_t agents_out, records_cut;
@@ -51,7 +51,7 @@ void effects_worst(const struct effects *all, struct timings *timings);
 /* The part of a cut that the fault is about: the smaller one, else the first. */
 uint64_t effects_core(uint64_t first, uint64_t second);
 /* "sub1", "pga / pgb", "sub1 / rest" */
-const char *effects_whom(const struct topology *t, const uint64_t sides[2],
+const char *effects_whom(const struct topology *t, const uint64_t parts[2],
                          char ret[EFFECTS_WHOM_LEN]);
 
 #endif

@@ -25,13 +25,13 @@ room(command aftermath.c command_bench.c command_chaos.c command_check.c command
 
 rehome_program(rehome
     SOURCES ${terminal} ${place} ${cluster} ${look} ${scenario} ${bench} ${impact} ${command}
-    USES base proto runtime runtime_topology check record live sim fault
+    USES base proto runtime runtime_topology check recording live sim fault
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
 
 rehome_test(loopback USES base proto SOURCES place/loopback.c)
-rehome_test(explain USES fault record runtime runtime_topology PACKAGES sqlite3 cyaml yaml
+rehome_test(explain USES fault recording runtime runtime_topology PACKAGES sqlite3 cyaml yaml
     SOURCES command/explain.c terminal/columns.c scenario/promised.c place/delivered.c scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c)
-rehome_test(run_time USES record SOURCES look/run_time.c)
+rehome_test(run_time USES recording SOURCES look/run_time.c)
 rehome_test(manual USES check fault runtime_topology PACKAGES cyaml yaml
     SOURCES scenario/scenario_needs.c ${PROJECT_SOURCE_DIR}/tests/unit/manual.c)
 rehome_test(topology_new USES runtime_topology SOURCES scenario/topology_new.c scenario/topology_text.c)
@@ -47,7 +47,7 @@ rehome_test(cut_parts USES base SOURCES ${outcome} cluster/cut_parts.c cluster/t
 rehome_test(ssh_path SOURCES place/ssh_path.c)
 rehome_test(story USES base SOURCES look/story.c look/story_words.c)
 rehome_test(target USES base SOURCES ${outcome} cluster/target.c terminal/tick.c)
-set(on_place USES base proto runtime runtime_topology record live fault PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${place})
+set(on_place USES base proto runtime runtime_topology recording live fault PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${place})
 rehome_test(proc ${on_place})
 rehome_test(clocks ${on_place})
 rehome_test(tail ${on_place} cluster/tail.c)
@@ -55,4 +55,4 @@ rehome_test(break TIMEOUT 60 ${on_place}
     cluster/break.c cluster/degrade.c cluster/injection.c cluster/faults.c cluster/operator.c cluster/fault_log.c
     cluster/membership.c cluster/survey.c cluster/ended.c USES check)
 rehome_test(call_traffic ${on_place} cluster/call_traffic.c cluster/operator.c cluster/survey.c cluster/faults.c cluster/ended.c USES check)
-rehome_test(condition USES record SOURCES ${outcome} command/condition.c)
+rehome_test(condition USES recording SOURCES ${outcome} command/condition.c)

@@ -61,7 +61,7 @@ static size_t put_side(uint64_t side, const struct topology *t, char *ret, size_
     return used < size ? used : size - 1;
 }
 
-void cut_sides(const struct cut *cut, const struct topology *t, char *ret, size_t size)
+void cut_text(const struct cut *cut, const struct topology *t, char *ret, size_t size)
 {
     size_t used = put_side(cut->from, t, ret, size);
     used += (size_t)snprintf(ret + used, size - used, " / ");

@@ -52,7 +52,7 @@ void cut_word(const struct cut *cut, char ret[CUT_WORD_LEN]);
 /* The table with the rules of one process: "rehome12". */
 void cut_table(uint32_t host, char ret[CUT_PORT_LEN]);
 /* "sub1 / pub,sub2" */
-void cut_sides(const struct cut *cut, const struct topology *t, char *ret, size_t size);
+void cut_text(const struct cut *cut, const struct topology *t, char *ret, size_t size);
 
 /* Whether the cut separates any processes. On the private network only the two sides of a PG, or of
  * the central controller, talk to each other. */

@@ -2,9 +2,9 @@
 
 #include "cluster/live/frame_json.h"
 #include "cluster/live/metrics.h"
-#include "cluster/record/json_text.h"
-#include "cluster/record/page_style.h"
-#include "cluster/record/recording.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/page_style.h"
+#include "cluster/recording/recording.h"
 #include "node/base/number.h"
 #include "node/runtime/spine.h"
 

@@ -37,7 +37,7 @@ struct board *board_new(const struct topology *t)
 static bool suffers(const struct board *b, struct proc_id id, enum fault_life life)
 {
     for (uint32_t i = 0; i < b->faults_n; i++) {
-        if (design_has(b->faults[i].sides[0], id) && fault_row(b->faults[i].kind)->life == life) {
+        if (design_has(b->faults[i].parts[0], id) && fault_row(b->faults[i].kind)->life == life) {
             return true;
         }
     }
@@ -202,18 +202,18 @@ static void begin_fault(struct board *b, const struct event *e)
             .number = ++b->total.faults, .kind = event_fault(e), .from_us = e->at.us};
         memcpy(f->detail, e->text, sizeof f->detail);
     }
-    f->sides[e->value == FAULT_TOLD_OTHER] |= design_bit(e->peer);
+    f->parts[e->value == FAULT_TOLD_OTHER] |= design_bit(e->peer);
 }
 
 /* Two cuts of one kind are told apart only when everybody has been told of the end of one. */
 static void end_fault(struct board *b, const struct event *e)
 {
-    const int side = e->value == FAULT_TOLD_OTHER;
-    b->healed[side] |= design_bit(e->peer);
+    const int part = e->value == FAULT_TOLD_OTHER;
+    b->healed[part] |= design_bit(e->peer);
     for (uint32_t i = 0; i < b->faults_n; i++) {
         struct board_fault *f = &b->faults[i];
-        if (strcmp(f->detail, e->text) == 0 && design_has(f->sides[side], e->peer) &&
-            (f->sides[0] & ~b->healed[0]) == 0 && (f->sides[1] & ~b->healed[1]) == 0) {
+        if (strcmp(f->detail, e->text) == 0 && design_has(f->parts[part], e->peer) &&
+            (f->parts[0] & ~b->healed[0]) == 0 && (f->parts[1] & ~b->healed[1]) == 0) {
             memmove(f, f + 1, (--b->faults_n - i) * sizeof *f);
             b->healed[0] = b->healed[1] = 0;
             return;

@@ -7,7 +7,7 @@
 
 #include "cluster/live/news.h"
 #include "cluster/live/raft_words.h"
-#include "cluster/record/design.h"
+#include "cluster/recording/design.h"
 
 #define BOARD_FAULTS_MAX 64 /* at a time; `faults_more` counts further ones */
 #define BOARD_TERMS_MAX  16 /* the newest */
@@ -50,7 +50,7 @@ struct board_fault {
     enum fault_kind kind;
     char detail[EVENT_TEXT_LEN];
     int64_t from_us;
-    uint64_t sides[2];
+    uint64_t parts[2];
 };
 
 struct board_term {

@@ -1,7 +1,7 @@
 #include "cluster/live/frame_json.h"
 
-#include "cluster/record/json_text.h"
-#include "cluster/record/wiring.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/wiring.h"
 
 #include <stdlib.h>
 
@@ -126,11 +126,11 @@ static json_t *news_of(const struct news *all)
 json_t *frame_json_fault(const struct topology *t, const struct board_fault *f)
 {
     char text[NEWS_TEXT_LEN];
-    news_fault(t, f->kind, f->detail, f->sides, text);
+    news_fault(t, f->kind, f->detail, f->parts, text);
     return json_pack("{s:s, s:o, s:o, s:I, s:[oo]}", "kind", fault_word(f->kind), "detail",
                      json_text_of(f->detail), "text", json_text_of(text), "from_us",
-                     (json_int_t)f->from_us, "sides", names_of(t, f->sides[0]),
-                     names_of(t, f->sides[1]));
+                     (json_int_t)f->from_us, "sides", names_of(t, f->parts[0]),
+                     names_of(t, f->parts[1]));
 }
 
 json_t *frame_json_board(const struct board *b, int64_t at_us)

@@ -1,6 +1,6 @@
 #include "cluster/live/http.h"
 
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 #include "node/base/err.h"
 
 #include <fcntl.h>

@@ -1,6 +1,6 @@
 #include "cluster/live/jobs.h"
 
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #include <stdlib.h>
 #include <string.h>

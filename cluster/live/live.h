@@ -7,7 +7,7 @@
 #define CLUSTER_LIVE_LIVE_H
 
 #include "cluster/live/settings.h"
-#include "cluster/record/runfile.h"
+#include "cluster/recording/runfile.h"
 
 #include <uv.h>
 

@@ -1,7 +1,7 @@
 #include "cluster/live/news.h"
 
 #include "cluster/check/effects.h"
-#include "cluster/record/design.h"
+#include "cluster/recording/design.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -81,11 +81,11 @@ static void count(struct news *all, const struct event *e, enum news_tone tone, 
 }
 
 void news_fault(const struct topology *t, enum fault_kind kind, const char *detail,
-                const uint64_t sides[2], char ret[NEWS_TEXT_LEN])
+                const uint64_t parts[2], char ret[NEWS_TEXT_LEN])
 {
     const struct fault_row *row = fault_row(kind);
     char whom[EFFECTS_WHOM_LEN];
-    effects_whom(t, sides, whom);
+    effects_whom(t, parts, whom);
     if (row->meets == FAULT_MEETS_SERVICE) {
         write_text(ret, "the %s of %s was %s", service_meaning(fault_service(detail)), whom,
                    row->done);
@@ -111,11 +111,11 @@ static void take_fault(struct news *all, const struct topology *t, const struct 
     struct news_item *item =
         wave(all, e, e->kind == EVENT_FAULT ? NEWS_FAULT : NEWS_GOOD,
              (uint64_t)kind << 8 | (fault_has_parts(kind) ? 0 : e->peer.v), FAULT_US);
-    item->sides[e->value == FAULT_TOLD_OTHER] |= design_bit(e->peer);
+    item->parts[e->value == FAULT_TOLD_OTHER] |= design_bit(e->peer);
     if (e->kind == EVENT_FAULT) {
-        news_fault(t, kind, e->text, item->sides, item->text);
+        news_fault(t, kind, e->text, item->parts, item->text);
     } else {
-        write_text(item->text, "the fault at %s was undone", effects_whom(t, item->sides, whom));
+        write_text(item->text, "the fault at %s was undone", effects_whom(t, item->parts, whom));
     }
 }
 
@@ -201,8 +201,8 @@ void news_take(struct news *all, const struct topology *t, const struct event *e
     } else if (e->kind == EVENT_PROCESS_START) {
         struct news_item *item = wave(all, e, NEWS_PLAIN, 0, WAVE_US);
         char names[DESIGN_NAMES_LEN];
-        item->sides[0] |= design_bit(e->proc);
-        write_text(item->text, "%s started", design_names(t, item->sides[0], " and ", names));
+        item->parts[0] |= design_bit(e->proc);
+        write_text(item->text, "%s started", design_names(t, item->parts[0], " and ", names));
     } else if (e->kind == EVENT_PROCESS_STOP) {
         TELL(BAD, "%s shut down%s%s", who, e->text[0] != '\0' ? ": " : "", e->text);
     } else if (e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER) {

@@ -16,7 +16,7 @@ struct news_item {
     enum news_tone tone;
     uint64_t key; /* of its wave; 0: it stands alone */
     uint64_t count;
-    uint64_t sides[2]; /* of a fault */
+    uint64_t parts[2]; /* of a fault */
     char text[NEWS_TEXT_LEN];
 };
 
@@ -31,9 +31,9 @@ void news_take(struct news *all, const struct topology *t, const struct event *e
 /* An item in the caller's own words. */
 __attribute__((format(printf, 4, 5))) void news_add(struct news *all, const struct event *e,
                                                     enum news_tone tone, const char *format, ...);
-/* "sub1 was killed"; `sides` and `detail` are as the events of the fault tell them. */
+/* "sub1 was killed"; `parts` and `detail` are as the events of the fault tell them. */
 void news_fault(const struct topology *t, enum fault_kind kind, const char *detail,
-                const uint64_t sides[2], char ret[NEWS_TEXT_LEN]);
+                const uint64_t parts[2], char ret[NEWS_TEXT_LEN]);
 /* Only the board knows that this change of an agent's state is a login. */
 void news_login(struct news *all, const struct event *e);
 

@@ -1,6 +1,6 @@
 #include "cluster/live/playback.h"
 
-#include "cluster/record/load.h"
+#include "cluster/recording/load.h"
 #include "node/base/event_columns.h"
 #include "node/database/database.h"
 

@@ -7,7 +7,7 @@
 #define CLUSTER_LIVE_PLAYBACK_H
 
 #include "cluster/live/timeline.h"
-#include "cluster/record/runfile.h"
+#include "cluster/recording/runfile.h"
 
 #define PLAYBACK_MEMORY (24u << 20)
 #define PLAYBACK_SLICE \

@@ -1,9 +1,9 @@
 #include "cluster/live/run_list.h"
 
 #include "cluster/live/access.h"
-#include "cluster/record/json_text.h"
-#include "cluster/record/load.h"
-#include "cluster/record/recording.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/load.h"
+#include "cluster/recording/recording.h"
 #include "node/runtime/topology_file.h"
 
 #include <dirent.h>

@@ -278,7 +278,7 @@ static bool exists(const struct sim_world *w, uint16_t v)
     return w->procs[v] != NULL;
 }
 
-/* Everybody who is on a side of a cut is disturbed; on the private network only the pair is. */
+/* Everybody in a part of a cut is disturbed; on the private network only the pair is. */
 static bool is_disturbed(const struct sim_world *w, const struct sim_fault *f, uint16_t v)
 {
     const struct topology *t = w->config.topology;

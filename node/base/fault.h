@@ -15,7 +15,7 @@
 enum fault_meets {
     FAULT_MEETS_PROCESS,
     FAULT_MEETS_SERVICE, /* of a node, whose process lives */
-    FAULT_MEETS_PARTS,   /* the network between two sides; reported for all their processes */
+    FAULT_MEETS_PARTS,   /* the network between two parts; reported for all their processes */
     FAULT_MEETS_NETWORK, /* the same, or all links of a process; degraded, not cut */
     FAULT_MEETS_DISK,
     FAULT_MEETS_CLOCK,
@@ -23,9 +23,9 @@ enum fault_meets {
     FAULT_MEETS_MEMBERS  /* a node's membership of the cluster */
 };
 
-/* The `value` of a fault's events. A fault between two sides has an event for every process on
- * either side. */
-#define FAULT_TOLD_TARGET 1 /* or on the first side */
+/* The `value` of a fault's events. A fault between two parts has an event for every process in
+ * either part. */
+#define FAULT_TOLD_TARGET 1 /* or in the first part */
 #define FAULT_TOLD_OTHER  2
 
 /* The effect on the target, which decides how the fault is undone. */
@@ -124,7 +124,7 @@ struct fault_row {
 /* The row of FAULT_NONE, for a failure that was not injected, describes a process that ended by
  * itself. */
 const struct fault_row *fault_row(enum fault_kind kind);
-/* Whether the fault affects the network between two sides rather than a single target. */
+/* Whether the fault affects the network between two parts rather than a single target. */
 bool fault_has_parts(enum fault_kind kind);
 /* Whether the fault applies only to nodes. */
 bool fault_needs_node(enum fault_kind kind);

@@ -23,7 +23,7 @@ rehome_test(node USES node runtime_raft TIMEOUT 60)
 
 rehome_program(rehome-recorder DESTINATION ${REHOME_DAEMON_DIR}
     SOURCES recorder.c main_common.c
-    USES base proto runtime runtime_topology process_recorder record live
+    USES base proto runtime runtime_topology process_recorder recording live
     PACKAGES uv)
 
 # What the scripts of deploy/faults start.

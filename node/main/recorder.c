@@ -5,7 +5,7 @@
  * page, if its standard input is a socket to listen on. */
 #include "node/process/recorder.h"
 #include "cluster/live/live.h"
-#include "cluster/record/runfile.h"
+#include "cluster/recording/runfile.h"
 #include "node/main/main_common.h"
 #include "node/runtime/log.h"
 

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define LOG_MEDIA_MS  1500 /* a leg's record waits this long for its media reports */
+#define LOG_MEDIA_MS  1500 /* a leg's entry waits this long for its media reports */
 #define LOG_WRAPUP_MS 4000 /* and this long, and twice the mean, for its wrap-up data */
 #define CALLS_AT_ONCE 64   /* calls begun in one turn */
 #define PARTNER_TRIES 16   /* random looks for two idle phones */
@@ -205,10 +205,10 @@ static void agent_wrapup(void *context, struct device_id device, struct call_id 
     leg_log_wrapup(&f->log, device, call, text);
 }
 
-static void leg_ended(void *context, const struct leg_entry *record)
+static void leg_ended(void *context, const struct leg_entry *entry)
 {
     struct fleet *f = context;
-    struct leg_entry r = *record;
+    struct leg_entry r = *entry;
     const struct agent *a = fleet_agent_at(f, r.device);
     bool wrapup = a != NULL && r.answer.us != INSTANT_NEVER.us;
     int64_t ms = LOG_MEDIA_MS;
@@ -319,7 +319,7 @@ struct fleet *fleet_init(void *memory, const struct topology *topology, struct p
 }
 
 void fleet_set_log(struct fleet *f, void *context,
-                   void (*write)(void *context, const struct leg_entry *record))
+                   void (*write)(void *context, const struct leg_entry *entry))
 {
     f->log.context = context;
     f->log.write = write;

@@ -67,7 +67,7 @@ struct fleet *fleet_init(void *memory, const struct topology *topology, struct p
                          struct incarnation incarnation, const struct world *world);
 /* Set the sink for finished legs (docs/protocol/call-log.md). Call before the start. */
 void fleet_set_log(struct fleet *f, void *context,
-                   void (*write)(void *context, const struct leg_entry *record));
+                   void (*write)(void *context, const struct leg_entry *entry));
 /* The entry points for a driver. */
 struct process fleet_entries(struct fleet *f);
 /* Prepare for a clean stop: log the legs that are held back or still open. */

@@ -15,7 +15,7 @@ static void let_go(struct leg_log *l, struct leg_log_wait *w)
     w->used = false;
     l->written++;
     if (l->write != NULL) {
-        l->write(l->context, &w->record);
+        l->write(l->context, &w->entry);
     }
     while (l->high > 0 && !l->waits[l->high - 1].used) {
         l->high--;
@@ -24,7 +24,7 @@ static void let_go(struct leg_log *l, struct leg_log_wait *w)
 
 static bool complete(const struct leg_log_wait *w)
 {
-    return w->record.media_open == 0 && !w->wrapup;
+    return w->entry.media_open == 0 && !w->wrapup;
 }
 
 static struct leg_log_wait *slot(struct leg_log *l)
@@ -46,12 +46,12 @@ static struct leg_log_wait *slot(struct leg_log *l)
     return oldest;
 }
 
-void leg_log_add(struct leg_log *l, const struct leg_entry *record, struct instant until,
+void leg_log_add(struct leg_log *l, const struct leg_entry *entry, struct instant until,
                  bool wrapup)
 {
     struct leg_log_wait *w = slot(l);
     ASSERT(!w->used);
-    *w = (struct leg_log_wait){.record = *record, .until = until, .used = true, .wrapup = wrapup};
+    *w = (struct leg_log_wait){.entry = *entry, .until = until, .used = true, .wrapup = wrapup};
     if (complete(w)) {
         let_go(l, w);
     }
@@ -61,7 +61,7 @@ static struct leg_log_wait *find(struct leg_log *l, struct device_id device, str
 {
     for (uint32_t i = 0; i < l->high; i++) {
         struct leg_log_wait *w = &l->waits[i];
-        if (w->used && device_id_eq(w->record.device, device) && call_id_eq(w->record.call, call)) {
+        if (w->used && device_id_eq(w->entry.device, device) && call_id_eq(w->entry.call, call)) {
             return w;
         }
     }
@@ -74,14 +74,14 @@ void leg_log_media(struct leg_log *l, const struct media_report *report)
     if (w == NULL) {
         return;
     }
-    if (report->gap.us > w->record.gap_us) {
-        w->record.gap_us = report->gap.us;
+    if (report->gap.us > w->entry.gap_us) {
+        w->entry.gap_us = report->gap.us;
     }
     if (report->silent) {
         return;
     }
-    w->record.received += report->received;
-    w->record.media_open -= w->record.media_open > 0;
+    w->entry.received += report->received;
+    w->entry.media_open -= w->entry.media_open > 0;
     if (complete(w)) {
         let_go(l, w);
     }
@@ -94,8 +94,8 @@ void leg_log_wrapup(struct leg_log *l, struct device_id device, struct call_id c
     if (w == NULL) {
         return;
     }
-    ASSERT(strlen(text) < sizeof w->record.wrapup);
-    strcpy(w->record.wrapup, text);
+    ASSERT(strlen(text) < sizeof w->entry.wrapup);
+    strcpy(w->entry.wrapup, text);
     w->wrapup = false;
     if (complete(w)) {
         let_go(l, w);

@@ -10,7 +10,7 @@
 #define LEG_LOG_MAX 4096 /* when full, the oldest leg is logged as it is */
 
 struct leg_log_wait {
-    struct leg_entry record;
+    struct leg_entry entry;
     struct instant until;
     bool used, wrapup; /* wrap-up data may still come */
 };
@@ -20,12 +20,12 @@ struct leg_log {
     uint32_t high;              /* no slot from here on is used */
     uint64_t written;
     void *context;
-    void (*write)(void *context, const struct leg_entry *record); /* may be NULL */
+    void (*write)(void *context, const struct leg_entry *entry); /* may be NULL */
 };
 
 void leg_log_init(struct leg_log *l, struct leg_log_wait *waits);
-/* Hold a record until `until`, for its media and, if `wrapup`, its wrap-up data. */
-void leg_log_add(struct leg_log *l, const struct leg_entry *record, struct instant until,
+/* Hold an entry until `until`, for its media and, if `wrapup`, its wrap-up data. */
+void leg_log_add(struct leg_log *l, const struct leg_entry *entry, struct instant until,
                  bool wrapup);
 void leg_log_media(struct leg_log *l, const struct media_report *report);
 void leg_log_wrapup(struct leg_log *l, struct device_id device, struct call_id call,

@@ -86,5 +86,5 @@ rehome_test(outbox_db USES runtime)
 rehome_test(store USES runtime TIMEOUT 60)
 
 # These read back the events that the runtime writes.
-rehome_test(driver SOURCES ${PROJECT_SOURCE_DIR}/cluster/record/line.c USES runtime PACKAGES uv zmq TIMEOUT 60)
-rehome_test(spine SOURCES ${PROJECT_SOURCE_DIR}/cluster/record/line.c USES runtime)
+rehome_test(driver SOURCES ${PROJECT_SOURCE_DIR}/cluster/recording/line.c USES runtime PACKAGES uv zmq TIMEOUT 60)
+rehome_test(spine SOURCES ${PROJECT_SOURCE_DIR}/cluster/recording/line.c USES runtime)

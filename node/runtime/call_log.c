@@ -92,7 +92,7 @@ static json_t *words_json(const char *words)
     return json_string(utf8_fit(words, text, sizeof text));
 }
 
-static json_t *record_json(struct call_log *log, const struct leg_entry *r)
+static json_t *entry_json(struct call_log *log, const struct leg_entry *r)
 {
     struct device_info device = {0};
     char call[20];
@@ -138,7 +138,7 @@ static json_t *record_json(struct call_log *log, const struct leg_entry *r)
     return o;
 }
 
-void call_log_write(void *log, const struct leg_entry *record)
+void call_log_write(void *log, const struct leg_entry *entry)
 {
     struct call_log *l = log;
     if (l->used + CALL_LOG_LINE_MAX > BUFFER_BYTES) {
@@ -148,7 +148,7 @@ void call_log_write(void *log, const struct leg_entry *record)
         l->buffer[l->used++] = '\n';
         l->torn = false;
     }
-    json_t *o = record_json(l, record);
+    json_t *o = entry_json(l, entry);
     size_t n = json_dumpb(o, l->buffer + l->used, BUFFER_BYTES - l->used - 1, JSON_COMPACT);
     json_decref(o);
     ASSERT(n > 0);

@@ -16,7 +16,7 @@
 struct zap {
     void *socket;
     struct zwatch *watch;
-    const struct curve_keys *keys;
+    const struct curve_keys *curve_keys;
     uint64_t refused, told;
     struct instant told_at;
 };
@@ -65,7 +65,7 @@ static const struct curve_keys_known *judge(const struct zap *zap, const struct 
         r->len[6] != 32) {
         return NULL;
     }
-    return curve_keys_owner(zap->keys, (const uint8_t *)r->parts[6]);
+    return curve_keys_owner(zap->curve_keys, (const uint8_t *)r->parts[6]);
 }
 
 static void answer(struct zap *zap, const struct request *r, const struct curve_keys_known *owner)
@@ -116,7 +116,7 @@ enum err zap_new(struct loop *loop, void *context, const struct curve_keys *keys
 {
     struct zap *zap = calloc(1, sizeof *zap);
     ASSERT(zap != NULL);
-    zap->keys = keys;
+    zap->curve_keys = keys;
     zap->socket = zmq_socket(context, ZMQ_REP);
     if (zap->socket == NULL) {
         free(zap);

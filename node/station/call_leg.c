@@ -208,10 +208,10 @@ void call_leg_end(struct call_leg *leg, struct station_env *env, struct instant 
     ASSERT(leg->state != LEG_IDLE);
     media_stop(leg, env, device);
     leg->transferred = leg->transferred || reason == REASON_TRANSFERRED;
-    struct leg_entry record;
-    call_leg_entry(leg, device, now, &record);
-    record.reason = reason;
-    bool answered = record.answer.us != INSTANT_NEVER.us;
+    struct leg_entry entry;
+    call_leg_entry(leg, device, now, &entry);
+    entry.reason = reason;
+    bool answered = entry.answer.us != INSTANT_NEVER.us;
     struct notice notice = {.kind = NOTICE_ENDED,
                             .device = device,
                             .call = leg->call,
@@ -223,16 +223,16 @@ void call_leg_end(struct call_leg *leg, struct station_env *env, struct instant 
     leg->call = (struct call_id){0};
     leg->consult_of = (struct call_id){0};
     station_env_notice(env, &notice);
-    if (!call_id_some(record.call)) {
+    if (!call_id_some(entry.call)) {
         return; /* no CallManager ever made a call of it */
     }
     struct event e = {.kind = EVENT_CALL_END,
                       .device = device,
-                      .call = record.call,
+                      .call = entry.call,
                       .reason = reason,
-                      .value = answered ? instant_since(now, record.answer).us : 0};
+                      .value = answered ? instant_since(now, entry.answer).us : 0};
     station_env_trace(env, &e);
-    env->ended(env->context, &record);
+    env->ended(env->context, &entry);
 }
 
 void call_leg_preserve(struct call_leg *leg, struct station_env *env, struct device_id device,

@@ -3,7 +3,7 @@
  *   IDLE -> DIALING -> RINGBACK | QUEUED -> CONNECTED <-> HOLDING | HELD -> IDLE
  *   IDLE -> RINGING -> CONNECTED
  *
- * A leg never stays in ENDED: a leg that ends writes its record and is IDLE again. An established
+ * A leg never stays in ENDED: a leg that ends writes its entry and is IDLE again. An established
  * leg (CONNECTED, HOLDING, HELD) survives its CallManager as a preserved one: its media flows, and
  * it can only be hung up. */
 #ifndef NODE_STATION_CALL_LEG_H
@@ -41,7 +41,7 @@ bool call_leg_may(const struct call_leg *leg, enum leg state);
 /* Do what the CallManager says: state, call id, media. ENDED ends the leg. */
 void call_leg_apply(struct call_leg *leg, struct station_env *env, struct instant now,
                     struct device_id device, const struct msg_station_call *m);
-/* Stop the media, hand the record over, leave a notice, and free the leg. */
+/* Stop the media, hand the entry over, leave a notice, and free the leg. */
 void call_leg_end(struct call_leg *leg, struct station_env *env, struct instant now,
                   struct device_id device, enum reason reason);
 /* Preserve the leg: its CallManager is gone, but its media continues. */

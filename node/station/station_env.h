@@ -68,7 +68,7 @@ struct station_env {
     uint64_t notices_lost;
     void *context;
     /* A leg is over. Called once for each leg that had a call; it keeps a copy. */
-    void (*ended)(void *context, const struct leg_entry *record);
+    void (*ended)(void *context, const struct leg_entry *entry);
 };
 
 void station_env_init(struct station_env *env, const struct topology *topology,

@@ -1,5 +1,5 @@
 /* A line of an event file, of a call log, and a time, as a judge reads them. */
-#include "cluster/record/line.h"
+#include "cluster/recording/line.h"
 #include "tests/fuzz/hostile.h"
 
 #include <stdlib.h>

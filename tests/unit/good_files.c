@@ -1,6 +1,6 @@
 #include "tests/unit/good_files.h"
 
-#include "cluster/record/line.h"
+#include "cluster/recording/line.h"
 #include "node/base/checksum.h"
 
 #include <errno.h>

@@ -57,7 +57,7 @@ static void test_board__of_two_cuts_at_one_node_the_healed_one_ends(void **state
     assert_string_equal(newest(), "sub1 was cut off from pga");
     cut(EVENT_HEAL, SUB1, PGA);
     assert_int_equal(b->faults_n, 1);
-    assert_int_equal(b->faults[0].sides[1], 1 << SUB2);
+    assert_int_equal(b->faults[0].parts[1], 1 << SUB2);
 }
 
 static void test_board__too_many_faults_are_owned_up_to(void **state)

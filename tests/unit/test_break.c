@@ -4,7 +4,7 @@
 #include "cluster/control/cluster/fault_log.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/line.h"
+#include "cluster/recording/line.h"
 #include "node/base/rand.h"
 #include "node/runtime/spine.h"
 #include "tests/unit/unit.h"

@@ -151,11 +151,11 @@ static void test_cut__sides_are_named_and_cut_off_when_they_are_long(void **stat
     (void)state;
     const struct cut cut = {.from = PUB | SUB1, .to = PGA | PGB};
     char sides[64];
-    cut_sides(&cut, &topology, sides, sizeof sides);
+    cut_text(&cut, &topology, sides, sizeof sides);
     assert_string_equal(sides, "pub,sub1 / pga,pgb");
     for (size_t size = 1; size < 20; size++) {
         char shorter[20];
-        cut_sides(&cut, &topology, shorter, size);
+        cut_text(&cut, &topology, shorter, size);
         assert_int_equal(strlen(shorter), size - 1 < 18 ? size - 1 : 18);
         assert_memory_equal(shorter, sides, size - 1 < 18 ? size - 1 : 18);
     }

@@ -1,7 +1,7 @@
 /* Processes that speak over real sockets: each is a fork with a driver and a role that counts. */
 #include "node/runtime/driver.h"
 
-#include "cluster/record/line.h"
+#include "cluster/recording/line.h"
 #include "node/runtime/link.h"
 #include "node/runtime/log.h"
 #include "node/runtime/spine.h"

@@ -62,7 +62,7 @@ static void test_effects__of_two_cuts_each_has_its_own_end(void **state)
     cut_off(EVENT_HEAL, GOOD_ICMA, 52000 * GOOD_MS);
     cut_off(EVENT_HEAL, GOOD_PUB, 53000 * GOOD_MS);
     find();
-    assert_string_equal(effects_whom(&good_topology, all.at[1].sides, whom), "pub / rest");
+    assert_string_equal(effects_whom(&good_topology, all.at[1].parts, whom), "pub / rest");
     assert_int_equal(all.at[1].until, 53000 * GOOD_MS);
     assert_int_equal(all.at[2].until, 52000 * GOOD_MS);
 }

@@ -6,7 +6,7 @@
 #include "cluster/control/terminal/columns.h"
 #include "cluster/control/terminal/outcome.h"
 
-#include "cluster/record/scene.h"
+#include "cluster/recording/scene.h"
 #include "node/base/event.h"
 #include "node/runtime/logger.h"
 #include "proto/msg.h"

@@ -1,4 +1,4 @@
-#include "cluster/record/line.h"
+#include "cluster/recording/line.h"
 
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"

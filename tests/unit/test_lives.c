@@ -1,4 +1,4 @@
-#include "cluster/record/lives.h"
+#include "cluster/recording/lives.h"
 
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"

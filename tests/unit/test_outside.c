@@ -1,4 +1,4 @@
-#include "cluster/record/outside.h"
+#include "cluster/recording/outside.h"
 
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"

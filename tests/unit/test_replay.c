@@ -1,4 +1,4 @@
-#include "cluster/record/replay.h"
+#include "cluster/recording/replay.h"
 
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"

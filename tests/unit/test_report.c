@@ -1,7 +1,7 @@
-#include "cluster/record/report.h"
+#include "cluster/recording/report.h"
 
-#include "cluster/record/page.h"
-#include "cluster/record/recording.h"
+#include "cluster/recording/page.h"
+#include "cluster/recording/recording.h"
 #include "tests/unit/good_files.h"
 #include "tests/unit/unit.h"
 

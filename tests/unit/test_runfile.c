@@ -1,6 +1,6 @@
-#include "cluster/record/runfile.h"
+#include "cluster/recording/runfile.h"
 
-#include "cluster/record/load.h"
+#include "cluster/recording/load.h"
 #include "tests/unit/good_files.h"
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/record/scene.h"
+#include "cluster/recording/scene.h"
 
 #include "node/runtime/topology_file.h"
 #include "tests/unit/unit.h"

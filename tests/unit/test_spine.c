@@ -1,6 +1,6 @@
 #include "node/runtime/spine.h"
 
-#include "cluster/record/line.h"
+#include "cluster/recording/line.h"
 #include "node/runtime/log.h"
 #include "node/runtime/zap.h"
 #include "proto/msg.h"

@@ -5,7 +5,7 @@
 #include "cluster/control/place/proc.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/runfile.h"
+#include "cluster/recording/runfile.h"
 
 #include <signal.h>
 

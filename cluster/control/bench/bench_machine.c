@@ -2,7 +2,7 @@
 
 #include "cluster/control/bench/bench_load.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -30,12 +30,12 @@ static bool next_word(const char **at, const char *end, char ret[WORD_LEN])
     return true;
 }
 
-#define NO_SIDES    "'%s' needs two sides separated by /"
-#define SHARED_SIDE "'%s' has a process on both sides"
+#define NO_PARTS    "'%s' needs two sides separated by /"
+#define SHARED_PART "'%s' has a process on both sides"
 
-static int no_sides(const char *text)
+static int no_parts(const char *text)
 {
-    return outcome_error(OUTCOME_USAGE, "rehome partition \"sub1 / pub,sub2\"", NO_SIDES, text);
+    return outcome_error(OUTCOME_USAGE, "rehome partition \"sub1 / pub,sub2\"", NO_PARTS, text);
 }
 
 /* NULL: there is not exactly one. */
@@ -45,7 +45,7 @@ static const char *slash_of(const char *text)
     return slash != NULL && strchr(slash + 1, '/') == NULL ? slash : NULL;
 }
 
-static int read_side(const char *at, const char *end, const struct topology *t,
+static int read_part(const char *at, const char *end, const struct topology *t,
                      const struct scene *scene, uint64_t *ret, bool *ret_rest)
 {
     char word[WORD_LEN];
@@ -74,7 +74,7 @@ __attribute__((format(printf, 2, 3))) static bool wrong(struct cut_parts_wrong *
     return false;
 }
 
-/* Whether each word of a side is known. */
+/* Whether each word of a part is known. */
 static bool look_at_side(const char *at, const char *end, const struct topology *t,
                          struct cut_parts_wrong *ret)
 {
@@ -108,14 +108,14 @@ bool cut_parts_look(const char *text, const struct topology *t, struct cut_parts
     *ret = (struct cut_parts_wrong){.near = NULL};
     if (slash == NULL || strspn(text, BLANKS) == (size_t)(slash - text) ||
         slash + 1 + strspn(slash + 1, BLANKS) == end) {
-        return wrong(ret, NO_SIDES, text);
+        return wrong(ret, NO_PARTS, text);
     }
     if (!look_at_side(text, slash, t, ret) || !look_at_side(slash + 1, end, t, ret)) {
         return false;
     }
     for (const char *at = text; next_word(&at, slash, word);) {
         if (has_word(slash + 1, end, word)) {
-            return wrong(ret, SHARED_SIDE, text);
+            return wrong(ret, SHARED_PART, text);
         }
     }
     return true;
@@ -139,23 +139,23 @@ int cut_parts_find(const char *text, const struct topology *t, const struct scen
     bool from_rest = false, to_rest = false;
     const char *slash = slash_of(text);
     if (slash == NULL) {
-        return no_sides(text);
+        return no_parts(text);
     }
-    int code = read_side(text, slash, t, s, &from, &from_rest);
+    int code = read_part(text, slash, t, s, &from, &from_rest);
     if (code == OUTCOME_DONE) {
-        code = read_side(slash + 1, slash + strlen(slash), t, s, &to, &to_rest);
+        code = read_part(slash + 1, slash + strlen(slash), t, s, &to, &to_rest);
     }
     if (code != OUTCOME_DONE) {
         return code;
     }
     if ((from & to) != 0 || (from_rest && to_rest)) {
-        return outcome_error(OUTCOME_USAGE, NULL, SHARED_SIDE, text);
+        return outcome_error(OUTCOME_USAGE, NULL, SHARED_PART, text);
     }
     uint64_t all = ((UINT64_C(1) << t->procs_n) - 1) << 1;
     from |= from_rest ? all & ~to : 0;
     to |= to_rest ? all & ~from : 0;
     if (from == 0 || to == 0) {
-        return no_sides(text);
+        return no_parts(text);
     }
     *ret_from = from;
     *ret_to = to;

@@ -52,38 +52,38 @@ const char *faults_service(const struct fault *f)
 
 /* -- The file. -- */
 
-static uint64_t read_side(const struct topology *t, const json_t *names)
+static uint64_t read_part(const struct topology *t, const json_t *names)
 {
-    uint64_t side = 0;
+    uint64_t part = 0;
     for (size_t i = 0; i < json_array_size(names); i++) {
         const char *name = json_string_value(json_array_get(names, i));
         struct proc_id id = topology_proc_named(t, name != NULL ? name : "");
-        side |= proc_id_some(id) ? UINT64_C(1) << id.v : 0;
+        part |= proc_id_some(id) ? UINT64_C(1) << id.v : 0;
     }
-    return side;
+    return part;
 }
 
-static json_t *side_json(const struct topology *t, uint64_t side)
+static json_t *part_json(const struct topology *t, uint64_t part)
 {
     json_t *names = json_array();
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        if ((side >> (i + 1) & 1) != 0) {
+        if ((part >> (i + 1) & 1) != 0) {
             json_array_append_new(names, json_string(t->procs[i].name));
         }
     }
     return names;
 }
 
-/* A cut without two sides is none. */
+/* A cut without two parts is none. */
 static void read_cut(const struct topology *t, const json_t *one, struct fault *f)
 {
-    const json_t *sides = json_object_get(one, "sides");
+    const json_t *parts = json_object_get(one, "sides");
     char net[NAME_LEN];
     copy_word(net, one, "net");
     f->cut =
         (struct cut){.id = f->id,
-                     .from = read_side(t, json_array_get(sides, 0)),
-                     .to = read_side(t, json_array_get(sides, 1)),
+                     .from = read_part(t, json_array_get(parts, 0)),
+                     .to = read_part(t, json_array_get(parts, 1)),
                      .net = strcmp(net, cut_net_word(CUT_PRIVATE)) == 0 ? CUT_PRIVATE : CUT_VISIBLE,
                      .one_way = json_is_true(json_object_get(one, "one_way")),
                      .reject = json_is_true(json_object_get(one, "reject"))};
@@ -200,16 +200,16 @@ bool faults_degrades(enum fault_kind kind)
 json_t *faults_one_json(const struct topology *t, const struct fault *f)
 {
     char stamp[TICK_STAMP_LEN];
-    char sides[FAULTS_TEXT_LEN];
-    cut_sides(&f->cut, t, sides, sizeof sides);
+    char parts[FAULTS_TEXT_LEN];
+    cut_text(&f->cut, t, parts, sizeof parts);
     json_t *o =
         json_pack("{s:s, s:i, s:s, s:s, s:s, s:I, s:I, s:s}", "kind", faults_command(f->kind), "id",
-                  (int)f->id, "target", faults_has_parts(f) ? sides : f->target, "service",
+                  (int)f->id, "target", faults_has_parts(f) ? parts : f->target, "service",
                   faults_service(f), "how", fault_row(f->kind)->how, "at_us", (json_int_t)f->at_us,
                   "wall_us", (json_int_t)f->wall_us, "at", tick_stamp(f->wall_us, stamp));
     if (faults_has_parts(f)) {
         json_object_set_new(
-            o, "sides", json_pack("[o, o]", side_json(t, f->cut.from), side_json(t, f->cut.to)));
+            o, "sides", json_pack("[o, o]", part_json(t, f->cut.from), part_json(t, f->cut.to)));
         json_object_set_new(o, "net", json_string(cut_net_word(f->cut.net)));
         json_object_set_new(o, "one_way", json_boolean(f->cut.one_way));
         json_object_set_new(o, "reject", json_boolean(f->cut.reject));
@@ -319,7 +319,7 @@ void faults_text(const struct topology *t, const struct fault *f, char ret[FAULT
 {
     if (faults_has_parts(f)) {
         size_t used = (size_t)snprintf(ret, FAULTS_TEXT_LEN, "%s ", faults_command(f->kind));
-        cut_sides(&f->cut, t, ret + used, FAULTS_TEXT_LEN - used);
+        cut_text(&f->cut, t, ret + used, FAULTS_TEXT_LEN - used);
         return;
     }
     snprintf(ret, FAULTS_TEXT_LEN, "%s %s%s%s", faults_command(f->kind), f->target,

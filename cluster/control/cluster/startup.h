@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_CLUSTER_STARTUP_H
 #define CLUSTER_CONTROL_CLUSTER_STARTUP_H
 
-#include "cluster/record/scene.h"
+#include "cluster/recording/scene.h"
 
 struct startup {
     int64_t began_us; /* monotonic: what the times count from */

@@ -3,7 +3,7 @@
 #define CLUSTER_CONTROL_CLUSTER_SURVEY_H
 
 #include "cluster/control/cluster/operator.h"
-#include "cluster/record/scene.h"
+#include "cluster/recording/scene.h"
 
 /* A process that does not answer within the time is down, hung or starting. */
 void survey_take(struct operator_desk *o, const struct cluster *c, uint32_t timeout_ms,

@@ -2,7 +2,7 @@
 
 #include "cluster/control/place/backend.h"
 #include "cluster/control/terminal/memory.h"
-#include "cluster/record/line.h"
+#include "cluster/recording/line.h"
 #include "node/runtime/loop.h"
 #include "node/runtime/spine.h"
 

@@ -11,7 +11,7 @@
 #include "cluster/control/scenario/scenario_run.h"
 #include "cluster/control/scenario/scenario_sim.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 #include "node/base/checksum.h"
 
 #include <inttypes.h>

@@ -6,9 +6,9 @@
 #include "cluster/control/place/out_file.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/terminal/table.h"
-#include "cluster/record/against.h"
-#include "cluster/record/jepsen.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/against.h"
+#include "cluster/recording/jepsen.h"
+#include "cluster/recording/json_text.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #include "cluster/control/command/command.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 #include "node/base/config.h"
 #include "node/base/nearest.h"
 

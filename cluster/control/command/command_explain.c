@@ -8,7 +8,7 @@
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -7,7 +7,7 @@
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/live/live.h"
-#include "cluster/record/design.h"
+#include "cluster/recording/design.h"
 
 #include <fcntl.h>
 #include <spawn.h>

@@ -15,11 +15,11 @@ static bool one_way, drop, reject;
 
 static void introduce(const struct view *s, const struct fault *f)
 {
-    char sides[FAULTS_TEXT_LEN];
+    char parts[FAULTS_TEXT_LEN];
     char undo[FAULTS_TEXT_LEN];
-    cut_sides(&f->cut, &s->cluster.topology, sides, sizeof sides);
+    cut_text(&f->cut, &s->cluster.topology, parts, sizeof parts);
     faults_undo(f, undo);
-    outcome_done(undo, "%s: what %s on the %s network is %s.", sides,
+    outcome_done(undo, "%s: what %s on the %s network is %s.", parts,
                  f->cut.one_way ? "the first send to the others" : "they send to each other",
                  cut_net_word(f->cut.net), f->cut.reject ? "refused" : "lost");
 }
@@ -32,7 +32,7 @@ static void check_words(const struct options *o)
     }
 }
 
-static int know_sides(const struct options *o, const struct cluster *c)
+static int know_parts(const struct options *o, const struct cluster *c)
 {
     int code = cut_parts_known(o->args[0], &c->topology);
     return code == OUTCOME_DONE ? backend_cuts(c, "a partition") : code;
@@ -53,7 +53,7 @@ const struct options_spec command_partition_spec = {
     .args_min = 1,
     .args_max = 1,
     .check = check_words,
-    .fits = know_sides};
+    .fits = know_parts};
 
 static struct cut find_link(const struct options *o, const struct view *s)
 {
@@ -63,7 +63,7 @@ static struct cut find_link(const struct options *o, const struct view *s)
     outcome_need(cut_parts_find(o->args[0], t, &s->scene, &cut.from, &cut.to));
     if (!cut_separates(&cut, t)) {
         char who[FAULTS_TEXT_LEN];
-        cut_sides(&cut, t, who, sizeof who);
+        cut_text(&cut, t, who, sizeof who);
         exit(outcome_error(OUTCOME_USAGE, "take the sides \"pga / pgb\", or leave --net out",
                            "%s: on the private network only the two sides of a Peripheral "
                            "Gateway, or of the central controller, speak to each other",

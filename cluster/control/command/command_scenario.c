@@ -8,7 +8,7 @@
 #include "cluster/control/scenario/scenario_run.h"
 #include "cluster/control/scenario/scenario_show.h"
 #include "cluster/control/terminal/table.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -8,7 +8,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 #include "node/base/nearest.h"
 #include "node/base/plant.h"
 #include "node/base/plural.h"

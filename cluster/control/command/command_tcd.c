@@ -10,9 +10,9 @@
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
-#include "cluster/record/json_text.h"
-#include "cluster/record/judged.h"
-#include "cluster/record/line.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/judged.h"
+#include "cluster/recording/line.h"
 
 #include <inttypes.h>
 #include <sqlite3.h>

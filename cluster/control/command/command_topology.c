@@ -5,7 +5,7 @@
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 #include "node/runtime/curve_keys.h"
 #include "node/runtime/topology_file.h"
 #include "node/runtime/whole_file.h"

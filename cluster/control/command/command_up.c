@@ -8,7 +8,7 @@
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 #include "node/runtime/topology_raw.h"
 
 #include <limits.h>

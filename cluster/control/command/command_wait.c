@@ -5,7 +5,7 @@
 #include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #include <stdlib.h>
 

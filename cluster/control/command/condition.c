@@ -1,7 +1,7 @@
 #include "cluster/control/command/condition.h"
 
 #include "cluster/control/terminal/outcome.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
 

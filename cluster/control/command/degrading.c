@@ -20,15 +20,15 @@ uint32_t degrading_dose(const char *const words[DOSE_PARTS], struct dose *ret)
 
 int degrading_do(const struct options *o, struct view *s, struct fault *f, const char *time_or_null)
 {
-    char sides[FAULTS_TEXT_LEN], how[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
+    char parts[FAULTS_TEXT_LEN], how[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
     uint32_t for_ms = time_or_null != NULL ? options_duration_ms("--for", time_or_null) : 0;
     outcome_need(break_possible(&s->cluster, SERVICE_NONE, f->kind));
     outcome_need(break_make(s->desk, &s->cluster, f));
-    cut_sides(&f->cut, &s->cluster.topology, sides, sizeof sides);
+    cut_text(&f->cut, &s->cluster.topology, parts, sizeof parts);
     faults_how(f, how);
     faults_undo(f, undo);
     if (!o->quiet) {
-        outcome_done(undo, "%s: %s: %s.", faults_has_parts(f) ? sides : f->target, how,
+        outcome_done(undo, "%s: %s: %s.", faults_has_parts(f) ? parts : f->target, how,
                      fault_row(f->kind)->meaning);
     }
     if (!o->quiet && f->kind == FAULT_ROT) {

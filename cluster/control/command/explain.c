@@ -6,7 +6,7 @@
 #include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/terminal/columns.h"
 #include "cluster/control/terminal/outcome.h"
-#include "cluster/record/glossary.h"
+#include "cluster/recording/glossary.h"
 #include "node/base/event.h"
 #include "node/base/vocabulary.h"
 #include "node/runtime/topology_schema.h"

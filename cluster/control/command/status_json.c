@@ -2,7 +2,7 @@
 
 #include "cluster/control/cluster/ended.h"
 #include "cluster/control/look/raft_show.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 /* What no record holds. */
 static json_t *living_json(const struct scene *s, uint64_t v)

@@ -2,7 +2,7 @@
 
 #include "cluster/control/impact/account.h"
 #include "cluster/control/impact/wiring_svg.h"
-#include "cluster/record/page.h"
+#include "cluster/recording/page.h"
 
 #include <ctype.h>
 

@@ -6,7 +6,7 @@
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/scenario_run.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #include <stdlib.h>
 #include <unistd.h>
@@ -66,7 +66,7 @@ static int64_t cut_off(const struct loss *loss)
 {
     int64_t at_us = 0;
     for (struct cut cut = {0}; cut.net < CUT_NETS; cut.net++) {
-        loss_sides(loss, &live.cluster.topology, &cut.from, &cut.to);
+        loss_parts(loss, &live.cluster.topology, &cut.from, &cut.to);
         const bool spared = loss->kind == (cut.net == CUT_PRIVATE ? LOSS_NETWORK : LOSS_PRIVATE);
         if (!spared && cut_separates(&cut, &live.cluster.topology)) {
             const struct fault made = make(break_network(&cut));

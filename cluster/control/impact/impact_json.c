@@ -1,7 +1,7 @@
 #include "cluster/control/impact/impact.h"
 
 #include "cluster/control/impact/account.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #include <stdlib.h>
 

@@ -5,7 +5,7 @@
 #include "cluster/control/impact/impact_style.h"
 #include "cluster/control/impact/wiring_svg.h"
 #include "cluster/control/scenario/topology_text.h"
-#include "cluster/record/page.h"
+#include "cluster/recording/page.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 #include "cluster/control/impact/impact_style.h"
 
-#include "cluster/record/page_style.h"
+#include "cluster/recording/page_style.h"
 
 /* The four effects, the head, the findings, the tables. */
 static const char summary[] =

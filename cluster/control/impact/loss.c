@@ -33,7 +33,7 @@ uint64_t loss_takes(const struct loss *loss, enum service service)
     return loss->kind == LOSS_PRIVATE || spared ? 0 : loss->procs;
 }
 
-void loss_sides(const struct loss *loss, const struct topology *t, uint64_t *ret_from,
+void loss_parts(const struct loss *loss, const struct topology *t, uint64_t *ret_from,
                 uint64_t *ret_to)
 {
     const uint64_t all = (UINT64_C(2) << t->procs_n) - 2;

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_IMPACT_LOSS_H
 #define CLUSTER_CONTROL_IMPACT_LOSS_H
 
-#include "cluster/record/design.h"
+#include "cluster/recording/design.h"
 
 #define LOSS_ID_LEN    (2 * NAME_LEN)
 #define LOSS_TITLE_LEN (4 * NAME_LEN)
@@ -45,8 +45,8 @@ bool loss_is_island(const struct loss *loss, const struct topology *t);
 /* The processes that the loss disables; with a service, the nodes that cannot provide it. A CTI
  * Manager needs the CallManager of its node. */
 uint64_t loss_takes(const struct loss *loss, enum service service);
-/* The two sides of a cut. */
-void loss_sides(const struct loss *loss, const struct topology *t, uint64_t *ret_from,
+/* The two parts of a cut. */
+void loss_parts(const struct loss *loss, const struct topology *t, uint64_t *ret_from,
                 uint64_t *ret_to);
 
 #endif

@@ -17,10 +17,10 @@ struct model {
 static int64_t pass(void *context, int64_t us)
 {
     struct model *m = context;
-    const struct sim_history *record = sim_world_recording(m->world);
+    const struct sim_history *recording = sim_world_recording(m->world);
     sim_world_run(m->world, sim_world_now(m->world) + us);
-    for (; m->heard < record->events_n; m->heard++) {
-        gauge_take(&m->play.gauge, &record->events[m->heard]);
+    for (; m->heard < recording->events_n; m->heard++) {
+        gauge_take(&m->play.gauge, &recording->events[m->heard]);
     }
     return sim_world_now(m->world);
 }
@@ -37,7 +37,7 @@ static int64_t set(void *context, const struct loss *loss, bool on)
                                                                    : FAULT_CRASH};
     uint64_t targets = loss->procs;
     if (loss_is_cut(loss)) {
-        loss_sides(loss, &m->topology, &fault.group, &fault.others);
+        loss_parts(loss, &m->topology, &fault.group, &fault.others);
         targets = design_bit(design_first(targets));
     }
     DESIGN_EACH (id, targets) {

@@ -5,7 +5,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 #include "node/base/nearest.h"
 #include "node/runtime/spine.h"
 

@@ -3,7 +3,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #define PAGES_MAX 4096
 #define PAGE_MS   2000

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_LOOK_RAFT_SHOW_H
 #define CLUSTER_CONTROL_LOOK_RAFT_SHOW_H
 
-#include "cluster/record/scene.h"
+#include "cluster/recording/scene.h"
 
 #include <jansson.h>
 

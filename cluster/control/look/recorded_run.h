@@ -4,8 +4,8 @@
 #define CLUSTER_CONTROL_LOOK_RECORDED_RUN_H
 
 #include "cluster/control/place/workdir.h"
-#include "cluster/record/load.h"
-#include "cluster/record/replay.h"
+#include "cluster/recording/load.h"
+#include "cluster/recording/replay.h"
 
 struct recorded_run {
     char path[WORKDIR_PATH_MAX]; /* of the run file */

@@ -1,6 +1,6 @@
 #include "cluster/control/look/run_time.h"
 
-#include "cluster/record/line.h"
+#include "cluster/recording/line.h"
 #include "node/base/nearest.h"
 
 #include <ctype.h>

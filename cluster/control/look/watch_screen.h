@@ -4,7 +4,7 @@
 
 #include "cluster/control/cluster/faults.h"
 #include "cluster/control/terminal/frame.h"
-#include "cluster/record/scene.h"
+#include "cluster/recording/scene.h"
 
 #define WATCH_SCREEN_TITLE_LEN 160
 

@@ -1,7 +1,7 @@
 #include "cluster/control/place/address.h"
 
 #include "cluster/control/place/backend.h"
-#include "cluster/record/design.h"
+#include "cluster/recording/design.h"
 #include "node/base/number.h"
 
 #include <arpa/inet.h>

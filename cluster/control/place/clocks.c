@@ -3,8 +3,8 @@
 #include "cluster/control/place/machines.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/line.h"
-#include "cluster/record/outside.h"
+#include "cluster/recording/line.h"
+#include "cluster/recording/outside.h"
 #include "node/runtime/loop.h"
 
 #include <inttypes.h>

@@ -3,7 +3,7 @@
 #include "cluster/control/place/clocks.h"
 #include "cluster/control/place/machines.h"
 #include "cluster/control/place/proc_remote.h"
-#include "cluster/record/runfile.h"
+#include "cluster/recording/runfile.h"
 #include "node/runtime/call_log.h"
 #include "node/runtime/spine.h"
 

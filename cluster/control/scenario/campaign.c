@@ -6,7 +6,7 @@
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/scenario_run.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -67,7 +67,7 @@ static void put_line(const struct effects *all, const struct effect *e)
     char whom[EFFECTS_WHOM_LEN];
     put_seconds(6, 0, t->fault_at - all->at[0].timings.fault_at);
     fprintf(stderr, " %-14s %-13s", fault_word(e->kind),
-            effects_whom(all->topology, e->sides, whom));
+            effects_whom(all->topology, e->parts, whom));
     put_seconds(6, 1, e->until != HISTORY_FOREVER ? e->until - t->fault_at : TIMINGS_NONE);
     put_seconds(8, 2, t->detect);
     put_seconds(8, 2, t->elect);

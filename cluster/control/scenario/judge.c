@@ -10,12 +10,12 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
-#include "cluster/record/json_text.h"
-#include "cluster/record/judged.h"
-#include "cluster/record/load.h"
-#include "cluster/record/recording.h"
-#include "cluster/record/run_clock.h"
-#include "cluster/record/runfile.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/judged.h"
+#include "cluster/recording/load.h"
+#include "cluster/recording/recording.h"
+#include "cluster/recording/run_clock.h"
+#include "cluster/recording/runfile.h"
 #include "node/base/plural.h"
 #include "node/runtime/loop.h"
 #include "node/runtime/topology_file.h"
@@ -102,8 +102,9 @@ static enum err keep_clocks(const struct cluster *c, const char *run_folder)
     return err;
 }
 
-int judge_record(const struct cluster *c, const char *run_folder,
-                 const struct runfile_rehearsal *rehearsal, int64_t until_us, json_t **ret_verdict)
+int judge_recording(const struct cluster *c, const char *run_folder,
+                    const struct runfile_rehearsal *rehearsal, int64_t until_us,
+                    json_t **ret_verdict)
 {
     int code = copy_topology(c, run_folder);
     if (code != OUTCOME_DONE) {
@@ -144,7 +145,7 @@ int judge_cluster(const struct cluster *c, int64_t until_us, json_t **ret_verdic
         return code;
     }
     const struct runfile_rehearsal none = {.seed = c->topology.traffic.seed};
-    code = judge_record(c, folder, &none, until_us, ret_verdict);
+    code = judge_recording(c, folder, &none, until_us, ret_verdict);
     if (code == OUTCOME_DONE) {
         run_folder_point(&c->workdir, folder);
     }

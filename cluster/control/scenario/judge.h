@@ -1,10 +1,10 @@
 /* judge: turns a cluster's folder or a recorded run into a verdict and a report
- * (cluster/record). */
+ * (cluster/recording). */
 #ifndef CLUSTER_CONTROL_SCENARIO_JUDGE_H
 #define CLUSTER_CONTROL_SCENARIO_JUDGE_H
 
 #include "cluster/control/place/workdir.h"
-#include "cluster/record/judged.h"
+#include "cluster/recording/judged.h"
 
 #include <jansson.h>
 
@@ -18,9 +18,9 @@ MUST_CHECK int judge_ledger(const struct cluster *c, int64_t until_us, json_t **
 /* Copy what a cluster has recorded until a moment into the folder of a run, judge it by the
  * invariants and the scenario, and write verdict.json and report.html there. The verdict is as in
  * docs/ci.md. */
-MUST_CHECK int judge_record(const struct cluster *c, const char *run_folder,
-                            const struct runfile_rehearsal *rehearsal, int64_t until_us,
-                            json_t **ret_verdict);
+MUST_CHECK int judge_recording(const struct cluster *c, const char *run_folder,
+                               const struct runfile_rehearsal *rehearsal, int64_t until_us,
+                               json_t **ret_verdict);
 /* Make a run of all that a cluster has recorded until a moment, and judge it by the invariants. The
  * cluster may be running or stopped. */
 MUST_CHECK int judge_cluster(const struct cluster *c, int64_t until_us, json_t **ret_verdict);

@@ -2,7 +2,7 @@
 
 #include "cluster/control/place/out_file.h"
 #include "cluster/control/terminal/outcome.h"
-#include "cluster/record/page.h"
+#include "cluster/recording/page.h"
 
 #include <string.h>
 

@@ -85,8 +85,8 @@ static int aim(const struct scenario_step_stage *st, const struct scenario_entry
                struct scenario_fault *ret)
 {
     const struct topology *t = &st->cluster->topology;
-    const bool sides = fault_has_parts(e->fault);
-    *ret = (struct scenario_fault){.whom = sides ? e->sides : e->target,
+    const bool has_parts = fault_has_parts(e->fault);
+    *ret = (struct scenario_fault){.whom = has_parts ? e->sides : e->target,
                                    .how = e->fault,
                                    .service = e->service,
                                    .dose = e->dose,
@@ -94,12 +94,12 @@ static int aim(const struct scenario_step_stage *st, const struct scenario_entry
                                            .one_way = e->fault == FAULT_ONE_WAY,
                                            .reject = e->reject}};
     st->ways->survey(st->ways->context, st->scene);
-    if ((sides ? cut_parts_find(e->sides, t, st->scene, &ret->cut.from, &ret->cut.to)
-               : target_find(e->target, t, st->scene, &ret->target)) != OUTCOME_DONE) {
+    if ((has_parts ? cut_parts_find(e->sides, t, st->scene, &ret->cut.from, &ret->cut.to)
+                   : target_find(e->target, t, st->scene, &ret->target)) != OUTCOME_DONE) {
         return OUTCOME_NO;
     }
     const char *lack =
-        sides ? NULL : break_lacks(topology_proc_of(t, ret->target), e->service, e->fault);
+        has_parts ? NULL : break_lacks(topology_proc_of(t, ret->target), e->service, e->fault);
     if (lack != NULL) {
         return outcome_error(OUTCOME_CONFIG, NULL, "%s at %s: %s %s", fault_word(e->fault), e->at,
                              e->target, lack);
@@ -123,14 +123,14 @@ static void note_played(struct nemesis *n, const struct scenario_entry *e,
 {
     const struct topology *t = &n->st->cluster->topology;
     struct scenario_entry *played = &n->st->played[n->st->played_n++];
-    char sides[EFFECTS_WHOM_LEN];
+    char parts[EFFECTS_WHOM_LEN];
     *played = *e;
     scenario_entries_time(at_us > n->began_us ? at_us - n->began_us : 0, played->at);
     if (proc_id_some(f->target)) {
         snprintf(played->target, sizeof played->target, "%s", topology_name(t, f->target));
-    } else if (strlen(effects_whom(t, (const uint64_t[]){f->cut.from, f->cut.to}, sides)) <
+    } else if (strlen(effects_whom(t, (const uint64_t[]){f->cut.from, f->cut.to}, parts)) <
                sizeof played->sides) {
-        memcpy(played->sides, sides, strlen(sides) + 1);
+        memcpy(played->sides, parts, strlen(parts) + 1);
     }
 }
 

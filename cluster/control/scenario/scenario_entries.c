@@ -101,10 +101,11 @@ bool scenario_entries_judge(struct yaml_file *f, const struct scenario *s)
     for (uint32_t i = 0; i < s->faults_count; i++) {
         const struct scenario_entry *e = &s->faults[i];
         const struct fault_row *row = fault_row(e->fault);
-        const bool sides = fault_has_parts(e->fault), service = row->meets == FAULT_MEETS_SERVICE;
+        const bool has_parts = fault_has_parts(e->fault),
+                   service = row->meets == FAULT_MEETS_SERVICE;
         judge_times(f, e, i);
-        (void)judge_key(f, i, e->fault, "target", !sides, !sides);
-        (void)judge_key(f, i, e->fault, "sides", sides, sides);
+        (void)judge_key(f, i, e->fault, "target", !has_parts, !has_parts);
+        (void)judge_key(f, i, e->fault, "sides", has_parts, has_parts);
         (void)judge_key(f, i, e->fault, "service", service, service);
         (void)judge_key(f, i, e->fault, "net", e->fault == FAULT_SLOW, false);
         (void)judge_key(f, i, e->fault, "reject", row->meets == FAULT_MEETS_PARTS, false);

@@ -1,7 +1,7 @@
 #include "cluster/control/scenario/scenario_phases.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/scenario_break.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -13,7 +13,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/fault/network.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 #include "node/runtime/topology_file.h"
 
 #include <errno.h>
@@ -207,7 +207,7 @@ static int judge(struct run *r, json_t **ret_verdict)
         .seed = r->options->word == NULL ? r->options->seed : r->cluster.topology.traffic.seed,
         .from_us = r->options->here ? r->began_us : 0,
         .delivered_us = r->phases.delivered_us};
-    int code = judge_record(&r->cluster, r->folder, &rehearsal, r->until_us, ret_verdict);
+    int code = judge_recording(&r->cluster, r->folder, &rehearsal, r->until_us, ret_verdict);
     json_decref(steps);
     if (code != OUTCOME_DONE) {
         return code;

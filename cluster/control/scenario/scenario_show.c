@@ -3,8 +3,8 @@
 #include "cluster/control/scenario/scenario_checks.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/wrap.h"
-#include "cluster/record/json_text.h"
-#include "cluster/record/promises.h"
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/promises.h"
 
 #include <stdarg.h>
 #include <stdio.h>

@@ -4,7 +4,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/record/json_text.h"
+#include "cluster/recording/json_text.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -3,9 +3,9 @@
 #include "cluster/control/place/workdir.h"
 #include "cluster/control/scenario/topology_text.h"
 #include "cluster/control/terminal/outcome.h"
-#include "cluster/record/recording.h"
-#include "cluster/record/runfile.h"
-#include "cluster/record/save.h"
+#include "cluster/recording/recording.h"
+#include "cluster/recording/runfile.h"
+#include "cluster/recording/save.h"
 #include "cluster/sim/sim_clock.h"
 #include "node/runtime/topology_file.h"
 

@@ -4,7 +4,7 @@
 #define CLUSTER_CONTROL_SCENARIO_SIM_RUN_H
 
 #include "cluster/check/history.h"
-#include "cluster/record/runfile.h"
+#include "cluster/recording/runfile.h"
 
 /* FOLDER is made. Prints any error; returns an outcome. */
 MUST_CHECK int sim_run_keep(const char *folder, const struct history *history,

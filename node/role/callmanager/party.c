@@ -230,7 +230,7 @@ static void show_device(struct callmanager *cm, const struct party *p, enum reas
     device_show(cm, &c);
 }
 
-static void record(struct callmanager *cm, struct party *p, const struct party_change *c)
+static void apply_change(struct callmanager *cm, struct party *p, const struct party_change *c)
 {
     if (p->state != c->state) {
         p->since = cm->now;
@@ -254,7 +254,7 @@ void party_show(struct callmanager *cm, struct party *p, const struct party_chan
 {
     ASSERT(proc_id_eq(p->server, cm->self));
     struct party was = *p;
-    record(cm, p, change);
+    apply_change(cm, p, change);
     if (call_id_some(moved)) {
         copy_number(p->from, p->number);
         copy_number(p->to, p->own);
@@ -272,7 +272,7 @@ void party_set(struct callmanager *cm, struct party *p, const struct party_chang
         party_show(cm, p, change, moved);
         return;
     }
-    record(cm, p, change);
+    apply_change(cm, p, change);
     if (call_id_some(moved)) {
         p->consult_of = no_call;
     }

@@ -69,7 +69,8 @@ static const struct grants_pair *fence(struct icm *icm, struct proc_id peer, uin
 }
 
 /* What is refused is not acknowledged; the acknowledgement of a later record covers it. */
-static void record(struct icm *icm, struct proc_id peer, const struct msg *msg, uint64_t outbox)
+static void take_record(struct icm *icm, struct proc_id peer, const struct msg *msg,
+                        uint64_t outbox)
 {
     const struct grants_pair *p = grants_of(&icm->grants, peer);
     const char *wrong =
@@ -127,11 +128,11 @@ void icm_message(struct icm *icm, struct instant now, struct proc_id peer, const
     } else if (msg->kind == MSG_AGENT_UPDATE) {
         fenced(icm, now, peer, msg, msg->agent_update.epoch);
     } else if (msg->kind == MSG_RECORD_TCD) {
-        record(icm, peer, msg, msg->record_tcd.outbox);
+        take_record(icm, peer, msg, msg->record_tcd.outbox);
     } else if (msg->kind == MSG_RECORD_LOGOUT) {
-        record(icm, peer, msg, msg->record_logout.outbox);
+        take_record(icm, peer, msg, msg->record_logout.outbox);
     } else if (msg->kind == MSG_RECORD_STATE) {
-        record(icm, peer, msg, msg->record_state.outbox);
+        take_record(icm, peer, msg, msg->record_state.outbox);
     } else {
         icm_reject(icm, peer, REASON_BAD_REQUEST, msg_name(msg->kind));
     }

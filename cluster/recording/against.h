@@ -1,0 +1,12 @@
+/* against: two runs on one page, laid over each other at their first fault. */
+#ifndef CLUSTER_RECORDING_AGAINST_H
+#define CLUSTER_RECORDING_AGAINST_H
+
+#include "cluster/recording/judged.h"
+
+#include <stdio.h>
+
+/* Both runs must have a fault. */
+void against_write(FILE *f, const struct judged *const runs[2], const char *const names[2]);
+
+#endif

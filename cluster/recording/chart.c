@@ -1,0 +1,413 @@
+#include "cluster/recording/chart.h"
+
+#include "cluster/recording/page.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define HEIGHT  CHART_HEIGHT
+#define TOP     CHART_TOP
+#define BUCKETS PLOT_COLUMNS
+#define COLOURS 5
+
+#define LANES      4
+#define LANE       14 /* the height of one */
+#define LABELS_MAX 256
+#define COLUMN     8 /* in which faults share a line when there are many */
+
+static int64_t zero_of(const struct judged *j)
+{
+    return j->timings.fault_at != TIMINGS_NONE ? j->timings.fault_at : j->run.history.begin_us;
+}
+
+static uint32_t node_place(const struct judged *j, struct proc_id node)
+{
+    uint32_t place = 0;
+    for (uint16_t v = 1; v < node.v && v <= j->run.history.topology->procs_n; v++) {
+        place += j->run.history.topology->procs[v - 1].kind == PROC_NODE ? 1 : 0;
+    }
+    return place;
+}
+
+const char *chart_colour(const struct judged *j, struct proc_id node)
+{
+    static const char *const colours[COLOURS] = {"var(--n4)", "var(--n0)", "var(--n1)", "var(--n2)",
+                                                 "var(--n3)"};
+    return colours[node_place(j, node) % COLOURS];
+}
+
+void chart_legend(FILE *f, const struct judged *j)
+{
+    const struct topology *t = j->run.history.topology;
+    fputs("<div class=legend>", f);
+    for (uint16_t v = 1; v <= t->procs_n; v++) {
+        if (t->procs[v - 1].kind == PROC_NODE) {
+            fprintf(f, "<span><i style=\"background:%s\"></i>",
+                    chart_colour(j, (struct proc_id){v}));
+            page_text(f, t->procs[v - 1].name);
+            fputs("</span>", f);
+        }
+    }
+    fputs("<span><i style=\"background:var(--none)\"></i>not registered</span>"
+          "<span><i "
+          "style=\"background:var(--fail);opacity:.55;height:6px;vertical-align:2px\"></i>no "
+          "active PG side</span></div>",
+          f);
+}
+
+/* Where every device is at the end of each bucket: counts[node * (BUCKETS + 1) + bucket]. */
+static uint32_t count_homes(const struct history *h, struct plot_span s, uint32_t *counts)
+{
+    uint32_t total = 0;
+    for (uint32_t d = 1; d <= h->devices_n; d++) {
+        struct device_info info;
+        if (!topology_device(h->topology, (struct device_id){d}, &info) ||
+            info.kind == DEVICE_KIND_ROUTE_POINT) {
+            continue;
+        }
+        total++;
+        const struct history_span *moves = &h->moves_of[d];
+        uint32_t next = 0;
+        struct proc_id node = {0};
+        for (uint32_t b = 0; b <= BUCKETS; b++) {
+            int64_t at = s.from + (s.until - s.from) * (int64_t)b / BUCKETS;
+            while (next < moves->n && h->moves[moves->first + next].at <= at) {
+                node = h->moves[moves->first + next++].node;
+            }
+            if (node.v <= PROCS_MAX) {
+                counts[(size_t)node.v * (BUCKETS + 1) + b]++;
+            }
+        }
+    }
+    return total;
+}
+
+/* One layer of the stack as a path of steps; `base` is what lies below and grows by it. */
+static void layer(FILE *f, const uint32_t *counts, uint32_t *base, uint32_t total,
+                  const char *colour)
+{
+    bool any = false;
+    for (int b = 0; b <= BUCKETS; b++) {
+        any = any || counts[b] > 0;
+    }
+    if (!any || total == 0) {
+        return;
+    }
+    fprintf(f, "<path fill=\"%s\" d=\"", colour);
+    for (int b = 0; b <= BUCKETS; b++) {
+        uint32_t top = base[b] + counts[b];
+        unsigned long long y = TOP + HEIGHT - (unsigned long long)top * HEIGHT / total;
+        if (b == 0) {
+            fprintf(f, "M%d %llu", PLOT_LEFT, y);
+        } else if (b == BUCKETS || top != base[b - 1] + counts[b - 1]) {
+            fprintf(f, "H%dV%llu", PLOT_LEFT + b, y);
+        }
+    }
+    for (int b = BUCKETS; b >= 0; b--) {
+        if (b == BUCKETS || b == 0 || base[b] != base[b + 1]) {
+            unsigned long long y = TOP + HEIGHT - (unsigned long long)base[b] * HEIGHT / total;
+            fprintf(f, "H%dV%llu", b == BUCKETS ? PLOT_LEFT + b : PLOT_LEFT + b + 1, y);
+        }
+    }
+    fprintf(f, "H%dZ\"/>", PLOT_LEFT);
+    for (int b = 0; b <= BUCKETS; b++) {
+        base[b] += counts[b];
+    }
+}
+
+/* -- What happened, above the plot: labels in as many lanes as they need, so that none lies on
+ * another. What finds no room keeps its line, which tells it when pointed at. -- */
+
+struct label {
+    int x, from, until; /* of its line; of its text */
+    int lane;           /* from the bottom; LANES: there is no room */
+    bool fault;
+    uint32_t more; /* that share its line, besides the one that it names */
+    char text[NAME_LEN + EVENT_TEXT_LEN + 8];
+};
+
+struct labels {
+    uint32_t n;
+    int lanes, column;
+    struct label all[LABELS_MAX];
+};
+
+_Static_assert(2 * (PLOT_COLUMNS / COLUMN + 1) <= LABELS_MAX,
+               "the lines of faults and of their ends fit");
+
+static void add_label(struct labels *l, struct label *label)
+{
+    label->x -= (label->x - PLOT_LEFT) % l->column;
+    for (uint32_t i = 0; i < l->n; i++) {
+        struct label *other = &l->all[i];
+        bool same = strcmp(other->text, label->text) == 0;
+        if (other->x == label->x && (same || l->column > 1) && other->fault == label->fault) {
+            other->more += l->column > 1 ? 1 : 0;
+            return;
+        }
+    }
+    ASSERT(l->n < LABELS_MAX);
+    l->all[l->n++] = *label;
+}
+
+static void add_labels(const struct history *h, struct plot_span s, const struct history_outage *o,
+                       struct labels *l)
+{
+    const char *name = topology_name(h->topology, o->proc);
+    const char *what = o->what[0] != '\0' ? o->what : "fault";
+    struct label label = {.x = plot_x(s, o->from), .lane = LANES, .fault = true};
+    if (o->from >= s.from && o->from <= s.until) {
+        snprintf(label.text, sizeof label.text, "%s%s%s", name, name[0] != '\0' ? ": " : "", what);
+        add_label(l, &label);
+    }
+    if (o->until >= s.from && o->until <= s.until) {
+        label = (struct label){.x = plot_x(s, o->until), .lane = LANES};
+        snprintf(label.text, sizeof label.text, "%s back", name[0] != '\0' ? name : what);
+        add_label(l, &label);
+    }
+}
+
+/* Faults first. From the right, so that the line of who has to go higher passes the others on their
+ * left. */
+static int by_right_of_place(const void *a, const void *b)
+{
+    const struct label *x = a, *y = b;
+    if (x->fault != y->fault) {
+        return x->fault ? -1 : 1;
+    }
+    return x->x != y->x ? (x->x < y->x) - (x->x > y->x) : strcmp(y->text, x->text);
+}
+
+/* In its lane; and no line of a higher one goes through a text. */
+static bool is_free(const struct labels *l, const struct label *label, int lane)
+{
+    for (const struct label *other = l->all; other < label; other++) {
+        int upper = other->lane > lane ? other->x : label->x;
+        const struct label *lower = other->lane > lane ? label : other;
+        bool beside =
+            other->lane == lane && label->from < other->until && other->from < label->until;
+        bool through = other->lane < LANES && other->lane != lane && lower->from < upper &&
+                       upper < lower->until;
+        if (beside || through) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The first fault always has a lane: the highest is for it alone. */
+static void find_labels(const struct history *h, struct plot_span s, struct labels *l)
+{
+    l->column = 2 * h->outages_n > LABELS_MAX ? COLUMN : 1;
+    for (uint32_t i = 0; i < h->outages_n; i++) {
+        if (h->outages[i].injected) {
+            add_labels(h, s, &h->outages[i], l);
+        }
+    }
+    qsort(l->all, l->n, sizeof l->all[0], by_right_of_place);
+    for (uint32_t i = 0; i < l->n; i++) {
+        struct label *label = &l->all[i];
+        int width = ((int)strlen(label->text) + 1) * PLOT_LETTER, lane = 0;
+        bool first = label->fault && (i + 1 == l->n || !l->all[i + 1].fault);
+        int room = first ? LANES : LANES - 1;
+        label->from = label->x + width <= PLOT_WIDTH ? label->x : label->x - width;
+        label->until = label->from + width;
+        while (lane < room && !is_free(l, label, lane)) {
+            lane++;
+        }
+        lane = first && lane == room ? LANES - 1 : lane;
+        if (lane < room) {
+            label->lane = lane;
+            l->lanes = lane >= l->lanes ? lane + 1 : l->lanes;
+        }
+    }
+}
+
+static void draw_label(FILE *f, const struct label *l)
+{
+    int y = 14 - l->lane * LANE;
+    fprintf(f, "<line class=%s x1=%d x2=%d y1=%d y2=%d><title>", l->fault ? "mark" : "heal", l->x,
+            l->x, l->lane < LANES ? y + 6 : TOP - 6, TOP + HEIGHT);
+    page_text(f, l->text);
+    if (l->more > 0) {
+        fprintf(f, " and %u more", l->more);
+    }
+    fputs("</title></line>", f);
+    if (l->lane == LANES) {
+        return;
+    }
+    bool left = l->from < l->x;
+    fprintf(f, "<text%s x=%d y=%d%s>", l->fault ? " class=fault" : "", left ? l->x - 2 : l->x + 2,
+            y, left ? " text-anchor=end" : "");
+    page_text(f, l->text);
+    fputs("</text>", f);
+}
+
+/* The times without an active PG side; faults, and their ends. */
+static void marks(FILE *f, const struct history *h, struct plot_span s, const struct labels *labels)
+{
+    int drawn = 0; /* up to where */
+    for (uint32_t i = 0; i < h->windows_n; i++) {
+        const struct history_window *w = &h->windows[i];
+        drawn = i > 0 && w->pair != h->windows[i - 1].pair ? 0 : drawn;
+        if (w->injected && w->from < s.until && w->until > s.from) {
+            int x = plot_x(s, w->from);
+            int width = plot_x(s, w->until) - x;
+            if (x + width < drawn) {
+                continue;
+            }
+            drawn = x + (width < 2 ? 2 : width);
+            fprintf(f, "<rect x=%d y=%d width=%d height=6 fill=\"var(--fail)\" opacity=.55 />", x,
+                    TOP - 7, width < 2 ? 2 : width);
+        }
+    }
+    for (uint32_t i = 0; i < labels->n; i++) {
+        draw_label(f, &labels->all[i]);
+    }
+}
+
+void chart_stack(FILE *f, const struct judged *j, struct plot_span s)
+{
+    const struct history *h = &j->run.history;
+    uint32_t *counts = calloc((size_t)(PROCS_MAX + 1) * (BUCKETS + 1), sizeof counts[0]);
+    uint32_t *base = calloc(BUCKETS + 1, sizeof base[0]);
+    ASSERT(counts != NULL);
+    ASSERT(base != NULL);
+    uint32_t total = count_homes(h, s, counts);
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        if (h->topology->procs[v - 1].kind == PROC_NODE) {
+            layer(f, &counts[(size_t)v * (BUCKETS + 1)], base, total,
+                  chart_colour(j, (struct proc_id){v}));
+        }
+    }
+    layer(f, counts, base, total, "var(--none)");
+    fprintf(f, "<text x=%d y=%d text-anchor=end>%u</text>", PLOT_LEFT - 8, TOP + 4, total);
+    fprintf(f, "<text x=%d y=%d text-anchor=end>0</text>", PLOT_LEFT - 8, TOP + HEIGHT + 4);
+    free(counts);
+    free(base);
+}
+
+void chart_phones(FILE *f, const struct judged *j, int64_t from, int64_t until)
+{
+    const struct history *h = &j->run.history;
+    struct plot_span s = {from, until};
+    struct labels *labels = calloc(1, sizeof *labels);
+    ASSERT(labels != NULL);
+    find_labels(h, s, labels);
+    int above = labels->lanes > 1 ? (labels->lanes - 1) * LANE : 0;
+    fprintf(f,
+            "<div class=scroll><svg viewBox=\"0 %d %d %d\" role=img aria-label=\"registered "
+            "devices per node over time\">",
+            -above, PLOT_WIDTH, above + TOP + HEIGHT + 26);
+    chart_stack(f, j, s);
+    plot_axis(f, s, zero_of(j), TOP + HEIGHT, TOP);
+    marks(f, h, s, labels);
+    fputs("</svg></div>", f);
+    free(labels);
+}
+
+struct bar {
+    const char *what;
+    int64_t from, until;
+    const char *colour;
+};
+
+static void draw_percent(FILE *f, const char *name, int64_t part, int64_t whole)
+{
+    int64_t permille = part * 1000 / whole;
+    fprintf(f, "%s:%d.%d%%", name, (int)(permille / 10), (int)(permille % 10));
+}
+
+/* One line of a grid: what, its bar, when it was done. */
+static void draw_bar(FILE *f, int64_t longest, const struct bar *bar)
+{
+    char time[PAGE_TIME_LEN];
+    bool done = bar->until != TIMINGS_NONE;
+    int64_t from = bar->from != TIMINGS_NONE && bar->from < bar->until ? bar->from : 0;
+    fputs("<dt>", f);
+    page_text(f, bar->what);
+    fputs("<dd class=track>", f);
+    if (done) {
+        fputs("<i style=\"", f);
+        draw_percent(f, "left", from, longest);
+        draw_percent(f, ";width", bar->until - from, longest);
+        fprintf(f, ";background:%s\"></i>", bar->colour);
+    }
+    fprintf(f, "<dd class=%s>", done ? "done" : "never");
+    page_text(f, done ? page_time(bar->until, time) : "none");
+}
+
+void chart_anatomy(FILE *f, const struct judged *j)
+{
+    const struct timings *t = &j->timings;
+    const char *end = j->verdict == VERDICT_FAIL ? "var(--fail)" : "var(--pass)";
+    const struct bar bars[] = {
+        {"the failure is noticed", 0, t->detect, "var(--bar)"},
+        {"the registry has a new leader", t->detect, t->elect, "var(--bar)"},
+        {"the first phone has another server", t->detect, t->first_rehome, "var(--bar)"},
+        {"the last idle phone has one", t->first_rehome, t->last_rehome, "var(--bar)"},
+        {"a PG side controls all phones", t->detect, t->pg_active, "var(--bar)"},
+        {"phones, leader and PG in place", 0, t->steady, end},
+        {"callers reach agents again", t->pg_active, t->routed, "var(--bar)"},
+    };
+    const size_t n = sizeof bars / sizeof bars[0];
+    int64_t longest = 1000;
+    if (t->fault_at == TIMINGS_NONE) {
+        return;
+    }
+    for (size_t i = 0; i < n; i++) {
+        longest = bars[i].until > longest ? bars[i].until : longest;
+    }
+    fputs("<dl class=anatomy>", f);
+    for (size_t i = 0; i < n; i++) {
+        draw_bar(f, longest, &bars[i]);
+    }
+    fputs("</dl>", f);
+}
+
+void chart_processes(FILE *f, const struct judged *j)
+{
+    const struct history *h = &j->run.history;
+    struct plot_span s = {h->begin_us, h->end_us};
+    int rows = (int)h->topology->procs_n, y = 0;
+    fprintf(
+        f,
+        "<div class=scroll><svg viewBox=\"0 0 %d %d\" role=img aria-label=\"processes over time\">",
+        PLOT_WIDTH, rows * 24 + TOP + 26);
+    plot_axis(f, s, zero_of(j), TOP + rows * 24, TOP);
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++, y++) {
+        int top = TOP + y * 24 + 5;
+        bool node = h->topology->procs[v - 1].kind == PROC_NODE;
+        fprintf(f, "<text class=ink x=%d y=%d text-anchor=end>", PLOT_LEFT - 8, top + 11);
+        page_text(f, h->topology->procs[v - 1].name);
+        fprintf(f, "</text><rect x=%d y=%d width=%d height=14 rx=3 opacity=.75 fill=\"%s\"/>",
+                PLOT_LEFT, top, PLOT_COLUMNS,
+                node ? chart_colour(j, (struct proc_id){v}) : "var(--n4)");
+        int drawn[2] = {0, 0}; /* up to where, for the process and for its services */
+        for (uint32_t i = 0; i < h->outages_n; i++) {
+            const struct history_outage *o = &h->outages[i];
+            bool part = o->service != SERVICE_NONE;
+            int x = plot_x(s, o->from);
+            int width = plot_x(s, o->until) - x;
+            /* Everybody stops when the run is over. */
+            if (o->proc.v != v || x == PLOT_LEFT + PLOT_COLUMNS ||
+                x + width < drawn[part ? 1 : 0]) {
+                continue;
+            }
+            drawn[part ? 1 : 0] = x + (width < 3 ? 3 : width);
+            if (!o->injected && o->until == HISTORY_FOREVER) { /* it ended, and did not fail */
+                fprintf(f, "<rect x=%d y=%d width=%d height=15 fill=\"var(--card)\"/>", x, top,
+                        width + 1);
+                continue;
+            }
+            fprintf(f,
+                    "<rect x=%d y=%d width=%d height=%d fill=\"var(--fail-bg)\" "
+                    "stroke=\"var(--fail)\"/>",
+                    x, part ? top + 7 : top, width < 3 ? 3 : width, part ? 7 : 14);
+            fprintf(f, "<text class=fault x=%d y=%d>", x + 6, top + 11);
+            page_text(f, width > 60 ? o->what : "");
+            fputs("</text>", f);
+        }
+    }
+    fputs("</svg></div>", f);
+}

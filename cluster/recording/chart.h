@@ -1,0 +1,25 @@
+/* chart: the drawings of the report as inline SVG: phones per node, anatomy, processes. */
+#ifndef CLUSTER_RECORDING_CHART_H
+#define CLUSTER_RECORDING_CHART_H
+
+#include "cluster/recording/judged.h"
+#include "cluster/recording/plot.h"
+
+#include <stdio.h>
+
+/* The colour of a node: a CSS variable of page_style. */
+const char *chart_colour(const struct judged *judged, struct proc_id node);
+/* The legend for the colours of the next two drawings. */
+void chart_legend(FILE *f, const struct judged *judged);
+/* Only the stack of registered devices per node, inside a drawing, from CHART_TOP down. */
+#define CHART_TOP    26
+#define CHART_HEIGHT 190
+void chart_stack(FILE *f, const struct judged *judged, struct plot_span s);
+/* Registered devices per node from..until, stacked, with faults, heals and PG switches. */
+void chart_phones(FILE *f, const struct judged *judged, int64_t from, int64_t until);
+/* Bars on the time after the fault. Nothing if there was no fault. */
+void chart_anatomy(FILE *f, const struct judged *judged);
+/* When each process was up. */
+void chart_processes(FILE *f, const struct judged *judged);
+
+#endif

@@ -1,0 +1,49 @@
+/* design: questions about a site that its file alone answers. Sets of processes are bits:
+ * 1 << proc.v. */
+#ifndef CLUSTER_RECORDING_DESIGN_H
+#define CLUSTER_RECORDING_DESIGN_H
+
+#include "node/base/topology.h"
+
+#define DESIGN_NAMES_LEN (PROCS_MAX * (NAME_LEN + 2) + 8)
+
+static inline uint64_t design_bit(struct proc_id id)
+{
+    return proc_id_some(id) ? UINT64_C(1) << id.v : 0;
+}
+
+static inline bool design_has(uint64_t set, struct proc_id id)
+{
+    return (set & design_bit(id)) != 0;
+}
+
+/* The first of a set; none if it is empty. */
+struct proc_id design_first(uint64_t set);
+struct proc_id design_next(uint64_t set, struct proc_id after);
+#define DESIGN_EACH(id, set) \
+    for (struct proc_id id = design_first(set); proc_id_some(id); (id) = design_next(set, id))
+
+/* The processes of a kind that take part: no spare, no witness. */
+uint64_t design_kind(const struct topology *t, enum proc_kind kind);
+/* Nodes, PG sides and controller sides. */
+uint64_t design_servers(const struct topology *t);
+/* The sides of the PG pair, or of the controller, that `side` belongs to. */
+uint64_t design_sides(const struct topology *t, struct proc_id side);
+/* All processes in the place of `id`; none if the file does not name it. */
+uint64_t design_place(const struct topology *t, struct proc_id id);
+/* A server of `some` that shares its place with one of `others`; none if they share no place. */
+struct proc_id design_together(const struct topology *t, uint64_t some, uint64_t others);
+/* The members of a group that take part. */
+uint64_t design_members(const struct topology *t, uint32_t group);
+/* The first member of a group that takes part. */
+struct proc_id design_home(const struct topology *t, uint32_t group);
+/* The nodes that a group or a PG side names. */
+uint64_t design_used(const struct topology *t);
+uint32_t design_phones(const struct topology *t, uint32_t group);
+/* Whether customers can call agents at all. */
+bool design_routes(const struct topology *t);
+/* "sub1, sub2 and pga"; `last_word` is " and " or " or ". */
+const char *design_names(const struct topology *t, uint64_t set, const char *last_word,
+                         char ret[DESIGN_NAMES_LEN]);
+
+#endif

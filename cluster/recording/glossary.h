@@ -1,0 +1,11 @@
+/* glossary: the words of docs/glossary.md; CMakeLists.txt generates the source file from that
+ * page. */
+#ifndef CLUSTER_RECORDING_GLOSSARY_H
+#define CLUSTER_RECORDING_GLOSSARY_H
+
+/* Ends with a row of NULL. */
+extern const struct glossary_row {
+    const char *word, *text;
+} glossary_rows[];
+
+#endif

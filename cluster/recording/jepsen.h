@@ -1,0 +1,13 @@
+/* jepsen: the registrations and lookups of a run in the form that Jepsen writes, and Knossos and
+ * Porcupine read (docs/chaos.md). A device is a register that holds the name of its node. */
+#ifndef CLUSTER_RECORDING_JEPSEN_H
+#define CLUSTER_RECORDING_JEPSEN_H
+
+#include "cluster/check/history.h"
+
+#include <stdio.h>
+
+/* Errors ERR_MEMORY; nothing is written then. */
+MUST_CHECK enum err jepsen_write(FILE *f, const struct history *h);
+
+#endif

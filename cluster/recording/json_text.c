@@ -1,0 +1,30 @@
+#include "cluster/recording/json_text.h"
+
+#include "node/base/utf8.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+json_t *json_text_of(const char *bytes)
+{
+    if (bytes == NULL) {
+        return json_null();
+    }
+    size_t size = strlen(bytes) * UTF8_FIT_FACTOR + 1;
+    char *text = malloc(size);
+    if (text == NULL) {
+        abort();
+    }
+    json_t *string = json_string(utf8_fit(bytes, text, size));
+    free(text);
+    if (string == NULL) {
+        abort();
+    }
+    return string;
+}
+
+const char *json_text_bytes(const json_t *string, char *ret, size_t size)
+{
+    const char *text = json_string_value(string);
+    return utf8_bytes(text != NULL ? text : "", ret, size);
+}

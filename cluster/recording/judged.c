@@ -1,0 +1,261 @@
+#include "cluster/recording/judged.h"
+
+#include "cluster/recording/json_text.h"
+#include "cluster/recording/line.h"
+#include "cluster/recording/summary.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define WRONG_MAX 50 /* legs that are named one by one */
+
+static json_t *milliseconds(int64_t us)
+{
+    return us == TIMINGS_NONE ? json_null() : json_integer(us / 1000);
+}
+
+static json_t *timings_json(const struct timings *t)
+{
+    json_t *o = json_object();
+#define SET(field, key) json_object_set_new(o, key, milliseconds(t->field));
+    TIMINGS_MAP(SET)
+    return o;
+}
+
+static void judge(struct judged *j, struct runfile *runfile, judged_older *older)
+{
+    struct promise promises[PROMISES_MAX];
+    size_t n = 0;
+    if (!runfile_promises(runfile, promises, &n) && older != NULL) {
+        n = older(j->scenario, promises);
+    }
+    j->results_n = check_run(&j->run.history, promises, n, j->results, &j->verdict);
+}
+
+/* Steps that did not come in time fail the run; one that had to be there before anything was broken
+ * leaves nothing to judge. */
+static void add_steps(struct judged *j, const json_t *steps)
+{
+    json_t *step = NULL;
+    bool unjudged = json_is_true(json_object_get(steps, "unjudged"));
+    json_t *missed = json_object_get(steps, "missed");
+    size_t i = 0;
+    for (size_t k = 0; k < j->results_n && json_array_size(missed) > 0; k++) {
+        j->results[k].decides = j->results[k].decides && !unjudged && j->verdict == VERDICT_FAIL;
+    }
+    json_array_foreach(missed, i, step)
+    {
+        if (j->results_n == CHECK_RESULTS_MAX) {
+            break;
+        }
+        struct check_result *r = &j->results[j->results_n++];
+        *r = (struct check_result){.id = CHECK_STEP, .verdict = VERDICT_FAIL, .decides = true};
+        snprintf(r->title, sizeof r->title, "%s",
+                 json_string_value(json_object_get(step, "title")));
+        snprintf(r->observed, sizeof r->observed, "%s",
+                 json_string_value(json_object_get(step, "observed")));
+        j->verdict = unjudged ? VERDICT_INCONCLUSIVE : VERDICT_FAIL;
+    }
+}
+
+/* What did not happen took no time, but a cluster that is never steady takes too long. */
+static void add_bounds(struct judged *j, json_t *bounds)
+{
+    json_t *timings = timings_json(&j->timings), *bound = NULL;
+    const char *key = NULL;
+    json_object_foreach(bounds, key, bound)
+    {
+        if (j->results_n == CHECK_RESULTS_MAX) {
+            break;
+        }
+        const json_t *took = json_object_get(timings, key);
+        const long long ms = json_integer_value(took), most = json_integer_value(bound);
+        struct check_result *r = &j->results[j->results_n++];
+        *r = (struct check_result){.id = CHECK_AT_MOST};
+        snprintf(r->title, sizeof r->title, "%s is %lld at most", key, most);
+        if (json_is_integer(took)) {
+            check_say(r, ms <= most ? VERDICT_PASS : VERDICT_FAIL, "%s is %lld, and may be %lld",
+                      key, ms, most);
+        } else {
+            bool never = strcmp(key, "steady_ms") == 0 && j->timings.fault_at != TIMINGS_NONE;
+            check_say(r, never ? VERDICT_FAIL : VERDICT_DOES_NOT_APPLY, "%s: that did not happen",
+                      key);
+        }
+        r->decides = r->verdict == VERDICT_FAIL;
+        j->verdict = r->decides ? VERDICT_FAIL : j->verdict;
+    }
+    for (size_t i = 0; i < j->results_n; i++) {
+        j->results[i].decides = j->results[i].decides && j->results[i].verdict == j->verdict;
+    }
+    json_decref(timings);
+}
+
+enum err judged_make(struct runfile *runfile, const struct topology *topology, judged_older *older,
+                     struct judged *ret_judged)
+{
+    struct judged *j = ret_judged;
+    char value[RUNFILE_META_LEN];
+    memset(j, 0, sizeof *j);
+    enum err err = load_run(runfile, topology, &j->run);
+    if (err != ERR_OK) {
+        return err;
+    }
+    snprintf(j->scenario, sizeof j->scenario, "%.63s", runfile_meta(runfile, "scenario", value));
+    snprintf(j->title, sizeof j->title, "%.127s", runfile_meta(runfile, "title", value));
+    const char *site = runfile_meta(runfile, "site", value);
+    snprintf(j->site, sizeof j->site, "%.31s", site[0] != '\0' ? site : topology->name);
+    j->seed = strtoull(runfile_meta(runfile, "seed", value), NULL, 10);
+    j->agents_out = agents_out_find(&j->run.history);
+    err = callers_out_find(&j->run.history, &j->callers_out);
+    if (err == ERR_OK) {
+        err = timings_find(&j->run.history, &j->timings);
+    }
+    if (err == ERR_OK) {
+        err = effects_find(&j->run.history, &j->effects);
+    }
+    if (err == ERR_OK) {
+        err = ledger_make(&j->run.history, &j->ledger);
+    }
+    if (err != ERR_OK) {
+        judged_free(j);
+        return err;
+    }
+    j->run.history.ledger = &j->ledger;
+    judge(j, runfile, older);
+    json_t *steps = runfile_steps(runfile);
+    j->chaos = json_is_integer(json_object_get(steps, "left_out"));
+    j->left_out = (size_t)json_integer_value(json_object_get(steps, "left_out"));
+    if (j->chaos) {
+        effects_worst(&j->effects, &j->timings);
+    }
+    add_bounds(j, json_object_get(steps, "at_most"));
+    add_steps(j, steps);
+    json_decref(steps);
+    return ERR_OK;
+}
+
+void judged_free(struct judged *judged)
+{
+    effects_deinit(&judged->effects);
+    ledger_free(&judged->ledger);
+    load_free(&judged->run);
+}
+
+static void set_time(json_t *o, const char *key, const struct load *run, int64_t us)
+{
+    char stamp[LINE_STAMP_LEN];
+    json_object_set_new(o, key, json_string(line_stamp(us + wall_offset(&run->wall, us), stamp)));
+}
+
+/* One leg, or one row without a leg, that the ledger cannot account for. */
+static json_t *wrong_json(const struct load *run, const struct ledger_entry *e)
+{
+    const struct history *h = &run->history;
+    const struct history_leg *leg = e->leg != UINT32_MAX ? &h->legs[e->leg] : NULL;
+    const struct history_row *row = leg == NULL ? &h->rows[e->rows[0]] : NULL;
+    char call[24];
+    snprintf(call, sizeof call, "%016llx",
+             (unsigned long long)(leg != NULL ? leg->call.v : row->call.v));
+    const char *number = leg == NULL ? row->instrument : e->at_route_point ? leg->to : leg->number;
+    json_t *o = json_pack("{s:s, s:o, s:s}", "class", ledger_class_text(e->found), "number",
+                          json_text_of(number), "call", call);
+    json_t *expected = json_array();
+    json_t *rows = json_array();
+    if (leg != NULL) {
+        set_time(o, "begin", run, leg->begin_us);
+        set_time(o, "end", run, leg->end_us);
+    }
+    for (unsigned c = 0; c < LEDGER_LEFT_OUT; c++) {
+        if ((e->allowed & 1u << c) != 0) {
+            json_array_append_new(expected, json_string(ledger_class_text((enum ledger_class)c)));
+        }
+    }
+    for (uint32_t i = 0; i < e->rows_n; i++) {
+        json_array_append_new(rows, json_integer((json_int_t)h->rows[e->rows[i]].recovery_key));
+    }
+    json_object_set_new(o, "expected", expected);
+    json_object_set_new(o, "recovery_keys", rows);
+    return o;
+}
+
+json_t *judged_ledger(const struct load *run, const struct ledger *l)
+{
+    json_t *o = json_pack("{s:I}", "calls", (json_int_t)l->calls);
+    for (unsigned c = 0; c < LEDGER_LEFT_OUT; c++) {
+        json_object_set_new(o, ledger_class_text((enum ledger_class)c),
+                            json_integer((json_int_t)l->by_class[c]));
+    }
+    json_t *wrong = json_array();
+    for (size_t i = 0; i < l->entries_n && json_array_size(wrong) < WRONG_MAX; i++) {
+        const struct ledger_entry *e = &l->entries[i];
+        if (e->found >= LEDGER_LOST && e->found < LEDGER_LEFT_OUT) {
+            json_array_append_new(wrong, wrong_json(run, e));
+        }
+    }
+    json_object_set_new(o, "wrong", wrong);
+    json_object_set_new(o, "inconclusive", l->conclusive ? json_null() : json_text_of(l->why_not));
+    return o;
+}
+
+static json_t *checks_json(const struct judged *j)
+{
+    json_t *list = json_array();
+    for (size_t i = 0; i < j->results_n; i++) {
+        const struct check_result *r = &j->results[i];
+        json_t *o = json_pack("{s:s, s:s, s:o, s:o}", "id", r->id, "verdict",
+                              check_verdict_text(r->verdict), "observed", json_text_of(r->observed),
+                              "title", json_text_of(r->title));
+        if (r->same_as[0] != '\0') {
+            json_object_set_new(o, "same_as", json_string(r->same_as));
+        }
+        if (r->decides) {
+            json_object_set_new(o, "decides", json_true());
+        }
+        json_array_append_new(list, o);
+    }
+    return list;
+}
+
+static json_t *faults_json(const struct judged *j)
+{
+    json_t *list = json_array();
+    for (uint32_t i = 0; i < j->effects.n; i++) {
+        const struct effect *e = &j->effects.at[i];
+        const int64_t at = e->timings.fault_at;
+        char whom[EFFECTS_WHOM_LEN];
+        json_array_append_new(
+            list,
+            json_pack("{s:s, s:o, s:s, s:o, s:o, s:o, s:I, s:i, s:i}", "fault", fault_word(e->kind),
+                      "how", json_text_of(e->what), "target",
+                      effects_whom(j->run.history.topology, e->parts, whom), "at_ms",
+                      milliseconds(at - j->effects.at[0].timings.fault_at), "for_ms",
+                      milliseconds(e->until != HISTORY_FOREVER ? e->until - at : TIMINGS_NONE),
+                      "timings", timings_json(&e->timings), "moved", (json_int_t)e->timings.moved,
+                      "agents_out", (int)e->agents_out, "records_cut", (int)e->records_cut));
+    }
+    return list;
+}
+
+json_t *judged_json(const struct judged *j, const char *run, const char *report)
+{
+    const struct timings *t = &j->timings;
+    char summary[SUMMARY_LEN];
+    json_t *o = json_pack(
+        "{s:i, s:o, s:I, s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:{s:I, s:I, s:I}, s:{s:I, s:I, s:I}, "
+        "s:{s:I, s:I, s:I}, s:o}",
+        "schema", 1, "scenario", json_text_of(j->scenario), "seed", (json_int_t)j->seed, "site",
+        json_text_of(j->site), "verdict", check_verdict_text(j->verdict), "run", json_text_of(run),
+        "report", json_text_of(report), "summary", json_text_of(summary_of(j, summary)), "checks",
+        checks_json(j), "timings", timings_json(t), "devices", "moved", (json_int_t)t->moved,
+        "kept_in_call", (json_int_t)t->kept_in_call, "lost", (json_int_t)t->lost, "agents",
+        "logged_out", (json_int_t)j->agents_out.agents, "longest_out_ms",
+        (json_int_t)(j->agents_out.longest / 1000), "together_out_ms",
+        (json_int_t)(j->agents_out.together / 1000), "calls", "preserved", (json_int_t)t->preserved,
+        "dropped_in_setup", (json_int_t)t->dropped_in_setup, "media_gap_max_ms",
+        (json_int_t)(t->gap_max / 1000), "ledger", judged_ledger(&j->run, &j->ledger));
+    ASSERT(o != NULL);
+    json_object_set_new(o, "faults", faults_json(j));
+    json_object_set_new(o, "faults_left_out", json_integer((json_int_t)j->left_out));
+    return o;
+}

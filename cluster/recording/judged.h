@@ -1,0 +1,46 @@
+/* judged: a recorded run with its verdict: what the report shows and the command says in JSON. */
+#ifndef CLUSTER_RECORDING_JUDGED_H
+#define CLUSTER_RECORDING_JUDGED_H
+
+#include "cluster/check/agents_out.h"
+#include "cluster/check/callers_out.h"
+#include "cluster/check/check.h"
+#include "cluster/check/effects.h"
+#include "cluster/check/ledger.h"
+#include "cluster/check/timings.h"
+#include "cluster/recording/load.h"
+
+#include <jansson.h>
+
+struct judged {
+    struct load run;
+    char scenario[64], title[128], site[NAME_LEN];
+    uint64_t seed;
+    enum verdict verdict;
+    size_t results_n;
+    struct check_result results[CHECK_RESULTS_MAX];
+    bool chaos;      /* it played a list of faults: its timings are the worst of all */
+    size_t left_out; /* of that list */
+    struct timings timings;
+    struct effects effects;
+    struct agents_out agents_out;
+    struct callers_out callers_out;
+    struct ledger ledger;
+};
+
+/* What a scenario promises, for runs of a release that did not store the promises with the run. */
+typedef size_t judged_older(const char *scenario, struct promise ret[PROMISES_MAX]);
+
+/* Load and judge; scenario, promises and seed come from the run file's meta. `older` may be NULL:
+ * then such runs are judged by the invariants. Errors as load_run. */
+MUST_CHECK enum err judged_make(struct runfile *runfile, const struct topology *topology,
+                                judged_older *older, struct judged *ret_judged);
+void judged_free(struct judged *judged);
+/* The JSON `ledger` of a run, a new reference; with `wrong`, one object for each leg that it cannot
+ * account for. */
+json_t *judged_ledger(const struct load *run, const struct ledger *ledger);
+/* The object of `rehome scenario run --json` (docs/ci.md), a new reference; `run` and `report` are
+ * paths. */
+json_t *judged_json(const struct judged *judged, const char *run, const char *report);
+
+#endif

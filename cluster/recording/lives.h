@@ -1,0 +1,48 @@
+/* lives: the events of a run on one clock.
+ *
+ * A monotonic clock begins anew with each boot of a machine, and has a number: a process reports
+ * its clock's number when it starts, an operator with each event. An event older than the clock by
+ * which the run was limited belongs to an earlier life of the cluster. Recordings made before
+ * clocks had numbers are aligned by their wall clocks. */
+#ifndef CLUSTER_RECORDING_LIVES_H
+#define CLUSTER_RECORDING_LIVES_H
+
+#include "cluster/check/history.h"
+
+#define LIVES_BEFORE (INT64_MIN / 4) /* the time given to events that predate the run's clock */
+
+/* The clock by which a run was limited. */
+struct lives_clock {
+    int64_t number;    /* 0: it had none */
+    int64_t offset_us; /* the wall clock minus it; 0: not recorded */
+};
+
+struct life {
+    struct proc_id proc;
+    struct incarnation incarnation;
+    int64_t clock;     /* 0: not reported */
+    int64_t offset_us; /* the wall clock minus the monotonic one, at its first event */
+    int64_t shift_us;  /* add to its times to get the run's clock */
+    bool before;
+};
+
+struct lives {
+    struct lives_clock clock;
+    size_t n;
+    struct life *at; /* by process and incarnation */
+};
+
+/* Bring events that are sorted by process, incarnation and number to one clock.
+ * Errors ERR_MEMORY. Free with lives_free. */
+MUST_CHECK enum err lives_find(struct lives *lives, const struct topology *topology,
+                               struct lives_clock clock, struct event *events, size_t n);
+void lives_free(struct lives *lives);
+/* NULL: it left no event. */
+const struct life *lives_of(const struct lives *lives, struct proc_id proc,
+                            struct incarnation incarnation);
+/* Convert a time in a life to the run's clock. For an unknown life (NULL), the given offset between
+ * its clocks is used. */
+int64_t lives_moment(const struct lives *lives, const struct life *life, int64_t offset_us,
+                     int64_t at_us);
+
+#endif

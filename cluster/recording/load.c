@@ -1,0 +1,658 @@
+#include "cluster/recording/load.h"
+
+#include "cluster/recording/line.h"
+#include "cluster/recording/outside.h"
+
+#include "node/base/checksum.h"
+#include "node/database/database.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define META_FROM  "from_us"
+#define META_UNTIL "until_us"
+
+static const char *text_of(sqlite3_stmt *s, int column)
+{
+    const unsigned char *text = sqlite3_column_text(s, column);
+    return text != NULL ? (const char *)text : "";
+}
+
+/* Why a statement could not be prepared; that there is no such table makes it another kind of file.
+ */
+static enum err why(sqlite3 *db)
+{
+    int code = sqlite3_errcode(db);
+    enum err err = code == SQLITE_ERROR ? ERR_CORRUPT : database_err(code);
+    return err != ERR_OK ? err : ERR_IO;
+}
+
+static int64_t count(sqlite3 *db, const char *sql)
+{
+    sqlite3_stmt *s = NULL;
+    int64_t n = -1;
+    if (sqlite3_prepare_v2(db, sql, -1, &s, NULL) == SQLITE_OK && sqlite3_step(s) == SQLITE_ROW) {
+        n = sqlite3_column_int64(s, 0);
+    }
+    sqlite3_finalize(s);
+    return n;
+}
+
+void load_event(const struct topology *t, sqlite3_stmt *s, struct event *e)
+{
+    memset(e, 0, sizeof *e);
+    int n = 0;
+    e->at.us = sqlite3_column_int64(s, n);
+    e->wall_us = sqlite3_column_int64(s, ++n);
+#define NUMBER(column, member, type, always) e->member = (type)sqlite3_column_int64(s, ++n);
+#define WORD(column, member, noun)           LINE_READ_##noun(t, text_of(s, ++n), e->member);
+    EVENT_COLUMNS(NUMBER, WORD)
+    event_complete(e);
+}
+
+static enum err read_events(sqlite3 *db, const struct topology *t, struct load *l)
+{
+    int64_t n = count(db, "SELECT count(*) FROM event");
+    sqlite3_stmt *s = NULL;
+    if (n < 0 || sqlite3_prepare_v2(db,
+                                    "SELECT " EVENT_COLUMN_NAMES
+                                    " FROM event ORDER BY process, incarnation, seq",
+                                    -1, &s, NULL) != SQLITE_OK) {
+        return why(db);
+    }
+    l->events = calloc((size_t)n + 1, sizeof l->events[0]);
+    enum err err = l->events != NULL ? ERR_OK : ERR_MEMORY;
+    size_t k = 0;
+    int rc = SQLITE_ROW;
+    while (err == ERR_OK && k < (size_t)n && (rc = sqlite3_step(s)) == SQLITE_ROW) {
+        load_event(t, s, &l->events[k++]);
+    }
+    sqlite3_finalize(s);
+    l->history.events = l->events;
+    l->history.events_n = k;
+    return err == ERR_OK ? database_err(rc) : err;
+}
+
+static bool same_life(const struct event *a, const struct event *b)
+{
+    return proc_id_eq(a->proc, b->proc) && incarnation_eq(a->incarnation, b->incarnation);
+}
+
+/* Holes in the numbers of one life of a process, since a moment. A guest's are of several hands. */
+static uint32_t find_gaps(const struct load *l, int64_t from_us)
+{
+    uint32_t gaps = 0;
+    for (size_t i = 1; i < l->history.events_n; i++) {
+        const struct event *a = &l->events[i - 1], *b = &l->events[i];
+        bool hole = same_life(a, b) && b->proc.v <= PROCS_MAX && b->seq > a->seq + 1;
+        gaps += hole && b->at.us >= from_us ? 1 : 0;
+    }
+    return gaps;
+}
+
+/* What the wall clock showed, by the events of one fleet, or of whoever there is. */
+static void find_wall(struct load *l)
+{
+    const struct history *h = &l->history;
+    struct proc_id who = {0};
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct topology_proc *p = topology_proc_of(h->topology, l->events[i].proc);
+        if (p != NULL && p->kind == PROC_FLEET && l->events[i].at.us > LIVES_BEFORE) {
+            who = l->events[i].proc;
+            break;
+        }
+    }
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &l->events[i];
+        if (e->at.us > LIVES_BEFORE && (!proc_id_some(who) || proc_id_eq(e->proc, who))) {
+            (void)wall_note(&l->wall, e->at.us, e->wall_us);
+        }
+    }
+}
+
+static int by_time(const void *a, const void *b)
+{
+    const struct event *x = a, *y = b;
+    if (x->at.us != y->at.us) {
+        return x->at.us < y->at.us ? -1 : 1;
+    }
+    bool x_guest = x->proc.v > PROCS_MAX, y_guest = y->proc.v > PROCS_MAX;
+    if (x_guest != y_guest) {
+        return x_guest ? -1 : 1; /* what an operator did comes before what followed from it */
+    }
+    if (x->proc.v != y->proc.v) {
+        return x->proc.v < y->proc.v ? -1 : 1;
+    }
+    if (x->incarnation.v != y->incarnation.v) {
+        return x->incarnation.v < y->incarnation.v ? -1 : 1;
+    }
+    return (x->seq > y->seq) - (x->seq < y->seq);
+}
+
+static void read_leg(const struct topology *t, sqlite3_stmt *s, struct history_leg *leg)
+{
+    memset(leg, 0, sizeof *leg);
+    leg->device = line_device(t, text_of(s, 0));
+    snprintf(leg->number, sizeof leg->number, "%s", text_of(s, 1));
+    leg->agent.v = (uint32_t)sqlite3_column_int64(s, 2);
+    leg->call.v = strtoull(text_of(s, 3), NULL, 16);
+    leg->incoming = strcmp(text_of(s, 4), "in") == 0;
+    snprintf(leg->from, sizeof leg->from, "%s", text_of(s, 5));
+    snprintf(leg->to, sizeof leg->to, "%s", text_of(s, 6));
+    leg->begin_us = sqlite3_column_int64(s, 7);
+    leg->answer_us = sqlite3_column_int64(s, 8);
+    leg->end_us = sqlite3_column_int64(s, 9);
+    leg->held_us = sqlite3_column_int64(s, 10);
+    leg->reason = line_reason(text_of(s, 11));
+    leg->preserved = sqlite3_column_int(s, 12) != 0;
+    leg->transferred = sqlite3_column_int(s, 13) != 0;
+    leg->open = sqlite3_column_int(s, 14) != 0;
+    snprintf(leg->wrapup, sizeof leg->wrapup, "%s", text_of(s, 15));
+    leg->received = (uint64_t)sqlite3_column_int64(s, 16);
+    leg->gap_us = sqlite3_column_int64(s, 17);
+    leg->moved_from.v = strtoull(text_of(s, 18), NULL, 16);
+    leg->life.v = (uint64_t)sqlite3_column_int64(s, 19);
+    leg->seq = (uint64_t)sqlite3_column_int64(s, 20);
+    leg->wall_us = sqlite3_column_int64(s, 21);
+}
+
+/* On the clock of the run, like the events of the fleet that saw it. */
+static void date_leg(const struct load *l, struct history_leg *leg)
+{
+    struct device_info info = {.fleet = {0}};
+    (void)topology_device(l->history.topology, leg->device, &info);
+    const struct life *life = lives_of(&l->lives, info.fleet, leg->life);
+    if (leg->wall_us == 0) {
+        return; /* from before there were lives in the call log */
+    }
+    int64_t offset_us = leg->wall_us - leg->begin_us;
+    int64_t begin_us = lives_moment(&l->lives, life, offset_us, leg->begin_us);
+    int64_t shift_us = begin_us - leg->begin_us;
+    leg->begin_us = begin_us;
+    leg->end_us += shift_us;
+    leg->answer_us += leg->answer_us != 0 ? shift_us : 0;
+}
+
+#define LEG_COLUMNS                                                                        \
+    "SELECT device, number, agent, call, direction, from_number, to_number, begin_us,"     \
+    " answer_us, end_us, held_us, reason, preserved, transferred, open, wrapup, received," \
+    " gap_us, moved_from, "
+
+static enum err read_legs(sqlite3 *db, const struct topology *t, struct load *l)
+{
+    int64_t n = count(db, "SELECT count(*) FROM leg");
+    bool lines = count(db, "SELECT count(*) FROM leg_line") >= 0; /* not of an old version */
+    sqlite3_stmt *s = NULL;
+    if (n < 0 || sqlite3_prepare_v2(db,
+                                    lines ? LEG_COLUMNS
+                                        "incarnation, seq, wall_us"
+                                        " FROM leg LEFT JOIN leg_line ON leg = id ORDER BY id"
+                                          : LEG_COLUMNS "0, 0, 0 FROM leg ORDER BY id",
+                                    -1, &s, NULL) != SQLITE_OK) {
+        return why(db);
+    }
+    l->legs = calloc((size_t)n + 1, sizeof l->legs[0]);
+    enum err err = l->legs != NULL ? ERR_OK : ERR_MEMORY;
+    size_t k = 0;
+    int rc = SQLITE_ROW;
+    while (err == ERR_OK && k < (size_t)n && (rc = sqlite3_step(s)) == SQLITE_ROW) {
+        read_leg(t, s, &l->legs[k]);
+        date_leg(l, &l->legs[k++]);
+    }
+    sqlite3_finalize(s);
+    l->history.legs = l->legs;
+    l->history.legs_n = k;
+    return err == ERR_OK ? database_err(rc) : err;
+}
+
+/* Lines are numbered in each life of a fleet, in the order of the file. */
+static uint32_t find_lines_gone(const struct load *l, int64_t from_us)
+{
+    const struct history *h = &l->history;
+    uint64_t last[PROCS_MAX + 1] = {0}, life[PROCS_MAX + 1] = {0};
+    uint64_t gone = 0;
+    for (size_t i = 0; i < h->legs_n; i++) {
+        const struct history_leg *leg = &h->legs[i];
+        struct device_info info;
+        if (leg->seq == 0 || !topology_device(h->topology, leg->device, &info)) {
+            continue;
+        }
+        uint16_t fleet = info.fleet.v;
+        uint64_t before = life[fleet] == leg->life.v ? last[fleet] : 0;
+        gone += leg->seq > before + 1 && leg->end_us >= from_us ? leg->seq - before - 1 : 0;
+        life[fleet] = leg->life.v;
+        last[fleet] = leg->seq;
+    }
+    return gone < UINT32_MAX ? (uint32_t)gone : UINT32_MAX;
+}
+
+/* -- Rows, by the names of their columns, whichever of them the database has. -- */
+
+static int column(sqlite3_stmt *s, const char *name)
+{
+    for (int i = 0; i < sqlite3_column_count(s); i++) {
+        if (strcasecmp(sqlite3_column_name(s, i), name) == 0) {
+            return i;
+        }
+    }
+    return -1;
+}
+
+static int64_t number(sqlite3_stmt *s, const char *name)
+{
+    int i = column(s, name);
+    return i >= 0 ? sqlite3_column_int64(s, i) : 0;
+}
+
+static const char *text(sqlite3_stmt *s, const char *name)
+{
+    int i = column(s, name);
+    return i >= 0 ? text_of(s, i) : "";
+}
+
+static bool yes(const char *word)
+{
+    return word[0] == 'Y' || word[0] == 'y' || word[0] == '1' || word[0] == 't';
+}
+
+static int64_t row_time(sqlite3_stmt *s)
+{
+    int exact = column(s, "WallUs"); /* DateTime has the schema's precision only */
+    if (exact >= 0 && sqlite3_column_int64(s, exact) > 0) {
+        return sqlite3_column_int64(s, exact);
+    }
+    int i = column(s, "DateTime");
+    int64_t wall_us = 0;
+    if (i >= 0 && sqlite3_column_type(s, i) == SQLITE_INTEGER) {
+        return sqlite3_column_int64(s, i);
+    }
+    err_ignore(line_wall(i >= 0 ? text_of(s, i) : "", &wall_us), "0 then: far from every leg");
+    return wall_us;
+}
+
+/* The checksum of what the row holds now, made anew over all columns before RowChecksum. */
+static void sum_row(sqlite3_stmt *s, char *hash, size_t cap)
+{
+    int columns = column(s, "RowChecksum");
+    uint64_t sum = CHECKSUM_BEGIN;
+    for (int i = 0; i < columns; i++) {
+        int type = sqlite3_column_type(s, i);
+        if (type == SQLITE_INTEGER) {
+            sum = checksum_number(sum, sqlite3_column_int64(s, i));
+        } else if (type == SQLITE_FLOAT) {
+            sum = checksum_number(sum, (int64_t)sqlite3_column_double(s, i));
+        } else {
+            sum =
+                checksum_bytes(sum, sqlite3_column_blob(s, i), (size_t)sqlite3_column_bytes(s, i));
+        }
+    }
+    if (columns > 0) {
+        snprintf(hash, cap, "%016" PRIx64, sum);
+    }
+}
+
+static void read_row(sqlite3_stmt *s, struct history_row *row)
+{
+    memset(row, 0, sizeof *row);
+    row->recovery_key = number(s, "RecoveryKey");
+    int64_t leg = number(s, column(s, "LegNumber") >= 0 ? "LegNumber" : "Leg");
+    row->segment = (uint32_t)number(s, "Segment");
+    row->key = tcd_key(number(s, "ICRCallKey"), leg, row->segment);
+    row->at_us = row_time(s); /* of the wall, until date_rows */
+    row->pair = (uint32_t)number(s, "PeripheralID");
+    row->day = (uint32_t)number(s, "RouterCallKeyDay");
+    row->router_key = (uint32_t)number(s, "RouterCallKey");
+    row->call.v = strtoull(text(s, "CallReferenceID"), NULL, 16);
+    row->agent.v = (uint32_t)number(s, "AgentPeripheralNumber");
+    snprintf(row->instrument, sizeof row->instrument, "%s", text(s, "InstrumentPortNumber"));
+    snprintf(row->digits, sizeof row->digits, "%s", text(s, "DigitsDialed"));
+    snprintf(row->wrapup, sizeof row->wrapup, "%s", text(s, "WrapupData"));
+    sum_row(s, row->hash, sizeof row->hash);
+    row->disposition = (uint32_t)number(s, "CallDisposition");
+    row->call_type = (uint32_t)number(s, "PeripheralCallType");
+    row->duration_s = (uint32_t)number(s, "Duration");
+    row->talk_s = (uint32_t)number(s, "TalkTime");
+    row->work_s = (uint32_t)number(s, "WorkTime");
+    row->partial = yes(text(s, "Partial"));
+    snprintf(row->fail_cause, sizeof row->fail_cause, "%s", text(s, "FailCause"));
+}
+
+static int by_key(const void *a, const void *b)
+{
+    const struct event *x = *(struct event *const *)a, *y = *(struct event *const *)b;
+    return (x->value > y->value) - (x->value < y->value);
+}
+
+/* The word of the PG side that a row was written, by its key and its wall clock; NULL: there is
+ * none. Both sides may have written it. */
+static const struct event *written(const struct load *l, const struct event *const *all, size_t n,
+                                   const struct history_row *row)
+{
+    const struct event wanted = {.value = row->key};
+    const struct event *key = &wanted;
+    const struct event *const *found = bsearch(&key, all, n, sizeof all[0], by_key);
+    const struct event *best = NULL;
+    while (found != NULL && found > all && found[-1]->value == row->key) {
+        found--;
+    }
+    for (; found != NULL && found < all + n && (*found)->value == row->key; found++) {
+        const struct topology_proc *p = topology_proc_of(l->history.topology, (*found)->proc);
+        if (p != NULL && p->pair == row->pair &&
+            (best == NULL ||
+             llabs((*found)->wall_us - row->at_us) < llabs(best->wall_us - row->at_us))) {
+            best = *found;
+        }
+    }
+    return best;
+}
+
+/* Rows have the date of the wall clock where they were written. The event that tells of it has that
+ * of the clock of the run, too. */
+static enum err date_rows(struct load *l)
+{
+    struct history *h = &l->history;
+    const struct event **all = calloc(h->events_n + 1, sizeof *all);
+    size_t n = 0;
+    if (all == NULL) {
+        return ERR_MEMORY;
+    }
+    for (size_t i = 0; i < h->events_n && l->limited; i++) {
+        if (l->events[i].kind == EVENT_TCD_WRITTEN) {
+            all[n++] = &l->events[i];
+        }
+    }
+    if (n > 0) {
+        qsort(all, n, sizeof *all, by_key);
+    }
+    for (size_t i = 0; i < h->rows_n; i++) {
+        struct history_row *row = &l->rows[i];
+        const struct event *e = n > 0 ? written(l, all, n, row) : NULL;
+        struct proc_id by = e != NULL ? e->proc : row->logger;
+        const char *name = proc_id_some(by) ? topology_name(h->topology, by) : "";
+        int64_t wall_us = row->at_us + run_clock_wall_shift(&l->clocks, name);
+        row->at_us = e != NULL && e->at.us == LIVES_BEFORE ? LIVES_BEFORE
+                     : e != NULL                           ? e->at.us + wall_us - e->wall_us
+                     : l->limited                          ? wall_moment(&l->wall, wall_us)
+                                                           : wall_us - l->lives.clock.offset_us;
+    }
+    free(all);
+    return ERR_OK;
+}
+
+/* How many loggers were there: each has records of its own. */
+static int64_t loggers(const struct load *l)
+{
+    bool seen[PROCS_MAX + 1] = {false};
+    int64_t n = 0;
+    for (size_t i = 0; i < l->history.events_n; i++) {
+        const struct event *e = &l->events[i];
+        const struct topology_proc *p = topology_proc_of(l->history.topology, e->proc);
+        if (p != NULL && p->kind == PROC_ICM && e->at.us > LIVES_BEFORE && !seen[e->proc.v]) {
+            seen[e->proc.v] = true;
+            n++;
+        }
+    }
+    return n;
+}
+
+/* `copied`: of how many loggers the records were copied; the verdict on records needs all. */
+static enum err read_rows(sqlite3 *db, struct load *l, int64_t copied)
+{
+    int64_t n = count(db, "SELECT count(*) FROM tcd");
+    sqlite3_stmt *s = NULL;
+    l->rows = calloc(n > 0 ? (size_t)n : 1, sizeof l->rows[0]);
+    if (l->rows == NULL) {
+        return ERR_MEMORY;
+    }
+    l->history.rows = l->rows;
+    l->history.rows_known = n >= 0 && copied >= loggers(l);
+    if (n < 0) {
+        return ERR_OK; /* no database was copied: the ledger says so */
+    }
+    if (sqlite3_prepare_v2(db, "SELECT * FROM tcd", -1, &s, NULL) != SQLITE_OK) {
+        return why(db);
+    }
+    int rc = SQLITE_ROW;
+    while (l->history.rows_n < (size_t)n && (rc = sqlite3_step(s)) == SQLITE_ROW) {
+        struct history_row *row = &l->rows[l->history.rows_n++];
+        read_row(s, row);
+        row->logger = topology_proc_named(l->history.topology, text(s, "Logger"));
+    }
+    sqlite3_finalize(s);
+    enum err err = database_err(rc);
+    err = err == ERR_OK ? date_rows(l) : err;
+    return err == ERR_OK ? history_row_mark_copies(l->rows, l->history.rows_n) : err;
+}
+
+/* Leave only the rows of from_us..until_us; the others go behind them. */
+static enum err keep_rows(struct load *l, int64_t from_us, int64_t until_us)
+{
+    struct history *h = &l->history;
+    size_t kept = 0, n = 0;
+    struct history_row *others = calloc(h->rows_n + 1, sizeof others[0]);
+    if (others == NULL) {
+        return ERR_MEMORY;
+    }
+    for (size_t i = 0; i < h->rows_n; i++) {
+        if (l->rows[i].at_us >= from_us && l->rows[i].at_us <= until_us) {
+            l->rows[kept++] = l->rows[i];
+        } else {
+            others[n++] = l->rows[i];
+        }
+    }
+    memcpy(l->rows + kept, others, n * sizeof others[0]);
+    free(others);
+    h->rows_all_n = h->rows_all_n > h->rows_n ? h->rows_all_n : h->rows_n;
+    h->rows_n = kept;
+    return ERR_OK;
+}
+
+/* Prepare the history of the first so many events and legs again. */
+static enum err prepare_again(struct load *l, size_t events_n, size_t legs_n)
+{
+    struct history *h = &l->history;
+    history_free(h);
+    struct history again = {.topology = h->topology,
+                            .events = l->events,
+                            .events_n = events_n,
+                            .legs = l->legs,
+                            .legs_n = legs_n,
+                            .rows = l->rows,
+                            .rows_n = h->rows_n,
+                            .rows_all_n = h->rows_all_n,
+                            .rows_known = h->rows_known,
+                            .gaps = h->gaps,
+                            .lines_gone = h->lines_gone,
+                            .rehearsed_us = h->rehearsed_us,
+                            .asked_us = h->asked_us,
+                            .delivered_us = h->delivered_us};
+    *h = again;
+    return history_prepare(h);
+}
+
+/* A leg that began and has no line in the call log yet: it is up, or its line is held back. */
+static void open_leg(const struct topology *t, const struct event *begin, struct history_leg *ret)
+{
+    struct device_info info = {0};
+    bool known = topology_device(t, begin->device, &info);
+    *ret = (struct history_leg){.device = begin->device,
+                                .call = begin->call,
+                                .begin_us = begin->at.us,
+                                .end_us = begin->at.us,
+                                .incoming = begin->value != 1,
+                                .open = true};
+    snprintf(ret->number, sizeof ret->number, "%s", known ? info.number : "");
+}
+
+/* The run ended before the fleet had written all its lines: the spine knows who was in a call. */
+static enum err add_open_legs(struct load *l, const struct topology *t)
+{
+    struct history *h = &l->history;
+    size_t n = h->legs_n, begins = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        begins += h->events[i].kind == EVENT_CALL_BEGIN ? 1 : 0;
+    }
+    struct history_leg *legs = realloc(l->legs, (n + begins + 1) * sizeof legs[0]);
+    if (legs == NULL) {
+        return ERR_MEMORY;
+    }
+    l->legs = legs;
+    h->legs = legs;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_CALL_BEGIN && e->device.v > 0 && e->device.v <= h->devices_n &&
+            history_leg(h, e->device, e->call, HISTORY_FOREVER) == NULL) {
+            open_leg(t, e, &legs[n++]);
+        }
+    }
+    return prepare_again(l, h->events_n, n);
+}
+
+static enum err limit_set(struct runfile *runfile, const char *key, int64_t at_us)
+{
+    char text[RUNFILE_META_LEN];
+    snprintf(text, sizeof text, "%" PRId64, at_us);
+    return runfile_meta_set(runfile, key, text);
+}
+
+static int64_t limit_of(struct runfile *runfile, const char *key, int64_t none)
+{
+    char text[RUNFILE_META_LEN];
+    const char *at_us = runfile_meta(runfile, key, text);
+    return at_us[0] != '\0' ? strtoll(at_us, NULL, 10) : none;
+}
+
+void load_limits(struct runfile *runfile, int64_t *ret_from_us, int64_t *ret_until_us)
+{
+    *ret_from_us = limit_of(runfile, META_FROM, 0);
+    *ret_until_us = limit_of(runfile, META_UNTIL, INT64_MAX);
+}
+
+enum err load_begin_at(struct runfile *runfile, int64_t from_us)
+{
+    return limit_set(runfile, META_FROM, from_us);
+}
+
+enum err load_end_at(struct runfile *runfile, int64_t until_us)
+{
+    return limit_set(runfile, META_UNTIL, until_us);
+}
+
+/* Without what was before a moment. Events are in the order of time. */
+static enum err drop_before(struct load *l, int64_t from_us)
+{
+    struct history *h = &l->history;
+    size_t before = 0, legs_n = 0;
+    while (before < h->events_n && l->events[before].at.us < from_us) {
+        before++;
+    }
+    h->events_n -= before;
+    memmove(l->events, l->events + before, h->events_n * sizeof l->events[0]);
+    for (size_t i = 0; i < h->legs_n; i++) {
+        if (l->legs[i].begin_us >= from_us) {
+            l->legs[legs_n++] = l->legs[i];
+        }
+    }
+    h->legs_n = legs_n;
+    return keep_rows(l, from_us, INT64_MAX);
+}
+
+/* Whoever judges sees what somebody else broke as what it is. */
+static enum err add_outside(struct load *l)
+{
+    struct history *h = &l->history;
+    struct event *more = NULL;
+    size_t n = 0;
+    enum err err = outside_find(h->topology, l->events, h->events_n, l->clocks.away, &more, &n);
+    struct event *all =
+        err == ERR_OK ? realloc(l->events, (h->events_n + n + 1) * sizeof all[0]) : NULL;
+    if (all != NULL) {
+        memcpy(all + h->events_n, more, n * sizeof all[0]);
+        l->events = all;
+        h->events = all;
+        h->events_n += n;
+        qsort(all, h->events_n, sizeof all[0], by_time);
+    }
+    free(more);
+    return all != NULL ? ERR_OK : ERR_MEMORY;
+}
+
+enum err load_run(struct runfile *runfile, const struct topology *topology, struct load *ret_load)
+{
+    struct load *l = ret_load;
+    sqlite3 *db = runfile_db(runfile);
+    *l = (struct load){.history = {.topology = topology}};
+    run_clock_read(runfile, &l->clocks);
+    const int64_t from_us = limit_of(runfile, META_FROM, INT64_MIN);
+    l->limited = l->clocks.here.offset_us != 0;
+    enum err err = read_events(db, topology, l);
+    if (err == ERR_OK) {
+        err = lives_find(&l->lives, topology, l->clocks.here, l->events, l->history.events_n);
+    }
+    if (err == ERR_OK) {
+        l->history.gaps = find_gaps(l, from_us);
+        qsort(l->events, l->history.events_n, sizeof l->events[0], by_time);
+        find_wall(l);
+        err = read_legs(db, topology, l);
+    }
+    if (err == ERR_OK) {
+        err = read_rows(db, l, limit_of(runfile, RUNFILE_META_LOGGERS, INT64_MAX));
+    }
+    if (err == ERR_OK) {
+        l->history.rehearsed_us = limit_of(runfile, RUNFILE_META_REHEARSED, 0);
+        l->history.delivered_us = limit_of(runfile, RUNFILE_META_DELIVERED, 0);
+        l->history.lines_gone = find_lines_gone(l, from_us);
+        err = drop_before(l, from_us > LIVES_BEFORE ? from_us : LIVES_BEFORE + 1);
+    }
+    if (err == ERR_OK) {
+        err = add_outside(l);
+    }
+    if (err == ERR_OK) {
+        err = history_prepare(&l->history);
+    }
+    int64_t until_us = limit_of(runfile, META_UNTIL, INT64_MAX);
+    if (err == ERR_OK && until_us < INT64_MAX) {
+        err = load_cut(l, until_us);
+        err = err == ERR_OK ? add_open_legs(l, topology) : err;
+    }
+    if (err != ERR_OK) {
+        load_free(l);
+    }
+    return err;
+}
+
+enum err load_cut(struct load *l, int64_t at_us)
+{
+    struct history *h = &l->history;
+    size_t legs_n = 0;
+    while (h->events_n > 0 && l->events[h->events_n - 1].at.us > at_us) {
+        h->events_n--;
+    }
+    for (size_t i = 0; i < h->legs_n; i++) {
+        if (l->legs[i].begin_us <= at_us) {
+            struct history_leg *leg = &l->legs[legs_n++];
+            *leg = l->legs[i];
+            if (leg->end_us > at_us) {
+                leg->open = true;
+                leg->gap_us = 0; /* nobody knew it then */
+            }
+        }
+    }
+    h->asked_us = at_us;
+    h->delivered_us = h->delivered_us <= at_us ? h->delivered_us : 0;
+    enum err err = keep_rows(l, INT64_MIN, at_us);
+    return err == ERR_OK ? prepare_again(l, h->events_n, legs_n) : err;
+}
+
+void load_free(struct load *load)
+{
+    history_free(&load->history);
+    lives_free(&load->lives);
+    free(load->events);
+    free(load->legs);
+    free(load->rows);
+    *load = (struct load){0};
+}

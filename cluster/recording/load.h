@@ -1,0 +1,39 @@
+/* load: a run file as the plain structs that the judges read. */
+#ifndef CLUSTER_RECORDING_LOAD_H
+#define CLUSTER_RECORDING_LOAD_H
+
+#include "cluster/recording/run_clock.h"
+#include "node/base/wall.h"
+
+struct load {
+    struct history history; /* prepared */
+    struct event *events;
+    struct history_leg *legs;
+    struct history_row *rows;
+    struct wall wall;         /* what the wall clock showed */
+    struct run_clocks clocks; /* of the machines that it is from */
+    struct lives lives;
+    bool limited; /* by a clock that is recorded with it */
+};
+
+/* Errors   ERR_IO, ERR_MEMORY; nothing is kept then. */
+MUST_CHECK enum err load_run(struct runfile *runfile, const struct topology *topology,
+                             struct load *ret_load);
+/* Make later loads of this run file omit everything before a moment, so that a restarted cluster
+ * shows only its last life.
+ * Errors   ERR_IO */
+MUST_CHECK enum err load_begin_at(struct runfile *runfile, int64_t from_us);
+/* Make later loads of this run file end at a moment (load_cut).
+ * Errors   ERR_IO */
+MUST_CHECK enum err load_end_at(struct runfile *runfile, int64_t until_us);
+/* Cut the run off at a moment: later events, legs and rows are gone, legs that were up then are
+ * open. Errors ERR_MEMORY: only load_free may be called then. */
+MUST_CHECK enum err load_cut(struct load *load, int64_t at_us);
+void load_free(struct load *load);
+
+/* For callers that read a run file piece by piece: the event in a row that begins with
+ * EVENT_COLUMN_NAMES, and the two limits above. */
+void load_event(const struct topology *topology, sqlite3_stmt *row, struct event *ret_event);
+void load_limits(struct runfile *runfile, int64_t *ret_from_us, int64_t *ret_until_us);
+
+#endif

@@ -1,0 +1,19 @@
+/* outside: faults that the command did not cause: a process was killed, stopped or restarted by
+ * another tool or the kernel, it crashed, or its machine was turned off. The judges need these just
+ * as they need ordered faults. */
+#ifndef CLUSTER_RECORDING_OUTSIDE_H
+#define CLUSTER_RECORDING_OUTSIDE_H
+
+#include "cluster/check/history.h"
+
+/* The text of a process's start if its machine had also rebooted. */
+#define OUTSIDE_BOOT "boot"
+
+/* Infer unlogged faults and their ends from the events (in time order). Returns them as new events
+ * (value: HISTORY_OUTSIDE), which the caller frees. `away`: the processes (1 << proc.v) whose
+ * machines did not answer at the end.
+ * Errors   ERR_MEMORY */
+MUST_CHECK enum err outside_find(const struct topology *topology, const struct event *events,
+                                 size_t n, uint64_t away, struct event **ret_events, size_t *ret_n);
+
+#endif

@@ -1,0 +1,38 @@
+/* plot: what all drawings over time share: where a moment is, the axis, and curves. */
+#ifndef CLUSTER_RECORDING_PLOT_H
+#define CLUSTER_RECORDING_PLOT_H
+
+#include "cluster/check/history.h"
+
+#include <stdio.h>
+
+#define PLOT_WIDTH   1000
+#define PLOT_LEFT    72
+#define PLOT_COLUMNS (PLOT_WIDTH - PLOT_LEFT - 12)
+#define PLOT_LETTER  7 /* approximate width of a letter */
+
+struct plot_span {
+    int64_t from, until;
+};
+
+/* A quantity that varies over time. */
+enum plot_level { PLOT_PHONES, PLOT_AGENTS, PLOT_TALKS, PLOT_LEVELS };
+
+struct plot_curve {
+    int64_t of[PLOT_COLUMNS + 1];
+    int64_t most;
+    int first, last; /* the columns that the run covers */
+};
+
+int plot_x(struct plot_span s, int64_t at);
+/* At the height `y`, with lines up to `top`; its times count from `zero`. */
+void plot_axis(FILE *f, struct plot_span s, int64_t zero, int y, int top);
+/* A word left of the drawing, squeezed if it is long. */
+void plot_label(FILE *f, int y, const char *text);
+/* Phones and gateways with a server, agents who are logged in, or parties who talk. */
+void plot_count(const struct history *h, enum plot_level level, struct plot_span s,
+                struct plot_curve *ret);
+/* Between `y`, for none, and `top`, for the curve's `most`; `style` is CSS. */
+void plot_draw(FILE *f, const struct plot_curve *curve, int y, int top, const char *style);
+
+#endif

@@ -1,0 +1,15 @@
+/* promises: what a scenario promises, as JSON: that text is kept with its runs. */
+#ifndef CLUSTER_RECORDING_PROMISES_H
+#define CLUSTER_RECORDING_PROMISES_H
+
+#include "cluster/check/promise.h"
+
+#include <jansson.h>
+
+json_t *promises_json(const struct promise *promises, size_t n);
+/* The promises as JSON text, which the caller frees. */
+char *promises_write(const struct promise *promises, size_t n);
+/* false: the text is malformed. More than PROMISES_MAX are left out. */
+bool promises_read(const char *text, struct promise ret_promises[PROMISES_MAX], size_t *ret_n);
+
+#endif

@@ -1,0 +1,40 @@
+/* recording: from the folder of a cluster to a judged run with its report: what the scenario runner
+ * calls.
+ *
+ *   recording_collect(run folder, cluster folder)      events, legs and records into RUN/run.db
+ *   recording_judge(run folder)                        RUN/verdict.json and RUN/report.html */
+#ifndef CLUSTER_RECORDING_RECORDING_H
+#define CLUSTER_RECORDING_RECORDING_H
+
+#include "cluster/recording/judged.h"
+#include "cluster/recording/runfile.h"
+
+#include <jansson.h>
+
+#define RECORDING_REPORT  "report.html"
+#define RECORDING_VERDICT "verdict.json"
+
+/* Merge what the processes wrote below `cluster_dir` into RUN_DIR/run.db (both folders exist). Call
+ * repeatedly while the cluster runs, and once after the end. What was rehearsed is kept with it.
+ * Errors   ERR_IO, ERR_VERSION */
+MUST_CHECK enum err recording_collect(const char *run_dir, const char *cluster_dir,
+                                      const struct topology *topology,
+                                      const struct runfile_rehearsal *rehearsal);
+/* Limit the run to from_us..until_us, on the clock of the fleet's machine: anything recorded
+ * earlier or later is not judged, and not shown. Use it for a cluster that was restarted, was
+ * stopped, or is still running, where events not yet written would appear to be missing.
+ * Errors   ERR_IO, ERR_VERSION */
+MUST_CHECK enum err recording_limit(const char *run_dir, const struct topology *topology,
+                                    int64_t from_us, int64_t until_us);
+/* judged_make of RUN_DIR/run.db; nothing is written. */
+MUST_CHECK enum err recording_open(const char *run_dir, const struct topology *topology,
+                                   judged_older *older, struct judged *ret);
+/* Judge RUN_DIR/run.db, which is only read, as judged_make does. `report`: the file to write the
+ * report to ("": none is written); NULL: it and the verdict go to RUN_DIR. The JSON verdict is a
+ * new reference in *ret_json (may be NULL).
+ * Errors   ERR_IO, ERR_MEMORY, ERR_VERSION; *ret_verdict is set on success only */
+MUST_CHECK enum err recording_judge(const char *run_dir, const struct topology *topology,
+                                    judged_older *older, const char *report,
+                                    enum verdict *ret_verdict, json_t **ret_json);
+
+#endif

@@ -1,0 +1,94 @@
+/* runfile: one recorded run in one SQLite file, merged from the files of all processes.
+ *
+ *   table event    every line of every events.jsonl
+ *   table leg      every line of every calls.log
+ *   table leg_line where it stood: the fleet's life, its number, the wall clock at its begin
+ *   table tcd      Termination_Call_Detail as it stands at the end
+ *   table source   how far each file was read
+ *   table meta     key, value: scenario, seed, topology (the text of the effective
+ *                  file), promises (a JSON list), from_us, until_us
+ *
+ * Lines and the place up to which they were read go into one transaction, so a reader that dies
+ * resumes where it stopped. The last line of a file may be torn: it is read when it is whole. */
+#ifndef CLUSTER_RECORDING_RUNFILE_H
+#define CLUSTER_RECORDING_RUNFILE_H
+
+#include "cluster/check/history.h"
+#include "cluster/check/promise.h"
+
+#include <jansson.h>
+#include <sqlite3.h>
+
+#define RUNFILE_NAME           "run.db"
+#define RUNFILE_LATE           ".late"
+#define RUNFILE_META_LEN       512
+#define RUNFILE_META_LOGGERS   "loggers"      /* how many loggers' records were copied */
+#define RUNFILE_META_REHEARSED "rehearsed_us" /* runfile_rehearsal: from_us */
+#define RUNFILE_META_DELIVERED "delivered_us" /* runfile_rehearsal: delivered_us */
+
+struct runfile;
+
+/* Open or create. `topology` is borrowed.
+ * Errors   ERR_IO       not readable or writable
+ *          ERR_CORRUPT  not a run file, or damaged
+ *          ERR_VERSION  a run file of another version */
+MUST_CHECK enum err runfile_open(const char *path, const struct topology *topology,
+                                 struct runfile **ret_runfile);
+/* Open one that exists, to read it: nothing is changed, no file is made beside it.
+ * Errors   ERR_IO       not readable
+ *          ERR_CORRUPT  not a run file
+ *          ERR_VERSION  a run file of another version */
+MUST_CHECK enum err runfile_look(const char *path, struct runfile **ret_runfile);
+void runfile_free(struct runfile **runfile);
+
+/* Read what was added to the event files and call logs below `dir` (a cluster's folder) since the
+ * last time. `*ret_lines` (may be NULL) counts the new lines.
+ * Errors   ERR_IO  a file or the run file failed; lines already read are kept */
+MUST_CHECK enum err runfile_follow(struct runfile *runfile, const char *dir, uint64_t *ret_lines);
+/* Add one event or leg that comes from no file. */
+MUST_CHECK enum err runfile_event(struct runfile *runfile, const struct event *event);
+MUST_CHECK enum err runfile_leg(struct runfile *runfile, const struct history_leg *leg);
+/* Copy the call records of every icm.db below `dir`, replacing the earlier copies. A database is
+ * skipped if the file icm.db.late marks it as older than the events beside it. */
+MUST_CHECK enum err runfile_records(struct runfile *runfile, const char *dir);
+
+/* The description of a run: the scenario by its name and in words (NULL: none) and what it
+ * promises, the seed of the traffic, when the scenario began if the cluster had been up before (0:
+ * it had not), and when it was last seen that all calls were over and all records delivered (0: not
+ * checked). */
+struct runfile_rehearsal {
+    const char *scenario, *title;
+    /* How the steps went; NULL: all came. {"unjudged": bool, "missed": [{"title", "observed"}]},
+     * with "left_out": n if it played a list of faults, and "at_most": {key of timings: ms}. */
+    const json_t *steps;
+    const char *site; /* NULL: the topology's name */
+    const struct promise *promises;
+    size_t promises_n;
+    uint64_t seed;
+    int64_t from_us, delivered_us;
+};
+/* Replaces what was kept before. Errors ERR_IO. */
+MUST_CHECK enum err runfile_rehearsal_keep(struct runfile *runfile,
+                                           const struct runfile_rehearsal *rehearsal);
+MUST_CHECK enum err runfile_meta_set(struct runfile *runfile, const char *key, const char *value);
+/* "" if there is no such key. */
+const char *runfile_meta(struct runfile *runfile, const char *key,
+                         char ret_value[RUNFILE_META_LEN]);
+/* Keep the text of a topology file with the run, unless it has one already: a later reader needs
+ * nothing else. ERR_IO: the file, or the run file. */
+MUST_CHECK enum err runfile_topology_keep(struct runfile *runfile, const char *path);
+/* The topology of the run, as the text of its file, which the caller frees; NULL: not recorded. */
+char *runfile_topology(struct runfile *runfile);
+/* What the scenario of the run promises. false: it was recorded by a release that did not keep it.
+ */
+bool runfile_promises(struct runfile *runfile, struct promise ret_promises[PROMISES_MAX],
+                      size_t *ret_n);
+/* How the steps went (runfile_rehearsal: steps), as a new reference; NULL if all completed or none
+ * was awaited. */
+json_t *runfile_steps(struct runfile *runfile);
+/* The number of complete lines that could not be parsed. */
+uint64_t runfile_strange(const struct runfile *runfile);
+/* For the loader; owned by the run file. */
+sqlite3 *runfile_db(struct runfile *runfile);
+
+#endif

@@ -1,0 +1,19 @@
+/* save: a history that is in memory becomes a run file: a simulated run opens like a real run. */
+#ifndef CLUSTER_RECORDING_SAVE_H
+#define CLUSTER_RECORDING_SAVE_H
+
+#include "cluster/check/history.h"
+#include "cluster/recording/runfile.h"
+
+struct save_run {
+    const char *topology_file; /* kept with the run */
+    struct runfile_rehearsal rehearsal;
+    int64_t wall_us; /* the wall clock at 0 of the history's clock */
+};
+
+/* Write events, legs and rows into RUN_DIR/run.db, which must not exist yet.
+ * Errors   ERR_IO  the file cannot be written; what is there of it is of no use */
+MUST_CHECK enum err save_history(const char *run_dir, const struct history *history,
+                                 const struct save_run *run);
+
+#endif

@@ -1,0 +1,141 @@
+#include "cluster/recording/wiring.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define COLUMNS 4 /* the groups, and then by enum proc_kind */
+#define HEAD    26
+#define MARGIN  10
+
+struct column {
+    int rows, width, x;
+};
+
+static int most(int a, int b)
+{
+    return a > b ? a : b;
+}
+
+static void add(struct column *columns, struct wiring_box *b)
+{
+    static const char *const heads[COLUMNS] = {"Phones", "Unified CM", "PG", "Controller"};
+    struct column *c = &columns[b->column];
+    b->nth = c->rows++;
+    b->head = b->nth == 0 ? heads[b->column] : NULL;
+    c->width = most(c->width, 16 + most(9 * (int)strlen(b->name), 6 * (int)strlen(b->note)));
+}
+
+static void add_group(struct wiring *w, struct column *columns, const struct topology *t,
+                      uint32_t g)
+{
+    struct wiring_box *b = &w->boxes[PROCS_MAX + 1 + g];
+    b->name = t->groups[g].name;
+    snprintf(b->note, sizeof b->note, "%u phone%s", design_phones(t, g),
+             design_phones(t, g) == 1 ? "" : "s");
+    for (uint32_t i = 0; i < t->phones_n; i++) {
+        b->procs |= t->phones[i].group == g ? design_bit(t->phones[i].fleet) : 0;
+    }
+    for (uint32_t i = 0; i < t->gateways_n; i++) {
+        b->procs |= t->gateways[i].group == g ? design_bit(t->gateways[i].fleet) : 0;
+    }
+    add(columns, b);
+}
+
+static void add_server(struct wiring *w, struct column *columns, const struct topology *t,
+                       struct proc_id id)
+{
+    const struct topology_proc *p = topology_proc_of(t, id);
+    const char *role = p->kind != PROC_NODE ? (p->side == SIDE_A ? "side A" : "side B")
+                       : p->publisher       ? "publisher"
+                                            : "subscriber";
+    struct wiring_box *b = &w->boxes[id.v];
+    if (b->name == NULL) {
+        *b = (struct wiring_box){.name = p->name, .column = (int)p->kind, .procs = design_bit(id)};
+        snprintf(b->note, sizeof b->note, "%s", p->place[0] != '\0' ? p->place : role);
+        add(columns, b);
+    }
+}
+
+static void place(struct wiring *w, struct column *columns)
+{
+    const int pitch = w->size.height + w->size.down;
+    int rows = 0;
+    w->width = MARGIN;
+    for (struct column *c = columns; c < columns + COLUMNS; c++) {
+        c->x = w->width;
+        c->width = most(c->width, w->size.width);
+        w->width += c->rows > 0 ? c->width + w->size.across : 0;
+        rows = most(rows, c->rows);
+    }
+    w->width += MARGIN - w->size.across;
+    w->height = HEAD + rows * pitch;
+    for (struct wiring_box *b = w->boxes; b < w->boxes + WIRING_BOXES_MAX; b++) {
+        b->x = columns[b->column].x;
+        b->y = HEAD + (rows - columns[b->column].rows + 2 * b->nth + 1) * pitch / 2;
+        b->width = columns[b->column].width;
+    }
+}
+
+static void wire(struct wiring *w, uint32_t from, uint32_t to, const char *kind)
+{
+    const struct wiring_box *a = &w->boxes[from], *b = &w->boxes[to];
+    if (a->name == NULL || b->name == NULL) {
+        return;
+    }
+    struct wiring_wire *one = &w->wires[w->wires_n++];
+    const int bend = w->size.across / 2, half = w->size.height / 2, right = a->x + a->width;
+    *one = (struct wiring_wire){.from = a, .to = b, .kind = kind};
+    if (a->column != b->column) {
+        snprintf(one->path, sizeof one->path, "M%d %dC%d %d %d %d %d %d", right, a->y, right + bend,
+                 a->y, b->x - bend, b->y, b->x, b->y);
+    } else if (b->nth == a->nth + 1) {
+        snprintf(one->path, sizeof one->path, "M%d %dV%d", a->x + a->width / 2, a->y + half,
+                 b->y - half);
+    } else {
+        one->kind = "far";
+        snprintf(one->path, sizeof one->path, "M%d %dC%d %d %d %d %d %d", a->x, a->y, a->x - bend,
+                 a->y, b->x - bend, b->y, b->x, b->y);
+    }
+}
+
+static void wire_two(struct wiring *w, const struct topology *t, struct proc_id from,
+                     struct proc_id to)
+{
+    const struct topology_proc *a = topology_proc_of(t, from), *b = topology_proc_of(t, to);
+    if (a->kind == b->kind && a->pair == b->pair && from.v < to.v) {
+        wire(w, from.v, to.v, a->kind == PROC_NODE ? "mesh" : "private");
+    } else if (proc_id_eq(b->ctimanager_node, from)) {
+        wire(w, from.v, to.v, "cti");
+    } else if (a->kind == PROC_PG && b->kind == PROC_ICM) {
+        wire(w, from.v, to.v, "controller");
+    }
+}
+
+void wiring_lay_out(const struct topology *t, uint64_t servers, struct wiring_size size,
+                    struct wiring *w)
+{
+    struct column columns[COLUMNS] = {0};
+    *w = (struct wiring){.size = size};
+    for (uint32_t g = 0; g < t->groups_n; g++) {
+        add_group(w, columns, t, g);
+    }
+    DESIGN_EACH (id, servers) {
+        DESIGN_EACH (beside, topology_proc_of(t, id)->kind == PROC_PG ? design_sides(t, id)
+                                                                      : design_bit(id)) {
+            add_server(w, columns, t, beside);
+        }
+    }
+    place(w, columns);
+    for (uint32_t g = 0; g < t->groups_n; g++) {
+        for (uint32_t i = 0; i < t->groups[g].members_n; i++) {
+            const struct proc_id node = t->groups[g].members[i];
+            wire(w, PROCS_MAX + 1 + g, node.v,
+                 proc_id_eq(node, design_home(t, g)) ? "home" : "backup");
+        }
+    }
+    DESIGN_EACH (from, servers) {
+        DESIGN_EACH (to, servers) {
+            wire_two(w, t, from, to);
+        }
+    }
+}

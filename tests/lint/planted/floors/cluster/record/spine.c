@@ -1,2 +1,0 @@
-#include <czmq.h> /* PLANTED: <czmq.h> is not for cluster/record */
-#include <sqlite3.h>
