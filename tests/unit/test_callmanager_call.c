@@ -398,6 +398,26 @@ static void test_callmanager_call__the_table_is_full_and_recovers(void **state)
     free(c);
 }
 
+static void test_callmanager_call__a_full_table_of_parties_refuses_and_recovers(void **state)
+{
+    (void)state;
+    struct cluster *c = phones(3);
+    struct callmanager *cm = &c->nodes[1].cm;
+    const struct device_id filler = {3};
+    uint32_t n = 0;
+    while (party_add(cm, (struct call_id){n + 1}, filler, cm->self, cm->self) != NULL) {
+        n++;
+    }
+    assert_int_equal(n, PARTIES_MAX - 1);
+    dial(c, 1, 1, "1002", "");
+    check_leg(c, 1, LEG_ENDED, REASON_FULL, 0);
+    party_drop(cm, party_find(cm, (struct call_id){7}, filler));
+    party_drop(cm, party_find(cm, (struct call_id){n}, filler));
+    talk(c, 1, 2);
+    assert_false(party_has_room(cm));
+    free(c);
+}
+
 static void test_callmanager_call__legs_are_listed_in_pages(void **state)
 {
     (void)state;
@@ -441,6 +461,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_callmanager_call__an_unanswered_route_point_has_a_recovery_number),
     cmocka_unit_test(test_callmanager_call__cti_dials_and_answers_for_a_phone),
     cmocka_unit_test(test_callmanager_call__the_table_is_full_and_recovers),
+    cmocka_unit_test(test_callmanager_call__a_full_table_of_parties_refuses_and_recovers),
     cmocka_unit_test(test_callmanager_call__legs_are_listed_in_pages),
 };
 

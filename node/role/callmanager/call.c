@@ -13,7 +13,9 @@ static const struct call_id no_call = {0};
 
 void call_forget_all(struct callmanager *cm)
 {
-    memset(cm->calls, 0, sizeof cm->calls);
+    if (cm->calls_n > 0) {
+        memset(cm->calls, 0, sizeof cm->calls);
+    }
     cm->calls_n = 0;
     cm->calls_at = INSTANT_NEVER;
 }
@@ -176,7 +178,7 @@ void call_fail(struct callmanager *cm, struct call *call, enum reason reason)
 enum reason call_dial(struct callmanager *cm, struct device_id device, struct proc_id server,
                       uint32_t line, const char *number, const char *ani, struct call *consult_of)
 {
-    if (cm->parties_free == 0) {
+    if (!party_has_room(cm)) {
         return REASON_FULL;
     }
     struct call *call = call_new(cm);

@@ -67,11 +67,12 @@ struct callmanager {
     struct call calls[CALLS_MAX];
     /* party */
     uint32_t parties_n, parties_free;
-    struct party parties[PARTIES_MAX];
+    uint32_t parties_used; /* the highest slot that ever held a party */
     /* mesh */
     struct mesh_peer mesh[PROCS_MAX + 1];
-    /* Last: only devices_n of them are touched. */
+    /* Last, because only the first devices_n and parties_used are touched. */
     struct device devices[DEVICES_MAX + 1];
+    struct party parties[PARTIES_MAX];
 };
 
 /* All pointers are borrowed for the whole life. */

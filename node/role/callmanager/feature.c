@@ -82,7 +82,7 @@ enum reason feature_consult(struct callmanager *cm, struct call *call, struct pa
     if (registry_device(cm->registry, p->device)->kind != DEVICE_KIND_PHONE) {
         return REASON_BAD_REQUEST;
     }
-    if (cm->calls_n == CALLS_MAX || cm->parties_free == 0) {
+    if (cm->calls_n == CALLS_MAX || !party_has_room(cm)) {
         return REASON_FULL;
     }
     if (p->state == LEG_CONNECTED) {

@@ -92,7 +92,7 @@ static uint32_t incarnation_of(struct call_id call)
 static void mark_owner_lost(struct callmanager *cm, struct proc_id node, uint32_t incarnation,
                             bool anew)
 {
-    for (uint32_t i = 1; i < PARTIES_MAX; i++) {
+    for (uint32_t i = 1; i <= cm->parties_used; i++) {
         struct party *p = &cm->parties[i];
         if (!call_id_some(p->call) || !proc_id_eq(p->owner, node) || call_id_some(p->consult_of)) {
             continue;
@@ -102,7 +102,7 @@ static void mark_owner_lost(struct callmanager *cm, struct proc_id node, uint32_
             owner_lost(cm, p);
         }
     }
-    for (uint32_t i = 1; i < PARTIES_MAX; i++) {
+    for (uint32_t i = 1; i <= cm->parties_used; i++) {
         struct party *p = &cm->parties[i];
         if (!call_id_some(p->call) || !proc_id_eq(p->owner, node) || !call_id_some(p->consult_of)) {
             continue;
@@ -129,7 +129,7 @@ void mesh_node_lost(struct callmanager *cm, struct proc_id node, uint32_t incarn
         return;
     }
     mark_owner_lost(cm, node, incarnation, false);
-    for (uint32_t i = 1; i < PARTIES_MAX; i++) {
+    for (uint32_t i = 1; i <= cm->parties_used; i++) {
         struct party *p = &cm->parties[i];
         if (call_id_some(p->call) && proc_id_eq(p->owner, cm->self) &&
             proc_id_eq(p->server, node) &&

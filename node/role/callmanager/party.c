@@ -14,25 +14,25 @@ static void copy_number(char *to, const char *from)
 
 void party_forget_all(struct callmanager *cm)
 {
-    memset(cm->parties, 0, sizeof cm->parties);
-    for (uint32_t i = 1; i < PARTIES_MAX; i++) {
-        cm->parties[i].next = i + 1 < PARTIES_MAX ? i + 1 : 0;
-    }
-    cm->parties_free = 1;
-    cm->parties_n = 0;
+    cm->parties_n = cm->parties_free = cm->parties_used = 0;
+}
+
+bool party_has_room(const struct callmanager *cm)
+{
+    return cm->parties_n < PARTIES_MAX - 1;
 }
 
 uint32_t party_index(const struct callmanager *cm, const struct party *p)
 {
     ASSERT(p > cm->parties);
-    ASSERT(p < cm->parties + PARTIES_MAX);
+    ASSERT(p <= cm->parties + cm->parties_used);
     return (uint32_t)(p - cm->parties);
 }
 
 struct party *party_at(struct callmanager *cm, uint32_t index)
 {
     ASSERT(index > 0);
-    ASSERT(index < PARTIES_MAX);
+    ASSERT(index <= cm->parties_used);
     return &cm->parties[index];
 }
 
@@ -41,10 +41,14 @@ struct party *party_add(struct callmanager *cm, struct call_id call, struct devi
 {
     ASSERT(call_id_some(call));
     ASSERT(device.v > 0 && device.v <= cm->devices_n);
-    uint32_t index = cm->parties_free;
-    if (index == 0) {
+    if (!party_has_room(cm)) {
         return NULL;
     }
+    if (cm->parties_free == 0) {
+        cm->parties_free = ++cm->parties_used;
+        cm->parties[cm->parties_free] = (struct party){0};
+    }
+    const uint32_t index = cm->parties_free;
     struct party *p = party_at(cm, index);
     ASSERT(!call_id_some(p->call));
     cm->parties_free = p->next;

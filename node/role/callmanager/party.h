@@ -49,6 +49,7 @@ struct party_change {
 };
 
 void party_forget_all(struct callmanager *cm);
+bool party_has_room(const struct callmanager *cm);
 /* A new party of `device`, IDLE; NULL: the table is full, nothing has changed. */
 struct party *party_add(struct callmanager *cm, struct call_id call, struct device_id device,
                         struct proc_id server, struct proc_id owner);
