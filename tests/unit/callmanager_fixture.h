@@ -150,19 +150,25 @@ static inline struct msg_command_result commit(struct cluster *c, uint16_t origi
     return proposed.results[0];
 }
 
+/* Deliver the letters in order, including those that they cause. */
+static inline void deliver_all(struct cluster *c)
+{
+    for (uint32_t i = 0; i < c->letters_n; i++) {
+        const struct letter *l = &c->letters[i];
+        if (c->nodes[l->to].alive) {
+            callmanager_message(&c->nodes[l->to].cm, c->now, l->link, (struct proc_id){l->from},
+                                &l->msg);
+        }
+    }
+    c->letters_n = 0;
+}
+
 /* Commit all that is proposed, deliver all that is said, until nothing moves. */
 static inline void settle(struct cluster *c)
 {
     while (c->proposals_n > 0 || c->letters_n > 0) {
         if (c->letters_n > 0) {
-            static struct letter l;
-            l = c->letters[0];
-            c->letters_n--;
-            memmove(&c->letters[0], &c->letters[1], c->letters_n * sizeof c->letters[0]);
-            if (c->nodes[l.to].alive) {
-                callmanager_message(&c->nodes[l.to].cm, c->now, l.link, (struct proc_id){l.from},
-                                    &l.msg);
-            }
+            deliver_all(c);
             continue;
         }
         struct proposal p = c->proposals[0];
