@@ -31,9 +31,10 @@ hostile_find() {
     [ -x "$HOSTILE" ] || skip "hostile is not built"
 }
 
-# eventually SECONDS COMMAND...: until it succeeds; fails with its last output if it never does.
+# eventually SECONDS COMMAND...: until it succeeds; fails with its last output if it never does. The pauses grow from
+# 50 to 400 ms, because each try starts programs, and a long wait should leave the processors to the cluster.
 eventually() {
-    local end=$((SECONDS + $1)) output
+    local end=$((SECONDS + $1)) output pause=5
     shift
     until output=$("$@" 2>&1); do
         if [ "$SECONDS" -ge "$end" ]; then
@@ -41,7 +42,8 @@ eventually() {
             echo "$output"
             return 1
         fi
-        sleep 0.05
+        sleep "$(printf '0.%02d' "$pause")"
+        pause=$((pause < 30 ? pause * 4 / 3 + 1 : 40))
     done
 }
 

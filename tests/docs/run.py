@@ -22,6 +22,7 @@ from pathlib import Path
 MARK = "@@@ "
 COMMAND_S = 120
 READER_S = 10
+AGAIN_S = 0.2
 LOOKS = re.compile(r"\./rehome (status|calls|agents|pg|tcd|events|registrations|raft( log| trace| members|$))\b[^;&]*$")
 INLINE = re.compile(r"`(?:\./)?rehome ([a-z]+)((?: [^`]*)?)`")
 PLURAL = re.compile(r'plural_of\([^"]*"([^"]+)",\s*"([^"]+)"')
@@ -141,6 +142,7 @@ def play(root, steps):
             end = time.monotonic() + READER_S
             type_in(shell, step)
             while step.ended and LOOKS.match(step.command) and any(step.complaints()) and time.monotonic() < end:
+                time.sleep(AGAIN_S)
                 type_in(shell, step)
             if step.ended is None:
                 return
