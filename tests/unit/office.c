@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 
 #define QUEUE_MAX 8192
 #define STEPS_MAX 200000
@@ -531,8 +532,10 @@ static void open_office(struct office *o)
 
 struct office *office_new(void)
 {
-    struct office *o = calloc(1, sizeof *o);
-    ASSERT(o != NULL);
+    /* Little of its 100 MB is touched; from calloc, the sanitizer would mark all of it twice. */
+    struct office *o =
+        mmap(NULL, sizeof *o, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    ASSERT(o != MAP_FAILED);
     o->now.us = 1000000;
     plan(&o->topology);
     for (uint16_t v = 1; v <= OFFICE_PROCS; v++) {
@@ -566,7 +569,7 @@ void office_free(struct office *o)
         ctimanager_deinit(&o->nodes[v].cti);
     }
     free(o->fleet_memory);
-    free(o);
+    munmap(o, sizeof *o);
 }
 
 /* ---- What one can see ---- */
