@@ -80,13 +80,23 @@ uint32_t chaos_draw_kinds(const struct topology *t, bool lose_quorum)
     return kinds;
 }
 
+/* The range that kinds are drawn from. It depends on the kinds asked for, not on those that exist,
+ * so a new kind leaves old seeds as they are. */
+static uint32_t range_of(uint64_t kinds)
+{
+    uint32_t end = kinds >> FAULT_REMOVE == 0 ? FAULT_REMOVE : FAULT_REPLACE + 1;
+    while (kinds >> end != 0) {
+        end++;
+    }
+    return end;
+}
+
 static enum fault_kind deal(struct draw *d, uint32_t kinds)
 {
     enum fault_kind kind = FAULT_NONE;
     d->deck = d->deck != 0 ? d->deck : kinds;
     while ((d->deck & CHAOS_DRAW_KIND(kind)) == 0) {
-        kind = (enum fault_kind)rand_below(
-            &d->rand, kinds < CHAOS_DRAW_KIND(FAULT_REMOVE) ? FAULT_REMOVE : FAULT_COUNT);
+        kind = (enum fault_kind)rand_below(&d->rand, range_of(kinds));
     }
     d->deck &= ~CHAOS_DRAW_KIND(kind);
     return kind;
