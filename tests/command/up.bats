@@ -156,6 +156,12 @@ signal.pause()" 3>&-)
     [ "$status" = 74 ]
 }
 
+@test "a process of a cluster that a background job started still ends at SIGQUIT" {
+    (ulimit -c 0 && trap '' INT QUIT && exec "$REHOME" up --topology small --phones 10 --agents 5 --quiet)
+    kill -QUIT "$("$REHOME" status --json | jq '.nodes[] | select(.name == "sub1") | .pid')"
+    "$REHOME" wait 'nodes.sub1.state == down' --timeout 5s
+}
+
 @test "a cluster that comes up again at other addresses is healthy, and has what it had" {
     "$REHOME" up --topology small --phones 10 --agents 5 --block 127.201.1 --quiet
     "$REHOME" forward 1005 1006

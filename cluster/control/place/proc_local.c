@@ -170,7 +170,9 @@ static _Noreturn void become(const char *program, const char *log, const char *p
     (void)unsetenv("NOTIFY_SOCKET");
     (void)unsetenv("WATCHDOG_USEC");
     (void)unsetenv("WATCHDOG_PID");
+    /* A shell ignores these two in a background job, and nohup ignores SIGHUP. */
     (void)signal(SIGINT, SIG_DFL);
+    (void)signal(SIGQUIT, SIG_DFL);
     (void)signal(SIGTERM, SIG_DFL);
     (void)signal(SIGHUP, SIG_DFL);
     sigset_t none;
