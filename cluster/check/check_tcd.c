@@ -74,7 +74,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
                   (unsigned long long)all.gone_n, all.rows_n, (unsigned long long)changed,
                   (long long)which, (unsigned long long)all.twice);
     } else {
-        check_say(ret, check_verdict(compared, 0), "%llu rows are still what was stored",
+        check_say(ret, check_verdict(compared, 0), "%llu rows are unchanged since they were stored",
                   (unsigned long long)compared);
     }
     stored_free(&all);

@@ -84,7 +84,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "agents who were logged out log in again once their phone is registered")                    \
     X(other_agents_stay, promise_agents_others, SHARE,                                             \
       "agents whose CallManager lives while another one dies stay logged in")                      \
-    X(no_agent_logged_out, promise_agents_none_out, SHARE, "the fault logs nobody out with 50003") \
+    X(no_agent_logged_out, promise_agents_none_out, SHARE,                                         \
+      "the fault logs no agent out with 50003")                                                    \
     X(agents_keep_state, promise_agents_states, NONE,                                              \
       "available stays available, not ready stays not ready, and a call or wrap-up that was cut "  \
       "returns the agent to the previous state")                                                   \
@@ -105,7 +106,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(pg_stays, promise_pg_stays, NONE, "the active PG side does not change after recovery")       \
     /* times without control */                                                                    \
     X(no_control, promise_control_none, NONE,                                                      \
-      "while neither PG side can act none is active, and nothing is routed")                       \
+      "while neither PG side can act, no side is active and no call is routed")                    \
     X(control_returns, promise_control_back, TIME,                                                 \
       "a PG side is active in time after a PG side returned, and after a CTI Manager did")         \
     X(control_routes, promise_control_routed, NONE,                                                \
@@ -120,7 +121,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
       "at the last cut of the private network the other PG side takes over in time, with all "     \
       "monitors")                                                                                  \
     X(cut_lets_go, promise_cut_lets_go, TIME,                                                      \
-      "the PG side that is cut off gives up the control in time")                                  \
+      "the PG side that is cut off gives up control in time")                                      \
     X(cut_taken, promise_cut_taken, TIME,                                                          \
       "when the active PG side is cut off the other one takes over in time, with all monitors")    \
     X(cut_one_active, promise_cut_one, NONE,                                                       \
@@ -147,15 +148,15 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(registers_without_publisher, promise_registry_registers, NONE,                               \
       "devices register while the publisher is away")                                              \
     X(config_refused, promise_registry_config_refused, NONE,                                       \
-      "configuration is refused, and none is written, while the publisher is away")                \
+      "every write of configuration is refused while the publisher is away")                       \
     X(user_data_written, promise_registry_user_data, NONE,                                         \
-      "user data is written, and none is refused, while the publisher is away")                    \
+      "every write of user data succeeds while the publisher is away")                             \
     X(no_leader, promise_registry_no_leader, TIME,                                                 \
-      "without a majority of the nodes nobody leads, and no node keeps its lease")                 \
+      "without a majority there is no leader, and no node keeps its lease")                        \
     X(registrations_refused, promise_registry_none_registers, NONE,                                \
       "without a majority registrations are refused with NO_QUORUM")                               \
     X(user_data_refused, promise_registry_user_data_refused, NONE,                                 \
-      "without a majority user data is refused, and none is written")                              \
+      "without a majority every write of user data is refused")                                    \
     X(new_calls_refused, promise_registry_no_new_call, NONE,                                       \
       "without a majority new calls are refused with NO_QUORUM")                                   \
     X(leader_returns, promise_registry_again, TIME,                                                \
@@ -186,8 +187,8 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
     X(controller_returns, promise_icm_returns, NONE,                                               \
       "the side that failed returns, and is given the state and the records that it lacks")        \
     X(controller_routes, promise_icm_routed, BOTH,                                                 \
-      "when a side of the controller fails each request for a route is answered, and none waits "  \
-      "longer than that may last")                                                                 \
+      "when a side of the controller fails each request for a route is answered, within the time " \
+      "that a change of side may take")                                                            \
     X(controller_pg_stays, promise_icm_pg_stays, NONE,                                             \
       "no PG side becomes active or gives up when a side of the controller fails")                 \
     X(no_record_cut, promise_icm_whole, NONE,                                                      \

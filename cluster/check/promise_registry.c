@@ -115,7 +115,7 @@ void promise_registry_leader(const struct history *h, struct check_result *ret)
     struct proc_id leader = leader_at(h, fault->from);
     const struct event *next = first_serving(h, fault->from);
     if (!proc_id_some(leader)) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "nobody led before");
+        check_say(ret, VERDICT_INCONCLUSIVE, "there was no leader before the fault");
     } else if (history_up(h, leader, SERVICE_NONE, fault->from)) {
         bool replaced = next != NULL && next->at.us < incident_next(h);
         check_say(ret, check_verdict(1, replaced ? 1 : 0), "%s led, and %s %s",

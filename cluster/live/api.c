@@ -249,7 +249,7 @@ static void answer_events(const struct call *c)
         return;
     }
     if (after > playback_ask(c->playback->config.file, "SELECT max(id) FROM event", 0)) {
-        http_refuse(c->request, 410, "this record has no such event; begin again with after=0");
+        http_refuse(c->request, 410, "this recording has no such event; begin again with after=0");
     } else {
         http_stream(c->request, next_events, after);
     }

@@ -114,7 +114,7 @@ void against_write(FILE *f, const struct judged *const runs[2], const char *cons
     page_say(f, "%s against %s", names[0], names[1]);
     fputs("</title>", f);
     page_style_write(f);
-    fputs("</head><body><main><h1>Two runs, laid over each other at the fault</h1>", f);
+    fputs("</head><body><main><h1>Two runs, aligned on the fault</h1>", f);
     for (int i = 0; i < 2; i++) {
         const int64_t length = runs[i]->run.history.end_us - runs[i]->timings.fault_at;
         introduce(f, runs[i], names[i], i);

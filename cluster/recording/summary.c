@@ -120,9 +120,9 @@ static void say_records(struct summary *s, const struct ledger *l)
     uint64_t wrong =
         l->by_class[LEDGER_LOST] + l->by_class[LEDGER_DUPLICATE] + l->by_class[LEDGER_UNEXPLAINED];
     if (l->conclusive && l->calls > 0 && wrong == 0) {
-        say(s, "No call record is missing, and none is there twice.");
+        say(s, "No call record is missing or duplicated.");
     } else if (l->conclusive && wrong > 0) {
-        say(s, "%llu call %s missing, there twice, or wrong.", (unsigned long long)wrong,
+        say(s, "%llu call %s missing, duplicated or wrong.", (unsigned long long)wrong,
             plural_of(wrong, "record is", "records are"));
     }
 }

@@ -139,7 +139,7 @@ enum reason replica_members_step(struct replica *r, struct proc_id node, enum me
     }
     if (proc_id_eq(node, r->config.self)) {
         replica_yield(r);
-        return say(ret_why, REASON_BUSY, "it leads, and hands over first");
+        return say(ret_why, REASON_BUSY, "it is the leader, and must hand over first");
     }
     propose(r, node, next);
     return say(ret_why, REASON_BUSY, "a change of the members is under way");

@@ -48,7 +48,7 @@ promises:
   - {id: S4-AGENTS-IN, judge: no_agent_logged_out, must: true, text: Nobody is logged out with 50003}
   # conforms: 48
   - {id: S4-AGENTS-KEPT, judge: agents_keep_state,
-     text: "Available stays available, not ready stays not ready, a cut call or wrap-up ends in what was before"}
+     text: "Available stays available, not ready stays not ready, a cut call or wrap-up ends in the previous state"}
   - {id: S4-STANDBY, judge: pg_stands_by, must: true, text: "When it returns, the side that was active stands by with the state of the other one"}
   # conforms: 28
   - {id: S4-PG-STAYS, judge: pg_stays, must: true, text: The PG does not fail back}

@@ -51,7 +51,7 @@ promises:
   - {id: S2-AGENTS-IN, judge: no_agent_logged_out, must: true, text: Nobody is logged out with 50003}
   # conforms: 48
   - {id: S2-AGENTS-KEPT, judge: agents_keep_state,
-     text: "Available stays available, not ready stays not ready, a cut call or wrap-up ends in what was before"}
+     text: "Available stays available, not ready stays not ready, a cut call or wrap-up ends in the previous state"}
   # conforms: 24, 37
   - {id: S2-STANDBY, judge: pg_stands_by, must: true, text: "When it returns, the side that was active stands by with the state of the other one"}
   # conforms: 28

@@ -40,7 +40,7 @@ finally:
 
 # What must follow, and who judges it (rehome explain JUDGE).
 promises:
-  - {id: S8-NO-LEADER, judge: no_leader, must: true, text: "Nobody leads, and no node that lives keeps its lease"}
+  - {id: S8-NO-LEADER, judge: no_leader, must: true, text: "There is no leader, and every running node loses its lease"}
   - {id: S8-PHONES, judge: nobody_else_moves, must: true, text: Phones and gateways of the CallManager that lives stay with it}
   - {id: S8-CALLS, judge: calls_go_on, must: true, text: Calls in progress there go on}
   - {id: S8-MEDIA, judge: preserved_media, text: The media of the others never pauses}

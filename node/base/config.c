@@ -9,9 +9,9 @@ static const char *fallback_complaint(const char *value)
             return NULL;
         }
     }
-    return value[0] == '\0'
-               ? NULL
-               : "fallback is graceful, auto or manual; or nothing, then the topology says";
+    return value[0] == '\0' ? NULL
+                            : "fallback is graceful, auto or manual; an empty value restores the "
+                              "topology's setting";
 }
 
 static const char *recovery_complaint(const struct topology *t, const char *number,

@@ -11,15 +11,15 @@
 #define ERR_MAP(X)                                   \
     X(OK, "ok")                                      \
     X(FULL, "a table or queue with a limit is full") \
-    X(INVALID, "a value that cannot be")             \
+    X(INVALID, "an invalid value")                   \
     X(UNKNOWN, "no such thing")                      \
     X(EXISTS, "it is already there")                 \
-    X(TRUNCATED, "the bytes end too early")          \
+    X(TRUNCATED, "the data ends too early")          \
     X(TOO_BIG, "larger than its limit")              \
-    X(CORRUPT, "what is there is damaged")           \
-    X(VERSION, "a version that is not spoken here")  \
+    X(CORRUPT, "the data is damaged")                \
+    X(VERSION, "an unsupported version")             \
     X(STATE, "not possible in this state")           \
-    X(REFUSED, "the other side said no")             \
+    X(REFUSED, "the peer refused")                   \
     X(TIMEOUT, "no answer in time")                  \
     X(IO, "input or output failed")                  \
     X(MEMORY, "out of memory")                       \

@@ -63,15 +63,15 @@ const char *name_no_folder(const char *name)
         return "is longer than 31 bytes";
     }
     if (strchr(name, '/') != NULL) {
-        return "has a /, and its folder cannot";
+        return "contains a /, which a folder name cannot";
     }
     if (name[0] == '.') {
-        return "begins with a point, which hides its folder";
+        return "begins with a dot, which hides its folder";
     }
     for (size_t n = 0; *name != '\0'; name += n) {
         n = utf8_length(name);
         if (n == 0 || utf8_is_control(utf8_code(name, n))) {
-            return "has bytes that are no text";
+            return "has bytes that are not text";
         }
     }
     return NULL;

@@ -15,9 +15,10 @@
     X(ACK_EARLY, "ack-early", "REG-1", "a registration is acknowledged before it is committed")   \
     X(OLD_EPOCH, "old-epoch", "REG-2", "a CallManager forgets to look at epochs")                 \
     X(NO_LEASE, "no-lease", "REG-2", "a CallManager goes on without a lease")                     \
-    X(STALE_READ, "stale-read", "REG-3", "a linearizable lookup is answered from what is there")  \
+    X(STALE_READ, "stale-read", "REG-3",                                                          \
+      "a linearizable lookup is answered from the local replica")                                 \
     X(SKIP_COMMAND, "skip-command", "REG-4", "one replica does not apply every command")          \
-    X(STAY_PUT, "stay-put", "HOME-1", "a device asks nobody but the first member of its group")   \
+    X(STAY_PUT, "stay-put", "HOME-1", "a device asks only the first member of its group")         \
     X(NO_FALLBACK, "no-fallback", "HOME-1", "a device never goes home")                           \
     X(NO_WATCH, "no-watch", "HOME-2", "a device goes home without waiting for the watch")         \
     X(DEAF, "deaf", "HOME-2", "a device does not hear that its keepalives are answered")          \
@@ -36,7 +37,7 @@
     X(USURP, "usurp", "RAFT-1", "a leader that was replaced goes on in the new term")             \
     X(FORGET_TERM, "forget-term", "RAFT-2", "the disk forgets the last term and its vote")        \
     X(SERVE_EARLY, "serve-early", "RAFT-3", "a leader serves before it has applied everything")   \
-    X(LEAVE_POINTS, "leave-points", "LIVE-1", "nobody opens the route points of a dead node")
+    X(LEAVE_POINTS, "leave-points", "LIVE-1", "the route points of a dead node stay closed")
 
 enum plant {
     PLANT_NONE,

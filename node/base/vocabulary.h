@@ -42,7 +42,7 @@
     X(REASON, FULL, full, "a table is full")                                                    \
     X(REASON, BAD_REQUEST, bad_request, "the request makes no sense")                           \
     X(REASON, SHUTDOWN, shutdown, "the service is stopping")                                    \
-    X(REASON, STALE_LINK, stale_link, "the peer started anew")                                  \
+    X(REASON, STALE_LINK, stale_link, "the peer restarted")                                     \
     X(REASON, OVERFLOW, overflow, "more was outstanding than the window holds")                 \
     X(REASON, PEER_LOST, peer_lost, "the other PG side is gone")                                \
     X(REASON, ROLLED_BACK, rolled_back,                                                         \
@@ -53,7 +53,7 @@
       "this PG side found a call of the agent when it took over; it must be over first")        \
     X(REASON, OUTWEIGHED, outweighed,                                                           \
       "the sides of the pair have lost each other, and this one reaches more devices")          \
-    X(REASON, NOT_MEMBER, not_member, "the node is a spare: it serves nobody until it is added")
+    X(REASON, NOT_MEMBER, not_member, "the node is a spare: it serves no devices until it is added")
 
 /* A key on a phone, or the same asked by CTI. */
 #define KEY_MAP(X)                                                                       \
@@ -129,8 +129,9 @@
     X(COMMAND, RELEASE, release, "an owner gives a device back")                                  \
     X(COMMAND, IN_CALL, in_call, "a device without owner has a preserved call")                   \
     X(COMMAND, SERVICE_UP, service_up, "a service started with a new incarnation")                \
-    X(COMMAND, SERVICE_DOWN, service_down, "a service died, said by its process")                 \
-    X(COMMAND, NODE_DOWN, node_down, "a node was silent past its lease, said by the leader")      \
+    X(COMMAND, SERVICE_DOWN, service_down, "a service died, as reported by its process")          \
+    X(COMMAND, NODE_DOWN, node_down,                                                              \
+      "a node was silent past its lease, as reported by the leader")                              \
     X(COMMAND, ROUTE_POINT_OPEN, route_point_open, "a CTI Manager opens a route point at a node") \
     X(COMMAND, FORWARD, forward, "user data: calls to a number go to another")                    \
     X(COMMAND, CONFIG, config, "configuration: a key gets a value")
@@ -170,7 +171,7 @@
     X(OPC_INPUT, AGENT_REQUEST, agent_request, "an agent asked")                        \
     X(OPC_INPUT, WRAPUP, wrapup, "wrap-up data")                                        \
     X(OPC_INPUT, ROUTED, routed, "the controller answered a route request")             \
-    X(OPC_INPUT, ROUTE_FAILED, route_failed, "a route request came to nothing")         \
+    X(OPC_INPUT, ROUTE_FAILED, route_failed, "a route request failed")                  \
     X(OPC_INPUT, PROVIDER_LOST, provider_lost, "the active side lost its CTI provider") \
     X(OPC_INPUT, ACTIVATED, activated, "a side became active")                          \
     X(OPC_INPUT, TICK, tick, "time passed")
@@ -183,12 +184,12 @@
 
 /* The state of a side of the central controller. A side without a partner has none of these
  * states. */
-#define MDS_STATE_MAP(X)                                                                    \
-    X(MDS_STATE, NONE, none, "there is no other side")                                      \
-    X(MDS_STATE, ISOLATED_DISABLED, isolated_disabled,                                      \
-      "it serves nobody: it starts, has no device majority, or the other side serves")      \
-    X(MDS_STATE, ISOLATED_ENABLED, isolated_enabled, "it serves alone")                     \
-    X(MDS_STATE, PAIRED_DISABLED, paired_disabled, "both serve, and the other side orders") \
+#define MDS_STATE_MAP(X)                                                                     \
+    X(MDS_STATE, NONE, none, "there is no other side")                                       \
+    X(MDS_STATE, ISOLATED_DISABLED, isolated_disabled,                                       \
+      "it does not serve: it is starting, has no device majority, or the other side serves") \
+    X(MDS_STATE, ISOLATED_ENABLED, isolated_enabled, "it serves alone")                      \
+    X(MDS_STATE, PAIRED_DISABLED, paired_disabled, "both serve, and the other side orders")  \
     X(MDS_STATE, PAIRED_ENABLED, paired_enabled, "both serve, and this side orders")
 
 /* An input of the routers, the same on both sides. */
@@ -254,7 +255,7 @@
 /* What an operator can order. */
 #define OP_VERB_MAP(X)                                                                         \
     X(OP_VERB, NONE, none, "nothing")                                                          \
-    X(OP_VERB, SERVICE_STOP, service_stop, "stop a service politely")                          \
+    X(OP_VERB, SERVICE_STOP, service_stop, "stop a service cleanly")                           \
     X(OP_VERB, SERVICE_CRASH, service_crash, "crash a service")                                \
     X(OP_VERB, SERVICE_START, service_start, "start a service")                                \
     X(OP_VERB, PHONE, phone, "press a key on a phone (number, key, to)")                       \
@@ -263,7 +264,7 @@
     X(OP_VERB, FORWARD, forward, "forward a number")                                           \
     X(OP_VERB, TRAFFIC, traffic,                                                               \
       "set the calls per second in thousandths: value agents, to phones")                      \
-    X(OP_VERB, SHUTDOWN, shutdown, "end the process politely")                                 \
+    X(OP_VERB, SHUTDOWN, shutdown, "stop the process cleanly")                                 \
     X(OP_VERB, LOOKUPS, lookups, "look devices up linearizably, at a rate per second (value)") \
     X(OP_VERB, MEMBERSHIP, membership,                                                         \
       "bring a node (text) one step nearer to a membership (value); busy: ask again")          \

@@ -86,7 +86,7 @@ int main(int argc, char **argv)
                                   .latency_us = argc > 3 ? strtoll(argv[3], NULL, 10) : 0};
     if (mounted ? !give(argv[1], &order) : order.fault != FAULT_NONE) {
         errx(EX_IOERR, "%s: %s", argv[1],
-             mounted ? strerror(errno) : "no disk of its own is mounted there");
+             mounted ? strerror(errno) : "no rehome disk is mounted there");
     }
     if (order.fault == FAULT_POWER) {
         (void)ftw(argv[1], ask_anew, 8);

@@ -73,10 +73,10 @@ static void parse_options(int argc, char **argv, struct main_options *ret_option
     static const struct argp_option options[] = {
         {"topology", 't', "FILE", 0, "the topology of the cluster", 0},
         {"name", 'n', "NAME", 0, "which process of the topology this is", 0},
-        {"state", 's', "DIR", 0, "the folder for what must survive", 0},
+        {"state", 's', "DIR", 0, "the folder for durable state", 0},
         {"keys", 'k', "DIR", 0, "the folder with the keys of the cluster", 0},
         {"block", 'b', "127.X.Y", 0, "the first three numbers of the addresses", 0},
-        {"private-block", 'p', "X.Y.Z", 0, "the same on the private network, if that is another",
+        {"private-block", 'p', "X.Y.Z", 0, "the same for the private network, if it is separate",
          0},
         {0},
     };

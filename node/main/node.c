@@ -84,9 +84,8 @@ static void offer_a_way_back(const struct program *p, uint32_t nodes)
 {
     if (nodes > 1) {
         log_line(LOG_ERROR,
-                 "event=raft_elsewhere copy=\"the other nodes hold the same log, and give "
-                 "it to one that has none; first see that none of them is down or "
-                 "trails: rehome raft\"");
+                 "event=raft_elsewhere copy=\"the other nodes hold the same log and send it to an "
+                 "empty node; first check that they are all up and current: rehome raft\"");
     } else {
         log_line(LOG_ERROR, "event=raft_alone copy=\"none: without its log the node begins with no "
                             "forwards and no configuration of its own\"");
@@ -187,7 +186,7 @@ static int open_disk(struct program *p, const struct main_options *options,
         log_line(
             LOG_ERROR,
             "event=raft_unusable reason=\"%s: the log is gone, and a voter that has forgotten its "
-            "vote could undo what was acknowledged\"",
+            "vote could undo acknowledged entries\"",
             p->folder);
         offer_a_way_back(p, book->n);
         return EX_DATAERR;
@@ -254,7 +253,7 @@ static int serve(struct program *p, const struct main_options *options)
     const struct proc_id self = options->self;
     static struct raft_greeting_book book;
     if (fill_book(p, topology, self, &book) != ERR_OK) {
-        fprintf(stderr, "%s: a key in %s is no key\n", options->name, options->keys_dir);
+        fprintf(stderr, "%s: a key in %s is invalid\n", options->name, options->keys_dir);
         return EX_IOERR;
     }
     int code = open_disk(p, options, &book);

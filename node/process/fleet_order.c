@@ -157,7 +157,8 @@ void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op
         why_not(p, reason, text);
         if (reason == REASON_NONE && !now) {
             reason = REASON_FULL;
-            snprintf(text, sizeof text, "it was sent, but too many wait for effects");
+            snprintf(text, sizeof text,
+                     "it was sent, but too many requests are pending to follow it");
         }
         fleet_op_done(f, peer, c->id, reason, call, text);
     }
@@ -280,7 +281,7 @@ void fleet_order_agent(struct fleet *f, struct proc_id peer, const struct msg_op
     }
     struct fleet_wait *w = wait_for(f, peer, c->id);
     if (w == NULL) {
-        fleet_op_done(f, peer, c->id, REASON_FULL, 0, "too many wait for effects");
+        fleet_op_done(f, peer, c->id, REASON_FULL, 0, "too many requests are pending");
         return;
     }
     w->agent = a->id;

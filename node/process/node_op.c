@@ -88,7 +88,8 @@ static void look_at_transfer(struct node *n, struct node_operation *o)
     }
     o->used = false;
     done(n, o->peer, o->id, leads ? REASON_NONE : REASON_TIMEOUT, replica_term(r),
-         leads ? "" : "it did not take over in time; the leader stays or was elected anew");
+         leads ? ""
+               : "it did not take over in time; the leader stayed, or another one was elected");
 }
 
 void node_op_look(struct node *n)
@@ -270,8 +271,8 @@ static void transfer(struct node *n, struct proc_id peer, const struct msg_op_tr
     if (err != ERR_OK) {
         o->used = false;
         done(n, peer, ask->id, err == ERR_INVALID ? REASON_BAD_REQUEST : REASON_BAD_STATE, 0,
-             err == ERR_INVALID ? "it is no other voter of the cluster"
-                                : "this node is not the leader, or hands over already");
+             err == ERR_INVALID ? "the target is not another voter of the cluster"
+                                : "this node is not the leader, or is already handing over");
         return;
     }
     struct duration wait = {n->config.topology->timers.raft_election.us * NODE_TRANSFER_TERMS};

@@ -87,7 +87,7 @@ static enum err read_secret(const char *path, char ret_public[CURVE_KEYS_TEXT_LE
     }
     return zmq_curve_public(belongs, ret_secret) == 0 && strcmp(belongs, ret_public) == 0
                ? ERR_OK
-               : bad(path, ERR_CORRUPT, "no secret key of the public one in it");
+               : bad(path, ERR_CORRUPT, "it holds no secret key that matches the public one");
 }
 
 /* The secret file is written last, and holds both: who has it has a key, and its public file can be
@@ -145,7 +145,7 @@ static enum err load_public(const char *dir, const char *name, struct curve_keys
         return bad(path, ERR_IO, strerror(errno));
     }
     if (known->text[0] == '\0' || zmq_z85_decode(known->bytes, known->text) == NULL) {
-        return bad(path, ERR_CORRUPT, "no public key in it");
+        return bad(path, ERR_CORRUPT, "it holds no public key");
     }
     snprintf(known->name, sizeof known->name, "%s", name);
     keys->known_n++;
@@ -174,7 +174,7 @@ static enum err load_own(const char *dir, const char *name, struct curve_keys *k
     return own != NULL && strcmp(own->text, keys->own_public) == 0 &&
                    zmq_z85_decode(keys->own_secret_bytes, keys->own_secret) != NULL
                ? ERR_OK
-               : bad(path, ERR_CORRUPT, "no secret key of the public one in it");
+               : bad(path, ERR_CORRUPT, "it holds no secret key that matches the public one");
 }
 
 enum err curve_keys_load(const char *dir, const char *name, const struct topology *topology,

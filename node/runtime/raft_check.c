@@ -145,7 +145,7 @@ static enum err read_file(const struct check *c, const char *name, struct conten
     }
     if (st.st_size > FILE_MAX) {
         close(fd);
-        return say(c, ERR_CORRUPT, name, "is larger than any that is written here");
+        return say(c, ERR_CORRUPT, name, "is larger than any file that rehome writes");
     }
     ret->len = (size_t)st.st_size;
     ret->bytes = malloc(ret->len + 1);
@@ -225,7 +225,7 @@ static enum err check_closed(struct check *c, const struct segment *s)
     size_t at = 0;
     uint64_t expected = s->end - s->first + 1;
     if (f.len < 8 || get64(f.bytes) != DISK_FORMAT) {
-        err = say(c, ERR_CORRUPT, s->name, "is no segment: its format number is wrong");
+        err = say(c, ERR_CORRUPT, s->name, "is not a segment: its format number is wrong");
     } else if (read_batches(c, &f, &at) != expected || at != f.len) {
         char what[128];
         snprintf(what, sizeof what, "is damaged or truncated at byte %zu of %zu", at, f.len);
@@ -263,7 +263,7 @@ static enum err check_open(struct check *c, const struct segment *s, bool *torn)
         goto done; /* made in advance, never written */
     }
     if (f.len < 8 || get64(f.bytes) != DISK_FORMAT) {
-        err = say(c, ERR_CORRUPT, s->name, "is no segment: its format number is wrong");
+        err = say(c, ERR_CORRUPT, s->name, "is not a segment: its format number is wrong");
         goto done;
     }
     entries = read_batches(c, &f, &at);
@@ -275,7 +275,7 @@ static enum err check_open(struct check *c, const struct segment *s, bool *torn)
         char what[160];
         *torn = true;
         if (goes_on(&f, at)) {
-            snprintf(what, sizeof what, "is damaged at byte %zu and goes on with sound data", at);
+            snprintf(what, sizeof what, "is damaged at byte %zu and has valid data after that", at);
             err = say(c, ERR_CORRUPT, s->name, what);
             goto done;
         }
@@ -329,7 +329,7 @@ static enum err check_snapshot(struct check *c)
     free(f.bytes);
     if (err != ERR_OK) {
         char what[128];
-        snprintf(what, sizeof what, "is no sound snapshot: %s", err_text(err));
+        snprintf(what, sizeof what, "is not a valid snapshot: %s", err_text(err));
         return say(c, err == ERR_VERSION ? err : ERR_CORRUPT, c->newest.name, what);
     }
     c->last = c->newest.index;

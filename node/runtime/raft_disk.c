@@ -160,8 +160,9 @@ static void watch_disk(struct raft_disk *d)
         look_at_room(d);
         return;
     case RAFT_WATCH_SLOW:
-        d->config.waits(d->config.context,
-                        "no snapshot can be stored for a minute: the log grows until one is");
+        d->config.waits(
+            d->config.context,
+            "no snapshot could be stored for a minute: the log grows until one is stored");
         return;
     }
     UNREACHABLE("all words are above");

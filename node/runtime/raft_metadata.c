@@ -53,7 +53,8 @@ static enum err read_one(const char *folder, struct metadata *m, char *text, siz
     m->version = get64(bytes + 8);
     m->term = get64(bytes + 16);
     if (n > RAFT_METADATA_LEN || get64(bytes) != FORMAT || m->version == 0) {
-        return say(folder, m, ERR_CORRUPT, "is no metadata: its format is wrong", text, cap);
+        return say(folder, m, ERR_CORRUPT, "is not a metadata file: its format is wrong", text,
+                   cap);
     }
     return ERR_OK;
 }
@@ -80,7 +81,7 @@ enum err raft_metadata_check(const char *folder, bool has_log, uint64_t log_term
         return say(folder, &both[1], ERR_CORRUPT, "has the version of metadata1", text, cap);
     }
     if (newer->term > TERM_MAX) {
-        return say(folder, newer, ERR_CORRUPT, "says a term that no cluster reaches", text, cap);
+        return say(folder, newer, ERR_CORRUPT, "holds an impossibly high term", text, cap);
     }
     if (newer->term < log_term) {
         char what[128];

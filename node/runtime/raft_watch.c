@@ -51,7 +51,7 @@ static void hear(struct raft_tracer *tracer, int type, const void *data)
     } else if (strcmp(text, CUT_DONE) == 0) {
         w->cutting = false;
     } else if (begins(text, CUT_ENDS) && w->cutting) {
-        note(w, "", "entries that count no more are still there");
+        note(w, "", "obsolete entries are still there");
     }
     uv_mutex_unlock(&w->lock);
 }

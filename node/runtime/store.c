@@ -141,10 +141,11 @@ enum err store_restore(struct store *s, void (*one)(void *context, const struct 
 {
     enum err err = store_each(s->get_state, &s->message, one, context);
     err = err == ERR_OK ? s->backend->restore(s->self, one, context) : err;
-    return err == ERR_OK ? ERR_OK
-                         : store_file_refuse(&s->file, err,
-                                             err == ERR_CORRUPT ? "a row is not what was written"
-                                                                : sqlite3_errmsg(s->db));
+    return err == ERR_OK
+               ? ERR_OK
+               : store_file_refuse(&s->file, err,
+                                   err == ERR_CORRUPT ? "a row has changed since it was written"
+                                                      : sqlite3_errmsg(s->db));
 }
 
 /* Room for one more entry. A queue that a broken disk filled up is the end: going on would forget

@@ -63,8 +63,8 @@ static void offer_a_way_back(struct store_file *f)
     sqlite3_db_config(f->db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
     if (f->twin) {
         log_line(LOG_INFO,
-                 "event=store_elsewhere path=%s copy=\"the other side's, which fills one "
-                 "that is new\"",
+                 "event=store_elsewhere path=%s copy=\"the other side's database, which fills a "
+                 "new one\"",
                  f->path);
     } else if (rescue_into(f, rescued, &rows)) {
         log_line(LOG_WARN,
@@ -95,7 +95,7 @@ static void take_rescued(const struct store_file *f)
         unlink(log);
     }
     if (rename(path, f->path) == 0) {
-        log_line(LOG_WARN, "event=store_replaced path=%s by=\"what was rescued of it\"", f->path);
+        log_line(LOG_WARN, "event=store_replaced path=%s by=\"its rescued rows\"", f->path);
     }
 }
 

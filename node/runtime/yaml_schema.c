@@ -216,7 +216,7 @@ static void read_text(struct yaml_file *f, const yaml_node_t *node, const char *
         yaml_file_complain(f, node, "shorten it", "%s has %zu bytes, at most %u fit", key, length,
                            schema->string.max);
     } else if (strlen(text) < length) {
-        yaml_file_complain(f, node, "leave \\0 out", "%s has a character that ends it", key);
+        yaml_file_complain(f, node, "leave \\0 out", "%s contains a NUL character", key);
     } else {
         memcpy(data, text, length + 1);
     }

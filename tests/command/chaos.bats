@@ -69,7 +69,7 @@ END
     [[ "$output" == *"pga is not a node"* ]]
     with 'at: 0s, for: 1s, fault: crash, target: "controller:B"' >nobody.yaml
     run -1 "$REHOME" sim --scenario ./nobody.yaml --seeds 1 --report run
-    [[ "$output" == *"only 0 of 1 faults found a target: nobody is controller:B"* ]]
+    [[ "$output" == *"only 0 of 1 faults found a target: no process is controller:B"* ]]
     run -3 "$REHOME" check run
 }
 

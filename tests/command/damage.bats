@@ -116,7 +116,7 @@ segment() {
 @test "a term that cannot be: 65" {
     overwrite proc/sub1/raft/metadata1 22 '\377'
     overwrite proc/sub1/raft/metadata2 22 '\377'
-    refused 65 proc/sub1/raft/metadata "a term that no cluster reaches"
+    refused 65 proc/sub1/raft/metadata "an impossibly high term"
 }
 
 @test "a snapshot that is none: 65" {
@@ -241,7 +241,7 @@ same_records() { # of both controller sides, and some
 
 @test "the key of somebody else: 65" {
     cp "$cluster/keys/sub2.cert_secret" "$cluster/keys/sub1.cert_secret"
-    refused 65 keys/sub1.cert_secret "no secret key of the public one"
+    refused 65 keys/sub1.cert_secret "no secret key that matches"
     the_advice_helps
 }
 

@@ -123,8 +123,8 @@ unharmed() {
     attack frames operator
     unharmed
     # Each kind of wrong is told for itself.
-    for why in "the bytes end too early" "larger than its limit" "a version that is not spoken here" \
-        "no such thing" "a value that cannot be" "the other side said no" "not permitted"; do
+    for why in "the data ends too early" "larger than its limit" "an unsupported version" \
+        "no such thing" "an invalid value" "the peer refused" "not permitted"; do
         eventually 3 rejected_some sub1 "operator: $why"
     done
 }

@@ -134,7 +134,7 @@ refuses() {
     refuses 22:23 "judge: idle_phones_rehome" "judge: idle_phones_rehomed" "there is no judge 'idle_phones_rehomed'"
     [[ "$stderr" == *"did you mean 'idle_phones_rehome'?"* ]]
     refuses 22:10 "id: MINE, judge: idle_phones_rehomed" "id: HOME-1, judge: idle_phones_rehome" "every run has a check 'HOME-1'"
-    refuses 22:69 "id: HOME-1, judge: idle_phones_rehome, text: they move" "id: MINE, judge: idle_phones_rehome, text: they move, at_most: soon" "at_most 'soon' is no time"
+    refuses 22:69 "id: HOME-1, judge: idle_phones_rehome, text: they move" "id: MINE, judge: idle_phones_rehome, text: they move, at_most: soon" "at_most 'soon' is not a time"
     refuses 22:66 "at_most: soon" "when: pg_lots" "there is no condition 'pg_lots'"
 }
 
@@ -215,7 +215,7 @@ EOF
     sed -i 's/step: break/step: brake/' "$FILE"
     run --separate-stderr "$REHOME" scenario run all
     [ "$status" = 78 ]
-    [[ "$stderr" == *"mine.yaml:14:12: "*"so none is"* ]]
+    [[ "$stderr" == *"mine.yaml:14:12: "*"so no scenario was run"* ]]
     [ ! -e "$REHOME_HOME/runs" ]
 }
 
@@ -316,7 +316,7 @@ when:
 then: [{step: break, target: "pg:active", within: 5s, text: who is left}]
 finally: [{step: heal, within: 5s, text: back}]
 END
-    why="it cannot be done: nobody is pg:active at the moment"
+    why="it cannot be done: no process is pg:active at the moment"
     run "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/nobody.yaml" --seeds 1 --quiet
     echo "$output"
     [ "$status" = 1 ]

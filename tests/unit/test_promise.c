@@ -134,7 +134,7 @@ static void test_promise__a_bound_that_the_judge_cannot_use_is_refused(void **st
 {
     (void)state;
     expect_complaint("  - {id: A, judge: pg_switches, text: a, at_most: soon}\n",
-                     "mine.yaml:13:51: ", "at_most 'soon' is no time");
+                     "mine.yaml:13:51: ", "at_most 'soon' is not a time");
     expect_complaint("  - {id: A, judge: pg_switches, text: a, at_most: 0s}\n",
                      "mine.yaml:13:51: ", "for example 200ms");
     expect_complaint("  - {id: A, judge: no_device_lost, text: a, at_most: 1s}\n",

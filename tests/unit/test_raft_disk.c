@@ -186,7 +186,7 @@ static void test_raft_disk__a_hole_in_an_open_segment_is_refused(void **state)
     crash_copy(c, folder);
     find(folder, "open-", false, path);
     flip(path, 200);
-    refused(folder, strrchr(path, '/'), "goes on with sound data");
+    refused(folder, strrchr(path, '/'), "has valid data after that");
     cluster_free(c);
 }
 
@@ -244,7 +244,7 @@ static void test_raft_disk__a_bad_snapshot_is_refused(void **state)
     accepted(folder, "");
     find(folder, "snapshot-", false, path);
     flip(path, size_of(path) / 2);
-    refused(folder, strrchr(path, '/'), "no sound snapshot");
+    refused(folder, strrchr(path, '/'), "not a valid snapshot");
     flip(path, size_of(path) / 2);
     accepted(folder, "");
     find(folder, "snapshot-", true, path);
@@ -357,7 +357,7 @@ static void test_raft_disk__a_term_that_no_cluster_reaches_is_refused(void **sta
     struct cluster *c = written(5);
     crash_copy(c, folder);
     overwrite(folder, "metadata1", bytes, sizeof bytes);
-    refused(folder, "/metadata1", "a term that no cluster reaches");
+    refused(folder, "/metadata1", "an impossibly high term");
     cluster_free(c);
 }
 

@@ -252,7 +252,7 @@ static void test_report__it_says_in_sentences_what_the_run_showed(void **state)
         strstr(summary(), " lost their server, and had none for 276 ms at most; 1 talked on"));
     assert_non_null(strstr(summary(), "10 agents were logged out, for 3.00 s at most. "));
     assert_non_null(strstr(summary(), "For 4.90 s no caller reached an agent. "));
-    assert_non_null(strstr(summary(), "No call record is missing, and none is there twice."));
+    assert_non_null(strstr(summary(), "No call record is missing or duplicated."));
     assert_int_equal(number("agents", "longest_out_ms"), 3000);
     char *text = read_report();
     assert_non_null(strstr(text, summary()));
@@ -290,7 +290,7 @@ static void test_report__a_spoilt_run_fails(void **state)
     char *text = read_report();
     assert_non_null(strstr(text, "banner fail"));
     assert_int_equal(number("ledger", "lost"), 1);
-    assert_non_null(strstr(summary(), "1 call record is missing, there twice, or wrong."));
+    assert_non_null(strstr(summary(), "1 call record is missing, duplicated or wrong."));
     const json_t *list = json_object_get(json_object_get(answer, "ledger"), "wrong");
     assert_int_equal(json_array_size(list), 1);
     const json_t *wrong = json_array_get(list, 0);

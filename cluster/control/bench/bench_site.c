@@ -97,7 +97,7 @@ void bench_site_await(struct bench_site *site, bench_site_holds *is, const char 
         }
         if (tick_now_us() > until_us) {
             exit(outcome_error(OUTCOME_TIMEOUT, "try again on an idle machine",
-                               "waited in vain for %d s until %s", WAIT_MS / 1000, what));
+                               "timed out after %d s, waiting until %s", WAIT_MS / 1000, what));
         }
         tick_sleep_ms(POLL_MS);
     }

@@ -269,8 +269,9 @@ static int make_noted(struct work *w, struct fault *f, struct fault *ret)
     return code == OUTCOME_DONE ? told : code;
 }
 
-/* Whether it would be a fault: nobody dies twice, and SIGTERM is not heard by who is stopped. */
-static int judge(struct work *w, const struct fault *f)
+/* Refuse a fault that cannot take effect: a dead process cannot die, and a hung one cannot handle
+ * SIGTERM. */
+static int admit(struct work *w, const struct fault *f)
 {
     char next[2 * NAME_LEN + 32];
     struct proc_pid pid;
@@ -304,7 +305,7 @@ static int make_one(struct work *w, struct fault *fault)
 {
     int code = tick_interrupted() ? outcome_error(OUTCOME_INTERRUPTED, NULL,
                                                   "interrupted before anything was broken")
-                                  : judge(w, fault);
+                                  : admit(w, fault);
     code = code == OUTCOME_DONE ? fault_log_room(w->cluster) : code;
     if (code != OUTCOME_DONE) {
         return code;
@@ -331,8 +332,9 @@ int break_make(struct operator_desk *o, const struct cluster *c, struct fault *f
     code = code == OUTCOME_DONE ? make_one(&w, fault) : code;
     /* Under the lock: until it is gone, the next one would kill it again. */
     if (code == OUTCOME_DONE && is_felt(fault) && !takes_effect(&w, fault, STOP_MS)) {
-        code = outcome_error(OUTCOME_TIMEOUT, "rehome kill TARGET --how crash", "%s did not exit",
-                             fault->target);
+        char next[2 * NAME_LEN + 32];
+        snprintf(next, sizeof next, "rehome kill %s --how crash", fault->target);
+        code = outcome_error(OUTCOME_TIMEOUT, next, "%s did not exit", fault->target);
     }
     end(&w);
     return code;

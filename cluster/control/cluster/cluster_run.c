@@ -271,7 +271,7 @@ static int read_all(const struct workdir *h, const struct cluster_run_options *o
     c->disks = options->disks;
     if (c->disks && !backend->away && geteuid() != 0) {
         return outcome_error(OUTCOME_PRIVILEGES, "run as root, or do without disk faults",
-                             "only root can mount disks of their own");
+                             "only root can mount the disks");
     }
     code = backend->away ? OUTCOME_DONE : programs_there(&c->topology);
     const char *instead = options->instead != NULL ? options->instead : "rehome up --backend local";
@@ -374,7 +374,7 @@ static int take_lock(const struct workdir *h, int *ret_lock)
     }
     close(*ret_lock);
     *ret_lock = -1;
-    return outcome_error(OUTCOME_EXISTS, "wait for it", "another `up` is at work in %s", h->root);
+    return outcome_error(OUTCOME_EXISTS, "wait for it", "another `up` is running in %s", h->root);
 }
 
 void cluster_run_sweep(const struct workdir *h)

@@ -300,7 +300,7 @@ int faults_lock(const struct cluster *c, int *ret_lock)
         }
         if (waited_us > wait_us) {
             return outcome_error(OUTCOME_TIMEOUT, "wait for it, or end it",
-                                 "another command has been at work on a fault for %lld s; it "
+                                 "another command has been working on a fault for %lld s; it "
                                  "holds %s/faults.lock",
                                  (long long)(waited_us / 1000000), c->folder);
         }

@@ -170,8 +170,8 @@ static enum proc_state state_after(enum fault_kind kind)
     return fault_row(kind)->life == FAULT_LIFE_SLEEPS ? PROC_STATE_STOPPED : PROC_STATE_DEAD;
 }
 
-/* Of a process on another machine only the end is known; systemd tells it as a start that failed.
- */
+/* Start the target, and say whether it exits because its log is damaged. On another machine only
+ * the exit is known; systemd reports it as a failed start. */
 static bool refuses(const struct cluster *c, const struct fault *f, uint32_t within_ms)
 {
     struct proc_pid pid;

@@ -116,7 +116,7 @@ static void on_device(struct narrate *u, const struct event *e)
         u->lost_idle += first && e->value != 1 ? 1 : 0;
         if (!u->noticed) {
             u->noticed = true;
-            tell(u, e->at.us, "phones", "the first notice that their CallManager is gone");
+            tell(u, e->at.us, "phones", "the first ones notice that their CallManager is gone");
         }
     } else if (e->kind == EVENT_REGISTERED && !u->healed && u->moves_n < MOVES_MAX &&
                *fate == FATE_LOST_IDLE) {

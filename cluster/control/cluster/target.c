@@ -176,7 +176,7 @@ int target_find(const char *word, const struct topology *t, const struct scene *
         }
     }
     if (n == 0) {
-        return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "nobody is %s at the moment",
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "no process is %s at the moment",
                              word);
     }
     /* "any" is whoever: by the clock, so that it is not always the first. */

@@ -24,7 +24,7 @@
     X(tcd, FILES, "call records; with --check, the ledger")                       \
     X(events, FILES, "what happened, and why")                                    \
     X(kill, ALIVE, "stop, crash or hang a process or a service")                  \
-    X(start, ASKED, "bring back what was killed or hung")                         \
+    X(start, ASKED, "bring back a killed or hung process")                        \
     X(partition, ALIVE, "cut the network between processes (backend netns)")      \
     X(slow, ALIVE, "add network latency or loss")                                 \
     X(disk, ALIVE, "fill, slow down or damage the disk of a process")             \
@@ -41,11 +41,11 @@
     X(report, NOTHING, "write a recorded run as one HTML file")                   \
     X(config, ALIVE, "write configuration, on the publisher")                     \
     X(forward, ALIVE, "send the calls of a number to another")                    \
-    X(traffic, ALIVE, "stop the calls of the fleets, or let them begin again")    \
+    X(traffic, ALIVE, "stop or resume the calls of the fleets")                   \
     X(phone, ALIVE, "press the keys of a phone")                                  \
-    X(agent, ALIVE, "log an agent in or out, ready or not")                       \
+    X(agent, ALIVE, "log an agent in or out, or change its state")                \
     X(logs, FILES, "the log of a process")                                        \
-    X(topology, NOTHING, "describe a site in a file; judge one; make its keys")   \
+    X(topology, NOTHING, "write or check a site's file; make its keys")           \
     X(explain, NOTHING, "an event, a reason, a column, an exit code")
 
 #define COMMAND_DECLARE(word, needs, text)                  \

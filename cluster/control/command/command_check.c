@@ -73,8 +73,9 @@ static int print_history(const struct options *o)
 {
     static struct opened run;
     if (o->json || junit != NULL) {
-        return outcome_error(OUTCOME_USAGE, "rehome check latest --export-history >history.edn",
-                             "--export-history prints no verdict, so --json and --junit have none");
+        return outcome_error(
+            OUTCOME_USAGE, "rehome check latest --export-history >history.edn",
+            "--export-history prints no verdict, so it excludes --json and --junit");
     }
     json_decref(judge_living(o)); /* which is the newest run then */
     open_run(o->args[0], &run);
@@ -113,7 +114,7 @@ const struct options_spec command_report_spec = {
     .doc = "Writes a recorded run as one HTML file; without a name, that of the cluster that runs, "
            "or else the newest.",
     .rows = {{"output", 'o', "FILE", "write it there", NULL, &output},
-             {"against", 0, "OTHER", "lay it over that run, at the first fault of each", NULL,
+             {"against", 0, "OTHER", "overlay it on that run, aligned on their first faults", NULL,
               &against}},
     .args_max = 1};
 
@@ -144,9 +145,10 @@ static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
         const char *slash = strrchr(runs[i].folder, '/');
         names[i] = slash != NULL && slash[1] != '\0' ? slash + 1 : runs[i].folder;
         if (runs[i].judged.timings.fault_at == TIMINGS_NONE) {
-            exit(outcome_error(OUTCOME_DATA, "rehome scenario run subscriber-fails",
-                               "nothing was broken in %s, so there is no fault to lay it at",
-                               runs[i].folder));
+            exit(
+                outcome_error(OUTCOME_DATA, "rehome scenario run subscriber-fails",
+                              "nothing was broken in %s, so there is no fault to align the runs on",
+                              runs[i].folder));
         }
     }
     against_write(out_file_begin(&page),

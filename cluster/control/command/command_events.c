@@ -72,7 +72,8 @@ static void follow_them(const struct cluster *c, struct filter *f)
 static void check_words(const struct options *o)
 {
     if (follow && o->run != NULL) {
-        exit(outcome_error(OUTCOME_USAGE, "leave --follow out", "a recorded run does not go on"));
+        exit(outcome_error(OUTCOME_USAGE, "leave --follow out",
+                           "a recorded run has no new events to follow"));
     }
 }
 
@@ -80,7 +81,7 @@ const struct options_spec command_events_spec = {
     .examples = "rehome events --kind raft_serving\nrehome events --follow --node pga",
     .lacks = OPTIONS_NO_WAIT,
     .doc = "What happened, and why.",
-    .rows = {{"follow", 'f', NULL, "go on as they happen", &follow, NULL},
+    .rows = {{"follow", 'f', NULL, "keep printing events as they happen", &follow, NULL},
              {"kind", 0, "KIND", "only these, for example raft_serving", NULL, &kind},
              {"node", 0, "NAME", "only those of this process", NULL, &node},
              OPTIONS_RUN},

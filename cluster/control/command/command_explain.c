@@ -96,7 +96,7 @@ const struct options_spec command_logs_spec = {
     .lacks = OPTIONS_JSON | OPTIONS_NO_WAIT,
     .args_doc = "NAME",
     .doc = "Prints the log of a process.",
-    .rows = {{"follow", 'f', NULL, "go on as the log grows", &follow, NULL}},
+    .rows = {{"follow", 'f', NULL, "keep printing as the log grows", &follow, NULL}},
     .args_min = 1,
     .args_max = 1};
 

@@ -166,7 +166,7 @@ static void check_read(const struct options *o)
 {
     if (options_choice("kind of read", read_kind, READS) != 0 && o->run != NULL) {
         exit(outcome_error(OUTCOME_USAGE, "leave --read out",
-                           "a record cannot be read linearizably: nobody can confirm it any more"));
+                           "a recorded run cannot be read linearizably: it has no leader to ask"));
     }
 }
 

@@ -141,8 +141,10 @@ static int snapshot(struct view *s, const struct options *o)
     outcome_need(operator_order(s->desk, node, &m, ORDER_MS, &done));
     while (!o->no_wait && *has < done.value) {
         if (tick_now_us() > until_us) {
-            return outcome_error(OUTCOME_TIMEOUT, "rehome logs NODE",
-                                 "%s has not stored the snapshot in time", topology_name(t, node));
+            char next[NAME_LEN + 16];
+            snprintf(next, sizeof next, "rehome logs %s", topology_name(t, node));
+            return outcome_error(OUTCOME_TIMEOUT, next, "%s has not stored the snapshot in time",
+                                 topology_name(t, node));
         }
         tick_sleep_ms(POLL_MS);
         survey_take(s->desk, &s->cluster, NOTICE_MS, &s->scene);
@@ -231,8 +233,8 @@ static int change_members(struct view *s, const struct options *o)
     const struct topology *t = &s->cluster.topology;
     if (action == ADD && target_nearest(o->args[1], t).distance != 0) {
         return outcome_error(OUTCOME_CONFIG, "rehome raft members",
-                             "cannot add %s: the topology has no such node. A node that is to join "
-                             "later stands there with `member: false`",
+                             "cannot add %s: the topology has no such node. List a node that joins "
+                             "later with `member: false`",
                              o->args[1]);
     }
     const struct membership_change change = {.node = find_node(s, o->args[1]),
@@ -276,7 +278,7 @@ static void check_words(const struct options *o)
     }
     if (action != MEMBERS && action != TRACE && o->run != NULL) {
         exit(outcome_error(OUTCOME_USAGE, "rehome events --run R --kind owner_changed",
-                           "a record does not hold the log, only the resulting events"));
+                           "a recorded run does not hold the log, only the resulting events"));
     }
     if (action >= TRANSFER && o->args[1] == NULL) {
         exit(

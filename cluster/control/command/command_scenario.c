@@ -224,7 +224,7 @@ static int run_all(const struct workdir *h, const struct scenario_all *all, cons
     int code = scenario_refused(all);
     if (code != OUTCOME_DONE) {
         return outcome_error((enum outcome)code, "mend the file, or run one scenario by its name",
-                             "not all scenarios can be run, so none is");
+                             "a scenario file is invalid, so no scenario was run");
     }
     for (uint32_t i = 0; i < all->n && code != OUTCOME_INTERRUPTED; i++) {
         if (topology != NULL && !scenario_applies(all->at[i], topology, played[i].why_not)) {

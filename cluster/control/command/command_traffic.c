@@ -22,7 +22,7 @@ static int wait_until_over(struct view *s)
             return OUTCOME_INTERRUPTED;
         }
         if (tick_now_us() >= until) {
-            return outcome_error(OUTCOME_TIMEOUT, "rehome calls", "no call begins any more, but %s",
+            return outcome_error(OUTCOME_TIMEOUT, "rehome calls", "new calls have stopped, but %s",
                                  why);
         }
         tick_sleep_ms(LOOK_MS);
@@ -59,7 +59,7 @@ int command_traffic(const struct options *o, struct view *s)
     } else if (!o->quiet) {
         outcome_done(undo, "%s",
                      on           ? "calls begin again."
-                     : o->no_wait ? "no call begins any more."
+                     : o->no_wait ? "new calls have stopped."
                                   : "all calls are over, all records delivered.");
     }
     return OUTCOME_DONE;

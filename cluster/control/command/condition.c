@@ -96,7 +96,7 @@ static int compare(const struct condition *c, const json_t *found)
     const double is = json_number_value(found), wanted = json_number_value(c->value);
     if (!json_is_null(found) && !json_is_null(c->value) && kind_of(found) != kind_of(c->value)) {
         return outcome_error(OUTCOME_USAGE, "rehome status --json",
-                             "%s is of another type than the value that it is compared with",
+                             "%s and the value that it is compared with have different types",
                              c->key);
     }
     bool holds = json_is_number(found) && json_is_number(c->value) ? (is < wanted   ? c->less

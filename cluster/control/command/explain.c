@@ -46,7 +46,7 @@ static const struct {
     {"class of the ledger", "unseen",
      "the leg began and ended inside a PG switch, or every process that knew of it died"},
     {"class of the ledger", "lost", "a required row is missing; must be zero"},
-    {"class of the ledger", "duplicate", "a row is there twice; must be zero"},
+    {"class of the ledger", "duplicate", "a row is duplicated; must be zero"},
     {"class of the ledger", "unexplained", "a row that no leg accounts for; must be zero"},
     {"check", CHECK_AT_MOST, "a time of the run is no longer than --at-most allows"},
     {"verdict", "pass", "every check held"},

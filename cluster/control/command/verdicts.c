@@ -30,7 +30,7 @@ json_t *verdicts_bounds(const char *text_or_null)
         char *ms = strchr(word, '=');
         if (ms == NULL) {
             exit(outcome_error(OUTCOME_USAGE, "for example --at-most pg_active_ms=1000",
-                               "'%s' is no bound", word));
+                               "'%s' is not of the form KEY=MILLISECONDS", word));
         }
         *ms++ = '\0';
         struct nearest near = nearest_to(word);

@@ -63,8 +63,9 @@ static void put_checks(FILE *out, const struct cluster *c, const struct machines
             l->programs, proc_program(p->kind), l->programs, proc_program(p->kind), l->state,
             p->name, l->etc, l->owner, l->state, p->name);
     if (l->units) {
-        fprintf(out, "[ -d /run/systemd/system ] ||"
-                     " { echo 'it does not run systemd; --prefix goes without'; return 1; }\n");
+        fprintf(out,
+                "[ -d /run/systemd/system ] ||"
+                " { echo 'it does not run systemd; use --prefix to do without it'; return 1; }\n");
     }
     fprintf(out, "}\n");
 }

@@ -177,5 +177,5 @@ int scenario_break_undo(struct scenario_step_stage *st, const struct scenario_st
     st->faults_n = left;
     return met > 0 || whom == NULL
                ? code
-               : outcome_error(OUTCOME_CONFIG, NULL, "nothing is broken as '%s'", whom);
+               : outcome_error(OUTCOME_CONFIG, NULL, "there is no active fault for '%s'", whom);
 }

@@ -65,7 +65,7 @@ static void judge_dose(struct yaml_file *f, const struct scenario_entry *e, uint
         if (judge_key(f, i, e->fault, dose_word(p), may, may && wanted) && may &&
             !dose_set(&read, p, e->dose.of[p])) {
             yaml_file_complain(f, yaml_file_at(f, "faults[%u].%s", i, dose_word(p)), dose_takes(p),
-                               "'%s' is no %s", e->dose.of[p], dose_word(p));
+                               "'%s' is not a valid %s", e->dose.of[p], dose_word(p));
         }
         wanted = wanted && !may;
     }

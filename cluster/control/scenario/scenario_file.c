@@ -199,7 +199,7 @@ static void judge_needs(struct yaml_file *f, const struct scenario *s)
         }
         if (near.distance != 0) {
             yaml_file_complain(f, yaml_file_at(f, "needs[%u]", i), nearest_likely(&near),
-                               "no site can be asked for '%s'", s->needs[i]);
+                               "'%s' is not a known requirement", s->needs[i]);
         }
     }
 }
@@ -292,7 +292,7 @@ static void judge_bound(struct yaml_file *f, const struct promise *p, uint32_t i
         yaml_file_complain(f, at, NULL, "the judge %s has no %s", p->judge, key);
     } else if (!promise_bounds(&one, &unused)) {
         yaml_file_complain(f, at, time ? "for example 200ms" : "for example 99%",
-                           "%s '%s' is no %s", key, text, time ? "time" : "part of all");
+                           "%s '%s' is not a %s", key, text, time ? "time" : "share");
     }
 }
 

@@ -91,8 +91,9 @@ static bool has_traffic(struct scenario_step_stage *st, const struct scenario_st
 {
     struct legs legs = count_legs(st);
     if (time_is_up && legs.up > 0) {
-        snprintf(st->said, sizeof st->said, "%u legs are up, %u on hold, %u in setup, as ever here",
-                 legs.up, legs.on_hold, legs.in_setup);
+        snprintf(st->said, sizeof st->said,
+                 "%u legs are up, %u on hold, %u in setup, which is normal for this site", legs.up,
+                 legs.on_hold, legs.in_setup);
         return true;
     }
     bool holds = st->cluster->topology.traffic.hold_percent == 0 || legs.on_hold > 0;
@@ -184,7 +185,7 @@ static bool pg_is_stuck(struct scenario_step_stage *st)
     if (before == NULL || st->faults_n == 0) {
         return false;
     }
-    snprintf(st->said, sizeof st->said, "not before something returns, neither PG side can");
+    snprintf(st->said, sizeof st->said, "neither PG side can take over until something returns");
     return true;
 }
 

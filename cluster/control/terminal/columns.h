@@ -18,7 +18,7 @@
     X(RAFT, "RAFT", "the node's Raft state: leader, follower, candidate or unavailable")           \
     X(TERM, "TERM>", "the term of Raft: it rises with every election")                             \
     X(COMMIT, "COMMIT>",                                                                           \
-      "the index up to which the log can never be lost; in a record, the highest "                 \
+      "the index up to which the log can never be lost; in a recorded run, the highest "           \
       "that any node had applied")                                                                 \
     X(APPLIED, "APPLIED>", "the index up to which this node's registry has applied the log")       \
     X(TRAILS, "TRAILS>", "how many entries a node is behind the leader's commit index")            \
@@ -80,7 +80,7 @@
     X(NOTICED, "NOTICED>", "how long after a fault the first process noticed it")                  \
     X(ELECTED, "ELECTED>", "how long after a fault a new leader served")                           \
     X(REHOMED, "REHOMED>", "how long after a fault the last idle phone had a server again")        \
-    X(SWITCH, "SWITCH>", "how long after a fault the other PG side had the control")               \
+    X(SWITCH, "SWITCH>", "how long after a fault the other PG side had control")                   \
     X(OUT, "OUT>", "how often a fault logged an agent out")                                        \
     X(CUT, "CUT>", "how many call records a fault cut short")                                      \
     X(MADE, "MADE>", "how many faults of a kind a campaign made")                                  \
