@@ -1,5 +1,5 @@
-/* station_env: what all devices of one fleet process share: the topology, the world, the state of its
- * STATION links, and the notices that they leave for the people who use them.
+/* station_env: what all devices of one fleet process share: the topology, the world, the state of
+ * its STATION links, and the notices that they leave for the people who use them.
  *
  * A device never calls a person. It leaves a notice; the process hands the notices out when the
  * device is done with its event, so that a key pressed in response never interrupts the handling of

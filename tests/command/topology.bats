@@ -140,7 +140,7 @@ END
     sed 's|^name:.*|name: Site 1/2|' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"
     run "$REHOME" up --topology "$BATS_TEST_TMPDIR/site.yaml"
     [ "$status" = 78 ]
-    [[ "$output" == *"site.yaml:2:7: the name of the cluster has a /"* ]]
+    [[ "$output" == *"site.yaml:2:7: the name of the cluster contains a /"* ]]
     [ ! -e "$REHOME_HOME" ]
 }
 

@@ -245,7 +245,7 @@ static void test_raft_watch__a_snapshot_that_is_never_stored_is_told_again_and_a
     bool told = until(t, waited_twice, 9000);
     refuse_writes(false);
     assert_true(told);
-    assert_non_null(strstr(t->waits_for, "no snapshot can be stored"));
+    assert_non_null(strstr(t->waits_for, "no snapshot could be stored"));
     assert_false(failed(t));
     raft_configuration_close(&snapshot.configuration);
     io_leave(t);

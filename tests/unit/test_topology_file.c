@@ -281,7 +281,7 @@ static void test_topology_file__only_a_cluster_that_is_to_be_needs_the_name_of_a
     assert_int_equal(as_it_is, ERR_OK);
     assert_int_equal(renamed, ERR_OK);
     assert_int_equal(named, ERR_INVALID);
-    assert_non_null(strstr(said, ":1:7: the name of the cluster has a /"));
+    assert_non_null(strstr(said, ":1:7: the name of the cluster contains a /"));
 }
 
 static void test_topology_file__a_missing_file_is_io(void **state)

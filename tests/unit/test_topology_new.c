@@ -86,7 +86,7 @@ static void test_topology_new__an_answer_that_makes_no_sense_is_refused_with_the
         enum site_question q;
         const char *answer, *why;
     } bad[] = {
-        {SITE_NAME, "Site 1/2", "has a /"},
+        {SITE_NAME, "Site 1/2", "contains a /"},
         {SITE_SERVERS, "", "at least a publisher"},
         {SITE_SERVERS, "PUB,sub 1", "'1' cannot be the name of a server"},
         {SITE_SERVERS, "PUB,leader", "'leader' cannot be"},
