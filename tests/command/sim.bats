@@ -149,8 +149,8 @@ passes() {
 @test "sim: the build for development and the one for release have the same history" {
     dev=$(dirname "$BATS_TEST_FILENAME")/../../build/dev/cluster/control/rehome
     [ -x "$dev" ] || skip "no build/dev"
-    one=$("$REHOME" sim --seeds 1..6 --json 2>/dev/null | jq -r .digest) || true
-    two=$("$dev" sim --seeds 1..6 --json 2>/dev/null | jq -r .digest) || true
+    one=$("$REHOME" sim --seeds 1..6 --profile lab --json 2>/dev/null | jq -r .digest) || true
+    two=$("$dev" sim --seeds 1..6 --profile lab --json 2>/dev/null | jq -r .digest) || true
     [ -n "$one" ]
     [ "$one" = "$two" ]
 }

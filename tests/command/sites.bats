@@ -38,8 +38,16 @@ plays_all() {
     plays_all tests/sites/branch.yaml 7
 }
 
+# bats test_tags=long
 @test "PG side A on the CTI Manager of the second subscriber, servers in capitals" {
     plays_all tests/sites/head-office.yaml 13
+}
+
+@test "the four basic failures on a site with other names and another wiring" {
+    for number in 1 2 3 4; do
+        "$REHOME" sim --scenario $number --topology tests/sites/head-office.yaml --seeds 1 --report "$FOLDER-$number"
+        [ "$(jq -r .verdict "$FOLDER-$number/verdict.json")" = pass ]
+    done
 }
 
 # bats test_tags=long

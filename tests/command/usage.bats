@@ -158,11 +158,11 @@ words() {
 }
 
 @test "on a terminal a table keeps within its width and cuts no word, in a pipe a row is a line" {
-    for columns in 80 100; do
-        for command in "scenario list" "scenario show "{1..16}; do
+    for command in "scenario list" "scenario show "{1..16}; do
+        # shellcheck disable=SC2086
+        "$REHOME" $command >"$BATS_TEST_TMPDIR/piped"
+        for columns in 80 100; do
             on_terminal $columns "$command" >"$BATS_TEST_TMPDIR/seen"
-            # shellcheck disable=SC2086
-            "$REHOME" $command >"$BATS_TEST_TMPDIR/piped"
             echo "$columns: $command"
             [ "$(widest <"$BATS_TEST_TMPDIR/seen")" -le "$columns" ]
             diff <(words <"$BATS_TEST_TMPDIR/seen") <(words <"$BATS_TEST_TMPDIR/piped")
@@ -209,18 +209,13 @@ words() {
 }
 
 @test "explain knows every word of the glossary, with its meaning there, and every number of a verdict" {
-    words=0
-    while IFS='|' read -r _ row meaning _; do
-        IFS=',' read -ra several <<<"$row"
-        meaning=$(sed 's/[*`]//g; s/^ *//; s/ *$//' <<<"$meaning")
-        for word in "${several[@]}"; do
-            word=$(xargs <<<"$word")
-            run "$REHOME" explain "$word"
-            [[ "$output" == *"$word (glossary): $meaning"* ]] || { echo "$word: $output"; return 1; }
-            words=$((words + 1))
-        done
-    done < <(grep -E '^\| [^-]' docs/glossary.md | grep -v '^| word |')
-    [ "$words" -ge 90 ]
+    # test_explain asks for each word of this list.
+    "$REHOME" explain --json | jq -r '.words[] | select(.kind == "glossary") | "\(.word): \(.text)"' >"$BATS_TEST_TMPDIR/listed"
+    awk -F ' *[|] *' '/^[|] [^-]/ && $2 != "word" {
+        gsub(/[*`]/, "", $3); n = split($2, words, ", "); for (i = 1; i <= n; i++) print words[i] ": " $3
+    }' docs/glossary.md | diff - "$BATS_TEST_TMPDIR/listed"
+    [ "$(wc -l <"$BATS_TEST_TMPDIR/listed")" -ge 90 ]
+    [[ "$("$REHOME" explain outbox)" == *"outbox (glossary): the records that a PG side has written"* ]]
     "$REHOME" sim --scenario subscriber-fails --topology small --seeds 1 --report "$BATS_TEST_TMPDIR/run" --quiet
     keys=$(jq -r '.timings, .devices, .calls, .ledger | keys[]' "$BATS_TEST_TMPDIR/run/verdict.json")
     [ "$(wc -l <<<"$keys")" -ge 20 ]

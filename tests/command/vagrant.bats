@@ -11,9 +11,12 @@ setup() {
     export VAGRANT_DEFAULT_PROVIDER=libvirt VAGRANT_CHECKPOINT_DISABLE=1
 }
 
+# Vagrant takes seconds to start, so it is asked once.
 vagrant_is_there() {
+    local plugins=$BATS_FILE_TMPDIR/plugins
     command -v vagrant >/dev/null || skip "vagrant is not installed"
-    vagrant --no-tty plugin list 2>/dev/null | grep -q libvirt || skip "vagrant-libvirt is not installed"
+    [ -e "$plugins" ] || vagrant --no-tty plugin list >"$plugins" 2>/dev/null || true
+    grep -q libvirt "$plugins" || skip "vagrant-libvirt is not installed"
 }
 
 # A program that says what it was asked, for one that is not to be run here.

@@ -6,6 +6,7 @@
 #include "cluster/control/terminal/columns.h"
 #include "cluster/control/terminal/outcome.h"
 
+#include "cluster/recording/glossary.h"
 #include "cluster/recording/scene.h"
 #include "node/base/event.h"
 #include "node/runtime/logger.h"
@@ -56,6 +57,17 @@ static void test_explain__every_word_of_the_vocabulary_is_known(void **state)
     }
     VOCABULARY_MAP(ALL)
 #undef ALL
+}
+
+static void test_explain__every_word_of_the_glossary_is_known(void **state)
+{
+    (void)state;
+    assert_non_null(glossary_rows[0].word);
+    for (const struct glossary_row *row = glossary_rows; row->word != NULL; row++) {
+        if (!explained(row->word, "glossary", row->text)) {
+            fail_msg("%s", row->word);
+        }
+    }
 }
 
 static void test_explain__every_column_is_known(void **state)
@@ -187,6 +199,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_explain__every_event_is_known),
     cmocka_unit_test(test_explain__a_word_may_mean_several_things),
     cmocka_unit_test(test_explain__every_word_of_the_vocabulary_is_known),
+    cmocka_unit_test(test_explain__every_word_of_the_glossary_is_known),
     cmocka_unit_test(test_explain__every_column_is_known),
     cmocka_unit_test(test_explain__every_column_of_the_records_is_known),
     cmocka_unit_test(test_explain__every_exit_code_is_known),
