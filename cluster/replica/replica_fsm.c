@@ -48,7 +48,10 @@ static enum err apply_entry(struct replica *r, uint64_t index, const uint8_t *by
         if (err != ERR_OK || r->decoded.kind != MSG_PROPOSE) {
             return ERR_CORRUPT;
         }
-        if (PLANTED(SKIP_COMMAND) && r->config.self.v == 2 && r->decoded.propose.commands_n > 1) {
+        /* Only on a bystander: a leader or origin that skips can keep a cluster from starting. */
+        if (PLANTED(SKIP_COMMAND) && r->decoded.propose.commands_n > 1 &&
+            raft_state(&r->raft) != RAFT_LEADER &&
+            !proc_id_eq(r->decoded.propose.origin, r->config.self)) {
             r->decoded.propose.commands_n--;
         }
         registry_apply(r->config.registry, index, &r->decoded.propose, &r->answer.proposed);
