@@ -68,7 +68,7 @@ const char *utf8_bytes(const char *text, char *ret, size_t size)
     size_t n = 0;
     while (*text != '\0' && n + 1 < size) {
         bool stands = is_stand_in(text);
-        ret[n++] = stands ? (char)(utf8_code(text, STAND_IN_LEN) & 0xffu) : *text;
+        ret[n++] = (char)(stands ? utf8_code(text, STAND_IN_LEN) & 0xffu : (unsigned char)*text);
         text += stands ? STAND_IN_LEN : 1;
     }
     ret[n] = '\0';

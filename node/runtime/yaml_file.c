@@ -221,7 +221,7 @@ static void tidy(struct yaml_file *f)
     from += strncmp(from, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
     while (from < end) {
         size_t n = line_end(from);
-        *to++ = n > 0 ? '\n' : *from;
+        *to++ = (char)(n > 0 ? '\n' : *from);
         from += n > 0 ? n : 1;
     }
     f->length = (size_t)(to - f->text);

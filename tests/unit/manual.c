@@ -39,6 +39,7 @@ void manual_check(const char *path, const char *name, const char *text)
     char *end = begin != NULL ? strstr(begin, "<!-- /made -->") : NULL;
     if (begin == NULL || end == NULL) {
         fail_msg("%s has no part %s", path, name);
+        return;
     }
     begin += strlen(mark);
     if ((size_t)(end - begin) == strlen(text) && strncmp(begin, text, strlen(text)) == 0) {

@@ -166,7 +166,7 @@ static void shrink_buffer(int bytes)
 {
     bool found = false;
     for (int fd = 3; fd < 64 && !found; fd++) {
-        struct sockaddr_in a;
+        struct sockaddr_in a = {0};
         socklen_t len = sizeof a;
         found = getsockname(fd, (struct sockaddr *)&a, &len) == 0 && a.sin_family == AF_INET &&
                 a.sin_port == htons(MEDIA_PORT);
