@@ -39,17 +39,19 @@ lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
 
 # More looks at the cluster, until all that a release said is there: some of it is there by chance, as a call is.
 says_all() {
-    face_json >>"$BATS_TEST_TMPDIR/json"
-    for release in $RELEASES; do
-        lacks "tests/released/$release/json.txt" "$BATS_TEST_TMPDIR/json"
-    done | (! grep .)
+    face_json >>"$BATS_TEST_TMPDIR/face"
+    cat tests/released/*/http.txt | grep -E '^(GET|POST) ' | cut -d ' ' -f 1,2 | sort -u | face_http >>"$BATS_TEST_TMPDIR/face"
+    lacks <(cat tests/released/*/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
 }
 
-@test "every value in the JSON of a release is there, and of its type" {
+@test "every JSON value, HTTP route and metric of a release is there, and of its type" {
+    face_later_json "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/face"
     "$REHOME" up --topology small --phones 60 --quiet
     "$REHOME" kill sub1 --quiet
     "$REHOME" start sub1 --quiet
     "$REHOME" kill pgb --how hang --quiet
+    "$REHOME" forward 1005 1006 --quiet
+    "$REHOME" config set note.kept=yes --quiet
     eventually 60 says_all
 }
 
@@ -103,4 +105,16 @@ says_all() {
         [ "$("$REHOME" status --json | jq .devices.registered)" = 64 ]
         "$REHOME" down --quiet
     done
+}
+
+@test "the campaign and the impact result of a release are read" {
+    unpack f20b508
+    stored=$(jq -c .findings "$REHOME_HOME"/impact/*/impact.json)
+    [[ "$stored" == *controller_without_partner* ]]
+    [ "$("$REHOME" impact small --last --json | jq -c .findings)" = "$stored" ]
+
+    sha256sum "$files"/campaign/seed-?.json >"$BATS_TEST_TMPDIR/sums"
+    run -0 --separate-stderr "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$files/campaign" --json
+    [ "$(jq .passed <<<"$output")" = 2 ]
+    sha256sum --check "$BATS_TEST_TMPDIR/sums"
 }

@@ -36,3 +36,46 @@ face_json() {
         face_values "$look" <<<"$("$REHOME" $look --json 2>/dev/null)"
     done
 }
+
+# face_later_json FOLDER: the same for the commands that came after the first release and need no cluster. They leave a
+# campaign in FOLDER/campaign, and an impact result in $REHOME_HOME.
+face_later_json() {
+    face_values impact <<<"$("$REHOME" impact small --quick --json 2>/dev/null)"
+    face_values chaos <<<"$("$REHOME" chaos "${face_chaos[@]}" --seed 1 --json 2>/dev/null)"
+    face_values campaign <<<"$("$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$1/campaign" --json 2>/dev/null)"
+}
+face_chaos=(--backend sim --topology small --duration 5s)
+
+# "METHOD PATH" for each route in the table of the server's source.
+face_routes() {
+    sed -nE 's/^ *\{"(GET|POST)", "([^"]+)".*/\1 \2/p' cluster/live/api.c
+}
+
+# What the live page of the cluster that is up answers to each "METHOD PATH" on stdin: its status and content type, the
+# values of its JSON, and the names, types and labels of the metrics. $REHOME_HOME must hold a run with a report.
+face_http() {
+    local page base bearer run body method path options answer
+    page=$("$REHOME" open --print)
+    base=${page%/#*}
+    bearer="Authorization: Bearer ${page#*token=}"
+    run=$(basename "$(readlink -f "$REHOME_HOME/runs/latest")")
+    body=$(mktemp)
+
+    while read -r method path; do
+        case $path in
+            */commands) options=(--data '["explain"]') ;;
+            */report) options=(--get --data "run=$run") ;;
+            */frames | */events) options=(--head) ;; # a stream has no end
+            *) options=() ;;
+        esac
+        answer=$(curl --noproxy '*' -s -m 30 -o "$body" -w '%{http_code} %{content_type}' -H "$bearer" "${options[@]}" "$base$path")
+        echo "$method $path ${answer%;*}"
+
+        if [[ $answer == *json* ]]; then
+            face_values "$path" <"$body"
+        elif [ "$path" = /metrics ]; then
+            sed -nE -e 's/^# TYPE /metric /p' -e 's/^([a-z_]+)\{([a-z_]+)=.*/metric \1 label \2/p' "$body"
+        fi
+    done | sort -u
+    rm "$body"
+}
