@@ -7,6 +7,7 @@
 #
 # It runs on Windows, too, where there is no shell, and none of it calls a program.
 
+require_relative "deploy/vagrant/box"
 require_relative "deploy/vagrant/plan"
 require_relative "deploy/vagrant/provisioner"
 require_relative "deploy/vagrant/settings"
@@ -20,11 +21,7 @@ rescue SystemCallError, ArgumentError, Psych::SyntaxError => e
   abort e.message
 end
 
-# On Debian packages may be there, for the release of this host.
-release = File.exist?("/etc/os-release") && File.read("/etc/os-release")[/^VERSION_CODENAME=(bookworm|trixie)$/, 1]
-
 Vagrant.configure("2") do |config|
-  config.vm.box = settings["REHOME_BOX"] || "debian/#{release || "bookworm"}64"
   config.vm.guest = :debian
   config.vm.synced_folder ".", "/vagrant", disabled: true
 
@@ -44,8 +41,7 @@ Vagrant.configure("2") do |config|
           provider.memory = (settings["REHOME_MEMORY"] || planned.memory).to_i
           provider.cpus = planned == plan.machines.first ? 2 : 1
           provider.linked_clone = true if name == "virtualbox"
-          # Debian has no box of 13 for VirtualBox.
-          override.vm.box = "bento/debian-13" if name == "virtualbox" && config.vm.box == "debian/trixie64"
+          Rehome::Box.configure(name, provider, override, settings)
         end
       end
     end

@@ -5,7 +5,7 @@ require "yaml"
 
 module Rehome
   class Settings
-    NAMES = %w[REHOME_MACHINES REHOME_MEMORY REHOME_BOX].freeze
+    NAMES = %w[REHOME_MACHINES REHOME_MEMORY REHOME_PROFILE REHOME_BOX REHOME_BOX_URL REHOME_BASE_IMAGE].freeze
 
     def initialize(vagrant_folder, delivered_topology)
       @folder = File.join(vagrant_folder, "rehome")

@@ -6,8 +6,8 @@ import os
 import subprocess
 import sys
 
-AGREED = {"CHANGELOG.md", "CMakeLists.txt", "CMakePresets.json", "LICENSE", "README.md", "SECURITY.md", "Vagrantfile", "check",
-          "cluster", "demo", "deploy", "docs", "node", "proto", "rehome", "tests"}
+AGREED = {"CHANGELOG.md", "CMakeLists.txt", "CMakePresets.json", "Dockerfile", "LICENSE", "README.md", "SECURITY.md", "Vagrantfile",
+          "check", "cluster", "compose.yaml", "demo", "deploy", "docs", "node", "proto", "rehome", "tests"}
 
 
 def entries(root):
