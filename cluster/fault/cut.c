@@ -133,29 +133,51 @@ static void put_chain(FILE *out, const char *table, const char *chain, const cha
             table, table, chain, hook, table, chain);
 }
 
-static void put_drop(FILE *out, const struct cut *cut, uint64_t from, uint64_t to,
-                     const struct topology *t)
+void cut_switch(FILE *out, const struct topology *t)
 {
-    fprintf(out, "add rule bridge " CUT_TABLE " cuts iifname ");
-    put_ports(out, cut, from, t);
-    fprintf(out, " oifname ");
-    put_ports(out, cut, to, t);
-    fprintf(out, " counter name cut%u drop\n", cut->id);
+    const char *before = "";
+    fprintf(out, "add table netdev " CUT_TABLE "\nadd chain netdev " CUT_TABLE
+                 " cuts { type filter hook ingress devices = { ");
+
+    for (enum cut_net net = 0; net < CUT_NETS; net++) {
+        for (uint32_t i = 0; i < t->procs_n; i++) {
+            char port[CUT_PORT_LEN];
+            cut_port(net, t->procs[i].host, port);
+            fprintf(out, "%s%s", before, port);
+            before = ", ";
+        }
+    }
+
+    fprintf(out, " } priority 0; policy accept; }\n");
 }
 
-void cut_drops(FILE *out, const struct cut *cuts, uint32_t n, const struct topology *t)
+static void put_drop(FILE *out, const struct cut *cut, uint64_t from, uint64_t to,
+                     const struct cut_networks *networks)
 {
-    put_chain(out, "bridge " CUT_TABLE, "cuts", "forward");
+    static const char *const destinations[] = {"ip daddr", "arp daddr ip"};
+    for (size_t i = 0; i < sizeof destinations / sizeof destinations[0]; i++) {
+        fprintf(out, "add rule netdev " CUT_TABLE " cuts iifname ");
+        put_ports(out, cut, from, networks->topology);
+        fprintf(out, " %s ", destinations[i]);
+        put_addresses(out, cut, to, networks);
+        fprintf(out, " counter name cut%u drop\n", cut->id);
+    }
+}
+
+void cut_drops(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_networks *networks)
+{
+    fprintf(out, "flush chain netdev " CUT_TABLE " cuts\n");
     for (uint32_t i = 0; i < n; i++) {
         const struct cut *c = &cuts[i];
         ASSERT(c->from != 0 && c->to != 0 && (c->from & c->to) == 0);
         if (c->reject) {
             continue;
         }
-        fprintf(out, "add counter bridge " CUT_TABLE " cut%u\n", c->id);
-        put_drop(out, c, c->from, c->to, t);
+
+        fprintf(out, "add counter netdev " CUT_TABLE " cut%u\n", c->id);
+        put_drop(out, c, c->from, c->to, networks);
         if (!c->one_way) {
-            put_drop(out, c, c->to, c->from, t);
+            put_drop(out, c, c->to, c->from, networks);
         }
     }
 }

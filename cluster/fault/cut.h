@@ -4,8 +4,8 @@
  * is healed, and a cut that remains is never interrupted. Whatever a cut drops or refuses is
  * counted under its number.
  *
- * Where there is a switch between the processes, drops are its rules; they catch all frames, ARP as
- * well. Where there is none, each receiver drops by address: the sender notices nothing. Refusals
+ * Where there is a switch between the processes, drops are rules at the ingress of its ports; they
+ * catch ARP as well. They are of the family netdev, because WSL2's kernel lacks the family bridge. Where there is none, each receiver drops by address: the sender notices nothing. Refusals
  * are rules at each sender, because only there can the sender be answered. These are rules for the
  * process's own address, in a table of its own, as several processes may share a machine. */
 #ifndef CLUSTER_FAULT_CUT_H
@@ -58,8 +58,10 @@ void cut_text(const struct cut *cut, const struct topology *t, char *ret, size_t
  * the central controller, talk to each other. */
 bool cut_separates(const struct cut *cut, const struct topology *t);
 
-/* Everything that the switch has to drop, for `nft -f`. */
-void cut_drops(FILE *out, const struct cut *cuts, uint32_t n, const struct topology *t);
+/* The switch's empty chain, for `nft -f`. It is made once, after the ports. */
+void cut_switch(FILE *out, const struct topology *t);
+/* Everything that the switch has to drop. */
+void cut_drops(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_networks *networks);
 /* The rules that refuse one process's outgoing packets. */
 void cut_refusals(FILE *out, const struct cut *cuts, uint32_t n,
                   const struct cut_networks *networks, struct proc_id sender);

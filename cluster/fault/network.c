@@ -35,23 +35,43 @@ void network_of(const char *name, const char *folder, const struct topology *top
     }
 }
 
-enum err network_permitted(void)
+static const char *const feed[] = {"nft", "-f", "-", NULL};
+
+/* Whether a child can make a network namespace, and load `rules` there (NULL: none). */
+static bool can_in_new_namespace(const char *rules)
 {
     int status = 0;
     fflush(NULL);
-    pid_t pid = fork();
+    const pid_t pid = fork();
     if (pid == 0) {
-        _exit(unshare(CLONE_NEWNET) == 0 ? 0 : 1);
+        struct subprocess_said said;
+        const bool made = unshare(CLONE_NEWNET) == 0;
+        _exit(made && (rules == NULL || subprocess_run(feed, NULL, rules, &said) == ERR_OK) ? 0
+                                                                                            : 1);
     }
     if (pid < 0) {
-        return ERR_IO;
+        return false;
     }
+
     while (waitpid(pid, &status, 0) < 0) {
         if (errno != EINTR) {
-            return ERR_IO;
+            return false;
         }
     }
-    return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? ERR_OK : ERR_PERMISSION;
+    return WIFEXITED(status) && WEXITSTATUS(status) == 0;
+}
+
+enum err network_permitted(void)
+{
+    return can_in_new_namespace(NULL) ? ERR_OK : ERR_PERMISSION;
+}
+
+bool network_can_cut(void)
+{
+    return can_in_new_namespace("add table inet " CUT_TABLE "\n"
+                                "add table netdev " CUT_TABLE "\n"
+                                "add chain netdev " CUT_TABLE
+                                " cuts { type filter hook ingress device lo priority 0; }\n");
 }
 
 /* -- Texts for `ip -batch`. -- */
@@ -81,6 +101,19 @@ static enum err sheet_run(struct sheet *s, const char *netns, bool force,
         abort();
     }
     enum err err = subprocess_run(force ? forced : plain, netns, s->text, ret_said);
+    free(s->text);
+    return err;
+}
+
+static enum err feed_it(const struct network *n, const char *who, struct sheet *s,
+                        struct subprocess_said *ret_said)
+{
+    char path[NETWORK_PATH_LEN];
+    network_list_path(n, who, path);
+    if (fclose(s->out) != 0) {
+        abort();
+    }
+    enum err err = subprocess_run(feed, path, s->text, ret_said);
     free(s->text);
     return err;
 }
@@ -154,8 +187,14 @@ enum err network_make(const struct network *n, struct subprocess_said *ret_said)
     for (uint32_t i = 0; i < n->topology->procs_n && err == ERR_OK; i++) {
         err = make_proc(n, &n->topology->procs[i], ret_said);
     }
-    /* Nothing is cut; and nft is there, which had better be known now. */
-    return err == ERR_OK ? network_cut(n, NULL, 0, ret_said) : err;
+    if (err != ERR_OK) {
+        return err;
+    }
+
+    struct sheet s;
+    sheet_open(&s);
+    cut_switch(s.out, n->topology);
+    return feed_it(n, NETWORK_SWITCH, &s, ret_said);
 }
 
 /* -- The end of it. -- */
@@ -286,21 +325,6 @@ uint32_t network_kill(const struct network *n, struct proc_id proc)
 
 /* -- Cuts. -- */
 
-static const char *const feed[] = {"nft", "-f", "-", NULL};
-
-static enum err feed_it(const struct network *n, const char *who, struct sheet *s,
-                        struct subprocess_said *ret_said)
-{
-    char path[NETWORK_PATH_LEN];
-    network_list_path(n, who, path);
-    if (fclose(s->out) != 0) {
-        abort();
-    }
-    enum err err = subprocess_run(feed, path, s->text, ret_said);
-    free(s->text);
-    return err;
-}
-
 enum err network_cut(const struct network *n, const struct cut *cuts, uint32_t cuts_n,
                      struct subprocess_said *ret_said)
 {
@@ -308,7 +332,7 @@ enum err network_cut(const struct network *n, const struct cut *cuts, uint32_t c
     const struct cut_networks networks = {n->topology,
                                           {cut_net_block(CUT_VISIBLE), cut_net_block(CUT_PRIVATE)}};
     sheet_open(&s);
-    cut_drops(s.out, cuts, cuts_n, n->topology);
+    cut_drops(s.out, cuts, cuts_n, &networks);
     enum err err = feed_it(n, NETWORK_SWITCH, &s, ret_said);
     for (uint16_t v = 1; v <= n->topology->procs_n && err == ERR_OK; v++) {
         sheet_open(&s);
@@ -324,7 +348,7 @@ static int64_t counted_at(const struct network *n, const char *who, const char *
     struct subprocess_said said;
     char path[NETWORK_PATH_LEN];
     char name[CUT_WORD_LEN];
-    const char *const list[] = {"nft", "list", "counter", cut->reject ? "inet" : "bridge",
+    const char *const list[] = {"nft", "list", "counter", cut->reject ? "inet" : "netdev",
                                 table, name,   NULL};
     snprintf(name, sizeof name, "cut%u", cut->id);
     network_list_path(n, who, path);

@@ -31,6 +31,8 @@ void network_of(const char *name, const char *folder, const struct topology *top
                 struct network *ret);
 /* Check that the caller may create namespaces: ERR_PERMISSION if not. */
 MUST_CHECK enum err network_permitted(void);
+/* Whether nft can load the kinds of table that cuts need. It tries in a namespace of its own. */
+bool network_can_cut(void);
 
 /* Make all namespaces of the topology, with nothing cut. What is left of an earlier network has to
  * be removed before.

@@ -197,7 +197,7 @@ has_lease() {
     [ "$status" = 0 ]
     [[ "$output" == *"sub1 has not heard of it after 2 s"* ]]
     [ "$(packets 1)" -gt 0 ]
-    within _switch nft list table bridge rehome | grep -q 'counter name "cut1" drop'
+    within _switch nft list table netdev rehome | grep -q 'counter name "cut1" drop'
     [ "$(datagrams sub1 sub2)" = 0 ]
     [ "$(datagrams pub sub2)" = 20 ]
     run --separate-stderr "$REHOME" status
@@ -209,7 +209,7 @@ has_lease() {
     [ "$status" = 0 ]
     has_lease sub1 true
     [ "$("$REHOME" faults --json | jq '.faults | length')" = 0 ]
-    [[ "$(within _switch nft list table bridge rehome)" != *drop* ]]
+    [[ "$(within _switch nft list table netdev rehome)" != *drop* ]]
     [ "$(datagrams sub1 sub2)" = 20 ]
     # One fault and one heal for everybody who was on a side.
     faults=$("$REHOME" events --kind fault | grep -c 'partition$')
@@ -219,6 +219,37 @@ has_lease() {
     [ "$heals" = 8 ]
     run --separate-stderr "$REHOME" check --json
     [ "$(jq '[.checks[] | select(.verdict == "fail")] | length' <<<"$output")" = 0 ]
+}
+
+# without_family FAMILY: an nft that fails as on a kernel that lacks that family of tables.
+without_family() {
+    mkdir -p "$BATS_TEST_TMPDIR/bin"
+    cat >"$BATS_TEST_TMPDIR/bin/nft" <<END
+#!/bin/sh
+rules=\$(cat)
+case "\$* \$rules" in *" $1 "*) echo "Error: Could not process rule: Operation not supported" && exit 1 ;; esac
+echo "\$rules" | $(command -v nft) "\$@"
+END
+    chmod +x "$BATS_TEST_TMPDIR/bin/nft"
+    PATH=$BATS_TEST_TMPDIR/bin:$PATH
+}
+
+@test "cuts work on a kernel without the bridge family, as that of WSL2" {
+    without_family bridge
+    "$REHOME" up --topology small --backend netns --quiet
+    "$REHOME" partition "sub1 / rest" --no-wait --quiet
+    eventually 5 has_lease sub1 false
+    [ "$(packets 1)" -gt 0 ]
+}
+
+@test "on a kernel that cannot cut, netns is refused before it starts, and chaos goes on without cuts" {
+    without_family netdev
+    run -77 "$REHOME" up --topology small --backend netns
+    [[ "$output" == *"families inet and netdev"*"next:  rehome up --backend local"* ]]
+
+    run -0 "$REHOME" chaos --topology small --seed 1 --print
+    echo "$output"
+    [[ "$output" == *"without network faults: nft cannot load"* && "$output" == *"not drawn here: "*partition* ]]
 }
 
 @test "one way, refused, on the private network, for a time" {

@@ -16,10 +16,7 @@ static const struct topology topology = {.procs_n = 4,
 #define PGA  (UINT64_C(1) << 3)
 #define PGB  (UINT64_C(1) << 4)
 
-#define EMPTY_SWITCH                                                                         \
-    "add table bridge rehome\n"                                                              \
-    "add chain bridge rehome cuts { type filter hook forward priority 0; policy accept; }\n" \
-    "flush chain bridge rehome cuts\n"
+#define EMPTY_SWITCH "flush chain netdev rehome cuts\n"
 #define EMPTY_SENDER(table)                                                                  \
     "add table inet " table "\n"                                                             \
     "add chain inet " table " cuts { type filter hook output priority 0; policy accept; }\n" \
@@ -36,7 +33,7 @@ static const char *drops(const struct cut *cuts, uint32_t n)
     free(text);
     FILE *out = open_memstream(&text, &size);
     assert_non_null(out);
-    cut_drops(out, cuts, n, &topology);
+    cut_drops(out, cuts, n, &networks);
     assert_int_equal(fclose(out), 0);
     return text;
 }
@@ -75,11 +72,15 @@ static void test_cut__both_directions_are_dropped_and_counted_as_one(void **stat
     (void)state;
     const struct cut cut = {.id = 3, .from = SUB1, .to = PUB | PGA};
     assert_string_equal(drops(&cut, 1), EMPTY_SWITCH
-                        "add counter bridge rehome cut3\n"
-                        "add rule bridge rehome cuts iifname { \"visible2\" } oifname "
-                        "{ \"visible1\", \"visible11\" } counter name cut3 drop\n"
-                        "add rule bridge rehome cuts iifname { \"visible1\", \"visible11\" } "
-                        "oifname { \"visible2\" } counter name cut3 drop\n");
+                        "add counter netdev rehome cut3\n"
+                        "add rule netdev rehome cuts iifname { \"visible2\" } ip daddr { "
+                        "10.77.0.1, 10.77.0.11 } counter name cut3 drop\n"
+                        "add rule netdev rehome cuts iifname { \"visible2\" } arp daddr ip { "
+                        "10.77.0.1, 10.77.0.11 } counter name cut3 drop\n"
+                        "add rule netdev rehome cuts iifname { \"visible1\", \"visible11\" } ip "
+                        "daddr { 10.77.0.2 } counter name cut3 drop\n"
+                        "add rule netdev rehome cuts iifname { \"visible1\", \"visible11\" } arp "
+                        "daddr ip { 10.77.0.2 } counter name cut3 drop\n");
 }
 
 static void test_cut__one_way_loses_only_what_the_first_side_sends(void **state)
@@ -87,9 +88,11 @@ static void test_cut__one_way_loses_only_what_the_first_side_sends(void **state)
     (void)state;
     const struct cut cut = {.id = 1, .from = PGA, .to = PGB, .net = CUT_PRIVATE, .one_way = true};
     assert_string_equal(drops(&cut, 1),
-                        EMPTY_SWITCH "add counter bridge rehome cut1\n"
-                                     "add rule bridge rehome cuts iifname { \"private11\" } "
-                                     "oifname { \"private12\" } counter name cut1 drop\n");
+                        EMPTY_SWITCH "add counter netdev rehome cut1\n"
+                                     "add rule netdev rehome cuts iifname { \"private11\" } ip "
+                                     "daddr { 10.78.0.12 } counter name cut1 drop\n"
+                                     "add rule netdev rehome cuts iifname { \"private11\" } arp "
+                                     "daddr ip { 10.78.0.12 } counter name cut1 drop\n");
 }
 
 static void test_cut__several_cuts_are_one_text(void **state)
@@ -172,7 +175,7 @@ static void test_cut__a_name_of_a_port_fits_the_kernel(void **state)
 static void test_cut__packets_are_read_from_a_listing(void **state)
 {
     (void)state;
-    assert_int_equal(cut_counted("table bridge rehome {\n\tcounter cut3 {\n\t\tpackets 12 bytes "
+    assert_int_equal(cut_counted("table netdev rehome {\n\tcounter cut3 {\n\t\tpackets 12 bytes "
                                  "624\n\t}\n}\n"),
                      12);
     assert_int_equal(cut_counted(""), 0);

@@ -49,7 +49,17 @@ static int permitted(const char *instead)
     }
     enum err err = subprocess_run(ip, NULL, "", &said);
     err = err == ERR_OK ? subprocess_run(nft, NULL, "", &said) : err;
-    return complain(err, "make networks", &said);
+    if (err != ERR_OK) {
+        return complain(err, "make networks", &said);
+    }
+
+    if (!network_can_cut()) {
+        return outcome_error(
+            OUTCOME_PRIVILEGES, instead,
+            "nft cannot load the rules that cut networks; that takes CAP_NET_ADMIN, and a kernel "
+            "with the nftables families inet and netdev");
+    }
+    return OUTCOME_DONE;
 }
 
 /* The network is nobody else's, so all addresses are free. */
