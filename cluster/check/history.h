@@ -151,6 +151,9 @@ struct history {
     int64_t asked_us;
     /* When no call was up and every record was delivered; 0: not checked. */
     int64_t delivered_us;
+    /* By proc.v: how far its converted times may be off at the start of the run. 0: it ran on the
+     * machine of the recording. */
+    int64_t clock_error_us[PROCS_MAX + 1];
 
     /* Filled in by history_prepare. */
     int64_t begin_us, end_us; /* of the recording; the judges treat it as "now" */

@@ -2,6 +2,9 @@
 
 #include <stdlib.h>
 
+/* Two quartz clocks drift apart by at most one part in this many (200 ppm). */
+#define DRIFT_PARTS 5000
+
 /* A question of which the answers are still to come; a client has one number only once. */
 struct question {
     uint16_t proc;
@@ -54,6 +57,26 @@ static bool is_deed(const struct history *h, const struct event *e)
            device_id_some(e->device) && e->device.v <= h->devices_n;
 }
 
+/* An operation on another machine is widened by this much, so that an error of its clock cannot
+ * order two operations that overlapped. */
+static int64_t uncertainty_us(const struct history *h, const struct event *e)
+{
+    if (e->proc.v > PROCS_MAX || h->clock_error_us[e->proc.v] == 0) {
+        return 0;
+    }
+    return h->clock_error_us[e->proc.v] + (e->at.us - h->begin_us) / DRIFT_PARTS;
+}
+
+static int64_t earliest_us(const struct history *h, const struct event *e)
+{
+    return e->at.us - uncertainty_us(h, e);
+}
+
+static int64_t latest_us(const struct history *h, const struct event *e)
+{
+    return e->at.us + uncertainty_us(h, e);
+}
+
 /* The answer came with the word of the CallManager or of the device, whichever was first: the
  * registry has it by then. A registration without answer may have happened; one that was asked for
  * once, of a node that had no quorum then, has not. */
@@ -70,20 +93,20 @@ static void enter(const struct history *h, struct operations *l, size_t i)
                              .epoch = e->epoch,
                              .counter = (uint64_t)e->value};
     if (e->kind == EVENT_REGISTER_SENT) {
-        op->call = e->at.us;
+        op->call = earliest_us(h, e);
         operation->sent = 1;
     } else if (e->kind == EVENT_REGISTER_REFUSED) {
         operation->nothing = true;
     } else if (e->kind == EVENT_REGISTERED) {
-        op->answer = e->at.us;
+        op->answer = latest_us(h, e);
     } else if (e->kind == EVENT_REGISTER_ACKED) {
-        op->answer = e->at.us;
+        op->answer = latest_us(h, e);
         op->node = e->proc;
     } else {
         const struct question *q = question_of(l, e);
         *op = (struct linear_op){.kind = LINEAR_LOOKUP,
                                  .call = q != NULL ? q->at : h->begin_us,
-                                 .answer = e->at.us,
+                                 .answer = latest_us(h, e),
                                  .node = e->peer,
                                  .epoch = e->epoch,
                                  .state = (enum device_state)e->value2};
@@ -107,8 +130,8 @@ static bool collect(const struct history *h, struct operations *l)
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_LOOKUP_ASKED) {
-            l->questions[l->questions_n++] =
-                (struct question){e->proc.v, e->incarnation.v, e->value, e->at.us, e->peer.v};
+            l->questions[l->questions_n++] = (struct question){
+                e->proc.v, e->incarnation.v, e->value, earliest_us(h, e), e->peer.v};
         }
     }
     if (l->questions_n > 0) {

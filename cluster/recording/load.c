@@ -586,6 +586,9 @@ enum err load_run(struct runfile *runfile, const struct topology *topology, stru
     sqlite3 *db = runfile_db(runfile);
     *l = (struct load){.history = {.topology = topology}};
     run_clock_read(runfile, &l->clocks);
+    for (uint32_t i = 0; i < topology->procs_n; i++) {
+        l->history.clock_error_us[i + 1] = run_clock_error(&l->clocks, topology->procs[i].name);
+    }
     const int64_t from_us = limit_of(runfile, META_FROM, INT64_MIN);
     l->limited = l->clocks.here.offset_us != 0;
     enum err err = read_events(db, topology, l);

@@ -74,3 +74,16 @@ int64_t run_clock_wall_shift(const struct run_clocks *clocks, const char *name)
     }
     return shift_us;
 }
+
+int64_t run_clock_error(const struct run_clocks *clocks, const char *name)
+{
+    int64_t error_us = 0;
+    for (uint32_t i = 0; i < clocks->n; i++) {
+        /* An offset below its uncertainty is not applied, which doubles the possible error. */
+        const int64_t doubled_us = 2 * clocks->at[i].known_to_us;
+        if (strcmp(clocks->at[i].name, name) == 0 && doubled_us > error_us) {
+            error_us = doubled_us;
+        }
+    }
+    return error_us;
+}

@@ -220,6 +220,31 @@ static void test_check_registry__reg_3_forgives_a_lookup_during_the_registration
     history_free(&good);
 }
 
+/* The lookup of the stale test, on a recorder whose clock is known only to `error_us`. */
+static enum verdict stale_lookup_with_clock_error(int64_t error_us)
+{
+    good_run_make();
+    struct event *e = good_run_find(EVENT_LOOKED_UP, GOOD_RECORDER, GOOD_FAULT);
+    e->peer = GOOD_SUB1;
+    e->epoch = 1;
+    good.clock_error_us[e->proc.v] = error_us;
+    good_run_finish();
+
+    const enum verdict verdict = good_run_judged("REG-3")->verdict;
+    history_free(&good);
+    return verdict;
+}
+
+static void test_check_registry__reg_3_orders_operations_only_beyond_the_clock_error(void **state)
+{
+    (void)state;
+    good_run_make();
+    const int64_t asked_us = good_run_find(EVENT_LOOKUP_ASKED, GOOD_RECORDER, GOOD_FAULT)->at.us;
+
+    assert_int_equal(stale_lookup_with_clock_error(asked_us - GOOD_FAULT), VERDICT_PASS);
+    assert_int_equal(stale_lookup_with_clock_error(GOOD_MS), VERDICT_FAIL);
+}
+
 /* A phone asks again and again of nodes that have no quorum: none of that can have happened. What
  * was proposed may have, and is too much to look at. */
 static void test_check_registry__reg_3_forgets_what_never_reached_the_registry(void **state)
@@ -303,6 +328,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check_registry__reg_3_catches_a_stale_lookup),
     cmocka_unit_test(test_check_registry__reg_3_catches_a_lookup_that_sees_what_nobody_wrote),
     cmocka_unit_test(test_check_registry__reg_3_forgives_a_lookup_during_the_registration),
+    cmocka_unit_test(test_check_registry__reg_3_orders_operations_only_beyond_the_clock_error),
     cmocka_unit_test(test_check_registry__reg_3_forgets_what_never_reached_the_registry),
     cmocka_unit_test(test_check_registry__reg_3_says_so_if_nobody_looked),
     cmocka_unit_test(test_check_registry__reg_4_catches_another_hash),
