@@ -105,9 +105,10 @@ static void answer_session(const struct call *c)
 {
     const struct settings *s = c->api->settings;
     http_json(c->request, 200,
-              json_pack("{s:o, s:b, s:s?}", "cluster",
+              json_pack("{s:o, s:b, s:b, s:b, s:o, s:s?}", "cluster",
                         json_text_of(c->api->playback != NULL ? s->cluster : NULL), "cuts", s->cuts,
-                        "cannot_break",
+                        "power", s->power, "machines", s->machines, "power_hints",
+                        settings_power_hints(s), "cannot_break",
                         c->api->playback != NULL ? access_admit(s, &c->visitor, ACCESS_BREAK).why
                                                  : NO_CLUSTER));
 }

@@ -191,6 +191,7 @@ static void begin_fault(struct board *b, const struct event *e)
     if (row->meets == FAULT_MEETS_PROCESS && row->life == FAULT_LIFE_ENDS &&
         b->procs[e->peer.v].started_us <= e->at.us) {
         end_life(b, e->peer);
+        b->procs[e->peer.v].killed_us = e->at.us;
     }
     if (f == b->faults + BOARD_FAULTS_MAX) {
         b->faults_more++;
@@ -288,7 +289,8 @@ static void take_process(struct board *b, const struct event *e)
     struct board_proc *p = &b->procs[e->proc.v];
     if (e->kind == EVENT_PROCESS_START || e->kind == EVENT_PROCESS_STOP) {
         end_life(b, e->proc);
-        p->runs = e->kind == EVENT_PROCESS_START;
+        /* The events of another machine may arrive after the fault that ended their life. */
+        p->runs = e->kind == EVENT_PROCESS_START && e->at.us >= p->killed_us;
         p->started_us = p->runs ? e->at.us : p->started_us;
     } else if (e->kind == EVENT_LINK_UP || e->kind == EVENT_LINK_DOWN) {
         take_link(b, e);

@@ -34,7 +34,7 @@ struct board_proc {
     char why[2 * NAME_LEN]; /* it leads or is active */
     struct incarnation life;
     uint64_t seq;
-    int64_t started_us;
+    int64_t started_us, killed_us;
     bool runs, deserted;          /* every link to it has gone down */
     uint8_t links[PROCS_MAX + 1]; /* that it has to each peer */
     bool callmanager, ctimanager, lease, provider, active, was_active, disabled;

@@ -19,6 +19,19 @@ struct live {
     unsigned streams;
 };
 
+/* The page of a cluster on other machines trails the clock, so that it takes the events of all
+ * machines in their true order. */
+static int64_t present_us(const struct live *l)
+{
+    if (l->config.fetched_until_us == NULL) {
+        return loop_now().us;
+    }
+
+    /* It always advances, because a stream sends a frame only then. */
+    const int64_t fetched_us = l->config.fetched_until_us(l->streams > 0);
+    return fetched_us > l->playback.end_us ? fetched_us : l->playback.end_us + 1;
+}
+
 static void on_timer(uv_timer_t *timer)
 {
     struct live *l = timer->data;
@@ -26,7 +39,7 @@ static void on_timer(uv_timer_t *timer)
     const bool due = uv_now(timer->loop) - l->followed_ms >= WATCHED_MS;
     bool more = run_list_read(&l->api.run_list);
     if (playback != NULL) {
-        const int64_t end_us = due ? loop_now().us : playback->end_us;
+        const int64_t end_us = due ? present_us(l) : playback->end_us;
         const enum err followed =
             due ? runfile_follow(l->config.file, l->config.folder, NULL) : l->api.trouble;
         const enum err read = playback_read(playback, end_us);
@@ -54,6 +67,21 @@ static int64_t last_row_before(struct runfile *file, int64_t began_us)
     return id;
 }
 
+enum err live_begin_life(const char *path, const struct topology *topology, const char *folder,
+                         int64_t began_us)
+{
+    struct runfile *file = NULL;
+    enum err err = runfile_open(path, topology, &file);
+    if (err != ERR_OK) {
+        return err;
+    }
+
+    err = runfile_follow(file, folder, NULL);
+    (void)last_row_before(file, began_us);
+    runfile_free(&file);
+    return err;
+}
+
 struct live *live_new(const struct live_config *config)
 {
     struct live *l = calloc(1, sizeof *l);
@@ -76,7 +104,7 @@ struct live *live_new(const struct live_config *config)
                                                 last_row_before(config->file, s->began_us),
                                                 PLAYBACK_MEMORY});
         l->api.playback = &l->playback;
-        l->playback.end_us = loop_now().us;
+        l->playback.end_us = present_us(l);
     }
     uv_timer_init(config->loop, &l->timer);
     l->timer.data = l;

@@ -20,9 +20,18 @@ struct live_config {
     const struct topology *topology;
     struct runfile *file;
     const char *folder; /* of its processes */
+    /* For files that are fetched from other machines: the time up to which they are complete.
+     * `watched`: a page is open. NULL: the processes write the files themselves. */
+    int64_t (*fetched_until_us)(bool watched);
 };
 
 struct live;
+
+/* Follow the files in `folder` into the run file at `path`, and mark all that they hold as older
+ * than the life that begins at `began_us`. Call it before that life's first event is written.
+ * Errors as runfile_open and runfile_follow. */
+MUST_CHECK enum err live_begin_life(const char *path, const struct topology *topology,
+                                    const char *folder, int64_t began_us);
 
 /* NULL: the HTTP library failed. */
 struct live *live_new(const struct live_config *config);

@@ -54,6 +54,16 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     [[ "$output" == *--read-only* ]]
 }
 
+@test "a published page listens on all interfaces, and is announced at the published address" {
+    unshare --net true 2>/dev/null || skip "network namespaces are for root"
+    # shellcheck disable=SC2016 # for the shell in there
+    run -0 env REHOME_PUBLISHED=127.0.0.1:50001 unshare --net sh -c 'ip link set lo up && "$REHOME" up --topology small &&
+        "$REHOME" open --print && curl -s -o /dev/null -w "%{http_code}" http://127.0.0.2:7346/metrics'
+    echo "$output"
+    [ "$(grep -c 'http://127.0.0.1:50001/#token=' <<<"$output")" = 2 ]
+    [[ "$output" == *401 && "$output" != *"Other machines"* ]]
+}
+
 @test "an address that others reach says so, and wants the token for a look" {
     unshare --net true 2>/dev/null || skip "network namespaces are for root"
     export -f use answers

@@ -73,6 +73,49 @@ nothing_is_left() {
     nothing_is_left
 }
 
+@test "the live page shows and breaks the machines, and lookups are judged" {
+    [ -d build/web/node_modules ] || skip "cluster/live/web/make has not been run"
+    machines_remove
+    sed -e 's/^name: small/name: machines/' deploy/topologies/small.yaml >"$TOPOLOGY"
+    printf 'networks: {visible: 192.168.56.0/24, private: 192.168.57.0/24}\n' >>"$TOPOLOGY"
+    rm -r "$MACHINES"
+    machines_make "$TOPOLOGY"
+    machines_up
+
+    echo "sub9 vagrant up sub9" >"$BATS_TEST_TMPDIR/hints"
+    run -78 rehome "${up[@]}" --power-hints "$BATS_TEST_TMPDIR/hints"
+    [[ "$output" == *"'sub9' is not a process"* ]]
+
+    printf '\xef\xbb\xbfsub1 vagrant up sub1\r\n' >"$BATS_TEST_TMPDIR/hints"
+    page=$(rehome "${up[@]}" --power-hints "$BATS_TEST_TMPDIR/hints" --json --quiet | jq -r .page)
+    nsenter --net="/run/netns/$SPACE-op" node tests/web/machines.cjs "$page"
+    [ -z "$(ip netns pids "$SPACE-sub1")" ]
+    rehome start sub1 --quiet
+
+    # A killed server comes back at the same address, and still has every event.
+    server=$(cut -d ' ' -f 1 "$REHOME_HOME/clusters/machines/page.pid")
+    kill -KILL "$server"
+    eventually 5 eval '! pgrep -f "open --daemon --cluster machines"'
+    [ "$(rehome open --print)" = "$page" ]
+    metric() { nsenter --net="/run/netns/$SPACE-op" curl -s "${page%/#*}/metrics" | grep -x "rehome_$1"; }
+    eventually 30 metric 'node_phones{process="sub1"} 60'
+    metric 'events_missing 0'
+
+    run --separate-stderr rehome scenario run subscriber-fails --here --json
+    echo "$output $stderr"
+    [ "$(jq -r '.verdict, (.checks[] | select(.id == "REG-3") | .verdict)' <<<"$output" | paste -sd ' ')" = "pass pass" ]
+
+    # The next life begins with an empty page.
+    rehome down --verdict
+    page=$(rehome "${up[@]}" --json --quiet | jq -r .page)
+    eventually 30 metric 'node_phones{process="sub1"} 60'
+    metric 'faults_total 0'
+
+    rehome down --destroy --no-report
+    run -1 pgrep -f "open --daemon --cluster machines"
+    nothing_is_left
+}
+
 state_of() {
     rehome status --json | jq -r --arg name "$1" '(.nodes + .pg + .icm)[] | select(.name == $name) | .state'
 }

@@ -84,6 +84,20 @@ static void test_board__a_crash_that_is_told_after_the_restart_kills_nothing(voi
     assert_int_equal(b->procs[ICMA].standing, BOARD_DOWN);
 }
 
+static void test_board__a_start_that_arrives_after_the_crash_revives_nothing(void **state)
+{
+    (void)state;
+    const struct event start = {.kind = EVENT_PROCESS_START, .at.us = ++now_us};
+    happens(PROCS_MAX + 1,
+            (struct event){.kind = EVENT_FAULT, .peer.v = ICMA, .value2 = FAULT_CRASH});
+
+    happens(ICMA, start);
+    assert_int_equal(b->procs[ICMA].standing, BOARD_DOWN);
+
+    happens(ICMA, (struct event){.kind = EVENT_PROCESS_START});
+    assert_int_equal(b->procs[ICMA].standing, BOARD_UP);
+}
+
 static void test_board__phones_that_move_are_one_item_and_end_with_their_fleet(void **state)
 {
     (void)state;
@@ -110,6 +124,7 @@ static const struct CMUnitTest tests[] = {
     BOARD_TEST(test_board__of_two_cuts_at_one_node_the_healed_one_ends),
     BOARD_TEST(test_board__too_many_faults_are_owned_up_to),
     BOARD_TEST(test_board__a_crash_that_is_told_after_the_restart_kills_nothing),
+    BOARD_TEST(test_board__a_start_that_arrives_after_the_crash_revives_nothing),
     BOARD_TEST(test_board__phones_that_move_are_one_item_and_end_with_their_fleet),
 };
 

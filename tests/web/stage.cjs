@@ -7,18 +7,11 @@ const { chromium } = require("../../build/web/node_modules/playwright-core");
 
 const program = join(__dirname, "../../build/release/cluster/control/rehome");
 
-/** Calls `play` with a page of a new cluster. An error of the page, or a breach of its policy, fails it. */
-exports.stage = async (up, play, browsing = {}) => {
-  const home = mkdtempSync(join(tmpdir(), "rehome-web-"));
-  const env = { ...process.env, REHOME_HOME: home };
-  const rehome = (...words) =>
-    JSON.parse(
-      execFileSync(program, [...words, "--json", "--quiet"], { env, stdio: "pipe", encoding: "utf8" }) || "null",
-    );
+/** Calls `play` with the page at `url`. An error of the page, or a breach of its policy, fails it. */
+exports.visit = async (url, play, browsing = {}) => {
   const executablePath = process.env.CHROMIUM ?? execFileSync("which", ["chromium"], { encoding: "utf8" }).trim();
   const browser = await chromium.launch({ executablePath, args: ["--disable-gpu"] });
   try {
-    const url = rehome("up", "--listen", "0", ...(typeof up === "function" ? up(home) : up)).page;
     const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, ...browsing });
     const errors = [];
     page.on("pageerror", (error) => errors.push(error.stack));
@@ -27,12 +20,27 @@ exports.stage = async (up, play, browsing = {}) => {
     const sees = (text, timeout) => page.getByText(text).first().waitFor({ timeout });
     const press = (name) => page.getByRole("button", { name, exact: true }).first().click();
     const strike = (server, how) => press(new RegExp(`^${server}:`)).then(() => press(how));
-    await play({ page, url, home, rehome, sees, press, strike }).catch(async (error) =>
+    await play({ page, url, sees, press, strike }).catch(async (error) =>
       errors.push(error.stack, await page.innerText("body")),
     );
     if (errors.length > 0) throw new Error(errors.join("\n"));
   } finally {
     await browser.close();
+  }
+};
+
+/** The same for the page of a new cluster. */
+exports.stage = async (up, play, browsing = {}) => {
+  const home = mkdtempSync(join(tmpdir(), "rehome-web-"));
+  const env = { ...process.env, REHOME_HOME: home };
+  const rehome = (...words) =>
+    JSON.parse(
+      execFileSync(program, [...words, "--json", "--quiet"], { env, stdio: "pipe", encoding: "utf8" }) || "null",
+    );
+  try {
+    const url = rehome("up", "--listen", "0", ...(typeof up === "function" ? up(home) : up)).page;
+    await exports.visit(url, (tools) => play({ ...tools, home, rehome }), browsing);
+  } finally {
     rehome("down", "--destroy", "--no-report");
     rmSync(home, { recursive: true });
   }

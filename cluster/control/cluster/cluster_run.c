@@ -6,6 +6,7 @@
 #include "cluster/control/place/backend.h"
 #include "cluster/control/place/delivered.h"
 #include "cluster/control/place/owner.h"
+#include "cluster/control/place/page_server.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/place/script.h"
 #include "cluster/control/place/slowdown.h"
@@ -240,14 +241,17 @@ static int read_all(const struct workdir *h, const struct cluster_run_options *o
     if (code != OUTCOME_DONE) {
         return code;
     }
+    if (options->page != NULL && options->page->power_hints != NULL && !backend->away) {
+        return outcome_error(OUTCOME_USAGE, "--backend ssh",
+                             "--power-hints applies to remote machines");
+    }
     const char *why = options->cluster != NULL ? name_no_folder(options->cluster) : NULL;
     if (why != NULL) {
         return outcome_error(OUTCOME_USAGE, "rehome up --cluster site-1",
                              "the name of the cluster %s", why);
     }
-    const char *meant = backend->topology != NULL ? backend->topology : "default";
-    code = cluster_run_topology(options->topology != NULL ? options->topology : meant, path,
-                                sizeof path);
+    const char *meant = backend_topology(backend, options->topology);
+    code = cluster_run_topology(meant != NULL ? meant : "default", path, sizeof path);
     if (code != OUTCOME_DONE) {
         return code;
     }
@@ -407,7 +411,11 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
     struct operator_desk *o = NULL;
     forget_pids(c);
     faults_forget(c); /* of a life that nobody took down */
+    const bool page_beside = backend_of(c)->away && options->page != NULL;
     int code = backend_of(c)->make(c);
+    if (code == OUTCOME_DONE && page_beside) {
+        code = page_server_begin_life(c);
+    }
     code = code == OUTCOME_DONE ? operator_open(c, &o) : code;
     if (code == OUTCOME_DONE) {
         code = start_all(o, c, options->wait);
@@ -416,6 +424,9 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
         code = cluster_run_wait_healthy(o, c, began_us, options->quiet);
     }
     operator_close(&o);
+    if (code == OUTCOME_DONE && page_beside) {
+        code = page_server_start(c);
+    }
     if (code != OUTCOME_DONE) {
         err_ignore(cluster_run_down(c, false) == OUTCOME_DONE ? ERR_OK : ERR_IO,
                    "the first error is the one to report");
@@ -504,6 +515,7 @@ static int stop_all(const struct cluster *c, const struct workdir_names *procs)
 static int take_down(const struct cluster *c, bool destroy)
 {
     struct workdir_names procs = workdir_procs(c);
+    page_server_stop(c);
     (void)order_disks(c, "off"); /* one whose server is gone hides the pid of its process */
     degrade_clear(c);
     int code = stop_all(c, &procs);

@@ -15,7 +15,7 @@ struct cluster_run_options {
     const char *again;   /* the command that restarts it the same way; NULL: `rehome up` */
     const char *instead; /* suggested if the user may not use the backend; NULL: `up` on local */
     struct topology_change change;
-    const struct address_wish *page; /* NULL: the recorder serves no page */
+    const struct address_wish *page; /* NULL: it has no live page */
     bool disks;                      /* give the servers their own disks */
     bool wait;
     bool quiet;

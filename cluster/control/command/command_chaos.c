@@ -21,7 +21,8 @@
 
 #define BACKENDS     "local|netns|ssh|vagrant|sim"
 #define DEFAULT_LAST FAULT_ROT /* later kinds need --faults, so that seeds keep their meaning */
-#define RATE         12000     /* thousandths a minute, where phones notice a silent node in 3 s */
+#define WHY_LEN      256
+#define RATE         12000 /* thousandths a minute, where phones notice a silent node in 3 s */
 
 static struct {
     const char *duration, *seed, *seeds, *stop_after, *faults, *rate, *backend, *junit, *at_most,
@@ -96,10 +97,26 @@ const struct options_spec command_chaos_spec = {
 
 /* -- What is drawn, and for which site. -- */
 
+static const char *best_backend(void)
+{
+    char why[WHY_LEN];
+    outcome_keep(why, sizeof why);
+    const int code = backend_netns.permitted("");
+    outcome_keep(NULL, 0);
+    if (code == OUTCOME_DONE) {
+        return "netns";
+    }
+
+    /* Root would expect cuts, so it is told why there are none. */
+    if (geteuid() == 0 && !run.quiet) {
+        outcome_progress("playing without network faults: %s", why);
+    }
+    return "local";
+}
+
 static void find_site(void)
 {
     static char path[WORKDIR_PATH_MAX];
-    char unsaid[1];
     if (run.here) {
         outcome_need(workdir_cluster(run.cluster, &site));
         if (!workdir_running(&workdir, site.name)) {
@@ -111,13 +128,11 @@ static void find_site(void)
         return;
     }
     if (words.backend == NULL) {
-        outcome_keep(unsaid, sizeof unsaid);
-        words.backend = backend_netns.permitted("") == OUTCOME_DONE ? "netns" : "local";
-        outcome_keep(NULL, 0);
+        words.backend = best_backend();
     }
     if (strcmp(words.backend, "sim") != 0) {
         outcome_need(backend_named(words.backend, &backend));
-        run.topology = run.topology != NULL ? run.topology : backend->topology;
+        run.topology = backend_topology(backend, run.topology);
         site.disks = backend->away || scenario_run_has_disks();
     }
     run.backend = words.backend;
@@ -308,7 +323,7 @@ static int play_one(const struct options *o, const char *command)
     snprintf(played, sizeof played, "%s/" SCENARIO_PLAYED,
              json_text_bytes(json_object_get(verdict, "run"), folder, sizeof folder));
     const bool broken = breaks_a_promise(verdict);
-    code = verdicts_tell(o, verdict, words.junit, code);
+    code = verdicts_tell(o, judge_print, verdict, words.junit, code);
     snprintf(next, sizeof next, "rehome sim --seeds %u --scenario", seed);
     if (broken && !o->quiet && advice_add(next, sizeof next, played)) {
         fflush(stdout);

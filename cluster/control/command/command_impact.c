@@ -91,8 +91,8 @@ static const char *site_meant(const struct options *o, const struct workdir *wor
         return o->args[0];
     }
     if (o->cluster == NULL && !workdir_running_one(workdir, name)) {
-        return impact.confirm.backend->topology != NULL ? impact.confirm.backend->topology
-                                                        : "default";
+        const char *own = backend_topology(impact.confirm.backend, NULL);
+        return own != NULL ? own : "default";
     }
     outcome_need(workdir_cluster(o->cluster, &cluster));
     workdir_path(&cluster, path, sizeof path, "topology.yaml");

@@ -1,7 +1,9 @@
-/* open: the live page in a browser. Where no recorder serves it, this command does. */
+/* open: the live page in a browser. Where nothing serves it, this command does. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/place/address.h"
 #include "cluster/control/place/backend.h"
+#include "cluster/control/place/fetchers.h"
+#include "cluster/control/place/page_server.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
@@ -12,20 +14,28 @@
 #include <fcntl.h>
 #include <spawn.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#define LIFE_CHECK_US 1000000
+
 static struct address_wish wish;
-static bool print;
+static bool print, as_daemon;
 
 const struct options_spec command_open_spec = {
     .examples = "rehome open\nrehome open --print\nrehome open --listen 0.0.0.0:8080 --read-only",
     .lacks = OPTIONS_NO_WAIT,
-    .doc = "Open the live page in a browser ($BROWSER, or else xdg-open). The recorder of the "
-           "running cluster serves it. "
-           "Without one, or with --listen or --read-only, this command serves it until ^C; it then "
-           "has the recorded runs at least.",
+    .doc =
+        "Open the live page in a browser ($BROWSER, or else xdg-open). A running cluster "
+        "serves its own page. "
+        "If it has none, or with --listen or --read-only, this command serves it until ^C; it then "
+        "has the recorded runs at least.",
     .rows = {{"print", 0, NULL, "print the address, and start no browser", &print, NULL},
-             ADDRESS_ROWS(wish)}};
+             ADDRESS_ROWS(wish),
+             {"daemon", 0, NULL,
+              "serve the page of a cluster on other machines, on the socket that is standard "
+              "input; `rehome up` runs this",
+              &as_daemon, NULL}}};
 
 static bool start_browser(char *url)
 {
@@ -56,7 +66,13 @@ static void show(const struct options *o, const struct settings *s)
     }
     fflush(stdout);
     address_warn(s);
-    if (!print && !o->json && !start_browser(url) && !o->quiet) {
+    if (print || o->json || start_browser(url) || o->quiet) {
+        return;
+    }
+
+    if (!settings_is_loopback(s)) {
+        outcome_progress("No browser can be started here; open this address in yours.");
+    } else {
         outcome_progress("No browser can be started here; open this address in yours. From another "
                          "machine, first run: ssh -L %d:%s:%d THIS-HOST",
                          s->port, s->address, s->port);
@@ -73,36 +89,108 @@ static bool recorder_serves(const struct cluster *c, struct settings *ret)
                &pid) == PROC_STATE_ALIVE;
 }
 
-static int serve(const struct options *o, const struct cluster *c)
+static bool has_same_life(const struct cluster *c)
+{
+    struct settings settings;
+    return workdir_running(&c->workdir, c->name) && address_of(c, &settings);
+}
+
+/* A daemon also ends if its cluster is gone without a `down`. */
+static void run_loop(const struct cluster *c, uv_loop_t *loop)
+{
+    int64_t checked_us = tick_now_us();
+    while (!tick_interrupted()) {
+        uv_run(loop, UV_RUN_ONCE);
+        if (!as_daemon || tick_now_us() < checked_us + LIFE_CHECK_US) {
+            continue;
+        }
+
+        checked_us = tick_now_us();
+        if (!has_same_life(c)) {
+            return;
+        }
+    }
+}
+
+/* `path` is the run file that the events go into. For "" SQLite makes a temporary one. */
+static int serve(const struct options *o, const struct cluster *c, const struct settings *settings,
+                 int socket, const char *path)
 {
     char folder[WORKDIR_PATH_MAX];
+    const bool follows = c->name[0] != '\0';
     struct live_config config = {
-        .loop = uv_default_loop(), .topology = &c->topology, .folder = folder};
+        .socket = socket, .settings = *settings, .topology = &c->topology, .folder = folder};
     workdir_path(c, folder, sizeof folder, "proc");
-    outcome_need(workdir_make_folder(c->workdir.root));
-    outcome_need(address_make(c, &wish, &config.settings));
-    config.socket = address_take(c);
-    /* Without a name, SQLite makes a file that goes with this process. */
-    const bool follows = c->name[0] != '\0' && !backend_of(c)->away;
-    struct live *live = !follows || runfile_open("", &c->topology, &config.file) == ERR_OK
-                            ? live_new(&config)
-                            : NULL;
+    if (settings->machines) {
+        outcome_need(fetchers_start(c, socket));
+        config.fetched_until_us = fetchers_until_us;
+    }
+
+    config.loop = uv_default_loop();
+    const bool opened = !follows || runfile_open(path, &c->topology, &config.file) == ERR_OK;
+    struct live *live = opened ? live_new(&config) : NULL;
     if (live == NULL) {
-        return outcome_error(OUTCOME_IO, "set TMPDIR to a folder with room",
+        return outcome_error(OUTCOME_IO, as_daemon ? NULL : "set TMPDIR to a folder with room",
                              "cannot serve the live page");
     }
+
     tick_catch_interrupts();
-    show(o, &config.settings);
-    outcome_progress("Serving %s; ^C ends it.",
-                     follows ? "the cluster and the recorded runs"
-                             : "the recorded runs, because no cluster runs on this machine");
-    while (!tick_interrupted()) {
-        uv_run(config.loop, UV_RUN_ONCE);
+    if (!as_daemon) {
+        show(o, settings);
+        outcome_progress("Serving %s; ^C ends it.",
+                         follows ? "the cluster and the recorded runs"
+                                 : "the recorded runs, because no cluster is running");
     }
+    run_loop(c, config.loop);
+
+    fetchers_stop();
     live_free(&live);
     uv_run(config.loop, UV_RUN_NOWAIT);
     runfile_free(&config.file);
     return OUTCOME_DONE;
+}
+
+static int serve_in_foreground(const struct options *o, const struct cluster *c)
+{
+    struct settings settings;
+    outcome_need(workdir_make_folder(c->workdir.root));
+    outcome_need(address_make(c, &wish, &settings));
+    return serve(o, c, &settings, address_take(c), "");
+}
+
+static int serve_as_daemon(const struct options *o, const struct cluster *c)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct settings settings;
+    struct stat input;
+    if (fstat(STDIN_FILENO, &input) != 0 || !S_ISSOCK(input.st_mode) || c->name[0] == '\0' ||
+        !address_of(c, &settings) || !settings.machines) {
+        return outcome_error(OUTCOME_USAGE, "rehome open",
+                             "only `rehome up` can use --daemon, for a cluster on other machines");
+    }
+
+    /* The socket leaves standard input, or every ssh would inherit it. */
+    const int socket = fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0);
+    if (socket < 0 || freopen("/dev/null", "r", stdin) == NULL) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot take over the socket of the live page");
+    }
+
+    workdir_path(c, path, sizeof path, PAGE_SERVER_FILE);
+    return serve(o, c, &settings, socket, path);
+}
+
+/* Whether the cluster serves its own page. A server beside the command is started if it is gone. */
+static bool cluster_serves(const struct cluster *c, struct settings *ret)
+{
+    if (!backend_of(c)->away) {
+        return recorder_serves(c, ret);
+    }
+    if (!address_of(c, ret)) {
+        return false;
+    }
+
+    outcome_need(page_server_start(c));
+    return address_of(c, ret); /* the port may have changed */
 }
 
 int command_open(const struct options *o, struct view *s)
@@ -118,8 +206,11 @@ int command_open(const struct options *o, struct view *s)
         return outcome_error(OUTCOME_UNREACHABLE, "rehome up      rehome open",
                              "cluster '%s' is down", c->name);
     }
+    if (as_daemon) {
+        return serve_as_daemon(o, c);
+    }
     if (c->name[0] != '\0' && wish.listen == NULL && !wish.read_only &&
-        recorder_serves(c, &settings)) {
+        cluster_serves(c, &settings)) {
         show(o, &settings);
         return OUTCOME_DONE;
     }
@@ -128,5 +219,5 @@ int command_open(const struct options *o, struct view *s)
                              "no recorder serves the page; without a terminal, this command does "
                              "so only with --listen");
     }
-    return serve(o, c);
+    return serve_in_foreground(o, c);
 }

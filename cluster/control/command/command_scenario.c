@@ -18,7 +18,7 @@ static const char *trigger_word, *target, *topology, *backend_word, *profile, *s
 static const char *junit, *at_most;
 static json_t *bounds;
 static struct backend_place place;
-static bool here;
+static bool here, brief;
 
 /* Where a scenario is played: where it was asked for, if it can be played there; else the first of
  * the backends that it names. */
@@ -63,7 +63,7 @@ static int play(const struct workdir *h, const struct scenario *s, const char *w
         return code;
     }
     r.backend = backend->word;
-    r.topology = topology != NULL ? topology : backend->topology; /* the scenario's, if NULL */
+    r.topology = backend_topology(backend, topology); /* the scenario's, if NULL */
     if (seed != NULL) {
         r.seed = options_number("--seed", seed, 0, UINT32_MAX);
         r.seed_set = true;
@@ -76,7 +76,7 @@ static int run_one(const struct workdir *h, const struct scenario *s, const char
 {
     json_t *verdict = NULL;
     int code = play(h, s, word, report, o, &verdict);
-    return verdicts_tell(o, verdict, junit, code);
+    return verdicts_tell(o, brief ? judge_print_brief : judge_print, verdict, junit, code);
 }
 
 /* The worst of two: a failure over an inconclusive run over a pass; an error over all. */
@@ -305,6 +305,8 @@ const struct options_spec command_scenario_spec = {
     .doc = "Rehearsed failures with a verdict; choose one by name or number. A NAME with a slash, "
            "or that ends in .yaml, is the path of a scenario file of your own.",
     .rows = {{"trigger", 0, "T", "which of its faults (default: the first)", NULL, &trigger_word},
+             {"brief", 0, NULL, "list only the checks that did not pass, and end with the summary",
+              &brief, NULL},
              {"target", 0, "NAME", "break this process, or role, instead of the scenario's", NULL,
               &target},
              {"topology", 't', "FILE", "another topology", NULL, &topology},

@@ -70,6 +70,9 @@ const struct options_spec command_up_spec = {
          &disks, NULL},
         {"block", 0, "127.X.Y", "use these addresses, not any free ones", NULL, &place.block},
         ADDRESS_ROWS(page),
+        {"power-hints", 0, "FILE",
+         "lines `PROCESS COMMAND`: what the live page says to type when that machine is off", NULL,
+         &page.power_hints},
         BACKEND_PLACE_ROWS(place)}};
 
 static bool add_option(char command[ADVICE_MAX], const char *name, const char *value)

@@ -111,8 +111,8 @@ void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
     }
 }
 
-int verdicts_tell(const struct options *o, json_t *verdict_or_null, const char *junit_or_null,
-                  int code)
+int verdicts_tell(const struct options *o, void (*print)(const json_t *verdict),
+                  json_t *verdict_or_null, const char *junit_or_null, int code)
 {
     if (verdict_or_null == NULL) {
         return code;
@@ -120,7 +120,7 @@ int verdicts_tell(const struct options *o, json_t *verdict_or_null, const char *
     if (o->json) {
         table_json(json_incref(verdict_or_null));
     } else {
-        judge_print(verdict_or_null);
+        print(verdict_or_null);
     }
     int written = junit_write(junit_or_null, verdict_or_null);
     json_decref(verdict_or_null);

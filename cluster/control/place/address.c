@@ -1,6 +1,7 @@
 #include "cluster/control/place/address.h"
 
 #include "cluster/control/place/backend.h"
+#include "cluster/control/place/machines.h"
 #include "cluster/recording/design.h"
 #include "node/base/number.h"
 
@@ -12,7 +13,9 @@
 #include <sys/random.h>
 #include <unistd.h>
 
-#define PORT 7346
+#define PORT      7346
+#define PUBLISHED "REHOME_PUBLISHED"
+#define BOM       "\xef\xbb\xbf"
 
 static int held = -1;
 static bool listens;
@@ -73,6 +76,90 @@ static bool whole_path(const char *path, char ret[SETTINGS_PATH_LEN])
            snprintf(ret, SETTINGS_PATH_LEN, "%s", whole) < SETTINGS_PATH_LEN;
 }
 
+/* The engine forwards only the default port, so no other port will do. */
+static void read_published(struct settings *s)
+{
+    const char *published = getenv(PUBLISHED);
+    if (published == NULL || published[0] == '\0') {
+        return;
+    }
+
+    snprintf(s->published, sizeof s->published, "%s", published);
+    snprintf(s->address, sizeof s->address, "0.0.0.0");
+    s->any_port = false;
+}
+
+static int check_hints(const struct cluster *c, const char *path, const struct settings *s)
+{
+    json_t *hints = settings_power_hints(s), *command = NULL;
+    const char *name = NULL;
+    int code = OUTCOME_DONE;
+
+    json_object_foreach(hints, name, command)
+    {
+        if (!proc_id_some(topology_proc_named(&c->topology, name)) ||
+            json_string_length(command) == 0) {
+            code = outcome_error(OUTCOME_CONFIG, "write lines such as: sub1 vagrant up sub1",
+                                 "%s: the line that begins with '%s' is not a process of this "
+                                 "cluster followed by a command",
+                                 path, name);
+            break;
+        }
+    }
+
+    json_decref(hints);
+    return code;
+}
+
+static int read_hints(const struct cluster *c, const char *path, struct settings *s)
+{
+    FILE *in = fopen(path, "re");
+    if (in == NULL) {
+        return outcome_error(OUTCOME_USAGE, NULL, "--power-hints %s: %s", path, strerror(errno));
+    }
+
+    const size_t n = fread(s->power_hints, 1, sizeof s->power_hints - 1, in);
+    const bool whole = fgetc(in) == EOF && !ferror(in);
+    fclose(in);
+    if (!whole || strlen(s->power_hints) != n) {
+        return outcome_error(OUTCOME_CONFIG, "save it as UTF-8, with one line for each process",
+                             "--power-hints %s is not a text of less than %d bytes", path,
+                             SETTINGS_HINTS_LEN);
+    }
+
+    if (strncmp(s->power_hints, BOM, strlen(BOM)) == 0) {
+        memset(s->power_hints, ' ', strlen(BOM));
+    }
+    return check_hints(c, path, s);
+}
+
+static bool can_cut_power(const struct cluster *c)
+{
+    char program[WORKDIR_PATH_MAX], folder[WORKDIR_PATH_MAX];
+    if (backend_of(c)->away) {
+        return machines_power(c, program, folder);
+    }
+    return backend_of(c)->power != NULL;
+}
+
+/* A second server of a running cluster shows the hints of the first. */
+static int describe_cluster(const struct cluster *c, const struct address_wish *wish,
+                            struct settings *s)
+{
+    struct settings first;
+    s->cuts = backend_of(c)->cut != NULL;
+    s->power = can_cut_power(c);
+    s->machines = backend_of(c)->away;
+
+    if (wish->power_hints != NULL) {
+        return read_hints(c, wish->power_hints, s);
+    }
+    if (address_of(c, &first)) {
+        memcpy(s->power_hints, first.power_hints, sizeof s->power_hints);
+    }
+    return OUTCOME_DONE;
+}
+
 int address_make(const struct cluster *c, const struct address_wish *wish, struct settings *ret)
 {
     unsigned long long secret[2];
@@ -80,10 +167,16 @@ int address_make(const struct cluster *c, const struct address_wish *wish, struc
                              .port = PORT,
                              .any_port = true,
                              .read_only = wish->read_only,
-                             .cuts = c->name[0] != '\0' && backend_of(c)->cut != NULL,
                              .began_us = c->began_us};
     memcpy(ret->cluster, c->name, sizeof ret->cluster);
-    if (wish->listen != NULL && !read_listen(wish->listen, ret)) {
+    const int code = c->name[0] != '\0' ? describe_cluster(c, wish, ret) : OUTCOME_DONE;
+    if (code != OUTCOME_DONE) {
+        return code;
+    }
+
+    if (wish->listen == NULL) {
+        read_published(ret);
+    } else if (!read_listen(wish->listen, ret)) {
         return outcome_error(OUTCOME_USAGE, "for example --listen 8080, or --listen 0.0.0.0:7346",
                              "--listen '%s' is not a port, or an IPv4 address and a port",
                              wish->listen);
@@ -113,7 +206,7 @@ int address_prepare(const struct cluster *c, const struct address_wish *wish)
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, SETTINGS_FILE);
     (void)unlink(path);
-    if (wish != NULL && !backend_of(c)->away && design_kind(&c->topology, PROC_RECORDER) != 0) {
+    if (wish != NULL && (backend_of(c)->away || design_kind(&c->topology, PROC_RECORDER) != 0)) {
         const int code = address_make(c, wish, &s);
         return code == OUTCOME_DONE ? keep(c, &s) : code;
     }
@@ -121,8 +214,7 @@ int address_prepare(const struct cluster *c, const struct address_wish *wish)
                ? OUTCOME_DONE
                : outcome_error(OUTCOME_USAGE,
                                "give --listen and --read-only to `rehome open` instead",
-                               "this cluster has no recorder on this machine, which would serve "
-                               "the live page");
+                               "this cluster has no recorder, which would serve the live page");
 }
 
 bool address_of(const struct cluster *c, struct settings *ret)
@@ -147,6 +239,11 @@ int address_take(const struct cluster *c)
 
 const char *address_url(const struct settings *s, char ret[ADDRESS_URL_LEN])
 {
+    if (s->published[0] != '\0') {
+        snprintf(ret, ADDRESS_URL_LEN, "http://%s/#token=%s", s->published, s->token);
+        return ret;
+    }
+
     char host[HOST_NAME_MAX + 1] = "";
     const bool named =
         strcmp(s->address, "0.0.0.0") == 0 && gethostname(host, sizeof host - 1) == 0;
@@ -157,7 +254,7 @@ const char *address_url(const struct settings *s, char ret[ADDRESS_URL_LEN])
 
 void address_warn(const struct settings *s)
 {
-    if (!settings_is_loopback(s)) {
+    if (!settings_is_loopback(s) && s->published[0] == '\0') {
         outcome_progress("Other machines can reach this address, so even viewing needs its token. "
                          "The connection is not encrypted.");
     }

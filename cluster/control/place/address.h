@@ -1,5 +1,8 @@
 /* address: where the live page of a cluster is. The command makes the socket, because the recorder
- * may run in a network namespace that no browser reaches. */
+ * may run in a network namespace that no browser reaches.
+ *
+ * REHOME_PUBLISHED=HOST:PORT in the environment says that a container engine forwards that address
+ * to port 7346 here. The page then listens on all interfaces, and its URL has that address. */
 #ifndef CLUSTER_CONTROL_PLACE_ADDRESS_H
 #define CLUSTER_CONTROL_PLACE_ADDRESS_H
 
@@ -12,6 +15,7 @@
 struct address_wish {
     const char *listen; /* NULL: the loopback, on any port */
     bool read_only;
+    const char *power_hints; /* a file; NULL: none */
 };
 
 /* clang-format off */
@@ -27,14 +31,13 @@ void address_hold(void);
  * Prints any error, as does the next function. */
 MUST_CHECK int address_make(const struct cluster *c, const struct address_wish *wish,
                             struct settings *ret);
-/* As address_make, for the recorder of a cluster that is about to start; with NULL it will serve no
- * page. */
+/* As address_make, for a cluster that is about to start; with NULL it will have no page. */
 MUST_CHECK int address_prepare(const struct cluster *c, const struct address_wish *wish_or_null);
-/* The socket that listens, for the caller to close. For a recorder that starts again, it listens
+/* The socket that listens, for the caller to close. For a server that starts again, it listens
  * where it did before. -1: there is no page. */
 int address_take(const struct cluster *c);
 
-/* false: the recorder of this cluster serves no page. */
+/* false: this cluster has no page. */
 bool address_of(const struct cluster *c, struct settings *ret);
 /* The page's URL, including the token. */
 const char *address_url(const struct settings *s, char ret[ADDRESS_URL_LEN]);

@@ -39,6 +39,14 @@ int backend_named(const char *word_or_null, const struct backend **ret)
     return OUTCOME_DONE;
 }
 
+const char *backend_topology(const struct backend *b, const char *named_or_null)
+{
+    if (named_or_null == NULL && b->topology != NULL) {
+        return b->topology();
+    }
+    return named_or_null;
+}
+
 int backend_cuts(const struct cluster *c, const char *what)
 {
     const struct backend *b = backend_of(c);

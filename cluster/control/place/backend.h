@@ -40,8 +40,8 @@ struct backend_place {
 
 struct backend {
     const char *word;
-    const char *topology; /* used if none is named; NULL: "default" */
-    bool away;            /* the processes run on other machines */
+    const char *(*topology)(void); /* the one to use if none is named; may be NULL */
+    bool away;                     /* the processes run on other machines */
     /* Whether this user can use the backend; if not, prints an alternative. Creates nothing. */
     int (*permitted)(const char *instead);
     /* Fill in c->block and c->private_block; c->block is what it was before or "". `*ret_hold`
@@ -80,6 +80,8 @@ extern const struct backend backend_local, backend_netns, backend_ssh, backend_v
 const struct backend *backend_of(const struct cluster *c);
 /* NULL: the default. OUTCOME_USAGE with the nearest word, OUTCOME_CONFIG if it is not built yet. */
 MUST_CHECK int backend_named(const char *word_or_null, const struct backend **ret);
+/* The topology that is named, or else the backend's own; NULL: there is neither. */
+const char *backend_topology(const struct backend *b, const char *named_or_null);
 /* Whether the backend can cut networks; prints an error if not. `what` names the requested
  * action. */
 MUST_CHECK int backend_cuts(const struct cluster *c, const char *what);

@@ -251,6 +251,21 @@ static int64_t counted(const struct cluster *c, const struct cut *one)
 
 /* -- Vagrant. -- */
 
+/* Existing machines keep the topology that they were made with. */
+static const char *topology_of_vagrant(void)
+{
+    static struct subprocess_said said;
+    char program[WORKDIR_PATH_MAX];
+    const char *const argv[] = {program, NULL};
+    if (!delivered_program("vagrant", "topology", program, sizeof program) ||
+        subprocess_run(argv, NULL, "", &said) != ERR_OK) {
+        return "vagrant";
+    }
+
+    said.text[strcspn(said.text, "\n")] = '\0';
+    return said.text[0] != '\0' ? said.text : "vagrant";
+}
+
 /* What `vagrant ssh-config` says, in a file. */
 static int ask_vagrant(const struct cluster *c, const char *topology,
                        char ret_path[WORKDIR_PATH_MAX])
@@ -329,7 +344,7 @@ static int make_vagrant(const struct cluster *c)
 const struct backend backend_ssh = {
     .word = "ssh", .reserve = reserve, .make = make, .remove = remove_it, MACHINES};
 const struct backend backend_vagrant = {.word = "vagrant",
-                                        .topology = "vagrant",
+                                        .topology = topology_of_vagrant,
                                         .reserve = reserve_vagrant,
                                         .make = make_vagrant,
                                         .remove = nothing,

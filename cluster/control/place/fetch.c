@@ -3,6 +3,7 @@
 #include "cluster/control/place/clocks.h"
 #include "cluster/control/place/machines.h"
 #include "cluster/control/place/proc_remote.h"
+#include "cluster/recording/design.h"
 #include "cluster/recording/runfile.h"
 #include "node/runtime/call_log.h"
 #include "node/runtime/spine.h"
@@ -89,29 +90,59 @@ static int64_t append(struct fetch *f, const char *proc, const char *path, const
     return fclose(out) == 0 && good ? (int64_t)used : -1;
 }
 
-/* "SIZE\n" and what follows the place. Whether there may be more. */
+/* Append what a machine sent from offset `asked` of its file, which has `size` bytes. Another fetch
+ * may have stored a part of it since. The caller holds the file's lock. false: it was not written. */
+static bool store(struct fetch *f, const char *proc, const char *name, int64_t asked, int64_t size,
+                  const char *text, size_t n)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct place at = read_place(f->c, proc, name);
+    if (size < asked) {
+        /* The machine has another file under the old name. */
+        return at.there != asked || write_place(f->c, proc, name, &(struct place){0});
+    }
+
+    const int64_t stored = at.there - asked;
+    if (stored < 0 || stored >= (int64_t)n) {
+        return true;
+    }
+
+    /* Read last: a machine's clock is measured before its process starts. */
+    clocks_read(f->c, &f->clocks);
+    workdir_proc_path(f->c, proc, name, path, sizeof path);
+    const int64_t used = append(f, proc, path, text + stored, n - (size_t)stored, &at);
+    if (used <= 0) {
+        return used == 0;
+    }
+
+    at.there += used;
+    return write_place(f->c, proc, name, &at);
+}
+
+/* The answer is "SIZE\n" and what follows the offset `asked`. Returns whether there may be more. */
 static bool take(struct fetch *f, const char *proc, const char *name, const struct shell_said *said,
-                 struct place *at)
+                 int64_t asked)
 {
     char path[WORKDIR_PATH_MAX];
     char *rest = NULL;
-    int64_t size = strtoll(said->text, &rest, 10);
-    if (rest == said->text || *rest != '\n') {
-        return false; /* no such file yet */
+    const int64_t size = strtoll(said->text, &rest, 10);
+    if (rest == said->text || *rest != '\n' || size == asked) {
+        return false; /* no such file yet, or nothing new */
     }
     rest++;
-    if (size < at->there) {
-        *at = (struct place){0}; /* another file under the old name */
-        return true;
-    }
-    size_t n = said->n - (size_t)(rest - said->text);
+    const size_t n = said->n - (size_t)(rest - said->text);
+
+    /* The lock is not held while a machine is asked, which may take minutes. */
     workdir_proc_path(f->c, proc, name, path, sizeof path);
-    int64_t used = n > 0 ? append(f, proc, path, rest, n, at) : 0;
-    at->there += used > 0 ? used : 0;
-    if (used < 0 || (used > 0 && !write_place(f->c, proc, name, at))) {
+    const int lock = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    if (lock < 0 || flock(lock, LOCK_EX) != 0 || !store(f, proc, name, asked, size, rest, n)) {
         f->code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
     }
-    return used > 0 && n >= CHUNK_BYTES;
+    if (lock >= 0) {
+        close(lock);
+    }
+
+    return size < asked || (n >= CHUNK_BYTES && memchr(rest, '\n', n) != NULL);
 }
 
 /* A command that looks on fetches again and again: it says once that a machine is away, until it is
@@ -136,44 +167,42 @@ static struct machines_job lines_job(const struct fetch *f, struct proc_id id, c
 {
     return machines_job(id,
                         "f='%s/%s/%s'\nif [ -e \"$f\" ]; then\n"
-                        "size=$(stat -c %%s \"$f\") && sync \"$f\" && echo \"$size\" &&\n"
+                        "size=$(stat -c %%s \"$f\") && echo \"$size\" &&\n"
                         "left=$((size - %" PRId64 ")) && { [ $left -le %d ] || left=%d; } &&\n"
-                        "{ [ $left -le 0 ] || tail -c +%" PRId64 " \"$f\" | head -c $left; }\nfi",
+                        "{ [ $left -le 0 ] || { sync \"$f\" && tail -c +%" PRId64
+                        " \"$f\" | head -c $left; }; }\nfi",
                         f->layout.state, topology_name(&f->c->topology, id), name, there,
                         CHUNK_BYTES, CHUNK_BYTES, there + 1);
 }
 
-static void take_lines(struct fetch *f, const char *name)
+/* Fetch the file `name` of a set of processes, to its end. */
+static void take_lines(struct fetch *f, const char *name, uint64_t procs)
 {
     const struct topology *t = &f->c->topology;
     struct machines_job jobs[PROCS_MAX];
-    struct place at[PROCS_MAX];
-    uint32_t n = 0;
-    uint16_t open[PROCS_MAX];
-    bool is_call_log = strcmp(name, CALL_LOG_FILE) == 0;
-    for (uint16_t v = 1; v <= t->procs_n; v++) {
-        if (!is_call_log || t->procs[v - 1].kind == PROC_FLEET) {
-            at[n] = read_place(f->c, t->procs[v - 1].name, name);
-            open[n++] = v;
-        }
-    }
-    while (n > 0 && f->code == OUTCOME_DONE) {
-        uint32_t left = 0;
-        for (uint32_t i = 0; i < n; i++) {
-            jobs[i] = lines_job(f, (struct proc_id){open[i]}, name, at[i].there);
-        }
-        machines_run(f->c, jobs, n, FETCH_MS);
-        for (uint32_t i = 0; i < n; i++) {
-            note(f, &jobs[i]);
-            bool more = jobs[i].err == ERR_OK &&
-                        take(f, t->procs[open[i] - 1].name, name, &jobs[i].said, &at[i]);
-            shell_said_free(&jobs[i].said);
-            if (more) {
-                open[left] = open[i];
-                at[left++] = at[i];
+    int64_t asked[PROCS_MAX];
+
+    while (procs != 0 && f->code == OUTCOME_DONE) {
+        uint32_t n = 0;
+        for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+            if (design_has(procs, id)) {
+                asked[n] = read_place(f->c, topology_name(t, id), name).there;
+                jobs[n] = lines_job(f, id, name, asked[n]);
+                n++;
             }
         }
-        n = left;
+        machines_run(f->c, jobs, n, FETCH_MS);
+
+        procs = 0;
+        for (uint32_t i = 0; i < n; i++) {
+            struct machines_job *job = &jobs[i];
+            note(f, job);
+            if (job->err == ERR_OK &&
+                take(f, topology_name(t, job->to), name, &job->said, asked[i])) {
+                procs |= design_bit(job->to);
+            }
+            shell_said_free(&job->said);
+        }
     }
 }
 
@@ -223,29 +252,46 @@ static void take_records(struct fetch *f, struct proc_id id)
     }
 }
 
-int fetch_take(const struct cluster *c, bool all)
+static void take_logs_and_records(struct fetch *f)
 {
     char path[WORKDIR_PATH_MAX];
+    workdir_path(f->c, path, sizeof path, "ssh/fetch.lock");
+    const int lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (lock < 0 || flock(lock, LOCK_EX) != 0) {
+        f->code = outcome_error(OUTCOME_IO, NULL, "cannot lock %s: %s", path, strerror(errno));
+    }
+
+    for (struct proc_id id = {1}; id.v <= f->c->topology.procs_n && f->code == OUTCOME_DONE;
+         id.v++) {
+        take_log(f, id);
+        take_records(f, id);
+    }
+
+    if (lock >= 0) {
+        close(lock);
+    }
+}
+
+int fetch_take(const struct cluster *c, bool all)
+{
     struct fetch f = {.c = c};
     if (!machines_layout(c, &f.layout)) {
         return OUTCOME_DONE; /* it never was up */
     }
-    clocks_read(c, &f.clocks);
-    workdir_path(c, path, sizeof path, "ssh/fetch.lock");
-    int lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    if (lock < 0 || flock(lock, LOCK_EX) != 0) {
-        f.code = outcome_error(OUTCOME_IO, NULL, "cannot lock %s: %s", path, strerror(errno));
+
+    take_lines(&f, SPINE_FILE, UINT64_MAX);
+    take_lines(&f, CALL_LOG_FILE, design_kind(&c->topology, PROC_FLEET));
+    if (all && f.code == OUTCOME_DONE) {
+        take_logs_and_records(&f);
     }
-    if (f.code == OUTCOME_DONE) {
-        take_lines(&f, SPINE_FILE);
-        take_lines(&f, CALL_LOG_FILE);
-    }
-    for (uint16_t v = 1; v <= c->topology.procs_n && all && f.code == OUTCOME_DONE; v++) {
-        take_log(&f, (struct proc_id){v});
-        take_records(&f, (struct proc_id){v});
-    }
-    if (lock >= 0) {
-        close(lock);
+    return f.code;
+}
+
+int fetch_events_of(const struct cluster *c, struct proc_id id)
+{
+    struct fetch f = {.c = c};
+    if (machines_layout(c, &f.layout)) {
+        take_lines(&f, SPINE_FILE, design_bit(id));
     }
     return f.code;
 }

@@ -79,11 +79,9 @@ enum proc_state proc_local_look(const struct proc_pid *pid)
                                                                                 : PROC_STATE_DEAD;
 }
 
-static enum proc_state read_pid(const struct cluster *c, const char *name, struct proc_pid *ret)
+enum proc_state proc_local_read(const char *path, struct proc_pid *ret)
 {
-    char path[WORKDIR_PATH_MAX];
     char text[64] = "";
-    workdir_proc_path(c, name, "pid", path, sizeof path);
     FILE *in = fopen(path, "re");
     if (in == NULL) {
         return PROC_STATE_DEAD;
@@ -98,6 +96,13 @@ static enum proc_state read_pid(const struct cluster *c, const char *name, struc
     ret->pid = (pid_t)pid;
     ret->started = strtoull(end, NULL, 10);
     return proc_local_look(ret);
+}
+
+static enum proc_state read_pid(const struct cluster *c, const char *name, struct proc_pid *ret)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, "pid", path, sizeof path);
+    return proc_local_read(path, ret);
 }
 
 /* How far the child came, if it did not become the daemon. */
@@ -216,6 +221,40 @@ static int hear(int report, const char *name, const char *log, const char *pid_p
                          strerror(f.error));
 }
 
+int proc_local_spawn(const struct cluster *c, const struct proc_local_daemon *d)
+{
+    int report[2] = {-1, -1};
+    const long log_from = proc_log_size(d->log);
+    fflush(NULL);
+
+    const pid_t pid = pipe2(report, O_CLOEXEC) == 0 ? fork() : -1;
+    if (pid == 0) {
+        if (proc_id_some(d->id) && backend_of(c)->enter(c, d->id) != ERR_OK) {
+            give_up(report[1], STEP_ENTER);
+        }
+        if (proc_id_some(d->id) && !owner_become(c->folder, d->argv[0])) {
+            give_up(report[1], STEP_OWNER);
+        }
+        become(d->argv[0], d->log, d->pid_path, d->argv, d->input, report[1]);
+    }
+
+    const int error = errno;
+    close(report[1]);
+    if (d->input >= 0) {
+        close(d->input);
+    }
+
+    int code;
+    if (pid > 0) {
+        remember(pid, log_from);
+        code = hear(report[0], d->name, d->log, d->pid_path);
+    } else {
+        code = outcome_error(OUTCOME_IO, NULL, "cannot start %s: %s", d->name, strerror(error));
+    }
+    close(report[0]);
+    return code;
+}
+
 static int start(const struct cluster *c, struct proc_id id)
 {
     const struct topology_proc *p = topology_proc_of(&c->topology, id);
@@ -248,37 +287,10 @@ static int start(const struct cluster *c, struct proc_id id)
     char *const argv[] = {program,  words[0], topology, words[1], name,     words[2],      state,
                           words[3], keys_dir, words[4], block,    words[5], private_block, NULL};
     char pid_path[WORKDIR_PATH_MAX];
-    int report[2];
     workdir_proc_path(c, p->name, "pid", pid_path, sizeof pid_path);
-    long log_from = proc_log_size(log);
-    fflush(NULL);
-    if (pipe2(report, O_CLOEXEC) != 0) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot start %s: %s", p->name, strerror(errno));
-    }
     const int input = p->kind == PROC_RECORDER ? address_take(c) : -1;
-    pid_t pid = fork();
-    if (pid == 0) {
-        if (backend_of(c)->enter(c, id) != ERR_OK) {
-            give_up(report[1], STEP_ENTER);
-        }
-        if (!owner_become(c->folder, program)) {
-            give_up(report[1], STEP_OWNER);
-        }
-        become(program, log, pid_path, argv, input, report[1]);
-    }
-    int error = errno;
-    close(report[1]);
-    if (input >= 0) {
-        close(input);
-    }
-    if (pid > 0) {
-        remember(pid, log_from);
-        code = hear(report[0], p->name, log, pid_path);
-    } else {
-        code = outcome_error(OUTCOME_IO, NULL, "cannot start %s: %s", p->name, strerror(error));
-    }
-    close(report[0]);
-    return code;
+    return proc_local_spawn(c,
+                            &(struct proc_local_daemon){p->name, id, argv, log, pid_path, input});
 }
 
 static bool send(const struct cluster *c, const char *name, int number, int64_t *ret_at_us)

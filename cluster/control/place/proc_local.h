@@ -13,4 +13,19 @@ enum proc_state proc_local_look(const struct proc_pid *pid);
  * more if it was a signal, -1 if it lives. false: this program did not start it. */
 bool proc_local_ended(const struct proc_pid *pid, long *ret_log_from, int *ret_code);
 
+/* As proc_read, for the pid file at `path`. */
+enum proc_state proc_local_read(const char *path, struct proc_pid *ret);
+
+struct proc_local_daemon {
+    const char *name; /* for messages */
+    /* It runs in the network of this process, as the cluster's owner; none: as this command. */
+    struct proc_id id;
+    char *const *argv;
+    const char *log, *pid_path;
+    int input; /* its standard input, which is closed here; -1: none */
+};
+
+/* Start a program in a session of its own, and write its pid file. Prints any error. */
+MUST_CHECK int proc_local_spawn(const struct cluster *c, const struct proc_local_daemon *d);
+
 #endif

@@ -140,10 +140,8 @@ static struct machines_job start_job(const struct cluster *c, const struct machi
     if (l->units) {
         return machines_job(id,
                             "systemctl reset-failed %s 2>/dev/null\n"
-                            "%s/hold --release %s && systemctl restart %s && %s/hold %s &&"
-                            " { echo | %s/%s --clock; true; }",
-                            unit, l->programs, p->name, unit, l->programs, p->name, l->programs,
-                            proc_program(p->kind));
+                            "%s/hold --release %s && systemctl restart %s && %s/hold %s",
+                            unit, l->programs, p->name, unit, l->programs, p->name);
     }
     find_words(l, p, find);
     return machines_job(
@@ -157,19 +155,37 @@ static struct machines_job start_job(const struct cluster *c, const struct machi
         "    exec \"%s/%s\" --topology \"$etc/topology.yaml\" --name %s --state \"$state\""
         " --keys \"$etc/keys\" --block %s --private-block %s' >>\"$state/log\" 2>&1 &\n"
         "n=0; until [ -e \"$state/pid\" ] || [ $n = 500 ]; do sleep 0.01; n=$((n + 1)); done\n"
-        "[ -e \"$state/pid\" ] && { echo | '%s/%s' --clock; true; }",
+        "[ -e \"$state/pid\" ]",
         find, l->state, p->name, l->etc, l->programs, proc_program(p->kind), p->name, c->block,
-        c->private_block, l->programs, proc_program(p->kind));
+        c->private_block);
 }
 
-/* A machine that somebody else started anew has clocks that nobody knows yet. */
+/* A machine that has rebooted has new clocks. They are measured before its process starts, because
+ * the live page may fetch and convert the first event at once. */
+static int know_clocks(const struct cluster *c, const struct machines_layout *l, struct proc_id id,
+                       const char *what)
+{
+    const struct topology_proc *p = topology_proc_of(&c->topology, id);
+    struct shell_said said = {.code = -1};
+    char clocks[64];
+
+    int code = machines_do(
+        c, machines_job(id, "echo | '%s/%s' --clock; true", l->programs, proc_program(p->kind)),
+        MACHINES_START_MS, what, &said);
+    if (code == OUTCOME_DONE &&
+        !clocks_still(c, p->name, shell_first_line(&said, clocks, sizeof clocks))) {
+        code = clocks_measure(c, id, true);
+    }
+
+    shell_said_free(&said);
+    return code;
+}
+
 static int start(const struct cluster *c, struct proc_id id)
 {
     struct machines_layout l;
     char path[WORKDIR_PATH_MAX];
     char what[2 * NAME_LEN];
-    char clocks[64];
-    struct shell_said said = {.code = -1};
     const char *name = topology_name(&c->topology, id);
     (void)machines_layout(c, &l);
     workdir_proc_path(c, name, "", path, sizeof path); /* for what will be fetched */
@@ -177,13 +193,13 @@ static int start(const struct cluster *c, struct proc_id id)
     if (code != OUTCOME_DONE) {
         return code;
     }
+
     snprintf(what, sizeof what, "start %s", name);
-    code = machines_do(c, start_job(c, &l, id), MACHINES_START_MS, what, &said);
-    if (code == OUTCOME_DONE &&
-        !clocks_still(c, name, shell_first_line(&said, clocks, sizeof clocks))) {
-        code = clocks_measure(c, id, true);
+    code = know_clocks(c, &l, id, what);
+    if (code == OUTCOME_DONE) {
+        code = machines_do(c, start_job(c, &l, id), MACHINES_START_MS, what, NULL);
     }
-    shell_said_free(&said);
+
     workdir_proc_path(c, name, "pid", path, sizeof path); /* its age is that of the process */
     err_ignore(workdir_write(path, "there\n", 6), "then it is taken for an old one");
     proc_remote_changed();

@@ -332,19 +332,34 @@ static void write_names(const json_t *checks, const json_t *check, char ret[NUMB
     }
 }
 
-void judge_print_line(const json_t *verdict_or_null)
+/* "subscriber-fails: pass, 38 of 38 checks passed" */
+static const char *tally(const json_t *verdict, char ret[NUMBERS_LEN])
 {
-    const json_t *checks = json_object_get(verdict_or_null, "checks");
+    const json_t *checks = json_object_get(verdict, "checks");
     size_t passed = 0, all = 0;
     for (size_t i = 0; i < json_array_size(checks); i++) {
         const json_t *c = json_array_get(checks, i);
         passed += is_pass(c) && !is_void(c) ? 1 : 0;
         all += is_void(c) ? 0 : 1;
     }
+
+    snprintf(ret, NUMBERS_LEN, "%s: %s, %zu of %zu checks passed", scenario_of(verdict),
+             word(verdict, "verdict"), passed, all);
+    return ret;
+}
+
+void judge_print_line(const json_t *verdict_or_null)
+{
+    char line[NUMBERS_LEN];
     if (verdict_or_null != NULL) {
-        outcome_progress("%s: %s, %zu of %zu checks passed", scenario_of(verdict_or_null),
-                         word(verdict_or_null, "verdict"), passed, all);
+        outcome_progress("%s", tally(verdict_or_null, line));
     }
+}
+
+static void print_check(FILE *out, const json_t *check)
+{
+    const int at = fprintf(out, "  %-12s  %-8s  ", word(check, "verdict"), word(check, "id"));
+    wrap_put_within(out, word(check, "observed"), wrap_room(out), at, at);
 }
 
 /* Times count from a fault. */
@@ -376,8 +391,7 @@ void judge_print_short(const json_t *verdict_or_null)
         if (!broken && strcmp(word(c, "verdict"), "inconclusive") == 0) {
             idle++;
         } else if (!is_pass(c)) {
-            int at = fprintf(stderr, "  %-12s  %-8s  ", word(c, "verdict"), word(c, "id"));
-            wrap_put_within(stderr, word(c, "observed"), wrap_room(stderr), at, at);
+            print_check(stderr, c);
         }
     }
     if (idle > 0) {
@@ -439,6 +453,23 @@ void judge_print(const json_t *verdict)
     char run[WORKDIR_PATH_MAX], report[WORKDIR_PATH_MAX];
     printf("run        %s\nreport     %s\n", path(verdict, "run", run),
            path(verdict, "report", report));
+}
+
+void judge_print_brief(const json_t *verdict)
+{
+    const json_t *checks = json_object_get(verdict, "checks");
+    char report[WORKDIR_PATH_MAX], line[NUMBERS_LEN];
+    for (size_t i = 0; i < json_array_size(checks); i++) {
+        const json_t *c = json_array_get(checks, i);
+        if (!is_void(c) && !is_pass(c)) {
+            print_check(stdout, c);
+        }
+    }
+    print_decided(checks);
+
+    printf("\nreport %s\n\n", path(verdict, "report", report));
+    wrap_put(stdout, word(verdict, "summary"), 0, 0);
+    puts(tally(verdict, line));
 }
 
 int judge_outcome(const json_t *verdict)

@@ -1,6 +1,7 @@
 // The first view: the state in one sentence, who is active since when and why, the wiring, the phones, the story.
 import { signal } from "@preact/signals";
 import { Action, whyNot } from "./Action";
+import { powerHint } from "./api";
 import { Carpet } from "./Carpet";
 import { Diagram } from "./Diagram";
 import { News } from "./News";
@@ -48,6 +49,19 @@ function Role({ title, holder, frame, without }: { title: string; holder?: Proce
   );
 }
 
+/** The commands that switch on the machines whose power is cut now. */
+function PowerHints({ playback }: { playback: Playback }) {
+  const off = playback.head.value?.faults.filter((f) => f.kind === "power").flatMap((f) => f.sides[0]) ?? [];
+  const hints = new Set(off.flatMap((name) => powerHint(name) ?? []));
+  if (playback.run || hints.size === 0) return null;
+
+  return (
+    <p>
+      To restore the power, run <code>{[...hints].join("; ")}</code>
+    </p>
+  );
+}
+
 function Summary({ site, frame, playback, all }: Scene & { playback: Playback; all: Census }) {
   const [tone, title, aside] = titleOf(frame, all, playback.at.value === null && !playback.run);
   const pairs = [...new Set(site.processes.filter((m) => m.kind === "pg").map((m) => m.pair))];
@@ -62,6 +76,7 @@ function Summary({ site, frame, playback, all }: Scene & { playback: Playback; a
             {title} <small>{aside}</small>
           </h1>
           <p>{storyOf({ site, frame }, all)}</p>
+          <PowerHints playback={playback} />
         </div>
         {!!playback.head.value?.faults.length && !whyNot() && (
           <Action label="Heal" words={["heal", "--no-wait"]} before={() => playback.follow()} />

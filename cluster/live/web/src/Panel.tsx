@@ -1,9 +1,9 @@
 // One process: what it is, what its loss would do, and the ways to break it.
 import { useState } from "preact/hooks";
 import { Action, whyNot } from "./Action";
-import { rehome, session, useAnswer } from "./api";
+import { poweredOff, powerHint, rehome, session, useAnswer } from "./api";
 import type { Playback } from "./playback";
-import type { Member, Scene } from "./types";
+import type { Member, Scene, Site } from "./types";
 import { clock, toneOf } from "./words";
 
 function purposeOf(m: Member): string {
@@ -35,6 +35,19 @@ function Impact({ name }: { name: string }) {
           (computed for a {value.how === "power" ? "power cut" : "crash"}, with {value.profile} timers)
         </small>
       )}
+    </p>
+  );
+}
+
+function Machine({ name, site }: { name: string; site: Site }) {
+  const hint = powerHint(name);
+  if (!hint) return null;
+
+  const others = site.processes.filter((m) => m.name !== name && powerHint(m.name) === hint).map((m) => m.name);
+  return (
+    <p class="soft">
+      {others.length > 0 && `Its machine also runs ${others.join(", ")}. `}
+      When the machine is off, <code>{hint}</code> switches it on.
     </p>
   );
 }
@@ -101,6 +114,17 @@ export function Panel({
         {kill("Kill", "--how", "crash")}
         {kill("Hang", "--how", "hang")}
         {kill("Stop", "--how", "stop")}
+        {session.value?.power && (
+          <Action
+            label="Power off"
+            words={["kill", name, "--how", "power", "--no-wait"]}
+            lacks={down}
+            before={() => {
+              poweredOff.value = name;
+              before();
+            }}
+          />
+        )}
         <Action label="Start" words={["start", name, "--no-wait"]} before={before} />
         {member.callmanager && kill("Kill CallManager", "--service", "callmanager")}
         {member.ctimanager && kill("Kill CTI Manager", "--service", "ctimanager")}
@@ -116,6 +140,7 @@ export function Panel({
         />
       )}
       <p>{purposeOf(member)}</p>
+      {!playback.run && <Machine name={name} site={site} />}
       {!playback.run && <Impact name={name} />}
     </section>
   );

@@ -4,8 +4,24 @@ import { useEffect, useState } from "preact/hooks";
 import { query, token } from "./route";
 import type { Session } from "./types";
 
-export const AWAY = "The server of this page does not answer. If the recorder was killed, run `rehome start recorder`.";
 export const session = signal<Session | null>(null);
+/** The process whose power this page cut last. Its machine may be the one that serves the page. */
+export const poweredOff = signal("");
+
+export function powerHint(name: string): string | undefined {
+  const hints = session.peek()?.power_hints ?? {};
+  return Object.hasOwn(hints, name) ? hints[name] : undefined;
+}
+
+/** What to say when the server does not answer. */
+export function away(): string {
+  const silent = "The server of this page does not answer.";
+  if (!session.peek()?.machines) return `${silent} If the recorder was killed, run \`rehome start recorder\`.`;
+
+  const hint = powerHint(poweredOff.peek());
+  const power = hint ? ` If it ran on the machine of ${poweredOff.peek()}, run \`${hint}\`.` : "";
+  return `${silent}${power} While the cluster is up, \`rehome open\` starts the server and prints its address.`;
+}
 
 /** For links and streams, which cannot send a header. */
 export const address = (path: string, values: object = {}) => `api/v1/${path}?${query({ ...values, token })}`;
@@ -13,7 +29,7 @@ export const address = (path: string, values: object = {}) => `api/v1/${path}?${
 export async function get<T>(path: string, values: object = {}, init: RequestInit = {}): Promise<T> {
   const headers = { Authorization: `Bearer ${token}` };
   const response = await fetch(`api/v1/${path}?${query(values)}`, { ...init, headers }).catch(() => {
-    throw new Error(AWAY);
+    throw new Error(away());
   });
   const body = await response.json();
   if (!response.ok) throw new Error(body.error);

@@ -1,7 +1,7 @@
 // The running cluster or a recorded run, and the moment of it that is shown. The server computes every frame.
 import { batch, computed, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { AWAY, address, get, reason } from "./api";
+import { address, away, get, reason } from "./api";
 import type { Course, Fault, Frame, Site } from "./types";
 
 export const SECOND = 1e6;
@@ -135,10 +135,10 @@ export class Playback {
       this.heard = now;
     }
     if (document.hidden || this.stream) return;
-    if (silent) this.trouble.value = AWAY;
+    if (silent) this.trouble.value = away();
     this.stream = new EventSource(address("frames"));
     this.stream.onerror = () => {
-      this.trouble.value = AWAY;
+      this.trouble.value = away();
     };
     this.stream.onmessage = (message) => {
       const frame: Frame = JSON.parse(message.data);

@@ -3,6 +3,11 @@
 export interface Session {
   cluster: string | null;
   cuts: boolean;
+  power: boolean;
+  /** The processes run on other machines. */
+  machines: boolean;
+  /** By process: the command that switches its machine on, where the page cannot. */
+  power_hints: Record<string, string>;
   cannot_break: string | null;
 }
 

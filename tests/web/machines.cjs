@@ -1,0 +1,38 @@
+// machines.cjs URL [PICTURE]: break sub1 from the live page of a healthy cluster on machines. It leaves sub1 without power.
+const { visit } = require("./stage.cjs");
+
+// Emulated machines need minutes to notice a dead node and to send its phones home again.
+const PATIENCE_MS = 600_000;
+const [url, picture] = process.argv.slice(2);
+
+visit(
+  url,
+  async ({ page, sees, strike }) => {
+    page.setDefaultTimeout(PATIENCE_MS);
+    const serves = async (node) => {
+      const phones = await page.evaluate(async () => {
+        const headers = { Authorization: `Bearer ${sessionStorage.getItem("token")}` };
+        return (await (await fetch("api/v1/frame", { headers })).json()).phones.length;
+      });
+      await sees(`${phones.toLocaleString("en")} on ${node}`);
+    };
+
+    await serves("sub1");
+    await strike("sub1", "Kill");
+    await serves("sub2");
+
+    await strike("sub1", "Start");
+    await serves("sub1");
+    await page.getByText("Running rehome").waitFor({ state: "hidden" });
+
+    await strike("sub1", "Power off");
+    await page.locator(".headline").getByText("vagrant up sub1").waitFor();
+    await page.getByText("Running rehome").waitFor({ state: "hidden" });
+    await serves("sub2");
+    if (picture) await page.screenshot({ path: picture });
+  },
+  { reducedMotion: "reduce" }, // the machines need the processors
+).catch((error) => {
+  console.error(error.message);
+  process.exit(1);
+});
