@@ -1,22 +1,31 @@
 # A contact centre on machines of its own: `vagrant up` makes them and starts it (docs/vagrant.md).
+# `vagrant up --provider docker` makes them as containers.
 #
-#   REHOME_TOPOLOGY   the topology file (default: deploy/topologies/vagrant.yaml)
-#   REHOME_MACHINES   all: a machine for each process; else nodes have one each, and the others share two
-#   REHOME_MEMORY     MiB for each machine (default: by what runs there, 2.5 GiB in all)
-#   REHOME_BOX        the box, of Debian 12 or 13
+#   REHOME_TOPOLOGY     the topology file (default: deploy/topologies/vagrant.yaml)
+#   REHOME_MACHINES     all: a machine for each process but the recorder; else nodes have one each, and the others share two
+#   REHOME_MEMORY       MiB for each machine (default: by what runs there, 2.6 GiB in all; containers have no limit)
+#   REHOME_PROFILE      the timer profile (default: slow if the machines measure as slow, else that of the topology)
+#   REHOME_BOX          the box of virtual machines, of Debian 12 or 13
+#   REHOME_BOX_URL      a mirror or a file of the disk image from which the default box is made
+#   REHOME_BASE_IMAGE   the Debian 13 image from which containers are made (default: debian:13 of Docker Hub)
 #
-# It runs on Windows, too, where there is no shell, and none of it calls a program.
+# It also runs on Windows, where there is no shell: it calls no program but those of the provider.
 
 require_relative "deploy/vagrant/box"
+require_relative "deploy/vagrant/docker"
 require_relative "deploy/vagrant/plan"
 require_relative "deploy/vagrant/provisioner"
 require_relative "deploy/vagrant/settings"
 
-settings = Rehome::Settings.new(File.expand_path(ENV["VAGRANT_DOTFILE_PATH"] || ".vagrant", __dir__),
-                                File.join(__dir__, "deploy/topologies/vagrant.yaml"))
+dot = File.expand_path(ENV["VAGRANT_DOTFILE_PATH"] || ".vagrant", __dir__)
+settings = Rehome::Settings.new(dot, File.join(__dir__, "deploy/topologies/vagrant.yaml"))
+made = Dir.glob("machines/*/*/id", base: dot).map { |id| id.split("/")[1] }
 begin
-  plan = Rehome::Plan.new(settings.topology, apart: settings["REHOME_MACHINES"] == "all")
-  settings.keep if ARGV.include?("up")
+  plan = Rehome::Plan.new(settings.topology, apart: settings["REHOME_MACHINES"] == "all", made: made)
+  if ARGV.include?("up")
+    Rehome::Plan.check_profile(settings["REHOME_PROFILE"])
+    settings.keep
+  end
 rescue SystemCallError, ArgumentError, Psych::SyntaxError => e
   abort e.message
 end
@@ -28,21 +37,29 @@ Vagrant.configure("2") do |config|
   plan.machines.each do |planned|
     config.vm.define planned.name do |machine|
       machine.vm.hostname = planned.name.tr("_", "-")
-      plan.addresses(planned).each { |address| machine.vm.network "private_network", ip: address, netmask: "255.255.255.0" }
+
       %w[install start].each do |step|
         machine.vm.provision step, type: "rehome", run: step == "start" ? "always" : "once" do |rehome|
           rehome.plan = plan
           rehome.machine = planned
+          rehome.settings = settings
           rehome.step = step
         end
       end
-      %w[libvirt virtualbox].each do |name|
+
+      # Vagrant takes the first provider here that is usable. libvirt's plugin always claims to be, so VirtualBox comes before it.
+      %w[virtualbox libvirt].each do |name|
         machine.vm.provider name do |provider, override|
           provider.memory = (settings["REHOME_MEMORY"] || planned.memory).to_i
           provider.cpus = planned == plan.machines.first ? 2 : 1
           provider.linked_clone = true if name == "virtualbox"
+          plan.addresses(planned).each { |address| override.vm.network "private_network", ip: address, netmask: "255.255.255.0" }
           Rehome::Box.configure(name, provider, override, settings)
         end
+      end
+
+      machine.vm.provider "docker" do |provider, override|
+        Rehome::Docker.configure(provider, override, settings, desk: planned == plan.desk)
       end
     end
   end

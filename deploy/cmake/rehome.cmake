@@ -285,6 +285,7 @@ function(rehome_install)
                 file(INSTALL \${page} DESTINATION \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_MANDIR}/man${section}\")
             endif()")
     endforeach()
-    install(PROGRAMS deploy/vagrant/power deploy/vagrant/ssh-config DESTINATION ${CMAKE_INSTALL_DATADIR}/rehome/vagrant)
+    install(PROGRAMS deploy/vagrant/power deploy/vagrant/ssh-config deploy/vagrant/topology
+        DESTINATION ${CMAKE_INSTALL_DATADIR}/rehome/vagrant)
     install(FILES deploy/vagrant/dot DESTINATION ${CMAKE_INSTALL_DATADIR}/rehome/vagrant)
 endfunction()

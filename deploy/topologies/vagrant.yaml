@@ -21,6 +21,10 @@ controllers:
   - {name: icma, side: A, host: 31}
   - {name: icmb, side: B, host: 32}
 
+# The recorder makes the lookups that the linearizability check REG-3 judges. It shares the last machine.
+recorders:
+  - {name: recorder, host: 51}
+
 fleets:
   - {name: fleet, host: 41}
 

@@ -1,7 +1,8 @@
 # plan: which machines a topology takes, and what each must know. Plain Ruby, of files and words alone.
 #
 # Each node of the cluster has a machine of its own. The others share two, as side A and side B of a small site do; the
-# last of them, where the phones are, is where the command runs. With `apart` every process has one.
+# last of them, where the phones are, is where the command runs. With `apart` every process has one, except the recorders:
+# they watch the cluster, so they stay with the command.
 
 require "yaml"
 
@@ -10,14 +11,23 @@ module Rehome
 
   class Plan
     KINDS = %w[nodes peripheral_gateways controllers recorders fleets].freeze
+    PROFILES = %w[lab srnd slow].freeze
 
     attr_reader :machines, :topology_file
 
-    def initialize(topology_file, apart: false)
+    # rehome would refuse a wrong name too, but only after all machines are made.
+    def self.check_profile(name)
+      return if name.nil? || PROFILES.include?(name)
+
+      raise ArgumentError, "REHOME_PROFILE=#{name} is no timer profile. Set it to one of #{PROFILES.join(", ")}, or unset it."
+    end
+
+    # `made` names the machines that exist. An earlier release gave a recorder its own machine, and Vagrant must still know it.
+    def initialize(topology_file, apart: false, made: [])
       @topology_file = topology_file
       @topology = read(YAML.parse(File.read(topology_file, mode: "r:BOM|UTF-8")).root)
       @topology["networks"] or raise ArgumentError, "#{topology_file} does not say in which networks its machines are: networks: {visible: ...}"
-      groups = apart ? processes.map { |process| [process] } : shared
+      groups = apart ? separate(made) : shared
       free = [*200..254, *2..199] - processes.map { |process| process["host"].to_i }
       @machines = groups.each_with_index.map do |group, i|
         Machine.new(name: group[0]["name"], number: free[i], processes: group, memory: memory(group, i))
@@ -47,8 +57,12 @@ module Rehome
         "addresses" => lines(machine.processes.product(networks.first(2))) do |(process, block)|
           "#{block}.#{process["host"].to_i}/24 #{block}.#{machine.number}"
         end,
+        "third" => "#{addresses(machine).last}\n",
         "names" => lines(processes) { |process| "#{networks.first}.#{process["host"].to_i} #{process["name"]}" },
         "machines" => lines(machines) { |other| [other, *other.processes].map { |thing| thing["name"] }.join(" ") },
+        "power-hints" => lines(machines.flat_map { |other| other.processes.product([other]) }) do |(process, other)|
+          "#{process["name"]} vagrant up #{other.name}"
+        end,
         "machine" => "#{machine.name}\n",
         "desk" => "#{desk.name}\n",
         "ssh" => ssh("~/.ssh/rehome"),
@@ -90,6 +104,13 @@ module Rehome
     def shared
       nodes, others = processes.partition { |process| process["kind"] == "nodes" }
       nodes.map { |node| [node] } + others.partition { |process| process["side"] == "A" }.reject(&:empty?)
+    end
+
+    def separate(made)
+      recorders, others = processes.partition { |process| process["kind"] == "recorders" && !made.include?(process["name"]) }
+      groups = others.map { |process| [process] }
+      groups.last&.concat(recorders)
+      groups
     end
 
     # MiB. The first builds the packages.

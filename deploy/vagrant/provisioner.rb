@@ -6,15 +6,17 @@
 # What it must know next time is in .vagrant/rehome, and gone with the last machine.
 
 require "fileutils"
+require "shellwords"
 require "stringio"
 require "tempfile"
+require_relative "docker"
 require_relative "kit"
 require_relative "remedies"
 require_relative "reports"
 
 module Rehome
   class Config < Vagrant.plugin("2", :config)
-    attr_accessor :plan, :machine, :step
+    attr_accessor :plan, :machine, :settings, :step
   end
 
   class Provisioner < Vagrant.plugin("2", :provisioner)
@@ -24,8 +26,9 @@ module Rehome
 
     # Vagrant takes a step for done that has begun: what failed then is done now.
     def provision
+      Docker.connect(@machine, config.plan.addresses(config.machine)) if Docker.provides?(@machine)
       install if config.step == "install" || !File.exist?(installed)
-      run("/srv/rehome/start") if config.step == "start"
+      start if config.step == "start"
     end
 
     def cleanup
@@ -59,10 +62,26 @@ module Rehome
       FileUtils.rm_f(installed)
       release, architecture = hear(". /etc/os-release && echo $VERSION_CODENAME $(dpkg --print-architecture)").split
       files = config.plan.texts(config.machine)
+      files["provider"] = "#{@machine.provider_name}\n"
       files.merge!(keys, scripts, packages(release, architecture))
       deliver(files, ".rehome")
       run(".rehome/provision")
       FileUtils.touch(installed)
+    end
+
+    def start
+      hear("printf '%s\\n' #{desk_settings.shelljoin} >/srv/rehome/settings") if config.machine == config.plan.desk
+      run("/srv/rehome/start")
+    end
+
+    # Shell assignments for machine/rehome. They are written at each start, because the user may have set another profile.
+    def desk_settings
+      values = { "profile" => config.settings["REHOME_PROFILE"] }
+      if Docker.provides?(@machine)
+        values["page_published"] = Docker.published(@machine, Docker::PAGE)
+        values["reports_published"] = Docker.published(@machine, Docker::REPORTS)
+      end
+      values.map { |name, value| "#{name}=#{value.to_s.shellescape}" }
     end
 
     def scripts
@@ -170,11 +189,18 @@ module Rehome
     end
   end
 
+  # The remedies speak of firmware and hypervisors, which is wrong advice for a container.
+  class MachineRemedies < Remedies
+    def call(env) = Docker.provides?(env[:machine]) ? @app.call(env) : super
+  end
+
   class Plugin < Vagrant.plugin("2")
     name "rehome"
     config(:rehome, :provisioner) { Config }
     provisioner(:rehome) { Provisioner }
-    action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(Remedies) }
+    action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(MachineRemedies) }
+    action_hook(:rehome, :machine_action_up) { |hook| hook.prepend(Docker::BeforeUp) }
+    action_hook(:rehome, :machine_action_destroy) { |hook| hook.prepend(Docker::AfterDestroy) }
     action_hook(:rehome, :machine_action_ssh_run) { |hook| hook.prepend(Reports::AfterCommand) }
     action_hook(:rehome, :machine_action_destroy) { |hook| hook.prepend(Reports::BeforeDestroy) }
   end

@@ -305,7 +305,7 @@ END
     [[ "$output" == *"the machine pub cannot be reached"* ]]
     run cat "$REHOME_HOME/clusters/vagrant/ssh/vagrant"
     echo "$output"
-    [ "$(grep -c ^Host <<<"$output")" = 9 ]
+    [ "$(grep -c ^Host <<<"$output")" = 10 ]
     [[ "$output" == *"Host sub3"* && "$output" != *WARNING* ]]
     # Emulated machines answer late, but one that lost its power is given up: ssh asks three times, and waits once more.
     PATH="$BATS_TEST_TMPDIR/bin:$PATH" run "$REHOME" up --backend vagrant --profile slow --cluster slow

@@ -25,8 +25,14 @@ module Pretend
     end
 
     def vm = self
-    def network(_kind, ip:, **) = @networks << ip
-    def provider(name, &block) = block&.call(Machine.new(name), Machine.new)
+    def network(_kind, ip: nil, **) = @networks << ip
+
+    # The machines are virtual ones, so they get the networks of libvirt.
+    def provider(name)
+      override = Machine.new
+      yield Machine.new(name), override
+      @networks.concat(override.networks) if name == "libvirt"
+    end
 
     def define(name)
       @machines << Machine.new(name)
@@ -129,6 +135,10 @@ end
 
 module Vagrant
   ROOT = Pretend::Machine.new
+
+  module Errors
+    VagrantError = Class.new(StandardError)
+  end
 
   module Util
     module Keypair

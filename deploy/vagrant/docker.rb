@@ -1,0 +1,189 @@
+# docker: the machines as containers, for `vagrant up --provider docker` (docs/adr/0025). podman may stand behind the name docker.
+#
+# Vagrant starts and stops the containers. The image and the networks are made here: Vagrant would build the image once for each
+# machine, and its code for networks cannot read what podman answers.
+
+require "digest"
+require "tmpdir"
+
+module Rehome
+  module Docker
+    DEPLOY = File.expand_path("..", __dir__)
+    BASE_IMAGE = "docker.io/library/debian:13"
+
+    # The ports of the last machine, and the ports of the host that Vagrant tries first for them.
+    PAGE = { guest: 7346, host: 7346 }.freeze
+    REPORTS = { guest: 80, host: 7380 }.freeze
+
+    # What a machine needs beyond the defaults of Docker and podman. It cannot load modules, set the clock or reboot the host.
+    CAPABILITIES = [
+      "SYS_ADMIN",   # systemd mounts its control group and the sandboxes of the units
+      "NET_ADMIN",   # addresses, cuts, slow links and unplugging
+      "SYS_PTRACE",  # root reads /proc of the daemons, which run as another user
+      "AUDIT_WRITE", # sshd ends a session with a terminal if it cannot log it
+    ].freeze
+
+    class Error < Vagrant::Errors::VagrantError
+      def initialize(text)
+        @text = text
+        super()
+      end
+
+      def error_message = @text
+    end
+
+    # The image of all machines. Its tag is a digest of what it is made from, so it is built again only when that changes.
+    class Image
+      def initialize(base)
+        @base = base || BASE_IMAGE
+      end
+
+      def name
+        "localhost/rehome-machine:#{Digest::SHA256.hexdigest([@base, *files.values].join("\0").b)[0, 12]}"
+      end
+
+      def build(machine)
+        return unless Docker.call(machine, "images", "--quiet", name).strip.empty?
+
+        machine.ui.output("Building the machines' image from #{@base}. That takes some minutes, once; the others wait.")
+        Dir.mktmpdir("rehome") do |folder|
+          files.each { |file, text| File.binwrite(File.join(folder, file), text) }
+          Docker.call(machine, "build", "--tag", name, "--build-arg", "BASE=#{@base}", folder) do |_stream, text|
+            text.scrub.scan(%r{^(?:STEP |Step |#\d+ \[)(\d+/\d+)}) { |(step)| machine.ui.detail("Image: step #{step}") }
+          end
+        end
+      rescue VagrantPlugins::DockerProvider::Errors::ExecuteError => e
+        raise Error, "The machines' image could not be built from #{@base}:\n#{Docker.reason(e)}\n" \
+                     "It needs a running engine, a base image of Debian 13 (REHOME_BASE_IMAGE names another) and Debian's archive.\n" \
+                     "next:  vagrant up --provider docker"
+      end
+
+      private
+
+      def files
+        { "Dockerfile" => read("vagrant/docker/Dockerfile"), "boot" => read("vagrant/docker/boot"), "packages.txt" => packages }
+      end
+
+      # The packages that machine/build would otherwise install.
+      def packages
+        lists = read("packages.txt") + read("packages-check.txt")[/^# to make packages.*/m]
+        lists.scan(/^[a-z0-9]\S+/).sort.uniq.map { |package| "#{package}\n" }.join
+      end
+
+      def read(file) = File.binread(File.join(DEPLOY, file))
+    end
+
+    module_function
+
+    def configure(provider, override, settings, desk:)
+      provider.image = Image.new(settings["REHOME_BASE_IMAGE"]).name
+      provider.has_ssh = true
+      provider.stop_timeout = 30
+      provider.create_args = create_args(settings)
+      return unless desk
+
+      # Docker Desktop's containers have no address that the host can reach.
+      { "page" => PAGE, "reports" => REPORTS }.each do |id, ports|
+        override.vm.network "forwarded_port", id: id, host_ip: "127.0.0.1", auto_correct: true, **ports
+      end
+    end
+
+    def create_args(settings)
+      args = ["--network", "bridge", "--cgroupns", "private", "--tmpfs", "/run", *CAPABILITIES.map { |name| "--cap-add=#{name}" }]
+
+      # The engines' profiles for AppArmor and SELinux forbid mounts, whatever the capabilities are.
+      args += ["--security-opt", "apparmor=unconfined", "--security-opt", "label=disable"]
+
+      # Disks that can be broken need FUSE. An engine refuses to start a container with a device that its host lacks.
+      args += ["--device", "/dev/fuse"] if File.exist?("/dev/fuse")
+      args += ["--memory", "#{settings["REHOME_MEMORY"].to_i}m"] if settings["REHOME_MEMORY"]
+      args
+    end
+
+    def provides?(machine) = machine.provider_name == :docker
+
+    def call(machine, *words, &block) = machine.provider.driver.execute("docker", *words, &block)
+
+    # The last lines that a failed command printed.
+    def reason(error)
+      error.extra_data.values_at(:stdout, :stderr).flat_map { |text| text.to_s.scrub.lines.last(8) }.join.strip
+    end
+
+    # The names contain a digest of Vagrant's folder, so that one clone never uses or removes the networks of another.
+    def network_names(machine)
+      clone = Digest::SHA256.hexdigest(machine.env.local_data_path.to_s)[0, 8]
+      %w[visible private third].map { |network| "rehome-#{clone}-#{network}" }
+    end
+
+    # Gives the container its three addresses. It keeps them when it is stopped and started.
+    def connect(machine, addresses)
+      connected = machine.provider.driver.inspect_container(machine.id).dig("NetworkSettings", "Networks").keys
+
+      network_names(machine).zip(addresses).each do |network, address|
+        next if connected.include?(network)
+
+        exclusively { create_network(machine, network, address.sub(/\.\d+\z/, "")) }
+        call(machine, "network", "connect", "--ip", address, network, machine.id)
+      end
+    end
+
+    # An internal network leaves the default route, and with it the published ports, on the engine's own network.
+    def create_network(machine, network, block)
+      return if machine.provider.driver.list_network_names.include?(network)
+
+      call(machine, "network", "create", "--internal", "--subnet", "#{block}.0/24", "--gateway", "#{block}.1", network)
+    rescue VagrantPlugins::DockerProvider::Errors::ExecuteError => e
+      raise Error, "The network #{block}.0/24 could not be made:\n#{reason(e)}\n" \
+                   "If the machines of another clone use these addresses, destroy them. Otherwise copy " \
+                   "deploy/topologies/vagrant.yaml to my.yaml, change `networks` there, and set REHOME_TOPOLOGY=my.yaml.\n" \
+                   "next:  vagrant destroy -f, then vagrant up --provider docker"
+    end
+
+    def remove_networks(machine)
+      return unless Dir.glob("*/docker/id", base: machine.data_dir.parent.parent).empty?
+
+      (network_names(machine) & machine.provider.driver.list_network_names).each { |name| call(machine, "network", "rm", name) }
+    end
+
+    # HOST:PORT at which the host reaches a port of the container. Vagrant takes another port if the first is in use.
+    def published(machine, ports)
+      binding = machine.provider.driver.inspect_container(machine.id).dig("NetworkSettings", "Ports", "#{ports[:guest]}/tcp", 0)
+      "127.0.0.1:#{binding.fetch("HostPort")}"
+    end
+
+    # Vagrant handles the machines in parallel threads.
+    LOCK = Mutex.new
+    def exclusively(&block) = LOCK.synchronize(&block)
+
+    # If the build fails, the other machines do not repeat it.
+    def ensure_image(machine, image)
+      exclusively do
+        raise Error, "There is no image for this machine, because its build failed." if @build_failed
+
+        @build_failed = true
+        image.build(machine)
+        @build_failed = false
+      end
+    end
+
+    BeforeUp = Struct.new(:app, :_env) do
+      def call(env)
+        machine = env[:machine]
+        if Docker.provides?(machine) && machine.state.id == :not_created
+          settings = machine.config.vm.provisioners.find { |provisioner| provisioner.type == :rehome }.config.settings
+          machine.provider_config.env["VAGRANT_KEY"] = Vagrant.source_root.join("keys", "vagrant.pub").readlines.first.strip
+          Docker.ensure_image(machine, Image.new(settings["REHOME_BASE_IMAGE"]))
+        end
+
+        app.call(env)
+      end
+    end
+
+    AfterDestroy = Struct.new(:app, :_env) do
+      def call(env)
+        app.call(env)
+        Docker.exclusively { Docker.remove_networks(env[:machine]) } if Docker.provides?(env[:machine])
+      end
+    end
+  end
+end

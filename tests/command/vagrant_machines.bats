@@ -1,0 +1,186 @@
+#!/usr/bin/env bats
+# The Vagrantfile's choice of a provider, and the scripts of its machines. No machine is made here (tests/vagrant/containers does).
+
+# bats file_tags=computes
+bats_require_minimum_version 1.5.0
+
+setup() {
+    cd "$BATS_TEST_DIRNAME/../.."
+    export VAGRANT_DOTFILE_PATH="$BATS_TEST_TMPDIR/dot" VAGRANT_HOME="$BATS_TEST_TMPDIR/vagrant" VAGRANT_CHECKPOINT_DISABLE=1
+    unset VAGRANT_DEFAULT_PROVIDER
+
+    bin=$BATS_TEST_TMPDIR/bin
+    here=$BATS_TEST_TMPDIR/srv
+    mkdir -p "$bin" "$here"
+    cp deploy/vagrant/machine/* deploy/topologies/vagrant.yaml "$here/"
+    mv "$here/vagrant.yaml" "$here/topology.yaml"
+    PATH=$bin:$PATH
+}
+
+needs() { command -v "$1" >/dev/null || skip "$1 is not installed"; }
+
+# program NAME SCRIPT: put a shell script in the place of a program.
+program() {
+    printf '#!/bin/sh\n%s\n' "$2" >"$bin/$1"
+    chmod +x "$bin/$1"
+}
+
+# made NAME PROVIDER: Vagrant remembers such a machine.
+made() {
+    mkdir -p "$VAGRANT_DOTFILE_PATH/machines/$1/$2"
+    printf 'id-of-%s' "$1" >"$VAGRANT_DOTFILE_PATH/machines/$1/$2/id"
+}
+
+plan() { ruby tests/vagrant/pretend.rb /dev/null plan; }
+
+# text NAME: that file of the last machine.
+text() {
+    ruby -r ./deploy/vagrant/plan -e '
+        plan = Rehome::Plan.new("deploy/topologies/vagrant.yaml", apart: ENV["REHOME_MACHINES"] == "all")
+        puts plan.texts(plan.desk)[ARGV[0]]' "$1"
+}
+
+provider() { vagrant --machine-readable status pub 2>/dev/null | sed -n 's/.*,metadata,provider,//p'; }
+
+@test "VirtualBox is chosen if it works, then libvirt, although Docker works too" {
+    needs vagrant
+    [[ "$(vagrant plugin list 2>/dev/null)" == *libvirt* ]] || skip "vagrant-libvirt is not installed"
+    program docker 'exit 0'
+
+    program VBoxManage 'echo 7.0.20r163906'
+    [ "$(provider)" = virtualbox ]
+
+    program VBoxManage 'echo "WARNING: The vboxdrv kernel module is not loaded."'
+    [ "$(provider)" = libvirt ]
+}
+
+@test "the recorder shares the last machine, and the machines keep their numbers" {
+    needs ruby
+    [ "$(plan | cut -d ' ' -f 1,2 | paste -sd ' ')" = \
+        "pub 192.168.56.200 sub1 192.168.56.201 sub2 192.168.56.202 pga 192.168.56.203 pgb 192.168.56.204" ]
+    [ "$(text machines | tail -n 1)" = "pgb pgb icmb recorder fleet" ]
+
+    export REHOME_MACHINES=all
+    [ "$(plan | tail -n 1 | cut -d ' ' -f 1,2)" = "fleet 192.168.56.207" ]
+    [ "$(text machines | tail -n 1)" = "fleet fleet recorder" ]
+}
+
+@test "a machine that an earlier release made for a recorder is still known" {
+    needs ruby
+    made recorder libvirt
+    [ "$(REHOME_MACHINES=all plan | tail -n 2 | cut -d ' ' -f 1,2 | paste -sd ' ')" = "recorder 192.168.56.207 fleet 192.168.56.208" ]
+}
+
+@test "each process has the command that switches its machine on" {
+    needs ruby
+    run -0 text power-hints
+    [ "${#lines[@]}" = 9 ]
+    grep -qx 'sub1 vagrant up sub1' <<<"$output"
+    grep -qx 'icma vagrant up pga' <<<"$output"
+    grep -qx 'recorder vagrant up pgb' <<<"$output"
+}
+
+@test "topology prints the kept file only while a machine exists" {
+    mkdir -p "$VAGRANT_DOTFILE_PATH/rehome"
+    touch "$VAGRANT_DOTFILE_PATH/rehome/topology.yaml"
+    run -0 deploy/vagrant/topology
+    [ -z "$output" ]
+
+    made pub docker
+    run -0 deploy/vagrant/topology
+    [ "$output" = "$VAGRANT_DOTFILE_PATH/rehome/topology.yaml" ]
+
+    rm "$VAGRANT_DOTFILE_PATH/rehome/topology.yaml"
+    run -0 deploy/vagrant/topology
+    [ -z "$output" ]
+}
+
+@test "power: a container loses its links, and is killed even if that fails" {
+    program docker 'echo "$*"; [ "$1" = kill ]'
+    made sub1 docker
+    run -0 deploy/vagrant/power off sub1
+    [ "${lines[0]}" = "exec id-of-sub1 /srv/rehome/switch-off --links" ]
+    [ "${lines[1]}" = "kill id-of-sub1" ]
+}
+
+# kind PROVIDER CONTAINER NAMESPACE: what switch-off takes such a machine for. --kind switches nothing off.
+kind() {
+    echo "$1" >"$here/provider"
+    program systemd-detect-virt "$2"
+    program readlink "echo 'pid:[$3]'"
+    "$here/switch-off" --kind
+}
+
+@test "switch-off asks the kernel only if everything shows a virtual machine" {
+    local first=4026531836 other=4026532500
+    [ "$(kind libvirt false $first)" = vm ]
+    [ "$(kind virtualbox false $first)" = vm ]
+    [ "$(kind docker true $other)" = container ]
+    [ "$(kind libvirt true $other)" = container ]
+
+    # A container that systemd does not recognise, one that shares the host's processes, and a computer that is no machine.
+    run -69 kind libvirt false $other
+    run -69 kind docker false $other
+    run -69 kind docker false $first
+    run -69 kind docker true $first
+    run -69 kind "" false $first
+    [[ "$output" == "Nothing was switched off"* ]]
+}
+
+@test "a machine that waits is not slow, but one that computes long for each program is" {
+    # A busy machine: a start takes 20 ms, nearly all of it without a processor.
+    printf '#!/bin/sh\nexec sleep 0.02\n' >"$bin/true"
+    chmod +x "$bin/true"
+    run -0 --separate-stderr "$here/profile"
+    [ -z "$output" ]
+    [[ "$stderr" == "Timer profile: lab, as in the topology, because "* ]]
+
+    program true 'i=0; while [ $i -lt 15000 ]; do i=$((i + 1)); done'
+    run -0 --separate-stderr "$here/profile"
+    [ "$output" = slow ]
+    [[ "$stderr" == "Timer profile: slow, because "* ]]
+
+    run -0 --separate-stderr "$here/profile" lab
+    [ "$output" = lab ]
+    [[ "$stderr" == *REHOME_PROFILE* ]]
+}
+
+@test "a wrong REHOME_PROFILE is refused before a machine is made" {
+    needs ruby
+    REHOME_PROFILE=fast run -1 ruby tests/vagrant/pretend.rb /dev/null up
+    [ "$output" = "REHOME_PROFILE=fast is no timer profile. Set it to one of lab, srnd, slow, or unset it." ]
+    [ ! -e "$VAGRANT_DOTFILE_PATH" ]
+
+    [ "$(ruby -r ./deploy/vagrant/plan -e 'puts Rehome::Plan::PROFILES.join("|")')" = \
+        "$(sed -n 's/^#define COMMAND_PROFILES "\(.*\)"/\1/p' cluster/control/command/command.h)" ]
+}
+
+# install_on RELEASE BACKPORTS: run machine/packages with an /etc of its own and an apt whose backports are `served` or `gone`.
+install_on() {
+    etc=$BATS_TEST_TMPDIR/etc
+    mkdir -p "$etc/apt/sources.list.d"
+    echo "VERSION_CODENAME=$1" >"$etc/os-release"
+    sed "s| /etc/| $etc/|; s|=/etc/|=$etc/|" deploy/vagrant/machine/packages >"$here/packages"
+
+    program dpkg '[ "$2" = --skip-same-version ]'
+    program apt-get "
+        added() { [ -s '$etc/apt/sources.list.d/rehome-backports.list' ]; }
+        case \"\$*\" in
+            update*) ! added || [ $2 = served ] ;;
+            indextargets*-backports) ! added || echo a source ;;
+            indextargets*) echo a source ;;
+        esac"
+    "$here/packages" rehome.deb
+}
+
+@test "Debian 13 gets no backports; on 12 a source of them that fails is removed again" {
+    install_on trixie gone
+    [ -z "$(ls "$etc/apt/sources.list.d")" ]
+
+    install_on bookworm served
+    [ -s "$etc/apt/sources.list.d/rehome-backports.list" ]
+
+    run -69 install_on bookworm gone
+    [[ "$output" == *"Debian 13 needs no backports"* ]]
+    [ -z "$(ls "$etc/apt/sources.list.d")" ]
+}
