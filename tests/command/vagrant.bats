@@ -143,10 +143,41 @@ plan() {
     run grep -rlI $'\r$' .
     echo "$output"
     [ -z "$output" ]
-    # All that packages are made of is there.
-    run diff -r --exclude=.git --exclude=tests --exclude=build . "$deep/rehome"
-    echo "$output"
-    [ "$status" = 0 ]
+    # All that packages are made of is there: of the folders only tests and hidden ones are left out. tests/vagrant/run builds it.
+    local name
+    for name in * $(cd "$deep/rehome" && echo */ CMake* README.md CHANGELOG.md LICENSE); do
+        [ "$name" = tests/ ] || diff -r "$name" "$deep/rehome/$name"
+    done
+}
+
+# kit_digest TREE: it also writes the archive, TREE.tar.
+kit_digest() {
+    ruby -r ./deploy/vagrant/kit -e 'sources = Rehome::Kit.sources(ARGV[0])
+        File.open("#{ARGV[0]}.tar", "wb") { |file| Rehome::Kit.write(file, sources) }
+        puts Rehome::Kit.digest(sources)' "$1"
+}
+
+@test "a source may have accents in its name, in every locale" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/Zürich" digest
+    mkdir -p "$tree/deploy/topologies"
+    echo "name: Köln" >"$tree/deploy/topologies/Köln.yaml"
+    digest=$(LC_ALL=C.UTF-8 kit_digest "$tree")
+    [ "$(tar -xOf "$tree.tar" deploy/topologies/Köln.yaml)" = "name: Köln" ]
+    [ "$(LC_ALL=C kit_digest "$tree")" = "$digest" ]
+}
+
+@test "a user's own files are not sent, and do not change the digest" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" digest
+    mkdir -p "$tree"/{node,notes}
+    touch "$tree/node/a.c"
+    digest=$(kit_digest "$tree")
+    touch "$tree"/{my.yaml,notes/private.txt,node/.DS_Store}
+    [ "$(kit_digest "$tree")" = "$digest" ]
+    [ "$(tar -tf "$tree.tar")" = node/a.c ]
+    touch "$tree/node/b.c"
+    [ "$(kit_digest "$tree")" != "$digest" ]
 }
 
 @test "packages are those for the machine's release, as they were built last; sources that changed are built again" {
@@ -173,7 +204,7 @@ plan() {
     built "1.1~tree$(cd "$tree" && ruby -r ./deploy/vagrant/kit -e 'puts Rehome::Kit.digest(Rehome::Kit.sources("."))')" bookworm 0
     run latest
     [[ "$output" == *"~tree"*" true" ]]
-    echo >>"$tree/Vagrantfile"
+    echo >>"$tree/deploy/package"
     run latest
     [[ "$output" == *"~tree"*" false" ]]
 }
