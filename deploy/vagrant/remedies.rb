@@ -2,12 +2,38 @@
 
 module Rehome
   class Remedies
+    VERSIONS = "VirtualBox 7.1 needs Vagrant 2.4.2 or later, and 7.2 needs Vagrant 2.4.9 or later.".freeze
+
+    # The first row that matches is used.
     ROWS = {
+      # box/error.rb says what to do itself, and a path in its message could match any row.
+      /\AThe box for the machines was not made/ => nil,
+      /The box '.*' could not be found|box you're attempting to add (has no available|doesn't support)|metadata for this box/ =>
+        "Vagrant did not find that box for this provider and processor, and HashiCorp announced the end of its registry for " \
+        "31 December 2026. rehome can make its own box: remove any machines with `vagrant destroy -f`, unset REHOME_BOX, " \
+        "then `vagrant up`.",
+      /checksum of the (downloaded box|requested file)/ =>
+        "The download is not what its source lists. `vagrant up` tries again. To let rehome make its own box, remove any " \
+        "machines with `vagrant destroy -f` and unset REHOME_BOX.",
+      /error occurred while downloading the remote file/ =>
+        "The download failed, and `vagrant up` tries again. Behind a proxy, set https_proxy. To let rehome make its own box, " \
+        "remove any machines with `vagrant destroy -f` and unset REHOME_BOX.",
+      /version of VirtualBox installed\s+that is not supported/ =>
+        "This Vagrant does not know your VirtualBox. #{VERSIONS} Install a newer Vagrant, or use `vagrant up --provider docker`.",
+      /No usable default provider/ =>
+        "Install VirtualBox, libvirt with vagrant-libvirt, or Docker. If you have VirtualBox, `vagrant up --provider virtualbox` " \
+        "says why it is not used. #{VERSIONS}",
+      /VirtualBox is complaining that the kernel module/ =>
+        "Load VirtualBox's kernel module: `sudo modprobe vboxdrv`. With Secure Boot, the module must be signed first.",
+      /VERR_VMX_IN_VMX_ROOT_MODE|VERR_SVM_IN_USE/ =>
+        "Another hypervisor holds the processor. On Linux that is usually KVM, even with no machine running: unload it with " \
+        "`sudo modprobe -r kvm_intel` (or kvm_amd), or use it with `vagrant up --provider libvirt`.",
       /VT-x|AMD-V|VERR_(VMX|SVM|NEM)|type=.?kvm|\bKVM\b|hardware (acceleration|virtuali[sz]ation)/i =>
         "Virtualisation is off. Turn it on in the firmware (BIOS, UEFI): Intel VT-x, or AMD SVM. On Windows another " \
         "hypervisor may have it: turn off Hyper-V and Memory Integrity. On Linux be in the groups kvm and libvirt.",
       /connecting to libvirt/i =>
-        "libvirt does not answer. Install libvirt-daemon-system and qemu-system-x86, and be in the group libvirt.",
+        "libvirt does not answer. Install libvirt-daemon-system and qemu-system-x86 (on ARM: qemu-system-arm and " \
+        "qemu-efi-aarch64), and be in the group libvirt.",
       /host-only|VBoxNetAdp|allowed range|network .*(in use|overlap|not unique)|address .*(in use|collides)|same subnet/i =>
         "Its network cannot be made, perhaps because something else uses these addresses. Copy deploy/topologies/vagrant.yaml to " \
         "my.yaml, give `networks` there two others (VirtualBox takes 192.168.56.0 to 192.168.63.0), and set REHOME_TOPOLOGY=my.yaml.",
@@ -17,10 +43,30 @@ module Rehome
         "A half-made machine of last time is in the way: `vagrant destroy -f`, then `vagrant up`. If it is still there, remove it " \
         "in VirtualBox, or with `virsh undefine`.",
       /timed out while waiting for the machine to boot|SSH.*not.*ready/i =>
-        "It did not come up in time. `vagrant destroy -f NAME` and `vagrant up` make it anew; if that does not help, look at its screen.",
+        "It did not come up in time. `vagrant destroy -f NAME` and `vagrant up` make it anew; if that does not help, look at its " \
+        "screen. On Windows, VirtualBox is very slow while Hyper-V is on, which WSL2 and Memory Integrity turn on, too: turn " \
+        "them off, or use `vagrant up --provider docker`.",
       /No space left|disk.*full|VERR_DISK_FULL/i =>
         "The disk is full: the machines take 2 GB each.",
     }.freeze
+
+    # Vagrant rejects a provider before it runs any action on a machine. It then unloads its environment while the error is
+    # on its way out.
+    class ForProviders
+      def initialize(app, _env)
+        @app = app
+      end
+
+      def call(env)
+        error = $!
+        if error.is_a?(Vagrant::Errors::ProviderNotUsable) || error.is_a?(Vagrant::Errors::NoDefaultProvider)
+          remedy = Remedies.for(error.message)
+          env[:ui].error(remedy) if remedy
+        end
+
+        @app.call(env)
+      end
+    end
 
     def self.for(message)
       ROWS.find { |pattern, _| pattern.match?(message) }&.last

@@ -1,6 +1,7 @@
 # settings: what the environment told `vagrant up` holds for every command, for as long as a machine of it is there.
 
 require "fileutils"
+require "json"
 require "yaml"
 
 module Rehome
@@ -8,6 +9,7 @@ module Rehome
     NAMES = %w[REHOME_MACHINES REHOME_MEMORY REHOME_PROFILE REHOME_BOX REHOME_BOX_URL REHOME_BASE_IMAGE].freeze
 
     def initialize(vagrant_folder, delivered_topology)
+      @vagrant_folder = vagrant_folder
       @folder = File.join(vagrant_folder, "rehome")
       @delivered = delivered_topology
       there = Dir.glob("machines/*/*/id", base: vagrant_folder).any?
@@ -23,6 +25,15 @@ module Rehome
     # The file itself may change, or be gone, while its machines are there.
     def topology
       ENV["REHOME_TOPOLOGY"] || @kept_topology || @delivered
+    end
+
+    # The box that Vagrant recorded for the machines that exist, or nil. It may be the default of an earlier release.
+    def box_of_machines(provider_name)
+      ids = Dir.glob("machines/*/#{provider_name}/id", base: @vagrant_folder).sort
+      records = ids.map { |id| File.join(@vagrant_folder, File.dirname(id), "box_meta") }
+      record = records.find { |path| File.size?(path) }
+
+      JSON.parse(File.read(record))["name"] if record
     end
 
     def keep

@@ -288,6 +288,17 @@ END
     [[ "$(remedy "VBoxManage: error: Out of memory condition (VERR_NO_MEMORY)")" == *REHOME_MEMORY* ]]
     [[ "$(remedy "Name \`rehome_sub1\` of domain about to create is already taken.")" == *"vagrant destroy -f"* ]]
     [[ "$(remedy "A VirtualBox machine with the name 'sub1' already exists.")" == *"vagrant destroy -f"* ]]
+    [[ "$(remedy "VT-x is being used by another hypervisor (VERR_VMX_IN_VMX_ROOT_MODE).")" == *"modprobe -r kvm_intel"* ]]
+    [[ "$(remedy "VirtualBox can't enable the AMD-V extension. (VERR_SVM_IN_USE)")" == *"modprobe -r kvm_intel"* ]]
+    [[ "$(remedy "Timed out while waiting for the machine to boot.")" == *Hyper-V*"--provider docker"* ]]
+    [[ "$(remedy "The box 'debian/bookworm64' could not be found or")" == *"unset REHOME_BOX"* ]]
+    [[ "$(remedy "The box you're attempting to add has no available version that")" == *"unset REHOME_BOX"* ]]
+    [[ "$(remedy "The box you're attempting to add doesn't support the provider")" == *"unset REHOME_BOX"* ]]
+    [[ "$(remedy "An error occurred while downloading the remote file.")" == *https_proxy* ]]
+    [[ "$(remedy "The checksum of the downloaded box did not match the expected")" == *"unset REHOME_BOX"* ]]
+    [[ "$(remedy "No usable default provider could be found for your system.")" == *"Vagrant 2.4.9"* ]]
+    [[ "$(remedy "VirtualBox is complaining that the kernel module is not loaded.")" == *"Secure Boot"* ]]
+    [ -z "$(remedy "The box for the machines was not made: No space left on device - /srv/kvm/rehome.")" ]
     [ -z "$(remedy "something that nobody foresaw")" ]
 }
 
