@@ -9,7 +9,8 @@
 place_possible() {
     local tool
     [ "$(id -u)" = 0 ] || { echo "skip: virtual machines need root"; return 1; }
-    for tool in vagrant libvirtd virsh qemu-system-x86_64 qemu-img mmdebstrap mkfs.ext4 busybox cpio rsync dnsmasq; do
+    for tool in vagrant libvirtd virsh qemu-system-x86_64 qemu-img mmdebstrap mkfs.ext4 sfdisk xz busybox cpio rsync \
+        dnsmasq ccache python3 node chromium; do
         command -v "$tool" >/dev/null || { echo "skip: $tool is not installed"; return 1; }
     done
     [[ "$(vagrant plugin list 2>/dev/null)" == *libvirt* ]] || { echo "skip: vagrant-libvirt is not installed"; return 1; }
