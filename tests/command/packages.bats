@@ -143,3 +143,59 @@ bash 999:1.0" ]
     run bash -c "sed -e 's/#.*//' '$BATS_TEST_DIRNAME'/../../deploy/packages*.txt | awk 'NF { print \$1 }' | sort | uniq -d"
     [ "$output" = "" ]
 }
+
+# A system whose apt has libraft 0.15.0, and in its backports the version in $backported, if that is set.
+stand_in_apt() { # stand_in_apt ID CODENAME
+    apt_folder=$apt own_source=$apt/sources.list.d/rehome-backports.sources os_release=$apt/os-release
+    printf 'ID=%s\nVERSION_CODENAME=%s\nPRETTY_NAME="The %s"\n' "$1" "$2" "$2" >"$os_release"
+    echo "deb http://mirror.example/debian $2 main" >"$apt/sources.list"
+    printf 'absent-tool\nabsent-raft >= 0.22.1\nunoffered optional\n' >"$apt/list"
+    : >"$apt/asked"
+
+    as_root() {
+        echo "$*" >>"$apt/asked"
+        [[ "$1" != tee && "$1" != rm ]] || "$@"
+    }
+    apt-cache() {
+        case "$1 $2" in
+            *unoffered) ;;
+            policy*) echo "  Candidate: 0.15.0" ;;
+            madison*) [ -z "${backported:-}" ] || echo "$2 | $backported | http://mirror.example/debian bookworm-backports/main" ;;
+        esac
+    }
+}
+
+@test "a library that Ubuntu has too old is refused before root is asked for" {
+    stand_in_apt ubuntu noble
+    run install_missing "$apt/list"
+    [ "$status" = 69 ]
+    [[ "$output" == *"apt offers no absent-raft 0.22.1 or later on The noble"* ]]
+    [ ! -s "$apt/asked" ]
+}
+
+@test "backports that are gone leave no source, install nothing, and Debian 13 is advised" {
+    stand_in_apt debian bookworm
+    run install_missing "$apt/list"
+    [ "$status" = 69 ]
+    [[ "$output" == *"Debian 13"* ]]
+    grep -q "^tee $own_source" "$apt/asked"
+    [ ! -e "$own_source" ]
+    [[ "$(<"$apt/asked")" != *install* ]]
+}
+
+@test "backports that have the version are used, and an optional package that apt lacks is left out" {
+    stand_in_apt debian bookworm
+    backported=0.22.1-1~bpo12+1
+    run install_missing "$apt/list"
+    grep -q ' install --no-install-recommends absent-tool absent-raft/bookworm-backports$' "$apt/asked"
+    [ -s "$own_source" ]
+}
+
+@test "without root the obstacle is one line, and 77" {
+    stand_in_apt debian trixie
+    as_root() { false; }
+    only_asks=yes
+    run install_missing "$apt/list"
+    [ "$status" = 77 ]
+    [ "$output" = "installing the missing packages needs root or sudo" ]
+}
