@@ -1,0 +1,36 @@
+# The image that runs rehome on any system. docs/containers.md says how to use it.
+#
+# Docker's classic builder must be able to read this file, so it has no `RUN --mount` and no here-documents.
+ARG REHOME_BASE_IMAGE=docker.io/library/debian:13-slim
+
+FROM ${REHOME_BASE_IMAGE} AS build
+WORKDIR /src
+
+# The packages come before the sources, so that a changed source file does not install them again.
+COPY deploy/provision/packages deploy/packages.txt /lists/
+RUN bash /lists/packages /lists/packages.txt && apt-get clean
+
+COPY . .
+RUN cmake --preset release -DCMAKE_INSTALL_PREFIX=/usr \
+    && cmake --build --preset release \
+    && DESTDIR=/staged cmake --install build/release --strip \
+    && sh deploy/container/needed /staged >/needed.txt
+
+FROM ${REHOME_BASE_IMAGE}
+
+COPY --from=build /needed.txt /usr/share/rehome/needed.txt
+RUN apt-get -q update \
+    && DEBIAN_FRONTEND=noninteractive xargs apt-get -q -y install --no-install-recommends </usr/share/rehome/needed.txt \
+    && rm -rf /var/lib/apt/lists/* /var/cache/apt/* \
+    && echo rehome:x:1000:1000::/home/rehome:/bin/bash >>/etc/passwd \
+    && echo rehome:x:1000: >>/etc/group \
+    && install -d -o rehome -g rehome /home/rehome /var/lib/rehome
+
+COPY --from=build /staged/usr /usr
+COPY deploy/container/inside /usr/libexec/rehome/inside
+
+ENV LANG=C.UTF-8 REHOME_HOME=/var/lib/rehome
+USER 1000:1000
+WORKDIR /home/rehome
+EXPOSE 7346
+CMD ["sh", "/usr/libexec/rehome/inside", "serve"]
