@@ -1,8 +1,64 @@
 #!/usr/bin/env bats
 # The scripts at the root: what they say when something is not there.
 
+bats_require_minimum_version 1.5.0
+
 setup() {
     root="$BATS_TEST_DIRNAME/../.."
+}
+
+stand_in() { # stand_in PROGRAM COMMANDS
+    rm -f "$bin/$1"
+    printf '#!/bin/sh\n%s\n' "$2" >"$bin/$1"
+    chmod +x "$bin/$1"
+}
+
+# A clone on a system that has only the basic tools. They are BusyBox's if it is installed, which lack most options of GNU's.
+bare_system() {
+    local tool
+    clone="$BATS_TEST_TMPDIR/clone" bin="$BATS_TEST_TMPDIR/bin" HOME="$BATS_TEST_TMPDIR/home"
+    mkdir -p "$bin" "$HOME" "$clone"/{build/release/cluster/control,deploy/provision}
+    cp "$root"/{rehome,demo,check} "$clone/"
+    cp -r "$root"/deploy/{cmake,container,scenarios} "$clone/deploy/"
+
+    for tool in cat cut dirname grep id ln mkdir paste readlink rm sed sleep tail tr uname; do
+        ln -s "$(command -v busybox || command -v "$tool")" "$bin/$tool"
+    done
+    ln -s "$(command -v sh)" "$(command -v cksum)" "$bin/"
+    ln -s "${REHOME_TEST_BASH:-$BASH}" "$bin/bash"
+
+    printf '#!/bin/sh\necho "native as $REHOME_CALLED"\n' >"$clone/build/release/cluster/control/rehome"
+    chmod +x "$clone/build/release/cluster/control/rehome"
+    cd "$clone"
+}
+
+with_libraries() {
+    local tool
+    for tool in cc cmake ninja pkg-config protoc-c; do stand_in "$tool" true; done
+}
+
+with_apt() { # with_apt CODE OBSTACLE
+    stand_in apt-get true
+    stand_in dpkg-query true
+    stand_in packages "echo packages >>\$HOME/asked; echo '$2'; exit $1"
+    mv "$bin/packages" "$clone/deploy/provision/"
+}
+
+# An engine that notes what it is asked, and prints the command that it would run.
+with_engine() {
+    stand_in "$1" 'echo "$*" >>"$HOME/asked"
+        case "$*" in
+            "run --rm"* | exec*" call "*) echo "${0##*/} $*" ;;
+            run*) : >"$HOME/runs" ;;
+            container*) [ -f "$HOME/runs" ] && echo "true|none|7346|127.0.0.1|/tmp" ;;
+            exec*" leave "*) echo idle ;;
+            rm*) rm -f "$HOME/runs" ;;
+        esac'
+}
+
+# REHOME_TEST_BASH names a bash to run the scripts with, such as the 3.2 of macOS.
+there() {
+    env -i PATH="$bin" HOME="$HOME" ${REHOME_TEST_BASH:+"$REHOME_TEST_BASH"} "$@"
 }
 
 @test "rehome that is not built says what to run, and exits 69" {
@@ -25,18 +81,99 @@ setup() {
 }
 
 @test "what demo tells to type is typed as demo was" {
-    clone="$BATS_TEST_TMPDIR/clone"
-    mkdir -p "$clone/build/release/cluster/control" "$clone/deploy/provision" "$clone/bin"
-    cp "$root/rehome" "$root/demo" "$clone/"
-    printf '#!/bin/sh\n' | tee "$clone/deploy/provision/packages" >"$clone/bin/cmake"
-    printf '#!/bin/sh\necho "$REHOME_CALLED"\n' >"$clone/build/release/cluster/control/rehome"
-    chmod +x "$clone/deploy/provision/packages" "$clone/bin/cmake" "$clone/build/release/cluster/control/rehome"
-    cd "$clone"
-    [ "$(PATH="$clone/bin:$PATH" ./demo 2>/dev/null)" = ./rehome ]
+    bare_system
+    with_libraries
+    [ "$(there ./demo 2>/dev/null)" = "native as ./rehome" ]
+    [ "$(there ./rehome)" = "native as ./rehome" ]
     cd /
-    [ "$(PATH="$clone/bin:$PATH" "$clone/demo" 2>/dev/null)" = "$clone/rehome" ]
-    cd "$clone"
-    [ "$(./rehome)" = ./rehome ]
+    [ "$(there "$clone/demo" 2>/dev/null)" = "native as $clone/rehome" ]
+}
+
+@test "with the libraries and without apt, demo builds natively and says nothing about packages" {
+    bare_system
+    with_libraries
+    with_engine docker
+    run there ./demo
+    [ "$status" = 0 ]
+    [ "$output" = $'demo: configure\ndemo: build\nnative as ./rehome' ]
+}
+
+@test "without libraries and without an engine, demo and check name what to install" {
+    bare_system
+    for script in demo check; do
+        run there "./$script"
+        [ "$status" = 69 ]
+        [[ "$output" == *"install Docker or podman"*"cmake"*"raft >= 0.22.1"* ]]
+    done
+    [[ "$output" == *cmocka* ]]
+}
+
+@test "on macOS demo and check say why, and use the engine that answers" {
+    bare_system
+    stand_in uname 'echo Darwin'
+    stand_in docker 'exit 1'
+    with_engine podman
+    run there ./demo --seed 7
+    [ "$status" = 0 ]
+    [ "${lines[0]}" = "demo: rehome needs Linux, and this is Darwin, so rehome runs in a Debian 13 container (podman)." ]
+    [[ "$output" == *"podman exec "*" scenario run subscriber-fails --seed 7" ]]
+    grep -q -- "--volume rehome-[0-9]*:.*/clusters" "$HOME/asked"
+
+    run there ./check
+    [ "$status" = 0 ]
+    [[ "$output" == *"podman run "*"inside check" ]]
+}
+
+@test "an engine that does not answer is named" {
+    bare_system
+    stand_in docker 'exit 1'
+    run there ./demo --container
+    [ "$status" = 69 ]
+    [[ "$output" == *"docker is installed but does not answer"* ]]
+}
+
+@test "what apt cannot offer leads to a container, and apt is not asked again" {
+    bare_system
+    with_engine docker
+    with_apt 69 "apt offers no libraft-dev"
+    for _ in 1 2; do
+        run there ./demo
+        [ "$status" = 0 ]
+        [[ "${lines[0]}" == "demo: apt offers no libraft-dev, so "* ]]
+    done
+    [ "$(grep -c '^packages' "$HOME/asked")" = 1 ]
+}
+
+@test "without root and without an engine, demo exits 77" {
+    bare_system
+    with_apt 77 "it needs root"
+    run there ./demo
+    [ "$status" = 77 ]
+}
+
+@test "rehome follows the last demo into the container and out of it" {
+    bare_system
+    with_libraries
+    with_engine docker
+    there ./demo --container
+    [[ "$(there ./rehome status)" == "docker exec "*" status" ]]
+    there ./demo
+    [ "$(there ./rehome status)" = "native as ./rehome" ]
+}
+
+@test "only the commands that cut networks get capabilities" {
+    bare_system
+    with_engine docker
+    there ./demo --container
+    there ./rehome up
+    there ./rehome scenario run 1
+    run -1 grep -e --cap-add -e --privileged "$HOME/asked"
+
+    for words in "up --backend netns" chaos "scenario run 9" "scenario run both-cut"; do
+        rm "$HOME/asked"
+        there ./rehome $words
+        grep -q -- "--cap-add NET_ADMIN" "$HOME/asked"
+    done
 }
 
 @test "check refuses what it does not know" {

@@ -1,0 +1,115 @@
+# shellcheck shell=sh
+# system: how ./demo and ./check decide between this system and a container, and how they get the container's image.
+#
+#   system_plan WHO     WHO is demo or check. Sets `plan` to ready, install or container; for a container also `obstacle`
+#   system_engine WHO   sets `engine` to one that answers and says why a container is used, or exits with advice
+#   system_image WHO    builds the image, which system_image_name names
+#
+# It is read at the root of the clone, by any POSIX shell, on macOS, too.
+
+# The tools that the steps of ./check cannot do without; the tests that need any other tool skip.
+system_check_tools='bats parallel clang-format clang-tidy cppcheck shellcheck python3 jq sqlite3 curl node npm chromium'
+
+system_has() {
+    command -v "$1" >/dev/null 2>&1
+}
+
+# What WHO needs and this system lacks, under the names that every distribution knows, as one line.
+system_lacks() {
+    {
+        tools='cc cmake ninja pkg-config protoc-c'
+        [ "$1" = demo ] || tools="$tools gcc $system_check_tools"
+        for tool in $tools; do
+            system_has "$tool" || echo "$tool"
+        done
+
+        # The indented libraries are those of the tests.
+        indent=''
+        [ "$1" = demo ] || indent=' *'
+        sed -n "s/^${indent}rehome_package([^ ]* \"*\([^\")]*\)\"*)\$/\1/p" deploy/cmake/packages.cmake | sed -e 's/>=/ >= /' |
+            while read -r module; do
+                pkg-config --exists "$module" 2>/dev/null || echo "$module"
+            done
+    } | paste -s -d , - | sed -e 's/,/, /g'
+}
+
+# shellcheck disable=SC2034 # for the caller
+system_plan() {
+    plan=container obstacle='' obstacle_code=69 lacking=''
+    if [ "$(uname -s)" != Linux ]; then
+        obstacle="rehome needs Linux, and this is $(uname -s)"
+        return
+    fi
+
+    lacking=$(system_lacks "$1")
+    if [ "$1" = demo ] && [ -z "$lacking" ]; then
+        plan=ready
+        return
+    fi
+
+    obstacle="this system has no apt to install the missing tools and libraries"
+    if system_has apt-get && system_has dpkg-query; then
+        lists=deploy/packages.txt
+        [ "$1" = demo ] || lists="$lists deploy/packages-check.txt"
+
+        # Asking apt again would cost time and a password at every call.
+        if [ -n "$lacking" ] && [ -s "build/container/obstacle-$1" ]; then
+            obstacle=$(cat "build/container/obstacle-$1")
+            return
+        fi
+
+        # shellcheck disable=SC2086 # a list of files
+        obstacle=$(deploy/provision/packages --possible $lists)
+        case $? in
+            0) plan=install ;;
+            77) obstacle_code=77 ;;
+            69) obstacle_lasts=yes ;;
+            *) exit 70 ;;
+        esac
+    fi
+
+    [ "$plan" = install ] || [ -n "$lacking" ] || plan=ready
+}
+
+system_engine() {
+    silent=''
+    for engine in ${REHOME_ENGINE:-docker podman}; do
+        system_has "$engine" || continue
+        if "$engine" info >/dev/null 2>&1; then
+            [ -z "${obstacle:-}" ] || echo "$1: $obstacle, so rehome runs in a Debian 13 container ($engine)." >&2
+            return
+        fi
+        silent=${silent:-$engine}
+    done
+
+    if [ -n "$silent" ]; then
+        trouble="$silent is installed but does not answer"
+        next="start $silent, or get the right to use it; \`$silent info\` says what is wrong"
+    else
+        trouble="neither Docker nor podman is installed"
+        [ -z "${REHOME_ENGINE:-}" ] || trouble="REHOME_ENGINE names $REHOME_ENGINE, which is not installed"
+        next="install ${REHOME_ENGINE:-Docker or podman}, and run ./$1 again"
+    fi
+
+    echo "$1: ${obstacle:---container needs Docker or podman}, and $trouble." >&2
+    echo "next:  $next" >&2
+    [ -z "${lacking:-}" ] || echo "or:    install these, the libraries with their headers: $lacking" >&2
+    exit "${obstacle_code:-69}"
+}
+
+# Each clone has images of its own, because two clones may hold different versions.
+system_image_name() {
+    echo "localhost/rehome-$1:$(pwd -P | cksum | cut -d ' ' -f 1)"
+}
+
+system_image() {
+    file=Dockerfile
+    [ "$1" = demo ] || file=deploy/container/check.Dockerfile
+
+    # shellcheck disable=SC2086 # a list of options
+    BUILDKIT_PROGRESS=plain "$engine" build --file "$file" --tag "$(system_image_name "$1")" --force-rm \
+        ${REHOME_BASE_IMAGE:+--build-arg "REHOME_BASE_IMAGE=$REHOME_BASE_IMAGE"} ${REHOME_BUILD_OPTIONS:-} . || return
+
+    mkdir -p build/container
+    [ -z "${obstacle_lasts:-}" ] || echo "$obstacle" >"build/container/obstacle-$1"
+}
