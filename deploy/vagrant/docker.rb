@@ -95,7 +95,8 @@ module Rehome
       args += ["--security-opt", "apparmor=unconfined", "--security-opt", "label=disable"]
 
       # Disks that can be broken need FUSE. An engine refuses to start a container with a device that its host lacks.
-      args += ["--device", "/dev/fuse"] if File.exist?("/dev/fuse")
+      # On macOS and Windows that host is the engine's own virtual machine, which has FUSE.
+      args += ["--device", "/dev/fuse"] if File.exist?("/dev/fuse") || !RUBY_PLATFORM.include?("linux")
       args += ["--memory", "#{settings["REHOME_MEMORY"].to_i}m"] if settings["REHOME_MEMORY"]
       args
     end
