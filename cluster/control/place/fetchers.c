@@ -23,7 +23,7 @@
 #define PAUSE_MAX_US 5000000
 
 #define STUCK_US     1000000 /* a longer fetch no longer holds the page back; times the slowdown */
-#define UNWRITTEN_US 50000   /* a process writes an event to its file within this time */
+#define UNWRITTEN_US 50000   /* a process writes its events at the end of each turn */
 #define NEVER        INT64_MAX
 
 /* In memory that the children share. */
