@@ -138,6 +138,7 @@ static void read_events(struct finder *f)
     const struct history *h = f->h;
     const struct event *last[PROCS_MAX + 1] = {NULL};
     const struct event *noticed[PROCS_MAX + 1] = {NULL}; /* that it is away, since its last word */
+    bool had_lease[PROCS_MAX + 1] = {false};
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_PROCESS_START && e->proc.v <= PROCS_MAX) {
@@ -155,9 +156,13 @@ static void read_events(struct finder *f)
                 end_outages(f, e, e->peer, fault_service(e->text), true);
             }
         } else if (e->kind == EVENT_SERVICE_CRASH || e->kind == EVENT_SERVICE_STOP) {
-            /* A service that ran ends with the removal of its node, which somebody ordered. */
+            /* Somebody ordered the removal of a node that served. A node that was removed in an
+             * earlier life also starts its services until it is dismissed, but gets no lease. */
+            const bool served = e->proc.v <= PROCS_MAX && had_lease[e->proc.v];
             begin_outage(f, e, e->proc, fault_service(e->text),
-                         e->reason == REASON_NOT_MEMBER && e->value != 0);
+                         e->reason == REASON_NOT_MEMBER && e->value != 0 && served);
+        } else if (e->kind == EVENT_LEASE_GOT && e->proc.v <= PROCS_MAX) {
+            had_lease[e->proc.v] = true;
         } else if (e->kind == EVENT_SERVICE_START) {
             end_outages(f, e, e->proc, fault_service(e->text), false);
         } else if (e->kind == EVENT_PROCESS_STOP) {

@@ -5,7 +5,7 @@ function(room name)
 endfunction()
 
 room(terminal advice.c columns.c frame.c options.c outcome.c output.c screen.c table.c tick.c wrap.c)
-room(place address.c backend.c backend_local.c backend_netns.c backend_ssh.c clocks.c delivered.c deploy.c out_file.c fetch.c fetchers.c workdir.c
+room(place address.c backend.c backend_local.c backend_netns.c backend_ssh.c build_id.c clocks.c delivered.c deploy.c out_file.c fetch.c fetchers.c workdir.c
     loopback.c machines.c owner.c page_server.c slowdown.c proc.c proc_local.c proc_remote.c run_folder.c script.c ssh_path.c)
 room(cluster break.c call_traffic.c cluster_run.c cut_parts.c degrade.c ended.c fault_log.c faults.c injection.c
     membership.c narrate.c operator.c startup.c survey.c tail.c target.c)

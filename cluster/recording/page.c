@@ -1,10 +1,24 @@
 #include "cluster/recording/page.h"
 
 #include <stdarg.h>
+#include <stdbool.h>
+#include <string.h>
+
+/* U+FFFE and U+FFFF are valid UTF-8, but XML forbids them. */
+static bool is_noncharacter(const char *c)
+{
+    return strncmp(c, "\xef\xbf\xbe", 3) == 0 || strncmp(c, "\xef\xbf\xbf", 3) == 0;
+}
 
 void page_text(FILE *f, const char *text)
 {
     for (const char *c = text; *c != '\0'; c++) {
+        if (is_noncharacter(c)) {
+            fputs("&#xfffd;", f);
+            c += 2;
+            continue;
+        }
+
         switch (*c) {
         case '&':
             fputs("&amp;", f);

@@ -112,6 +112,56 @@ END
     [[ "$output" == *pg_active_ms* ]]
 }
 
+# cases FILE XPATH: the reasons that the matching elements of a JUnit file give as their text.
+cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for e in E.parse(sys.argv[1]).findall(sys.argv[2])])' "$@"; }
+
+@test "a run without a verdict leaves no earlier pass, and the folder of --report is a whole run" {
+    words=(--seed 1 --report out --junit out/chaos.xml)
+    umask 022
+    run -0 --separate-stderr "$REHOME" "${virtual[@]}" "${words[@]}" --json
+    [ "$(jq -r .report <<<"$output")" = "$(realpath out/report.html)" ]
+    [ "$(stat -c %a out)" = 755 ]
+    grep -q 'classname="chaos" ' out/chaos.xml
+    "$REHOME" check out
+    "$REHOME" report latest --against out -o both.html
+
+    run -78 "$REHOME" chaos --topology no-such.yaml "${words[@]}"
+    [[ ! -e out/verdict.json && ! -e out/report.html && ! -e out/run.db ]]
+    [[ "$(cases out/chaos.xml '*/testcase/*')" == "rehome ended without a verdict"* ]]
+
+    "$REHOME" "${virtual[@]}" "${words[@]}"
+    "$REHOME" chaos --topology small --backend local --duration 1m "${words[@]}" 3>&- &
+    eventually 30 "$REHOME" status
+    kill -KILL $!
+    [[ ! -e out/verdict.json && "$(cases out/chaos.xml '*/testcase/*')" == "rehome ended without a verdict"* ]]
+}
+
+@test "JUnit files are well-formed whatever a promise says" {
+    with 'at: 0s, for: 1s, fault: crash, target: sub1' >odd.yaml
+    echo 'promises: [{id: MY-PHONES, judge: idle_phones_rehome, text: "They move \uFFFE\uFFFF <&>"}]' >>odd.yaml
+    "$REHOME" sim --scenario ./odd.yaml --seeds 1 --report odd --quiet
+    "$REHOME" check odd --junit odd.xml
+    grep -q 'They move' odd.xml
+    cases odd.xml '*/testcase/error'
+}
+
+@test "a campaign says which results are old, and without a folder of the user's it starts again for a new build" {
+    run -0 "$REHOME" "${virtual[@]}" --seeds 1
+    [[ "${lines[-1]}" != *earlier* ]]
+    run -0 "$REHOME" "${virtual[@]}" --seeds 1..2
+    [[ "${lines[-1]}" == *"; 1 played earlier" ]]
+    run -75 "$REHOME" "${virtual[@]}" --seeds 1..3 --report mine --stop-after 1ms --junit out.xml
+    [ "$(cases out.xml '*/testcase/error')" = "There is no verdict for 2 of the 3 seeds." ]
+
+    mkdir bin
+    install /bin/false bin/rehome-node
+    export REHOME_BIN=$PWD/bin
+    run -0 --separate-stderr "$REHOME" "${virtual[@]}" --seeds 1 --json
+    is '.played == 1 and .other_build == 0'
+    run -0 "$REHOME" "${virtual[@]}" --seeds 1..2 --report mine
+    [[ "${lines[-1]}" == *"; 1 played earlier, 1 of them not on this build and cluster" ]]
+}
+
 @test "a campaign stops, goes on where it was, keeps only what failed, and is not mixed with another" {
     run -75 --separate-stderr "$REHOME" "${virtual[@]}" --seeds 1..3 --report one --stop-after 1ms --json
     is '.verdict == "unfinished" and .done == 1'

@@ -30,6 +30,29 @@ write() { dd of="$proc/$1/probe" conv=fsync status=none <<<"probe"; }
 # refused FROM HOST SECONDS: a port that nobody listens on says so in that time.
 refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>&1)" == *refused* ]]; }
 
+@test "readers of call records name a stalled disk instead of hanging on it" {
+    "$REHOME" disk icma --stall --no-wait
+    for words in "tcd --tail 1" "tcd --check" "tcd --call last" check report; do
+        # shellcheck disable=SC2086 # words are what is wanted
+        run -75 timeout -k 1 20 "$REHOME" $words
+        [[ "$output" == *"disk of icma is stalled"*"next:  rehome heal"* ]]
+    done
+}
+
+@test "a node whose disk's server was killed is still known, and ends with down" {
+    local home=$BATS_TEST_TMPDIR/other node server
+    REHOME_HOME=$home "$REHOME" up --topology small --disks --quiet
+    read -r node _ <"$home/clusters/small/proc/sub1/pid"
+    server=$(pgrep -f "rehome-disk $home/clusters/small/proc/sub1")
+    kill -STOP "$node" # so that it does not end by itself at its next write
+    kill -KILL "$server"
+
+    known=$(REHOME_HOME=$home "$REHOME" status --json | jq '.nodes[] | select(.name == "sub1") | .pid')
+    REHOME_HOME=$home "$REHOME" down --destroy --no-report --quiet
+    [ "$known" = "$node" ]
+    [ -z "$(processes_of "$home")" ]
+}
+
 @test "slow: a link is late in both directions, and no other is; loss loses; two delays of one link are refused" {
     "$REHOME" slow "pub / pga" --latency 600ms --no-wait
     listed '.kind, .target, .latency' "slow pub / pga 600ms"

@@ -39,3 +39,43 @@ calls_begin() {
     [ "$("$REHOME" status --json | jq .healthy)" = true ]
     eventually 20 calls_begin
 }
+
+@test "a second run in the same cluster is refused" {
+    "$REHOME" up --topology small --quiet
+    "$REHOME" chaos --here --duration 1m --faults hang --seed 1 --quiet 3>&- &
+    "$REHOME" wait 'faults.length > 0' --timeout 1m
+    run "$REHOME" scenario run pg-side-fails --here
+    kill -TERM $!
+    wait $! || [ $? = 130 ]
+
+    echo "$output"
+    [ "$status" = 73 ]
+    [[ "$output" == *"already running in cluster 'small'"* ]]
+}
+
+@test "what is played goes by the nodes that vote now" {
+    "$REHOME" up --topology small --quiet
+    nodes_hit() { "$REHOME" chaos --here --print --seed 1 --faults crash | grep -cE 'target: "?(leader|follower|publisher|phones|pg:ctimanager|any).*}'; }
+    nodes_hit
+
+    "$REHOME" raft demote pub --quiet
+    run -64 "$REHOME" scenario run subscriber-fails --here
+    [[ "$output" == *"does not apply"*majority* ]]
+    run nodes_hit
+    [ "$output" = 0 ]
+}
+
+@test "down says how to undo a removal that an interrupted run left" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" chaos --backend sim --topology classroom --seed 1 --print | sed '/^faults:/q' >leave.yaml
+    echo '  - {at: 0s, for: 60s, fault: remove, target: sub2}' >>leave.yaml
+    "$REHOME" up --topology classroom --quiet
+    "$REHOME" scenario run ./leave.yaml --here --quiet 3>&- &
+    "$REHOME" wait 'faults.length > 0' --timeout 1m
+    eventually 20 sh -c '"$REHOME" raft members | grep "^sub2 *spare"'
+    kill -TERM $!
+    wait $! || [ $? = 130 ]
+
+    run -0 "$REHOME" down --no-report
+    [[ "$output" == *"removed sub2"*"raft add sub2"* ]]
+}

@@ -13,6 +13,19 @@ teardown() { "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true; }
 
 members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
 
+@test "a node that was removed in an earlier life is no fault of the next" {
+    "$REHOME" up --topology small --quiet
+    "$REHOME" raft remove sub1 --quiet
+    [[ "$("$REHOME" check --json | jq -r .summary)" == *"sub1 was gone"* ]]
+    "$REHOME" down --no-report --quiet
+
+    "$REHOME" up --topology small --quiet
+    run -0 --separate-stderr "$REHOME" down --json
+    summary=$(jq -r .summary "$(jq -r .run <<<"$output")/verdict.json")
+    echo "$summary"
+    [[ -n "$summary" && "$summary" != *"was gone"* && "$(jq -r .verdict <<<"$output")" != fail ]]
+}
+
 @test "under traffic the leader is removed, stays so over down and up, and returns empty" {
     "$REHOME" up --topology small --quiet
     "$REHOME" raft transfer sub1 || [ $? = 73 ]

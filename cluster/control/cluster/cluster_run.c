@@ -410,6 +410,7 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
 {
     struct operator_desk *o = NULL;
     forget_pids(c);
+    faults_tell_lasting(c);
     faults_forget(c); /* of a life that nobody took down */
     const bool page_beside = backend_of(c)->away && options->page != NULL;
     int code = backend_of(c)->make(c);

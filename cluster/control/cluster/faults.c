@@ -347,3 +347,41 @@ void faults_undo(const struct fault *f, char ret[FAULTS_TEXT_LEN])
     snprintf(ret, FAULTS_TEXT_LEN, "rehome start %s%s%s", f->target,
              f->service != SERVICE_NONE ? " --service " : "", faults_service(f));
 }
+
+void faults_tell_lasting(const struct cluster *c)
+{
+    struct faults all;
+    (void)faults_read(c, &all);
+
+    for (uint32_t i = 0; i < all.n; i++) {
+        const struct fault *f = &all.at[i];
+        if (f->kind == FAULT_REMOVE || f->kind == FAULT_REPLACE) {
+            char undo[FAULTS_TEXT_LEN];
+            snprintf(undo, sizeof undo, "rehome raft add %s", f->target);
+            outcome_progress(
+                "a fault removed %s from the members, and a restart does not undo that", f->target);
+            outcome_advice("when the cluster is up:", undo);
+        }
+    }
+    faults_free(&all);
+}
+
+int faults_check_readable(const struct cluster *c, uint64_t procs)
+{
+    struct faults all;
+    int code = OUTCOME_DONE;
+    (void)faults_read(c, &all);
+
+    for (uint32_t i = 0; i < all.n && code == OUTCOME_DONE; i++) {
+        const struct fault *f = &all.at[i];
+        if (f->kind == FAULT_DISK_STALL && (faults_met(&c->topology, f) & procs) != 0) {
+            char undo[FAULTS_TEXT_LEN];
+            faults_undo(f, undo);
+            code = outcome_error(OUTCOME_TIMEOUT, undo,
+                                 "the call records cannot be read while the disk of %s is stalled",
+                                 f->target);
+        }
+    }
+    faults_free(&all);
+    return code;
+}

@@ -149,3 +149,35 @@ bool membership_left(struct operator_desk *o, const struct cluster *c, struct pr
     survey_take(o, c, ASK_MS, &scene);
     return members_of(scene.members, node) != MEMBERSHIP_VOTER;
 }
+
+static void drop_spares(struct topology_group *g, struct members members)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < g->members_n; i++) {
+        if (members_of(members, g->members[i]) != MEMBERSHIP_SPARE) {
+            g->members[kept++] = g->members[i];
+        }
+    }
+
+    /* Other code reads a group's first member. */
+    if (kept > 0) {
+        g->members_n = kept;
+    }
+}
+
+void membership_topology(struct operator_desk *o, const struct cluster *c, struct topology *ret)
+{
+    *ret = c->topology;
+    survey_take(o, c, ASK_MS * slowdown_of(ret), &scene);
+    if (members_eq(scene.members, members_first(ret))) {
+        return;
+    }
+
+    for (struct proc_id id = {1}; id.v <= ret->procs_n; id.v++) {
+        struct topology_proc *p = &ret->procs[id.v - 1];
+        p->spare = p->kind == PROC_NODE && members_of(scene.members, id) != MEMBERSHIP_VOTER;
+    }
+    for (uint32_t i = 0; i < ret->groups_n; i++) {
+        drop_spares(&ret->groups[i], scene.members);
+    }
+}

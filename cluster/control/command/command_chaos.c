@@ -1,7 +1,9 @@
 /* chaos. */
 #include "cluster/control/cluster/cluster_run.h"
+#include "cluster/control/cluster/membership.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/verdicts.h"
+#include "cluster/control/place/build_id.h"
 #include "cluster/control/place/run_folder.h"
 #include "cluster/control/scenario/campaign_sum.h"
 #include "cluster/control/scenario/chaos_draw.h"
@@ -114,9 +116,21 @@ static const char *best_backend(void)
     return "local";
 }
 
+/* The faults are drawn for the nodes that vote now, which may be fewer than the topology says. */
+static void follow_members(void)
+{
+    static struct topology now;
+    struct operator_desk *desk = NULL;
+    outcome_need(operator_open(&site, &desk));
+    membership_topology(desk, &site, &now);
+    operator_close(&desk);
+    wish.topology = &now;
+}
+
 static void find_site(void)
 {
     static char path[WORKDIR_PATH_MAX];
+    wish.topology = &site.topology;
     if (run.here) {
         outcome_need(workdir_cluster(run.cluster, &site));
         if (!workdir_running(&workdir, site.name)) {
@@ -125,6 +139,7 @@ static void find_site(void)
         backend = backend_of(&site);
         workdir_path(&site, path, sizeof path, "topology.yaml");
         wish.site = path;
+        follow_members();
         return;
     }
     if (words.backend == NULL) {
@@ -214,7 +229,6 @@ static void count_faults(void)
                            "that makes %" PRId64 " faults, and one run has 1 to %d", faults,
                            SCENARIO_ENTRIES_MAX));
     }
-    wish.topology = &site.topology;
     wish.duration_us = ms * 1000;
     wish.faults = (uint32_t)faults;
 }
@@ -257,7 +271,8 @@ static int play_virtual(json_t **ret_verdict)
         return code;
     }
     run_folder_point(&workdir, folder);
-    code = run.report_folder != NULL ? scenario_run_copy(folder, run.report_folder) : code;
+    code = run.report_folder != NULL ? scenario_run_copy(folder, run.report_folder, *ret_verdict)
+                                     : code;
     return code == OUTCOME_DONE ? judge_outcome(*ret_verdict) : code;
 }
 
@@ -332,12 +347,27 @@ static int play_one(const struct options *o, const char *command)
     return code;
 }
 
+static int write_campaign_junit(const struct campaign *c, const json_t *verdicts)
+{
+    char why[WHY_LEN];
+    const uint64_t missing = c->n - json_array_size(verdicts);
+    snprintf(why, sizeof why, "There is no verdict for %" PRIu64 " of the %" PRIu64 " seeds.",
+             missing, c->n);
+    return junit_write(words.junit, &(struct junit){.verdicts = verdicts,
+                                                    .campaign = true,
+                                                    .unfinished = missing > 0 ? why : NULL});
+}
+
 static int play_range(const struct options *o, const char *command)
 {
-    char folder[WORKDIR_PATH_MAX + NAME_LEN], what[ADVICE_MAX + 2 * NAME_LEN];
+    char folder[WORKDIR_PATH_MAX + NAME_LEN], what[ADVICE_MAX + 2 * NAME_LEN], build[NAME_LEN];
+    const uint64_t origin = checksum_number(build_id_sum(), run.here ? site.wall_us : 0);
+    snprintf(build, sizeof build, "%016" PRIx64, origin);
+
     struct campaign c = {.workdir = &workdir,
                          .folder = words.report != NULL ? words.report : folder,
                          .what = what,
+                         .build = build,
                          .quiet = o->quiet,
                          .play = play};
     c.n = verdicts_seeds(words.seeds, "rehome chaos --seeds 1..20", &c.first);
@@ -348,7 +378,7 @@ static int play_range(const struct options *o, const char *command)
     snprintf(what, sizeof what, "%s # site %016" PRIx64 ", kinds %x", command, site.topology.hash,
              wish.kinds);
     snprintf(folder, sizeof folder, "%s/campaigns/%016" PRIx64, workdir.root,
-             checksum_bytes(CHECKSUM_BEGIN, what, strlen(what)));
+             checksum_bytes(origin, what, strlen(what)));
     if (!o->quiet) {
         fprintf(stderr, "campaign %s\n", c.folder);
     }
@@ -356,7 +386,7 @@ static int play_range(const struct options *o, const char *command)
     int code = campaign_run(&c, verdicts);
     if (json_array_size(verdicts) > 0) {
         int sum = campaign_sum_tell(&c, verdicts, o->json),
-            written = junit_write(words.junit, verdicts);
+            written = write_campaign_junit(&c, verdicts);
         code = code != OUTCOME_DONE ? code : written != OUTCOME_DONE ? written : sum;
     }
     json_decref(verdicts);
@@ -368,10 +398,15 @@ int command_chaos(const struct options *o, struct view *view)
     (void)view;
     static char command[ADVICE_MAX];
     outcome_need(workdir_find(&workdir));
+    if (!words.print) {
+        verdicts_withdraw(words.report, words.junit);
+    }
     find_site();
     count_faults();
     choose_kinds();
     write_command(command);
-    verdicts_prepare(words.report, words.junit);
+    if (!words.print) {
+        verdicts_prepare(words.report, words.junit);
+    }
     return words.seeds != NULL ? play_range(o, command) : play_one(o, command);
 }

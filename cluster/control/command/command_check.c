@@ -103,6 +103,8 @@ int command_check(const struct options *o, struct view *s)
     if (export_history) {
         return print_history(o);
     }
+
+    verdicts_withdraw(NULL, junit);
     json_t *verdict = judge_run(o);
     return verdicts_tell(o, judge_print, verdict, junit, judge_outcome(verdict));
 }

@@ -8,11 +8,14 @@
 #include "cluster/control/scenario/scenario_run.h"
 #include "cluster/control/scenario/scenario_show.h"
 #include "cluster/control/terminal/table.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/recording/json_text.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 static const char *trigger_word, *target, *topology, *backend_word, *profile, *seed, *report;
 static const char *junit, *at_most;
@@ -216,6 +219,26 @@ static int tell_page(const struct workdir *h, const struct scenario_all *all,
     return code;
 }
 
+static int tell_junit(const struct scenario_all *all, const struct played *played)
+{
+    char missing[SCENARIO_MAX * (NAME_LEN + 1) + 32] = "";
+    json_t *verdicts = json_array();
+    for (uint32_t i = 0; i < all->n; i++) {
+        if (played[i].verdict != NULL) {
+            json_array_append_new(verdicts, played[i].verdict);
+        } else if (played[i].why_not[0] == '\0') {
+            text_add(missing, sizeof missing, "%s %s",
+                     missing[0] == '\0' ? "There is no verdict for:" : "", all->at[i]->name);
+        }
+    }
+
+    const int code =
+        junit_write(junit, &(struct junit){.verdicts = verdicts,
+                                           .unfinished = missing[0] != '\0' ? missing : NULL});
+    json_decref(verdicts);
+    return code;
+}
+
 /* One after the other, each in a cluster of its own; then one table, or one object. A file that is
  * refused is said before the first of them. */
 static int run_all(const struct workdir *h, const struct scenario_all *all, const struct options *o)
@@ -246,12 +269,9 @@ static int run_all(const struct workdir *h, const struct scenario_all *all, cons
         tell_all(all, played);
     }
     int told = tell_page(h, all, played);
-    json_t *verdicts = json_array();
-    for (uint32_t i = 0; i < all->n; i++) {
-        json_array_append_new(verdicts, played[i].verdict); /* not those without one */
+    if (told == OUTCOME_DONE) {
+        told = tell_junit(all, played);
     }
-    told = told == OUTCOME_DONE ? junit_write(junit, verdicts) : told;
-    json_decref(verdicts);
     return code == OUTCOME_DONE ? told : code;
 }
 
@@ -268,6 +288,18 @@ static int aim(const struct options *o, const struct scenario_all *all, const st
     return scenario_aim(all, s, target, path);
 }
 
+static void withdraw_all(const struct scenario_all *all)
+{
+    char path[PATH_MAX];
+    for (uint32_t i = 0; i < all->n; i++) {
+        snprintf(path, sizeof path, "%s/%s", report, all->at[i]->name);
+        scenario_run_withdraw(path);
+    }
+
+    snprintf(path, sizeof path, "%s/index.html", report);
+    (void)unlink(path);
+}
+
 static int run_them(const char *word, const struct options *o, struct scenario_all *all)
 {
     struct workdir h;
@@ -282,6 +314,7 @@ static int run_them(const char *word, const struct options *o, struct scenario_a
         return outcome_error(OUTCOME_USAGE, "rehome scenario list", "--target is for one scenario");
     }
     bounds = verdicts_bounds(at_most);
+    verdicts_withdraw(report, junit);
     outcome_need(every ? scenario_load(all) : scenario_open(word, all, &s));
     if (target != NULL) {
         outcome_need(aim(o, all, s));
@@ -293,6 +326,9 @@ static int run_them(const char *word, const struct options *o, struct scenario_a
         outcome_need(workdir_none_up(&h, "rehome down      or run it --here, in that cluster"));
     }
     verdicts_prepare(report, junit);
+    if (every && report != NULL) {
+        withdraw_all(all);
+    }
     return every ? run_all(&h, all, o) : run_one(&h, s, word, o);
 }
 

@@ -1,5 +1,6 @@
 /* tcd: call records, read where the logger keeps them, or as a run has recorded them; with --check,
  * the ledger; with --call, the story of one call. */
+#include "cluster/control/cluster/faults.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/look/recorded_run.h"
 #include "cluster/control/look/story.h"
@@ -104,6 +105,7 @@ static int read_live(const struct view *s, json_t *rows)
         return OUTCOME_DONE;
     }
     workdir_proc_path(c, t->procs[i].name, "icm.db", path, sizeof path);
+    outcome_need(faults_check_readable(c, UINT64_C(1) << (i + 1)));
     outcome_need(backend_fetch(c, true));
     int code = OUTCOME_DONE;
     if (sqlite3_open_v2(path, &db, SQLITE_OPEN_READONLY, NULL) != SQLITE_OK ||

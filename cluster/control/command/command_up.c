@@ -237,6 +237,9 @@ int command_down(const struct options *o, struct view *s)
     if (ran && !damaged) {
         break_settle(c); /* the judges are to know of it */
     }
+    if (!damaged && !destroy) {
+        faults_tell_lasting(c);
+    }
     int64_t until_us = tick_now_us(); /* that all of it stops then is no failure */
     outcome_need(cluster_run_down(c, false));
     if (ran && !damaged && !unjudged) {

@@ -3,6 +3,7 @@
 #include "cluster/check/timings.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/junit.h"
+#include "cluster/control/scenario/scenario_run.h"
 #include "cluster/control/terminal/table.h"
 #include "node/base/nearest.h"
 
@@ -11,6 +12,7 @@
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 /* Up to the next comma, and past it. */
@@ -90,13 +92,30 @@ uint64_t verdicts_seeds(const char *text, const char *example, uint64_t *ret_fir
     return last - first + 1;
 }
 
+static const struct junit no_verdict = {.unfinished =
+                                            "rehome ended without a verdict: it was interrupted or "
+                                            "could not run. Its output says why."};
+
+void verdicts_withdraw(const char *folder_or_null, const char *junit_or_null)
+{
+    struct stat st;
+    if (folder_or_null != NULL && folder_or_null[0] != '\0') {
+        scenario_run_withdraw(folder_or_null);
+    }
+
+    /* A pipe or a terminal takes only one document. */
+    if (junit_or_null != NULL && stat(junit_or_null, &st) == 0 && S_ISREG(st.st_mode)) {
+        outcome_need(junit_write(junit_or_null, &no_verdict));
+    }
+}
+
 void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
 {
     char path[PATH_MAX], why[PATH_MAX];
     outcome_keep(why, sizeof why);
     int code = folder_or_null != NULL
                    ? (folder_or_null[0] != '\0'
-                          ? workdir_make_folder(folder_or_null)
+                          ? workdir_make_output(folder_or_null)
                           : outcome_error(OUTCOME_EXISTS, NULL, "the folder has no name"))
                    : OUTCOME_DONE;
     outcome_keep(NULL, 0);
@@ -108,6 +127,10 @@ void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
         access(dirname(path), W_OK | X_OK) != 0) {
         exit(outcome_error(OUTCOME_EXISTS, "take another --junit FILE", "cannot write %s: %s",
                            junit_or_null, strerror(errno)));
+    }
+
+    if (junit_or_null != NULL && access(junit_or_null, F_OK) != 0) {
+        outcome_need(junit_write(junit_or_null, &no_verdict));
     }
 }
 
@@ -122,7 +145,7 @@ int verdicts_tell(const struct options *o, void (*print)(const json_t *verdict),
     } else {
         print(verdict_or_null);
     }
-    int written = junit_write(junit_or_null, verdict_or_null);
+    int written = junit_write(junit_or_null, &(struct junit){.verdicts = verdict_or_null});
     json_decref(verdict_or_null);
     return written == OUTCOME_DONE ? code : written;
 }

@@ -18,8 +18,12 @@ uint32_t verdicts_kinds(const char *text, const char *example);
 /* "7" or "1..100": returns how many. */
 uint64_t verdicts_seeds(const char *text, const char *example, uint64_t *ret_first);
 
+/* Take away the results that an earlier run left at these paths, so that a run without a verdict
+ * leaves no old pass. The JUnit file gets a case with an error instead. Call it before anything
+ * else can fail. */
+void verdicts_withdraw(const char *folder_or_null, const char *junit_or_null);
 /* Exit with 73 unless these paths can be written, so that this is found before the run rather than
- * after it. The folder is made. */
+ * after it. The folder is made, and the JUnit file has its error case from now on. */
 void verdicts_prepare(const char *folder_or_null, const char *junit_or_null);
 /* Print the verdict as JSON or with `print`, write it as JUnit XML if requested, and release it. Returns `code`, or the
  * exit code of a failure. Does nothing without a verdict. */

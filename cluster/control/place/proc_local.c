@@ -19,6 +19,9 @@
 
 #define STAT_MAX  1024
 #define BY_SIGNAL 128
+/* A process with a disk of its own has a copy of its pid file outside that disk, because the death
+ * of the disk's server hides the original while the process still runs. */
+#define SPARE_PID_FILE "pid.%s"
 
 /* The daemons that this program started: where their logs began, and how they ended. */
 static struct {
@@ -102,7 +105,17 @@ static enum proc_state read_pid(const struct cluster *c, const char *name, struc
 {
     char path[WORKDIR_PATH_MAX];
     workdir_proc_path(c, name, "pid", path, sizeof path);
-    return proc_local_read(path, ret);
+    const enum proc_state state = proc_local_read(path, ret);
+    if (ret->pid > 0) {
+        return state;
+    }
+
+    workdir_path(c, path, sizeof path, SPARE_PID_FILE, name);
+    const enum proc_state spare = proc_local_read(path, ret);
+    if (spare == PROC_STATE_DEAD) {
+        *ret = (struct proc_pid){0};
+    }
+    return spare;
 }
 
 /* How far the child came, if it did not become the daemon. */
@@ -122,13 +135,18 @@ static _Noreturn void give_up(int report, enum step step)
 }
 
 /* The file that says which process this is. */
-static bool write_pid(const char *path)
+static bool write_pid(const char *path, const struct proc_pid *pid)
 {
     char text[64];
+    int n = snprintf(text, sizeof text, "%d %" PRIu64 "\n", (int)pid->pid, pid->started);
+    return workdir_write(path, text, (size_t)n) == ERR_OK;
+}
+
+static bool write_own_pid(const char *path)
+{
     struct proc_stat s = {0};
     (void)read_stat(getpid(), &s);
-    int n = snprintf(text, sizeof text, "%d %" PRIu64 "\n", (int)getpid(), s.started);
-    return workdir_write(path, text, (size_t)n) == ERR_OK;
+    return write_pid(path, &(struct proc_pid){getpid(), s.started});
 }
 
 /* Every descriptor from `first` on goes with the exec. */
@@ -162,7 +180,7 @@ static _Noreturn void become(const char *program, const char *log, const char *p
     if (in < 0 || out < 0 || dup2(in, 0) < 0 || dup2(out, 1) < 0 || dup2(out, 2) < 0) {
         give_up(report, STEP_LOG);
     }
-    if (!write_pid(pid_path)) {
+    if (!write_own_pid(pid_path)) {
         give_up(report, STEP_PID);
     }
     if (report != 3 && dup3(report, 3, O_CLOEXEC) < 0) {
@@ -255,6 +273,16 @@ int proc_local_spawn(const struct cluster *c, const struct proc_local_daemon *d)
     return code;
 }
 
+static void copy_pid(const struct cluster *c, const char *name, const char *pid_path)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct proc_pid pid = {0};
+    workdir_path(c, path, sizeof path, SPARE_PID_FILE, name);
+    if (proc_local_read(pid_path, &pid) != PROC_STATE_DEAD) {
+        (void)write_pid(path, &pid);
+    }
+}
+
 static int start(const struct cluster *c, struct proc_id id)
 {
     const struct topology_proc *p = topology_proc_of(&c->topology, id);
@@ -289,8 +317,12 @@ static int start(const struct cluster *c, struct proc_id id)
     char pid_path[WORKDIR_PATH_MAX];
     workdir_proc_path(c, p->name, "pid", pid_path, sizeof pid_path);
     const int input = p->kind == PROC_RECORDER ? address_take(c) : -1;
-    return proc_local_spawn(c,
-                            &(struct proc_local_daemon){p->name, id, argv, log, pid_path, input});
+    code =
+        proc_local_spawn(c, &(struct proc_local_daemon){p->name, id, argv, log, pid_path, input});
+    if (code == OUTCOME_DONE && c->disks) {
+        copy_pid(c, p->name, pid_path);
+    }
+    return code;
 }
 
 static bool send(const struct cluster *c, const char *name, int number, int64_t *ret_at_us)

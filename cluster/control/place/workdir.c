@@ -61,7 +61,7 @@ int workdir_find(struct workdir *ret)
     return OUTCOME_DONE;
 }
 
-int workdir_make_folder(const char *path)
+static int make_folder(const char *path, mode_t mode)
 {
     char part[WORKDIR_PATH_MAX];
     snprintf(part, sizeof part, "%s", path);
@@ -71,7 +71,7 @@ int workdir_make_folder(const char *path)
         }
         char kept = *p;
         *p = '\0';
-        if (mkdir(part, 0700) == 0) {
+        if (mkdir(part, mode) == 0) {
             owner_inherit(part);
         } else if (errno != EEXIST) {
             return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a writable folder",
@@ -87,6 +87,16 @@ int workdir_make_folder(const char *path)
                              "cannot write in %s: %s", path, strerror(errno));
     }
     return OUTCOME_DONE;
+}
+
+int workdir_make_folder(const char *path)
+{
+    return make_folder(path, 0700);
+}
+
+int workdir_make_output(const char *path)
+{
+    return make_folder(path, 0777);
 }
 
 int workdir_room(const char *path, uint32_t need_mib)

@@ -54,6 +54,8 @@ struct cluster {
 MUST_CHECK int workdir_find(struct workdir *ret);
 /* Create a folder and its parents, mode 0700. */
 MUST_CHECK int workdir_make_folder(const char *path);
+/* The same for a folder that the user named for results: its mode follows the umask. */
+MUST_CHECK int workdir_make_output(const char *path);
 /* Check for this much free space at `path`, which must exist. */
 MUST_CHECK int workdir_room(const char *path, uint32_t need_mib);
 /* Write a whole file atomically, by rename; mode 0600. */

@@ -89,7 +89,7 @@ static int play_one(const struct campaign *c, uint64_t seed, char kept[PATH_MAX]
     if (judge_outcome(*ret_verdict) != OUTCOME_DONE) {
         snprintf(kept, PATH_MAX, "%s", run);
         snprintf(path, sizeof path, "%s/seed-%" PRIu64, c->folder, seed);
-        return code == OUTCOME_DONE ? scenario_run_copy(run, path) : code;
+        return code == OUTCOME_DONE ? scenario_run_copy(run, path, *ret_verdict) : code;
     }
     workdir_remove(run);
     json_object_set_new(*ret_verdict, "run", json_null());
@@ -100,7 +100,7 @@ static int play_one(const struct campaign *c, uint64_t seed, char kept[PATH_MAX]
     return code;
 }
 
-static int play_all(const struct campaign *c, json_t *verdicts)
+static int play_all(struct campaign *c, json_t *verdicts)
 {
     char path[PATH_MAX], kept[PATH_MAX];
     const int64_t began_us = tick_now_us();
@@ -115,6 +115,10 @@ static int play_all(const struct campaign *c, json_t *verdicts)
         json_t *verdict = json_load_file(path, 0, NULL);
         if (verdict == NULL && go_on) {
             code = play_one(c, seed, kept, &verdict);
+            if (verdict != NULL) {
+                c->played++;
+                json_object_set_new(verdict, "build", json_string(c->build));
+            }
             code = code == OUTCOME_DONE ? save(verdict, path) : code;
             code = code == OUTCOME_DONE && tick_interrupted() ? OUTCOME_INTERRUPTED : code;
             go_on = code == OUTCOME_DONE &&
@@ -125,7 +129,7 @@ static int play_all(const struct campaign *c, json_t *verdicts)
     return code;
 }
 
-int campaign_run(const struct campaign *c, json_t *verdicts)
+int campaign_run(struct campaign *c, json_t *verdicts)
 {
     int lock = -1;
     int code = workdir_make_folder(c->folder);

@@ -3,7 +3,7 @@
  *
  *     campaign.json     what is played, and the cluster of the running command; campaign.lock
  *     seed-N.json       the verdict of a seed that is done
- *     seed-N/           the report and the scenario of one that did not pass
+ *     seed-N/           a copy of the run of one that did not pass
  *
  * The recorded run of a seed that passed is removed: a night of them would fill a disk. */
 #ifndef CLUSTER_CONTROL_SCENARIO_CAMPAIGN_H
@@ -17,15 +17,18 @@ struct campaign {
     const struct workdir *workdir;
     const char *folder;
     const char *what; /* everything that defines the runs, except the seed */
+    const char
+        *build; /* the programs, and the life of a cluster that was up; kept with each seed */
     uint64_t first, n;
     int64_t stop_after_us; /* no new seed starts after this; 0: no limit */
     bool quiet;
     /* As scenario_run. */
     int (*play)(uint64_t seed, json_t **ret_verdict);
+    uint64_t played; /* set by campaign_run: the seeds that this command played */
 };
 
 /* Play the remaining seeds, and add the verdicts of all finished seeds to a list. Returns
  * OUTCOME_DONE whatever the verdicts, or prints the error that stopped it. */
-MUST_CHECK int campaign_run(const struct campaign *c, json_t *verdicts);
+MUST_CHECK int campaign_run(struct campaign *c, json_t *verdicts);
 
 #endif

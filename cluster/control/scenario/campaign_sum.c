@@ -8,6 +8,7 @@
 #include "node/base/plural.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #define NEVER INT64_MAX
 
@@ -129,19 +130,30 @@ static void print(const struct campaign *c, const json_t *sum)
                  at);
         printf("  %s/seed-%lld/report.html\n", c->folder, number(row, "seed"));
     }
-    printf("campaign: %s, %lld of %" PRIu64 " seeds passed, %lld %s\n",
+    printf("campaign: %s, %lld of %" PRIu64 " seeds passed, %lld %s",
            json_string_value(json_object_get(sum, "verdict")), number(sum, "passed"), c->n,
            number(sum, "faults"), plural_of((uint64_t)number(sum, "faults"), "fault", "faults"));
+
+    const long long earlier = number(sum, "done") - number(sum, "played");
+    if (earlier > 0) {
+        printf("; %lld played earlier", earlier);
+    }
+    if (number(sum, "other_build") > 0) {
+        printf(", %lld of them not on this build and cluster", number(sum, "other_build"));
+    }
+    putchar('\n');
 }
 
 int campaign_sum_tell(const struct campaign *c, const json_t *verdicts, bool json)
 {
     const size_t done = json_array_size(verdicts);
     json_t *failures = json_array();
-    size_t faults = 0;
+    size_t faults = 0, other_build = 0;
     int code = done < c->n ? OUTCOME_TIMEOUT : OUTCOME_DONE;
     for (size_t i = 0; i < done; i++) {
         const json_t *verdict = json_array_get(verdicts, i);
+        const char *build = json_string_value(json_object_get(verdict, "build"));
+        other_build += build == NULL || strcmp(build, c->build) != 0;
         faults += json_array_size(json_object_get(verdict, "faults"));
         if (judge_outcome(verdict) != OUTCOME_DONE) {
             json_array_append_new(failures, failure_json(verdict));
@@ -157,6 +169,8 @@ int campaign_sum_tell(const struct campaign *c, const json_t *verdicts, bool jso
         "folder", json_text_of(c->folder), "first", (json_int_t)c->first, "seeds", (json_int_t)c->n,
         "done", (json_int_t)done, "passed", (json_int_t)(done - json_array_size(failures)),
         "faults", (json_int_t)faults, "kinds", kinds_json(verdicts), "failures", failures);
+    json_object_set_new(sum, "played", json_integer((json_int_t)c->played));
+    json_object_set_new(sum, "other_build", json_integer((json_int_t)other_build));
     if (json) {
         table_json(sum);
     } else {

@@ -10,6 +10,7 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
+#include "cluster/recording/design.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/judged.h"
 #include "cluster/recording/load.h"
@@ -102,6 +103,12 @@ static enum err keep_clocks(const struct cluster *c, const char *run_folder)
     return err;
 }
 
+static int fetch_records(const struct cluster *c)
+{
+    const int code = faults_check_readable(c, design_kind(&c->topology, PROC_ICM));
+    return code == OUTCOME_DONE ? backend_fetch(c, true) : code;
+}
+
 int judge_recording(const struct cluster *c, const char *run_folder,
                     const struct runfile_rehearsal *rehearsal, int64_t until_us,
                     json_t **ret_verdict)
@@ -110,7 +117,7 @@ int judge_recording(const struct cluster *c, const char *run_folder,
     if (code != OUTCOME_DONE) {
         return code;
     }
-    code = backend_fetch(c, true);
+    code = fetch_records(c);
     if (code != OUTCOME_DONE) {
         return code;
     }
@@ -148,6 +155,8 @@ int judge_cluster(const struct cluster *c, int64_t until_us, json_t **ret_verdic
     code = judge_recording(c, folder, &none, until_us, ret_verdict);
     if (code == OUTCOME_DONE) {
         run_folder_point(&c->workdir, folder);
+    } else if (code == OUTCOME_TIMEOUT) {
+        workdir_remove(folder);
     }
     return code;
 }
@@ -170,21 +179,42 @@ static void place_elsewhere(const char *run_folder, char ret[WORKDIR_PATH_MAX])
     }
 }
 
+/* The folder of --report has the topology only in its run file. */
+static int load_kept_topology(const char *path, struct topology *ret)
+{
+    struct runfile *file = NULL;
+    enum err err = runfile_look(path, &file);
+    if (err != ERR_OK) {
+        return bad_run(path, "it cannot be read", err);
+    }
+
+    char *text = runfile_topology(file);
+    err = text != NULL ? topology_file_parse(path, text, NULL, ret) : ERR_CORRUPT;
+    free(text);
+    runfile_free(&file);
+    return err == ERR_OK ? OUTCOME_DONE
+                         : outcome_error(OUTCOME_DATA, NULL, "%s holds no valid topology", path);
+}
+
 static int load_topology(const char *run_folder, struct topology *ret)
 {
-    char path[WORKDIR_PATH_MAX];
+    char path[WORKDIR_PATH_MAX], run[WORKDIR_PATH_MAX];
     snprintf(path, sizeof path, "%s/" TOPOLOGY_NAME, run_folder);
+    snprintf(run, sizeof run, "%s/" RUNFILE_NAME, run_folder);
+    if (access(path, R_OK) != 0 && access(run, R_OK) == 0) {
+        return load_kept_topology(run, ret);
+    }
     if (access(path, R_OK) != 0) {
         return outcome_error(OUTCOME_DATA, "rehome scenario run subscriber-fails",
                              "%s holds no recorded run", run_folder);
     }
+
     if (topology_file_load(path, stderr, ret) != ERR_OK) {
         return OUTCOME_DATA;
     }
-    snprintf(path, sizeof path, "%s/" RUNFILE_NAME, run_folder);
-    return access(path, R_OK) == 0
+    return access(run, R_OK) == 0
                ? OUTCOME_DONE
-               : outcome_error(OUTCOME_DATA, NULL, "%s: %s", path, strerror(errno));
+               : outcome_error(OUTCOME_DATA, NULL, "%s: %s", run, strerror(errno));
 }
 
 int judge_open(const char *run_folder, struct topology *ret_topology, struct judged *ret)
@@ -219,7 +249,7 @@ int judge_ledger(const struct cluster *c, int64_t until_us, json_t **ret_ledger)
     char folder[WORKDIR_PATH_MAX];
     char path[WORKDIR_PATH_MAX];
     struct runfile *runfile = NULL;
-    int code = backend_fetch(c, true);
+    int code = fetch_records(c);
     struct judged *j = memory_new(1, sizeof *j);
     if (code != OUTCOME_DONE) {
         free(j);

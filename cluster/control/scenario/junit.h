@@ -8,8 +8,15 @@
 #include "node/base/err.h"
 
 #include <jansson.h>
+#include <stdbool.h>
 
-/* One verdict, or a list of them. Without a path nothing is done. Prints any error. */
-MUST_CHECK int junit_write(const char *path_or_null, const json_t *verdicts);
+struct junit {
+    const json_t *verdicts; /* one, a list of them, or NULL */
+    bool campaign;          /* the seed is a part of each case's name, as the runs have no other */
+    const char *unfinished; /* why verdicts are missing, for a case with an error; NULL: none is */
+};
+
+/* Without a path nothing is done. Prints any error. */
+MUST_CHECK int junit_write(const char *path_or_null, const struct junit *j);
 
 #endif

@@ -2,8 +2,10 @@
 
 #include "cluster/control/cluster/call_traffic.h"
 #include "cluster/control/cluster/cluster_run.h"
+#include "cluster/control/cluster/membership.h"
 #include "cluster/control/cluster/narrate.h"
 #include "cluster/control/place/delivered.h"
+#include "cluster/control/place/owner.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/place/run_folder.h"
 #include "cluster/control/scenario/judge.h"
@@ -14,14 +16,17 @@
 #include "cluster/control/terminal/tick.h"
 #include "cluster/fault/network.h"
 #include "cluster/recording/json_text.h"
+#include "cluster/recording/recording.h"
 #include "node/runtime/topology_file.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #define FLEET_STOP_MS 5000
@@ -39,6 +44,7 @@ struct run {
     struct scenario_step_ways ways;
     struct scenario_phases phases;
     int64_t began_us, until_us; /* of what is judged */
+    int lock;                   /* of --here; -1: none */
 };
 
 void scenario_run_cluster(int pid, char ret[NAME_LEN])
@@ -63,13 +69,50 @@ static bool wants_disks(const struct scenario_run_options *o)
            (power && strcmp(o->backend, backend_netns.word) == 0 && scenario_run_has_disks());
 }
 
+/* Two runs in one cluster would each be judged by the other's faults. */
+static int take_lock(struct run *r)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(&r->cluster, path, sizeof path, "run.lock");
+    r->lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (r->lock < 0) {
+        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+
+    owner_inherit(path);
+    if (flock(r->lock, LOCK_EX | LOCK_NB) != 0) {
+        return outcome_error(OUTCOME_EXISTS, "wait for its verdict, or interrupt it",
+                             "a scenario or chaos is already running in cluster '%s'",
+                             r->cluster.name);
+    }
+    return OUTCOME_DONE;
+}
+
+static int start_here(struct run *r)
+{
+    int code = workdir_cluster(r->options->cluster, &r->cluster);
+    if (code == OUTCOME_DONE) {
+        code = take_lock(r);
+    }
+    if (code == OUTCOME_DONE) {
+        code = operator_open(&r->cluster, &r->desk);
+    }
+    if (code != OUTCOME_DONE) {
+        return code;
+    }
+
+    struct topology *now = memory_new(1, sizeof *now);
+    membership_topology(r->desk, &r->cluster, now);
+    code = scenario_suits(r->options->scenario, now);
+    free(now);
+    return code;
+}
+
 static int start(struct run *r)
 {
     const struct scenario_run_options *o = r->options;
     if (o->here) {
-        int code = workdir_cluster(o->cluster, &r->cluster);
-        code = code == OUTCOME_DONE ? scenario_suits(o->scenario, &r->cluster.topology) : code;
-        return code == OUTCOME_DONE ? operator_open(&r->cluster, &r->desk) : code;
+        return start_here(r);
     }
     char name[NAME_LEN];
     char instead[ADVICE_MAX] = "rehome sim --seeds 1 --scenario";
@@ -144,19 +187,48 @@ static int run_phases(struct run *r)
     return code;
 }
 
-int scenario_run_copy(const char *run_folder, const char *to_folder)
+/* The verdict is copied last and removed first, so a folder that has one is whole. */
+static const char *const results[] = {RUNFILE_NAME, RECORDING_REPORT, RECORDING_VERDICT};
+#define RESULTS_N (sizeof results / sizeof results[0])
+
+void scenario_run_withdraw(const char *folder)
 {
-    static const char *const names[] = {"report.html", "verdict.json", SCENARIO_PLAYED,
-                                        SCENARIO_PLAYED_ON};
+    char path[PATH_MAX];
+    for (size_t i = RESULTS_N; i-- > 0;) {
+        snprintf(path, sizeof path, "%s/%s", folder, results[i]);
+        (void)unlink(path);
+    }
+}
+
+/* If the run has no such file, that of an earlier run is removed. */
+static int copy_one(const char *run_folder, const char *to_folder, const char *name)
+{
     char from[PATH_MAX], to[PATH_MAX];
-    int code = workdir_make_folder(to_folder);
-    for (size_t i = 0; i < sizeof names / sizeof names[0] && code == OUTCOME_DONE; i++) {
-        snprintf(from, sizeof from, "%s/%s", run_folder, names[i]);
-        snprintf(to, sizeof to, "%s/%s", to_folder, names[i]);
-        if (strcmp(names[i], SCENARIO_PLAYED) == 0 && access(from, F_OK) != 0) {
-            break; /* it had no list of faults */
-        }
-        code = judge_copy(from, to);
+    snprintf(from, sizeof from, "%s/%s", run_folder, name);
+    snprintf(to, sizeof to, "%s/%s", to_folder, name);
+    if (access(from, F_OK) == 0) {
+        return judge_copy(from, to);
+    }
+
+    (void)unlink(to);
+    return OUTCOME_DONE;
+}
+
+int scenario_run_copy(const char *run_folder, const char *to_folder, json_t *verdict)
+{
+    static const char *const inputs[] = {SCENARIO_PLAYED, SCENARIO_PLAYED_ON};
+    int code = workdir_make_output(to_folder);
+    for (size_t i = 0; i < sizeof inputs / sizeof inputs[0] && code == OUTCOME_DONE; i++) {
+        code = copy_one(run_folder, to_folder, inputs[i]);
+    }
+    for (size_t i = 0; i < RESULTS_N && code == OUTCOME_DONE; i++) {
+        code = copy_one(run_folder, to_folder, results[i]);
+    }
+
+    char path[PATH_MAX], whole[PATH_MAX];
+    snprintf(path, sizeof path, "%s/" RECORDING_REPORT, to_folder);
+    if (code == OUTCOME_DONE && realpath(path, whole) != NULL) {
+        json_object_set_new(verdict, "report", json_text_of(whole));
     }
     return code;
 }
@@ -177,8 +249,14 @@ int scenario_run_stop_fleets(const struct cluster *c)
 /* Nothing that comes after this is judged. */
 static int end(struct run *r)
 {
-    r->until_us = r->options->here ? judge_until(&r->cluster) : INT64_MAX;
-    return r->options->here ? OUTCOME_DONE : scenario_run_stop_fleets(&r->cluster);
+    if (!r->options->here) {
+        r->until_us = INT64_MAX;
+        return scenario_run_stop_fleets(&r->cluster);
+    }
+
+    /* After a `down` and an `up`, the steps would be judged against another life. */
+    r->until_us = judge_until(&r->cluster);
+    return workdir_same_life(&r->cluster);
 }
 
 /* What the file calls the site: the cluster of a run has a name of its own. */
@@ -225,7 +303,7 @@ static int judge(struct run *r, json_t **ret_verdict)
     }
     code = scenario_phases_keep(&r->phases, r->folder);
     if (code == OUTCOME_DONE && r->options->report_folder != NULL) {
-        code = scenario_run_copy(r->folder, r->options->report_folder);
+        code = scenario_run_copy(r->folder, r->options->report_folder, *ret_verdict);
     }
     return code == OUTCOME_DONE ? judge_outcome(*ret_verdict) : code;
 }
@@ -236,6 +314,7 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
     struct run *r = memory_new(1, sizeof *r);
     r->options = options;
     r->workdir = h;
+    r->lock = -1;
     r->began_us = tick_now_us();
     tick_catch_interrupts();
     int code = run_folder_make(h, options->scenario->name, r->folder);
@@ -279,6 +358,9 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
     if (!options->here && r->cluster.name[0] != '\0' && access(r->cluster.folder, F_OK) == 0) {
         int down = cluster_run_down(&r->cluster, true);
         code = down != OUTCOME_DONE ? down : code;
+    }
+    if (r->lock >= 0) {
+        close(r->lock);
     }
     scenario_phases_free(&r->phases);
     free(r);

@@ -31,8 +31,12 @@ bool scenario_run_has_disks(void);
 /* Stop the fleets before the run is judged: legs whose wrap-up or media they still wait for are
  * written when they end gracefully. Nothing else changes any more. */
 MUST_CHECK int scenario_run_stop_fleets(const struct cluster *c);
-/* Copy a run's human-readable files to another folder, which is made. Prints any error. */
-MUST_CHECK int scenario_run_copy(const char *run_folder, const char *to_folder);
+/* Copy a run to another folder, which is made, and let the verdict name the report there. Prints
+ * any error. */
+MUST_CHECK int scenario_run_copy(const char *run_folder, const char *to_folder, json_t *verdict);
+/* Remove the results that scenario_run_copy left in a folder. The scenario stays, because it may be
+ * the one that is played next. */
+void scenario_run_withdraw(const char *folder);
 /* `*ret_verdict` is set if the run was judged. Returns 0, 1 or 3 by the verdict, or the reason why
  * there is none; a cluster of its own is gone in every case. */
 MUST_CHECK int scenario_run(const struct workdir *h, const struct scenario_run_options *options,
