@@ -1,7 +1,10 @@
-"""stale TOOL RULES...: the sources of build/tidy that TOOL has not found clean yet, each with the stamp to create when it does.
+"""stale [--changed] TOOL RULES...: the sources of build/tidy that TOOL has not found clean yet, each with the stamp to create when it does.
 
 A stamp is named after all that the result depends on: the tool's version, the RULES, the source and its headers. The stamps lie in the
-user's cache, so a new clone finds them. The source that changed last comes first."""
+user's cache, so a new clone finds them.
+
+--changed: only the sources that changed since the last release, and one that includes each changed header. Without the history, or
+after a change of the RULES, that is all of them."""
 import functools
 import hashlib
 import json
@@ -17,14 +20,43 @@ def output(*command: str) -> str:
 
 
 @functools.cache
+def read(name: str) -> tuple[bytes, list[str]]:
+    """The text of a file, and the headers that it names."""
+    text = (Path(name) if Path(name).exists() else Path("build/tidy", name)).read_bytes()
+    return text, [header.decode() for header in re.findall(rb'^#include "(.+)"', text, re.MULTILINE)]
+
+
+@functools.cache
 def digest(name: str) -> bytes:
     """Of a file with all that it includes; the floors rule out cycles."""
-    text = (Path(name) if Path(name).exists() else Path("build/tidy", name)).read_bytes()
-    headers = re.findall(rb'^#include "(.+)"', text, re.MULTILINE)
-    return hashlib.sha256(text + b"".join(digest(header.decode()) for header in headers)).digest()
+    text, headers = read(name)
+    return hashlib.sha256(text + b"".join(map(digest, headers))).digest()
 
 
-def main(tool: str, rules: list[str]) -> None:
+@functools.cache
+def included(name: str) -> frozenset[str]:
+    headers = read(name)[1]
+    return frozenset(headers).union(*map(included, headers))
+
+
+def changed_sources(built: set[str], rules: list[str]) -> set[str]:
+    releases = {folder.name for folder in Path("tests/released").iterdir() if folder.is_dir()}
+    last = next((commit for commit in output("git", "rev-list", "HEAD").split() if commit[:7] in releases), None)
+    if last is None:
+        return built
+
+    changed = set((output("git", "diff", "--name-only", last) + output("git", "ls-files", "--others", "--exclude-standard")).splitlines())
+    if changed & set(rules):
+        return built
+
+    sources = changed & built
+    for header in sorted(name for name in changed if name.endswith(".h")):
+        if not any(header in included(source) for source in sources):
+            sources.update([source for source in sorted(built) if header in included(source)][:1])
+    return sources
+
+
+def main(only_changed: bool, tool: str, rules: list[str]) -> None:
     stamps = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "rehome", tool)
     stamps.mkdir(parents=True, exist_ok=True)
     common = output(tool, "--version").encode() + b"".join(map(digest, [*rules, "deploy/cmake/rehome.cmake"]))
@@ -32,11 +64,11 @@ def main(tool: str, rules: list[str]) -> None:
     built = {source for source in built if not source.startswith("build/") and "/planted/" not in source}
     if not built:
         sys.exit("saw no files: a gate that looks at nothing proves nothing")
-    recent = output("git", "diff", "--name-only", "HEAD") + output("git", "log", "--format=", "--name-only", "-n", "500")
-    for source in dict.fromkeys([*(name for name in recent.split() if name in built), *sorted(built)]):
+    for source in sorted(changed_sources(built, rules) if only_changed else built):
         stamp = stamps / hashlib.sha256(common + digest(source)).hexdigest()
         if not stamp.exists():
             print(source, stamp, sep="\n")
 
 
-main(sys.argv[1], sys.argv[2:])
+words = [word for word in sys.argv[1:] if word != "--changed"]
+main("--changed" in sys.argv, words[0], words[1:])

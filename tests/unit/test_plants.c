@@ -52,12 +52,16 @@ static void expect_caught_by_long(enum plant plant, uint32_t kinds, int64_t leas
             f->until_us = f->until_us > least ? f->until_us : least;
             f->until_us = f->until_us < one.faults_us ? f->until_us : one.faults_us;
         }
-        if (verdict_of(plant, judge) == VERDICT_FAIL &&
-            verdict_of(PLANT_NONE, judge) != VERDICT_FAIL) {
-            print_message("%s: %s at seed %llu\n", plant_text(plant), judge,
-                          (unsigned long long)seed);
-            return;
+        if (verdict_of(plant, judge) != VERDICT_FAIL) {
+            continue;
         }
+
+        if (verdict_of(PLANT_NONE, judge) == VERDICT_FAIL) {
+            fail_msg("%s fails at seed %llu without a plant, which is a real bug", judge,
+                     (unsigned long long)seed);
+        }
+        print_message("%s: %s at seed %llu\n", plant_text(plant), judge, (unsigned long long)seed);
+        return;
     }
     fail_msg("%s (%s) was not caught by %s within %d seeds", plant_text(plant),
              plant_meaning(plant), judge, SEEDS_MAX);
