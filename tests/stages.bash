@@ -6,6 +6,9 @@
 #   stages_run TEST...                 run them; fails if one did. What after_failure says, if there is one, is shown, too
 #   until_true SECONDS COMMAND...      poll, for what tells nobody that it has happened
 
+# shellcheck source=tests/jq.bash
+source "${BASH_SOURCE[0]%/*}/jq.bash"
+
 until_true() {
     local end=$((SECONDS + $1))
     shift

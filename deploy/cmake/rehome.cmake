@@ -203,7 +203,8 @@ function(rehome_test name)
         endif()
         add_test(NAME ${test} COMMAND ${target} ${test} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
         # Who may take long begins first: nobody waits for it alone at the end.
-        set_tests_properties(${test} PROPERTIES TIMEOUT ${arg_TIMEOUT} COST ${arg_TIMEOUT} LABELS unit)
+        set_tests_properties(${test} PROPERTIES TIMEOUT ${arg_TIMEOUT} COST ${arg_TIMEOUT} LABELS unit
+                             SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")
     endforeach()
 endfunction()
 

@@ -4,6 +4,9 @@
 #
 # shellcheck disable=SC2154 # work and client are the caller's
 
+# shellcheck source=tests/jq.bash
+source "${BASH_SOURCE[0]%/*}/../jq.bash"
+
 etcd_block=127.$((RANDOM % 100 + 100)).$((RANDOM % 250))
 etcd_pids=()
 
@@ -32,7 +35,7 @@ etcd_stop() {
 # Sets etcd_leader, when all three name the same one and hold the same log.
 etcd_steady() {
     etcd_leader=$(curl --noproxy '*' -sfm 1 -d '{}' "http://$etcd_block."{1,2,3}":2379/v3/maintenance/status" |
-        jq -es 'select(length == 3 and (unique_by([.leader, .raftIndex]) | length) == 1) | map(.header.member_id == .leader) | index(true) | values + 1')
+        jq_true -s 'select(length == 3 and (unique_by([.leader, .raftIndex]) | length) == 1) | map(.header.member_id == .leader) | index(true) | values + 1')
 }
 
 etcd_await() { until_true 30 etcd_steady || { tail "$work/etcd.log" >&2 && return 1; }; }

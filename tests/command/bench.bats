@@ -13,12 +13,12 @@ teardown() { [ -z "$(ls "$REHOME_HOME/clusters" 2>/dev/null)" ]; }
 
 @test "each measurement has its figures, and the machine beside them" {
     "$REHOME" bench registrations --clients 300 --count 900 --duration 60s --node follower --json |
-        jq -e '.schema == 1 and .nodes == 3 and .clients == 300 and .registrations == 900 and .registrations_per_s > 0
+        jq_true '.schema == 1 and .nodes == 3 and .clients == 300 and .registrations == 900 and .registrations_per_s > 0
             and .latency_us.p50 <= .latency_us.p99 and (.durable | type) == "boolean" and .machine.cores > 0'
-    "$REHOME" bench failover --rounds 2 --json | jq -e '.rounds == 2 and 0 < .commit_gap_ms.min and .commit_gap_ms.min <= .commit_gap_ms.max'
-    "$REHOME" bench rehome --phones 50 --agents 5 --json | jq -e '.phones == 50 and .last_rehome_ms > 0 and .pg_active_ms > 0'
-    "$REHOME" bench events --count 500 --json | jq -e '.events >= 2000'
-    "$REHOME" bench restart --phones 50 --count 200 --json | jq -e '.registrations == 200 and .serving_ms > 0'
+    "$REHOME" bench failover --rounds 2 --json | jq_true '.rounds == 2 and 0 < .commit_gap_ms.min and .commit_gap_ms.min <= .commit_gap_ms.max'
+    "$REHOME" bench rehome --phones 50 --agents 5 --json | jq_true '.phones == 50 and .last_rehome_ms > 0 and .pg_active_ms > 0'
+    "$REHOME" bench events --count 500 --json | jq_true '.events >= 2000'
+    "$REHOME" bench restart --phones 50 --count 200 --json | jq_true '.registrations == 200 and .serving_ms > 0'
 }
 
 @test "a wrong wish is refused, and an interrupted measurement leaves no cluster" {

@@ -14,7 +14,7 @@ setup() {
 
 teardown() { "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true; }
 
-is() { jq -e "$1" <<<"$output" >/dev/null || { echo "not: $1 in $output" && false; }; }
+is() { jq_true "$1" <<<"$output" >/dev/null || { echo "not: $1 in $output" && false; }; }
 
 # with FAULT...: a drawn scenario with these instead of its own.
 with() {
@@ -185,7 +185,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
 }
 
 @test "a list of faults shrinks to the one that a planted bug needs" {
-    [ -x "$planted" ] || skip "the preset dev is not built"
+    [ -x "$planted" ]
     with "at: 0s, for: 1s, fault: crash, target: pgb" "at: 1s, for: 3s, fault: crash, target: sub1" "at: 2s, for: 1s, fault: clock, target: pub, skew: 3s" |
         sed '/^then:/,/^faults:/{/look_on\|healthy\|quiet/d}' >three.yaml
     run -1 --separate-stderr "$planted" sim --scenario ./three.yaml --shrink 1 --plant mute --json

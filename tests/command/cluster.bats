@@ -217,7 +217,7 @@ teardown() {
     export REHOME_HOME="$home/state"
     run --separate-stderr "$REHOME" up --topology "$home/mine.yaml" --json
     [ "$status" = 0 ]
-    jq -e .healthy <<<"$output"
+    jq_true .healthy <<<"$output"
     run "$REHOME" down
     echo "$output"
     [ "$status" = 0 ]

@@ -1,5 +1,8 @@
 # What the tests of the command share: where it is, and a home of its own for each test.
 
+# shellcheck source=tests/jq.bash
+source "${BASH_SOURCE[0]%/*}/../jq.bash"
+
 rehome_find() {
     local root="$BATS_TEST_DIRNAME/../.."
     if [ -z "${REHOME:-}" ]; then
@@ -10,7 +13,7 @@ rehome_find() {
             fi
         done
     fi
-    [ -x "${REHOME:-}" ] || skip "the command is not built"
+    [ -x "${REHOME:-}" ] || { echo "the command is not built"; return 1; }
     export REHOME
     export REHOME_HOME="$BATS_TEST_TMPDIR/home"
     cd "$root" || return 1
@@ -21,14 +24,14 @@ rehome_daemons() {
     local bin
     bin="$(dirname "$REHOME")/../../node/main"
     for name in node pg icm fleet; do
-        [ -x "$bin/rehome-$name" ] || skip "rehome-$name is not built"
+        [ -x "$bin/rehome-$name" ] || { echo "rehome-$name is not built"; return 1; }
     done
 }
 
 # For tests that attack a cluster: the program that does it, of the preset that has tests.
 hostile_find() {
     HOSTILE="$(dirname "$REHOME")/../../../dev/tests/hostile/hostile"
-    [ -x "$HOSTILE" ] || skip "hostile is not built"
+    [ -x "$HOSTILE" ] || { echo "hostile is not built"; return 1; }
 }
 
 # eventually SECONDS COMMAND...: until it succeeds; fails with its last output if it never does. The pauses grow from

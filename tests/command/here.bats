@@ -27,15 +27,15 @@ calls_begin() {
     echo "$output"
     echo "$stderr"
     [ "$status" = 0 ]
-    jq -e '[.checks[] | select(.verdict == "fail")] == []' <<<"$output"
-    jq -e '.checks[] | select(.id == "S1-PG-B") | .verdict == "does not apply"' <<<"$output"
+    jq_true '[.checks[] | select(.verdict == "fail")] == []' <<<"$output"
+    jq_true '.checks[] | select(.id == "S1-PG-B") | .verdict == "does not apply"' <<<"$output"
     "$REHOME" traffic off --quiet
     run --separate-stderr "$REHOME" scenario run pg-side-fails --here --json
     echo "$output"
     echo "$stderr"
     [ "$status" = 0 ]
-    jq -e '[.checks[] | select(.verdict == "fail")] == []' <<<"$output"
-    jq -e '.checks[] | select(.id == "S2-AGENTS-IN") | .verdict == "pass"' <<<"$output"
+    jq_true '[.checks[] | select(.verdict == "fail")] == []' <<<"$output"
+    jq_true '.checks[] | select(.id == "S2-AGENTS-IN") | .verdict == "pass"' <<<"$output"
     [ "$("$REHOME" status --json | jq .healthy)" = true ]
     eventually 20 calls_begin
 }

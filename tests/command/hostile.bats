@@ -195,7 +195,7 @@ impostor() {
 clean_ledger() {
     run --separate-stderr "$REHOME" tcd --check --json
     [ "$status" = 3 ] || return 1
-    jq -e '.ledger | .calls > 0 and .lost + .duplicate + .unexplained == 0' <<<"$output"
+    jq_true '.ledger | .calls > 0 and .lost + .duplicate + .unexplained == 0' <<<"$output"
 }
 
 @test "after all of it: registry, phones and ledger are as they should be" {

@@ -19,7 +19,7 @@ use() { base=${1%/#*} bearer="Authorization: Bearer ${1#*token=}"; }
 up() { use "$("$REHOME" up --topology small --listen 0 --json --quiet "$@" | jq -r .page)"; }
 # answers STATUS PATH [OPTION OF CURL...]
 answers() { [ "$(curl --noproxy '*' -s -m 30 -o "$body" -w '%{http_code}' "${@:3}" "$base/$2")" = "$1" ] || { cat "$body"; return 1; }; }
-frame() { answers 200 "api/v1/frame?${2:-}" && jq -e "$1" "$body"; }
+frame() { answers 200 "api/v1/frame?${2:-}" && jq_true "$1" "$body"; }
 kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
 
 @test "only the page's own origin with its token breaks something, and only by the listed commands" {

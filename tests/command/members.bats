@@ -35,7 +35,7 @@ members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
     [[ "$output" == *"without a CallManager"* ]]
     run -69 "$REHOME" forward 1001 1002 --node sub1
     "$REHOME" forward 1001 1002
-    "$REHOME" down --json | jq -e '.verdict != "fail"'
+    "$REHOME" down --json | jq_true '.verdict != "fail"'
     "$REHOME" up --topology small --quiet
     [ "$(members)" = "voter spare voter" ]
     "$REHOME" kill sub1 --how stop --no-wait
@@ -43,8 +43,8 @@ members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
     run -69 "$REHOME" raft add sub1
     "$REHOME" start sub1
     "$REHOME" raft add sub1
-    "$REHOME" raft log sub1 --device 1001 --json | jq -e 'any(.entries[].commands[]; .command == "forward")'
-    "$REHOME" down --json | jq -e '.verdict != "fail"'
+    "$REHOME" raft log sub1 --device 1001 --json | jq_true 'any(.entries[].commands[]; .command == "forward")'
+    "$REHOME" down --json | jq_true '.verdict != "fail"'
 }
 
 @test "five vote and the sixth stands by; each change outlives its leader" {
@@ -63,7 +63,7 @@ members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
         "$REHOME" start pub
     done
     [ "$(members)" = "voter voter voter voter standby voter" ]
-    "$REHOME" down --json | jq -e '.verdict != "fail"'
+    "$REHOME" down --json | jq_true '.verdict != "fail"'
     [ "$("$REHOME" raft --run latest --json | jq -r '.nodes[4].member')" = standby ]
 }
 

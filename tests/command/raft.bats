@@ -44,7 +44,7 @@ leader() { "$REHOME" raft --json | jq -r .leader; }
     for node in pub sub1 sub2; do
         "$REHOME" raft log "$node" --tail 1000 --json | jq -S '[.entries[] | del(.state)]' >"$BATS_TEST_TMPDIR/$node"
     done
-    jq -e '.[-1].commands[0].text == "note.greeting=hello"' <"$BATS_TEST_TMPDIR/pub"
+    jq_true '.[-1].commands[0].text == "note.greeting=hello"' <"$BATS_TEST_TMPDIR/pub"
     diff "$BATS_TEST_TMPDIR/pub" "$BATS_TEST_TMPDIR/sub1"
     diff "$BATS_TEST_TMPDIR/pub" "$BATS_TEST_TMPDIR/sub2"
     run --separate-stderr "$REHOME" raft log follower --tail 2 --json
@@ -104,7 +104,7 @@ leader() { "$REHOME" raft --json | jq -r .leader; }
     [ "$("$REHOME" raft log --device 1003 --json | jq -c '[.entries[].commands[].device] | unique')" = '["SEP000000000003"]' ]
     run -64 "$REHOME" raft log --device 99
     to=$("$REHOME" raft transfer follower --json | jq -r .leader)
-    "$REHOME" raft trace "$to" --json | jq -e --arg to "$to" 'any(.trace[].event; .kind == "raft_vote" and .peer == $to and .text == "vote yes")'
+    "$REHOME" raft trace "$to" --json | jq_true --arg to "$to" 'any(.trace[].event; .kind == "raft_vote" and .peer == $to and .text == "vote yes")'
     [ "$("$REHOME" raft trace --tail 2 | wc -l)" = 2 ]
     index=$("$REHOME" raft snapshot sub2 --json | jq .snapshot)
     ls "$REHOME_HOME"/clusters/small/proc/sub2/raft/snapshot-*-"$index"-*.meta

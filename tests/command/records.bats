@@ -33,7 +33,7 @@ at_rest() {
 }
 
 # rings NUMBER: until that phone rings.
-ringing() { "$REHOME" calls --json | jq -e --arg to "$1" '.calls[] | select(.to == $to and .state == "ringing")' >/dev/null; }
+ringing() { "$REHOME" calls --json | jq_true --arg to "$1" '.calls[] | select(.to == $to and .state == "ringing")' >/dev/null; }
 rings() { eventually 10 ringing "$1"; }
 
 new_rows() {

@@ -166,7 +166,7 @@ EOF
     "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --report "$BATS_TEST_TMPDIR/run" --quiet
     rm "$BATS_TEST_TMPDIR/mine.yaml"
     "$REHOME" check "$BATS_TEST_TMPDIR/run" --json >"$BATS_TEST_TMPDIR/again"
-    jq -e '.checks[] | select(.id == "MY-PHONES") | .verdict == "pass"' "$BATS_TEST_TMPDIR/again"
+    jq_true '.checks[] | select(.id == "MY-PHONES") | .verdict == "pass"' "$BATS_TEST_TMPDIR/again"
     [ "$(jq '[.checks[] | select(.id | startswith("MY-"))] | length' "$BATS_TEST_TMPDIR/again")" = 25 ]
 }
 

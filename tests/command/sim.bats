@@ -76,7 +76,7 @@ setup() {
 
 @test "sim: the line that a failing seed prints plays it again, its planted bug and all" {
     dev=$PWD/build/dev/cluster/control/rehome
-    "$dev" sim --help 2>/dev/null | grep -q -- --plant || skip "no bug can be planted: the preset dev is not built"
+    "$dev" sim --help 2>/dev/null | grep -q -- --plant
     run --separate-stderr "$dev" sim --seeds 4 --profile lab --faults crash --plant no-watch --quiet
     [ "$status" != 0 ]
     first=$stderr

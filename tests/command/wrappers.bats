@@ -116,7 +116,7 @@ there() {
     run there ./demo --seed 7
     [ "$status" = 0 ]
     [ "${lines[0]}" = "demo: rehome needs Linux, and this is Darwin, so rehome runs in a Debian 13 container (podman)." ]
-    [[ "$output" == *"podman exec "*" scenario run subscriber-fails --seed 7" ]]
+    [[ "$output" == *"podman exec "*" scenario run subscriber-fails --brief --seed 7" ]]
     grep -q -- "--volume rehome-[0-9]*:.*/clusters" "$HOME/asked"
 
     run there ./check

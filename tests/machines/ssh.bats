@@ -121,7 +121,7 @@ state_of() {
 }
 
 holds() {
-    rehome status --json | jq -e --arg node "$1" --argjson least "$2" '.nodes[] | select(.name == $node) | .phones >= $least'
+    rehome status --json | jq_true --arg node "$1" --argjson least "$2" '.nodes[] | select(.name == $node) | .phones >= $least'
 }
 
 is() {

@@ -5,5 +5,6 @@ setup() {
 
 @test "cannot fail" {
     ! true # PLANTED: ignores a failure
+    jq -e .healthy </dev/null # PLANTED: is 0 on empty input
     true
 }
