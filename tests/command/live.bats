@@ -62,6 +62,10 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     echo "$output"
     [ "$(grep -c 'http://127.0.0.1:50001/#token=' <<<"$output")" = 2 ]
     [[ "$output" == *401 && "$output" != *"Other machines"* ]]
+
+    "$REHOME" down --destroy --no-report
+    run -0 env REHOME_PUBLISHED=127.0.0.1:50001 unshare --net sh -c 'ip link set lo up && "$REHOME" up --topology small --listen 0.0.0.0:7346'
+    [[ "$output" == *"http://127.0.0.1:50001/#token="* ]]
 }
 
 @test "an address that others reach says so, and wants the token for a look" {

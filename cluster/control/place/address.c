@@ -180,6 +180,8 @@ int address_make(const struct cluster *c, const struct address_wish *wish, struc
         return outcome_error(OUTCOME_USAGE, "for example --listen 8080, or --listen 0.0.0.0:7346",
                              "--listen '%s' is not a port, or an IPv4 address and a port",
                              wish->listen);
+    } else if (ret->port == PORT && strcmp(ret->address, "0.0.0.0") == 0) {
+        read_published(ret);
     }
     if (getentropy(secret, sizeof secret) != 0 || !whole_path(c->workdir.root, ret->workdir) ||
         !whole_path("/proc/self/exe", ret->command)) {
