@@ -8,6 +8,7 @@ rehome_library(check FLOOR 4
         check_cti.c
         check_home.c
         check_live.c
+        check_mds.c
         check_pg.c
         check_proc.c
         check_raft.c
@@ -70,6 +71,7 @@ rehome_test(ledger_faults USES check SOURCES ${unit}/good_run.c)
 rehome_test(ledger_pause USES check SOURCES ${unit}/good_run.c)
 judge_test(check)
 judge_test(check_home)
+judge_test(check_mds good_icm.c)
 judge_test(check_pg)
 judge_test(check_registry)
 judge_test(long_run)

@@ -27,6 +27,8 @@ static const struct check invariants[] = {
     {"PG-1", "At most one active PG side per epoch", check_pg_1, false},
     /* conforms: 28 */
     {"PG-2", "The PG never fails back", check_pg_2, false},
+    /* conforms: 33 */
+    {"MDS-1", "A controller side serves alone only with the device majority", check_mds_1, false},
     /* conforms: 44 */
     {"TCD-1", "Every call leg is accounted for, once", check_tcd_1, true},
     /* conforms: 42 */

@@ -47,6 +47,9 @@ check_judge check_pg_1;
 /* The active side changes only because it failed. */
 check_judge check_pg_2;
 
+/* A controller side serves alone only while its own paths give it the device majority. */
+check_judge check_mds_1;
+
 /* The ledger is clean. */
 check_judge check_tcd_1;
 /* A row stays as it was stored. */

@@ -29,6 +29,7 @@
     X(CROSS_CONNECT, "cross-connect", "CTI-2", "a PG side uses the other side's CTI Manager")     \
     X(TWO_ACTIVE, "two-active", "PG-1", "the controller grants one epoch to both sides")          \
     X(FAIL_BACK, "fail-back", "PG-2", "side B gives up when side A is well again")                \
+    X(MINORITY, "minority", "MDS-1", "a lone controller side never counts its paths again")       \
     X(ROW_TWICE, "row-twice", "TCD-1", "a call record is written twice, under two keys")          \
     X(ROW_LOST, "row-lost", "TCD-1", "some call records are not written")                         \
     X(AMEND, "amend", "TCD-2", "a call record is amended")                                        \

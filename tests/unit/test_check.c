@@ -5,10 +5,20 @@
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
+#include <string.h>
 
 static struct check_result results[CHECK_RESULTS_MAX];
 static size_t results_n;
 static enum verdict whole;
+
+/* The site of the good run has one controller side; test_check_mds.c has runs with two. */
+static enum verdict due(const struct check_result *result, enum verdict usual)
+{
+    if (strcmp(result->id, "MDS-1") == 0) {
+        return VERDICT_DOES_NOT_APPLY;
+    }
+    return usual;
+}
 
 static void test_check__a_good_run_passes_every_check(void **state)
 {
@@ -19,7 +29,7 @@ static void test_check__a_good_run_passes_every_check(void **state)
     assert_true(results_n > 16);
     bool all = true;
     for (size_t i = 0; i < results_n; i++) {
-        if (results[i].verdict != VERDICT_PASS) {
+        if (results[i].verdict != due(&results[i], VERDICT_PASS)) {
             print_message("%s: %s: %s\n", results[i].id, check_verdict_text(results[i].verdict),
                           results[i].observed);
             all = false;
@@ -40,7 +50,7 @@ static void test_check__an_empty_run_is_inconclusive_in_every_check(void **state
     good_run_finish();
     results_n = good_run_results(results, &whole);
     for (size_t i = 0; i < results_n; i++) {
-        if (results[i].verdict != VERDICT_INCONCLUSIVE) {
+        if (results[i].verdict != due(&results[i], VERDICT_INCONCLUSIVE)) {
             fail_msg("%s says %s of nothing: %s", results[i].id,
                      check_verdict_text(results[i].verdict), results[i].observed);
         }

@@ -181,6 +181,36 @@ static void test_mds__a_side_that_its_pgs_cannot_reach_leaves_the_control(void *
     assert_int_equal(state_of(PAIR_ICMA), MDS_STATE_ISOLATED_DISABLED);
 }
 
+/* conforms: 33 */
+static void test_mds__a_lone_side_stops_when_it_loses_the_majority_later(void **state)
+{
+    (void)state;
+    serving(PAIR_ICMA);
+    pair_kill(&pair, PAIR_ICMA);
+    assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_ISOLATED_ENABLED);
+
+    pair_link(&pair, PAIR_PGA, PAIR_ICMB, false);
+    assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_ISOLATED_DISABLED);
+    assert_false(pair_last(&pair, PAIR_PGB, MSG_PG_PATH)->open);
+
+    pair_link(&pair, PAIR_PGA, PAIR_ICMB, true);
+    assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_ISOLATED_ENABLED);
+    assert_true(pair_last(&pair, PAIR_PGB, MSG_PG_PATH)->open);
+}
+
+static void test_mds__side_b_takes_over_when_a_lone_side_a_loses_the_majority(void **state)
+{
+    (void)state;
+    serving(PAIR_ICMA);
+    pair_private(&pair, false);
+    pair_link(&pair, PAIR_PGA, PAIR_ICMA, false);
+    assert_int_equal(state_of(PAIR_ICMA), MDS_STATE_ISOLATED_ENABLED); /* half is enough for A */
+
+    pair_link(&pair, PAIR_PGB, PAIR_ICMA, false);
+    assert_int_equal(state_of(PAIR_ICMA), MDS_STATE_ISOLATED_DISABLED);
+    assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_ISOLATED_ENABLED);
+}
+
 /* conforms: 40 */
 static void test_mds__two_sides_that_both_served_find_to_one(void **state)
 {
@@ -570,6 +600,8 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_mds__a_returning_side_gets_the_state_before_it_serves),
     cmocka_unit_test(test_mds__a_cut_private_link_leaves_one_side_enabled),
     cmocka_unit_test(test_mds__a_side_that_its_pgs_cannot_reach_leaves_the_control),
+    cmocka_unit_test(test_mds__a_lone_side_stops_when_it_loses_the_majority_later),
+    cmocka_unit_test(test_mds__side_b_takes_over_when_a_lone_side_a_loses_the_majority),
     cmocka_unit_test(test_mds__two_sides_that_both_served_find_to_one),
     cmocka_unit_test(test_mds__a_side_that_is_told_of_the_pair_does_not_begin_alone),
     cmocka_unit_test(test_mds__keys_of_sides_that_were_alone_are_never_the_same),

@@ -168,6 +168,12 @@ static void test_plants__pg_2_catches_fail_back(void **state)
     expect_caught(PLANT_FAIL_BACK, BIT(CRASH));
 }
 
+static void test_plants__mds_1_catches_minority(void **state)
+{
+    (void)state;
+    expect_caught(PLANT_MINORITY, BIT(CRASH) | BIT(UNPLUG));
+}
+
 static void test_plants__tcd_1_catches_row_twice(void **state)
 {
     (void)state;
@@ -239,6 +245,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_plants__cti_2_catches_cross_connect),
     cmocka_unit_test(test_plants__pg_1_catches_two_active),
     cmocka_unit_test(test_plants__pg_2_catches_fail_back),
+    cmocka_unit_test(test_plants__mds_1_catches_minority),
     cmocka_unit_test(test_plants__tcd_1_catches_row_twice),
     cmocka_unit_test(test_plants__tcd_1_catches_row_lost),
     cmocka_unit_test(test_plants__tcd_2_catches_amend),

@@ -1,5 +1,7 @@
 #include "node/role/icm/majority.h"
 
+#include "node/base/plant.h"
+
 /* `linked` is by proc.v; NULL: all are. */
 static uint32_t count(const struct topology *t, const bool *linked)
 {
@@ -70,5 +72,10 @@ bool majority_may_begin(const struct majority *m, struct instant now)
 
 bool majority_must_end(const struct majority *m)
 {
+    /* The private link fails sooner than the paths do, so the count at that moment may have
+     * included PG sides that were already gone. */
+    if (!majority_reached(m) && !PLANTED(MINORITY)) {
+        return true;
+    }
     return m->side == SIDE_B && m->tested && m->other.state == MDS_STATE_ISOLATED_ENABLED;
 }

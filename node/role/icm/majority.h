@@ -40,8 +40,8 @@ bool majority_may_go_on(const struct majority *m, struct instant now);
  * other side orders: that side is either paired with it already, or will notice its loss and report
  * a new state. */
 bool majority_may_begin(const struct majority *m, struct instant now);
-/* Whether this side, isolated and serving, must stop because the other side is serving and has
- * priority. */
+/* Whether this side, isolated and serving, must stop: it has lost the device majority, or the other
+ * side is serving and has priority. */
 bool majority_must_end(const struct majority *m);
 
 #endif

@@ -4,6 +4,7 @@
  *   ISOLATED_* --private link, the other side is not enabled (A goes first)--> PAIRED_ENABLED
  *   ISOLATED_* --private link, the other side is enabled: state transfer-----> PAIRED_DISABLED
  *   PAIRED_* --private link lost, device majority--> ISOLATED_ENABLED, else ISOLATED_DISABLED
+ *   ISOLATED_ENABLED --device majority lost, or B hears that A serves--> ISOLATED_DISABLED
  *   any --it slept--> ISOLATED_DISABLED (and a PAIRED_DISABLED side becomes PAIRED_ENABLED)
  *
  * The enabled side numbers all inputs: what PG sides say, their links, time, what is on disk. It
