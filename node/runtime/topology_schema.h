@@ -35,7 +35,8 @@
     X("", "fleets", "where phones live")                                                           \
     X("fleets", "name", "a process in which phones, gateways and agents live")                     \
     X("fleets", "host", "the same as for a node")                                                  \
-    X("fleets", "place", "where its devices stand; they are cut off together with that place")     \
+    X("fleets", "place",                                                                           \
+      "where its devices stand; they are lost or cut off together with that place")                \
     X("", "recorders", "the processes that record the run")                                        \
     X("recorders", "name", "the process that records events, for the report")                      \
     X("recorders", "host", "the same as for a node")                                               \

@@ -16,7 +16,7 @@ teardown() {
 }
 
 impact() { "$REHOME" impact --quiet --json "$@" >"$json"; }
-holds() { jq -e "$1" "$json" >/dev/null || { echo "not so: $1"; jq -c '.findings, .confirm, (.losses[0] | .effect, .account)' "$json"; return 1; }; }
+holds() { jq -en "input | ($1)" "$json" >/dev/null || { echo "not so: $1"; jq -c '.findings, .confirm, (.losses[0] | .effect, .account)' "$json"; return 1; }; }
 # figure KEY LEAST MOST: of the one loss, with every seed.
 figure() { holds ".losses[0].figures.$1 | .min >= $2 and .max <= $3"; }
 
@@ -28,6 +28,9 @@ finds() {
     impact "$(jq -r .mended "$json")" --quick --profile lab
     holds '.findings == [] and all(.losses[]; .effect | . == "none" or . == "recovers")'
 }
+# headline, page_has TEXT: of the page of the last study.
+headline() { grep -o '<p class=answer>.*</p></header>' "$(jq -r .page "$json")"; }
+page_has() { grep -qF "$1" "$(jq -r .page "$json")"; }
 planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 
 # bats test_tags=computes
@@ -121,6 +124,93 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
+@test "a controller side that is left with one PG pair of two stops, with every seed" {
+    sed -e '/name: pgb/a\  - {name: pg2a, side: A, host: 23, pair: 5001, ctimanager: sub1, place: East}' \
+        -e '/first: 2001,/s/5000/5001/; /08002/s/5000/5001/' "$sound" >"$site"
+    impact "$site" --profile lab --loss place:East --seeds 3
+    holds '.losses[0] | .figures.routing_gap_ms.min == null and any(.account[]; .text | test("disables icmb"))'
+}
+
+# bats test_tags=computes
+@test "gateways fall with their place: the outage has a finding, and leads the headline" {
+    sed -e '/name: fleet,/a\  - {name: trunks, host: 42, place: East}' -e '/name: gw/s/fleet: fleet/fleet: trunks/' "$sound" >"$site"
+    impact "$site" --profile lab --quick
+    holds '.losses[] | select(.loss == "place:East") | .effect == "outage" and .figures.gateways_stranded.median == 4'
+    holds '.findings | map([.kind, .loss]) == [["gateways_in_one_place", "place:East"]]'
+    holds '.findings[0] | .change == "Move the gateway gw4 and its trunks to West." and (.after | test("3 gateways"))'
+    [[ "$(headline)" == "<p class=answer><b>The loss of everything in East stops all routing until the repair. </b>"* ]]
+    page_has "Outside East, the cut is like the loss of that place, and no new call reaches an agent."
+    [[ "$(headline)" == *"any one server"*"The loss of all servers in West "* ]]
+
+    impact "$(jq -r .mended "$json")" --profile lab --quick
+    holds '.findings == [] and all(.losses[]; .effect != "outage")'
+    holds '.losses[] | select(.loss == "place:West") | any(.account[]; .text | test("Calls through 1 of the 4 gateways fail until the repair"))'
+    page_has "only the devices and agents in the affected place stay down"
+    page_has "<td data-l='No routing'>part stops"
+}
+
+# bats test_tags=computes
+@test "the outage behind the link to an office without servers has a finding" {
+    sed -e '/name: fleet,/s/}/, place: Town}/' "$sound" >"$site"
+    impact "$site" --profile lab --quick
+    holds '.findings | map([.kind, .loss, .reason]) == [["single_point_of_failure", "wan:Town", "Every phone stands in Town."]]'
+    [[ "$(headline)" == "<p class=answer><b>The loss of the link to Town stops all routing"* ]]
+}
+
+# bats test_tags=computes
+@test "one link has one card, and an island has figures only in the JSON" {
+    sed -e '/name: fleet,/s/}/, place: East}\n  - {name: west, host: 42, place: West}/' \
+        -e '/group: two/s/fleet: fleet/fleet: west/' "$sound" >"$site"
+    impact "$site" --profile lab --quick
+    holds '[.losses[] | select(.kind == "wan") | [.loss, .modelled, .same_as, .figures.phones_stranded.median]] ==
+        [["wan:East", false, null, 20], ["wan:West", false, "wan:East", 20]]'
+    holds '.findings == [] and all(.losses[] | select(.kind == "wan"); .account[0].topic == "Not modelled")'
+    page=$(jq -r .page "$json")
+    [ "$(grep -c '^<article.*the link' "$page")" = 1 ]
+    card=$(grep '^<article.*the link between East and West</b> is not modelled' "$page")
+    [[ "$card" != *phones* && "$card" != *timeline* ]]
+    page_has "<div class=card><b>2</b><span class='pill e2'>"
+
+    run -0 --separate-stderr "$REHOME" impact "$site" --profile lab --quick --loss wan:West
+    [[ "$output" == *"is not modelled."* && "$output" != *"20 phones"* ]]
+}
+
+# bats test_tags=computes
+@test "losses with the same account share a card" {
+    impact tests/impact/one-ctimanager.yaml --profile lab --quick
+    page=$(jq -r .page "$json")
+    grep -Eq '^<article class=e0>.*<b id=l[0-9]+>pub</b>.*<b id=l[0-9]+>the network of pub</b>' "$page"
+    [ -z "$(grep '^<article' "$page" | sed -E 's|<b id=.*</b> ([a-z])|\1|; s|<figure>.*||' | sort | uniq -d)" ]
+}
+
+# bats test_tags=computes
+@test "an empty subscriber is advised before a larger server" {
+    sed -e '/name: sub1/s/capacity: 40/capacity: 20/' \
+        -e '/name: sub2/a\  - {name: sub3, role: subscriber, host: 4, services: [callmanager], place: East, capacity: 20}' "$sound" >"$site"
+    impact "$site" --profile lab --quick
+    holds ".findings | map(.change) == [\"In group 'two', replace sub1 with sub3.\"]"
+    holds '.findings[0].after | test("sub1 carries at most 20 phones")'
+    impact "$(jq -r .mended "$json")" --profile lab --quick
+    holds '.findings == []'
+}
+
+# bats test_tags=computes
+@test "the backup that is advised has room for the group" {
+    sed -e 's/\[sub1, sub2\]/[sub1]/' \
+        -e '/name: sub2/a\  - {name: sub3, role: subscriber, host: 4, services: [callmanager], place: West, capacity: 10}' "$sound" >"$site"
+    impact "$site" --profile lab --quick
+    holds ".findings | map(.change) == [\"Make sub2 a backup in group 'one'.\"]"
+}
+
+# bats test_tags=computes
+@test "a short routing pause does not drop the callers who give up long after it" {
+    sed -e 's/^traffic:.*/traffic: {agent_calls_per_second: 4, talk: 60s, patience: 20s}/; s/channels: 10/channels: 40/' "$sound" >"$site"
+    impact "$site" --profile lab --loss sub1:ctimanager --seeds 1
+    figure routing_gap_ms 1 20000
+    figure calls_dropped 0 25
+}
+
+# bats test_tags=computes
 @test "a file without calls gets some, and says so; one without agents has no routing" {
     grep -v '^traffic' "$sound" >"$site"
     impact "$site" --profile lab --loss icmb+icma
@@ -136,7 +226,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     cd "$BATS_TEST_TMPDIR"
     run -1 grep -E '<script|<img|</pre><i>|<link|https?:|url\(' page.html
     grep -q '<h1>&lt;script&gt;a&amp;b</h1>' page.html
-    [ "$(grep -c '^<article' page.html)" = "$(jq '.losses | length' "$json")" ]
+    [ "$(grep '^<article' page.html | grep -o '<b id=l' | wc -l)" = "$(jq '.losses | length' "$json")" ]
     python3 -c 'import html, sys; print(html.unescape(sys.stdin.read().split("site.yaml</summary><pre>")[1].split("</pre>")[0]))' <page.html >site.yaml
     read -ra again < <(sed -n 's|.*<code>rehome \(.*\)</code>.*|\1|p' page.html)
     diff <(jq .losses "$json") <("$REHOME" "${again[@]}" --json --jobs 1 | jq .losses)
@@ -185,7 +275,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 
 @test "real processes agree with the model" {
     rehome_daemons
-    impact "$sound" --profile lab --confirm sub1 || true
+    impact "$sound" --profile lab --confirm sub1 || { jq -c .confirm "$json"; false; }
     holds '.confirm | .agrees and .figures.phones_hit.measured == 20 and .figures.routing_gap_ms.measured > 2000'
     [ -z "$(processes_of "$REHOME_HOME")" ]
 }

@@ -40,12 +40,46 @@ static int64_t recovered(const struct telling *t, enum gauge_kind kind)
            t->of[figures_like(FIGURE_PHONES_STRANDED, kind)];
 }
 
-/* " (seeds: 98 s to 104 s)", if they differ. */
+/* " (98 s to 104 s in different runs)", if the seeds differ. */
 static struct phrase spread(const struct telling *t, enum figure figure)
 {
     const struct phrase range = phrase_range(t->row, figure);
-    return strstr(range.text, " to ") != NULL ? phrase_of(" (seeds: %s)", range.text)
+    return strstr(range.text, " to ") != NULL ? phrase_of(" (%s in different runs)", range.text)
                                               : (struct phrase){""};
+}
+
+/* Those of a kind that come back by themselves. */
+static void tell_pause(struct telling *t, enum gauge_kind kind, const char *noun, const char *verb)
+{
+    const enum figure max = figures_like(FIGURE_PHONES_MAX, kind);
+    const int64_t median = t->of[figures_like(FIGURE_PHONES_P50, kind)];
+    const struct phrase longest = phrase_time(t->of[max]);
+    fprintf(t->f, "%s cannot %s for up to %s%s", phrase_count(recovered(t, kind), noun).text, verb,
+            longest.text, spread(t, max).text);
+
+    if (median == 0 && t->of[max] > 0) {
+        fputs("; at least half of them lose no time", t->f);
+    } else if (strcmp(phrase_time(median).text, longest.text) != 0) {
+        fprintf(t->f, "; half of them are back within %s", phrase_time(median).text);
+    }
+    fputs(". ", t->f);
+}
+
+static void tell_stranded(struct telling *t)
+{
+    int64_t phones = t->of[FIGURE_PHONES_STRANDED];
+    int64_t gateways = t->of[FIGURE_GATEWAYS_STRANDED];
+    if (t->loss->kind == LOSS_PLACE && t->loss->phones + t->loss->gateways > 0) {
+        fprintf(t->f, "The place takes %s with it. ",
+                phrase_devices(t->loss->phones, t->loss->gateways).text);
+        phones -= t->loss->phones;
+        gateways -= t->loss->gateways;
+    }
+
+    if (phones + gateways > 0) {
+        fprintf(t->f, "%s %s no CallManager until the repair. ",
+                phrase_devices(phones, gateways).text, phones + gateways == 1 ? "has" : "have");
+    }
 }
 
 static void tell_arrivals(struct telling *t, struct proc_id node)
@@ -75,14 +109,9 @@ static void tell_phones(struct telling *t)
         }
     }
     if (recovered(t, GAUGE_PHONES) > 0) {
-        fprintf(t->f, "Half cannot call for %s or less, 99 %% for %s or less, the worst for %s%s. ",
-                TIME(t, PHONES_P50), TIME(t, PHONES_P99), TIME(t, PHONES_MAX),
-                spread(t, FIGURE_PHONES_MAX).text);
+        tell_pause(t, GAUGE_PHONES, "phone", "call");
     }
-    if (t->of[FIGURE_PHONES_STRANDED] + t->of[FIGURE_GATEWAYS_STRANDED] > 0) {
-        fprintf(t->f, "%s and %s have no CallManager until the repair. ",
-                COUNT(t, PHONES_STRANDED, "phone"), COUNT(t, GATEWAYS_STRANDED, "gateway"));
-    }
+    tell_stranded(t);
     rests_on(t, recovered(t, GAUGE_PHONES) > 0 && t->loss->silent, ASSUMPTIONS_KEEPALIVE);
     rests_on(t, recovered(t, GAUGE_PHONES) > 0, ASSUMPTIONS_REGISTRATIONS);
 }
@@ -95,10 +124,38 @@ static void tell_calls(struct telling *t)
                 "Undisturbed: %s. Voice only, without hold, transfer or conference: %s. Dropped%s: "
                 "%s. ",
                 NUMBER(t, CALLS_GO_ON), NUMBER(t, CALLS_PRESERVED),
-                loss_is_island(t->loss, t->site) ? "" : " while ringing or queued",
+                t->loss->phones + t->loss->gateways > 0 ? "" : " while ringing or queued",
                 NUMBER(t, CALLS_DROPPED));
     } else if (t->row->effect != STUDY_NONE && t->of[FIGURE_CALLS_GO_ON] > 0) {
         fprintf(t->f, "All go on (%s). ", NUMBER(t, CALLS_GO_ON));
+    }
+}
+
+static void tell_numbers(struct telling *t, int64_t gap)
+{
+    const uint32_t all = t->site->dialled_n;
+    if (t->of[FIGURE_NUMBERS_STRANDED] > 0) {
+        fprintf(t->f, "Calls to %s reach no agent until the repair. ",
+                phrase_share(t->of[FIGURE_NUMBERS_STRANDED], all, "dialled number").text);
+    } else if (t->of[FIGURE_NUMBERS_MAX] > gap + gap / 10) {
+        fprintf(t->f, "Calls to %s reach no agent for up to %s. ",
+                phrase_share(t->of[FIGURE_NUMBERS_HIT], all, "dialled number").text,
+                TIME(t, NUMBERS_MAX));
+    }
+}
+
+static void tell_gateways(struct telling *t, int64_t gap)
+{
+    const uint32_t all = t->site->gateways_n;
+    if (t->of[FIGURE_GATEWAYS_STRANDED] > 0) {
+        fprintf(t->f, "Calls through %s fail until the repair. ",
+                phrase_share(t->of[FIGURE_GATEWAYS_STRANDED], all, "gateway").text);
+    }
+    if (t->of[FIGURE_GATEWAYS_MAX] > gap + gap / 10) {
+        fprintf(t->f, "Calls through %s fail for up to %s. ",
+                phrase_share(recovered(t, GAUGE_GATEWAYS), all, "gateway").text,
+                TIME(t, GATEWAYS_MAX));
+        rests_on(t, t->loss->silent, ASSUMPTIONS_KEEPALIVE);
     }
 }
 
@@ -111,22 +168,13 @@ static void tell_customers(struct telling *t)
         return;
     }
     if (gap > 0) {
-        fprintf(t->f, "No new call reaches an agent for %s%s, the time of about %s. ",
+        fprintf(t->f, "No new call reaches an agent for %s%s. That affects about %s. ",
                 TIME(t, ROUTING_GAP), spread(t, FIGURE_ROUTING_GAP).text,
                 phrase_count((gap * mps + 999999) / 1000000, "call").text);
     }
-    if (t->of[FIGURE_NUMBERS_STRANDED] > 0) {
-        fprintf(t->f, "Nobody answers %s of %u dialled numbers until the repair. ",
-                NUMBER(t, NUMBERS_STRANDED), t->site->dialled_n);
-    } else if (t->of[FIGURE_NUMBERS_MAX] > gap + gap / 10) {
-        fprintf(t->f, "Nobody answers %s of %u dialled numbers for up to %s. ",
-                NUMBER(t, NUMBERS_HIT), t->site->dialled_n, TIME(t, NUMBERS_MAX));
-    }
-    if (t->of[FIGURE_GATEWAYS_MAX] > gap + gap / 10) {
-        fprintf(t->f, "Calls through %s of %u gateways fail for up to %s. ",
-                NUMBER(t, GATEWAYS_HIT), t->site->gateways_n, TIME(t, GATEWAYS_MAX));
-        rests_on(t, t->loss->silent, ASSUMPTIONS_KEEPALIVE);
-    }
+    tell_numbers(t, gap);
+    tell_gateways(t, gap);
+
     const bool by_controller =
         gap > 0 && takes_silently(t, PROC_ICM) && t->row->typical->took_over == 0;
     rests_on(t, by_controller && t->loss->kind != LOSS_NETWORK, ASSUMPTIONS_PRIVATE);
@@ -160,10 +208,9 @@ static void tell_agents(struct telling *t)
 {
     if (recovered(t, GAUGE_AGENTS) > 0) {
         const bool desktops = takes_silently(t, PROC_PG) && t->row->typical->took_over != 0;
-        fprintf(t->f, "%s cannot work for up to %s%s; half lose %s or less. ",
-                phrase_count(recovered(t, GAUGE_AGENTS), "agent").text, TIME(t, AGENTS_MAX),
-                spread(t, FIGURE_AGENTS_MAX).text, TIME(t, AGENTS_P50));
-        if (desktops && t->of[FIGURE_AGENTS_MAX] > 2 * t->of[FIGURE_CONTROL_GAP]) {
+        tell_pause(t, GAUGE_AGENTS, "agent", "work");
+        const bool routes = t->of[FIGURE_ROUTING_GAP] != FIGURES_NEVER;
+        if (desktops && routes && t->of[FIGURE_AGENTS_MAX] > 2 * t->of[FIGURE_CONTROL_GAP]) {
             fputs("Their desktops notice the loss last. Ready agents still take one call by phone; "
                   "then callers queue. ",
                   t->f);
@@ -174,19 +221,32 @@ static void tell_agents(struct telling *t)
         fprintf(t->f, "%s cannot work until %s. ", COUNT(t, AGENTS_STRANDED, "agent"),
                 t->of[FIGURE_LEFT_AGENTS] > 0 ? "they log in again" : "the repair");
     }
-    if (recovered(t, GAUGE_AGENTS) > 0 || t->of[FIGURE_LOGGED_OUT] > 0) {
-        fprintf(t->f, "The PG logs %s out. ",
-                t->of[FIGURE_LOGGED_OUT] > 0 ? NUMBER(t, LOGGED_OUT) : "nobody");
+    if (t->of[FIGURE_LOGGED_OUT] > 0) {
+        fprintf(t->f, "The PG logs out %s. ", COUNT(t, LOGGED_OUT, "agent"));
+    } else if (recovered(t, GAUGE_AGENTS) > 0) {
+        fputs("No agent is logged out. ", t->f);
     }
+}
+
+static const char *gets(const struct telling *t, enum figure figure)
+{
+    return t->of[figure] == 1 ? "gets" : "get";
 }
 
 static void tell_records(struct telling *t)
 {
-    if (t->of[FIGURE_RECORDS_CUT] + t->of[FIGURE_RECORDS_DOUBLED] + t->of[FIGURE_RECORDS_MISSING] >
-        0) {
-        fprintf(t->f, "Cut short: %s. Doubled: %s. Missing: %s", NUMBER(t, RECORDS_CUT),
-                NUMBER(t, RECORDS_DOUBLED), NUMBER(t, RECORDS_MISSING));
-        if (t->row->effect >= STUDY_PARTIAL && t->of[FIGURE_RECORDS_MISSING] > 0) {
+    if (t->of[FIGURE_RECORDS_CUT] > 0) {
+        fprintf(t->f, "%s %s a record that is cut short. ", COUNT(t, RECORDS_CUT, "call leg"),
+                gets(t, FIGURE_RECORDS_CUT));
+    }
+    if (t->of[FIGURE_RECORDS_DOUBLED] > 0) {
+        fprintf(t->f, "%s %s more than one record, because each PG side writes the part it saw. ",
+                COUNT(t, RECORDS_DOUBLED, "call leg"), gets(t, FIGURE_RECORDS_DOUBLED));
+    }
+    if (t->of[FIGURE_RECORDS_MISSING] > 0) {
+        fprintf(t->f, "%s %s no record", COUNT(t, RECORDS_MISSING, "call leg"),
+                gets(t, FIGURE_RECORDS_MISSING));
+        if (t->row->effect >= STUDY_PARTIAL) {
             fprintf(t->f, ", with a repair after %s",
                     phrase_time(t->row->typical->lost.length_us / 1000).text);
         }
@@ -230,8 +290,7 @@ static void tell_repair(struct telling *t)
         rests_on(t, true, ASSUMPTIONS_FALLBACK);
     }
     if (t->of[FIGURE_BACK_LOGGED_OUT] > 0) {
-        fprintf(t->f, "The PG logs %s out%s", COUNT(t, BACK_LOGGED_OUT, "agent"),
-                t->of[FIGURE_LOGGED_OUT] > 0 ? " a second time" : "");
+        fprintf(t->f, "The PG logs out %s", COUNT(t, BACK_LOGGED_OUT, "agent"));
         fprintf(t->f, "%s. ",
                 was_down || !ends(t, FIGURE_BACK_AGENTS_MAX)
                     ? ""
@@ -275,15 +334,25 @@ static void tell_further(struct telling *t)
     }
 }
 
+static void tell_island(struct telling *t)
+{
+    const char *place = topology_proc_of(t->site, design_first(t->loss->procs))->place;
+    fprintf(t->f,
+            "In the model, nodes that are cut off refuse new calls. Unified CM goes on as an "
+            "island instead: devices in %s stay with a CallManager of their group there. "
+            "Outside %s, the cut is like the loss of that place",
+            place, place);
+    if (t->of[FIGURE_ROUTING_GAP] == FIGURES_NEVER) {
+        fputs(", and no new call reaches an agent", t->f);
+    }
+    fputs(". ", t->f);
+}
+
 static void tell_caveat(struct telling *t)
 {
-    if (loss_is_island(t->loss, t->site)) {
-        fputs((t->loss->procs & design_kind(t->site, PROC_NODE)) != 0
-                  ? "In the model, nodes that are cut off refuse new calls. Unified CM goes on as "
-                    "an island instead: the phones there "
-                    "keep their local subscriber, and can call each other and use local gateways. "
-                  : "The model has no SRST. With it, the phones there would make basic calls "
-                    "through their local gateway. ",
+    if (t->loss->kind == LOSS_WAN && !t->loss->island && t->loss->phones > 0) {
+        fputs("The model has no SRST. With it, the phones that are cut off could make basic calls "
+              "through a local gateway. ",
               t->f);
     }
     if (t->row->seeds_worst < t->row->seeds) {
@@ -295,38 +364,62 @@ static void tell_caveat(struct telling *t)
     }
 }
 
+struct topic {
+    const char *name;
+    void (*tell)(struct telling *t);
+};
+
+static void tell_topic(const struct study *s, const struct study_row *row, struct topic topic,
+                       account_line *each, void *context)
+{
+    char *text = NULL;
+    size_t length = 0;
+    struct telling t = {.f = memory_text(&text, &length),
+                        .study = s,
+                        .site = &s->site,
+                        .row = row,
+                        .loss = &row->loss,
+                        .of = row->median};
+    topic.tell(&t);
+    memory_end(t.f);
+
+    if (length > 0) {
+        text[length - 1] = '\0';
+        each(context, topic.name, text, t.timers);
+    }
+    free(text);
+}
+
+static const struct topic island = {"Not modelled", tell_island};
+
+void account_tell_model(const struct study *s, const struct study_row *row, account_line *each,
+                        void *context)
+{
+    static const struct topic topics[] = {{"Customers", tell_customers},
+                                          {"Phones", tell_phones},
+                                          {"Calls in progress", tell_calls},
+                                          {"PG and controller", tell_control},
+                                          {"Agents", tell_agents},
+                                          {"Call records", tell_records},
+                                          {"Refused meanwhile", tell_refused},
+                                          {"After the repair", tell_repair},
+                                          {"Not restored", tell_left},
+                                          {ACCOUNT_FURTHER, tell_further},
+                                          {"Caveat", tell_caveat}};
+    if (row->loss.island) {
+        tell_topic(s, row, island, each, context);
+    }
+    for (size_t i = 0; i < sizeof topics / sizeof topics[0]; i++) {
+        tell_topic(s, row, topics[i], each, context);
+    }
+}
+
 void account_tell(const struct study *s, const struct study_row *row, account_line *each,
                   void *context)
 {
-    static const struct {
-        const char *topic;
-        void (*tell)(struct telling *t);
-    } topics[] = {{"Customers", tell_customers},
-                  {"Phones", tell_phones},
-                  {"Calls in progress", tell_calls},
-                  {"PG and controller", tell_control},
-                  {"Agents", tell_agents},
-                  {"Call records", tell_records},
-                  {"Refused meanwhile", tell_refused},
-                  {"After the repair", tell_repair},
-                  {"Not restored", tell_left},
-                  {"A further loss", tell_further},
-                  {"Caveat", tell_caveat}};
-    for (size_t i = 0; i < sizeof topics / sizeof topics[0]; i++) {
-        char *text = NULL;
-        size_t length = 0;
-        struct telling t = {.f = memory_text(&text, &length),
-                            .study = s,
-                            .site = &s->site,
-                            .row = row,
-                            .loss = &row->loss,
-                            .of = row->median};
-        topics[i].tell(&t);
-        memory_end(t.f);
-        if (length > 0) {
-            text[length - 1] = '\0';
-            each(context, topics[i].topic, text, t.timers);
-        }
-        free(text);
+    if (row->loss.island) {
+        tell_topic(s, row, island, each, context);
+    } else {
+        account_tell_model(s, row, each, context);
     }
 }

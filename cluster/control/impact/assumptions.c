@@ -24,7 +24,7 @@ static struct assumptions in_profile(const struct topology_timers *t, enum assum
          "Cisco IP Telephony SRND, for one CallManager. The model lets a first burst through at "
          "once."},
         {"JTAPI heartbeat", beats(t->jtapi_heartbeat, t->cti_misses), "assumed",
-         "The JTAPI Developers Guide describes it; we found no published default."},
+         "The JTAPI Developers Guide describes it. The number of misses is our choice."},
         {"route point monitors", rate(t->point_monitors_per_s), "design guide",
          "Unified CCE 7.5 SRND, page 3-26."},
         {"phone monitors", rate(t->phone_monitors_per_s), "assumed",
@@ -60,6 +60,19 @@ static void assume(json_t *all, bool matters, const char *sentence)
     if (matters) {
         json_array_append_new(all, json_string(sentence));
     }
+}
+
+static void assume_left_out(json_t *all, bool routes)
+{
+    assume(all, true,
+           "A voice gateway fails only with its place; switches and the carrier never fail here. "
+           "SIP trunks, SRST and recovery numbers are not modelled.");
+    assume(all, routes,
+           "Calls enter through a gateway that registers with a CallManager, and go only to agents "
+           "of the dialled number's PG. CVP, IVR and Finesse servers are not modelled. Real agents "
+           "can take a minute longer to get back to work.");
+    assume(all, routes,
+           "Every loss is unplanned, so the figures do not describe a switch for maintenance.");
 }
 
 json_t *assumptions_list(const struct study *s)
@@ -103,8 +116,8 @@ json_t *assumptions_list(const struct study *s)
     assume(all, routes && t->policies.login == LOGIN_MANUAL,
            "Agents log in again by hand, and the model does not guess how soon.");
     assume(all, places,
-           "The link to a place carries its visible and its private network. Phones without a "
-           "place are outside of every place.");
+           "A lost place takes its phones and gateways with it. The link to a place carries its "
+           "visible and its private network. Devices without a place are outside of every place.");
     assume(all, !places,
            "The file names no places, so the loss of a building or of its link is not computed.");
     assume(all, true,
@@ -125,8 +138,6 @@ json_t *assumptions_list(const struct study *s)
     assume(all, true,
            "Calls in progress include those between two phones. Dropped calls are those of the "
            "moment of the loss, not the callers who fail to get through afterwards.");
-    assume(all, true,
-           "Voice gateways, switches and the carrier never fail here. IVR, SRST and recovery "
-           "numbers are not modelled.");
+    assume_left_out(all, routes);
     return all;
 }

@@ -9,7 +9,7 @@ struct call {
     bool orphaned;        /* its CallManager is lost */
     bool failed;          /* it ended for a reason that no person has */
     bool waited;          /* a customer gave up while nobody was routed */
-    bool inside, outside; /* of a place that is cut off */
+    bool inside, outside; /* of a place that is lost or cut off */
 };
 
 static bool by_a_person(enum reason reason)
@@ -20,7 +20,7 @@ static bool by_a_person(enum reason reason)
 }
 
 static void add_leg(struct call *c, const struct history *h, const struct history_leg *leg,
-                    const struct loss *loss, int64_t lost_us)
+                    const struct loss *loss, int64_t lost_us, int64_t paused_until_us)
 {
     struct device_info info = {0};
     (void)topology_device_place(h->topology, leg->device, &info);
@@ -30,19 +30,28 @@ static void add_leg(struct call *c, const struct history *h, const struct histor
         c->orphaned || leg->preserved || inside ||
         design_has(loss_takes(loss, SERVICE_CALLMANAGER), history_server(h, leg->device, lost_us));
     c->failed = c->failed || (!leg->open && !by_a_person(leg->reason));
-    c->waited = c->waited || (info.kind == DEVICE_KIND_GATEWAY && leg->reason == REASON_ABANDONED);
+    c->waited = c->waited || (info.kind == DEVICE_KIND_GATEWAY && leg->reason == REASON_ABANDONED &&
+                              leg->end_us <= paused_until_us);
     c->inside = c->inside || inside;
     c->outside = c->outside || !inside;
 }
 
-/* The voice of a call runs between its devices: only a cut between those ends a conversation. */
-static enum figure fate_of(const struct call *c, bool routing_paused)
+/* The voice of a call runs between its devices: a conversation ends only with the loss of one of
+ * them, or with a cut between them. */
+static bool is_dropped(const struct call *c, const struct loss *loss)
 {
-    const bool dropped = c->talked ? c->inside && c->outside
-                                   : c->orphaned || c->failed || (c->waited && routing_paused);
-    return dropped       ? FIGURE_CALLS_DROPPED
-           : c->orphaned ? FIGURE_CALLS_PRESERVED
-                         : FIGURE_CALLS_GO_ON;
+    if (!c->talked) {
+        return c->orphaned || c->failed || c->waited;
+    }
+    return c->inside && (c->outside || loss->kind == LOSS_PLACE);
+}
+
+static enum figure fate_of(const struct call *c, const struct loss *loss)
+{
+    if (is_dropped(c, loss)) {
+        return FIGURE_CALLS_DROPPED;
+    }
+    return c->orphaned ? FIGURE_CALLS_PRESERVED : FIGURE_CALLS_GO_ON;
 }
 
 static int by_call(const void *a, const void *b)
@@ -52,7 +61,7 @@ static int by_call(const void *a, const void *b)
 }
 
 void call_outcomes_count(const struct history *h, const struct loss *loss, int64_t lost_us,
-                         int64_t figures[FIGURE_COUNT])
+                         int64_t paused_until_us, int64_t figures[FIGURE_COUNT])
 {
     struct history_leg *up = NULL;
     size_t n = 0, cap = 0;
@@ -68,9 +77,9 @@ void call_outcomes_count(const struct history *h, const struct loss *loss, int64
     for (size_t i = 0; i < n;) {
         struct call call = {.id = up[i].call};
         for (; i < n && call_id_eq(up[i].call, call.id); i++) {
-            add_leg(&call, h, &up[i], loss, lost_us);
+            add_leg(&call, h, &up[i], loss, lost_us, paused_until_us);
         }
-        figures[fate_of(&call, figures[FIGURE_ROUTING_GAP] > 0)]++;
+        figures[fate_of(&call, loss)]++;
     }
     free(up);
 }

@@ -2,6 +2,7 @@
 
 #include "cluster/control/impact/account.h"
 #include "cluster/control/impact/wiring_svg.h"
+#include "cluster/control/terminal/memory.h"
 #include "cluster/recording/page.h"
 
 #include <ctype.h>
@@ -11,11 +12,29 @@
 struct card {
     FILE *f;
     const struct topology *site;
+    const char *shown; /* the loss that the pictures show, if the card has several; else NULL */
+};
+
+/* The words of a loss, to compare cards by. */
+struct wording {
+    const struct study_row *row;
+    char *body, *further;
+    FILE *body_file, *further_file;
+    bool written;
 };
 
 void card_effect(FILE *f, enum study_effect effect)
 {
     fprintf(f, "<span class='pill e%d'>%s</span>", (int)effect, study_effect_text(effect));
+}
+
+void card_result(FILE *f, const struct study_row *row)
+{
+    if (row->loss.island) {
+        fputs("<span class='pill unknown'>" PHRASE_NOT_MODELLED "</span>", f);
+    } else {
+        card_effect(f, row->effect);
+    }
 }
 
 void card_link(FILE *f, const struct study *s, const struct study_row *row)
@@ -49,6 +68,12 @@ static void write_line(void *context, const char *topic, const char *text, uint3
         }
     }
     fputs(timers != 0 ? "</small>" : "", c->f);
+
+    if (c->shown != NULL && strcmp(topic, ACCOUNT_FURTHER) == 0) {
+        fputs("<small>Computed for the loss of ", c->f);
+        page_text(c->f, c->shown);
+        fputs(".</small>", c->f);
+    }
 }
 
 /* `inverse`: the bar is what is missing from 100 percent. */
@@ -103,20 +128,130 @@ static void draw_timeline(FILE *f, const struct topology *t, const struct figure
             phrase_time(run->back.length_us / 1000).text);
 }
 
-void card_write(FILE *f, const struct study *s, const struct study_row *row)
+static void note_line(void *context, const char *topic, const char *text, uint32_t timers)
 {
-    fprintf(f, "<article id=l%d class=e%d><h3>", (int)(row - s->rows), (int)row->effect);
-    card_effect(f, row->effect);
-    fputs("<span>The loss of <b>", f);
-    page_text(f, row->loss.title);
-    fprintf(f, "</b> %s.</span></h3><dl>", phrase_harm(row).text);
-    account_tell(s, row, write_line, &(struct card){f, &s->site});
+    const struct wording *w = context;
+    FILE *f = strcmp(topic, ACCOUNT_FURTHER) == 0 ? w->further_file : w->body_file;
+    fprintf(f, "%s: %s %u\n", topic, text, timers);
+}
+
+static void note_wording(const struct study *s, const struct study_row *row, struct wording *ret)
+{
+    size_t lengths[2] = {0};
+    ret->row = row;
+    ret->body_file = memory_text(&ret->body, &lengths[0]);
+    ret->further_file = memory_text(&ret->further, &lengths[1]);
+
+    fprintf(ret->body_file, "%s\n", phrase_harm(row).text);
+    account_tell(s, row, note_line, ret);
+
+    memory_end(ret->body_file);
+    memory_end(ret->further_file);
+}
+
+static bool joins(const struct wording *first, const struct wording *other)
+{
+    if (other->written || other->row->effect != first->row->effect) {
+        return false;
+    }
+    return strcmp(first->body, other->body) == 0 &&
+           (other->further[0] == '\0' || strcmp(first->further, other->further) == 0);
+}
+
+/* Names the losses from `first` on that share its card, and returns how many they are. */
+static uint32_t write_names(FILE *f, const struct study *s, struct wording *first,
+                            const struct wording *end)
+{
+    uint32_t all = 0;
+    for (const struct wording *w = first; w < end; w++) {
+        all += joins(first, w);
+    }
+
+    uint32_t named = 0;
+    for (struct wording *w = first; w < end; w++) {
+        if (!joins(first, w)) {
+            continue;
+        }
+        if (named++ > 0) {
+            fputs(named == all ? " or " : ", ", f);
+        }
+        fprintf(f, "<b id=l%d>", (int)(w->row - s->rows));
+        page_text(f, w->row->loss.title);
+        fputs("</b>", f);
+        w->written = true;
+    }
+    return all;
+}
+
+static void write_figure(const struct card *c, const struct study_row *row)
+{
+    fputs("<figure>", c->f);
+    if (!row->loss.island) {
+        draw_timeline(c->f, c->site, row->typical);
+    }
+    wiring_svg_draw_loss(c->f, c->site, &row->loss);
+
+    if (c->shown != NULL) {
+        fputs("<figcaption>The loss of ", c->f);
+        page_text(c->f, c->shown);
+        fputs("</figcaption>", c->f);
+    }
+    fputs("</figure>", c->f);
+}
+
+static void write_card(FILE *f, const struct study *s, struct wording *first,
+                       const struct wording *end)
+{
+    const struct study_row *row = first->row;
+    struct card card = {f, &s->site, NULL};
+    if (row->loss.island) {
+        fputs("<article class=unknown><h3>", f);
+    } else {
+        fprintf(f, "<article class=e%d><h3>", (int)row->effect);
+    }
+    card_result(f, row);
+
+    fputs("<span>The loss of ", f);
+    if (write_names(f, s, first, end) > 1) {
+        card.shown = row->loss.title;
+    }
+    fprintf(f, " %s.</span></h3><dl>", phrase_harm(row).text);
+
+    account_tell(s, row, write_line, &card);
     fputs("</dl>", f);
     if (row->effect != STUDY_NONE) {
-        fputs("<figure>", f);
-        draw_timeline(f, &s->site, row->typical);
-        wiring_svg_draw_loss(f, &s->site, &row->loss);
-        fputs("</figure>", f);
+        write_figure(&card, row);
     }
     fputs("</article>\n", f);
+}
+
+/* An island may be as bad as anything, but that is not known: it comes after what stays down. */
+static int rank_of(const struct study_row *row)
+{
+    return row->loss.island ? 2 * STUDY_PARTIAL - 1 : 2 * (int)row->effect;
+}
+
+void card_write_all(FILE *f, const struct study *s)
+{
+    struct wording *all = memory_new(s->rows_n, sizeof *all);
+    struct wording *end = all;
+    for (int rank = 2 * STUDY_OUTAGE; rank >= 0; rank--) {
+        STUDY_EACH (row, s) {
+            if (study_is_listed(row) && rank_of(row) == rank) {
+                note_wording(s, row, end++);
+            }
+        }
+    }
+
+    for (struct wording *w = all; w < end; w++) {
+        if (!w->written) {
+            write_card(f, s, w, end);
+        }
+    }
+
+    for (struct wording *w = all; w < end; w++) {
+        free(w->body);
+        free(w->further);
+    }
+    free(all);
 }

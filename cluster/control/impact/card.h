@@ -6,10 +6,13 @@
 
 #include <stdio.h>
 
-void card_write(FILE *f, const struct study *s, const struct study_row *row);
+/* The cards of all listed losses, worst first. Losses with the same account share a card. */
+void card_write_all(FILE *f, const struct study *s);
 /* The name of a loss, as a link to its card. */
 void card_link(FILE *f, const struct study *s, const struct study_row *row);
 /* An effect as a sign, a word and a colour. */
 void card_effect(FILE *f, enum study_effect effect);
+/* The effect of a loss like that, or that it is not modelled. */
+void card_result(FILE *f, const struct study_row *row);
 
 #endif

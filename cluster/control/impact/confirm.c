@@ -83,9 +83,9 @@ static int64_t lose(const struct loss *loss)
 {
     int64_t at_us = 0;
     DESIGN_EACH (id, loss->procs) {
-        const int64_t made_us = make(break_process(&live.cluster, id, loss->service,
-                                                   loss->silent ? FAULT_HANG : FAULT_CRASH))
-                                    .at_us;
+        const bool hangs = loss->silent || loss_pauses(loss, &live.cluster.topology, id);
+        const enum fault_kind kind = hangs ? FAULT_HANG : FAULT_CRASH;
+        const int64_t made_us = make(break_process(&live.cluster, id, loss->service, kind)).at_us;
         at_us = at_us == 0 ? made_us : at_us;
     }
     return at_us;
@@ -102,7 +102,9 @@ static int64_t repair(const struct loss *loss)
         return at_us;
     }
     DESIGN_EACH (id, loss->silent ? loss->procs : 0) {
-        (void)make(break_process(&live.cluster, id, SERVICE_NONE, FAULT_CRASH));
+        if (!loss_pauses(loss, &live.cluster.topology, id)) {
+            (void)make(break_process(&live.cluster, id, SERVICE_NONE, FAULT_CRASH));
+        }
     }
     DESIGN_EACH (id, loss->procs) {
         outcome_need(break_start(live.desk, &live.cluster, id, loss->service));

@@ -46,6 +46,7 @@ struct reading {
     uint32_t logouts;
     bool closed; /* no number worked at some time since a customer last got through */
     int64_t gap_us, uncontrolled_us, broken_us, away_us;
+    int64_t paused_until_us; /* the end of the last routing pause; 0: there was none */
     bool was_whole;
     struct figures_course course;
 };
@@ -80,6 +81,7 @@ static bool note_gap(struct reading *r, int64_t from_us, int64_t until_us)
     const bool counts = until_us > from_us && (r->closed || until_us - from_us > usual_gap_us(r));
     if (counts) {
         r->gap_us += until_us - from_us;
+        r->paused_until_us = until_us;
         raise_to(&r->longest_gap_us, until_us - from_us);
         memset(&r->course.works[GAUGE_NUMBERS][point_at(r, from_us)], 0,
                point_at(r, until_us) - point_at(r, from_us) + 1);
@@ -139,6 +141,7 @@ static void begin_part(struct reading *r, int64_t from_us, int64_t until_us)
     const struct gauge *g = &r->gauge;
     r->from_us = from_us;
     r->logouts = 0;
+    r->paused_until_us = 0;
     r->closed = r->was_whole = false;
     r->gap_us = r->uncontrolled_us = r->broken_us = r->away_us = 0;
     r->course.length_us = until_us - from_us;
@@ -301,7 +304,10 @@ void figures_find(const struct history *h, const struct play *p, const struct lo
     r.usual_gap_us = play_usual_gap_us(h->topology);
     raise_to(&r.usual_gap_us, 2 * r.longest_gap_us);
     read_loss(&r, p, loss, ret);
-    call_outcomes_count(h, loss, p->lost_us, ret->of);
+    if (ret->of[FIGURE_ROUTING_GAP] == FIGURES_NEVER) {
+        r.paused_until_us = INT64_MAX;
+    }
+    call_outcomes_count(h, loss, p->lost_us, r.paused_until_us, ret->of);
     if (p->end_us > p->back_us) {
         read_return(&r, p, ret);
         count_records(h, p, ret->of);

@@ -12,6 +12,8 @@
 struct search {
     const struct study *study;
     struct findings *all;
+    struct redesign
+        *reliefs; /* by proc.v: the changes of groups that spare a node a larger server */
 };
 
 __attribute__((format(printf, 4, 5))) static struct finding *add(const struct search *s,
@@ -29,6 +31,14 @@ __attribute__((format(printf, 4, 5))) static struct finding *add(const struct se
     return &s->all->at[s->all->n - 1];
 }
 
+/* A place with every phone: no change to the servers can help when it is lost. */
+static bool takes_everybody(const struct search *s, const struct study_row *row)
+{
+    const struct topology *t = &s->study->site;
+    return row->loss.phones > 0 &&
+           row->loss.phones == topology_devices(t) - t->gateways_n - t->dialled_n;
+}
+
 /* The loss of one server, or else of one place, that takes some of both sets, and so leaves
  * something down. */
 static const struct study_row *fatal(const struct search *s, uint64_t some, uint64_t others,
@@ -36,8 +46,8 @@ static const struct study_row *fatal(const struct search *s, uint64_t some, uint
 {
     STUDY_EACH (row, s->study) {
         const uint64_t taken = row->loss.procs;
-        if ((row->loss.kind == LOSS_SERVER || row->loss.kind == LOSS_PLACE) &&
-            row->effect >= STUDY_PARTIAL && (taken & some) != 0 &&
+        if ((row->loss.kind == LOSS_SERVER || row->loss.kind == LOSS_PLACE) && study_spreads(row) &&
+            !takes_everybody(s, row) && (taken & some) != 0 &&
             (all_others ? (others & ~taken) == 0 : (taken & others) != 0)) {
             return row;
         }
@@ -52,11 +62,12 @@ static const char *place_of(const struct search *s, const struct study_row *row)
 
 /* -- The flaws. -- */
 
-static bool has_devices(const struct topology *t, uint32_t group)
+/* Whether the group has a device that outlives the processes in `lost`. */
+static bool has_devices(const struct topology *t, uint32_t group, uint64_t lost)
 {
     struct device_info info;
     for (struct device_id id = {1}; topology_device_place(t, id, &info); id.v++) {
-        if (info.group == group) {
+        if (info.group == group && !design_has(lost, info.fleet)) {
             return true;
         }
     }
@@ -67,9 +78,9 @@ static void find_group(const struct search *s, uint32_t group)
 {
     const struct topology *t = &s->study->site;
     const uint64_t members = design_members(t, group);
-    const struct study_row *row = has_devices(t, group) ? fatal(s, members, members, true) : NULL;
+    const struct study_row *row = fatal(s, members, members, true);
     const char *name = t->groups[group].name;
-    if (row != NULL) {
+    if (row != NULL && has_devices(t, group, row->loss.procs)) {
         struct finding *f =
             row->loss.kind == LOSS_SERVER
                 ? add(s, "group_without_backup", row,
@@ -137,10 +148,25 @@ static void find_wiring(const struct search *s, uint64_t sides)
     }
 }
 
+static void find_gateways(const struct search *s)
+{
+    const struct topology *t = &s->study->site;
+    STUDY_EACH (row, s->study) {
+        const bool takes_all = t->gateways_n > 0 && row->loss.gateways == t->gateways_n;
+        if (study_is_known(row) && takes_all && !takes_everybody(s, row)) {
+            struct finding *f = add(s, "gateways_in_one_place", row,
+                                    "Every voice gateway stands in %s.", place_of(s, row));
+            redesign_gateway(&f->change);
+            return;
+        }
+    }
+}
+
 static void find_login(const struct search *s)
 {
     STUDY_EACH (row, s->study) {
-        if (s->study->site.policies.login == LOGIN_MANUAL && row->median[FIGURE_LEFT_AGENTS] > 0) {
+        if (study_is_known(row) && s->study->site.policies.login == LOGIN_MANUAL &&
+            row->median[FIGURE_LEFT_AGENTS] > 0) {
             redesign_login(&add(s, "login_by_hand", row,
                                 "Agents whose phone was lost have to log in again by hand.")
                                 ->change);
@@ -163,6 +189,7 @@ static void find_flaws(const struct search *s)
             find_wiring(s, sides);
         }
     }
+    find_gateways(s);
     find_login(s);
 }
 
@@ -186,21 +213,38 @@ static const struct study_row *tried(const struct search *s, const struct study_
 {
     const struct study_row *again =
         s->all->trial != NULL ? study_find(s->all->trial, row->loss.id) : NULL;
-    return again != NULL ? again : row;
+    return again != NULL && !again->loss.island ? again : row;
+}
+
+static bool relieves(const struct search *s)
+{
+    for (uint32_t v = 1; v <= PROCS_MAX; v++) {
+        if (s->reliefs[v].groups != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A second gateway helps although the loss still takes one, so study_harm may not show it. */
+static bool spares_trunks(const struct finding *f, const struct study_row *again)
+{
+    return f->change.gateway != NULL && again->effect < STUDY_OUTAGE &&
+           again->median[FIGURE_GATEWAYS_STRANDED] < f->change.site->gateways_n;
 }
 
 static void judge_change(const struct search *s, struct finding *f)
 {
     const struct study_row *again = tried(s, f->row);
-    if (study_harm(again) >= study_harm(f->row)) {
+    if (study_harm(again) >= study_harm(f->row) && !spares_trunks(f, again)) {
         f->change = (struct redesign){.site = f->change.site};
         return;
     }
     if (f->change.text[0] == '\0') {
         snprintf(f->change.text, sizeof f->change.text, "The other changes mend this, too.");
     }
-    snprintf(f->after, sizeof f->after, "Tried%s: the same loss %s.",
-             s->all->n > 1 ? " with all changes" : "", phrase_harm(again).text);
+    snprintf(f->after, sizeof f->after, "With %s, the same loss %s.",
+             s->all->n > 1 || relieves(s) ? "all changes" : "this change", phrase_harm(again).text);
 }
 
 /* The single loss after which a node has the most phones. */
@@ -210,12 +254,44 @@ static const struct study_row *heaviest(const struct study *study, const char *n
     const struct proc_id id = topology_proc_named(&study->site, node);
     const struct study_row *worst = NULL;
     STUDY_EACH (row, study) {
-        if (study_is_single(row) && row->typical->carried[id.v] > *ret_phones) {
+        if (study_is_known(row) && row->typical->carried[id.v] > *ret_phones) {
             *ret_phones = row->typical->carried[id.v];
             worst = row;
         }
     }
     return worst;
+}
+
+/* A change of groups costs nothing, so it goes into the trial before a larger server is advised. */
+static void find_reliefs(const struct search *s)
+{
+    const struct topology *t = &s->study->site;
+    DESIGN_EACH (id, design_kind(t, PROC_NODE)) {
+        uint32_t phones = topology_proc_of(t, id)->capacity;
+        if (phones > 0 && heaviest(s->study, topology_name(t, id), &phones) != NULL) {
+            s->reliefs[id.v].site = &s->all->mended;
+            redesign_relieve(&s->reliefs[id.v], id);
+        }
+    }
+}
+
+static void advise_capacity(const struct search *s, struct finding *f, struct proc_id id)
+{
+    const struct topology_proc *p = topology_proc_of(&s->all->mended, id);
+    uint32_t most = 0;
+    (void)heaviest(s->all->trial != NULL ? s->all->trial : s->study, p->name, &most);
+
+    if (s->reliefs[id.v].groups != 0) {
+        f->change = s->reliefs[id.v];
+    }
+    if (most > p->capacity) {
+        redesign_capacity(&f->change, id, most);
+    } else if (f->change.text[0] == '\0') {
+        snprintf(f->change.text, sizeof f->change.text, "The other changes mend this, too.");
+    }
+    snprintf(f->after, sizeof f->after,
+             "In the mended site, %s carries at most %s after a single loss.", p->name,
+             phrase_count(most, "phone").text);
 }
 
 static void find_capacity(const struct search *s, struct proc_id id)
@@ -239,20 +315,32 @@ static void find_capacity(const struct search *s, struct proc_id id)
                  row != NULL ? "The" : "After the other changes, the", f->row->loss.title,
                  phrase_count(row != NULL ? now : then, "phone").text);
     }
-    redesign_capacity(&f->change, id, now > then ? now : then);
-    snprintf(f->after, sizeof f->after, "No single loss brings it more than %s.",
-             phrase_count(now > then ? now : then, "phone").text);
+    advise_capacity(s, f, id);
+}
+
+/* Whether the findings so far account for the loss: one names its processes, or their changes mend
+ * it. */
+static bool is_told(const struct search *s, const struct study_row *row)
+{
+    for (uint32_t i = 0; i < s->all->n; i++) {
+        if (s->all->at[i].row->loss.procs == row->loss.procs) {
+            return true;
+        }
+    }
+    return !study_spreads(tried(s, row));
 }
 
 static void find_unexplained(const struct search *s, const struct study_row *row)
 {
-    bool told = !study_is_single(row) || row->effect < STUDY_PARTIAL ||
-                tried(s, row)->effect < STUDY_PARTIAL ||
-                loss_is_island(&row->loss, &s->study->site);
-    for (uint32_t i = 0; i < s->all->n; i++) {
-        told = told || s->all->at[i].row->loss.procs == row->loss.procs;
+    if (!study_is_known(row) || !study_spreads(row) || is_told(s, row)) {
+        return;
     }
-    if (!told) {
+
+    if (takes_everybody(s, row)) {
+        (void)add(s, "single_point_of_failure", row, "Every phone stands in %s.", place_of(s, row));
+    } else if (row->loss.kind == LOSS_PLACE) {
+        (void)add(s, "single_point_of_failure", row, "The site depends on %s.", place_of(s, row));
+    } else {
         (void)add(s, "single_point_of_failure", row, "The site depends on %s.", row->loss.title);
     }
 }
@@ -266,10 +354,12 @@ static int worst_first(const void *a, const void *b)
 
 int findings_find(const struct study *study, const struct study_work *work, struct findings *ret)
 {
-    const struct search s = {study, ret};
+    struct redesign reliefs[PROCS_MAX + 1] = {0};
+    const struct search s = {study, ret, reliefs};
     *ret = (struct findings){.mended = study->site};
     find_flaws(&s);
-    const int code = ret->n > 0 ? try_changes(&s, work) : OUTCOME_DONE;
+    find_reliefs(&s);
+    const int code = ret->n > 0 || relieves(&s) ? try_changes(&s, work) : OUTCOME_DONE;
     if (code != OUTCOME_DONE) {
         return code;
     }

@@ -42,13 +42,14 @@ static json_t *loss_json(const struct study *s, const struct study_row *row)
                                 json_integer(row->typical->arrived[id.v]));
         }
     }
-    account_tell(s, row, add_line, account);
-    return json_pack("{s:o, s:s, s:s, s:s++++, s:i, s:b, s:o, s:o, s:o}", "loss",
+    account_tell_model(s, row, add_line, account);
+    json_t *same_as = text_or_null(row->loss.alias ? study_listed(s, row)->loss.id : "");
+    return json_pack("{s:o, s:s, s:s, s:s++++, s:i, s:b, s:b, s:o, s:o, s:o, s:o}", "loss",
                      json_text_of(row->loss.id), "kind", loss_word(row->loss.kind), "effect",
                      study_effect_word(row->effect), "summary", "The loss of ", row->loss.title,
                      " ", phrase_harm(row).text, ".", "seeds", (int)row->seeds, "stands",
-                     study_stands(row), "phones_move_to", moves, "figures", figures, "account",
-                     account);
+                     study_stands(row), "modelled", !row->loss.island, "same_as", same_as,
+                     "phones_move_to", moves, "figures", figures, "account", account);
 }
 
 static json_t *finding_json(const struct finding *f)

@@ -49,32 +49,76 @@ static int64_t longest_ms(const struct study_row *row)
     return ms;
 }
 
-static void write_answer(FILE *f, const struct impact_site *site)
+static void write_harm(FILE *f, const struct study_row *row)
 {
-    const struct study *s = site->study;
-    char names[DESIGN_NAMES_LEN];
+    element(f, "The loss of ", row->loss.title, " ");
+    fprintf(f, "%s. ", phrase_harm(row).text);
+}
+
+/* `worst` has been named already; NULL: nothing stays down. */
+static void write_servers(FILE *f, const struct study *s, const struct study_row *worst)
+{
+    uint64_t weak = critical(s);
+    const char *end = ". ";
+    if (worst != NULL && worst->loss.kind == LOSS_SERVER) {
+        weak &= ~worst->loss.procs;
+        end = " either. ";
+    }
+    if (weak != 0) {
+        char names[DESIGN_NAMES_LEN];
+        element(f, "The site does not recover by itself from the loss of ",
+                design_names(&s->site, weak, " or ", names), end);
+    }
+    if (critical(s) == design_servers(&s->site)) {
+        return;
+    }
+
     int64_t longest = 0;
     STUDY_EACH (row, s) {
         const bool counts = row->loss.kind == LOSS_SERVER && row->effect == STUDY_RECOVERS;
-        longest = counts && longest_ms(row) > longest ? longest_ms(row) : longest;
+        if (counts && longest_ms(row) > longest) {
+            longest = longest_ms(row);
+        }
     }
+
+    if (worst == NULL) {
+        fputs("<b>The site survives the loss of any one server</b>", f);
+    } else {
+        fprintf(f, "The site survives the loss of any %s server",
+                critical(s) != 0 ? "other" : "one");
+    }
+    if (longest > 0) {
+        fprintf(f, ", with interruptions of up to about %s", phrase_time(longest).text);
+    }
+    fputs(". ", f);
+}
+
+/* Every place; of the links, those that are unknown, and those to a place without servers. */
+static void write_places(FILE *f, const struct study *s, const struct study_row *worst)
+{
+    STUDY_EACH (row, s) {
+        const bool branch = (row->loss.procs & design_servers(&s->site)) == 0;
+        const bool named = row->loss.kind == LOSS_PLACE || row->loss.island || branch;
+        if (named && study_is_listed(row) && row != worst) {
+            write_harm(f, row);
+        }
+    }
+}
+
+static void write_answer(FILE *f, const struct impact_site *site)
+{
+    const struct study_row *worst = study_worst(site->study);
     fputs("<p class=answer>", f);
-    if (critical(s) != 0) {
-        element(f, "<b>The site does not recover by itself from the loss of ",
-                design_names(&s->site, critical(s), " or ", names), ".</b> ");
+    if (worst != NULL) {
+        fputs("<b>", f);
+        write_harm(f, worst);
+        fputs("</b>", f);
     }
-    if (critical(s) != design_servers(&s->site)) {
-        fputs(critical(s) != 0 ? "It survives the loss of any other server"
-                               : "<b>The site survives the loss of any one server</b>",
-              f);
-        fprintf(f, "%s. ",
-                longest > 0
-                    ? phrase_of(", with interruptions of up to about %s", phrase_time(longest).text)
-                          .text
-                    : "");
-    }
+
+    write_servers(f, site->study, worst);
+    write_places(f, site->study, worst);
     if (site->findings.n > 0) {
-        fprintf(f, "Its design has %s.", phrase_count(site->findings.n, "flaw").text);
+        fprintf(f, "The design has %s.", phrase_count(site->findings.n, "flaw").text);
     }
     fputs("</p>", f);
 }
@@ -87,8 +131,8 @@ static void write_head(FILE *f, const struct impact *i)
     const struct study *s = i->site.study;
     uint32_t counts[STUDY_EFFECTS] = {0}, all = 0;
     STUDY_EACH (row, s) {
-        counts[row->effect] += study_is_single(row);
-        all += study_is_single(row);
+        counts[row->effect] += study_is_known(row);
+        all += study_is_known(row);
     }
     element(f, "<header><p class=site>What happens when a server is lost</p><h1>", s->site.name,
             "</h1>");
@@ -107,8 +151,10 @@ static void write_findings(FILE *f, const struct impact_site *site, bool named)
 {
     element(f, named ? "<section class=long><h2>Findings for " : "<section class=long><h2>Findings",
             named ? site->label : "", "</h2>");
-    fputs(site->findings.n == 0 ? "None. The design has no single point of failure.<ol>" : "<ol>",
-          f);
+    if (site->findings.n == 0) {
+        fprintf(f, "None. %s", phrase_no_findings(site->study));
+    }
+    fputs("<ol>", f);
     for (uint32_t n = 0; n < site->findings.n; n++) {
         const struct finding *one = &site->findings.at[n];
         element(f, "<li><p><b>", one->reason, "</b> ");
@@ -131,37 +177,45 @@ static void write_cell(FILE *f, const char *label, struct phrase value)
     }
 }
 
+static void write_figures(FILE *f, const struct study_row *row)
+{
+    if (row->loss.island) {
+        fputs("<td colspan=5 class=why>Unified CM goes on as an island; the model does not.", f);
+        return;
+    }
+    write_cell(f, "No routing", phrase_routing(row));
+    write_cell(f, "Phones out", phrase_out(row, GAUGE_PHONES));
+    write_cell(f, "Agents out", phrase_out(row, GAUGE_AGENTS));
+    write_cell(f, "Calls dropped", phrase_number(row->median[FIGURE_CALLS_DROPPED]));
+    write_cell(f, "Records missing", phrase_number(row->median[FIGURE_RECORDS_MISSING]));
+}
+
 static void write_matrix(FILE *f, const struct study *s)
 {
-    bool islands = false;
     fputs("<section class=long><h2>Every single loss</h2><p class=lead>A time is that of the last "
           "phone or agent to come back. "
           "“Part” means that only the calls to some dialled numbers, or through some gateways, "
           "fail.</p><table "
           "class=matrix><thead><tr><th>Loss of<th>Effect"
-          "<th>No routing<th>Phones out<th>Agents out<th>Calls dropped<tbody>",
+          "<th>No routing<th>Phones out<th>Agents out<th>Calls dropped<th>Records missing<tbody>",
           f);
+    const struct study_row *before = NULL;
     STUDY_EACH (row, s) {
-        if (!study_is_single(row)) {
+        if (!study_is_listed(row)) {
             continue;
         }
-        if (row == s->rows || row[-1].loss.kind != row->loss.kind) {
-            fprintf(f, "<tr class=kind><th colspan=6>%s", loss_heading(row->loss.kind));
+        if (before == NULL || before->loss.kind != row->loss.kind) {
+            fprintf(f, "<tr class=kind><th colspan=7>%s", loss_heading(row->loss.kind));
         }
+        before = row;
+
         fputs("<tr><td>", f);
         card_link(f, s, row);
-        fputs(loss_is_island(&row->loss, &s->site) ? " *<td>" : "<td>", f);
-        islands = islands || loss_is_island(&row->loss, &s->site);
-        card_effect(f, row->effect);
-        write_cell(f, "No routing", phrase_routing(row));
-        write_cell(f, "Phones out", phrase_out(row, GAUGE_PHONES));
-        write_cell(f, "Agents out", phrase_out(row, GAUGE_AGENTS));
-        write_cell(f, "Calls dropped", phrase_number(row->median[FIGURE_CALLS_DROPPED]));
+        fputs("<td>", f);
+        card_result(f, row);
+        write_figures(f, row);
     }
-    fprintf(f, "</table>%s</section>\n",
-            islands ? "<p class=note>* Unified CM keeps local calls going where the model does "
-                      "not; the card of the loss explains it.</p>"
-                    : "");
+    fputs("</table></section>\n", f);
 }
 
 static void write_both(void *context, const struct study_row *one, const struct study_row *other)
@@ -171,12 +225,11 @@ static void write_both(void *context, const struct study_row *one, const struct 
     for (int n = 0; n < 2; n++) {
         fputs("<td>", context);
         if (rows[n] != NULL) {
-            card_effect(context, rows[n]->effect);
+            card_result(context, rows[n]);
         }
-        element(context, " ",
-                rows[n] == NULL || rows[n]->effect == STUDY_RECOVERS ? phrase_brief(rows[n]).text
-                                                                     : "",
-                "");
+        if (rows[n] == NULL || (rows[n]->effect == STUDY_RECOVERS && !rows[n]->loss.island)) {
+            element(context, " ", phrase_brief(rows[n]).text, "");
+        }
     }
 }
 
@@ -231,18 +284,15 @@ static void write_pairs(FILE *f, const struct study *s)
 
 static void write_cards(FILE *f, const struct study *s)
 {
-    fputs("<h2>Each loss in detail, worst first</h2><p class=lead>In a timeline, a solid bar is "
+    fputs("<p class=paper>This is a summary. The HTML file also has a card for each loss, the "
+          "timers, and the description of the site.</p><div class=detail><h2>Each loss in detail, "
+          "worst first</h2><p class=lead>In a timeline, a solid bar is "
           "the share that is out of service; "
           "a pale bar is the share of phones on a backup. A phone or agent in a call counts as out "
           "from the end of that call.</p>\n",
           f);
-    for (int effect = STUDY_OUTAGE; effect >= 0; effect--) {
-        STUDY_EACH (row, s) {
-            if (study_is_single(row) && (int)row->effect == effect) {
-                card_write(f, s, row);
-            }
-        }
-    }
+    card_write_all(f, s);
+    fputs("</div>", f);
 }
 
 static void write_basis(FILE *f, const struct study *s)
@@ -254,7 +304,7 @@ static void write_basis(FILE *f, const struct study *s)
     }
     json_decref(assumptions);
     fprintf(f,
-            "</ul></section><section><h2>Timers (profile "
+            "</ul></section><section class=detail><h2>Timers (profile "
             "%s)</h2><table><tr><th>Timer<th>Value<th>Source",
             s->site.timers.profile);
     for (enum assumptions_timer timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
@@ -288,6 +338,7 @@ void impact_page_write(FILE *f, const struct impact *i)
     if (i->against.study != NULL) {
         write_against(f, i);
     }
+    write_matrix(f, s);
     fputs("<section><h2>Who is wired to whom</h2><p class=lead>Phones register with their first "
           "CallManager (solid) or a backup (dashed). "
           "Each side of a Peripheral Gateway (PG) uses the CTI Manager of one node. A thick grey "
@@ -296,7 +347,6 @@ void impact_page_write(FILE *f, const struct impact *i)
           f);
     wiring_svg_draw(f, &s->site, critical(s));
     fputs("</section>\n", f);
-    write_matrix(f, s);
     write_pairs(f, s);
     write_cards(f, s);
     write_basis(f, s);

@@ -8,6 +8,9 @@ static const char summary[] =
     ".e1{--tone:var(--dim);--tone-bg:var(--dim-bg);--sign:'↻'}"
     ".e2{--tone:var(--fail);--tone-bg:var(--fail-bg);--sign:'◐'}"
     ".e3{--tone:var(--fail);--tone-bg:var(--fail-bg);--sign:'✕'}"
+    ".unknown{--tone:var(--dim);--tone-bg:var(--dim-bg);--sign:'?'}"
+    ".why,figcaption{color:var(--soft)}figcaption{font-size:.8em;text-align:center}"
+    ".paper{display:none}"
     ".pill::before,.pairs td::before{content:var(--sign) ' '}"
     ".pill.e3,.pairs .e3{background:var(--fail);color:var(--card)}"
     "main{overflow-wrap:break-word}header{padding:14px 2px 4px}h1{font-size:34px}"
@@ -33,11 +36,12 @@ static const char summary[] =
 
 /* Cards, and their two pictures. */
 static const char cards[] =
-    "main>h2{margin:26px 2px 4px}main>.lead{margin-inline:2px}"
+    "div.detail>h2{margin:26px 2px 4px}div.detail>.lead{margin-inline:2px}"
     "article{display:grid;grid-template-columns:minmax(0,3fr) minmax(0,2fr);gap:0 26px;"
     "margin-top:10px;padding:12px 18px;background:var(--card);border:1px solid var(--line);"
-    "border-radius:12px;break-inside:avoid}article:target{outline:2px solid var(--n0)}"
+    "border-radius:12px;break-inside:avoid}article:has(:target){outline:2px solid var(--n0)}"
     "article.e0{display:block;padding-block:7px;margin-top:6px}"
+    "h3 b{scroll-margin-top:24px}"
     "h3{grid-column:1/-1;display:flex;gap:10px;align-items:baseline;margin:0;font:inherit}"
     "article:not(.e0) h3{font-size:1.1em}h3>span+span{min-width:0}"
     "article dl{display:grid;grid-template-columns:9.6em minmax(0,1fr);gap:4px 10px;"
@@ -75,12 +79,10 @@ static const char narrow[] =
     "span,pre,code,.pairs,.note{font-size:9.5px}"
     "h2{font-size:14px}h2,.lead,tr.kind{break-after:avoid}p.lead{max-width:none}header "
     ".answer{font-size:14px}"
-    "section{border:0;padding:4px 0}article{padding:8px 12px;margin-top:6px;border-radius:6px}"
-    "article.e0{padding-block:3px;margin-top:3px}article dl{gap:2px 8px}td,.matrix "
-    "td{padding-block:2px}"
+    "section{border:0;padding:4px 0}td,.matrix td{padding-block:2px}"
     ".matrix tbody th{padding:6px 0 2px}.many td{padding:1px "
     "4px}section>.wiring{max-width:var(--w)}"
-    "a{text-decoration:none}details{display:none}}";
+    "a{text-decoration:none}details,.detail{display:none}.paper{display:block}}";
 
 void impact_style_write(FILE *f)
 {

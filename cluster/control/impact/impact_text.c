@@ -22,21 +22,25 @@ __attribute__((format(printf, 3, 4))) static void say(int indent, const char *la
     free(text);
 }
 
+static void add_row(struct table *t, const struct study_row *row)
+{
+    table_row(t);
+    table_cell(t, "%s", row->loss.id);
+    table_cell(t, "%s", study_effect_text(row->effect));
+    table_cell(t, "%s", phrase_routing(row).text);
+    table_cell(t, "%s", phrase_out(row, GAUGE_PHONES).text);
+    table_cell(t, "%s", phrase_out(row, GAUGE_AGENTS).text);
+    table_number(t, row->median[FIGURE_CALLS_DROPPED] > 0,
+                 (uint64_t)row->median[FIGURE_CALLS_DROPPED]);
+}
+
 uint32_t impact_text_table(const struct study *s, uint32_t lines_max)
 {
     struct table *t = TABLE_OF(COLUMN_LOSS, COLUMN_EFFECT, COLUMN_NO_ROUTING, COLUMN_PHONES_OUT,
                                COLUMN_AGENTS_OUT, COLUMN_DROPS);
     STUDY_EACH (row, s) {
-        if (study_is_single(row) && (row->effect != STUDY_NONE || row->loss.kind == LOSS_SERVER)) {
-            table_row(t);
-            table_cell(t, "%s", row->loss.id);
-            table_cell(t, "%s%s", study_effect_text(row->effect),
-                       loss_is_island(&row->loss, &s->site) ? "*" : "");
-            table_cell(t, "%s", phrase_routing(row).text);
-            table_cell(t, "%s", phrase_out(row, GAUGE_PHONES).text);
-            table_cell(t, "%s", phrase_out(row, GAUGE_AGENTS).text);
-            table_number(t, row->median[FIGURE_CALLS_DROPPED] > 0,
-                         (uint64_t)row->median[FIGURE_CALLS_DROPPED]);
+        if (study_is_known(row) && (row->effect != STUDY_NONE || row->loss.kind == LOSS_SERVER)) {
+            add_row(t, row);
         }
     }
     return table_end_within(&t, lines_max);
@@ -45,12 +49,13 @@ uint32_t impact_text_table(const struct study *s, uint32_t lines_max)
 static bool is_harmless(const struct study *s, const struct study_row *row)
 {
     (void)s;
-    return study_is_single(row) && row->effect == STUDY_NONE && row->loss.kind != LOSS_SERVER;
+    return study_is_known(row) && row->effect == STUDY_NONE && row->loss.kind != LOSS_SERVER;
 }
 
 static bool is_island(const struct study *s, const struct study_row *row)
 {
-    return loss_is_island(&row->loss, &s->site);
+    (void)s;
+    return study_is_listed(row) && row->loss.island;
 }
 
 static bool is_fatal_pair(const struct study *s, const struct study_row *row)
@@ -85,7 +90,7 @@ static void print_findings(const struct impact_site *site)
     say(0, "", "%s: %s, timers %s", site->label, phrase_size(site->study).text,
         site->study->site.timers.profile);
     if (site->findings.n == 0) {
-        say(0, "", "No findings: the design has no single point of failure.");
+        say(0, "", "No findings. %s", phrase_no_findings(site->study));
     }
     for (uint32_t n = 0; n < site->findings.n; n++) {
         const struct finding *f = &site->findings.at[n];
@@ -156,7 +161,7 @@ void impact_text_print(const struct impact *i)
     } else {
         (void)impact_text_table(s, UINT32_MAX);
         putchar('\n');
-        list(s, "* Unified CM keeps local calls going where the model does not", is_island);
+        list(s, "Not modelled, because Unified CM goes on as an island behind the cut", is_island);
         list(s, "No effect", is_harmless);
         list(s, "Pairs of servers that must not fail together", is_fatal_pair);
     }

@@ -3,6 +3,8 @@
 #include "cluster/control/terminal/memory.h"
 #include "node/base/members.h"
 
+#include <string.h>
+
 #define ROW(name, word, heading) [LOSS_##name] = {#word, heading},
 static const char *const kinds[][2] = {LOSS_MAP(ROW)};
 
@@ -21,9 +23,19 @@ bool loss_is_cut(const struct loss *loss)
     return loss->kind == LOSS_NETWORK || loss->kind == LOSS_PRIVATE || loss->kind == LOSS_WAN;
 }
 
-bool loss_is_island(const struct loss *loss, const struct topology *t)
+bool loss_group_is_in(const struct topology *t, uint32_t group, uint64_t fleets)
 {
-    return (loss->procs & design_kind(t, PROC_FLEET)) != 0;
+    for (uint32_t i = 0; i < t->phones_n; i++) {
+        if (t->phones[i].group == group && design_has(fleets, t->phones[i].fleet)) {
+            return true;
+        }
+    }
+    for (uint32_t i = 0; i < t->gateways_n; i++) {
+        if (t->gateways[i].group == group && design_has(fleets, t->gateways[i].fleet)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 uint64_t loss_takes(const struct loss *loss, enum service service)
@@ -31,6 +43,11 @@ uint64_t loss_takes(const struct loss *loss, enum service service)
     const bool spared =
         loss->service != SERVICE_NONE && service != loss->service && service != SERVICE_CTIMANAGER;
     return loss->kind == LOSS_PRIVATE || spared ? 0 : loss->procs;
+}
+
+bool loss_pauses(const struct loss *loss, const struct topology *t, struct proc_id id)
+{
+    return loss->kind == LOSS_PLACE && design_has(loss->procs & design_kind(t, PROC_FLEET), id);
 }
 
 void loss_parts(const struct loss *loss, const struct topology *t, uint64_t *ret_from,
@@ -65,10 +82,13 @@ static void name(struct loss *l, const struct topology *t)
         snprintf(l->title, sizeof l->title, "the private network of %s and %s", p->name, other);
         return;
     case LOSS_PLACE:
+        snprintf(l->id, sizeof l->id, "place:%s", p->place);
+        snprintf(l->title, sizeof l->title, "%s in %s",
+                 l->phones + l->gateways > 0 ? "everything" : "all servers", p->place);
+        return;
     case LOSS_WAN:
-        snprintf(l->id, sizeof l->id, "%s:%s", loss_word(l->kind), p->place);
-        snprintf(l->title, sizeof l->title, "%s %s",
-                 l->kind == LOSS_WAN ? "the link to" : "all servers in", p->place);
+        snprintf(l->id, sizeof l->id, "wan:%s", p->place);
+        snprintf(l->title, sizeof l->title, "the link to %s", p->place);
         return;
     case LOSS_PAIR:
         snprintf(l->id, sizeof l->id, "%s+%s", p->name, other);
@@ -97,17 +117,68 @@ static void add_networks(struct loss_list *all, const struct topology *t)
     }
 }
 
-/* Each place once, with those of `whom` that stand there. */
-static void add_places(struct loss_list *all, const struct topology *t, enum loss_kind kind,
-                       uint64_t whom)
+/* Each place once, with its servers and its fleets. A place can be lost if it has a server, and has
+ * a link if a server stands elsewhere. */
+static void add_places(struct loss_list *all, const struct topology *t, enum loss_kind kind)
 {
-    DESIGN_EACH (id, whom) {
-        const uint64_t there = design_place(t, id) & whom;
-        const bool has_link = (design_servers(t) & ~there) != 0;
-        if (proc_id_eq(design_first(there), id) && (kind == LOSS_PLACE || has_link)) {
+    const uint64_t servers = design_servers(t);
+    const uint64_t placed = servers | design_kind(t, PROC_FLEET);
+    DESIGN_EACH (id, placed) {
+        const uint64_t there = design_place(t, id) & placed;
+        const uint64_t needed = kind == LOSS_PLACE ? there : ~there;
+        if (proc_id_eq(design_first(there), id) && (servers & needed) != 0) {
             add(all, kind, there, SERVICE_NONE);
         }
     }
+}
+
+static void count_devices(struct loss *l, const struct topology *t)
+{
+    if ((l->procs & design_kind(t, PROC_FLEET)) == 0) {
+        return;
+    }
+
+    struct device_info device;
+    for (struct device_id id = {1}; topology_device_place(t, id, &device); id.v++) {
+        if (design_has(l->procs, device.fleet)) {
+            l->phones += device.kind == DEVICE_KIND_PHONE;
+            l->gateways += device.kind == DEVICE_KIND_GATEWAY;
+        }
+    }
+
+    struct agent_info agent;
+    for (uint32_t i = 0; topology_agent(t, i, &agent); i++) {
+        l->agents +=
+            topology_device_place(t, agent.device, &device) && design_has(l->procs, device.fleet);
+    }
+}
+
+static bool makes_island(const struct loss *l, const struct topology *t)
+{
+    for (uint32_t group = 0; group < t->groups_n && l->kind == LOSS_WAN; group++) {
+        if ((design_members(t, group) & l->procs) != 0 && loss_group_is_in(t, group, l->procs)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Two links that part the site in the same way are one. The model is right for an end that makes no
+ * island, so that end is shown. */
+static void join_ends(struct loss *one, struct loss *other, const struct topology *t)
+{
+    const uint64_t placed = design_servers(t) | design_kind(t, PROC_FLEET);
+    if (one->kind != LOSS_WAN || other->kind != LOSS_WAN || (one->procs | other->procs) != placed) {
+        return;
+    }
+
+    snprintf(one->title, sizeof one->title, "the link between %s and %s",
+             topology_proc_of(t, design_first(one->procs))->place,
+             topology_proc_of(t, design_first(other->procs))->place);
+    memcpy(other->title, one->title, sizeof other->title);
+
+    one->alias = one->island && !other->island;
+    other->alias = !one->alias;
 }
 
 struct loss_list loss_list(const struct topology *t, bool crash)
@@ -126,8 +197,8 @@ struct loss_list loss_list(const struct topology *t, bool crash)
         }
     }
     add_networks(&all, t);
-    add_places(&all, t, LOSS_PLACE, servers);
-    add_places(&all, t, LOSS_WAN, servers | design_kind(t, PROC_FLEET));
+    add_places(&all, t, LOSS_PLACE);
+    add_places(&all, t, LOSS_WAN);
     DESIGN_EACH (id, servers) {
         DESIGN_EACH (later, servers & ~(2 * design_bit(id) - 1)) {
             add(&all, LOSS_PAIR, design_bit(id) | design_bit(later), SERVICE_NONE);
@@ -135,7 +206,12 @@ struct loss_list loss_list(const struct topology *t, bool crash)
     }
     for (uint32_t i = 0; i < all.n; i++) {
         all.at[i].silent = loss_is_cut(&all.at[i]) || (all.at[i].kind != LOSS_SERVICE && !crash);
+        all.at[i].island = makes_island(&all.at[i], t);
+        count_devices(&all.at[i], t);
         name(&all.at[i], t);
+    }
+    for (uint32_t i = 1; i < all.n; i++) {
+        join_ends(&all.at[i - 1], &all.at[i], t);
     }
     return all;
 }

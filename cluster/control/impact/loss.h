@@ -25,9 +25,16 @@ struct loss {
     enum loss_kind kind;
     uint64_t procs; /* that die or are cut off; of a private network, its two ends */
     enum service service;
-    bool silent;                /* no connection is closed: only missed heartbeats tell */
-    char id[LOSS_ID_LEN];       /* "sub1", "sub1:ctimanager", "wan:Leeds" */
-    char title[LOSS_TITLE_LEN]; /* "the CTI Manager of sub1" */
+    bool silent; /* no connection is closed: only missed heartbeats tell */
+    /* The cut leaves devices together with a CallManager of their group. Unified CM serves them as
+     * an island and the model does not (ADR 0005), so its figures do not describe the site. */
+    bool island;
+    /* A site with two places has one link, and a name for each end. This loss is the second name;
+     * the loss with all other processes is shown in its place. */
+    bool alias;
+    uint32_t phones, gateways, agents; /* in the place that is lost or cut off */
+    char id[LOSS_ID_LEN];              /* "sub1", "sub1:ctimanager", "wan:Leeds" */
+    char title[LOSS_TITLE_LEN];        /* "the CTI Manager of sub1" */
 };
 
 struct loss_list {
@@ -40,11 +47,14 @@ struct loss_list loss_list(const struct topology *t, bool crash);
 const char *loss_word(enum loss_kind kind);
 const char *loss_heading(enum loss_kind kind);
 bool loss_is_cut(const struct loss *loss);
-/* Whether it cuts phones off: then the model and Unified CM differ (ADR 0005). */
-bool loss_is_island(const struct loss *loss, const struct topology *t);
+/* Whether the group has phones or gateways in one of these fleets. */
+bool loss_group_is_in(const struct topology *t, uint32_t group, uint64_t fleets);
 /* The processes that the loss disables; with a service, the nodes that cannot provide it. A CTI
  * Manager needs the CallManager of its node. */
 uint64_t loss_takes(const struct loss *loss, enum service service);
+/* Whether the process is a fleet of a lost place. Its devices fall silent, but the fleet is only
+ * paused, because its call log is the source of the figures. */
+bool loss_pauses(const struct loss *loss, const struct topology *t, struct proc_id id);
 /* The two parts of a cut. */
 void loss_parts(const struct loss *loss, const struct topology *t, uint64_t *ret_from,
                 uint64_t *ret_to);

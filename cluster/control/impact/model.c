@@ -41,10 +41,15 @@ static int64_t set(void *context, const struct loss *loss, bool on)
         targets = design_bit(design_first(targets));
     }
     DESIGN_EACH (id, targets) {
-        fault.target = id;
+        struct sim_fault own = fault;
+        own.target = id;
+        if (loss_pauses(loss, &m->topology, id)) {
+            own.kind = FAULT_HANG;
+        }
+
         if (!on) {
-            sim_world_mend(m->world, &fault);
-        } else if (!sim_world_break(m->world, &fault)) {
+            sim_world_mend(m->world, &own);
+        } else if (!sim_world_break(m->world, &own)) {
             UNREACHABLE("a warm site has all that it can lose");
         }
     }
@@ -102,6 +107,13 @@ void model_lose(struct model *m, const struct loss *loss, bool and_back, struct 
     struct history h;
     struct history_row *rows = NULL;
     play_loss(&m->play, loss, and_back);
+    DESIGN_EACH (id, loss->procs) {
+        /* A fleet has to run to write its call log. */
+        if (!and_back && loss_pauses(loss, &m->topology, id)) {
+            sim_world_mend(m->world, &(struct sim_fault){.kind = FAULT_HANG, .target = id});
+        }
+    }
+
     sim_world_finish(m->world);
     sim_world_history(m->world, &h, &rows);
     memory_need(history_prepare(&h) == ERR_OK);

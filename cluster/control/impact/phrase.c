@@ -39,6 +39,29 @@ struct phrase phrase_count(int64_t n, const char *noun)
     return phrase_of("%s %s%s", phrase_number(n).text, noun, n == 1 ? "" : "s");
 }
 
+struct phrase phrase_share(int64_t n, int64_t all, const char *noun)
+{
+    if (all == 1) {
+        return phrase_of("the only %s", noun);
+    }
+    if (n == all) {
+        return phrase_of("all %s", phrase_count(all, noun).text);
+    }
+    return phrase_of("%s of the %s", phrase_number(n).text, phrase_count(all, noun).text);
+}
+
+struct phrase phrase_devices(int64_t phones, int64_t gateways)
+{
+    if (gateways == 0) {
+        return phrase_count(phones, "phone");
+    }
+    if (phones == 0) {
+        return phrase_count(gateways, "gateway");
+    }
+    return phrase_of("%s and %s", phrase_count(phones, "phone").text,
+                     phrase_count(gateways, "gateway").text);
+}
+
 struct phrase phrase_figure(enum figure figure, int64_t value)
 {
     return figures_is_time(figure) ? phrase_time(value) : phrase_number(value);
@@ -70,6 +93,9 @@ static struct phrase lasting_harm(const int64_t *of)
 struct phrase phrase_harm(const struct study_row *row)
 {
     const int64_t *of = row->median;
+    if (row->loss.island) {
+        return phrase_of("is " PHRASE_NOT_MODELLED);
+    }
     if (row->effect >= STUDY_PARTIAL) {
         return lasting_harm(of);
     }
@@ -103,17 +129,28 @@ struct phrase phrase_routing(const struct study_row *row)
 {
     const int64_t *of = row->median;
     const int64_t gap = of[FIGURE_ROUTING_GAP];
-    const int64_t part = of[of[FIGURE_NUMBERS_MAX] > of[FIGURE_GATEWAYS_MAX] ? FIGURE_NUMBERS_MAX
-                                                                             : FIGURE_GATEWAYS_MAX];
-    return gap == FIGURES_NEVER              ? phrase_of("stops")
-           : of[FIGURE_NUMBERS_STRANDED] > 0 ? phrase_of("part stops")
-           : part > 2 * gap                  ? phrase_of("part %s", phrase_time(part).text)
-           : gap > 0                         ? phrase_time(gap)
-                                             : phrase_of("-");
+    if (gap == FIGURES_NEVER) {
+        return phrase_of("stops");
+    }
+    if (of[FIGURE_NUMBERS_STRANDED] + of[FIGURE_GATEWAYS_STRANDED] > 0) {
+        return phrase_of("part stops");
+    }
+
+    int64_t part = of[FIGURE_NUMBERS_MAX];
+    if (of[FIGURE_GATEWAYS_MAX] > part) {
+        part = of[FIGURE_GATEWAYS_MAX];
+    }
+    if (part > 2 * gap) {
+        return phrase_of("part %s", phrase_time(part).text);
+    }
+    return gap > 0 ? phrase_time(gap) : phrase_of("-");
 }
 
 struct phrase phrase_brief(const struct study_row *row)
 {
+    if (row != NULL && row->loss.island) {
+        return phrase_of(PHRASE_NOT_MODELLED);
+    }
     if (row == NULL || row->effect != STUDY_RECOVERS) {
         return phrase_of("%s", row != NULL ? study_effect_text(row->effect) : "not in this design");
     }
@@ -134,6 +171,15 @@ struct phrase phrase_size(const struct study *s)
                      phrase_count(topology_devices(t) - t->gateways_n - t->dialled_n, "phone").text,
                      phrase_count(topology_agents_total(t), "agent").text,
                      phrase_count(members_count(design_servers(t)), "server").text);
+}
+
+const char *phrase_no_findings(const struct study *s)
+{
+    if (study_worst(s) != NULL) {
+        return "In the single losses that are modelled, only the devices and agents in the "
+               "affected place stay down.";
+    }
+    return "The site recovers by itself from every single loss that is modelled.";
 }
 
 struct phrase phrase_seeds(const struct study *s)

@@ -4,7 +4,8 @@
 
 #include "cluster/control/impact/study.h"
 
-#define PHRASE_LEN 200
+#define PHRASE_LEN          200
+#define PHRASE_NOT_MODELLED "not modelled" /* in place of the effect of an island */
 
 struct phrase {
     char text[PHRASE_LEN];
@@ -17,6 +18,10 @@ struct phrase phrase_time(int64_t ms);
 struct phrase phrase_number(int64_t n);
 /* "1 phone", "1,000 phones" */
 struct phrase phrase_count(int64_t n, const char *noun);
+/* "1 of the 2 gateways", "all 3 gateways", "the only gateway" */
+struct phrase phrase_share(int64_t n, int64_t all, const char *noun);
+/* "300 phones and 1 gateway", without a count that is 0 */
+struct phrase phrase_devices(int64_t phones, int64_t gateways);
 /* One value of a figure; from its least to its most over the seeds. */
 struct phrase phrase_figure(enum figure figure, int64_t value);
 struct phrase phrase_range(const struct study_row *row, enum figure figure);
@@ -31,6 +36,8 @@ struct phrase phrase_routing(const struct study_row *row);
 struct phrase phrase_brief(const struct study_row *row_or_null);
 /* "1,000 phones, 350 agents, 7 servers" */
 struct phrase phrase_size(const struct study *s);
+/* What a study without findings shows. */
+const char *phrase_no_findings(const struct study *s);
 /* How many seeds the figures are from, and how far these differ. */
 struct phrase phrase_seeds(const struct study *s);
 

@@ -54,9 +54,11 @@ static int64_t notice_us(const struct topology *t, const struct loss *loss)
     const uint64_t watched = design_used(t) | design_kind(t, PROC_PG) | design_kind(t, PROC_FLEET);
     const int64_t quick =
         t->timers.mesh_heartbeat.us * t->timers.mesh_misses + t->timers.node_down_after.us;
-    return quick + (loss->silent && (loss_takes(loss, SERVICE_NONE) & watched) != 0
-                        ? silence_us(&t->timers)
-                        : 0);
+    const bool silent = loss->silent || loss->phones + loss->gateways > 0;
+    if (silent && (loss_takes(loss, SERVICE_NONE) & watched) != 0) {
+        return quick + silence_us(&t->timers);
+    }
+    return quick;
 }
 
 /* The longest that nothing moves while something is on its way: a PG side is held down and takes

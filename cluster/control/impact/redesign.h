@@ -12,6 +12,7 @@ struct redesign {
     char text[REDESIGN_TEXT_LEN]; /* "Wire pgb to sub1."; empty: a limit of the file left no way */
     uint64_t procs;               /* whose lines are new or changed */
     uint32_t groups;              /* likewise, a bit for each */
+    const struct topology_gateway *gateway; /* likewise; NULL: none */
     bool login;
 };
 
@@ -23,6 +24,12 @@ void redesign_backup(struct redesign *r, uint32_t group);
 void redesign_move(struct redesign *r, struct proc_id server);
 /* Wire the sides of a PG pair so that no node and no place takes both. */
 void redesign_wiring(struct redesign *r, uint64_t sides);
+/* Give a site whose gateways all stand in one place a gateway in another. */
+void redesign_gateway(struct redesign *r);
+/* Change the members of groups so that no single loss brings the node more phones than its
+ * capacity. No other node gets too many, and no group becomes easier to lose. If that is not
+ * possible, nothing changes. */
+void redesign_relieve(struct redesign *r, struct proc_id node);
 void redesign_login(struct redesign *r);
 void redesign_capacity(struct redesign *r, struct proc_id node, uint32_t phones);
 /* The lines of the file that it touched, as they are now; the caller frees them. */

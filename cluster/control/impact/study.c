@@ -278,6 +278,48 @@ bool study_is_single(const struct study_row *row)
     return row->seeds > 0 && row->loss.kind != LOSS_PAIR;
 }
 
+bool study_is_listed(const struct study_row *row)
+{
+    return study_is_single(row) && !row->loss.alias;
+}
+
+bool study_is_known(const struct study_row *row)
+{
+    return study_is_listed(row) && !row->loss.island;
+}
+
+bool study_spreads(const struct study_row *row)
+{
+    const int64_t *of = row->median;
+    return row->effect == STUDY_OUTAGE || of[FIGURE_NUMBERS_STRANDED] > 0 ||
+           of[FIGURE_PHONES_STRANDED] > row->loss.phones ||
+           of[FIGURE_GATEWAYS_STRANDED] > row->loss.gateways ||
+           of[FIGURE_AGENTS_STRANDED] > row->loss.agents;
+}
+
+const struct study_row *study_worst(const struct study *s)
+{
+    const struct study_row *worst = NULL;
+    int64_t most = 0;
+    STUDY_EACH (row, s) {
+        if (study_is_known(row) && study_harm(row) > most) {
+            worst = row;
+            most = study_harm(row);
+        }
+    }
+    return worst;
+}
+
+const struct study_row *study_listed(const struct study *s, const struct study_row *row)
+{
+    STUDY_EACH (other, s) {
+        if (row->loss.alias && other->loss.kind == LOSS_WAN && !other->loss.alias) {
+            return other;
+        }
+    }
+    return row;
+}
+
 int64_t study_harm(const struct study_row *row)
 {
     return (row->effect == STUDY_OUTAGE ? 2 * DEVICES_MAX : 0) +
@@ -308,13 +350,16 @@ void study_compare(const struct study *s, const struct study *other, study_both 
 {
     STUDY_EACH (row, s) {
         const struct study_row *same = study_find(other, row->loss.id);
-        if (study_is_single(row) &&
+        if (same != NULL) {
+            same = study_listed(other, same);
+        }
+        if (study_is_listed(row) &&
             (row->effect != STUDY_NONE || (same != NULL && same->effect != STUDY_NONE))) {
             each(context, row, same);
         }
     }
     STUDY_EACH (row, other) {
-        if (study_is_single(row) && row->effect != STUDY_NONE &&
+        if (study_is_listed(row) && row->effect != STUDY_NONE &&
             study_find(s, row->loss.id) == NULL) {
             each(context, NULL, row);
         }

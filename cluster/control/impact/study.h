@@ -66,6 +66,16 @@ const struct study_row *study_find(const struct study *s, const char *id);
 const struct study_row *study_of(const struct study *s, uint64_t servers);
 /* Whether it is a single loss that has been played. */
 bool study_is_single(const struct study_row *row);
+/* Whether it is a single loss with a row of its own in the tables: not a link's second name. */
+bool study_is_listed(const struct study_row *row);
+/* Whether it is listed, and its figures describe the site: not an island. */
+bool study_is_known(const struct study_row *row);
+/* Whether the loss leaves more down than the devices that it takes itself. */
+bool study_spreads(const struct study_row *row);
+/* The known loss that leaves the most down; NULL: none leaves anything down. */
+const struct study_row *study_worst(const struct study *s);
+/* The row that is listed for this loss: itself, or the other end of its link. */
+const struct study_row *study_listed(const struct study *s, const struct study_row *row);
 /* Whether its seeds agree in the effect, and within a fifth in the times that lead the table. */
 bool study_stands(const struct study_row *row);
 /* The widest spread of those times. */
