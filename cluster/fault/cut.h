@@ -5,7 +5,8 @@
  * counted under its number.
  *
  * Where there is a switch between the processes, drops are rules at the ingress of its ports; they
- * catch ARP as well. They are of the family netdev, because WSL2's kernel lacks the family bridge. Where there is none, each receiver drops by address: the sender notices nothing. Refusals
+ * catch ARP as well. They are of the family netdev, because WSL2's kernel lacks the family bridge.
+ * Where there is no switch, each receiver drops by address: the sender notices nothing. Refusals
  * are rules at each sender, because only there can the sender be answered. These are rules for the
  * process's own address, in a table of its own, as several processes may share a machine. */
 #ifndef CLUSTER_FAULT_CUT_H

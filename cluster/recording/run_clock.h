@@ -31,7 +31,7 @@ MUST_CHECK enum err run_clock_keep(const char *run_dir, const struct topology *t
 void run_clock_read(struct runfile *runfile, struct run_clocks *ret);
 /* The correction to add to a machine's timestamps; 0 for an unknown machine. */
 int64_t run_clock_wall_shift(const struct run_clocks *clocks, const char *name);
-/* How far a machine's converted times may be off when they are measured; 0 for an unknown machine. */
+/* How far a machine's converted times may be off at first; 0 for an unknown machine. */
 int64_t run_clock_error(const struct run_clocks *clocks, const char *name);
 
 #endif

@@ -63,7 +63,7 @@ void faults_free(struct faults *f);
 /* Empty the list when a cluster restarts or ends. Numbering continues. */
 void faults_forget(const struct cluster *c);
 
-/* Say how to undo the listed faults that a restart does not end: Raft remembers a removed member. */
+/* Say how to undo the listed faults that outlast a restart: Raft remembers a removed member. */
 void faults_tell_lasting(const struct cluster *c);
 /* OUTCOME_TIMEOUT, with a message, if the disk of one of these processes (1 << proc.v) is stalled
  * on purpose, so that a reader of its database would hang. */

@@ -26,7 +26,7 @@ MUST_CHECK int membership_return(struct operator_desk *o, const struct cluster *
 bool membership_left(struct operator_desk *o, const struct cluster *c, struct proc_id node);
 
 /* The cluster's topology as if it had been written for today's members: every node without a vote
- * is a spare, and no group lists a node that was removed. It serves to decide what can be played. */
+ * is a spare, and no group lists a node that was removed. It decides what can be played. */
 void membership_topology(struct operator_desk *o, const struct cluster *c, struct topology *ret);
 
 #endif

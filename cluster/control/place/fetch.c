@@ -91,7 +91,7 @@ static int64_t append(struct fetch *f, const char *proc, const char *path, const
 }
 
 /* Append what a machine sent from offset `asked` of its file, which has `size` bytes. Another fetch
- * may have stored a part of it since. The caller holds the file's lock. false: it was not written. */
+ * may have stored a part of it since. The caller holds the file's lock. false: a write failed. */
 static bool store(struct fetch *f, const char *proc, const char *name, int64_t asked, int64_t size,
                   const char *text, size_t n)
 {

@@ -6,7 +6,7 @@
 
 #include "cluster/control/place/workdir.h"
 
-/* Call before the parent starts a thread or an ssh. The children close `socket`. Prints any error. */
+/* Call before any thread or ssh is started. The children close `socket`. Prints any error. */
 MUST_CHECK int fetchers_start(const struct cluster *c, int socket);
 /* The time up to which the events of all machines that answer have been fetched. With `hurry`, the
  * children fetch often for the next second. */

@@ -2,7 +2,7 @@
  * other machines. It runs beside the command, because its buttons need the command's access to the
  * machines (ADR 0017).
  *
- *     clusters/NAME/page.pid, page.log, page.db   its process, its output, and the events it has read
+ *     clusters/NAME/page.pid, page.log, page.db   its process, its output, and the events
  *
  * Functions that return an int print their errors and return an exit code. */
 #ifndef CLUSTER_CONTROL_PLACE_PAGE_SERVER_H
