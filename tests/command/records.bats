@@ -186,3 +186,20 @@ routed() {
     eventually 30 ledger_counts "$((total - 2)) 1 0 0 0"
     [ "$("$REHOME" tcd --json | jq '.rows | length')" = "$total" ]
 }
+
+@test "with two controller sides, a call is found by each name that its record has" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" topology new two.yaml --servers pub,sub1,sub2 --phones 40 --agents 20 --quiet
+    "$REHOME" up --topology two.yaml --calls-per-second 5 --quiet
+    "$REHOME" wait 'icm.0.tcd_rows > 0' --timeout 60s
+    "$REHOME" down --quiet --no-report
+    row=$("$REHOME" tcd --json | jq -c '.rows[0]')
+    key=$(jq -r .RecoveryKey <<<"$row")
+    id=$(jq -r .CallReferenceID <<<"$row")
+    [ "${#key}" = 16 ]
+    for name in "$key" "$id"; do
+        [ "$("$REHOME" tcd --call "$name" --json | jq -r .call)" = "$id" ]
+    done
+    run -64 "$REHOME" tcd --call "${key}000"
+    [[ "$output" == *"there is no call"* ]]
+}

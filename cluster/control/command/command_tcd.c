@@ -247,35 +247,62 @@ static struct call_id call_of(const json_t *row)
     return (struct call_id){strtoull(word_of(row, "CallReferenceID"), NULL, 16)};
 }
 
+/* NULL: no row has this RecoveryKey. */
+static const json_t *row_with_key(const json_t *rows, int64_t recovery_key)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (number_of(row, "RecoveryKey") == recovery_key) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
+/* NULL: no row is of the router's call DAY-KEY. */
+static const json_t *row_with_router_key(const json_t *rows, int64_t day, int64_t key)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (number_of(row, "RouterCallKeyDay") == day && number_of(row, "RouterCallKey") == key) {
+            return row;
+        }
+    }
+    return NULL;
+}
+
 /* What a user can name a call by: DAY-KEY of the router, the number of the call, a row of it; or
  * the last one that has a row. */
 static struct call_id find_call(const char *word, const json_t *rows)
 {
-    const size_t digits = strspn(word, "0123456789");
-    const size_t more = word[digits] == '-' ? strspn(word + digits + 1, "0123456789") : 0;
-    const bool key = digits > 0 && more > 0 && word[digits + 1 + more] == '\0';
-    const bool row_key = digits > 0 && digits < CALL_DIGITS && word[digits] == '\0';
-    if (strlen(word) == CALL_DIGITS && strspn(word, "0123456789abcdefABCDEF") == CALL_DIGITS) {
-        return (struct call_id){strtoull(word, NULL, 16)};
-    }
     if (strcmp(word, "last") == 0) {
         return call_of(json_array_get(rows, json_array_size(rows) - 1));
     }
-    if (!key && !row_key) {
+
+    const size_t digits = strspn(word, "0123456789");
+    const size_t more = word[digits] == '-' ? strspn(word + digits + 1, "0123456789") : 0;
+    if (digits > 0 && more > 0 && word[digits + 1 + more] == '\0') {
+        return call_of(row_with_router_key(rows, strtoll(word, NULL, 10),
+                                           strtoll(word + digits + 1, NULL, 10)));
+    }
+
+    /* A controller with two sides makes RecoveryKeys of 16 digits, which look like a
+     * CallReferenceID. The rows are therefore asked first. */
+    const bool decimal = digits > 0 && word[digits] == '\0';
+    const json_t *row = decimal ? row_with_key(rows, strtoll(word, NULL, 10)) : NULL;
+    if (row != NULL) {
+        return call_of(row);
+    }
+
+    if (strlen(word) == CALL_DIGITS && strspn(word, "0123456789abcdefABCDEF") == CALL_DIGITS) {
+        return (struct call_id){strtoull(word, NULL, 16)};
+    }
+
+    if (!decimal) {
         exit(outcome_error(OUTCOME_USAGE, "rehome tcd --call last",
                            "'%s' is not a call: name it by RouterCallKeyDay-RouterCallKey, by the "
                            "16 digits of CallReferenceID, or by the RecoveryKey of a row",
                            word));
-    }
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        const json_t *row = json_array_get(rows, i);
-        bool fits =
-            key ? number_of(row, "RouterCallKeyDay") == strtoll(word, NULL, 10) &&
-                      number_of(row, "RouterCallKey") == strtoll(word + digits + 1, NULL, 10)
-                : number_of(row, "RecoveryKey") == strtoll(word, NULL, 10);
-        if (fits) {
-            return call_of(row);
-        }
     }
     return (struct call_id){0};
 }
