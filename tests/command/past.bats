@@ -178,3 +178,20 @@ looks_like() {
     [ "$status" = 78 ]
     [[ "$output" == *"copy.db:"*"subscribr"*"did you mean 'subscriber'"* ]]
 }
+
+@test "status says what a PG side lacks, and offers no undo for a recorded run" {
+    "$REHOME" sim --scenario subscriber-fails --topology small --seeds 1 --report "$BATS_TEST_TMPDIR/run" --quiet
+    run -1 "$REHOME" status --run "$BATS_TEST_TMPDIR/run" --at fault+1s
+    grep -Fx 'PG     A standby (sub1), no CTI Manager  B active (sub2)' <<<"$output"
+    grep -Fx 'fault  kill sub1 (crash) 1 s ago' <<<"$output"
+    [[ "$output" != *undo* ]]
+}
+
+@test "status says in words, within 80 columns, what each controller side does" {
+    "$REHOME" sim --scenario controller-fails --seeds 1 --report "$BATS_TEST_TMPDIR/run" --quiet
+    run -0 "$REHOME" status --run "$BATS_TEST_TMPDIR/run" --at fault-0.1s
+    [[ "$output" == *"icma serves and leads, "*"icmb serves and follows, "* ]]
+    [ "$(wc -L <<<"$output")" -le 80 ]
+    run -1 "$REHOME" status --run "$BATS_TEST_TMPDIR/run" --at fault+1s
+    [[ "$output" == *"icma down  icmb serves alone, "* ]]
+}

@@ -6,15 +6,18 @@
 #include "cluster/control/look/raft_show.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/table.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/wrap.h"
 #include "node/base/plural.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define UNDO_BESIDE "        undo: "
-#define UNDO_BELOW  "\n       undo: "
-#define HEAD_LEN    (SCENE_WHY_LEN + 512)
+#define UNDO_BESIDE   "        undo: "
+#define UNDO_BELOW    "\n       undo: "
+#define HEAD_LEN      (SCENE_WHY_LEN + 512)
+#define SIDE_LEN      (NAME_LEN + 128)
+#define LABEL_COLUMNS 5 /* of "PG" and "ICM" before their sides */
 
 static const struct fault *fault_at(const struct faults *f, const char *target)
 {
@@ -93,9 +96,17 @@ static void nodes_table(const struct view *s, const struct scene_homes *homes,
     table_end(&table);
 }
 
-/* A command that undoes what the line says, of which there are so many columns. */
-static void beside_or_below(int at, const char *typed)
+/* End a line of `at` columns with the command that undoes what it says. A recorded run gets none:
+ * the command would act on the running cluster. */
+static void end_with_undo(const struct view *s, int at, const char *undo)
 {
+    if (s->past != NULL) {
+        putchar('\n');
+        return;
+    }
+
+    char typed[ADVICE_MAX];
+    advice_typed(undo, typed);
     bool beside = at + (int)sizeof UNDO_BESIDE + wrap_width(typed) <= wrap_room(stdout);
     printf("%s%s\n", beside ? UNDO_BESIDE : UNDO_BELOW, typed);
 }
@@ -121,59 +132,94 @@ static void headline(const struct view *s, const struct faults *faults, bool hea
     for (uint32_t i = 0; i < faults->n; i++) {
         const struct fault *f = &faults->at[i];
         char text[FAULTS_TEXT_LEN], how[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
-        char typed[ADVICE_MAX];
         faults_text(&s->cluster.topology, f, text);
         faults_how(f, how);
         faults_undo(f, undo);
         int at = printf("fault  %s (%s) %lld s ago", text, how, seconds_since(s, f->at_us));
-        advice_typed(undo, typed);
-        beside_or_below(at, typed);
+        end_with_undo(s, at, undo);
     }
     json_t *gone = status_json_gone(s, faults);
     for (size_t i = 0; i < json_array_size(gone); i++) {
-        char text[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN], typed[ADVICE_MAX];
+        char text[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
         ended_text(json_array_get(gone, i), text, undo);
-        beside_or_below(printf("gone   %s", text), advice_typed(undo, typed));
+        end_with_undo(s, printf("gone   %s", text), undo);
     }
     json_decref(gone);
+}
+
+/* Add a side to a line of `at` columns, or to a new line if it does not fit. Returns the columns
+ * that the line then has. */
+static int put_side(int at, const char *text)
+{
+    if (at > LABEL_COLUMNS && at + 2 + wrap_width(text) > WRAP_COLUMNS) {
+        printf("\n%*s", LABEL_COLUMNS, "");
+        at = LABEL_COLUMNS;
+    }
+
+    printf("  %s", text);
+    return at + 2 + wrap_width(text);
+}
+
+static void gateway_text(const struct topology *t, const struct topology_proc *side,
+                         const struct scene_proc *p, char ret[SIDE_LEN])
+{
+    const bool up = p->state == SCENE_UP;
+    const char *state = scene_state_word(p->state);
+    if (up) {
+        state = p->pg.active ? "active" : "standby";
+    }
+
+    snprintf(ret, SIDE_LEN, "%s %s (%s)", side->side == SIDE_A ? "A" : "B", state,
+             topology_name(t, side->ctimanager_node));
+    if (up && !p->pg.provider_up) {
+        text_add(ret, SIDE_LEN, ", no CTI Manager");
+    }
+    if (up && !p->pg.controller_up) {
+        text_add(ret, SIDE_LEN, ", no controller");
+    }
 }
 
 static void gateway_line(const struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
-    printf("PG   %s", none_of(t, PROC_PG));
+    int at = printf("%-*s%s", LABEL_COLUMNS, "PG", none_of(t, PROC_PG));
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *p = &s->scene.procs[i];
         if (t->procs[i].kind == PROC_PG) {
-            const char *state = p->state != SCENE_UP ? scene_state_word(p->state)
-                                : p->pg.active       ? "active"
-                                                     : "standby";
-            printf("  %s %s (%s)", t->procs[i].side == SIDE_A ? "A" : "B", state,
-                   topology_name(t, t->procs[i].ctimanager_node));
+            char text[SIDE_LEN];
+            gateway_text(t, &t->procs[i], &s->scene.procs[i], text);
+            at = put_side(at, text);
         }
     }
     putchar('\n');
+}
+
+static void controller_text(const char *name, const struct scene_proc *p, char ret[SIDE_LEN])
+{
+    if (p->state != SCENE_UP) {
+        snprintf(ret, SIDE_LEN, "%s %s", name, scene_state_word(p->state));
+        return;
+    }
+
+    const char *duty = look_controller_duty(p);
+    snprintf(ret, SIDE_LEN, "%s %s%s%llu %s, %u %s", name, duty, duty[0] != '\0' ? ", " : "",
+             (unsigned long long)p->icm.tcd_rows, plural_of(p->icm.tcd_rows, "record", "records"),
+             p->icm.queued, plural_of(p->icm.queued, "caller waits", "callers wait"));
 }
 
 /* The controller's records; every other process only if it is not as it should be. */
 static void controller_line(const struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
-    printf("ICM  %s", none_of(t, PROC_ICM));
+    int at = printf("%-*s%s", LABEL_COLUMNS, "ICM", none_of(t, PROC_ICM));
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *p = &s->scene.procs[i];
-        if (t->procs[i].kind == PROC_ICM && p->state == SCENE_UP) {
-            enum mds_state state = (enum mds_state)p->icm.state;
-            printf("  %s %s%s%llu %s, %u %s", t->procs[i].name,
-                   state != MDS_STATE_NONE ? mds_state_text(state) : "",
-                   state != MDS_STATE_NONE ? ", " : "", (unsigned long long)p->icm.tcd_rows,
-                   plural_of(p->icm.tcd_rows, "record", "records"), p->icm.queued,
-                   plural_of(p->icm.queued, "caller waits", "callers wait"));
-        } else if (t->procs[i].kind == PROC_ICM) {
-            printf("  %s %s", t->procs[i].name, scene_state_word(p->state));
+        if (t->procs[i].kind == PROC_ICM) {
+            char text[SIDE_LEN];
+            controller_text(t->procs[i].name, &s->scene.procs[i], text);
+            at = put_side(at, text);
         }
     }
     putchar('\n');
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &s->scene.procs[i];
         bool recorder = t->procs[i].kind == PROC_RECORDER && s->past == NULL; /* else it is over */

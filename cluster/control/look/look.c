@@ -163,6 +163,22 @@ void look_faults(const struct view *s, struct faults *ret)
     }
 }
 
+const char *look_controller_duty(const struct scene_proc *side)
+{
+    switch (side->icm.state) {
+    case MDS_STATE_ISOLATED_DISABLED:
+        return "does not serve";
+    case MDS_STATE_ISOLATED_ENABLED:
+        return "serves alone";
+    case MDS_STATE_PAIRED_DISABLED:
+        return "serves and follows";
+    case MDS_STATE_PAIRED_ENABLED:
+        return "serves and leads";
+    default:
+        return "";
+    }
+}
+
 void look_events(const struct view *s, tail_event *each, void *context)
 {
     if (s->past == NULL) {

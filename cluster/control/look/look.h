@@ -39,6 +39,8 @@ void look_close(struct view *s);
 MUST_CHECK int look_node(const struct view *s, const char *word_or_null, struct proc_id *ret);
 /* A device, or a placeholder with only the name `none` if it does not exist. */
 struct device_info look_device(const struct topology *t, struct device_id id, const char *none);
+/* What a running controller side does, in words: "serves alone". Empty if it has no other side. */
+const char *look_controller_duty(const struct scene_proc *side);
 /* Find a device by name or number. If there is none, the command ends and suggests the nearest
  * name. */
 struct device_id look_find_device(const struct topology *t, const char *word);

@@ -1,5 +1,6 @@
 #include "cluster/control/look/watch_screen.h"
 
+#include "cluster/control/look/look.h"
 #include "node/base/plural.h"
 
 #include <stdio.h>
@@ -120,6 +121,12 @@ static void gateways(const struct watch_screen *p, struct frame *f)
                       plural_of(sp->icm.queued, "caller waits", "callers wait"),
                       (unsigned long long)sp->icm.tcd_rows,
                       plural_of(sp->icm.tcd_rows, "record", "records"));
+
+            const char *duty = look_controller_duty(sp);
+            if (sp->state == SCENE_UP && duty[0] != '\0') {
+                const bool serves = sp->icm.state != MDS_STATE_ISOLATED_DISABLED;
+                frame_put(f, serves ? FRAME_PLAIN : FRAME_BAD, "  %s", duty);
+            }
             frame_line_end(f);
         }
     }
