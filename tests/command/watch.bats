@@ -64,6 +64,14 @@ press() {
     [ "$status" = 64 ]
 }
 
+@test "it draws the cluster before it reads the earlier events, and says that it reads" {
+    watch_begin
+    drawn "e events"
+    first=$(sed -e 's/\x1b\[[0-9;?]*[A-Za-z]//g' "$screen" | sed '/reading the earlier events/q')
+    [[ "$first" == *"small  healthy"*"reading the earlier events"* ]]
+    [[ "$first" != *"e events"* ]]
+}
+
 # conforms: 57
 @test "it draws the living cluster, sees a node die, and gives the terminal back" {
     watch_begin

@@ -70,15 +70,26 @@ static void each_event(void *context, const struct event *e, const char *line)
     }
 }
 
+static void survey(struct watching *w)
+{
+    char stamp[TICK_STAMP_LEN];
+    survey_take(w->s->desk, &w->s->cluster, ANSWER_MS, &w->s->scene);
+    snprintf(w->picture.title, sizeof w->picture.title, "%.8s",
+             tick_stamp(w->s->scene.wall_us, stamp) + sizeof "2026-11-23");
+}
+
 static void live(struct watching *w)
 {
+    /* The first read takes all events since `up`, which can last seconds. The overview needs none
+     * of them, so it is drawn before. */
     struct tail *tail = tail_new(&w->s->cluster, 0);
-    char stamp[TICK_STAMP_LEN];
+    survey(w);
+    show(w, "reading the earlier events ...");
+    tail_read(tail, each_event, w);
+
     while (!tick_interrupted()) {
-        survey_take(w->s->desk, &w->s->cluster, ANSWER_MS, &w->s->scene);
+        survey(w);
         tail_read(tail, each_event, w);
-        snprintf(w->picture.title, sizeof w->picture.title, "%.8s",
-                 tick_stamp(w->s->scene.wall_us, stamp) + sizeof "2026-11-23");
         show(w, "e events  r Raft  p processes  c calls  Esc back");
         if (next_key(w, LIVE_MS) == SCREEN_KEY_GONE) {
             break;
