@@ -55,6 +55,36 @@ widest() {
     [[ "$output" == *"'status'"* ]]
 }
 
+@test "a word that people take for a command leads to the command that they mean" {
+    leads() {
+        run -64 "$REHOME" "${@:2}"
+        [[ "$output" == *"next:  "*"rehome $1" && "$output" != *nearest* ]]
+    }
+    leads "kill sub2 --how stop" stop sub2
+    leads "down" stop
+    leads "scenario run subscriber-fails" run subscriber-fails
+    leads "scenario run 'my file.yaml'" run "my file.yaml"
+    leads "scenario run subscriber-fails" demo
+    leads "--help" frobnicate
+}
+
+@test "a word that is no typo of a choice gets all choices, not the nearest" {
+    run -64 "$REHOME" scenario subscriber-fails
+    [[ "$output" == *"choose from list, show, run"*"rehome scenario --help" ]]
+    run -64 "$REHOME" raft status
+    [[ "$output" == *"choose from log, trace, members, "*"rehome raft --help" ]]
+    run -64 "$REHOME" raft trcae
+    [[ "$output" == *"the nearest name is 'trace'"* ]]
+}
+
+@test "help COMMAND is the help of that command" {
+    run -0 "$REHOME" help kill
+    [[ "$output" == "usage: rehome kill "* ]]
+    [ "$output" = "$("$REHOME" kill --help)" ]
+    run -0 "$REHOME" help me
+    [[ "$output" == "usage: rehome COMMAND"* ]]
+}
+
 @test "an unknown option: 64" {
     run "$REHOME" up --topologie x
     [ "$status" = 64 ]

@@ -2,6 +2,7 @@
 #include "cluster/control/cluster/faults.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/terminal/table.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/config.h"
@@ -46,14 +47,11 @@ static const struct word requests[] = {{"login", AGENT_REQUEST_LOGIN, false, "lo
 static const struct word *word_named(const struct word *words, size_t n, const char *text,
                                      const char *kind)
 {
-    struct nearest near = nearest_to(text);
+    char choices[128] = "";
     for (size_t i = 0; i < n; i++) {
-        nearest_offer(&near, words[i].word);
-        if (near.distance == 0) {
-            return &words[i];
-        }
+        text_add(choices, sizeof choices, "%s%s", i > 0 ? "|" : "", words[i].word);
     }
-    exit(outcome_no_such(kind, &near));
+    return &words[options_choice(kind, text, choices)];
 }
 
 static int done(const struct options *o, const char *what, const char *undo)

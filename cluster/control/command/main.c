@@ -3,6 +3,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/control/terminal/output.h"
+#include "cluster/control/terminal/text.h"
 #include "node/base/nearest.h"
 #include "node/runtime/std_fds.h"
 
@@ -25,6 +26,27 @@ struct entry {
 static const struct entry commands[] = {COMMAND_LIST(COMMAND_ROW)};
 #define COMMANDS_N (sizeof commands / sizeof commands[0])
 
+/* Words that people take for commands. The nearest name would mislead them: `slow` for `stop`. */
+struct guess {
+    const char *word;
+    const char *command;
+    const char *argument; /* stands in if none was typed; NULL: the command takes none */
+    const char *options;
+};
+
+static const struct guess guesses[] = {{"stop", "kill", "TARGET", " --how stop"},
+                                       {"crash", "kill", "TARGET", ""},
+                                       {"hang", "kill", "TARGET", " --how hang"},
+                                       {"cut", "partition", "A / B", ""},
+                                       {"undo", "heal", NULL, ""},
+                                       {"run", "scenario run", "NAME", ""},
+                                       {"show", "scenario show", "NAME", ""},
+                                       {"list", "scenario list", NULL, ""},
+                                       {"demo", "scenario run subscriber-fails", NULL, ""},
+                                       {"new", "topology new", "site.yaml", ""},
+                                       {"init", "topology new", "site.yaml", ""},
+                                       {"ps", "status", NULL, ""}};
+
 static void usage(FILE *out)
 {
     fputs("usage: rehome COMMAND ...\n\n"
@@ -45,6 +67,69 @@ static void close_view(void)
     look_close(&view);
 }
 
+static int offer_guess(const struct guess *g, const char *typed_or_null)
+{
+    const bool has_argument = typed_or_null != NULL && typed_or_null[0] != '-';
+    char next[ADVICE_MAX];
+    snprintf(next, sizeof next, "rehome %s", g->command);
+    if (g->argument != NULL) {
+        (void)advice_add(next, sizeof next, has_argument ? typed_or_null : g->argument);
+    }
+    text_add(next, sizeof next, "%s", g->options);
+
+    /* Without a target, `stop` may as well mean the whole cluster. */
+    if (!has_argument && strcmp(g->word, "stop") == 0) {
+        text_add(next, sizeof next, "      rehome down");
+    }
+    return outcome_error(OUTCOME_USAGE, next, "there is no command '%s'", g->word);
+}
+
+static int refuse_command(const char *word, const char *argument_or_null)
+{
+    for (size_t i = 0; i < sizeof guesses / sizeof guesses[0]; i++) {
+        if (strcmp(guesses[i].word, word) == 0) {
+            return offer_guess(&guesses[i], argument_or_null);
+        }
+    }
+
+    struct nearest near = nearest_to(word);
+    for (size_t i = 0; i < COMMANDS_N; i++) {
+        nearest_offer(&near, commands[i].word);
+    }
+    if (nearest_likely(&near) == NULL) {
+        return outcome_error(OUTCOME_USAGE, "rehome --help", "there is no command '%s'", word);
+    }
+    return outcome_error(OUTCOME_USAGE, "rehome --help",
+                         "there is no command '%s'; the nearest is '%s'", word, near.best);
+}
+
+/* NULL: there is no such command. */
+static const struct entry *command_named(const char *word)
+{
+    for (size_t i = 0; i < COMMANDS_N; i++) {
+        if (strcmp(commands[i].word, word) == 0) {
+            return &commands[i];
+        }
+    }
+    return NULL;
+}
+
+/* `help kill` is `kill --help`. Any other word gets the list of the commands. */
+static int help(char *word_or_null)
+{
+    const struct entry *command = word_or_null != NULL ? command_named(word_or_null) : NULL;
+    if (command == NULL) {
+        usage(stdout);
+        return OUTCOME_DONE;
+    }
+
+    char option[] = "--help";
+    char *words[] = {word_or_null, option, NULL};
+    struct options o;
+    options_parse(command->spec, 2, words, &o);
+    UNREACHABLE("options_parse exits after --help");
+}
+
 int main(int argc, char **argv)
 {
     std_fds_hold();
@@ -58,24 +143,21 @@ int main(int argc, char **argv)
     }
     const char *word = argv[1];
     if (strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0 || strcmp(word, "help") == 0) {
-        usage(stdout);
-        return OUTCOME_DONE;
+        return help(argv[2]);
     }
     if (strcmp(word, "--version") == 0 || strcmp(word, "-V") == 0 || strcmp(word, "version") == 0) {
         puts("rehome " REHOME_VERSION);
         return OUTCOME_DONE;
     }
-    struct nearest near = nearest_to(word);
-    for (size_t i = 0; i < COMMANDS_N; i++) {
-        if (strcmp(commands[i].word, word) == 0) {
-            struct options o;
-            options_parse(commands[i].spec, argc - 1, argv + 1, &o);
-            memory_need(atexit(close_view) == 0);
-            outcome_need(look_open(commands[i].spec, &o, commands[i].needs, &view));
-            return commands[i].run(&o, &view);
-        }
-        nearest_offer(&near, commands[i].word);
+
+    const struct entry *command = command_named(word);
+    if (command == NULL) {
+        return refuse_command(word, argv[2]);
     }
-    return outcome_error(OUTCOME_USAGE, "rehome --help",
-                         "there is no command '%s'; the nearest is '%s'", word, near.best);
+
+    struct options o;
+    options_parse(command->spec, argc - 1, argv + 1, &o);
+    memory_need(atexit(close_view) == 0);
+    outcome_need(look_open(command->spec, &o, command->needs, &view));
+    return command->run(&o, &view);
 }

@@ -2,6 +2,7 @@
 
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/outcome.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/wrap.h"
 #include "node/base/err.h"
 #include "node/base/nearest.h"
@@ -26,6 +27,8 @@ struct all {
     uint32_t n;
     bool help;
 };
+
+static const char *parsed_command = "COMMAND"; /* for the advice of later errors */
 
 static void gather(const struct options_spec *spec, struct options *o, struct all *ret)
 {
@@ -164,6 +167,7 @@ void options_parse(const struct options_spec *spec, int argc, char **argv, struc
     struct option longs[OPTIONS_ROWS_MAX + SHARED_MAX + 1];
     char letters[LETTERS_SIZE];
     *ret = (struct options){0};
+    parsed_command = argv[0];
     gather(spec, ret, &all);
     tables(&all, longs, letters);
     opterr = 0;
@@ -204,6 +208,28 @@ void options_parse(const struct options_spec *spec, int argc, char **argv, struc
     }
 }
 
+/* A word that is no typo of any choice gets the whole list, as the nearest would mislead. */
+static int refuse_choice(const char *kind, const struct nearest *near, const char *words)
+{
+    if (nearest_likely(near) != NULL) {
+        return outcome_no_such(kind, near);
+    }
+
+    char list[2 * WORDS_LEN] = "";
+    for (const char *at = words; *at != '\0'; at++) {
+        if (*at == '|') {
+            text_add(list, sizeof list, ", ");
+        } else {
+            text_add(list, sizeof list, "%c", *at);
+        }
+    }
+
+    char next[64];
+    snprintf(next, sizeof next, "rehome %s --help", parsed_command);
+    return outcome_error(OUTCOME_USAGE, next, "there is no %s '%s'; choose from %s", kind,
+                         near->word, list);
+}
+
 uint32_t options_choice(const char *kind, const char *text_or_null, const char *words)
 {
     char all[WORDS_LEN], *rest = all;
@@ -216,7 +242,7 @@ uint32_t options_choice(const char *kind, const char *text_or_null, const char *
             return i;
         }
     }
-    exit(outcome_no_such(kind, &near));
+    exit(refuse_choice(kind, &near, words));
 }
 
 uint32_t options_number(const char *what, const char *text, uint32_t min, uint32_t max)
