@@ -62,6 +62,15 @@ END
     [[ "$output" == *"/nowhere.yaml: No such file or directory"* ]]
 }
 
+@test "a site that has no file yet: the error offers the command that writes it" {
+    cd "$BATS_TEST_TMPDIR"
+    for command in impact "up --topology" "chaos --backend sim --topology"; do
+        # shellcheck disable=SC2086 # several words
+        run -78 "$REHOME" $command "my site.yaml"
+        [[ "$output" == *"the bundled examples are "*"small"*"rehome topology new 'my site.yaml'" ]]
+    done
+}
+
 @test "an unknown profile: 64 with the nearest one" {
     run "$REHOME" up --profile srmd
     [ "$status" = 64 ]

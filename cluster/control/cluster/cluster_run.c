@@ -10,7 +10,9 @@
 #include "cluster/control/place/proc.h"
 #include "cluster/control/place/script.h"
 #include "cluster/control/place/slowdown.h"
+#include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/name.h"
 #include "node/base/nearest.h"
@@ -41,12 +43,25 @@ int cluster_run_topology(const char *name, char *ret_path, size_t size)
     if (delivered_find("topologies", name, ret_path, size)) {
         return OUTCOME_DONE;
     }
+
     struct delivered files;
     struct nearest near = nearest_to(name);
     delivered_offer("topologies", &files, &near);
-    return outcome_error(OUTCOME_CONFIG, NULL, "there is no topology file '%s'%s%s%s", name,
-                         near.best != NULL ? "; a bundled example is '" : "",
-                         near.best != NULL ? near.best : "", near.best != NULL ? "'" : "");
+    char examples[DELIVERED_MAX * (NAME_LEN + 2) + 32] = "";
+    if (nearest_likely(&near) != NULL) {
+        text_add(examples, sizeof examples, "; the nearest bundled example is '%s'", near.best);
+    } else {
+        for (uint32_t i = 0; i < files.n; i++) {
+            text_add(examples, sizeof examples, "%s%s",
+                     i == 0 ? "; the bundled examples are " : ", ", files.names[i]);
+        }
+    }
+
+    char next[ADVICE_MAX] = "rehome topology new";
+    if (name[0] != '\0' && name[0] != '-') {
+        (void)advice_add(next, sizeof next, name);
+    }
+    return outcome_error(OUTCOME_CONFIG, next, "there is no topology file '%s'%s", name, examples);
 }
 
 /* -- Waiting. -- */
