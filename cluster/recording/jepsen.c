@@ -82,6 +82,23 @@ static void write_line(FILE *f, const struct history *h, const struct line *l)
     }
 }
 
+/* A register of Knossos starts as nil, and a key of Porcupine as "". A completed write of "" before
+ * all other lines gives each key the same start in both. */
+static void write_starts(FILE *f, const struct history *h, const struct sheet *s, bool *started)
+{
+    for (size_t i = 0; i < s->n; i++) {
+        const struct device_id device = s->operations[i].device;
+        if (started[device.v]) {
+            continue;
+        }
+        started[device.v] = true;
+
+        struct step start = {.device = device, .op = {.kind = LINEAR_REGISTER}};
+        write_line(f, h, &(struct line){.answers = false, .of = &start});
+        write_line(f, h, &(struct line){.answers = true, .of = &start});
+    }
+}
+
 /* A client has one operation at a time, so there are as many as were ever open at once. */
 static void write_all(FILE *f, const struct history *h, struct sheet *s, uint32_t *idle)
 {
@@ -103,8 +120,9 @@ enum err jepsen_write(FILE *f, const struct history *h)
     const size_t most = h->events_n + 1; /* each operation has an event of its own */
     struct sheet s = {calloc(most, sizeof s.operations[0]), calloc(2 * most, sizeof s.lines[0]), 0};
     uint32_t *idle = calloc(most, sizeof *idle);
+    bool *started = calloc((size_t)h->devices_n + 1, sizeof *started);
     bool ready = operations_find(h, &operations) == ERR_OK && s.operations != NULL &&
-                 s.lines != NULL && idle != NULL;
+                 s.lines != NULL && idle != NULL && started != NULL;
     if (ready) {
         for (size_t i = 0; i < operations.n; i++) {
             add(&s, operations.all[i].device, &operations.all[i].op);
@@ -112,11 +130,13 @@ enum err jepsen_write(FILE *f, const struct history *h)
         for (uint32_t device = 1; device <= h->devices_n; device++) {
             add_own(&s, h, device);
         }
+        write_starts(f, h, &s, started);
         write_all(f, h, &s, idle);
     }
     operations_free(&operations);
     free(s.operations);
     free(s.lines);
     free(idle);
+    free(started);
     return ready ? ERR_OK : ERR_MEMORY;
 }

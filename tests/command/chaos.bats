@@ -203,4 +203,8 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
         { wrong += open[$2] != $6 $8; delete open[$2] }
         $6 == ":get" && $10 != "\"\"" { wrong += !(($8, $10) in put); found[$10]++ }
         END { for (client in open) wrong++; exit wrong > 0 || !found["\"sub1\""] || !found["\"sub2\""] }'
+    # Knossos starts a register as nil, so each key begins with a completed write of "".
+    tr -d '{},' <history.edn | awk '
+        ++seen[$8] <= 2 { wrong += $4 $6 $10 != (seen[$8] == 1 ? ":invoke" : ":ok") ":put\"\"" }
+        END { exit wrong > 0 || NR == 0 }'
 }
