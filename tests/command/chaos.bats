@@ -193,6 +193,28 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [ "$(sed '1,/^faults:/d' three.least.yaml)" = "  - {at: 1s, for: 3s, fault: crash, target: sub1}" ]
 }
 
+@test "a file with a name, a title, a topology and faults takes the rest from chaos" {
+    printf '%s\n' "name: mine" "title: Two faults" "topology: small" "faults:" \
+        "  - {at: 0s, for: 2s, fault: crash, target: sub1}" "  - {at: 3s, for: 1s, fault: hang, target: pga}" >mine.yaml
+    run -0 --separate-stderr "$REHOME" sim --scenario ./mine.yaml --seeds 1 --json
+    [ "$(jq -c '[.failed, .faults.crash, .faults.hang]' <<<"$output")" = '[[],1,1]' ]
+
+    "$REHOME" "${virtual[@]}" --seed 1 --faults crash --print >drawn.yaml
+    frame() { "$REHOME" scenario show "$1" --json | jq -ce '[.number, .backends, .target, .triggers, .given, .when, .finally]'; }
+    drawn=$(frame ./drawn.yaml)
+    [ -n "$drawn" ]
+    [ "$(frame ./mine.yaml)" = "$drawn" ]
+
+    # A cut takes the backend local out, and a phase of one's own stays.
+    printf '%s\n' '  - {at: 5s, for: 1s, fault: partition, sides: "pub / rest"}' "given: [{step: healthy, within: 9s, text: mine}]" >>mine.yaml
+    [ "$("$REHOME" scenario show ./mine.yaml --json | jq -c '[.backends, [.given[].text]]')" = '[["netns","sim"],["mine"]]' ]
+
+    # Without faults there is nothing that the frame could play.
+    head -n 3 mine.yaml >empty.yaml
+    run -78 "$REHOME" scenario show ./empty.yaml
+    [[ "$output" == *"has no 'when'"* ]]
+}
+
 @test "an exported history pairs its lines, and every lookup finds what was put before" {
     with "at: 0s, for: 2s, fault: crash, target: sub1" >one.yaml
     "$REHOME" sim --scenario ./one.yaml --seeds 1 --report run

@@ -10,20 +10,6 @@
 
 #define ONE_OF(d, ...) one_of(d, (const char *const[]){__VA_ARGS__, NULL})
 
-/* All but the faults. */
-static const char frame[] =
-    "{name: chaos, number: 0, title: Random faults under traffic, backends: [local, netns, sim],\n"
-    " topology: default, target: leader,\n"
-    " triggers: [{name: crash, how: crash, text: for steps of your own that break}],\n"
-    " given: [{step: healthy, within: 30s, text: the cluster is healthy},\n"
-    "         {step: look_on, within: 3s, text: calls have begun}],\n"
-    " when: [{step: faults, within: 15s, text: the faults came and went}],\n"
-    " then: [{step: traffic_off, within: 5s, text: no new calls},\n"
-    "        {step: look_on, within: 10s, text: the bound for a recovery has passed}],\n"
-    " finally: [{step: healthy, within: 30s, text: the cluster is healthy},\n"
-    "           {step: quiet, within: 60s, text: all calls are over and all records delivered},\n"
-    "           {step: settled, within: 20s, text: all nodes hold the same state}]}\n";
-
 /* Room for one fault at a time, at a process of a kind. */
 struct lane {
     enum proc_kind of;
@@ -230,9 +216,7 @@ static void draw_faults(struct draw *d, const struct chaos_wish *wish, struct sc
 struct scenario *chaos_draw(const struct chaos_wish *wish, uint64_t seed)
 {
     struct draw d = {.topology = wish->topology, .rand = {seed}};
-    struct scenario *s = NULL;
-    enum err err = scenario_file_parse("chaos", frame, stderr, &s);
-    ASSERT(err == ERR_OK);
+    struct scenario *s = scenario_file_frame();
     snprintf(s->topology, sizeof s->topology, "%s", wish->site);
     scenario_entries_time(wish->topology->timers.live_bound.us, s->then[1].within);
     s->lose_quorum = wish->lose_quorum;
@@ -243,8 +227,8 @@ struct scenario *chaos_draw(const struct chaos_wish *wish, uint64_t seed)
     for (uint32_t i = 0; i < s->faults_count; i++) {
         cuts = cuts || fault_row(s->faults[i].fault)->place == FAULT_PLACE_CUTS;
     }
-    if (cuts) { /* which the first backend cannot */
-        memmove(s->backends, s->backends + 1, --s->backends_count * sizeof s->backends[0]);
+    if (cuts) {
+        scenario_file_drop_local(s);
     }
     return s;
 }

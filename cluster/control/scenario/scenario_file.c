@@ -81,31 +81,102 @@ static const cyaml_schema_value_t row_schema = {
 static const cyaml_schema_value_t promise_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct promise, promise_fields)};
 
-#define LIST(key, schema, max) \
-    CYAML_FIELD_SEQUENCE(#key, CYAML_FLAG_POINTER, struct scenario, key, &(schema), 1, max)
-#define LIST_MAYBE(key, schema, max) \
-    CYAML_FIELD_SEQUENCE(#key, CYAML_FLAG_POINTER | MAYBE, struct scenario, key, &(schema), 1, max)
+#define LIST(key, flags, schema, max)                                                            \
+    CYAML_FIELD_SEQUENCE(#key, CYAML_FLAG_POINTER | (flags), struct scenario, key, &(schema), 1, \
+                         max)
 
-static const cyaml_schema_field_t scenario_fields[] = {
-    CYAML_FIELD_STRING("name", ALWAYS, struct scenario, name, 1),
-    CYAML_FIELD_UINT("number", ALWAYS, struct scenario, number),
-    CYAML_FIELD_STRING("title", ALWAYS, struct scenario, title, 1),
-    LIST(backends, word_schema, 8),
-    CYAML_FIELD_STRING("topology", ALWAYS, struct scenario, topology, 1),
-    LIST_MAYBE(needs, word_schema, 8),
-    CYAML_FIELD_STRING("target", ALWAYS, struct scenario, target, 1),
-    LIST(triggers, trigger_schema, 8),
-    LIST_MAYBE(table, row_schema, ROWS_MAX),
-    LIST(given, step_schema, STEPS_MAX),
-    LIST(when, step_schema, STEPS_MAX),
-    LIST(then, step_schema, STEPS_MAX),
-    LIST(finally, step_schema, STEPS_MAX),
-    LIST_MAYBE(promises, promise_schema, PROMISES_MAX),
-    CYAML_FIELD_BOOL("lose_quorum", MAYBE, struct scenario, lose_quorum),
-    LIST_MAYBE(faults, scenario_entries_schema, SCENARIO_ENTRIES_MAX),
-    CYAML_FIELD_END};
+/* `frame` are the flags of the keys that `default_frame` has values for. */
+/* clang-format off */
+#define SCENARIO_FIELDS(frame)                                            \
+    CYAML_FIELD_STRING("name", ALWAYS, struct scenario, name, 1),         \
+    CYAML_FIELD_UINT("number", frame, struct scenario, number),           \
+    CYAML_FIELD_STRING("title", ALWAYS, struct scenario, title, 1),       \
+    LIST(backends, frame, word_schema, 8),                                \
+    CYAML_FIELD_STRING("topology", ALWAYS, struct scenario, topology, 1), \
+    LIST(needs, MAYBE, word_schema, 8),                                   \
+    CYAML_FIELD_STRING("target", frame, struct scenario, target, 1),      \
+    LIST(triggers, frame, trigger_schema, 8),                             \
+    LIST(table, MAYBE, row_schema, ROWS_MAX),                             \
+    LIST(given, frame, step_schema, STEPS_MAX),                           \
+    LIST(when, frame, step_schema, STEPS_MAX),                            \
+    LIST(then, frame, step_schema, STEPS_MAX),                            \
+    LIST(finally, frame, step_schema, STEPS_MAX),                         \
+    LIST(promises, MAYBE, promise_schema, PROMISES_MAX),                  \
+    CYAML_FIELD_BOOL("lose_quorum", MAYBE, struct scenario, lose_quorum), \
+    LIST(faults, MAYBE, scenario_entries_schema, SCENARIO_ENTRIES_MAX),   \
+    CYAML_FIELD_END
+/* clang-format on */
+
+static const cyaml_schema_field_t scenario_fields[] = {SCENARIO_FIELDS(ALWAYS)};
 static const cyaml_schema_value_t scenario_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, scenario_fields)};
+
+/* A file with a list of faults may leave the frame out. */
+static const cyaml_schema_field_t short_fields[] = {SCENARIO_FIELDS(MAYBE)};
+static const cyaml_schema_value_t short_schema = {
+    CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, short_fields)};
+
+/* -- The frame around a list of faults. -- */
+
+static const char default_frame[] =
+    "{name: chaos, number: 0, title: Random faults under traffic, backends: [local, netns, sim],\n"
+    " topology: default, target: leader,\n"
+    " triggers: [{name: crash, how: crash, text: for steps of your own that break}],\n"
+    " given: [{step: healthy, within: 30s, text: the cluster is healthy},\n"
+    "         {step: look_on, within: 3s, text: calls have begun}],\n"
+    " when: [{step: faults, within: 15s, text: the faults came and went}],\n"
+    " then: [{step: traffic_off, within: 5s, text: no new calls},\n"
+    "        {step: look_on, within: 10s, text: the bound for a recovery has passed}],\n"
+    " finally: [{step: healthy, within: 30s, text: the cluster is healthy},\n"
+    "           {step: quiet, within: 60s, text: all calls are over and all records delivered},\n"
+    "           {step: settled, within: 20s, text: all nodes hold the same state}]}\n";
+
+struct scenario *scenario_file_frame(void)
+{
+    struct scenario *s = NULL;
+    enum err err = scenario_file_parse("chaos", default_frame, stderr, &s);
+    ASSERT(err == ERR_OK);
+    return s;
+}
+
+void scenario_file_drop_local(struct scenario *s)
+{
+    ASSERT(s->backends_count > 1 && strcmp(s->backends[0], "local") == 0);
+    s->backends_count--;
+    memmove(s->backends, s->backends + 1, s->backends_count * sizeof s->backends[0]);
+}
+
+#define TAKE_IF_MISSING(s, frame, list)                \
+    do {                                               \
+        if ((s)->list##_count == 0) {                  \
+            (s)->list = (frame)->list;                 \
+            (s)->list##_count = (frame)->list##_count; \
+            (frame)->list = NULL;                      \
+            (frame)->list##_count = 0;                 \
+        }                                              \
+    } while (0)
+
+/* Give `s` every part of the frame that it lacks. Its number is 0 already, as in the frame. */
+static void complete(struct scenario *s)
+{
+    struct scenario *frame = scenario_file_frame();
+    if (s->target[0] == '\0') {
+        memcpy(s->target, frame->target, sizeof s->target);
+    }
+
+    TAKE_IF_MISSING(s, frame, backends);
+    TAKE_IF_MISSING(s, frame, triggers);
+    TAKE_IF_MISSING(s, frame, given);
+    TAKE_IF_MISSING(s, frame, when);
+    TAKE_IF_MISSING(s, frame, then);
+    TAKE_IF_MISSING(s, frame, finally);
+    scenario_file_free(&frame);
+}
+
+static bool has_key(struct yaml_file *f, const char *key)
+{
+    return yaml_file_at(f, "%s", key) != yaml_document_get_root_node(&f->document);
+}
 
 /* -- What the schema cannot say. -- */
 
@@ -323,7 +394,7 @@ static void judge_name(struct yaml_file *f, const char *name)
     }
 }
 
-static enum err judge(struct yaml_file *f, const struct scenario *s)
+static enum err judge(struct yaml_file *f, struct scenario *s)
 {
     judge_name(f, s->name);
     bool cuts = judge_phase(f, "given", s->given, s->given_count);
@@ -331,6 +402,10 @@ static enum err judge(struct yaml_file *f, const struct scenario *s)
     cuts = judge_phase(f, "then", s->then, s->then_count) || cuts;
     cuts = judge_phase(f, "finally", s->finally, s->finally_count) || cuts;
     cuts = scenario_entries_judge(f, s) || cuts;
+    if (cuts && !has_key(f, "backends")) {
+        scenario_file_drop_local(s);
+    }
+
     judge_backends(f, s, cuts);
     judge_needs(f, s);
     judge_promises(f, s);
@@ -340,7 +415,14 @@ static enum err judge(struct yaml_file *f, const struct scenario *s)
 static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret)
 {
     void *data = NULL;
-    enum err err = opened == ERR_OK ? yaml_schema_read(f, &scenario_schema, &data) : opened;
+    enum err err = opened;
+    const bool lists_faults = err == ERR_OK && has_key(f, "faults");
+    if (err == ERR_OK) {
+        err = yaml_schema_read(f, lists_faults ? &short_schema : &scenario_schema, &data);
+    }
+    if (err == ERR_OK && lists_faults) {
+        complete(data);
+    }
     if (err == ERR_OK) {
         err = judge(f, data);
     }

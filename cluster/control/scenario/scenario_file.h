@@ -14,6 +14,11 @@ MUST_CHECK enum err scenario_file_load(const char *path, FILE *complaints, struc
 /* As scenario_file_load for a text; complaints name `path`. */
 MUST_CHECK enum err scenario_file_parse(const char *path, const char *text, FILE *complaints,
                                         struct scenario **ret);
+/* The scenario of `rehome chaos` without its faults. A file with a list of faults takes from it the
+ * keys that it leaves out. The caller frees it. */
+struct scenario *scenario_file_frame(void);
+/* Take `local` out of the backends of that frame, for a scenario that cuts networks. */
+void scenario_file_drop_local(struct scenario *s);
 /* NULL is accepted. */
 void scenario_file_free(struct scenario **scenario);
 /* Print as a file that loads to the same scenario. */
