@@ -140,7 +140,8 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
 {
     struct compared c = {0};
     if (loggers_of(h) < 2) {
-        check_say(ret, check_verdict(h->rows_n, 0), "there is one logger");
+        check_say(ret, VERDICT_DOES_NOT_APPLY, "the site has %s logger",
+                  loggers_of(h) == 0 ? "no" : "one");
         return;
     }
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {

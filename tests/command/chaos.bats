@@ -230,3 +230,8 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
         ++seen[$8] <= 2 { wrong += $4 $6 $10 != (seen[$8] == 1 ? ":invoke" : ":ok") ":put\"\"" }
         END { exit wrong > 0 || NR == 0 }'
 }
+
+@test "the comparison of two loggers does not apply to a site with one" {
+    run -0 --separate-stderr "$REHOME" "${virtual[@]}" --seed 1 --json
+    [ "$(jq -r '.checks[] | select(.id == "TCD-3") | .verdict' <<<"$output")" = "does not apply" ]
+}

@@ -74,7 +74,9 @@ says_all() {
     for release in $RELEASES; do
         unpack "$release"
         verdicts='[.checks[] | {(.id): .verdict}] | add'
-        jq -S "$verdicts" "$REHOME_HOME/runs/latest/verdict.json" >"$BATS_TEST_TMPDIR/then"
+        # A corrected result: these releases gave TCD-3 a verdict where there was no second logger to compare.
+        corrected='(.checks[] | select(.id == "TCD-3" and .observed == "there is one logger") | .verdict) = "does not apply"'
+        jq -S "$corrected | $verdicts" "$REHOME_HOME/runs/latest/verdict.json" >"$BATS_TEST_TMPDIR/then"
         "$REHOME" check latest --json >"$BATS_TEST_TMPDIR/now.json"
         jq -S --slurpfile old "$BATS_TEST_TMPDIR/then" "$verdicts | with_entries(select(.key | in(\$old[0])))" \
             "$BATS_TEST_TMPDIR/now.json" >"$BATS_TEST_TMPDIR/now"
