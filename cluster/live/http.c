@@ -250,7 +250,12 @@ void http_stream(struct http_request *r, http_source *source, int64_t position)
             return;
         }
     }
-    http_refuse(r, MHD_HTTP_SERVICE_UNAVAILABLE, "too many streams are open; close a page");
+
+    char why[128];
+    snprintf(why, sizeof why,
+             "the server has %d streams open, which is its limit; close another page",
+             HTTP_STREAMS_MAX);
+    http_refuse(r, MHD_HTTP_SERVICE_UNAVAILABLE, why);
 }
 
 unsigned http_wake(struct http *h)
@@ -262,6 +267,10 @@ unsigned http_wake(struct http *h)
             n++;
         }
     }
+
+    /* At its limit of connections libmicrohttpd stops listening, and only a later run of it listens
+     * again. If all connections end in one run, no socket and no timeout is left to cause one. */
+    uv_timer_start(&h->timer, on_timer, 0, 0);
     return n;
 }
 

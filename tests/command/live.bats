@@ -97,6 +97,24 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     eventually 10 frame '.events_missing == 2'
 }
 
+@test "the server answers again when it was at its limit of connections, and all of them end at once" {
+    up
+    recorder=$(cut -d ' ' -f 1 "$REHOME_HOME/clusters/small/proc/recorder/pid")
+    connections=()
+    for _ in $(seq 128); do
+        exec {fd}<>"/dev/tcp/127.0.0.1/${base##*:}"
+        printf 'HEAD /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n' >&"$fd"
+        read -r -t 30 -u "$fd"
+        connections+=("$fd")
+    done
+
+    kill -STOP "$recorder"
+    eventually 10 grep 'T (stopped)' "/proc/$recorder/status"
+    for fd in "${connections[@]}"; do exec {fd}>&-; done
+    kill -CONT "$recorder"
+    answers 200 style.css -m 10
+}
+
 @test "metrics follow a kill from outside, and have all that the Grafana page asks for" {
     up
     has() { answers 200 metrics && grep -xF "$1" "$body"; }
