@@ -126,6 +126,25 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     eventually 10 answers 200 healthz
 }
 
+@test "the Grafana page does not count a removed node as behind" {
+    command -v promtool >/dev/null || skip "promtool is not installed"
+    up
+    "$REHOME" raft remove sub2 --quiet
+    has() { answers 200 metrics && grep -xF "$1" "$body"; }
+    eventually 10 has 'rehome_raft_member{process="sub2"} 0'
+
+    # Prometheus evaluates the query of the panel on these metrics, and counts the series of each node.
+    query=$(jq -r '.panels[] | select(.title == "Log entries behind") | .targets[0].expr' deploy/grafana/rehome.json)
+    grep '^rehome_raft_' "$body" | jq -Rn --arg query "$query" '{tests: [{
+        interval: "1m",
+        input_series: [inputs | split(" ") | {series: .[0], values: .[1]}],
+        promql_expr_test: [{
+            expr: "count by (process) (\($query))",
+            eval_time: "0m",
+            exp_samples: [("pub", "sub1") | {labels: "{process=\"\(.)\"}", value: 1}]}]}]}' >"$BATS_TEST_TMPDIR/test.json"
+    promtool test rules "$BATS_TEST_TMPDIR/test.json"
+}
+
 # bats test_tags=long
 @test "promtool accepts the metrics, and the queries of the Grafana page" {
     up
