@@ -6,6 +6,7 @@ const { join } = require("node:path");
 const { chromium } = require("../../build/web/node_modules/playwright-core");
 
 const program = join(__dirname, "../../build/release/cluster/control/rehome");
+exports.program = program;
 
 /** Calls `play` with the page at `url`. An error of the page, or a breach of its policy, fails it. */
 exports.visit = async (url, play, browsing = {}) => {

@@ -1,8 +1,9 @@
 const assert = require("node:assert/strict");
+const { execFileSync } = require("node:child_process");
 const { readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { test } = require("node:test");
-const { stage } = require("./stage.cjs");
+const { program, stage } = require("./stage.cjs");
 
 const SMALL = ["--topology", "small"];
 
@@ -37,6 +38,73 @@ test("the keyboard reaches every view: an election, a follower that trails, a ca
     },
     { permissions: ["clipboard-read", "clipboard-write"] },
   ));
+
+test("the Raft view draws only entries that exist, and Start waits for something to start", () =>
+  stage([...SMALL, "--calls-per-second", "0"], async ({ page, rehome, sees, press }) => {
+    const start = (disabled) => page.getByRole("button", { name: "Start", exact: true, disabled });
+    await sees("60 on sub1");
+    await page.keyboard.press("2");
+    await sees("committed: no later leader can replace it");
+    const leader = page.locator(".log tr", { hasText: "leader" });
+    await leader.locator(".applied").first().waitFor();
+    assert.ok(rehome("status").nodes.every((node) => node.raft.commit < 14));
+    assert.equal(await leader.locator(".missing").count(), 0);
+
+    await page.keyboard.press("1");
+    await press(/^sub2:/);
+    await start(true).waitFor();
+    for (const how of [
+      ["--service", "ctimanager"],
+      ["--how", "hang"],
+      ["--how", "crash"],
+    ]) {
+      rehome("kill", "sub2", ...how, "--no-wait");
+      await start(false).waitFor();
+      rehome("start", "sub2");
+      await start(true).waitFor();
+    }
+  }));
+
+test("with two controller sides a record leads to its call, and its disposition has words", () =>
+  stage(
+    (home) => {
+      const site = join(home, "two.yaml");
+      const size = ["--servers", "pub,sub1,sub2", "--phones", "40", "--agents", "20"];
+      execFileSync(program, ["topology", "new", site, ...size], { stdio: "pipe" });
+      return ["--topology", site, "--calls-per-second", "5"];
+    },
+    async ({ page, rehome }) => {
+      rehome("wait", "icm.0.tcd_rows > 1", "--timeout", "60s");
+      await page.reload();
+      await page.getByRole("link", { name: "Calls" }).click();
+      await page.locator(".rows a").last().click();
+      await page
+        .locator(".ladder")
+        .getByText(/writes a record/)
+        .first()
+        .waitFor();
+      await page
+        .locator(".rows tbody td:nth-child(4)", { hasText: /^\d+ [a-z]+ / })
+        .first()
+        .waitFor();
+    },
+  ));
+
+test("a viewer beyond the limit of the server is told why, and gets the next free place", () =>
+  stage(SMALL, async ({ page, url, sees }) => {
+    await page.goto("about:blank");
+    const others = [];
+    while (others.length < 32) {
+      const response = await fetch(new URL("api/v1/frames", url));
+      if (response.ok) others.push(response);
+      else await response.text(); // the server has not yet noticed that the page has left
+    }
+
+    await page.goto(url);
+    await sees("This page gets no updates: the server has 32 streams open");
+    await Promise.all(others.map((response) => response.body.cancel()));
+    await page.getByRole("alert").waitFor({ state: "detached" });
+  }));
 
 test("a killed recorder is missed, and returns with all that happened meanwhile", () =>
   stage(SMALL, async ({ page, rehome, sees, press }) => {

@@ -49,6 +49,9 @@ function Ledger({ of, round, explain }: { of: string[]; round: number; explain: 
   );
 }
 
+/** What a code stands for, such as 13 in CallDisposition; undefined for a column without codes. */
+const meaningOf = (column: string, cell: Row[string] | undefined, explain: Explain) => explain(`${cell}`, column);
+
 function Rows({ rows, explain }: { rows: Row[]; explain: Explain }) {
   return (
     <table class="rows">
@@ -73,7 +76,9 @@ function Rows({ rows, explain }: { rows: Row[]; explain: Explain }) {
               <a href={link({ ...route.value, call: `${row.RecoveryKey}` })}>{`${row.DateTime}`.slice(11, 23)}</a>
             </td>
             {Object.keys(COLUMNS).map((name) => (
-              <td key={name}>{row[name] ?? "–"}</td>
+              <td key={name}>
+                {row[name] ?? "–"} <span class="soft">{meaningOf(name, row[name], explain)}</span>
+              </td>
             ))}
           </tr>
         ))}
@@ -140,7 +145,7 @@ function Records({
                   <b>{name}</b>
                 </td>
                 <td>{cell ?? "–"}</td>
-                <td class="soft">{explain(name, "column")}</td>
+                <td class="soft">{meaningOf(name, cell, explain) ?? explain(name, "column")}</td>
               </tr>
             ))}
           </tbody>

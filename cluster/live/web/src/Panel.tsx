@@ -3,8 +3,8 @@ import { useState } from "preact/hooks";
 import { Action, whyNot } from "./Action";
 import { poweredOff, powerHint, rehome, session, useAnswer } from "./api";
 import type { Playback } from "./playback";
-import type { Member, Scene, Site } from "./types";
-import { clock, toneOf } from "./words";
+import type { Frame, Member, Scene, Site } from "./types";
+import { clock, isGone, toneOf } from "./words";
 
 function purposeOf(m: Member): string {
   if (m.kind === "controller")
@@ -14,6 +14,16 @@ function purposeOf(m: Member): string {
   return m.publisher
     ? "The publisher of Unified CM. It alone takes changes of the configuration."
     : "A subscriber of Unified CM. Phones register with it, and it sets up their calls.";
+}
+
+/** Why `rehome start` would do nothing for this process now; false if it may bring something back. */
+function nothingToStart(member: Member, head: Frame | null): string | false {
+  const p = head?.processes.find((one) => one.name === member.name);
+  if (!head || !p || isGone(p.standing) || p.standing === "absent") return false;
+
+  const lacksService = member.kind === "node" && ["no CallManager", "no CTI Manager"].includes(p.why);
+  const removed = head.faults.some((f) => ["remove", "replace"].includes(f.kind) && f.sides[0].includes(p.name));
+  return !lacksService && !removed && `${p.name} is running`;
 }
 
 function Impact({ name }: { name: string }) {
@@ -125,7 +135,12 @@ export function Panel({
             }}
           />
         )}
-        <Action label="Start" words={["start", name, "--no-wait"]} before={before} />
+        <Action
+          label="Start"
+          words={["start", name, "--no-wait"]}
+          lacks={nothingToStart(member, playback.head.value)}
+          before={before}
+        />
         {member.callmanager && kill("Kill CallManager", "--service", "callmanager")}
         {member.ctimanager && kill("Kill CTI Manager", "--service", "ctimanager")}
       </div>

@@ -5,12 +5,24 @@ import type { Log, Process, Scene } from "./types";
 import { clock, isGone, number, toneOf } from "./words";
 
 const CELLS = 14;
-const MARKS = { applied: "A", committed: "C", stored: "S", missing: "" };
+const MARKS = { applied: "A", committed: "C", stored: "S", missing: "", absent: "" };
 
-function markOf(log: Log, index: number): keyof typeof MARKS {
+/** `commit` is the highest index that any node knows to be committed. A node need not have later entries. */
+function markOf(log: Log, index: number, commit: number): keyof typeof MARKS {
   if (index <= log.applied) return "applied";
   if (index <= (log.committed ?? 0)) return "committed";
-  return index <= (log.stored ?? 0) ? "stored" : "missing";
+  if (index <= (log.stored ?? 0)) return "stored";
+  return index <= commit ? "missing" : "absent";
+}
+
+function Entry({ log, index, commit }: { log: Log; index: number; commit: number }) {
+  const mark = markOf(log, index, commit);
+  const unknown = mark === "missing" && log.stored === null;
+  return (
+    <i class={mark} title={`entry ${index}: ${unknown ? "not applied" : mark}`}>
+      {MARKS[mark]}
+    </i>
+  );
 }
 
 function Row({ p, log, indexes, commit }: { p: Process; log: Log; indexes: number[]; commit: number }) {
@@ -32,9 +44,7 @@ function Row({ p, log, indexes, commit }: { p: Process; log: Log; indexes: numbe
       <td>
         <div class="entries">
           {indexes.map((index) => (
-            <i key={index} class={markOf(log, index)} title={`entry ${index}: ${markOf(log, index)}`}>
-              {MARKS[markOf(log, index)]}
-            </i>
+            <Entry key={index} log={log} index={index} commit={commit} />
           ))}
         </div>
       </td>
@@ -51,8 +61,10 @@ function Row({ p, log, indexes, commit }: { p: Process; log: Log; indexes: numbe
 export function Raft({ frame, playback }: Scene & { playback: Playback }) {
   const logs = frame.processes.flatMap((p) => p.raft ?? []);
   const commit = Math.max(...logs.map((log) => log.committed ?? log.applied));
-  const last = Math.max(CELLS, commit, ...logs.map((log) => log.stored ?? 0));
-  const indexes = Array.from({ length: CELLS }, (_, i) => last - CELLS + 1 + i);
+  const last = Math.max(0, commit, ...logs.map((log) => log.stored ?? 0));
+  const cells = Math.min(CELLS, last);
+  const indexes = Array.from({ length: cells }, (_, i) => last - cells + 1 + i);
+  const onlyApplied = logs.every((log) => log.stored === null);
   return (
     <div class="halves">
       <section>
@@ -76,12 +88,7 @@ export function Raft({ frame, playback }: Scene & { playback: Playback }) {
             <thead>
               <tr>
                 <th>Node</th>
-                <th>
-                  <div class="ends">
-                    <span>entry {indexes[0]}</span>
-                    <span>{last}</span>
-                  </div>
-                </th>
+                <th>{cells > 1 ? `Entries ${indexes[0]} to ${last}` : "Entries"}</th>
                 {["Stored", "Commit", "Applied", "Trails"].map((head) => (
                   <th key={head} class="n">
                     {head}
@@ -101,18 +108,16 @@ export function Raft({ frame, playback }: Scene & { playback: Playback }) {
             <i class="stored">S</i> stored on this disk
           </span>
           <span>
-            <i class="committed">C</i> committed: a majority has it
+            <i class="committed">C</i> committed: no later leader can replace it
           </span>
           <span>
             <i class="applied">A</i> applied to the registry
           </span>
           <span>
-            <i class="missing" /> missing
+            <i class="missing" /> {onlyApplied ? "not applied here" : "committed, but missing here"}
           </span>
         </p>
-        {logs.every((log) => log.stored === null) && (
-          <p class="soft">This run recorded only the registrations that each node applied.</p>
-        )}
+        {onlyApplied && <p class="soft">This run recorded only the registrations that each node applied.</p>}
       </section>
       <section>
         <h2>Votes and catch-ups</h2>

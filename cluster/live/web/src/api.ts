@@ -26,6 +26,19 @@ export function away(): string {
 /** For links and streams, which cannot send a header. */
 export const address = (path: string, values: object = {}) => `api/v1/${path}?${query({ ...values, token })}`;
 
+/** EventSource hides the answer of the server, so this asks once more. Empty if the server does not refuse. */
+export async function refusalOf(stream: string): Promise<string> {
+  try {
+    const response = await fetch(stream);
+    if (!response.ok) return (await response.json()).error;
+
+    await response.body?.cancel();
+    return "";
+  } catch {
+    return "";
+  }
+}
+
 export async function get<T>(path: string, values: object = {}, init: RequestInit = {}): Promise<T> {
   const headers = { Authorization: `Bearer ${token}` };
   const response = await fetch(`api/v1/${path}?${query(values)}`, { ...init, headers }).catch(() => {

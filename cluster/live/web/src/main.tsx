@@ -66,6 +66,7 @@ function Help() {
 function Trouble({ playback }: { playback: Playback }) {
   const head = playback.head.value;
   const text =
+    (playback.refusal.value && `This page gets no updates: ${playback.refusal.value}.`) ||
     playback.trouble.value ||
     (head?.stale && `The page is behind: ${head.stale}.`) ||
     (head?.events_missing && `The recording has a gap: ${count(head.events_missing, "event")} missing.`) ||

@@ -1,7 +1,7 @@
 // The running cluster or a recorded run, and the moment of it that is shown. The server computes every frame.
 import { batch, computed, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { address, away, get, reason } from "./api";
+import { address, away, get, reason, refusalOf } from "./api";
 import type { Course, Fault, Frame, Site } from "./types";
 
 export const SECOND = 1e6;
@@ -12,6 +12,8 @@ export class Playback {
   readonly site = signal<Site | null>(null);
   readonly course = signal<Course>({ moments: [], faults: [] });
   readonly trouble = signal("");
+  /** Why the server refuses the stream of frames. */
+  readonly refusal = signal("");
   /** The newest frame. */
   readonly head = signal<Frame | null>(null);
   /** null: follow the head. */
@@ -135,16 +137,25 @@ export class Playback {
       this.heard = now;
     }
     if (document.hidden || this.stream) return;
-    if (silent) this.trouble.value = away();
-    this.stream = new EventSource(address("frames"));
-    this.stream.onerror = () => {
-      this.trouble.value = away();
+    if (silent && !this.refusal.peek()) this.trouble.value = away();
+
+    const stream = new EventSource(address("frames"));
+    this.stream = stream;
+    this.stream.onerror = async () => {
+      // A browser gives a stream up after an answer that is no stream, and retries after a lost connection.
+      const answered = stream.readyState === EventSource.CLOSED;
+      const refusal = answered ? await refusalOf(stream.url) : "";
+      if (answered && !refusal) return;
+
+      this.refusal.value = refusal;
+      if (!answered) this.trouble.value = away();
     };
     this.stream.onmessage = (message) => {
       const frame: Frame = JSON.parse(message.data);
       if (frame.begin_us !== (this.head.peek() ?? frame).begin_us) return location.reload(); // another cluster
       this.heard = performance.now();
       this.trouble.value = "";
+      this.refusal.value = "";
       cancelAnimationFrame(this.painting); // a slow screen skips frames, and never falls behind
       this.painting = requestAnimationFrame(() => {
         this.head.value = frame;
