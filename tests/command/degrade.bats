@@ -169,6 +169,25 @@ steps_of() { [ "$(jq -Rr 'fromjson? | select(.kind == "clock_stepped") | .value 
     "$REHOME" wait 'nodes.pub.state == up'
 }
 
+@test "starve: a process at its limit of memory gets no swap" {
+    [ -w /sys/fs/cgroup ] || skip "control groups cannot be made"
+    "$REHOME" starve pub --memory 64m --no-wait
+    group=$(tail -n 1 "$proc/pub/fault.memory")
+    swap=$group/memory.swappiness
+    [ -e "$swap" ] || swap=$group/memory.swap.max
+    [ -e "$swap" ] || skip "this kernel does not account for swap"
+    [ "$(cat "$swap")" = 0 ]
+}
+
+@test "starve: where control groups are read-only it says so, and leaves no fault" {
+    # shellcheck disable=SC2016 # for the shell in there
+    run -74 unshare --mount sh -c '
+        for mount in $(findmnt -rn -t cgroup,cgroup2 -o TARGET); do mount -o remount,bind,ro "$mount"; done
+        "$REHOME" starve sub1 --cpu 5% --no-wait'
+    [[ "$output" == *"no control group with a cpu limit can be made in /sys/fs/cgroup"*"on a machine or in a VM"* ]]
+    listed .kind ""
+}
+
 @test "an order reaches a process that has long forgotten who gives it" {
     "$REHOME" kill pub --service ctimanager --for 1500ms --no-wait
     "$REHOME" wait 'nodes.pub.services.ctimanager == up' --timeout 1ms
