@@ -17,6 +17,29 @@ static void insert(struct delay_line *l, struct delay_frame *frame)
     l->n++;
 }
 
+static int64_t draw_due_us(struct delay_line *l, int64_t now_us, size_t length)
+{
+    int64_t jitter_us = l->jitter_us;
+    if (jitter_us > DELAY_LINE_JITTER_US) {
+        jitter_us = DELAY_LINE_JITTER_US;
+    }
+
+    int64_t due_us = now_us + l->latency_us + rand_between(&l->rand, -jitter_us, jitter_us);
+    if (due_us < now_us) {
+        due_us = now_us;
+    }
+    if (l->rate == 0) {
+        return due_us;
+    }
+
+    /* With a rate, a frame waits until the one before it has left. */
+    if (due_us < l->busy_until_us) {
+        due_us = l->busy_until_us;
+    }
+    l->busy_until_us = due_us + (int64_t)length * 8 * 1000000 / l->rate;
+    return l->busy_until_us;
+}
+
 bool delay_line_put(struct delay_line *l, int64_t now_us, const uint8_t *bytes, size_t length)
 {
     bool lost = l->n == DELAY_LINE_FRAMES || (int64_t)rand_below(&l->rand, DOSE_ALL) < l->loss;
@@ -24,10 +47,7 @@ bool delay_line_put(struct delay_line *l, int64_t now_us, const uint8_t *bytes, 
     if (frame == NULL) {
         return false;
     }
-    int64_t way_us = l->latency_us + rand_between(&l->rand, -l->jitter_us, l->jitter_us);
-    l->busy_until_us = l->busy_until_us > now_us ? l->busy_until_us : now_us;
-    l->busy_until_us += l->rate > 0 ? (int64_t)length * 8 * 1000000 / l->rate : 0;
-    frame->due_us = l->busy_until_us + (way_us > 0 ? way_us : 0);
+    frame->due_us = draw_due_us(l, now_us, length);
     frame->length = length;
     memcpy(frame->bytes, bytes, length);
     insert(l, frame);

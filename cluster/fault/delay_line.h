@@ -1,7 +1,7 @@
-/* delay_line: frames on a slow link: each is lost, or waits for its turn and then for its time.
+/* delay_line: frames on a slow link: each is lost, or waits for its time and then for its turn.
  *
- * As netem does it: jitter is spread evenly around the latency, so frames overtake each other, and
- * a line that is full drops new frames. */
+ * As netem does it: jitter is spread evenly around the latency, so frames overtake each other,
+ * unless the line has a rate. A line that is full drops new frames. */
 #ifndef CLUSTER_FAULT_DELAY_LINE_H
 #define CLUSTER_FAULT_DELAY_LINE_H
 
@@ -10,7 +10,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define DELAY_LINE_FRAMES 10000
+#define DELAY_LINE_FRAMES    10000
+#define DELAY_LINE_JITTER_US (INT32_MAX / 1000) /* more has no effect; netem has the same limit */
 
 struct delay_frame {
     struct delay_frame *prev, *next;

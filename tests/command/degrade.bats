@@ -188,6 +188,11 @@ steps_of() { [ "$(jq -Rr 'fromjson? | select(.kind == "clock_stepped") | .value 
     listed .kind ""
 }
 
+@test "slow: a jitter beyond what netem can do is announced" {
+    run -0 "$REHOME" slow "pub / pga" --latency 1ms --jitter 3s --no-wait
+    [[ "$output" == *"the jitter is limited to 2.147 s"* ]]
+}
+
 @test "an order reaches a process that has long forgotten who gives it" {
     "$REHOME" kill pub --service ctimanager --for 1500ms --no-wait
     "$REHOME" wait 'nodes.pub.services.ctimanager == up' --timeout 1ms

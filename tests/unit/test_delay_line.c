@@ -46,6 +46,30 @@ static void test_delay_line__frames_leave_at_the_rate(void **state)
     assert_int_equal(drain(&l, 100000), 70);
 }
 
+static void test_delay_line__with_a_rate_jitter_keeps_the_order(void **state)
+{
+    (void)state;
+    struct delay_line l = {.latency_us = 80000, .jitter_us = 20000, .rate = 1000000};
+    for (uint8_t i = 0; i < 100; i++) {
+        assert_true(delay_line_put(&l, 0, &i, 1));
+    }
+
+    for (uint8_t i = 0; i < 100; i++) {
+        struct delay_frame *f = delay_line_take(&l, INT64_MAX);
+        assert_int_equal(f->bytes[0], i);
+        free(f);
+    }
+}
+
+static void test_delay_line__jitter_ends_at_the_limit_of_netem(void **state)
+{
+    (void)state;
+    struct delay_line l = {.latency_us = 10000000, .jitter_us = 60000000};
+    assert_int_equal(fill(&l, 1000), 1000);
+    assert_int_equal(drain(&l, 10000000 - 2147484), 0);
+    assert_int_equal(drain(&l, 10000000 + 2147483), 1000);
+}
+
 static void test_delay_line__its_share_is_lost_and_all_that_has_no_room(void **state)
 {
     (void)state;
@@ -58,6 +82,8 @@ static void test_delay_line__its_share_is_lost_and_all_that_has_no_room(void **s
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_delay_line__jitter_is_spread_around_the_latency),
     cmocka_unit_test(test_delay_line__frames_leave_at_the_rate),
+    cmocka_unit_test(test_delay_line__with_a_rate_jitter_keeps_the_order),
+    cmocka_unit_test(test_delay_line__jitter_ends_at_the_limit_of_netem),
     cmocka_unit_test(test_delay_line__its_share_is_lost_and_all_that_has_no_room),
 };
 

@@ -2,6 +2,7 @@
 
 #include "cluster/control/cluster/break.h"
 #include "cluster/control/command/aftermath.h"
+#include "cluster/fault/delay_line.h"
 
 #include <stdlib.h>
 
@@ -30,6 +31,9 @@ int degrading_do(const struct options *o, struct view *s, struct fault *f, const
     if (!o->quiet) {
         outcome_done(undo, "%s: %s: %s.", faults_has_parts(f) ? parts : f->target, how,
                      fault_row(f->kind)->meaning);
+    }
+    if (!o->quiet && dose_value(&f->dose, DOSE_JITTER) > DELAY_LINE_JITTER_US) {
+        outcome_progress("the jitter is limited to 2.147 s, the most that netem can do");
     }
     if (!o->quiet && f->kind == FAULT_ROT) {
         snprintf(undo, sizeof undo, "rehome start %s", f->target);
