@@ -46,12 +46,19 @@ says_all() {
 
 @test "every JSON value, HTTP route and metric of a release is there, and of its type" {
     face_later_json "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/face"
+
+    # Only a run that did not pass has a check that decides it.
+    run -1 "$REHOME" chaos "${face_chaos[@]}" --seed 1 --faults service_crash --at-most steady_ms=1
+    face_values check <<<"$("$REHOME" check latest --json)" >>"$BATS_TEST_TMPDIR/face"
+
     "$REHOME" up --topology small --phones 60 --quiet
+    face_values "raft log" <<<"$("$REHOME" raft log --tail 1000 --json)" >>"$BATS_TEST_TMPDIR/face"
     "$REHOME" kill sub1 --quiet
     "$REHOME" start sub1 --quiet
     "$REHOME" kill pgb --how hang --quiet
     "$REHOME" forward 1005 1006 --quiet
     "$REHOME" config set note.kept=yes --quiet
+    face_values "raft log" <<<"$("$REHOME" raft log --tail 1000 --json)" >>"$BATS_TEST_TMPDIR/face"
     eventually 60 says_all
 }
 
