@@ -117,6 +117,21 @@ static void test_clocks__what_needs_no_change_is_left_byte_for_byte(void **state
     assert_null(clocks_line(&c, "sub2", line, strlen(line), &(int64_t){0}));
 }
 
+static void test_clocks__a_start_after_the_restart_of_a_container_is_a_boot(void **state)
+{
+    (void)state;
+    struct clocks c = {.n = 1, .at = {{.name = "pga", .restarted_us = 9000002}}};
+    const char *line =
+        "{\"at\":\"2026-11-23T20:15:09.000001Z\",\"at_us\":9000001,\"kind\":\"process_start\"}";
+    assert_null(clocks_line(&c, "pga", line, strlen(line), &(int64_t){0}));
+
+    c.at[0].restarted_us = 9000000;
+    char *text = clocks_line(&c, "pga", line, strlen(line), &(int64_t){0});
+    assert_non_null(text);
+    assert_non_null(strstr(text, "\"text\":\"boot\""));
+    free(text);
+}
+
 static void test_clocks__a_moment_that_a_machine_told_is_between_ours(void **state)
 {
     (void)state;
@@ -169,6 +184,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_clocks__the_quickest_of_many_counts),
     cmocka_unit_test(test_clocks__each_boot_of_a_machine_has_its_own),
     cmocka_unit_test(test_clocks__a_boot_is_measured_again_only_by_another_clock_of_ours),
+    cmocka_unit_test(test_clocks__a_start_after_the_restart_of_a_container_is_a_boot),
     cmocka_unit_test(test_clocks__a_moment_that_a_machine_told_is_between_ours),
     cmocka_unit_test(test_clocks__a_line_is_brought_to_our_clocks_and_nothing_else_of_it_changes),
     cmocka_unit_test(test_clocks__what_needs_no_change_is_left_byte_for_byte),

@@ -36,6 +36,8 @@ void clocks_read(const struct cluster *c, struct clocks *ret)
         one->wall_shift_us = json_integer_value(json_object_get(o, "wall_shift_us"));
         one->known_to_us = json_integer_value(json_object_get(o, "known_to_us"));
         one->samples = (uint32_t)json_integer_value(json_object_get(o, "samples"));
+        one->init = json_integer_value(json_object_get(o, "init"));
+        one->restarted_us = json_integer_value(json_object_get(o, "restarted_us"));
     }
     json_decref(list);
 }
@@ -48,10 +50,12 @@ static int save(const struct cluster *c, const struct clocks *clocks)
     for (uint32_t i = 0; i < clocks->n; i++) {
         const struct clocks_one *o = &clocks->at[i];
         json_array_append_new(
-            list, json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:i}", "machine", o->name, "boot_us",
-                            (json_int_t)o->boot_us, "here_us", (json_int_t)o->here_us, "shift_us",
-                            (json_int_t)o->shift_us, "wall_shift_us", (json_int_t)o->wall_shift_us,
-                            "known_to_us", (json_int_t)o->known_to_us, "samples", (int)o->samples));
+            list, json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:i, s:I, s:I}", "machine", o->name,
+                            "boot_us", (json_int_t)o->boot_us, "here_us", (json_int_t)o->here_us,
+                            "shift_us", (json_int_t)o->shift_us, "wall_shift_us",
+                            (json_int_t)o->wall_shift_us, "known_to_us", (json_int_t)o->known_to_us,
+                            "samples", (int)o->samples, "init", (json_int_t)o->init, "restarted_us",
+                            (json_int_t)o->restarted_us));
     }
     char *text = json_dumps(list, JSON_INDENT(1));
     json_decref(list);
@@ -228,14 +232,33 @@ bool clocks_still(const struct cluster *c, const char *name, const char *answer)
     return told && one != NULL && llabs(one->boot_us - (wall_us - there_us)) <= SAME_BOOT_US;
 }
 
-/* Whether it was running already when the cluster was made. */
-static bool is_first(const struct clocks *clocks, const struct clocks_one *one)
+int clocks_note_init(const struct cluster *c, const char *name, const char *answer, int64_t init)
+{
+    int64_t there_us = 0, wall_us = 0;
+    struct clocks clocks;
+    clocks_read(c, &clocks);
+    const bool told = read_answer(answer, &there_us, &wall_us) && init > 0;
+    const struct clocks_one *found = told ? clocks_of(&clocks, name, wall_us - there_us) : NULL;
+    if (found == NULL || found->init == init) {
+        return OUTCOME_DONE;
+    }
+
+    struct clocks_one *one = &clocks.at[found - clocks.at];
+    if (one->init != 0 && one->restarted_us == 0) {
+        one->restarted_us = there_us;
+    }
+    one->init = init;
+    return save(c, &clocks);
+}
+
+/* Whether the machine has booted again between the making of the cluster and its time `at_us`. */
+static bool has_rebooted(const struct clocks *clocks, const struct clocks_one *one, int64_t at_us)
 {
     const struct clocks_one *first = clocks->at;
     while (strcmp(first->name, one->name) != 0) {
         first++;
     }
-    return first == one;
+    return first != one || (one->restarted_us != 0 && at_us >= one->restarted_us);
 }
 
 /* A stamp and the monotonic time that goes with it, under these keys. */
@@ -264,7 +287,8 @@ char *clocks_line(const struct clocks *clocks, const char *name, const char *lin
         }
         *life_us = starts ? wall_us - us : *life_us;
         one = one != NULL ? one : clocks_of(clocks, name, *life_us != 0 ? *life_us : wall_us - us);
-        if (one == NULL || (one->shift_us == 0 && one->wall_shift_us == 0)) {
+        const bool boots = starts && one != NULL && has_rebooted(clocks, one, us);
+        if (one == NULL || (one->shift_us == 0 && one->wall_shift_us == 0 && !boots)) {
             break;
         }
         char stamp[LINE_STAMP_LEN];
@@ -273,9 +297,9 @@ char *clocks_line(const struct clocks *clocks, const char *name, const char *lin
         json_object_set_new(o, pairs[i][1], json_integer(us + one->shift_us));
         if (starts) {
             json_object_set_new(o, "value2", json_integer(loop_clock()));
-            if (!is_first(clocks, one)) {
-                json_object_set_new(o, "text", json_string(OUTSIDE_BOOT));
-            }
+        }
+        if (boots) {
+            json_object_set_new(o, "text", json_string(OUTSIDE_BOOT));
         }
         free(text);
         text = json_dumps(o, JSON_COMPACT);

@@ -3,7 +3,8 @@
  * A program there answers each line with its two clocks; of many round trips the quickest counts,
  * and half of it is the offset's uncertainty. A smaller offset counts as zero. The monotonic clock
  * begins anew with each boot of a machine: each gets an entry of its own, and an entry is known by
- * the time of its boot. */
+ * the time of its boot. A container that restarts keeps its host's clocks, so it keeps its entry,
+ * which notes the restart. */
 #ifndef CLUSTER_CONTROL_PLACE_CLOCKS_H
 #define CLUSTER_CONTROL_PLACE_CLOCKS_H
 
@@ -20,6 +21,8 @@ struct clocks_one {
     int64_t wall_shift_us;
     int64_t known_to_us;
     uint32_t samples;
+    int64_t init;         /* the start time of its process 1, in clock ticks; 0: not known */
+    int64_t restarted_us; /* there: when another process 1 was first seen; 0: never */
 };
 
 struct clocks {
@@ -35,6 +38,9 @@ MUST_CHECK int clocks_measure(const struct cluster *c, struct proc_id one_or_non
 /* Whether a machine has not rebooted since its clocks were measured; `answer` is its reply to a
  * clock query. */
 bool clocks_still(const struct cluster *c, const char *name, const char *answer);
+/* Note the start time of a machine's process 1, which was read along with the clock query. */
+MUST_CHECK int clocks_note_init(const struct cluster *c, const char *name, const char *answer,
+                                int64_t init);
 /* The entry of machine `name` whose boot time is nearest to `boot_us`, the difference between its
  * two clocks when the data was written; NULL: none. */
 const struct clocks_one *clocks_of(const struct clocks *clocks, const char *name, int64_t boot_us);

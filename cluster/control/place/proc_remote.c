@@ -169,12 +169,24 @@ static int know_clocks(const struct cluster *c, const struct machines_layout *l,
     struct shell_said said = {.code = -1};
     char clocks[64];
 
-    int code = machines_do(
-        c, machines_job(id, "echo | '%s/%s' --clock; true", l->programs, proc_program(p->kind)),
-        MACHINES_START_MS, what, &said);
-    if (code == OUTCOME_DONE &&
-        !clocks_still(c, p->name, shell_first_line(&said, clocks, sizeof clocks))) {
+    const struct machines_job job =
+        machines_job(id,
+                     "echo | '%s/%s' --clock; read -r stat </proc/1/stat && set -- ${stat##*) } && "
+                     "echo \"${20}\"; true",
+                     l->programs, proc_program(p->kind));
+    int code = machines_do(c, job, MACHINES_START_MS, what, &said);
+    if (code != OUTCOME_DONE) {
+        return code;
+    }
+
+    shell_first_line(&said, clocks, sizeof clocks);
+    if (!clocks_still(c, p->name, clocks)) {
         code = clocks_measure(c, id, true);
+    }
+
+    const char *second_line = said.text != NULL ? strchr(said.text, '\n') : NULL;
+    if (code == OUTCOME_DONE && second_line != NULL) {
+        code = clocks_note_init(c, p->name, clocks, strtoll(second_line, NULL, 10));
     }
 
     shell_said_free(&said);
