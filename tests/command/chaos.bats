@@ -200,7 +200,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [ "$(jq -c '[.failed, .faults.crash, .faults.hang]' <<<"$output")" = '[[],1,1]' ]
 
     "$REHOME" "${virtual[@]}" --seed 1 --faults crash --print >drawn.yaml
-    frame() { "$REHOME" scenario show "$1" --json | jq -ce '[.number, .backends, .target, .triggers, .given, .when, .finally]'; }
+    frame() { "$REHOME" scenario show "$1" --json | jq_true -c '[.number, .backends, .target, .triggers, .given, .when, .finally]'; }
     drawn=$(frame ./drawn.yaml)
     [ -n "$drawn" ]
     [ "$(frame ./mine.yaml)" = "$drawn" ]

@@ -85,6 +85,7 @@ enum proc_state proc_local_look(const struct proc_pid *pid)
 enum proc_state proc_local_read(const char *path, struct proc_pid *ret)
 {
     char text[64] = "";
+    *ret = (struct proc_pid){0};
     FILE *in = fopen(path, "re");
     if (in == NULL) {
         return PROC_STATE_DEAD;
