@@ -297,7 +297,8 @@ static void advise_capacity(const struct search *s, struct finding *f, struct pr
 static void find_capacity(const struct search *s, struct proc_id id)
 {
     const struct topology_proc p = *topology_proc_of(&s->all->mended, id);
-    uint32_t now = p.capacity, then = p.capacity;
+    uint32_t now = p.capacity;
+    uint32_t then = now;
     const struct study_row *row = heaviest(s->study, p.name, &now);
     const struct study_row *later =
         s->all->trial != NULL ? heaviest(s->all->trial, p.name, &then) : NULL;
