@@ -598,6 +598,9 @@ enum err load_run(struct runfile *runfile, const struct topology *topology, stru
     if (err == ERR_OK) {
         l->history.gaps = find_gaps(l, from_us);
         qsort(l->events, l->history.events_n, sizeof l->events[0], by_time);
+        if (l->clocks.n > 0 && outside_date_power_cuts(l->events, l->history.events_n)) {
+            qsort(l->events, l->history.events_n, sizeof l->events[0], by_time);
+        }
         find_wall(l);
         err = read_legs(db, topology, l);
     }

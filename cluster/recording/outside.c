@@ -169,3 +169,38 @@ enum err outside_find(const struct topology *topology, const struct event *event
     free(l);
     return ERR_OK;
 }
+
+static bool postpone(struct event *cut_or_null, int64_t alive_us)
+{
+    if (cut_or_null == NULL || alive_us <= cut_or_null->at.us) {
+        return false;
+    }
+
+    cut_or_null->wall_us += alive_us - cut_or_null->at.us;
+    cut_or_null->at.us = alive_us;
+    return true;
+}
+
+bool outside_date_power_cuts(struct event *events, size_t n)
+{
+    struct event *cut_of[PROCS_MAX + 1] = {NULL}; /* the cut that ends the process's present life */
+    bool moved = false;
+
+    for (struct event *e = events; e < events + n; e++) {
+        const uint16_t self = e->proc.v <= PROCS_MAX ? e->proc.v : 0;
+        const uint16_t peer = e->peer.v <= PROCS_MAX ? e->peer.v : 0;
+        if (e->kind == EVENT_PROCESS_START) {
+            cut_of[self] = NULL;
+        } else if (e->kind == EVENT_HEAL && event_fault(e) == FAULT_POWER) {
+            cut_of[peer] = NULL;
+        } else if (e->kind == EVENT_FAULT && event_fault(e) == FAULT_POWER && peer != 0) {
+            cut_of[peer] = e;
+        }
+
+        moved |= postpone(cut_of[self], e->at.us);
+        if (e->kind == EVENT_LINK_DOWN && e->value > 0) {
+            moved |= postpone(cut_of[peer], e->at.us - e->value);
+        }
+    }
+    return moved;
+}

@@ -16,4 +16,9 @@
 MUST_CHECK enum err outside_find(const struct topology *topology, const struct event *events,
                                  size_t n, uint64_t away, struct event **ret_events, size_t *ret_n);
 
+/* The command logs a power cut when it orders it, but another machine may run on for seconds. Move
+ * each such fault to the last sign of life of its process. The events are in time order; true: some
+ * were moved, and they must be sorted again. */
+bool outside_date_power_cuts(struct event *events, size_t n);
+
 #endif

@@ -317,6 +317,7 @@ static void test_driver__a_stopped_process_is_down_by_silence_and_comes_back(voi
     pid_t a = spawn(2, 3, 6000, 5);
     pid_t b = spawn(3, 2, 6000, 5);
     await_sessions(2, 1);
+    await_sessions(3, 1);
     kill(b, SIGSTOP);
     usleep(2000000);
     kill(b, SIGCONT);

@@ -207,6 +207,26 @@ static void test_outside__who_is_only_quiet_or_cut_off_lives(void **state)
 }
 
 /* A recorder does so when it has nothing more to look up. */
+static void test_outside__a_power_cut_is_dated_at_the_last_sign_of_life(void **state)
+{
+    (void)state;
+    const struct event *cut = &events[n];
+    ordered(EVENT_FAULT, GOOD_PGA, "power", 11);
+    assert_false(outside_date_power_cuts(events, n));
+
+    add(EVENT_MONITORS, GOOD_PGA, 12);
+    assert_true(outside_date_power_cuts(events, n));
+    assert_int_equal(cut->at.us, 12 * S);
+
+    struct event *lost = add(EVENT_LINK_DOWN, GOOD_ICMA, 16);
+    lost->peer = GOOD_PGA;
+    lost->value = 3 * S;
+    add(EVENT_PROCESS_START, GOOD_PGA, 30);
+    add(EVENT_MONITORS, GOOD_PGA, 31);
+    assert_true(outside_date_power_cuts(events, n));
+    assert_int_equal(cut->at.us, 13 * S);
+}
+
 static void test_outside__who_hangs_up_lives(void **state)
 {
     (void)state;
@@ -240,6 +260,7 @@ static const struct CMUnitTest tests[] = {
     OUTSIDE_TEST(test_outside__an_ordered_fault_excuses_no_later_one),
     OUTSIDE_TEST(test_outside__who_stood_still_was_stopped),
     OUTSIDE_TEST(test_outside__who_is_only_quiet_or_cut_off_lives),
+    OUTSIDE_TEST(test_outside__a_power_cut_is_dated_at_the_last_sign_of_life),
     OUTSIDE_TEST(test_outside__who_hangs_up_lives),
     OUTSIDE_TEST(test_outside__a_cluster_that_is_taken_down_is_not_broken),
 };

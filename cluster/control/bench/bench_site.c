@@ -118,7 +118,7 @@ int64_t bench_site_signal(const struct bench_site *site, struct proc_id id, int 
     const char *name = topology_name(&site->cluster.topology, id);
     int64_t at_us = tick_now_us();
     if (!proc_signal(&site->cluster, name, signal, &at_us)) {
-        exit(proc_complain(&site->cluster, name, NULL));
+        exit(proc_complain(&site->cluster, name, "run the measurement again"));
     }
     return at_us;
 }
