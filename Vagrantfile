@@ -59,7 +59,7 @@ Vagrant.configure("2") do |config|
       end
 
       machine.vm.provider "docker" do |provider, override|
-        Rehome::Docker.configure(provider, override, settings, desk: planned == plan.desk)
+        Rehome::Docker.configure(provider, override, settings, index: plan.machines.index(planned), desk: planned == plan.desk)
       end
     end
   end

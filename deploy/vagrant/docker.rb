@@ -15,6 +15,10 @@ module Rehome
     PAGE = { guest: 7346, host: 7346 }.freeze
     REPORTS = { guest: 80, host: 7380 }.freeze
 
+    # The host's ports for ssh, and for any of the above that is in use.
+    FIRST_PORT = 2300
+    PORTS_EACH = 10
+
     # What a machine needs beyond the defaults of Docker and podman. It cannot load modules, set the clock or reboot the host.
     CAPABILITIES = [
       "SYS_ADMIN",   # systemd mounts its control group and the sandboxes of the units
@@ -75,11 +79,16 @@ module Rehome
 
     module_function
 
-    def configure(provider, override, settings, desk:)
+    def configure(provider, override, settings, index:, desk:)
       provider.image = Image.new(settings["REHOME_BASE_IMAGE"]).name
       provider.has_ssh = true
       provider.stop_timeout = 30
       provider.create_args = create_args(settings)
+
+      # Vagrant starts the containers in parallel, and could give one free port to two of them. So each has ports of its own.
+      first_port = FIRST_PORT + PORTS_EACH * index
+      override.vm.usable_port_range = (first_port + 1)..(first_port + PORTS_EACH - 1)
+      override.vm.network "forwarded_port", id: "ssh", guest: 22, host: first_port, host_ip: "127.0.0.1", auto_correct: true
       return unless desk
 
       # Docker Desktop's containers have no address that the host can reach.
