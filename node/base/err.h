@@ -43,6 +43,18 @@ static inline void err_ignore(enum err err, const char *why)
     (void)why;
 }
 
+/* Return from the calling function if `call` fails, with its result. That is an `enum err` or an
+ * exit code: both are zero for success. Not for a function that has something to release. */
+/* clang-format off */
+#define TRY(call)                                                                            \
+    do {                                                                                     \
+        const int try_result = (int)(call);                                                  \
+        if (try_result != 0) {                                                               \
+            return _Generic((call), enum err: (enum err)try_result, default: try_result);    \
+        }                                                                                    \
+    } while (0)
+/* clang-format on */
+
 /* Report a bug in this program with its location, and abort, in every build. */
 _Noreturn void err_bug(const char *file, int line, const char *what);
 

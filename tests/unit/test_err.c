@@ -119,10 +119,36 @@ static void test_err__an_assertion_that_holds_is_silent(void **state)
     assert_string_equal(said, "");
 }
 
+static enum err step(int *steps, enum err result)
+{
+    ++*steps;
+    return result;
+}
+
+static enum err three_steps(int *steps, enum err second)
+{
+    TRY(step(steps, ERR_OK));
+    TRY(step(steps, second));
+    return step(steps, ERR_OK);
+}
+
+static void test_err__try_returns_the_first_error_and_skips_the_rest(void **state)
+{
+    (void)state;
+    int steps = 0;
+    assert_int_equal(three_steps(&steps, ERR_IO), ERR_IO);
+    assert_int_equal(steps, 2);
+
+    steps = 0;
+    assert_int_equal(three_steps(&steps, ERR_OK), ERR_OK);
+    assert_int_equal(steps, 3);
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_err__every_error_has_a_text_of_its_own),
     cmocka_unit_test(test_err__a_text_fits_into_a_sentence),
     cmocka_unit_test(test_err__ok_is_zero),
+    cmocka_unit_test(test_err__try_returns_the_first_error_and_skips_the_rest),
     cmocka_unit_test(test_err__a_number_outside_the_list_is_unknown),
     cmocka_unit_test(test_err__a_failed_assertion_says_where_and_aborts),
     cmocka_unit_test(test_err__the_unreachable_says_why_and_aborts),
