@@ -1,12 +1,14 @@
 #include "node/station/call_leg.h"
 
+#include "node/base/minmax.h"
+
 #include <string.h>
 
 #define BIT(state)  (1u << LEG_##state)
 #define ESTABLISHED (BIT(CONNECTED) | BIT(HOLDING) | BIT(HELD))
 
-/* [state]: the states that a CallManager may move the leg to. A blind transfer sends an established
- * leg back to waiting; ENDED is possible from everywhere. */
+/* For each state, the states that a CallManager may move the leg to. A blind transfer sends an
+ * established leg back to waiting. Any leg in a call may end. */
 static const uint32_t moves[LEG_COUNT] = {
     [LEG_DIALING] = BIT(DIALING) | BIT(RINGBACK) | BIT(QUEUED) | ESTABLISHED | BIT(ENDED),
     [LEG_RINGBACK] = BIT(DIALING) | BIT(RINGBACK) | BIT(QUEUED) | ESTABLISHED | BIT(ENDED),
@@ -37,6 +39,7 @@ void call_leg_begin(struct call_leg *leg, struct instant now, struct proc_id ser
     ASSERT(leg->state == LEG_IDLE);
     ASSERT(strlen(from) < NUMBER_LEN);
     ASSERT(strlen(to) < NUMBER_LEN);
+
     memset(leg, 0, sizeof *leg);
     leg->server = server;
     leg->line = line;
@@ -48,12 +51,13 @@ void call_leg_begin(struct call_leg *leg, struct instant now, struct proc_id ser
     strcpy(leg->to, to);
 }
 
-static void tell_begin(struct call_leg *leg, struct station_env *env, struct device_id device)
+static void trace_begin(struct call_leg *leg, struct station_env *env, struct device_id device)
 {
-    if (leg->told || !call_id_some(leg->call)) {
+    if (leg->begin_traced || !call_id_some(leg->call)) {
         return;
     }
-    leg->told = true;
+
+    leg->begin_traced = true;
     struct event e = {.kind = EVENT_CALL_BEGIN,
                       .device = device,
                       .call = leg->call,
@@ -70,6 +74,7 @@ static void media_begin(struct call_leg *leg, struct station_env *env, struct de
     struct event e = {
         .kind = EVENT_MEDIA_BEGIN, .device = device, .call = leg->call, .value = peer.v};
     station_env_trace(env, &e);
+
     leg->media_open++;
     env->world->media(env->world->context, &order);
 }
@@ -79,14 +84,14 @@ static void media_stop(struct call_leg *leg, struct station_env *env, struct dev
     if (!device_id_some(leg->peer) && !device_id_some(leg->peer2)) {
         return;
     }
+
     struct media_order order = {.device = device, .call = leg->call};
     env->world->media(env->world->context, &order);
     leg->peer = (struct device_id){0};
     leg->peer2 = (struct device_id){0};
 }
 
-/* Exchange media with exactly these two from now on, under the call `call`. Streams that can stay
- * are not touched. */
+/* Set the leg's call and its media peers. Streams that do not change keep running. */
 static void media_set(struct call_leg *leg, struct station_env *env, struct device_id device,
                       struct call_id call, struct device_id peer, struct device_id peer2)
 {
@@ -94,16 +99,19 @@ static void media_set(struct call_leg *leg, struct station_env *env, struct devi
         peer = peer2;
         peer2 = (struct device_id){0};
     }
+
     bool kept = call_id_eq(call, leg->call) && device_id_eq(peer, leg->peer) &&
                 (device_id_eq(peer2, leg->peer2) || !device_id_some(leg->peer2));
     if (!kept) {
         media_stop(leg, env, device);
     }
+
     if (!call_id_eq(call, leg->call)) {
-        leg->media_open = 0; /* the last reports name the call that the leg has left */
+        leg->media_open = 0; /* the outstanding reports belong to the old call */
         leg->moved_from = leg->call;
     }
     leg->call = call;
+
     if (!device_id_eq(peer, leg->peer)) {
         leg->peer = peer;
         leg->silent = false;
@@ -128,6 +136,7 @@ static void move(struct call_leg *leg, struct instant now, enum leg state)
     if (leg->state != LEG_HOLDING && state == LEG_HOLDING) {
         leg->hold_since = now;
     }
+
     leg->state = state;
     if (leg->answer.us == INSTANT_NEVER.us && call_leg_established(leg)) {
         leg->answer = now;
@@ -140,23 +149,27 @@ void call_leg_apply(struct call_leg *leg, struct station_env *env, struct instan
     enum leg state = (enum leg)m->state;
     ASSERT(call_leg_may(leg, state));
     ASSERT(!leg->preserved);
+
     enum leg was = leg->state;
     struct call_id old = leg->call;
     if (!call_id_some(leg->call)) {
         leg->call = m->call;
         leg->consult_of = m->consult_of;
     }
-    tell_begin(leg, env, device);
+    trace_begin(leg, env, device);
+
     if (state == LEG_ENDED) {
         call_leg_end(leg, env, now, device, (enum reason)m->reason);
         return;
     }
+
     if (call_id_some(old) && !call_id_eq(old, m->call)) {
-        leg->transferred = true; /* the leg goes on in another call */
+        leg->transferred = true; /* a transfer or conference moved the leg to another call */
         leg->consult_of = (struct call_id){0};
     }
     media_set(leg, env, device, m->call, m->peer, m->peer2);
     move(leg, now, state);
+
     bool shown = state == LEG_CONNECTED || state == LEG_HOLDING || state == LEG_HELD;
     if (shown && (was != state || !call_id_eq(old, leg->call))) {
         struct event e = {.kind = EVENT_CALL_STATE,
@@ -164,9 +177,12 @@ void call_leg_apply(struct call_leg *leg, struct station_env *env, struct instan
                           .call = leg->call,
                           .reason = (enum reason)m->reason,
                           .value = state};
-        e.value2 = call_id_eq(old, leg->call) ? 0 : (int64_t)old.v;
+        if (!call_id_eq(old, leg->call)) {
+            e.value2 = (int64_t)old.v;
+        }
         station_env_trace(env, &e);
     }
+
     station_env_notice(env, &(struct notice){.kind = NOTICE_LEG,
                                              .device = device,
                                              .call = leg->call,
@@ -182,6 +198,7 @@ void call_leg_entry(const struct call_leg *leg, struct device_id device, struct 
     if (leg->state == LEG_HOLDING) {
         held += instant_since(now, leg->hold_since).us;
     }
+
     *ret_record = (struct leg_entry){
         .device = device,
         .call = leg->call,
@@ -208,6 +225,7 @@ void call_leg_end(struct call_leg *leg, struct station_env *env, struct instant 
     ASSERT(leg->state != LEG_IDLE);
     media_stop(leg, env, device);
     leg->transferred = leg->transferred || reason == REASON_TRANSFERRED;
+
     struct leg_entry entry;
     call_leg_entry(leg, device, now, &entry);
     entry.reason = reason;
@@ -219,13 +237,16 @@ void call_leg_end(struct call_leg *leg, struct station_env *env, struct instant 
                             .reason = reason,
                             .incoming = leg->incoming,
                             .answered = answered};
+
     leg->state = LEG_IDLE;
     leg->call = (struct call_id){0};
     leg->consult_of = (struct call_id){0};
     station_env_notice(env, &notice);
+
     if (!call_id_some(entry.call)) {
-        return; /* no CallManager ever made a call of it */
+        return; /* no CallManager assigned a call id, so there is nothing to log */
     }
+
     struct event e = {.kind = EVENT_CALL_END,
                       .device = device,
                       .call = entry.call,
@@ -242,6 +263,7 @@ void call_leg_preserve(struct call_leg *leg, struct station_env *env, struct dev
     if (leg->preserved) {
         return;
     }
+
     leg->preserved = true;
     struct event e = {
         .kind = EVENT_CALL_PRESERVED, .device = device, .call = leg->call, .reason = reason};
@@ -256,16 +278,18 @@ void call_leg_preserve(struct call_leg *leg, struct station_env *env, struct dev
 
 bool call_leg_media(struct call_leg *leg, const struct media_report *report)
 {
-    if (report->gap.us > leg->gap_us) {
-        leg->gap_us = report->gap.us;
-    }
+    leg->gap_us = max(leg->gap_us, report->gap.us);
+
     bool current = device_id_eq(report->peer, leg->peer) || device_id_eq(report->peer, leg->peer2);
     if (report->silent) {
         bool was = leg->silent;
         leg->silent = current;
         return current && !was;
     }
+
     leg->received += report->received;
-    leg->media_open -= leg->media_open > 0;
+    if (leg->media_open > 0) {
+        leg->media_open--;
+    }
     return false;
 }

@@ -1,4 +1,4 @@
-/* call_leg: one leg of a call at a device of the fleet, moved by its CallManager, with its media.
+/* call_leg: one leg of a call at a phone or gateway, with its media; the CallManager controls it.
  *
  *   IDLE -> DIALING -> RINGBACK | QUEUED -> CONNECTED <-> HOLDING | HELD -> IDLE
  *   IDLE -> RINGING -> CONNECTED
@@ -13,35 +13,35 @@
 
 struct call_leg {
     struct call_id call;
-    struct call_id moved_from; /* the call that it was in before */
-    struct call_id consult_of; /* the call that waits while this one consults */
-    struct proc_id server;     /* the CallManager that moves it */
-    uint32_t line;             /* the device's own name for it */
+    struct call_id moved_from; /* its call before a transfer or conference */
+    struct call_id consult_of; /* in a consultation: the call that is on hold for it */
+    struct proc_id server;     /* the CallManager that controls the leg */
+    uint32_t line;             /* the device's own id for the leg */
     enum leg state;            /* LEG_IDLE: free */
     bool incoming, preserved, transferred;
-    bool told;                    /* CALL_BEGIN is traced */
-    bool silent;                  /* nothing comes from the other party */
+    bool begin_traced;            /* CALL_BEGIN has been traced */
+    bool silent;                  /* no media arrives from the other party */
     struct device_id peer, peer2; /* its media peers */
     uint32_t media_open;          /* streams whose last report is still to come */
     struct instant begin, answer; /* answer is NEVER before the first CONNECTED */
-    struct instant hold_since;    /* HOLDING: since when */
+    struct instant hold_since;    /* when the leg last became HOLDING */
     int64_t held_us;
     uint64_t received;
     int64_t gap_us;
     char from[NUMBER_LEN], to[NUMBER_LEN];
 };
 
-/* Established: the parties hear each other, and would go on without any CallManager. */
+/* Whether the leg is CONNECTED, HOLDING or HELD. Its media would continue without a CallManager. */
 bool call_leg_established(const struct call_leg *leg);
-/* A leg that the device dials (incoming false) or that rings. */
+/* Begin a leg: RINGING if `incoming`, otherwise DIALING. */
 void call_leg_begin(struct call_leg *leg, struct instant now, struct proc_id server, uint32_t line,
                     bool incoming, const char *from, const char *to);
-/* Whether this station_call is possible in the leg's state. */
+/* Whether the leg may go from its present state to `state`. */
 bool call_leg_may(const struct call_leg *leg, enum leg state);
-/* Do what the CallManager says: state, call id, media. ENDED ends the leg. */
+/* Apply a station_call: its state, call id and media peers. ENDED ends the leg. */
 void call_leg_apply(struct call_leg *leg, struct station_env *env, struct instant now,
                     struct device_id device, const struct msg_station_call *m);
-/* Stop the media, hand the entry over, leave a notice, and free the leg. */
+/* Stop the media, queue a notice, pass the log entry to `env->ended`, and free the leg. */
 void call_leg_end(struct call_leg *leg, struct station_env *env, struct instant now,
                   struct device_id device, enum reason reason);
 /* Preserve the leg: its CallManager is gone, but its media continues. */
@@ -49,7 +49,7 @@ void call_leg_preserve(struct call_leg *leg, struct station_env *env, struct dev
                        enum reason reason);
 /* Count a media report. Returns true if this leg's other party has just fallen silent. */
 bool call_leg_media(struct call_leg *leg, const struct media_report *report);
-/* Its line in the call log as it stands now. */
+/* Fill in the leg's call log entry as of `now`. */
 void call_leg_entry(const struct call_leg *leg, struct device_id device, struct instant now,
                     struct leg_entry *ret_record);
 

@@ -1,26 +1,33 @@
 #include "node/station/station.h"
 
+#include "node/base/minmax.h"
 #include "node/base/plant.h"
 
-#define START_GRACE_MS      500 /* for the first member of the group to come up; at least, else */
-#define START_ELECTIONS     3   /* elections */
-#define PAUSE_MIN_MS        50
-#define PAUSE_MAX_MS        250
-#define ASK_HOME_AGAIN_PART 12 /* of the fall-back watch: 250 ms in lab, 10 s in srnd */
-#define ASK_HOME_BUSY_MS    500
-#define HOME_SETTLE_MS      300    /* after a call: its end is heard by then, if nothing is wrong */
-#define CROWD               2000   /* so many devices that may stand in line before it */
-#define CROWD_WAIT_US       200000 /* let a device wait so much longer for its answer */
-#define COUNTER_BITS        20
-#define COUNTER_JUMP        (1u << 16)
+/* At its start a device waits for the first member of its group: for this many election timeouts,
+ * and at least START_GRACE_MS. */
+#define START_ELECTIONS 3
+#define START_GRACE_MS  500
 
-/* What may happen to a station; everything that is not in the table is rejected. */
+/* The registration timeout grows by one step for every so many devices in the site, since all of
+ * them may be queued ahead of this one. */
+#define WAIT_STEP_DEVICES 2000
+#define WAIT_STEP_US      200000
+
+#define PAUSE_MIN_MS           50
+#define PAUSE_MAX_MS           250
+#define ASK_HOME_AGAIN_DIVISOR 12 /* retry after fallback_watch / 12: 250 ms in lab, 10 s in srnd */
+#define ASK_HOME_BUSY_MS       500
+#define HOME_SETTLE_MS         300 /* the pause between a call's end and a fall-back */
+#define COUNTER_BITS           20
+#define COUNTER_JUMP           (1u << 16)
+
+/* The inputs of the state machine. An input that `moves` does not list for a state is a bug. */
 enum input {
-    INPUT_ASK,       /* a request goes out */
+    INPUT_ASK,       /* a registration request is sent */
     INPUT_ACCEPTED,  /* acknowledged by the CallManager that was asked */
-    INPUT_EXHAUSTED, /* nobody of the group can be asked now */
-    INPUT_LOST_IDLE, /* the CallManager is lost, no call to keep */
-    INPUT_LOST_BUSY, /* the CallManager is lost, an established call lives */
+    INPUT_EXHAUSTED, /* no member of the group can be asked now */
+    INPUT_LOST_IDLE, /* the CallManager is lost; no call is established */
+    INPUT_LOST_BUSY, /* the CallManager is lost during an established call */
     INPUT_CALL_OVER, /* the preserved call ended */
     INPUTS
 };
@@ -60,6 +67,7 @@ static void fsm_move(struct station *s, enum input input)
 {
     uint8_t to = moves[s->state][input];
     ASSERT(to != 0);
+
     s->state = (enum station_state)(to - 1);
     if (s->state == STATION_REGISTERED) {
         ASSERT(proc_id_some(s->owner));
@@ -96,26 +104,30 @@ static void send_register(struct station *s, struct station_env *env, struct ins
     s->counter++;
     s->asked = node;
     s->deadline = instant_add(now, topology_register_wait(&env->topology->timers));
-    s->deadline.us +=
-        fallback ? 0 : (int64_t)(topology_devices(env->topology) / CROWD) * CROWD_WAIT_US;
-    /* Said before it is done: from the word on it may have an effect (REG-3). */
+    if (!fallback) {
+        s->deadline.us +=
+            (int64_t)(topology_devices(env->topology) / WAIT_STEP_DEVICES) * WAIT_STEP_US;
+    }
+
+    /* Trace before sending: the linearizability check (REG-3) dates the operation from this
+     * event. */
     struct event e = {.kind = EVENT_REGISTER_SENT,
                       .device = s->device,
                       .peer = node,
                       .epoch = s->epoch,
                       .value = (int64_t)s->counter};
     station_env_trace(env, &e);
+
     env->msg.station_register = (struct msg_station_register){
         .device = s->device, .counter = s->counter, .fallback = fallback};
     station_env_send(env, node, s->device, MSG_STATION_REGISTER);
 }
 
-/* Ask the next living member, or pause after a full round. Without any link there is nothing to
- * wait for but a link. */
+/* Register with the next live member of the group, or pause after a full round. If no link is up,
+ * set no deadline: station_link_up resumes. */
 static void ask_next(struct station *s, struct station_env *env, struct instant now)
 {
     const struct topology_group *g = group_of(s, env);
-    bool any = false;
     while (s->tried < g->members_n) {
         struct proc_id node = g->members[PLANTED(STAY_PUT) ? 0 : s->cursor % g->members_n];
         s->cursor = (s->cursor + 1) % g->members_n;
@@ -126,9 +138,12 @@ static void ask_next(struct station *s, struct station_env *env, struct instant 
             return;
         }
     }
+
+    bool any = false;
     for (uint32_t i = 0; i < g->members_n; i++) {
         any = any || station_env_up(env, g->members[i]);
     }
+
     fsm_move(s, INPUT_EXHAUSTED);
     s->asked = (struct proc_id){0};
     s->tried = 0;
@@ -141,29 +156,32 @@ void station_start(struct station *s, struct station_env *env, struct instant no
 {
     ASSERT(s->state == STATION_UNREGISTERED);
     int64_t elections = START_ELECTIONS * duration_to_ms(env->topology->timers.raft_election);
-    s->deadline = after_ms(now, elections > START_GRACE_MS ? elections : START_GRACE_MS);
+    s->deadline = after_ms(now, max(elections, START_GRACE_MS));
     if (station_env_up(env, group_of(s, env)->members[0])) {
         ask_next(s, env, now);
     }
 }
 
-/* When an earlier member than the owner may be gone home to; NEVER if there is none. Of several the
- * first one of the group, if it is worth waiting for: each move costs a registration. */
-static struct instant home_time(const struct station *s, const struct station_env *env,
-                                struct proc_id *ret_target)
+/* When the device may fall back to a member that precedes its owner; NEVER if none is up. Each move
+ * costs a registration, so prefer an earlier member of the group even if that means a slightly
+ * longer wait. */
+static struct instant fallback_time(const struct station *s, const struct station_env *env,
+                                    struct proc_id *ret_target)
 {
     const struct topology_group *g = group_of(s, env);
     struct duration watch = {PLANTED(NO_WATCH) ? 0 : env->topology->timers.fallback_watch.us};
-    struct instant times[GROUP_MEMBERS_MAX], first = INSTANT_NEVER;
+    struct instant times[GROUP_MEMBERS_MAX];
+    struct instant first = INSTANT_NEVER;
     uint32_t n = 0;
     for (; n < g->members_n && !proc_id_eq(g->members[n], s->owner) && !PLANTED(NO_FALLBACK); n++) {
         bool up = station_env_up(env, g->members[n]);
         times[n] = up ? instant_add(env->up_since[g->members[n].v], watch) : INSTANT_NEVER;
         first = instant_min(first, times[n]);
     }
+
     for (uint32_t i = 0; i < n; i++) {
         if (times[i].us != INSTANT_NEVER.us &&
-            times[i].us - first.us <= watch.us / ASK_HOME_AGAIN_PART) {
+            times[i].us - first.us <= watch.us / ASK_HOME_AGAIN_DIVISOR) {
             *ret_target = g->members[i];
             return times[i];
         }
@@ -171,12 +189,12 @@ static struct instant home_time(const struct station *s, const struct station_en
     return INSTANT_NEVER;
 }
 
-/* When to think of home next, if that is not under way. */
-static void plan_home(struct station *s, const struct station_env *env)
+/* Schedule the next fall-back request, unless a fall-back is under way. */
+static void plan_fallback(struct station *s, const struct station_env *env)
 {
     struct proc_id target = {0};
     if (s->state == STATION_REGISTERED && s->home == STATION_HOME_NONE) {
-        s->deadline = home_time(s, env, &target);
+        s->deadline = fallback_time(s, env, &target);
     }
 }
 
@@ -186,6 +204,7 @@ void station_link_up(struct station *s, struct station_env *env, struct instant 
     if (topology_rank(env->topology, s->group, node) == GROUP_MEMBERS_MAX) {
         return;
     }
+
     bool first = proc_id_eq(node, group_of(s, env)->members[0]);
     bool waiting = s->deadline.us == INSTANT_NEVER.us;
     if (s->state == STATION_UNREGISTERED && (waiting || first)) {
@@ -193,22 +212,23 @@ void station_link_up(struct station *s, struct station_env *env, struct instant 
         s->cursor = 0;
         ask_next(s, env, now);
     } else {
-        plan_home(s, env);
+        plan_fallback(s, env);
     }
 }
 
-static void trace_home(const struct station *s, struct station_env *env, enum event_kind kind)
+static void trace_fallback(const struct station *s, struct station_env *env, enum event_kind kind)
 {
     struct event e = {.kind = kind, .device = s->device, .peer = s->target, .epoch = s->epoch};
     station_env_trace(env, &e);
 }
 
-static void stay(struct station *s, struct station_env *env, struct instant now,
-                 struct duration pause)
+static void cancel_fallback(struct station *s, struct station_env *env, struct instant now,
+                            struct duration pause)
 {
-    if (s->home == STATION_HOME_LET_GO || s->home == STATION_HOME_SENT) {
-        trace_home(s, env, EVENT_FALLBACK_ENDED);
+    if (s->home == STATION_HOME_PERMITTED || s->home == STATION_HOME_SENT) {
+        trace_fallback(s, env, EVENT_FALLBACK_ENDED);
     }
+
     s->home = STATION_HOME_NONE;
     s->asked = (struct proc_id){0};
     s->target = (struct proc_id){0};
@@ -218,12 +238,13 @@ static void stay(struct station *s, struct station_env *env, struct instant now,
 void station_idle(struct station *s, struct station_env *env, struct instant now)
 {
     s->settled = after_ms(now, HOME_SETTLE_MS);
-    if (s->state == STATION_REGISTERED && s->home == STATION_HOME_LET_GO && s->drains) {
+    if (s->state == STATION_REGISTERED && s->home == STATION_HOME_PERMITTED && s->drains) {
         s->deadline = s->settled;
-    } else if (s->state == STATION_REGISTERED && s->home == STATION_HOME_LET_GO) {
-        stay(s, env, now, duration_ms(0)); /* it was in a call since; the owner may not wait */
+    } else if (s->state == STATION_REGISTERED && s->home == STATION_HOME_PERMITTED) {
+        /* The phone made a call after it got permission, which may have expired: ask again. */
+        cancel_fallback(s, env, now, duration_ms(0));
     } else {
-        plan_home(s, env);
+        plan_fallback(s, env);
     }
 }
 
@@ -235,6 +256,7 @@ bool station_link_down(struct station *s, struct station_env *env, struct instan
         ask_next(s, env, now);
         return false;
     }
+
     if (s->state != STATION_REGISTERED) {
         return false;
     }
@@ -242,7 +264,7 @@ bool station_link_down(struct station *s, struct station_env *env, struct instan
         return true;
     }
     if (s->home != STATION_HOME_NONE && proc_id_eq(s->target, node)) {
-        stay(s, env, now, env->topology->timers.fallback_watch);
+        cancel_fallback(s, env, now, env->topology->timers.fallback_watch);
     }
     return false;
 }
@@ -250,9 +272,9 @@ bool station_link_down(struct station *s, struct station_env *env, struct instan
 static void on_registered(struct station *s, struct station_env *env, struct proc_id peer,
                           const struct msg_station_registered *m, bool *ret_lost)
 {
-    bool travelling = s->state == STATION_REGISTERED && s->home == STATION_HOME_SENT;
-    if (s->state != STATION_REGISTERING && !travelling) {
-        return; /* an answer that came too late: this device asked elsewhere since */
+    bool falling_back = s->state == STATION_REGISTERED && s->home == STATION_HOME_SENT;
+    if (s->state != STATION_REGISTERING && !falling_back) {
+        return; /* a late answer: the device no longer waits for one */
     }
     if (m->counter != s->counter || !proc_id_eq(peer, s->asked)) {
         return;
@@ -261,6 +283,7 @@ static void on_registered(struct station *s, struct station_env *env, struct pro
         station_env_reject(env, s->device, peer, "registered under an old epoch");
         return;
     }
+
     s->owner = peer;
     s->epoch = m->epoch;
     s->home = STATION_HOME_NONE;
@@ -271,6 +294,7 @@ static void on_registered(struct station *s, struct station_env *env, struct pro
     s->misses = 0;
     s->unanswered = false;
     fsm_move(s, INPUT_ACCEPTED);
+
     struct event e = {.kind = EVENT_REGISTERED,
                       .device = s->device,
                       .peer = peer,
@@ -278,14 +302,15 @@ static void on_registered(struct station *s, struct station_env *env, struct pro
                       .value = (int64_t)s->counter};
     station_env_trace(env, &e);
     station_env_notice(env, &(struct notice){.kind = NOTICE_REGISTERED, .device = s->device});
-    plan_home(s, env);
-    *ret_lost = travelling; /* whatever the old owner knew is not known here */
+    plan_fallback(s, env);
+    *ret_lost = falling_back; /* the new owner knows none of the old owner's calls */
 }
 
-/* The owner lets few go at a time; the others ask again, spread over as long again. */
-static struct duration ask_home_again(struct station *s, const struct station_env *env)
+/* The delay before asking again to fall back. The owner lets only a few devices move at a time, so
+ * the delay is randomized to spread the retries. */
+static struct duration fallback_retry_delay(struct station *s, const struct station_env *env)
 {
-    int64_t pause = env->topology->timers.fallback_watch.us / ASK_HOME_AGAIN_PART;
+    int64_t pause = env->topology->timers.fallback_watch.us / ASK_HOME_AGAIN_DIVISOR;
     return (struct duration){pause + rand_between(&s->rand, 0, pause)};
 }
 
@@ -295,6 +320,7 @@ static void on_refused(struct station *s, struct station_env *env, struct instan
     if (m->counter != s->counter || !proc_id_eq(peer, s->asked)) {
         return;
     }
+
     if (m->reason != REASON_THROTTLED) {
         struct event e = {.kind = EVENT_REGISTER_REFUSED,
                           .device = s->device,
@@ -303,22 +329,27 @@ static void on_refused(struct station *s, struct station_env *env, struct instan
                           .value = (int64_t)s->counter};
         station_env_trace(env, &e);
     }
+
     if (s->state == STATION_REGISTERED) {
-        stay(s, env, now, ask_home_again(s, env));
+        cancel_fallback(s, env, now, fallback_retry_delay(s, env));
         return;
     }
     if (s->state != STATION_REGISTERING) {
         return;
     }
+
     if (m->reason == REASON_THROTTLED) {
-        /* The same member once more, when it says. */
+        /* Ask the same member again after `retry_ms`. */
         const struct topology_group *g = group_of(s, env);
         s->cursor = topology_rank(env->topology, s->group, peer) % g->members_n;
-        s->tried = s->tried > 0 ? s->tried - 1 : 0;
+        if (s->tried > 0) {
+            s->tried--;
+        }
         fsm_move(s, INPUT_EXHAUSTED);
         s->deadline = after_ms(now, (int64_t)m->retry_ms + rand_between(&s->rand, 1, PAUSE_MIN_MS));
         return;
     }
+
     if (m->reason == REASON_OLD_COUNTER) {
         s->counter += COUNTER_JUMP;
     }
@@ -334,30 +365,32 @@ static void on_fallback_answer(struct station *s, struct station_env *env, struc
     if (m->reason != REASON_NONE || !station_env_up(env, s->target)) {
         bool by_hand = m->reason == REASON_BY_HAND;
         struct duration pause =
-            by_hand ? env->topology->timers.fallback_watch : ask_home_again(s, env);
-        /* It has just hung up, and the other party's node has not confirmed that yet. After a long
-         * pause an agent would be in the next call. */
+            by_hand ? env->topology->timers.fallback_watch : fallback_retry_delay(s, env);
+        /* BUSY means that the phone has just hung up and the other party's node has not yet
+         * confirmed it. Retry soon: after a long pause an agent would be in the next call. */
         bool soon = m->reason == REASON_BUSY && duration_to_ms(pause) > ASK_HOME_BUSY_MS;
-        stay(s, env, now, soon ? duration_ms(ASK_HOME_BUSY_MS) : pause);
+        cancel_fallback(s, env, now, soon ? duration_ms(ASK_HOME_BUSY_MS) : pause);
         return;
     }
-    /* From here on the owner lets nobody ring it; it travels when it is idle and has settled. */
-    s->home = STATION_HOME_LET_GO;
+
+    /* The owner no longer rings the device. It moves once it is idle and `settled` has passed. */
+    s->home = STATION_HOME_PERMITTED;
     if (s->drains) {
-        trace_home(s, env, EVENT_DRAIN);
+        trace_fallback(s, env, EVENT_DRAIN);
     }
-    s->deadline = s->settled.us > now.us ? s->settled : now;
+    s->deadline.us = max(s->settled.us, now.us);
 }
 
-void station_travel(struct station *s, struct station_env *env, struct instant now)
+void station_fall_back(struct station *s, struct station_env *env, struct instant now)
 {
     ASSERT(s->state == STATION_REGISTERED);
-    ASSERT(s->home == STATION_HOME_LET_GO);
+    ASSERT(s->home == STATION_HOME_PERMITTED);
     if (!station_env_up(env, s->target)) {
-        stay(s, env, now, env->topology->timers.fallback_watch);
+        cancel_fallback(s, env, now, env->topology->timers.fallback_watch);
         return;
     }
-    trace_home(s, env, EVENT_FALLBACK);
+
+    trace_fallback(s, env, EVENT_FALLBACK);
     s->home = STATION_HOME_SENT;
     send_register(s, env, now, s->target, true);
 }
@@ -383,8 +416,8 @@ bool station_message(struct station *s, struct station_env *env, struct instant 
             s->misses = 0;
         }
     } else if (msg->kind == MSG_STATION_RESET) {
-        /* On its way home the old owner may speak before the new one: the new one's answer counts,
-         * or, if none comes, the next reset. */
+        /* During a fall-back the old owner's reset may arrive before the new owner's answer, so
+         * ignore it. If that answer never comes, the next reset takes effect. */
         *ret_lost =
             station_served(s, peer, msg->station_reset.epoch) && s->home != STATION_HOME_SENT;
     } else {
@@ -410,18 +443,26 @@ bool station_keepalive(struct station *s, struct station_env *env, bool standby,
     if (!served && s->state != STATION_PRESERVED) {
         return false;
     }
+
     struct proc_id other = standby ? standby_of(s, env) : (struct proc_id){0};
     if (proc_id_some(other)) {
         env->msg.station_keepalive = (struct msg_station_keepalive){.device = s->device};
         station_env_send(env, other, s->device, MSG_STATION_KEEPALIVE);
     }
+
     if (!served) {
         return false;
     }
-    s->misses = forgive ? 0 : s->misses + (s->unanswered ? 1 : 0);
+
+    if (forgive) {
+        s->misses = 0;
+    } else if (s->unanswered) {
+        s->misses++;
+    }
     if (s->misses >= env->topology->timers.phone_misses) {
         return true;
     }
+
     s->unanswered = true;
     env->msg.station_keepalive =
         (struct msg_station_keepalive){.device = s->device, .epoch = s->epoch};
@@ -443,23 +484,28 @@ void station_lose(struct station *s, struct station_env *env, struct instant now
                       .reason = reason,
                       .value = busy};
     station_env_trace(env, &e);
+
     fsm_move(s, busy ? INPUT_LOST_BUSY : INPUT_LOST_IDLE);
     station_env_notice(
         env, &(struct notice){.kind = NOTICE_LOST, .device = s->device, .reason = reason});
+
     s->home = STATION_HOME_NONE;
     s->target = (struct proc_id){0};
     s->asked = (struct proc_id){0};
     s->deadline = INSTANT_NEVER;
     s->unanswered = false;
     s->misses = 0;
-    /* One whose link is still up has fallen silent: it is asked last. */
+
+    /* After a timeout the old owner's link may still be up although it is hung, so try it last. */
     uint32_t rank = topology_rank(env->topology, s->group, s->owner);
     s->cursor = reason == REASON_TIMEOUT ? (rank + 1) % g->members_n : 0;
     s->tried = 0;
+
     if (!busy) {
         ask_next(s, env, now);
         return;
     }
+
     struct proc_id other = standby_of(s, env);
     if (proc_id_some(other)) {
         env->msg.station_preserved =
@@ -468,24 +514,26 @@ void station_lose(struct station *s, struct station_env *env, struct instant now
     }
 }
 
-void station_free(struct station *s, struct station_env *env, struct instant now)
+void station_call_over(struct station *s, struct station_env *env, struct instant now)
 {
     if (s->state != STATION_PRESERVED) {
         return;
     }
+
     fsm_move(s, INPUT_CALL_OVER);
     s->tried = 0;
     ask_next(s, env, now);
 }
 
-static void think_of_home(struct station *s, struct station_env *env, struct instant now)
+static void ask_for_fallback(struct station *s, struct station_env *env, struct instant now)
 {
     struct proc_id target = {0};
-    struct instant at = home_time(s, env, &target);
+    struct instant at = fallback_time(s, env, &target);
     if (!instant_reached(now, at)) {
         s->deadline = at;
         return;
     }
+
     s->home = STATION_HOME_ASKED;
     s->target = target;
     s->deadline = instant_add(now, topology_register_wait(&env->topology->timers));
@@ -499,6 +547,7 @@ void station_tick(struct station *s, struct station_env *env, struct instant now
     if (!instant_reached(now, s->deadline)) {
         return;
     }
+
     s->deadline = INSTANT_NEVER;
     switch (s->state) {
     case STATION_UNREGISTERED:
@@ -512,20 +561,22 @@ void station_tick(struct station *s, struct station_env *env, struct instant now
     case STATION_STATES:
         UNREACHABLE("no state");
     }
+
     switch (s->home) {
     case STATION_HOME_NONE:
+        /* For a busy phone, station_idle sets a new deadline when its call ends. */
         if (idle || s->drains) {
-            think_of_home(s, env, now); /* else station_idle calls again */
+            ask_for_fallback(s, env, now);
         }
         return;
-    case STATION_HOME_LET_GO:
+    case STATION_HOME_PERMITTED:
         if (idle) {
-            station_travel(s, env, now);
+            station_fall_back(s, env, now);
         }
         return;
     case STATION_HOME_ASKED:
     case STATION_HOME_SENT:
-        stay(s, env, now, env->topology->timers.fallback_watch);
+        cancel_fallback(s, env, now, env->topology->timers.fallback_watch);
         return;
     }
 }

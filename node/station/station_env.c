@@ -8,6 +8,7 @@ void station_env_init(struct station_env *env, const struct topology *topology,
 {
     ASSERT(topology != NULL);
     ASSERT(world != NULL);
+
     memset(env, 0, sizeof *env);
     env->topology = topology;
     env->world = world;
@@ -24,6 +25,7 @@ void station_env_link(struct station_env *env, struct instant now, struct proc_i
     if (node.v < 1 || node.v > PROCS_MAX) {
         return;
     }
+
     env->up[node.v] = up;
     env->up_since[node.v] = now;
 }
@@ -57,6 +59,7 @@ void station_env_notice(struct station_env *env, const struct notice *notice)
         env->notices_lost++;
         return;
     }
+
     env->notices[(env->notices_first + env->notices_n) % NOTICES_MAX] = *notice;
     env->notices_n++;
 }
@@ -66,6 +69,7 @@ bool station_env_take_notice(struct station_env *env, struct notice *ret_notice)
     if (env->notices_n == 0) {
         return false;
     }
+
     *ret_notice = env->notices[env->notices_first];
     env->notices_first = (env->notices_first + 1) % NOTICES_MAX;
     env->notices_n--;

@@ -1,26 +1,26 @@
 /* station_env: what all devices of one fleet process share: the topology, the world, the state of
- * its STATION links, and the notices that they leave for the people who use them.
+ * its STATION links, and the queue of notices for the devices' simulated users.
  *
- * A device never calls a person. It leaves a notice; the process hands the notices out when the
- * device is done with its event, so that a key pressed in response never interrupts the handling of
- * an event. */
+ * A device never calls its user directly. It queues a notice, which the process delivers after the
+ * device has handled its event, so that a key pressed in response never interrupts that
+ * handling. */
 #ifndef NODE_STATION_STATION_ENV_H
 #define NODE_STATION_STATION_ENV_H
 
 #include "node/base/topology.h"
 #include "proto/world.h"
 
-#define NOTICES_MAX    256 /* one event leaves less than 2 * channels of a gateway */
+#define NOTICES_MAX    256 /* one event queues fewer than two for each channel of a gateway */
 #define LEG_WRAPUP_LEN 40
 
 enum notice_kind {
     NOTICE_NONE,
     NOTICE_REGISTERED, /* a CallManager serves the device */
-    NOTICE_LOST,       /* the device lost its CallManager; reason */
-    NOTICE_LEG,        /* a leg has another state; call, state, reason */
-    NOTICE_PRESERVED,  /* a leg lost its CallManager and lives; call */
-    NOTICE_ENDED,      /* a leg is over; call, reason; answered: it was once connected */
-    NOTICE_KEY,        /* a key was answered; call, key, reason */
+    NOTICE_LOST,       /* the device lost its CallManager; sets reason */
+    NOTICE_LEG,        /* a leg changed state; sets call, state, reason */
+    NOTICE_PRESERVED,  /* a leg lost its CallManager and is preserved; sets call */
+    NOTICE_ENDED,      /* a leg ended; sets call, reason, answered */
+    NOTICE_KEY,        /* the result of a key press arrived; sets call, key, reason */
 };
 
 struct notice {
@@ -34,13 +34,12 @@ struct notice {
     bool answered;
 };
 
-/* A leg that is over (or, at a polite stop, still open): one line of the fleet's call log. */
+/* One line of the fleet's call log: a leg that ended, or was still open at an orderly stop. */
 struct leg_entry {
     struct device_id device;
-    struct agent_id agent; /* none: no agent's phone */
+    struct agent_id agent; /* none if the device is not an agent's phone */
     struct call_id call;
-    struct call_id
-        moved_from; /* none, or the call that it was in before a transfer or conference */
+    struct call_id moved_from; /* its call before a transfer or conference, or none */
     uint32_t line;
     bool incoming, preserved, transferred;
     bool open; /* the fleet stopped before the leg did */
@@ -57,17 +56,17 @@ struct leg_entry {
 struct station_env {
     const struct topology *topology;
     const struct world *world;
-    struct incarnation incarnation; /* of the fleet process: where counters begin */
+    struct incarnation incarnation; /* of the fleet process; the high bits of each counter */
     struct instant started;
     bool up[PROCS_MAX + 1]; /* STATION links, by proc_id */
     struct instant up_since[PROCS_MAX + 1];
-    struct msg msg; /* the one message under construction: a message is too big for every stack */
+    struct msg msg; /* the outgoing message; too large to build on the stack */
     uint64_t rejected;
     struct notice notices[NOTICES_MAX];
     uint32_t notices_first, notices_n;
     uint64_t notices_lost;
     void *context;
-    /* A leg is over. Called once for each leg that had a call; it keeps a copy. */
+    /* Called once for each leg that ends with a call id. The callee must copy `entry`. */
     void (*ended)(void *context, const struct leg_entry *entry);
 };
 
@@ -82,7 +81,7 @@ void station_env_trace(struct station_env *env, const struct event *event);
 /* Count and trace an invalid message from a peer. */
 void station_env_reject(struct station_env *env, struct device_id device, struct proc_id peer,
                         const char *why);
-/* A full ring drops the notice and counts it. */
+/* Queue a notice. If the queue is full, the notice is dropped and counted. */
 void station_env_notice(struct station_env *env, const struct notice *notice);
 bool station_env_take_notice(struct station_env *env, struct notice *ret_notice);
 

@@ -4,11 +4,11 @@
 
 #include <string.h>
 
-#define CONSULT_PATIENCE_MS 4000 /* the other agent does not answer: take the caller back */
+#define CONSULT_PATIENCE_MS 4000 /* how long to wait for a consulted agent to answer */
 #define CONSULT_TALK_MS     600
 #define HOLD_MS             700
 #define THINK_MS            200
-#define DESKTOP_PERCENT     50 /* of hold and retrieve are pressed on the desktop */
+#define DESKTOP_PERCENT     50 /* the share of holds and retrieves made on the desktop */
 
 void agent_init(struct agent *a, const struct agent_hall *hall, uint32_t nth)
 {
@@ -16,17 +16,21 @@ void agent_init(struct agent *a, const struct agent_hall *hall, uint32_t nth)
     const struct topology *t = hall->topology;
     bool known = topology_agent(t, nth, &info);
     ASSERT(known);
+
     memset(a, 0, sizeof *a);
     a->id = info.id;
     a->device = info.device;
     a->skill = info.skill;
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];
         if (p->kind == PROC_PG && p->pair == info.pair) {
-            a->sides[p->side == SIDE_B] = (struct proc_id){(uint16_t)(i + 1)};
+            uint32_t side = p->side == SIDE_B ? 1 : 0;
+            a->sides[side] = (struct proc_id){(uint16_t)(i + 1)};
         }
     }
-    a->desk_at = INSTANT_NEVER;
+
+    a->desktop_at = INSTANT_NEVER;
     a->phone_at = INSTANT_NEVER;
     a->hangup_at = INSTANT_NEVER;
     a->rand.v = t->traffic.seed ^ ((uint64_t)info.id.v << 32);
@@ -69,7 +73,7 @@ bool agent_in_call(const struct agent *a)
 
 struct instant agent_deadline(const struct agent *a)
 {
-    return instant_min(a->desk_at, instant_min(a->phone_at, a->hangup_at));
+    return instant_min(a->desktop_at, instant_min(a->phone_at, a->hangup_at));
 }
 
 static struct instant after(struct agent *a, struct instant now, int64_t mean_ms)
@@ -82,7 +86,7 @@ static bool established(enum leg state)
     return state == LEG_CONNECTED || state == LEG_HOLDING || state == LEG_HELD;
 }
 
-static void rest(struct agent *a)
+static void reset_call(struct agent *a)
 {
     a->call = (struct call_id){0};
     a->consult = (struct call_id){0};
@@ -95,12 +99,13 @@ static void rest(struct agent *a)
     a->hangup_at = INSTANT_NEVER;
 }
 
-/* The call is connected: how long it will be, and what happens in it. */
+/* The call has connected: draw its duration, and the feature that the agent will use in it. */
 static void plan_call(struct agent *a, const struct agent_hall *hall, struct instant now)
 {
     const struct topology_traffic *t = &hall->topology->traffic;
     struct duration talk = cti_client_draw(a, t->talk_mean);
     uint64_t dice = rand_below(&a->rand, 100);
+
     a->hangup_at = instant_add(now, talk);
     a->phone_at = INSTANT_NEVER;
     a->plan = AGENT_PLAN_TALK;
@@ -108,6 +113,7 @@ static void plan_call(struct agent *a, const struct agent_hall *hall, struct ins
     if (!a->incoming) {
         return;
     }
+
     if (dice < t->hold_percent) {
         a->plan = AGENT_PLAN_HOLD;
     } else if (dice < t->hold_percent + t->transfer_percent) {
@@ -117,10 +123,11 @@ static void plan_call(struct agent *a, const struct agent_hall *hall, struct ins
     } else {
         return;
     }
+
     a->phone_at = (struct instant){now.us + talk.us / 2};
 }
 
-static void talk_on(struct agent *a, struct instant now)
+static void abandon_plan(struct agent *a, struct instant now)
 {
     a->plan = AGENT_PLAN_TALK;
     a->step = 0;
@@ -131,7 +138,7 @@ static void consult_ended(struct agent *a, struct instant now)
 {
     a->consult = (struct call_id){0};
     a->consult_leg = LEG_IDLE;
-    talk_on(a, now);
+    abandon_plan(a, now);
 }
 
 static void call_ended(struct agent *a, struct instant now, bool answered)
@@ -140,10 +147,11 @@ static void call_ended(struct agent *a, struct instant now, bool answered)
         a->last = a->call;
     }
     if (!call_id_some(a->consult)) {
-        rest(a);
+        reset_call(a);
         return;
     }
-    /* The caller left while this agent consults: the consultation is the call now. */
+
+    /* The caller left during a consultation, which now becomes the agent's call. */
     a->call = a->consult;
     a->leg = a->consult_leg;
     a->consult = (struct call_id){0};
@@ -167,6 +175,7 @@ static void call_moved(struct agent *a, const struct agent_hall *hall, struct in
 {
     enum leg was = a->leg;
     a->leg = state;
+
     if (state == LEG_RINGING && was != LEG_RINGING) {
         a->phone_at = instant_add(now, cti_client_draw(a, hall->topology->traffic.ring_mean));
     } else if (established(state) && !established(was)) {
@@ -191,6 +200,7 @@ void agent_phone(struct agent *a, struct agent_hall *hall, struct instant now, s
         }
         return;
     }
+
     bool setup = state == LEG_DIALING || state == LEG_RINGBACK || state == LEG_QUEUED;
     if (!call_id_some(a->call)) {
         a->call = call;
@@ -199,10 +209,12 @@ void agent_phone(struct agent *a, struct agent_hall *hall, struct instant now, s
     } else if (!call_id_eq(call, a->call) && setup && !incoming) {
         a->consult = call;
     }
+
     if (call_id_some(a->consult) && call_id_eq(call, a->consult)) {
         consult_moved(a, now, state);
         return;
     }
+
     a->call = call; /* a transfer or a conference may have moved the leg to another call */
     call_moved(a, hall, now, state);
 }
@@ -211,9 +223,9 @@ void agent_refused(struct agent *a, struct agent_hall *hall, struct instant now,
 {
     (void)hall;
     if (key != KEY_HANGUP && key != KEY_ANSWER && !a->hands_off && !call_id_some(a->consult)) {
-        talk_on(a, now);
+        abandon_plan(a, now);
         if (key == KEY_RETRIEVE) {
-            a->phone_at = INSTANT_NEVER; /* once is enough; hanging up ends it */
+            a->phone_at = INSTANT_NEVER; /* do not retry; the call ends with the hang-up */
         }
     }
 }
@@ -225,9 +237,9 @@ void agent_hands_off(struct agent *a)
     a->hangup_at = INSTANT_NEVER;
 }
 
-/* The number of another agent of the pair, at random. */
-static const char *colleague(struct agent *a, const struct agent_hall *hall,
-                             struct agent_info *ret_info)
+/* The number of a random other agent; empty if eight draws find none. */
+static const char *random_colleague(struct agent *a, const struct agent_hall *hall,
+                                    struct agent_info *ret_info)
 {
     uint32_t n = topology_agents_total(hall->topology);
     for (uint32_t i = 0; i < 8; i++) {
@@ -242,25 +254,27 @@ static const char *colleague(struct agent *a, const struct agent_hall *hall,
 static void press(struct agent *a, struct agent_hall *hall, struct instant now, enum key key,
                   const char *number)
 {
-    bool either = key == KEY_HOLD || key == KEY_RETRIEVE;
-    if (either && rand_below(&a->rand, 100) < DESKTOP_PERCENT &&
+    bool on_desktop_too = key == KEY_HOLD || key == KEY_RETRIEVE;
+    if (on_desktop_too && rand_below(&a->rand, 100) < DESKTOP_PERCENT &&
         cti_client_control(a, hall, a->call, key, number)) {
         return;
     }
+
     if (hall->key(hall->context, a->device, key, number) != REASON_NONE) {
         agent_refused(a, hall, now, key);
     }
 }
 
-/* The first step of a plan that needs a colleague. */
+/* Begin a transfer or conference by calling a random colleague. */
 static void consult(struct agent *a, struct agent_hall *hall, struct instant now, enum key key)
 {
     struct agent_info info;
-    const char *number = colleague(a, hall, &info);
+    const char *number = random_colleague(a, hall, &info);
     if (number[0] == '\0') {
-        talk_on(a, now);
+        abandon_plan(a, now);
         return;
     }
+
     a->step = 1;
     a->phone_at = key == KEY_TRANSFER_BLIND ? INSTANT_NEVER : after(a, now, CONSULT_PATIENCE_MS);
     a->hangup_at.us += CONSULT_PATIENCE_MS * 1000LL;
@@ -276,9 +290,9 @@ static void step_consult(struct agent *a, struct agent_hall *hall, struct instan
         a->step = 3;
         press(a, hall, now, complete, "");
     } else if (call_id_some(a->consult) && a->step == 1) {
-        press(a, hall, now, KEY_HANGUP, ""); /* nobody answers there */
+        press(a, hall, now, KEY_HANGUP, ""); /* no answer: end the consultation */
     } else {
-        talk_on(a, now);
+        abandon_plan(a, now);
     }
 }
 
@@ -317,18 +331,21 @@ static void step_plan(struct agent *a, struct agent_hall *hall, struct instant n
 void agent_tick(struct agent *a, struct agent_hall *hall, struct instant now)
 {
     cti_client_tick(a, hall, now);
+
     if (a->hands_off) {
         a->phone_at = INSTANT_NEVER;
         a->hangup_at = INSTANT_NEVER;
         return;
     }
+
     if (instant_reached(now, a->phone_at)) {
         a->phone_at = INSTANT_NEVER;
         step_plan(a, hall, now);
     }
+
     if (instant_reached(now, a->hangup_at)) {
         if (call_id_some(a->consult)) {
-            a->hangup_at = after(a, now, CONSULT_TALK_MS); /* first things first */
+            a->hangup_at = after(a, now, CONSULT_TALK_MS); /* finish the consultation first */
             return;
         }
         a->hangup_at = INSTANT_NEVER;

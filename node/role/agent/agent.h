@@ -5,9 +5,10 @@
  *   (OPEN:)   LOGGED_OFF --log in--> NOT_READY --ready--> READY -> (call) -> WORK_READY -> READY
  *   phone:    rings -> answered -> talks [hold, transfer, conference] -> hangs up -> wrap-up data
  *
- * The agent sees the phone through agent_phone() and works it through the hall's `key`, so this
- * module does not depend on the phone. Logged out with 50003, the agent waits for in_service and
- * logs in again. A preserved call is left to the phone's own simulated person. */
+ * The agent gets its phone's events through agent_phone() and presses keys through the callback
+ * `key`, so this module does not depend on the phone. After a logout with reason code 50003 (phone
+ * lost), the agent waits for in_service and logs in again. A preserved call is left to the phone's
+ * own simulated person. */
 #ifndef NODE_ROLE_AGENT_AGENT_H
 #define NODE_ROLE_AGENT_AGENT_H
 
@@ -28,7 +29,7 @@ enum agent_plan {
     AGENT_PLAN_CONFERENCE
 };
 
-/* What an operator last asked for by hand, which the agent does not undo. */
+/* The state that an operator last requested; the agent does not leave it on its own. */
 enum agent_wish { AGENT_WISH_WORK, AGENT_WISH_NOT_READY, AGENT_WISH_LOGGED_OUT };
 
 /* What the agents of a process share. */
@@ -50,28 +51,28 @@ struct agent {
     struct device_id device;
     uint32_t skill;
     struct proc_id sides[AGENT_SIDES];
-    uint32_t side; /* which one is open, or tried */
+    uint32_t side; /* the index of the side where the desktop is open or opening */
     enum agent_desk desk;
     enum agent_wish wish;
-    enum agent_state state; /* as the PG says */
+    enum agent_state state; /* as last reported by the PG */
     uint32_t reason_code;
-    struct instant since; /* of the state */
+    struct instant since; /* when `state` last changed */
     bool in_service;
     bool asked; /* a request waits for its result */
 
-    struct call_id call;    /* on the phone; none: idle */
+    struct call_id call;    /* the call on the phone; none if idle */
     struct call_id consult; /* the consultation, when there is one */
     struct call_id last;    /* the call that wrap-up is about */
-    enum leg leg;           /* of `call` */
+    enum leg leg;           /* the state of the leg in `call` */
     enum leg consult_leg;
     bool incoming;
-    bool hands_off; /* the call is preserved or driven by hand: the agent does nothing */
+    bool hands_off; /* the call is preserved or an operator controls it: press no keys */
     enum agent_plan plan;
-    uint32_t step; /* of the plan */
+    uint32_t step; /* of the plan: 0 not begun, 1 held or consulting, 2 answered, 3 completing */
     uint32_t wrapups;
 
-    struct instant desk_at;  /* open, log in, go ready, end wrap-up, or ask again */
-    struct instant phone_at; /* the next step of the plan */
+    struct instant desktop_at; /* the next desktop action: open, log in, go ready, end wrap-up */
+    struct instant phone_at;   /* the next step of the plan */
     struct instant hangup_at;
     struct rand_state rand;
 };
@@ -93,7 +94,7 @@ void agent_phone(struct agent *a, struct agent_hall *hall, struct instant now, s
                  enum leg state, bool incoming, bool answered);
 /* A key that the agent pressed was refused. */
 void agent_refused(struct agent *a, struct agent_hall *hall, struct instant now, enum key key);
-/* From now on to the end of the call the agent leaves the phone alone. */
+/* Stop the agent from pressing keys until the present call ends. */
 void agent_hands_off(struct agent *a);
 /* Make a request on an operator's behalf.
  *

@@ -15,9 +15,9 @@ struct duration cti_client_draw(struct agent *a, struct duration mean)
     return (struct duration){rand_between(&a->rand, mean.us / 2, mean.us + mean.us / 2)};
 }
 
-static struct instant soon(struct agent *a, struct instant now, int64_t least_ms, int64_t most_ms)
+static struct instant soon(struct agent *a, struct instant now, int64_t min_ms, int64_t max_ms)
 {
-    return instant_add(now, duration_ms(rand_between(&a->rand, least_ms, most_ms)));
+    return instant_add(now, duration_ms(rand_between(&a->rand, min_ms, max_ms)));
 }
 
 static bool reachable(const struct agent_hall *hall, struct proc_id side)
@@ -32,38 +32,40 @@ static void send(struct agent *a, struct agent_hall *hall, enum msg_kind kind)
     world_send(hall->world, LINK_DESKTOP, a->sides[a->side], &hall->msg);
 }
 
-/* Open at this side, or at the other if this one cannot be reached. */
-static void open_desk(struct agent *a, struct agent_hall *hall, struct instant now)
+/* Open the desktop at the current PG side, or at the other one if the current one is
+ * unreachable. */
+static void open_desktop(struct agent *a, struct agent_hall *hall, struct instant now)
 {
     if (!reachable(hall, a->sides[a->side])) {
         a->side = (a->side + 1) % AGENT_SIDES;
     }
     if (!reachable(hall, a->sides[a->side])) {
         a->desk = AGENT_DESK_CLOSED;
-        a->desk_at = INSTANT_NEVER; /* until a link is up */
+        a->desktop_at = INSTANT_NEVER; /* cti_client_link_up tries again */
         return;
     }
+
     a->desk = AGENT_DESK_OPENING;
-    a->desk_at = instant_add(now, duration_ms(OPEN_TIMEOUT_MS));
+    a->desktop_at = instant_add(now, duration_ms(OPEN_TIMEOUT_MS));
     hall->msg.desktop_open = (struct msg_desktop_open){.agent = a->id};
     send(a, hall, MSG_DESKTOP_OPEN);
 }
 
-/* The present side does not have the desktop: the other one, after a moment. */
-static void close_desk(struct agent *a, struct instant now)
+/* The current PG side refused or lost the desktop: try the other side after a short delay. */
+static void close_desktop(struct agent *a, struct instant now)
 {
     a->desk = AGENT_DESK_CLOSED;
     a->asked = false;
     a->side = (a->side + 1) % AGENT_SIDES;
-    a->desk_at = soon(a, now, OPEN_AGAIN_MIN_MS, OPEN_AGAIN_MAX_MS);
+    a->desktop_at = soon(a, now, OPEN_AGAIN_MIN_MS, OPEN_AGAIN_MAX_MS);
 }
 
 void cti_client_link_up(struct agent *a, struct agent_hall *hall, struct instant now,
                         struct proc_id peer)
 {
     bool mine = proc_id_eq(peer, a->sides[0]) || proc_id_eq(peer, a->sides[1]);
-    if (mine && a->desk == AGENT_DESK_CLOSED && a->desk_at.us == INSTANT_NEVER.us) {
-        open_desk(a, hall, now);
+    if (mine && a->desk == AGENT_DESK_CLOSED && a->desktop_at.us == INSTANT_NEVER.us) {
+        open_desktop(a, hall, now);
     }
 }
 
@@ -72,7 +74,7 @@ void cti_client_link_down(struct agent *a, struct agent_hall *hall, struct insta
 {
     (void)hall;
     if (a->desk != AGENT_DESK_CLOSED && proc_id_eq(peer, a->sides[a->side])) {
-        close_desk(a, now);
+        close_desktop(a, now);
     }
 }
 
@@ -83,7 +85,7 @@ static void ask(struct agent *a, struct agent_hall *hall, struct instant now,
         (struct msg_desktop_request){.agent = a->id, .request = request, .device = a->device};
     send(a, hall, MSG_DESKTOP_REQUEST);
     a->asked = true;
-    a->desk_at = instant_add(now, duration_ms(RESULT_TIMEOUT_MS));
+    a->desktop_at = instant_add(now, duration_ms(RESULT_TIMEOUT_MS));
 }
 
 enum cti_client_phase cti_client_phase(const struct agent *a)
@@ -113,25 +115,25 @@ enum cti_client_phase cti_client_phase(const struct agent *a)
     UNREACHABLE("every state of an agent is listed");
 }
 
-/* When something is to be done about the state that the PG has just told. */
-static void plan_desk(struct agent *a, struct agent_hall *hall, struct instant now)
+/* Schedule the agent's next request, based on the state that the PG has just reported. */
+static void plan_next_request(struct agent *a, struct agent_hall *hall, struct instant now)
 {
-    a->desk_at = INSTANT_NEVER;
+    a->desktop_at = INSTANT_NEVER;
     switch (a->state) {
     case AGENT_STATE_LOGGED_OFF:
         if (a->wish != AGENT_WISH_LOGGED_OUT && a->in_service) {
-            a->desk_at = soon(a, now, 0, OPEN_AGAIN_MIN_MS);
+            a->desktop_at = soon(a, now, 0, OPEN_AGAIN_MIN_MS);
         }
         return;
     case AGENT_STATE_LOGGED_ON:
     case AGENT_STATE_NOT_READY:
         if (a->wish == AGENT_WISH_WORK) {
-            a->desk_at = soon(a, now, 0, OPEN_AGAIN_MIN_MS);
+            a->desktop_at = soon(a, now, 0, OPEN_AGAIN_MIN_MS);
         }
         return;
     case AGENT_STATE_WORK_READY:
     case AGENT_STATE_WORK_NOT_READY:
-        a->desk_at = instant_add(now, cti_client_draw(a, hall->topology->traffic.wrapup_mean));
+        a->desktop_at = instant_add(now, cti_client_draw(a, hall->topology->traffic.wrapup_mean));
         return;
     case AGENT_STATE_READY:
     case AGENT_STATE_TALKING:
@@ -148,23 +150,25 @@ static void plan_desk(struct agent *a, struct agent_hall *hall, struct instant n
     }
 }
 
-static void learn(struct agent *a, struct agent_hall *hall, struct instant now, uint32_t state,
-                  bool in_service, uint32_t reason_code)
+static void apply_state(struct agent *a, struct agent_hall *hall, struct instant now,
+                        uint32_t state, bool in_service, uint32_t reason_code)
 {
-    bool news = a->state != (enum agent_state)state || a->in_service != in_service;
+    bool changed = a->state != (enum agent_state)state || a->in_service != in_service;
     if (a->state != (enum agent_state)state) {
         a->since = now;
     }
     a->state = (enum agent_state)state;
     a->in_service = in_service;
     a->reason_code = reason_code;
+
     if (a->state == AGENT_STATE_LOGGED_OFF && reason_code == LOGOUT_PHONE_LOST &&
         hall->topology->policies.login == LOGIN_MANUAL) {
         a->wish = AGENT_WISH_LOGGED_OUT;
     }
-    if (news || a->desk_at.us == INSTANT_NEVER.us) {
+
+    if (changed || a->desktop_at.us == INSTANT_NEVER.us) {
         a->asked = false;
-        plan_desk(a, hall, now);
+        plan_next_request(a, hall, now);
     }
 }
 
@@ -175,26 +179,29 @@ static void on_opened(struct agent *a, struct agent_hall *hall, struct instant n
         return;
     }
     if (m->reason != REASON_NONE) {
-        close_desk(a, now);
+        close_desktop(a, now);
         return;
     }
+
     a->desk = AGENT_DESK_OPEN;
     a->asked = false;
-    a->desk_at = INSTANT_NEVER;
-    learn(a, hall, now, m->state, m->in_service, m->reason_code);
+    a->desktop_at = INSTANT_NEVER;
+    apply_state(a, hall, now, m->state, m->in_service, m->reason_code);
 }
 
 static void on_result(struct agent *a, struct instant now, const struct msg_desktop_result *m)
 {
-    bool told = !a->asked; /* the new state came first: what follows from it is planned */
+    /* If the new state arrived before this result, the next request is already scheduled. */
+    bool state_came_first = !a->asked;
     a->asked = false;
+
     if (m->reason == REASON_NOT_ACTIVE) {
-        close_desk(a, now);
-    } else if (m->reason == REASON_NONE && !told) {
-        /* The state follows; should it not, think again. */
-        a->desk_at = instant_add(now, duration_ms(RESULT_TIMEOUT_MS));
+        close_desktop(a, now);
+    } else if (m->reason == REASON_NONE && !state_came_first) {
+        /* The new state should follow. If it does not, decide again after a timeout. */
+        a->desktop_at = instant_add(now, duration_ms(RESULT_TIMEOUT_MS));
     } else if (m->reason != REASON_NONE) {
-        a->desk_at = soon(a, now, ASK_AGAIN_MIN_MS, ASK_AGAIN_MAX_MS);
+        a->desktop_at = soon(a, now, ASK_AGAIN_MIN_MS, ASK_AGAIN_MAX_MS);
     }
 }
 
@@ -205,15 +212,16 @@ void cti_client_message(struct agent *a, struct agent_hall *hall, struct instant
         hall->lost++;
         return;
     }
+
     if (msg->kind == MSG_DESKTOP_OPENED) {
         on_opened(a, hall, now, &msg->desktop_opened);
     } else if (msg->kind == MSG_DESKTOP_CLOSED) {
-        close_desk(a, now);
+        close_desktop(a, now);
     } else if (a->desk != AGENT_DESK_OPEN) {
         hall->lost++;
     } else if (msg->kind == MSG_DESKTOP_AGENT) {
         const struct msg_desktop_agent *m = &msg->desktop_agent;
-        learn(a, hall, now, m->state, m->in_service, m->reason_code);
+        apply_state(a, hall, now, m->state, m->in_service, m->reason_code);
     } else if (msg->kind == MSG_DESKTOP_RESULT) {
         on_result(a, now, &msg->desktop_result);
     } else if (msg->kind == MSG_DESKTOP_CONTROL_RESULT) {
@@ -221,7 +229,8 @@ void cti_client_message(struct agent *a, struct agent_hall *hall, struct instant
             agent_refused(a, hall, now, (enum key)msg->desktop_control_result.key);
         }
     } else if (msg->kind != MSG_DESKTOP_CALL) {
-        hall->lost++; /* calls are seen on the phone itself */
+        /* desktop_call is expected but ignored, because the agent follows calls on the phone. */
+        hall->lost++;
     }
 }
 
@@ -232,6 +241,7 @@ static void finish_wrapup(struct agent *a, struct agent_hall *hall, struct insta
         *m = (struct msg_desktop_wrapup){.agent = a->id, .call = a->last};
         a->wrapups++;
         snprintf(m->text, sizeof m->text, "W%u-%u", a->id.v, a->wrapups);
+
         struct event e = {.kind = EVENT_WRAPUP_ENTERED,
                           .device = a->device,
                           .call = a->last,
@@ -239,6 +249,7 @@ static void finish_wrapup(struct agent *a, struct agent_hall *hall, struct insta
                           .value = a->id.v};
         snprintf(e.text, sizeof e.text, "%s", m->text);
         world_trace(hall->world, &e);
+
         hall->wrapup(hall->context, a->device, a->last, m->text);
         send(a, hall, MSG_DESKTOP_WRAPUP);
         a->last = (struct call_id){0};
@@ -248,18 +259,20 @@ static void finish_wrapup(struct agent *a, struct agent_hall *hall, struct insta
 
 void cti_client_tick(struct agent *a, struct agent_hall *hall, struct instant now)
 {
-    if (!instant_reached(now, a->desk_at)) {
+    if (!instant_reached(now, a->desktop_at)) {
         return;
     }
-    a->desk_at = INSTANT_NEVER;
+
+    a->desktop_at = INSTANT_NEVER;
     if (a->desk == AGENT_DESK_OPENING) {
-        close_desk(a, now); /* no answer */
+        close_desktop(a, now); /* desktop_open timed out */
         return;
     }
     if (a->desk == AGENT_DESK_CLOSED) {
-        open_desk(a, hall, now);
+        open_desktop(a, hall, now);
         return;
     }
+
     a->asked = false;
     if (cti_client_phase(a) == CTI_CLIENT_WRAPUP) {
         finish_wrapup(a, hall, now);
@@ -277,6 +290,7 @@ bool cti_client_control(struct agent *a, struct agent_hall *hall, struct call_id
     if (a->desk != AGENT_DESK_OPEN || !a->in_service) {
         return false;
     }
+
     struct msg_desktop_control *m = &hall->msg.desktop_control;
     *m = (struct msg_desktop_control){.agent = a->id, .call = call, .key = key};
     snprintf(m->number, sizeof m->number, "%s", number);
@@ -284,7 +298,8 @@ bool cti_client_control(struct agent *a, struct agent_hall *hall, struct call_id
     return true;
 }
 
-/* The buttons. In a call READY and NOT_READY are for after it. */
+/* The requests that the desktop offers in each phase. During a call, READY and NOT_READY take
+ * effect after the call. */
 static const bool buttons[CTI_CLIENT_PHASES][AGENT_REQUEST_COUNT] = {
     [CTI_CLIENT_OUT] = {[AGENT_REQUEST_LOGIN] = true, [AGENT_REQUEST_LOGOUT] = true},
     [CTI_CLIENT_IDLE] = {[AGENT_REQUEST_LOGIN] = true,
@@ -301,8 +316,8 @@ static const bool buttons[CTI_CLIENT_PHASES][AGENT_REQUEST_COUNT] = {
                            [AGENT_REQUEST_WRAPUP_DONE] = true},
 };
 
-/* Nothing would change; unless a request is on its way that may change it. */
-static bool already(const struct agent *a, enum agent_request request)
+/* Whether the agent is already in the requested state, and no pending request could change that. */
+static bool is_redundant(const struct agent *a, enum agent_request request)
 {
     return !a->asked && ((request == AGENT_REQUEST_LOGIN && a->state != AGENT_STATE_LOGGED_OFF) ||
                          (request == AGENT_REQUEST_LOGOUT && a->state == AGENT_STATE_LOGGED_OFF) ||
@@ -345,10 +360,12 @@ enum reason cti_client_request(struct agent *a, struct agent_hall *hall, struct 
     if (request == AGENT_REQUEST_LOGIN && cti_client_phase(a) == CTI_CLIENT_OUT && !a->in_service) {
         return REASON_OUT_OF_SERVICE;
     }
+
     a->wish = wish_after(a, request);
-    if (already(a, request)) {
+    if (is_redundant(a, request)) {
         return REASON_NONE;
     }
+
     *ret_asked = true;
     if (request == AGENT_REQUEST_WRAPUP_DONE) {
         finish_wrapup(a, hall, now);

@@ -15,7 +15,8 @@ void cti_client_link_down(struct agent *a, struct agent_hall *hall, struct insta
 void cti_client_message(struct agent *a, struct agent_hall *hall, struct instant now,
                         struct proc_id peer, const struct msg *msg);
 void cti_client_tick(struct agent *a, struct agent_hall *hall, struct instant now);
-/* Ask the PG to press a key; false: no desktop is open and in service. */
+/* Ask the PG to press a key. Returns false if the desktop is not open or the phone is out of
+ * service. */
 bool cti_client_control(struct agent *a, struct agent_hall *hall, struct call_id call, enum key key,
                         const char *number);
 /* What the desktop shows, which determines the available buttons. */

@@ -4,6 +4,7 @@ rehome_library(callmanager FLOOR 3
         call.c
         callmanager.c
         device.c
+        device_move.c
         dialplan.c
         feature.c
         keypad.c

@@ -13,7 +13,7 @@ static void send_subscribe(struct callmanager *cm, struct proc_id peer)
     world_send(cm->world, LINK_SDL, peer, m);
 }
 
-static void tell_session(struct callmanager *cm, struct proc_id peer, bool up)
+static void report_session(struct callmanager *cm, struct proc_id peer, bool up)
 {
     if (cm->local_subscribed) {
         struct msg *m = callmanager_out(cm, MSG_SDL_SESSION, 0);
@@ -27,12 +27,12 @@ void broker_link_up(struct callmanager *cm, struct proc_id peer)
     if (cm->local_subscribed) {
         send_subscribe(cm, peer);
     }
-    tell_session(cm, peer, true);
+    report_session(cm, peer, true);
 }
 
 void broker_link_down(struct callmanager *cm, struct proc_id peer)
 {
-    tell_session(cm, peer, false);
+    report_session(cm, peer, false);
 }
 
 static void send_event(struct callmanager *cm, struct proc_id to, const struct msg_device_event *e)
@@ -60,11 +60,12 @@ static void subscribe(struct callmanager *cm, enum link link, struct proc_id pee
         cm->mesh[peer.v].subscribed = on;
         return;
     }
+
     cm->local_subscribed = on;
     for (uint16_t v = 1; v <= cm->topology->procs_n; v++) {
         if (cm->mesh[v].up) {
             send_subscribe(cm, (struct proc_id){v});
-            tell_session(cm, (struct proc_id){v}, true);
+            report_session(cm, (struct proc_id){v}, true);
         }
     }
 }
@@ -79,6 +80,7 @@ static void answer_snapshot(struct callmanager *cm, struct proc_id origin, struc
         if (!proc_id_eq(p->server, cm->self)) {
             continue;
         }
+
         struct msg_device_event row = e;
         row.kind = DEVICE_EVENT_SNAPSHOT;
         row.call = p->call;
@@ -89,13 +91,15 @@ static void answer_snapshot(struct callmanager *cm, struct proc_id origin, struc
         memcpy(row.to, p->to, sizeof row.to);
         send_event(cm, origin, &row);
     }
+
     e.kind = DEVICE_EVENT_SNAPSHOT_END;
     send_event(cm, origin, &e);
 }
 
-/* Only the owner of a device knows its calls: not the next life of that service, which the registry
- * takes for the owner until it has seen it start. If there is none, or no session with it, nobody
- * answers: the CTI Manager hears of the end of that owner, and asks again when it sees one. */
+/* Only the device's owner knows its calls. A restarted CallManager must not answer, although the
+ * registry shows its node as the owner until the restart is committed. If there is no owner, or no
+ * session with it, the request goes unanswered: the CTI Manager detects that loss and asks again
+ * when the device has a reachable owner. */
 static void snapshot(struct callmanager *cm, enum link link, struct proc_id peer,
                      const struct msg_sdl_snapshot *s)
 {
@@ -103,9 +107,10 @@ static void snapshot(struct callmanager *cm, enum link link, struct proc_id peer
         cm->rejected++;
         return;
     }
+
     struct proc_id owner = registry_owner(cm->registry, s->device);
-    struct incarnation life = registry_device(cm->registry, s->device)->incarnation;
-    if (proc_id_eq(owner, cm->self) && incarnation_eq(life, cm->incarnation)) {
+    struct incarnation incarnation = registry_device(cm->registry, s->device)->incarnation;
+    if (proc_id_eq(owner, cm->self) && incarnation_eq(incarnation, cm->incarnation)) {
         answer_snapshot(cm, link == LINK_LOCAL ? cm->self : peer, s->device);
     } else if (link == LINK_LOCAL && !proc_id_eq(owner, cm->self) && mesh_is_up(cm, owner)) {
         struct msg *m = callmanager_out(cm, MSG_SDL_SNAPSHOT, s->device.v);
@@ -122,10 +127,14 @@ static enum reason perform(struct callmanager *cm, const struct msg_sdl_request 
         if (!device_served(cm, r->device)) {
             return REASON_OUT_OF_SERVICE;
         }
+
         enum reason reason = device_may_dial(cm, r->device);
-        return reason != REASON_NONE ? reason
-                                     : call_dial(cm, r->device, cm->self, 0, r->number, "", NULL);
+        if (reason != REASON_NONE) {
+            return reason;
+        }
+        return call_dial(cm, r->device, cm->self, 0, r->number, "", NULL);
     }
+
     struct call *call = call_find(cm, r->call);
     struct party *p = call != NULL ? call_party(cm, call, r->device) : NULL;
     if (p == NULL) {
@@ -151,10 +160,11 @@ static void request(struct callmanager *cm, enum link link, struct proc_id peer,
         broker_answer(cm, q.id, q.origin, REASON_UNKNOWN_DEVICE);
         return;
     }
+
     struct proc_id owner =
         q.key == KEY_DIAL ? registry_owner(cm->registry, q.device) : call_id_owner(q.call);
     if (link == LINK_SDL || proc_id_eq(owner, cm->self)) {
-        /* The answer to DIAL must not overtake what it begins: nothing waits in between. */
+        /* Perform a DIAL before answering it, so that the result never overtakes its events. */
         enum reason reason = perform(cm, &q);
         struct call *call =
             reason == REASON_NONE && q.key == KEY_ROUTE ? call_find(cm, q.call) : NULL;
@@ -167,16 +177,15 @@ static void request(struct callmanager *cm, enum link link, struct proc_id peer,
         struct msg *m = callmanager_out(cm, MSG_SDL_REQUEST, q.call.v);
         m->sdl_request = q;
         world_send(cm->world, LINK_SDL, owner, m);
+    } else if (q.key == KEY_DIAL) {
+        broker_answer(cm, q.id, q.origin, REASON_OUT_OF_SERVICE);
     } else {
-        broker_answer(cm, q.id, q.origin,
-                      q.key == KEY_DIAL     ? REASON_OUT_OF_SERVICE
-                      : proc_id_some(owner) ? REASON_NODE_LOST
-                                            : REASON_NO_CALL);
+        broker_answer(cm, q.id, q.origin, proc_id_some(owner) ? REASON_NODE_LOST : REASON_NO_CALL);
     }
 }
 
-/* What another node sends to the CTI Manager of this one. */
-static void hand_on(struct callmanager *cm, enum link link, const struct msg *msg)
+/* Forward another node's event or request result to this node's CTI Manager. */
+static void forward_to_local_cti(struct callmanager *cm, enum link link, const struct msg *msg)
 {
     if (link != LINK_SDL) {
         cm->rejected++;
@@ -195,7 +204,7 @@ bool broker_message(struct callmanager *cm, enum link link, struct proc_id peer,
     } else if (msg->kind == MSG_SDL_SNAPSHOT) {
         snapshot(cm, link, peer, &msg->sdl_snapshot);
     } else if (msg->kind == MSG_SDL_EVENT || msg->kind == MSG_SDL_REQUEST_RESULT) {
-        hand_on(cm, link, msg);
+        forward_to_local_cti(cm, link, msg);
     } else {
         return false;
     }

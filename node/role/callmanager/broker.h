@@ -1,10 +1,11 @@
-/* broker: between the CTI Managers and the devices: subscriptions, events, snapshots, requests.
+/* broker: relays subscriptions, events, snapshots and requests between CTI Managers and devices.
  *
  *   CTI Manager --LOCAL--> its own CallManager --SDL--> the one that owns the device or the call
  *               <--LOCAL--                     <--SDL--
  *
- * An event goes to every node whose CTI Manager subscribed. A new mesh session may have missed
- * events, so the local CTI Manager is told (sdl_session) and asks for snapshots.
+ * An event goes to every node whose CTI Manager subscribed. Events are lost while a mesh session is
+ * down, so a new session is reported to the local CTI Manager (sdl_session), which then requests
+ * snapshots.
  *
  * Source: docs/protocol/sdl.md, "Device events". */
 #ifndef NODE_ROLE_CALLMANAGER_BROKER_H

@@ -42,10 +42,12 @@ struct call *call_new(struct callmanager *cm)
     if (cm->calls_n == CALLS_MAX) {
         return NULL;
     }
-    /* A number is used once; the numbers whose slots are taken are passed over. */
+
+    /* Call ids are never reused. Skip those whose slot is occupied. */
     do {
         cm->calls_made++;
     } while (call_id_some(cm->calls[cm->calls_made & (CALLS_MAX - 1)].id));
+
     struct call *call = &cm->calls[cm->calls_made & (CALLS_MAX - 1)];
     call->id.v = ((uint64_t)cm->self.v << CALL_ID_NODE_SHIFT) |
                  ((cm->incarnation.v & 0xffff) << INCARNATION_SHIFT) |
@@ -60,18 +62,21 @@ void call_free(struct callmanager *cm, struct call *call)
     ASSERT(call_id_some(call->id));
     ASSERT(call->parties_n == 0);
     route_forget(cm, call);
+
     struct call *first = call_find(cm, call->consult_of);
     if (first != NULL) {
         first->consult = no_call;
     }
+
     struct call *second = call_find(cm, call->consult);
     if (second != NULL) {
         second->consult_of = no_call;
-        struct party *p = call_party(cm, second, second->presser);
+        struct party *p = call_party(cm, second, second->initiator);
         if (p != NULL) {
             p->consult_of = no_call;
         }
     }
+
     memset(call, 0, sizeof *call);
     cm->calls_n--;
 }
@@ -82,7 +87,7 @@ void call_arm(struct callmanager *cm, struct call *call, struct duration limit)
     cm->calls_at = instant_min(cm->calls_at, call->deadline);
 }
 
-static void take_out(struct callmanager *cm, struct call *call, struct party *p)
+static void remove_party(struct callmanager *cm, struct call *call, struct party *p)
 {
     uint32_t index = party_index(cm, p);
     uint32_t kept = 0;
@@ -91,6 +96,7 @@ static void take_out(struct callmanager *cm, struct call *call, struct party *p)
             call->parties[kept++] = call->parties[i];
         }
     }
+
     ASSERT(kept + 1 == call->parties_n);
     call->parties_n = kept;
     party_drop(cm, p);
@@ -101,7 +107,7 @@ void call_end(struct callmanager *cm, struct call *call, struct party *p, enum r
 {
     struct party_change c = {.state = LEG_ENDED, .reason = reason, .consult_of = consult};
     party_set(cm, p, &c, no_call);
-    take_out(cm, call, p);
+    remove_party(cm, call, p);
 }
 
 void call_end_all(struct callmanager *cm, struct call *call, enum reason reason)
@@ -118,6 +124,7 @@ enum leg call_state_of(struct callmanager *cm, const struct call *call, const st
     if (p->state == LEG_HOLDING && !device_id_eq(p->device, freed)) {
         return LEG_HOLDING;
     }
+
     for (uint32_t i = 0; i < call->parties_n; i++) {
         const struct party *q = party_at(cm, call->parties[i]);
         if (q != p && (q->state != LEG_HOLDING || device_id_eq(q->device, freed))) {
@@ -139,10 +146,12 @@ void call_connect(struct callmanager *cm, struct call *call, struct party *moved
         n++;
     }
     ASSERT(n == 2 || n == 3);
+
     call->deadline = INSTANT_NEVER;
     for (uint32_t i = 0; i < n; i++) {
-        struct party *a = in[(i + 1) % n], *b = in[(i + 2) % n];
         struct party *p = in[i];
+        struct party *a = in[(i + 1) % n];
+        struct party *b = in[(i + 2) % n];
         struct party_change c = {.state = state[i], .number = a->own, .peer = a->device};
         if (n == 3) {
             c.peer2 = b->device;
@@ -150,18 +159,18 @@ void call_connect(struct callmanager *cm, struct call *call, struct party *moved
         if (device_id_eq(p->device, joiner)) {
             c.consult_of = old_call;
         }
-        bool went = moved != NULL && party_index(cm, p) == party_index(cm, moved);
-        party_set(cm, p, &c, went ? old_call : no_call);
+
+        bool is_moved = moved != NULL && party_index(cm, p) == party_index(cm, moved);
+        party_set(cm, p, &c, is_moved ? old_call : no_call);
     }
 }
 
-/* The parties that are left go on, or the last one ends. */
 void call_settle(struct callmanager *cm, struct call *call)
 {
     if (call->parties_n == 0) {
         call_free(cm, call);
     } else if (call->lost > 0) {
-        return; /* they talk to somebody whose CallManager is gone */
+        return; /* a preserved call: the remaining parties still talk to the lost one */
     } else if (call->parties_n == 1) {
         call_end_all(cm, call, REASON_HUNG_UP);
     } else {
@@ -171,7 +180,7 @@ void call_settle(struct callmanager *cm, struct call *call)
 
 void call_fail(struct callmanager *cm, struct call *call, enum reason reason)
 {
-    route_tell_failed(cm, call, reason);
+    route_report_failure(cm, call, reason);
     call_end_all(cm, call, reason);
 }
 
@@ -185,6 +194,7 @@ enum reason call_dial(struct callmanager *cm, struct device_id device, struct pr
     if (call == NULL) {
         return REASON_FULL;
     }
+
     struct party *p = party_add(cm, call->id, device, server, cm->self);
     ASSERT(p != NULL);
     call->parties[call->parties_n++] = party_index(cm, p);
@@ -195,15 +205,18 @@ enum reason call_dial(struct callmanager *cm, struct device_id device, struct pr
     }
     snprintf(p->from, sizeof p->from, "%s", p->own);
     snprintf(p->to, sizeof p->to, "%s", number);
+
     if (consult_of != NULL) {
         call->consult_of = consult_of->id;
-        call->presser = device;
+        call->initiator = device;
         consult_of->consult = call->id;
-        consult_of->presser = device;
+        consult_of->initiator = device;
         p->consult_of = consult_of->id;
     }
+
     struct party_change c = {.state = LEG_DIALING, .number = number};
     party_set(cm, p, &c, no_call);
+
     enum reason reason = route_begin(cm, call, number);
     if (reason != REASON_NONE) {
         call_fail(cm, call, reason);
@@ -221,34 +234,36 @@ static bool consulting(const struct call *call)
     return call_id_some(call->consult) || call_id_some(call->consult_of);
 }
 
-/* Whoever lost this leg is about to lose the presser's other one: a transfer that was begun is
- * dropped as a whole. */
-static void doom_other(struct callmanager *cm, struct call *call, struct device_id device)
+/* If the lost device had begun a transfer or conference, it is about to lose its leg in the other
+ * call too. Mark that call, so that both calls are dropped instead of preserved. */
+static void mark_initiator_lost(struct callmanager *cm, struct call *call, struct device_id device)
 {
-    if (consulting(call) && device_id_eq(device, call->presser)) {
+    if (consulting(call) && device_id_eq(device, call->initiator)) {
         struct call_id other = call_id_some(call->consult) ? call->consult : call->consult_of;
-        call_find(cm, other)->doomed = true;
+        call_find(cm, other)->initiator_lost = true;
     }
 }
 
 void call_party_gone(struct callmanager *cm, struct call *call, struct party *p, enum reason reason)
 {
     bool first = call->parties[0] == party_index(cm, p);
-    bool sent_on = !first && p->asked && call->routing;
-    bool point = !first && p->state == LEG_QUEUED && !sent_on;
+    bool routing_target = !first && p->asked && call->routing;
+    bool at_route_point = !first && p->state == LEG_QUEUED && !routing_target;
     bool rang = p->state == LEG_RINGING;
-    bool keep = party_established(p) && !consulting(call) && !call->doomed;
+    bool keep = party_established(p) && !consulting(call) && !call->initiator_lost;
     struct device_id device = p->device;
     struct proc_id server = p->server;
     char number[NUMBER_LEN];
     memcpy(number, p->to, sizeof number);
-    doom_other(cm, call, device);
-    take_out(cm, call, p);
+
+    mark_initiator_lost(cm, call, device);
+    remove_party(cm, call, p);
+
     if (call->parties_n == 0) {
         call_free(cm, call);
-    } else if (sent_on || rang) {
+    } else if (routing_target || rang) {
         route_refused(cm, call, number, reason);
-    } else if (point) {
+    } else if (at_route_point) {
         route_point_lost(cm, call, device, server);
     } else if (keep) {
         call->lost++;
@@ -269,6 +284,7 @@ struct instant call_expire(struct callmanager *cm)
         if (!call_id_some(call->id)) {
             continue;
         }
+
         left--;
         if (instant_reached(cm->now, call->deadline)) {
             call->deadline = INSTANT_NEVER;
@@ -287,21 +303,23 @@ static enum reason key_answer(struct callmanager *cm, struct call *call, struct 
     if (call->parties_n != 2) {
         return REASON_BAD_STATE;
     }
+
     ASSERT(in_setup(p));
     call->routed_by = (struct device_id){0};
     call_connect(cm, call, NULL, no_call, (struct device_id){0});
     return REASON_NONE;
 }
 
-/* The waiting caller gives up, or the called party does not want it. */
+/* HANGUP before the answer: the caller gives up, or the called party rejects the call. */
 static enum reason key_release_setup(struct callmanager *cm, struct call *call, struct party *p,
                                      const char *number)
 {
     (void)number;
     bool caller = call->parties[0] == party_index(cm, p);
     if (!caller) {
-        route_tell_failed(cm, call, REASON_HUNG_UP);
+        route_report_failure(cm, call, REASON_HUNG_UP);
     }
+
     call_end(cm, call, p, REASON_HUNG_UP, no_call);
     if (call->parties_n == 0) {
         call_free(cm, call);
@@ -320,19 +338,21 @@ static enum reason key_release(struct callmanager *cm, struct call *call, struct
     return REASON_NONE;
 }
 
-/* On the leg of a caller who waits, or of the route point where it does. */
+/* HANGUP on a QUEUED leg: either the waiting caller's or the route point's. */
 static enum reason key_release_queued(struct callmanager *cm, struct call *call, struct party *p,
                                       const char *number)
 {
     if (call->parties[0] == party_index(cm, p)) {
         return key_release_setup(cm, call, p, number);
     }
+
     call_end(cm, call, p, REASON_NO_AGENT, no_call);
     call_end_all(cm, call, REASON_NO_AGENT);
     return REASON_NONE;
 }
 
-/* [state of the leg][key]: what is not listed is refused with BAD_STATE. */
+/* The action for each state of a leg and key. A pair that is not listed is refused with
+ * BAD_STATE. */
 static enum reason (*const actions[LEG_COUNT][KEY_COUNT])(struct callmanager *, struct call *,
                                                           struct party *, const char *) = {
     [LEG_DIALING] = {[KEY_HANGUP] = key_release_setup},
@@ -361,7 +381,10 @@ enum reason call_key(struct callmanager *cm, struct call *call, struct party *p,
 {
     ASSERT((unsigned)key < KEY_COUNT);
     ASSERT(call_id_eq(p->call, call->id));
-    route_taken(cm, call, p); /* a key of somebody who was asked has overtaken the answer */
+
+    /* A key from the called party may overtake sdl_offered, and implies it. */
+    route_taken(cm, call, p);
+
     enum reason reason;
     if (p->preserved && key != KEY_HANGUP) {
         reason = REASON_PRESERVED;
@@ -373,6 +396,7 @@ enum reason call_key(struct callmanager *cm, struct call *call, struct party *p,
             return REASON_NONE;
         }
     }
+
     callmanager_trace(cm, &(struct event){.kind = EVENT_KEY_REFUSED,
                                           .device = p->device,
                                           .call = p->call,

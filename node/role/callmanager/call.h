@@ -8,8 +8,8 @@
  *       +----> QUEUED <------------+--node of a party lost--> preserved --------+
  *                 +--HANGUP, route timeout--------------------------------------+
  *
- * What a key does depends on the state of the leg on which it is pressed: the table is in call.c.
- * A consultation call belongs to the owner of the call that it is about, so that joining the two
+ * The action of a key depends on the state of the leg on which it is pressed; call.c has the table.
+ * A consultation call has the same owner as the call that it put on hold, so that joining the two
  * involves only one node.
  *
  * Source: docs/protocol/calls.md, docs/protocol/route-points.md. */
@@ -19,44 +19,47 @@
 #include "node/base/topology.h"
 #include "node/role/callmanager/party.h"
 
-#define CALLS_MAX        4096 /* a power of two: the slot is in the number of the call */
+#define CALLS_MAX        4096 /* a power of two: the low bits of a call id are its slot */
 #define CALL_PARTIES_MAX 4
 
 struct callmanager;
 
 struct call {
-    struct call_id id;            /* none: this slot is free */
-    struct call_id consult_of;    /* this is a consultation about that call */
-    struct call_id consult;       /* the consultation about this call */
-    struct device_id presser;     /* the consulting device, in both calls */
-    struct device_id routed_by;   /* the route point that sent it on */
-    struct proc_id routed_server; /* its node */
-    bool routing;                 /* sent on from a route point, not yet ringing (route.h) */
+    struct call_id id;          /* none: this slot is free */
+    struct call_id consult_of;  /* in a consultation: the call that is on hold for it */
+    struct call_id consult;     /* in a held call: its consultation */
+    struct device_id initiator; /* the consulting device; set in both calls */
+    bool initiator_lost;        /* the initiator's other leg was lost: do not preserve this call */
+
+    struct device_id routed_by;   /* the route point that routed the call, or none */
+    struct proc_id routed_server; /* the node of that route point */
+    bool routing;                 /* a ROUTE is pending: the target does not ring yet (route.h) */
     struct proc_id route_origin;  /* the node whose CTI Manager awaits the result, or none */
-    uint64_t route_id;            /* of its request */
-    bool recovers;                /* no route was given: the call went to the recovery number */
-    bool doomed;                  /* its presser was lost in the other call, and so here too */
-    uint32_t lost;                /* parties whose CallManager is gone, media perhaps not */
-    struct instant deadline;      /* ringing or waiting ends; NEVER: no limit */
-    char again[NUMBER_LEN]; /* not empty: this phone is on its way home, ring it at `deadline` */
-    struct instant again_until; /* and give up after this */
+    uint64_t route_id;            /* the id of that CTI Manager's request */
+    bool recovers;                /* the recovery number has been tried; it is tried only once */
+
+    uint32_t lost;              /* parties whose CallManager is gone; their media may still flow */
+    struct instant deadline;    /* the ring, route or retry timeout; NEVER: no limit */
+    char again[NUMBER_LEN];     /* not empty: retry the offer to this number at `deadline` */
+    struct instant again_until; /* when to stop retrying */
+
     uint32_t parties_n;
     uint32_t parties[CALL_PARTIES_MAX]; /* the waiting or calling party is first */
 };
 
 void call_forget_all(struct callmanager *cm);
-/* NULL: there is no such call here. */
+/* Returns NULL if this node owns no such call. */
 struct call *call_find(struct callmanager *cm, struct call_id id);
 struct party *call_party(struct callmanager *cm, struct call *call, struct device_id device);
 
 /* Dial for a device of this node (`server` = self), or for a consulting device of another node.
  *
- * consult_of  the call that it wants to consult about, or NULL
- * Returns     NONE: the leg exists and was told DIALING; if the number leads nowhere it was told
- *             ENDED too. Otherwise nothing has changed: FULL */
+ * consult_of  the held call, if this one is a consultation; else NULL
+ * Returns     NONE: the leg exists and its device was sent DIALING, and then ENDED if the number
+ *             cannot be reached. FULL: nothing has changed */
 enum reason call_dial(struct callmanager *cm, struct device_id device, struct proc_id server,
                       uint32_t line, const char *number, const char *ani, struct call *consult_of);
-/* A key pressed on a party, by its user or by CTI. Returns NONE if it is done. */
+/* Handle a key pressed on a leg, by its user or by CTI. Returns NONE, or why the key is refused. */
 enum reason call_key(struct callmanager *cm, struct call *call, struct party *p, enum key key,
                      const char *number);
 /* Remove a party whose device declined the offered call or was lost by its node. */
@@ -72,17 +75,21 @@ void call_free(struct callmanager *cm, struct call *call);
 void call_end(struct callmanager *cm, struct call *call, struct party *p, enum reason reason,
               struct call_id consult);
 void call_end_all(struct callmanager *cm, struct call *call, enum reason reason);
-/* The state of an established party once `freed` (if any) stops holding: HOLDING while the party
- * itself holds, HELD if all the others do. */
+/* The state of an established party once the device `freed` (if any) stops holding: HOLDING while
+ * the party itself holds, HELD if all the others do, otherwise CONNECTED. */
 enum leg call_state_of(struct callmanager *cm, const struct call *call, const struct party *p,
                        struct device_id freed);
-/* Connect all parties except those that hold or are held. `moved` came from `old_call`, where
- * `joiner` consulted; `joiner` stops holding. Both may be none. */
+/* Send every party its established state and media peers. After a transfer or conference, `moved`
+ * is the party that came from the consultation `old_call`. In a conference, `joiner` is the
+ * initiator, which stops holding. Otherwise they are NULL or none. */
 void call_connect(struct callmanager *cm, struct call *call, struct party *moved,
                   struct call_id old_call, struct device_id joiner);
+/* After a party has left: reconnect the remaining parties, or end the call if fewer than two
+ * remain. A preserved call stays as it is until its last party leaves. */
 void call_settle(struct callmanager *cm, struct call *call);
-/* Fail the call in which the first party is waiting. */
+/* End a call that could not be set up, and report the failure to its route point, if any. */
 void call_fail(struct callmanager *cm, struct call *call, enum reason reason);
+/* Set the call's deadline to `limit` from now. */
 void call_arm(struct callmanager *cm, struct call *call, struct duration limit);
 
 #endif

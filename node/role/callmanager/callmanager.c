@@ -9,9 +9,11 @@ void callmanager_init(struct callmanager *cm, const struct topology *topology, s
                       const struct callmanager_raft *raft)
 {
     ASSERT(topology_proc_of(topology, self) != NULL);
+
     memset(cm, 0,
            offsetof(struct callmanager, devices) +
                (topology_devices(topology) + 1) * sizeof cm->devices[0]);
+
     cm->topology = topology;
     cm->self = self;
     cm->world = world;
@@ -21,15 +23,17 @@ void callmanager_init(struct callmanager *cm, const struct topology *topology, s
     ASSERT(cm->devices_n <= DEVICES_MAX);
 }
 
-/* Everything that a service knows and its process does not. */
-static void forget(struct callmanager *cm)
+/* Clear the state that does not survive a restart of the service. */
+static void clear_state(struct callmanager *cm)
 {
     cm->local_subscribed = false;
+
     memset(cm->devices, 0, (cm->devices_n + 1) * sizeof cm->devices[0]);
-    memset(cm->travellers, 0, sizeof cm->travellers);
+    memset(cm->moves, 0, sizeof cm->moves);
     memset(cm->station_up, 0, sizeof cm->station_up);
     memset(cm->mesh, 0, sizeof cm->mesh);
-    cm->proposed_n = cm->line_first = cm->line_last = 0;
+
+    cm->proposed_n = cm->queue_first = cm->queue_last = 0;
     cm->calls_made = 0;
     call_forget_all(cm);
     party_forget_all(cm);
@@ -39,17 +43,21 @@ void callmanager_start(struct callmanager *cm, struct instant now, struct incarn
 {
     ASSERT(!cm->running);
     ASSERT(incarnation.v > cm->incarnation.v);
+
     cm->now = now;
-    forget(cm);
+    clear_state(cm);
+
     for (uint32_t v = 1; v <= cm->devices_n; v++) {
         const struct registry_device *d = registry_device(cm->registry, (struct device_id){v});
         ASSERT(d != NULL);
         cm->devices[v].kind = d->kind;
     }
+
     cm->running = true;
     cm->incarnation = incarnation;
     cm->next_turn = (struct instant){0};
     cm->scan_at = instant_add(now, cm->topology->timers.phone_keepalive);
+
     cm->world->listen(cm->world->context, LINK_STATION, true);
     mesh_start(cm);
 }
@@ -57,10 +65,11 @@ void callmanager_start(struct callmanager *cm, struct instant now, struct incarn
 void callmanager_reset(struct callmanager *cm)
 {
     ASSERT(cm->running);
+
     cm->running = false;
     cm->world->listen(cm->world->context, LINK_STATION, false);
     mesh_stop(cm);
-    forget(cm);
+    clear_state(cm);
 }
 
 bool callmanager_serving(const struct callmanager *cm)
@@ -68,6 +77,7 @@ bool callmanager_serving(const struct callmanager *cm)
     if (!cm->running) {
         return false;
     }
+
     const struct registry_node *node = registry_node(cm->registry, cm->self);
     return node != NULL && registry_service_up(cm->registry, cm->self, SERVICE_CALLMANAGER) &&
            incarnation_eq(node->service[SERVICE_CALLMANAGER], cm->incarnation);
@@ -104,6 +114,7 @@ void callmanager_message(struct callmanager *cm, struct instant now, enum link l
                          struct proc_id peer, const struct msg *msg)
 {
     cm->now = now;
+
     if (!cm->running || !msg_allowed(msg->kind, link)) {
         cm->rejected++;
     } else if (link == LINK_STATION) {
@@ -120,6 +131,7 @@ void callmanager_link_up(struct callmanager *cm, struct instant now, enum link l
     if (!cm->running) {
         return;
     }
+
     if (link == LINK_SDL) {
         mesh_link_up(cm, peer);
     } else if (link == LINK_STATION && peer.v <= PROCS_MAX) {
@@ -134,6 +146,7 @@ void callmanager_link_down(struct callmanager *cm, struct instant now, enum link
     if (!cm->running) {
         return;
     }
+
     if (link == LINK_SDL) {
         mesh_link_down(cm, peer);
     } else if (link == LINK_STATION && peer.v <= PROCS_MAX) {
@@ -148,14 +161,16 @@ static void node_changed(struct callmanager *cm, struct proc_id node, bool up,
     if (proc_id_eq(node, cm->self)) {
         return;
     }
+
     uint32_t low = (uint32_t)incarnation.v & 0xffffu;
     if (up) {
-        mesh_node_anew(cm, node, low);
+        mesh_node_restarted(cm, node, low);
     } else {
         mesh_node_lost(cm, node, low);
     }
 }
 
+/* The whole registry was replaced by a snapshot: check every node and device against it. */
 static void everything_changed(struct callmanager *cm)
 {
     for (uint16_t v = 1; v <= cm->topology->procs_n; v++) {
@@ -163,6 +178,7 @@ static void everything_changed(struct callmanager *cm)
         if (cm->topology->procs[v - 1].kind != PROC_NODE) {
             continue;
         }
+
         bool up = registry_service_up(cm->registry, node, SERVICE_CALLMANAGER);
         const struct registry_node *n = registry_node(cm->registry, node);
         if (up) {
@@ -171,6 +187,7 @@ static void everything_changed(struct callmanager *cm)
             mesh_node_lost(cm, node, MESH_ANY_INCARNATION);
         }
     }
+
     for (uint32_t v = 1; v <= cm->devices_n; v++) {
         device_registry_changed(cm, (struct device_id){v});
     }
@@ -183,6 +200,7 @@ void callmanager_registry_changed(struct callmanager *cm, struct instant now,
     if (!cm->running) {
         return;
     }
+
     switch (change->kind) {
     case REGISTRY_CHANGE_DEVICE:
         device_registry_changed(cm, change->device);
@@ -206,7 +224,7 @@ void callmanager_registry_changed(struct callmanager *cm, struct instant now,
         return;
     case REGISTRY_CHANGE_FORWARD:
     case REGISTRY_CHANGE_CONFIG:
-        return; /* read when a number is dialled */
+        return; /* these are read when a number is dialled */
     }
     UNREACHABLE("every change is listed");
 }
@@ -231,13 +249,15 @@ void callmanager_tick(struct callmanager *cm, struct instant now)
     if (!cm->running) {
         return;
     }
+
     if (instant_reached(now, cm->scan_at)) {
         device_scan(cm, instant_since(now, cm->scan_at));
         cm->scan_at =
             instant_add(now, (struct duration){cm->topology->timers.phone_keepalive.us / 2 + 1});
     }
+
     if (instant_reached(now, cm->calls_at)) {
-        /* What expires may arm other deadlines; they are kept. */
+        /* A call that expires may arm a new deadline in `calls_at`, so reset it first. */
         cm->calls_at = INSTANT_NEVER;
         struct instant next = call_expire(cm);
         cm->calls_at = instant_min(cm->calls_at, next);
@@ -269,14 +289,17 @@ static void fill_row(const struct party *p, struct instant now, struct msg_op_ca
 uint32_t callmanager_legs(const struct callmanager *cm, struct instant now, uint32_t after,
                           uint32_t rows_max, struct msg_op_call *rows, bool *ret_last)
 {
-    uint32_t n = 0, seen = 0;
+    uint32_t n = 0;
+    uint32_t seen = 0;
     *ret_last = true;
+
     for (uint32_t v = 1; v <= cm->devices_n && cm->parties_n > 0; v++) {
         for (uint32_t i = cm->devices[v].parties; i != 0; i = cm->parties[i].next) {
             const struct party *p = &cm->parties[i];
             if (!proc_id_eq(p->server, cm->self) || seen++ < after) {
                 continue;
             }
+
             if (n == rows_max) {
                 *ret_last = false;
                 return n;
@@ -284,6 +307,7 @@ uint32_t callmanager_legs(const struct callmanager *cm, struct instant now, uint
             fill_row(p, now, &rows[n++]);
         }
     }
+
     return n;
 }
 

@@ -13,6 +13,7 @@ const char *dialplan_recovery(const struct callmanager *cm, const char *number)
     if ((size_t)n >= sizeof key) {
         return NULL;
     }
+
     const char *to = registry_config(cm->registry, key);
     return to != NULL && to[0] != '\0' ? to : NULL;
 }
@@ -22,6 +23,7 @@ enum reason dialplan_resolve(const struct callmanager *cm, const char *number,
 {
     struct dialplan_target t = {.kind = DEVICE_KIND_NONE};
     snprintf(t.number, sizeof t.number, "%s", number);
+
     for (uint32_t hop = 0; hop <= DIALPLAN_HOPS_MAX; hop++) {
         const char *to = registry_forward(cm->registry, t.number);
         if (to == NULL || to[0] == '\0') {
@@ -29,17 +31,20 @@ enum reason dialplan_resolve(const struct callmanager *cm, const char *number,
             if (!device_id_some(t.device)) {
                 return REASON_UNKNOWN_NUMBER;
             }
+
             t.kind = registry_device(cm->registry, t.device)->kind;
             t.owner = registry_owner(cm->registry, t.device);
             if (proc_id_some(t.owner)) {
                 *ret_target = t;
                 return REASON_NONE;
             }
+
             to = t.kind == DEVICE_KIND_ROUTE_POINT ? dialplan_recovery(cm, t.number) : NULL;
             if (to == NULL) {
                 return REASON_UNREGISTERED;
             }
         }
+
         char next[NUMBER_LEN];
         snprintf(next, sizeof next, "%.*s", NUMBER_LEN - 1, to);
         memcpy(t.number, next, sizeof t.number);

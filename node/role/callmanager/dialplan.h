@@ -1,4 +1,4 @@
-/* dialplan: from a dialled number to the device that it means now, and the node that serves it. */
+/* dialplan: resolves a dialled number to a device and the node that serves it. */
 #ifndef NODE_ROLE_CALLMANAGER_DIALPLAN_H
 #define NODE_ROLE_CALLMANAGER_DIALPLAN_H
 
@@ -15,11 +15,11 @@ struct dialplan_target {
     char number[NUMBER_LEN]; /* after forwarding */
 };
 
-/* Forwarding in the registry first, then the topology, then the owner in the registry; a route
- * point without owner leads to its recovery number (configuration recovery.<number>).
+/* Follow the registry's forwards, look the number up in the topology, and find the device's owner.
+ * A route point without an owner leads to its recovery number (configuration recovery.<number>).
  *
  * ret_target  set only if the result is NONE
- * Returns     NONE, UNKNOWN_NUMBER, UNREGISTERED, BUSY (forwarded in a circle) */
+ * Returns     NONE, UNKNOWN_NUMBER, UNREGISTERED, BUSY (a forwarding loop) */
 enum reason dialplan_resolve(const struct callmanager *cm, const char *number,
                              struct dialplan_target *ret_target);
 /* The number that takes a route point's calls when nothing routes them, or NULL. */

@@ -9,10 +9,10 @@ enum reason feature_hold(struct callmanager *cm, struct call *call, struct party
                          const char *number);
 enum reason feature_retrieve(struct callmanager *cm, struct call *call, struct party *p,
                              const char *number);
-/* The first step of a transfer and of a conference: the call is held and another one made. */
+/* The first step of a transfer or conference: hold the call and dial the consultation. */
 enum reason feature_consult(struct callmanager *cm, struct call *call, struct party *p,
                             const char *number);
-/* `call` is the first call or the consultation. */
+/* Complete a transfer or conference. `call` is either the held call or the consultation. */
 enum reason feature_transfer(struct callmanager *cm, struct call *call, struct party *p,
                              const char *number);
 enum reason feature_conference(struct callmanager *cm, struct call *call, struct party *p,

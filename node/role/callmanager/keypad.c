@@ -6,7 +6,7 @@
 
 static const struct call_id no_call = {0};
 
-/* What a device asked for is being done (REG-2). */
+/* Trace that a device's request was accepted, with its epoch, for the fencing check (REG-2). */
 static void trace_taken(struct callmanager *cm, struct device_id device, struct call_id call,
                         uint32_t epoch, enum key key)
 {
@@ -22,6 +22,7 @@ void keypad_dial(struct callmanager *cm, struct proc_id peer, const struct msg_s
     if (!device_check(cm, peer, m->device, m->epoch)) {
         return;
     }
+
     enum reason reason = device_may_dial(cm, m->device);
     if (reason == REASON_NONE && m->number[0] == '\0') {
         reason = REASON_BAD_REQUEST;
@@ -29,6 +30,7 @@ void keypad_dial(struct callmanager *cm, struct proc_id peer, const struct msg_s
     if (reason == REASON_NONE) {
         reason = call_dial(cm, m->device, cm->self, m->line, m->number, m->ani, NULL);
     }
+
     if (reason != REASON_NONE) {
         struct msg_station_call c = {
             .device = m->device, .line = m->line, .state = LEG_ENDED, .reason = reason};
@@ -49,6 +51,7 @@ void keypad_result(struct callmanager *cm, struct device_id device, struct call_
     if (!device_served(cm, device)) {
         return;
     }
+
     struct msg *m = callmanager_out(cm, MSG_STATION_KEY_RESULT, call.v);
     m->station_key_result = (struct msg_station_key_result){.device = device,
                                                             .epoch = device_epoch(cm, device),
@@ -58,8 +61,8 @@ void keypad_result(struct callmanager *cm, struct device_id device, struct call_
     world_send(cm->world, LINK_STATION, cm->devices[device.v].peer, m);
 }
 
-/* A key on a leg whose call is preserved and whose owner is gone: only the release is left. */
-static enum reason key_alone(struct callmanager *cm, struct party *p, enum key key)
+/* Handle a key on a preserved leg without the call's owner: only HANGUP is allowed. */
+static enum reason key_on_preserved_leg(struct callmanager *cm, struct party *p, enum key key)
 {
     if (key != KEY_HANGUP) {
         callmanager_trace(cm, &(struct event){.kind = EVENT_KEY_REFUSED,
@@ -69,6 +72,7 @@ static enum reason key_alone(struct callmanager *cm, struct party *p, enum key k
                                               .value = (int64_t)key});
         return REASON_PRESERVED;
     }
+
     struct party_change c = {.state = LEG_ENDED, .reason = REASON_HUNG_UP};
     party_show(cm, p, &c, no_call);
     party_drop(cm, p);
@@ -80,10 +84,11 @@ void keypad_key(struct callmanager *cm, struct proc_id peer, const struct msg_st
     if (!device_check(cm, peer, m->device, m->epoch)) {
         return;
     }
+
     struct party *p = party_find(cm, m->call, m->device);
     enum reason reason = REASON_NO_CALL;
     if (p != NULL && m->key == KEY_ROUTE) {
-        reason = REASON_BAD_REQUEST; /* it is for CTI only */
+        reason = REASON_BAD_REQUEST; /* only CTI may route a call */
     } else if (p != NULL && proc_id_eq(p->owner, cm->self)) {
         struct call *call = call_find(cm, m->call);
         ASSERT(call != NULL);
@@ -95,10 +100,11 @@ void keypad_key(struct callmanager *cm, struct proc_id peer, const struct msg_st
         world_send(cm->world, LINK_SDL, p->owner, out);
         trace_taken(cm, m->device, m->call, m->epoch, (enum key)m->key);
         p->hung_up = p->hung_up || m->key == KEY_HANGUP;
-        return; /* the answer comes from there */
+        return; /* the call's owner answers with sdl_key_result */
     } else if (p != NULL) {
-        reason = key_alone(cm, p, m->key);
+        reason = key_on_preserved_leg(cm, p, m->key);
     }
+
     if (reason == REASON_NONE) {
         trace_taken(cm, m->device, m->call, m->epoch, (enum key)m->key);
     }

@@ -16,6 +16,7 @@ static bool has_callmanager(const struct callmanager *cm, uint32_t proc)
     return p != NULL && p->kind == PROC_NODE && p->callmanager && proc != cm->self.v;
 }
 
+/* Open or close the sessions with nodes of a higher id: in each pair, the lower node connects. */
 static void connect_higher(struct callmanager *cm, bool on)
 {
     for (uint32_t v = cm->self.v + 1u; v <= cm->topology->procs_n; v++) {
@@ -49,6 +50,7 @@ void mesh_link_up(struct callmanager *cm, struct proc_id peer)
         cm->rejected++;
         return;
     }
+
     cm->mesh[peer.v] = (struct mesh_peer){.up = true};
     broker_link_up(cm, peer);
     route_node_up(cm, peer);
@@ -59,6 +61,7 @@ void mesh_link_down(struct callmanager *cm, struct proc_id peer)
     if (!mesh_is_up(cm, peer)) {
         return;
     }
+
     cm->mesh[peer.v] = (struct mesh_peer){.up = false};
     broker_link_down(cm, peer);
     mesh_node_lost(cm, peer, MESH_ANY_INCARNATION);
@@ -66,7 +69,7 @@ void mesh_link_down(struct callmanager *cm, struct proc_id peer)
 
 /* ---- A node is lost ---- */
 
-/* The owner of the call of a leg that lives here is gone. */
+/* The call's owner is lost: preserve this leg if it is established, otherwise end it. */
 static void owner_lost(struct callmanager *cm, struct party *p)
 {
     if (p->preserved && !p->hung_up) {
@@ -76,6 +79,7 @@ static void owner_lost(struct callmanager *cm, struct party *p)
         party_preserve(cm, p);
         return;
     }
+
     struct party_change c = {.state = LEG_ENDED,
                              .reason = p->hung_up ? REASON_HUNG_UP : REASON_DROPPED_IN_SETUP};
     party_show(cm, p, &c, no_call);
@@ -87,34 +91,40 @@ static uint32_t incarnation_of(struct call_id call)
     return (uint32_t)(call.v >> 40) & 0xffffu;
 }
 
-/* `device` may hold two legs that lean on each other, so that each leg is judged before any is
- * dropped: a leg with an open consultation is not established. */
+/* Whether the leg's call belongs to a lost incarnation of `node`. That is `incarnation` itself, or
+ * if the node has `restarted` as `incarnation`, any other one. */
+static bool has_lost_owner(const struct party *p, struct proc_id node, uint32_t incarnation,
+                           bool restarted)
+{
+    if (!call_id_some(p->call) || !proc_id_eq(p->owner, node)) {
+        return false;
+    }
+
+    bool same = incarnation == MESH_ANY_INCARNATION || incarnation_of(p->call) == incarnation;
+    return same != restarted;
+}
+
+/* Preserve or end our legs in the calls of a lost owner. Consultation legs go last: a held leg must
+ * be dropped if its device is consulting, and owner_lost detects that by the consultation leg. */
 static void mark_owner_lost(struct callmanager *cm, struct proc_id node, uint32_t incarnation,
-                            bool anew)
+                            bool restarted)
 {
     for (uint32_t i = 1; i <= cm->parties_used; i++) {
         struct party *p = &cm->parties[i];
-        if (!call_id_some(p->call) || !proc_id_eq(p->owner, node) || call_id_some(p->consult_of)) {
-            continue;
-        }
-        bool same = incarnation == MESH_ANY_INCARNATION || incarnation_of(p->call) == incarnation;
-        if (same != anew) {
+        if (!call_id_some(p->consult_of) && has_lost_owner(p, node, incarnation, restarted)) {
             owner_lost(cm, p);
         }
     }
+
     for (uint32_t i = 1; i <= cm->parties_used; i++) {
         struct party *p = &cm->parties[i];
-        if (!call_id_some(p->call) || !proc_id_eq(p->owner, node) || !call_id_some(p->consult_of)) {
-            continue;
-        }
-        bool same = incarnation == MESH_ANY_INCARNATION || incarnation_of(p->call) == incarnation;
-        if (same != anew) {
+        if (call_id_some(p->consult_of) && has_lost_owner(p, node, incarnation, restarted)) {
             owner_lost(cm, p);
         }
     }
 }
 
-void mesh_node_anew(struct callmanager *cm, struct proc_id node, uint32_t incarnation)
+void mesh_node_restarted(struct callmanager *cm, struct proc_id node, uint32_t incarnation)
 {
     ASSERT(!proc_id_eq(node, cm->self));
     if (cm->parties_n > 0) {
@@ -128,7 +138,10 @@ void mesh_node_lost(struct callmanager *cm, struct proc_id node, uint32_t incarn
     if (cm->parties_n == 0) {
         return;
     }
+
     mark_owner_lost(cm, node, incarnation, false);
+
+    /* Remove that node's devices from the calls that we own. */
     for (uint32_t i = 1; i <= cm->parties_used; i++) {
         struct party *p = &cm->parties[i];
         if (call_id_some(p->call) && proc_id_eq(p->owner, cm->self) &&
@@ -159,14 +172,15 @@ static void send_gone(struct callmanager *cm, struct proc_id to, struct call_id 
     world_send(cm->world, LINK_SDL, to, m);
 }
 
-static void offered(struct callmanager *cm, struct proc_id peer, const struct msg_sdl_offer *o)
+static void take_offer(struct callmanager *cm, struct proc_id peer, const struct msg_sdl_offer *o)
 {
     if (!proc_id_eq(call_id_owner(o->call), peer) || o->device.v == 0 ||
         o->device.v > cm->devices_n || party_find(cm, o->call, o->device) != NULL) {
         cm->rejected++;
         return;
     }
-    enum reason reason = device_free(cm, o->device);
+
+    enum reason reason = device_may_ring(cm, o->device);
     struct party *p = NULL;
     if (reason == REASON_NONE) {
         p = party_add(cm, o->call, o->device, cm->self, peer);
@@ -176,11 +190,13 @@ static void offered(struct callmanager *cm, struct proc_id peer, const struct ms
         send_gone(cm, peer, o->call, o->device, reason);
         return;
     }
+
     memcpy(p->from, o->from, sizeof p->from);
     memcpy(p->to, o->to, sizeof p->to);
-    struct msg *yes = callmanager_out(cm, MSG_SDL_OFFERED, o->call.v);
-    yes->sdl_offered = (struct msg_sdl_offered){.call = o->call, .device = o->device};
-    world_send(cm->world, LINK_SDL, peer, yes);
+    struct msg *answer = callmanager_out(cm, MSG_SDL_OFFERED, o->call.v);
+    answer->sdl_offered = (struct msg_sdl_offered){.call = o->call, .device = o->device};
+    world_send(cm->world, LINK_SDL, peer, answer);
+
     bool point = cm->devices[o->device.v].kind == DEVICE_KIND_ROUTE_POINT;
     struct party_change c = {
         .state = point ? LEG_QUEUED : LEG_RINGING, .number = o->from, .other = o->from_device};
@@ -197,6 +213,7 @@ void mesh_failed(struct callmanager *cm, struct proc_id server, struct call_id c
         world_send(cm->world, LINK_SDL, server, m);
         return;
     }
+
     struct msg_device_event e = {.device = route_point,
                                  .epoch = device_epoch(cm, route_point),
                                  .call = call,
@@ -205,13 +222,14 @@ void mesh_failed(struct callmanager *cm, struct proc_id server, struct call_id c
     broker_publish(cm, &e);
 }
 
-/* A leg that begins here because its user consults about a call that `peer` owns. */
+/* Create the local leg of a consultation that `peer` began for one of our devices. */
 static struct party *consulting_leg(struct callmanager *cm, struct proc_id peer,
                                     const struct msg_sdl_leg *m)
 {
     if (!device_served(cm, m->device)) {
         return NULL;
     }
+
     struct party *p = party_add(cm, m->call, m->device, cm->self, peer);
     if (p != NULL) {
         p->dialled = true;
@@ -230,8 +248,9 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
         cm->rejected++;
         return;
     }
+
     struct party *p = party_find(cm, m->call, m->device);
-    struct party *before = party_find(cm, m->consult_of, m->device);
+    struct party *previous = party_find(cm, m->consult_of, m->device);
     struct call_id moved = no_call;
     if (p == NULL && m->state == LEG_ENDED) {
         if (cm->devices[m->device.v].kind == DEVICE_KIND_ROUTE_POINT) {
@@ -239,10 +258,12 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
         }
         return;
     }
+
     if (p == NULL && m->state == LEG_DIALING) {
         p = consulting_leg(cm, peer, m);
-    } else if (p == NULL && before != NULL && proc_id_eq(before->owner, peer)) {
-        p = before;
+    } else if (p == NULL && previous != NULL && proc_id_eq(previous->owner, peer)) {
+        /* A transfer or conference moves the leg from its previous call into this one. */
+        p = previous;
         moved = m->consult_of;
         p->call = m->call;
     }
@@ -250,10 +271,12 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
         send_gone(cm, peer, m->call, m->device, REASON_NO_CALL);
         return;
     }
+
     if (m->reason == REASON_PRESERVED && party_established(p)) {
         party_preserve(cm, p);
         return;
     }
+
     struct party_change c = {.state = m->state,
                              .reason = m->reason,
                              .number = m->number,
@@ -268,7 +291,7 @@ static void take_leg(struct callmanager *cm, struct proc_id peer, const struct m
 
 /* ---- Keys: from the server of the device to the owner of the call ---- */
 
-/* The party of a call of ours on a device of `server`. */
+/* Find the party in one of our calls, provided that `server` serves its device. */
 static struct party *party_of(struct callmanager *cm, struct proc_id server, struct call_id id,
                               struct device_id device)
 {
@@ -284,6 +307,7 @@ static void take_key(struct callmanager *cm, struct proc_id peer, const struct m
     if (p != NULL) {
         reason = call_key(cm, call_find(cm, m->call), p, m->key, m->number);
     }
+
     struct msg *out = callmanager_out(cm, MSG_SDL_KEY_RESULT, m->call.v);
     out->sdl_key_result = (struct msg_sdl_key_result){
         .call = m->call, .device = m->device, .key = m->key, .reason = reason};
@@ -295,6 +319,8 @@ static void take_key_result(struct callmanager *cm, struct proc_id peer,
 {
     struct party *p = party_find(cm, m->call, m->device);
     enum reason reason = (enum reason)m->reason;
+
+    /* The owner no longer knows the call: end the leg here. A HANGUP then counts as successful. */
     bool over = p != NULL && reason == REASON_NO_CALL && proc_id_eq(p->owner, peer) &&
                 proc_id_eq(p->server, cm->self);
     if (over) {
@@ -303,8 +329,11 @@ static void take_key_result(struct callmanager *cm, struct proc_id peer,
                                  .reason = released ? REASON_HUNG_UP : REASON_NO_CALL};
         party_show(cm, p, &c, no_call);
         party_drop(cm, p);
-        reason = released ? REASON_NONE : reason;
+        if (released) {
+            reason = REASON_NONE;
+        }
     }
+
     if (m->device.v > 0 && m->device.v <= cm->devices_n) {
         keypad_result(cm, m->device, m->call, m->key, reason);
     }
@@ -321,10 +350,11 @@ static void take_gone(struct callmanager *cm, struct proc_id peer, const struct 
 static void take_offered(struct callmanager *cm, struct proc_id peer,
                          const struct msg_sdl_offered *m)
 {
+    /* If the party is missing, we withdrew the offer meanwhile and have already sent ENDED. */
     struct party *p = party_of(cm, peer, m->call, m->device);
     if (p != NULL) {
         route_taken(cm, call_find(cm, m->call), p);
-    } /* else the owner gave it up meanwhile, and has said so */
+    }
 }
 
 void mesh_message(struct callmanager *cm, enum link link, struct proc_id peer,
@@ -335,13 +365,14 @@ void mesh_message(struct callmanager *cm, enum link link, struct proc_id peer,
         cm->rejected++;
         return;
     }
+
     if (broker_message(cm, link, peer, msg)) {
         return;
     }
     if (link != LINK_SDL) {
         cm->rejected++;
     } else if (msg->kind == MSG_SDL_OFFER) {
-        offered(cm, peer, &msg->sdl_offer);
+        take_offer(cm, peer, &msg->sdl_offer);
     } else if (msg->kind == MSG_SDL_OFFERED) {
         take_offered(cm, peer, &msg->sdl_offered);
     } else if (msg->kind == MSG_SDL_LEG) {

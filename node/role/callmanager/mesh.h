@@ -13,8 +13,8 @@
 #include "proto/msg.h"
 
 struct mesh_peer {
-    bool up;         /* our SDL session */
-    bool subscribed; /* its CTI Manager wants our events */
+    bool up;         /* the SDL session with this node is up */
+    bool subscribed; /* the node's CTI Manager has subscribed to our device events */
 };
 
 #define MESH_ANY_INCARNATION 0x10000u
@@ -24,17 +24,18 @@ void mesh_stop(struct callmanager *cm);
 void mesh_link_up(struct callmanager *cm, struct proc_id peer);
 void mesh_link_down(struct callmanager *cm, struct proc_id peer);
 bool mesh_is_up(const struct callmanager *cm, struct proc_id node);
-/* SDL messages, and those of LINK_LOCAL that are for the CallManager. */
+/* Handle a message from another CallManager (SDL) or from the local CTI Manager (LOCAL). */
 void mesh_message(struct callmanager *cm, enum link link, struct proc_id peer,
                   const struct msg *msg);
-/* The CallManager of a node is gone. `incarnation` gives the low bits of its incarnation, or stands
- * for any. */
+/* Preserve or drop the calls shared with a lost CallManager. `incarnation` is the low 16 bits of
+ * its incarnation, or MESH_ANY_INCARNATION. */
 void mesh_node_lost(struct callmanager *cm, struct proc_id node, uint32_t incarnation);
-/* The node's CallManager has a new incarnation; the calls of older ones are gone. */
-void mesh_node_anew(struct callmanager *cm, struct proc_id node, uint32_t incarnation);
+/* The node's CallManager has a new incarnation: preserve or drop our legs in the calls of its older
+ * ones. */
+void mesh_node_restarted(struct callmanager *cm, struct proc_id node, uint32_t incarnation);
 /* Offer a call to the server of a party. */
 void mesh_offer(struct callmanager *cm, const struct party *p);
-/* A call that the route point had sent on has failed. */
+/* Report at the route point, which `server` holds, that a call routed from there has failed. */
 void mesh_failed(struct callmanager *cm, struct proc_id server, struct call_id call,
                  struct device_id route_point, enum reason reason);
 

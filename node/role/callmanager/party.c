@@ -44,6 +44,7 @@ struct party *party_add(struct callmanager *cm, struct call_id call, struct devi
     if (!party_has_room(cm)) {
         return NULL;
     }
+
     if (cm->parties_free == 0) {
         cm->parties_free = ++cm->parties_used;
         cm->parties[cm->parties_free] = (struct party){0};
@@ -53,6 +54,7 @@ struct party *party_add(struct callmanager *cm, struct call_id call, struct devi
     ASSERT(!call_id_some(p->call));
     cm->parties_free = p->next;
     cm->parties_n++;
+
     struct device *d = &cm->devices[device.v];
     *p = (struct party){.call = call,
                         .device = device,
@@ -62,6 +64,7 @@ struct party *party_add(struct callmanager *cm, struct call_id call, struct devi
                         .since = cm->now,
                         .next = d->parties};
     d->parties = index;
+
     const struct registry_device *rd = registry_device(cm->registry, device);
     if (rd != NULL) {
         p->server_inc = (uint16_t)rd->incarnation.v;
@@ -77,12 +80,14 @@ void party_drop(struct callmanager *cm, struct party *p)
 {
     ASSERT(call_id_some(p->call));
     uint32_t index = party_index(cm, p);
+
     uint32_t *link = &cm->devices[p->device.v].parties;
     while (*link != index) {
         ASSERT(*link != 0);
         link = &party_at(cm, *link)->next;
     }
     *link = p->next;
+
     *p = (struct party){.next = cm->parties_free};
     cm->parties_free = index;
     cm->parties_n--;
@@ -122,8 +127,8 @@ static bool is_route_point(const struct callmanager *cm, struct device_id device
     return registry_device(cm->registry, device)->kind == DEVICE_KIND_ROUTE_POINT;
 }
 
-void party_tell(struct callmanager *cm, const struct party *p, enum device_event kind,
-                enum reason reason, struct call_id old_call)
+void party_publish(struct callmanager *cm, const struct party *p, enum device_event kind,
+                   enum reason reason, struct call_id old_call)
 {
     struct msg_device_event e = {.device = p->device,
                                  .epoch = device_epoch(cm, p->device),
@@ -137,8 +142,9 @@ void party_tell(struct callmanager *cm, const struct party *p, enum device_event
     broker_publish(cm, &e);
 }
 
-/* The reasons of a leg that was not made and not given up either. */
-static bool failed(enum leg was, enum reason reason)
+/* Whether a leg that ends for `reason` failed in setup, as opposed to being hung up or
+ * redirected. */
+static bool setup_failed(enum leg was, enum reason reason)
 {
     bool setup = was == LEG_DIALING || was == LEG_RINGBACK || was == LEG_QUEUED;
     return setup && reason != REASON_HUNG_UP && reason != REASON_ABANDONED &&
@@ -146,68 +152,69 @@ static bool failed(enum leg was, enum reason reason)
            reason != REASON_REDIRECTED;
 }
 
-static void tell_connected(struct callmanager *cm, const struct party *p, const struct party *was,
-                           const struct party_change *c, struct call_id moved)
+static void publish_connected(struct callmanager *cm, const struct party *p,
+                              const struct party *was, const struct party_change *c,
+                              struct call_id moved)
 {
     bool joined = device_id_some(p->peer2) && !device_id_some(was->peer2);
     if (joined) {
-        party_tell(cm, p, DEVICE_EVENT_CONFERENCED, c->reason,
-                   call_id_some(moved) ? moved : c->consult_of);
+        party_publish(cm, p, DEVICE_EVENT_CONFERENCED, c->reason,
+                      call_id_some(moved) ? moved : c->consult_of);
     } else if (call_id_some(moved)) {
-        party_tell(cm, p, DEVICE_EVENT_CONNECTED, c->reason, moved);
+        party_publish(cm, p, DEVICE_EVENT_CONNECTED, c->reason, moved);
     } else if (was->state == LEG_HOLDING) {
-        party_tell(cm, p, DEVICE_EVENT_RETRIEVED, c->reason, no_call);
+        party_publish(cm, p, DEVICE_EVENT_RETRIEVED, c->reason, no_call);
     } else if (!party_established(was) || !device_id_eq(was->peer, p->peer)) {
-        party_tell(cm, p, DEVICE_EVENT_CONNECTED, c->reason, no_call);
+        party_publish(cm, p, DEVICE_EVENT_CONNECTED, c->reason, no_call);
     }
 }
 
-static void tell_ended(struct callmanager *cm, const struct party *p, const struct party *was,
-                       const struct party_change *c)
+static void publish_ended(struct callmanager *cm, const struct party *p, const struct party *was,
+                          const struct party_change *c)
 {
     bool route_point = is_route_point(cm, p->device);
     if (c->reason == REASON_TRANSFERRED && !call_id_some(was->consult_of) && !route_point) {
-        party_tell(cm, p, DEVICE_EVENT_TRANSFERRED, c->reason, c->consult_of);
-    } else if (!route_point && failed(was->state, c->reason)) {
-        party_tell(cm, p, DEVICE_EVENT_FAILED, c->reason, no_call);
+        party_publish(cm, p, DEVICE_EVENT_TRANSFERRED, c->reason, c->consult_of);
+    } else if (!route_point && setup_failed(was->state, c->reason)) {
+        party_publish(cm, p, DEVICE_EVENT_FAILED, c->reason, no_call);
     }
-    party_tell(cm, p, DEVICE_EVENT_DISCONNECTED, c->reason, no_call);
+    party_publish(cm, p, DEVICE_EVENT_DISCONNECTED, c->reason, no_call);
 }
 
-static void tell_change(struct callmanager *cm, const struct party *p, const struct party *was,
-                        const struct party_change *c, struct call_id moved)
+static void publish_change(struct callmanager *cm, const struct party *p, const struct party *was,
+                           const struct party_change *c, struct call_id moved)
 {
     switch (p->state) {
     case LEG_DIALING:
         if (was->state == LEG_IDLE) {
-            party_tell(cm, p, DEVICE_EVENT_ORIGINATED, c->reason, no_call);
+            party_publish(cm, p, DEVICE_EVENT_ORIGINATED, c->reason, no_call);
         }
         return;
     case LEG_RINGING:
         if (was->state == LEG_IDLE || call_id_some(moved)) {
-            party_tell(cm, p, DEVICE_EVENT_RINGING, c->reason, moved);
+            party_publish(cm, p, DEVICE_EVENT_RINGING, c->reason, moved);
         }
         return;
     case LEG_QUEUED:
         if (was->state == LEG_IDLE) {
-            party_tell(cm, p, DEVICE_EVENT_OFFERED, c->reason, no_call);
+            party_publish(cm, p, DEVICE_EVENT_OFFERED, c->reason, no_call);
         }
         return;
     case LEG_CONNECTED:
-        tell_connected(cm, p, was, c, moved);
+        publish_connected(cm, p, was, c, moved);
         return;
     case LEG_HOLDING:
         if (was->state != LEG_HOLDING) {
-            party_tell(cm, p, DEVICE_EVENT_HELD, c->reason, no_call);
+            party_publish(cm, p, DEVICE_EVENT_HELD, c->reason, no_call);
         }
         return;
     case LEG_HELD:
         if (was->state == LEG_HOLDING) {
-            party_tell(cm, p, DEVICE_EVENT_RETRIEVED, c->reason, no_call);
+            party_publish(cm, p, DEVICE_EVENT_RETRIEVED, c->reason, no_call);
         }
         return;
     case LEG_ENDED:
-        tell_ended(cm, p, was, c);
+        publish_ended(cm, p, was, c);
         return;
     case LEG_IDLE:
     case LEG_RINGBACK:
@@ -242,6 +249,7 @@ static void apply_change(struct callmanager *cm, struct party *p, const struct p
     p->state = c->state;
     p->peer = c->peer;
     p->peer2 = c->peer2;
+
     if (device_id_some(c->other)) {
         p->other = c->other;
     }
@@ -257,6 +265,7 @@ void party_show(struct callmanager *cm, struct party *p, const struct party_chan
                 struct call_id moved)
 {
     ASSERT(proc_id_eq(p->server, cm->self));
+
     struct party was = *p;
     apply_change(cm, p, change);
     if (call_id_some(moved)) {
@@ -264,8 +273,9 @@ void party_show(struct callmanager *cm, struct party *p, const struct party_chan
         copy_number(p->to, p->own);
         p->consult_of = no_call;
     }
+
     show_device(cm, p, change->reason, call_id_some(moved) ? moved : change->consult_of);
-    tell_change(cm, p, &was, change, moved);
+    publish_change(cm, p, &was, change, moved);
 }
 
 void party_set(struct callmanager *cm, struct party *p, const struct party_change *change,
@@ -276,22 +286,28 @@ void party_set(struct callmanager *cm, struct party *p, const struct party_chang
         party_show(cm, p, change, moved);
         return;
     }
+
     apply_change(cm, p, change);
     if (call_id_some(moved)) {
         p->consult_of = no_call;
     }
+
+    struct call_id consult_of = p->consult_of;
+    if (call_id_some(moved)) {
+        consult_of = moved;
+    } else if (call_id_some(change->consult_of)) {
+        consult_of = change->consult_of;
+    }
+
     struct msg *m = callmanager_out(cm, MSG_SDL_LEG, p->call.v);
-    m->sdl_leg =
-        (struct msg_sdl_leg){.call = p->call,
-                             .device = p->device,
-                             .line = p->line,
-                             .state = p->state,
-                             .reason = change->reason,
-                             .peer = p->peer,
-                             .peer2 = p->peer2,
-                             .consult_of = call_id_some(moved)                ? moved
-                                           : call_id_some(change->consult_of) ? change->consult_of
-                                                                              : p->consult_of};
+    m->sdl_leg = (struct msg_sdl_leg){.call = p->call,
+                                      .device = p->device,
+                                      .line = p->line,
+                                      .state = p->state,
+                                      .reason = change->reason,
+                                      .peer = p->peer,
+                                      .peer2 = p->peer2,
+                                      .consult_of = consult_of};
     copy_number(m->sdl_leg.number, p->number);
     world_send(cm->world, LINK_SDL, p->server, m);
 }
@@ -302,6 +318,7 @@ void party_preserve(struct callmanager *cm, struct party *p)
     if (p->preserved) {
         return;
     }
+
     p->preserved = true;
     if (proc_id_eq(p->server, cm->self)) {
         show_device(cm, p, REASON_PRESERVED, no_call);
@@ -312,6 +329,9 @@ void party_preserve(struct callmanager *cm, struct party *p)
                                               .epoch = device_epoch(cm, p->device)});
         return;
     }
+
+    /* The device is on another node: send that node the unchanged state with the reason
+     * PRESERVED. */
     struct party_change same = {
         .state = p->state, .reason = REASON_PRESERVED, .peer = p->peer, .peer2 = p->peer2};
     party_set(cm, p, &same, no_call);

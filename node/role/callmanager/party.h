@@ -2,7 +2,7 @@
  * both.
  *
  * The owner of a call decides the state of its parties. The server, the node that serves the
- * device, shows that state to the device and reports it to the watchers.
+ * device, sends that state to the device and publishes it to the CTI Managers.
  *
  *   owner (party_set) --here, or by sdl_leg--> server (party_show) --> station_call, events
  *
@@ -13,29 +13,29 @@
 #include "node/base/topology.h"
 #include "proto/msg.h"
 
-#define PARTIES_MAX 12288 /* 0 is no party */
+#define PARTIES_MAX 12288 /* index 0 means no party */
 
 struct callmanager;
 
 struct party {
     struct call_id call; /* none: this slot is free */
     struct device_id device;
-    struct proc_id server; /* serves the device */
-    struct proc_id owner;  /* owns the call */
+    struct proc_id server; /* the node that serves the device */
+    struct proc_id owner;  /* the node that owns the call */
     uint16_t server_inc;   /* low bits of the incarnation of the server's CallManager */
-    bool preserved;        /* its call lost a party or its owner: only HANGUP is left */
-    bool hung_up;          /* its device hung up; the owner was told if possible */
+    bool preserved;        /* the call lost a party or its owner: only HANGUP is allowed */
+    bool hung_up;          /* HANGUP was relayed to the call's owner */
     bool dialled;          /* this party made the call */
-    bool asked;            /* its server was offered the call and has not answered */
+    bool asked;            /* an sdl_offer to the device's node is still unanswered */
     enum leg state;
     uint32_t line;
     struct device_id peer, peer2; /* its media peers */
     struct device_id other;       /* the other party, as events name it */
-    struct call_id consult_of;    /* this leg consults about that call */
-    struct instant since;         /* of the state */
-    uint32_t next;                /* of the same device; in a free slot: the next free one */
+    struct call_id consult_of;    /* in a consultation: the call that is on hold for it */
+    struct instant since;         /* when `state` last changed */
+    uint32_t next;                /* the device's next leg; in a free slot, the next free slot */
     char own[NUMBER_LEN];         /* the number of this party */
-    char number[NUMBER_LEN];      /* of the other one */
+    char number[NUMBER_LEN];      /* the number of the other party */
     char from[NUMBER_LEN], to[NUMBER_LEN];
 };
 
@@ -43,14 +43,14 @@ struct party {
 struct party_change {
     enum leg state;
     enum reason reason;
-    const char *number; /* of the other party; NULL: as it was */
+    const char *number; /* the other party's number; NULL: unchanged */
     struct device_id peer, peer2, other;
-    struct call_id consult_of; /* of an ended or joined leg: the consultation */
+    struct call_id consult_of; /* the consultation that ended this leg or joined its call */
 };
 
 void party_forget_all(struct callmanager *cm);
 bool party_has_room(const struct callmanager *cm);
-/* A new party of `device`, IDLE; NULL: the table is full, nothing has changed. */
+/* Add an IDLE leg to `device`. Returns NULL, and changes nothing, if the table is full. */
 struct party *party_add(struct callmanager *cm, struct call_id call, struct device_id device,
                         struct proc_id server, struct proc_id owner);
 /* Forget the party without sending any message. */
@@ -59,22 +59,23 @@ struct party *party_find(struct callmanager *cm, struct call_id call, struct dev
 uint32_t party_index(const struct callmanager *cm, const struct party *p);
 struct party *party_at(struct callmanager *cm, uint32_t index);
 
-/* CONNECTED, HOLDING or HELD. */
+/* Whether the leg is CONNECTED, HOLDING or HELD. */
 bool party_established(const struct party *p);
-/* The device has a leg that consults: its calls are in the middle of a transfer. */
+/* Whether the leg is part of an unfinished transfer or conference by its device: it is the
+ * consultation, or is on hold for one. */
 bool party_consults(struct callmanager *cm, const struct party *p);
 
 /* The owner changes a party's state, whichever node serves it. `moved` is the leg's previous call,
  * or none. An ENDED party stays in the table until party_drop. */
 void party_set(struct callmanager *cm, struct party *p, const struct party_change *change,
                struct call_id moved);
-/* The server shows a change to the device and to the watchers. */
+/* On the device's node: apply a change, send it to the device and publish the CTI events. */
 void party_show(struct callmanager *cm, struct party *p, const struct party_change *change,
                 struct call_id moved);
-/* Mark the party's call as preserved: the device is told, and features are refused. */
+/* Mark the leg as preserved and notify its device. From then on, features are refused. */
 void party_preserve(struct callmanager *cm, struct party *p);
-/* Send the watchers an event about a party of this node. */
-void party_tell(struct callmanager *cm, const struct party *p, enum device_event kind,
-                enum reason reason, struct call_id old_call);
+/* Publish a CTI event about a leg on one of this node's devices. */
+void party_publish(struct callmanager *cm, const struct party *p, enum device_event kind,
+                   enum reason reason, struct call_id old_call);
 
 #endif

@@ -1,16 +1,15 @@
-/* route: where a call goes: to a phone that rings, or to a route point where it waits.
+/* route: sends a call to its target: a phone that rings, or a route point where the call waits.
  *
- *   to a phone:                          asked --rings--> RINGBACK
- *                                          +-----no-----> the call fails
+ *   to a phone:                          offered --rings--> RINGBACK
+ *                                           +----refused--> the call fails
  *
- *   at a route point:  QUEUED --ROUTE--> asked --rings--> RINGBACK; the route point hears
- * REDIRECTED
- *                        ^                 |
- *                        +-------no--------+              the CTI Manager hears why
+ *   at a route point:  QUEUED --ROUTE--> offered --rings--> RINGBACK; the route point's leg
+ *                        ^                  |               ends with REDIRECTED
+ *                        +-----refused------+               the CTI Manager gets the reason
  *
- * A phone of another node is asked by sdl_offer, and one on its way home is asked again. A caller
- * stays at the route point until the phone rings, so a busy phone on any node costs the caller
- * nothing.
+ * A phone of another node gets the offer by sdl_offer. An offer to a phone that is falling back is
+ * retried. A caller stays at the route point until the phone rings, so a busy phone on any node
+ * does not end the call.
  *
  * Source: docs/protocol/calls.md, docs/protocol/route-points.md. */
 #ifndef NODE_ROLE_CALLMANAGER_ROUTE_H
@@ -22,8 +21,9 @@
  * QUEUED, at once or when the phone rings. On failure it returns the reason, and only the deadline
  * may have changed. */
 enum reason route_begin(struct callmanager *cm, struct call *call, const char *number);
-/* KEY_ROUTE on the leg of a route point; without a number the caller waits in a queue from now on.
- * NONE with `call->routing`: it is not decided yet, the answer goes to route_answer_to. */
+/* Handle KEY_ROUTE on the leg of a route point. An empty number queues the caller without a time
+ * limit. If NONE is returned and `call->routing` is set, the result is still pending; it goes to
+ * the requester given to route_answer_to. */
 enum reason route_key(struct callmanager *cm, struct call *call, struct party *p,
                       const char *number);
 /* Record the requester of the pending ROUTE. */
@@ -33,7 +33,7 @@ void route_taken(struct callmanager *cm, struct call *call, struct party *p);
 /* The party that was offered the call has left it without ringing. The call may be freed. */
 void route_refused(struct callmanager *cm, struct call *call, const char *number,
                    enum reason reason);
-/* Abandon the pending request, because the call is ending. */
+/* Answer a pending ROUTE with NO_CALL, because the call is ending. */
 void route_forget(struct callmanager *cm, struct call *call);
 /* Handle the timeout of a call that is not established. The call may be freed. */
 void route_expire(struct callmanager *cm, struct call *call);
@@ -46,9 +46,9 @@ void route_point_lost(struct callmanager *cm, struct call *call, struct device_i
                       struct proc_id from);
 /* A node holds this route point (again): offer the calls that wait for it. */
 void route_point_held(struct callmanager *cm, struct device_id device);
-/* The session with this node is back: offer the calls that wait for its route points. */
+/* The session with this node is up again: offer the calls that wait for its route points. */
 void route_node_up(struct callmanager *cm, struct proc_id node);
-/* Report the call's failure to the route point that sent it on, if any. */
-void route_tell_failed(struct callmanager *cm, const struct call *call, enum reason reason);
+/* Report the call's failure to the route point that routed it, if any. */
+void route_report_failure(struct callmanager *cm, const struct call *call, enum reason reason);
 
 #endif

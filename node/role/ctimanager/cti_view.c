@@ -4,8 +4,9 @@
 
 #define STEPS_MAX 2
 
-/* [what was told][what is]: the events that lead there. What is not listed needs none: a leg that
- * waits again after it was connected (a blind transfer) is not told, and nothing goes back. */
+/* The events that take a leg from its reported state (first index) to its real state (second).
+ * Other pairs need none: a connected leg that waits again after a blind transfer gets no event, and
+ * no leg goes back to an earlier state. */
 static const enum device_event steps[LEG_COUNT][LEG_COUNT][STEPS_MAX] = {
     [LEG_IDLE] = {[LEG_DIALING] = {DEVICE_EVENT_ORIGINATED},
                   [LEG_QUEUED] = {DEVICE_EVENT_OFFERED},
@@ -27,7 +28,7 @@ void cti_view_init(struct cti_view *t, const struct topology *topology)
     t->free = t->used = t->rows_n = 0;
 }
 
-/* The link that leads to the leg, or the last one of the device. */
+/* Returns the list link that points to the device's leg in `call`, or the list's final link. */
 static uint32_t *link_of(struct cti_view *t, struct device_id device, struct call_id call)
 {
     uint32_t *link = &t->first[device.v];
@@ -50,10 +51,13 @@ static void add(struct cti_view *t, struct device_id device, struct call_id call
         t->free = ++t->used;
         t->legs[t->free].next = 0;
     }
+
     uint32_t i = t->free;
     if (i == 0) {
-        return; /* its events are passed on as they come; only a lost one would not be noticed */
+        /* The table is full. The leg's events still pass, but a lost one will go undetected. */
+        return;
     }
+
     t->free = t->legs[i].next;
     t->legs[i] = (struct cti_view_leg){.call = call, .state = state, .next = t->first[device.v]};
     t->first[device.v] = i;
@@ -75,7 +79,7 @@ void cti_view_forget(struct cti_view *t, struct device_id device)
     }
 }
 
-/* What a leg is after an event; IDLE: the event does not say. */
+/* The state of a leg after an event; IDLE if the event does not determine it. */
 static enum leg state_after(enum device_event kind)
 {
     switch (kind) {
@@ -106,28 +110,29 @@ static enum leg state_after(enum device_event kind)
     UNREACHABLE("every event is listed");
 }
 
-/* An event that may be the first that is heard of a leg. */
+/* Whether an event of this kind can be the first one of a leg. */
 static bool begins(enum device_event kind)
 {
     return kind == DEVICE_EVENT_ORIGINATED || kind == DEVICE_EVENT_OFFERED ||
            kind == DEVICE_EVENT_RINGING || kind == DEVICE_EVENT_CONNECTED;
 }
 
-/* After what was told, the event makes sense: nothing was lost in between. */
-static bool follows(enum leg told, enum device_event kind)
+/* Whether the event can directly follow the reported state. If not, an event in between was
+ * lost. */
+static bool follows(enum leg reported, enum device_event kind)
 {
     switch (kind) {
     case DEVICE_EVENT_ORIGINATED:
     case DEVICE_EVENT_OFFERED:
         return false;
     case DEVICE_EVENT_RINGING:
-        return told == LEG_RINGING;
+        return reported == LEG_RINGING;
     case DEVICE_EVENT_CONNECTED:
-        return told != LEG_HOLDING;
+        return reported != LEG_HOLDING;
     case DEVICE_EVENT_HELD:
-        return told == LEG_CONNECTED;
+        return reported == LEG_CONNECTED;
     case DEVICE_EVENT_RETRIEVED:
-        return told == LEG_HOLDING;
+        return reported == LEG_HOLDING;
     case DEVICE_EVENT_CONFERENCED:
     case DEVICE_EVENT_TRANSFERRED:
     case DEVICE_EVENT_DISCONNECTED:
@@ -143,7 +148,7 @@ static bool follows(enum leg told, enum device_event kind)
     UNREACHABLE("every event is listed");
 }
 
-/* The leg that an event is about: it may have been in another call until now. */
+/* Find the event's leg. After a transfer or conference the view still has it under `old_call`. */
 static struct cti_view_leg *leg_of(struct cti_view *t, const struct msg_device_event *e)
 {
     struct cti_view_leg *leg = find(t, e->device, e->call);
@@ -171,6 +176,7 @@ void cti_view_event(struct cti_view *t, const struct msg_device_event *e)
         }
         return;
     }
+
     leg->call = e->call;
     if (state == LEG_ENDED) {
         drop(t, link_of(t, e->device, e->call));
@@ -187,7 +193,7 @@ static bool is_point(const struct cti_view *t, struct device_id device)
     return topology_device(t->topology, device, &info) && info.kind == DEVICE_KIND_ROUTE_POINT;
 }
 
-static enum leg state_now(const struct cti_view *t, const struct msg_device_event *row)
+static enum leg snapshot_state(const struct cti_view *t, const struct msg_device_event *row)
 {
     switch ((enum leg)row->state) {
     case LEG_RINGING:
@@ -211,11 +217,12 @@ static enum leg state_now(const struct cti_view *t, const struct msg_device_even
     return LEG_IDLE;
 }
 
-static void lead(const struct msg_device_event *row, enum leg from, enum leg to, bool begins,
-                 const struct cti_view_sink *sink)
+static void emit_steps(const struct msg_device_event *row, enum leg from, enum leg to, bool begins,
+                       const struct cti_view_sink *sink)
 {
     ASSERT((unsigned)from < LEG_COUNT);
     ASSERT((unsigned)to < LEG_COUNT);
+
     struct msg_device_event e = *row;
     e.state = 0;
     e.old_call = (struct call_id){0};
@@ -225,7 +232,7 @@ static void lead(const struct msg_device_event *row, enum leg from, enum leg to,
     }
 }
 
-/* The device made the call, so it was not rung. */
+/* Whether the device is the calling party of this snapshot row. */
 static bool dialled(const struct cti_view *t, const struct msg_device_event *row)
 {
     struct device_info info;
@@ -237,12 +244,14 @@ static bool dialled(const struct cti_view *t, const struct msg_device_event *row
 static void begin(struct cti_view *t, const struct msg_device_event *row,
                   const struct cti_view_sink *sink)
 {
-    enum leg now = state_now(t, row), from = LEG_IDLE;
+    enum leg now = snapshot_state(t, row);
+    enum leg from = LEG_IDLE;
     if (now != LEG_DIALING && now != LEG_QUEUED && dialled(t, row)) {
-        lead(row, LEG_IDLE, LEG_DIALING, true, sink);
+        emit_steps(row, LEG_IDLE, LEG_DIALING, true, sink);
         from = LEG_DIALING;
     }
-    lead(row, from, now, true, sink);
+
+    emit_steps(row, from, now, true, sink);
     add(t, row->device, row->call, now);
 }
 
@@ -255,6 +264,7 @@ void cti_view_expect(struct cti_view *t, struct device_id device)
         }
     }
     t->rows_n = kept;
+
     for (uint32_t i = t->first[device.v]; i != 0; i = t->legs[i].next) {
         t->legs[i].found = false;
     }
@@ -264,27 +274,33 @@ void cti_view_row(struct cti_view *t, const struct msg_device_event *row,
                   const struct cti_view_sink *sink)
 {
     struct cti_view_leg *leg = find(t, row->device, row->call);
-    enum leg now = state_now(t, row);
+    enum leg now = snapshot_state(t, row);
     if (now == LEG_IDLE || !call_id_some(row->call)) {
         return;
     }
+
+    /* A new leg waits for cti_view_end, so that legs that have ended are reported before it. */
     if (leg == NULL && t->rows_n < CTI_VIEW_ROWS_MAX) {
         t->rows[t->rows_n++] = *row;
         return;
     }
+
     if (leg == NULL) {
-        begin(t, row, sink); /* no room to wait for what has ended */
+        begin(t, row, sink); /* the buffer is full: report the new leg at once */
         leg = find(t, row->device, row->call);
     } else {
-        lead(row, leg->state, now, false, sink);
+        emit_steps(row, leg->state, now, false, sink);
     }
+
     if (leg != NULL) {
         leg->found = true;
-        leg->state = steps[leg->state][now][0] != DEVICE_EVENT_NONE ? now : leg->state;
+        if (steps[leg->state][now][0] != DEVICE_EVENT_NONE) {
+            leg->state = now;
+        }
     }
 }
 
-/* What the snapshot does not have is over. */
+/* End the device's legs that are missing from the snapshot. */
 static void end_missed(struct cti_view *t, const struct msg_device_event *end,
                        const struct cti_view_sink *sink)
 {
@@ -296,6 +312,7 @@ static void end_missed(struct cti_view *t, const struct msg_device_event *end,
             link = &leg->next;
             continue;
         }
+
         struct msg_device_event e = {.device = end->device,
                                      .epoch = end->epoch,
                                      .call = leg->call,
@@ -310,6 +327,7 @@ void cti_view_end(struct cti_view *t, const struct msg_device_event *end,
                   const struct cti_view_sink *sink)
 {
     end_missed(t, end, sink);
+
     uint32_t kept = 0;
     for (uint32_t i = 0; i < t->rows_n; i++) {
         struct msg_device_event row = t->rows[i];

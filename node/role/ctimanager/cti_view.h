@@ -1,10 +1,10 @@
 /* cti_view: each device's calls as reported to providers, and their difference from a snapshot.
  *
  *   event ───────────────────────────▶ a leg begins, changes, moves, ends
- *   snapshot: row, row, end ─▶ compare ─▶ the events that lead from what was told to what is
+ *   snapshot: row, row, end ─▶ compare ─▶ the events that lead from the reported to the real state
  *
  * Events of a device of another node are lost while the two nodes have no session. A snapshot gives
- * the current state, and watchers get the events that can be inferred from it: a missing leg has
+ * the current state, and providers get the events that can be inferred from it: a missing leg has
  * ended (NO_CALL), a new leg has begun. A call that began and ended in the gap is never reported.
  *
  * Source: docs/protocol/sdl.md, "Device events". */
@@ -15,20 +15,20 @@
 #include "proto/msg.h"
 
 #define CTI_VIEW_LEGS_MAX 32768
-#define CTI_VIEW_ROWS_MAX 1024 /* new calls in the snapshots that are on their way */
+#define CTI_VIEW_ROWS_MAX 1024 /* new legs buffered from snapshots that are not yet complete */
 
 struct cti_view_leg {
-    struct call_id call; /* none: this place is free */
+    struct call_id call; /* none: this slot is free */
     enum leg state;      /* DIALING, QUEUED, RINGING, CONNECTED or HOLDING */
-    bool found;          /* in the snapshot that is being read */
-    uint32_t next;       /* of the same device; in a free place: the next free one */
+    bool found;          /* the current snapshot contains this leg */
+    uint32_t next;       /* the device's next leg; in a free slot, the next free slot */
 };
 
 struct cti_view {
     const struct topology *topology;
-    uint32_t free,
-        used; /* the first of the legs that are free again; the last that was ever used */
-    uint32_t first[DEVICES_MAX + 1]; /* leg of a device; 0: none */
+    uint32_t free;                   /* head of the list of free slots in `legs` */
+    uint32_t used;                   /* the highest slot that ever held a leg */
+    uint32_t first[DEVICES_MAX + 1]; /* each device's first leg; 0: none */
     struct cti_view_leg legs[CTI_VIEW_LEGS_MAX];
     uint32_t rows_n;
     struct msg_device_event rows[CTI_VIEW_ROWS_MAX];

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define POINT_AGAIN_MS 500 /* a proposal that came to nothing is made again after this */
+#define POINT_RETRY_MS 500 /* a proposal to open a route point is retried after this */
 
 static bool wired_here(const struct topology *t, uint32_t proc, struct proc_id self)
 {
@@ -23,9 +23,10 @@ enum err ctimanager_init(struct ctimanager *m, const struct topology *topology, 
     memset(m->requests, 0, sizeof m->requests);
     memset(m->points, 0, sizeof m->points);
     memset(m->devices, 0, (topology_devices(topology) + 1) * sizeof m->devices[0]);
-    cti_view_init(&m->told, topology);
+    cti_view_init(&m->view, topology);
     m->ahead_n = 0;
     reach_forget(m);
+
     m->topology = topology;
     m->self = self;
     m->world = world;
@@ -34,12 +35,14 @@ enum err ctimanager_init(struct ctimanager *m, const struct topology *topology, 
     m->devices_n = topology_devices(topology);
     m->requests_at = INSTANT_NEVER;
     m->points_at = INSTANT_NEVER;
+
     ASSERT(topology->timers.point_monitors_per_s > 0);
     ASSERT(topology->timers.phone_monitors_per_s > 0);
     for (uint32_t i = 0; i < topology->dialled_n; i++) {
         m->points[i] = (struct ctimanager_point){.device = topology_route_point(topology, i),
                                                  .group = topology->dialled[i].group};
     }
+
     uint32_t wanted = 0;
     for (uint32_t i = 0; i < topology->procs_n; i++) {
         wanted += wired_here(topology, i, self);
@@ -47,6 +50,7 @@ enum err ctimanager_init(struct ctimanager *m, const struct topology *topology, 
     if (wanted > CTIMANAGER_PROVIDERS_MAX) {
         return ERR_FULL;
     }
+
     for (uint32_t i = 0; i < topology->procs_n; i++) {
         if (wired_here(topology, i, self)) {
             provider_init(&m->providers[m->providers_n++], (struct proc_id){(uint16_t)(i + 1)},
@@ -75,6 +79,7 @@ void ctimanager_start(struct ctimanager *m, struct instant now, struct incarnati
 {
     (void)now;
     ASSERT(!m->running);
+
     m->running = true;
     m->incarnation = incarnation;
     m->world->listen(m->world->context, LINK_JTAPI, true);
@@ -85,13 +90,16 @@ void ctimanager_reset(struct ctimanager *m)
     if (!m->running) {
         return;
     }
+
     m->running = false;
     m->callmanager_up = false;
     m->providers_made = 0;
     m->world->listen(m->world->context, LINK_JTAPI, false);
+
     for (uint32_t i = 0; i < m->providers_n; i++) {
         provider_forget(&m->providers[i], m->devices_n);
     }
+
     memset(m->requests, 0, sizeof m->requests);
     m->ahead_n = 0;
     reach_forget(m);
@@ -107,6 +115,7 @@ void ctimanager_stop(struct ctimanager *m)
     for (uint32_t i = 0; m->running && i < m->providers_n; i++) {
         provider_service(m, &m->providers[i], false, REASON_SHUTDOWN);
     }
+
     ctimanager_reset(m);
 }
 
@@ -127,6 +136,7 @@ static void send_result(struct ctimanager *m, const struct provider *p, uint64_t
     out.kind = MSG_CTI_RESULT;
     out.correlation = 0;
     out.cti_result = (struct msg_cti_result){.provider = p->id, .id = id, .reason = reason};
+
     if (p->state == PROVIDER_OPEN) {
         world_send(m->world, LINK_JTAPI, p->peer, &out);
     }
@@ -142,7 +152,8 @@ static void finish_request(struct ctimanager *m, struct ctimanager_request *r, e
     r->id = 0;
 }
 
-/* A free place; its index is the low part of the request's number, so that the answer finds it. */
+/* Find a free slot for a request. The slot is the request's id modulo the table size, so the result
+ * finds it without a search. */
 static struct ctimanager_request *free_request(struct ctimanager *m)
 {
     for (uint32_t i = 0; i < CTIMANAGER_REQUESTS_MAX; i++) {
@@ -166,11 +177,13 @@ static void request(struct ctimanager *m, struct provider *p, struct instant now
         send_result(m, p, asked->id, REASON_SERVICE_LOST);
         return;
     }
+
     struct ctimanager_request *r = free_request(m);
     if (r == NULL) {
         send_result(m, p, asked->id, REASON_FULL);
         return;
     }
+
     *r = (struct ctimanager_request){
         .id = m->requests_made,
         .provider = p->id,
@@ -178,6 +191,7 @@ static void request(struct ctimanager *m, struct provider *p, struct instant now
         .deadline = instant_add(now, m->topology->timers.route_timeout),
     };
     m->requests_at = instant_min(m->requests_at, r->deadline);
+
     struct msg out;
     out.kind = MSG_SDL_REQUEST;
     out.correlation = asked->call.v;
@@ -206,6 +220,7 @@ static void jtapi_message(struct ctimanager *m, struct instant now, struct proc_
         ctimanager_reject(m, peer, REASON_BAD_REQUEST, "a PG side of another CTI Manager");
         return;
     }
+
     if (msg->kind == MSG_PROVIDER_OPEN) {
         provider_open(m, p, &msg->provider_open);
     } else if (msg->kind == MSG_PROVIDER_CLOSE) {
@@ -229,6 +244,7 @@ void ctimanager_message(struct ctimanager *m, struct instant now, enum link link
     if (!m->running) {
         return;
     }
+
     if (link == LINK_JTAPI) {
         jtapi_message(m, now, peer, msg);
     } else if (link == LINK_LOCAL && msg->kind == MSG_SDL_EVENT) {
@@ -238,7 +254,7 @@ void ctimanager_message(struct ctimanager *m, struct instant now, enum link link
     } else if (link == LINK_LOCAL && msg->kind == MSG_SDL_SESSION) {
         reach_session(m, now, msg->sdl_session.node, msg->sdl_session.up);
         if (msg->sdl_session.up) {
-            watch_node_anew(m, msg->sdl_session.node);
+            watch_node_reconnected(m, msg->sdl_session.node);
         }
     } else {
         ctimanager_reject(m, peer, REASON_BAD_REQUEST, msg_name(msg->kind));
@@ -248,7 +264,7 @@ void ctimanager_message(struct ctimanager *m, struct instant now, enum link link
 void ctimanager_link_up(struct ctimanager *m, struct instant now, enum link link,
                         struct proc_id peer)
 {
-    /* The PG side speaks first: provider_open. */
+    /* Nothing to do: the PG side sends the first message, provider_open. */
     (void)m;
     (void)now;
     (void)link;
@@ -270,8 +286,10 @@ void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool
     if (!m->running || up == m->callmanager_up) {
         return;
     }
+
     m->callmanager_up = up;
     reach_changed(m, now);
+
     if (up) {
         struct msg out;
         out.kind = MSG_SDL_SUBSCRIBE;
@@ -288,6 +306,7 @@ void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool
         m->ahead_n = 0;
         reach_forget(m);
     }
+
     for (uint32_t i = 0; i < m->providers_n; i++) {
         provider_service(m, &m->providers[i], up, up ? REASON_NONE : REASON_SERVICE_LOST);
     }
@@ -306,7 +325,7 @@ static bool wanted(const struct ctimanager *m, struct device_id device)
     return false;
 }
 
-/* Ask for the route points that somebody monitors and nobody holds. */
+/* Propose to open each route point that is monitored and has no owner. */
 static void open_points(struct ctimanager *m, struct instant now)
 {
     m->points_at = INSTANT_NEVER;
@@ -318,13 +337,16 @@ static void open_points(struct ctimanager *m, struct instant now)
             point->asked = false;
             continue;
         }
+
         if (point->asked && !instant_reached(now, point->again)) {
             m->points_at = instant_min(m->points_at, point->again);
             continue;
         }
+
         point->asked = true;
-        point->again = instant_add(now, duration_ms(POINT_AGAIN_MS));
+        point->again = instant_add(now, duration_ms(POINT_RETRY_MS));
         m->points_at = instant_min(m->points_at, point->again);
+
         struct proc_id first = registry_first_living(m->registry, point->group);
         if (proc_id_some(first)) {
             struct msg_command command = {
@@ -344,6 +366,7 @@ void ctimanager_registry_changed(struct ctimanager *m, struct instant now, struc
     if (!m->running) {
         return;
     }
+
     uint32_t first = device_id_some(device) ? device.v : 1;
     uint32_t last = device_id_some(device) ? device.v : m->devices_n;
     ASSERT(last <= m->devices_n);
@@ -352,8 +375,10 @@ void ctimanager_registry_changed(struct ctimanager *m, struct instant now, struc
             provider_compare(m, &m->providers[i], (struct device_id){v});
         }
     }
+
     watch_registry_changed(m, device);
     reach_changed(m, now);
+
     const struct registry_device *d = registry_device(m->registry, device);
     if (d == NULL || d->kind == DEVICE_KIND_ROUTE_POINT) {
         m->points_at = instant_min(m->points_at, now);
@@ -365,6 +390,7 @@ struct instant ctimanager_deadline(const struct ctimanager *m)
     if (!m->running) {
         return INSTANT_NEVER;
     }
+
     struct instant next = instant_min(m->requests_at, m->points_at);
     next = instant_min(next, m->reach_at);
     for (uint32_t i = 0; i < m->providers_n; i++) {
@@ -391,10 +417,12 @@ void ctimanager_tick(struct ctimanager *m, struct instant now)
     if (!m->running) {
         return;
     }
+
     for (uint32_t i = 0; i < m->providers_n; i++) {
         provider_tick(m, &m->providers[i], now);
     }
     reach_tick(m, now);
+
     if (instant_reached(now, m->points_at)) {
         open_points(m, now);
     }

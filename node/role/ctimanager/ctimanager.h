@@ -1,8 +1,8 @@
 /* ctimanager: the CTI Manager service of a node: the broker between a PG side and the devices.
  *
- * It speaks on LINK_JTAPI with the PG sides that the topology wires to this node (CTI-2: nobody
- * else may open a provider) and on LINK_LOCAL with the CallManager of its own node, never with
- * another CTI Manager. IN_SERVICE and OUT_OF_SERVICE are read from this node's replica of the
+ * It uses LINK_JTAPI with the PG sides that the topology wires to this node (CTI-2: no other
+ * process may open a provider) and LINK_LOCAL with the CallManager of its own node. It has no link
+ * to other CTI Managers. IN_SERVICE and OUT_OF_SERVICE are derived from this node's replica of the
  * registry.
  *
  * Source: docs/protocol/jtapi.md, docs/protocol/route-points.md. */
@@ -16,8 +16,8 @@
 #include "proto/world.h"
 
 #define CTIMANAGER_PROVIDERS_MAX 8
-#define CTIMANAGER_REQUESTS_MAX  1024 /* requests on their way at the local CallManager */
-#define CTIMANAGER_AHEAD_MAX     256  /* events that came before this replica knew the owner */
+#define CTIMANAGER_REQUESTS_MAX  1024 /* requests pending at the local CallManager */
+#define CTIMANAGER_AHEAD_MAX     256  /* events held back until this replica has their epoch */
 
 /* How the CTI Manager asks for a change of the registry. There is no reply: it sees the result in
  * the registry, and asks again after a while if it still wants the change. */
@@ -28,13 +28,13 @@ struct ctimanager_raft {
 
 /* A provider's request that is pending at the local CallManager. */
 struct ctimanager_request {
-    uint64_t id; /* ours; 0: free */
+    uint64_t id; /* the id that we sent to the CallManager; 0: free */
     uint64_t provider;
-    uint64_t asked; /* the provider's own number of it */
+    uint64_t asked; /* the id that the PG side gave the request */
     struct instant deadline;
 };
 
-/* A route point that was requested; the request is not repeated before `again`. */
+/* A route point, and the proposal to open it, which is not repeated before `again`. */
 struct ctimanager_point {
     struct device_id device;
     uint32_t group;
@@ -44,8 +44,8 @@ struct ctimanager_point {
 
 /* Pending work for a device. */
 struct ctimanager_device {
-    bool asked;  /* a snapshot was asked for, and is not complete yet */
-    bool missed; /* an event that came too early was lost: ask when its owner is known */
+    bool asked;  /* a snapshot was requested and is not complete yet */
+    bool missed; /* a held-back event was dropped: request a snapshot at the next registry change */
 };
 
 /* The caller provides the storage. */
@@ -59,19 +59,19 @@ struct ctimanager {
     bool callmanager_up;
     struct incarnation incarnation;
     uint32_t devices_n;
-    uint64_t providers_made; /* since the start: the low part of a provider's number */
+    uint64_t providers_made; /* since the service started; the low bits of a provider id */
     uint64_t requests_made;
     uint64_t rejected; /* invalid messages */
     uint32_t providers_n;
-    struct provider providers[CTIMANAGER_PROVIDERS_MAX]; /* of the PG sides that are wired here */
+    struct provider providers[CTIMANAGER_PROVIDERS_MAX]; /* one for each wired PG side */
     struct ctimanager_request requests[CTIMANAGER_REQUESTS_MAX];
     struct instant requests_at; /* no request expires before this */
     struct ctimanager_point points[DIALLED_MAX];
-    struct instant points_at;     /* when to look at the route points again */
+    struct instant points_at;     /* when to check the route points again */
     bool sessions[PROCS_MAX + 1]; /* the local CallManager has a session with that node */
-    struct instant reach_at;      /* when providers are told what they reach; NEVER: no change */
+    struct instant reach_at;      /* when to send provider_reach; NEVER: nothing changed */
     struct ctimanager_device devices[DEVICES_MAX + 1];
-    struct cti_view told;
+    struct cti_view view;
     uint32_t ahead_n;
     struct msg_device_event ahead[CTIMANAGER_AHEAD_MAX]; /* in order of arrival */
 };
@@ -89,15 +89,15 @@ void ctimanager_deinit(struct ctimanager *m);
 void ctimanager_start(struct ctimanager *m, struct instant now, struct incarnation incarnation);
 /* The service crashed: it forgets everything, closes LINK_JTAPI and notifies no peer. */
 void ctimanager_reset(struct ctimanager *m);
-/* The service stops politely: providers are told (out of service, SHUTDOWN), then it is reset as
- * after a crash. */
+/* Stop in an orderly way: send the providers out of service (SHUTDOWN), then reset as after a
+ * crash. */
 void ctimanager_stop(struct ctimanager *m);
 
 /* JTAPI: provider_open, provider_close, monitor, cti_event_ack, cti_request.
  * LOCAL: sdl_event, sdl_request_result, sdl_session; `peer` is not read. */
 void ctimanager_message(struct ctimanager *m, struct instant now, enum link link,
                         struct proc_id peer, const struct msg *msg);
-/* Sessions of LINK_JTAPI; others are ignored. */
+/* Only sessions of LINK_JTAPI matter; other links are ignored. */
 void ctimanager_link_up(struct ctimanager *m, struct instant now, enum link link,
                         struct proc_id peer);
 void ctimanager_link_down(struct ctimanager *m, struct instant now, enum link link,
@@ -105,8 +105,8 @@ void ctimanager_link_down(struct ctimanager *m, struct instant now, enum link li
 /* The CallManager of this node serves (up), or is gone. Called once after _start with the present
  * state, then at each change; repeating a state changes nothing. */
 void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool up);
-/* The registry changed. `device` says which device changed; none: it may be any (a node or a
- * service came or went, a snapshot was installed). */
+/* The registry changed for `device`. None means that any device may have changed: a node or service
+ * came or went, or a snapshot was installed. */
 void ctimanager_registry_changed(struct ctimanager *m, struct instant now, struct device_id device);
 
 struct instant ctimanager_deadline(const struct ctimanager *m);

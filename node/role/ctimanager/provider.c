@@ -1,5 +1,6 @@
 #include "node/role/ctimanager/provider.h"
 
+#include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/role/ctimanager/ctimanager.h"
 #include "node/role/ctimanager/reach.h"
@@ -21,10 +22,10 @@ static void forget_monitors(struct provider *p, uint32_t devices_n)
 
 void provider_init(struct provider *p, struct proc_id peer, const struct topology *topology)
 {
-    const uint32_t replay_n = PROVIDER_REPLAY_AN_AGENT * topology_agents_total(topology);
+    const uint32_t replay_n = PROVIDER_REPLAY_PER_AGENT * topology_agents_total(topology);
     memset(p, 0, offsetof(struct provider, monitors));
     p->peer = peer;
-    p->replay_n = replay_n > PROVIDER_REPLAY_MIN ? replay_n : PROVIDER_REPLAY_MIN;
+    p->replay_n = max(replay_n, PROVIDER_REPLAY_MIN);
     forget_monitors(p, topology_devices(topology));
 }
 
@@ -45,8 +46,10 @@ static void send_event(struct ctimanager *m, const struct provider *p, uint64_t 
     out.kind = MSG_CTI_EVENT;
     out.cti_event = (struct msg_cti_event){
         .provider = p->id, .seq = seq, .event = p->replay[seq % p->replay_n]};
-    out.correlation = call_id_some(out.cti_event.event.call) ? out.cti_event.event.call.v
-                                                             : out.cti_event.event.device.v;
+    out.correlation = out.cti_event.event.device.v;
+    if (call_id_some(out.cti_event.event.call)) {
+        out.correlation = out.cti_event.event.call.v;
+    }
     world_send(m->world, LINK_JTAPI, p->peer, &out);
 }
 
@@ -72,8 +75,10 @@ static void number_event(struct ctimanager *m, struct provider *p,
         provider_forget(p, m->devices_n);
         return;
     }
+
     p->seq++;
     p->replay[p->seq % p->replay_n] = *event;
+
     if (p->state == PROVIDER_OPEN && !(PLANTED(PASS_OVER) && p->seq % 16 == 0)) {
         send_event(m, p, p->seq);
     }
@@ -95,6 +100,7 @@ void provider_open(struct ctimanager *m, struct provider *p, const struct msg_pr
         p->in_service = m->callmanager_up;
     }
     p->state = PROVIDER_OPEN;
+
     struct msg out;
     out.kind = MSG_PROVIDER_OPENED;
     out.correlation = 0;
@@ -106,13 +112,15 @@ void provider_open(struct ctimanager *m, struct provider *p, const struct msg_pr
     };
     world_send(m->world, LINK_JTAPI, p->peer, &out);
     reach_opened(m, p);
+
     for (uint64_t seq = p->acked + 1; seq <= p->seq; seq++) {
         send_event(m, p, seq);
     }
 }
 
-/* The next one that waits is confirmed as long after `from` as its kind takes. */
-static void plan_turn(struct ctimanager *m, struct provider *p, struct instant from)
+/* Schedule the next waiting monitor's confirmation after `from`, at the rate for its device
+ * kind. */
+static void schedule_confirmation(struct ctimanager *m, struct provider *p, struct instant from)
 {
     const struct topology_timers *timers = &m->topology->timers;
     const struct registry_device *d = registry_device(m->registry, p->waiting[p->waiting_first]);
@@ -121,8 +129,9 @@ static void plan_turn(struct ctimanager *m, struct provider *p, struct instant f
     p->turn = instant_add(from, (struct duration){US_PER_S / per_s});
 }
 
-/* Ask for confirmation, once; what is confirmed already is confirmed again, with a new snapshot. */
-static void wait_for_turn(struct ctimanager *m, struct provider *p, struct instant now,
+/* Queue a monitor for confirmation, unless it is already queued. A confirmed monitor is confirmed
+ * again, with a new snapshot. */
+static void queue_monitor(struct ctimanager *m, struct provider *p, struct instant now,
                           struct device_id device)
 {
     struct provider_monitor *monitor = &p->monitors[device.v];
@@ -132,12 +141,13 @@ static void wait_for_turn(struct ctimanager *m, struct provider *p, struct insta
     if (monitor->watch == PROVIDER_CONFIRMED) {
         p->confirmed--;
     }
+
     ASSERT(p->waiting_n <= m->devices_n);
     monitor->watch = PROVIDER_WAITING;
     p->waiting[(p->waiting_first + p->waiting_n) % (m->devices_n + 1)] = device;
     p->waiting_n++;
     if (p->turn.us == INT64_MAX) {
-        plan_turn(m, p, now);
+        schedule_confirmation(m, p, now);
     }
 }
 
@@ -155,6 +165,7 @@ static void send_confirmed(struct ctimanager *m, const struct provider *p, struc
         out.monitor_confirmed.epoch = monitor->epoch;
         out.monitor_confirmed.owner = monitor->owner;
     }
+
     if (p->state == PROVIDER_OPEN) {
         world_send(m->world, LINK_JTAPI, p->peer, &out);
     }
@@ -168,13 +179,14 @@ void provider_monitor(struct ctimanager *m, struct provider *p, struct instant n
         ctimanager_reject(m, p->peer, REASON_BAD_STATE, "monitor without a provider in service");
         return;
     }
-    p->lapsed = false; /* who asks anew has heard */
+
+    p->lapsed = false; /* a new monitor request shows that the PG side knows of the loss */
     for (uint32_t i = 0; i < monitor->devices_n; i++) {
         struct device_id device = monitor->devices[i].device;
         if (registry_device(m->registry, device) == NULL) {
             send_confirmed(m, p, device, REASON_UNKNOWN_DEVICE);
         } else {
-            wait_for_turn(m, p, now, device);
+            queue_monitor(m, p, now, device);
         }
     }
 }
@@ -197,11 +209,14 @@ void provider_service(struct ctimanager *m, struct provider *p, bool up, enum re
     }
     if (p->state == PROVIDER_KEPT) {
         if (!up) {
-            provider_forget(p, m->devices_n); /* it could not be told that events were missed */
+            /* Without a link, the PG side cannot be notified that it misses events. */
+            provider_forget(p, m->devices_n);
         }
         return;
     }
-    /* The word of it may be lost with the session, which can be dead without anybody knowing. */
+
+    /* The link may be dead without our knowing, and provider_state lost with it. `lapsed` keeps the
+     * PG side from resuming a provider that has lost its monitors. */
     p->in_service = up;
     if (!up) {
         forget_monitors(p, m->devices_n);
@@ -215,6 +230,7 @@ void provider_link_down(struct ctimanager *m, struct provider *p, struct instant
     if (p->state != PROVIDER_OPEN) {
         return;
     }
+
     const struct topology_timers *timers = &m->topology->timers;
     p->state = PROVIDER_KEPT;
     p->kept_until = instant_add(
@@ -229,6 +245,7 @@ void provider_event(struct ctimanager *m, struct provider *p, const struct msg_d
     if (!provider_watches(p, event->device)) {
         return;
     }
+
     if (event->kind == DEVICE_EVENT_SNAPSHOT_END) {
         p->monitors[event->device.v].snapshot = false;
     }
@@ -245,8 +262,9 @@ bool provider_expects(const struct provider *p, struct device_id device)
     return provider_watches(p, device) && p->monitors[device.v].snapshot;
 }
 
-/* What the registry says of a device now. */
-static void look(const struct ctimanager *m, struct device_id device, struct provider_monitor *ret)
+/* Read the device's owner, epoch and service state from the registry. */
+static void read_registry(const struct ctimanager *m, struct device_id device,
+                          struct provider_monitor *ret)
 {
     const struct registry_device *d = registry_device(m->registry, device);
     ASSERT(d != NULL);
@@ -263,26 +281,28 @@ static void confirm(struct ctimanager *m, struct provider *p, struct device_id d
         ASSERT(p->opening > 0);
         p->opening--;
     }
+
     watch_begin(m, device);
-    look(m, device, monitor);
+    read_registry(m, device, monitor);
     monitor->watch = PROVIDER_CONFIRMED;
     monitor->snapshot = monitor->in_service;
     p->confirmed++;
+
     send_confirmed(m, p, device, REASON_NONE);
     if (monitor->in_service) {
         watch_ask(m, device);
     }
 }
 
-static void tell_service(struct ctimanager *m, struct provider *p, struct device_id device,
-                         enum device_event kind, uint32_t epoch, enum reason reason)
+static void report_service(struct ctimanager *m, struct provider *p, struct device_id device,
+                           enum device_event kind, uint32_t epoch, enum reason reason)
 {
     struct msg_device_event event = {
         .device = device, .epoch = epoch, .kind = kind, .reason = reason};
     number_event(m, p, &event);
 }
 
-/* Why a device lost its owner, as far as this node can tell. */
+/* Why a device lost its owner, according to this node's replica. */
 static enum reason why_lost(const struct ctimanager *m, struct proc_id owner)
 {
     const struct registry_node *node = registry_node(m->registry, owner);
@@ -297,27 +317,32 @@ void provider_compare(struct ctimanager *m, struct provider *p, struct device_id
     if (p->state == PROVIDER_NONE) {
         return;
     }
+
     struct provider_monitor *monitor = &p->monitors[device.v];
     struct provider_monitor now = *monitor;
-    look(m, device, &now);
+    read_registry(m, device, &now);
     if (monitor->watch == PROVIDER_OPENING && now.in_service) {
         confirm(m, p, device);
         return;
     }
+
     if (monitor->watch != PROVIDER_CONFIRMED) {
         return;
     }
+
     struct provider_monitor was = *monitor;
     bool moved = now.epoch != was.epoch;
     *monitor = now;
+
     if (was.in_service && (!now.in_service || moved)) {
-        cti_view_forget(&m->told, device); /* whoever hears this has no calls there any more */
-        tell_service(m, p, device, DEVICE_EVENT_OUT_OF_SERVICE, was.epoch, why_lost(m, was.owner));
+        cti_view_forget(&m->view, device); /* OUT_OF_SERVICE implies that its calls have ended */
+        report_service(m, p, device, DEVICE_EVENT_OUT_OF_SERVICE, was.epoch,
+                       why_lost(m, was.owner));
     }
     if (p->state != PROVIDER_NONE && now.in_service && (!was.in_service || moved)) {
-        tell_service(m, p, device, DEVICE_EVENT_IN_SERVICE, now.epoch, REASON_NONE);
+        report_service(m, p, device, DEVICE_EVENT_IN_SERVICE, now.epoch, REASON_NONE);
         if (provider_expects(p, device)) {
-            watch_ask(m, device); /* its former owner did not answer any more */
+            watch_ask(m, device); /* the former owner never sent the snapshot */
         }
     }
 }
@@ -337,16 +362,17 @@ struct instant provider_deadline(const struct provider *p)
     return next;
 }
 
-static void take_turn(struct ctimanager *m, struct provider *p)
+static void confirm_next(struct ctimanager *m, struct provider *p)
 {
     struct device_id device = p->waiting[p->waiting_first];
     struct instant turn = p->turn;
     p->waiting_first = (p->waiting_first + 1) % (m->devices_n + 1);
     p->waiting_n--;
+
     struct provider_monitor *monitor = &p->monitors[device.v];
     ASSERT(monitor->watch == PROVIDER_WAITING);
     struct provider_monitor now = {0};
-    look(m, device, &now);
+    read_registry(m, device, &now);
     if (!now.in_service && registry_device(m->registry, device)->kind == DEVICE_KIND_ROUTE_POINT) {
         monitor->watch = PROVIDER_OPENING;
         p->opening++;
@@ -365,14 +391,16 @@ void provider_tick(struct ctimanager *m, struct provider *p, struct instant now)
     if (p->state == PROVIDER_NONE) {
         return;
     }
+
     while (p->waiting_n > 0 && instant_reached(now, p->turn)) {
         struct instant turn = p->turn;
-        take_turn(m, p);
+        confirm_next(m, p);
         p->turn = INSTANT_NEVER;
         if (p->waiting_n > 0) {
-            plan_turn(m, p, turn);
+            schedule_confirmation(m, p, turn);
         }
     }
+
     if (p->opening > 0 && instant_reached(now, p->opening_until)) {
         for (uint32_t v = 1; v <= m->devices_n && p->opening > 0; v++) {
             if (p->monitors[v].watch == PROVIDER_OPENING) {

@@ -14,11 +14,12 @@
 #include "node/base/topology.h"
 #include "proto/msg.h"
 
-/* Events that wait for their acknowledgement: when a node fails, a few for every agent at once. */
-#define PROVIDER_REPLAY_MIN      4096
-#define PROVIDER_REPLAY_AN_AGENT 4
-#define PROVIDER_REPLAY_MAX      (PROVIDER_REPLAY_AN_AGENT * AGENTS_MAX)
-#define PROVIDER_OPEN_WAIT_MS    2000 /* a route point is confirmed out of service after this */
+/* The replay buffer holds unacknowledged events. A node failure causes a few for every agent at
+ * once. */
+#define PROVIDER_REPLAY_MIN       4096
+#define PROVIDER_REPLAY_PER_AGENT 4
+#define PROVIDER_REPLAY_MAX       (PROVIDER_REPLAY_PER_AGENT * AGENTS_MAX)
+#define PROVIDER_OPEN_WAIT_MS     2000 /* a route point is confirmed out of service after this */
 
 struct ctimanager;
 
@@ -28,7 +29,7 @@ enum provider_watch { PROVIDER_UNWATCHED, PROVIDER_WAITING, PROVIDER_OPENING, PR
 struct provider_monitor {
     enum provider_watch watch;
     bool in_service;
-    bool snapshot; /* its calls were asked for and are not all told yet */
+    bool snapshot; /* the monitor's first snapshot is still outstanding */
     uint32_t epoch;
     struct proc_id owner;
 };
@@ -38,22 +39,22 @@ struct provider {
     struct proc_id peer;
     uint64_t id;
     bool in_service;
-    bool lapsed; /* it was out of service and lost its monitors; the peer may not have heard it */
+    bool lapsed; /* it lost its monitors while out of service, which the PG side may have missed */
     struct instant kept_until;
-    uint64_t seq, acked; /* last number given, last one acknowledged */
+    uint64_t seq, acked; /* the last event number assigned, and acknowledged */
     uint32_t reach;      /* as last reported to the PG side */
-    uint32_t replay_n;   /* places of `replay` that this site uses */
+    uint32_t replay_n;   /* the size of the `replay` ring for this site */
     uint32_t confirmed, opening;
-    struct instant opening_until; /* of the last route point that waits */
+    struct instant opening_until; /* when to stop waiting for route points to open */
     uint32_t waiting_first, waiting_n;
-    struct instant turn;                                 /* the next confirmation, if one waits */
+    struct instant turn; /* when the next waiting monitor is confirmed */
     struct provider_monitor monitors[DEVICES_MAX + 1];   /* by device; 0 is not used */
-    struct device_id waiting[DEVICES_MAX + 1];           /* ring of devices_n + 1 */
-    struct msg_device_event replay[PROVIDER_REPLAY_MAX]; /* by number */
+    struct device_id waiting[DEVICES_MAX + 1];           /* a ring of devices_n + 1 entries */
+    struct msg_device_event replay[PROVIDER_REPLAY_MAX]; /* a ring, indexed by event number */
 };
 
 void provider_init(struct provider *p, struct proc_id peer, const struct topology *topology);
-/* Forget the provider without telling the peer. */
+/* Drop the provider without notifying the PG side. */
 void provider_forget(struct provider *p, uint32_t devices_n);
 
 /* Handle provider_open from `p->peer`: resume the provider, or open a new one. */
@@ -61,15 +62,15 @@ void provider_open(struct ctimanager *m, struct provider *p, const struct msg_pr
 void provider_monitor(struct ctimanager *m, struct provider *p, struct instant now,
                       const struct msg_monitor *monitor);
 void provider_ack(struct ctimanager *m, struct provider *p, const struct msg_cti_event_ack *ack);
-/* The local CallManager came or went. */
+/* The local CallManager came up or went down. */
 void provider_service(struct ctimanager *m, struct provider *p, bool up, enum reason reason);
 void provider_link_down(struct ctimanager *m, struct provider *p, struct instant now);
-/* An event of a device: numbered and sent if the device is monitored here. May close the provider.
- */
+/* Number and send a device event, if this provider monitors the device. Closes the provider if its
+ * replay buffer is full. */
 void provider_event(struct ctimanager *m, struct provider *p, const struct msg_device_event *event);
-/* The device is monitored here. */
+/* Whether the provider has a confirmed monitor on the device. */
 bool provider_watches(const struct provider *p, struct device_id device);
-/* The device is monitored here, and its first snapshot is still to come. */
+/* Whether the provider monitors the device and still waits for its first snapshot. */
 bool provider_expects(const struct provider *p, struct device_id device);
 /* Compare a monitored device with the registry and report the changes. */
 void provider_compare(struct ctimanager *m, struct provider *p, struct device_id device);

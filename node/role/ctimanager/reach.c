@@ -7,8 +7,10 @@
 static bool reached(const struct ctimanager *m, struct device_id device)
 {
     struct proc_id owner = registry_owner(m->registry, device);
-    return proc_id_eq(owner, m->self) ? m->callmanager_up
-                                      : proc_id_some(owner) && m->sessions[owner.v];
+    if (proc_id_eq(owner, m->self)) {
+        return m->callmanager_up;
+    }
+    return proc_id_some(owner) && m->sessions[owner.v];
 }
 
 static uint32_t count(const struct ctimanager *m, uint32_t pair)
@@ -16,6 +18,7 @@ static uint32_t count(const struct ctimanager *m, uint32_t pair)
     const struct topology *t = m->topology;
     struct agent_info agent;
     uint32_t n = 0;
+
     for (uint32_t i = 0; topology_agent(t, i, &agent); i++) {
         n += agent.pair == pair && reached(m, agent.device);
     }
@@ -25,7 +28,7 @@ static uint32_t count(const struct ctimanager *m, uint32_t pair)
     return n;
 }
 
-static void tell(struct ctimanager *m, struct provider *p)
+static void send_reach(struct ctimanager *m, struct provider *p)
 {
     const struct topology_proc *side = topology_proc_of(m->topology, p->peer);
     ASSERT(side != NULL);
@@ -33,6 +36,7 @@ static void tell(struct ctimanager *m, struct provider *p)
     if (p->state != PROVIDER_OPEN || devices == p->reach) {
         return;
     }
+
     p->reach = devices;
     struct msg out;
     out.kind = MSG_PROVIDER_REACH;
@@ -56,8 +60,9 @@ void reach_session(struct ctimanager *m, struct instant now, struct proc_id node
 
 void reach_opened(struct ctimanager *m, struct provider *p)
 {
+    /* No real count equals this, so the first one is always sent. */
     p->reach = UINT32_MAX;
-    tell(m, p);
+    send_reach(m, p);
 }
 
 void reach_forget(struct ctimanager *m)
@@ -71,8 +76,9 @@ void reach_tick(struct ctimanager *m, struct instant now)
     if (!instant_reached(now, m->reach_at)) {
         return;
     }
+
     m->reach_at = INSTANT_NEVER;
     for (uint32_t i = 0; i < m->providers_n; i++) {
-        tell(m, &m->providers[i]);
+        send_reach(m, &m->providers[i]);
     }
 }

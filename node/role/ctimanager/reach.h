@@ -1,7 +1,7 @@
 /* reach: how much of the cluster a PG side reaches through this CTI Manager, which is its weight.
  *
  * A device of the side's pair counts while its owner is this node, or one that the local
- * CallManager has a session with. The side is told when the number has changed, at most every
+ * CallManager has a session with. The count is sent to the side when it has changed, at most every
  * REACH_EVERY_MS.
  *
  * Source: docs/protocol/private.md, "Side weight". */
@@ -16,13 +16,13 @@
 struct ctimanager;
 struct provider;
 
-/* A session of the mesh came or went. */
+/* The local CallManager's session with `node` came up or went down. */
 void reach_session(struct ctimanager *m, struct instant now, struct proc_id node, bool up);
-/* Owners may have changed. */
+/* Schedule a recount, because devices may have changed owner. */
 void reach_changed(struct ctimanager *m, struct instant now);
-/* A provider has opened and has not yet been told its reach. */
+/* Send a newly opened provider its first count. */
 void reach_opened(struct ctimanager *m, struct provider *p);
-/* No sessions: the local CallManager is gone. */
+/* Forget all sessions, because the local CallManager is gone. */
 void reach_forget(struct ctimanager *m);
 void reach_tick(struct ctimanager *m, struct instant now);
 

@@ -15,7 +15,7 @@ static bool watched(const struct ctimanager *m, struct device_id device)
 void watch_begin(struct ctimanager *m, struct device_id device)
 {
     if (!watched(m, device)) {
-        cti_view_forget(&m->told, device);
+        cti_view_forget(&m->view, device);
         m->devices[device.v] = (struct ctimanager_device){.asked = false};
     }
 }
@@ -23,7 +23,8 @@ void watch_begin(struct ctimanager *m, struct device_id device)
 void watch_ask(struct ctimanager *m, struct device_id device)
 {
     m->devices[device.v] = (struct ctimanager_device){.asked = true};
-    cti_view_expect(&m->told, device);
+    cti_view_expect(&m->view, device);
+
     struct msg out;
     out.kind = MSG_SDL_SNAPSHOT;
     out.correlation = device.v;
@@ -31,15 +32,15 @@ void watch_ask(struct ctimanager *m, struct device_id device)
     world_send(m->world, LINK_LOCAL, m->self, &out);
 }
 
-static void tell(struct ctimanager *m, const struct msg_device_event *event)
+static void publish(struct ctimanager *m, const struct msg_device_event *event)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
         provider_event(m, &m->providers[i], event);
     }
 }
 
-/* To those who wait for the first snapshot of this device, as it is. */
-static void tell_snapshot(struct ctimanager *m, const struct msg_device_event *event)
+/* Pass a snapshot event unchanged to the providers that wait for the device's first snapshot. */
+static void publish_snapshot(struct ctimanager *m, const struct msg_device_event *event)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
         if (provider_expects(&m->providers[i], event->device)) {
@@ -48,8 +49,9 @@ static void tell_snapshot(struct ctimanager *m, const struct msg_device_event *e
     }
 }
 
-/* To those who heard all that could be heard, and missed this. */
-static void tell_missed(void *context, const struct msg_device_event *event, bool begins)
+/* Publish an event inferred from a snapshot. A provider that waits for its first snapshot gets new
+ * legs as snapshot rows instead. */
+static void publish_missed(void *context, const struct msg_device_event *event, bool begins)
 {
     struct ctimanager *m = context;
     for (uint32_t i = 0; i < m->providers_n; i++) {
@@ -61,23 +63,25 @@ static void tell_missed(void *context, const struct msg_device_event *event, boo
 
 static void take_event(struct ctimanager *m, const struct msg_device_event *event)
 {
-    const struct cti_view_sink sink = {m, tell_missed};
+    const struct cti_view_sink sink = {m, publish_missed};
     struct ctimanager_device *d = &m->devices[event->device.v];
+
     if (event->kind == DEVICE_EVENT_SNAPSHOT) {
-        tell_snapshot(m, event);
-        cti_view_row(&m->told, event, &sink);
+        publish_snapshot(m, event);
+        cti_view_row(&m->view, event, &sink);
     } else if (event->kind == DEVICE_EVENT_SNAPSHOT_END) {
         d->asked = false;
-        cti_view_end(&m->told, event, &sink);
-        tell_snapshot(m, event);
-    } else if (!d->asked || event->kind == DEVICE_EVENT_FAILED || cti_view_fits(&m->told, event)) {
-        cti_view_event(&m->told, event);
-        tell(m, event);
-    } /* else something before it was missed: the snapshot that follows says what is now */
+        cti_view_end(&m->view, event, &sink);
+        publish_snapshot(m, event);
+    } else if (!d->asked || event->kind == DEVICE_EVENT_FAILED || cti_view_fits(&m->view, event)) {
+        cti_view_event(&m->view, event);
+        publish(m, event);
+    }
+    /* Any other event follows a lost one. Drop it: the pending snapshot gives the present state. */
 }
 
-/* The registry knows an owner of whom somebody who watches the device has not been told. */
-static bool untold(const struct ctimanager *m, struct device_id device, uint32_t epoch)
+/* Whether some provider that monitors the device has not yet been sent this epoch. */
+static bool epoch_unreported(const struct ctimanager *m, struct device_id device, uint32_t epoch)
 {
     for (uint32_t i = 0; i < m->providers_n; i++) {
         const struct provider *p = &m->providers[i];
@@ -88,7 +92,8 @@ static bool untold(const struct ctimanager *m, struct device_id device, uint32_t
     return false;
 }
 
-/* Here it is not known yet, or not told yet, what the device's node knows: its owner. */
+/* Keep an event until its epoch is in the local registry and has been sent to the providers. If
+ * there is no room, drop the event and request a snapshot later. */
 static void hold_back(struct ctimanager *m, const struct msg_device_event *event)
 {
     if (m->ahead_n < CTIMANAGER_AHEAD_MAX) {
@@ -98,18 +103,17 @@ static void hold_back(struct ctimanager *m, const struct msg_device_event *event
     }
 }
 
-/* An event of a device, from whoever owns it. Under an older epoch it is not believed (REG-2),
- * under a newer one it waits for the news from the registry, so that IN_SERVICE comes first. */
 void watch_event(struct ctimanager *m, const struct msg_device_event *event)
 {
     const struct registry_device *d = registry_device(m->registry, event->device);
     if (d == NULL || !watched(m, event->device)) {
         return;
     }
+
     if (event->epoch != 0 && event->epoch < d->epoch) {
         ctimanager_reject(m, m->self, REASON_OLD_EPOCH, "sdl_event");
     } else if (event->epoch > d->epoch ||
-               (event->epoch != 0 && untold(m, event->device, d->epoch))) {
+               (event->epoch != 0 && epoch_unreported(m, event->device, d->epoch))) {
         hold_back(m, event);
     } else {
         take_event(m, event);
@@ -118,23 +122,28 @@ void watch_event(struct ctimanager *m, const struct msg_device_event *event)
 
 void watch_registry_changed(struct ctimanager *m, struct device_id device)
 {
-    uint32_t n = m->ahead_n, kept = 0;
+    uint32_t n = m->ahead_n;
+    uint32_t kept = 0;
     uint32_t first = device_id_some(device) ? device.v : 1;
     uint32_t last = device_id_some(device) ? device.v : m->devices_n;
+
     for (uint32_t i = 0; i < n; i++) {
         struct msg_device_event event = m->ahead[i];
-        /* The registry may have changed about other devices too, of which this is told next: what
-         * happened there comes after OUT_OF_SERVICE and IN_SERVICE, or it would be cut by them. */
-        bool told = event.device.v >= first && event.device.v <= last;
+        /* Release only this change's devices. The registry may already show changes of other
+         * devices that are reported next. Their events must follow that OUT_OF_SERVICE and
+         * IN_SERVICE, which would otherwise end the new calls. */
+        bool reported = event.device.v >= first && event.device.v <= last;
         bool known = event.epoch <= registry_device(m->registry, event.device)->epoch;
-        if (told && known) {
+        if (reported && known) {
             watch_event(m, &event);
         } else {
             m->ahead[kept++] = event;
         }
     }
+
     ASSERT(m->ahead_n == n);
     m->ahead_n = kept;
+
     for (uint32_t v = first; v <= last; v++) {
         if (m->devices[v].missed && watched(m, (struct device_id){v})) {
             watch_ask(m, (struct device_id){v});
@@ -142,7 +151,7 @@ void watch_registry_changed(struct ctimanager *m, struct device_id device)
     }
 }
 
-void watch_node_anew(struct ctimanager *m, struct proc_id node)
+void watch_node_reconnected(struct ctimanager *m, struct proc_id node)
 {
     for (uint32_t v = 1; v <= m->devices_n; v++) {
         struct device_id device = {v};

@@ -21,9 +21,10 @@ void watch_ask(struct ctimanager *m, struct device_id device);
 /* Handle an event from a device's owner. Under an older epoch it is dropped (REG-2); under a newer
  * one it waits for the registry, so that IN_SERVICE comes first. */
 void watch_event(struct ctimanager *m, const struct msg_device_event *event);
-/* The registry changed for this device (none: for all), and the providers have been told. */
+/* The registry changed for this device (none: for all): release its held-back events. Call this
+ * after the providers have been sent the change. */
 void watch_registry_changed(struct ctimanager *m, struct device_id device);
-/* Events of the devices of this node may have been missed. */
-void watch_node_anew(struct ctimanager *m, struct proc_id node);
+/* The session with this node is up again: request snapshots, as its events may have been missed. */
+void watch_node_reconnected(struct ctimanager *m, struct proc_id node);
 
 #endif

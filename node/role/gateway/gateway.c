@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#define CALLER_FIRST_PERCENT 25 /* of callers hang up before the agent does */
-#define CALLER_TALKS_TIMES   6  /* the others stay this many mean talk times at most */
+#define CALLER_FIRST_PERCENT 25 /* the share of callers who hang up before the agent does */
+#define CALLER_TALKS_TIMES   6  /* the other callers stay at most this many mean talk times */
 
 void gateway_init(struct gateway *g, const struct station_env *env, struct device_id device,
                   struct gateway_channel *channels, uint32_t n)
@@ -13,11 +13,13 @@ void gateway_init(struct gateway *g, const struct station_env *env, struct devic
     ASSERT(known);
     ASSERT(info.kind == DEVICE_KIND_GATEWAY);
     ASSERT(n <= GATEWAY_CHANNELS_MAX);
+
     memset(g, 0, sizeof *g);
     station_init(&g->station, env, device, info.group);
     g->station.drains = true;
     g->channels = channels;
     g->channels_n = n;
+
     for (uint32_t i = 0; i < n; i++) {
         memset(&channels[i], 0, sizeof channels[i]);
         channels[i].hangup_at = INSTANT_NEVER;
@@ -34,7 +36,7 @@ static struct duration draw(struct gateway *g, struct duration mean)
     return (struct duration){rand_between(&g->station.rand, mean.us / 2, mean.us + mean.us / 2)};
 }
 
-/* No call that a CallManager knows. */
+/* Whether all remaining calls are preserved ones, which a fall-back does not affect. */
 static bool drained(const struct gateway *g)
 {
     for (uint32_t i = 0; i < g->channels_n; i++) {
@@ -52,14 +54,15 @@ static void end_leg(struct gateway *g, struct station_env *env, struct instant n
     if (c->leg.state != LEG_IDLE) {
         call_leg_end(&c->leg, env, now, device_of(g), reason);
     }
+
     if (drained(g)) {
         station_idle(&g->station, env, now);
     }
 }
 
-/* The CallManager of these calls is gone. */
-static void orphan(struct gateway *g, struct station_env *env, struct instant now,
-                   enum reason reason)
+/* The CallManager is lost: preserve the established calls and drop the others. */
+static void preserve_or_drop_legs(struct gateway *g, struct station_env *env, struct instant now,
+                                  enum reason reason)
 {
     for (uint32_t i = 0; i < g->channels_n; i++) {
         struct gateway_channel *c = &g->channels[i];
@@ -71,6 +74,7 @@ static void orphan(struct gateway *g, struct station_env *env, struct instant no
             call_leg_end(&c->leg, env, now, device_of(g), REASON_DROPPED_IN_SETUP);
             continue;
         }
+
         call_leg_preserve(&c->leg, env, device_of(g), reason);
         struct instant latest = instant_add(now, draw(g, env->topology->traffic.talk_mean));
         c->hangup_at = instant_min(c->hangup_at, latest);
@@ -79,7 +83,7 @@ static void orphan(struct gateway *g, struct station_env *env, struct instant no
 
 static void lose(struct gateway *g, struct station_env *env, struct instant now, enum reason reason)
 {
-    orphan(g, env, now, reason);
+    preserve_or_drop_legs(g, env, now, reason);
     station_lose(&g->station, env, now, reason, (struct call_id){0});
 }
 
@@ -117,7 +121,7 @@ static void send_hangup(struct gateway *g, struct station_env *env, struct call_
     station_env_send(env, g->station.owner, device_of(g), MSG_STATION_KEY);
 }
 
-/* The caller hangs up: the channel is free at once, and the CallManager is told if it can be. */
+/* The caller hangs up: free the channel at once, and send HANGUP if a CallManager has the call. */
 static void hang_up(struct gateway *g, struct station_env *env, struct instant now,
                     struct gateway_channel *c, enum reason reason)
 {
@@ -138,7 +142,8 @@ static struct gateway_channel *channel_of(struct gateway *g, const struct msg_st
             return &g->channels[i];
         }
     }
-    /* A leg that goes on in another call. */
+
+    /* A transfer or conference may move a leg to another call; `consult_of` names its old call. */
     for (uint32_t i = 0; i < g->channels_n && call_id_some(m->consult_of); i++) {
         struct call_leg *leg = &g->channels[i].leg;
         if (leg->state != LEG_IDLE && call_id_eq(leg->call, m->consult_of)) {
@@ -148,15 +153,16 @@ static struct gateway_channel *channel_of(struct gateway *g, const struct msg_st
     return NULL;
 }
 
-/* What the caller makes of the news. */
-static void live_on(struct gateway *g, const struct station_env *env, struct instant now,
-                    struct gateway_channel *c, bool was_established)
+/* Set a new hang-up time when the call connects, or goes back to waiting after a transfer. */
+static void update_caller(struct gateway *g, const struct station_env *env, struct instant now,
+                          struct gateway_channel *c, bool was_established)
 {
     const struct topology_traffic *t = &env->topology->traffic;
     bool is_established = call_leg_established(&c->leg);
     if (is_established == was_established) {
         return;
     }
+
     if (!is_established) {
         c->hangup_at = instant_add(now, draw(g, t->patience));
     } else if (rand_below(&g->station.rand, 100) < CALLER_FIRST_PERCENT) {
@@ -173,13 +179,15 @@ static void on_call(struct gateway *g, struct station_env *env, struct instant n
         station_env_reject(env, device_of(g), peer, "a call under an old epoch");
         return;
     }
+
     struct gateway_channel *c = channel_of(g, m);
     if (c == NULL) {
         if (m->state != LEG_ENDED) {
-            send_hangup(g, env, m->call); /* the caller gave up before the call had a number */
+            send_hangup(g, env, m->call); /* the caller hung up before the call id arrived */
         }
         return;
     }
+
     if (c->leg.preserved && m->state != LEG_ENDED) {
         return;
     }
@@ -191,13 +199,15 @@ static void on_call(struct gateway *g, struct station_env *env, struct instant n
         end_leg(g, env, now, c, (enum reason)m->reason);
         return;
     }
+
     bool was = call_leg_established(&c->leg);
     call_leg_apply(&c->leg, env, now, device_of(g), m);
     if (c->leg.state == LEG_IDLE) {
         end_leg(g, env, now, c, (enum reason)m->reason);
         return;
     }
-    live_on(g, env, now, c, was);
+
+    update_caller(g, env, now, c, was);
     bool orphaned = m->reason == REASON_NODE_LOST || m->reason == REASON_SERVICE_LOST ||
                     m->reason == REASON_PRESERVED;
     if (orphaned && call_leg_established(&c->leg)) {
@@ -207,7 +217,8 @@ static void on_call(struct gateway *g, struct station_env *env, struct instant n
     }
 }
 
-/* A dialling that was refused before there was a call: answers come in the order of the asking. */
+/* Handle a refused DIAL. Results come in request order, so it is for the oldest leg without a call
+ * id. */
 static void on_key_result(struct gateway *g, struct station_env *env, struct instant now,
                           struct proc_id peer, const struct msg_station_key_result *m)
 {
@@ -215,6 +226,7 @@ static void on_key_result(struct gateway *g, struct station_env *env, struct ins
         m->reason == REASON_NONE) {
         return;
     }
+
     struct gateway_channel *first = NULL;
     for (uint32_t i = 0; i < g->channels_n; i++) {
         struct gateway_channel *c = &g->channels[i];
@@ -223,6 +235,7 @@ static void on_key_result(struct gateway *g, struct station_env *env, struct ins
             first = c;
         }
     }
+
     if (first != NULL) {
         end_leg(g, env, now, first, (enum reason)m->reason);
     }
@@ -234,7 +247,7 @@ void gateway_message(struct gateway *g, struct station_env *env, struct instant 
     bool lost = false;
     if (station_message(&g->station, env, now, peer, msg, &lost)) {
         if (lost && msg->kind == MSG_STATION_REGISTERED) {
-            orphan(g, env, now, REASON_NOT_OWNER);
+            preserve_or_drop_legs(g, env, now, REASON_NOT_OWNER);
         } else if (lost) {
             lose(g, env, now, REASON_SERVICE_LOST);
         }
@@ -255,6 +268,7 @@ bool gateway_media(struct gateway *g, struct station_env *env, struct instant no
         if (c->leg.state == LEG_IDLE || !call_id_eq(c->leg.call, report->call)) {
             continue;
         }
+
         if (call_leg_media(&c->leg, report) && !device_id_some(c->leg.peer2)) {
             hang_up(g, env, now, c, REASON_MEDIA_LOST);
         }
@@ -275,11 +289,13 @@ struct instant gateway_deadline(const struct gateway *g)
 void gateway_tick(struct gateway *g, struct station_env *env, struct instant now)
 {
     station_tick(&g->station, env, now, drained(g));
+
     for (uint32_t i = 0; i < g->channels_n; i++) {
         struct gateway_channel *c = &g->channels[i];
         if (!instant_reached(now, c->hangup_at)) {
             continue;
         }
+
         ASSERT(c->leg.state != LEG_IDLE);
         bool answered = c->leg.answer.us != INSTANT_NEVER.us;
         hang_up(g, env, now, c, answered ? REASON_HUNG_UP : REASON_ABANDONED);
@@ -298,7 +314,7 @@ static struct gateway_channel *free_channel(const struct gateway *g)
 
 static bool draining(const struct gateway *g)
 {
-    return g->station.home == STATION_HOME_LET_GO || g->station.home == STATION_HOME_SENT;
+    return g->station.home == STATION_HOME_PERMITTED || g->station.home == STATION_HOME_SENT;
 }
 
 bool gateway_open(const struct gateway *g)
@@ -317,14 +333,17 @@ enum reason gateway_call(struct gateway *g, struct station_env *env, struct inst
     if (draining(g)) {
         return REASON_BUSY;
     }
+
     struct gateway_channel *c = free_channel(g);
     if (c == NULL) {
         return REASON_FULL;
     }
+
     g->lines++;
     g->called++;
     call_leg_begin(&c->leg, now, g->station.owner, g->lines, false, ani, number);
     c->hangup_at = instant_add(now, draw(g, env->topology->traffic.patience));
+
     struct msg_station_dial *m = &env->msg.station_dial;
     *m = (struct msg_station_dial){
         .device = device_of(g), .epoch = g->station.epoch, .line = g->lines};

@@ -1,8 +1,8 @@
 /* gateway: one voice gateway: its registration, its channels, and the callers behind them.
  *
- * A gateway that lost its CallManager registers at once; its established calls live on as preserved
- * channels, which keep their media and can only end. When released to go home, it drains: it takes
- * no new call, and travels when the last one that its CallManager knows has ended. */
+ * A gateway that lost its CallManager registers at once; its established calls continue as
+ * preserved channels, which keep their media and can only end. With permission to fall back, it
+ * drains: it takes no new call, and moves when its last call that is not preserved has ended. */
 #ifndef NODE_ROLE_GATEWAY_GATEWAY_H
 #define NODE_ROLE_GATEWAY_GATEWAY_H
 
@@ -11,10 +11,10 @@
 
 #define GATEWAY_CHANNELS_MAX 1024
 
-/* A channel with its caller: a person in the telephone network. */
+/* A channel and its simulated caller from the public telephone network. */
 struct gateway_channel {
     struct call_leg leg;
-    struct instant hangup_at; /* patience or talk is over */
+    struct instant hangup_at; /* when the caller gives up waiting or ends the conversation */
 };
 
 struct gateway {
@@ -42,9 +42,11 @@ bool gateway_media(struct gateway *g, struct station_env *env, struct instant no
 struct instant gateway_deadline(const struct gateway *g);
 void gateway_tick(struct gateway *g, struct station_env *env, struct instant now);
 
-/* It is registered, does not drain, and has a free channel. */
+/* Whether the gateway can take a call: it is registered, is not draining, and has a free
+ * channel. */
 bool gateway_open(const struct gateway *g);
-/* A caller dials. OUT_OF_SERVICE, BUSY (drains) or FULL: nothing has changed. */
+/* Start an incoming call. If it returns OUT_OF_SERVICE, BUSY (draining) or FULL, nothing
+ * changed. */
 enum reason gateway_call(struct gateway *g, struct station_env *env, struct instant now,
                          const char *number, const char *ani);
 

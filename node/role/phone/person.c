@@ -2,7 +2,7 @@
 
 #include "node/base/err.h"
 
-#define TRY_PERCENT 50 /* of people in preserved calls press a key */
+#define TRY_PERCENT 50 /* the share of people who press a feature key in a preserved call */
 
 struct duration person_draw(struct rand_state *r, struct duration mean)
 {
@@ -10,7 +10,7 @@ struct duration person_draw(struct rand_state *r, struct duration mean)
     return (struct duration){rand_between(r, mean.us / 2, mean.us + mean.us / 2)};
 }
 
-void person_rest(struct person *p)
+void person_reset(struct person *p)
 {
     *p = (struct person){
         .answer_at = INSTANT_NEVER, .try_at = INSTANT_NEVER, .hangup_at = INSTANT_NEVER};
@@ -39,8 +39,10 @@ void person_preserved(struct person *p, struct rand_state *r, const struct topol
                       struct instant now)
 {
     static const enum key tries[] = {KEY_HOLD, KEY_TRANSFER, KEY_CONFERENCE};
+
     struct instant latest = instant_add(now, person_draw(r, t->talk_mean));
     p->hangup_at = instant_min(p->hangup_at, latest);
+
     p->try_key = tries[rand_below(r, sizeof tries / sizeof tries[0])];
     if (rand_below(r, 100) < TRY_PERCENT && p->hangup_at.us > now.us) {
         p->try_at = (struct instant){rand_between(r, now.us, p->hangup_at.us)};
@@ -60,6 +62,7 @@ enum key person_due(struct person *p, struct instant now)
     if (p->by_hand) {
         return KEY_NONE;
     }
+
     if (instant_reached(now, p->answer_at)) {
         p->answer_at = INSTANT_NEVER;
         return KEY_ANSWER;

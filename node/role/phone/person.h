@@ -10,17 +10,17 @@
 #include "node/base/topology.h"
 
 struct person {
-    bool by_hand; /* until the phone is idle again, nothing happens by itself */
+    bool by_hand; /* an operator controls the phone until it is idle again */
     struct instant answer_at;
-    struct instant try_at; /* a key that a preserved call must refuse */
+    struct instant try_at; /* when to press `try_key`, which a preserved call must refuse */
     enum key try_key;
     struct instant hangup_at;
 };
 
 /* A random duration between 0.5 and 1.5 times `mean`. */
 struct duration person_draw(struct rand_state *r, struct duration mean);
-/* Nothing to do; the phone is idle. */
-void person_rest(struct person *p);
+/* Clear all deadlines, because the phone is idle. */
+void person_reset(struct person *p);
 void person_dialled(struct person *p, struct rand_state *r, const struct topology_traffic *t,
                     struct instant now);
 void person_rings(struct person *p, struct rand_state *r, const struct topology_traffic *t,

@@ -6,7 +6,7 @@
 
 #define BIT(state) (1u << LEG_##state)
 
-/* The states of a leg in which each key makes sense; the CallManager has the last word. */
+/* The leg states in which the phone sends each key. The CallManager may still refuse it. */
 static const uint32_t key_states[KEY_COUNT] = {
     [KEY_ANSWER] = BIT(RINGING),
     [KEY_HOLD] = BIT(CONNECTED),
@@ -25,9 +25,10 @@ void phone_init(struct phone *p, const struct station_env *env, struct device_id
     bool known = topology_device(env->topology, device, &info);
     ASSERT(known);
     ASSERT(info.kind == DEVICE_KIND_PHONE);
+
     memset(p, 0, sizeof *p);
     station_init(&p->station, env, device, info.group);
-    person_rest(&p->person);
+    person_reset(&p->person);
     memcpy(p->number, info.number, sizeof p->number);
     if (topology_agent_by_device(env->topology, device, &agent)) {
         p->agent = agent.id;
@@ -44,12 +45,12 @@ static struct device_id device_of(const struct phone *p)
     return p->station.device;
 }
 
-/* Whatever happened to the legs: if all are over, the phone may move. */
-static void settle(struct phone *p, struct station_env *env, struct instant now)
+/* Once the last leg has ended, the phone may register again or fall back. */
+static void check_idle(struct phone *p, struct station_env *env, struct instant now)
 {
     if (phone_idle(p)) {
-        person_rest(&p->person);
-        station_free(&p->station, env, now);
+        person_reset(&p->person);
+        station_call_over(&p->station, env, now);
         station_idle(&p->station, env, now);
     }
 }
@@ -58,7 +59,7 @@ static void end_leg(struct phone *p, struct station_env *env, struct instant now
                     struct call_leg *leg, enum reason reason)
 {
     call_leg_end(leg, env, now, device_of(p), reason);
-    settle(p, env, now);
+    check_idle(p, env, now);
 }
 
 static void preserve(struct phone *p, struct station_env *env, struct instant now,
@@ -74,18 +75,19 @@ static void preserve(struct phone *p, struct station_env *env, struct instant no
     }
 }
 
-/* The CallManager that moved these legs is gone: what is established lives, and if anything was
- * being set up or changed, all is dropped. Answers the call that lives. */
-static struct call_id orphan(struct phone *p, struct station_env *env, struct instant now,
-                             enum reason reason)
+/* The legs have lost their CallManager. Preserve them if all are established; drop them if any is
+ * in setup or a consultation is open. Returns the preserved call, or none. */
+static struct call_id preserve_or_drop_legs(struct phone *p, struct station_env *env,
+                                            struct instant now, enum reason reason)
 {
-    struct call_id lives = {0};
+    struct call_id preserved_call = {0};
     bool setup = false;
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
         const struct call_leg *leg = &p->legs[i];
         setup = setup || (leg->state != LEG_IDLE &&
                           (!call_leg_established(leg) || call_id_some(leg->consult_of)));
     }
+
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
         struct call_leg *leg = &p->legs[i];
         if (leg->state == LEG_IDLE) {
@@ -95,19 +97,20 @@ static struct call_id orphan(struct phone *p, struct station_env *env, struct in
             call_leg_end(leg, env, now, device_of(p), REASON_DROPPED_IN_SETUP);
         } else {
             preserve(p, env, now, leg, reason);
-            lives = leg->call;
+            preserved_call = leg->call;
         }
     }
+
     if (phone_idle(p)) {
-        person_rest(&p->person);
+        person_reset(&p->person);
     }
-    return lives;
+    return preserved_call;
 }
 
 static void lose(struct phone *p, struct station_env *env, struct instant now, enum reason reason)
 {
-    struct call_id lives = orphan(p, env, now, reason);
-    station_lose(&p->station, env, now, reason, lives);
+    struct call_id preserved_call = preserve_or_drop_legs(p, env, now, reason);
+    station_lose(&p->station, env, now, reason, preserved_call);
 }
 
 void phone_start(struct phone *p, struct station_env *env, struct instant now)
@@ -143,6 +146,7 @@ static void send_key(struct phone *p, struct station_env *env, struct call_id ca
     struct msg_station_key *m = &env->msg.station_key;
     *m = (struct msg_station_key){
         .device = device_of(p), .epoch = p->station.epoch, .call = call, .key = key};
+
     strcpy(m->number, number);
     station_env_send(env, p->station.owner, device_of(p), MSG_STATION_KEY);
 }
@@ -158,22 +162,26 @@ static void key_refused(const struct phone *p, struct station_env *env, struct c
     station_env_trace(env, &e);
 }
 
-/* The leg that the message is about, or the one that it makes; NULL: there is none. */
+/* Find the message's leg by its call id, or by its line if the leg has no call id yet; else
+ * NULL. */
 static struct call_leg *leg_named(struct phone *p, const struct msg_station_call *m)
 {
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
         struct call_leg *leg = &p->legs[i];
-        if (leg->state != LEG_IDLE &&
-            (call_id_some(leg->call) ? call_id_eq(leg->call, m->call)
-                                     : m->line != 0 && leg->line == m->line)) {
+        if (leg->state == LEG_IDLE) {
+            continue;
+        }
+
+        bool same_line = m->line != 0 && leg->line == m->line;
+        if (call_id_some(leg->call) ? call_id_eq(leg->call, m->call) : same_line) {
             return leg;
         }
     }
     return NULL;
 }
 
-/* A leg that goes on in another call (transfer, conference): `consult_of` names the call that it
- * leaves. At the presser the same field names the call that waits, which is HOLDING. */
+/* Find the leg that a transfer or conference moves to another call: `consult_of` names its old
+ * call. If that leg is holding, the message instead announces this phone's own consultation. */
 static struct call_leg *leg_moved(struct phone *p, const struct msg_station_call *m)
 {
     for (uint32_t i = 0; i < PHONE_LEGS && call_id_some(m->consult_of); i++) {
@@ -192,10 +200,13 @@ static struct call_leg *leg_new(struct phone *p, struct instant now, struct proc
     if (leg->state != LEG_IDLE) {
         return NULL;
     }
-    bool incoming = m->state == LEG_RINGING;
+
     p->lines++;
-    call_leg_begin(leg, now, peer, p->lines, incoming, incoming ? m->number : p->number,
-                   incoming ? p->number : m->number);
+    if (m->state == LEG_RINGING) {
+        call_leg_begin(leg, now, peer, p->lines, true, m->number, p->number);
+    } else {
+        call_leg_begin(leg, now, peer, p->lines, false, p->number, m->number);
+    }
     return leg;
 }
 
@@ -206,17 +217,19 @@ static struct call_leg *leg_of(struct phone *p, struct instant now, struct proc_
     if (leg != NULL || m->state == LEG_ENDED) {
         return leg;
     }
+
     leg = leg_moved(p, m);
     if (leg != NULL) {
         return leg;
     }
+
     switch ((enum leg)m->state) {
     case LEG_RINGING:
         return leg_new(p, now, peer, m);
     case LEG_DIALING:
     case LEG_RINGBACK:
     case LEG_QUEUED:
-        /* A consultation, or a call that CTI makes: this phone did not name it. */
+        /* Line 0 marks a call that this phone did not dial: a consultation, or a CTI call. */
         return m->line == 0 ? leg_new(p, now, peer, m) : NULL;
     case LEG_CONNECTED:
     case LEG_HELD:
@@ -230,14 +243,15 @@ static struct call_leg *leg_of(struct phone *p, struct instant now, struct proc_
     return NULL;
 }
 
-/* What a person makes of the news about the leg. */
-static void live_on(struct phone *p, const struct station_env *env, struct instant now,
-                    const struct call_leg *leg, enum leg was)
+/* Let the simulated user react to the leg's new state. An agent's phone has no such user. */
+static void update_person(struct phone *p, const struct station_env *env, struct instant now,
+                          const struct call_leg *leg, enum leg was)
 {
     const struct topology_traffic *t = &env->topology->traffic;
     if (agent_id_some(p->agent) || leg->state == was) {
         return;
     }
+
     if (leg->state == LEG_RINGING) {
         person_rings(&p->person, &p->station.rand, t, now);
     } else if (leg->state == LEG_CONNECTED &&
@@ -253,17 +267,20 @@ static void on_call(struct phone *p, struct station_env *env, struct instant now
         station_env_reject(env, device_of(p), peer, "a call under an old epoch");
         return;
     }
+
     struct call_leg *leg = leg_of(p, now, peer, m);
     if (leg == NULL) {
         if (m->state != LEG_ENDED) {
-            /* Hung up before the call had a number, or the key was lost with a CallManager. */
+            /* The phone hung up before it had the call id, or its HANGUP was lost with a
+             * CallManager. */
             send_key(p, env, m->call, KEY_HANGUP, "");
         }
         return;
     }
+
     bool fresh = !call_id_some(leg->call);
     if (leg->preserved && m->state != LEG_ENDED) {
-        return; /* its end is all that can still be told */
+        return; /* a preserved leg accepts only ENDED */
     }
     if (!call_leg_may(leg, (enum leg)m->state)) {
         station_env_reject(env, device_of(p), peer, "a leg cannot go there");
@@ -273,13 +290,15 @@ static void on_call(struct phone *p, struct station_env *env, struct instant now
         end_leg(p, env, now, leg, (enum reason)m->reason);
         return;
     }
+
     enum leg was = fresh ? LEG_IDLE : leg->state;
     call_leg_apply(leg, env, now, device_of(p), m);
     if (leg->state == LEG_IDLE) {
-        settle(p, env, now);
+        check_idle(p, env, now);
         return;
     }
-    live_on(p, env, now, leg, was);
+
+    update_person(p, env, now, leg, was);
     bool orphaned = m->reason == REASON_NODE_LOST || m->reason == REASON_SERVICE_LOST ||
                     m->reason == REASON_PRESERVED;
     if (orphaned && call_leg_established(leg)) {
@@ -293,6 +312,7 @@ static void on_key_result(struct phone *p, struct station_env *env, struct insta
     if (!station_served(&p->station, peer, m->epoch)) {
         return;
     }
+
     enum reason reason = (enum reason)m->reason;
     if (reason != REASON_NONE) {
         key_refused(p, env, m->call, (enum key)m->key, reason);
@@ -302,7 +322,8 @@ static void on_key_result(struct phone *p, struct station_env *env, struct insta
                                              .call = m->call,
                                              .key = (enum key)m->key,
                                              .reason = reason});
-    /* A dialling that came to nothing has no call to end. */
+
+    /* A refused DIAL created no call, so no ENDED will follow: end the leg here. */
     struct call_leg *leg = &p->legs[0];
     if (m->key == KEY_DIAL && reason != REASON_NONE && leg->state == LEG_DIALING &&
         !call_id_some(leg->call)) {
@@ -316,7 +337,7 @@ void phone_message(struct phone *p, struct station_env *env, struct instant now,
     bool lost = false;
     if (station_message(&p->station, env, now, peer, msg, &lost)) {
         if (lost && msg->kind == MSG_STATION_REGISTERED) {
-            (void)orphan(p, env, now, REASON_NOT_OWNER);
+            (void)preserve_or_drop_legs(p, env, now, REASON_NOT_OWNER);
         } else if (lost) {
             lose(p, env, now, REASON_SERVICE_LOST);
         }
@@ -337,6 +358,7 @@ bool phone_media(struct phone *p, struct station_env *env, struct instant now,
         if (leg->state == LEG_IDLE || !call_id_eq(leg->call, report->call)) {
             continue;
         }
+
         if (call_leg_media(leg, report) && !device_id_some(leg->peer2)) {
             if (p->station.state == STATION_REGISTERED) {
                 send_key(p, env, leg->call, KEY_HANGUP, "");
@@ -358,7 +380,7 @@ void phone_tick(struct phone *p, struct station_env *env, struct instant now)
     station_tick(&p->station, env, now, phone_idle(p));
     enum key key = person_due(&p->person, now);
     if (key != KEY_NONE) {
-        /* A refusal is traced, and a person shrugs. */
+        /* phone_key traces a refusal, and the simulated user does not retry. */
         (void)phone_key(p, env, now, key, p->number);
     }
 }
@@ -390,6 +412,7 @@ enum reason phone_dial(struct phone *p, struct station_env *env, struct instant 
     if (p->station.state != STATION_REGISTERED) {
         return REASON_OUT_OF_SERVICE;
     }
+
     p->lines++;
     call_leg_begin(&p->legs[0], now, p->station.owner, p->lines, false, p->number, number);
     struct msg_station_dial *m = &env->msg.station_dial;
@@ -397,6 +420,7 @@ enum reason phone_dial(struct phone *p, struct station_env *env, struct instant 
         .device = device_of(p), .epoch = p->station.epoch, .line = p->lines};
     strcpy(m->number, number);
     station_env_send(env, p->station.owner, device_of(p), MSG_STATION_DIAL);
+
     person_dialled(&p->person, &p->station.rand, &env->topology->traffic, now);
     return REASON_NONE;
 }
@@ -412,17 +436,19 @@ static enum reason hang_up(struct phone *p, struct station_env *env, struct inst
     if (leg == NULL) {
         return REASON_NO_CALL;
     }
+
     bool served = p->station.state == STATION_REGISTERED &&
                   proc_id_eq(leg->server, p->station.owner) && call_id_some(leg->call);
     if (served) {
         send_key(p, env, leg->call, KEY_HANGUP, "");
     }
+
     bool abandoned = !leg->incoming && leg->answer.us == INSTANT_NEVER.us;
     end_leg(p, env, now, leg, abandoned ? REASON_ABANDONED : REASON_HUNG_UP);
     return REASON_NONE;
 }
 
-/* Only for PLANTED(FEATURES). */
+/* The planted bug FEATURES: put a preserved leg on hold without a CallManager. */
 static void hold_alone(struct phone *p, struct station_env *env, struct instant now,
                        struct call_leg *leg)
 {
@@ -451,6 +477,7 @@ enum reason phone_key(struct phone *p, struct station_env *env, struct instant n
     if ((unsigned)key >= KEY_COUNT || key_states[key] == 0 || strlen(number) >= NUMBER_LEN) {
         return REASON_BAD_REQUEST;
     }
+
     for (uint32_t i = 0; i < PHONE_LEGS; i++) {
         const struct call_leg *leg = &p->legs[i];
         if (leg->state == LEG_CONNECTED && leg->preserved && PLANTED(FEATURES)) {
@@ -466,6 +493,7 @@ enum reason phone_key(struct phone *p, struct station_env *env, struct instant n
             return REASON_NONE;
         }
     }
+
     key_refused(p, env, p->legs[0].call, key, REASON_BAD_STATE);
     return REASON_BAD_STATE;
 }

@@ -15,8 +15,8 @@ struct phone {
     struct station station;
     struct call_leg legs[PHONE_LEGS];
     struct person person;
-    struct agent_id agent; /* some: the agent role is the person, until the call is preserved */
-    uint32_t lines;        /* how many legs this phone has named */
+    struct agent_id agent; /* if set, the agent role works the phone, except in a preserved call */
+    uint32_t lines;        /* the last line id that was given to a leg */
     char number[NUMBER_LEN];
 };
 
@@ -30,20 +30,20 @@ void phone_message(struct phone *p, struct station_env *env, struct instant now,
                    struct proc_id peer, const struct msg *msg);
 void phone_keepalive(struct phone *p, struct station_env *env, struct instant now, bool standby,
                      bool forgive);
-/* false: no leg of this phone has this call. */
+/* Handle a media report. Returns false if no leg of this phone is in the report's call. */
 bool phone_media(struct phone *p, struct station_env *env, struct instant now,
                  const struct media_report *report);
 struct instant phone_deadline(const struct phone *p);
 void phone_tick(struct phone *p, struct station_env *env, struct instant now);
 
 bool phone_idle(const struct phone *p);
-/* The leg that a person would look at: the consultation if there is one, else the call; NULL. */
+/* The active leg: the consultation if there is one, else the call; NULL if the phone is idle. */
 const struct call_leg *phone_leg(const struct phone *p);
 /* Dial. Refused (and nothing has changed) with OUT_OF_SERVICE, BUSY or BAD_REQUEST. */
 enum reason phone_dial(struct phone *p, struct station_env *env, struct instant now,
                        const char *number);
-/* Press a key. NONE: it is on its way to the CallManager (HANGUP has its effect at once); a notice
- * KEY or LEG follows. Any other result is a refusal by the phone itself. */
+/* Press a key. NONE means that it was sent to the CallManager, and a NOTICE_KEY or NOTICE_LEG
+ * follows; HANGUP takes effect at once. Any other result is a refusal by the phone itself. */
 enum reason phone_key(struct phone *p, struct station_env *env, struct instant now, enum key key,
                       const char *number);
 
