@@ -1,5 +1,5 @@
-/* callmanager_fixture: three CallManagers wired in memory over three registries that apply the same
- * commands, one fleet that is looked at, and whatever the local CTI Managers would hear. */
+/* callmanager_fixture: three CallManagers connected in memory, over three registries that apply the
+ * same commands. It logs the messages to one fleet and to the local CTI Managers. */
 #ifndef TESTS_UNIT_CALLMANAGER_FIXTURE_H
 #define TESTS_UNIT_CALLMANAGER_FIXTURE_H
 
@@ -28,6 +28,7 @@ struct fixture_node {
     struct callmanager cm;
 };
 
+/* A message with its link, sender and receiver. */
 struct letter {
     enum link link;
     uint16_t from, to;
@@ -49,9 +50,9 @@ struct cluster {
     struct letter letters[QUEUE_MAX];
     uint32_t proposals_n;
     struct proposal proposals[QUEUE_MAX];
-    uint32_t log_n; /* what the fleet and the local CTI Managers got */
+    uint32_t log_n; /* messages to the fleet and to the local CTI Managers */
     struct letter log[LOG_MAX];
-    struct msg_station_call legs[PHONES + 2]; /* the last one told to a device */
+    struct msg_station_call legs[PHONES + 2]; /* the last station_call sent to each device */
     uint32_t epochs[PHONES + 2];
     uint16_t owners[PHONES + 2];
     uint32_t traced[EVENT_COUNT];
@@ -66,11 +67,13 @@ static inline void fixture_send(void *context, enum link link, struct proc_id pe
     struct fixture_node *s = context;
     struct cluster *c = s->cluster;
     assert_true(msg_allowed(msg->kind, link));
+
     if (link == LINK_SDL) {
         assert_true(c->letters_n < QUEUE_MAX);
         c->letters[c->letters_n++] = (struct letter){link, s->node, peer.v, *msg};
         return;
     }
+
     assert_true(c->log_n < LOG_MAX);
     c->log[c->log_n++] = (struct letter){link, s->node, peer.v, *msg};
     if (msg->kind == MSG_STATION_CALL) {
@@ -126,18 +129,21 @@ static inline void fixture_changed(void *context, const struct registry_change *
     c->changes[c->changes_n++] = *change;
 }
 
-/* Commit one command of a node on all registries; the living CallManagers are told. */
+/* Apply one command of a node to all registries, and notify the live CallManagers of the
+ * changes. */
 static inline struct msg_command_result commit(struct cluster *c, uint16_t origin,
                                                const struct msg_command *command)
 {
     static struct msg_propose propose;
     static struct msg_proposed proposed;
+
     memset(&propose, 0, sizeof propose);
     propose.origin.v = origin;
     propose.incarnation.v = 1;
     propose.seq = ++c->nodes[origin].seq;
     propose.commands_n = 1;
     propose.commands[0] = *command;
+
     c->index++;
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
         struct fixture_node *s = &c->nodes[n];
@@ -150,7 +156,7 @@ static inline struct msg_command_result commit(struct cluster *c, uint16_t origi
     return proposed.results[0];
 }
 
-/* Deliver the letters in order, including those that they cause. */
+/* Deliver the queued SDL messages in order, including those that they cause. */
 static inline void deliver_all(struct cluster *c)
 {
     for (uint32_t i = 0; i < c->letters_n; i++) {
@@ -163,7 +169,7 @@ static inline void deliver_all(struct cluster *c)
     c->letters_n = 0;
 }
 
-/* Commit all that is proposed, deliver all that is said, until nothing moves. */
+/* Deliver all messages and commit all proposals, until none is left. */
 static inline void settle(struct cluster *c)
 {
     while (c->proposals_n > 0 || c->letters_n > 0) {
@@ -171,6 +177,7 @@ static inline void settle(struct cluster *c)
             deliver_all(c);
             continue;
         }
+
         struct proposal p = c->proposals[0];
         c->proposals_n--;
         memmove(&c->proposals[0], &c->proposals[1], c->proposals_n * sizeof c->proposals[0]);
@@ -211,9 +218,11 @@ static inline void start(struct cluster *c, uint16_t node)
     s->incarnations++;
     s->alive = true;
     s->lease = true;
+
     callmanager_start(&s->cm, c->now, (struct incarnation){1000 + s->incarnations});
     service(c, node, true);
     callmanager_link_up(&s->cm, c->now, LINK_STATION, (struct proc_id){FLEET});
+
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
         if (n != node && c->nodes[n].alive) {
             sdl(c, node, n, true);
@@ -222,17 +231,19 @@ static inline void start(struct cluster *c, uint16_t node)
     settle(c);
 }
 
-/* The CallManager of a node dies: its peers see the sessions go, then the registry says so. */
+/* Crash a node's CallManager: its peers lose their sessions, then SERVICE_DOWN is committed. */
 static inline void crash(struct cluster *c, uint16_t node)
 {
     struct fixture_node *s = &c->nodes[node];
     callmanager_reset(&s->cm);
     s->alive = false;
+
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
         if (n != node && c->nodes[n].alive) {
             sdl(c, node, n, false);
         }
     }
+
     service(c, node, false);
     settle(c);
 }
@@ -241,11 +252,13 @@ static inline struct cluster *cluster_new(void)
 {
     struct cluster *c = calloc(1, sizeof *c);
     assert_non_null(c);
+
     fixture_topology(&c->topology, PHONES);
     c->topology.phones[0].fleet.v = FLEET;
     c->topology.gateways[0].fleet.v = FLEET;
     c->topology.gateways[0].channels = 8;
     c->now.us = 1000000;
+
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
         struct fixture_node *s = &c->nodes[n];
         s->cluster = c;
@@ -259,6 +272,7 @@ static inline struct cluster *cluster_new(void)
         struct callmanager_raft raft = {s, fixture_propose, fixture_lease};
         callmanager_init(&s->cm, &c->topology, (struct proc_id){n}, &s->world, &s->registry, &raft);
     }
+
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
         start(c, n);
     }
@@ -270,6 +284,7 @@ static inline void station(struct cluster *c, uint16_t node, const struct msg *m
     callmanager_message(&c->nodes[node].cm, c->now, LINK_STATION, (struct proc_id){FLEET}, msg);
 }
 
+/* Send a registration, without committing it. */
 static inline void ask(struct cluster *c, uint16_t node, uint32_t device)
 {
     static struct msg m;
@@ -278,6 +293,7 @@ static inline void ask(struct cluster *c, uint16_t node, uint32_t device)
     station(c, node, &m);
 }
 
+/* Register a device at a node. */
 static inline void put(struct cluster *c, uint16_t node, uint32_t device)
 {
     ask(c, node, device);
@@ -298,7 +314,7 @@ static inline void dial(struct cluster *c, uint32_t device, uint32_t line, const
     settle(c);
 }
 
-/* Press a key; answers what the phone was told. */
+/* Press a key. Returns the result sent to the phone, or REASON_COUNT if there was none. */
 static inline enum reason press(struct cluster *c, uint32_t device, struct call_id call,
                                 enum key key, const char *number)
 {
@@ -307,9 +323,11 @@ static inline enum reason press(struct cluster *c, uint32_t device, struct call_
     m.station_key = (struct msg_station_key){
         .device = {device}, .epoch = c->epochs[device], .call = call, .key = key};
     snprintf(m.station_key.number, NUMBER_LEN, "%s", number);
+
     uint32_t from = c->log_n;
     station(c, c->owners[device], &m);
     settle(c);
+
     for (uint32_t i = c->log_n; i > from; i--) {
         const struct msg *got = &c->log[i - 1].msg;
         if (got->kind == MSG_STATION_KEY_RESULT && got->station_key_result.device.v == device) {
@@ -344,13 +362,14 @@ static inline void check_leg(const struct cluster *c, uint32_t device, enum leg 
     assert_int_equal(c->legs[device].peer.v, peer);
 }
 
-/* a dials b, b answers. */
+/* Phone `a` dials phone `b`, which answers. */
 static inline struct call_id talk(struct cluster *c, uint32_t a, uint32_t b)
 {
     char number[NUMBER_LEN];
     snprintf(number, sizeof number, "%u", 1000 + b);
     dial(c, a, 1, number, "");
     check_leg(c, b, LEG_RINGING, REASON_NONE, 0);
+
     struct call_id call = call_of(c, b);
     assert_int_equal(press(c, b, call, KEY_ANSWER, ""), REASON_NONE);
     check_leg(c, a, LEG_CONNECTED, REASON_NONE, b);
@@ -358,7 +377,7 @@ static inline struct call_id talk(struct cluster *c, uint32_t a, uint32_t b)
     return call;
 }
 
-/* The CTI Manager of a node wants the events of all devices. */
+/* Subscribe a node's CTI Manager to the events of all devices. */
 static inline void watch(struct cluster *c, uint16_t node)
 {
     static struct msg m;
@@ -368,7 +387,7 @@ static inline void watch(struct cluster *c, uint16_t node)
     settle(c);
 }
 
-/* The latest event of a kind about a device that a local CTI Manager heard; NULL: none. */
+/* The latest event of this kind about the device that any CTI Manager received; NULL if none. */
 static inline const struct msg_device_event *heard(const struct cluster *c, uint32_t device,
                                                    enum device_event kind)
 {
@@ -382,7 +401,8 @@ static inline const struct msg_device_event *heard(const struct cluster *c, uint
     return NULL;
 }
 
-/* CTI asks its own CallManager; answers the result. */
+/* Send a CTI request to a node's CallManager. Returns the result, or REASON_COUNT if there was
+ * none. */
 static inline enum reason cti(struct cluster *c, uint16_t node, uint32_t device,
                               struct call_id call, enum key key, const char *number)
 {
@@ -392,8 +412,10 @@ static inline enum reason cti(struct cluster *c, uint16_t node, uint32_t device,
     m.sdl_request =
         (struct msg_sdl_request){.id = ++id, .device = {device}, .call = call, .key = key};
     snprintf(m.sdl_request.number, NUMBER_LEN, "%s", number);
+
     callmanager_message(&c->nodes[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
     settle(c);
+
     for (uint32_t i = c->log_n; i > 0; i--) {
         const struct msg *got = &c->log[i - 1].msg;
         if (got->kind == MSG_SDL_REQUEST_RESULT && got->sdl_request_result.id == id) {
@@ -413,12 +435,12 @@ static inline void hold_route_point(struct cluster *c, uint16_t node)
     settle(c);
 }
 
-/* How many messages of a kind the fleet got. */
+/* How many messages of this kind were sent to the fleet or to a CTI Manager. */
 static inline uint32_t count(const struct cluster *c, enum msg_kind kind)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < c->log_n; i++) {
-        n += c->log[i].msg.kind == kind ? 1 : 0;
+        n += c->log[i].msg.kind == kind;
     }
     return n;
 }

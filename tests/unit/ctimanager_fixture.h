@@ -1,9 +1,10 @@
-/* ctimanager_fixture: the CTI Manager of sub1 over a registry, two PG sides of which one is wired
- * to it, and whatever it says. */
+/* ctimanager_fixture: the CTI Manager of sub1 over a registry, and two PG sides, of which only side
+ * A is wired to it. It records every message that the CTI Manager sends. */
 #ifndef TESTS_UNIT_CTIMANAGER_FIXTURE_H
 #define TESTS_UNIT_CTIMANAGER_FIXTURE_H
 
 #include "cluster/registry/registry.h"
+#include "node/base/minmax.h"
 #include "node/role/ctimanager/ctimanager.h"
 #include "node/role/ctimanager/provider.h"
 #include "tests/unit/unit.h"
@@ -44,7 +45,7 @@ struct cluster {
     struct ctimanager m;
     struct instant now;
     uint64_t index, batch[3];
-    bool obey; /* proposals are committed */
+    bool commits; /* whether proposals are committed or dropped */
     uint32_t proposed;
     struct msg_command last, pending[DIALLED * 4];
     uint32_t pending_n;
@@ -58,11 +59,13 @@ static inline void on_send(void *context, enum link link, struct proc_id peer,
     struct cluster *c = context;
     assert_true(msg_allowed(msg->kind, link));
     assert_true(c->sent_n < SENT_MAX);
+
     struct sent *s = &c->sent[c->sent_n++];
     s->link = link;
     s->peer = peer;
     s->kind = msg->kind;
     s->at = c->now;
+
     if (msg->kind == MSG_PROVIDER_OPENED) {
         s->opened = msg->provider_opened;
     } else if (msg->kind == MSG_PROVIDER_STATE) {
@@ -100,14 +103,17 @@ static inline void commit(struct cluster *c, struct proc_id origin,
 {
     static struct msg_proposed proposed;
     static struct msg_propose batch;
+
     memset(&batch, 0, sizeof batch);
     batch.origin = origin;
     batch.incarnation.v = 1;
     batch.seq = ++c->batch[origin.v];
     batch.commands_n = 1;
     batch.commands[0] = *command;
+
     registry_apply(&c->registry, ++c->index, &batch, &proposed);
     assert_int_equal(proposed.results[0].reason, REASON_NONE);
+
     struct device_id device = {0};
     if (c->m.running) {
         ctimanager_registry_changed(&c->m, c->now, device);
@@ -144,7 +150,7 @@ static inline void register_phone(struct cluster *c, uint32_t phone, struct proc
     commit(c, node, &command);
 }
 
-/* Let time pass and everything due happen; proposals are committed if the cluster obeys. */
+/* Advance the time and run every deadline. Proposals are committed if `c->commits` is set. */
 static inline void run(struct cluster *c, int64_t ms)
 {
     struct instant end = instant_add(c->now, duration_ms(ms));
@@ -153,10 +159,12 @@ static inline void run(struct cluster *c, int64_t ms)
         if (next.us > end.us) {
             break;
         }
-        c->now.us = next.us > c->now.us ? next.us : c->now.us;
+
+        c->now.us = max(next.us, c->now.us);
         ctimanager_tick(&c->m, c->now);
+
         uint32_t n = c->pending_n;
-        for (uint32_t i = 0; c->obey && i < n; i++) {
+        for (uint32_t i = 0; c->commits && i < n; i++) {
             commit(c, SUB1, &c->pending[i]);
         }
         c->pending_n = 0;
@@ -168,6 +176,7 @@ static inline struct cluster *start(void)
 {
     struct cluster *c = calloc(1, sizeof *c);
     assert_non_null(c);
+
     struct topology *t = &c->topology;
     t->procs_n = 4;
     for (uint32_t i = 0; i < 2; i++) {
@@ -179,6 +188,7 @@ static inline struct cluster *start(void)
         t->procs[2 + i].pair = 5000;
         t->procs[2 + i].ctimanager_node.v = (uint16_t)(1 + i);
     }
+
     t->groups_n = 1;
     t->groups[0] = (struct topology_group){.members_n = 2, .members = {SUB1, SUB2}};
     t->phones_n = 1;
@@ -189,16 +199,19 @@ static inline struct cluster *start(void)
         t->dialled[i].pair = 5000;
     }
     assert_int_equal(topology_profile("lab", &t->timers), ERR_OK);
+
     c->now.us = 1000000;
-    c->obey = true;
+    c->commits = true;
     c->world =
         (struct world){.context = c, .send = on_send, .listen = on_listen, .trace = on_trace};
+
     registry_init(&c->registry, t, (struct registry_watch){0});
     service(c, SUB1, true, 1);
     service(c, SUB2, true, 1);
     for (uint32_t i = 1; i <= PHONES; i++) {
         register_phone(c, i, SUB1, 1);
     }
+
     struct ctimanager_raft raft = {.context = c, .propose = on_propose};
     assert_int_equal(ctimanager_init(&c->m, t, SUB1, &c->world, &c->registry, &raft), ERR_OK);
     ctimanager_start(&c->m, c->now, (struct incarnation){3});
@@ -212,7 +225,7 @@ static inline void stop(struct cluster *c)
     free(c);
 }
 
-static inline void tell(struct cluster *c, const struct msg *msg)
+static inline void from_pg(struct cluster *c, const struct msg *msg)
 {
     ctimanager_message(&c->m, c->now, LINK_JTAPI, PGA, msg);
 }
@@ -241,7 +254,7 @@ static inline uint64_t open_provider(struct cluster *c, uint64_t provider, uint6
     static struct msg msg;
     msg.kind = MSG_PROVIDER_OPEN;
     msg.provider_open = (struct msg_provider_open){.provider = provider, .applied = applied};
-    tell(c, &msg);
+    from_pg(c, &msg);
     return last_of(c, MSG_PROVIDER_OPENED)->opened.provider;
 }
 
@@ -254,11 +267,11 @@ static inline void monitor_all(struct cluster *c, uint64_t provider)
     for (uint32_t v = topology_devices(&c->topology); v > 0; v--) {
         msg.monitor.devices[msg.monitor.devices_n++].device.v = v;
     }
-    tell(c, &msg);
+    from_pg(c, &msg);
 }
 
-/* The local CallManager hands on an event of a device. */
-static inline void hear(struct cluster *c, const struct msg_device_event *event)
+/* Deliver a device event from the local CallManager. */
+static inline void from_callmanager(struct cluster *c, const struct msg_device_event *event)
 {
     static struct msg msg;
     msg.kind = MSG_SDL_EVENT;
@@ -266,27 +279,30 @@ static inline void hear(struct cluster *c, const struct msg_device_event *event)
     ctimanager_message(&c->m, c->now, LINK_LOCAL, SUB1, &msg);
 }
 
-/* No device has a call: answer every snapshot that was asked for since `from`. */
+/* Answer every snapshot request from index `from` of `sent` on, with an empty snapshot. */
 static inline void answer_snapshots(struct cluster *c, uint32_t from)
 {
     uint32_t n = c->sent_n;
     for (uint32_t i = from; i < n; i++) {
         if (c->sent[i].kind == MSG_SDL_SNAPSHOT) {
             struct device_id device = c->sent[i].snapshot.device;
-            hear(c,
-                 &(struct msg_device_event){.device = device,
-                                            .epoch = registry_device(&c->registry, device)->epoch,
-                                            .kind = DEVICE_EVENT_SNAPSHOT_END});
+            from_callmanager(
+                c, &(struct msg_device_event){.device = device,
+                                              .epoch = registry_device(&c->registry, device)->epoch,
+                                              .kind = DEVICE_EVENT_SNAPSHOT_END});
         }
     }
 }
 
+/* Open a provider, monitor all devices and answer their first snapshots. Returns the provider's
+ * id. */
 static inline uint64_t ready(struct cluster *c)
 {
     uint64_t provider = open_provider(c, 0, 0);
     monitor_all(c, provider);
     run(c, 1000);
     assert_int_equal(ctimanager_monitors(&c->m), PHONES + DIALLED);
+
     answer_snapshots(c, 0);
     c->sent_n = 0;
     return provider;

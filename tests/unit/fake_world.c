@@ -17,11 +17,13 @@ static void fake_send(void *context, enum link link, struct proc_id peer, const 
     if (w->sent_n == FAKE_SENT_MAX) {
         fake_world_forget(w);
     }
+
     struct fake_sent *s = &w->sent[w->sent_n++];
     s->link = link;
     s->peer = peer;
     s->kind = msg->kind;
     memcpy(s->bytes, &msg->station_register, sizeof s->bytes);
+
     char line[64];
     int n = snprintf(line, sizeof line, "%d %u %d %u", (int)link, peer.v, (int)msg->kind,
                      msg->station_keepalive.device.v);
@@ -49,6 +51,7 @@ static void fake_trace(void *context, const struct event *event)
     if (w->events_n < FAKE_EVENTS_MAX) {
         w->events[w->events_n++] = *event;
     }
+
     char line[160];
     int n = snprintf(line, sizeof line, "%s %u %llx %u %d %lld %s", event_word(event->kind),
                      event->device.v, (unsigned long long)event->call.v, event->epoch,
@@ -62,6 +65,7 @@ static void fake_media(void *context, const struct media_order *order)
     if (w->orders_n == FAKE_SENT_MAX) {
         w->orders_n = 0;
     }
+
     w->orders[w->orders_n++] = *order;
     digest(w, &order->call.v, sizeof order->call.v);
     digest(w, &order->peer.v, sizeof order->peer.v);
@@ -128,6 +132,7 @@ void fake_world_topology(struct topology *t, uint32_t phones, uint32_t agents)
     proc(t, "pga", PROC_PG, SIDE_A);
     proc(t, "pgb", PROC_PG, SIDE_B);
     proc(t, "fleet", PROC_FLEET, SIDE_NONE);
+
     t->groups_n = 1;
     t->groups[0] = (struct topology_group){.members_n = 2, .members = {FAKE_SUB1, FAKE_SUB2}};
     t->phones_n = 1;
@@ -137,6 +142,7 @@ void fake_world_topology(struct topology *t, uint32_t phones, uint32_t agents)
         t->gateways[i] = (struct topology_gateway){.channels = 4, .fleet = FAKE_FLEET};
         snprintf(t->gateways[i].name, sizeof t->gateways[i].name, "gw%u", i + 1);
     }
+
     t->skills_n = 1;
     t->skills[0].number = 7001;
     t->dialled_n = 1;
@@ -144,6 +150,7 @@ void fake_world_topology(struct topology *t, uint32_t phones, uint32_t agents)
     t->agents_n = agents > 0 ? 1 : 0;
     t->agents[0] =
         (struct topology_agents){.first = 5001, .count = agents, .phone = 1001, .pair = 5000};
+
     t->traffic = (struct topology_traffic){.seed = 7,
                                            .agent_calls_mps = 0,
                                            .phone_calls_mps = 0,

@@ -1,4 +1,4 @@
-/* fake_world: a world that keeps what a machine asked of it, for tests to look at. */
+/* fake_world: a world that records the messages, events and media orders of a role, for tests. */
 #ifndef TESTS_UNIT_FAKE_WORLD_H
 #define TESTS_UNIT_FAKE_WORLD_H
 
@@ -12,7 +12,7 @@ struct fake_sent {
     enum link link;
     struct proc_id peer;
     enum msg_kind kind;
-    /* The kinds of a fleet are small; a whole struct msg is not. */
+    /* Only the small messages of a fleet are kept, because a whole struct msg is large. */
     union {
         struct msg_station_register reg;
         struct msg_station_keepalive keepalive;
@@ -33,22 +33,22 @@ struct fake_sent {
 struct fake_world {
     struct world world;
     struct fake_sent sent[FAKE_SENT_MAX];
-    uint32_t sent_n, sent_seen; /* those before `seen` were looked at */
+    uint32_t sent_n, sent_seen; /* the test has read the messages before `sent_seen` */
     struct event events[FAKE_EVENTS_MAX];
     uint32_t events_n;
     struct media_order orders[FAKE_SENT_MAX];
     uint32_t orders_n;
-    uint64_t digest; /* of every effect, in order */
+    uint64_t digest; /* a hash of every effect, in order */
     uint32_t connects, listens;
 };
 
 void fake_world_init(struct fake_world *w);
-/* The next sent message that was not looked at; NULL: none. */
+/* The next sent message that the test has not read; NULL if there is none. */
 const struct fake_sent *fake_world_next(struct fake_world *w);
-/* The next of this kind; others before it are passed over. */
+/* The next unread message of this kind; messages of other kinds before it are skipped. */
 const struct fake_sent *fake_world_next_of(struct fake_world *w, enum msg_kind kind);
 uint32_t fake_world_events(const struct fake_world *w, enum event_kind kind);
-/* Forget what was sent (the digest stays). */
+/* Discard the recorded messages; the digest is kept. */
 void fake_world_forget(struct fake_world *w);
 
 /* Nodes pub (1), sub1 (2), sub2 (3); pga (4), pgb (5); fleet (6). One group: sub1, sub2. */
@@ -57,8 +57,8 @@ void fake_world_forget(struct fake_world *w);
 #define FAKE_PGA   ((struct proc_id){4})
 #define FAKE_PGB   ((struct proc_id){5})
 #define FAKE_FLEET ((struct proc_id){6})
-/* `phones` phones from 1001, of which the first `agents` are agents' (5001 ..), two gateways with
- * four channels, one dialled number 80001. */
+/* Build a topology with `phones` phones from 1001, of which the first `agents` have agents (5001
+ * ..), two gateways with four channels each, and the dialled number 80001. */
 void fake_world_topology(struct topology *t, uint32_t phones, uint32_t agents);
 
 #endif

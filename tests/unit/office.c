@@ -1,5 +1,7 @@
 #include "tests/unit/office.h"
 
+#include "node/base/minmax.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,17 +14,18 @@
 struct letter {
     enum link link;
     struct proc_id from, to;
-    uint64_t ticket; /* not 0: no message, `to` has this stored */
+    uint64_t ticket; /* not 0: this is no message, but confirms a store of `to` */
     struct msg *msg;
 };
 
 struct proposal {
     struct proc_id from;
-    bool answered; /* by callmanager_result, with `tag` */
+    bool answered; /* the proposer expects callmanager_result, with `tag` */
     uint64_t tag;
     struct msg_command command;
 };
 
+/* One process of the office, with its world. */
 struct seat {
     struct office *office;
     struct proc_id self;
@@ -62,7 +65,7 @@ struct office {
     uint32_t rows_n;
 };
 
-/* ---- The world of each ---- */
+/* ---- The world callbacks of each process ---- */
 
 static void push(struct office *o, const struct letter *letter, const struct msg *msg)
 {
@@ -81,6 +84,7 @@ static void on_send(void *context, enum link link, struct proc_id peer, const st
     struct seat *s = context;
     struct office *o = s->office;
     ASSERT(msg_allowed(msg->kind, link));
+
     if (link == LINK_OPERATOR) {
         if (msg->kind == MSG_OP_DONE && msg->op_done.id == o->orders) {
             ASSERT(!o->is_done);
@@ -89,6 +93,7 @@ static void on_send(void *context, enum link link, struct proc_id peer, const st
         }
         return;
     }
+
     ASSERT(peer.v >= 1 && peer.v <= OFFICE_PROCS);
     if (link == LINK_LOCAL || (o->linked[link][s->self.v][peer.v] && !o->losing[link])) {
         push(o, &(struct letter){.link = link, .from = s->self, .to = peer}, msg);
@@ -137,7 +142,7 @@ static void on_trim(void *context, uint64_t outbox)
 static void on_media(void *context, const struct media_order *order)
 {
     (void)context;
-    (void)order; /* nobody ever falls silent here */
+    (void)order; /* media is not simulated, so no silence is ever reported */
 }
 
 /* ---- The registry ---- */
@@ -169,7 +174,7 @@ static void cti_propose(void *context, const struct msg_command *command)
     propose(context, command, false, 0);
 }
 
-static void tell_cti(struct office *o, uint32_t node)
+static void notify_cti(struct office *o, uint32_t node)
 {
     struct node_seat *n = &o->nodes[node];
     bool serving = n->up && callmanager_serving(&n->cm);
@@ -184,7 +189,7 @@ static void on_changed(void *context, const struct registry_change *change)
     struct office *o = context;
     for (uint32_t node = 1; node <= 2; node++) {
         callmanager_registry_changed(&o->nodes[node].cm, o->now, change);
-        tell_cti(o, node);
+        notify_cti(o, node);
         struct device_id device = {0};
         if (change->kind == REGISTRY_CHANGE_DEVICE) {
             device = change->device;
@@ -198,12 +203,14 @@ static struct msg_command_result commit(struct office *o, struct proc_id from,
 {
     static struct msg_propose batch;
     static struct msg_proposed proposed;
+
     memset(&batch, 0, sizeof batch);
     batch.origin = from;
     batch.incarnation.v = 1;
     batch.seq = ++o->nodes[from.v].batches;
     batch.commands_n = 1;
     batch.commands[0] = *command;
+
     registry_apply(&o->registry, ++o->index, &batch, &proposed);
     return proposed.results[0];
 }
@@ -213,6 +220,7 @@ static void commit_first(struct office *o)
     struct proposal p = o->proposals[0];
     o->proposals_n--;
     memmove(&o->proposals[0], &o->proposals[1], o->proposals_n * sizeof o->proposals[0]);
+
     struct msg_command_result result = commit(o, p.from, &p.command);
     if (p.answered) {
         callmanager_result(&o->nodes[p.from.v].cm, o->now, p.tag, &result);
@@ -279,13 +287,14 @@ static void service(struct office *o, struct proc_id node, bool up)
     (void)commit(o, node, &command);
 }
 
-/* ---- What happens ---- */
+/* ---- Delivery and time ---- */
 
 static void deliver_first(struct office *o)
 {
     struct letter l = o->queue[o->first];
     o->first = (o->first + 1) % QUEUE_MAX;
     o->n--;
+
     const struct process *p = &o->seats[l.to.v].process;
     if (l.ticket != 0) {
         if (p->stored != NULL) {
@@ -309,7 +318,7 @@ static void settle(struct office *o)
     }
 }
 
-/* Go on until `end`, or until the order is answered. */
+/* Run until `end`, or if `until_done`, until the operator's command is answered. */
 static void run(struct office *o, struct instant end, bool until_done)
 {
     settle(o);
@@ -324,7 +333,8 @@ static void run(struct office *o, struct instant end, bool until_done)
             o->now = end;
             return;
         }
-        o->now.us = next.us > o->now.us ? next.us : o->now.us + 1;
+
+        o->now.us = max(next.us, o->now.us + 1);
         for (uint32_t v = 1; v <= OFFICE_PROCS; v++) {
             const struct process *p = &o->seats[v].process;
             if (instant_reached(o->now, p->deadline(p->self))) {
@@ -345,9 +355,11 @@ void office_link(struct office *o, enum link link, struct proc_id a, struct proc
     if (o->linked[link][a.v][b.v] == up) {
         return;
     }
+
     o->losing[link] = false;
     o->linked[link][a.v][b.v] = up;
     o->linked[link][b.v][a.v] = up;
+
     struct proc_id ends[2] = {a, b};
     for (int i = 0; i < 2; i++) {
         const struct process *p = &o->seats[ends[i].v].process;
@@ -369,9 +381,11 @@ void office_crash(struct office *o, struct proc_id node)
 {
     struct node_seat *n = &o->nodes[node.v];
     struct proc_id other = {(uint16_t)(3 - node.v)};
+
     n->up = false;
     callmanager_reset(&n->cm);
-    tell_cti(o, node.v);
+    notify_cti(o, node.v);
+
     office_link(o, LINK_STATION, node, OFFICE_FLEET, false);
     office_link(o, LINK_SDL, node, other, false);
     service(o, node, false);
@@ -382,11 +396,13 @@ void office_restart(struct office *o, struct proc_id node)
 {
     struct node_seat *n = &o->nodes[node.v];
     struct proc_id other = {(uint16_t)(3 - node.v)};
+
     n->incarnations++;
     callmanager_start(&n->cm, o->now, (struct incarnation){n->incarnations});
     n->up = true;
     service(o, node, true);
-    tell_cti(o, node.v);
+    notify_cti(o, node.v);
+
     if (o->nodes[other.v].up) {
         office_link(o, LINK_SDL, node, other, true);
     }
@@ -394,7 +410,7 @@ void office_restart(struct office *o, struct proc_id node)
     settle(o);
 }
 
-/* ---- Orders ---- */
+/* ---- Operator commands ---- */
 
 struct msg_op_done office_order(struct office *o, const struct msg_op_command *command, int64_t ms)
 {
@@ -403,6 +419,7 @@ struct msg_op_done office_order(struct office *o, const struct msg_op_command *c
     msg.correlation = 0;
     msg.op_command = *command;
     msg.op_command.id = ++o->orders;
+
     o->is_done = false;
     const struct process *p = &o->seats[OFFICE_FLEET.v].process;
     p->message(p->self, o->now, LINK_OPERATOR, OFFICE_GUEST, &msg);
@@ -424,7 +441,7 @@ struct msg_op_done office_ask(struct office *o, uint32_t agent, enum agent_reque
     return office_order(o, &c, 10000);
 }
 
-/* ---- Life ---- */
+/* ---- Setup and teardown ---- */
 
 static void add_proc(struct topology *t, const char *name, enum proc_kind kind)
 {
@@ -439,7 +456,7 @@ static void add_proc(struct topology *t, const char *name, enum proc_kind kind)
     p->ctimanager_node = kind == PROC_PG ? OFFICE_SUB2 : (struct proc_id){0};
 }
 
-static void plan(struct topology *t)
+static void build_topology(struct topology *t)
 {
     struct duration long_time = duration_ms(3600 * 1000);
     add_proc(t, "sub1", PROC_NODE);
@@ -447,11 +464,13 @@ static void plan(struct topology *t)
     add_proc(t, "pga", PROC_PG);
     add_proc(t, "icma", PROC_ICM);
     add_proc(t, "fleet", PROC_FLEET);
+
     t->groups_n = 1;
     t->groups[0] = (struct topology_group){.members_n = 2, .members = {OFFICE_SUB1, OFFICE_SUB2}};
     t->phones_n = 1;
     t->phones[0] =
         (struct topology_phones){.first = 1001, .count = OFFICE_PHONES, .fleet = OFFICE_FLEET};
+
     t->skills_n = 1;
     t->skills[0].number = 42;
     t->dialled_n = 1;
@@ -460,21 +479,23 @@ static void plan(struct topology *t)
     t->agents_n = 1;
     t->agents[0] = (struct topology_agents){
         .first = 5001, .count = OFFICE_AGENTS, .phone = 1001, .pair = 5000};
+
     t->traffic = (struct topology_traffic){.seed = 7,
                                            .talk_mean = long_time,
                                            .wrapup_mean = long_time,
                                            .ring_mean = long_time,
                                            .patience = long_time};
+
     enum err err = topology_profile("lab", &t->timers);
     ASSERT(err == ERR_OK);
 }
 
-static void seat(struct office *o, struct proc_id id, const struct process *process)
+static void set_process(struct office *o, struct proc_id id, const struct process *process)
 {
     o->seats[id.v].process = *process;
 }
 
-static void seat_nodes(struct office *o)
+static void init_nodes(struct office *o)
 {
     for (uint16_t v = 1; v <= 2; v++) {
         struct seat *s = &o->seats[v];
@@ -485,32 +506,35 @@ static void seat_nodes(struct office *o)
         enum err err =
             ctimanager_init(&n->cti, &o->topology, s->self, &s->world, &o->registry, &cti);
         ASSERT(err == ERR_OK);
-        seat(o, s->self,
-             &(struct process){.self = n,
-                               .message = node_message,
-                               .link_up = node_link_up,
-                               .link_down = node_link_down,
-                               .deadline = node_deadline,
-                               .tick = node_tick});
+
+        set_process(o, s->self,
+                    &(struct process){.self = n,
+                                      .message = node_message,
+                                      .link_up = node_link_up,
+                                      .link_down = node_link_down,
+                                      .deadline = node_deadline,
+                                      .tick = node_tick});
     }
 }
 
-static void seat_others(struct office *o)
+static void init_others(struct office *o)
 {
     enum err err = pg_process_init(&o->pg, &o->topology, OFFICE_PG, (struct incarnation){1},
                                    &o->seats[OFFICE_PG.v].world, 0);
     ASSERT(err == ERR_OK);
     icm_process_init(&o->icm, &o->topology, OFFICE_ICM, &o->seats[OFFICE_ICM.v].world, 0);
+
     o->fleet_memory = malloc(fleet_size(&o->topology, OFFICE_FLEET));
     ASSERT(o->fleet_memory != NULL);
     o->fleet = fleet_init(o->fleet_memory, &o->topology, OFFICE_FLEET, (struct incarnation){1},
                           &o->seats[OFFICE_FLEET.v].world);
+
     struct process pg = pg_process_entries(&o->pg);
     struct process icm = icm_process_entries(&o->icm);
     struct process fleet = fleet_entries(o->fleet);
-    seat(o, OFFICE_PG, &pg);
-    seat(o, OFFICE_ICM, &icm);
-    seat(o, OFFICE_FLEET, &fleet);
+    set_process(o, OFFICE_PG, &pg);
+    set_process(o, OFFICE_ICM, &icm);
+    set_process(o, OFFICE_FLEET, &fleet);
 }
 
 static void open_office(struct office *o)
@@ -520,9 +544,11 @@ static void open_office(struct office *o)
     }
     o->seats[OFFICE_ICM.v].process.start(&o->icm, o->now);
     o->seats[OFFICE_FLEET.v].process.start(o->fleet, o->now);
+
     office_restart(o, OFFICE_SUB1);
     office_run(o, 1000);
     office_restart(o, OFFICE_SUB2);
+
     o->seats[OFFICE_PG.v].process.start(&o->pg, o->now);
     office_link(o, LINK_JTAPI, OFFICE_PG, OFFICE_SUB2, true);
     office_link(o, LINK_CONTROLLER, OFFICE_PG, OFFICE_ICM, true);
@@ -532,12 +558,14 @@ static void open_office(struct office *o)
 
 struct office *office_new(void)
 {
-    /* Little of its 100 MB is touched; from calloc, the sanitizer would mark all of it twice. */
+    /* Use mmap: little of the 100 MB is touched, but with calloc the sanitizer would poison and
+     * unpoison all of it. */
     struct office *o =
         mmap(NULL, sizeof *o, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     ASSERT(o != MAP_FAILED);
+
     o->now.us = 1000000;
-    plan(&o->topology);
+    build_topology(&o->topology);
     for (uint16_t v = 1; v <= OFFICE_PROCS; v++) {
         struct seat *s = &o->seats[v];
         s->office = o;
@@ -551,9 +579,10 @@ struct office *office_new(void)
                                   .trim = on_trim,
                                   .media = on_media};
     }
+
     registry_init(&o->registry, &o->topology, (struct registry_watch){o, on_changed});
-    seat_nodes(o);
-    seat_others(o);
+    init_nodes(o);
+    init_others(o);
     open_office(o);
     return o;
 }
@@ -564,6 +593,7 @@ void office_free(struct office *o)
         free(o->queue[o->first].msg);
         o->first = (o->first + 1) % QUEUE_MAX;
     }
+
     pg_process_deinit(&o->pg);
     for (uint32_t v = 1; v <= 2; v++) {
         ctimanager_deinit(&o->nodes[v].cti);
@@ -572,7 +602,7 @@ void office_free(struct office *o)
     munmap(o, sizeof *o);
 }
 
-/* ---- What one can see ---- */
+/* ---- Accessors for tests ---- */
 
 struct fleet *office_fleet(struct office *o)
 {

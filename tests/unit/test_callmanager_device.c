@@ -32,9 +32,11 @@ static void test_callmanager_device__registration_is_answered_only_after_its_com
 {
     (void)state;
     struct cluster *c = cluster_new();
+
     ask(c, 1, 1);
     assert_int_equal(count(c, MSG_STATION_REGISTERED), 0);
     assert_int_equal(c->proposals_n, 1);
+
     settle(c);
     assert_int_equal(count(c, MSG_STATION_REGISTERED), 1);
     assert_int_equal(c->traced[EVENT_REGISTER_ACKED], 1);
@@ -43,32 +45,37 @@ static void test_callmanager_device__registration_is_answered_only_after_its_com
     free(c);
 }
 
-static void test_callmanager_device__without_a_lease_it_refuses_and_acks(void **state)
+static void test_callmanager_device__without_a_lease_only_keepalives_are_accepted(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
     c->nodes[1].lease = false;
+
     ask(c, 1, 2);
     assert_int_equal(refused(c), REASON_NO_QUORUM);
     assert_int_equal(c->proposals_n, 0);
+
     keepalive(c, 1, 1, c->epochs[1]);
     assert_int_equal(count(c, MSG_STATION_KEEPALIVE_ACK), 1);
+
     dial(c, 1, 7, "1002", "");
     check_leg(c, 1, LEG_ENDED, REASON_NO_QUORUM, 0);
     free(c);
 }
 
-static void test_callmanager_device__a_registration_of_unknown_fate_is_refused_as_that(void **state)
+static void test_callmanager_device__a_failed_proposal_is_refused_with_its_reason(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
+
     ask(c, 1, 1);
     assert_int_equal(c->proposals_n, 1);
     struct proposal p = c->proposals[--c->proposals_n];
     const struct msg_command_result lost = {.reason = REASON_ROLLED_BACK};
     callmanager_result(&c->nodes[1].cm, c->now, p.tag, &lost);
     assert_int_equal(refused(c), REASON_ROLLED_BACK);
+
     ask(c, 1, 2);
     assert_int_equal(c->proposals_n, 1);
     p = c->proposals[--c->proposals_n];
@@ -78,7 +85,7 @@ static void test_callmanager_device__a_registration_of_unknown_fate_is_refused_a
     free(c);
 }
 
-static void test_callmanager_device__nobody_is_served_before_service_up(void **state)
+static void test_callmanager_device__no_device_is_served_before_service_up_commits(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
@@ -87,15 +94,17 @@ static void test_callmanager_device__nobody_is_served_before_service_up(void **s
     s->alive = true;
     s->incarnations++;
     callmanager_start(&s->cm, c->now, (struct incarnation){1000 + s->incarnations});
+
     ask(c, 1, 1);
     assert_int_equal(refused(c), REASON_NO_QUORUM);
+
     service(c, 1, true);
     assert_true(callmanager_serving(&s->cm));
     put(c, 1, 1);
     free(c);
 }
 
-static void test_callmanager_device__an_old_epoch_is_told_to_reset(void **state)
+static void test_callmanager_device__a_keepalive_under_an_old_epoch_gets_a_reset(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
@@ -103,6 +112,7 @@ static void test_callmanager_device__an_old_epoch_is_told_to_reset(void **state)
     uint32_t old = c->epochs[1];
     put(c, 1, 1);
     assert_true(c->epochs[1] > old);
+
     keepalive(c, 1, 1, old);
     const struct msg_station_reset *r = &last(c, MSG_STATION_RESET)->station_reset;
     assert_int_equal(r->reason, REASON_OLD_EPOCH);
@@ -111,7 +121,7 @@ static void test_callmanager_device__an_old_epoch_is_told_to_reset(void **state)
     free(c);
 }
 
-static void test_callmanager_device__what_its_registry_knows_counts_before_it_is_told(void **state)
+static void test_callmanager_device__a_new_epoch_fences_before_the_change_is_notified(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
@@ -119,7 +129,9 @@ static void test_callmanager_device__what_its_registry_knows_counts_before_it_is
     put(c, 1, 2);
     dial(c, 2, 6, "1003", "");
     assert_int_equal(c->traced[EVENT_KEY_TAKEN], 1);
-    /* Applied everywhere; the CallManagers hear of it only at the end of the turn. */
+
+    /* Move phone 1 to node 2 in all registries, without notifying the two CallManagers. In a real
+     * node that notification comes only at the end of the turn. */
     const struct registry_node *n = registry_node(&c->nodes[1].registry, (struct proc_id){2});
     struct msg_command command = {.kind = COMMAND_REGISTER,
                                   .device = {1},
@@ -129,6 +141,7 @@ static void test_callmanager_device__what_its_registry_knows_counts_before_it_is
     c->nodes[1].alive = c->nodes[2].alive = false;
     assert_int_equal(commit(c, 2, &command).reason, REASON_NONE);
     c->nodes[1].alive = c->nodes[2].alive = true;
+
     dial(c, 1, 7, "1003", "");
     assert_int_equal(last(c, MSG_STATION_RESET)->station_reset.reason, REASON_OLD_EPOCH);
     assert_int_equal(c->traced[EVENT_KEY_TAKEN], 1);
@@ -136,21 +149,23 @@ static void test_callmanager_device__what_its_registry_knows_counts_before_it_is
 }
 
 /* conforms: 4 */
-static void test_callmanager_device__a_standby_keepalive_is_acknowledged_anywhere(void **state)
+static void test_callmanager_device__any_node_acknowledges_a_standby_keepalive(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
+
     keepalive(c, 2, 1, 0);
     assert_int_equal(last(c, MSG_STATION_KEEPALIVE_ACK)->station_keepalive_ack.epoch, 0);
     assert_int_equal(count(c, MSG_STATION_RESET), 0);
     free(c);
 }
 
-static void test_callmanager_device__the_same_registration_twice_is_acknowledged_twice(void **state)
+static void test_callmanager_device__a_duplicate_registration_is_acknowledged_again(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
+
     c->counter--;
     ask(c, 1, 1);
     assert_int_equal(c->proposals_n, 0);
@@ -164,18 +179,20 @@ static void test_callmanager_device__an_older_counter_is_refused(void **state)
     struct cluster *c = cluster_new();
     c->counter = 10;
     put(c, 1, 1);
+
     c->counter = 5;
     ask(c, 1, 1);
     settle(c);
     assert_int_equal(refused(c), REASON_OLD_COUNTER);
-    ask(c, 2, 1); /* another node asks the registry */
+
+    ask(c, 2, 1); /* node 2 has no session, so the registry refuses the counter */
     settle(c);
     assert_int_equal(refused(c), REASON_OLD_COUNTER);
     assert_int_equal(owner(c, 1), 1);
     free(c);
 }
 
-static void test_callmanager_device__a_stranger_may_not_speak_for_a_device(void **state)
+static void test_callmanager_device__a_device_outside_the_senders_fleet_is_refused(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
@@ -184,9 +201,11 @@ static void test_callmanager_device__a_stranger_may_not_speak_for_a_device(void 
     m.station_register = (struct msg_station_register){.device = {1}, .counter = 1};
     callmanager_message(&c->nodes[1].cm, c->now, LINK_STATION, (struct proc_id){9}, &m);
     assert_int_equal(refused(c), REASON_UNKNOWN_DEVICE);
+
     m.station_register.device.v = DEVICES_MAX + 7;
     station(c, 1, &m);
     assert_int_equal(refused(c), REASON_UNKNOWN_DEVICE);
+
     m.station_register.device.v = ROUTE_POINT;
     station(c, 1, &m);
     assert_int_equal(refused(c), REASON_UNKNOWN_DEVICE);
@@ -194,7 +213,7 @@ static void test_callmanager_device__a_stranger_may_not_speak_for_a_device(void 
 }
 
 /* conforms: 11 */
-static void test_callmanager_device__more_than_the_rate_are_throttled(void **state)
+static void test_callmanager_device__registrations_above_the_rate_are_throttled(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
@@ -202,6 +221,7 @@ static void test_callmanager_device__more_than_the_rate_are_throttled(void **sta
     for (uint32_t d = 1; d <= 10; d++) {
         put(c, 1, d);
     }
+
     ask(c, 1, 11);
     assert_int_equal(refused(c), REASON_THROTTLED);
     uint32_t first = last(c, MSG_STATION_REFUSED)->station_refused.retry_ms;
@@ -209,13 +229,14 @@ static void test_callmanager_device__more_than_the_rate_are_throttled(void **sta
     uint32_t second = last(c, MSG_STATION_REFUSED)->station_refused.retry_ms;
     assert_true(first > 0);
     assert_int_equal(second - first, 100);
+
     c->now = instant_add(c->now, duration_ms(100));
     put(c, 1, 11);
     free(c);
 }
 
-/* As after the loss of a node that served many: all ask at once, and as often as they are told. */
-static void test_callmanager_device__who_waits_registers_in_his_turn(void **state)
+/* All phones register at once, as after the loss of a node, and retry after each `retry_ms`. */
+static void test_callmanager_device__throttled_phones_register_in_order_of_arrival(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
@@ -225,20 +246,22 @@ static void test_callmanager_device__who_waits_registers_in_his_turn(void **stat
     for (uint32_t d = 2; d <= PHONES; d++) {
         due[d] = 0;
     }
-    uint32_t home = 1;
-    for (int64_t ms = 0; home < PHONES; ms += 100) {
+
+    uint32_t registered = 1;
+    for (int64_t ms = 0; registered < PHONES; ms += 100) {
         assert_true(ms <= PHONES * 1000);
         for (uint32_t d = 2; d <= PHONES; d++) {
             if (due[d] > ms) {
                 continue;
             }
+
             uint32_t acked = c->traced[EVENT_REGISTER_ACKED];
             ask(c, 1, d);
             settle(c);
             if (c->traced[EVENT_REGISTER_ACKED] > acked) {
-                assert_int_equal(d, home + 1); /* nobody overtakes */
+                assert_int_equal(d, registered + 1); /* no phone overtakes an earlier one */
                 due[d] = INT64_MAX;
-                home++;
+                registered++;
             } else {
                 assert_int_equal(refused(c), REASON_THROTTLED);
                 assert_true(last(c, MSG_STATION_REFUSED)->station_refused.retry_ms <=
@@ -246,21 +269,24 @@ static void test_callmanager_device__who_waits_registers_in_his_turn(void **stat
                 due[d] = ms + last(c, MSG_STATION_REFUSED)->station_refused.retry_ms;
             }
         }
-        assert_true(home <= 2 + ms / 1000);
+
+        assert_true(registered <= 2 + ms / 1000);
         c->now = instant_add(c->now, duration_ms(100));
     }
     free(c);
 }
 
-static void test_callmanager_device__registrations_beyond_the_limit_stand_in_line(void **state)
+static void test_callmanager_device__registrations_over_the_proposal_limit_are_queued(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
-    c->nodes[1].cm.proposed_n = DEVICE_PROPOSED_MAX - 2; /* more than the fixture has phones */
+    c->nodes[1].cm.proposed_n = DEVICE_PROPOSED_MAX - 2; /* leave room for only two */
+
     for (uint32_t device = 1; device <= 5; device++) {
         ask(c, 1, device);
     }
     assert_int_equal(c->proposals_n, 2);
+
     settle(c);
     assert_int_equal(count(c, MSG_STATION_REFUSED), 0);
     assert_int_equal(count(c, MSG_STATION_REGISTERED), 5);
@@ -273,21 +299,25 @@ static void test_callmanager_device__the_old_owner_drops_its_session(void **stat
     struct cluster *c = cluster_new();
     put(c, 2, 1);
     uint32_t old = c->epochs[1];
+
     put(c, 1, 1);
     assert_int_equal(callmanager_devices(&c->nodes[2].cm, DEVICE_KIND_PHONE), 0);
+
     keepalive(c, 2, 1, old);
     assert_int_equal(last(c, MSG_STATION_RESET)->station_reset.epoch, old);
     assert_int_equal(owner(c, 1), 1);
     free(c);
 }
 
-static void test_callmanager_device__what_it_owns_without_a_session_it_gives_back(void **state)
+static void test_callmanager_device__a_device_registered_without_a_session_is_released(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
+
     ask(c, 1, 1);
     callmanager_link_down(&c->nodes[1].cm, c->now, LINK_STATION, (struct proc_id){FLEET});
-    settle(c); /* the registration is committed, but nobody waits for it */
+    settle(c); /* the registration commits after the link was lost */
+
     assert_int_equal(count(c, MSG_STATION_REGISTERED), 0);
     assert_int_equal(owner(c, 1), 0);
     free(c);
@@ -299,43 +329,48 @@ static void test_callmanager_device__missed_keepalives_release_a_device(void **s
     struct cluster *c = cluster_new();
     put(c, 1, 1);
     put(c, 1, 2);
+
     for (int i = 0; i < 12; i++) {
         tick(c, 501);
         keepalive(c, 1, 2, c->epochs[2]);
     }
+
     assert_int_equal(owner(c, 1), 0);
     assert_int_equal(owner(c, 2), 1);
     free(c);
 }
 
-static void test_callmanager_device__a_late_loop_is_nobodys_missed_keepalive(void **state)
+static void test_callmanager_device__a_stalled_loop_counts_no_missed_keepalives(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
+
     tick(c, 60000);
     assert_int_equal(owner(c, 1), 1);
     assert_int_equal(callmanager_devices(&c->nodes[1].cm, DEVICE_KIND_PHONE), 1);
     free(c);
 }
 
-static void test_callmanager_device__unregister_leaves_the_registry(void **state)
+static void test_callmanager_device__unregister_clears_the_owner_in_the_registry(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
+
     static struct msg m;
     m.kind = MSG_STATION_UNREGISTER;
     m.station_unregister =
         (struct msg_station_unregister){.device = {1}, .counter = 1, .epoch = c->epochs[1]};
     station(c, 1, &m);
     settle(c);
+
     assert_int_equal(owner(c, 1), 0);
     free(c);
 }
 
 /* conforms: 12 */
-static void test_callmanager_device__fall_back_lets_few_go_at_a_time(void **state)
+static void test_callmanager_device__fallback_queue_limits_concurrent_fall_backs(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
@@ -343,19 +378,21 @@ static void test_callmanager_device__fall_back_lets_few_go_at_a_time(void **stat
     for (uint32_t d = 1; d <= 3; d++) {
         put(c, 2, d);
     }
+
     assert_int_equal(fallback(c, 1, 1), REASON_NONE);
     assert_int_equal(fallback(c, 2, 1), REASON_NONE);
     assert_int_equal(fallback(c, 3, 1), REASON_THROTTLED);
-    assert_int_equal(fallback(c, 1, 1), REASON_NONE); /* asked again: it counts once */
-    put(c, 1, 1);                                     /* the registry shows its new owner */
+    assert_int_equal(fallback(c, 1, 1), REASON_NONE); /* a repeated request keeps its slot */
+
+    put(c, 1, 1); /* phone 1 arrives, which frees its slot */
     assert_int_equal(fallback(c, 3, 1), REASON_NONE);
-    assert_int_equal(fallback(c, 3, 3), REASON_BAD_REQUEST); /* that is not towards home */
+    assert_int_equal(fallback(c, 3, 3), REASON_BAD_REQUEST); /* node 3 is later in the group */
     free(c);
 }
 
-/* The file says who goes home, and the configuration has the last word. */
+/* The topology sets the fall-back policy, and a setting in the registry overrides it. */
 /* conforms: 13 */
-static void test_callmanager_device__fall_back_is_a_policy(void **state)
+static void test_callmanager_device__fall_back_follows_the_configured_policy(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
@@ -364,11 +401,14 @@ static void test_callmanager_device__fall_back_is_a_policy(void **state)
     for (uint32_t d = 1; d <= 3; d++) {
         put(c, 2, d);
     }
+
     assert_int_equal(fallback(c, 1, 1), REASON_BY_HAND);
+
     struct msg_command allow = {.kind = COMMAND_CONFIG, .text = "fallback=graceful"};
     commit(c, 1, &allow);
     assert_int_equal(fallback(c, 1, 1), REASON_NONE);
     assert_int_equal(fallback(c, 2, 1), REASON_THROTTLED);
+
     struct msg_command at_once = {.kind = COMMAND_CONFIG, .text = "fallback=auto"};
     commit(c, 1, &at_once);
     assert_int_equal(fallback(c, 2, 1), REASON_NONE);
@@ -376,23 +416,25 @@ static void test_callmanager_device__fall_back_is_a_policy(void **state)
     free(c);
 }
 
-static void test_callmanager_device__a_traveller_that_does_not_arrive_frees_its_place(void **state)
+static void test_callmanager_device__an_expired_fall_back_frees_its_slot(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
     c->topology.timers.fallback_queue = 1;
     put(c, 2, 1);
     put(c, 2, 2);
+
     assert_int_equal(fallback(c, 1, 1), REASON_NONE);
     assert_int_equal(fallback(c, 2, 1), REASON_THROTTLED);
-    c->now = instant_add(c->now, device_travel(&c->topology));
+
+    c->now = instant_add(c->now, device_move_timeout(&c->topology));
     assert_int_equal(fallback(c, 2, 1), REASON_NONE);
     free(c);
 }
 
-/* Whatever the profile: while a phone waits for the answer to its registration at home, it is not
- * rung here; and when it has not arrived, it is. */
-static void test_callmanager_device__a_traveller_is_not_rung_until_it_would_be_back(void **state)
+/* In every timer profile, the old owner does not ring a phone while its registration at the
+ * fall-back target may be pending. Once the fall-back has expired, the phone rings. */
+static void test_callmanager_device__a_moving_phone_rings_only_after_its_move_expires(void **state)
 {
     (void)state;
     const char *const profiles[] = {"lab", "srnd", "slow"};
@@ -402,19 +444,21 @@ static void test_callmanager_device__a_traveller_is_not_rung_until_it_would_be_b
         put(c, 2, 1);
         put(c, 2, 2);
         assert_int_equal(fallback(c, 1, 1), REASON_NONE);
+
         c->now = instant_add(c->now, topology_register_wait(&c->topology.timers));
         callmanager_tick(&c->nodes[2].cm, c->now);
         dial(c, 2, 1, "1001", "");
         check_leg(c, 2, LEG_RINGBACK, REASON_NONE, 0);
         check_leg(c, 1, LEG_IDLE, REASON_NONE, 0);
-        c->now = instant_add(c->now, duration_ms(DEVICE_TRAVEL_SLACK_MS));
+
+        c->now = instant_add(c->now, duration_ms(DEVICE_MOVE_SLACK_MS));
         callmanager_tick(&c->nodes[2].cm, c->now);
         check_leg(c, 1, LEG_RINGING, REASON_NONE, 0);
         free(c);
     }
 }
 
-static void test_callmanager_device__a_gateway_that_was_let_go_takes_no_new_call(void **state)
+static void test_callmanager_device__a_draining_gateway_takes_no_new_call(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
@@ -422,10 +466,12 @@ static void test_callmanager_device__a_gateway_that_was_let_go_takes_no_new_call
     put(c, 2, 1);
     put(c, 2, 2);
     dial(c, GATEWAY, 1, "1001", "5551234");
+
     assert_int_equal(fallback(c, GATEWAY, 1), REASON_NONE);
     dial(c, GATEWAY, 2, "1002", "5551235");
     check_leg(c, GATEWAY, LEG_ENDED, REASON_BUSY, 0);
-    assert_int_equal(fallback(c, 1, 1), REASON_BUSY); /* a phone goes home idle */
+
+    assert_int_equal(fallback(c, 1, 1), REASON_BUSY); /* a phone falls back only when idle */
     free(c);
 }
 
@@ -434,6 +480,7 @@ static void test_callmanager_device__a_preserved_report_waits_until_the_owner_is
     (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
+
     static struct msg m;
     m.kind = MSG_STATION_PRESERVED;
     m.station_preserved =
@@ -441,30 +488,33 @@ static void test_callmanager_device__a_preserved_report_waits_until_the_owner_is
     station(c, 2, &m);
     settle(c);
     assert_int_equal(owner(c, 1), 1);
+
     crash(c, 1);
     const struct registry_device *d = registry_device(&c->nodes[2].registry, (struct device_id){1});
     assert_int_equal(d->state, DEVICE_STATE_IN_CALL);
     free(c);
 }
 
-static void test_callmanager_device__a_crash_forgets_everything(void **state)
+static void test_callmanager_device__a_crash_drops_all_sessions_and_calls(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new();
     put(c, 1, 1);
     put(c, 1, 2);
     talk(c, 1, 2);
+
     crash(c, 1);
     assert_int_equal(callmanager_devices(&c->nodes[1].cm, DEVICE_KIND_PHONE), 0);
     assert_int_equal(callmanager_calls(&c->nodes[1].cm), 0);
     assert_int_equal(c->nodes[1].cm.parties_n, 0);
+
     start(c, 1);
     keepalive(c, 1, 1, c->epochs[1]);
     assert_int_equal(last(c, MSG_STATION_RESET)->station_reset.reason, REASON_NOT_OWNER);
     free(c);
 }
 
-static void test_callmanager_device__it_stays_below_ten_megabytes(void **state)
+static void test_callmanager_device__the_callmanager_struct_stays_below_ten_megabytes(void **state)
 {
     (void)state;
     assert_true(sizeof(struct callmanager) < 10000000);
@@ -472,31 +522,31 @@ static void test_callmanager_device__it_stays_below_ten_megabytes(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_callmanager_device__registration_is_answered_only_after_its_commit),
-    cmocka_unit_test(test_callmanager_device__without_a_lease_it_refuses_and_acks),
-    cmocka_unit_test(test_callmanager_device__a_registration_of_unknown_fate_is_refused_as_that),
-    cmocka_unit_test(test_callmanager_device__nobody_is_served_before_service_up),
-    cmocka_unit_test(test_callmanager_device__an_old_epoch_is_told_to_reset),
-    cmocka_unit_test(test_callmanager_device__what_its_registry_knows_counts_before_it_is_told),
-    cmocka_unit_test(test_callmanager_device__a_standby_keepalive_is_acknowledged_anywhere),
-    cmocka_unit_test(test_callmanager_device__the_same_registration_twice_is_acknowledged_twice),
+    cmocka_unit_test(test_callmanager_device__without_a_lease_only_keepalives_are_accepted),
+    cmocka_unit_test(test_callmanager_device__a_failed_proposal_is_refused_with_its_reason),
+    cmocka_unit_test(test_callmanager_device__no_device_is_served_before_service_up_commits),
+    cmocka_unit_test(test_callmanager_device__a_keepalive_under_an_old_epoch_gets_a_reset),
+    cmocka_unit_test(test_callmanager_device__a_new_epoch_fences_before_the_change_is_notified),
+    cmocka_unit_test(test_callmanager_device__any_node_acknowledges_a_standby_keepalive),
+    cmocka_unit_test(test_callmanager_device__a_duplicate_registration_is_acknowledged_again),
     cmocka_unit_test(test_callmanager_device__an_older_counter_is_refused),
-    cmocka_unit_test(test_callmanager_device__a_stranger_may_not_speak_for_a_device),
-    cmocka_unit_test(test_callmanager_device__more_than_the_rate_are_throttled),
-    cmocka_unit_test(test_callmanager_device__who_waits_registers_in_his_turn),
+    cmocka_unit_test(test_callmanager_device__a_device_outside_the_senders_fleet_is_refused),
+    cmocka_unit_test(test_callmanager_device__registrations_above_the_rate_are_throttled),
+    cmocka_unit_test(test_callmanager_device__throttled_phones_register_in_order_of_arrival),
     cmocka_unit_test(test_callmanager_device__the_old_owner_drops_its_session),
-    cmocka_unit_test(test_callmanager_device__what_it_owns_without_a_session_it_gives_back),
+    cmocka_unit_test(test_callmanager_device__a_device_registered_without_a_session_is_released),
     cmocka_unit_test(test_callmanager_device__missed_keepalives_release_a_device),
-    cmocka_unit_test(test_callmanager_device__a_late_loop_is_nobodys_missed_keepalive),
-    cmocka_unit_test(test_callmanager_device__unregister_leaves_the_registry),
-    cmocka_unit_test(test_callmanager_device__fall_back_lets_few_go_at_a_time),
-    cmocka_unit_test(test_callmanager_device__fall_back_is_a_policy),
-    cmocka_unit_test(test_callmanager_device__a_traveller_that_does_not_arrive_frees_its_place),
-    cmocka_unit_test(test_callmanager_device__a_traveller_is_not_rung_until_it_would_be_back),
-    cmocka_unit_test(test_callmanager_device__a_gateway_that_was_let_go_takes_no_new_call),
+    cmocka_unit_test(test_callmanager_device__a_stalled_loop_counts_no_missed_keepalives),
+    cmocka_unit_test(test_callmanager_device__unregister_clears_the_owner_in_the_registry),
+    cmocka_unit_test(test_callmanager_device__fallback_queue_limits_concurrent_fall_backs),
+    cmocka_unit_test(test_callmanager_device__fall_back_follows_the_configured_policy),
+    cmocka_unit_test(test_callmanager_device__an_expired_fall_back_frees_its_slot),
+    cmocka_unit_test(test_callmanager_device__a_moving_phone_rings_only_after_its_move_expires),
+    cmocka_unit_test(test_callmanager_device__a_draining_gateway_takes_no_new_call),
     cmocka_unit_test(test_callmanager_device__a_preserved_report_waits_until_the_owner_is_down),
-    cmocka_unit_test(test_callmanager_device__a_crash_forgets_everything),
-    cmocka_unit_test(test_callmanager_device__it_stays_below_ten_megabytes),
-    cmocka_unit_test(test_callmanager_device__registrations_beyond_the_limit_stand_in_line),
+    cmocka_unit_test(test_callmanager_device__a_crash_drops_all_sessions_and_calls),
+    cmocka_unit_test(test_callmanager_device__the_callmanager_struct_stays_below_ten_megabytes),
+    cmocka_unit_test(test_callmanager_device__registrations_over_the_proposal_limit_are_queued),
 };
 
 UNIT_MAIN(tests);

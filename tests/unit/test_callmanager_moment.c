@@ -1,5 +1,5 @@
-/* The worst moments: something is on its way between two nodes when one of them, or the session
- * between them, goes. Nobody may be left in a call that is over. */
+/* Races: a message is in flight between two nodes when one of them crashes or their session is
+ * lost. No leg may be left behind in a call that has ended. */
 #include "node/base/rand.h"
 #include "tests/unit/callmanager_fixture.h"
 
@@ -15,7 +15,7 @@ static struct cluster *spread(void)
     return c;
 }
 
-/* Press a key and deliver nothing. */
+/* Press a key, but leave the resulting mesh messages undelivered. */
 static void press_only(struct cluster *c, uint32_t device, struct call_id call, enum key key)
 {
     static struct msg m;
@@ -29,7 +29,7 @@ static void check_free(struct cluster *c, uint32_t device)
 {
     const struct callmanager *cm = &c->nodes[c->owners[device]].cm;
     assert_int_equal(cm->devices[device].parties, 0);
-    assert_int_equal(device_free(cm, (struct device_id){device}), REASON_NONE);
+    assert_int_equal(device_may_ring(cm, (struct device_id){device}), REASON_NONE);
 }
 
 static void check_no_calls(const struct cluster *c)
@@ -40,7 +40,7 @@ static void check_no_calls(const struct cluster *c)
     }
 }
 
-static uint32_t on_their_way(const struct cluster *c, enum msg_kind kind)
+static uint32_t in_flight(const struct cluster *c, enum msg_kind kind)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < c->letters_n; i++) {
@@ -51,25 +51,28 @@ static uint32_t on_their_way(const struct cluster *c, enum msg_kind kind)
 
 static void cut(struct cluster *c, uint16_t a, uint16_t b)
 {
-    c->letters_n = 0; /* what is on its way is lost with the session */
+    c->letters_n = 0; /* messages in flight are lost with the session */
     sdl(c, a, b, false);
     settle(c);
 }
 
-static void test_callmanager_moment__a_hang_up_on_its_way_to_a_dead_owner_ends_the_leg(void **state)
+static void test_callmanager_moment__a_hang_up_in_flight_to_a_lost_owner_ends_the_leg(void **state)
 {
     (void)state;
     for (int crashes = 0; crashes <= 1; crashes++) {
         struct cluster *c = spread();
         struct call_id call = talk(c, 1, 11);
+
         press_only(c, 11, call, KEY_HANGUP);
         assert_int_equal(c->letters_n, 1);
+
         if (crashes) {
             c->letters_n = 0;
             crash(c, 1);
         } else {
             cut(c, 1, 2);
         }
+
         check_leg(c, 11, LEG_ENDED, REASON_HUNG_UP, 0);
         check_free(c, 11);
         assert_int_equal(heard(c, 11, DEVICE_EVENT_DISCONNECTED)->reason, REASON_HUNG_UP);
@@ -77,17 +80,20 @@ static void test_callmanager_moment__a_hang_up_on_its_way_to_a_dead_owner_ends_t
     }
 }
 
-static void test_callmanager_moment__another_key_on_its_way_leaves_the_call_preserved(void **state)
+static void test_callmanager_moment__a_lost_feature_key_leaves_the_call_preserved(void **state)
 {
     (void)state;
     static const enum key keys[] = {KEY_HOLD, KEY_TRANSFER, KEY_CONFERENCE};
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         struct cluster *c = spread();
         struct call_id call = talk(c, 1, 11);
+
         press_only(c, 11, call, keys[i]);
         cut(c, 1, 2);
+
         check_leg(c, 11, LEG_CONNECTED, REASON_PRESERVED, 1);
         check_leg(c, 1, LEG_CONNECTED, REASON_PRESERVED, 11);
+
         assert_int_equal(press(c, 11, call, KEY_HANGUP, ""), REASON_NONE);
         assert_int_equal(press(c, 1, call, KEY_HANGUP, ""), REASON_NONE);
         check_no_calls(c);
@@ -95,7 +101,7 @@ static void test_callmanager_moment__another_key_on_its_way_leaves_the_call_pres
     }
 }
 
-static void test_callmanager_moment__who_leaves_a_preserved_conference_is_out_of_it(void **state)
+static void test_callmanager_moment__a_party_can_hang_up_a_preserved_conference(void **state)
 {
     (void)state;
     struct cluster *c = spread();
@@ -103,28 +109,30 @@ static void test_callmanager_moment__who_leaves_a_preserved_conference_is_out_of
     assert_int_equal(press(c, 11, first, KEY_CONFERENCE, "1021"), REASON_NONE);
     assert_int_equal(press(c, 21, call_of(c, 21), KEY_ANSWER, ""), REASON_NONE);
     assert_int_equal(press(c, 11, call_of(c, 11), KEY_CONFERENCE_COMPLETE, ""), REASON_NONE);
+
     crash(c, 2);
     assert_int_equal(c->legs[21].reason, REASON_PRESERVED);
     assert_int_equal(press(c, 21, first, KEY_HOLD, ""), REASON_PRESERVED);
+
     assert_int_equal(press(c, 21, first, KEY_HANGUP, ""), REASON_NONE);
     assert_int_equal(c->legs[21].state, LEG_ENDED);
     check_free(c, 21);
-    /* The owner of the call knows it too, and has nothing left when the last one goes. */
+
+    /* The call's owner removed that leg too, and frees the call when the last party hangs up. */
     assert_int_equal(c->nodes[1].cm.parties_n, 1);
     assert_int_equal(press(c, 1, first, KEY_HANGUP, ""), REASON_NONE);
     check_no_calls(c);
     free(c);
 }
 
-static void test_callmanager_moment__a_preserved_leg_ends_though_its_owner_knows_no_call(
-    void **state)
+static void test_callmanager_moment__a_preserved_leg_ends_if_its_owner_forgot_the_call(void **state)
 {
     (void)state;
-    /* The session came back, or the owner began anew: it does not know the call any more. */
-    for (int anew = 0; anew <= 1; anew++) {
+    /* After the session returns, or the owner restarts, the owner no longer knows this leg. */
+    for (int restarts = 0; restarts <= 1; restarts++) {
         struct cluster *c = spread();
         struct call_id call = talk(c, 1, 11);
-        if (anew) {
+        if (restarts) {
             crash(c, 1);
             start(c, 1);
         } else {
@@ -132,6 +140,7 @@ static void test_callmanager_moment__a_preserved_leg_ends_though_its_owner_knows
             sdl(c, 1, 2, true);
             settle(c);
         }
+
         assert_int_equal(c->legs[11].reason, REASON_PRESERVED);
         assert_int_equal(press(c, 11, call, KEY_HANGUP, ""), REASON_NONE);
         check_leg(c, 11, LEG_ENDED, REASON_HUNG_UP, 0);
@@ -140,20 +149,23 @@ static void test_callmanager_moment__a_preserved_leg_ends_though_its_owner_knows
     }
 }
 
-static void test_callmanager_moment__a_call_waits_out_a_cut_from_its_route_point(void **state)
+static void test_callmanager_moment__a_queued_call_is_offered_again_after_a_reconnect(void **state)
 {
     (void)state;
     struct cluster *c = spread();
     hold_route_point(c, 2);
     dial(c, 1, 1, "8000", "");
     struct call_id call = call_of(c, 1);
+
     cut(c, 1, 2);
     assert_int_equal(c->legs[1].state, LEG_QUEUED);
     tick(c, 1000);
+
     uint32_t before = c->log_n;
     sdl(c, 1, 2, true);
     settle(c);
-    /* It is offered there again. */
+
+    /* The call is offered at the route point again. */
     bool offered = false;
     for (uint32_t i = before; i < c->log_n; i++) {
         const struct msg *m = &c->log[i].msg;
@@ -162,37 +174,43 @@ static void test_callmanager_moment__a_call_waits_out_a_cut_from_its_route_point
                    call_id_eq(m->sdl_event.event.call, call));
     }
     assert_true(offered);
+
     assert_int_equal(cti(c, 3, ROUTE_POINT, call, KEY_ROUTE, "1021"), REASON_NONE);
     check_leg(c, 21, LEG_RINGING, REASON_NONE, 0);
     free(c);
 }
 
-static void test_callmanager_moment__a_route_point_refused_by_its_node_is_tried_again_later(
-    void **state)
+static void test_callmanager_moment__a_refused_route_point_offer_is_retried_later(void **state)
 {
     (void)state;
-    /* The two replicas do not agree yet who holds it. */
+    /* Node 2 refuses the offers, as if its replica did not yet show it as the route point's
+     * owner. */
     struct cluster *c = spread();
     hold_route_point(c, 2);
+
     static struct msg m;
     m.kind = MSG_STATION_DIAL;
     m.station_dial = (struct msg_station_dial){
         .device = {1}, .epoch = c->epochs[1], .line = 1, .number = "8000"};
     station(c, 1, &m);
     struct call_id call = call_of(c, 1);
+
     for (int i = 0; i < 10; i++) {
-        assert_int_equal(on_their_way(c, MSG_SDL_OFFER), 1);
+        assert_int_equal(in_flight(c, MSG_SDL_OFFER), 1);
         c->letters_n = 0;
         m.kind = MSG_SDL_GONE;
         m.sdl_gone = (struct msg_sdl_gone){
             .call = call, .device = {ROUTE_POINT}, .reason = REASON_UNREGISTERED};
         callmanager_message(&c->nodes[1].cm, c->now, LINK_SDL, (struct proc_id){2}, &m);
-        assert_int_equal(on_their_way(c, MSG_SDL_OFFER),
-                         0); /* not at once: they would go round and round */
+
+        /* An immediate retry would make the two nodes loop. */
+        assert_int_equal(in_flight(c, MSG_SDL_OFFER), 0);
         assert_int_equal(c->legs[1].state, LEG_QUEUED);
+
         c->now = instant_add(c->now, duration_ms(60));
         callmanager_tick(&c->nodes[1].cm, c->now);
     }
+
     settle(c);
     assert_true(call_id_eq(heard(c, ROUTE_POINT, DEVICE_EVENT_OFFERED)->call, call));
     free(c);
@@ -204,6 +222,7 @@ static void test_callmanager_moment__a_ringing_phone_that_moves_ends_the_call_on
     struct cluster *c = spread();
     dial(c, 1, 1, "1011", "");
     check_leg(c, 11, LEG_RINGING, REASON_NONE, 0);
+
     put(c, 3, 11);
     check_leg(c, 1, LEG_ENDED, REASON_UNREGISTERED, 0);
     check_free(c, 11);
@@ -211,18 +230,19 @@ static void test_callmanager_moment__a_ringing_phone_that_moves_ends_the_call_on
     free(c);
 }
 
-static void test_callmanager_moment__an_answer_on_its_way_from_a_phone_that_moved_is_late(
-    void **state)
+static void test_callmanager_moment__a_late_answer_from_a_phone_that_moved_is_ignored(void **state)
 {
     (void)state;
     struct cluster *c = spread();
     dial(c, 1, 1, "1011", "");
     struct call_id call = call_of(c, 1);
-    press_only(c, 11, call, KEY_ANSWER); /* to node 1, not delivered yet */
+
+    press_only(c, 11, call, KEY_ANSWER); /* addressed to node 1, and held back */
     static struct letter key;
     key = c->letters[0];
     c->letters_n = 0;
     put(c, 3, 11);
+
     callmanager_message(&c->nodes[1].cm, c->now, LINK_SDL, (struct proc_id){2}, &key.msg);
     settle(c);
     check_leg(c, 1, LEG_ENDED, REASON_UNREGISTERED, 0);
@@ -230,8 +250,7 @@ static void test_callmanager_moment__an_answer_on_its_way_from_a_phone_that_move
     free(c);
 }
 
-static void test_callmanager_moment__a_transfer_completed_as_a_node_dies_leaves_nobody_behind(
-    void **state)
+static void test_callmanager_moment__a_crash_while_a_transfer_completes_leaks_no_leg(void **state)
 {
     (void)state;
     for (uint16_t dead = 1; dead <= 3; dead++) {
@@ -240,10 +259,12 @@ static void test_callmanager_moment__a_transfer_completed_as_a_node_dies_leaves_
         assert_int_equal(press(c, 11, first, KEY_TRANSFER, "1021"), REASON_NONE);
         struct call_id second = call_of(c, 21);
         assert_int_equal(press(c, 21, second, KEY_ANSWER, ""), REASON_NONE);
+
         press_only(c, 11, second, KEY_TRANSFER_COMPLETE);
         crash(c, dead);
         settle(c);
-        /* Whoever still has a leg can end it, and then nothing is left. */
+
+        /* Every phone that still has a leg can hang up, after which no leg or call remains. */
         for (uint32_t device = 1; device <= 21; device += 10) {
             uint16_t server = c->owners[device];
             for (int i = 0; i < 2 && server != dead; i++) {
@@ -254,6 +275,7 @@ static void test_callmanager_moment__a_transfer_completed_as_a_node_dies_leaves_
                 }
             }
         }
+
         for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
             if (n != dead) {
                 assert_int_equal(c->nodes[n].cm.parties_n, 0);
@@ -264,12 +286,12 @@ static void test_callmanager_moment__a_transfer_completed_as_a_node_dies_leaves_
     }
 }
 
-/* ---- Whatever happens ---- */
+/* ---- Random calls and faults ---- */
 
 #define DEVICES 12u
 
-/* What is on its way between two nodes is lost with their session. */
-static void lose(struct cluster *c, uint16_t a, uint16_t b)
+/* Drop the messages in flight between two nodes, as the loss of their session does. */
+static void drop_in_flight(struct cluster *c, uint16_t a, uint16_t b)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < c->letters_n; i++) {
@@ -295,8 +317,8 @@ static void deliver_some(struct cluster *c, struct rand_state *r)
     }
 }
 
-/* What a person does with a phone: dial, or press any key on any of its legs. */
-static void live(struct cluster *c, struct rand_state *r)
+/* A random phone dials, or presses a random key on one of its legs. */
+static void random_key(struct cluster *c, struct rand_state *r)
 {
     static struct msg m;
     uint32_t device = 1 + (uint32_t)rand_below(r, DEVICES);
@@ -304,14 +326,17 @@ static void live(struct cluster *c, struct rand_state *r)
     if (!c->nodes[server].alive) {
         return;
     }
+
     struct callmanager *cm = &c->nodes[server].cm;
     uint32_t leg = cm->devices[device].parties;
     if (leg != 0 && cm->parties[leg].next != 0 && rand_below(r, 2) == 0) {
         leg = cm->parties[leg].next;
     }
+
     char number[NUMBER_LEN];
     snprintf(number, sizeof number, "%u",
              rand_below(r, 6) == 0 ? 8000u : 1001u + (unsigned)rand_below(r, DEVICES));
+
     if (leg == 0 || rand_below(r, 8) == 0) {
         m.kind = MSG_STATION_DIAL;
         m.station_dial = (struct msg_station_dial){
@@ -329,8 +354,8 @@ static void live(struct cluster *c, struct rand_state *r)
     station(c, server, &m);
 }
 
-/* CTI sends a call that waits at the route point somewhere. */
-static void route(struct cluster *c, struct rand_state *r)
+/* Route a call that waits at the route point to a random phone. */
+static void random_route(struct cluster *c, struct rand_state *r)
 {
     static struct msg m;
     uint16_t node = 1 + (uint16_t)rand_below(r, FIXTURE_NODES);
@@ -339,6 +364,7 @@ static void route(struct cluster *c, struct rand_state *r)
     if (!c->nodes[node].alive || leg == 0) {
         return;
     }
+
     m.kind = MSG_SDL_REQUEST;
     m.sdl_request = (struct msg_sdl_request){
         .id = 1, .device = {ROUTE_POINT}, .call = cm->parties[leg].call, .key = KEY_ROUTE};
@@ -352,7 +378,7 @@ static void crash_now(struct cluster *c, uint16_t node)
     callmanager_reset(&s->cm);
     s->alive = false;
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
-        lose(c, node, n);
+        drop_in_flight(c, node, n);
         if (n != node && c->nodes[n].alive && mesh_is_up(&c->nodes[n].cm, (struct proc_id){node})) {
             sdl(c, node, n, false);
         }
@@ -366,8 +392,8 @@ static void place(struct cluster *c, uint16_t node, uint32_t device)
     settle(c);
 }
 
-/* The registry serves what is left of a node that came back. */
-static void bring_back(struct cluster *c, uint16_t node)
+/* Deliver what is pending, then start a crashed node again. */
+static void restart(struct cluster *c, uint16_t node)
 {
     settle(c);
     start(c, node);
@@ -379,10 +405,11 @@ static void break_something(struct cluster *c, struct rand_state *r)
     uint16_t b = 1 + (uint16_t)((a + rand_below(r, FIXTURE_NODES - 1)) % FIXTURE_NODES);
     uint32_t device = 1 + (uint32_t)rand_below(r, DEVICES);
     bool both = c->nodes[a].alive && c->nodes[b].alive;
+
     switch (rand_below(r, 5)) {
     case 0:
         if (both && mesh_is_up(&c->nodes[a].cm, (struct proc_id){b})) {
-            lose(c, a, b);
+            drop_in_flight(c, a, b);
             sdl(c, a, b, false);
         }
         return;
@@ -395,7 +422,7 @@ static void break_something(struct cluster *c, struct rand_state *r)
         if (c->nodes[a].alive) {
             crash_now(c, a);
         } else {
-            bring_back(c, a);
+            restart(c, a);
         }
         return;
     case 3:
@@ -414,13 +441,13 @@ static void break_something(struct cluster *c, struct rand_state *r)
     }
 }
 
-/* Everything works again, and everybody hangs up. */
-static void calm_down(struct cluster *c)
+/* Restart all nodes and restore all sessions, then hang up every phone. */
+static void heal_and_hang_up(struct cluster *c)
 {
     settle(c);
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
         if (!c->nodes[n].alive) {
-            bring_back(c, n);
+            restart(c, n);
         }
         for (uint16_t k = (uint16_t)(n + 1); k <= FIXTURE_NODES; k++) {
             if (c->nodes[n].alive && c->nodes[k].alive &&
@@ -430,6 +457,7 @@ static void calm_down(struct cluster *c)
             }
         }
     }
+
     for (uint32_t device = 1; device <= DEVICES; device++) {
         uint16_t server = c->owners[device];
         if (!device_served(&c->nodes[server].cm, (struct device_id){device})) {
@@ -440,11 +468,12 @@ static void calm_down(struct cluster *c)
             (void)press(c, device, c->nodes[server].cm.parties[leg].call, KEY_HANGUP, "");
         }
     }
+
     tick(c, 60000);
     tick(c, 60000);
 }
 
-static void test_callmanager_moment__whatever_happens_nobody_stays_in_a_call(void **state)
+static void test_callmanager_moment__random_faults_leak_no_leg_or_call(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 100; seed++) {
@@ -454,14 +483,15 @@ static void test_callmanager_moment__whatever_happens_nobody_stays_in_a_call(voi
             put(c, (uint16_t)(1 + device % FIXTURE_NODES), device);
         }
         hold_route_point(c, 2);
+
         for (int step = 0; step < 400; step++) {
             uint64_t dice = rand_below(&r, 40);
             if (dice == 0) {
                 break_something(c, &r);
             } else if (dice < 4) {
-                route(c, &r);
+                random_route(c, &r);
             } else {
-                live(c, &r);
+                random_key(c, &r);
             }
             deliver_some(c, &r);
             if (c->letters_n > QUEUE_MAX / 2 || c->proposals_n > QUEUE_MAX / 2) {
@@ -469,7 +499,8 @@ static void test_callmanager_moment__whatever_happens_nobody_stays_in_a_call(voi
             }
             c->log_n = 0;
         }
-        calm_down(c);
+
+        heal_and_hang_up(c);
         for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
             if (c->nodes[n].cm.parties_n != 0 || callmanager_calls(&c->nodes[n].cm) != 0) {
                 fail_msg("seed %u: %u legs and %u calls are left at node %u", (unsigned)seed,
@@ -481,18 +512,16 @@ static void test_callmanager_moment__whatever_happens_nobody_stays_in_a_call(voi
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_callmanager_moment__a_hang_up_on_its_way_to_a_dead_owner_ends_the_leg),
-    cmocka_unit_test(test_callmanager_moment__another_key_on_its_way_leaves_the_call_preserved),
-    cmocka_unit_test(test_callmanager_moment__who_leaves_a_preserved_conference_is_out_of_it),
-    cmocka_unit_test(test_callmanager_moment__a_preserved_leg_ends_though_its_owner_knows_no_call),
-    cmocka_unit_test(test_callmanager_moment__a_call_waits_out_a_cut_from_its_route_point),
-    cmocka_unit_test(
-        test_callmanager_moment__a_route_point_refused_by_its_node_is_tried_again_later),
+    cmocka_unit_test(test_callmanager_moment__a_hang_up_in_flight_to_a_lost_owner_ends_the_leg),
+    cmocka_unit_test(test_callmanager_moment__a_lost_feature_key_leaves_the_call_preserved),
+    cmocka_unit_test(test_callmanager_moment__a_party_can_hang_up_a_preserved_conference),
+    cmocka_unit_test(test_callmanager_moment__a_preserved_leg_ends_if_its_owner_forgot_the_call),
+    cmocka_unit_test(test_callmanager_moment__a_queued_call_is_offered_again_after_a_reconnect),
+    cmocka_unit_test(test_callmanager_moment__a_refused_route_point_offer_is_retried_later),
     cmocka_unit_test(test_callmanager_moment__a_ringing_phone_that_moves_ends_the_call_once),
-    cmocka_unit_test(test_callmanager_moment__an_answer_on_its_way_from_a_phone_that_moved_is_late),
-    cmocka_unit_test(
-        test_callmanager_moment__a_transfer_completed_as_a_node_dies_leaves_nobody_behind),
-    cmocka_unit_test(test_callmanager_moment__whatever_happens_nobody_stays_in_a_call),
+    cmocka_unit_test(test_callmanager_moment__a_late_answer_from_a_phone_that_moved_is_ignored),
+    cmocka_unit_test(test_callmanager_moment__a_crash_while_a_transfer_completes_leaks_no_leg),
+    cmocka_unit_test(test_callmanager_moment__random_faults_leak_no_leg_or_call),
 };
 
 UNIT_MAIN(tests);

@@ -33,7 +33,11 @@ static struct instant at(int64_t ms)
 static void link(struct proc_id node, int64_t ms, bool up)
 {
     station_env_link(&env, at(ms), node, up);
-    (up ? gateway_link_up : gateway_link_down)(&g, &env, at(ms), node);
+    if (up) {
+        gateway_link_up(&g, &env, at(ms), node);
+    } else {
+        gateway_link_down(&g, &env, at(ms), node);
+    }
 }
 
 static void deliver(struct proc_id from, int64_t ms, enum msg_kind kind)
@@ -70,6 +74,7 @@ static void setup(void)
     station_env_init(&env, &topology, &w.world, (struct incarnation){1});
     env.ended = on_ended;
     ended = 0;
+
     gateway_init(&g, &env, GATEWAY, channels, N);
     gateway_start(&g, &env, at(0));
     link(FAKE_SUB1, 1, true);
@@ -92,21 +97,24 @@ static void test_gateway__has_as_many_calls_as_channels(void **state)
 {
     (void)state;
     setup();
+
     for (int i = 0; i < N; i++) {
         assert_true(gateway_open(&g));
         assert_int_equal(gateway_call(&g, &env, at(10), "80001", "4911"), REASON_NONE);
     }
+
     assert_false(gateway_open(&g));
     assert_int_equal(gateway_call(&g, &env, at(10), "80001", "4911"), REASON_FULL);
 }
 
-static void test_gateway__a_caller_loses_patience(void **state)
+static void test_gateway__a_caller_hangs_up_after_waiting_too_long(void **state)
 {
     (void)state;
     setup();
     assert_int_equal(gateway_call(&g, &env, at(10), "80001", "4911"), REASON_NONE);
     call(FAKE_SUB1, 11, 1, LEG_QUEUED, REASON_NONE);
     fake_world_forget(&w);
+
     gateway_tick(&g, &env, gateway_deadline(&g));
     const struct fake_sent *s = fake_world_next(&w);
     assert_non_null(s);
@@ -118,13 +126,14 @@ static void test_gateway__a_caller_loses_patience(void **state)
 }
 
 /* conforms: 14 */
-static void test_gateway__lost_it_registers_at_once_and_its_channels_live(void **state)
+static void test_gateway__after_a_loss_it_registers_at_once_and_preserves_its_calls(void **state)
 {
     (void)state;
     talking();
     assert_int_equal(gateway_call(&g, &env, at(30), "80001", "4912"), REASON_NONE);
     fake_world_forget(&w);
     uint32_t orders = w.orders_n;
+
     link(FAKE_SUB1, 100, false);
     const struct fake_sent *s = fake_world_next(&w);
     assert_non_null(s);
@@ -132,25 +141,28 @@ static void test_gateway__lost_it_registers_at_once_and_its_channels_live(void *
     assert_int_equal(s->peer.v, FAKE_SUB2.v);
     assert_int_equal(w.orders_n, orders);
     assert_true(channels[0].leg.preserved);
-    assert_int_equal(channels[1].leg.state, LEG_IDLE); /* dialling: dropped */
+    assert_int_equal(channels[1].leg.state, LEG_IDLE); /* the call in setup was dropped */
+
     accept(FAKE_SUB2, 101, 2);
-    assert_true(gateway_open(&g)); /* new calls beside the preserved one */
+    assert_true(gateway_open(&g)); /* it takes new calls beside the preserved one */
     assert_int_equal(channels[0].leg.state, LEG_CONNECTED);
 }
 
-static void test_gateway__a_preserved_channel_ends_without_a_word(void **state)
+static void test_gateway__a_preserved_channel_ends_without_sending_hangup(void **state)
 {
     (void)state;
     talking();
     link(FAKE_SUB1, 100, false);
     accept(FAKE_SUB2, 101, 2);
     fake_world_forget(&w);
+
     assert_true(gateway_deadline(&g).us <= at(100).us + topology.traffic.talk_mean.us * 3 / 2);
     gateway_tick(&g, &env, gateway_deadline(&g));
     const struct fake_sent *s;
     while ((s = fake_world_next(&w)) != NULL) {
         assert_int_not_equal(s->kind, MSG_STATION_KEY);
     }
+
     struct media_report r = {.device = GATEWAY, .call = {101}, .peer = PEER, .silent = true};
     if (ended == 0) {
         assert_true(gateway_media(&g, &env, at(9000), &r));
@@ -163,6 +175,7 @@ static void test_gateway__silence_ends_a_channel(void **state)
 {
     (void)state;
     talking();
+
     struct media_report r = {.device = GATEWAY, .call = {101}, .peer = PEER, .silent = true};
     assert_true(gateway_media(&g, &env, at(3000), &r));
     assert_int_equal(last.reason, REASON_MEDIA_LOST);
@@ -180,28 +193,32 @@ static void at_sub2_talking(void)
     fake_world_forget(&w);
 }
 
-static void test_gateway__drains_before_it_goes_home(void **state)
+static void test_gateway__drains_before_it_falls_back(void **state)
 {
     (void)state;
     at_sub2_talking();
+
     call(FAKE_SUB2, 3000, 1, LEG_ENDED, REASON_HUNG_UP);
     gateway_tick(&g, &env, at(4000));
     assert_int_equal(fake_world_next_of(&w, MSG_STATION_FALLBACK)->peer.v, FAKE_SUB2.v);
+
     assert_int_equal(gateway_call(&g, &env, at(4000), "80001", "4911"), REASON_NONE);
     call(FAKE_SUB2, 4001, 2, LEG_CONNECTED, REASON_NONE);
     m.station_fallback_answer = (struct msg_station_fallback_answer){.device = GATEWAY, .epoch = 2};
     deliver(FAKE_SUB2, 4002, MSG_STATION_FALLBACK_ANSWER);
     fake_world_forget(&w);
     gateway_tick(&g, &env, at(4002));
-    assert_null(fake_world_next(&w)); /* one call goes on */
+    assert_null(fake_world_next(&w)); /* one call is still up */
     assert_false(gateway_open(&g));
     assert_int_equal(gateway_call(&g, &env, at(4003), "80001", "4911"), REASON_BUSY);
+
     call(FAKE_SUB2, 5000, 2, LEG_ENDED, REASON_HUNG_UP);
     gateway_tick(&g, &env, gateway_deadline(&g));
     const struct fake_sent *s = fake_world_next(&w);
     assert_non_null(s);
     assert_int_equal(s->kind, MSG_STATION_REGISTER);
     assert_int_equal(s->peer.v, FAKE_SUB1.v);
+
     accept(FAKE_SUB1, 5001, 3);
     assert_true(gateway_open(&g));
     assert_int_equal(fake_world_events(&w, EVENT_DRAIN), 1);
@@ -209,32 +226,36 @@ static void test_gateway__drains_before_it_goes_home(void **state)
     assert_int_equal(fake_world_events(&w, EVENT_FALLBACK_ENDED), 0);
 }
 
-static void test_gateway__says_that_it_stays_if_its_home_is_gone_meanwhile(void **state)
+static void test_gateway__losing_the_target_cancels_the_fall_back(void **state)
 {
     (void)state;
     at_sub2_talking();
+
     gateway_tick(&g, &env, at(4000));
     m.station_fallback_answer = (struct msg_station_fallback_answer){.device = GATEWAY, .epoch = 2};
     deliver(FAKE_SUB2, 4002, MSG_STATION_FALLBACK_ANSWER);
     assert_int_equal(fake_world_events(&w, EVENT_DRAIN), 1);
+
     env.up[FAKE_SUB1.v] = false;
     gateway_link_down(&g, &env, at(4003), FAKE_SUB1);
     assert_int_equal(fake_world_events(&w, EVENT_FALLBACK_ENDED), 1);
     assert_true(gateway_open(&g));
 }
 
-static void test_gateway__under_steady_calls_it_still_goes_home(void **state)
+static void test_gateway__asks_to_fall_back_while_it_has_calls(void **state)
 {
     (void)state;
     at_sub2_talking();
+
     gateway_tick(&g, &env, at(4000));
     assert_non_null(fake_world_next_of(&w, MSG_STATION_FALLBACK));
 }
 
-static void test_gateway__a_call_that_is_not_known_any_more_is_hung_up(void **state)
+static void test_gateway__an_unknown_call_is_hung_up(void **state)
 {
     (void)state;
     setup();
+
     call(FAKE_SUB1, 50, 9, LEG_RINGBACK, REASON_NONE);
     const struct fake_sent *s = fake_world_next(&w);
     assert_non_null(s);
@@ -243,14 +264,14 @@ static void test_gateway__a_call_that_is_not_known_any_more_is_hung_up(void **st
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_gateway__has_as_many_calls_as_channels),
-    cmocka_unit_test(test_gateway__a_caller_loses_patience),
-    cmocka_unit_test(test_gateway__lost_it_registers_at_once_and_its_channels_live),
-    cmocka_unit_test(test_gateway__a_preserved_channel_ends_without_a_word),
+    cmocka_unit_test(test_gateway__a_caller_hangs_up_after_waiting_too_long),
+    cmocka_unit_test(test_gateway__after_a_loss_it_registers_at_once_and_preserves_its_calls),
+    cmocka_unit_test(test_gateway__a_preserved_channel_ends_without_sending_hangup),
     cmocka_unit_test(test_gateway__silence_ends_a_channel),
-    cmocka_unit_test(test_gateway__drains_before_it_goes_home),
-    cmocka_unit_test(test_gateway__says_that_it_stays_if_its_home_is_gone_meanwhile),
-    cmocka_unit_test(test_gateway__under_steady_calls_it_still_goes_home),
-    cmocka_unit_test(test_gateway__a_call_that_is_not_known_any_more_is_hung_up),
+    cmocka_unit_test(test_gateway__drains_before_it_falls_back),
+    cmocka_unit_test(test_gateway__losing_the_target_cancels_the_fall_back),
+    cmocka_unit_test(test_gateway__asks_to_fall_back_while_it_has_calls),
+    cmocka_unit_test(test_gateway__an_unknown_call_is_hung_up),
 };
 
 UNIT_MAIN(tests);

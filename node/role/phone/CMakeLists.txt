@@ -5,3 +5,4 @@ rehome_library(phone FLOOR 3
     USES base proto station)
 
 rehome_test(phone USES base proto station phone SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/fake_world.c)
+rehome_test(phone_fallback USES base proto station phone SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/fake_world.c)
