@@ -1,5 +1,6 @@
 #include "tests/unit/icm_pair.h"
 
+#include "node/base/minmax.h"
 #include "proto/codec.h"
 #include "proto/record.h"
 
@@ -14,7 +15,7 @@ static struct proc_id id_of(const struct pair *p, const struct pair_side *s)
     return s == &p->sides[0] ? PAIR_ICMA : PAIR_ICMB;
 }
 
-static struct pair *the_pair; /* the one that the worlds belong to */
+static struct pair *the_pair; /* for on_send, whose context is only a side */
 
 static struct pair_packed pack(const struct msg *msg)
 {
@@ -48,35 +49,40 @@ static bool is_pg(struct proc_id proc)
     return proc.v == PAIR_PGA.v || proc.v == PAIR_PGB.v;
 }
 
-static void hear(struct pair *p, struct proc_id from, struct proc_id to, const struct msg *msg)
+static void pg_receives(struct pair *p, struct proc_id from, struct proc_id to,
+                        const struct msg *msg)
 {
-    struct pair_heard heard = {.from = from, .to = to, .kind = msg->kind};
+    struct pair_received received = {.from = from, .to = to, .kind = msg->kind};
     if (msg->kind == MSG_ROUTE_ANSWER) {
-        heard.answer = msg->route_answer;
+        received.answer = msg->route_answer;
     } else if (msg->kind == MSG_PG_GRANT) {
-        heard.grant = msg->pg_grant;
+        received.grant = msg->pg_grant;
     } else if (msg->kind == MSG_PG_PATH) {
-        heard.open = msg->pg_path.open;
+        received.open = msg->pg_path.open;
     } else if (msg->kind == MSG_RECORD_ACK) {
-        heard.acked = msg->record_ack.outbox;
+        received.acked = msg->record_ack.outbox;
     }
-    ASSERT(p->heard_n < PAIR_HEARD_MAX);
-    p->heard[p->heard_n++] = heard;
+
+    ASSERT(p->received_n < PAIR_RECEIVED_MAX);
+    p->received[p->received_n++] = received;
 }
 
 static void on_send(void *context, enum link link, struct proc_id to, const struct msg *msg)
 {
     struct pair *p = the_pair;
     struct pair_side *s = context;
+
     if (is_pg(to)) {
         if (s->mds.linked[to.v]) {
-            hear(p, id_of(p, s), to, msg);
+            pg_receives(p, id_of(p, s), to, msg);
         }
         return;
     }
+
     if (!(link == LINK_PRIVATE ? p->private_up : p->visible_up) || !pair_of(p, to)->alive) {
         return;
     }
+
     ASSERT(p->mail_n < PAIR_MAIL_MAX);
     p->mail[p->mail_n++] =
         (struct pair_mail){.link = link, .from = id_of(p, s), .to = to, .msg = pack(msg)};
@@ -101,8 +107,9 @@ static bool is_row(const struct pair_side *s, uint32_t i)
     if (s->stored[i].kind != MSG_RECORD_TCD) {
         return false;
     }
+
     uint32_t key = call_key_of(&s->stored[i]);
-    for (uint32_t k = 0; k < i; k++) { /* the first of a key wins */
+    for (uint32_t k = 0; k < i; k++) { /* only the first row with a given key counts */
         if (s->stored[k].kind == MSG_RECORD_TCD && call_key_of(&s->stored[k]) == key) {
             return false;
         }
@@ -118,7 +125,7 @@ static void on_rows(void *context, struct world_rows *ret_rows)
         if (is_row(s, i)) {
             int64_t key = key_of(&s->stored[i]);
             int64_t *last = &ret_rows->last[key & 1];
-            *last = key > *last ? key : *last;
+            *last = max(*last, key);
             ret_rows->tcd++;
         }
     }
@@ -135,7 +142,8 @@ static bool on_row_after(void *context, int64_t after, const int64_t held[2], st
             *ret_msg = *unpack(&s->stored[i]);
         }
     }
-    s->served += best != INT64_MAX ? 1 : 0;
+
+    s->served += best != INT64_MAX;
     return best != INT64_MAX;
 }
 
@@ -144,9 +152,11 @@ void pair_make(struct pair *p)
     memset(p, 0, sizeof *p);
     the_pair = p;
     p->now.us = 1000000;
+
     struct topology *t = &p->topology;
     enum err err = topology_profile("lab", &t->timers);
     ASSERT(err == ERR_OK);
+
     t->procs_n = 5;
     t->procs[0] =
         (struct topology_proc){.name = "pga", .kind = PROC_PG, .side = SIDE_A, .pair = 5000};
@@ -155,6 +165,7 @@ void pair_make(struct pair *p)
     t->procs[2] = (struct topology_proc){.name = "icma", .kind = PROC_ICM, .side = SIDE_A};
     t->procs[3] = (struct topology_proc){.name = "icmb", .kind = PROC_ICM, .side = SIDE_B};
     t->procs[4] = (struct topology_proc){.name = "sub1", .kind = PROC_NODE};
+
     t->phones_n = 1;
     t->phones[0] = (struct topology_phones){.first = 2001, .count = 4};
     t->skills_n = 1;
@@ -167,9 +178,14 @@ void pair_make(struct pair *p)
 
 /* -- Time and links. -- */
 
+static bool can_commit(const struct pair_side *s)
+{
+    return s->alive && !s->holds_disk && s->durable_n < s->stored_n;
+}
+
 static void commit(struct pair *p, struct pair_side *s)
 {
-    if (s->alive && !s->holds_disk && s->durable_n < s->stored_n) {
+    if (can_commit(s)) {
         s->durable_n = s->stored_n;
         mds_stored(&s->mds, p->now, s->durable_n);
     }
@@ -180,10 +196,12 @@ static bool deliver(struct pair *p)
     if (p->mail_n == 0) {
         return false;
     }
+
     static struct pair_mail mail;
     mail = p->mail[0];
     p->mail_n--;
     memmove(&p->mail[0], &p->mail[1], p->mail_n * sizeof p->mail[0]);
+
     struct pair_side *to = pair_of(p, mail.to);
     if (to->alive) {
         static struct msg msg;
@@ -205,11 +223,7 @@ void pair_settle(struct pair *p)
         }
         commit(p, &p->sides[0]);
         commit(p, &p->sides[1]);
-        more = p->mail_n > 0 ||
-               (p->sides[0].alive && !p->sides[0].holds_disk &&
-                p->sides[0].durable_n < p->sides[0].stored_n) ||
-               (p->sides[1].alive && !p->sides[1].holds_disk &&
-                p->sides[1].durable_n < p->sides[1].stored_n);
+        more = p->mail_n > 0 || can_commit(&p->sides[0]) || can_commit(&p->sides[1]);
     }
 }
 
@@ -272,6 +286,7 @@ void pair_start_side(struct pair *p, struct proc_id side)
 {
     struct pair_side *s = pair_of(p, side);
     ASSERT(!s->alive);
+
     s->world = (struct world){.context = s,
                               .send = on_send,
                               .trace = on_trace,
@@ -281,6 +296,8 @@ void pair_start_side(struct pair *p, struct proc_id side)
     s->alive = true;
     s->stored_n = s->durable_n;
     mds_init(&s->mds, &p->topology, side, &s->world, PAIR_WALL_US + s->skew_us);
+
+    /* Restore the last durable message of each kind. */
     enum msg_kind kinds[] = {MSG_PG_GRANT, MSG_ROUTE_ANSWER, MSG_RECOVERY_HELD, MSG_RECOVERY_END};
     for (unsigned k = 0; k < 4; k++) {
         for (uint32_t i = s->durable_n; i > 0; i--) {
@@ -290,6 +307,7 @@ void pair_start_side(struct pair *p, struct proc_id side)
             }
         }
     }
+
     mds_start(&s->mds, p->now);
     pair_settle(p);
 }
@@ -299,8 +317,10 @@ void pair_start(struct pair *p)
     pair_make(p);
     pair_start_side(p, PAIR_ICMA);
     pair_start_side(p, PAIR_ICMB);
+
     pair_visible(p, true);
     pair_private(p, true);
+
     for (unsigned i = 0; i < 2; i++) {
         pair_link(p, PAIR_PGA, i == 0 ? PAIR_ICMA : PAIR_ICMB, true);
         pair_link(p, PAIR_PGB, i == 0 ? PAIR_ICMA : PAIR_ICMB, true);
@@ -316,9 +336,9 @@ void pair_kill(struct pair *p, struct proc_id side)
     both_links(p, LINK_PRIVATE, false);
 }
 
-/* -- What PG sides say and hear. -- */
+/* -- Messages from and to PG sides. -- */
 
-void pair_says(struct pair *p, struct proc_id pg, struct proc_id side, const struct msg *msg)
+void pair_send(struct pair *p, struct proc_id pg, struct proc_id side, const struct msg *msg)
 {
     mds_message(&pair_of(p, side)->mds, p->now, LINK_CONTROLLER, pg, msg);
     pair_settle(p);
@@ -331,7 +351,7 @@ void pair_hello(struct pair *p, struct proc_id pg, struct proc_id side, uint32_t
                                          .pair = 5000,
                                          .epoch = epoch,
                                          .wants_active = wants};
-    pair_says(p, pg, side, &msg);
+    pair_send(p, pg, side, &msg);
 }
 
 void pair_agent(struct pair *p, struct proc_id pg, struct proc_id side, uint32_t agent,
@@ -340,7 +360,7 @@ void pair_agent(struct pair *p, struct proc_id pg, struct proc_id side, uint32_t
     struct msg msg = {.kind = MSG_AGENT_UPDATE};
     msg.agent_update =
         (struct msg_agent_update){.epoch = PAIR_EPOCH, .agent = {agent}, .state = state};
-    pair_says(p, pg, side, &msg);
+    pair_send(p, pg, side, &msg);
 }
 
 void pair_route(struct pair *p, struct proc_id pg, struct proc_id side, uint64_t call)
@@ -349,7 +369,7 @@ void pair_route(struct pair *p, struct proc_id pg, struct proc_id side, uint64_t
     msg.route_request =
         (struct msg_route_request){.epoch = PAIR_EPOCH, .request = call, .call = {call}};
     snprintf(msg.route_request.dialled, sizeof msg.route_request.dialled, "80001");
-    pair_says(p, pg, side, &msg);
+    pair_send(p, pg, side, &msg);
 }
 
 void pair_record(struct pair *p, struct proc_id pg, struct proc_id side, uint32_t key,
@@ -365,14 +385,14 @@ void pair_record(struct pair *p, struct proc_id pg, struct proc_id side, uint32_
                                              .disposition = 13,
                                              .agent = {5001},
                                              .device = {1}};
-    pair_says(p, pg, side, &msg);
+    pair_send(p, pg, side, &msg);
 }
 
-const struct pair_heard *pair_last(const struct pair *p, struct proc_id to, enum msg_kind kind)
+const struct pair_received *pair_last(const struct pair *p, struct proc_id to, enum msg_kind kind)
 {
-    for (uint32_t i = p->heard_n; i > 0; i--) {
-        if (p->heard[i - 1].to.v == to.v && p->heard[i - 1].kind == kind) {
-            return &p->heard[i - 1];
+    for (uint32_t i = p->received_n; i > 0; i--) {
+        if (p->received[i - 1].to.v == to.v && p->received[i - 1].kind == kind) {
+            return &p->received[i - 1];
         }
     }
     return NULL;

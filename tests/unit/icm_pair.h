@@ -1,5 +1,5 @@
-/* icm_pair: two sides of a central controller in one test: links that can be cut, disks that forget
- * what was not committed, and a clock that the test moves. */
+/* icm_pair: both sides of a central controller in one test, with links that can be cut, disks that
+ * lose uncommitted writes, and a clock that the test advances. */
 #ifndef TESTS_UNIT_ICM_PAIR_H
 #define TESTS_UNIT_ICM_PAIR_H
 
@@ -13,11 +13,11 @@
 #define PAIR_ICMA ((struct proc_id){3})
 #define PAIR_ICMB ((struct proc_id){4})
 
-#define PAIR_MAIL_MAX   512
-#define PAIR_STORED_MAX 2048
-#define PAIR_HEARD_MAX  512
-#define PAIR_WALL_US    INT64_C(1700000000000000)
-#define PAIR_EPOCH      2 /* that side A grants first */
+#define PAIR_MAIL_MAX     512
+#define PAIR_STORED_MAX   2048
+#define PAIR_RECEIVED_MAX 512
+#define PAIR_WALL_US      INT64_C(1700000000000000)
+#define PAIR_EPOCH        2 /* that side A grants first */
 
 /* A message as bytes: a struct msg is large. */
 struct pair_packed {
@@ -26,7 +26,7 @@ struct pair_packed {
     uint8_t bytes[384];
 };
 
-/* What one side is in the test. */
+/* One controller side with its fake disk. */
 struct pair_side {
     struct mds mds;
     struct world world;
@@ -34,7 +34,7 @@ struct pair_side {
     bool alive, holds_disk; /* holds_disk: nothing becomes durable */
     uint32_t stored_n, durable_n;
     struct pair_packed stored[PAIR_STORED_MAX];
-    uint32_t served; /* rows that were read back */
+    uint32_t served; /* rows read from its disk for the peer's recovery */
 };
 
 struct pair_mail {
@@ -43,7 +43,7 @@ struct pair_mail {
     struct pair_packed msg;
 };
 
-struct pair_heard {
+struct pair_received {
     struct proc_id from, to;
     enum msg_kind kind;
     struct msg_route_answer answer; /* of a ROUTE_ANSWER */
@@ -57,11 +57,11 @@ struct pair {
     struct instant now;
     struct pair_side sides[2];
     bool private_up, visible_up;
-    uint32_t wrong_sums; /* so many of the next state transfers end with a wrong checksum */
+    uint32_t wrong_sums; /* this many of the next state transfers get a wrong checksum */
     uint32_t mail_n;
     struct pair_mail mail[PAIR_MAIL_MAX];
-    uint32_t heard_n;
-    struct pair_heard heard[PAIR_HEARD_MAX]; /* what PG sides were told */
+    uint32_t received_n;
+    struct pair_received received[PAIR_RECEIVED_MAX]; /* the messages that PG sides received */
 };
 
 void pair_make(struct pair *p);
@@ -69,19 +69,20 @@ struct pair_side *pair_of(struct pair *p, struct proc_id side);
 /* Both sides start with all links up, and both PG sides linked to both. */
 void pair_start(struct pair *p);
 void pair_start_side(struct pair *p, struct proc_id side);
-/* It dies: what was not durable is gone. The links of the other one go down. */
+/* Kill a side: it loses the writes that were not durable, and the other side's links to it go
+ * down. */
 void pair_kill(struct pair *p, struct proc_id side);
 void pair_private(struct pair *p, bool up);
 void pair_visible(struct pair *p, bool up);
 void pair_link(struct pair *p, struct proc_id pg, struct proc_id side, bool up);
-/* A PG side says something to a side; everything that follows from it happens. */
-void pair_says(struct pair *p, struct proc_id pg, struct proc_id side, const struct msg *msg);
-/* Deliver what is on its way and commit what is stored, until nothing happens any more. */
+/* Send a message from a PG side to a controller side, and settle. */
+void pair_send(struct pair *p, struct proc_id pg, struct proc_id side, const struct msg *msg);
+/* Deliver all messages and commit all writes, until none are left. */
 void pair_settle(struct pair *p);
-/* Time passes, in heartbeats, for all who live and are not `asleep`. */
+/* Advance the clock in steps of 50 ms, ticking every live side except `asleep`. */
 void pair_pass(struct pair *p, uint32_t ms, struct proc_id asleep);
-/* The last of a kind that `to` heard; NULL: none. */
-const struct pair_heard *pair_last(const struct pair *p, struct proc_id to, enum msg_kind kind);
+/* The last message of a kind that the PG side `to` received; NULL: none. */
+const struct pair_received *pair_last(const struct pair *p, struct proc_id to, enum msg_kind kind);
 
 void pair_hello(struct pair *p, struct proc_id pg, struct proc_id side, uint32_t epoch, bool wants);
 void pair_agent(struct pair *p, struct proc_id pg, struct proc_id side, uint32_t agent,

@@ -1,4 +1,4 @@
-/* icm_world: a world for tests of the central controller: remembers what it was asked for. */
+/* icm_world: a world for tests of the central controller; it records sends, stores and traces. */
 #ifndef TESTS_UNIT_ICM_WORLD_H
 #define TESTS_UNIT_ICM_WORLD_H
 
@@ -73,10 +73,11 @@ static const struct world world = {
 /* pga and pgb are pair 5000; agents 5001..5004 on 2001..2004 of skill 0; 80001 goes to skill 0. */
 static inline void cluster_make(void)
 {
-    seen.sent_n = seen.stored_n = seen.events_n = 0; /* the arrays have 200 MB */
+    seen.sent_n = seen.stored_n = seen.events_n = 0; /* do not clear the arrays: they take 200 MB */
     memset(&cluster, 0, sizeof cluster);
     enum err err = topology_profile("lab", &cluster.timers);
     ASSERT(err == ERR_OK);
+
     cluster.procs_n = 4;
     cluster.procs[0] =
         (struct topology_proc){.name = "pga", .kind = PROC_PG, .side = SIDE_A, .pair = 5000};
@@ -84,6 +85,7 @@ static inline void cluster_make(void)
         (struct topology_proc){.name = "pgb", .kind = PROC_PG, .side = SIDE_B, .pair = 5000};
     cluster.procs[2] = (struct topology_proc){.name = "icma", .kind = PROC_ICM, .side = SIDE_A};
     cluster.procs[3] = (struct topology_proc){.name = "sub1", .kind = PROC_NODE};
+
     cluster.phones_n = 1;
     cluster.phones[0] = (struct topology_phones){.first = 2001, .count = 4};
     cluster.skills_n = 1;
@@ -110,7 +112,7 @@ static inline uint32_t traced(enum event_kind kind)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < seen.events_n; i++) {
-        n += seen.events[i].kind == kind ? 1 : 0;
+        n += seen.events[i].kind == kind;
     }
     return n;
 }

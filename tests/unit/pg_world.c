@@ -14,15 +14,18 @@ struct context {
 };
 
 static struct context contexts[2];
-/* What the fake CTI Managers say of a device. */
+/* The state of each device, as the fake CTI Managers report it. */
 static bool in_service[64];
 static uint32_t epochs[64];
-/* Calls that a snapshot tells: by device. */
-static uint64_t living[64];
+/* The live call of each device, for snapshots. */
+static uint64_t live_calls[64];
 
 static int side_of(struct proc_id proc)
 {
-    return proc.v == PG_WORLD_A.v ? 0 : proc.v == PG_WORLD_B.v ? 1 : -1;
+    if (proc.v == PG_WORLD_A.v) {
+        return 0;
+    }
+    return proc.v == PG_WORLD_B.v ? 1 : -1;
 }
 
 static void push(struct pg_world *w, enum link link, struct proc_id from, struct proc_id to,
@@ -38,18 +41,30 @@ static void push(struct pg_world *w, enum link link, struct proc_id from, struct
     memcpy(item->msg, msg, sizeof *msg);
 }
 
-static void note_said(struct pg_world_side *s, struct instant now, struct proc_id to,
+static void note_sent(struct pg_world_side *s, struct instant now, struct proc_id to,
                       const struct msg *msg)
 {
-    struct pg_world_said said = {.kind = msg->kind, .to = to, .at = now};
+    struct pg_world_sent sent = {.kind = msg->kind, .to = to, .at = now};
     if (msg->kind == MSG_PG_HELLO) {
-        said.hello = msg->pg_hello;
+        sent.hello = msg->pg_hello;
     } else if (record_is(msg->kind)) {
-        said.outbox = record_outbox(msg);
+        sent.outbox = record_outbox(msg);
     }
-    if (s->said_n < PG_WORLD_SAID) {
-        s->said[s->said_n++] = said;
+
+    if (s->sent_n < PG_WORLD_SENT) {
+        s->sent[s->sent_n++] = sent;
     }
+}
+
+static bool link_is_up(const struct pg_world *w, int side, enum link link)
+{
+    if (link == LINK_PRIVATE) {
+        return w->private_up && w->sides[1 - side].alive;
+    }
+    if (link == LINK_JTAPI) {
+        return w->sides[side].cti_up;
+    }
+    return link != LINK_CONTROLLER || w->controller_linked[side];
 }
 
 static void on_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
@@ -58,17 +73,15 @@ static void on_send(void *context, enum link link, struct proc_id peer, const st
     struct pg_world *w = c->w;
     ASSERT(msg_allowed(msg->kind, link));
     struct pg_world_side *s = &w->sides[c->side];
-    bool up = link == LINK_PRIVATE      ? w->private_up && w->sides[1 - c->side].alive
-              : link == LINK_JTAPI      ? s->cti_up
-              : link == LINK_CONTROLLER ? w->controller_linked[c->side]
-                                        : true;
+
     if (link == LINK_JTAPI) {
         ASSERT(proc_id_eq(peer, s->cti)); /* CTI-2 */
     } else if (link == LINK_CONTROLLER) {
         s->controller = peer;
-        note_said(s, w->now, peer, msg);
+        note_sent(s, w->now, peer, msg);
     }
-    if (up) {
+
+    if (link_is_up(w, c->side, link)) {
         push(w, link, s->self, peer, msg);
     }
 }
@@ -137,6 +150,7 @@ struct pg_world *pg_world_new(void)
 {
     struct pg_world *w = calloc(1, sizeof *w);
     ASSERT(w != NULL);
+
     struct topology *t = &w->topology;
     add_proc(t, "sub1", PROC_NODE, SIDE_NONE, 0);
     add_proc(t, "sub2", PROC_NODE, SIDE_NONE, 0);
@@ -144,6 +158,7 @@ struct pg_world *pg_world_new(void)
     add_proc(t, "pgb", PROC_PG, SIDE_B, 2);
     add_proc(t, "icma", PROC_ICM, SIDE_A, 0);
     add_proc(t, "fleet", PROC_FLEET, SIDE_NONE, 0);
+
     t->groups_n = 1;
     t->groups[0] = (struct topology_group){.members_n = 2, .members = {{1}, {2}}};
     t->phones_n = 1;
@@ -157,15 +172,18 @@ struct pg_world *pg_world_new(void)
     t->agents_n = 1;
     t->agents[0] = (struct topology_agents){
         .first = 5001, .count = PG_WORLD_AGENTS, .phone = 1001, .pair = 5000};
+
     enum err err = topology_profile("lab", &t->timers);
     ASSERT(err == ERR_OK);
     w->now.us = 1000000;
     w->controller_up = true;
+
     for (uint32_t v = 0; v < 64; v++) {
         in_service[v] = true;
         epochs[v] = 1;
-        living[v] = 0;
+        live_calls[v] = 0;
     }
+
     for (int i = 0; i < 2; i++) {
         struct pg_world_side *s = &w->sides[i];
         contexts[i] = (struct context){.w = w, .side = i};
@@ -182,11 +200,11 @@ struct pg_world *pg_world_new(void)
     return w;
 }
 
-static void drop_queue(struct pg_world *w, enum link link, struct proc_id who)
+static void drop_queue(struct pg_world *w, enum link link, struct proc_id proc)
 {
     for (uint32_t i = 0; i < w->n; i++) {
         struct pg_world_item *item = &w->queue[(w->first + i) % PG_WORLD_QUEUE];
-        if (item->link == link && (proc_id_eq(item->from, who) || proc_id_eq(item->to, who))) {
+        if (item->link == link && (proc_id_eq(item->from, proc) || proc_id_eq(item->to, proc))) {
             item->link = LINK_COUNT;
         }
     }
@@ -224,6 +242,7 @@ static void event_of(struct pg_world *w, int side, const struct msg_device_event
     if (!s->cti_up || s->provider == 0 || !s->monitored[event->device.v]) {
         return;
     }
+
     struct msg msg = make(MSG_CTI_EVENT);
     msg.cti_event.provider = s->provider;
     msg.cti_event.seq = ++s->seq;
@@ -239,25 +258,29 @@ static void confirm(struct pg_world *w, int side, struct device_id device)
     msg.monitor_confirmed.device = device;
     msg.monitor_confirmed.in_service = in_service[device.v];
     msg.monitor_confirmed.epoch = epochs[device.v];
+
     s->monitored_n += !s->monitored[device.v];
     s->monitored[device.v] = true;
     push(w, LINK_JTAPI, s->cti, s->self, &msg);
+
     if (!in_service[device.v]) {
         return;
     }
+
     struct msg_device_event e = {.device = device, .epoch = epochs[device.v]};
-    if (living[device.v] != 0) {
+    if (live_calls[device.v] != 0) {
         e.kind = DEVICE_EVENT_SNAPSHOT;
-        e.call.v = living[device.v];
+        e.call.v = live_calls[device.v];
         e.state = device_id_eq(device, pg_world_point(w)) ? LEG_QUEUED : LEG_CONNECTED;
         event_of(w, side, &e);
     }
+
     e.kind = DEVICE_EVENT_SNAPSHOT_END;
     e.call.v = 0;
     event_of(w, side, &e);
 }
 
-static void tell_reach(struct pg_world *w, struct pg_world_side *s)
+static void send_reach(struct pg_world *w, struct pg_world_side *s)
 {
     struct msg out = make(MSG_PROVIDER_REACH);
     out.provider_reach.provider = s->provider;
@@ -277,13 +300,14 @@ static void cti_manager(struct pg_world *w, int side, const struct msg *msg)
             memset(s->monitored, 0, sizeof s->monitored);
             s->monitored_n = 0;
         }
+
         struct msg out = make(MSG_PROVIDER_OPENED);
         out.provider_opened.provider = s->provider;
         out.provider_opened.resumed = resumed;
         out.provider_opened.in_service = !s->cti_out;
         out.provider_opened.reason = s->cti_out ? REASON_SERVICE_LOST : REASON_NONE;
         push(w, LINK_JTAPI, s->cti, s->self, &out);
-        tell_reach(w, s);
+        send_reach(w, s);
     } else if (msg->kind == MSG_PROVIDER_CLOSE) {
         s->closed = msg->provider_close.provider;
         s->provider = 0;
@@ -296,6 +320,7 @@ static void cti_manager(struct pg_world *w, int side, const struct msg *msg)
     } else if (msg->kind == MSG_CTI_REQUEST) {
         ASSERT(s->requests_n < PG_WORLD_ROWS);
         s->requests[s->requests_n++] = msg->cti_request;
+
         struct msg out = make(MSG_CTI_RESULT);
         out.cti_result.provider = s->provider;
         out.cti_result.id = msg->cti_request.id;
@@ -318,7 +343,7 @@ static void grant(struct pg_world *w, int side)
     push(w, LINK_CONTROLLER, w->sides[side].controller, w->sides[side].self, &out);
 }
 
-/* As node/role/icm/grants.c does it, without a disk. */
+/* Grants as in node/role/icm/grants.c, but without a disk. */
 static void controller(struct pg_world *w, int side, const struct msg *msg)
 {
     struct proc_id self = w->sides[side].self;
@@ -327,20 +352,24 @@ static void controller(struct pg_world *w, int side, const struct msg *msg)
         bool mine = proc_id_eq(w->active, self);
         w->hello[side] = m->number;
         bool agreed = m->epoch > w->highest;
-        const struct msg_pg_weight *own = &w->weight[side], *peer = &w->weight[1 - side];
+        const struct msg_pg_weight *own = &w->weight[side];
+        const struct msg_pg_weight *peer = &w->weight[1 - side];
         bool outweighs = w->weighed[side] && w->weighed[1 - side] && own->apart && peer->apart &&
                          own->devices > peer->devices;
         bool other =
             proc_id_some(w->active) && !mine && w->controller_linked[1 - side] && !outweighs;
+
         if (!m->wants_active) {
-            w->active.v = mine ? 0 : w->active.v;
+            if (mine) {
+                w->active.v = 0;
+            }
         } else if (other && !agreed) {
             w->refused++;
         } else if (!(mine && m->epoch == w->highest)) {
             w->highest = agreed ? m->epoch : w->highest + 1;
-            bool told = proc_id_some(w->active) && !mine;
+            bool replaces = proc_id_some(w->active) && !mine;
             w->active = self;
-            if (told) {
+            if (replaces) {
                 grant(w, 1 - side);
             }
         }
@@ -374,6 +403,7 @@ static void deliver(struct pg_world *w)
     struct pg_world_item item = w->queue[w->first];
     w->first = (w->first + 1) % PG_WORLD_QUEUE;
     w->n--;
+
     int to = side_of(item.to);
     int from = side_of(item.from);
     if (item.link != LINK_COUNT) {
@@ -382,6 +412,7 @@ static void deliver(struct pg_world *w)
             w->sides[to].missed[w->sides[to].missed_n++] = item;
             return;
         }
+
         if (to >= 0 && w->sides[to].alive) {
             pg_message(&w->sides[to].pg, w->now, item.link, item.from, item.msg);
         } else if (item.link == LINK_JTAPI && from >= 0) {
@@ -401,6 +432,7 @@ static void drain(struct pg_world *w)
         ASSERT(steps < STEPS_MAX);
         deliver(w);
     }
+
     for (int i = 0; i < 2; i++) {
         struct pg_world_side *s = &w->sides[i];
         if (s->alive && !s->asleep && !s->holds_disk && s->stored != s->tickets) {
@@ -416,12 +448,14 @@ void pg_world_run(struct pg_world *w, int64_t ms)
     drain(w);
     for (int steps = 0; w->now.us < end.us; steps++) {
         ASSERT(steps < STEPS_MAX);
+
         struct instant next = end;
         for (int i = 0; i < 2; i++) {
             if (w->sides[i].alive && !w->sides[i].asleep) {
                 next = instant_min(next, pg_deadline(&w->sides[i].pg));
             }
         }
+
         w->now.us = next.us > w->now.us ? next.us : w->now.us + 1000;
         for (int i = 0; i < 2; i++) {
             if (w->sides[i].alive && !w->sides[i].asleep &&
@@ -437,17 +471,21 @@ void pg_world_start(struct pg_world *w, int side)
 {
     struct pg_world_side *s = &w->sides[side];
     ASSERT(!s->alive);
+
     enum err err = pg_init(&s->pg, &w->topology, s->self, &s->world);
     ASSERT(err == ERR_OK);
     s->alive = true;
     pg_start(&s->pg, w->now, (struct incarnation){1}, 0);
+
     w->controller_linked[side] = true;
     pg_link_up(&s->pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM);
+
     if (w->sides[1 - side].alive) {
         w->private_up = true;
         pg_link_up(&s->pg, w->now, LINK_PRIVATE, w->sides[1 - side].self);
         pg_link_up(&w->sides[1 - side].pg, w->now, LINK_PRIVATE, s->self);
     }
+
     s->cti_up = true;
     pg_link_up(&s->pg, w->now, LINK_JTAPI, s->cti);
     drain(w);
@@ -462,11 +500,13 @@ void pg_world_kill(struct pg_world *w, int side)
     s->provider = 0;
     s->monitored_n = 0;
     memset(s->monitored, 0, sizeof s->monitored);
+
     w->controller_linked[side] = false;
     drop_queue(w, LINK_PRIVATE, s->self);
     drop_queue(w, LINK_JTAPI, s->self);
     drop_queue(w, LINK_CONTROLLER, s->self);
     w->private_up = false;
+
     if (w->sides[1 - side].alive) {
         pg_link_down(&w->sides[1 - side].pg, w->now, LINK_PRIVATE, s->self, REASON_TIMEOUT);
     }
@@ -491,7 +531,7 @@ void pg_world_reach(struct pg_world *w, int side, uint32_t devices)
 {
     w->sides[side].reach = devices;
     if (w->sides[side].provider != 0) {
-        tell_reach(w, &w->sides[side]);
+        send_reach(w, &w->sides[side]);
         drain(w);
     }
 }
@@ -525,19 +565,22 @@ void pg_world_missed(struct pg_world *w, int side, enum link link)
     drain(w);
 }
 
-/* What came in meanwhile is read first, then the end of the sessions that the others gave up. */
+/* The side first reads the queued messages, and then sees the links close that its peers timed
+ * out. */
 void pg_world_wake(struct pg_world *w, int side)
 {
     struct pg_world_side *s = &w->sides[side];
     struct pg_world_side *peer = &w->sides[1 - side];
     ASSERT(s->asleep);
     s->asleep = false;
+
     for (uint32_t i = 0; i < s->missed_n; i++) {
         const struct pg_world_item *item = &s->missed[i];
         pg_message(&s->pg, w->now, item->link, item->from, item->msg);
         free(item->msg);
     }
     s->missed_n = 0;
+
     if (!w->controller_linked[side]) {
         pg_link_down(&s->pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM, REASON_STALE_LINK);
         w->controller_linked[side] = w->controller_up;
@@ -545,6 +588,7 @@ void pg_world_wake(struct pg_world *w, int side)
             pg_link_up(&s->pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM);
         }
     }
+
     if (!w->private_up && peer->alive) {
         pg_link_down(&s->pg, w->now, LINK_PRIVATE, peer->self, REASON_STALE_LINK);
         w->private_up = true;
@@ -595,8 +639,12 @@ void pg_world_event(struct pg_world *w, int side, enum device_event kind, struct
                                  .reason = reason};
     snprintf(e.from, sizeof e.from, "5551234");
     snprintf(e.to, sizeof e.to, "80001");
-    bool ends = kind == DEVICE_EVENT_DISCONNECTED;
-    living[device.v] = ends ? 0 : call != 0 ? call : living[device.v];
+
+    if (kind == DEVICE_EVENT_DISCONNECTED) {
+        live_calls[device.v] = 0;
+    } else if (call != 0) {
+        live_calls[device.v] = call;
+    }
     event_of(w, side, &e);
     drain(w);
 }
@@ -678,11 +726,11 @@ uint32_t pg_world_count(const struct pg_world_side *s, enum event_kind kind)
     return n;
 }
 
-uint32_t pg_world_said(const struct pg_world_side *s, enum msg_kind kind)
+uint32_t pg_world_sent(const struct pg_world_side *s, enum msg_kind kind)
 {
     uint32_t n = 0;
-    for (uint32_t i = 0; i < s->said_n; i++) {
-        n += s->said[i].kind == kind;
+    for (uint32_t i = 0; i < s->sent_n; i++) {
+        n += s->sent[i].kind == kind;
     }
     return n;
 }

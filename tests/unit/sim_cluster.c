@@ -1,6 +1,7 @@
 #include "tests/unit/sim_cluster.h"
 
 #include "node/base/checksum.h"
+#include "node/base/minmax.h"
 #include "tests/unit/cluster_fixture.h"
 #include "tests/unit/unit.h"
 
@@ -22,12 +23,12 @@ static uint64_t mix(uint64_t sum, uint64_t v)
     return sum ^ sum >> 29;
 }
 
-static void note(struct sim_cluster *c, uint64_t what)
+static void add_to_digest(struct sim_cluster *c, uint64_t what)
 {
     c->digest = mix(c->digest, what);
 }
 
-/* -- What the replicas tell. -- */
+/* -- Callbacks of the replicas. -- */
 
 static uint64_t sum_of(const struct msg_propose *p)
 {
@@ -39,13 +40,14 @@ static uint64_t sum_of(const struct msg_propose *p)
     return sum;
 }
 
-static void learn(struct sim_cluster *c, uint64_t index, const struct msg_propose *propose)
+static void record_applied(struct sim_cluster *c, uint64_t index, const struct msg_propose *propose)
 {
     if (c->applied_n == c->applied_room) {
         c->applied_room = c->applied_room == 0 ? 256 : 2 * c->applied_room;
         c->applied = realloc(c->applied, c->applied_room * sizeof *c->applied);
         assert_non_null(c->applied);
     }
+
     registry_apply(c->model, index, propose, &c->answer);
     c->applied[c->applied_n++] = (struct sim_applied){
         .index = index, .sum = sum_of(propose), .hash = registry_hash(c->model)};
@@ -57,16 +59,18 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
     struct sim_node *node = context;
     struct sim_cluster *c = node->cluster;
     (void)proposed;
+
     if (node->at == c->applied_n) {
-        learn(c, index, propose);
+        record_applied(c, index, propose);
     }
     const struct sim_applied *a = &c->applied[node->at++];
     assert_int_equal(a->index, index);
     assert_int_equal(a->sum, sum_of(propose));
     assert_int_equal(a->hash, registry_hash(node->registry));
+
     c->acknowledged +=
         proc_id_eq(propose->origin, node->id) && propose->incarnation.v == node->life;
-    note(c, a->sum);
+    add_to_digest(c, a->sum);
 }
 
 static void on_confirmed(void *context, bool ok, uint64_t index)
@@ -83,6 +87,7 @@ static void on_trace(void *context, const struct event *event)
     struct sim_cluster *c = node->cluster;
     node->traced[event->kind]++;
     node->last[event->kind] = *event;
+
     if (event->kind != EVENT_RAFT_SNAPSHOT) {
         return;
     }
@@ -90,12 +95,14 @@ static void on_trace(void *context, const struct event *event)
         node->taken++;
         return;
     }
+
     node->restored++;
     node->at = 0;
     while (node->at < c->applied_n &&
            c->applied[node->at].index <= registry_applied(node->registry)) {
         node->at++;
     }
+
     assert_true(node->at > 0);
     assert_int_equal(c->applied[node->at - 1].hash, registry_hash(node->registry));
 }
@@ -111,19 +118,24 @@ static void on_send(void *context, struct proc_id to, const uint8_t *bytes, size
 {
     struct sim_node *node = context;
     struct sim_cluster *c = node->cluster;
-    uint32_t from = place_of(node), at = to.v - 1u;
+    uint32_t from = place_of(node);
+    uint32_t at = to.v - 1u;
     assert_true(at < c->n && at != from && !c->down[from][at]);
+
     struct sim_mail *mail = malloc(sizeof *mail + len);
     assert_non_null(mail);
     *mail = (struct sim_mail){.from = (uint16_t)from, .to = (uint16_t)at, .len = len};
     memcpy(mail->bytes, bytes, len);
     mail->from_life = node->life;
     mail->to_life = c->nodes[at].life;
+
     mail->at = c->now;
     mail->at.us += rand_between(&c->rand, c->delay_min.us, c->delay_max.us);
-    mail->at.us = mail->at.us > c->last[from][at].us ? mail->at.us : c->last[from][at].us;
+    mail->at.us = max(mail->at.us, c->last[from][at].us);
     c->last[from][at] = mail->at;
-    note(c, checksum_bytes(CHECKSUM_BEGIN, bytes, len));
+
+    add_to_digest(c, checksum_bytes(CHECKSUM_BEGIN, bytes, len));
+
     struct sim_mail **link = &c->mail;
     while (*link != NULL && (*link)->at.us <= mail->at.us) {
         link = &(*link)->next;
@@ -132,15 +144,15 @@ static void on_send(void *context, struct proc_id to, const uint8_t *bytes, size
     *link = mail;
 }
 
-/* -- Life. -- */
+/* -- Starting and stopping nodes. -- */
 
-/* Two megabytes, which are costly to have from the kernel anew for each of ten thousand lives. */
+/* Two megabytes: too costly to allocate again for each of ten thousand restarts. */
 struct memory {
     struct replica replica;
     struct registry registry;
 };
 
-static void take_memory(struct sim_node *node)
+static void unpoison_memory(struct sim_node *node)
 {
     struct memory *memory = node->memory;
     ASAN_UNPOISON_MEMORY_REGION(memory, sizeof *memory);
@@ -148,8 +160,8 @@ static void take_memory(struct sim_node *node)
     node->registry = &memory->registry;
 }
 
-/* Who still uses what is gone is found, as with memory that was freed. */
-static void leave_memory(struct sim_node *node)
+/* Poison the memory, so that ASan reports any later use as it would a use after free. */
+static void poison_memory(struct sim_node *node)
 {
     ASAN_POISON_MEMORY_REGION(node->memory, sizeof(struct memory));
     node->replica = NULL;
@@ -161,10 +173,12 @@ struct sim_cluster *sim_cluster_new(uint32_t n, uint64_t seed)
     struct sim_cluster *c = calloc(1, sizeof *c);
     assert_non_null(c);
     assert_true(n <= SIM_CLUSTER_MAX);
+
     c->n = n;
     c->rand.v = seed;
     c->now.us = 1000000;
     c->delay_min.us = c->delay_max.us = DELAY_US;
+
     fixture_topology(&c->topology, PHONES);
     for (uint32_t i = FIXTURE_NODES; i < n; i++) {
         c->topology.procs[i + 1] = c->topology.procs[i];
@@ -175,9 +189,11 @@ struct sim_cluster *sim_cluster_new(uint32_t n, uint64_t seed)
     for (uint32_t i = n; i < FIXTURE_NODES; i++) {
         c->topology.procs[i].spare = true;
     }
+
     c->model = calloc(1, sizeof *c->model);
     assert_non_null(c->model);
     registry_init(c->model, &c->topology, (struct registry_watch){0});
+
     for (uint32_t i = 0; i < n; i++) {
         struct sim_node *node = &c->nodes[i];
         node->cluster = c;
@@ -185,12 +201,12 @@ struct sim_cluster *sim_cluster_new(uint32_t n, uint64_t seed)
         node->disk = sim_disk_new(rand_next(&c->rand));
         node->memory = malloc(sizeof(struct memory));
         assert_non_null(node->memory);
-        leave_memory(node);
+        poison_memory(node);
     }
     return c;
 }
 
-static void tell_connected(struct sim_cluster *c, uint32_t from, uint32_t to)
+static void report_connection(struct sim_cluster *c, uint32_t from, uint32_t to)
 {
     struct sim_node *node = &c->nodes[from];
     if (node->raft != NULL) {
@@ -207,18 +223,21 @@ static void release(struct sim_node *node, bool machine)
     if (machine) {
         sim_disk_crash(node->disk);
     }
-    leave_memory(node);
+    poison_memory(node);
 }
 
 enum err sim_cluster_start(struct sim_cluster *c, uint32_t i)
 {
     struct sim_node *node = &c->nodes[i];
     assert_null(node->raft);
+
     node->life++;
     node->at = 0;
     node->failure = ERR_OK;
-    take_memory(node);
-    c->now.us -= c->start_takes.us; /* it began so long ago, and heard nothing meanwhile */
+    unpoison_memory(node);
+    /* the replica starts in the past, so its load time has elapsed */
+    c->now.us -= c->start_takes.us;
+
     const struct sim_raft_config config = {.self = node->id,
                                            .disk = node->disk,
                                            .seed = rand_next(&c->rand),
@@ -226,6 +245,7 @@ enum err sim_cluster_start(struct sim_cluster *c, uint32_t i)
                                            .now = on_now,
                                            .send = on_send};
     assert_int_equal(sim_raft_new(&config, &node->raft), ERR_OK);
+
     struct replica_config replica = {.self = node->id,
                                      .topology = &c->topology,
                                      .registry = node->registry,
@@ -238,6 +258,7 @@ enum err sim_cluster_start(struct sim_cluster *c, uint32_t i)
         replica.peers[p].id = c->nodes[p].id;
         snprintf(replica.peers[p].address, sizeof replica.peers[p].address, "node%u", p + 1);
     }
+
     registry_init(node->registry, &c->topology, (struct registry_watch){0});
     assert_int_equal(replica_init(node->replica, &replica), ERR_OK);
     enum err err = replica_start(node->replica);
@@ -248,10 +269,11 @@ enum err sim_cluster_start(struct sim_cluster *c, uint32_t i)
         node->failure = err;
         return err;
     }
+
     for (uint32_t p = 0; p < c->n; p++) {
         if (p != i) {
-            tell_connected(c, i, p);
-            tell_connected(c, p, i);
+            report_connection(c, i, p);
+            report_connection(c, p, i);
         }
     }
     return ERR_OK;
@@ -271,9 +293,10 @@ void sim_cluster_kill(struct sim_cluster *c, uint32_t i, bool machine, bool noti
     struct sim_node *node = &c->nodes[i];
     assert_non_null(node->raft);
     release(node, machine);
+
     for (uint32_t p = 0; p < c->n; p++) {
         if (noticed && p != i && c->nodes[p].raft != NULL) {
-            tell_connected(c, p, i);
+            report_connection(c, p, i);
             replica_peer_lost(c->nodes[p].replica, c->now, node->id);
         }
     }
@@ -288,11 +311,13 @@ void sim_cluster_free(struct sim_cluster *c)
         sim_disk_free(&c->nodes[i].disk);
         free(c->nodes[i].memory);
     }
+
     while (c->mail != NULL) {
         struct sim_mail *mail = c->mail;
         c->mail = mail->next;
         free(mail);
     }
+
     free(c->applied);
     free(c->model);
     free(c);
@@ -313,14 +338,17 @@ static void deliver(struct sim_cluster *c)
     free(mail);
 }
 
-static void look_after(struct sim_cluster *c, struct sim_node *node)
+static void poll_node(struct sim_cluster *c, struct sim_node *node)
 {
     if (node->raft == NULL) {
         return;
     }
     replica_poll(node->replica, c->now);
+
     enum err failure = replica_failure(node->replica);
-    failure = failure != ERR_OK ? failure : sim_raft_failure(node->raft);
+    if (failure == ERR_OK) {
+        failure = sim_raft_failure(node->raft);
+    }
     if (failure != ERR_OK) {
         sim_cluster_kill(c, place_of(node), false, true);
         node->failure = failure;
@@ -330,31 +358,36 @@ static void look_after(struct sim_cluster *c, struct sim_node *node)
 bool sim_cluster_step(struct sim_cluster *c, struct instant end)
 {
     struct instant next = c->mail != NULL ? c->mail->at : INSTANT_NEVER;
-    struct sim_node *who = NULL;
+    struct sim_node *due = NULL;
     for (uint32_t i = 0; i < c->n; i++) {
         struct sim_node *node = &c->nodes[i];
         if (node->raft != NULL) {
             struct instant at =
                 instant_min(sim_raft_deadline(node->raft), replica_deadline(node->replica));
-            who = at.us < next.us ? node : who;
-            next = instant_min(next, at);
+            if (at.us < next.us) {
+                due = node;
+                next = at;
+            }
         }
     }
+
     if (next.us > end.us) {
         c->now = end;
         return false;
     }
-    c->now.us = next.us > c->now.us ? next.us : c->now.us;
+
+    c->now.us = max(c->now.us, next.us);
     c->events++;
-    note(c, (uint64_t)c->now.us);
-    if (who != NULL) {
-        sim_raft_tick(who->raft, c->now);
+    add_to_digest(c, (uint64_t)c->now.us);
+
+    if (due != NULL) {
+        sim_raft_tick(due->raft, c->now);
     } else {
         assert_non_null(c->mail);
-        who = &c->nodes[c->mail->to];
+        due = &c->nodes[c->mail->to];
         deliver(c);
     }
-    look_after(c, who);
+    poll_node(c, due);
     return true;
 }
 
@@ -400,6 +433,7 @@ bool sim_cluster_agrees(struct sim_cluster *c)
     if (leader == c->n) {
         return false;
     }
+
     uint64_t last = replica_last(c->nodes[leader].replica);
     for (uint32_t i = 0; i < c->n; i++) {
         const struct sim_node *node = &c->nodes[i];
@@ -417,6 +451,7 @@ bool sim_cluster_submit(struct sim_cluster *c)
     if (leader == c->n) {
         return false;
     }
+
     struct sim_node *node = &c->nodes[leader];
     struct msg_propose *p = &c->request.propose;
     c->request.kind = MSG_PROPOSE;
@@ -432,26 +467,30 @@ bool sim_cluster_submit(struct sim_cluster *c)
                                           .node = node->id,
                                           .incarnation = {node->life},
                                           .counter = c->submitted + 1};
+
     enum err err = replica_submit(node->replica, &c->request);
     if (err == ERR_FULL) {
         return false;
     }
+
     assert_int_equal(err, ERR_OK);
     c->submitted++;
-    look_after(c, node);
+    poll_node(c, node);
     return true;
 }
 
-/* What a leader took is lost if it leads no more. */
+/* Returns false after two seconds: a batch is lost if its leader steps down before the commit. */
 static bool write_one(struct sim_cluster *c)
 {
     struct instant end = instant_add(c->now, duration_ms(2000));
     uint64_t wanted = c->acknowledged + 1;
+
     while (!sim_cluster_submit(c)) {
         if (!sim_cluster_step(c, end)) {
             return false;
         }
     }
+
     while (c->acknowledged < wanted) {
         if (!sim_cluster_step(c, end)) {
             return false;
@@ -478,14 +517,16 @@ void sim_cluster_cut(struct sim_cluster *c, uint32_t a, uint32_t b, bool cut)
     if (a == b || c->down[a][b] == cut) {
         return;
     }
+
     c->down[a][b] = c->down[b][a] = cut;
     for (struct sim_mail *mail = c->mail; mail != NULL; mail = mail->next) {
         if ((mail->from == a && mail->to == b) || (mail->from == b && mail->to == a)) {
-            mail->to_life = 0; /* it was on the connection that closed */
+            mail->to_life = 0; /* drop it: it was on the closed connection */
         }
     }
-    tell_connected(c, a, b);
-    tell_connected(c, b, a);
+
+    report_connection(c, a, b);
+    report_connection(c, b, a);
     if (cut && c->nodes[a].raft != NULL) {
         replica_peer_lost(c->nodes[a].replica, c->now, c->nodes[b].id);
     }
@@ -499,7 +540,7 @@ void sim_cluster_mute(struct sim_cluster *c, uint32_t from, uint32_t to, bool mu
     c->mute[from][to] = mute;
 }
 
-/* -- For tests that begin with a cluster that works. -- */
+/* -- For tests that start from a working cluster. -- */
 
 struct sim_cluster *sim_cluster_serving(uint32_t n, uint64_t seed)
 {
@@ -531,6 +572,7 @@ void sim_cluster_lead(struct sim_cluster *c, uint32_t i)
         assert_int_equal(replica_transfer(c->nodes[sim_cluster_leader(c)].replica, c->nodes[i].id),
                          ERR_OK);
     }
+
     sim_cluster_run(c, 200);
     assert_int_equal(sim_cluster_leader(c), i);
 }

@@ -20,7 +20,7 @@ static void started(void)
     icm_link_up(&icm, now, PGB);
 }
 
-static void say_hello(struct proc_id peer, uint32_t epoch, bool wants)
+static void send_hello(struct proc_id peer, uint32_t epoch, bool wants)
 {
     struct msg msg = {.kind = MSG_PG_HELLO};
     msg.pg_hello.side = peer.v == PGA.v ? SIDE_A : SIDE_B;
@@ -32,11 +32,12 @@ static void say_hello(struct proc_id peer, uint32_t epoch, bool wants)
 
 static void activated(struct proc_id peer, uint32_t epoch)
 {
-    say_hello(peer, epoch, true);
+    send_hello(peer, epoch, true);
     icm_stored(&icm, now, seen.stored_n);
 }
 
-static void agent_says(struct proc_id pg, uint32_t epoch, uint32_t agent, enum agent_state state)
+static void send_agent_state(struct proc_id pg, uint32_t epoch, uint32_t agent,
+                             enum agent_state state)
 {
     struct msg msg = {.kind = MSG_AGENT_UPDATE};
     msg.agent_update.epoch = epoch;
@@ -45,7 +46,7 @@ static void agent_says(struct proc_id pg, uint32_t epoch, uint32_t agent, enum a
     icm_message(&icm, now, pg, &msg);
 }
 
-static void asks_route(struct proc_id pg, uint32_t epoch, uint64_t call)
+static void request_route(struct proc_id pg, uint32_t epoch, uint64_t call)
 {
     struct msg msg = {.kind = MSG_ROUTE_REQUEST};
     msg.route_request.epoch = epoch;
@@ -56,12 +57,14 @@ static void asks_route(struct proc_id pg, uint32_t epoch, uint64_t call)
 }
 
 /* conforms: 29 */
-static void test_icm__the_first_side_that_asks_is_granted_after_it_is_durable(void **state)
+static void test_icm__the_first_side_that_asks_is_granted_once_the_grant_is_durable(void **state)
 {
     (void)state;
     started();
-    say_hello(PGA, 0, true);
+
+    send_hello(PGA, 0, true);
     assert_null(last_sent(MSG_PG_GRANT));
+
     icm_stored(&icm, now, seen.stored_n);
     const struct sent *grant = last_sent(MSG_PG_GRANT);
     assert_non_null(grant);
@@ -71,7 +74,7 @@ static void test_icm__the_first_side_that_asks_is_granted_after_it_is_durable(vo
     assert_int_equal(traced(EVENT_PG_GRANTED), 1);
 }
 
-static void weighs(struct proc_id peer, uint32_t devices, bool apart)
+static void send_weight(struct proc_id peer, uint32_t devices, bool apart)
 {
     struct msg msg = {.kind = MSG_PG_WEIGHT};
     msg.pg_weight = (struct msg_pg_weight){.side = peer.v == PGA.v ? SIDE_A : SIDE_B,
@@ -81,7 +84,7 @@ static void weighs(struct proc_id peer, uint32_t devices, bool apart)
     icm_message(&icm, now, peer, &msg);
 }
 
-static void test_icm__of_two_sides_that_lost_each_other_the_heavier_is_granted(void **state)
+static void test_icm__the_heavier_side_is_granted_when_both_sides_are_apart(void **state)
 {
     (void)state;
     static const struct {
@@ -91,34 +94,40 @@ static void test_icm__of_two_sides_that_lost_each_other_the_heavier_is_granted(v
         {3, 4, true, true, true},   {4, 4, true, true, false},  {4, 3, true, true, false},
         {3, 4, false, true, false}, {3, 4, true, false, false}, {3, 4, false, false, false},
     };
+
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         started();
+
         activated(PGA, 0);
-        weighs(PGA, cases[i].a, cases[i].apart_a);
-        weighs(PGB, cases[i].b, cases[i].apart_b);
+        send_weight(PGA, cases[i].a, cases[i].apart_a);
+        send_weight(PGB, cases[i].b, cases[i].apart_b);
         activated(PGB, 0);
         assert_int_equal(grants_valid(&icm.grants, PGB, 2), cases[i].granted);
         assert_int_equal(grants_valid(&icm.grants, PGA, 1), !cases[i].granted);
-        uint32_t told = 0; /* why: what the judges ask for */
+
+        uint32_t outweighed = 0; /* grants traced with the reason, which the judges need */
         for (uint32_t k = 0; k < seen.events_n; k++) {
-            told += seen.events[k].kind == EVENT_PG_GRANTED &&
-                    seen.events[k].reason == REASON_OUTWEIGHED;
+            outweighed += seen.events[k].kind == EVENT_PG_GRANTED &&
+                          seen.events[k].reason == REASON_OUTWEIGHED;
         }
-        assert_int_equal(told, cases[i].granted);
+
+        assert_int_equal(outweighed, cases[i].granted);
     }
 }
 
-static void test_icm__what_a_side_weighed_counts_while_it_is_linked(void **state)
+static void test_icm__a_reported_weight_is_forgotten_when_the_link_goes_down(void **state)
 {
     (void)state;
     started();
+
     activated(PGA, 0);
-    weighs(PGA, 3, true);
-    weighs(PGB, 4, true);
+    send_weight(PGA, 3, true);
+    send_weight(PGB, 4, true);
     icm_link_down(&icm, now, PGA);
     icm_link_up(&icm, now, PGA);
-    activated(PGB, 0); /* what A weighs now is not known */
+    activated(PGB, 0); /* refused: A's current weight is unknown */
     assert_true(grants_valid(&icm.grants, PGA, 1));
+
     uint64_t rejected = icm.rejected;
     struct msg msg = {.kind = MSG_PG_WEIGHT};
     msg.pg_weight = (struct msg_pg_weight){.side = SIDE_B, .pair = 5000, .devices = 9};
@@ -130,6 +139,7 @@ static void test_icm__the_other_side_is_refused_while_one_is_active_and_linked(v
 {
     (void)state;
     started();
+
     activated(PGA, 0);
     activated(PGB, 0);
     const struct sent *grant = last_sent(MSG_PG_GRANT);
@@ -138,10 +148,11 @@ static void test_icm__the_other_side_is_refused_while_one_is_active_and_linked(v
     assert_int_equal(traced(EVENT_PG_REFUSED), 1);
 }
 
-static void test_icm__an_epoch_that_the_pair_agreed_on_is_granted_and_the_former_told(void **state)
+static void test_icm__an_agreed_epoch_is_granted_and_the_former_side_is_notified(void **state)
 {
     (void)state;
     started();
+
     activated(PGA, 0);
     activated(PGB, 2);
     const struct sent *grant = last_sent(MSG_PG_GRANT);
@@ -155,6 +166,7 @@ static void test_icm__an_old_epoch_is_refused(void **state)
 {
     (void)state;
     started();
+
     activated(PGA, 0);
     activated(PGB, 2);
     activated(PGA, 1);
@@ -173,19 +185,22 @@ static void test_icm__a_side_whose_peer_lost_its_link_is_granted(void **state)
     assert_true(grants_valid(&icm.grants, PGB, 2));
 }
 
-/* It comes back while the grant to the other side is on its way to disk. */
-static void test_icm__an_active_side_that_is_being_replaced_is_told_nothing_else(void **state)
+/* Side A reconnects while the grant to side B is being stored. */
+static void test_icm__an_active_side_gets_no_answer_while_its_replacement_is_being_stored(
+    void **state)
 {
     (void)state;
     started();
+
     activated(PGA, 0);
     icm_link_down(&icm, now, PGA);
-    say_hello(PGB, 1, true);
+    send_hello(PGB, 1, true);
     icm_link_up(&icm, now, PGA);
-    uint32_t told = seen.sent_n;
-    say_hello(PGA, 1, true);
-    assert_int_equal(seen.sent_n, told);
+    uint32_t sent = seen.sent_n;
+    send_hello(PGA, 1, true);
+    assert_int_equal(seen.sent_n, sent);
     assert_int_equal(traced(EVENT_PG_GRANTED), 1);
+
     now = instant_add(now, duration_ms(7));
     icm_stored(&icm, now, seen.stored_n);
     const struct sent *grant = last_sent(MSG_PG_GRANT);
@@ -198,23 +213,25 @@ static void test_icm__an_active_side_that_is_being_replaced_is_told_nothing_else
     assert_int_equal(granted->value2, 7000);
 }
 
-static void into_the_other(void *context, const struct msg *msg)
+static void import_into(void *context, const struct msg *msg)
 {
     assert_int_equal(icm_state_import(context, msg), ERR_OK);
 }
 
-/* Another side gets the state while a grant is on its way to disk, and goes on alone. */
-static void test_icm__a_grant_that_is_handed_on_counts_from_then(void **state)
+/* The other controller side imports the state while a grant is being stored, and completes it. */
+static void test_icm__a_transferred_pending_grant_is_timed_from_the_transfer(void **state)
 {
     (void)state;
     static struct icm other;
     started();
-    say_hello(PGB, 0, true);
+
+    send_hello(PGB, 0, true);
     icm_init(&other, &cluster, &world);
     icm_state_clear(&other);
     struct msg_mds_end end = {.at_us = now.us + 4000};
-    icm_state_export(&icm, &other, into_the_other, &end);
+    icm_state_export(&icm, &other, import_into, &end);
     assert_int_equal(icm_state_import_end(&other, &end), ERR_OK);
+
     icm_stored(&other, instant_add(now, duration_ms(9)), seen.stored_n);
     const struct event *granted = &seen.events[seen.events_n - 1];
     assert_int_equal(granted->kind, EVENT_PG_GRANTED);
@@ -222,26 +239,30 @@ static void test_icm__a_grant_that_is_handed_on_counts_from_then(void **state)
     assert_int_equal(granted->value2, 5000);
 }
 
-/* The controller was cut off, or started anew, and the standby is back before the active side. */
-static void test_icm__the_first_side_back_waits_for_the_active_one(void **state)
+/* The controller was cut off or restarted, and the standby reconnects before the active side. */
+static void test_icm__a_standby_that_reconnects_first_must_wait_for_the_active_side(void **state)
 {
     (void)state;
     for (int back = 0; back <= 1; back++) {
         started();
+
         activated(PGA, 0);
         icm_link_down(&icm, now, PGA);
         icm_link_down(&icm, now, PGB);
         icm_link_up(&icm, now, PGB);
         activated(PGB, 1);
         assert_true(grants_valid(&icm.grants, PGA, 1));
+
         struct instant before = now;
         now = instant_add(now, duration_ms(back == 1 ? 900 : 1100));
         if (back == 1) {
             icm_link_up(&icm, now, PGA);
-            say_hello(PGA, 1, true);
+            send_hello(PGA, 1, true);
         }
+
         activated(PGB, 1);
         assert_true(grants_valid(&icm.grants, back == 1 ? PGA : PGB, back == 1 ? 1 : 2));
+
         now = before;
     }
 }
@@ -250,8 +271,10 @@ static void test_icm__the_highest_epoch_survives_a_restart(void **state)
 {
     (void)state;
     started();
+
     activated(PGA, 0);
     activated(PGB, 2);
+
     struct msg stored[8];
     uint32_t n = seen.stored_n;
     memcpy(stored, seen.stored, n * sizeof stored[0]);
@@ -259,12 +282,15 @@ static void test_icm__the_highest_epoch_survives_a_restart(void **state)
     for (uint32_t i = 0; i < n; i++) {
         icm_restore(&icm, &stored[i]);
     }
+
     icm_start(&icm, now, WALL_US);
     icm_stored(&icm, now, seen.stored_n);
     icm_link_up(&icm, now, PGA);
     icm_link_up(&icm, now, PGB);
+
     activated(PGA, 2);
     assert_false(grants_valid(&icm.grants, PGA, 2));
+
     activated(PGB, 2);
     assert_true(grants_valid(&icm.grants, PGB, 2));
 }
@@ -273,11 +299,12 @@ static void test_icm__a_route_request_under_an_old_epoch_is_ignored(void **state
 {
     (void)state;
     started();
+
     activated(PGA, 0);
-    agent_says(PGA, 1, 5001, AGENT_STATE_READY);
+    send_agent_state(PGA, 1, 5001, AGENT_STATE_READY);
     activated(PGB, 2);
     uint32_t sent = seen.sent_n;
-    asks_route(PGA, 1, 77);
+    request_route(PGA, 1, 77);
     assert_int_equal(seen.sent_n, sent);
     assert_int_equal(icm.rejected, 1);
 }
@@ -286,16 +313,18 @@ static void test_icm__agents_of_the_former_side_are_forgotten(void **state)
 {
     (void)state;
     started();
+
     activated(PGA, 0);
-    agent_says(PGA, 1, 5001, AGENT_STATE_READY);
+    send_agent_state(PGA, 1, 5001, AGENT_STATE_READY);
     activated(PGB, 2);
-    asks_route(PGB, 2, 77);
+    request_route(PGB, 2, 77);
     assert_int_equal(last_sent(MSG_ROUTE_ANSWER)->msg.route_answer.kind, ROUTE_QUEUED);
-    agent_says(PGB, 2, 5001, AGENT_STATE_READY);
+
+    send_agent_state(PGB, 2, 5001, AGENT_STATE_READY);
     assert_int_equal(last_sent(MSG_ROUTE_ANSWER)->msg.route_answer.kind, ROUTE_LABEL);
 }
 
-/* Records as a PG of the pair writes them. */
+/* A valid call record of the pair. */
 static struct msg a_row(void)
 {
     struct msg msg = {.kind = MSG_RECORD_TCD};
@@ -319,18 +348,21 @@ static struct msg a_state(void)
     return msg;
 }
 
-static void test_icm__records_that_cannot_be_are_refused(void **state)
+static void test_icm__implausible_records_are_rejected(void **state)
 {
     (void)state;
     started();
+
     struct msg bad[13];
     uint32_t n = 0;
+
     for (; n < 10; n++) {
         bad[n] = a_row();
     }
     for (; n < 13; n++) {
         bad[n] = a_state();
     }
+
     bad[0].record_tcd.peripheral = 5001;
     bad[1].record_tcd.icr_call_key = 0;
     bad[2].record_tcd.leg = 0;
@@ -344,12 +376,14 @@ static void test_icm__records_that_cannot_be_are_refused(void **state)
     bad[10].record_state.agent.v = 0;
     bad[11].record_state.peripheral = 0;
     bad[12].record_state.wall_us = 0;
+
     uint32_t before = seen.stored_n;
     for (uint32_t i = 0; i < n; i++) {
         icm_message(&icm, now, PGA, &bad[i]);
     }
     assert_int_equal(seen.stored_n, before);
     assert_int_equal(icm.rejected, n);
+
     struct msg good = a_row();
     icm_message(&icm, now, PGA, &good);
     assert_int_equal(seen.stored_n, before + 1);
@@ -359,6 +393,7 @@ static void test_icm__a_record_under_an_old_epoch_is_stored_and_acknowledged(voi
 {
     (void)state;
     started();
+
     activated(PGB, 5);
     struct msg msg = a_row();
     msg.record_tcd.outbox = 41;
@@ -366,8 +401,10 @@ static void test_icm__a_record_under_an_old_epoch_is_stored_and_acknowledged(voi
     msg.record_tcd.outbox = 42;
     icm_message(&icm, now, PGA, &msg);
     assert_null(last_sent(MSG_RECORD_ACK));
+
     icm_stored(&icm, now, seen.stored_n - 1);
     assert_int_equal(last_sent(MSG_RECORD_ACK)->msg.record_ack.outbox, 41);
+
     icm_stored(&icm, now, seen.stored_n);
     assert_int_equal(last_sent(MSG_RECORD_ACK)->msg.record_ack.outbox, 42);
     assert_int_equal(last_sent(MSG_RECORD_ACK)->peer.v, PGA.v);
@@ -377,11 +414,13 @@ static void test_icm__more_records_than_the_ring_holds_are_all_acknowledged(void
 {
     (void)state;
     started();
+
     struct msg msg = a_state();
     for (uint64_t i = 1; i <= ACKS_WAITING_MAX + 100; i++) {
         msg.record_state.outbox = i;
         icm_message(&icm, now, PGA, &msg);
     }
+
     icm_stored(&icm, now, seen.stored_n);
     assert_int_equal(last_sent(MSG_RECORD_ACK)->msg.record_ack.outbox, ACKS_WAITING_MAX + 100);
 }
@@ -390,6 +429,7 @@ static void test_icm__a_hello_in_the_name_of_the_other_side_is_rejected(void **s
 {
     (void)state;
     started();
+
     struct msg msg = {.kind = MSG_PG_HELLO};
     msg.pg_hello.side = SIDE_B;
     msg.pg_hello.pair = 5000;
@@ -407,32 +447,36 @@ static void test_icm__a_message_of_another_link_is_rejected(void **state)
     assert_int_equal(traced(EVENT_MESSAGE_REJECTED), 1);
 }
 
-static void test_icm__an_epoch_from_nowhere_leaves_room_for_the_next(void **state)
+static void test_icm__an_implausibly_high_epoch_is_rejected(void **state)
 {
     (void)state;
     started();
-    activated(PGA, UINT32_MAX); /* nothing is known yet, and even so */
+
+    activated(PGA, UINT32_MAX); /* rejected even before any epoch is known */
     assert_null(last_sent(MSG_PG_GRANT));
+
     activated(PGA, 0);
     assert_int_equal(last_sent(MSG_PG_GRANT)->msg.pg_grant.epoch, 1);
+
     activated(PGB, 1 + EPOCH_AHEAD_MAX + 1);
     assert_int_equal(last_sent(MSG_PG_GRANT)->peer.v, PGA.v);
     assert_int_equal(traced(EVENT_MESSAGE_REJECTED), 2);
-    activated(PGB, 2); /* what a pair agrees on */
+
+    activated(PGB, 2); /* the next epoch, as after a give-up, is accepted */
     assert_true(last_sent(MSG_PG_GRANT)->msg.pg_grant.epoch == 2);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_icm__the_first_side_that_asks_is_granted_after_it_is_durable),
-    cmocka_unit_test(test_icm__of_two_sides_that_lost_each_other_the_heavier_is_granted),
-    cmocka_unit_test(test_icm__what_a_side_weighed_counts_while_it_is_linked),
+    cmocka_unit_test(test_icm__the_first_side_that_asks_is_granted_once_the_grant_is_durable),
+    cmocka_unit_test(test_icm__the_heavier_side_is_granted_when_both_sides_are_apart),
+    cmocka_unit_test(test_icm__a_reported_weight_is_forgotten_when_the_link_goes_down),
     cmocka_unit_test(test_icm__the_other_side_is_refused_while_one_is_active_and_linked),
-    cmocka_unit_test(test_icm__an_epoch_that_the_pair_agreed_on_is_granted_and_the_former_told),
+    cmocka_unit_test(test_icm__an_agreed_epoch_is_granted_and_the_former_side_is_notified),
     cmocka_unit_test(test_icm__an_old_epoch_is_refused),
     cmocka_unit_test(test_icm__a_side_whose_peer_lost_its_link_is_granted),
-    cmocka_unit_test(test_icm__an_active_side_that_is_being_replaced_is_told_nothing_else),
-    cmocka_unit_test(test_icm__a_grant_that_is_handed_on_counts_from_then),
-    cmocka_unit_test(test_icm__the_first_side_back_waits_for_the_active_one),
+    cmocka_unit_test(test_icm__an_active_side_gets_no_answer_while_its_replacement_is_being_stored),
+    cmocka_unit_test(test_icm__a_transferred_pending_grant_is_timed_from_the_transfer),
+    cmocka_unit_test(test_icm__a_standby_that_reconnects_first_must_wait_for_the_active_side),
     cmocka_unit_test(test_icm__the_highest_epoch_survives_a_restart),
     cmocka_unit_test(test_icm__a_route_request_under_an_old_epoch_is_ignored),
     cmocka_unit_test(test_icm__agents_of_the_former_side_are_forgotten),
@@ -440,8 +484,8 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_icm__more_records_than_the_ring_holds_are_all_acknowledged),
     cmocka_unit_test(test_icm__a_hello_in_the_name_of_the_other_side_is_rejected),
     cmocka_unit_test(test_icm__a_message_of_another_link_is_rejected),
-    cmocka_unit_test(test_icm__an_epoch_from_nowhere_leaves_room_for_the_next),
-    cmocka_unit_test(test_icm__records_that_cannot_be_are_refused),
+    cmocka_unit_test(test_icm__an_implausibly_high_epoch_is_rejected),
+    cmocka_unit_test(test_icm__implausible_records_are_rejected),
 };
 
 UNIT_MAIN(tests);

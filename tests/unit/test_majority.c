@@ -32,26 +32,29 @@ static struct majority waited(enum side side, uint32_t devices)
 }
 
 /* conforms: 33 */
-static void test_majority__a_needs_half_of_the_devices_and_b_more(void **state)
+static void test_majority__side_a_needs_half_of_the_pg_sides_and_side_b_more(void **state)
 {
     (void)state;
     sides(4);
     for (uint32_t n = 0; n <= 4; n++) {
-        struct majority a = waited(SIDE_A, n), b = waited(SIDE_B, n);
+        struct majority a = waited(SIDE_A, n);
+        struct majority b = waited(SIDE_B, n);
         assert_int_equal(majority_may_begin(&a, later()), n >= 2);
         assert_int_equal(majority_may_begin(&b, later()), n >= 3);
     }
 }
 
-static void test_majority__by_policy_either_side_speaks_for_its_pair(void **state)
+static void test_majority__a_policy_counts_each_pg_pair_once(void **state)
 {
     (void)state;
-    const bool b_sides[PROCS_MAX + 1] = {[2] = true, [4] = true},
-                                   one_pair[PROCS_MAX + 1] = {[1] = true, [2] = true};
+    const bool b_sides[PROCS_MAX + 1] = {[2] = true, [4] = true};
+    const bool one_pair[PROCS_MAX + 1] = {[1] = true, [2] = true};
     sides(4);
+
     for (uint32_t i = 0; i < 4; i++) {
         cluster.procs[i].pair = 5000 + i / 2;
     }
+
     for (int once = 0; once < 2; once++) {
         cluster.policies.pg_counts_once = once;
         struct majority b = waited(SIDE_B, 0);
@@ -74,7 +77,7 @@ static void test_majority__a_side_waits_for_the_private_link_first(void **state)
 }
 
 /* conforms: 34 */
-static void test_majority__the_test_of_the_other_side_decides_between_two_majorities(void **state)
+static void test_majority__the_peer_status_decides_when_both_sides_have_a_majority(void **state)
 {
     (void)state;
     static const struct {
@@ -92,7 +95,9 @@ static void test_majority__the_test_of_the_other_side_decides_between_two_majori
         {SIDE_B, MDS_STATE_ISOLATED_DISABLED, false, true, true, false},
         {SIDE_B, MDS_STATE_ISOLATED_ENABLED, false, false, false, true},
     };
+
     sides(2);
+
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct majority m = waited(cases[i].side, 2);
         struct msg_mds_status other = {.state = cases[i].other,
@@ -101,6 +106,7 @@ static void test_majority__the_test_of_the_other_side_decides_between_two_majori
         assert_int_equal(majority_may_go_on(&m, later()), cases[i].go_on);
         assert_int_equal(majority_may_begin(&m, later()), cases[i].begin);
         assert_int_equal(majority_must_end(&m), cases[i].must_end);
+
         majority_test(&m, NULL);
         assert_true(majority_may_go_on(&m, later()));
         assert_true(majority_may_begin(&m, later()));
@@ -109,10 +115,10 @@ static void test_majority__the_test_of_the_other_side_decides_between_two_majori
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_majority__a_needs_half_of_the_devices_and_b_more),
-    cmocka_unit_test(test_majority__by_policy_either_side_speaks_for_its_pair),
+    cmocka_unit_test(test_majority__side_a_needs_half_of_the_pg_sides_and_side_b_more),
+    cmocka_unit_test(test_majority__a_policy_counts_each_pg_pair_once),
     cmocka_unit_test(test_majority__a_side_waits_for_the_private_link_first),
-    cmocka_unit_test(test_majority__the_test_of_the_other_side_decides_between_two_majorities),
+    cmocka_unit_test(test_majority__the_peer_status_decides_when_both_sides_have_a_majority),
 };
 
 UNIT_MAIN(tests);

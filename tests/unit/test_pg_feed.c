@@ -14,12 +14,12 @@ static void test_pg_feed__each_number_is_applied_once_and_in_order(void **state)
     assert_int_equal(feed_take(&f, now, 7, 1), FEED_APPLY);
     assert_int_equal(feed_take(&f, now, 7, 1), FEED_REPEATED);
     assert_int_equal(feed_take(&f, now, 7, 2), FEED_APPLY);
-    assert_int_equal(feed_take(&f, now, 8, 3), FEED_STRANGE);
+    assert_int_equal(feed_take(&f, now, 8, 3), FEED_FOREIGN);
     assert_int_equal(feed_take(&f, now, 7, 4), FEED_GAP);
     assert_true(f.applied == 2);
 }
 
-static void test_pg_feed__acknowledgement_is_due_after_a_while_or_many(void **state)
+static void test_pg_feed__acknowledgement_is_due_after_a_delay_or_enough_events(void **state)
 {
     (void)state;
     struct feed f;
@@ -28,10 +28,12 @@ static void test_pg_feed__acknowledgement_is_due_after_a_while_or_many(void **st
     assert_int_equal(feed_take(&f, now, 7, 1), FEED_APPLY);
     assert_false(feed_ack_due(&f, now));
     assert_true(feed_ack_due(&f, instant_add(now, duration_ms(FEED_ACK_MS))));
+
     for (uint64_t seq = 2; seq <= FEED_ACK_EVENTS; seq++) {
         assert_int_equal(feed_take(&f, now, 7, seq), FEED_APPLY);
     }
     assert_true(feed_ack_due(&f, now));
+
     feed_acked(&f);
     assert_false(feed_ack_due(&f, now));
 }
@@ -48,7 +50,8 @@ static void test_pg_feed__gap_is_traced_and_ends_the_provider(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
-    w->sides[A].seq++; /* an event that is lost on the way */
+
+    w->sides[A].seq++; /* skip a number, as if an event were lost */
     uint64_t before = w->sides[A].provider;
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     assert_int_equal(pg_world_count(&w->sides[A], EVENT_CTI_GAP), 1);
@@ -58,11 +61,12 @@ static void test_pg_feed__gap_is_traced_and_ends_the_provider(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_feed__short_break_is_resumed_and_replayed_once(void **state)
+static void test_pg_feed__short_link_outage_is_resumed_and_replayed_events_are_skipped(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
     struct pg_world_side *s = &w->sides[A];
+
     uint64_t provider = s->provider;
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     uint64_t applied = s->pg.pim.feed.applied;
@@ -70,10 +74,12 @@ static void test_pg_feed__short_break_is_resumed_and_replayed_once(void **state)
     pg_world_run(w, 100);
     pg_link_up(&s->pg, w->now, LINK_JTAPI, s->cti);
     pg_world_run(w, 100);
+
     assert_true(s->provider == provider);
     assert_true(pg_world_is_active(w, A));
     assert_int_equal(w->routes, 1);
-    struct msg msg = {.kind = MSG_CTI_EVENT}; /* the replay of what was applied already */
+
+    struct msg msg = {.kind = MSG_CTI_EVENT}; /* replay an event that was applied already */
     msg.cti_event.provider = provider;
     msg.cti_event.seq = applied;
     msg.cti_event.event = (struct msg_device_event){
@@ -86,27 +92,32 @@ static void test_pg_feed__short_break_is_resumed_and_replayed_once(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_feed__long_break_loses_the_provider(void **state)
+static void test_pg_feed__long_link_outage_loses_the_provider(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_cti(w, A, false);
     pg_world_run(w, 100);
     assert_true(pg_world_is_active(w, A));
+
     pg_world_run(w, 200);
     assert_false(pg_world_is_active(w, A));
     assert_int_equal(pg_world_count(&w->sides[A], EVENT_PROVIDER_DOWN), 1);
     pg_world_free(w);
 }
 
-static void test_pg_feed__provider_that_is_of_no_use_is_given_up_at_once(void **state)
+static void test_pg_feed__side_gives_up_at_once_if_its_provider_is_out_of_service_or_not_resumed(
+    void **state)
 {
     (void)state;
-    enum { TOLD_OUT, RESUMED_OUT, NOT_RESUMED, CASES };
+    enum { REPORTED_OUT, RESUMED_OUT, NOT_RESUMED, CASES };
+
     for (int c = 0; c < CASES; c++) {
         struct pg_world *w = ready();
         struct pg_world_side *s = &w->sides[A];
-        if (c == TOLD_OUT) {
+
+        if (c == REPORTED_OUT) {
             struct msg msg = {.kind = MSG_PROVIDER_STATE};
             msg.provider_state.provider = s->provider;
             msg.provider_state.reason = REASON_SERVICE_LOST;
@@ -115,9 +126,12 @@ static void test_pg_feed__provider_that_is_of_no_use_is_given_up_at_once(void **
             pg_link_down(&s->pg, w->now, LINK_JTAPI, s->cti, REASON_TIMEOUT);
             assert_true(pg_world_is_active(w, A));
             s->cti_out = c == RESUMED_OUT;
-            s->provider = c == NOT_RESUMED ? 0 : s->provider;
+            if (c == NOT_RESUMED) {
+                s->provider = 0;
+            }
             pg_world_cti(w, A, true);
         }
+
         assert_false(pg_world_is_active(w, A));
         assert_int_equal(pg_world_count(s, EVENT_PG_STANDBY), 1);
         pg_world_free(w);
@@ -129,11 +143,13 @@ static void test_pg_feed__side_that_gives_up_closes_its_provider_and_opens_anoth
     (void)state;
     struct pg_world *w = ready();
     struct pg_world_side *s = &w->sides[A];
+
     uint64_t provider = s->provider;
     struct msg msg = {.kind = MSG_PG_GRANT};
     msg.pg_grant = (struct msg_pg_grant){.side = SIDE_A, .pair = 5000, .epoch = 9};
     pg_message(&s->pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM, &msg);
     pg_world_run(w, 0);
+
     assert_int_equal(s->closed, provider);
     assert_int_not_equal(s->provider, provider);
     assert_true(s->pg.pim.in_service);
@@ -143,11 +159,12 @@ static void test_pg_feed__side_that_gives_up_closes_its_provider_and_opens_anoth
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_pg_feed__each_number_is_applied_once_and_in_order),
-    cmocka_unit_test(test_pg_feed__acknowledgement_is_due_after_a_while_or_many),
+    cmocka_unit_test(test_pg_feed__acknowledgement_is_due_after_a_delay_or_enough_events),
     cmocka_unit_test(test_pg_feed__gap_is_traced_and_ends_the_provider),
-    cmocka_unit_test(test_pg_feed__short_break_is_resumed_and_replayed_once),
-    cmocka_unit_test(test_pg_feed__long_break_loses_the_provider),
-    cmocka_unit_test(test_pg_feed__provider_that_is_of_no_use_is_given_up_at_once),
+    cmocka_unit_test(test_pg_feed__short_link_outage_is_resumed_and_replayed_events_are_skipped),
+    cmocka_unit_test(test_pg_feed__long_link_outage_loses_the_provider),
+    cmocka_unit_test(
+        test_pg_feed__side_gives_up_at_once_if_its_provider_is_out_of_service_or_not_resumed),
     cmocka_unit_test(test_pg_feed__side_that_gives_up_closes_its_provider_and_opens_another),
 };
 

@@ -1,5 +1,5 @@
-/* A link of a PG side that comes and goes: what the side does meanwhile and on its return, and that
- * the pair does not follow each time. */
+/* Links of a PG side that go down and come back: what the side does during and after the outage,
+ * and that the pair does not switch each time. */
 #include "tests/unit/pg_world.h"
 #include "tests/unit/unit.h"
 
@@ -23,13 +23,14 @@ static struct pg_world *pair(void)
     return w;
 }
 
-/* How often the pair changed its active side while the link of side A to its CTI Manager, or those
- * of both, flapped ten times. */
+/* Flap side A's JTAPI link, or those of both sides, ten times. Returns how often the active side
+ * changed. */
 static int switches_while_flapping(bool both, int64_t down_ms, int64_t up_ms)
 {
     struct pg_world *w = pair();
     int active = A;
     int switches = 0;
+
     for (int64_t ms = 0; ms < 10 * (down_ms + up_ms); ms += 100) {
         int64_t at = ms % (down_ms + up_ms);
         for (int side = A; side <= (both ? B : A); side++) {
@@ -37,12 +38,14 @@ static int switches_while_flapping(bool both, int64_t down_ms, int64_t up_ms)
                 pg_world_cti(w, side, at == down_ms);
             }
         }
+
         pg_world_run(w, 100);
         if (pg_world_is_active(w, 1 - active)) {
             active = 1 - active;
             switches++;
         }
     }
+
     pg_world_run(w, 20000);
     assert_true(pg_world_is_active(w, A) != pg_world_is_active(w, B));
     pg_world_free(w);
@@ -61,12 +64,14 @@ static void test_pg_flap__link_that_flaps_ten_times_does_not_bounce_the_pair(voi
     }
 }
 
-/* Side A, which is alone, loses its provider for a second; how long it is held down after that. */
+/* Take the provider from the lone side A for a second. Returns how long A is held down
+ * afterwards. */
 static int64_t held_down_ms(struct pg_world *w)
 {
     pg_world_cti(w, A, false);
     pg_world_run(w, 1000);
     assert_false(pg_world_is_active(w, A));
+
     pg_world_cti(w, A, true);
     int64_t ms = 0;
     while (!pg_world_is_active(w, A) && ms < 30000) {
@@ -82,6 +87,7 @@ static void test_pg_flap__flapping_provider_is_held_down_longer_each_time(void *
     (void)state;
     struct pg_world *w = alone();
     int64_t waits[3] = {0};
+
     for (int i = 0; i < 3; i++) {
         waits[i] = held_down_ms(w);
     }
@@ -95,30 +101,40 @@ static void test_pg_flap__hold_down_is_capped_and_reset_by_a_calm_minute(void **
 {
     (void)state;
     struct pg_world *w = alone();
+
     for (int i = 0; i < 3; i++) {
         assert_int_equal(held_down_ms(w), 1000 << i);
     }
     assert_int_equal(held_down_ms(w), 8000);
+
     pg_world_run(w, 59000);
     assert_int_equal(held_down_ms(w), 8000);
+
     pg_world_run(w, 60000);
     assert_int_equal(held_down_ms(w), 1000);
     pg_world_free(w);
 }
 
-/* The private link, or both paths to the controller, come and go ten times. */
-static void test_pg_flap__another_link_that_flaps_moves_the_pair_twice_at_most(void **state)
+/* The private link, or both sides' links to the controller, flap ten times. */
+static void test_pg_flap__flapping_private_or_controller_links_cause_at_most_two_switches(
+    void **state)
 {
     (void)state;
     for (unsigned controller = 0; controller <= 1; controller++) {
         struct pg_world *w = pair();
         uint32_t before = pg_world_count(&w->sides[A], EVENT_PG_ACTIVE) +
                           pg_world_count(&w->sides[B], EVENT_PG_ACTIVE);
+
         for (int i = 0; i < 20; i++) {
             bool up = i % 2 == 1;
-            (controller == 1 ? pg_world_controller : pg_world_private)(w, up);
+            if (controller == 1) {
+                pg_world_controller(w, up);
+            } else {
+                pg_world_private(w, up);
+            }
             pg_world_run(w, 700);
         }
+
         pg_world_run(w, 10000);
         uint32_t after = pg_world_count(&w->sides[A], EVENT_PG_ACTIVE) +
                          pg_world_count(&w->sides[B], EVENT_PG_ACTIVE);
@@ -128,33 +144,37 @@ static void test_pg_flap__another_link_that_flaps_moves_the_pair_twice_at_most(v
     }
 }
 
-static void test_pg_flap__refused_side_asks_again_soon_and_later_seldom(void **state)
+static void test_pg_flap__refused_side_retries_with_exponential_backoff(void **state)
 {
     (void)state;
     static const int64_t beats[] = {2, 2, 2, 2, 2, 2, 2, 2, 2, 4, 8, 16, 32, 32};
     struct pg_world *w = pair();
     struct pg_world_side *s = &w->sides[B];
-    s->said_n = 0;
+
+    s->sent_n = 0;
     struct instant last = w->now;
     pg_world_private(w, false);
     pg_world_run(w, 12000);
     assert_int_equal(w->refused, 1 + sizeof beats / sizeof beats[0]);
-    for (uint32_t i = 1, n = 0; i < s->said_n; i++) {
-        if (s->said[i].kind == MSG_PG_HELLO) {
-            assert_int_equal(instant_since(s->said[i].at, last).us,
+    for (uint32_t i = 1, n = 0; i < s->sent_n; i++) {
+        if (s->sent[i].kind == MSG_PG_HELLO) {
+            assert_int_equal(instant_since(s->sent[i].at, last).us,
                              beats[n++] * w->topology.timers.private_heartbeat.us);
-            last = s->said[i].at;
+            last = s->sent[i].at;
         }
     }
     pg_world_free(w);
 }
 
-/* Side A loses its provider while the two are apart. B has none, so it is never granted. */
-static void test_pg_flap__standby_cuts_the_calls_of_a_peer_that_returns_changed(void **state)
+/* Side A loses its provider while the private link is down. B has no provider either, so it is
+ * never granted. */
+static void test_pg_flap__standby_cuts_calls_if_its_peer_returns_inactive_or_with_a_new_epoch(
+    void **state)
 {
     (void)state;
     for (unsigned granted = 0; granted <= 1; granted++) {
         struct pg_world *w = pair();
+
         pg_world_routed_call(w, A, 0, CALL);
         pg_world_cti(w, B, false);
         pg_world_run(w, 1000);
@@ -165,8 +185,10 @@ static void test_pg_flap__standby_cuts_the_calls_of_a_peer_that_returns_changed(
             pg_world_cti(w, A, true);
             pg_world_run(w, 2000);
         }
+
         assert_int_equal(pg_world_is_active(w, A), granted);
         assert_int_equal(w->sides[B].rows_n, 0);
+
         pg_world_private(w, true);
         assert_int_equal(w->sides[B].rows_n, 1);
         assert_true(w->sides[B].rows[0].partial);
@@ -179,6 +201,7 @@ static void test_pg_flap__side_without_a_controller_yields_to_a_peer_that_can_se
 {
     (void)state;
     struct pg_world *w = pair();
+
     pg_world_cti(w, B, false);
     pg_world_run(w, 1000);
     w->controller_linked[A] = false;
@@ -187,6 +210,7 @@ static void test_pg_flap__side_without_a_controller_yields_to_a_peer_that_can_se
     pg_world_cti(w, B, true);
     pg_world_run(w, 999);
     assert_true(pg_world_is_active(w, A));
+
     pg_world_run(w, 1);
     assert_false(pg_world_is_active(w, A));
     assert_true(pg_world_is_active(w, B));
@@ -198,12 +222,13 @@ static void test_pg_flap__active_side_claims_its_epoch_in_a_new_session(void **s
     (void)state;
     struct pg_world *w = alone();
     struct pg_world_side *s = &w->sides[A];
+
     pg_world_controller(w, false);
-    s->said_n = 0;
+    s->sent_n = 0;
     pg_world_controller(w, true);
-    assert_int_equal(s->said[0].kind, MSG_PG_HELLO);
-    assert_true(s->said[0].hello.wants_active);
-    assert_int_equal(s->said[0].hello.epoch, 1);
+    assert_int_equal(s->sent[0].kind, MSG_PG_HELLO);
+    assert_true(s->sent[0].hello.wants_active);
+    assert_int_equal(s->sent[0].hello.epoch, 1);
     pg_world_free(w);
 }
 
@@ -212,14 +237,16 @@ static void test_pg_flap__standby_asks_only_after_its_hello_is_answered(void **s
     (void)state;
     struct pg_world *w = pair();
     struct pg_world_side *s = &w->sides[B];
+
     pg_world_controller(w, false);
     pg_world_kill(w, A);
-    s->said_n = 0;
-    pg_link_up(&s->pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM); /* and nobody answers */
+    s->sent_n = 0;
+    pg_link_up(&s->pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM); /* the controller does not answer */
     pg_world_run(w, 5000);
-    assert_int_equal(s->said_n, 1);
-    assert_int_equal(s->said[0].kind, MSG_PG_HELLO);
-    assert_false(s->said[0].hello.wants_active);
+    assert_int_equal(s->sent_n, 1);
+    assert_int_equal(s->sent[0].kind, MSG_PG_HELLO);
+    assert_false(s->sent[0].hello.wants_active);
+
     pg_world_controller(w, true);
     assert_true(pg_world_is_active(w, B));
     pg_world_free(w);
@@ -230,19 +257,21 @@ static void test_pg_flap__waiting_calls_are_requested_again_when_the_controller_
 {
     (void)state;
     struct pg_world *w = alone();
+
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     pg_world_controller(w, false);
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL + 1, REASON_NONE);
     pg_world_run(w, 3000);
     assert_int_equal(w->routes, 1);
-    assert_int_equal(w->sides[A].requests_n, 0); /* nobody is hung up */
+    assert_int_equal(w->sides[A].requests_n, 0); /* no caller was disconnected */
+
     pg_world_controller(w, true);
     assert_int_equal(w->routes, 3);
     assert_int_equal(w->sides[A].rows_n, 0);
     pg_world_free(w);
 }
 
-/* A caller gives up in the queue, which is one record. */
+/* A caller hangs up in the queue, which produces one record. */
 static void abandon(struct pg_world *w, uint64_t call)
 {
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), call, REASON_NONE);
@@ -254,16 +283,18 @@ static void test_pg_flap__record_is_not_sent_before_it_is_stored(void **state)
     (void)state;
     struct pg_world *w = alone();
     struct pg_world_side *s = &w->sides[A];
+
     s->holds_disk = true;
     abandon(w, CALL);
     pg_world_controller(w, false);
     pg_world_controller(w, true);
     assert_int_equal(s->rows_n, 1);
-    assert_int_equal(pg_world_said(s, MSG_RECORD_TCD), 0);
+    assert_int_equal(pg_world_sent(s, MSG_RECORD_TCD), 0);
+
     s->holds_disk = false;
     pg_world_run(w, 0);
-    assert_int_equal(pg_world_said(s, MSG_RECORD_TCD), 1);
-    assert_int_equal(s->said[s->said_n - 1].outbox, (UINT64_C(1) << 32) + 1);
+    assert_int_equal(pg_world_sent(s, MSG_RECORD_TCD), 1);
+    assert_int_equal(s->sent[s->sent_n - 1].outbox, (UINT64_C(1) << 32) + 1);
     pg_world_free(w);
 }
 
@@ -272,18 +303,21 @@ static void test_pg_flap__only_unacknowledged_records_are_sent_again(void **stat
     (void)state;
     struct pg_world *w = alone();
     struct pg_world_side *s = &w->sides[A];
+
     abandon(w, CALL);
     abandon(w, CALL + 1);
-    assert_int_equal(pg_world_said(s, MSG_RECORD_TCD), 2);
+    assert_int_equal(pg_world_sent(s, MSG_RECORD_TCD), 2);
+
     struct msg msg = {.kind = MSG_RECORD_ACK};
     msg.record_ack.outbox = s->rows[0].outbox;
     pg_message(&s->pg, w->now, LINK_CONTROLLER, PG_WORLD_ICM, &msg);
     assert_int_equal(s->trimmed, s->rows[0].outbox);
+
     pg_world_controller(w, false);
-    s->said_n = 0;
+    s->sent_n = 0;
     pg_world_controller(w, true);
-    assert_int_equal(pg_world_said(s, MSG_RECORD_TCD), 1);
-    assert_int_equal(s->said[1].outbox, s->rows[1].outbox); /* after the hello */
+    assert_int_equal(pg_world_sent(s, MSG_RECORD_TCD), 1);
+    assert_int_equal(s->sent[1].outbox, s->rows[1].outbox); /* after the hello */
     pg_world_free(w);
 }
 
@@ -295,7 +329,7 @@ static void path(struct pg_world *w, struct proc_id controller, bool open)
     pg_world_run(w, 100);
 }
 
-static void test_pg_flap__side_keeps_its_path_until_it_closes_and_tells_all_on_the_next(
+static void test_pg_flap__side_keeps_its_path_until_it_closes_and_resends_all_on_the_next(
     void **state)
 {
     (void)state;
@@ -304,20 +338,22 @@ static void test_pg_flap__side_keeps_its_path_until_it_closes_and_tells_all_on_t
     w->topology.procs[w->topology.procs_n++] =
         (struct topology_proc){.name = "icmb", .kind = PROC_ICM, .side = SIDE_B};
     const struct proc_id icmb = topology_proc_named(&w->topology, "icmb");
+
     pg_world_start(w, A);
     path(w, icmb, true);
     path(w, PG_WORLD_ICM, true);
     abandon(w, CALL);
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL + 1, REASON_NONE);
     assert_int_equal(s->controller.v, icmb.v);
-    s->said_n = 0;
+
+    s->sent_n = 0;
     path(w, icmb, false);
-    assert_int_equal(s->said[0].kind, MSG_PG_HELLO);
-    assert_int_equal(pg_world_said(s, MSG_AGENT_UPDATE), PG_WORLD_AGENTS);
-    assert_int_equal(pg_world_said(s, MSG_ROUTE_REQUEST), 1);
-    assert_int_equal(pg_world_said(s, MSG_RECORD_TCD), 1);
-    for (uint32_t i = 0; i < s->said_n; i++) {
-        assert_int_equal(s->said[i].to.v, PG_WORLD_ICM.v);
+    assert_int_equal(s->sent[0].kind, MSG_PG_HELLO);
+    assert_int_equal(pg_world_sent(s, MSG_AGENT_UPDATE), PG_WORLD_AGENTS);
+    assert_int_equal(pg_world_sent(s, MSG_ROUTE_REQUEST), 1);
+    assert_int_equal(pg_world_sent(s, MSG_RECORD_TCD), 1);
+    for (uint32_t i = 0; i < s->sent_n; i++) {
+        assert_int_equal(s->sent[i].to.v, PG_WORLD_ICM.v);
     }
     pg_world_free(w);
 }
@@ -325,17 +361,18 @@ static void test_pg_flap__side_keeps_its_path_until_it_closes_and_tells_all_on_t
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_pg_flap__link_that_flaps_ten_times_does_not_bounce_the_pair),
     cmocka_unit_test(test_pg_flap__flapping_provider_is_held_down_longer_each_time),
-    cmocka_unit_test(test_pg_flap__another_link_that_flaps_moves_the_pair_twice_at_most),
+    cmocka_unit_test(test_pg_flap__flapping_private_or_controller_links_cause_at_most_two_switches),
     cmocka_unit_test(test_pg_flap__hold_down_is_capped_and_reset_by_a_calm_minute),
-    cmocka_unit_test(test_pg_flap__refused_side_asks_again_soon_and_later_seldom),
-    cmocka_unit_test(test_pg_flap__standby_cuts_the_calls_of_a_peer_that_returns_changed),
+    cmocka_unit_test(test_pg_flap__refused_side_retries_with_exponential_backoff),
+    cmocka_unit_test(
+        test_pg_flap__standby_cuts_calls_if_its_peer_returns_inactive_or_with_a_new_epoch),
     cmocka_unit_test(test_pg_flap__side_without_a_controller_yields_to_a_peer_that_can_serve),
     cmocka_unit_test(test_pg_flap__active_side_claims_its_epoch_in_a_new_session),
     cmocka_unit_test(test_pg_flap__standby_asks_only_after_its_hello_is_answered),
     cmocka_unit_test(test_pg_flap__waiting_calls_are_requested_again_when_the_controller_returns),
     cmocka_unit_test(test_pg_flap__record_is_not_sent_before_it_is_stored),
     cmocka_unit_test(test_pg_flap__only_unacknowledged_records_are_sent_again),
-    cmocka_unit_test(test_pg_flap__side_keeps_its_path_until_it_closes_and_tells_all_on_the_next),
+    cmocka_unit_test(test_pg_flap__side_keeps_its_path_until_it_closes_and_resends_all_on_the_next),
 };
 
 UNIT_MAIN(tests);

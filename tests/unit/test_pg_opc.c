@@ -8,7 +8,7 @@
 
 #define INPUTS  20000
 #define CALLS   24
-#define DEVICES 5 /* three agents' phones, one that is nobody's, the route point */
+#define DEVICES 5 /* three agents' phones, a phone without an agent, the route point */
 
 struct seen {
     uint64_t digest;
@@ -52,6 +52,7 @@ static struct msg_private_input draw(struct rand_state *r, const struct topology
     if (in.kind == OPC_INPUT_ACTIVATED) {
         in.id = o->epoch + rand_below(r, 20) / 19;
     }
+
     uint32_t device = 1 + (uint32_t)rand_below(r, DEVICES);
     in.event.device = device == DEVICES ? topology_route_point(t, 0) : (struct device_id){device};
     in.event.call.v = 0x0100010000000000u + 1 + rand_below(r, CALLS);
@@ -60,6 +61,7 @@ static struct msg_private_input draw(struct rand_state *r, const struct topology
     in.event.reason = (uint32_t)rand_below(r, REASON_COUNT);
     in.event.state = (uint32_t)rand_below(r, LEG_COUNT);
     in.event.epoch = 1 + (uint32_t)rand_below(r, 2);
+
     in.agent.v = 5001 + (uint32_t)rand_below(r, PG_WORLD_AGENTS + 1);
     in.request = (uint32_t)rand_below(r, AGENT_REQUEST_COUNT);
     if (in.kind == OPC_INPUT_AGENT_REQUEST) {
@@ -67,6 +69,7 @@ static struct msg_private_input draw(struct rand_state *r, const struct topology
     }
     in.reason = (uint32_t)rand_between(r, 1, REASON_COUNT - 1);
     in.in_service = rand_below(r, 4) != 0;
+
     if (in.kind == OPC_INPUT_ROUTED || in.kind == OPC_INPUT_ROUTE_FAILED) {
         in.id = o->requests - rand_below(r, 3);
         in.reason_code = (uint32_t)rand_below(r, ROUTE_COUNT);
@@ -76,6 +79,7 @@ static struct msg_private_input draw(struct rand_state *r, const struct topology
             }
         }
     }
+
     in.text[0] = 'x';
     return in;
 }
@@ -93,10 +97,12 @@ static void test_pg_opc__same_inputs_give_the_same_state_and_outputs(void **stat
     static struct seen left, right;
     static struct opc a, b;
     struct topology *t = topology();
+
     for (uint64_t seed = 1; seed <= 10; seed++) {
         struct rand_state r = {.v = seed};
         start(&a, t, &left);
         start(&b, t, &right);
+
         for (int i = 0; i < INPUTS; i++) {
             struct msg_private_input in = draw(&r, t, &a);
             opc_input(&a, &in);
@@ -105,6 +111,7 @@ static void test_pg_opc__same_inputs_give_the_same_state_and_outputs(void **stat
                 assert_true(opc_state_digest(&a) == opc_state_digest(&b));
             }
         }
+
         assert_true(opc_state_digest(&a) == opc_state_digest(&b));
         assert_true(left.digest == right.digest);
         assert_true(left.rows > 100);
@@ -112,7 +119,7 @@ static void test_pg_opc__same_inputs_give_the_same_state_and_outputs(void **stat
     free(t);
 }
 
-static void test_pg_opc__another_input_gives_another_state(void **state)
+static void test_pg_opc__different_inputs_give_different_digests(void **state)
 {
     (void)state;
     static struct seen left, right;
@@ -120,6 +127,7 @@ static void test_pg_opc__another_input_gives_another_state(void **state)
     struct topology *t = topology();
     start(&a, t, &left);
     start(&b, t, &right);
+
     struct msg_private_input in = {.seq = 1, .at_us = 5, .kind = OPC_INPUT_MONITORED};
     in.event.device.v = 1;
     in.event.epoch = 1;
@@ -131,34 +139,40 @@ static void test_pg_opc__another_input_gives_another_state(void **state)
     free(t);
 }
 
-/* The wire is not there: what is exported is imported at once. */
+/* Import each exported message directly, without a link. */
 static void hand_over(void *context, const struct msg *msg)
 {
-    enum err err = msg->kind == MSG_PRIVATE_AGENT
-                       ? opc_state_import_agent(context, &msg->private_agent)
-                       : opc_state_import_leg(context, &msg->private_leg);
-    assert_int_equal(err, ERR_OK);
+    if (msg->kind == MSG_PRIVATE_AGENT) {
+        assert_int_equal(opc_state_import_agent(context, &msg->private_agent), ERR_OK);
+    } else {
+        assert_int_equal(opc_state_import_leg(context, &msg->private_leg), ERR_OK);
+    }
 }
 
 /* conforms: 37 */
-static void test_pg_opc__state_that_was_handed_over_goes_on_alike(void **state)
+static void test_pg_opc__a_transferred_state_stays_equal_under_further_inputs(void **state)
 {
     (void)state;
     static struct seen left, right;
     static struct opc a, b;
     struct topology *t = topology();
+
     for (uint64_t seed = 1; seed <= 50; seed++) {
         struct rand_state r = {.v = seed};
         start(&a, t, &left);
         start(&b, t, &right);
+
         for (int i = 0; i < 400; i++) {
             struct msg_private_input in = draw(&r, t, &a);
             opc_input(&a, &in);
         }
+
         opc_state_export(&a, &b, hand_over);
         assert_true(opc_state_digest(&a) == opc_state_digest(&b));
+
         for (int i = 0; i < 400; i++) {
             struct msg_private_input in = draw(&r, t, &a);
+
             opc_input(&a, &in);
             opc_input(&b, &in);
             if (opc_state_digest(&a) != opc_state_digest(&b)) {
@@ -171,7 +185,8 @@ static void test_pg_opc__state_that_was_handed_over_goes_on_alike(void **state)
     free(t);
 }
 
-/* Give every field of what is in view a value of its own, so that none can be left behind. */
+/* Give every field of the legs, calls and agents a distinct value, so that a field that the
+ * transfer omits changes the digest. */
 static void fill_in(struct opc *o)
 {
     int64_t n = 1000;
@@ -180,6 +195,7 @@ static void fill_in(struct opc *o)
         if (!call_id_some(leg->call)) {
             continue;
         }
+
         leg->agent.v = 5001;
         leg->parent = (uint32_t)n++;
         leg->day = (uint32_t)n++;
@@ -201,11 +217,13 @@ static void fill_in(struct opc *o)
         memcpy(leg->to, "666", 4);
         memcpy(leg->text, "text", 5);
     }
+
     for (uint32_t i = 1; i <= o->calls_max; i++) {
         struct opc_call *call = &o->calls[i];
         if (!call_id_some(call->id)) {
             continue;
         }
+
         call->parent = (uint32_t)n++;
         call->legs_made = (uint32_t)n++;
         call->day = (uint32_t)n++;
@@ -224,6 +242,7 @@ static void fill_in(struct opc *o)
         memcpy(call->from, "777", 4);
         memcpy(call->to, "888", 4);
     }
+
     for (uint32_t i = 0; i < o->agents_n; i++) {
         struct opc_agent *a = &o->agents[i];
         a->before = AGENT_STATE_READY;
@@ -238,21 +257,24 @@ static void fill_in(struct opc *o)
     }
 }
 
-static void test_pg_opc__nothing_is_left_behind_in_a_transfer(void **state)
+static void test_pg_opc__a_state_transfer_covers_every_field(void **state)
 {
     (void)state;
     static struct seen left, right;
     static struct opc a, b;
     struct topology *t = topology();
     uint32_t legs = 0;
+
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct rand_state r = {.v = seed};
         start(&a, t, &left);
         start(&b, t, &right);
+
         for (int i = 0; i < 400; i++) {
             struct msg_private_input in = draw(&r, t, &a);
             opc_input(&a, &in);
         }
+
         fill_in(&a);
         legs += a.legs_n;
         opc_state_export(&a, &b, hand_over);
@@ -260,17 +282,22 @@ static void test_pg_opc__nothing_is_left_behind_in_a_transfer(void **state)
         assert_int_equal(a.legs_n, b.legs_n);
         assert_int_equal(a.calls_n, b.calls_n);
     }
+
     assert_true(legs > 20);
     free(t);
 }
 
 static int by_key(const void *x, const void *y)
 {
-    const struct msg_record_tcd *a = x, *b = y;
+    const struct msg_record_tcd *a = x;
+    const struct msg_record_tcd *b = y;
     if (a->icr_call_key != b->icr_call_key) {
         return a->icr_call_key < b->icr_call_key ? -1 : 1;
     }
-    return a->leg == b->leg ? (int)a->segment - (int)b->segment : a->leg < b->leg ? -1 : 1;
+    if (a->leg != b->leg) {
+        return a->leg < b->leg ? -1 : 1;
+    }
+    return (int)a->segment - (int)b->segment;
 }
 
 static void test_pg_opc__no_key_is_given_to_two_rows(void **state)
@@ -279,13 +306,16 @@ static void test_pg_opc__no_key_is_given_to_two_rows(void **state)
     static struct seen seen;
     static struct opc o;
     struct topology *t = topology();
+
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct rand_state r = {.v = seed};
         start(&o, t, &seen);
+
         while (seen.rows < 4000) {
             struct msg_private_input in = draw(&r, t, &o);
             opc_input(&o, &in);
         }
+
         qsort(seen.last, 4000, sizeof seen.last[0], by_key);
         for (int i = 1; i < 4000; i++) {
             if (by_key(&seen.last[i - 1], &seen.last[i]) == 0) {
@@ -299,15 +329,16 @@ static void test_pg_opc__no_key_is_given_to_two_rows(void **state)
     free(t);
 }
 
-static void test_pg_opc__keys_of_two_activations_never_meet(void **state)
+static void test_pg_opc__call_keys_of_different_activations_never_overlap(void **state)
 {
     (void)state;
     static struct seen seen;
     static struct opc o;
     struct topology *t = topology();
     uint32_t last = 0;
+
     for (uint32_t epoch = 1; epoch <= 3; epoch++) {
-        start(&o, t, &seen); /* all memory is lost in between */
+        start(&o, t, &seen); /* as after a restart */
         struct msg_private_input in = {.seq = 1, .kind = OPC_INPUT_ACTIVATED, .id = epoch};
         opc_input(&o, &in);
         in = (struct msg_private_input){.seq = 2, .kind = OPC_INPUT_DEVICE_EVENT};
@@ -316,37 +347,42 @@ static void test_pg_opc__keys_of_two_activations_never_meet(void **state)
         in.event.call.v = 77;
         opc_input(&o, &in);
         assert_true(o.last_icr_call_key > last);
+
         last = o.last_icr_call_key;
     }
     free(t);
 }
 
-/* ROUTE to a ready agent is refused, and the caller goes to somebody else. Answers the reason code
- * with which the agent is NOT_READY then. */
+/* The CTI Manager refuses to route a call to a ready agent, so the call is rerouted. Returns the
+ * reason code with which the agent became NOT_READY. */
 static uint32_t code_after(enum reason refusal)
 {
     struct pg_world *w = pg_world_new();
     struct pg_world_side *s = &w->sides[0];
     pg_world_start(w, 0);
     pg_world_run(w, 500);
+
     pg_world_open(w, 0, 0);
     pg_world_ask(w, 0, 0, AGENT_REQUEST_LOGIN);
     pg_world_ask(w, 0, 0, AGENT_REQUEST_READY);
     pg_world_event(w, 0, DEVICE_EVENT_OFFERED, pg_world_point(w), 0x0100010000000001, REASON_NONE);
+
     uint32_t routes = w->routes;
     s->refusal = refusal;
     pg_world_label(w, 0, 0);
     pg_world_run(w, 100);
+
     assert_int_equal(s->requests[s->requests_n - 1].key, KEY_ROUTE);
     assert_int_equal(s->pg.opc.agents[0].state, AGENT_STATE_NOT_READY);
     assert_int_equal(w->routes, routes + 1);
+
     uint32_t code = s->pg.opc.agents[0].reason_code;
     pg_world_free(w);
     return code;
 }
 
-/* The registry does not know yet that the phone is lost. */
-static void test_pg_opc__a_phone_that_nobody_serves_is_not_tried_again_at_once(void **state)
+/* The phone is gone, but the registry has not recorded that yet, so the agent is still READY. */
+static void test_pg_opc__an_unregistered_phone_sets_its_agent_not_ready(void **state)
 {
     (void)state;
     assert_int_equal(code_after(REASON_UNREGISTERED), 32767);
@@ -359,13 +395,13 @@ static void test_pg_opc__a_busy_phone_sets_its_agent_not_ready(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pg_opc__a_phone_that_nobody_serves_is_not_tried_again_at_once),
+    cmocka_unit_test(test_pg_opc__an_unregistered_phone_sets_its_agent_not_ready),
     cmocka_unit_test(test_pg_opc__same_inputs_give_the_same_state_and_outputs),
-    cmocka_unit_test(test_pg_opc__another_input_gives_another_state),
-    cmocka_unit_test(test_pg_opc__state_that_was_handed_over_goes_on_alike),
-    cmocka_unit_test(test_pg_opc__nothing_is_left_behind_in_a_transfer),
+    cmocka_unit_test(test_pg_opc__different_inputs_give_different_digests),
+    cmocka_unit_test(test_pg_opc__a_transferred_state_stays_equal_under_further_inputs),
+    cmocka_unit_test(test_pg_opc__a_state_transfer_covers_every_field),
     cmocka_unit_test(test_pg_opc__no_key_is_given_to_two_rows),
-    cmocka_unit_test(test_pg_opc__keys_of_two_activations_never_meet),
+    cmocka_unit_test(test_pg_opc__call_keys_of_different_activations_never_overlap),
     cmocka_unit_test(test_pg_opc__a_busy_phone_sets_its_agent_not_ready),
 };
 

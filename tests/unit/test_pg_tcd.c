@@ -8,9 +8,9 @@
 
 static const struct device_id phone = {1};
 
-/* What happens to the phone of agent `nth` in a call: from whom, to whom, and in which call it was
- * until then (0: in this one). */
-struct happening {
+/* A device event at the phone of agent `nth`. `old_call` is the call that the leg belonged to until
+ * now; 0: the same call. */
+struct phone_event {
     enum device_event kind;
     uint32_t nth;
     uint64_t call, old_call;
@@ -18,11 +18,12 @@ struct happening {
     const char *from, *to;
 };
 
-static void happen(struct pg_world *w, const struct happening *h)
+static void send_event(struct pg_world *w, const struct phone_event *h)
 {
     struct msg msg = {.kind = MSG_CTI_EVENT};
     msg.cti_event.provider = w->sides[A].provider;
     msg.cti_event.seq = ++w->sides[A].seq;
+
     struct msg_device_event *e = &msg.cti_event.event;
     *e = (struct msg_device_event){.device = {1 + h->nth},
                                    .epoch = 1,
@@ -32,13 +33,15 @@ static void happen(struct pg_world *w, const struct happening *h)
                                    .old_call = {h->old_call}};
     snprintf(e->from, sizeof e->from, "%s", h->from != NULL ? h->from : "5551234");
     snprintf(e->to, sizeof e->to, "%s", h->to != NULL ? h->to : "80001");
+
     pg_message(&w->sides[A].pg, w->now, LINK_JTAPI, w->sides[A].cti, &msg);
     pg_world_run(w, 0);
 }
 
-/* In which call, then what else there is to say. */
-#define HAPPEN(w, what, who, ...) \
-    happen((w), &(struct happening){.kind = (what), .nth = (who), .call = __VA_ARGS__})
+/* The variable arguments are the call id, then designated initializers for further fields. */
+#define SEND_EVENT(w, event_kind, agent_index, ...) \
+    send_event((w), &(struct phone_event){          \
+                        .kind = (event_kind), .nth = (agent_index), .call = __VA_ARGS__})
 
 static struct pg_world *ready(void)
 {
@@ -63,6 +66,7 @@ static void test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup(void *
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_routed_call(w, A, 0, CALL);
     pg_world_run(w, 1000);
     pg_world_event(w, A, DEVICE_EVENT_HELD, phone, CALL, REASON_NONE);
@@ -72,6 +76,7 @@ static void test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup(void *
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
     assert_int_equal(w->sides[A].rows_n, 0);
     assert_int_equal(w->agents[0].state, AGENT_STATE_WORK_READY);
+
     pg_world_wrapup(w, A, 0, CALL, "sold");
     pg_world_run(w, 700);
     pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
@@ -94,11 +99,12 @@ static void test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup(void *
     pg_world_free(w);
 }
 
-static void test_pg_tcd__a_cut_row_may_be_called_partial(void **state)
+static void test_pg_tcd__a_policy_gives_cut_rows_the_partial_disposition(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
     w->topology.policies.cut_row = CUT_ROW_PARTIAL;
+
     pg_world_routed_call(w, A, 0, CALL);
     pg_world_cti(w, A, false);
     pg_world_run(w, 1000);
@@ -108,26 +114,30 @@ static void test_pg_tcd__a_cut_row_may_be_called_partial(void **state)
 }
 
 /* conforms: 42 */
-static void test_pg_tcd__wrapup_after_a_failure_reaches_no_row(void **state)
+static void test_pg_tcd__wrapup_data_of_a_cut_call_is_in_no_row(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_routed_call(w, A, 0, CALL);
     pg_world_wrapup(w, A, 0, CALL, "before");
     pg_world_run(w, 1000);
     pg_world_cti(w, A, false);
     pg_world_run(w, 1000);
+
     const struct msg_record_tcd first = *only_row(w);
     assert_true(first.partial);
     assert_int_equal(first.disposition, 27);
-    assert_int_equal(first.talk_ms / 100, 12); /* until the break was taken for a loss */
+    assert_int_equal(first.talk_ms / 100, 12); /* until the provider counted as lost */
     assert_string_equal(first.wrapup, "");
+
     pg_world_cti(w, A, true);
     pg_world_run(w, 3000);
     pg_world_open(w, A, 0);
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
     pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
     pg_world_wrapup(w, A, 0, CALL, "too late");
+
     assert_int_equal(w->sides[A].rows_n, 2);
     assert_memory_equal(&w->sides[A].rows[0], &first, sizeof first);
     assert_int_equal(w->sides[A].rows[1].segment, 1);
@@ -137,19 +147,22 @@ static void test_pg_tcd__wrapup_after_a_failure_reaches_no_row(void **state)
 }
 
 /* conforms: 53 */
-static void test_pg_tcd__leg_in_wrapup_at_a_failure_is_handled_without_wrapup(void **state)
+static void test_pg_tcd__leg_in_wrapup_at_a_failure_gets_a_row_without_wrapup_data(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_routed_call(w, A, 0, CALL);
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
     pg_world_wrapup(w, A, 0, CALL, "half");
     pg_world_cti(w, A, false);
     pg_world_run(w, 1000);
+
     const struct msg_record_tcd *row = only_row(w);
     assert_int_equal(row->disposition, 13);
     assert_false(row->partial);
     assert_string_equal(row->wrapup, "");
+
     pg_world_cti(w, A, true);
     pg_world_run(w, 3000);
     assert_int_equal(w->sides[A].rows_n, 1);
@@ -157,10 +170,11 @@ static void test_pg_tcd__leg_in_wrapup_at_a_failure_is_handled_without_wrapup(vo
     pg_world_free(w);
 }
 
-static void test_pg_tcd__caller_who_gives_up_in_the_queue_is_a_row(void **state)
+static void test_pg_tcd__call_abandoned_in_the_queue_gets_a_row(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     pg_world_run(w, 800);
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_ABANDONED);
@@ -177,6 +191,7 @@ static void test_pg_tcd__ring_no_answer_sets_the_agent_not_ready(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     pg_world_label(w, A, 0);
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
@@ -190,13 +205,16 @@ static void test_pg_tcd__ring_no_answer_sets_the_agent_not_ready(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_tcd__what_an_agent_asks_for_in_a_call_is_traced_and_comes_after_it(void **state)
+static void test_pg_tcd__not_ready_requested_during_a_call_is_traced_and_applied_after_it(
+    void **state)
 {
     (void)state;
     struct pg_world *w = ready();
     const struct pg_world_side *s = &w->sides[A];
+
     pg_world_ask(w, A, 1, AGENT_REQUEST_NOT_READY);
     assert_int_equal(pg_world_count(s, EVENT_AGENT_AFTER), 0);
+
     pg_world_routed_call(w, A, 0, CALL);
     pg_world_ask(w, A, 0, AGENT_REQUEST_NOT_READY);
     pg_world_ask(w, A, 0, AGENT_REQUEST_NOT_READY);
@@ -206,6 +224,7 @@ static void test_pg_tcd__what_an_agent_asks_for_in_a_call_is_traced_and_comes_af
     assert_int_equal(e->device.v, phone.v);
     assert_int_equal(e->value, s->pg.opc.agents[0].info.id.v);
     assert_int_equal(e->value2, AGENT_STATE_NOT_READY);
+
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
     assert_int_equal(w->agents[0].state, AGENT_STATE_WORK_NOT_READY);
     pg_world_free(w);
@@ -216,6 +235,7 @@ static void test_pg_tcd__phone_out_of_service_cuts_its_call_and_logs_out(void **
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_routed_call(w, A, 0, CALL);
     pg_world_run(w, 400);
     pg_world_device(w, false, phone, 1);
@@ -223,24 +243,28 @@ static void test_pg_tcd__phone_out_of_service_cuts_its_call_and_logs_out(void **
     assert_int_equal(only_row(w)->fail_cause, REASON_NODE_LOST);
     assert_int_equal(w->sides[A].logouts_n, 1);
     assert_int_equal(w->sides[A].logouts[0].reason_code, 50003);
+
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
     assert_int_equal(w->sides[A].rows_n, 1);
     pg_world_free(w);
 }
 
-static void test_pg_tcd__leg_from_before_the_login_leaves_its_agent_free(void **state)
+static void test_pg_tcd__leg_from_before_the_login_has_no_wrapup(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     pg_world_label(w, A, 0);
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
-    pg_world_device(w, true, phone, 2); /* it went home meanwhile */
+    pg_world_device(w, true, phone, 2); /* a new epoch: the phone re-registered */
     assert_int_equal(w->agents[0].state, AGENT_STATE_LOGGED_OFF);
+
     pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL, REASON_NONE);
     pg_world_ask(w, A, 0, AGENT_REQUEST_LOGIN);
     pg_world_event(w, A, DEVICE_EVENT_CONNECTED, phone, CALL, REASON_NONE);
     assert_int_equal(w->agents[0].state, AGENT_STATE_TALKING);
+
     pg_world_run(w, 1000);
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_HUNG_UP);
     assert_int_equal(only_row(w)->disposition, 13);
@@ -255,11 +279,11 @@ static struct pg_world *consulting(void)
 {
     struct pg_world *w = ready();
     pg_world_routed_call(w, A, 0, CALL);
-    HAPPEN(w, DEVICE_EVENT_HELD, 0, CALL);
-    HAPPEN(w, DEVICE_EVENT_ORIGINATED, 0, CONSULT, .from = "1001", .to = "1002");
-    HAPPEN(w, DEVICE_EVENT_RINGING, 1, CONSULT, .from = "1001", .to = "1002");
-    HAPPEN(w, DEVICE_EVENT_CONNECTED, 1, CONSULT, .from = "1001", .to = "1002");
-    HAPPEN(w, DEVICE_EVENT_CONNECTED, 0, CONSULT, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_HELD, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_ORIGINATED, 0, CONSULT, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 1, CONSULT, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CONSULT, .from = "1001", .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 0, CONSULT, .from = "1001", .to = "1002");
     pg_world_run(w, 500);
     return w;
 }
@@ -268,29 +292,33 @@ static void test_pg_tcd__announced_transfer_is_a_row_for_each_leg(void **state)
 {
     (void)state;
     struct pg_world *w = consulting();
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_TRANSFERRED);
-    HAPPEN(w, DEVICE_EVENT_TRANSFERRED, 0, CALL, .old_call = CONSULT);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
-    HAPPEN(w, DEVICE_EVENT_CONNECTED, 1, CALL, .old_call = CONSULT);
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_TRANSFERRED, 0, CALL, .old_call = CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CALL, .old_call = CONSULT);
     pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
     pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+
     const struct msg_record_tcd *rows = w->sides[A].rows;
     assert_int_equal(w->sides[A].rows_n, 3);
     assert_int_equal(rows[0].call_type, 12);
     assert_int_equal(rows[0].disposition, 29);
-    assert_int_equal(rows[0].key, 0); /* a call that no router saw */
+    assert_int_equal(rows[0].key, 0); /* the consultation was not routed */
     assert_int_equal(rows[1].call_type, 2);
     assert_int_equal(rows[1].disposition, 29);
     assert_int_equal(rows[2].call_type, 4);
     assert_int_equal(rows[2].disposition, 14);
     assert_true(rows[2].call.v == CALL);
-    /* The consultation is the child of the call that it was about. */
+
+    /* The consultation is the child of the caller's call. */
     assert_int_equal(rows[1].icr_call_key_child, rows[0].icr_call_key);
     assert_int_equal(rows[0].icr_call_key_parent, rows[1].icr_call_key);
     assert_int_equal(rows[2].icr_call_key, rows[0].icr_call_key);
     assert_int_equal(rows[2].icr_call_key_parent, rows[1].icr_call_key);
-    /* One call of the router's, a leg after the other. */
+
+    /* Both agents' legs have the same RouterCallKey, with consecutive sequence numbers. */
     assert_int_not_equal(rows[1].key, 0);
     assert_int_equal(rows[2].day, rows[1].day);
     assert_int_equal(rows[2].key, rows[1].key);
@@ -304,22 +332,25 @@ static void test_pg_tcd__leg_with_a_router_key_keeps_it_in_a_transfer(void **sta
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_routed_call(w, A, 0, CALL);
-    HAPPEN(w, DEVICE_EVENT_HELD, 0, CALL);
-    HAPPEN(w, DEVICE_EVENT_ORIGINATED, 0, CONSULT, .from = "1001", .to = "80001");
+    SEND_EVENT(w, DEVICE_EVENT_HELD, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_ORIGINATED, 0, CONSULT, .from = "1001", .to = "80001");
     pg_world_routed_call(w, A, 1, CONSULT);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_TRANSFERRED);
-    HAPPEN(w, DEVICE_EVENT_TRANSFERRED, 0, CALL, .old_call = CONSULT);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
-    HAPPEN(w, DEVICE_EVENT_CONNECTED, 1, CALL, .old_call = CONSULT);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_TRANSFERRED, 0, CALL, .old_call = CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CALL, .old_call = CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
     pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
     pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+
     const struct msg_record_tcd *rows = w->sides[A].rows;
     assert_int_equal(w->sides[A].rows_n, 3);
     assert_int_equal(rows[1].agent.v, 5001);
     assert_int_equal(rows[2].agent.v, 5002);
-    assert_int_equal(rows[2].key, rows[1].key + 1); /* the router's next call */
+    /* the RouterCallKey of the routed consultation */
+    assert_int_equal(rows[2].key, rows[1].key + 1);
     pg_world_free(w);
 }
 
@@ -327,14 +358,16 @@ static void test_pg_tcd__blind_transfer_is_a_row_for_each_leg(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_routed_call(w, A, 0, CALL);
-    HAPPEN(w, DEVICE_EVENT_TRANSFERRED, 0, CALL);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
-    HAPPEN(w, DEVICE_EVENT_RINGING, 1, CALL, .to = "1002");
-    HAPPEN(w, DEVICE_EVENT_CONNECTED, 1, CALL, .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_TRANSFERRED, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_TRANSFERRED);
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 1, CALL, .to = "1002");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 1, CALL, .to = "1002");
     pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
     pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+
     const struct msg_record_tcd *rows = w->sides[A].rows;
     assert_int_equal(w->sides[A].rows_n, 2);
     assert_int_equal(rows[0].disposition, 28);
@@ -353,14 +386,16 @@ static void test_pg_tcd__conference_is_a_row_for_each_leg(void **state)
 {
     (void)state;
     struct pg_world *w = consulting();
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_CONFERENCED);
-    HAPPEN(w, DEVICE_EVENT_CONFERENCED, 0, CALL, .old_call = CONSULT);
-    HAPPEN(w, DEVICE_EVENT_CONFERENCED, 1, CALL, .old_call = CONSULT);
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_CONFERENCED);
+    SEND_EVENT(w, DEVICE_EVENT_CONFERENCED, 0, CALL, .old_call = CONSULT);
+    SEND_EVENT(w, DEVICE_EVENT_CONFERENCED, 1, CALL, .old_call = CONSULT);
     pg_world_run(w, 300);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
     pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CALL, .reason = REASON_HUNG_UP);
     pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
+
     const struct msg_record_tcd *rows = w->sides[A].rows;
     assert_int_equal(w->sides[A].rows_n, 3);
     assert_int_equal(rows[0].call_type, 14);
@@ -374,12 +409,13 @@ static void test_pg_tcd__conference_is_a_row_for_each_leg(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_tcd__consultation_that_comes_to_nothing_is_two_rows(void **state)
+static void test_pg_tcd__consultation_without_a_transfer_gives_two_rows(void **state)
 {
     (void)state;
     struct pg_world *w = consulting();
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 1, CONSULT, .reason = REASON_HUNG_UP);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_HUNG_UP);
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 1, CONSULT, .reason = REASON_HUNG_UP);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_HUNG_UP);
     pg_world_ask(w, A, 1, AGENT_REQUEST_WRAPUP_DONE);
     const struct msg_record_tcd *rows = w->sides[A].rows;
     assert_int_equal(w->sides[A].rows_n, 2);
@@ -393,18 +429,21 @@ static void test_pg_tcd__consultation_that_comes_to_nothing_is_two_rows(void **s
     pg_world_free(w);
 }
 
-/* The caller hangs up while the agent consults, and then the consultation is cut. */
-static void test_pg_tcd__call_that_ended_before_a_cut_one_is_wrapped_up(void **state)
+/* The caller hangs up while the agent consults, and then a failure cuts the consultation. */
+static void test_pg_tcd__ended_call_is_wrapped_up_after_its_consultation_is_cut(void **state)
 {
     (void)state;
     struct pg_world *w = consulting();
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
     assert_int_equal(w->sides[A].rows_n, 0);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_DROPPED_IN_SETUP);
+
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CONSULT, .reason = REASON_DROPPED_IN_SETUP);
     const struct msg_record_tcd *rows = w->sides[A].rows;
     assert_int_equal(w->sides[A].rows_n, 1);
     assert_int_equal(rows[0].disposition, 27);
     assert_int_equal(w->agents[0].state, AGENT_STATE_WORK_READY);
+
     pg_world_wrapup(w, A, 0, CALL, "sold");
     pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
     assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
@@ -414,7 +453,7 @@ static void test_pg_tcd__call_that_ended_before_a_cut_one_is_wrapped_up(void **s
     pg_world_free(w);
 }
 
-static void test_pg_tcd__call_type_says_who_is_at_the_other_end(void **state)
+static void test_pg_tcd__call_type_depends_on_direction_and_other_party(void **state)
 {
     (void)state;
     static const struct {
@@ -426,12 +465,14 @@ static void test_pg_tcd__call_type_says_who_is_at_the_other_end(void **state)
         {true, "1002", "1001", 10},  {true, "5551234", "1001", 6},
     };
     struct pg_world *w = ready();
+
     for (uint32_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const enum device_event begin =
             cases[i].inbound ? DEVICE_EVENT_RINGING : DEVICE_EVENT_ORIGINATED;
-        HAPPEN(w, begin, 0, CALL + i, .from = cases[i].from, .to = cases[i].to);
+
+        SEND_EVENT(w, begin, 0, CALL + i, .from = cases[i].from, .to = cases[i].to);
         pg_world_run(w, 100);
-        HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CALL + i, .reason = REASON_HUNG_UP);
+        SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL + i, .reason = REASON_HUNG_UP);
         assert_int_equal(w->sides[A].rows_n, i + 1);
         const struct msg_record_tcd *row = &w->sides[A].rows[i];
         assert_int_equal(row->call_type, cases[i].call_type);
@@ -442,21 +483,23 @@ static void test_pg_tcd__call_type_says_who_is_at_the_other_end(void **state)
     pg_world_free(w);
 }
 
-static void test_pg_tcd__other_call_handled_is_14(void **state)
+static void test_pg_tcd__answered_call_that_was_not_routed_has_disposition_14(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
-    HAPPEN(w, DEVICE_EVENT_RINGING, 0, CALL, .to = "1001");
-    HAPPEN(w, DEVICE_EVENT_CONNECTED, 0, CALL, .to = "1001");
+
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 0, CALL, .to = "1001");
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 0, CALL, .to = "1001");
     pg_world_run(w, 100);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
     pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
     assert_int_equal(only_row(w)->disposition, 14);
     assert_int_equal(only_row(w)->talk_ms, 100);
     pg_world_free(w);
 }
 
-static void test_pg_tcd__system_that_ends_a_call_at_the_point_is_26(void **state)
+static void test_pg_tcd__call_ended_by_the_system_at_the_route_point_has_disposition_26(
+    void **state)
 {
     (void)state;
     struct pg_world *w = ready();
@@ -471,10 +514,12 @@ static void test_pg_tcd__two_calls_in_a_row_that_do_not_arrive_set_the_agent_not
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     pg_world_label(w, A, 0);
     pg_world_run(w, 7100);
     assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+
     pg_world_label(w, A, 0);
     pg_world_run(w, 7100);
     assert_int_equal(w->agents[0].state, AGENT_STATE_NOT_READY);
@@ -482,28 +527,32 @@ static void test_pg_tcd__two_calls_in_a_row_that_do_not_arrive_set_the_agent_not
     pg_world_free(w);
 }
 
-static void test_pg_tcd__call_that_arrives_forgives_the_one_that_did_not(void **state)
+static void test_pg_tcd__call_that_arrives_resets_the_count_of_missed_calls(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     for (uint64_t call = CALL; call < CALL + 2; call++) {
         pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), call, REASON_NONE);
+
         pg_world_label(w, A, 0);
         pg_world_run(w, 7100);
         assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+
         pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), call, REASON_ABANDONED);
-        HAPPEN(w, DEVICE_EVENT_RINGING, 0, call + 10);
-        HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, call + 10, .reason = REASON_HUNG_UP);
+        SEND_EVENT(w, DEVICE_EVENT_RINGING, 0, call + 10);
+        SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, call + 10, .reason = REASON_HUNG_UP);
         assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
     }
     pg_world_free(w);
 }
 
-/* The node of the route point went and came back before anybody had called it down. */
-static void test_pg_tcd__call_that_vanished_at_the_point_is_cut(void **state)
+/* The route point's node restarted before it was declared down, and no longer has the call. */
+static void test_pg_tcd__call_that_vanished_at_the_route_point_is_cut(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_NO_CALL);
     assert_true(only_row(w)->partial);
@@ -516,9 +565,11 @@ static void test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent(vo
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     pg_world_label(w, A, 0);
     assert_int_equal(w->agents[0].state, AGENT_STATE_RESERVED);
+
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
     pg_world_run(w, 7100);
     assert_int_equal(only_row(w)->disposition, 1);
@@ -526,16 +577,19 @@ static void test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent(vo
     pg_world_free(w);
 }
 
-static void test_pg_tcd__reservation_that_runs_out_frees_the_agent_and_asks_again(void **state)
+static void test_pg_tcd__expired_reservation_frees_the_agent_and_requests_a_new_route(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     uint64_t first = w->last_route.request;
     pg_world_label(w, A, 0);
     assert_int_equal(w->agents[0].state, AGENT_STATE_RESERVED);
+
     pg_world_run(w, 6900);
     assert_int_equal(w->agents[0].state, AGENT_STATE_RESERVED);
+
     pg_world_run(w, 200);
     assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
     assert_int_equal(w->routes, 2);
@@ -555,10 +609,11 @@ static void interrupt(struct pg_world *w)
     assert_true(pg_world_is_active(w, A));
 }
 
-static void test_pg_tcd__leg_that_was_found_is_cut_again_by_the_next_failure(void **state)
+static void test_pg_tcd__leg_found_in_a_snapshot_is_cut_again_by_the_next_failure(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_routed_call(w, A, 0, CALL);
     interrupt(w);
     interrupt(w);
@@ -572,21 +627,24 @@ static void test_pg_tcd__leg_that_was_found_is_cut_again_by_the_next_failure(voi
     pg_world_free(w);
 }
 
-static void test_pg_tcd__caller_who_was_cut_at_the_point_is_routed_again(void **state)
+static void test_pg_tcd__call_cut_at_the_route_point_is_routed_again(void **state)
 {
     (void)state;
     struct pg_world *w = ready();
+
     pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
     interrupt(w);
     assert_true(only_row(w)->partial);
     assert_int_equal(w->routes, 2);
+
     pg_world_open(w, A, 0);
     pg_world_label(w, A, 0);
     pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_REDIRECTED);
-    HAPPEN(w, DEVICE_EVENT_RINGING, 0, CALL);
-    HAPPEN(w, DEVICE_EVENT_CONNECTED, 0, CALL);
-    HAPPEN(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
+    SEND_EVENT(w, DEVICE_EVENT_RINGING, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_CONNECTED, 0, CALL);
+    SEND_EVENT(w, DEVICE_EVENT_DISCONNECTED, 0, CALL, .reason = REASON_HUNG_UP);
     pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+
     assert_int_equal(w->sides[A].rows_n, 2);
     const struct msg_record_tcd *second = &w->sides[A].rows[1];
     assert_false(second->partial);
@@ -601,11 +659,13 @@ static void test_pg_tcd__reason_code_of_an_agent_is_kept(void **state)
     (void)state;
     struct pg_world *w = ready();
     struct pg_world_side *s = &w->sides[A];
+
     struct msg msg = {.kind = MSG_DESKTOP_REQUEST};
     msg.desktop_request = (struct msg_desktop_request){
         .agent = {5001}, .request = AGENT_REQUEST_NOT_READY, .reason_code = 17};
     pg_message(&s->pg, w->now, LINK_DESKTOP, PG_WORLD_FLEET, &msg);
     assert_int_equal(s->pg.opc.agents[0].reason_code, 17);
+
     msg.desktop_request.request = AGENT_REQUEST_LOGOUT;
     msg.desktop_request.reason_code = 18;
     pg_message(&s->pg, w->now, LINK_DESKTOP, PG_WORLD_FLEET, &msg);
@@ -616,30 +676,30 @@ static void test_pg_tcd__reason_code_of_an_agent_is_kept(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_pg_tcd__routed_call_is_one_row_with_its_times_and_wrapup),
-    cmocka_unit_test(test_pg_tcd__a_cut_row_may_be_called_partial),
-    cmocka_unit_test(test_pg_tcd__wrapup_after_a_failure_reaches_no_row),
-    cmocka_unit_test(test_pg_tcd__leg_in_wrapup_at_a_failure_is_handled_without_wrapup),
-    cmocka_unit_test(test_pg_tcd__caller_who_gives_up_in_the_queue_is_a_row),
+    cmocka_unit_test(test_pg_tcd__a_policy_gives_cut_rows_the_partial_disposition),
+    cmocka_unit_test(test_pg_tcd__wrapup_data_of_a_cut_call_is_in_no_row),
+    cmocka_unit_test(test_pg_tcd__leg_in_wrapup_at_a_failure_gets_a_row_without_wrapup_data),
+    cmocka_unit_test(test_pg_tcd__call_abandoned_in_the_queue_gets_a_row),
     cmocka_unit_test(test_pg_tcd__ring_no_answer_sets_the_agent_not_ready),
-    cmocka_unit_test(test_pg_tcd__what_an_agent_asks_for_in_a_call_is_traced_and_comes_after_it),
+    cmocka_unit_test(test_pg_tcd__not_ready_requested_during_a_call_is_traced_and_applied_after_it),
     cmocka_unit_test(test_pg_tcd__phone_out_of_service_cuts_its_call_and_logs_out),
-    cmocka_unit_test(test_pg_tcd__leg_from_before_the_login_leaves_its_agent_free),
+    cmocka_unit_test(test_pg_tcd__leg_from_before_the_login_has_no_wrapup),
     cmocka_unit_test(test_pg_tcd__announced_transfer_is_a_row_for_each_leg),
     cmocka_unit_test(test_pg_tcd__leg_with_a_router_key_keeps_it_in_a_transfer),
     cmocka_unit_test(test_pg_tcd__blind_transfer_is_a_row_for_each_leg),
     cmocka_unit_test(test_pg_tcd__conference_is_a_row_for_each_leg),
-    cmocka_unit_test(test_pg_tcd__consultation_that_comes_to_nothing_is_two_rows),
-    cmocka_unit_test(test_pg_tcd__call_that_ended_before_a_cut_one_is_wrapped_up),
-    cmocka_unit_test(test_pg_tcd__call_type_says_who_is_at_the_other_end),
-    cmocka_unit_test(test_pg_tcd__other_call_handled_is_14),
-    cmocka_unit_test(test_pg_tcd__system_that_ends_a_call_at_the_point_is_26),
+    cmocka_unit_test(test_pg_tcd__consultation_without_a_transfer_gives_two_rows),
+    cmocka_unit_test(test_pg_tcd__ended_call_is_wrapped_up_after_its_consultation_is_cut),
+    cmocka_unit_test(test_pg_tcd__call_type_depends_on_direction_and_other_party),
+    cmocka_unit_test(test_pg_tcd__answered_call_that_was_not_routed_has_disposition_14),
+    cmocka_unit_test(test_pg_tcd__call_ended_by_the_system_at_the_route_point_has_disposition_26),
     cmocka_unit_test(test_pg_tcd__two_calls_in_a_row_that_do_not_arrive_set_the_agent_not_ready),
-    cmocka_unit_test(test_pg_tcd__call_that_arrives_forgives_the_one_that_did_not),
-    cmocka_unit_test(test_pg_tcd__call_that_vanished_at_the_point_is_cut),
+    cmocka_unit_test(test_pg_tcd__call_that_arrives_resets_the_count_of_missed_calls),
+    cmocka_unit_test(test_pg_tcd__call_that_vanished_at_the_route_point_is_cut),
     cmocka_unit_test(test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent),
-    cmocka_unit_test(test_pg_tcd__reservation_that_runs_out_frees_the_agent_and_asks_again),
-    cmocka_unit_test(test_pg_tcd__leg_that_was_found_is_cut_again_by_the_next_failure),
-    cmocka_unit_test(test_pg_tcd__caller_who_was_cut_at_the_point_is_routed_again),
+    cmocka_unit_test(test_pg_tcd__expired_reservation_frees_the_agent_and_requests_a_new_route),
+    cmocka_unit_test(test_pg_tcd__leg_found_in_a_snapshot_is_cut_again_by_the_next_failure),
+    cmocka_unit_test(test_pg_tcd__call_cut_at_the_route_point_is_routed_again),
     cmocka_unit_test(test_pg_tcd__reason_code_of_an_agent_is_kept),
 };
 

@@ -42,7 +42,7 @@ static void test_scenario1__a_phone_that_leaves_its_call_is_caught(void **state)
     good_run_caught("S1-IN-CALL");
 }
 
-static void test_scenario1__a_pause_is_caught(void **state)
+static void test_scenario1__a_media_gap_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -50,7 +50,7 @@ static void test_scenario1__a_pause_is_caught(void **state)
     good_run_caught("S1-MEDIA");
 }
 
-static void test_scenario1__a_feature_that_worked_is_caught(void **state)
+static void test_scenario1__a_feature_that_works_on_a_preserved_call_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -58,7 +58,7 @@ static void test_scenario1__a_feature_that_worked_is_caught(void **state)
     good_run_caught("S1-FEATURES");
 }
 
-static void test_scenario1__a_phone_that_does_not_follow_after_its_call_is_caught(void **state)
+static void test_scenario1__a_phone_that_does_not_rehome_after_its_call_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -66,7 +66,7 @@ static void test_scenario1__a_phone_that_does_not_follow_after_its_call_is_caugh
     good_run_caught("S1-AFTER-HANGUP");
 }
 
-static void test_scenario1__a_call_in_setup_that_lives_on_is_caught(void **state)
+static void test_scenario1__a_call_in_setup_that_survives_the_fault_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -82,7 +82,7 @@ static void test_scenario1__a_record_that_comes_late_is_caught(void **state)
     good_run_caught("S1-TCD-AT-FAULT");
 }
 
-static void test_scenario1__a_record_that_knows_the_whole_call_is_caught(void **state)
+static void test_scenario1__a_cut_record_with_the_full_talk_time_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -146,7 +146,7 @@ static void test_scenario1__an_agent_who_stays_logged_in_is_caught(void **state)
     good_run_caught("S1-AGENTS-OUT");
 }
 
-static void test_scenario1__an_agent_who_cannot_come_back_is_caught(void **state)
+static void test_scenario1__an_agent_who_cannot_log_in_again_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -154,7 +154,7 @@ static void test_scenario1__an_agent_who_cannot_come_back_is_caught(void **state
     good_run_caught("S1-AGENTS-BACK");
 }
 
-static void test_scenario1__an_idle_phone_that_stays_away_is_caught(void **state)
+static void test_scenario1__an_idle_phone_that_does_not_fall_back_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -162,7 +162,7 @@ static void test_scenario1__an_idle_phone_that_stays_away_is_caught(void **state
     good_run_caught("S1-HOME-IDLE");
 }
 
-static void test_scenario1__a_busy_phone_that_stays_away_is_caught(void **state)
+static void test_scenario1__a_busy_phone_that_does_not_fall_back_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -170,19 +170,21 @@ static void test_scenario1__a_busy_phone_that_stays_away_is_caught(void **state)
     good_run_caught("S1-HOME-BUSY");
 }
 
-/* The record ends before anybody would have been late: who is at home counts, and while most are
- * away nothing is known. */
-static void test_scenario1__who_is_home_early_is_counted_all_the_same(void **state)
+/* The recording ends before the deadline for going home. Phones that are home by then count; if
+ * most are still away, the verdict is inconclusive. */
+static void test_scenario1__phones_that_are_home_before_the_recording_ends_are_counted(void **state)
 {
     (void)state;
     for (unsigned away = 0; away < 2; away++) {
         int64_t end = GOOD_RETURN + (away == 0 ? 8000 : 3260) * GOOD_MS;
         good_run_make();
+
         for (size_t i = 0; i < good.events_n; i++) {
             if (good_events[i].at.us > end) {
                 good_events[i--] = good_events[--good.events_n];
             }
         }
+
         good_run_finish();
         enum verdict known = away == 0 ? VERDICT_PASS : VERDICT_INCONCLUSIVE;
         assert_int_equal(good_run_judged("S1-HOME-IDLE")->verdict, known);
@@ -191,11 +193,12 @@ static void test_scenario1__who_is_home_early_is_counted_all_the_same(void **sta
     }
 }
 
-/* Nine agents have not had the time when the record ends; one had. */
-static void test_scenario1__one_agent_who_is_back_does_not_speak_for_nine(void **state)
+/* The recording ends when one agent has logged in again, and nine still have time to. */
+static void test_scenario1__one_of_ten_agents_logged_in_again_is_inconclusive(void **state)
 {
     (void)state;
     good_run_make();
+
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].at.us > GOOD_FAULT + 3500 * GOOD_MS ||
             (good_events[i].kind == EVENT_AGENT_STATE && good_events[i].value > 5002 &&
@@ -203,12 +206,13 @@ static void test_scenario1__one_agent_who_is_back_does_not_speak_for_nine(void *
             good_events[i--] = good_events[--good.events_n];
         }
     }
+
     good_run_finish();
     assert_int_equal(good_run_judged("S1-AGENTS-BACK")->verdict, VERDICT_INCONCLUSIVE);
     history_free(&good);
 }
 
-static void test_scenario1__a_gateway_that_travels_with_a_call_is_caught(void **state)
+static void test_scenario1__a_gateway_that_falls_back_during_a_call_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -216,12 +220,14 @@ static void test_scenario1__a_gateway_that_travels_with_a_call_is_caught(void **
     good_run_caught("S1-HOME-GATEWAYS");
 }
 
-/* It goes home by stages, and was let go for the first of them before its own node was back. */
-static void test_scenario1__a_gateway_may_be_let_go_before_the_node_returns(void **state)
+/* The gateway goes home in stages, and began to drain for the first stage before its own node was
+ * back. */
+static void test_scenario1__a_gateway_may_start_to_drain_before_the_node_returns(void **state)
 {
     (void)state;
-    for (unsigned stayed = 0; stayed < 2; stayed++) { /* and did not go */
+    for (unsigned stayed = 0; stayed < 2; stayed++) { /* 1: it abandons the fall-back */
         good_run_make();
+
         struct event *drain = good_run_find(EVENT_DRAIN, GOOD_FLEET, GOOD_RETURN);
         assert_non_null(drain);
         drain->at.us = GOOD_RETURN - 1000 * GOOD_MS;
@@ -229,6 +235,7 @@ static void test_scenario1__a_gateway_may_be_let_go_before_the_node_returns(void
         if (stayed == 1) {
             good_run_event(EVENT_FALLBACK_ENDED, GOOD_FLEET, GOOD_RETURN)->device = gateway;
         }
+
         good_run_finish();
         assert_int_equal(good_run_judged("S1-HOME-GATEWAYS")->verdict,
                          stayed == 1 ? VERDICT_FAIL : VERDICT_PASS);
@@ -244,7 +251,7 @@ static void test_scenario1__two_gateways_that_drain_at_once_are_caught(void **st
     good_run_caught("S1-HOME-GATEWAYS");
 }
 
-static void test_scenario1__a_gateway_that_was_not_let_go_is_caught(void **state)
+static void test_scenario1__a_gateway_that_falls_back_without_draining_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -260,7 +267,7 @@ static void test_scenario1__a_pg_that_fails_back_is_caught(void **state)
     good_run_caught("S1-PG-STAYS");
 }
 
-static void test_scenario1__a_node_with_another_registry_is_caught(void **state)
+static void test_scenario1__a_node_with_a_different_registry_hash_is_caught(void **state)
 {
     (void)state;
     good_run_make();
@@ -284,45 +291,54 @@ static void test_scenario1__a_lost_record_is_caught(void **state)
     good_run_caught("S1-LEDGER");
 }
 
-static void test_scenario1__silence_after_the_other_hung_up_is_no_pause(void **state)
+static void test_scenario1__silence_after_the_other_party_hung_up_is_no_media_gap(void **state)
 {
     (void)state;
     good_run_make();
+
     struct history_leg *kept = &good_legs[GOOD_LEG_KEPT];
     kept->gap_us = 1500 * GOOD_MS;
     kept[1].end_us = kept->end_us - 1400 * GOOD_MS;
+
     good_run_finish();
     assert_int_equal(good_run_judged("S1-MEDIA")->verdict, VERDICT_PASS);
     history_free(&good);
 }
 
-/* A cluster that had been broken before: only what failed since counts as the scenario's fault. */
-static void test_scenario1__a_rehearsal_in_a_cluster_that_was_up_knows_its_own_fault(void **state)
+/* The cluster had a fault before the scenario began. With `rehearsed_us` set, only later faults
+ * count as the scenario's. */
+static void test_scenario1__faults_from_before_the_scenario_began_are_ignored(void **state)
 {
     (void)state;
     static const char *const known[] = {"S1-PHONES", "S1-GATEWAYS", "S1-NONE-LOST", "S1-PG-B",
                                         "S1-ROUTED-AGAIN"};
-    for (unsigned told = 0; told < 2; told++) {
-        unsigned passed = 0, n = sizeof known / sizeof known[0];
+    for (unsigned start_known = 0; start_known < 2; start_known++) {
+        unsigned passed = 0;
+        unsigned n = sizeof known / sizeof known[0];
+
         good_run_make();
         good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", 10000 * GOOD_MS);
         good_run_event(EVENT_PROCESS_START, GOOD_SUB2, 11000 * GOOD_MS);
-        good.rehearsed_us = told == 1 ? 15000 * GOOD_MS : 0;
+        good.rehearsed_us = start_known == 1 ? 15000 * GOOD_MS : 0;
         good_run_finish();
+
         for (unsigned i = 0; i < n; i++) {
-            passed += good_run_judged(known[i])->verdict == VERDICT_PASS ? 1 : 0;
+            passed += good_run_judged(known[i])->verdict == VERDICT_PASS;
         }
-        assert_true(told == 1 ? passed == n : passed < n);
+        assert_true(start_known == 1 ? passed == n : passed < n);
         history_free(&good);
     }
 }
 
-/* Nor does a witness that was broken before have anything to hide since. */
-static void test_scenario1__a_fleet_that_was_broken_before_the_rehearsal_is_a_witness(void **state)
+/* A fleet that hung before the scenario began is a reliable witness of the media afterwards. */
+static void test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still_trusted(
+    void **state)
 {
     (void)state;
     static const enum verdict expected[] = {VERDICT_INCONCLUSIVE, VERDICT_PASS, VERDICT_FAIL};
-    for (unsigned i = 0; i < 3; i++) { /* not told when it began; told; and with a pause since */
+    /* The cases: the scenario's start is unknown; it is known; it is known and the media pause. */
+    for (unsigned i = 0; i < 3; i++) {
+
         good_run_make();
         if (i == 2) {
             spoil_a_pause();
@@ -330,6 +346,7 @@ static void test_scenario1__a_fleet_that_was_broken_before_the_rehearsal_is_a_wi
         good_run_fault(EVENT_FAULT, GOOD_FLEET, "hang", 10000 * GOOD_MS);
         good_run_fault(EVENT_HEAL, GOOD_FLEET, "hang", 11000 * GOOD_MS);
         good.rehearsed_us = i > 0 ? 15000 * GOOD_MS : 0;
+
         good_run_finish();
         assert_int_equal(good_run_judged("CALL-1")->verdict, expected[i]);
         history_free(&good);
@@ -337,19 +354,19 @@ static void test_scenario1__a_fleet_that_was_broken_before_the_rehearsal_is_a_wi
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_scenario1__a_fleet_that_was_broken_before_the_rehearsal_is_a_witness),
-    cmocka_unit_test(test_scenario1__a_rehearsal_in_a_cluster_that_was_up_knows_its_own_fault),
+    cmocka_unit_test(test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still_trusted),
+    cmocka_unit_test(test_scenario1__faults_from_before_the_scenario_began_are_ignored),
     cmocka_unit_test(test_scenario1__an_idle_phone_on_the_wrong_node_is_caught),
     cmocka_unit_test(test_scenario1__a_slow_gateway_is_caught),
     cmocka_unit_test(test_scenario1__a_lost_phone_is_caught),
     cmocka_unit_test(test_scenario1__a_registration_with_the_publisher_is_caught),
     cmocka_unit_test(test_scenario1__a_phone_that_leaves_its_call_is_caught),
-    cmocka_unit_test(test_scenario1__a_pause_is_caught),
-    cmocka_unit_test(test_scenario1__a_feature_that_worked_is_caught),
-    cmocka_unit_test(test_scenario1__a_phone_that_does_not_follow_after_its_call_is_caught),
-    cmocka_unit_test(test_scenario1__a_call_in_setup_that_lives_on_is_caught),
+    cmocka_unit_test(test_scenario1__a_media_gap_is_caught),
+    cmocka_unit_test(test_scenario1__a_feature_that_works_on_a_preserved_call_is_caught),
+    cmocka_unit_test(test_scenario1__a_phone_that_does_not_rehome_after_its_call_is_caught),
+    cmocka_unit_test(test_scenario1__a_call_in_setup_that_survives_the_fault_is_caught),
     cmocka_unit_test(test_scenario1__a_record_that_comes_late_is_caught),
-    cmocka_unit_test(test_scenario1__a_record_that_knows_the_whole_call_is_caught),
+    cmocka_unit_test(test_scenario1__a_cut_record_with_the_full_talk_time_is_caught),
     cmocka_unit_test(test_scenario1__wrapup_in_a_cut_record_is_caught),
     cmocka_unit_test(test_scenario1__an_amended_record_is_caught),
     cmocka_unit_test(test_scenario1__a_linked_second_record_is_caught),
@@ -357,20 +374,20 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario1__a_side_that_is_active_too_early_is_caught),
     cmocka_unit_test(test_scenario1__calls_that_are_not_routed_are_caught),
     cmocka_unit_test(test_scenario1__an_agent_who_stays_logged_in_is_caught),
-    cmocka_unit_test(test_scenario1__an_agent_who_cannot_come_back_is_caught),
-    cmocka_unit_test(test_scenario1__an_idle_phone_that_stays_away_is_caught),
-    cmocka_unit_test(test_scenario1__a_busy_phone_that_stays_away_is_caught),
-    cmocka_unit_test(test_scenario1__who_is_home_early_is_counted_all_the_same),
-    cmocka_unit_test(test_scenario1__one_agent_who_is_back_does_not_speak_for_nine),
-    cmocka_unit_test(test_scenario1__a_gateway_that_travels_with_a_call_is_caught),
-    cmocka_unit_test(test_scenario1__a_gateway_may_be_let_go_before_the_node_returns),
+    cmocka_unit_test(test_scenario1__an_agent_who_cannot_log_in_again_is_caught),
+    cmocka_unit_test(test_scenario1__an_idle_phone_that_does_not_fall_back_is_caught),
+    cmocka_unit_test(test_scenario1__a_busy_phone_that_does_not_fall_back_is_caught),
+    cmocka_unit_test(test_scenario1__phones_that_are_home_before_the_recording_ends_are_counted),
+    cmocka_unit_test(test_scenario1__one_of_ten_agents_logged_in_again_is_inconclusive),
+    cmocka_unit_test(test_scenario1__a_gateway_that_falls_back_during_a_call_is_caught),
+    cmocka_unit_test(test_scenario1__a_gateway_may_start_to_drain_before_the_node_returns),
     cmocka_unit_test(test_scenario1__two_gateways_that_drain_at_once_are_caught),
-    cmocka_unit_test(test_scenario1__a_gateway_that_was_not_let_go_is_caught),
+    cmocka_unit_test(test_scenario1__a_gateway_that_falls_back_without_draining_is_caught),
     cmocka_unit_test(test_scenario1__a_pg_that_fails_back_is_caught),
-    cmocka_unit_test(test_scenario1__a_node_with_another_registry_is_caught),
+    cmocka_unit_test(test_scenario1__a_node_with_a_different_registry_hash_is_caught),
     cmocka_unit_test(test_scenario1__a_lost_acknowledgement_is_caught),
     cmocka_unit_test(test_scenario1__a_lost_record_is_caught),
-    cmocka_unit_test(test_scenario1__silence_after_the_other_hung_up_is_no_pause),
+    cmocka_unit_test(test_scenario1__silence_after_the_other_party_hung_up_is_no_media_gap),
 };
 
 UNIT_MAIN(tests);

@@ -9,7 +9,7 @@ static void test_scenario2__a_good_run_passes(void **state)
     good_switch_passes(SCENARIO);
 }
 
-static void test_scenario2__a_side_that_is_missed_late_is_caught(void **state)
+static void test_scenario2__a_side_failure_that_is_detected_late_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -17,7 +17,7 @@ static void test_scenario2__a_side_that_is_missed_late_is_caught(void **state)
     good_run_caught("S2-NOTICED");
 }
 
-static void test_scenario2__a_side_that_is_never_missed_is_caught(void **state)
+static void test_scenario2__a_side_failure_that_is_never_detected_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -25,10 +25,12 @@ static void test_scenario2__a_side_that_is_never_missed_is_caught(void **state)
     good_run_caught("S2-NOTICED");
 }
 
-static void test_scenario2__a_gateway_that_was_on_its_way_home_is_no_move(void **state)
+static void test_scenario2__a_gateway_that_was_already_falling_back_does_not_count_as_moved(
+    void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
+
     for (size_t i = 0; i < good.events_n; i++) {
         struct event *e = &good_events[i];
         if (e->device.v == GOOD_GATEWAY && e->kind == EVENT_REGISTERED) {
@@ -36,6 +38,7 @@ static void test_scenario2__a_gateway_that_was_on_its_way_home_is_no_move(void *
         }
     }
     good_run_registers(GOOD_GATEWAY, GOOD_SUB1, 2, GOOD_FAULT + 400 * GOOD_MS, 50);
+
     good_run_finish();
     assert_int_equal(good_run_judged("S2-PHONES")->verdict, VERDICT_PASS);
     history_free(&good);
@@ -57,7 +60,7 @@ static void test_scenario2__a_phone_that_moves_is_caught(void **state)
     good_run_caught("S2-PHONES");
 }
 
-static void test_scenario2__a_pause_is_caught(void **state)
+static void test_scenario2__a_media_gap_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -73,7 +76,7 @@ static void test_scenario2__a_call_that_loses_its_callmanager_is_caught(void **s
     good_run_caught("S2-MEDIA");
 }
 
-static void test_scenario2__a_key_that_is_refused_is_caught(void **state)
+static void test_scenario2__a_refused_feature_key_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -137,7 +140,7 @@ static void test_scenario2__a_logout_is_caught(void **state)
     good_run_caught("S2-AGENTS-IN");
 }
 
-static void test_scenario2__an_available_agent_who_is_not_any_more_is_caught(void **state)
+static void test_scenario2__a_ready_agent_who_becomes_not_ready_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -145,7 +148,7 @@ static void test_scenario2__an_available_agent_who_is_not_any_more_is_caught(voi
     good_run_caught("S2-AGENTS-KEPT");
 }
 
-static void test_scenario2__an_agent_whose_rest_is_disturbed_is_caught(void **state)
+static void test_scenario2__a_not_ready_agent_who_becomes_ready_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -153,7 +156,7 @@ static void test_scenario2__an_agent_whose_rest_is_disturbed_is_caught(void **st
     good_run_caught("S2-AGENTS-KEPT");
 }
 
-static void test_scenario2__a_call_for_an_agent_who_rests_is_caught(void **state)
+static void test_scenario2__a_call_routed_to_a_not_ready_agent_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -161,7 +164,7 @@ static void test_scenario2__a_call_for_an_agent_who_rests_is_caught(void **state
     good_run_caught("S2-AGENTS-KEPT");
 }
 
-static void test_scenario2__where_nobody_rests_nothing_is_known(void **state)
+static void test_scenario2__without_not_ready_agents_the_agent_check_is_inconclusive(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -171,7 +174,7 @@ static void test_scenario2__where_nobody_rests_nothing_is_known(void **state)
     history_free(&good);
 }
 
-static void test_scenario2__an_agent_who_is_something_else_after_the_call_is_caught(void **state)
+static void test_scenario2__a_wrong_agent_state_after_the_call_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -179,8 +182,8 @@ static void test_scenario2__an_agent_who_is_something_else_after_the_call_is_cau
     good_run_caught("S2-AGENTS-KEPT");
 }
 
-/* Before the fault and after it. */
-static void test_scenario2__an_agent_may_ask_in_the_call_to_rest_after_it(void **state)
+/* The agent asks either before the fault or after the switch. */
+static void test_scenario2__not_ready_requested_during_a_call_must_apply_after_it(void **state)
 {
     (void)state;
     const int64_t asked[] = {GOOD_FAULT - 500 * GOOD_MS, GOOD_TAKEN + 500 * GOOD_MS};
@@ -190,6 +193,7 @@ static void test_scenario2__an_agent_may_ask_in_the_call_to_rest_after_it(void *
         good_run_finish();
         assert_int_equal(good_run_judged("S2-AGENTS-KEPT")->verdict, VERDICT_PASS);
         history_free(&good);
+
         good_switch_make(SCENARIO);
         good_switch_asks_for_rest(asked[i], false);
         good_run_caught("S2-AGENTS-KEPT");
@@ -238,14 +242,15 @@ static void test_scenario2__a_side_that_returns_without_a_provider_is_caught(voi
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario2__a_good_run_passes),
-    cmocka_unit_test(test_scenario2__a_side_that_is_missed_late_is_caught),
-    cmocka_unit_test(test_scenario2__a_side_that_is_never_missed_is_caught),
-    cmocka_unit_test(test_scenario2__a_gateway_that_was_on_its_way_home_is_no_move),
+    cmocka_unit_test(test_scenario2__a_side_failure_that_is_detected_late_is_caught),
+    cmocka_unit_test(test_scenario2__a_side_failure_that_is_never_detected_is_caught),
+    cmocka_unit_test(
+        test_scenario2__a_gateway_that_was_already_falling_back_does_not_count_as_moved),
     cmocka_unit_test(test_scenario2__a_side_that_is_active_too_early_is_caught),
     cmocka_unit_test(test_scenario2__a_phone_that_moves_is_caught),
-    cmocka_unit_test(test_scenario2__a_pause_is_caught),
+    cmocka_unit_test(test_scenario2__a_media_gap_is_caught),
     cmocka_unit_test(test_scenario2__a_call_that_loses_its_callmanager_is_caught),
-    cmocka_unit_test(test_scenario2__a_key_that_is_refused_is_caught),
+    cmocka_unit_test(test_scenario2__a_refused_feature_key_is_caught),
     cmocka_unit_test(test_scenario2__a_record_that_comes_late_is_caught),
     cmocka_unit_test(test_scenario2__a_third_record_is_caught),
     cmocka_unit_test(test_scenario2__an_amended_record_is_caught),
@@ -253,12 +258,12 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario2__a_wrapup_that_outlives_the_switch_is_caught),
     cmocka_unit_test(test_scenario2__a_side_that_gets_no_routes_is_caught),
     cmocka_unit_test(test_scenario2__a_logout_is_caught),
-    cmocka_unit_test(test_scenario2__an_available_agent_who_is_not_any_more_is_caught),
-    cmocka_unit_test(test_scenario2__an_agent_whose_rest_is_disturbed_is_caught),
-    cmocka_unit_test(test_scenario2__a_call_for_an_agent_who_rests_is_caught),
-    cmocka_unit_test(test_scenario2__where_nobody_rests_nothing_is_known),
-    cmocka_unit_test(test_scenario2__an_agent_who_is_something_else_after_the_call_is_caught),
-    cmocka_unit_test(test_scenario2__an_agent_may_ask_in_the_call_to_rest_after_it),
+    cmocka_unit_test(test_scenario2__a_ready_agent_who_becomes_not_ready_is_caught),
+    cmocka_unit_test(test_scenario2__a_not_ready_agent_who_becomes_ready_is_caught),
+    cmocka_unit_test(test_scenario2__a_call_routed_to_a_not_ready_agent_is_caught),
+    cmocka_unit_test(test_scenario2__without_not_ready_agents_the_agent_check_is_inconclusive),
+    cmocka_unit_test(test_scenario2__a_wrong_agent_state_after_the_call_is_caught),
+    cmocka_unit_test(test_scenario2__not_ready_requested_during_a_call_must_apply_after_it),
     cmocka_unit_test(test_scenario2__a_side_that_returns_without_the_state_is_caught),
     cmocka_unit_test(test_scenario2__a_side_that_returns_and_takes_over_is_caught),
     cmocka_unit_test(test_scenario2__a_pg_that_fails_back_is_caught),

@@ -40,7 +40,7 @@ static void test_scenario3__a_phone_that_leaves_its_call_is_caught(void **state)
     good_run_caught("S3-IN-CALL");
 }
 
-static void test_scenario3__a_pause_is_caught(void **state)
+static void test_scenario3__a_media_gap_is_caught(void **state)
 {
     (void)state;
     make();
@@ -48,7 +48,7 @@ static void test_scenario3__a_pause_is_caught(void **state)
     good_run_caught("S3-MEDIA");
 }
 
-static void test_scenario3__a_feature_that_worked_is_caught(void **state)
+static void test_scenario3__a_feature_that_works_on_a_preserved_call_is_caught(void **state)
 {
     (void)state;
     make();
@@ -56,7 +56,7 @@ static void test_scenario3__a_feature_that_worked_is_caught(void **state)
     good_run_caught("S3-FEATURES");
 }
 
-static void test_scenario3__a_phone_that_does_not_follow_after_its_call_is_caught(void **state)
+static void test_scenario3__a_phone_that_does_not_rehome_after_its_call_is_caught(void **state)
 {
     (void)state;
     make();
@@ -64,7 +64,7 @@ static void test_scenario3__a_phone_that_does_not_follow_after_its_call_is_caugh
     good_run_caught("S3-AFTER-HANGUP");
 }
 
-static void test_scenario3__a_call_in_setup_that_lives_on_is_caught(void **state)
+static void test_scenario3__a_call_in_setup_that_survives_the_fault_is_caught(void **state)
 {
     (void)state;
     make();
@@ -80,7 +80,7 @@ static void test_scenario3__a_record_that_comes_late_is_caught(void **state)
     good_run_caught("S3-TCD-AT-FAULT");
 }
 
-static void test_scenario3__a_record_that_knows_the_whole_call_is_caught(void **state)
+static void test_scenario3__a_cut_record_with_the_full_talk_time_is_caught(void **state)
 {
     (void)state;
     make();
@@ -136,14 +136,16 @@ static void test_scenario3__an_agent_who_stays_logged_in_is_caught(void **state)
     good_run_caught("S3-AGENTS-OUT");
 }
 
-/* The phone hears of it after the fault; he is logged out before it, or was not at all. */
-static void test_scenario3__an_agent_whose_phone_had_just_gone_home_is_logged_out_for_that(
-    void **state)
+/* The phone changed its owner just before the fault, and learns of it only afterwards. The check
+ * passes if its agent was logged out for that change, and fails if the agent was never logged
+ * out. */
+static void test_scenario3__a_logout_for_a_fallback_just_before_the_fault_counts(void **state)
 {
     (void)state;
     for (unsigned out = 0; out < 2; out++) {
         make();
         spoil_an_agent_who_stays_logged_in();
+
         struct event *home =
             good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB2, GOOD_FAULT - 20 * GOOD_MS);
         home->device.v = 1;
@@ -156,6 +158,7 @@ static void test_scenario3__an_agent_whose_phone_had_just_gone_home_is_logged_ou
             e->value2 = LOGOUT_PHONE_LOST;
             good_run_agents(GOOD_PGA, AGENT_STATE_NOT_READY, 5001, 5001, GOOD_FAULT - 10 * GOOD_MS);
         }
+
         good_run_finish();
         assert_int_equal(good_run_judged("S3-AGENTS-OUT")->verdict,
                          out == 1 ? VERDICT_PASS : VERDICT_FAIL);
@@ -163,7 +166,7 @@ static void test_scenario3__an_agent_whose_phone_had_just_gone_home_is_logged_ou
     }
 }
 
-static void test_scenario3__an_agent_who_cannot_come_back_is_caught(void **state)
+static void test_scenario3__an_agent_who_cannot_log_in_again_is_caught(void **state)
 {
     (void)state;
     make();
@@ -171,7 +174,7 @@ static void test_scenario3__an_agent_who_cannot_come_back_is_caught(void **state
     good_run_caught("S3-AGENTS-BACK");
 }
 
-static void test_scenario3__an_idle_phone_that_stays_away_is_caught(void **state)
+static void test_scenario3__an_idle_phone_that_does_not_fall_back_is_caught(void **state)
 {
     (void)state;
     make();
@@ -179,7 +182,7 @@ static void test_scenario3__an_idle_phone_that_stays_away_is_caught(void **state
     good_run_caught("S3-HOME-IDLE");
 }
 
-static void test_scenario3__a_busy_phone_that_stays_away_is_caught(void **state)
+static void test_scenario3__a_busy_phone_that_does_not_fall_back_is_caught(void **state)
 {
     (void)state;
     make();
@@ -187,7 +190,7 @@ static void test_scenario3__a_busy_phone_that_stays_away_is_caught(void **state)
     good_run_caught("S3-HOME-BUSY");
 }
 
-static void test_scenario3__a_gateway_that_travels_with_a_call_is_caught(void **state)
+static void test_scenario3__a_gateway_that_falls_back_during_a_call_is_caught(void **state)
 {
     (void)state;
     make();
@@ -203,7 +206,7 @@ static void test_scenario3__two_gateways_that_drain_at_once_are_caught(void **st
     good_run_caught("S3-HOME-GATEWAYS");
 }
 
-static void test_scenario3__a_gateway_that_was_not_let_go_is_caught(void **state)
+static void test_scenario3__a_gateway_that_falls_back_without_draining_is_caught(void **state)
 {
     (void)state;
     make();
@@ -219,7 +222,7 @@ static void test_scenario3__a_pg_that_fails_back_is_caught(void **state)
     good_run_caught("S3-PG-STAYS");
 }
 
-static void test_scenario3__a_node_with_another_registry_is_caught(void **state)
+static void test_scenario3__a_node_with_a_different_registry_hash_is_caught(void **state)
 {
     (void)state;
     make();
@@ -243,11 +246,12 @@ static void test_scenario3__a_lost_record_is_caught(void **state)
     good_run_caught("S3-LEDGER");
 }
 
-/* The CTI Managers of the PG on a node that lives: nothing happens to side A. */
+/* A run in which side A's CTI Manager is on a node that survives, so the PG does not switch. */
 static void make_split(void)
 {
     make();
     good_topology.procs[GOOD_PGA.v - 1].ctimanager_node = GOOD_PUB;
+
     for (size_t i = 0; i < good.events_n; i++) {
         struct event *e = &good_events[i];
         bool of_switch = e->kind == EVENT_PROVIDER_DOWN ||
@@ -307,16 +311,18 @@ static void test_scenario3__a_second_record_without_a_switch_is_caught(void **st
 {
     (void)state;
     make_split();
+
     struct history_row *row = &good_rows[good.rows_n++];
     *row = good_rows[GOOD_ROW_KEPT];
     row->key |= 1;
     row->partial = false;
     row->router_key = 0;
     row->at_us = 28500 * GOOD_MS;
+
     good_run_caught("S3-SECOND-ROW");
 }
 
-/* Phone 7 was with the other subscriber, and its agent is logged out all the same. */
+/* Phone 7 was registered with the surviving subscriber, and yet its agent is logged out. */
 static void spoil_a_phone_of_another_subscriber(void)
 {
     make();
@@ -335,13 +341,15 @@ static void test_scenario3__an_agent_of_another_subscriber_who_is_logged_out_is_
     good_run_caught("S3-AGENTS-OTHERS");
 }
 
-/* He is logged out because his phone goes home, which is another matter. That it registers once
- * more where it is, is none. */
-static void test_scenario3__an_agent_whose_phone_goes_home_just_then_may_be_logged_out(void **state)
+/* A logout is allowed if the phone falls back to its home node at that moment, but not if the phone
+ * registers again because it lost its node. */
+static void test_scenario3__an_agent_whose_phone_falls_back_at_the_fault_may_be_logged_out(
+    void **state)
 {
     (void)state;
     for (unsigned lost = 0; lost < 2; lost++) {
         spoil_a_phone_of_another_subscriber();
+
         if (lost == 1) {
             struct event *e = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, GOOD_FAULT + 50);
             e->device.v = 7;
@@ -352,6 +360,7 @@ static void test_scenario3__an_agent_whose_phone_goes_home_just_then_may_be_logg
         home->device.v = 7;
         home->peer = GOOD_SUB1;
         home->epoch = 2;
+
         good_run_finish();
         assert_int_equal(good_run_judged("S3-AGENTS-OTHERS")->verdict,
                          lost == 1 ? VERDICT_FAIL : VERDICT_PASS);
@@ -364,28 +373,27 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario3__a_slow_gateway_is_caught),
     cmocka_unit_test(test_scenario3__a_lost_phone_is_caught),
     cmocka_unit_test(test_scenario3__a_phone_that_leaves_its_call_is_caught),
-    cmocka_unit_test(test_scenario3__a_pause_is_caught),
-    cmocka_unit_test(test_scenario3__a_feature_that_worked_is_caught),
-    cmocka_unit_test(test_scenario3__a_phone_that_does_not_follow_after_its_call_is_caught),
-    cmocka_unit_test(test_scenario3__a_call_in_setup_that_lives_on_is_caught),
+    cmocka_unit_test(test_scenario3__a_media_gap_is_caught),
+    cmocka_unit_test(test_scenario3__a_feature_that_works_on_a_preserved_call_is_caught),
+    cmocka_unit_test(test_scenario3__a_phone_that_does_not_rehome_after_its_call_is_caught),
+    cmocka_unit_test(test_scenario3__a_call_in_setup_that_survives_the_fault_is_caught),
     cmocka_unit_test(test_scenario3__a_record_that_comes_late_is_caught),
-    cmocka_unit_test(test_scenario3__a_record_that_knows_the_whole_call_is_caught),
+    cmocka_unit_test(test_scenario3__a_cut_record_with_the_full_talk_time_is_caught),
     cmocka_unit_test(test_scenario3__wrapup_in_a_cut_record_is_caught),
     cmocka_unit_test(test_scenario3__an_amended_record_is_caught),
     cmocka_unit_test(test_scenario3__a_linked_second_record_is_caught),
     cmocka_unit_test(test_scenario3__a_side_that_is_active_too_early_is_caught),
     cmocka_unit_test(test_scenario3__calls_that_are_not_routed_are_caught),
     cmocka_unit_test(test_scenario3__an_agent_who_stays_logged_in_is_caught),
-    cmocka_unit_test(
-        test_scenario3__an_agent_whose_phone_had_just_gone_home_is_logged_out_for_that),
-    cmocka_unit_test(test_scenario3__an_agent_who_cannot_come_back_is_caught),
-    cmocka_unit_test(test_scenario3__an_idle_phone_that_stays_away_is_caught),
-    cmocka_unit_test(test_scenario3__a_busy_phone_that_stays_away_is_caught),
-    cmocka_unit_test(test_scenario3__a_gateway_that_travels_with_a_call_is_caught),
+    cmocka_unit_test(test_scenario3__a_logout_for_a_fallback_just_before_the_fault_counts),
+    cmocka_unit_test(test_scenario3__an_agent_who_cannot_log_in_again_is_caught),
+    cmocka_unit_test(test_scenario3__an_idle_phone_that_does_not_fall_back_is_caught),
+    cmocka_unit_test(test_scenario3__a_busy_phone_that_does_not_fall_back_is_caught),
+    cmocka_unit_test(test_scenario3__a_gateway_that_falls_back_during_a_call_is_caught),
     cmocka_unit_test(test_scenario3__two_gateways_that_drain_at_once_are_caught),
-    cmocka_unit_test(test_scenario3__a_gateway_that_was_not_let_go_is_caught),
+    cmocka_unit_test(test_scenario3__a_gateway_that_falls_back_without_draining_is_caught),
     cmocka_unit_test(test_scenario3__a_pg_that_fails_back_is_caught),
-    cmocka_unit_test(test_scenario3__a_node_with_another_registry_is_caught),
+    cmocka_unit_test(test_scenario3__a_node_with_a_different_registry_hash_is_caught),
     cmocka_unit_test(test_scenario3__a_lost_acknowledgement_is_caught),
     cmocka_unit_test(test_scenario3__a_lost_record_is_caught),
     cmocka_unit_test(test_scenario3__a_good_run_passes),
@@ -393,7 +401,8 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario3__a_pg_that_loses_its_provider_without_cause_is_caught),
     cmocka_unit_test(test_scenario3__a_second_record_without_a_switch_is_caught),
     cmocka_unit_test(test_scenario3__an_agent_of_another_subscriber_who_is_logged_out_is_caught),
-    cmocka_unit_test(test_scenario3__an_agent_whose_phone_goes_home_just_then_may_be_logged_out),
+    cmocka_unit_test(
+        test_scenario3__an_agent_whose_phone_falls_back_at_the_fault_may_be_logged_out),
 };
 
 UNIT_MAIN(tests);

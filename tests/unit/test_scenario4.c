@@ -33,7 +33,7 @@ static void test_scenario4__a_phone_that_moves_is_caught(void **state)
     good_run_caught("S4-PHONES");
 }
 
-static void test_scenario4__a_pause_is_caught(void **state)
+static void test_scenario4__a_media_gap_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -49,7 +49,7 @@ static void test_scenario4__a_call_that_loses_its_callmanager_is_caught(void **s
     good_run_caught("S4-MEDIA");
 }
 
-static void test_scenario4__a_key_that_is_refused_is_caught(void **state)
+static void test_scenario4__a_refused_feature_key_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -113,7 +113,7 @@ static void test_scenario4__a_logout_is_caught(void **state)
     good_run_caught("S4-AGENTS-IN");
 }
 
-static void test_scenario4__an_available_agent_who_is_not_any_more_is_caught(void **state)
+static void test_scenario4__a_ready_agent_who_becomes_not_ready_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -121,7 +121,7 @@ static void test_scenario4__an_available_agent_who_is_not_any_more_is_caught(voi
     good_run_caught("S4-AGENTS-KEPT");
 }
 
-static void test_scenario4__an_agent_whose_rest_is_disturbed_is_caught(void **state)
+static void test_scenario4__a_not_ready_agent_who_becomes_ready_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -129,7 +129,7 @@ static void test_scenario4__an_agent_whose_rest_is_disturbed_is_caught(void **st
     good_run_caught("S4-AGENTS-KEPT");
 }
 
-static void test_scenario4__a_call_for_an_agent_who_rests_is_caught(void **state)
+static void test_scenario4__a_call_routed_to_a_not_ready_agent_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -137,7 +137,7 @@ static void test_scenario4__a_call_for_an_agent_who_rests_is_caught(void **state
     good_run_caught("S4-AGENTS-KEPT");
 }
 
-static void test_scenario4__an_agent_who_is_something_else_after_the_call_is_caught(void **state)
+static void test_scenario4__a_wrong_agent_state_after_the_call_is_caught(void **state)
 {
     (void)state;
     good_switch_make(SCENARIO);
@@ -191,9 +191,9 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario4__a_side_that_turns_to_another_cti_manager_is_caught),
     cmocka_unit_test(test_scenario4__a_side_that_is_active_too_early_is_caught),
     cmocka_unit_test(test_scenario4__a_phone_that_moves_is_caught),
-    cmocka_unit_test(test_scenario4__a_pause_is_caught),
+    cmocka_unit_test(test_scenario4__a_media_gap_is_caught),
     cmocka_unit_test(test_scenario4__a_call_that_loses_its_callmanager_is_caught),
-    cmocka_unit_test(test_scenario4__a_key_that_is_refused_is_caught),
+    cmocka_unit_test(test_scenario4__a_refused_feature_key_is_caught),
     cmocka_unit_test(test_scenario4__a_record_that_comes_late_is_caught),
     cmocka_unit_test(test_scenario4__a_third_record_is_caught),
     cmocka_unit_test(test_scenario4__an_amended_record_is_caught),
@@ -201,10 +201,10 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario4__a_wrapup_that_outlives_the_switch_is_caught),
     cmocka_unit_test(test_scenario4__a_side_that_gets_no_routes_is_caught),
     cmocka_unit_test(test_scenario4__a_logout_is_caught),
-    cmocka_unit_test(test_scenario4__an_available_agent_who_is_not_any_more_is_caught),
-    cmocka_unit_test(test_scenario4__an_agent_whose_rest_is_disturbed_is_caught),
-    cmocka_unit_test(test_scenario4__a_call_for_an_agent_who_rests_is_caught),
-    cmocka_unit_test(test_scenario4__an_agent_who_is_something_else_after_the_call_is_caught),
+    cmocka_unit_test(test_scenario4__a_ready_agent_who_becomes_not_ready_is_caught),
+    cmocka_unit_test(test_scenario4__a_not_ready_agent_who_becomes_ready_is_caught),
+    cmocka_unit_test(test_scenario4__a_call_routed_to_a_not_ready_agent_is_caught),
+    cmocka_unit_test(test_scenario4__a_wrong_agent_state_after_the_call_is_caught),
     cmocka_unit_test(test_scenario4__a_side_that_returns_without_the_state_is_caught),
     cmocka_unit_test(test_scenario4__a_side_that_returns_and_takes_over_is_caught),
     cmocka_unit_test(test_scenario4__a_pg_that_fails_back_is_caught),

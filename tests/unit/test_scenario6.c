@@ -1,7 +1,7 @@
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"
 
-/* sub1 and sub2 die within a moment; the third member of the group is the publisher. */
+/* sub1 and sub2 die 30 ms apart; the third member of the group is the publisher. */
 #define MADE (GOOD_FAULT + 30 * GOOD_MS)
 
 static void move(uint32_t device, struct proc_id node, int64_t at, int64_t index)
@@ -15,11 +15,14 @@ static void make(void)
     good_run_begin("backup-fails");
     good_topology.groups[0].members[2] = GOOD_PUB;
     good_topology.groups[0].members_n = 3;
+
     for (uint32_t d = 1; d <= last; d++) {
         good_run_registers(d, d % 2 == 0 ? GOOD_SUB2 : GOOD_SUB1, 1, (1000 + d) * GOOD_MS, d);
     }
+
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", GOOD_FAULT);
     good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", MADE);
+
     good_run_event(EVENT_PROCESS_START, GOOD_SUB1, GOOD_RETURN);
     good_run_event(EVENT_PROCESS_START, GOOD_SUB2, GOOD_RETURN + 1000 * GOOD_MS);
     for (uint32_t d = 1; d <= last; d++) {
@@ -37,7 +40,7 @@ static void make_moves(uint32_t except)
     }
 }
 
-static void test_scenario6__the_tertiary_takes_the_phones_of_both(void **state)
+static void test_scenario6__the_tertiary_takes_the_phones_of_both_failed_nodes(void **state)
 {
     static const char *const ids[] = {"S6-PHONES", "S6-GATEWAYS", "S6-HOME-IDLE"};
     (void)state;
@@ -53,7 +56,7 @@ static void test_scenario6__the_tertiary_takes_the_phones_of_both(void **state)
     history_free(&good);
 }
 
-static void test_scenario6__a_phone_that_only_found_the_dying_backup_is_caught(void **state)
+static void test_scenario6__a_phone_that_moved_only_to_the_dying_backup_is_caught(void **state)
 {
     (void)state;
     make();
@@ -62,7 +65,7 @@ static void test_scenario6__a_phone_that_only_found_the_dying_backup_is_caught(v
     good_run_caught("S6-PHONES");
 }
 
-static void test_scenario6__a_phone_of_the_second_node_that_stays_is_caught(void **state)
+static void test_scenario6__a_phone_that_stays_on_the_failed_backup_is_caught(void **state)
 {
     (void)state;
     make();
@@ -71,9 +74,9 @@ static void test_scenario6__a_phone_of_the_second_node_that_stays_is_caught(void
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_scenario6__the_tertiary_takes_the_phones_of_both),
-    cmocka_unit_test(test_scenario6__a_phone_that_only_found_the_dying_backup_is_caught),
-    cmocka_unit_test(test_scenario6__a_phone_of_the_second_node_that_stays_is_caught),
+    cmocka_unit_test(test_scenario6__the_tertiary_takes_the_phones_of_both_failed_nodes),
+    cmocka_unit_test(test_scenario6__a_phone_that_moved_only_to_the_dying_backup_is_caught),
+    cmocka_unit_test(test_scenario6__a_phone_that_stays_on_the_failed_backup_is_caught),
 };
 
 UNIT_MAIN(tests);

@@ -11,6 +11,7 @@ static void make_calls(void)
     good_run_routed(5001, GOOD_PGA, 0x101, 14900 * GOOD_MS);
     good_run_agents(GOOD_PGA, AGENT_STATE_TALKING, 5001, 5001, 15900 * GOOD_MS);
     good_icm_row(kept, 1, 29000 * GOOD_MS);
+
     struct history_leg *later = good_run_talk(5004, 0x104, 20700 * GOOD_MS, 31000 * GOOD_MS);
     good_run_routed(5004, GOOD_PGA, 0x104, 20600 * GOOD_MS);
     good_icm_row(later, 2, 32000 * GOOD_MS);
@@ -20,8 +21,10 @@ static void make(void)
 {
     good_icm_begin(SCENARIO);
     make_calls();
+
     good_run_fault(EVENT_FAULT, GOOD_ICMA, "crash", GOOD_FAULT);
     good_icm_becomes(GOOD_ICMB, MDS_STATE_ISOLATED_ENABLED, GOOD_FAULT + 510 * GOOD_MS);
+
     good_run_fault(EVENT_HEAL, GOOD_ICMA, "crash", GOOD_RETURN);
     good_run_event(EVENT_PROCESS_START, GOOD_ICMA, GOOD_RETURN + 50 * GOOD_MS);
     good_icm_becomes(GOOD_ICMB, MDS_STATE_PAIRED_ENABLED, GOOD_RETURN + 90 * GOOD_MS);
@@ -72,7 +75,7 @@ static void test_scenario_controller__a_request_without_an_answer_is_caught(void
     good_run_caught("CC-ROUTED");
 }
 
-static void test_scenario_controller__a_pause_is_caught(void **state)
+static void test_scenario_controller__a_media_gap_is_caught(void **state)
 {
     (void)state;
     make();
@@ -120,6 +123,7 @@ static void test_scenario_controller__a_record_that_one_database_lacks_is_caught
     make();
     good_rows[1] = good_rows[--good.rows_n];
     good_run_caught("CC-LOGGERS");
+
     make();
     good_rows[1] = good_rows[--good.rows_n];
     good_run_caught("TCD-3");
@@ -155,7 +159,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario_controller__a_side_that_never_serves_is_caught),
     cmocka_unit_test(test_scenario_controller__a_pg_side_that_gives_up_is_caught),
     cmocka_unit_test(test_scenario_controller__a_request_without_an_answer_is_caught),
-    cmocka_unit_test(test_scenario_controller__a_pause_is_caught),
+    cmocka_unit_test(test_scenario_controller__a_media_gap_is_caught),
     cmocka_unit_test(test_scenario_controller__a_phone_that_moves_is_caught),
     cmocka_unit_test(test_scenario_controller__a_logout_is_caught),
     cmocka_unit_test(test_scenario_controller__a_cut_record_is_caught),

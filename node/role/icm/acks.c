@@ -22,6 +22,7 @@ void acks_add(struct acks *o, struct proc_id peer, uint64_t ticket, uint64_t out
         s->waiting[(s->first + s->n - 1) % ACKS_WAITING_MAX] = entry;
         return;
     }
+
     s->waiting[(s->first + s->n) % ACKS_WAITING_MAX] = entry;
     s->n++;
 }

@@ -8,21 +8,25 @@ static uint32_t day_of(const struct call_keys *k, struct instant now)
     return wall_us > 0 ? (uint32_t)(wall_us / DAY_US) : 0;
 }
 
-/* With which key a day begins. */
-static uint32_t first_of(const struct call_keys *k)
+/* The first key of a day. */
+static uint32_t first_key(const struct call_keys *k)
 {
     return k->side == SIDE_B ? CALL_KEYS_ALONE : CALL_KEYS_FIRST;
 }
 
+/* Start to store the range of keys that begins at `from`, unless a range is being stored
+ * already. */
 static void reserve(struct call_keys *k, uint32_t day, uint32_t from)
 {
     if (k->ticket != 0) {
         return;
     }
+
     struct msg msg = {.kind = MSG_ROUTE_ANSWER};
     msg.route_answer.kind = ROUTE_NONE;
     msg.route_answer.day = day;
     msg.route_answer.key = from + CALL_KEYS_RANGE;
+
     k->ticket_day = day;
     k->ticket_end = from + CALL_KEYS_RANGE;
     k->ticket = k->world->store(k->world->context, &msg);
@@ -37,12 +41,13 @@ void call_keys_init(struct call_keys *k, const struct world *world)
 static void set_day(struct call_keys *k, struct instant now, int64_t wall_us)
 {
     k->wall_offset_us = wall_us - now.us;
+
     uint32_t today = day_of(k, now);
-    /* A wall clock that went back must not give old keys again: the later day stays. */
+    /* If the wall clock went back, keep the later day, so that no key is issued twice. */
     if (today > k->day) {
         k->day = today;
-        k->next = first_of(k);
-        k->durable = first_of(k);
+        k->next = first_key(k);
+        k->durable = first_key(k);
     }
 }
 
@@ -62,12 +67,15 @@ static bool is_own(uint32_t million, enum side side)
     return million % 2 == (side == SIDE_B ? 1u : 0u);
 }
 
-/* To the next million of the side. */
-static void jump(struct call_keys *k)
+/* Skip to this side's next block of a million keys, beyond any that either side has begun. */
+static void skip_to_own_block(struct call_keys *k)
 {
     bool later = k->begun_day == k->day && k->begun > k->durable;
     uint32_t million = (later ? k->begun : k->durable) / CALL_KEYS_ALONE + 1;
-    million += is_own(million, k->side) ? 0 : 1;
+    if (!is_own(million, k->side)) {
+        million++;
+    }
+
     k->next = million * CALL_KEYS_ALONE;
     k->durable = k->next;
     k->ticket = 0;
@@ -78,18 +86,18 @@ void call_keys_start_alone(struct call_keys *k, struct instant now, int64_t wall
 {
     k->side = side;
     set_day(k, now, wall_us);
-    jump(k);
+    skip_to_own_block(k);
 }
 
 void call_keys_go_on_alone(struct call_keys *k, enum side side)
 {
     k->side = side;
     if (!is_own(k->next / CALL_KEYS_ALONE, side)) {
-        jump(k);
+        skip_to_own_block(k);
     }
 }
 
-void call_keys_heard(struct call_keys *k, uint32_t day, uint32_t end)
+void call_keys_note_issued(struct call_keys *k, uint32_t day, uint32_t end)
 {
     if (day > k->begun_day || (day == k->begun_day && end > k->begun)) {
         k->begun_day = day;
@@ -99,7 +107,8 @@ void call_keys_heard(struct call_keys *k, uint32_t day, uint32_t end)
 
 void call_keys_restore(struct call_keys *k, uint32_t day, uint32_t end)
 {
-    call_keys_heard(k, day, end);
+    call_keys_note_issued(k, day, end);
+
     if (day > k->day || (day == k->day && end > k->next)) {
         k->day = day;
         k->next = end;
@@ -112,11 +121,13 @@ void call_keys_stored(struct call_keys *k, uint64_t ticket)
     if (k->ticket == 0 || ticket < k->ticket) {
         return;
     }
+
     k->ticket = 0;
     if (k->ticket_day > k->day) {
         k->day = k->ticket_day;
-        k->next = first_of(k);
+        k->next = first_key(k);
     }
+
     ASSERT(k->ticket_end >= k->next);
     k->durable = k->ticket_end;
 }
@@ -125,13 +136,15 @@ bool call_keys_take(struct call_keys *k, struct instant now, uint32_t *ret_day, 
 {
     uint32_t today = day_of(k, now);
     if (today > k->day) {
-        reserve(k, today, first_of(k));
+        reserve(k, today, first_key(k));
     } else if (k->durable - k->next < CALL_KEYS_RANGE / 2) {
         reserve(k, k->day, k->durable);
     }
+
     if (k->next == k->durable) {
         return false;
     }
+
     *ret_day = k->day;
     *ret_key = k->next++;
     return true;

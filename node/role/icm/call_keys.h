@@ -24,14 +24,14 @@ struct call_keys {
     uint32_t day;
     uint32_t next;             /* the next key of that day */
     uint32_t durable;          /* keys below this one may be issued */
-    enum side side;            /* the ordering side; none: not duplexed */
+    enum side side;            /* the side that orders the inputs; none: not duplexed */
     uint32_t begun_day, begun; /* an isolated side may have issued keys up to here */
-    uint64_t ticket;           /* of the range on its way to disk; 0: none */
+    uint64_t ticket;           /* of the range that is being stored; 0: none */
     uint32_t ticket_day, ticket_end;
 };
 
-/* `wall_us` is the wall clock when the driver's clock says `now`; only the day depends on it. */
 void call_keys_init(struct call_keys *k, const struct world *world);
+/* `wall_us` is the wall clock at `now`; only the day depends on it. */
 void call_keys_start(struct call_keys *k, struct instant now, int64_t wall_us);
 /* Set the wall clock's offset from the driver's clock. The next key may belong to another day. */
 void call_keys_wall(struct call_keys *k, int64_t wall_offset_us);
@@ -41,7 +41,7 @@ void call_keys_start_alone(struct call_keys *k, struct instant now, int64_t wall
 /* The other side is lost and may be issuing keys too. */
 void call_keys_go_on_alone(struct call_keys *k, enum side side);
 /* Note the range that the other side made durable while it was alone. */
-void call_keys_heard(struct call_keys *k, uint32_t day, uint32_t end);
+void call_keys_note_issued(struct call_keys *k, uint32_t day, uint32_t end);
 /* Restore a range stored before this start (route_answer of kind NONE: day, end of the range). */
 void call_keys_restore(struct call_keys *k, uint32_t day, uint32_t end);
 void call_keys_stored(struct call_keys *k, uint64_t ticket);

@@ -1,5 +1,6 @@
 #include "node/role/icm/grants.h"
 
+#include "node/base/minmax.h"
 #include "node/base/plant.h"
 
 static struct grants_pair *pair_of(struct grants *g, struct proc_id peer)
@@ -24,7 +25,18 @@ static struct grants_pair *pair_numbered(struct grants *g, uint32_t pair)
     return NULL;
 }
 
-static uint32_t place(const struct grants_pair *p, struct proc_id peer)
+/* The arrays of a pair have side A at index 0, and side B at index 1. */
+static uint32_t index_of(enum side side)
+{
+    return side == SIDE_B ? 1 : 0;
+}
+
+static enum side side_at(uint32_t index)
+{
+    return index == 1 ? SIDE_B : SIDE_A;
+}
+
+static uint32_t side_index(const struct grants_pair *p, struct proc_id peer)
 {
     return proc_id_eq(p->sides[1], peer) ? 1 : 0;
 }
@@ -37,33 +49,35 @@ void grants_init(struct grants *g, const struct topology *topology, const struct
         if (proc->kind != PROC_PG) {
             continue;
         }
+
         struct grants_pair *p = pair_numbered(g, proc->pair);
         if (p == NULL) {
             ASSERT(g->pairs_n < GRANTS_PAIRS_MAX);
             p = &g->pairs[g->pairs_n++];
             p->pair = proc->pair;
         }
-        p->sides[proc->side == SIDE_B ? 1 : 0] = (struct proc_id){(uint16_t)(i + 1)};
+        p->sides[index_of(proc->side)] = (struct proc_id){(uint16_t)(i + 1)};
     }
 }
 
-void grants_heard(struct grants *g, const struct msg_pg_grant *grant)
+void grants_note_issued(struct grants *g, const struct msg_pg_grant *grant)
 {
     struct grants_pair *p = pair_numbered(g, grant->pair);
-    if (p != NULL && grant->epoch > p->begun) {
-        p->begun = grant->epoch;
+    if (p != NULL) {
+        p->begun = max(p->begun, grant->epoch);
     }
 }
 
 void grants_restore(struct grants *g, const struct msg_pg_grant *grant)
 {
     struct grants_pair *p = pair_numbered(g, grant->pair);
-    grants_heard(g, grant);
+    grants_note_issued(g, grant);
     if (p == NULL || !grant->active || grant->epoch < p->highest) {
         return;
     }
+
     p->highest = grant->epoch;
-    p->active = p->sides[grant->side == SIDE_B ? 1 : 0];
+    p->active = p->sides[index_of((enum side)grant->side)];
 }
 
 void grants_begin(struct grants *g)
@@ -73,7 +87,7 @@ void grants_begin(struct grants *g)
         p->linked[0] = p->linked[1] = false;
         p->met[0] = p->met[1] = false;
         p->greeted[0] = p->greeted[1] = false;
-        p->weight[0] = p->weight[1] = (struct grants_weight){.told = false};
+        p->weight[0] = p->weight[1] = (struct grants_weight){.reported = false};
         p->pending = (struct proc_id){0};
     }
 }
@@ -82,33 +96,35 @@ void grants_linked(struct grants *g, struct proc_id peer, bool greeted)
 {
     struct grants_pair *p = pair_of(g, peer);
     ASSERT(p != NULL);
-    p->linked[place(p, peer)] = true;
-    p->greeted[place(p, peer)] = greeted;
+    p->linked[side_index(p, peer)] = true;
+    p->greeted[side_index(p, peer)] = greeted;
 }
 
 void grants_path_lost(struct grants *g, struct proc_id peer)
 {
     struct grants_pair *p = pair_of(g, peer);
     if (p != NULL) {
-        p->greeted[place(p, peer)] = false;
+        p->greeted[side_index(p, peer)] = false;
     }
 }
 
 static bool any_linked(const struct grants *g)
 {
-    bool any = false;
     for (uint32_t i = 0; i < g->pairs_n; i++) {
-        any = any || g->pairs[i].linked[0] || g->pairs[i].linked[1];
+        if (g->pairs[i].linked[0] || g->pairs[i].linked[1]) {
+            return true;
+        }
     }
-    return any;
+    return false;
 }
 
-/* The first side since there was none: the controller was cut off, not they. */
+/* The first PG side connects after a time with none. Probably the controller was cut off and the PG
+ * sides are alive, so give the others the mesh timeout to reconnect. */
 static void wait_for_all(struct grants *g, struct instant now)
 {
     const struct topology_timers *timers = &g->topology->timers;
-    struct duration patience = {timers->mesh_heartbeat.us * (int64_t)timers->mesh_misses};
-    g->patient_until = instant_add(now, patience);
+    struct duration timeout = {timers->mesh_heartbeat.us * (int64_t)timers->mesh_misses};
+    g->patient_until = instant_add(now, timeout);
     for (uint32_t i = 0; i < g->pairs_n; i++) {
         g->pairs[i].met[0] = g->pairs[i].met[1] = false;
     }
@@ -120,22 +136,24 @@ void grants_link(struct grants *g, struct instant now, struct proc_id peer, bool
     if (p == NULL) {
         return;
     }
+
     if (up && !any_linked(g)) {
         wait_for_all(g, now);
     }
-    p->linked[place(p, peer)] = up;
-    p->met[place(p, peer)] = true;
-    p->weight[place(p, peer)] = (struct grants_weight){.told = false};
+
+    p->linked[side_index(p, peer)] = up;
+    p->met[side_index(p, peer)] = true;
+    p->weight[side_index(p, peer)] = (struct grants_weight){.reported = false};
 }
 
-static void tell(const struct grants *g, const struct grants_pair *p, struct proc_id peer)
+static void send_grant(const struct grants *g, const struct grants_pair *p, struct proc_id peer)
 {
     struct msg msg = {.kind = MSG_PG_GRANT};
-    msg.pg_grant.side = place(p, peer) == 1 ? SIDE_B : SIDE_A;
+    msg.pg_grant.side = side_at(side_index(p, peer));
     msg.pg_grant.pair = p->pair;
     msg.pg_grant.epoch = p->highest;
     msg.pg_grant.active = proc_id_eq(p->active, peer);
-    msg.pg_grant.hello = p->hello[place(p, peer)];
+    msg.pg_grant.hello = p->hello[side_index(p, peer)];
     world_send(g->world, LINK_CONTROLLER, peer, &msg);
 }
 
@@ -145,7 +163,7 @@ static void trace(const struct grants *g, enum event_kind kind, struct proc_id p
     world_trace(g->world, &event);
 }
 
-/* The grant that was pending is on disk. */
+/* Trace a pending grant that has just become durable. */
 static void trace_stored(const struct grants *g, struct instant now, const struct grants_pair *p)
 {
     struct event event = {.kind = EVENT_PG_GRANTED,
@@ -157,15 +175,17 @@ static void trace_stored(const struct grants *g, struct instant now, const struc
     world_trace(g->world, &event);
 }
 
-static void begin(struct grants *g, struct instant now, struct grants_pair *p, struct proc_id peer,
-                  uint32_t epoch, enum reason why)
+/* Start to store a new grant. grants_stored() announces it. */
+static void store_grant(struct grants *g, struct instant now, struct grants_pair *p,
+                        struct proc_id peer, uint32_t epoch, enum reason why)
 {
     ASSERT(epoch > p->highest);
     struct msg msg = {.kind = MSG_PG_GRANT};
-    msg.pg_grant.side = place(p, peer) == 1 ? SIDE_B : SIDE_A;
+    msg.pg_grant.side = side_at(side_index(p, peer));
     msg.pg_grant.pair = p->pair;
     msg.pg_grant.epoch = epoch;
     msg.pg_grant.active = true;
+
     p->pending = peer;
     p->pending_since = now;
     p->pending_epoch = epoch;
@@ -174,35 +194,42 @@ static void begin(struct grants *g, struct instant now, struct grants_pair *p, s
     ASSERT(p->ticket != 0);
 }
 
-/* The next epoch that only this side of the controller begins. */
+/* The first epoch from `epoch` on that this controller side may issue: even for A, odd for B. */
 static uint32_t own_epoch(const struct grants *g, uint32_t epoch)
 {
     bool odd = epoch % 2 == 1;
-    return g->orders == SIDE_NONE || odd == (g->orders == SIDE_B) ? epoch : epoch + 1;
+    bool is_own = g->orders == SIDE_NONE || odd == (g->orders == SIDE_B);
+    return is_own ? epoch : epoch + 1;
 }
 
 enum err grants_weigh(struct grants *g, struct proc_id peer, const struct msg_pg_weight *weight)
 {
     struct grants_pair *p = pair_of(g, peer);
-    uint32_t side = p != NULL ? place(p, peer) : 0;
-    if (p == NULL || weight->pair != p->pair || weight->side != (side == 1 ? SIDE_B : SIDE_A)) {
+    if (p == NULL || weight->pair != p->pair) {
         return ERR_INVALID;
     }
-    p->weight[side] =
-        (struct grants_weight){.told = true, .apart = weight->apart, .devices = weight->devices};
+    uint32_t side = side_index(p, peer);
+    if (weight->side != side_at(side)) {
+        return ERR_INVALID;
+    }
+
+    p->weight[side] = (struct grants_weight){
+        .reported = true, .apart = weight->apart, .devices = weight->devices};
     return ERR_OK;
 }
 
-/* Both sides say that they have lost each other, and this one reaches more. */
+/* Whether both PG sides report that they are apart, and `side` reaches more devices. */
 static bool outweighs(const struct grants_pair *p, uint32_t side)
 {
-    const struct grants_weight *own = &p->weight[side], *other = &p->weight[1 - side];
-    return own->told && other->told && own->apart && other->apart && own->devices > other->devices;
+    const struct grants_weight *own = &p->weight[side];
+    const struct grants_weight *other = &p->weight[1 - side];
+    return own->reported && other->reported && own->apart && other->apart &&
+           own->devices > other->devices;
 }
 
-/* The active side is linked, or is waited for. */
-static bool is_there(const struct grants *g, struct instant now, const struct grants_pair *p,
-                     uint32_t side)
+/* Whether the PG side is connected, or still has time to reconnect. */
+static bool is_present(const struct grants *g, struct instant now, const struct grants_pair *p,
+                       uint32_t side)
 {
     return p->linked[side] || (!p->met[side] && !instant_reached(now, g->patient_until));
 }
@@ -214,55 +241,63 @@ enum err grants_hello(struct grants *g, struct instant now, struct proc_id peer,
     if (p == NULL || hello->pair != p->pair) {
         return ERR_INVALID;
     }
-    uint32_t side = place(p, peer);
-    if (hello->side != (side == 1 ? SIDE_B : SIDE_A) ||
-        !epoch_plausible(p->highest, hello->epoch)) {
+    uint32_t side = side_index(p, peer);
+    if (hello->side != side_at(side) || !epoch_plausible(p->highest, hello->epoch)) {
         return ERR_INVALID;
     }
-    /* Who asks has said before that it does not act; who begins so acts under that epoch. */
+
+    /* A standby's first hello on a path never asks to be active. So a side whose first hello does
+     * is already acting, under the epoch in that hello. */
     bool acts = !p->greeted[side] && hello->wants_active;
     p->greeted[side] = true;
     p->hello[side] = hello->number;
+
     if (!hello->wants_active) {
-        /* It gave up, or it came back: from now on the other side may have it. */
+        /* The side gave up or restarted, so the other side may now get the grant. */
         if (proc_id_eq(p->active, peer)) {
             p->active = (struct proc_id){0};
         }
-        tell(g, p, peer);
+        send_grant(g, p, peer);
         return ERR_OK;
     }
+
     bool pending = proc_id_some(p->pending);
     if (!pending && proc_id_eq(p->active, peer) && hello->epoch == p->highest) {
         trace(g, EVENT_PG_GRANTED, peer, p->highest);
-        tell(g, p, peer); /* the link was down meanwhile, nothing else */
+        send_grant(g, p, peer); /* the active side has only reconnected */
         return ERR_OK;
     }
+
     if (pending) {
-        /* The active side is told when it is replaced, and is not to begin anything before. */
+        /* Do not answer the active side yet: it must not resume before it learns that it is
+         * replaced. */
         if (!proc_id_eq(p->pending, peer) && !proc_id_eq(p->active, peer)) {
             trace(g, EVENT_PG_REFUSED, peer, hello->epoch);
-            tell(g, p, peer);
+            send_grant(g, p, peer);
         }
         return ERR_OK;
     }
+
     bool agreed = hello->epoch > p->highest;
     bool other_active = proc_id_some(p->active) && !proc_id_eq(p->active, peer);
     if (other_active && PLANTED(TWO_ACTIVE)) {
         p->active = peer;
         trace(g, EVENT_PG_GRANTED, peer, p->highest);
-        tell(g, p, peer);
+        send_grant(g, p, peer);
         return ERR_OK;
     }
-    bool has_it = other_active && is_there(g, now, p, 1 - side) && !agreed;
-    if (has_it && !outweighs(p, side)) {
+
+    bool other_keeps_it = other_active && is_present(g, now, p, 1 - side) && !agreed;
+    if (other_keeps_it && !outweighs(p, side)) {
         trace(g, EVENT_PG_REFUSED, peer, hello->epoch);
-        tell(g, p, peer);
+        send_grant(g, p, peer);
         return ERR_OK;
     }
-    uint32_t known = p->begun > p->highest ? p->begun : p->highest;
+
+    uint32_t known = max(p->begun, p->highest);
     uint32_t epoch = agreed && hello->epoch > known ? hello->epoch : known + 1;
-    begin(g, now, p, peer, agreed && acts ? hello->epoch : own_epoch(g, epoch),
-          has_it ? REASON_OUTWEIGHED : REASON_NONE);
+    uint32_t granted = agreed && acts ? hello->epoch : own_epoch(g, epoch);
+    store_grant(g, now, p, peer, granted, other_keeps_it ? REASON_OUTWEIGHED : REASON_NONE);
     return ERR_OK;
 }
 
@@ -273,16 +308,18 @@ const struct grants_pair *grants_stored(struct grants *g, struct instant now, ui
         if (!proc_id_some(p->pending) || p->ticket > ticket) {
             continue;
         }
+
         struct proc_id before = p->active;
         ASSERT(p->pending_epoch > p->highest);
         p->active = p->pending;
         p->highest = p->pending_epoch;
-        p->begun = p->highest > p->begun ? p->highest : p->begun;
+        p->begun = max(p->begun, p->highest);
         p->pending = (struct proc_id){0};
+
         trace_stored(g, now, p);
-        tell(g, p, p->active);
+        send_grant(g, p, p->active);
         if (proc_id_some(before) && !proc_id_eq(before, p->active)) {
-            tell(g, p, before);
+            send_grant(g, p, before);
         }
         return p;
     }

@@ -4,13 +4,13 @@
  *   none ───────────────────────────▶ pending ── stored ──▶ granted ── gave up ──▶ none
  *          hello, and the other side is not active or not linked, or is lighter and the pair apart
  *
- * A controller that has just started, or had lost all sides, waits for the active side for as long
- * as a link may be silent, so that a side that returns first does not take over the grant (PG-2).
+ * A controller that has just started, or had lost all PG sides, waits for the active side for the
+ * mesh timeout, so that a standby that reconnects first does not take over the grant (PG-2).
  *
- * A grant is durable before it is announced, so no restart gives one epoch to two sides. In a pair
- * one side of the controller may know nothing of what the other side granted alone, so each begins
- * its own epochs: A the even ones, B the odd ones. Only a PG side that is already acting keeps its
- * epoch. */
+ * A grant is durable before it is announced, so no restart gives one epoch to two sides. One side
+ * of a duplexed controller may not know what the other granted while they were isolated, so each
+ * issues its own epochs: A the even ones, B the odd ones. Only a PG side that is already acting
+ * keeps its epoch. */
 #ifndef NODE_ROLE_ICM_GRANTS_H
 #define NODE_ROLE_ICM_GRANTS_H
 
@@ -21,7 +21,7 @@
 
 /* The weight that a side has reported since its link came up. */
 struct grants_weight {
-    bool told, apart;
+    bool reported, apart;
     uint32_t devices;
 };
 
@@ -29,24 +29,24 @@ struct grants_pair {
     uint32_t pair;
     uint32_t highest;        /* the highest epoch that was granted; durable */
     uint32_t begun;          /* an isolated side may have granted epochs up to here */
-    struct proc_id active;   /* none: nobody, or the side gave up */
+    struct proc_id active;   /* none: no grant yet, or the side gave up */
     struct proc_id sides[2]; /* A, B; none where the topology has no such side */
-    bool linked[2], met[2];  /* met: linked since all sides were last gone */
+    bool linked[2], met[2];  /* met: connected since the controller last had no PG side */
     struct grants_weight weight[2];
-    bool greeted[2];        /* it said hello over its present path */
+    bool greeted[2];        /* the side has sent a hello over its current path */
     uint32_t hello[2];      /* number of its last hello, to recognise old answers */
-    struct proc_id pending; /* its grant is on its way to disk */
+    struct proc_id pending; /* the side whose grant is being stored */
     struct instant pending_since;
     uint32_t pending_epoch;
-    enum reason pending_why; /* told when it is granted; not transferred to the other controller */
+    enum reason pending_why; /* for the trace; not part of the state transfer */
     uint64_t ticket;
 };
 
 struct grants {
     const struct topology *topology;
     const struct world *world;
-    enum side orders; /* the side of a duplexed controller that orders; none: it has one side */
-    struct instant patient_until; /* for sides that it has not met */
+    enum side orders; /* the controller side that orders the inputs; none: not duplexed */
+    struct instant patient_until; /* until when to wait for PG sides that are not `met` */
     uint32_t pairs_n;
     struct grants_pair pairs[GRANTS_PAIRS_MAX];
 };
@@ -55,17 +55,17 @@ void grants_init(struct grants *g, const struct topology *topology, const struct
 /* Restore a stored grant (pg_grant). Without `active`, the grant has already ended. */
 void grants_restore(struct grants *g, const struct msg_pg_grant *grant);
 /* Note a grant that the other controller side gave while both sides were alone. */
-void grants_heard(struct grants *g, const struct msg_pg_grant *grant);
+void grants_note_issued(struct grants *g, const struct msg_pg_grant *grant);
 /* Reset the links and pending grants when a controller side starts afresh. */
 void grants_begin(struct grants *g);
-/* Note that a PG side has a path, and whether it said hello over it, as reported by the other
- * controller side. */
+/* Note that a PG side has a path, and whether it has sent a hello over it. Both come from the other
+ * controller side's state. */
 void grants_linked(struct grants *g, struct proc_id peer, bool greeted);
-/* The path that a side spoke over is gone; it may have another one. */
+/* A PG side's active path is gone; it may have another one. */
 void grants_path_lost(struct grants *g, struct proc_id peer);
 void grants_link(struct grants *g, struct instant now, struct proc_id peer, bool up);
-/* A side says hello. ERR_INVALID: the sender is not the side that it claims to be, or its epoch is
- * implausible; nothing has changed.
+/* Handle a PG side's hello. ERR_INVALID: the sender is not the side that it claims to be, or its
+ * epoch is implausible; nothing has changed.
  *
  * Upholds  PG-1: at most one active side per epoch
  * Source   docs/protocol/controller.md, "Grants" */

@@ -24,12 +24,12 @@ void icm_restore(struct icm *icm, const struct msg *msg)
     }
 }
 
-void icm_heard(struct icm *icm, const struct msg *msg)
+void icm_note_issued(struct icm *icm, const struct msg *msg)
 {
     if (msg->kind == MSG_PG_GRANT) {
-        grants_heard(&icm->grants, &msg->pg_grant);
+        grants_note_issued(&icm->grants, &msg->pg_grant);
     } else if (msg->kind == MSG_ROUTE_ANSWER && msg->route_answer.kind == ROUTE_NONE) {
-        call_keys_heard(&icm->router.call_keys, msg->route_answer.day, msg->route_answer.key);
+        call_keys_note_issued(&icm->router.call_keys, msg->route_answer.day, msg->route_answer.key);
     }
 }
 
@@ -43,9 +43,11 @@ void icm_begin(struct icm *icm, struct instant now, int64_t wall_us, enum side s
     grants_begin(&icm->grants);
     icm->grants.orders = side;
     acks_init(&icm->acks);
+
     for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
         router_forget(&icm->router, icm->grants.pairs[i].pair);
     }
+
     call_keys_start_alone(&icm->router.call_keys, now, wall_us, side);
 }
 
@@ -57,9 +59,10 @@ void icm_reject(struct icm *icm, struct proc_id peer, enum reason reason, const 
     world_trace(icm->world, &event);
 }
 
-/* The pair of the peer if what it says under `epoch` counts; else NULL, and it was rejected. */
-static const struct grants_pair *fence(struct icm *icm, struct proc_id peer, uint32_t epoch,
-                                       const struct msg *msg)
+/* The sender's PG pair, if it is the active side and `epoch` is current. Otherwise the message is
+ * rejected, and the result is NULL. */
+static const struct grants_pair *check_epoch(struct icm *icm, struct proc_id peer, uint32_t epoch,
+                                             const struct msg *msg)
 {
     if (!grants_valid(&icm->grants, peer, epoch)) {
         icm_reject(icm, peer, REASON_OLD_EPOCH, msg_name(msg->kind));
@@ -68,7 +71,7 @@ static const struct grants_pair *fence(struct icm *icm, struct proc_id peer, uin
     return grants_of(&icm->grants, peer);
 }
 
-/* What is refused is not acknowledged; the acknowledgement of a later record covers it. */
+/* A rejected record gets no acknowledgement of its own; that of a later record covers it. */
 static void take_record(struct icm *icm, struct proc_id peer, const struct msg *msg,
                         uint64_t outbox)
 {
@@ -79,17 +82,20 @@ static void take_record(struct icm *icm, struct proc_id peer, const struct msg *
         icm_reject(icm, peer, REASON_BAD_REQUEST, wrong);
         return;
     }
+
     uint64_t ticket = icm->world->store(icm->world->context, msg);
     acks_add(&icm->acks, peer, ticket, outbox);
 }
 
-static void fenced(struct icm *icm, struct instant now, struct proc_id peer, const struct msg *msg,
-                   uint32_t epoch)
+/* Pass a message to the router if its epoch is current. */
+static void route_message(struct icm *icm, struct instant now, struct proc_id peer,
+                          const struct msg *msg, uint32_t epoch)
 {
-    const struct grants_pair *p = fence(icm, peer, epoch, msg);
+    const struct grants_pair *p = check_epoch(icm, peer, epoch, msg);
     if (p == NULL) {
         return;
     }
+
     if (msg->kind == MSG_ROUTE_REQUEST) {
         router_request(&icm->router, now, peer, p->pair, &msg->route_request);
     } else if (msg->kind == MSG_ROUTE_CANCEL) {
@@ -106,6 +112,7 @@ static void hello(struct icm *icm, struct instant now, struct proc_id peer, cons
         icm_reject(icm, peer, REASON_BAD_REQUEST, "pg_hello of another side");
         return;
     }
+
     const struct grants_pair *p = grants_of(&icm->grants, peer);
     if (!proc_id_some(p->active)) {
         router_forget(&icm->router, p->pair);
@@ -114,7 +121,7 @@ static void hello(struct icm *icm, struct instant now, struct proc_id peer, cons
 
 void icm_message(struct icm *icm, struct instant now, struct proc_id peer, const struct msg *msg)
 {
-    /* Only some kinds travel on this link; the rest is one answer, so there is no switch here. */
+    /* No switch: only a few message kinds are valid on this link, and all others are rejected. */
     if (msg->kind == MSG_PG_HELLO) {
         hello(icm, now, peer, msg);
     } else if (msg->kind == MSG_PG_WEIGHT) {
@@ -122,11 +129,11 @@ void icm_message(struct icm *icm, struct instant now, struct proc_id peer, const
             icm_reject(icm, peer, REASON_BAD_REQUEST, "pg_weight of another side");
         }
     } else if (msg->kind == MSG_ROUTE_REQUEST) {
-        fenced(icm, now, peer, msg, msg->route_request.epoch);
+        route_message(icm, now, peer, msg, msg->route_request.epoch);
     } else if (msg->kind == MSG_ROUTE_CANCEL) {
-        fenced(icm, now, peer, msg, msg->route_cancel.epoch);
+        route_message(icm, now, peer, msg, msg->route_cancel.epoch);
     } else if (msg->kind == MSG_AGENT_UPDATE) {
-        fenced(icm, now, peer, msg, msg->agent_update.epoch);
+        route_message(icm, now, peer, msg, msg->agent_update.epoch);
     } else if (msg->kind == MSG_RECORD_TCD) {
         take_record(icm, peer, msg, msg->record_tcd.outbox);
     } else if (msg->kind == MSG_RECORD_LOGOUT) {
@@ -146,9 +153,10 @@ void icm_link_up(struct icm *icm, struct instant now, struct proc_id peer)
 void icm_link_down(struct icm *icm, struct instant now, struct proc_id peer)
 {
     grants_link(&icm->grants, now, peer, false);
+
     const struct grants_pair *p = grants_of(&icm->grants, peer);
     if (p != NULL && proc_id_eq(p->active, peer)) {
-        /* What it would have told meanwhile is lost; it tells everything again after its hello. */
+        /* Updates are lost while the link is down; the PG resends everything after its hello. */
         router_forget(&icm->router, p->pair);
     }
 }
@@ -156,9 +164,11 @@ void icm_link_down(struct icm *icm, struct instant now, struct proc_id peer)
 void icm_stored(struct icm *icm, struct instant now, uint64_t ticket)
 {
     call_keys_stored(&icm->router.call_keys, ticket);
+
     for (const struct grants_pair *p; (p = grants_stored(&icm->grants, now, ticket)) != NULL;) {
         router_forget(&icm->router, p->pair);
     }
+
     for (uint16_t v = 1; v <= icm->topology->procs_n; v++) {
         uint64_t outbox = acks_stored(&icm->acks, (struct proc_id){v}, ticket);
         if (outbox != 0) {
@@ -167,6 +177,7 @@ void icm_stored(struct icm *icm, struct instant now, uint64_t ticket)
             world_send(icm->world, LINK_CONTROLLER, (struct proc_id){v}, &msg);
         }
     }
+
     router_serve(&icm->router, now);
 }
 
@@ -187,6 +198,7 @@ void icm_status(const struct icm *icm, struct msg_op_icm_status *ret_status)
         .agents_ready = router_ready(&icm->router),
         .routed = icm->router.routed,
     };
+
     if (icm->grants.pairs_n > 0) {
         ret_status->active_pg = icm->grants.pairs[0].active;
         ret_status->epoch = icm->grants.pairs[0].highest;

@@ -1,8 +1,8 @@
-/* icm: the central controller: it routes calls, says which PG side is active, and keeps the
+/* icm: the central controller: it routes calls, decides which PG side is active, and stores the
  * records.
  *
- * Route requests and agents' states count only under the epoch of the active side; records count
- * under any (docs/protocol/controller.md). */
+ * Route requests and agent states are accepted only under the active side's epoch; records are
+ * accepted under any epoch (docs/protocol/controller.md). */
 #ifndef NODE_ROLE_ICM_ICM_H
 #define NODE_ROLE_ICM_ICM_H
 
@@ -22,13 +22,13 @@ struct icm {
 void icm_init(struct icm *icm, const struct topology *topology, const struct world *world);
 /* Restore one stored grant or key range. Other messages are ignored. */
 void icm_restore(struct icm *icm, const struct msg *msg);
-/* Like icm_restore, for a message that the other side stored while both sides were alone. Epochs
- * and key ranges that it began are not begun again. */
-void icm_heard(struct icm *icm, const struct msg *msg);
+/* Note a grant or key range that the other side stored while both sides were isolated, so that its
+ * epochs and keys are not issued again. */
+void icm_note_issued(struct icm *icm, const struct msg *msg);
 /* `wall_us` is the wall clock at `now`; RouterCallKeyDay follows from it. */
 void icm_start(struct icm *icm, struct instant now, int64_t wall_us);
-/* Like icm_start, for a side of a pair that begins without a partner: nothing is known of the PGs,
- * and the other side may have given keys meanwhile. */
+/* Like icm_start, for a side of a pair that starts to serve without its partner's state: it knows
+ * nothing of the PGs, and the partner may have issued keys meanwhile. */
 void icm_begin(struct icm *icm, struct instant now, int64_t wall_us, enum side side);
 /* A message on CONTROLLER. Invalid messages are counted and traced. */
 void icm_message(struct icm *icm, struct instant now, struct proc_id peer, const struct msg *msg);

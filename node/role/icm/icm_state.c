@@ -2,13 +2,13 @@
 
 #include "node/base/checksum.h"
 
-/* -- The sum: every field of every message, in order. -- */
+/* -- The checksum: every field of every message, in order. -- */
 
 #define SUM(type, name, bound) sum = checksum_number(sum, SUM_##type(name));
 #define SUM_U32(name)          (int64_t)(m->name)
 #define SUM_U64(name)          (int64_t)(m->name)
 #define SUM_I64(name)          m->name
-#define SUM_BOOL(name)         m->name ? 1 : 0
+#define SUM_BOOL(name)         (int64_t)(m->name)
 #define SUM_ENUM(name)         (int64_t)(m->name)
 #define SUM_PROC(name)         (int64_t)(m->name.v)
 #define SUM_AGENT(name)        (int64_t)(m->name.v)
@@ -44,7 +44,7 @@ static void put(struct out *out, const struct msg *msg)
     }
 }
 
-/* -- Out. -- */
+/* -- Export. -- */
 
 static uint32_t bits(bool a, bool b)
 {
@@ -65,7 +65,7 @@ static void put_pair(struct out *out, const struct grants_pair *p)
         .met = bits(p->met[0], p->met[1]),
         .hello_a = p->hello[0],
         .hello_b = p->hello[1],
-        .told = bits(p->weight[0].told, p->weight[1].told),
+        .told = bits(p->weight[0].reported, p->weight[1].reported),
         .apart = bits(p->weight[0].apart, p->weight[1].apart),
         .devices_a = p->weight[0].devices,
         .devices_b = p->weight[1].devices,
@@ -107,7 +107,7 @@ static void put_call(struct out *out, uint32_t skill, const struct router_call *
                                          .day = c->day,
                                          .key = c->key,
                                          .key_seq = c->seq,
-                                         .told = c->told};
+                                         .told = c->queued_sent};
     put(out, &msg);
 }
 
@@ -135,6 +135,7 @@ void icm_state_export(const struct icm *icm, void *context, icm_state_give *give
     struct out out = {.context = context, .give = give, .sum = CHECKSUM_BEGIN};
     const struct call_keys *k = &icm->router.call_keys;
     put_all(icm, &out);
+
     end->wall_offset_us = k->wall_offset_us;
     end->day = k->day;
     end->next = k->next;
@@ -161,15 +162,17 @@ void icm_state_durable(const struct icm *icm, void *context, icm_state_give *giv
                                   .pair = p->pair,
                                   .epoch = p->highest,
                                   .active = true};
+
         if (p->highest > 0) {
             give(context, &msg);
         }
         if (p->begun > p->highest) {
             msg.pg_grant.epoch = p->begun;
-            msg.pg_grant.active = false; /* whose it was does not matter any more */
+            msg.pg_grant.active = false; /* only the epoch matters, not the side that had it */
             give(context, &msg);
         }
     }
+
     const struct call_keys *k = &icm->router.call_keys;
     msg.kind = MSG_ROUTE_ANSWER;
     msg.route_answer =
@@ -177,6 +180,7 @@ void icm_state_durable(const struct icm *icm, void *context, icm_state_give *giv
     if (k->day > 0) {
         give(context, &msg);
     }
+
     msg.route_answer.day = k->begun_day;
     msg.route_answer.key = k->begun;
     if (k->begun_day == k->day && k->begun > k->durable) {
@@ -184,7 +188,7 @@ void icm_state_durable(const struct icm *icm, void *context, icm_state_give *giv
     }
 }
 
-/* -- In. -- */
+/* -- Import. -- */
 
 void icm_state_clear(struct icm *icm)
 {
@@ -193,46 +197,54 @@ void icm_state_clear(struct icm *icm)
     router_init(&icm->router, icm->topology, icm->world);
 }
 
-static bool is_side(const struct grants_pair *p, struct proc_id side)
+static bool is_side_or_none(const struct grants_pair *p, struct proc_id side)
 {
     return !proc_id_some(side) || proc_id_eq(side, p->sides[0]) || proc_id_eq(side, p->sides[1]);
 }
 
-static enum err take_pair(struct icm *icm, const struct msg_mds_pair *m)
+static enum err import_pair(struct icm *icm, const struct msg_mds_pair *m)
 {
     struct grants_pair *p = NULL;
     for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
-        p = icm->grants.pairs[i].pair == m->pair ? &icm->grants.pairs[i] : p;
+        if (icm->grants.pairs[i].pair == m->pair) {
+            p = &icm->grants.pairs[i];
+        }
     }
-    bool pending = p != NULL && proc_id_some(m->pending);
-    if (p == NULL || !is_side(p, m->active) || !is_side(p, m->pending) || m->highest > EPOCH_MAX ||
-        m->pending_epoch > EPOCH_MAX || (pending && m->pending_epoch <= m->highest)) {
+    if (p == NULL || !is_side_or_none(p, m->active) || !is_side_or_none(p, m->pending)) {
         return ERR_INVALID;
     }
+    if (m->highest > EPOCH_MAX || m->pending_epoch > EPOCH_MAX ||
+        (proc_id_some(m->pending) && m->pending_epoch <= m->highest)) {
+        return ERR_INVALID;
+    }
+
     p->highest = m->highest;
     p->begun = m->begun;
     p->active = m->active;
     p->hello[0] = m->hello_a;
     p->hello[1] = m->hello_b;
+
     for (uint32_t side = 0; side < 2; side++) {
         p->met[side] = (m->met >> side & 1) != 0;
         p->weight[side] =
-            (struct grants_weight){.told = (m->told >> side & 1) != 0,
+            (struct grants_weight){.reported = (m->told >> side & 1) != 0,
                                    .apart = (m->apart >> side & 1) != 0,
                                    .devices = side == 0 ? m->devices_a : m->devices_b};
     }
+
     p->pending = m->pending;
     p->pending_epoch = m->pending_epoch;
     p->ticket = m->ticket;
     return ERR_OK;
 }
 
-static enum err take_agent(struct icm *icm, const struct msg_mds_agent *m)
+static enum err import_agent(struct icm *icm, const struct msg_mds_agent *m)
 {
     struct router_agent *a = router_agent_numbered(&icm->router, m->agent);
     if (a == NULL) {
         return ERR_INVALID;
     }
+
     a->state = (enum agent_state)m->state;
     a->since.us = m->since_us;
     router_reserve(&icm->router, a, m->reserved, (struct instant){m->until_us});
@@ -243,16 +255,18 @@ static enum err take_agent(struct icm *icm, const struct msg_mds_agent *m)
     return ERR_OK;
 }
 
-static enum err take_call(struct icm *icm, const struct msg_mds_call *m)
+static enum err import_call(struct icm *icm, const struct msg_mds_call *m)
 {
     const struct grants_pair *p = grants_of(&icm->grants, m->pg);
     if (m->skill >= icm->topology->skills_n || p == NULL || p->pair != m->pair) {
         return ERR_INVALID;
     }
+
     struct router_queue *q = &icm->router.queues[m->skill];
     if (q->n == ROUTER_QUEUE_MAX) {
         return ERR_FULL;
     }
+
     q->calls[q->n++] = (struct router_call){.call = m->call,
                                             .request = m->request,
                                             .pg = m->pg,
@@ -260,20 +274,20 @@ static enum err take_call(struct icm *icm, const struct msg_mds_call *m)
                                             .day = m->day,
                                             .key = m->key,
                                             .seq = m->key_seq,
-                                            .told = m->told};
+                                            .queued_sent = m->told};
     return ERR_OK;
 }
 
 enum err icm_state_import(struct icm *icm, const struct msg *msg)
 {
     if (msg->kind == MSG_MDS_PAIR) {
-        return take_pair(icm, &msg->mds_pair);
+        return import_pair(icm, &msg->mds_pair);
     }
     if (msg->kind == MSG_MDS_AGENT) {
-        return take_agent(icm, &msg->mds_agent);
+        return import_agent(icm, &msg->mds_agent);
     }
     ASSERT(msg->kind == MSG_MDS_CALL);
-    return take_call(icm, &msg->mds_call);
+    return import_call(icm, &msg->mds_call);
 }
 
 enum err icm_state_import_end(struct icm *icm, const struct msg_mds_end *end)
@@ -281,10 +295,12 @@ enum err icm_state_import_end(struct icm *icm, const struct msg_mds_end *end)
     struct out out = {.sum = CHECKSUM_BEGIN};
     struct call_keys *k = &icm->router.call_keys;
     put_all(icm, &out);
+
     if (out.sum != end->sum || end->durable < end->next ||
         (end->key_ticket != 0 && end->key_end < end->next && end->key_day == end->day)) {
         return ERR_CORRUPT;
     }
+
     k->wall_offset_us = end->wall_offset_us;
     k->day = end->day;
     k->next = end->next;
@@ -294,8 +310,10 @@ enum err icm_state_import_end(struct icm *icm, const struct msg_mds_end *end)
     k->ticket = end->key_ticket;
     k->ticket_day = end->key_day;
     k->ticket_end = end->key_end;
+
     icm->grants.patient_until.us = end->patient_until_us;
-    for (uint32_t i = 0; i < icm->grants.pairs_n; i++) { /* here it waits for the disk since now */
+    for (uint32_t i = 0; i < icm->grants.pairs_n; i++) {
+        /* On this side, a pending grant starts to wait for the disk only now. */
         icm->grants.pairs[i].pending_since.us = end->at_us;
     }
     icm->router.routed = end->routed;

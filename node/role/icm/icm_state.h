@@ -1,5 +1,5 @@
-/* icm_state: the state that both sides' routers share, as messages: state transfer to a side that
- * returns, and a sum to compare two sides by. */
+/* icm_state: the routers' replicated state as messages, for the transfer to a returning side, and
+ * its checksum, for comparing two sides. */
 #ifndef NODE_ROLE_ICM_ICM_STATE_H
 #define NODE_ROLE_ICM_ICM_STATE_H
 

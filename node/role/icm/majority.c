@@ -2,16 +2,33 @@
 
 #include "node/base/plant.h"
 
-/* `linked` is by proc.v; NULL: all are. */
+/* `linked` is indexed by process id; NULL means that all processes are linked. */
+static bool is_linked(const bool *linked, uint32_t index)
+{
+    return linked == NULL || linked[index + 1];
+}
+
+/* Whether a linked side of the same pair comes before the process at `index`. */
+static bool pair_is_counted(const struct topology *t, const bool *linked, uint32_t index)
+{
+    for (uint32_t i = 0; i < index; i++) {
+        if (t->procs[i].pair == t->procs[index].pair && is_linked(linked, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static uint32_t count(const struct topology *t, const bool *linked)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        bool counts = t->procs[i].kind == PROC_PG && (linked == NULL || linked[i + 1]);
-        for (uint32_t k = 0; k < i && counts && t->policies.pg_counts_once; k++) {
-            counts = t->procs[k].pair != t->procs[i].pair || (linked != NULL && !linked[k + 1]);
+        if (t->procs[i].kind != PROC_PG || !is_linked(linked, i)) {
+            continue;
         }
-        n += counts;
+        if (!t->policies.pg_counts_once || !pair_is_counted(t, linked, i)) {
+            n++;
+        }
     }
     return n;
 }
@@ -30,8 +47,8 @@ void majority_paths(struct majority *m, const bool linked[PROCS_MAX + 1])
 void majority_wait(struct majority *m, struct instant now)
 {
     const struct topology_timers *timers = &m->topology->timers;
-    struct duration patience = {timers->mesh_heartbeat.us * (int64_t)timers->mesh_misses};
-    m->not_before = instant_add(now, patience);
+    struct duration timeout = {timers->mesh_heartbeat.us * (int64_t)timers->mesh_misses};
+    m->not_before = instant_add(now, timeout);
 }
 
 void majority_met(struct majority *m, struct instant now)
@@ -60,6 +77,7 @@ bool majority_may_go_on(const struct majority *m, struct instant now)
     if (!m->tested) {
         return true;
     }
+
     bool serves = m->other.state == MDS_STATE_ISOLATED_ENABLED;
     return !serves && !(m->side == SIDE_B && m->other.majority);
 }
@@ -72,10 +90,11 @@ bool majority_may_begin(const struct majority *m, struct instant now)
 
 bool majority_must_end(const struct majority *m)
 {
-    /* The private link fails sooner than the paths do, so the count at that moment may have
-     * included PG sides that were already gone. */
+    /* The private link times out sooner than the PG paths do. So the majority that let this side
+     * continue may have included PG sides that were already unreachable. */
     if (!majority_reached(m) && !PLANTED(MINORITY)) {
         return true;
     }
+
     return m->side == SIDE_B && m->tested && m->other.state == MDS_STATE_ISOLATED_ENABLED;
 }

@@ -20,9 +20,10 @@ static struct proc_id other_side(const struct topology *t, struct proc_id self)
 void mds_init(struct mds *m, const struct topology *topology, struct proc_id self,
               const struct world *world, int64_t wall_offset_us)
 {
-    memset(m, 0, offsetof(struct mds, unheld));
-    m->unheld.first = m->unheld.n = 0;
+    memset(m, 0, offsetof(struct mds, unacked));
+    m->unacked.first = m->unacked.n = 0;
     m->forwarded.first = m->forwarded.n = 0;
+
     m->topology = topology;
     m->world = world;
     m->self = self;
@@ -31,13 +32,14 @@ void mds_init(struct mds *m, const struct topology *topology, struct proc_id sel
     m->wall_offset_us = wall_offset_us;
     m->peer_state = MDS_STATE_ISOLATED_DISABLED;
     m->beat_at = INSTANT_NEVER;
+
     mds_order_world(m);
     icm_init(&m->icm, topology, proc_id_some(m->peer) ? &m->inner : world);
     majority_init(&m->majority, topology, m->side);
     recovery_init(&m->recovery, topology, m->peer, world);
 }
 
-static bool paired(const struct mds *m)
+static bool is_duplexed(const struct mds *m)
 {
     return proc_id_some(m->peer);
 }
@@ -47,7 +49,7 @@ static bool serves(enum mds_state state)
     return state != MDS_STATE_ISOLATED_DISABLED;
 }
 
-static bool enables(enum mds_state state)
+static bool is_enabled(enum mds_state state)
 {
     return state == MDS_STATE_PAIRED_ENABLED || state == MDS_STATE_ISOLATED_ENABLED;
 }
@@ -61,10 +63,11 @@ void mds_restore(struct mds *m, const struct msg *msg)
     }
 }
 
-/* -- What this side is. -- */
+/* -- State changes. -- */
 
-/* The other side is told over both networks: one pairs, the other is the test of the other side. */
-static void say_status(struct mds *m)
+/* Send the status over both networks. The private one forms the pair; the visible one lets the peer
+ * tell a cut private link from a dead side. */
+static void send_status(struct mds *m)
 {
     struct msg msg;
     msg.kind = MSG_MDS_STATUS;
@@ -75,42 +78,45 @@ static void say_status(struct mds *m)
     world_send(m->world, LINK_PRIVATE, m->peer, &msg);
 }
 
-static void become(struct mds *m, enum mds_state state)
+static void set_state(struct mds *m, enum mds_state state)
 {
     enum mds_state before = m->state;
     if (state == before) {
         return;
     }
+
     m->state = state;
     struct event event = {.kind = EVENT_MDS_STATE, .value = state};
     world_trace(m->world, &event);
-    say_status(m);
+    send_status(m);
+
     for (uint16_t v = 1; v <= m->topology->procs_n && serves(before) != serves(state); v++) {
         if (m->linked[v]) {
             mds_order_path(m, (struct proc_id){v}, serves(state));
         }
     }
-    recovery_parted(&m->recovery);
+
+    recovery_unpaired(&m->recovery);
     if (state == MDS_STATE_PAIRED_ENABLED || state == MDS_STATE_PAIRED_DISABLED) {
         majority_met(&m->majority, m->now);
     }
 }
 
-static void begin(struct mds *m, enum mds_state state)
+static void start_serving(struct mds *m, enum mds_state state)
 {
     ASSERT(!serves(m->state));
     m->state_asked = false;
     m->taking = false;
-    become(m, state);
+    set_state(m, state);
     mds_order_begin(m);
 }
 
-static void end(struct mds *m)
+static void stop_serving(struct mds *m)
 {
     m->state_asked = false;
     m->taking = false;
     mds_order_end(m);
-    become(m, MDS_STATE_ISOLATED_DISABLED);
+    set_state(m, MDS_STATE_ISOLATED_DISABLED);
 }
 
 static void ask_state(struct mds *m)
@@ -119,6 +125,7 @@ static void ask_state(struct mds *m)
     if (m->state_asked) {
         return;
     }
+
     msg.kind = MSG_MDS_STATE_REQUEST;
     msg.correlation = 0;
     msg.mds_state_request.seq = m->seq;
@@ -127,98 +134,106 @@ static void ask_state(struct mds *m)
     m->taking = false;
 }
 
-/* The other side is there, and has said what it is. */
-static void meet(struct mds *m)
+/* The peer has reported its state over the private link: form the pair. */
+static void form_pair(struct mds *m)
 {
-    bool peer_enabled = enables(m->peer_state);
+    bool peer_enabled = is_enabled(m->peer_state);
     m->state_asked = m->state_asked && peer_enabled;
-    if (enables(m->state)) {
+
+    if (is_enabled(m->state)) {
         if (peer_enabled && m->side == SIDE_B) {
-            end(m); /* both served: A's routers go on, and the rows of both are kept */
+            stop_serving(m); /* both sides served: A's router state wins; all rows are kept */
             ask_state(m);
         } else {
-            become(m, MDS_STATE_PAIRED_ENABLED);
+            set_state(m, MDS_STATE_PAIRED_ENABLED);
         }
     } else if (m->state == MDS_STATE_PAIRED_DISABLED) {
-        if (!peer_enabled) { /* it slept, and lets go what this side has */
-            become(m, MDS_STATE_PAIRED_ENABLED);
+        if (!peer_enabled) { /* the peer slept and gave up, so this side takes over */
+            set_state(m, MDS_STATE_PAIRED_ENABLED);
             mds_order_alone(m);
         }
     } else if (peer_enabled) {
         ask_state(m);
     } else if (m->side == SIDE_A && m->peer_state == MDS_STATE_ISOLATED_DISABLED) {
-        begin(m, MDS_STATE_PAIRED_ENABLED);
+        start_serving(m, MDS_STATE_PAIRED_ENABLED);
     }
 }
 
-/* What this side may be while it hears nothing from the other one over the private network. */
+/* Without a working private link, start or stop serving alone, as the device majority allows. */
 static void settle(struct mds *m)
 {
-    if (!paired(m) || (m->peer_up && m->peer_told)) {
+    if (!is_duplexed(m) || (m->peer_up && m->peer_reported)) {
         return;
     }
+
     if (m->state == MDS_STATE_ISOLATED_DISABLED) {
         if (majority_may_begin(&m->majority, m->now)) {
-            begin(m, MDS_STATE_ISOLATED_ENABLED);
+            start_serving(m, MDS_STATE_ISOLATED_ENABLED);
         }
     } else if (m->state == MDS_STATE_ISOLATED_ENABLED) {
         if (majority_must_end(&m->majority)) {
-            end(m);
+            stop_serving(m);
         }
     }
 }
 
-/* The private link is gone. Whoever goes on has all that the other one did. */
-static void part(struct mds *m)
+/* The private link is lost. A side that continues alone has every input that the other side
+ * applied. */
+static void on_peer_lost(struct mds *m)
 {
     m->peer_up = false;
-    m->peer_told = false;
+    m->peer_reported = false;
     m->state_asked = false;
     m->taking = false;
     m->peer_state = MDS_STATE_ISOLATED_DISABLED;
+
     if (m->state != MDS_STATE_PAIRED_ENABLED && m->state != MDS_STATE_PAIRED_DISABLED) {
         settle(m);
         return;
     }
+
     if (!majority_may_go_on(&m->majority, m->now)) {
-        end(m);
+        stop_serving(m);
         return;
     }
-    become(m, MDS_STATE_ISOLATED_ENABLED);
+
+    set_state(m, MDS_STATE_ISOLATED_ENABLED);
     mds_order_alone(m);
 }
 
 /* -- Time. -- */
 
-/* As long as the other side needs to miss this one, less one heartbeat. */
+/* The peer's timeout for this side, less one heartbeat. */
 static int64_t sleep_max_us(const struct mds *m)
 {
     const struct topology_timers *t = &m->topology->timers;
     return t->private_heartbeat.us * (int64_t)(t->private_misses - 1);
 }
 
-/* The clock of everything below. A side that slept for too long may have been replaced: it serves
- * nobody until it has met the other one, or has waited for it. */
+/* Called first for every input: update the clock, and detect that the process slept (was stopped or
+ * starved). Such a side may have been replaced, so it stops ordering inputs until it has contact
+ * with its peer, or has waited for the mesh timeout. */
 static void enter(struct mds *m, struct instant now)
 {
     struct instant last = m->now;
     m->now = now;
-    if (!paired(m) || !serves(m->state) || instant_since(now, last).us < sleep_max_us(m)) {
+    if (!is_duplexed(m) || !serves(m->state) || instant_since(now, last).us < sleep_max_us(m)) {
         return;
     }
+
     majority_wait(&m->majority, now);
-    if (enables(m->state)) {
-        end(m);
+    if (is_enabled(m->state)) {
+        stop_serving(m);
     }
 }
 
-/* Of a pair, the side that orders tells both routers. */
+/* In a pair, the enabled side passes the new offset to both routers in a TICK input. */
 void mds_wall(struct mds *m, int64_t wall_offset_us)
 {
     m->wall_offset_us = wall_offset_us;
-    if (!paired(m)) {
+    if (!is_duplexed(m)) {
         call_keys_wall(&m->icm.router.call_keys, wall_offset_us);
-    } else if (enables(m->state)) {
+    } else if (is_enabled(m->state)) {
         mds_order_input(m, MDS_INPUT_TICK, (struct proc_id){0}, NULL);
     }
 }
@@ -226,10 +241,11 @@ void mds_wall(struct mds *m, int64_t wall_offset_us)
 void mds_start(struct mds *m, struct instant now)
 {
     m->now = now;
-    if (!paired(m)) {
+    if (!is_duplexed(m)) {
         icm_start(&m->icm, now, now.us + m->wall_offset_us);
         return;
     }
+
     m->state = MDS_STATE_ISOLATED_DISABLED;
     m->beat_at = now;
     majority_wait(&m->majority, now);
@@ -239,7 +255,7 @@ void mds_start(struct mds *m, struct instant now)
 static struct instant icm_due(const struct mds *m)
 {
     struct instant at = icm_deadline(&m->icm);
-    bool ticks = enables(m->state) && !m->tick_ordered && at.us != INSTANT_NEVER.us;
+    bool ticks = is_enabled(m->state) && !m->tick_ordered && at.us != INSTANT_NEVER.us;
     if (!ticks) {
         return INSTANT_NEVER;
     }
@@ -248,7 +264,7 @@ static struct instant icm_due(const struct mds *m)
 
 struct instant mds_deadline(const struct mds *m)
 {
-    if (!paired(m)) {
+    if (!is_duplexed(m)) {
         return icm_deadline(&m->icm);
     }
     struct instant next = instant_min(m->beat_at, icm_due(m));
@@ -259,58 +275,69 @@ struct instant mds_deadline(const struct mds *m)
 
 void mds_tick(struct mds *m, struct instant now)
 {
-    if (!paired(m)) {
+    if (!is_duplexed(m)) {
         icm_tick(&m->icm, now);
         return;
     }
+
     enter(m, now);
-    if (instant_reached(now, m->beat_at)) { /* or this side would not notice that it slept */
+
+    /* Wake up at each heartbeat, so that enter() can tell a long pause from idleness. */
+    if (instant_reached(now, m->beat_at)) {
         m->beat_at = instant_add(now, m->topology->timers.private_heartbeat);
     }
+
     settle(m);
     if (instant_reached(now, icm_due(m))) {
         mds_order_input(m, MDS_INPUT_TICK, (struct proc_id){0}, NULL);
     }
 }
 
-/* -- What comes. -- */
+/* -- Messages and links. -- */
 
-static void take_durable(struct mds *m, const struct msg *msg)
+/* A stored grant or key range of the peer, sent when the private link comes up. */
+static void merge_durable(struct mds *m, const struct msg *msg)
 {
-    if (!serves(m->state)) { /* this side may be the first to order again: it knows both disks */
+    if (!serves(m->state)) {
+        /* This side may become the enabled one, so it needs the contents of both disks. */
         icm_restore(&m->icm, msg);
         m->world->store(m->world->context, msg);
-    } else if (m->state == MDS_STATE_ISOLATED_ENABLED) { /* nothing is to begin twice */
-        icm_heard(&m->icm, msg);
+    } else if (m->state == MDS_STATE_ISOLATED_ENABLED) {
+        /* Do not issue the peer's epochs and keys again. */
+        icm_note_issued(&m->icm, msg);
     }
 }
 
-static void give_durable(void *context, const struct msg *msg)
+static void send_durable(void *context, const struct msg *msg)
 {
     const struct mds *m = context;
     world_send(m->world, LINK_PRIVATE, m->peer, msg);
 }
 
-static void take_state(struct mds *m, const struct msg *msg)
+static void receive_state(struct mds *m, const struct msg *msg)
 {
     bool last = false;
     if (serves(m->state) || !m->state_asked) {
-        return; /* asked for before the pair parted */
+        return; /* the answer to a request from before the private link was lost */
     }
-    enum err err = mds_order_take_state(m, msg, &last);
+
+    enum err err = mds_order_receive_state(m, msg, &last);
     if (err != ERR_OK) {
         icm_reject(&m->icm, m->peer, REASON_BAD_REQUEST, err_text(err));
         m->state_asked = false;
         ask_state(m);
         return;
     }
+
     if (!last) {
         return;
     }
+
     m->state_asked = false;
     m->taking = false;
-    become(m, MDS_STATE_PAIRED_DISABLED);
+    set_state(m, MDS_STATE_PAIRED_DISABLED);
     recovery_paired(&m->recovery);
+
     for (uint16_t v = 1; v <= m->topology->procs_n; v++) {
         if (m->linked[v]) {
             mds_order_input(m, MDS_INPUT_LINK_UP, (struct proc_id){v}, NULL);
@@ -318,11 +345,11 @@ static void take_state(struct mds *m, const struct msg *msg)
     }
 }
 
-static void give_state(struct mds *m)
+static void send_state(struct mds *m)
 {
-    if (enables(m->state)) {
-        mds_order_give_state(m);
-        become(m, MDS_STATE_PAIRED_ENABLED);
+    if (is_enabled(m->state)) {
+        mds_order_send_state(m);
+        set_state(m, MDS_STATE_PAIRED_ENABLED);
         recovery_paired(&m->recovery);
     }
 }
@@ -332,45 +359,49 @@ static void private_message(struct mds *m, const struct msg *msg)
     if (mds_order_private(m, msg)) {
         if (m->gap) {
             m->gap = false;
-            end(m);
+            stop_serving(m);
             ask_state(m);
         }
     } else if (msg->kind == MSG_MDS_STATUS) {
-        m->peer_told = true;
+        m->peer_reported = true;
         m->peer_state = (enum mds_state)msg->mds_status.state;
-        meet(m);
+        form_pair(m);
     } else if (msg->kind == MSG_MDS_ACK) {
         mds_order_ack(m, &msg->mds_ack);
     } else if (msg->kind == MSG_MDS_STATE_REQUEST) {
-        give_state(m);
+        send_state(m);
     } else if (msg->kind == MSG_MDS_PAIR || msg->kind == MSG_MDS_AGENT ||
                msg->kind == MSG_MDS_CALL || msg->kind == MSG_MDS_PATH || msg->kind == MSG_MDS_END) {
-        take_state(m, msg);
+        receive_state(m, msg);
     } else if (msg->kind == MSG_PG_GRANT || msg->kind == MSG_ROUTE_ANSWER) {
-        take_durable(m, msg);
+        merge_durable(m, msg);
     } else if (!recovery_message(&m->recovery, msg)) {
         icm_reject(&m->icm, m->peer, REASON_BAD_REQUEST, msg_name(msg->kind));
     }
 }
 
-/* A controller with one side: the logger gives the keys, and nobody else. */
-static void alone(struct mds *m, struct instant now, struct proc_id peer, const struct msg *msg)
+/* A message to a simplex controller. Only the controller may set a record's RecoveryKey and
+ * sender. */
+static void simplex_message(struct mds *m, struct instant now, struct proc_id peer,
+                            const struct msg *msg)
 {
     if (record_is(msg->kind) &&
         (record_recovery_key(msg) != 0 || proc_id_some(record_sender(msg)))) {
         icm_reject(&m->icm, peer, REASON_BAD_REQUEST, "a record that was ordered already");
         return;
     }
+
     icm_message(&m->icm, now, peer, msg);
 }
 
 void mds_message(struct mds *m, struct instant now, enum link link, struct proc_id peer,
                  const struct msg *msg)
 {
-    if (!paired(m)) {
-        alone(m, now, peer, msg);
+    if (!is_duplexed(m)) {
+        simplex_message(m, now, peer, msg);
         return;
     }
+
     enter(m, now);
     if (link == LINK_PRIVATE) {
         private_message(m, msg);
@@ -392,11 +423,13 @@ static void device_link(struct mds *m, struct proc_id pg, bool up)
     if (m->linked[pg.v] == up) {
         return;
     }
+
     m->linked[pg.v] = up;
     majority_paths(&m->majority, m->linked);
     if (reached != majority_reached(&m->majority)) {
-        say_status(m);
+        send_status(m);
     }
+
     if (up && serves(m->state)) {
         mds_order_path(m, pg, true);
     }
@@ -406,18 +439,19 @@ static void device_link(struct mds *m, struct proc_id pg, bool up)
 
 void mds_link_up(struct mds *m, struct instant now, enum link link, struct proc_id peer)
 {
-    if (!paired(m)) {
+    if (!is_duplexed(m)) {
         icm_link_up(&m->icm, now, peer);
         return;
     }
+
     enter(m, now);
     if (link == LINK_PRIVATE) {
         m->peer_up = true;
-        m->peer_told = false;
-        icm_state_durable(&m->icm, m, give_durable);
-        say_status(m);
+        m->peer_reported = false;
+        icm_state_durable(&m->icm, m, send_durable);
+        send_status(m);
     } else if (proc_id_eq(peer, m->peer)) {
-        say_status(m);
+        send_status(m);
     } else {
         device_link(m, peer, true);
     }
@@ -425,13 +459,14 @@ void mds_link_up(struct mds *m, struct instant now, enum link link, struct proc_
 
 void mds_link_down(struct mds *m, struct instant now, enum link link, struct proc_id peer)
 {
-    if (!paired(m)) {
+    if (!is_duplexed(m)) {
         icm_link_down(&m->icm, now, peer);
         return;
     }
+
     enter(m, now);
     if (link == LINK_PRIVATE) {
-        part(m);
+        on_peer_lost(m);
     } else if (proc_id_eq(peer, m->peer)) {
         majority_test(&m->majority, NULL);
         settle(m);
@@ -442,10 +477,11 @@ void mds_link_down(struct mds *m, struct instant now, enum link link, struct pro
 
 void mds_stored(struct mds *m, struct instant now, uint64_t ticket)
 {
-    if (!paired(m)) {
+    if (!is_duplexed(m)) {
         icm_stored(&m->icm, now, ticket);
         return;
     }
+
     enter(m, now);
     mds_order_stored(m, ticket);
     recovery_stored(&m->recovery, ticket);
@@ -453,7 +489,7 @@ void mds_stored(struct mds *m, struct instant now, uint64_t ticket)
 
 uint64_t mds_sum(const struct mds *m)
 {
-    struct msg_mds_end end;
-    icm_state_export(&m->icm, NULL, NULL, &end);
-    return end.sum;
+    struct msg_mds_end stop_serving;
+    icm_state_export(&m->icm, NULL, NULL, &stop_serving);
+    return stop_serving.sum;
 }

@@ -4,14 +4,14 @@
  *   ISOLATED_* --private link, the other side is not enabled (A goes first)--> PAIRED_ENABLED
  *   ISOLATED_* --private link, the other side is enabled: state transfer-----> PAIRED_DISABLED
  *   PAIRED_* --private link lost, device majority--> ISOLATED_ENABLED, else ISOLATED_DISABLED
- *   ISOLATED_ENABLED --device majority lost, or B hears that A serves--> ISOLATED_DISABLED
+ *   ISOLATED_ENABLED --device majority lost, or B learns that A serves--> ISOLATED_DISABLED
  *   any --it slept--> ISOLATED_DISABLED (and a PAIRED_DISABLED side becomes PAIRED_ENABLED)
  *
- * The enabled side numbers all inputs: what PG sides say, their links, time, what is on disk. It
- * sends each input to the other side and applies it once that side has it, so each router can
- * repeat whatever the other has done. A disabled side hands its inputs to the enabled one. Both
- * routers do everything; their messages to a PG side leave on the side that has the PG's active
- * path, the one over which it said hello last.
+ * The enabled side numbers all inputs: messages from PG sides, changes of their links, ticks and
+ * completed writes. It sends each input to the other side, and applies it once that side has
+ * acknowledged it, so either router can repeat what the other has done. A disabled side forwards
+ * its inputs to the enabled one. Both routers process every input, but only one answers a PG side:
+ * the one on the PG's active path, which carried its last hello.
  *
  * A controller with one side skips all this: its router gets each input at once.
  *
@@ -23,7 +23,7 @@
 #include "node/role/icm/majority.h"
 #include "node/role/icm/recovery.h"
 
-#define MDS_INPUTS_MAX  4096 /* inputs that the other side lacks, or has not returned */
+#define MDS_INPUTS_MAX  4096 /* inputs not yet acknowledged, or forwarded and not yet back */
 #define MDS_TICKETS_MAX 4096
 
 /* The messages that a PG side may send. X(NAME, name) */
@@ -39,7 +39,7 @@
 
 struct mds_item {
     struct msg_mds_input head;
-    enum msg_kind kind; /* of the message of a MESSAGE */
+    enum msg_kind kind; /* of the PG's message, if the input is a MESSAGE */
     uint64_t correlation;
     union {
 #define MDS_BODY(NAME, name) struct msg_##name name;
@@ -53,8 +53,8 @@ struct mds_queue {
     struct mds_item items[MDS_INPUTS_MAX];
 };
 
-/* The paths of a PG side, the same on both sides: a bit for each side that it is linked to, and the
- * side that it speaks to. */
+/* The paths of one PG side, replicated on both controller sides. `linked` has a bit for each
+ * controller side that it is connected to; `active` is the one that it uses. */
 struct mds_path {
     uint32_t linked;
     enum side active;
@@ -71,41 +71,42 @@ struct mds {
     struct world inner; /* the router's world */
     struct proc_id self;
     enum side side;
-    struct proc_id peer; /* the other side; none: there is one side */
+    struct proc_id peer; /* the other side; none: the controller is simplex */
     int64_t wall_offset_us;
     struct instant now;
     enum mds_state state;
     struct icm icm;
     struct majority majority;
     struct recovery recovery;
-    bool linked[PROCS_MAX + 1]; /* PG sides, to this side */
+    bool linked[PROCS_MAX + 1]; /* by process id: the PG side is connected to this side */
 
     /* The pair. */
-    bool peer_up, peer_told;
-    enum mds_state peer_state; /* as it said last; ISOLATED_DISABLED: nothing yet */
-    bool peer_synced;          /* it has our state, and gets every input */
+    bool peer_up, peer_reported;
+    enum mds_state peer_state; /* as last reported; ISOLATED_DISABLED before any report */
+    bool peer_synced;          /* the peer has our state, so we send it every input */
     uint64_t peer_stored;
     bool state_asked, taking; /* the peer's state was requested; is arriving */
     struct instant beat_at;
 
-    /* The order. */
+    /* The order of inputs. */
     uint64_t ordered; /* inputs that have a number */
     uint64_t seq;     /* inputs that are applied */
-    int64_t at_us;    /* of the last one */
+    int64_t at_us;    /* the time of the last applied input */
     int64_t clock_us; /* the routers' clock minus the driver's */
     struct mds_path paths[PROCS_MAX + 1];
-    bool tick_ordered; /* a tick is ordered here but not yet applied, so no other is needed */
-    bool head_waits;   /* for its message: */
+    bool tick_ordered; /* a tick is numbered but not yet applied, so no other is needed */
+    bool head_waits;   /* `head` has arrived, and its PG message comes next */
     struct msg_mds_input head;
-    bool gap; /* the peer's inputs no longer fit: its state must be requested */
+    bool gap; /* an input from the peer was out of order: fetch its state again */
 
-    /* What the routers stored. */
-    uint64_t ticket, stored, told_stored; /* issued; on this disk; ordered as being on both disks */
+    /* The router's writes. */
+    uint64_t ticket, stored,
+        stored_on_both; /* the last ticket issued; on this disk; known on both */
     uint32_t tickets_first, tickets_n;
 
     /* Large, and mostly empty: unused memory is never touched. */
-    struct mds_queue unheld;    /* ordered here, and not yet held by the peer */
-    struct mds_queue forwarded; /* given to the peer to be ordered, and not yet back */
+    struct mds_queue unacked;   /* numbered here, and not yet acknowledged by the peer */
+    struct mds_queue forwarded; /* sent to the peer for numbering, and not yet back */
     struct mds_ticket tickets[MDS_TICKETS_MAX];
 };
 
@@ -117,8 +118,8 @@ void mds_wall(struct mds *m, int64_t wall_offset_us);
 /* Restore one message stored before this start. */
 void mds_restore(struct mds *m, const struct msg *msg);
 void mds_start(struct mds *m, struct instant now);
-/* CONTROLLER: of PG sides, and of the other side as seen over the visible network. PRIVATE: of the
- * other side. */
+/* A message on CONTROLLER, from a PG side or from the other side over the visible network; or on
+ * PRIVATE, from the other side. */
 void mds_message(struct mds *m, struct instant now, enum link link, struct proc_id peer,
                  const struct msg *msg);
 void mds_link_up(struct mds *m, struct instant now, enum link link, struct proc_id peer);

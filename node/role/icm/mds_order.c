@@ -1,5 +1,6 @@
 #include "node/role/icm/mds_order.h"
 
+#include "node/base/minmax.h"
 #include "node/role/icm/icm_state.h"
 #include "proto/record.h"
 
@@ -55,7 +56,7 @@ static void body_to(const struct mds_item *item, struct msg *ret_msg)
 #undef TO
 }
 
-/* The peer is asked for more than it can hold: it is gone, for all that this side knows. */
+/* Returns false if the queue is full, which means that the peer has stopped responding. */
 static bool push(struct mds_queue *q, const struct mds_item *item)
 {
     if (q->n == MDS_INPUTS_MAX) {
@@ -70,6 +71,7 @@ static bool pop(struct mds_queue *q, struct mds_item *ret_item)
     if (q->n == 0) {
         return false;
     }
+
     *ret_item = q->items[q->first];
     q->first = (q->first + 1) % MDS_INPUTS_MAX;
     q->n--;
@@ -83,6 +85,7 @@ static void send_item(struct mds *m, const struct mds_item *item)
     msg.correlation = item->correlation;
     msg.mds_input = item->head;
     world_send(m->world, LINK_PRIVATE, m->peer, &msg);
+
     if (item->head.kind == MDS_INPUT_MESSAGE) {
         body_to(item, &msg);
         world_send(m->world, LINK_PRIVATE, m->peer, &msg);
@@ -91,8 +94,9 @@ static void send_item(struct mds *m, const struct mds_item *item)
 
 /* -- The router's world. -- */
 
-/* Whether it is this side that speaks to a PG side. */
-static bool speaks(const struct mds *m, struct proc_id pg)
+/* Whether this side sends the routers' output for a PG side: it is on the PG's active path or, if
+ * there is none, it is the enabled side. */
+static bool answers(const struct mds *m, struct proc_id pg)
 {
     ASSERT(pg.v <= PROCS_MAX);
     enum side active = m->paths[pg.v].active;
@@ -102,7 +106,7 @@ static bool speaks(const struct mds *m, struct proc_id pg)
 static void inner_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
 {
     const struct mds *m = context;
-    if (speaks(m, peer)) {
+    if (answers(m, peer)) {
         world_send(m->world, link, peer, msg);
     }
 }
@@ -110,11 +114,13 @@ static void inner_send(void *context, enum link link, struct proc_id peer, const
 static void inner_trace(void *context, const struct event *event)
 {
     const struct mds *m = context;
-    if (speaks(m, event->peer)) {
+    if (answers(m, event->peer)) {
         world_trace(m->world, event);
     }
 }
 
+/* Remember which ticket of the driver completes the router's latest ticket. If the ring is full,
+ * the last entry is replaced, which only delays the completion. */
 static void note_ticket(struct mds *m, uint64_t driver)
 {
     struct mds_ticket ticket = {.driver = driver, .router = m->ticket};
@@ -122,6 +128,7 @@ static void note_ticket(struct mds *m, uint64_t driver)
         m->tickets[(m->tickets_first + m->tickets_n - 1) % MDS_TICKETS_MAX] = ticket;
         return;
     }
+
     m->tickets[(m->tickets_first + m->tickets_n++) % MDS_TICKETS_MAX] = ticket;
 }
 
@@ -129,8 +136,12 @@ static uint64_t inner_store(void *context, const struct msg *msg)
 {
     struct mds *m = context;
     m->ticket++;
-    note_ticket(m, record_is(msg->kind) ? recovery_store(&m->recovery, msg)
-                                        : m->world->store(m->world->context, msg));
+
+    if (record_is(msg->kind)) {
+        note_ticket(m, recovery_store(&m->recovery, msg));
+    } else {
+        note_ticket(m, m->world->store(m->world->context, msg));
+    }
     return m->ticket;
 }
 
@@ -145,13 +156,15 @@ void mds_order_world(struct mds *m)
 static void path_down(struct mds *m, struct instant at, struct proc_id pg, enum side via)
 {
     struct mds_path *p = &m->paths[pg.v];
-    bool was = p->linked != 0;
+    bool was_linked = p->linked != 0;
     p->linked &= ~bit(via);
+
     if (p->active == via) {
         p->active = SIDE_NONE;
         grants_path_lost(&m->icm.grants, pg);
     }
-    if (was && p->linked == 0) {
+
+    if (was_linked && p->linked == 0) {
         icm_link_down(&m->icm, at, pg);
     }
 }
@@ -159,9 +172,9 @@ static void path_down(struct mds *m, struct instant at, struct proc_id pg, enum 
 static void path_up(struct mds *m, struct instant at, struct proc_id pg, enum side via)
 {
     struct mds_path *p = &m->paths[pg.v];
-    bool was = p->linked != 0;
+    bool was_linked = p->linked != 0;
     p->linked |= bit(via);
-    if (!was) {
+    if (!was_linked) {
         icm_link_up(&m->icm, at, pg);
     }
 }
@@ -188,8 +201,10 @@ static void apply(struct mds *m, const struct mds_item *item)
     const struct msg_mds_input *in = &item->head;
     struct instant at = {in->at_us};
     ASSERT(in->seq == m->seq + 1);
+
     m->seq = in->seq;
     m->at_us = in->at_us;
+
     switch ((enum mds_input)in->kind) {
     case MDS_INPUT_BEGIN:
         icm_begin(&m->icm, at, at.us - m->clock_us + m->wall_offset_us, (enum side)in->via);
@@ -209,7 +224,7 @@ static void apply(struct mds *m, const struct mds_item *item)
         side_lost(m, at, (enum side)in->via);
         return;
     case MDS_INPUT_STORED:
-        m->told_stored = in->ticket > m->told_stored ? in->ticket : m->told_stored;
+        m->stored_on_both = max(m->stored_on_both, in->ticket);
         icm_stored(&m->icm, at, in->ticket);
         return;
     case MDS_INPUT_TICK:
@@ -228,18 +243,19 @@ static void apply(struct mds *m, const struct mds_item *item)
 
 /* -- Ordering. -- */
 
-static void release(struct mds *m, uint64_t seq)
+/* Apply the queued inputs up to `seq`. */
+static void apply_up_to(struct mds *m, uint64_t seq)
 {
     struct mds_item item;
-    while (m->unheld.n > 0 && m->unheld.items[m->unheld.first].head.seq <= seq) {
-        bool popped = pop(&m->unheld, &item);
+    while (m->unacked.n > 0 && m->unacked.items[m->unacked.first].head.seq <= seq) {
+        bool popped = pop(&m->unacked, &item);
         ASSERT(popped);
         apply(m, &item);
     }
 }
 
-/* The order of the rows of both loggers, and who sent them. */
-static void give_key(struct mds *m, struct mds_item *item)
+/* Give a record its RecoveryKey and its sender, so that both loggers store the same row. */
+static void stamp_record(struct mds *m, struct mds_item *item)
 {
     struct msg msg;
     int64_t wall_us = item->head.at_us - m->clock_us + m->wall_offset_us;
@@ -250,7 +266,7 @@ static void give_key(struct mds *m, struct mds_item *item)
     }
 }
 
-/* The peer, which gets no further inputs, finds that one is missing and asks for the state. */
+/* Send an input whose number skips one, so that the peer detects a gap and requests the state. */
 static void send_gap(struct mds *m)
 {
     struct mds_item none = {.head = {.kind = MDS_INPUT_TICK, .via = (uint32_t)m->side}};
@@ -261,30 +277,35 @@ static void send_gap(struct mds *m)
 
 static void order(struct mds *m, struct mds_item *item)
 {
-    int64_t at_us = m->now.us + m->clock_us;
-    if (m->unheld.n > 0) {
-        uint32_t last = (m->unheld.first + m->unheld.n - 1) % MDS_INPUTS_MAX;
-        int64_t before = m->unheld.items[last].head.at_us;
-        at_us = at_us > before ? at_us : before;
+    int64_t at_us = max(m->now.us + m->clock_us, m->at_us);
+    if (m->unacked.n > 0) {
+        uint32_t last = (m->unacked.first + m->unacked.n - 1) % MDS_INPUTS_MAX;
+        at_us = max(at_us, m->unacked.items[last].head.at_us);
     }
-    item->head.at_us = at_us > m->at_us ? at_us : m->at_us;
+    item->head.at_us = at_us;
     item->head.seq = ++m->ordered;
-    if (item->head.kind == MDS_INPUT_TICK) { /* both routers are to have one day */
+
+    if (item->head.kind == MDS_INPUT_TICK) {
+        /* A tick carries the wall clock's offset, so that both routers agree on the day. */
         item->head.ticket = (uint64_t)(m->wall_offset_us - m->clock_us);
+        m->tick_ordered = true;
     }
     if (item->head.kind == MDS_INPUT_MESSAGE) {
-        give_key(m, item);
+        stamp_record(m, item);
     }
-    m->tick_ordered = m->tick_ordered || item->head.kind == MDS_INPUT_TICK;
-    if (m->peer_synced && push(&m->unheld, item)) {
+
+    if (m->peer_synced && push(&m->unacked, item)) {
         send_item(m, item);
         return;
     }
-    if (m->peer_synced) { /* it holds nothing any more */
+
+    if (m->peer_synced) {
+        /* The queue is full: the peer has stopped acknowledging, so continue without it. */
         m->peer_synced = false;
         send_gap(m);
-        release(m, UINT64_MAX);
+        apply_up_to(m, UINT64_MAX);
     }
+
     apply(m, item);
 }
 
@@ -296,12 +317,12 @@ static void order_one(struct mds *m, enum mds_input kind, struct proc_id pg, enu
     order(m, &item);
 }
 
-/* What both disks have, if both sides are there. */
+/* Order a STORED input for the writes that are on this disk and, in a pair, on the peer's too. */
 static void order_stored(struct mds *m)
 {
-    uint64_t both = m->peer_synced && m->peer_stored < m->stored ? m->peer_stored : m->stored;
-    if (enabled(m) && both > m->told_stored) {
-        m->told_stored = both;
+    uint64_t both = m->peer_synced ? min(m->peer_stored, m->stored) : m->stored;
+    if (enabled(m) && both > m->stored_on_both) {
+        m->stored_on_both = both;
         order_one(m, MDS_INPUT_STORED, (struct proc_id){0}, m->side, both);
     }
 }
@@ -331,16 +352,18 @@ void mds_order_input(struct mds *m, enum mds_input kind, struct proc_id pg, cons
         icm_reject(&m->icm, pg, REASON_BAD_REQUEST, msg_name(msg->kind));
         return;
     }
+
     if (msg != NULL) {
         body_from(&item, msg);
     }
+
     if (enabled(m)) {
         order(m, &item);
     } else if (m->state == MDS_STATE_PAIRED_DISABLED && kind != MDS_INPUT_TICK) {
         if (push(&m->forwarded, &item)) {
             send_item(m, &item);
         } else if (kind == MDS_INPUT_MESSAGE) {
-            /* The PG side begins this path anew, and says again what counts. */
+            /* The queue is full. Reopen the path, so that the PG side resends its state. */
             mds_order_path(m, pg, false);
             mds_order_path(m, pg, true);
         }
@@ -352,8 +375,9 @@ void mds_order_ack(struct mds *m, const struct msg_mds_ack *ack)
     if (!enabled(m) || !m->peer_synced || ack->seq > m->ordered || ack->stored > m->ticket) {
         return;
     }
-    release(m, ack->seq);
-    m->peer_stored = ack->stored > m->peer_stored ? ack->stored : m->peer_stored;
+
+    apply_up_to(m, ack->seq);
+    m->peer_stored = max(m->peer_stored, ack->stored);
     order_stored(m);
 }
 
@@ -364,6 +388,7 @@ void mds_order_stored(struct mds *m, uint64_t ticket)
         m->tickets_first = (m->tickets_first + 1) % MDS_TICKETS_MAX;
         m->tickets_n--;
     }
+
     if (m->state == MDS_STATE_PAIRED_DISABLED) {
         send_ack(m);
     }
@@ -378,13 +403,14 @@ static bool is_pg(const struct mds *m, struct proc_id proc)
     return p != NULL && p->kind == PROC_PG;
 }
 
-/* Whether an input that the peer heard of, or ordered, can be one. */
+/* Whether an input that the peer forwarded or numbered is well-formed. */
 static bool plausible(const struct mds *m, const struct mds_item *item)
 {
     const struct msg_mds_input *in = &item->head;
     if (in->kind == MDS_INPUT_TICK && (in->at_us > TIME_MAX_US || in->ticket > TIME_MAX_US)) {
-        return false; /* no clocks show that */
+        return false; /* no real clock has such a value */
     }
+
     bool of_pg = in->kind == MDS_INPUT_MESSAGE || in->kind == MDS_INPUT_LINK_UP ||
                  in->kind == MDS_INPUT_LINK_DOWN;
     bool of_side = in->kind == MDS_INPUT_SIDE_LOST || in->kind == MDS_INPUT_STORED ||
@@ -392,36 +418,41 @@ static bool plausible(const struct mds *m, const struct mds_item *item)
     return in->via != SIDE_NONE && (of_side || (of_pg && is_pg(m, in->peer)));
 }
 
-/* The peer asks this side to order what it heard. */
-static void take_forwarded(struct mds *m, struct mds_item *item)
+/* The peer forwarded an input for this side to number. */
+static void receive_forwarded(struct mds *m, struct mds_item *item)
 {
     if (!enabled(m) || !m->peer_synced) {
-        return; /* it was sent before the pair parted; its path is begun anew */
+        return; /* sent before the pair was split; the PG will resend on a new path */
     }
-    bool may = item->head.kind == MDS_INPUT_MESSAGE || item->head.kind == MDS_INPUT_LINK_UP ||
-               item->head.kind == MDS_INPUT_LINK_DOWN;
-    if (may && plausible(m, item) && item->head.via == (uint32_t)other(m->side)) {
+
+    bool forwardable = item->head.kind == MDS_INPUT_MESSAGE ||
+                       item->head.kind == MDS_INPUT_LINK_UP ||
+                       item->head.kind == MDS_INPUT_LINK_DOWN;
+    if (forwardable && plausible(m, item) && item->head.via == (uint32_t)other(m->side)) {
         order(m, item);
     } else {
         icm_reject(&m->icm, m->peer, REASON_BAD_REQUEST, "an input that cannot be");
     }
 }
 
-static void take_ordered(struct mds *m, const struct mds_item *item)
+static void receive_ordered(struct mds *m, const struct mds_item *item)
 {
     struct mds_item own;
     if (m->state != MDS_STATE_PAIRED_DISABLED) {
         return;
     }
+
     if (item->head.seq != m->seq + 1 || item->head.at_us < m->at_us || !plausible(m, item)) {
         m->gap = true;
         return;
     }
+
     bool ours = item->head.via == (uint32_t)m->side && proc_id_some(item->head.peer);
     if (ours && !pop(&m->forwarded, &own)) {
         m->gap = true;
         return;
     }
+
     m->clock_us = item->head.at_us - m->now.us;
     m->ordered = item->head.seq;
     apply(m, item);
@@ -445,23 +476,24 @@ bool mds_order_private(struct mds *m, const struct msg *msg)
     } else {
         return false;
     }
+
     item.head = m->head;
     if (item.head.seq == 0) {
-        take_forwarded(m, &item);
+        receive_forwarded(m, &item);
     } else {
-        take_ordered(m, &item);
+        receive_ordered(m, &item);
     }
     return true;
 }
 
-/* -- Changes of the order. -- */
+/* -- Changes of the ordering side. -- */
 
 static void drop_queues(struct mds *m)
 {
     m->peer_synced = false;
     m->head_waits = false;
     m->tick_ordered = false;
-    m->unheld.n = 0;
+    m->unacked.n = 0;
     m->forwarded.n = 0;
 }
 
@@ -470,6 +502,7 @@ void mds_order_begin(struct mds *m)
     ASSERT(enabled(m));
     drop_queues(m);
     m->ordered = m->seq;
+
     memset(m->paths, 0, sizeof m->paths);
     order_one(m, MDS_INPUT_BEGIN, (struct proc_id){0}, m->side, 0);
     for (uint16_t v = 1; v <= m->topology->procs_n; v++) {
@@ -483,10 +516,12 @@ void mds_order_alone(struct mds *m)
 {
     struct mds_item item;
     ASSERT(enabled(m));
+
     m->peer_synced = false;
     m->head_waits = false;
-    release(m, UINT64_MAX);
+    apply_up_to(m, UINT64_MAX);
     ASSERT(m->ordered == m->seq);
+
     order_one(m, MDS_INPUT_SIDE_LOST, (struct proc_id){0}, other(m->side), 0);
     while (pop(&m->forwarded, &item)) {
         order(m, &item);
@@ -502,22 +537,25 @@ void mds_order_end(struct mds *m)
 
 /* -- State transfer. -- */
 
-static void give_one(void *context, const struct msg *msg)
+static void send_to_peer(void *context, const struct msg *msg)
 {
     const struct mds *m = context;
     world_send(m->world, LINK_PRIVATE, m->peer, msg);
 }
 
-void mds_order_give_state(struct mds *m)
+void mds_order_send_state(struct mds *m)
 {
     struct msg msg;
     ASSERT(enabled(m));
+
     m->peer_synced = false;
-    release(m, UINT64_MAX);
+    apply_up_to(m, UINT64_MAX);
     ASSERT(m->ordered == m->seq);
     order_one(m, MDS_INPUT_SIDE_LOST, (struct proc_id){0}, other(m->side), 0);
+
     struct msg_mds_end end = {.seq = m->seq, .at_us = m->at_us, .ticket = m->ticket};
-    icm_state_export(&m->icm, m, give_one, &end);
+    icm_state_export(&m->icm, m, send_to_peer, &end);
+
     msg.correlation = 0;
     for (uint16_t v = 1; v <= m->topology->procs_n; v++) {
         const struct mds_path *p = &m->paths[v];
@@ -525,12 +563,14 @@ void mds_order_give_state(struct mds *m)
         msg.mds_path =
             (struct msg_mds_path){.pg = {v}, .linked = p->linked, .path = (uint32_t)p->active};
         if (p->linked != 0) {
-            give_one(m, &msg);
+            send_to_peer(m, &msg);
         }
     }
+
     msg.kind = MSG_MDS_END;
     msg.mds_end = end;
-    give_one(m, &msg);
+    send_to_peer(m, &msg);
+
     m->peer_synced = true;
     m->peer_stored = 0;
 }
@@ -541,25 +581,24 @@ static void store_durable(void *context, const struct msg *msg)
     note_ticket(m, m->world->store(m->world->context, msg));
 }
 
-static enum err take_end(struct mds *m, const struct msg_mds_end *end)
+static enum err finish_transfer(struct mds *m, const struct msg_mds_end *end)
 {
-    enum err err = icm_state_import_end(&m->icm, end);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(icm_state_import_end(&m->icm, end));
+
     m->seq = m->ordered = end->seq;
     m->at_us = end->at_us;
     m->clock_us = end->at_us - m->now.us;
     m->ticket = end->ticket;
-    m->told_stored = 0;
+    m->stored_on_both = 0;
     m->tickets_n = 0;
     m->stored = 0;
+
     m->icm.grants.orders = m->icm.router.call_keys.side = other(m->side);
     icm_state_durable(&m->icm, m, store_durable);
     return ERR_OK;
 }
 
-enum err mds_order_take_state(struct mds *m, const struct msg *msg, bool *ret_last)
+enum err mds_order_receive_state(struct mds *m, const struct msg *msg, bool *ret_last)
 {
     if (!m->taking) {
         m->taking = true;
@@ -567,9 +606,10 @@ enum err mds_order_take_state(struct mds *m, const struct msg *msg, bool *ret_la
         memset(m->paths, 0, sizeof m->paths);
         icm_state_clear(&m->icm);
     }
+
     *ret_last = msg->kind == MSG_MDS_END;
     if (msg->kind == MSG_MDS_END) {
-        return take_end(m, &msg->mds_end);
+        return finish_transfer(m, &msg->mds_end);
     }
     if (msg->kind != MSG_MDS_PATH) {
         return icm_state_import(&m->icm, msg);
@@ -577,6 +617,7 @@ enum err mds_order_take_state(struct mds *m, const struct msg *msg, bool *ret_la
     if (!is_pg(m, msg->mds_path.pg)) {
         return ERR_INVALID;
     }
+
     m->paths[msg->mds_path.pg.v] =
         (struct mds_path){.linked = msg->mds_path.linked, .active = (enum side)msg->mds_path.path};
     grants_linked(&m->icm.grants, msg->mds_path.pg, msg->mds_path.path != SIDE_NONE);

@@ -16,26 +16,53 @@ static bool of_cluster(const struct topology *t, struct call_id call)
     return p != NULL && p->kind == PROC_NODE;
 }
 
-static const char *common(const struct topology *t, uint32_t pair, uint32_t peripheral,
-                          struct agent_id agent, int64_t wall_us)
+static const char *check_common(const struct topology *t, uint32_t pair, uint32_t peripheral,
+                                struct agent_id agent, int64_t wall_us)
 {
-    return peripheral != pair                                  ? "a record of another pair"
-           : agent_id_some(agent) && !of_pair(t, pair, agent)  ? "a record of no agent"
-           : wall_us < YEAR_2000_US || wall_us >= YEAR_2200_US ? "a record of no time"
-                                                               : NULL;
+    if (peripheral != pair) {
+        return "a record of another pair";
+    }
+    if (agent_id_some(agent) && !of_pair(t, pair, agent)) {
+        return "a record of no agent";
+    }
+    if (wall_us < YEAR_2000_US || wall_us >= YEAR_2200_US) {
+        return "a record of no time";
+    }
+    return NULL;
 }
 
 static const char *check_tcd(const struct topology *t, uint32_t pair,
                              const struct msg_record_tcd *m)
 {
+    const char *wrong = check_common(t, pair, m->peripheral, m->agent, m->wall_us);
+    if (wrong != NULL) {
+        return wrong;
+    }
+
     struct device_info device;
-    const char *wrong = common(t, pair, m->peripheral, m->agent, m->wall_us);
-    return wrong != NULL                                             ? wrong
-           : m->icr_call_key == 0 || m->leg == 0                     ? "a record without a key"
-           : m->disposition == 0 || m->disposition > DISPOSITION_MAX ? "a record of no end"
-           : !topology_device(t, m->device, &device)                 ? "a record of no device"
-           : !of_cluster(t, m->call)                                 ? "a record of no call"
-                                                                     : NULL;
+    if (m->icr_call_key == 0 || m->leg == 0) {
+        return "a record without a key";
+    }
+    if (m->disposition == 0 || m->disposition > DISPOSITION_MAX) {
+        return "a record of no end";
+    }
+    if (!topology_device(t, m->device, &device)) {
+        return "a record of no device";
+    }
+    if (!of_cluster(t, m->call)) {
+        return "a record of no call";
+    }
+    return NULL;
+}
+
+/* A logout or a state record, which must name an agent. */
+static const char *check_agent_record(const struct topology *t, uint32_t pair, uint32_t peripheral,
+                                      struct agent_id agent, int64_t wall_us)
+{
+    if (!agent_id_some(agent)) {
+        return "a record of no agent";
+    }
+    return check_common(t, pair, peripheral, agent, wall_us);
 }
 
 const char *record_check_wrong(const struct topology *t, uint32_t pair, const struct msg *msg)
@@ -45,11 +72,10 @@ const char *record_check_wrong(const struct topology *t, uint32_t pair, const st
     }
     if (msg->kind == MSG_RECORD_LOGOUT) {
         const struct msg_record_logout *m = &msg->record_logout;
-        return !agent_id_some(m->agent) ? "a record of no agent"
-                                        : common(t, pair, m->peripheral, m->agent, m->wall_us);
+        return check_agent_record(t, pair, m->peripheral, m->agent, m->wall_us);
     }
+
     ASSERT(msg->kind == MSG_RECORD_STATE);
     const struct msg_record_state *m = &msg->record_state;
-    return !agent_id_some(m->agent) ? "a record of no agent"
-                                    : common(t, pair, m->peripheral, m->agent, m->wall_us);
+    return check_agent_record(t, pair, m->peripheral, m->agent, m->wall_us);
 }

@@ -1,5 +1,5 @@
-/* record_check: whether a record is plausible for a PG pair. Records are taken under any epoch, so
- * this is all that stands between garbage and the database. */
+/* record_check: whether a record is plausible for a PG pair. Records are accepted under any epoch,
+ * so this is the only check before the database. */
 #ifndef NODE_ROLE_ICM_RECORD_CHECK_H
 #define NODE_ROLE_ICM_RECORD_CHECK_H
 

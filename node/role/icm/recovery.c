@@ -1,5 +1,6 @@
 #include "node/role/icm/recovery.h"
 
+#include "node/base/minmax.h"
 #include "node/role/icm/record_check.h"
 #include "proto/record.h"
 
@@ -9,25 +10,26 @@ void recovery_init(struct recovery *r, const struct topology *topology, struct p
     *r = (struct recovery){.topology = topology, .world = world, .peer = peer};
 }
 
-static void note(struct recovery *r, bool complete)
+static void store_held(struct recovery *r, bool complete)
 {
     struct msg msg;
     msg.kind = MSG_RECOVERY_HELD;
     msg.correlation = 0;
     msg.recovery_held = (struct msg_recovery_held){
         .held_a = r->held[0], .held_b = r->held[1], .complete = complete};
+
     r->complete = complete;
     r->world->store(r->world->context, &msg);
 }
 
-/* From now on newer rows may be stored while older ones are missing. */
-static void note_bounds(struct recovery *r)
+/* Store the bounds: from now on, newer rows may be stored while older ones are missing. */
+static void store_bounds(struct recovery *r)
 {
     if (r->complete) {
         r->held[0] = r->last[0];
         r->held[1] = r->last[1];
     }
-    note(r, false);
+    store_held(r, false);
 }
 
 void recovery_restore(struct recovery *r, const struct msg *msg)
@@ -36,12 +38,14 @@ void recovery_restore(struct recovery *r, const struct msg *msg)
         r->given = r->reserved = msg->recovery_end.after;
         return;
     }
+
     ASSERT(msg->kind == MSG_RECOVERY_HELD);
     r->held[0] = msg->recovery_held.held_a;
     r->held[1] = msg->recovery_held.held_b;
     r->complete = msg->recovery_held.complete;
 }
 
+/* Store a key that lies ahead of those issued. After a restart, keys continue from there. */
 static void reserve(struct recovery *r)
 {
     struct msg msg;
@@ -58,16 +62,16 @@ void recovery_start(struct recovery *r)
     r->world->rows(r->world->context, &rows);
     r->last[0] = rows.last[0];
     r->last[1] = rows.last[1];
-    note_bounds(r);
+    store_bounds(r);
 }
 
 int64_t recovery_key(struct recovery *r, enum side side, int64_t wall_us)
 {
-    int64_t odd = side == SIDE_B ? 1 : 0;
-    int64_t after = r->last[0] > r->last[1] ? r->last[0] : r->last[1];
-    after = r->given > after ? r->given : after;
+    int64_t after = max(max(r->last[0], r->last[1]), r->given);
     int64_t key = wall_us > after ? wall_us : after + 1;
-    r->given = key + ((key & 1) == odd ? 0 : 1);
+    bool is_odd = (key & 1) != 0;
+    r->given = is_odd == (side == SIDE_B) ? key : key + 1;
+
     if (r->given > r->reserved) {
         reserve(r);
     }
@@ -77,9 +81,8 @@ int64_t recovery_key(struct recovery *r, enum side side, int64_t wall_us)
 uint64_t recovery_store(struct recovery *r, const struct msg *record)
 {
     int64_t key = record_recovery_key(record);
-    if (key > r->last[key & 1]) {
-        r->last[key & 1] = key;
-    }
+    r->last[key & 1] = max(r->last[key & 1], key);
+
     r->put = r->world->store(r->world->context, record);
     return r->put;
 }
@@ -95,12 +98,14 @@ static void ask(struct recovery *r, int64_t after)
     r->asking = true;
 }
 
-/* A page of what the other one lacks, once all that was put before it asked is on disk. */
+/* Send a page of the rows that the peer lacks, once all rows from before its request are on
+ * disk. */
 static void answer(struct recovery *r)
 {
     if (!r->asked || r->stored < r->asked_put) {
         return;
     }
+
     r->asked = false;
     int64_t held[2] = {r->question.held_a, r->question.held_b};
     struct msg msg;
@@ -112,6 +117,7 @@ static void answer(struct recovery *r)
         n++;
         world_send(r->world, LINK_PRIVATE, r->peer, &msg);
     }
+
     msg.kind = MSG_RECOVERY_END;
     msg.correlation = 0;
     msg.recovery_end = (struct msg_recovery_end){.after = after, .done = n < RECOVERY_PAGE};
@@ -124,44 +130,54 @@ void recovery_stored(struct recovery *r, uint64_t ticket)
     answer(r);
 }
 
-void recovery_parted(struct recovery *r)
+void recovery_unpaired(struct recovery *r)
 {
     r->asking = false;
     r->asked = false;
     if (r->complete) {
-        note_bounds(r);
+        store_bounds(r);
     }
 }
 
 void recovery_paired(struct recovery *r)
 {
-    recovery_parted(r);
-    r->came = 0;
-    ask(r, r->held[0] < r->held[1] ? r->held[0] : r->held[1]);
+    recovery_unpaired(r);
+    r->received = 0;
+    ask(r, min(r->held[0], r->held[1]));
 }
 
-static void ended(struct recovery *r, const struct msg_recovery_end *end)
+static void page_ended(struct recovery *r, const struct msg_recovery_end *end)
 {
     if (!end->done) {
         ask(r, end->after);
         return;
     }
+
     r->asking = false;
-    note(r, true);
-    struct event event = {.kind = EVENT_RECOVERED, .peer = r->peer, .value = (int64_t)r->came};
+    store_held(r, true);
+    struct event event = {.kind = EVENT_RECOVERED, .peer = r->peer, .value = (int64_t)r->received};
     world_trace(r->world, &event);
 }
 
-static bool row(struct recovery *r, const struct msg *msg)
+static uint32_t peripheral_of(const struct msg *record)
 {
-    uint32_t pair = msg->kind == MSG_RECORD_TCD      ? msg->record_tcd.peripheral
-                    : msg->kind == MSG_RECORD_LOGOUT ? msg->record_logout.peripheral
-                                                     : msg->record_state.peripheral;
-    if (!r->asking || record_check_wrong(r->topology, pair, msg) != NULL ||
+    if (record->kind == MSG_RECORD_TCD) {
+        return record->record_tcd.peripheral;
+    }
+    if (record->kind == MSG_RECORD_LOGOUT) {
+        return record->record_logout.peripheral;
+    }
+    return record->record_state.peripheral;
+}
+
+static bool receive_row(struct recovery *r, const struct msg *msg)
+{
+    if (!r->asking || record_check_wrong(r->topology, peripheral_of(msg), msg) != NULL ||
         record_recovery_key(msg) <= 0) {
         return false;
     }
-    r->came++;
+
+    r->received++;
     recovery_store(r, msg);
     return true;
 }
@@ -177,9 +193,9 @@ bool recovery_message(struct recovery *r, const struct msg *msg)
     }
     if (msg->kind == MSG_RECOVERY_END) {
         if (r->asking) {
-            ended(r, &msg->recovery_end);
+            page_ended(r, &msg->recovery_end);
         }
         return true;
     }
-    return record_is(msg->kind) && row(r, msg);
+    return record_is(msg->kind) && receive_row(r, msg);
 }

@@ -1,12 +1,13 @@
-/* recovery: two loggers that were apart give each other the rows that the other one lacks.
+/* recovery: two loggers that were isolated send each other the rows that they lack.
  *
- * Each row has a RecoveryKey, given when its record was ordered: the time, made unique; even from
- * side A, odd from side B. The rows of one side reach a database in the order of their keys, so
- * "held up to this key of A and that one of B" says what a database lacks. As long as the sides are
- * paired and nothing is missing a database holds everything up to its last rows (complete). When
- * they part, and at each start, the bounds are noted before anything newer is stored; when they
- * meet again each side asks for the rows after its bounds, page by page, and is complete when there
- * is no more. A row that comes twice changes nothing.
+ * Each row has a RecoveryKey, assigned when its record was ordered: the time, made unique; even
+ * from side A, odd from side B. The rows of one side reach a database in the order of their keys,
+ * so two bounds, "held up to this key of A and that key of B", describe what a database lacks.
+ *
+ * While the sides are paired and no row is missing, a database is "complete". When the pair splits,
+ * and at each start, the bounds are stored before any newer row. When the pair forms again, each
+ * side requests the rows after its bounds, page by page, and is complete after the last page. A
+ * duplicate row changes nothing.
  *
  * A side's keys must never decrease, even if its clock is set back or its disk loses data;
  * otherwise its bound would hide rows. Keys are therefore reserved ahead (stored as a
@@ -17,24 +18,24 @@
 #include "node/base/topology.h"
 #include "proto/world.h"
 
-#define RECOVERY_PAGE     64 /* rows between two questions */
+#define RECOVERY_PAGE     64 /* rows sent for one request */
 #define RECOVERY_AHEAD_US INT64_C(60000000)
 
 struct recovery {
     const struct topology *topology;
     const struct world *world;
     struct proc_id peer;
-    int64_t held[2]; /* of side A, of side B */
-    int64_t last[2]; /* the last key of each that was given to the store */
-    int64_t given;   /* the last one that was made */
+    int64_t held[2]; /* all rows up to these keys are stored; of side A, of side B */
+    int64_t last[2]; /* the highest key of each side that was passed to the store */
+    int64_t given;   /* the last key issued */
     int64_t reserved;
     bool complete;
     bool asking;
-    uint64_t came;      /* rows, since it asked */
-    uint64_t put;       /* the ticket of the last row that was given to the store */
+    uint64_t received;  /* rows received in this recovery */
+    uint64_t put;       /* the ticket of the last row that was passed to the store */
     uint64_t stored;    /* the last ticket that is on disk */
-    bool asked;         /* the other side waits for an answer: */
-    uint64_t asked_put; /* rows up to this ticket must be on disk first */
+    bool asked;         /* the other side waits for an answer to `question` */
+    uint64_t asked_put; /* the answer waits until this ticket is on disk */
     struct msg_recovery_ask question;
 };
 
@@ -50,9 +51,9 @@ int64_t recovery_key(struct recovery *r, enum side side, int64_t wall_us);
 uint64_t recovery_store(struct recovery *r, const struct msg *record);
 void recovery_stored(struct recovery *r, uint64_t ticket);
 
-/* The sides now serve as a pair; or the pairing has ended or changed. */
+/* The sides have formed a pair; or the pair has split or changed. */
 void recovery_paired(struct recovery *r);
-void recovery_parted(struct recovery *r);
+void recovery_unpaired(struct recovery *r);
 /* RECOVERY_ASK, RECOVERY_END and records of the other logger. Returns false for any other
  * message. */
 bool recovery_message(struct recovery *r, const struct msg *msg);

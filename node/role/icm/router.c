@@ -9,6 +9,7 @@ void router_init(struct router *r, const struct topology *topology, const struct
     r->world = world;
     r->first_due = INSTANT_NEVER;
     call_keys_init(&r->call_keys, world);
+
     r->agents_n = topology_agents_total(topology);
     ASSERT(r->agents_n <= AGENTS_MAX);
     for (uint32_t i = 0; i < r->agents_n; i++) {
@@ -45,8 +46,12 @@ static void release(struct router *r, struct router_agent *a)
 {
     const bool was_first = call_id_some(a->reserved) && a->reserved_until.us == r->first_due.us;
     a->reserved = (struct call_id){0};
-    r->first_due = was_first ? INSTANT_NEVER : r->first_due;
-    for (uint32_t i = 0; i < r->agents_n && was_first; i++) {
+    if (!was_first) {
+        return;
+    }
+
+    r->first_due = INSTANT_NEVER;
+    for (uint32_t i = 0; i < r->agents_n; i++) {
         if (call_id_some(r->agents[i].reserved)) {
             r->first_due = instant_min(r->first_due, r->agents[i].reserved_until);
         }
@@ -59,21 +64,23 @@ void router_reserve(struct router *r, struct router_agent *a, struct call_id cal
     release(r, a);
     a->reserved = call;
     a->reserved_until = until;
-    r->first_due = call_id_some(call) ? instant_min(r->first_due, until) : r->first_due;
+    if (call_id_some(call)) {
+        r->first_due = instant_min(r->first_due, until);
+    }
 }
 
-static bool free_now(const struct router_agent *a)
+static bool is_free(const struct router_agent *a)
 {
     return a->state == AGENT_STATE_READY && !call_id_some(a->reserved);
 }
 
-/* The agent who has been ready longest; among equals the first of the topology. */
+/* The agent who has been ready longest; in a tie, the first in the topology. */
 static struct router_agent *longest_available(struct router *r, uint32_t skill, uint32_t pair)
 {
     struct router_agent *best = NULL;
     for (uint32_t i = 0; i < r->agents_n; i++) {
         struct router_agent *a = &r->agents[i];
-        if (a->info.skill != skill || a->info.pair != pair || !free_now(a)) {
+        if (a->info.skill != skill || a->info.pair != pair || !is_free(a)) {
             continue;
         }
         if (best == NULL || a->since.us < best->since.us) {
@@ -97,8 +104,10 @@ static void answer(struct router *r, const struct router_call *c, enum route kin
     if (skill < r->topology->skills_n) {
         m->skill = r->topology->skills[skill].number;
     }
+
     struct event event = {.kind = EVENT_ROUTED, .peer = c->pg, .call = c->call};
     event.value2 = kind;
+
     if (agent != NULL) {
         m->agent = agent->info.id;
         m->device = agent->info.device;
@@ -106,14 +115,15 @@ static void answer(struct router *r, const struct router_call *c, enum route kin
         event.value = agent->info.id.v;
         event.device = agent->info.device;
     }
+
     world_send(r->world, LINK_CONTROLLER, c->pg, &msg);
     world_trace(r->world, &event);
 }
 
-static void give(struct router *r, struct instant now, struct router_call *c,
-                 struct router_agent *agent)
+static void route_to(struct router *r, struct instant now, struct router_call *c,
+                     struct router_agent *agent)
 {
-    ASSERT(free_now(agent));
+    ASSERT(is_free(agent));
     agent->request = c->request;
     agent->day = c->day;
     agent->key = c->key;
@@ -121,12 +131,13 @@ static void give(struct router *r, struct instant now, struct router_call *c,
     router_reserve(
         r, agent, c->call,
         instant_add(instant_add(now, r->topology->timers.reserve_timeout), ROUTER_RESERVE_MORE));
+
     c->seq++;
     r->routed++;
     answer(r, c, ROUTE_LABEL, agent, agent->info.skill);
 }
 
-static void take_out(struct router_queue *q, uint32_t nth)
+static void dequeue(struct router_queue *q, uint32_t nth)
 {
     ASSERT(nth < q->n);
     q->n--;
@@ -137,23 +148,26 @@ static void take_out(struct router_queue *q, uint32_t nth)
 static void serve(struct router *r, struct instant now, uint32_t skill)
 {
     struct router_queue *q = &r->queues[skill];
-    uint32_t i = 0, busy_pair = 0; /* that has no free agent */
+    uint32_t i = 0;
+    uint32_t busy_pair = 0; /* a PG pair known to have no free agent */
     while (i < q->n) {
         struct router_call *c = &q->calls[i];
         if (c->key == 0 && !call_keys_take(&r->call_keys, now, &c->day, &c->key)) {
-            return; /* everyone behind waits for a key too */
+            return; /* no call key is durable yet, so all later callers wait too */
         }
+
         struct router_agent *agent =
             c->pair != busy_pair ? longest_available(r, skill, c->pair) : NULL;
         if (agent != NULL) {
             struct router_call served = *c;
-            take_out(q, i);
-            give(r, now, &served, agent);
+            dequeue(q, i);
+            route_to(r, now, &served, agent);
             continue;
         }
+
         busy_pair = c->pair;
-        if (!c->told) {
-            c->told = true;
+        if (!c->queued_sent) {
+            c->queued_sent = true;
             answer(r, c, ROUTE_QUEUED, NULL, skill);
         }
         i++;
@@ -175,11 +189,12 @@ void router_forget(struct router *r, uint32_t pair)
             release(r, &r->agents[i]);
         }
     }
+
     for (uint32_t skill = 0; skill < r->topology->skills_n; skill++) {
         struct router_queue *q = &r->queues[skill];
         for (uint32_t i = q->n; i > 0; i--) {
             if (q->calls[i - 1].pair == pair) {
-                take_out(q, i - 1);
+                dequeue(q, i - 1);
             }
         }
     }
@@ -192,18 +207,21 @@ void router_agent(struct router *r, struct instant now, uint32_t pair,
     if (a == NULL || a->info.pair != pair) {
         return;
     }
+
     struct instant since = now;
     if (update->for_us > 0 && update->for_us < now.us) {
         since.us = now.us - update->for_us;
     }
+
     bool ready = update->state == AGENT_STATE_READY;
-    /* Told before the promise reached the PG: the promise stands until the PG knows of it. */
+    /* The PG sent this update before it received our route answer, so the reservation stays. */
     bool stale = ready && call_id_some(a->reserved) && a->state == AGENT_STATE_READY;
     a->state = update->state;
     a->since = since;
     if (stale) {
         return;
     }
+
     release(r, a);
     if (ready) {
         serve(r, now, a->info.skill);
@@ -242,30 +260,33 @@ void router_request(struct router *r, struct instant now, struct proc_id pg, uin
         answer(r, &c, ROUTE_NONE, NULL, UINT32_MAX);
         return;
     }
-    struct router_agent *promised = agent_reserved_for(r, request->call);
-    if (promised != NULL && promised->request == request->request) {
-        /* The answer was lost with a path. */
-        c.day = promised->day;
-        c.key = promised->key;
-        c.seq = promised->seq;
-        answer(r, &c, ROUTE_LABEL, promised, skill);
+
+    struct router_agent *reserved_agent = agent_reserved_for(r, request->call);
+    if (reserved_agent != NULL && reserved_agent->request == request->request) {
+        /* A repeated request: the answer was lost with a path, so send the same one again. */
+        c.day = reserved_agent->day;
+        c.key = reserved_agent->key;
+        c.seq = reserved_agent->seq;
+        answer(r, &c, ROUTE_LABEL, reserved_agent, skill);
         return;
     }
-    if (promised != NULL) {
-        release(r, promised); /* that answer came to nothing */
+    if (reserved_agent != NULL) {
+        release(r, reserved_agent); /* a new request, so the earlier route failed */
     }
+
     struct router_queue *q = &r->queues[skill];
     struct router_call *waiting = find_call(q, request->call);
     if (waiting != NULL) {
-        /* Asked again: the same call, the same place in the queue. */
+        /* A repeated request for a queued call keeps its position. */
         waiting->request = request->request;
         waiting->pg = pg;
-        waiting->told = false;
+        waiting->queued_sent = false;
     } else if (q->n == ROUTER_QUEUE_MAX) {
         answer(r, &c, ROUTE_NONE, NULL, skill);
     } else {
         q->calls[q->n++] = c;
     }
+
     serve(r, now, skill);
 }
 
@@ -276,10 +297,11 @@ void router_cancel(struct router *r, struct instant now, uint32_t pair,
         struct router_queue *q = &r->queues[skill];
         for (uint32_t i = q->n; i > 0; i--) {
             if (q->calls[i - 1].pair == pair && call_id_eq(q->calls[i - 1].call, cancel->call)) {
-                take_out(q, i - 1);
+                dequeue(q, i - 1);
             }
         }
     }
+
     struct router_agent *a = agent_reserved_for(r, cancel->call);
     if (a != NULL && a->info.pair == pair) {
         release(r, a);
@@ -302,6 +324,7 @@ void router_tick(struct router *r, struct instant now)
             release(r, a);
         }
     }
+
     router_serve(r, now);
 }
 
@@ -318,7 +341,7 @@ uint32_t router_ready(const struct router *r)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < r->agents_n; i++) {
-        n += free_now(&r->agents[i]) ? 1 : 0;
+        n += is_free(&r->agents[i]);
     }
     return n;
 }

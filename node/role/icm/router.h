@@ -1,10 +1,10 @@
 /* router: tracks the ready agents and waiting calls of each skill group, and picks the next agent.
  *
- *   agent:  (told by the PG)  READY ── label ──▶ reserved here ── RESERVED told ──▶ busy … READY
- *                               ▲                     │ cancel, or reserve_timeout and a bit
- *                               └─────────────────────┘
+ *   agent:  READY ── LABEL sent ──▶ reserved here ── the PG reports RESERVED ──▶ busy … READY
+ *             ▲                        │ cancel, or reserve_timeout + ROUTER_RESERVE_MORE
+ *             └────────────────────────┘
  *   call:   request ── an agent is ready ──▶ LABEL        (longest available first)
- *              └────── nobody is ──▶ QUEUED ── an agent becomes ready ──▶ LABEL (order of arrival)
+ *              └────── none is ──▶ QUEUED ── an agent becomes ready ──▶ LABEL (order of arrival)
  *
  * icm.c checks epochs first, so the router accepts every input. */
 #ifndef NODE_ROLE_ICM_ROUTER_H
@@ -14,14 +14,14 @@
 #include "node/role/icm/call_keys.h"
 #include "proto/world.h"
 
-#define ROUTER_QUEUE_MAX    512 /* callers a skill group */
+#define ROUTER_QUEUE_MAX    512 /* callers per skill group */
 #define ROUTER_RESERVE_MORE duration_ms(1000)
 
 struct router_agent {
     struct agent_info info;
     enum agent_state state;
-    struct instant since;    /* of the state, as the PG reported it */
-    struct call_id reserved; /* the call that it was promised to, and how that was answered */
+    struct instant since;    /* when the state began, as the PG reported it */
+    struct call_id reserved; /* the call routed to the agent; the next fields repeat that answer */
     uint64_t request;
     uint32_t day, key, seq;
     struct instant reserved_until;
@@ -33,7 +33,7 @@ struct router_call {
     struct proc_id pg;
     uint32_t pair;
     uint32_t day, key, seq;
-    bool told; /* QUEUED was answered */
+    bool queued_sent; /* the answer QUEUED has been sent */
 };
 
 struct router_queue {
@@ -48,7 +48,7 @@ struct router {
     uint32_t agents_n;
     struct router_agent agents[AGENTS_MAX];
     struct router_queue queues[SKILLS_MAX];
-    struct instant first_due; /* of the reservations */
+    struct instant first_due; /* the earliest expiry of a reservation */
     uint64_t routed;
 };
 
@@ -58,7 +58,7 @@ struct router_agent *router_agent_numbered(struct router *r, struct agent_id id)
 /* Reserve an agent for a call; a call of none cancels the reservation. */
 void router_reserve(struct router *r, struct router_agent *a, struct call_id call,
                     struct instant until);
-/* Forget this pair's agents and waiting callers: its active side changed, or is out of reach. */
+/* Forget this pair's agents and waiting callers: its active side changed, or is unreachable. */
 void router_forget(struct router *r, uint32_t pair);
 void router_agent(struct router *r, struct instant now, uint32_t pair,
                   const struct msg_agent_update *update);

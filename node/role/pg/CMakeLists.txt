@@ -21,6 +21,7 @@ rehome_library(pg FLOOR 3
 
 set(PG_WORLD ${PROJECT_SOURCE_DIR}/tests/unit/pg_world.c)
 rehome_test(pg_duplex USES pg SOURCES ${PG_WORLD})
+rehome_test(pg_pause USES pg SOURCES ${PG_WORLD})
 rehome_test(pg_flap USES pg SOURCES ${PG_WORLD})
 rehome_test(pg_feed USES pg SOURCES ${PG_WORLD})
 rehome_test(pg_tcd USES pg SOURCES ${PG_WORLD})

@@ -31,6 +31,7 @@ void desktop_open(struct desktop *d, struct proc_id peer, struct agent_id agent,
     struct msg out;
     out.kind = MSG_DESKTOP_OPENED;
     out.desktop_opened = (struct msg_desktop_opened){.agent = agent, .reason = REASON_NOT_ACTIVE};
+
     if (place == 0) {
         out.desktop_opened.reason = REASON_BAD_REQUEST;
     } else if (active) {
@@ -40,6 +41,7 @@ void desktop_open(struct desktop *d, struct proc_id peer, struct agent_id agent,
         out.desktop_opened.reason_code = d->opc->agents[place - 1].reason_code;
         out.desktop_opened.in_service = in_service(d, place - 1);
     }
+
     send_to(d, peer, agent, &out);
 }
 
@@ -58,6 +60,7 @@ bool desktop_check(struct desktop *d, struct proc_id peer, struct agent_id agent
     if (place != 0 && proc_id_eq(d->peers[place - 1], peer)) {
         return true;
     }
+
     send_closed(d, peer, agent, REASON_NOT_ACTIVE);
     return false;
 }
@@ -85,6 +88,7 @@ void desktop_agent(struct desktop *d, uint32_t agent)
 {
     ASSERT(agent < d->opc->agents_n);
     const struct opc_agent *a = &d->opc->agents[agent];
+
     struct msg out;
     out.kind = MSG_DESKTOP_AGENT;
     out.desktop_agent = (struct msg_desktop_agent){.agent = a->info.id,

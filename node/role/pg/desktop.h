@@ -11,18 +11,18 @@
 struct desktop {
     const struct world *world;
     const struct opc *opc;
-    struct proc_id peers[AGENTS_MAX]; /* by place of the agent in the OPC; none: closed */
+    struct proc_id peers[AGENTS_MAX]; /* by index in the OPC's agents; none: closed */
 };
 
 void desktop_init(struct desktop *d, const struct world *world, const struct opc *opc);
 /* Open the desktop, or send the reason for refusing. */
 void desktop_open(struct desktop *d, struct proc_id peer, struct agent_id agent, bool active);
-/* Whether the agent's desktop is open at this peer. If not, the peer is told that it is closed. */
+/* Whether the agent's desktop is open at this peer. If not, desktop_closed is sent to the peer. */
 bool desktop_check(struct desktop *d, struct proc_id peer, struct agent_id agent);
 void desktop_close_all(struct desktop *d, enum reason reason);
 void desktop_link_down(struct desktop *d, struct proc_id peer);
 
-/* Tell the desktop of an agent, if it is open. */
+/* Send an update to the agent's desktop, if it is open. `agent` is an index in the OPC's agents. */
 void desktop_agent(struct desktop *d, uint32_t agent);
 void desktop_result(struct desktop *d, uint32_t agent, enum agent_request request,
                     enum reason reason);

@@ -1,23 +1,23 @@
 /* duplex: which side of the pair is active.
  *
- *   STANDBY --nobody is active, and this side could be: pg_hello--> ASKING
+ *   STANDBY --no side is active, and this side could be: pg_hello--> ASKING
  *   ASKING --granted--> MONITORING --all monitors confirmed--> ACTIVE
  *   ASKING --refused, controller lost, provider lost--> STANDBY
  *   MONITORING, ACTIVE --provider lost, another side has a newer epoch,
  *                        no controller while the peer has one, or neither peer nor
  *                        controller and the peer was heavier--> STANDBY (give up)
  *
- * The controller grants before anything is done, so a side that is cut off from its peer but not
- * from the controller writes no row for calls that the other side still serves. Nothing here ever
- * ends an active side because the other one came back (PG-2). A side whose provider was lost waits
- * until it has been in service for a while, twice as long each time (hold-down).
+ * A side acts only after the controller's grant. So a side that is cut off from its peer, but not
+ * from the controller, writes no rows for calls that the peer still serves. An active side never
+ * gives up because its peer came back (PG-2). After losing its provider, a side waits until the
+ * provider has been in service for a while, twice as long after each loss (hold-down).
  *
- * Weight is how many devices of the pair a side reaches. While the pair is apart the controller
- * lets the heavier side take over; without a controller no takeover is possible, and the lighter
- * side gives up, since it is the one that is cut off.
+ * A side's weight is the number of the pair's devices that it reaches. While the sides are apart
+ * (no private link), the controller lets the heavier side take over. A side that has no controller
+ * either gives up if it is the lighter one, since it is the one that is cut off.
  *
- * A side that was asleep for as long as its peer needs to miss it may have been replaced without
- * knowing it. It is then "unsure", and does nothing until the controller confirms its epoch.
+ * A side that "slept" (was stopped or starved) for long enough that its peer may have timed out may
+ * have been replaced. It is then "unsure" and does nothing until the controller confirms its epoch.
  *
  * Source: docs/protocol/private.md. */
 #ifndef NODE_ROLE_PG_DUPLEX_H
@@ -27,9 +27,9 @@
 #include "proto/world.h"
 
 #define DUPLEX_START_WAIT_MS  3000 /* side B lets side A go first */
-#define DUPLEX_HOLD_DOUBLINGS 3    /* of the hold-down; stays below the bound of LIVE-1 */
-#define DUPLEX_CALM_BEATS     60   /* JTAPI heartbeats as active side that clear old losses */
-#define DUPLEX_ASK_QUICK      8    /* refusals before it asks less often */
+#define DUPLEX_HOLD_DOUBLINGS 3    /* limit of the hold-down; stays below the bound of LIVE-1 */
+#define DUPLEX_CALM_BEATS     60   /* JTAPI heartbeats as active side that reset `losses` */
+#define DUPLEX_ASK_QUICK      8    /* refusals before the retry delay starts to double */
 #define DUPLEX_ASK_DOUBLINGS  4
 
 enum duplex_state { DUPLEX_STANDBY, DUPLEX_ASKING, DUPLEX_MONITORING, DUPLEX_ACTIVE };
@@ -42,31 +42,31 @@ struct duplex {
     uint32_t pair;
     enum duplex_state state;
     uint32_t epoch;   /* granted to this side */
-    uint32_t highest; /* ever heard of */
-    uint32_t agreed;  /* the peer gave up and proposed this epoch; 0: no */
-    enum reason why;  /* of DUPLEX_GIVE_UP */
+    uint32_t highest; /* the highest epoch seen so far */
+    uint32_t agreed;  /* the epoch that the peer proposed when it gave up; 0: none */
+    enum reason why;  /* the reason for DUPLEX_GIVE_UP */
     bool fenced;      /* another side has a newer epoch */
-    bool unsure;      /* it slept; the controller has not said yet that the epoch still counts */
-    uint32_t hellos;  /* the number of the last one */
+    bool unsure;      /* it slept, and the controller has not yet confirmed its epoch */
+    uint32_t hellos;  /* the number of the last hello sent */
     uint32_t sure_by; /* a grant that answers this hello, or a later one, ends `unsure` */
 
     struct proc_id controller; /* the controller side in use; none: no path */
-    bool told;                 /* it answered a hello since it is linked */
+    bool answered;             /* the controller has answered a hello on this path */
     struct instant controller_lost;
 
     bool provider_up;
-    bool closed;     /* by this side, and not up since; does not count as a loss */
-    uint32_t losses; /* of the provider, lately */
+    bool closed;     /* this side closed the provider itself, so no hold-down follows */
+    uint32_t losses; /* recent losses of the provider */
     struct instant hold_until;
 
-    uint32_t weight, peer_weight; /* the peer's: as it said last */
-    uint32_t told_weight;         /* to the controller */
-    bool paired, told_apart;
+    uint32_t weight, peer_weight; /* this side's, and the one that the peer last reported */
+    uint32_t reported_weight;     /* the weight last sent to the controller */
+    bool paired, reported_apart;
     struct instant apart_since; /* NEVER: the peer is linked */
 
     bool peer_up, peer_active, peer_provider, peer_controller;
-    struct instant peer_reaches_since; /* provider and controller; NEVER: lacks one */
-    bool peer_lost; /* it was active when its link broke, and its fate is unknown */
+    struct instant peer_reaches_since; /* since when the peer has both provider and controller */
+    bool peer_lost;                    /* the peer was active when the link broke; it may be dead */
     uint32_t peer_epoch;
 
     struct instant start_until, ask_at, active_since;
@@ -77,7 +77,7 @@ void duplex_init(struct duplex *d, const struct topology *topology, struct proc_
                  const struct world *world);
 void duplex_start(struct duplex *d, struct instant now);
 
-/* How long this side may sleep and still be sure that its peer did not take over meanwhile. */
+/* The longest pause after which this side can be sure that its peer has not taken over. */
 struct duration duplex_sleep_max(const struct duplex *d);
 /* The side slept for longer than duplex_sleep_max. An acting side becomes unsure, and an asking
  * side asks again. */
@@ -95,14 +95,16 @@ void duplex_peer_status(struct duplex *d, struct instant now,
                         const struct msg_private_status *status);
 void duplex_peer_gave_up(struct duplex *d, const struct msg_private_give_up *m);
 
-/* Returns the next action; call until DUPLEX_NOTHING. `open`: the provider can be asked.
- *   BEGIN     granted: take over what the peer left (d->peer_lost), then ask for all monitors
+/* Returns the next action; call until DUPLEX_NOTHING. `open`: the provider accepts requests.
+ *   BEGIN     granted: cut the calls of a lost peer (d->peer_lost), then request all monitors
  *   ACTIVATE  all monitors are confirmed: this side is active
- *   GIVE_UP   this side was MONITORING or ACTIVE and is not any more, because of d->why */
+ *   GIVE_UP   this side has left MONITORING or ACTIVE, because of d->why */
 enum duplex_order duplex_step(struct duplex *d, struct instant now, bool open, bool all_confirmed);
 struct instant duplex_deadline(const struct duplex *d);
 
-/* This side orders the inputs of the OPC: MONITORING or ACTIVE. */
+/* Whether this side orders the inputs of the OPC: it is MONITORING or ACTIVE. */
 bool duplex_acts(const struct duplex *d);
+/* The epoch that this side reports: its own while it acts, else the highest that it has seen. */
+uint32_t duplex_epoch(const struct duplex *d);
 
 #endif

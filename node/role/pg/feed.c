@@ -10,15 +10,19 @@ void feed_begin(struct feed *f, uint64_t provider)
 enum feed_verdict feed_take(struct feed *f, struct instant now, uint64_t provider, uint64_t seq)
 {
     if (provider != f->provider || f->provider == 0) {
-        return FEED_STRANGE;
+        return FEED_FOREIGN;
+    }
+    if (seq <= f->applied && PLANTED(TWICE)) {
+        f->taken++;
+        return FEED_APPLY;
     }
     if (seq <= f->applied) {
-        f->taken += PLANTED(TWICE) ? 1 : 0;
-        return PLANTED(TWICE) ? FEED_APPLY : FEED_REPEATED;
+        return FEED_REPEATED;
     }
     if (seq != f->applied + 1 && !PLANTED(PASS_OVER)) {
         return FEED_GAP;
     }
+
     if (f->applied == f->acked) {
         f->ack_at = instant_add(now, duration_ms(FEED_ACK_MS));
     }

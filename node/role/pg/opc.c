@@ -1,5 +1,6 @@
 #include "node/role/pg/opc_parts.h"
 
+#include "node/base/minmax.h"
 #include "node/base/plant.h"
 
 #include <string.h>
@@ -14,11 +15,13 @@ static uint32_t agents_of_pair(const struct topology *t, uint32_t pair)
     return n;
 }
 
-static void fill(struct opc *o)
+/* Reset the agents and devices of the pair from the topology. */
+static void load_topology(struct opc *o)
 {
     struct agent_info info;
     uint32_t n = 0;
     memset(o->devices, 0, (o->devices_n + 1) * sizeof *o->devices);
+
     for (uint32_t i = 0; topology_agent(o->topology, i, &info); i++) {
         if (info.pair != o->pair) {
             continue;
@@ -30,6 +33,7 @@ static void fill(struct opc *o)
         }
     }
     ASSERT(n == o->agents_n);
+
     for (uint32_t i = 0; i < o->topology->dialled_n; i++) {
         if (o->topology->dialled[i].pair == o->pair) {
             o->devices[topology_route_point(o->topology, i).v].point = true;
@@ -43,10 +47,12 @@ void opc_init(struct opc *o, const struct topology *topology, uint32_t pair,
     o->topology = topology;
     o->pair = pair;
     o->sink = *sink;
+
     o->devices_n = topology_devices(topology);
     o->agents_n = agents_of_pair(topology, pair);
     ASSERT(o->devices_n <= DEVICES_MAX);
     ASSERT(o->agents_n <= AGENTS_MAX);
+
     o->legs_max = 3 * o->agents_n + OPC_CALLS_MORE; /* two live ones and one in wrap-up */
     o->calls_max = o->legs_max;
     opc_clear(o);
@@ -60,7 +66,8 @@ void opc_clear(struct opc *o)
     o->last_icr_call_key = 0;
     o->requests = 0;
     o->deadline_us = 0;
-    fill(o);
+
+    load_topology(o);
     opc_table_clear(o);
 }
 
@@ -72,9 +79,11 @@ void opc_forget_calls(struct opc *o)
         a->reserved = (struct call_id){0};
         a->deadline_us = 0;
     }
+
     for (uint32_t v = 0; v <= o->devices_n; v++) {
         o->devices[v].legs = 0;
     }
+
     o->deadline_us = 0;
     opc_table_clear(o);
     ASSERT(o->legs_n == 0);
@@ -104,21 +113,22 @@ uint32_t opc_place(const struct opc *o, struct agent_id agent)
     if (!topology_agent_by_id(o->topology, agent, &info) || info.pair != o->pair) {
         return 0;
     }
-    uint32_t place = device_id_some(info.device) ? o->devices[info.device.v].agent : 0;
+    if (!device_id_some(info.device)) {
+        return 0;
+    }
+
+    uint32_t place = o->devices[info.device.v].agent;
     return place != 0 && agent_id_eq(o->agents[place - 1].info.id, agent) ? place : 0;
 }
 
 static void activate(struct opc *o, uint32_t epoch)
 {
     o->epoch = epoch;
-    uint32_t first = epoch << OPC_KEY_BITS;
-    if (o->last_icr_call_key < first) {
-        o->last_icr_call_key = first;
-    }
-    uint64_t requests = (uint64_t)epoch << 32;
-    if (o->requests < requests) {
-        o->requests = requests;
-    }
+
+    /* Keys and request ids start at a base given by the epoch, so no activation repeats one. */
+    o->last_icr_call_key = max(o->last_icr_call_key, epoch << OPC_KEY_BITS);
+    o->requests = max(o->requests, (uint64_t)epoch << 32);
+
     for (uint32_t i = 0; i < o->agents_n && PLANTED(LOG_OUT); i++) {
         opc_agent_service(o, &o->agents[i], false, 0);
     }
@@ -135,8 +145,10 @@ void opc_input(struct opc *o, const struct msg_private_input *in)
 {
     ASSERT(in->seq == o->seq + 1);
     ASSERT(in->at_us >= o->at_us);
+
     o->seq = in->seq;
     o->at_us = in->at_us;
+
     switch ((enum opc_input)in->kind) {
     case OPC_INPUT_DEVICE_EVENT:
         opc_call_event(o, &in->event);

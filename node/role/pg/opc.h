@@ -1,4 +1,4 @@
-/* opc: the brain of a PG: calls, legs, agents and keys, as one deterministic state machine.
+/* opc: Open Peripheral Controller: a PG's calls, legs, agents and keys, as a deterministic machine.
  *
  * Both sides of a pair apply the same inputs (struct msg_private_input) in the same order and hold
  * the same state; only the side that orders the inputs acts on the outputs. Times are `at_us` of
@@ -19,10 +19,10 @@
 #include "node/base/topology.h"
 #include "proto/msg.h"
 
-#define OPC_CALLS_MORE      2048 /* callers that wait at route points, besides two legs an agent */
+#define OPC_CALLS_MORE      2048 /* for callers at route points, on top of three legs per agent */
 #define OPC_LEGS_MAX        (3 * AGENTS_MAX + OPC_CALLS_MORE)
 #define OPC_BUCKETS         4096 /* of calls; a power of two */
-#define OPC_ROUTE_TRIES_MAX 16   /* a caller is not sent from agent to agent for ever */
+#define OPC_ROUTE_TRIES_MAX 16   /* limits how often one call is rerouted */
 #define OPC_KEY_BITS        20
 #define OPC_REASON_RONA     32767u /* Not Ready: call not answered */
 #define OPC_REASON_BUSY     50005u /* Not Ready: busy on another line */
@@ -33,11 +33,11 @@ enum opc_output_kind {
     OPC_ROUTE_REQUEST, /* call, request, number (dialled), ani */
     OPC_ROUTE_CANCEL,  /* call, request, reason */
     OPC_CTI,           /* device, call, request, key, number */
-    OPC_AGENT,         /* agent, device, state, reason_code: it changed */
-    OPC_AGENT_AFTER,   /* agent: its state after the call changed */
+    OPC_AGENT,         /* agent, device, reason_code: the agent's state changed */
+    OPC_AGENT_AFTER,   /* agent: the state to return to after the call changed */
     OPC_SERVICE,       /* agent: its phone came into service or went out of it */
-    OPC_RESULT,        /* agent, asked, reason: of a request */
-    OPC_LOGOUT,        /* agent, reason_code, for_us (logged in) */
+    OPC_RESULT,        /* agent, asked, reason: the result of an agent's request */
+    OPC_LOGOUT,        /* agent, reason_code, for_us (time logged in) */
     OPC_CALL,          /* agent, event: for the desktop */
     OPC_TCD,           /* tcd */
     OPC_FULL           /* call: a table was full, the event is lost */
@@ -47,20 +47,20 @@ struct opc_output {
     enum opc_output_kind kind;
     struct call_id call;
     struct device_id device;
-    uint32_t agent; /* place in agents */
+    uint32_t agent; /* index in `agents` */
     uint64_t request;
     enum key key;
     enum agent_request asked;
     enum reason reason;
     uint32_t reason_code;
     int64_t for_us;
-    uint32_t icr_call_key; /* of the call that an agent's state is about; 0: of none */
+    uint32_t icr_call_key; /* of the call that caused the agent's state; 0: none */
     const char *number, *ani;
     const struct msg_device_event *event;
     const struct msg_record_tcd *tcd;
 };
 
-/* Called while an input is applied; must not call back. */
+/* Called while an input is applied; must not call back into the OPC. */
 struct opc_sink {
     void *context;
     void (*output)(void *context, const struct opc_output *output);
@@ -69,59 +69,59 @@ struct opc_sink {
 struct opc_agent {
     struct agent_info info;
     enum agent_state state;
-    enum agent_state before; /* READY or NOT_READY: its state after the call */
+    enum agent_state before; /* READY or NOT_READY: the state to return to after the call */
     uint32_t reason_code;
-    uint32_t epoch; /* of its phone when it logged in */
+    uint32_t epoch; /* the phone's device epoch at login */
     int64_t since_us, login_us;
-    struct call_id reserved; /* the call that it is reserved for */
-    int64_t deadline_us;     /* the reservation ends; 0: none runs */
-    uint32_t wrapping;       /* its leg in wrap-up, or 0 */
-    uint32_t missed;         /* reservations in a row that ran out */
+    struct call_id reserved; /* the call that the agent is reserved for */
+    int64_t deadline_us;     /* when the reservation expires; 0: no timer runs */
+    uint32_t wrapping;       /* index of the leg in wrap-up, or 0 */
+    uint32_t missed;         /* reservations in a row that expired */
 };
 
 /* A device of the pair: an agent's phone or a route point. */
 struct opc_device {
-    uint32_t agent; /* place in agents + 1, or 0 */
+    uint32_t agent; /* index in `agents` + 1, or 0 */
     bool point;     /* a route point of the pair */
     bool in_service;
     bool snapshot; /* monitored, but not all its calls are reported yet */
     uint32_t epoch;
-    uint32_t legs; /* live ones */
+    uint32_t legs; /* number of live legs */
 };
 
 struct opc_leg {
-    struct call_id call; /* none: this place is free */
+    struct call_id call; /* none: this slot is free */
     struct device_id device;
-    struct agent_id agent; /* the agent logged in there */
-    uint32_t next;         /* of the call; in a free place: the next free one */
+    struct agent_id agent; /* the agent logged in at the device */
+    uint32_t next;         /* the call's next leg, or the next free slot */
     enum leg state;
     bool inbound;
     bool point; /* at a route point, not at a phone */
     uint32_t icr_call_key, parent, child, leg, segment;
     uint32_t day, key, key_seq, skill;
     uint32_t call_type;
-    uint32_t disposition; /* decided before the end (28, 29, 30), or at it; 0: not yet */
+    uint32_t disposition; /* 0: undecided; a transfer or conference sets it before the end */
     int64_t begin_us, ring_us, answer_us, held_at_us, hold_us, end_us, queue_us, delay_us;
     char from[NUMBER_LEN], to[NUMBER_LEN];
     char text[40]; /* wrap-up data */
 };
 
 struct opc_call {
-    struct call_id id; /* none: this place is free */
-    uint32_t next;     /* of the bucket; in a free place: the next free one */
+    struct call_id id; /* none: this slot is free */
+    uint32_t next;     /* the next call in the hash bucket, or the next free slot */
     uint32_t legs;     /* first leg, live or in wrap-up */
     uint32_t live;
     uint32_t icr_call_key, parent, legs_made, segment;
     uint32_t day, key, key_seq, skill;
     struct device_id point; /* the route point that it came through */
-    uint64_t request;       /* the last route request */
-    bool waiting;           /* the controller has that request */
+    uint64_t request;       /* id of the last route request */
+    bool waiting;           /* that request is pending at the controller */
     bool moved;             /* was transferred */
     uint32_t tries;
-    uint32_t agent;    /* routed to: place in agents + 1 */
-    int64_t begin_us;  /* offered */
-    int64_t queue_us;  /* waited at the route point */
-    int64_t linger_us; /* sent on, not yet arrived: when to forget it; 0: never */
+    uint32_t agent;    /* the agent that it is routed to: index in `agents` + 1 */
+    int64_t begin_us;  /* when it was offered at the route point */
+    int64_t queue_us;  /* how long it waited at the route point */
+    int64_t linger_us; /* redirected but not yet arrived: when to give up; else 0 */
     char from[NUMBER_LEN], to[NUMBER_LEN];
 };
 
@@ -135,7 +135,7 @@ struct opc {
     uint32_t epoch; /* of the last activation */
     uint32_t last_icr_call_key;
     uint64_t requests;
-    int64_t deadline_us; /* no reservation or lingering call ends before; 0: there is none */
+    int64_t deadline_us; /* the earliest expiry of a reservation or lingering call; or 0 */
     uint32_t agents_n, devices_n, legs_max, calls_max;
     uint32_t legs_n, calls_n, legs_free, calls_free;
     uint32_t buckets[OPC_BUCKETS];
@@ -147,10 +147,10 @@ struct opc {
 
 void opc_init(struct opc *o, const struct topology *topology, uint32_t pair,
               const struct opc_sink *sink);
-/* As after opc_init. */
+/* Reset the OPC to its state after opc_init. */
 void opc_clear(struct opc *o);
-/* Forget all calls without writing rows, because another side has handled them meanwhile. Agents
- * keep their states, and keys continue. */
+/* Forget all calls without writing rows, because the other side has handled them meanwhile. Agents
+ * keep their states, and the key counters are not reset. */
 void opc_forget_calls(struct opc *o);
 
 /* Apply one input. `in->seq` is o->seq + 1; `in->at_us` never goes back.
@@ -175,13 +175,13 @@ uint64_t opc_state_digest(const struct opc *o);
 /* State transfer: export everything as PRIVATE_AGENT and PRIVATE_LEG, and import it. */
 void opc_state_export(const struct opc *o, void *context,
                       void (*give)(void *context, const struct msg *msg));
-/* Errors  ERR_INVALID  the message is invalid or, at the last one, the whole state is
+/* Errors  ERR_INVALID  the message is invalid or, after the last one, the state is incoherent
  *         ERR_FULL
  * After an error, clear the state and request it again. */
 MUST_CHECK enum err opc_state_import_agent(struct opc *o, const struct msg_private_agent *m);
 MUST_CHECK enum err opc_state_import_leg(struct opc *o, const struct msg_private_leg *m);
 
-/* Place + 1 of an agent of this pair; 0 for any other agent. */
+/* The index in `agents` + 1 of an agent of this pair; 0 for any other agent. */
 uint32_t opc_place(const struct opc *o, struct agent_id agent);
 
 #endif

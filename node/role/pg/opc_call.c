@@ -3,14 +3,20 @@
 
 #include <string.h>
 
-/* The reasons for which the end of a leg is a failure and not something that a person did. */
+/* Whether the reason for the end of a leg is a failure, rather than a person's action. */
 static bool is_cut(enum reason reason)
 {
     return reason == REASON_NODE_LOST || reason == REASON_SERVICE_LOST ||
            reason == REASON_OUT_OF_SERVICE || reason == REASON_DROPPED_IN_SETUP;
 }
 
-static void full(struct opc *o, struct call_id call)
+/* The reason itself if it is a failure, else the general REASON_OUT_OF_SERVICE. */
+static enum reason cut_reason(enum reason reason)
+{
+    return is_cut(reason) ? reason : REASON_OUT_OF_SERVICE;
+}
+
+static void report_full(struct opc *o, struct call_id call)
 {
     opc_put(o, &(struct opc_output){.kind = OPC_FULL, .call = call});
 }
@@ -22,18 +28,21 @@ static void write_row(struct opc *o, const struct opc_leg *leg, enum reason cut)
     opc_put(o, &(struct opc_output){.kind = OPC_TCD, .tcd = &row, .call = leg->call});
 }
 
-/* The call, with a key; one that is first seen in a snapshot is the second row of something. */
-static struct opc_call *need_call(struct opc *o, struct call_id id, bool snapshot)
+/* Find the call, or add it with a new ICRCallKey. A call first seen in a snapshot began before this
+ * activation, so it gets segment 1: its row continues an earlier one. */
+static struct opc_call *find_or_add_call(struct opc *o, struct call_id id, bool snapshot)
 {
     struct opc_call *call = opc_table_call(o, id);
     if (call != NULL) {
         return call;
     }
+
     call = opc_table_add_call(o, id);
     if (call == NULL) {
-        full(o, id);
+        report_full(o, id);
         return NULL;
     }
+
     call->icr_call_key = ++o->last_icr_call_key;
     call->segment = snapshot ? 1 : 0;
     return call;
@@ -41,36 +50,41 @@ static struct opc_call *need_call(struct opc *o, struct call_id id, bool snapsho
 
 static uint32_t skill_number(const struct opc *o, const struct opc_agent *a)
 {
-    return a != NULL && a->info.skill < o->topology->skills_n
-               ? o->topology->skills[a->info.skill].number
-               : 0;
+    if (a == NULL || a->info.skill >= o->topology->skills_n) {
+        return 0;
+    }
+    return o->topology->skills[a->info.skill].number;
 }
 
-/* A new leg on a device, with what its call and its agent know. */
-static struct opc_leg *begin(struct opc *o, const struct msg_device_event *e, bool snapshot)
+/* Add a leg on a device, filled in from the event, the call and the agent. */
+static struct opc_leg *begin_leg(struct opc *o, const struct msg_device_event *e, bool snapshot)
 {
-    struct opc_call *call = need_call(o, e->call, snapshot);
+    struct opc_call *call = find_or_add_call(o, e->call, snapshot);
     if (call == NULL) {
         return NULL;
     }
+
     struct opc_leg *leg = opc_table_add_leg(o, call, e->device);
     if (leg == NULL) {
-        full(o, e->call);
+        report_full(o, e->call);
         if (call->legs == 0 && call->linger_us == 0) {
             opc_table_drop_call(o, call);
         }
         return NULL;
     }
+
     leg->begin_us = o->at_us;
     leg->inbound = true;
     memcpy(leg->from, e->from, sizeof leg->from);
     memcpy(leg->to, e->to, sizeof leg->to);
     leg->call_type = opc_kind_of(o, leg);
+
     const struct opc_agent *a = opc_agent_on(o, e->device);
     if (a != NULL && a->state != AGENT_STATE_LOGGED_OFF) {
         leg->agent = a->info.id;
         leg->skill = skill_number(o, a);
     }
+
     if (snapshot) {
         return leg;
     }
@@ -100,11 +114,13 @@ static void ask_route(struct opc *o, struct opc_call *call)
                                         .number = ""});
         return;
     }
+
     ASSERT(o != NULL);
     call->tries++;
     call->request = ++o->requests;
     call->waiting = true;
     call->agent = 0;
+
     opc_put(o, &(struct opc_output){.kind = OPC_ROUTE_REQUEST,
                                     .call = call->id,
                                     .request = call->request,
@@ -117,12 +133,15 @@ static void offered(struct opc *o, const struct msg_device_event *e, bool snapsh
     if (opc_table_leg(o, e->call, e->device) != NULL) {
         return;
     }
-    struct opc_leg *leg = begin(o, e, snapshot);
+
+    struct opc_leg *leg = begin_leg(o, e, snapshot);
     if (leg == NULL) {
         return;
     }
+
     leg->state = LEG_QUEUED;
     leg->call_type = TCD_TYPE_ROUTED;
+
     struct opc_call *call = opc_table_call(o, e->call);
     struct device_info info;
     call->point = e->device;
@@ -133,6 +152,7 @@ static void offered(struct opc *o, const struct msg_device_event *e, bool snapsh
     bool known = topology_device(o->topology, e->device, &info);
     ASSERT(known);
     memcpy(call->to, info.number, sizeof call->to);
+
     ask_route(o, call);
 }
 
@@ -147,7 +167,7 @@ static void cancel_route(struct opc *o, struct opc_call *call, enum reason reaso
     }
 }
 
-/* The agent that the call was on its way to is free again. */
+/* Release the agent that the call was routed to. */
 static void release_routed(struct opc *o, struct opc_call *call)
 {
     if (call->agent != 0) {
@@ -167,7 +187,7 @@ static void close_hold(struct opc *o, struct opc_leg *leg)
     }
 }
 
-/* A leg that a failure ends: its row is written now, with what is known, and is never amended. */
+/* A failure ends the leg: write its row now, with the data so far. The row is never amended. */
 static void cut(struct opc *o, struct opc_leg *leg, enum reason reason)
 {
     memset(leg->text, 0, sizeof leg->text);
@@ -177,6 +197,7 @@ static void cut(struct opc *o, struct opc_leg *leg, enum reason reason)
     } else {
         write_row(o, leg, REASON_NONE);
     }
+
     opc_table_drop_leg(o, leg);
 }
 
@@ -188,6 +209,7 @@ static void redirected(struct opc *o, struct opc_leg *leg)
         call->linger_us = o->at_us + o->topology->timers.reserve_timeout.us;
         opc_wake(o, call->linger_us);
     }
+
     opc_table_end_leg(o, leg);
     opc_table_drop_leg(o, leg);
 }
@@ -199,13 +221,17 @@ static void left_point(struct opc *o, struct opc_leg *leg, enum reason reason)
         redirected(o, leg);
         return;
     }
+
     cancel_route(o, call, reason);
     release_routed(o, call);
-    /* A call that was gone when its node could be asked again: nobody saw how it ended there. */
+
+    /* REASON_NO_CALL: the call had ended by the time its node was reachable again. How it ended is
+     * unknown, so the row is cut. */
     if (is_cut(reason) || reason == REASON_NO_CALL) {
         cut(o, leg, reason);
         return;
     }
+
     bool gave_up = reason == REASON_ABANDONED || reason == REASON_HUNG_UP;
     leg->disposition = gave_up ? TCD_ABANDONED_IN_QUEUE : TCD_ABORTED;
     leg->end_us = o->at_us;
@@ -213,12 +239,14 @@ static void left_point(struct opc *o, struct opc_leg *leg, enum reason reason)
     leg->key = call->key;
     leg->key_seq = call->key_seq;
     leg->skill = call->skill;
+
     write_row(o, leg, REASON_NONE);
     opc_table_end_leg(o, leg);
     opc_table_drop_leg(o, leg);
 }
 
-/* It was sent on to an agent and never arrived there: the one row that it gets. */
+/* A call was redirected to an agent and never arrived. It has no leg, so write its only row from a
+ * temporary one. */
 static void lost_on_the_way(struct opc *o, struct opc_call *call, enum reason reason)
 {
     struct opc_leg leg = {
@@ -242,6 +270,7 @@ static void lost_on_the_way(struct opc *o, struct opc_call *call, enum reason re
     };
     memcpy(leg.from, call->from, sizeof leg.from);
     memcpy(leg.to, call->to, sizeof leg.to);
+
     write_row(o, &leg, is_cut(reason) || reason == REASON_PROVIDER_LOST ? reason : REASON_NONE);
     release_routed(o, call);
     call->linger_us = 0;
@@ -250,7 +279,7 @@ static void lost_on_the_way(struct opc *o, struct opc_call *call, enum reason re
     }
 }
 
-/* How a leg on a phone ended, unless that is known already. */
+/* The disposition of a leg on a phone, from the reason for its end. */
 static uint32_t disposition_of(const struct opc_leg *leg, enum reason reason)
 {
     if (leg->answer_us != 0) {
@@ -278,15 +307,18 @@ static void left_phone(struct opc *o, struct opc_leg *leg, enum reason reason)
         }
         return;
     }
+
     if (leg->disposition == TCD_NONE) {
         leg->disposition = disposition_of(leg, reason);
     }
     if (reason == REASON_CONFERENCED && leg->call_type == TCD_TYPE_CONSULT) {
         leg->call_type = TCD_TYPE_CONSULT_CONFERENCE;
     }
+
     close_hold(o, leg);
     leg->end_us = o->at_us;
     opc_table_end_leg(o, leg);
+
     if (a != NULL) {
         opc_agent_leg_ended(o, a, leg);
     } else {
@@ -301,6 +333,7 @@ static void disconnected(struct opc *o, const struct msg_device_event *e)
     if (leg == NULL) {
         return;
     }
+
     if (leg->point) {
         left_point(o, leg, (enum reason)e->reason);
     } else {
@@ -313,7 +346,7 @@ static void failed(struct opc *o, const struct msg_device_event *e)
     struct opc_call *call = opc_table_call(o, e->call);
     if (o->devices[e->device.v].point && call != NULL && call->live == 0 && call->linger_us != 0) {
         lost_on_the_way(o, call, (enum reason)e->reason);
-    } /* a leg that is there hears DISCONNECTED next */
+    } /* a call that still has a leg is ended by the DISCONNECTED that follows */
 }
 
 static void busy(struct opc *o, struct device_id device, enum agent_state state)
@@ -329,11 +362,13 @@ static void originated(struct opc *o, const struct msg_device_event *e)
     if (opc_table_leg(o, e->call, e->device) != NULL) {
         return;
     }
+
     bool consult = o->devices[e->device.v].legs > 0;
-    struct opc_leg *leg = begin(o, e, false);
+    struct opc_leg *leg = begin_leg(o, e, false);
     if (leg == NULL) {
         return;
     }
+
     leg->state = LEG_DIALING;
     leg->inbound = false;
     if (consult) {
@@ -341,24 +376,29 @@ static void originated(struct opc *o, const struct msg_device_event *e)
     } else {
         busy(o, e->device, AGENT_STATE_CALL_INITIATED);
     }
+
     leg->call_type = opc_kind_of(o, leg);
 }
 
-/* The leg that an event is about: it may have come over from another call. NULL: there is none. */
+/* The leg that an event is about, or NULL. If the event names an old call, the leg is first moved
+ * from that call to the new one. */
 static struct opc_leg *find_moved(struct opc *o, const struct msg_device_event *e)
 {
     struct opc_leg *leg = opc_table_leg(o, e->call, e->device);
     if (leg != NULL || !call_id_some(e->old_call)) {
         return leg;
     }
+
     leg = opc_table_leg(o, e->old_call, e->device);
     if (leg == NULL) {
         return NULL;
     }
-    struct opc_call *to = need_call(o, e->call, leg->segment != 0);
+
+    struct opc_call *to = find_or_add_call(o, e->call, leg->segment != 0);
     if (to == NULL) {
         return NULL;
     }
+
     to->moved = true;
     opc_table_move_leg(o, leg, to);
     if (leg->inbound) {
@@ -372,13 +412,14 @@ static void ringing(struct opc *o, const struct msg_device_event *e)
 {
     struct opc_leg *leg = find_moved(o, e);
     if (leg == NULL) {
-        leg = begin(o, e, false);
+        leg = begin_leg(o, e, false);
         if (leg == NULL) {
             return;
         }
         leg->state = LEG_RINGING;
         leg->ring_us = o->at_us;
     }
+
     if (leg->state == LEG_RINGING) {
         struct opc_agent *a = opc_agent_on(o, e->device);
         ASSERT(a != NULL); /* nothing rings at a route point */
@@ -391,16 +432,18 @@ static void connected(struct opc *o, const struct msg_device_event *e)
 {
     struct opc_leg *leg = find_moved(o, e);
     if (leg == NULL) {
-        leg = begin(o, e, o->devices[e->device.v].snapshot);
+        leg = begin_leg(o, e, o->devices[e->device.v].snapshot);
         if (leg == NULL) {
             return;
         }
     }
+
     if (leg->answer_us == 0) {
         leg->answer_us = o->at_us;
     }
     close_hold(o, leg);
     leg->state = LEG_CONNECTED;
+
     busy(o, e->device, AGENT_STATE_TALKING);
 }
 
@@ -410,6 +453,7 @@ static void held(struct opc *o, const struct msg_device_event *e)
     if (leg == NULL || leg->state != LEG_CONNECTED) {
         return;
     }
+
     leg->state = LEG_HOLDING;
     leg->held_at_us = o->at_us;
     busy(o, e->device, AGENT_STATE_HELD);
@@ -430,19 +474,23 @@ static void conferenced(struct opc *o, const struct msg_device_event *e)
     if (leg == NULL) {
         return;
     }
+
     leg->disposition = TCD_CONFERENCED;
     if (leg->call_type == TCD_TYPE_TRANSFER_IN && call_id_some(e->old_call)) {
         leg->call_type = TCD_TYPE_CONFERENCE;
     }
+
     close_hold(o, leg);
     leg->state = LEG_CONNECTED;
     if (leg->answer_us == 0) {
         leg->answer_us = o->at_us;
     }
+
     busy(o, e->device, AGENT_STATE_TALKING);
 }
 
-/* A call that was there before this activation: a second row, unlinked, without router key. */
+/* A call that began before this activation. It gets a second row, which has neither a link to the
+ * first row nor a RouterCallKey. */
 static void snapshot(struct opc *o, const struct msg_device_event *e)
 {
     if (o->devices[e->device.v].point) {
@@ -452,10 +500,12 @@ static void snapshot(struct opc *o, const struct msg_device_event *e)
     if (opc_table_leg(o, e->call, e->device) != NULL) {
         return;
     }
-    struct opc_leg *leg = begin(o, e, true);
+
+    struct opc_leg *leg = begin_leg(o, e, true);
     if (leg == NULL) {
         return;
     }
+
     enum leg state = e->state == LEG_IDLE ? LEG_CONNECTED : (enum leg)e->state;
     struct device_info info;
     bool known = topology_device(o->topology, e->device, &info);
@@ -464,6 +514,7 @@ static void snapshot(struct opc *o, const struct msg_device_event *e)
     leg->call_type = opc_kind_of(o, leg);
     leg->state = state;
     leg->answer_us = o->at_us;
+
     if (state == LEG_RINGING) {
         leg->answer_us = 0;
         leg->ring_us = o->at_us;
@@ -493,6 +544,7 @@ static void snapshot_end(struct opc *o, struct device_id device)
     if (!d->snapshot) {
         return;
     }
+
     d->snapshot = false;
     if (a != NULL && d->legs == 0 && a->deadline_us == 0 && a->wrapping == 0) {
         opc_agent_settle(o, a);
@@ -510,7 +562,7 @@ static void service(struct opc *o, struct device_id device, bool in_service, uin
     }
 }
 
-/* What can happen at a route point; the rest is about phones. */
+/* Whether the event can occur at a route point; all others concern phones. */
 static bool happens_at_point(uint32_t kind)
 {
     return kind == DEVICE_EVENT_OFFERED || kind == DEVICE_EVENT_DISCONNECTED ||
@@ -524,6 +576,7 @@ void opc_call_event(struct opc *o, const struct msg_device_event *e)
     if (e->device.v == 0 || e->device.v > o->devices_n) {
         return;
     }
+
     struct opc_device *d = &o->devices[e->device.v];
     struct opc_agent *a = opc_agent_on(o, e->device);
     bool about_call = e->kind != DEVICE_EVENT_IN_SERVICE &&
@@ -533,18 +586,18 @@ void opc_call_event(struct opc *o, const struct msg_device_event *e)
         (d->point && !happens_at_point(e->kind))) {
         return;
     }
+
     if (a != NULL && about_call) {
         opc_put(o, &(struct opc_output){
                        .kind = OPC_CALL, .agent = d->agent - 1, .call = e->call, .event = e});
     }
+
     switch ((enum device_event)e->kind) {
     case DEVICE_EVENT_IN_SERVICE:
         service(o, e->device, true, e->epoch);
         return;
     case DEVICE_EVENT_OUT_OF_SERVICE:
-        opc_call_cut_device(o, e->device,
-                            is_cut((enum reason)e->reason) ? (enum reason)e->reason
-                                                           : REASON_OUT_OF_SERVICE);
+        opc_call_cut_device(o, e->device, cut_reason((enum reason)e->reason));
         service(o, e->device, false, e->epoch);
         return;
     case DEVICE_EVENT_ORIGINATED:
@@ -553,7 +606,7 @@ void opc_call_event(struct opc *o, const struct msg_device_event *e)
     case DEVICE_EVENT_OFFERED:
         if (d->point) {
             offered(o, e, false);
-        } /* the caller's own leg waits there too; it was told by ORIGINATED */
+        } /* at a phone this is the caller's own leg, already added by ORIGINATED */
         return;
     case DEVICE_EVENT_RINGING:
         ringing(o, e);
@@ -595,6 +648,7 @@ void opc_call_monitored(struct opc *o, const struct msg_private_input *in)
     if (device.v == 0 || device.v > o->devices_n) {
         return;
     }
+
     o->devices[device.v].snapshot = in->in_service;
     service(o, device, in->in_service, in->event.epoch);
 }
@@ -603,12 +657,14 @@ void opc_call_routed(struct opc *o, const struct msg_private_input *in)
 {
     struct opc_call *call = opc_table_call(o, in->event.call);
     if (call == NULL || call->request != in->id || !call->waiting) {
-        return; /* the caller gave up, or it was asked again meanwhile */
+        return; /* the caller hung up, or a newer request replaced this one */
     }
+
     call->day = in->day;
     call->key = in->key;
     call->key_seq = in->key_seq;
     call->skill = in->skill;
+
     struct opc_output cti = {.kind = OPC_CTI,
                              .device = call->point,
                              .call = call->id,
@@ -620,9 +676,11 @@ void opc_call_routed(struct opc *o, const struct msg_private_input *in)
         struct opc_agent *a = place != 0 ? &o->agents[place - 1] : NULL;
         if (a == NULL || a->state != AGENT_STATE_READY ||
             !o->devices[a->info.device.v].in_service) {
-            ask_route(o, call); /* the OPC's word is the truth: it is told to the controller too */
+            /* The controller's view of the agent was stale; the OPC's state decides. */
+            ask_route(o, call);
             return;
         }
+
         call->waiting = false;
         call->agent = place;
         opc_agent_reserve(o, a, call->id);
@@ -631,6 +689,7 @@ void opc_call_routed(struct opc *o, const struct msg_private_input *in)
         call->waiting = false;
         cti.key = KEY_HANGUP;
     }
+
     opc_put(o, &cti);
 }
 
@@ -640,14 +699,17 @@ void opc_call_route_failed(struct opc *o, const struct msg_private_input *in)
     if (call == NULL || call->request != in->id || call->waiting || call->agent == 0) {
         return;
     }
+
     struct opc_agent *a = &o->agents[call->agent - 1];
     release_routed(o, call);
-    /* Neither a busy phone nor one that nobody serves is tried again at once. */
+
+    /* Set the agent NOT_READY, so that a busy or unregistered phone is not retried at once. */
     if (in->reason == REASON_BUSY && a->state == AGENT_STATE_READY) {
         opc_agent_set(o, a, AGENT_STATE_NOT_READY, OPC_REASON_BUSY);
     } else if (in->reason == REASON_UNREGISTERED && a->state == AGENT_STATE_READY) {
         opc_agent_set(o, a, AGENT_STATE_NOT_READY, OPC_REASON_RONA);
     }
+
     if (in->reason != REASON_NO_CALL && opc_table_leg(o, call->id, call->point) != NULL) {
         ask_route(o, call);
     }
@@ -670,6 +732,7 @@ void opc_call_cut_device(struct opc *o, struct device_id device, enum reason rea
             leg->state == LEG_ENDED) {
             continue;
         }
+
         if (leg->point) {
             left_point(o, leg, reason);
         } else {
@@ -686,23 +749,27 @@ void opc_call_cut_all(struct opc *o, enum reason reason)
         if (!call_id_some(call->id)) {
             continue;
         }
+
         cancel_route(o, call, reason);
         call->agent = 0;
         if (call->live == 0 && call->linger_us != 0) {
             lost_on_the_way(o, call, REASON_PROVIDER_LOST);
         }
     }
+
     for (uint32_t i = 1; i <= o->legs_max && o->legs_n > 0; i++) {
         if (call_id_some(o->legs[i].call)) {
             cut(o, &o->legs[i], reason);
         }
     }
+
     for (uint32_t i = 0; i < o->agents_n; i++) {
         o->agents[i].wrapping = 0;
         o->agents[i].reserved = (struct call_id){0};
         o->agents[i].deadline_us = 0;
     }
     o->deadline_us = 0;
+
     ASSERT(o->legs_n == 0);
     ASSERT(o->calls_n == 0);
 }
@@ -716,6 +783,7 @@ void opc_call_tick(struct opc *o)
             continue;
         }
         left--;
+
         if (call->linger_us == 0) {
             continue;
         }

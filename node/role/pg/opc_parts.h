@@ -4,13 +4,13 @@
 
 #include "node/role/pg/opc.h"
 
-/* opc_table: places for calls and legs. NULL: none, or the table is full. */
+/* opc_table: the slots of calls and legs. NULL: not found, or the table is full. */
 struct opc_call *opc_table_call(struct opc *o, struct call_id id);
 struct opc_call *opc_table_add_call(struct opc *o, struct call_id id);
 struct opc_leg *opc_table_leg(struct opc *o, struct call_id call, struct device_id device);
-/* A live leg with the key of its call. */
+/* Add a live leg, which inherits the ICRCallKey of its call. */
 struct opc_leg *opc_table_add_leg(struct opc *o, struct opc_call *call, struct device_id device);
-/* The leg goes over to another call; it keeps its keys. */
+/* Move a leg to another call; the leg keeps its keys. */
 void opc_table_move_leg(struct opc *o, struct opc_leg *leg, struct opc_call *to);
 /* End a leg: it no longer counts as live, but keeps its slot. */
 void opc_table_end_leg(struct opc *o, struct opc_leg *leg);
@@ -24,11 +24,11 @@ struct opc_leg *opc_table_youngest(struct opc *o, struct device_id device,
                                    const struct opc_leg *other);
 uint32_t opc_table_place(const struct opc *o, const struct opc_leg *leg);
 
-/* opc_agent: what people and their phones do. */
+/* opc_agent: the agents' state machine. */
 void opc_agent_request(struct opc *o, const struct msg_private_input *in);
 void opc_agent_wrapup(struct opc *o, const struct msg_private_input *in);
 void opc_agent_set(struct opc *o, struct opc_agent *a, enum agent_state state, uint32_t code);
-/* A call begins, or goes on, at the agent's phone; a logged-off agent is unaffected. */
+/* A call begins or continues at the agent's phone; a logged-off agent is unaffected. */
 void opc_agent_busy(struct opc *o, struct opc_agent *a, enum agent_state state);
 /* The agent's last call is gone: wrap up a call that ended earlier, or return to READY or
  * NOT_READY. */
@@ -38,9 +38,10 @@ void opc_agent_reserve(struct opc *o, struct opc_agent *a, struct call_id call);
 void opc_agent_release(struct opc *o, struct opc_agent *a);
 /* Write the row of the leg in wrap-up, if there is one. `keep`: with its wrap-up data. */
 void opc_agent_finish(struct opc *o, struct opc_agent *a, bool keep);
-/* The phone came into service or went out of it, under an epoch. */
+/* The phone came into service or went out of it. `epoch` is its device epoch. */
 void opc_agent_service(struct opc *o, struct opc_agent *a, bool in_service, uint32_t epoch);
-/* A leg on the agent's phone ended: wrap-up, or not ready, or as before. */
+/* A leg on the agent's phone ended. The agent enters wrap-up, becomes NOT_READY after an unanswered
+ * routed call, or returns to the earlier state. */
 void opc_agent_leg_ended(struct opc *o, struct opc_agent *a, struct opc_leg *leg);
 struct opc_agent *opc_agent_on(struct opc *o, struct device_id device);
 void opc_agent_tick(struct opc *o);
@@ -50,20 +51,20 @@ void opc_call_event(struct opc *o, const struct msg_device_event *event);
 void opc_call_monitored(struct opc *o, const struct msg_private_input *in);
 void opc_call_routed(struct opc *o, const struct msg_private_input *in);
 void opc_call_route_failed(struct opc *o, const struct msg_private_input *in);
-/* The reservation of an agent ran out: if the call still waits, it is routed again. */
+/* The agent's reservation expired: reroute the call if it still waits at the route point. */
 void opc_call_unanswered(struct opc *o, struct call_id id, const struct opc_agent *a);
-/* Cut all calls in view, writing each row once with the data known so far. */
+/* Cut all tracked calls, writing each row once with the data known so far. */
 void opc_call_cut_all(struct opc *o, enum reason reason);
 void opc_call_cut_device(struct opc *o, struct device_id device, enum reason reason);
 void opc_call_tick(struct opc *o);
 
-/* opc_kind: what kind of leg it is, and which calls belong together. */
-/* The call type of a leg that no route and no transfer brought here. */
+/* opc_kind: the call type of a leg, and the links between calls. */
+/* The call type of a leg that was neither routed nor transferred. */
 uint32_t opc_kind_of(const struct opc *o, const struct opc_leg *leg);
 /* The leg was dialled while its device had another leg: link the two calls as parent and child. */
 void opc_kind_consult(struct opc *o, struct opc_leg *leg);
-/* The leg joined the call by a transfer. It becomes one more leg of the router's call, unless it
- * has a key of its own. */
+/* The leg joined the call by a transfer. It inherits the call's RouterCallKey, unless it has one of
+ * its own. */
 void opc_kind_transferred(struct opc_leg *leg, struct opc_call *to);
 
 /* opc: outputs and deadlines. */

@@ -22,7 +22,7 @@ static uint64_t mix_text(uint64_t hash, const char *text)
     return (hash ^ 0xff) * FNV_PRIME;
 }
 
-/* Everything of a part, as numbers, in the order of the wire. */
+/* Hash every field of a message, in wire order. */
 #define MIX(type, name, bound) MIX_##type(name)
 #define MIX_U32(name)          hash = mix(hash, m->name);
 #define MIX_U64(name)          hash = mix(hash, m->name);
@@ -49,7 +49,8 @@ static uint64_t hash_leg(const struct msg_private_leg *m)
     return hash;
 }
 
-static void of_agent(const struct opc *o, const struct opc_agent *a, struct msg_private_agent *m)
+static void export_agent(const struct opc *o, const struct opc_agent *a,
+                         struct msg_private_agent *m)
 {
     const struct opc_device *d = &o->devices[a->info.device.v];
     *m = (struct msg_private_agent){
@@ -73,7 +74,7 @@ static void of_agent(const struct opc *o, const struct opc_agent *a, struct msg_
     };
 }
 
-static void of_call(const struct opc *o, const struct opc_call *call, struct msg_private_leg *m)
+static void export_call(const struct opc *o, const struct opc_call *call, struct msg_private_leg *m)
 {
     *m = (struct msg_private_leg){
         .seq = o->seq,
@@ -100,7 +101,7 @@ static void of_call(const struct opc *o, const struct opc_call *call, struct msg
     memcpy(m->to, call->to, sizeof m->to);
 }
 
-static void of_leg(const struct opc *o, const struct opc_leg *leg, struct msg_private_leg *m)
+static void export_leg(const struct opc *o, const struct opc_leg *leg, struct msg_private_leg *m)
 {
     *m = (struct msg_private_leg){
         .seq = o->seq,
@@ -134,8 +135,8 @@ static void of_leg(const struct opc *o, const struct opc_leg *leg, struct msg_pr
     memcpy(m->text, leg->text, sizeof m->text);
 }
 
-/* The counters, in the message that ends the transfer. */
-static void of_end(const struct opc *o, struct msg_private_leg *m)
+/* The OPC's counters, packed into fields of the leg message that ends the transfer. */
+static void export_counters(const struct opc *o, struct msg_private_leg *m)
 {
     *m = (struct msg_private_leg){.seq = o->seq,
                                   .last = true,
@@ -150,55 +151,62 @@ uint64_t opc_state_digest(const struct opc *o)
 {
     struct msg_private_agent agent;
     struct msg_private_leg leg;
-    of_end(o, &leg);
-    /* Sums, because places in the tables may differ after a transfer; `last` marks the counters. */
+
+    /* Hashes are added, so that the order does not matter: after a transfer, the two sides may
+     * keep the same call in different slots. */
+    export_counters(o, &leg);
     uint64_t digest = hash_leg(&leg);
+
     for (uint32_t i = 0; i < o->agents_n; i++) {
-        of_agent(o, &o->agents[i], &agent);
+        export_agent(o, &o->agents[i], &agent);
         digest += hash_agent(&agent);
     }
     for (uint32_t i = 1; i <= o->calls_max; i++) {
         if (call_id_some(o->calls[i].id)) {
-            of_call(o, &o->calls[i], &leg);
+            export_call(o, &o->calls[i], &leg);
             digest += hash_leg(&leg);
         }
     }
     for (uint32_t i = 1; i <= o->legs_max; i++) {
         if (call_id_some(o->legs[i].call)) {
-            of_leg(o, &o->legs[i], &leg);
+            export_leg(o, &o->legs[i], &leg);
             digest += hash_leg(&leg);
         }
     }
+
     return digest;
 }
 
 void opc_state_export(const struct opc *o, void *context,
-                      void (*give)(void *context, const struct msg *msg))
+                      void (*send)(void *context, const struct msg *msg))
 {
     struct msg out;
     out.kind = MSG_PRIVATE_AGENT;
     out.correlation = 0;
     for (uint32_t i = 0; i < o->agents_n; i++) {
-        of_agent(o, &o->agents[i], &out.private_agent);
-        give(context, &out);
+        export_agent(o, &o->agents[i], &out.private_agent);
+        send(context, &out);
     }
     out.private_agent = (struct msg_private_agent){.seq = o->seq, .last = true};
-    give(context, &out);
+    send(context, &out);
+
     out.kind = MSG_PRIVATE_LEG;
     for (uint32_t i = 1; i <= o->calls_max; i++) {
         if (call_id_some(o->calls[i].id)) {
-            of_call(o, &o->calls[i], &out.private_leg);
-            give(context, &out);
+            export_call(o, &o->calls[i], &out.private_leg);
+            send(context, &out);
         }
     }
+
     for (uint32_t i = 1; i <= o->legs_max; i++) {
         if (call_id_some(o->legs[i].call)) {
-            of_leg(o, &o->legs[i], &out.private_leg);
-            give(context, &out);
+            export_leg(o, &o->legs[i], &out.private_leg);
+            send(context, &out);
         }
     }
-    of_end(o, &out.private_leg);
-    give(context, &out);
+
+    export_counters(o, &out.private_leg);
+    send(context, &out);
 }
 
 enum err opc_state_import_agent(struct opc *o, const struct msg_private_agent *m)
@@ -206,10 +214,12 @@ enum err opc_state_import_agent(struct opc *o, const struct msg_private_agent *m
     if (m->last) {
         return ERR_OK;
     }
+
     uint32_t place = opc_place(o, m->agent);
     if (place == 0) {
         return ERR_INVALID;
     }
+
     struct opc_agent *a = &o->agents[place - 1];
     struct opc_device *d = &o->devices[a->info.device.v];
     a->state = (enum agent_state)m->state;
@@ -221,21 +231,24 @@ enum err opc_state_import_agent(struct opc *o, const struct msg_private_agent *m
     a->reserved = m->reserved;
     a->deadline_us = m->deadline_us;
     a->missed = m->missed;
+
     d->in_service = m->in_service;
     d->epoch = m->device_epoch;
     d->snapshot = m->snapshot;
     return ERR_OK;
 }
 
-static enum err take_call(struct opc *o, const struct msg_private_leg *m)
+static enum err import_call(struct opc *o, const struct msg_private_leg *m)
 {
     if (!call_id_some(m->call) || opc_table_call(o, m->call) != NULL || m->point.v > o->devices_n) {
         return ERR_INVALID;
     }
+
     struct opc_call *call = opc_table_add_call(o, m->call);
     if (call == NULL) {
         return ERR_FULL;
     }
+
     call->icr_call_key = m->icr_call_key;
     call->legs_made = m->leg;
     call->segment = m->segment;
@@ -258,17 +271,20 @@ static enum err take_call(struct opc *o, const struct msg_private_leg *m)
     return ERR_OK;
 }
 
-static enum err take_leg(struct opc *o, const struct msg_private_leg *m)
+static enum err import_leg(struct opc *o, const struct msg_private_leg *m)
 {
     struct opc_call *call = opc_table_call(o, m->call);
     if (call == NULL || m->device.v > o->devices_n || m->icr_call_key == 0) {
         return ERR_INVALID;
     }
+
     struct opc_agent *a = opc_agent_on(o, m->device);
     bool wraps = m->state == LEG_ENDED;
     if (wraps && (a == NULL || a->wrapping != 0 || m->disposition == 0)) {
         return ERR_INVALID;
     }
+
+    /* Adding a leg changes these two fields of the call, but they were imported already. */
     uint32_t made = call->legs_made;
     int64_t linger = call->linger_us;
     struct opc_leg *leg = opc_table_add_leg(o, call, m->device);
@@ -277,6 +293,7 @@ static enum err take_leg(struct opc *o, const struct msg_private_leg *m)
     }
     call->legs_made = made;
     call->linger_us = linger;
+
     leg->agent = m->agent;
     leg->icr_call_key = m->icr_call_key;
     leg->leg = m->leg;
@@ -301,6 +318,7 @@ static enum err take_leg(struct opc *o, const struct msg_private_leg *m)
     memcpy(leg->from, m->from, sizeof leg->from);
     memcpy(leg->to, m->to, sizeof leg->to);
     memcpy(leg->text, m->text, sizeof leg->text);
+
     if (wraps) {
         opc_table_end_leg(o, leg);
         a->wrapping = opc_table_place(o, leg);
@@ -310,7 +328,7 @@ static enum err take_leg(struct opc *o, const struct msg_private_leg *m)
     return ERR_OK;
 }
 
-/* What came is a state that an OPC can be in: every call has a leg, or is on its way to one. */
+/* Whether the imported state is possible: every call has a leg, or is being redirected to one. */
 static bool coherent(const struct opc *o)
 {
     for (uint32_t i = 1; i <= o->calls_max; i++) {
@@ -328,6 +346,7 @@ enum err opc_state_import_leg(struct opc *o, const struct msg_private_leg *m)
         if (!coherent(o)) {
             return ERR_INVALID;
         }
+
         o->seq = m->seq;
         o->last_icr_call_key = m->icr_call_key;
         o->epoch = m->segment;
@@ -336,5 +355,9 @@ enum err opc_state_import_leg(struct opc *o, const struct msg_private_leg *m)
         o->deadline_us = m->end_us;
         return ERR_OK;
     }
-    return device_id_some(m->device) ? take_leg(o, m) : take_call(o, m);
+
+    if (device_id_some(m->device)) {
+        return import_leg(o, m);
+    }
+    return import_call(o, m);
 }

@@ -1,5 +1,6 @@
 #include "node/role/pg/outbox.h"
 
+#include "node/base/minmax.h"
 #include "proto/record.h"
 
 #include <stddef.h>
@@ -31,6 +32,7 @@ static void keep(struct outbox *r, const struct msg *msg, uint64_t number, uint6
     e->number = number;
     e->ticket = ticket;
     e->kind = msg->kind;
+
     if (msg->kind == MSG_RECORD_TCD) {
         e->tcd = msg->record_tcd;
     } else if (msg->kind == MSG_RECORD_LOGOUT) {
@@ -38,6 +40,7 @@ static void keep(struct outbox *r, const struct msg *msg, uint64_t number, uint6
     } else {
         e->state = msg->record_state;
     }
+
     r->head++;
 }
 
@@ -54,20 +57,16 @@ void outbox_restore(struct outbox *r, const struct msg *msg)
     if (!record_is(msg->kind) || r->head - r->first == OUTBOX_MAX) {
         return;
     }
+
     uint64_t number = record_outbox(msg);
     keep(r, msg, number, 0);
     r->stored = r->head;
-    if (number > r->last) {
-        r->last = number;
-    }
+    r->last = max(r->last, number);
 }
 
 void outbox_start(struct outbox *r, struct incarnation incarnation)
 {
-    uint64_t base = incarnation.v << 32;
-    if (r->last < base) {
-        r->last = base;
-    }
+    r->last = max(r->last, incarnation.v << 32);
 }
 
 static void send_more(struct outbox *r)
@@ -75,9 +74,9 @@ static void send_more(struct outbox *r)
     if (!proc_id_some(r->controller)) {
         return;
     }
-    if (r->sent < r->first) {
-        r->sent = r->first;
-    }
+
+    r->sent = max(r->sent, r->first);
+
     while (r->sent < r->stored && r->sent - r->first < OUTBOX_WINDOW) {
         const struct outbox_entry *e = at(r, r->sent);
         struct msg out;
@@ -91,6 +90,7 @@ static void send_more(struct outbox *r)
         } else {
             out.record_state = e->state;
         }
+
         world_send(r->world, LINK_CONTROLLER, r->controller, &out);
         r->sent++;
     }
@@ -104,6 +104,7 @@ void outbox_add(struct outbox *r, struct msg *msg)
         drop(r, msg);
         return;
     }
+
     uint64_t number = ++r->last;
     *number_in(msg) = number;
     uint64_t ticket = r->world->store(r->world->context, msg);
@@ -115,6 +116,7 @@ void outbox_stored(struct outbox *r, uint64_t ticket)
     while (r->stored < r->head && at(r, r->stored)->ticket <= ticket) {
         r->stored++;
     }
+
     send_more(r);
 }
 
@@ -131,9 +133,11 @@ void outbox_ack(struct outbox *r, uint64_t number)
     while (r->first < r->stored && at(r, r->first)->number <= number) {
         r->first++;
     }
+
     if (r->first != before) {
         r->world->trim(r->world->context, at(r, r->first - 1)->number);
     }
+
     send_more(r);
 }
 

@@ -12,7 +12,7 @@
 #include "proto/world.h"
 
 #define OUTBOX_MAX        65536 /* a power of two */
-#define OUTBOX_STATES_MAX 49152 /* from here on no agent states */
+#define OUTBOX_STATES_MAX 49152 /* agent states are dropped from this fill level on */
 #define OUTBOX_WINDOW     512
 
 struct outbox_entry {
@@ -28,9 +28,9 @@ struct outbox_entry {
 /* About 16 MiB; the caller provides the storage. */
 struct outbox {
     const struct world *world;
-    uint64_t last;   /* the last number given */
-    uint64_t head;   /* entries first .. head - 1 are there, by count */
-    uint64_t first;  /* not acknowledged */
+    uint64_t last;   /* the last record number assigned */
+    uint64_t head;   /* count of entries ever added; the ring holds first .. head - 1 */
+    uint64_t first;  /* the oldest unacknowledged entry */
     uint64_t stored; /* entries before this one are durable */
     uint64_t sent;   /* entries before this one were sent */
     uint64_t dropped;

@@ -22,7 +22,7 @@ static uint32_t controllers_of(const struct topology *t)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        n += t->procs[i].kind == PROC_ICM ? 1 : 0;
+        n += t->procs[i].kind == PROC_ICM;
     }
     return n;
 }
@@ -34,6 +34,7 @@ enum err pg_init(struct pg *pg, const struct topology *topology, struct proc_id 
     if (proc == NULL || proc->kind != PROC_PG) {
         return ERR_INVALID;
     }
+
     memset(pg, 0, offsetof(struct pg, desktop));
     standby_rows_clear(&pg->late);
     pg->topology = topology;
@@ -43,6 +44,7 @@ enum err pg_init(struct pg *pg, const struct topology *topology, struct proc_id 
     pg->duplexed = controllers_of(topology) > 1;
     pg->asleep_since = INSTANT_NEVER;
     pg->held_n = 0;
+
     duplex_init(&pg->duplex, topology, self, world);
     struct opc_sink sink = {.context = pg, .output = pg_out_sink};
     opc_init(&pg->opc, topology, pg->duplex.pair, &sink);
@@ -62,10 +64,12 @@ void pg_restore(struct pg *pg, const struct msg *msg)
     outbox_restore(&pg->outbox, msg);
 }
 
-/* The clock of everything below. A side that slept for too long may not act on what it hears now
- * before it knows whether it was replaced. A standby may have been dropped by its peer meanwhile:
- * what it has of the peer's state is as old as that, and cutting it would write rows of calls that
- * are long over. It asks for it again, if there is still somebody to ask. */
+/* Called first for every input: update the clock, and detect that the process slept.
+ *
+ * An acting side that slept must hold its inputs until it knows whether it was replaced. A standby
+ * that slept may have been dropped by its peer, so its copy of the state is stale; cutting those
+ * calls would write rows for calls that ended long ago. It requests the state again at the next
+ * status. */
 static void enter(struct pg *pg, struct instant now)
 {
     struct instant last = pg->now;
@@ -73,11 +77,12 @@ static void enter(struct pg *pg, struct instant now)
     if (instant_since(now, last).us < duplex_sleep_max(&pg->duplex).us || pg->duplex.unsure) {
         return;
     }
+
     duplex_slept(&pg->duplex);
     if (pg->duplex.unsure) {
         pg->asleep_since = last;
     } else if (pg->duplex.peer_up && !duplex_acts(&pg->duplex)) {
-        pg_inputs_no_state(pg);
+        pg_inputs_drop_sync(pg);
     }
 }
 
@@ -87,42 +92,45 @@ static void send_status(struct pg *pg)
     if (!pg->duplex.peer_up) {
         return;
     }
+
     struct msg out;
     out.kind = MSG_PRIVATE_STATUS;
     out.correlation = 0;
-    out.private_status = (struct msg_private_status){
-        .active = duplex_acts(&pg->duplex),
-        .epoch = duplex_acts(&pg->duplex) ? pg->duplex.epoch : pg->duplex.highest,
-        .provider_up = pg->pim.in_service,
-        .controller_up = proc_id_some(pg->controller),
-        .monitors = pg->pim.confirmed,
-        .input_seq = pg->opc.seq,
-        .weight = pim_weight(&pg->pim)};
+    out.private_status = (struct msg_private_status){.active = duplex_acts(&pg->duplex),
+                                                     .epoch = duplex_epoch(&pg->duplex),
+                                                     .provider_up = pg->pim.in_service,
+                                                     .controller_up = proc_id_some(pg->controller),
+                                                     .monitors = pg->pim.confirmed,
+                                                     .input_seq = pg->opc.seq,
+                                                     .weight = pim_weight(&pg->pim)};
     world_send(pg->world, LINK_PRIVATE, pg->peer, &out);
 }
 
-/* The rows of everything that the peer had in view; it will not write them any more. */
+/* If the peer was lost while active, write the rows of its calls, since it no longer will. */
 static void cut_for_peer(struct pg *pg)
 {
     if (!pg->duplex.peer_lost) {
         return;
     }
+
     pg->duplex.peer_lost = false;
     if (pg->sync == PG_SYNC_DONE) {
-        pg_out_late(pg);
+        pg_out_standby_rows(pg);
         pg_inputs_cut(pg, REASON_PEER_LOST);
     }
-    pg_inputs_no_state(pg);
+    pg_inputs_drop_sync(pg);
 }
 
 static void begin(struct pg *pg)
 {
     cut_for_peer(pg);
-    pg_inputs_no_state(pg);
-    opc_forget_calls(&pg->opc); /* what is left is older than what its peer did with it */
+    pg_inputs_drop_sync(pg);
+    opc_forget_calls(&pg->opc); /* stale: the peer has handled these calls since */
     pg->peer_synced = false;
+
     struct msg_private_input in = {.kind = OPC_INPUT_ACTIVATED, .id = pg->duplex.epoch};
     pg_inputs_apply(pg, &in);
+
     pim_monitor_all(&pg->pim);
     send_status(pg);
 }
@@ -134,8 +142,9 @@ static void activate(struct pg *pg)
                           .value = pg->duplex.epoch,
                           .value2 = pg->pim.confirmed};
     world_trace(pg->world, &event);
+
     send_status(pg);
-    pg_out_tell_all(pg);
+    pg_out_resend_all(pg);
 }
 
 static void give_up(struct pg *pg)
@@ -144,6 +153,7 @@ static void give_up(struct pg *pg)
     struct event event = {
         .kind = EVENT_PG_STANDBY, .epoch = pg->duplex.epoch, .reason = pg->duplex.why};
     world_trace(pg->world, &event);
+
     struct msg out;
     out.kind = MSG_PRIVATE_GIVE_UP;
     out.correlation = 0;
@@ -152,17 +162,20 @@ static void give_up(struct pg *pg)
     if (pg->duplex.peer_up) {
         world_send(pg->world, LINK_PRIVATE, pg->peer, &out);
     }
+
     desktop_close_all(&pg->desktop, REASON_NOT_ACTIVE);
     pim_close(&pg->pim);
     duplex_provider_closed(&pg->duplex);
     send_status(pg);
+
     pg->peer_synced = false;
     pg->sync = PG_SYNC_NONE;
 }
 
+/* Carry out the actions of the duplex state machine until it has none left. */
 static void settle(struct pg *pg)
 {
-    for (int i = 0; i < 8; i++) { /* standby, asking, granted, begun, active: fewer than that */
+    for (int i = 0; i < 8; i++) { /* more steps than from STANDBY to ACTIVE */
         switch (duplex_step(&pg->duplex, pg->now, pg->pim.state == PIM_OPEN,
                             pim_all_confirmed(&pg->pim))) {
         case DUPLEX_NOTHING:
@@ -180,16 +193,18 @@ static void settle(struct pg *pg)
     }
 }
 
-static void provider_news(struct pg *pg, enum pim_news news)
+static void on_provider_change(struct pg *pg, enum pim_change change)
 {
-    if (news == PIM_NOTHING) {
+    if (change == PIM_NOTHING) {
         return;
     }
-    duplex_provider(&pg->duplex, pg->now, news == PIM_UP, pg->pim.lost);
+
+    duplex_provider(&pg->duplex, pg->now, change == PIM_UP, pg->pim.lost);
     duplex_weight(&pg->duplex, pim_weight(&pg->pim));
-    if (news == PIM_LOST && !duplex_acts(&pg->duplex)) {
-        pim_close(&pg->pim); /* an acting side gives up first, and closes then */
+    if (change == PIM_LOST && !duplex_acts(&pg->duplex)) {
+        pim_close(&pg->pim); /* an acting side closes it in give_up() */
     }
+
     settle(pg);
     send_status(pg);
 }
@@ -222,12 +237,13 @@ void pg_stop(struct pg *pg, struct instant now)
 static void cti_event(struct pg *pg, const struct msg_cti_event *m)
 {
     bool next = false;
-    enum pim_news news = pim_event(&pg->pim, pg->now, m, &next);
+    enum pim_change change = pim_event(&pg->pim, pg->now, m, &next);
     if (next && duplex_acts(&pg->duplex)) {
         struct msg_private_input in = {.kind = OPC_INPUT_DEVICE_EVENT, .event = m->event};
         pg_inputs_apply(pg, &in);
     }
-    provider_news(pg, news);
+
+    on_provider_change(pg, change);
 }
 
 static void confirmed(struct pg *pg, const struct msg_monitor_confirmed *m)
@@ -235,6 +251,7 @@ static void confirmed(struct pg *pg, const struct msg_monitor_confirmed *m)
     if (!duplex_acts(&pg->duplex) || !pim_confirmed(&pg->pim, m)) {
         return;
     }
+
     struct msg_private_input in = {.kind = OPC_INPUT_MONITORED,
                                    .in_service = m->in_service,
                                    .event = {.device = m->device, .epoch = m->epoch}};
@@ -248,6 +265,7 @@ static void cti_result(struct pg *pg, const struct msg_cti_result *m)
     if (!pim_result(&pg->pim, m, &request) || !duplex_acts(&pg->duplex)) {
         return;
     }
+
     if (request.agent != 0) {
         desktop_control_result(&pg->desktop, request.agent - 1, request.call, request.key,
                                (enum reason)m->reason);
@@ -265,9 +283,9 @@ static void jtapi_message(struct pg *pg, struct proc_id peer, const struct msg *
     if (!proc_id_eq(peer, pg->pim.manager)) {
         pg_out_reject(pg, peer, REASON_BAD_REQUEST, "not our CTI Manager");
     } else if (msg->kind == MSG_PROVIDER_OPENED) {
-        provider_news(pg, pim_opened(&pg->pim, pg->now, &msg->provider_opened));
+        on_provider_change(pg, pim_opened(&pg->pim, pg->now, &msg->provider_opened));
     } else if (msg->kind == MSG_PROVIDER_STATE) {
-        provider_news(pg, pim_service(&pg->pim, &msg->provider_state));
+        on_provider_change(pg, pim_service(&pg->pim, &msg->provider_state));
     } else if (msg->kind == MSG_PROVIDER_REACH) {
         pim_reach(&pg->pim, &msg->provider_reach);
         duplex_weight(&pg->duplex, pim_weight(&pg->pim));
@@ -299,18 +317,20 @@ static void route_answer(struct pg *pg, const struct msg_route_answer *m)
     pg_inputs_apply(pg, &in);
 }
 
-/* Speak to one controller: the present one as long as its path is open, else the first that is. */
+/* Keep the current controller side while its path is open; else take the first open one. */
 static void choose_controller(struct pg *pg)
 {
     if (proc_id_some(pg->controller) && pg->controllers[pg->controller.v]) {
         return;
     }
+
     struct proc_id chosen = {0};
     for (uint16_t v = 1; v <= pg->topology->procs_n && !proc_id_some(chosen); v++) {
         if (pg->controllers[v]) {
             chosen.v = v;
         }
     }
+
     pg->controller = chosen;
     duplex_controller(&pg->duplex, pg->now, chosen);
     outbox_controller(&pg->outbox, chosen);
@@ -322,7 +342,7 @@ static void set_path(struct pg *pg, struct proc_id controller, bool open)
 {
     pg->controllers[controller.v] = open;
     if (open && proc_id_eq(controller, pg->controller)) {
-        pg->controller.v = 0; /* a new session without news of the end of the old one */
+        pg->controller.v = 0; /* a new session without link_down: choose again to resend */
     }
     choose_controller(pg);
 }
@@ -336,15 +356,17 @@ static void controller_message(struct pg *pg, struct proc_id peer, const struct 
     } else if (msg->kind == MSG_PG_GRANT && msg->pg_grant.epoch > EPOCH_MAX) {
         pg_out_reject(pg, peer, REASON_BAD_REQUEST, "an epoch that cannot be");
     } else if (msg->kind == MSG_PG_GRANT) {
-        bool again = pg->duplex.state == DUPLEX_ACTIVE && !pg->duplex.told;
+        /* The first answer on a new path: this controller side may lack our agents and calls. */
+        bool first_answer = pg->duplex.state == DUPLEX_ACTIVE && !pg->duplex.answered;
         bool unsure = pg->duplex.unsure;
         duplex_grant(&pg->duplex, pg->now, &msg->pg_grant);
         if (unsure && !pg->duplex.unsure) {
             pg_inputs_release(pg);
         }
+
         settle(pg);
-        if (again && pg->duplex.state == DUPLEX_ACTIVE) {
-            pg_out_tell_all(pg);
+        if (first_answer && pg->duplex.state == DUPLEX_ACTIVE) {
+            pg_out_resend_all(pg);
         }
     } else if (msg->kind == MSG_ROUTE_ANSWER) {
         if (pg->duplex.state == DUPLEX_ACTIVE) {
@@ -357,7 +379,7 @@ static void controller_message(struct pg *pg, struct proc_id peer, const struct 
     }
 }
 
-/* The agent has a call that this side found when it took over. */
+/* Whether the agent has a live call that began before this side took over. */
 static bool has_found_call(const struct pg *pg, const struct opc_agent *a)
 {
     for (uint32_t i = 1; i <= pg->opc.legs_max; i++) {
@@ -370,12 +392,13 @@ static bool has_found_call(const struct pg *pg, const struct opc_agent *a)
     return false;
 }
 
-/* A third party's key on the agent's own phone. */
+/* Third-party call control: the desktop presses a key on the agent's own phone. */
 static void control(struct pg *pg, const struct msg_desktop_control *m)
 {
     uint32_t place = opc_place(&pg->opc, m->agent);
     ASSERT(place != 0);
     const struct opc_agent *a = &pg->opc.agents[place - 1];
+
     struct pim_request request = {.call = m->call, .agent = place, .key = (enum key)m->key};
     enum reason reason = REASON_NONE;
     if (a->state == AGENT_STATE_LOGGED_OFF) {
@@ -384,8 +407,13 @@ static void control(struct pg *pg, const struct msg_desktop_control *m)
         reason = REASON_UNTIL_CLEAR;
     } else {
         enum err err = pim_ask(&pg->pim, &request, a->info.device, m->number);
-        reason = err == ERR_OK ? REASON_NONE : err == ERR_FULL ? REASON_FULL : REASON_PROVIDER_LOST;
+        if (err == ERR_FULL) {
+            reason = REASON_FULL;
+        } else if (err != ERR_OK) {
+            reason = REASON_PROVIDER_LOST;
+        }
     }
+
     if (reason != REASON_NONE) {
         desktop_control_result(&pg->desktop, place - 1, m->call, (enum key)m->key, reason);
     }
@@ -396,6 +424,7 @@ static void wrapup(struct pg *pg, const struct msg_desktop_wrapup *m)
     struct event event = {.kind = EVENT_WRAPUP_ENTERED, .call = m->call, .value = m->agent.v};
     snprintf(event.text, sizeof event.text, "%s", m->text);
     world_trace(pg->world, &event);
+
     struct msg_private_input in = {
         .kind = OPC_INPUT_WRAPUP, .agent = m->agent, .event = {.call = m->call}};
     memcpy(in.text, m->text, sizeof in.text);
@@ -432,38 +461,46 @@ static void desktop_message(struct pg *pg, struct proc_id peer, const struct msg
 
 static void peer_status(struct pg *pg, const struct msg_private_status *m)
 {
-    bool same = m->active && m->epoch == pg->duplex.peer_epoch;
-    if (pg->duplex.peer_lost && same) {
-        pg->duplex.peer_lost = false; /* only the private link was gone, and inputs with it */
+    bool same_epoch = m->active && m->epoch == pg->duplex.peer_epoch;
+    if (pg->duplex.peer_lost && same_epoch) {
+        /* Only the private link was down, but inputs were missed: fetch the state again. */
+        pg->duplex.peer_lost = false;
         pg->sync = PG_SYNC_NONE;
     } else if (pg->duplex.peer_lost && m->epoch >= pg->duplex.peer_epoch) {
         cut_for_peer(pg);
     }
+
     duplex_peer_status(&pg->duplex, pg->now, m);
     if (m->active) {
-        standby_rows_heard(&pg->late, pg->now);
+        standby_rows_expire(&pg->late, pg->now);
     }
+
     if (!m->active && !pg->duplex.peer_lost) {
-        pg_inputs_no_state(pg); /* it orders nothing any more, and will not go on where it was */
+        pg_inputs_drop_sync(pg); /* the peer has stopped ordering inputs, so our copy is void */
     } else if (m->active && !duplex_acts(&pg->duplex) && pg->sync == PG_SYNC_NONE) {
         pg_inputs_ask_state(pg);
     }
+
     settle(pg);
 }
 
-/* 0: the message tells none. */
-static uint32_t epoch_told(const struct msg *msg)
+/* The epoch in a message from the peer; 0 if the message has none. */
+static uint32_t epoch_of(const struct msg *msg)
 {
-    return msg->kind == MSG_PRIVATE_STATUS    ? msg->private_status.epoch
-           : msg->kind == MSG_PRIVATE_GIVE_UP ? msg->private_give_up.epoch
-                                              : 0;
+    if (msg->kind == MSG_PRIVATE_STATUS) {
+        return msg->private_status.epoch;
+    }
+    if (msg->kind == MSG_PRIVATE_GIVE_UP) {
+        return msg->private_give_up.epoch;
+    }
+    return 0;
 }
 
 static void private_message(struct pg *pg, struct proc_id peer, const struct msg *msg)
 {
     if (!proc_id_eq(peer, pg->peer)) {
         pg_out_reject(pg, peer, REASON_BAD_REQUEST, "not the other side");
-    } else if (!epoch_plausible(pg->duplex.highest, epoch_told(msg))) {
+    } else if (!epoch_plausible(pg->duplex.highest, epoch_of(msg))) {
         pg_out_reject(pg, peer, REASON_BAD_REQUEST, "an epoch that cannot be");
     } else if (msg->kind == MSG_PRIVATE_STATUS) {
         peer_status(pg, &msg->private_status);
@@ -502,7 +539,7 @@ void pg_link_up(struct pg *pg, struct instant now, enum link link, struct proc_i
         duplex_peer_link(&pg->duplex, now, true);
         send_status(pg);
     } else if (link == LINK_CONTROLLER && peer.v >= 1 && peer.v <= PROCS_MAX) {
-        set_path(pg, peer, !pg->duplexed); /* which of two sides serve is told */
+        set_path(pg, peer, !pg->duplexed); /* a duplexed controller opens the path with pg_path */
     }
 }
 
@@ -517,7 +554,7 @@ void pg_link_down(struct pg *pg, struct instant now, enum link link, struct proc
         pg->peer_synced = false;
         duplex_peer_link(&pg->duplex, now, false);
         if (!pg->duplex.peer_lost || pg->sync != PG_SYNC_DONE) {
-            pg_inputs_no_state(pg);
+            pg_inputs_drop_sync(pg);
         }
         settle(pg);
     } else if (link == LINK_CONTROLLER && peer.v >= 1 && peer.v <= PROCS_MAX) {
@@ -533,8 +570,8 @@ void pg_stored(struct pg *pg, struct instant now, uint64_t ticket)
     outbox_stored(&pg->outbox, ticket);
 }
 
-/* Time passes for the OPC of the side that orders its inputs, and knows that it does. */
-static bool ticks(const struct pg *pg)
+/* Whether this side runs the OPC's timers: only an acting side that is not unsure does. */
+static bool runs_timers(const struct pg *pg)
 {
     return duplex_acts(&pg->duplex) && !pg->duplex.unsure;
 }
@@ -544,9 +581,10 @@ struct instant pg_deadline(const struct pg *pg)
     struct instant next = pim_deadline(&pg->pim);
     next = instant_min(next, duplex_deadline(&pg->duplex));
     if (pg->duplex.peer_up || pg->duplex.state != DUPLEX_STANDBY) {
-        next = instant_min(next, pg->status_at); /* or the side would not notice that it slept */
+        /* Wake up at each heartbeat, so that enter() can tell a long pause from idleness. */
+        next = instant_min(next, pg->status_at);
     }
-    if (opc_deadline(&pg->opc) != 0 && ticks(pg)) {
+    if (opc_deadline(&pg->opc) != 0 && runs_timers(pg)) {
         next = instant_min(next, (struct instant){opc_deadline(&pg->opc) - pg->clock_us});
     }
     return next;
@@ -555,13 +593,15 @@ struct instant pg_deadline(const struct pg *pg)
 void pg_tick(struct pg *pg, struct instant now)
 {
     enter(pg, now);
-    provider_news(pg, pim_tick(&pg->pim, now));
+    on_provider_change(pg, pim_tick(&pg->pim, now));
     settle(pg);
-    if (opc_deadline(&pg->opc) != 0 && ticks(pg) &&
+
+    if (opc_deadline(&pg->opc) != 0 && runs_timers(pg) &&
         opc_deadline(&pg->opc) <= now.us + pg->clock_us) {
         struct msg_private_input in = {.kind = OPC_INPUT_TICK};
         pg_inputs_apply(pg, &in);
     }
+
     if (instant_reached(now, pg->status_at)) {
         send_status(pg);
     }
@@ -571,7 +611,7 @@ void pg_status(const struct pg *pg, struct msg_op_pg_status *ret_status)
 {
     *ret_status = (struct msg_op_pg_status){
         .active = pg->duplex.state == DUPLEX_ACTIVE,
-        .epoch = duplex_acts(&pg->duplex) ? pg->duplex.epoch : pg->duplex.highest,
+        .epoch = duplex_epoch(&pg->duplex),
         .provider_up = pg->pim.in_service,
         .controller_up = proc_id_some(pg->controller),
         .peer_up = pg->duplex.peer_up,
@@ -580,6 +620,7 @@ void pg_status(const struct pg *pg, struct msg_op_pg_status *ret_status)
         .calls = pg->opc.calls_n,
         .outbox = outbox_waiting(&pg->outbox),
     };
+
     for (uint32_t i = 0; i < pg->opc.agents_n; i++) {
         ret_status->agents_logged_in += pg->opc.agents[i].state != AGENT_STATE_LOGGED_OFF;
         ret_status->agents_ready += pg->opc.agents[i].state == AGENT_STATE_READY;

@@ -5,10 +5,10 @@
  *   CONTROLLER ──────────┘      │                  ├── DESKTOP: states, results
  *                               └── PRIVATE        └── outbox: rows, logouts, states
  *
- * The side that acts (MONITORING, ACTIVE) orders the inputs and sends each to the other, whose OPC
- * applies the same; only the acting side's outputs count, and the rows of PROVIDER_LOST, which both
- * sides may write: their keys are the same and the first one wins. The standby also writes the rows
- * that the acting side wrote just before it was lost (standby_rows).
+ * The acting side (MONITORING or ACTIVE) numbers the inputs and sends each to its peer, whose OPC
+ * applies it too. Only the acting side's outputs take effect, with two exceptions: both sides may
+ * write the rows caused by PROVIDER_LOST, and the standby writes the acting side's last rows when
+ * that side is lost (standby_rows). Both sides give a row the same key, and the first one wins.
  *
  * Source: docs/protocol/jtapi.md, docs/protocol/private.md, docs/protocol/call-records.md. */
 #ifndef NODE_ROLE_PG_PG_H
@@ -21,10 +21,10 @@
 #include "node/role/pg/pim.h"
 #include "node/role/pg/standby_rows.h"
 
-#define PG_ACK_INPUTS 32   /* the standby acknowledges after so many */
-#define PG_HELD_MAX   4096 /* inputs that wait for the controller's answer */
+#define PG_ACK_INPUTS 32   /* the standby acknowledges after this many inputs */
+#define PG_HELD_MAX   4096 /* inputs that can be held while the side is unsure */
 
-/* What the standby knows of the acting side's state. */
+/* Progress of the state transfer from the acting side to the standby. */
 enum pg_sync { PG_SYNC_NONE, PG_SYNC_ASKED, PG_SYNC_TAKING, PG_SYNC_DONE };
 
 /* About 23 MiB, most of it never touched; the caller provides the storage. */
@@ -34,27 +34,27 @@ struct pg {
     const struct world *world;
     int64_t wall_offset_us;          /* wall clock minus the driver's clock */
     struct proc_id peer;             /* the other side; none: simplex */
-    bool duplexed;                   /* the controller has two sides, and says which path is open */
-    bool controllers[PROCS_MAX + 1]; /* to whom a path is open */
+    bool duplexed;                   /* the controller has two sides; pg_path opens a path */
+    bool controllers[PROCS_MAX + 1]; /* by process id: the path to it is open */
     struct proc_id controller;       /* the controller side in use */
     struct instant now;
     int64_t clock_us; /* OPC's time minus the driver's clock */
-    bool peer_synced; /* the peer has our state: it gets every input */
+    bool peer_synced; /* the peer has our state, so we send it every input */
     uint64_t peer_acked;
     enum pg_sync sync;
     uint32_t inputs_since_ack;
     struct instant status_at;
-    struct instant asleep_since; /* when an unsure side was last awake; NEVER: it is sure */
-    bool cutting;                /* a PROVIDER_LOST is applied */
+    struct instant asleep_since; /* when an unsure side last ran; NEVER: it is not unsure */
+    bool cutting;                /* a PROVIDER_LOST input is being applied */
     uint64_t inputs, rejected;
     struct duplex duplex;
     struct desktop desktop;
     struct pim pim;
     struct opc opc;
     struct outbox outbox;
-    struct standby_rows late; /* of the acting peer */
+    struct standby_rows late; /* recent rows of the acting peer */
     uint32_t held_n;
-    struct msg_private_input held[PG_HELD_MAX]; /* while the side is unsure */
+    struct msg_private_input held[PG_HELD_MAX]; /* inputs received while the side is unsure */
 };
 
 /* `topology` and `world` must outlive it.
@@ -71,7 +71,7 @@ void pg_start(struct pg *pg, struct instant now, struct incarnation incarnation,
               int64_t wall_offset_us);
 /* The wall clock stepped. */
 void pg_wall(struct pg *pg, int64_t wall_offset_us);
-/* Polite end: the peer takes over at once. */
+/* Orderly shutdown: give up, so that the peer takes over at once. */
 void pg_stop(struct pg *pg, struct instant now);
 /* Messages on JTAPI, PRIVATE, CONTROLLER, DESKTOP. */
 void pg_message(struct pg *pg, struct instant now, enum link link, struct proc_id peer,
@@ -84,8 +84,7 @@ struct instant pg_deadline(const struct pg *pg);
 void pg_tick(struct pg *pg, struct instant now);
 
 void pg_status(const struct pg *pg, struct msg_op_pg_status *ret_status);
-/* A page of agents whose id is above `after` (pg_list.c). The id of the question is the caller's.
- */
+/* One page of the agents whose id is above `after`. The caller fills in the request id. */
 void pg_list_agents(const struct pg *pg, uint32_t after, struct msg_op_agents *ret_rows);
 /* A page of live legs; `after` is how many the requester already has. */
 void pg_list_calls(const struct pg *pg, uint32_t after, struct msg_op_calls *ret_rows);

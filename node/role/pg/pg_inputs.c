@@ -1,13 +1,15 @@
 #include "node/role/pg/pg_inputs.h"
 
+#include "node/base/minmax.h"
 #include "node/role/pg/pg_out.h"
 
 static void order(struct pg *pg, struct instant now, struct msg_private_input *in)
 {
     int64_t at_us = now.us + pg->clock_us;
     in->seq = pg->opc.seq + 1;
-    in->at_us = at_us > pg->opc.at_us ? at_us : pg->opc.at_us;
+    in->at_us = max(at_us, pg->opc.at_us);
     pg->inputs++;
+
     if (pg->peer_synced) {
         struct msg out;
         out.kind = MSG_PRIVATE_INPUT;
@@ -15,6 +17,7 @@ static void order(struct pg *pg, struct instant now, struct msg_private_input *i
         out.private_input = *in;
         world_send(pg->world, LINK_PRIVATE, pg->peer, &out);
     }
+
     pg->cutting = in->kind == OPC_INPUT_PROVIDER_LOST;
     opc_input(&pg->opc, in);
     pg->cutting = false;
@@ -36,6 +39,7 @@ void pg_inputs_cut(struct pg *pg, enum reason reason)
 {
     bool slept = pg->asleep_since.us != INSTANT_NEVER.us;
     struct msg_private_input in = {.kind = OPC_INPUT_PROVIDER_LOST, .reason = reason};
+
     pg->held_n = 0;
     order(pg, slept ? pg->asleep_since : pg->now, &in);
     pg->asleep_since = INSTANT_NEVER;
@@ -45,6 +49,7 @@ void pg_inputs_release(struct pg *pg)
 {
     ASSERT(!pg->duplex.unsure);
     pg->asleep_since = INSTANT_NEVER;
+
     uint32_t held_n = pg->held_n;
     pg->held_n = 0;
     for (uint32_t i = 0; i < held_n; i++) {
@@ -62,7 +67,7 @@ void pg_inputs_ask_state(struct pg *pg)
     pg->sync = PG_SYNC_ASKED;
 }
 
-void pg_inputs_no_state(struct pg *pg)
+void pg_inputs_drop_sync(struct pg *pg)
 {
     if (pg->sync == PG_SYNC_TAKING) {
         opc_clear(&pg->opc);
@@ -71,7 +76,7 @@ void pg_inputs_no_state(struct pg *pg)
     pg->sync = PG_SYNC_NONE;
 }
 
-static void from_peer(struct pg *pg, const struct msg_private_input *m)
+static void apply_peer_input(struct pg *pg, const struct msg_private_input *m)
 {
     if (duplex_acts(&pg->duplex) || pg->sync != PG_SYNC_DONE) {
         return;
@@ -81,11 +86,13 @@ static void from_peer(struct pg *pg, const struct msg_private_input *m)
         pg_inputs_ask_state(pg);
         return;
     }
+
     pg->clock_us = m->at_us - pg->now.us;
     pg->cutting = m->kind == OPC_INPUT_PROVIDER_LOST;
     pg->inputs++;
     opc_input(&pg->opc, m);
     pg->cutting = false;
+
     if (++pg->inputs_since_ack >= PG_ACK_INPUTS) {
         struct msg out;
         out.kind = MSG_PRIVATE_INPUT_ACK;
@@ -96,27 +103,28 @@ static void from_peer(struct pg *pg, const struct msg_private_input *m)
     }
 }
 
-static void give_one(void *context, const struct msg *msg)
+static void send_to_peer(void *context, const struct msg *msg)
 {
     const struct pg *pg = context;
     world_send(pg->world, LINK_PRIVATE, pg->peer, msg);
 }
 
-static void give_state(struct pg *pg)
+static void send_state(struct pg *pg)
 {
     if (duplex_acts(&pg->duplex)) {
-        opc_state_export(&pg->opc, pg, give_one);
+        opc_state_export(&pg->opc, pg, send_to_peer);
         pg->peer_synced = true;
     }
 }
 
-/* The first message of a transfer: what was here is older. */
-static bool taking(struct pg *pg)
+/* Whether to accept a message of a state transfer. The first one clears the old state. */
+static bool accept_transfer(struct pg *pg)
 {
     if (duplex_acts(&pg->duplex) || pg->sync == PG_SYNC_NONE || pg->sync == PG_SYNC_DONE) {
         pg_out_reject(pg, pg->peer, REASON_BAD_STATE, "state that was not asked for");
         return false;
     }
+
     if (pg->sync == PG_SYNC_ASKED) {
         opc_clear(&pg->opc);
         pg->sync = PG_SYNC_TAKING;
@@ -124,11 +132,11 @@ static bool taking(struct pg *pg)
     return true;
 }
 
-static void took(struct pg *pg, enum err err, bool last)
+static void after_import(struct pg *pg, enum err err, bool last)
 {
     if (err != ERR_OK) {
         pg_out_reject(pg, pg->peer, REASON_BAD_REQUEST, err_text(err));
-        pg_inputs_no_state(pg); /* asked for again at the next status */
+        pg_inputs_drop_sync(pg); /* the state is requested again at the peer's next status */
     } else if (last) {
         pg->sync = PG_SYNC_DONE;
         pg->clock_us = pg->opc.at_us - pg->now.us;
@@ -141,18 +149,19 @@ static void took(struct pg *pg, enum err err, bool last)
 bool pg_inputs_private(struct pg *pg, const struct msg *msg)
 {
     if (msg->kind == MSG_PRIVATE_INPUT) {
-        from_peer(pg, &msg->private_input);
+        apply_peer_input(pg, &msg->private_input);
     } else if (msg->kind == MSG_PRIVATE_INPUT_ACK) {
         pg->peer_acked = msg->private_input_ack.seq;
     } else if (msg->kind == MSG_PRIVATE_STATE_REQUEST) {
-        give_state(pg);
+        send_state(pg);
     } else if (msg->kind == MSG_PRIVATE_AGENT) {
-        if (taking(pg)) {
-            took(pg, opc_state_import_agent(&pg->opc, &msg->private_agent), false);
+        if (accept_transfer(pg)) {
+            after_import(pg, opc_state_import_agent(&pg->opc, &msg->private_agent), false);
         }
     } else if (msg->kind == MSG_PRIVATE_LEG) {
-        if (taking(pg)) {
-            took(pg, opc_state_import_leg(&pg->opc, &msg->private_leg), msg->private_leg.last);
+        if (accept_transfer(pg)) {
+            after_import(pg, opc_state_import_leg(&pg->opc, &msg->private_leg),
+                         msg->private_leg.last);
         }
     } else {
         return false;

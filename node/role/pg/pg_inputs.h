@@ -1,24 +1,24 @@
-/* pg_inputs: the one order of the OPC's inputs: given here, held while this side is unsure of its
- * role, or taken from the side that acts. */
+/* pg_inputs: keeps the OPC's inputs in one order on both sides. The acting side numbers them, or
+ * holds them while it is unsure; the standby applies them as it receives them. */
 #ifndef NODE_ROLE_PG_PG_INPUTS_H
 #define NODE_ROLE_PG_PG_INPUTS_H
 
 #include "node/role/pg/pg.h"
 
-/* Order an input and apply it, here and at a peer that has our state. While the side is unsure,
- * inputs are held; if too many pile up, the side gives up. */
+/* Number an input, apply it, and send it to the peer if that has our state. While the side is
+ * unsure, inputs are held; if too many pile up, the side gives up. */
 void pg_inputs_apply(struct pg *pg, struct msg_private_input *in);
-/* Write the rows of all calls in view, because this side, or the peer that it replaces, has lost
- * sight of them. Held inputs are dropped; an unsure side knows nothing of the time after it fell
- * asleep. */
+/* Write the rows of all tracked calls, because this side, or the peer that it replaces, can no
+ * longer monitor them. Held inputs are dropped. For an unsure side, the calls end at the time when
+ * its pause began. */
 void pg_inputs_cut(struct pg *pg, enum reason reason);
-/* The controller has answered, either way: apply the held inputs. */
+/* The controller has confirmed the epoch of an unsure side: apply the held inputs. */
 void pg_inputs_release(struct pg *pg);
 
-/* Ask the side that acts for its state. */
+/* Request the whole state from the acting side. */
 void pg_inputs_ask_state(struct pg *pg);
 /* Abandon the state transfer and discard the partial state. */
-void pg_inputs_no_state(struct pg *pg);
+void pg_inputs_drop_sync(struct pg *pg);
 /* Handle INPUT, INPUT_ACK, STATE_REQUEST, AGENT or LEG from the other side. Returns false for any
  * other message. */
 bool pg_inputs_private(struct pg *pg, const struct msg *msg);

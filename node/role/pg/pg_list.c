@@ -12,11 +12,13 @@ void pg_list_agents(const struct pg *pg, uint32_t after, struct msg_op_agents *r
     const struct opc *o = &pg->opc;
     uint32_t n = 0;
     uint32_t i = 0;
+
     for (; i < o->agents_n && n < MAX_op_agent; i++) {
         const struct opc_agent *a = &o->agents[i];
         if (a->info.id.v <= after) {
             continue;
         }
+
         ret_rows->rows[n++] =
             (struct msg_op_agent){.agent = a->info.id,
                                   .state = a->state,
@@ -26,6 +28,7 @@ void pg_list_agents(const struct pg *pg, uint32_t after, struct msg_op_agents *r
                                   .reason_code = a->reason_code,
                                   .in_service = o->devices[a->info.device.v].in_service};
     }
+
     ret_rows->rows_n = n;
     ret_rows->last = i == o->agents_n;
 }
@@ -36,6 +39,7 @@ void pg_list_calls(const struct pg *pg, uint32_t after, struct msg_op_calls *ret
     uint32_t seen = 0;
     ret_rows->rows_n = 0;
     ret_rows->last = true;
+
     for (uint32_t i = 1; i <= o->legs_max; i++) {
         const struct opc_leg *leg = &o->legs[i];
         if (!call_id_some(leg->call) || leg->state == LEG_ENDED || ++seen <= after) {
@@ -45,6 +49,7 @@ void pg_list_calls(const struct pg *pg, uint32_t after, struct msg_op_calls *ret
             ret_rows->last = false;
             return;
         }
+
         struct msg_op_call *row = &ret_rows->rows[ret_rows->rows_n++];
         *row = (struct msg_op_call){.call = leg->call,
                                     .device = leg->device,

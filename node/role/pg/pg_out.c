@@ -61,9 +61,11 @@ static void request_route(struct pg *pg, struct call_id call, uint64_t request, 
         (struct msg_route_request){.epoch = pg->duplex.epoch, .request = request, .call = call};
     snprintf(out.route_request.dialled, sizeof out.route_request.dialled, "%s", dialled);
     snprintf(out.route_request.ani, sizeof out.route_request.ani, "%s", ani);
+
     struct event event = {.kind = EVENT_ROUTE_REQUESTED, .call = call, .epoch = pg->duplex.epoch};
     snprintf(event.text, sizeof event.text, "%s", dialled);
     world_trace(pg->world, &event);
+
     to_controller(pg, &out);
 }
 
@@ -77,7 +79,7 @@ static void cancel_route(struct pg *pg, const struct opc_output *o)
     to_controller(pg, &out);
 }
 
-void pg_out_tell_all(struct pg *pg)
+void pg_out_resend_all(struct pg *pg)
 {
     for (uint32_t i = 0; i < pg->opc.agents_n; i++) {
         update_agent(pg, &pg->opc.agents[i]);
@@ -100,10 +102,12 @@ static void agent_changed(struct pg *pg, const struct opc_output *o)
                           .value2 = a->state};
     snprintf(event.text, sizeof event.text, "%u", a->reason_code);
     world_trace(pg->world, &event);
+
     if (pg->duplex.state == DUPLEX_ACTIVE) {
         update_agent(pg, a);
     }
     desktop_agent(&pg->desktop, o->agent);
+
     struct msg out;
     out.kind = MSG_RECORD_STATE;
     out.correlation = 0;
@@ -129,6 +133,7 @@ static void logged_out(struct pg *pg, const struct opc_output *o)
                           .value = a->info.id.v,
                           .value2 = o->reason_code};
     world_trace(pg->world, &event);
+
     struct msg out;
     out.kind = MSG_RECORD_LOGOUT;
     out.correlation = 0;
@@ -147,16 +152,20 @@ static void write_row(struct pg *pg, const struct msg_record_tcd *row)
     out.kind = MSG_RECORD_TCD;
     out.correlation = row->call.v;
     out.record_tcd = *row;
+
     if (PLANTED(ROW_LOST) && row->icr_call_key % 8 == 0) {
         return;
     }
     outbox_add(&pg->outbox, &out);
     if (PLANTED(ROW_TWICE) || PLANTED(AMEND)) {
         struct msg again = out;
-        again.record_tcd.leg += PLANTED(ROW_TWICE) ? 64 : 0;
+        if (PLANTED(ROW_TWICE)) {
+            again.record_tcd.leg += 64;
+        }
         snprintf(again.record_tcd.wrapup, sizeof again.record_tcd.wrapup, "amended");
         outbox_add(&pg->outbox, &again);
     }
+
     struct event event = {.kind = EVENT_TCD_WRITTEN,
                           .call = row->call,
                           .device = row->device,
@@ -170,11 +179,13 @@ static void write_row(struct pg *pg, const struct msg_record_tcd *row)
     world_trace(pg->world, &event);
 }
 
-/* By the side that acts, and by both when what is in view is cut; else it is the peer's. */
-static void take_row(struct pg *pg, const struct opc_output *o)
+/* The acting side writes every row. The standby writes only the rows of cut calls, and keeps the
+ * others for a moment in case the acting side dies. */
+static void handle_row(struct pg *pg, const struct opc_output *o)
 {
     struct msg_record_tcd row = *o->tcd;
     row.wall_us = wall_us(pg);
+
     if (duplex_acts(&pg->duplex) || pg->cutting) {
         write_row(pg, &row);
     } else {
@@ -182,7 +193,7 @@ static void take_row(struct pg *pg, const struct opc_output *o)
     }
 }
 
-void pg_out_late(struct pg *pg)
+void pg_out_standby_rows(struct pg *pg)
 {
     struct msg_record_tcd row;
     while (standby_rows_take(&pg->late, &row)) {
@@ -197,12 +208,13 @@ static void ask_cti(struct pg *pg, const struct opc_output *o)
         request.route = true;
         request.request = o->request;
     }
+
     if (pim_ask(&pg->pim, &request, o->device, o->number) != ERR_OK) {
-        pg->rejected++; /* the reservation runs out, and the call is routed again */
+        pg->rejected++; /* the agent's reservation will expire, and the call is rerouted */
     }
 }
 
-static void agent_asked(struct pg *pg, const struct opc_output *o)
+static void trace_state_after_call(struct pg *pg, const struct opc_output *o)
 {
     const struct opc_agent *a = agent_of(pg, o->agent);
     world_trace(pg->world, &(struct event){.kind = EVENT_AGENT_AFTER,
@@ -212,7 +224,7 @@ static void agent_asked(struct pg *pg, const struct opc_output *o)
                                            .value2 = a->before});
 }
 
-static void full(struct pg *pg, const struct opc_output *o)
+static void reject_table_full(struct pg *pg, const struct opc_output *o)
 {
     struct event event = {.kind = EVENT_MESSAGE_REJECTED, .call = o->call, .reason = REASON_FULL};
     snprintf(event.text, sizeof event.text, "a table of the OPC is full");
@@ -226,11 +238,12 @@ void pg_out_sink(void *context, const struct opc_output *o)
     if (!duplex_acts(&pg->duplex) && o->kind != OPC_TCD) {
         return;
     }
+
     switch (o->kind) {
     case OPC_ROUTE_REQUEST:
         if (pg->duplex.state == DUPLEX_ACTIVE) {
             request_route(pg, o->call, o->request, o->number, o->ani);
-        } /* else it is told with everything else on activation */
+        } /* a MONITORING side sends the request when it becomes active */
         return;
     case OPC_ROUTE_CANCEL:
         cancel_route(pg, o);
@@ -242,7 +255,7 @@ void pg_out_sink(void *context, const struct opc_output *o)
         agent_changed(pg, o);
         return;
     case OPC_AGENT_AFTER:
-        agent_asked(pg, o);
+        trace_state_after_call(pg, o);
         return;
     case OPC_SERVICE:
         desktop_agent(&pg->desktop, o->agent);
@@ -257,10 +270,10 @@ void pg_out_sink(void *context, const struct opc_output *o)
         desktop_call(&pg->desktop, o->agent, o->event);
         return;
     case OPC_TCD:
-        take_row(pg, o);
+        handle_row(pg, o);
         return;
     case OPC_FULL:
-        full(pg, o);
+        reject_table_full(pg, o);
         return;
     }
     UNREACHABLE("every output is listed");

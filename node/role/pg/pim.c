@@ -8,11 +8,12 @@
 #define WANTED    1
 #define CONFIRMED 2
 
-static void want(struct pim *p, struct device_id device)
+static void add_monitor(struct pim *p, struct device_id device)
 {
     if (!device_id_some(device) || p->is_confirmed[device.v] != 0) {
         return;
     }
+
     ASSERT(p->monitors_n < PIM_MONITORS_MAX);
     p->is_confirmed[device.v] = WANTED;
     p->monitors[p->monitors_n++] = device;
@@ -28,25 +29,29 @@ void pim_init(struct pim *p, const struct topology *topology, struct proc_id sel
     p->topology = topology;
     p->world = world;
     p->manager = proc->ctimanager_node;
+
     for (uint32_t i = 0; i < topology->procs_n && PLANTED(CROSS_CONNECT); i++) {
         const struct topology_proc *other = &topology->procs[i];
         if (other->kind == PROC_PG && other->pair == proc->pair && other->side != proc->side) {
             p->manager = other->ctimanager_node;
         }
     }
+
     p->resume_until = INSTANT_NEVER;
     p->devices_n = topology_devices(topology);
+
     for (uint32_t i = 0; i < topology->dialled_n; i++) {
         if (topology->dialled[i].pair == proc->pair) {
-            want(p, topology_route_point(topology, i));
+            add_monitor(p, topology_route_point(topology, i));
         }
     }
     struct agent_info info;
     for (uint32_t i = 0; topology_agent(topology, i, &info); i++) {
         if (info.pair == proc->pair) {
-            want(p, info.device);
+            add_monitor(p, info.device);
         }
     }
+
     feed_begin(&p->feed, 0);
 }
 
@@ -77,21 +82,22 @@ static void forget_monitors(struct pim *p)
     memset(p->requests, 0, sizeof p->requests);
 }
 
-/* The provider is no more; whoever is told PIM_LOST asks for another one by pim_close(). */
-static enum pim_news lose(struct pim *p, enum reason reason)
+/* Mark the provider as lost. On PIM_LOST, the PG opens a new one with pim_close(). */
+static enum pim_change provider_down(struct pim *p, enum reason reason)
 {
-    bool had = p->in_service;
+    bool was_in_service = p->in_service;
     p->in_service = false;
     p->lost = reason;
     p->resume_until = INSTANT_NEVER;
-    if (had) {
+
+    if (was_in_service) {
         struct event event = {.kind = EVENT_PROVIDER_DOWN, .peer = p->manager, .reason = reason};
         world_trace(p->world, &event);
     }
-    return had ? PIM_LOST : PIM_NOTHING;
+    return was_in_service ? PIM_LOST : PIM_NOTHING;
 }
 
-static enum pim_news gain(struct pim *p)
+static enum pim_change provider_up(struct pim *p)
 {
     if (p->in_service) {
         return PIM_NOTHING;
@@ -116,6 +122,7 @@ void pim_link_down(struct pim *p, struct instant now)
         p->state = PIM_DOWN;
         return;
     }
+
     if (p->state != PIM_RESUMING) {
         p->state = PIM_RESUMING;
         if (p->resume_until.us == INT64_MAX) {
@@ -126,48 +133,56 @@ void pim_link_down(struct pim *p, struct instant now)
     }
 }
 
-enum pim_news pim_opened(struct pim *p, struct instant now, const struct msg_provider_opened *m)
+enum pim_change pim_opened(struct pim *p, struct instant now, const struct msg_provider_opened *m)
 {
     (void)now;
     if (p->state != PIM_OPENING || p->opens == 0) {
         p->rejected++;
         return PIM_NOTHING;
     }
+
     p->opens--;
     if (p->opens > 0) {
-        return PIM_NOTHING; /* it was asked again meanwhile: only the last answer counts */
+        return PIM_NOTHING; /* a newer provider_open is pending: only its answer counts */
     }
+
     p->state = PIM_OPEN;
     p->resume_until = INSTANT_NEVER;
-    enum pim_news news = PIM_NOTHING;
+
+    enum pim_change change = PIM_NOTHING;
     if (m->resumed && m->provider == p->feed.provider) {
-        feed_acked(&p->feed); /* the open said it */
+        feed_acked(&p->feed); /* provider_open carried the acknowledgement */
         if (p->monitoring && p->confirmed < p->monitors_n) {
-            pim_monitor_all(p); /* confirmations may have been on their way */
+            pim_monitor_all(p); /* confirmations may have been lost with the link */
         }
     } else {
-        news = lose(p, REASON_PROVIDER_LOST);
-        p->reach = 0; /* it is told next */
+        change = provider_down(p, REASON_PROVIDER_LOST);
+        p->reach = 0; /* provider_reach follows */
         forget_monitors(p);
         feed_begin(&p->feed, m->provider);
     }
+
     if (!m->in_service) {
-        enum pim_news lost = lose(p, (enum reason)m->reason);
-        return news == PIM_LOST ? news : lost;
+        enum pim_change lost = provider_down(p, (enum reason)m->reason);
+        return change == PIM_LOST ? change : lost;
     }
-    if (news == PIM_LOST) {
-        return news; /* whoever hears it closes; the next opening is the one that counts */
+    if (change == PIM_LOST) {
+        return change; /* the PG now closes this provider and opens another one */
     }
-    return gain(p);
+    return provider_up(p);
 }
 
-enum pim_news pim_service(struct pim *p, const struct msg_provider_state *m)
+enum pim_change pim_service(struct pim *p, const struct msg_provider_state *m)
 {
     if (p->state != PIM_OPEN || m->provider != p->feed.provider) {
         p->rejected++;
         return PIM_NOTHING;
     }
-    return m->in_service ? gain(p) : lose(p, (enum reason)m->reason);
+
+    if (m->in_service) {
+        return provider_up(p);
+    }
+    return provider_down(p, (enum reason)m->reason);
 }
 
 void pim_reach(struct pim *p, const struct msg_provider_reach *m)
@@ -198,6 +213,7 @@ bool pim_confirmed(struct pim *p, const struct msg_monitor_confirmed *m)
         p->rejected++;
         return false;
     }
+
     if (p->is_confirmed[m->device.v] != CONFIRMED) {
         p->is_confirmed[m->device.v] = CONFIRMED;
         p->confirmed++;
@@ -216,6 +232,7 @@ static void acknowledge(struct pim *p)
         (struct msg_cti_event_ack){.provider = p->feed.provider, .seq = p->feed.applied};
     send(p, &out);
     feed_acked(&p->feed);
+
     struct event event = {.kind = EVENT_CTI_APPLIED,
                           .peer = p->manager,
                           .value = (int64_t)p->feed.applied,
@@ -224,8 +241,8 @@ static void acknowledge(struct pim *p)
     world_trace(p->world, &event);
 }
 
-enum pim_news pim_event(struct pim *p, struct instant now, const struct msg_cti_event *m,
-                        bool *ret_apply)
+enum pim_change pim_event(struct pim *p, struct instant now, const struct msg_cti_event *m,
+                          bool *ret_apply)
 {
     *ret_apply = false;
     uint64_t expected = p->feed.applied + 1;
@@ -239,19 +256,20 @@ enum pim_news pim_event(struct pim *p, struct instant now, const struct msg_cti_
         return PIM_NOTHING;
     case FEED_REPEATED:
         return PIM_NOTHING;
-    case FEED_STRANGE:
+    case FEED_FOREIGN:
         p->rejected++;
         return PIM_NOTHING;
     case FEED_GAP:
         break;
     }
+
     p->gaps++;
     struct event event = {.kind = EVENT_CTI_GAP,
                           .peer = p->manager,
                           .value = (int64_t)expected,
                           .value2 = (int64_t)m->seq};
     world_trace(p->world, &event);
-    return lose(p, REASON_PROVIDER_LOST);
+    return provider_down(p, REASON_PROVIDER_LOST);
 }
 
 bool pim_result(struct pim *p, const struct msg_cti_result *m, struct pim_request *ret_request)
@@ -260,6 +278,7 @@ bool pim_result(struct pim *p, const struct msg_cti_result *m, struct pim_reques
     if (m->id == 0 || r->id != m->id || m->provider != p->feed.provider) {
         return false;
     }
+
     *ret_request = *r;
     r->id = 0;
     return true;
@@ -271,6 +290,7 @@ void pim_monitor_all(struct pim *p)
     struct msg out;
     p->monitoring = true;
     trace_monitors(p);
+
     out.kind = MSG_MONITOR;
     for (uint32_t i = 0; i < p->monitors_n;) {
         out.monitor.provider = p->feed.provider;
@@ -291,12 +311,14 @@ void pim_close(struct pim *p)
 {
     forget_monitors(p);
     p->in_service = false;
+
     if (p->linked && p->feed.provider != 0) {
         struct msg out;
         out.kind = MSG_PROVIDER_CLOSE;
         out.provider_close = (struct msg_provider_close){.provider = p->feed.provider};
         send(p, &out);
     }
+
     feed_begin(&p->feed, 0);
     p->resume_until = INSTANT_NEVER;
     if (p->linked) {
@@ -312,6 +334,7 @@ enum err pim_ask(struct pim *p, const struct pim_request *request, struct device
     if (p->state != PIM_OPEN || !p->in_service) {
         return ERR_STATE;
     }
+
     struct pim_request *r = NULL;
     for (uint32_t i = 0; i < PIM_REQUESTS_MAX && r == NULL; i++) {
         p->requests_made++;
@@ -322,8 +345,10 @@ enum err pim_ask(struct pim *p, const struct pim_request *request, struct device
     if (r == NULL) {
         return ERR_FULL;
     }
+
     *r = *request;
     r->id = p->requests_made;
+
     struct msg out;
     out.kind = MSG_CTI_REQUEST;
     out.cti_request = (struct msg_cti_request){.provider = p->feed.provider,
@@ -342,17 +367,20 @@ struct instant pim_deadline(const struct pim *p)
     return p->state == PIM_OPEN ? instant_min(next, feed_deadline(&p->feed)) : next;
 }
 
-enum pim_news pim_tick(struct pim *p, struct instant now)
+enum pim_change pim_tick(struct pim *p, struct instant now)
 {
     if (p->state == PIM_OPEN && feed_ack_due(&p->feed, now)) {
         acknowledge(p);
     }
+
     if (instant_reached(now, p->resume_until)) {
-        enum pim_news news = lose(p, REASON_TIMEOUT);
+        enum pim_change change = provider_down(p, REASON_TIMEOUT);
         forget_monitors(p);
         feed_begin(&p->feed, 0);
-        p->state = p->linked ? p->state : PIM_DOWN;
-        return news;
+        if (!p->linked) {
+            p->state = PIM_DOWN;
+        }
+        return change;
     }
     return PIM_NOTHING;
 }

@@ -1,7 +1,8 @@
-/* standby_rows: the rows that the acting side has just written from inputs that both sides have.
- * That side may die before they are on its disk, so the standby keeps each for a moment and writes
- * it when it takes over from a peer that is gone: the keys are the same, and the first one that the
- * controller stores wins. */
+/* standby_rows: the standby's copy of the rows that the acting side has just written.
+ *
+ * The acting side may die before these rows are on its disk. So the standby keeps each for a
+ * moment, and writes it when it takes over from a lost peer. Both sides give a row the same key,
+ * and the first one that the controller stores wins. */
 #ifndef NODE_ROLE_PG_STANDBY_ROWS_H
 #define NODE_ROLE_PG_STANDBY_ROWS_H
 
@@ -10,7 +11,7 @@
 
 #include <stdbool.h>
 
-#define STANDBY_ROWS_ROWS 256 /* when full, the oldest row is dropped: it has had the most time */
+#define STANDBY_ROWS_ROWS 256     /* when full, drop the oldest row: it is most likely stored */
 #define STANDBY_ROWS_US   1000000 /* a working disk stores a row in much less time */
 
 struct standby_rows_row {
@@ -25,8 +26,8 @@ struct standby_rows {
 
 void standby_rows_keep(struct standby_rows *l, struct instant now,
                        const struct msg_record_tcd *tcd);
-/* The acting peer is alive, so it has stored the older rows. */
-void standby_rows_heard(struct standby_rows *l, struct instant now);
+/* The acting peer is alive: drop the rows that it has had time to store. */
+void standby_rows_expire(struct standby_rows *l, struct instant now);
 /* Remove and return the oldest row; false if there is none. */
 bool standby_rows_take(struct standby_rows *l, struct msg_record_tcd *ret_tcd);
 void standby_rows_clear(struct standby_rows *l);

@@ -7,12 +7,15 @@ static uint32_t ms(int64_t us)
     return us > 0 ? (uint32_t)(us / 1000) : 0;
 }
 
-/* The times of one leg; Duration is their sum (docs: LocalQ + Ring + Talk + Work + Hold + Delay).
- */
+/* The times of one leg. Duration is their sum: LocalQ + Ring + Talk + Work + Hold + Delay. */
 static void fill_times(const struct opc_leg *leg, int64_t at_us, struct msg_record_tcd *row)
 {
     int64_t end = leg->end_us != 0 ? leg->end_us : at_us;
-    int64_t hold = leg->hold_us + (leg->held_at_us != 0 ? end - leg->held_at_us : 0);
+    int64_t hold = leg->hold_us;
+    if (leg->held_at_us != 0) {
+        hold += end - leg->held_at_us;
+    }
+
     row->queue_ms = ms(leg->queue_us);
     row->delay_ms = ms(leg->delay_us);
     if (leg->point) {
@@ -31,9 +34,11 @@ static void fill_times(const struct opc_leg *leg, int64_t at_us, struct msg_reco
     } else {
         row->delay_ms = ms(end - leg->begin_us);
     }
+
     if (leg->end_us != 0 && !leg->point) {
         row->work_ms = ms(at_us - leg->end_us);
     }
+
     row->duration_ms =
         row->queue_ms + row->delay_ms + row->ring_ms + row->talk_ms + row->hold_ms + row->work_ms;
 }
@@ -64,12 +69,14 @@ void tcd_of_leg(const struct opc *o, const struct opc_leg *leg, enum reason cut,
     memcpy(ret_row->ani, leg->from, sizeof ret_row->ani);
     memcpy(ret_row->wrapup, leg->text, sizeof ret_row->wrapup);
     fill_times(leg, o->at_us, ret_row);
+
     if (cut != REASON_NONE) {
         ret_row->disposition =
             o->topology->policies.cut_row == CUT_ROW_PARTIAL ? TCD_PARTIAL : TCD_FAILED;
         ret_row->partial = true;
         ret_row->fail_cause = cut;
     }
+
     ASSERT(ret_row->disposition != TCD_NONE);
     if (ret_row->disposition == TCD_ABANDONED_IN_QUEUE) {
         ret_row->abandon_ms = ret_row->queue_ms;

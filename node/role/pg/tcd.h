@@ -26,8 +26,8 @@ enum tcd_disposition {
 enum tcd_call_type {
     TCD_TYPE_ROUTED = 2,
     TCD_TYPE_TRANSFER_IN = 4,
-    TCD_TYPE_OTHER_IN = 6, /* from a party that the PG does not watch */
-    TCD_TYPE_OUT = 9,      /* to a party that the PG does not watch */
+    TCD_TYPE_OTHER_IN = 6, /* from a party that the PG does not monitor */
+    TCD_TYPE_OUT = 9,      /* to a party that the PG does not monitor */
     TCD_TYPE_INSIDE = 10,
     TCD_TYPE_CONSULT = 12,
     TCD_TYPE_CONSULT_OFFERED = 13,
@@ -35,9 +35,9 @@ enum tcd_call_type {
     TCD_TYPE_CONFERENCE = 15          /* of a party invited to a conference */
 };
 
-/* The row of a leg now: of an ended one with its wrap-up so far, of a live one as it stands. `cut`:
- * the reason of a failure, or NONE; a row cut by a failure is partial and has the disposition of
- * the policy. The code that stores the row sets wall_us and outbox. */
+/* Build the row of a leg as of the OPC's current time; an ended leg includes its wrap-up so far.
+ * `cut` is the failure that ended the leg, or REASON_NONE. A cut row is partial, and the policy
+ * `cut_row` sets its disposition. The code that stores the row sets wall_us and outbox. */
 void tcd_of_leg(const struct opc *o, const struct opc_leg *leg, enum reason cut,
                 struct msg_record_tcd *ret_row);
 
