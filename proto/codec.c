@@ -1,5 +1,6 @@
 #include "proto/codec.h"
 
+#include "node/base/utf8.h"
 #include "proto/controller.pb-c.h"
 #include "proto/desktop.pb-c.h"
 #include "proto/frame.pb-c.h"
@@ -16,7 +17,7 @@
 
 #define ARENA_BYTES (256 * 1024) /* a full propose needs about 100 kB of parts and bookkeeping */
 
-/* A build that takes the part of the next version, for tests of both together. */
+/* REHOME_NEXT_WIRE makes a build that poses as the next protocol version, for upgrade tests. */
 #ifdef REHOME_NEXT_WIRE
 #define SPOKEN (CODEC_VERSION + 1)
 #else
@@ -24,7 +25,7 @@
 #endif
 
 #ifdef REHOME_NEXT_WIRE
-static const uint8_t next_field[] = {0xc0, 0x3e, 0x01}; /* number 1000, which nobody else knows */
+static const uint8_t next_field[] = {0xc0, 0x3e, 0x01}; /* field 1000, unknown to this version */
 #define NEXT_LEN sizeof next_field
 #else
 static const uint8_t next_field[] = {0};
@@ -36,8 +37,9 @@ bool codec_understands(uint32_t spoken, uint32_t version)
     return version > 0 && version <= spoken + 1 && version >= spoken - 1;
 }
 
-/* What goes into the log of all nodes: each has to read the same in it, whatever its version. */
-static bool is_kept(uint32_t kind)
+/* Whether the kind is part of the replicated state. Every node must read such a message
+ * identically, whatever its version, so unknown fields are never skipped in it. */
+static bool is_replicated(uint32_t kind)
 {
     return kind == MSG_PROPOSE || kind == MSG_PROPOSED || kind == MSG_SNAPSHOT_HEAD ||
            kind == MSG_SNAPSHOT_ROWS;
@@ -49,7 +51,7 @@ struct arena {
     uint8_t *bytes;
     size_t used, cap;
     bool full;
-    bool newer; /* what lies in it is of the next version */
+    bool newer; /* the message being decoded is of the next version */
 };
 
 static void *arena_alloc(void *data, size_t size)
@@ -61,6 +63,7 @@ static void *arena_alloc(void *data, size_t size)
         a->full = true;
         return NULL;
     }
+
     a->used = at + size;
     return a->bytes + at;
 }
@@ -78,7 +81,13 @@ static void *unpack(const ProtobufCMessageDescriptor *descriptor, struct arena *
     return protobuf_c_message_unpack(descriptor, &allocator, len, buf);
 }
 
-/* protobuf-c's structs have pointers to what they only read. */
+/* The reason why unpack() returned NULL. */
+static enum err unpack_error(const struct arena *arena)
+{
+    return arena->full ? ERR_TOO_BIG : ERR_TRUNCATED;
+}
+
+/* Cast away const: protobuf-c's structs have non-const pointers to data that packing only reads. */
 static char *borrow(const char *text)
 {
     union {
@@ -97,30 +106,19 @@ static ProtobufCBinaryData borrow_bytes(const uint8_t *bytes, size_t len)
     return (ProtobufCBinaryData){.len = len, .data = u.variable};
 }
 
-/* The length of the UTF-8 character at `s`, or 0. */
-static size_t character_len(const unsigned char *s)
+/* The length of the UTF-8 character at `s`; 0 if it is invalid or an ASCII control character. */
+static size_t character_len(const char *s)
 {
-    if (s[0] < 0x80) {
-        return s[0] >= 0x20 && s[0] != 0x7f ? 1 : 0;
+    const unsigned char byte = (unsigned char)s[0];
+    if (byte < 0x80) {
+        return byte >= 0x20 && byte != 0x7f ? 1 : 0;
     }
-    size_t len = s[0] >= 0xf0 ? 4 : s[0] >= 0xe0 ? 3 : 2;
-    if (s[0] < 0xc2 || s[0] > 0xf4) {
-        return 0;
-    }
-    for (size_t i = 1; i < len; i++) {
-        if ((s[i] & 0xc0) != 0x80) {
-            return 0;
-        }
-    }
-    bool overlong = (s[0] == 0xe0 && s[1] < 0xa0) || (s[0] == 0xf0 && s[1] < 0x90);
-    bool surrogate = s[0] == 0xed && s[1] >= 0xa0;
-    bool beyond = s[0] == 0xf4 && s[1] >= 0x90;
-    return overlong || surrogate || beyond ? 0 : len;
+    return utf8_length(s);
 }
 
 bool codec_text_is_clean(const char *text)
 {
-    const unsigned char *s = (const unsigned char *)text;
+    const char *s = text;
     while (*s != '\0') {
         size_t len = character_len(s);
         if (len == 0) {
@@ -137,17 +135,17 @@ static enum err text_from(const char *text, char *ret_text, size_t cap)
     if (len >= cap || !codec_text_is_clean(text)) {
         return ERR_INVALID;
     }
+
     memcpy(ret_text, text, len + 1);
     return ERR_OK;
 }
 
-static enum err first(enum err a, enum err b)
+static enum err first_err(enum err a, enum err b)
 {
     return a != ERR_OK ? a : b;
 }
 
-/* -- From a struct of ours to protobuf-c's. `m` is ours, `pb` the one that is packed, `s` the room
- * for its parts. -- */
+/* -- Copy our struct `m` to protobuf-c's struct `pb`. `s` is storage for its nested parts. -- */
 
 #define PB_TYPE(NAME, name, Pb) typedef Rehome__##Pb pb_##name;
 PART_MAP(PB_TYPE)
@@ -200,39 +198,40 @@ PART_MAP(PB_TYPE)
         s->name##_at[i] = &s->name[i];              \
     }
 
-/* -- And back. `pb` is what came, `m` ours, `err` the first thing that is wrong. -- */
+/* -- Copy the received struct `pb` to our struct `m`. `err` keeps the first error. -- */
 
 #define FROM(type, name, bound) FROM_##type(name, bound)
 #define FROM_U32(name, bound)   m->name = pb->name;
 #define FROM_U64(name, bound)   m->name = pb->name;
 #define FROM_I64(name, bound)   m->name = pb->name;
 #define FROM_BOOL(name, bound)  m->name = pb->name != 0;
-#define FROM_ENUM(name, bound)                                   \
-    err = first(err, pb->name < (bound) ? ERR_OK : ERR_INVALID); \
+#define FROM_ENUM(name, bound)                                       \
+    err = first_err(err, pb->name < (bound) ? ERR_OK : ERR_INVALID); \
     m->name = pb->name;
 #define FROM_DEVICE(name, bound) m->name.v = pb->name;
 #define FROM_CALL(name, bound)   m->name.v = pb->name;
-#define FROM_PROC(name, bound)                                       \
-    err = first(err, pb->name <= UINT16_MAX ? ERR_OK : ERR_INVALID); \
+#define FROM_PROC(name, bound)                                           \
+    err = first_err(err, pb->name <= UINT16_MAX ? ERR_OK : ERR_INVALID); \
     m->name.v = (uint16_t)pb->name;
 #define FROM_AGENT(name, bound)  m->name.v = pb->name;
 #define FROM_INC(name, bound)    m->name.v = pb->name;
-#define FROM_STR(name, bound)    err = first(err, text_from(pb->name, m->name, sizeof m->name));
+#define FROM_STR(name, bound)    err = first_err(err, text_from(pb->name, m->name, sizeof m->name));
 #define FROM_NUMBER(name, bound) FROM_STR(name, bound)
-#define FROM_NESTED(name, part)  err = first(err, part_##part##_from(arena, pb->name, &m->name));
-#define FROM_REPEATED(name, part)                                        \
-    err = first(err, pb->n_##name <= MAX_##part ? ERR_OK : ERR_TOO_BIG); \
-    m->name##_n = err == ERR_OK ? (uint32_t)pb->n_##name : 0;            \
-    for (uint32_t i = 0; i < m->name##_n && err == ERR_OK; i++) {        \
-        err = part_##part##_from(arena, pb->name[i], &m->name[i]);       \
+
+#define FROM_NESTED(name, part) err = first_err(err, part_##part##_from(arena, pb->name, &m->name));
+#define FROM_REPEATED(name, part)                                            \
+    err = first_err(err, pb->n_##name <= MAX_##part ? ERR_OK : ERR_TOO_BIG); \
+    m->name##_n = err == ERR_OK ? (uint32_t)pb->n_##name : 0;                \
+    for (uint32_t i = 0; i < m->name##_n && err == ERR_OK; i++) {            \
+        err = part_##part##_from(arena, pb->name[i], &m->name[i]);           \
     }
 
-static enum err known(const struct arena *arena, const ProtobufCMessage *message)
+static enum err check_unknown_fields(const struct arena *arena, const ProtobufCMessage *message)
 {
     return message->n_unknown_fields == 0 || arena->newer ? ERR_OK : ERR_UNKNOWN;
 }
 
-/* A part that is left out is all zero. */
+/* Define part_X_to and part_X_from for each part. An omitted part decodes as all zero. */
 #define PART(NAME, word, Pb)                                                           \
     static void part_##word##_to(const struct msg_##word *m, pb_##word *pb)            \
     {                                                                                  \
@@ -246,13 +245,14 @@ static enum err known(const struct arena *arena, const ProtobufCMessage *message
             memset(m, 0, sizeof *m);                                                   \
             return ERR_OK;                                                             \
         }                                                                              \
-        enum err err = known(arena, &pb->base);                                        \
+        enum err err = check_unknown_fields(arena, &pb->base);                         \
         FIELDS_##NAME(FROM) return err;                                                \
     }
 PART_MAP(PART)
 #undef PART
 
-/* One body. A function for each kind, so that only the large kinds use a large piece of stack. */
+/* Define pack_X and unpack_X for each kind. pack_X is not inlined, so that only the large kinds use
+ * much stack. */
 #define BODY(NAME, word, Pb, links)                                                   \
     static __attribute__((noinline)) enum err pack_##word(                            \
         const struct msg_##word *m, uint8_t *buf, size_t cap, size_t *ret_len)        \
@@ -276,9 +276,9 @@ PART_MAP(PART)
         const Rehome__##Pb *pb =                                                      \
             unpack(&rehome__##word##__descriptor, arena, body.data, body.len);        \
         if (pb == NULL) {                                                             \
-            return arena->full ? ERR_TOO_BIG : ERR_TRUNCATED;                         \
+            return unpack_error(arena);                                               \
         }                                                                             \
-        enum err err = known(arena, &pb->base);                                       \
+        enum err err = check_unknown_fields(arena, &pb->base);                        \
         FIELDS_##NAME(FROM) return err;                                               \
     }
 MSG_MAP(BODY)
@@ -314,14 +314,12 @@ static enum err unpack_body(struct arena *arena, ProtobufCBinaryData body, struc
     UNREACHABLE("the kind was looked at before");
 }
 
-/* The item that stands for `msg`, its body packed into `body`. */
+/* Pack the body of `msg` into `body`, and fill in the item that wraps it. */
 static enum err item_of(const struct msg *msg, uint8_t body[CODEC_ITEM_MAX], Rehome__Item *ret_item)
 {
     size_t len = 0;
-    enum err err = pack_body(msg, body, CODEC_ITEM_MAX, &len);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(pack_body(msg, body, CODEC_ITEM_MAX, &len));
+
     rehome__item__init(ret_item);
     ret_item->kind = (uint32_t)msg->kind;
     ret_item->correlation = msg->correlation;
@@ -343,22 +341,23 @@ enum err codec_pack_message(const struct msg *msg, uint8_t *buf, size_t cap, siz
 {
     uint8_t body[CODEC_ITEM_MAX];
     Rehome__Item item;
-    enum err err = item_of(msg, body, &item);
-    return err != ERR_OK ? err : pack_whole(&item.base, buf, cap, ret_len);
+    TRY(item_of(msg, body, &item));
+    return pack_whole(&item.base, buf, cap, ret_len);
 }
 
 enum err codec_pack(const struct msg *msg, uint8_t *buf, size_t cap, size_t *ret_len)
 {
     uint8_t body[CODEC_ITEM_MAX];
     Rehome__Item item;
-    enum err err = item_of(msg, body, &item);
-    if (err != ERR_OK) {
-        return err;
-    }
-    if (NEXT_LEN > 0 && !is_kept((uint32_t)msg->kind) && item.body.len + NEXT_LEN <= sizeof body) {
+    TRY(item_of(msg, body, &item));
+
+    /* A build that poses as the next version adds an unknown field. */
+    if (NEXT_LEN > 0 && !is_replicated((uint32_t)msg->kind) &&
+        item.body.len + NEXT_LEN <= sizeof body) {
         memcpy(body + item.body.len, next_field, NEXT_LEN);
         item.body.len += NEXT_LEN;
     }
+
     Rehome__Batch batch = REHOME__BATCH__INIT;
     Rehome__Item *items[] = {&item};
     batch.n_items = 1;
@@ -372,17 +371,20 @@ static enum err unpack_item(uint32_t links, bool newer, const uint8_t *buf, size
     if (len > CODEC_ITEM_MAX) {
         return ERR_TOO_BIG;
     }
+
     alignas(max_align_t) uint8_t bytes[ARENA_BYTES];
     struct arena arena = {.bytes = bytes, .cap = sizeof bytes};
     const Rehome__Item *item = unpack(&rehome__item__descriptor, &arena, buf, len);
     if (item == NULL) {
-        return arena.full ? ERR_TOO_BIG : ERR_TRUNCATED;
+        return unpack_error(&arena);
     }
-    arena.newer = newer && !is_kept(item->kind);
-    enum err err = known(&arena, &item->base);
+
+    arena.newer = newer && !is_replicated(item->kind);
+    enum err err = check_unknown_fields(&arena, &item->base);
     if (err != ERR_OK || item->kind == MSG_NONE || item->kind >= MSG_COUNT) {
         return ERR_UNKNOWN;
     }
+
     enum msg_kind kind = (enum msg_kind)item->kind;
     for (enum link link = 0; link < LINK_COUNT; link++) {
         if ((links & (1u << link)) != 0 && msg_allowed(kind, link)) {
@@ -406,17 +408,19 @@ enum err codec_unpack(enum link link, bool newer, const uint8_t *buf, size_t len
     return unpack_item(1u << link, newer, buf, len, ret_msg);
 }
 
-/* The one place that reads a tag itself: protobuf-c could only copy the whole batch first. */
+/* Parses the protobuf tag and varint length by hand, because protobuf-c would copy the whole
+ * batch. */
 enum err codec_batch_next(struct codec_batch *batch, const uint8_t **ret_item, size_t *ret_len)
 {
     const uint8_t *at = batch->at;
     if (at == batch->end) {
         return ERR_UNKNOWN;
     }
-    if (*at != ((1u << 3) | 2u)) { /* field 1 (items), with a length */
+    if (*at != ((1u << 3) | 2u)) { /* field 1 (items), length-delimited */
         return ERR_TRUNCATED;
     }
     at++;
+
     size_t len = 0;
     for (unsigned shift = 0; shift <= 21; shift += 7) {
         if (at == batch->end) {
@@ -441,6 +445,7 @@ static void frame_to(const struct codec_frame *frame, Rehome__Frame *ret_pb)
 {
     ASSERT(frame->kind > CODEC_FRAME_NONE);
     ASSERT(frame->kind < CODEC_FRAME_COUNT);
+
     rehome__frame__init(ret_pb);
     ret_pb->version = SPOKEN;
     ret_pb->kind = (uint32_t)frame->kind;
@@ -476,21 +481,24 @@ enum err codec_frame_unpack(enum link link, const uint8_t *buf, size_t len, stru
     if (len > msg_link_frame_max(link)) {
         return ERR_TOO_BIG;
     }
+
     struct arena arena = {.bytes = room.bytes, .cap = room.cap};
     const Rehome__Frame *pb = unpack(&rehome__frame__descriptor, &arena, buf, len);
     if (pb == NULL) {
-        return arena.full ? ERR_TOO_BIG : ERR_TRUNCATED;
+        return unpack_error(&arena);
     }
+
     if (!codec_understands(SPOKEN, pb->version)) {
         return ERR_VERSION;
     }
-    arena.newer = pb->version > CODEC_VERSION; /* a build of the next one knows what it has more */
-    if (known(&arena, &pb->base) != ERR_OK || pb->kind >= CODEC_FRAME_COUNT) {
+    arena.newer = pb->version > CODEC_VERSION; /* a newer sender may add fields */
+    if (check_unknown_fields(&arena, &pb->base) != ERR_OK || pb->kind >= CODEC_FRAME_COUNT) {
         return ERR_UNKNOWN;
     }
     if (pb->kind == CODEC_FRAME_NONE) {
         return ERR_INVALID;
     }
+
     *ret_frame = (struct codec_frame){.kind = (enum codec_frame_kind)pb->kind,
                                       .incarnation = {pb->incarnation},
                                       .session = pb->session,

@@ -23,10 +23,10 @@
 #include <stdint.h>
 
 #define CODEC_VERSION    1     /* of the protocol */
-#define CODEC_ITEM_MAX   65536 /* the body of one message; the largest, a full propose, has 40 kB */
-#define CODEC_ITEMS_MAX  256   /* of one batch */
-#define CODEC_HEADER_MAX 256   /* a frame without its batch */
-#define CODEC_ROOM_MORE  2048  /* what decoding a frame needs besides its bytes */
+#define CODEC_ITEM_MAX   65536 /* bytes in one message; a full propose has 40 kB */
+#define CODEC_ITEMS_MAX  256   /* messages in one batch */
+#define CODEC_HEADER_MAX 256   /* bytes in a frame without its batch */
+#define CODEC_ROOM_MORE  2048  /* scratch bytes for decoding, beyond the frame's size */
 
 /* Whether a process that speaks one protocol version understands a frame of another. */
 bool codec_understands(uint32_t spoken, uint32_t version);
@@ -48,12 +48,12 @@ struct codec_frame {
     struct hlc hlc;
     uint32_t credit;
     uint64_t topology;
-    bool newer;           /* of the next version, once decoded */
-    const uint8_t *batch; /* borrowed; not NULL once decoded, however short */
+    bool newer;           /* set by decoding: the sender has the next version */
+    const uint8_t *batch; /* borrowed; after decoding never NULL, even if empty */
     size_t batch_len;
 };
 
-/* One message as an item, by itself: the payload of a log entry or of an outbox row.
+/* Encode one message as an item outside any batch: the payload of a log entry or an outbox row.
  *
  * Errors   ERR_FULL  it does not fit into `cap`; what `buf` holds is undefined */
 MUST_CHECK enum err codec_pack_message(const struct msg *msg, uint8_t *buf, size_t cap,
@@ -76,7 +76,7 @@ MUST_CHECK enum err codec_unpack_message(const uint8_t *buf, size_t len, struct 
 MUST_CHECK enum err codec_unpack(enum link link, bool newer, const uint8_t *buf, size_t len,
                                  struct msg *ret_msg);
 
-/* One message as a batch of one; batches are joined by concatenation. */
+/* Encode one message as a batch of one. Batches are joined by concatenation. */
 MUST_CHECK enum err codec_pack(const struct msg *msg, uint8_t *buf, size_t cap, size_t *ret_len);
 
 /* Walk over a batch: ERR_OK with the next item, ERR_UNKNOWN at the end, ERR_TRUNCATED for a
@@ -88,7 +88,7 @@ struct codec_batch {
 MUST_CHECK enum err codec_batch_next(struct codec_batch *batch, const uint8_t **ret_item,
                                      size_t *ret_len);
 
-/* Room for the batch of one frame; as large as the largest frame of the links it serves. */
+/* Scratch memory for decoding one frame; see codec_frame_unpack for its size. */
 struct codec_room {
     uint8_t *bytes;
     size_t cap;
@@ -103,7 +103,7 @@ void codec_frame_pack(const struct codec_frame *frame, uint8_t *buf);
  *
  * Errors   ERR_TOO_BIG    larger than the link allows
  *          ERR_TRUNCATED  not the bytes of a frame
- *          ERR_VERSION    neither the version of the protocol that is spoken here nor a neighbour
+ *          ERR_VERSION    neither our version of the protocol nor an adjacent one
  *          ERR_UNKNOWN    an unknown field, unless it is of the next version
  *          ERR_INVALID    a value out of its bounds */
 MUST_CHECK enum err codec_frame_unpack(enum link link, const uint8_t *buf, size_t len,

@@ -1,8 +1,8 @@
 /* msg: every message of the system as a bounded plain struct.
  *
- * MSG_MAP is the one list: enum, names, structs, codec and dispatch are made from it. A message
- * says which links may carry it; a message that arrives on another link is dropped and counted. The
- * bytes are the codec's business (proto/codec.h). */
+ * MSG_MAP is the one list: enum, names, structs, codec and dispatch are generated from it. Each row
+ * lists the links that may carry the message; one that arrives on another link is dropped and
+ * counted. Encoding is in proto/codec.h. */
 #ifndef PROTO_MSG_H
 #define PROTO_MSG_H
 
@@ -14,8 +14,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Links. The listening side binds one ROUTER socket a link; LOCAL joins two services of one
- * process. X(NAME, word, TCP port, largest frame in bytes, who listens) */
+/* Links. The listening side binds one ROUTER socket per link; LOCAL joins two services of one
+ * process. X(NAME, word, TCP port, largest frame in bytes, the listener) */
 #define LINK_MAP(X)                                                 \
     X(LOCAL, local, 0, 65536, "two services of one process")        \
     X(STATION, station, 2000, 65536, "CallManager")                 \

@@ -13,6 +13,7 @@ bool peers_may_dial(const struct topology *t, enum link link, struct proc_id dia
     if (d == NULL || l == NULL || proc_id_eq(dialler, listener)) {
         return false;
     }
+
     switch (link) {
     case LINK_STATION:
         return d->kind == PROC_FLEET && l->kind == PROC_NODE && l->callmanager;

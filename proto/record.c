@@ -1,10 +1,27 @@
 #include "proto/record.h"
 
-/* A field that all three kinds have. */
-#define COMMON(r, field)                                            \
-    (*((r)->kind == MSG_RECORD_TCD      ? &(r)->record_tcd.field    \
-       : (r)->kind == MSG_RECORD_LOGOUT ? &(r)->record_logout.field \
-                                        : &(r)->record_state.field))
+/* The fields that all three kinds of record have. */
+struct common {
+    uint64_t outbox;
+    struct proc_id sender;
+    int64_t recovery_key;
+};
+
+static struct common common_of(const struct msg *r)
+{
+    if (r->kind == MSG_RECORD_TCD) {
+        const struct msg_record_tcd *t = &r->record_tcd;
+        return (struct common){t->outbox, t->sender, t->recovery_key};
+    }
+
+    if (r->kind == MSG_RECORD_LOGOUT) {
+        const struct msg_record_logout *o = &r->record_logout;
+        return (struct common){o->outbox, o->sender, o->recovery_key};
+    }
+
+    const struct msg_record_state *s = &r->record_state;
+    return (struct common){s->outbox, s->sender, s->recovery_key};
+}
 
 bool record_is(enum msg_kind kind)
 {
@@ -17,10 +34,12 @@ struct record_identity record_identity(const struct msg *r)
         const struct msg_record_tcd *t = &r->record_tcd;
         return (struct record_identity){{t->peripheral, t->icr_call_key, t->leg, t->segment}};
     }
+
     if (r->kind == MSG_RECORD_LOGOUT) {
         const struct msg_record_logout *o = &r->record_logout;
         return (struct record_identity){{o->peripheral, o->agent.v, o->wall_us}};
     }
+
     const struct msg_record_state *s = &r->record_state;
     return (struct record_identity){
         {s->peripheral, s->agent.v, s->wall_us, s->event, s->state, (int32_t)s->reason_code}};
@@ -28,7 +47,7 @@ struct record_identity record_identity(const struct msg *r)
 
 uint64_t record_outbox(const struct msg *r)
 {
-    return COMMON(r, outbox);
+    return common_of(r).outbox;
 }
 
 int64_t record_key(const struct msg_record_tcd *t)
@@ -39,24 +58,37 @@ int64_t record_key(const struct msg_record_tcd *t)
 void record_order(struct msg *r, struct proc_id sender, int64_t recovery_key)
 {
     ASSERT(record_is(r->kind));
-    COMMON(r, sender) = sender;
-    COMMON(r, recovery_key) = recovery_key;
+
+    if (r->kind == MSG_RECORD_TCD) {
+        r->record_tcd.sender = sender;
+        r->record_tcd.recovery_key = recovery_key;
+    } else if (r->kind == MSG_RECORD_LOGOUT) {
+        r->record_logout.sender = sender;
+        r->record_logout.recovery_key = recovery_key;
+    } else {
+        r->record_state.sender = sender;
+        r->record_state.recovery_key = recovery_key;
+    }
 }
 
 struct proc_id record_sender(const struct msg *r)
 {
-    return COMMON(r, sender);
+    return common_of(r).sender;
 }
 
 int64_t record_recovery_key(const struct msg *r)
 {
-    return COMMON(r, recovery_key);
+    return common_of(r).recovery_key;
 }
 
 enum record_fate record_fate(const struct msg *r, int64_t held)
 {
+    if (held == 0) {
+        return RECORD_NEW;
+    }
+
     const int64_t own = record_recovery_key(r);
-    return held == 0 ? RECORD_NEW : own != 0 && own < held ? RECORD_REPLACES : RECORD_DUPLICATE;
+    return own != 0 && own < held ? RECORD_REPLACES : RECORD_DUPLICATE;
 }
 
 struct event record_event(const struct msg_record_tcd *t, int64_t recovery_key)

@@ -22,20 +22,20 @@ uint64_t record_outbox(const struct msg *record);
 /* The key of a call record within its PG pair (tcd_key). */
 int64_t record_key(const struct msg_record_tcd *tcd);
 
-/* A duplexed controller stamps each record with its sender and its RecoveryKey; both are 0 before.
- */
+/* Stamp a record with its sender and its RecoveryKey, as a duplexed controller does when it orders
+ * the record. Until then both are 0. */
 void record_order(struct msg *record, struct proc_id sender, int64_t recovery_key);
 struct proc_id record_sender(const struct msg *record);
 int64_t record_recovery_key(const struct msg *record);
 
-/* The first row of an identity wins. Both sides of a PG may write the row of a failure, and the
- * controller's order decides which was first: a row that arrives late from the other logger
- * replaces one that was ordered after it.
+/* Decide how to store a record. The first row of an identity wins. Both sides of a PG may write the
+ * row of a failed call, and the controller's order decides which was first: a row that arrives late
+ * from the other logger replaces one with a higher RecoveryKey.
  *
  * held  the RecoveryKey of the stored row with this identity; 0 if there is none */
 enum record_fate record_fate(const struct msg *record, int64_t held);
 
-/* The event for a call record that was stored under `recovery_key`; with 0, for a duplicate. */
+/* The event for a call record that was stored under `recovery_key`. Pass 0 for a duplicate. */
 struct event record_event(const struct msg_record_tcd *tcd, int64_t recovery_key);
 
 #endif

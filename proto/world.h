@@ -1,4 +1,4 @@
-/* world: what a sans-I/O machine may ask of the world, and how the world speaks to it.
+/* world: the effects that a sans-I/O role may request, and the inputs that its driver delivers.
  *
  * A role is a plain struct. The driver hands it an event and the time; it changes its state and
  * asks for effects through `struct world`; no effect calls back into a role before the event has
@@ -33,7 +33,7 @@ struct media_report {
     struct device_id device;
     struct call_id call;
     struct device_id peer;
-    bool silent; /* nothing came for the profile's media_lost_after */
+    bool silent; /* nothing arrived for media_lost_after */
     uint64_t received;
     struct duration gap; /* the longest silence so far */
 };
@@ -41,7 +41,7 @@ struct media_report {
 /* What the record store of a controller side holds. */
 struct world_rows {
     uint64_t tcd, logout, state;
-    int64_t last[2]; /* the last RecoveryKey that side A gave, and side B; 0: none */
+    int64_t last[2]; /* the last RecoveryKey assigned by side A, and by side B; 0: none */
 };
 
 struct world {
@@ -64,8 +64,9 @@ struct world {
     void (*media)(void *context, const struct media_order *order);
     /* How many rows are durable (logger). */
     void (*rows)(void *context, struct world_rows *ret_rows);
-    /* The durable record with the smallest RecoveryKey above `after`, and above held[0] if side A
-     * gave it, held[1] if side B did; false: there is none (logger of a pair). */
+    /* Fetch the next durable record that the other logger lacks: the one with the smallest
+     * RecoveryKey above `after`, skipping side A's keys up to held[0] and side B's up to held[1].
+     * Returns false if there is none (logger of a pair). */
     bool (*row_after)(void *context, int64_t after, const int64_t held[2], struct msg *ret_msg);
 };
 
@@ -76,7 +77,7 @@ struct process {
     void (*start)(void *self, struct instant now);
     /* The wall clock stepped; it is now `offset_us` ahead of the driver's clock. */
     void (*wall)(void *self, int64_t offset_us);
-    /* One stored message from before this start, in order, before `start`. */
+    /* Replay one message that a previous incarnation stored. Called in order, before `start`. */
     void (*restore)(void *self, const struct msg *msg);
     void (*message)(void *self, struct instant now, enum link link, struct proc_id peer,
                     const struct msg *msg);

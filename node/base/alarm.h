@@ -13,10 +13,10 @@
 
 struct alarm {
     uint32_t n;
-    uint32_t armed;     /* how many have a deadline: the heap's length */
-    struct instant *at; /* by number; INSTANT_NEVER: none */
-    uint32_t *heap;     /* numbers */
-    uint32_t *place;    /* by number: its position in the heap */
+    uint32_t armed;     /* number of items with a deadline: the length of the heap */
+    struct instant *at; /* deadline of each item; INSTANT_NEVER if it has none */
+    uint32_t *heap;     /* item numbers, in heap order */
+    uint32_t *place;    /* position of each item in the heap */
 };
 
 /* The memory needed for `n` items; it must be aligned for int64_t. */

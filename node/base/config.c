@@ -9,9 +9,11 @@ static const char *fallback_complaint(const char *value)
             return NULL;
         }
     }
-    return value[0] == '\0' ? NULL
-                            : "fallback is graceful, auto or manual; an empty value restores the "
-                              "topology's setting";
+
+    if (value[0] == '\0') {
+        return NULL;
+    }
+    return "fallback is graceful, auto or manual; an empty value restores the topology's setting";
 }
 
 static const char *recovery_complaint(const struct topology *t, const char *number,
@@ -24,16 +26,18 @@ static const char *recovery_complaint(const struct topology *t, const char *numb
     if (!dialled) {
         return "only a dialled number has a recovery number";
     }
-    return value[0] == '\0' || device_id_some(topology_number(t, value))
-               ? NULL
-               : "no device has the number that calls are to go to";
+
+    if (value[0] != '\0' && !device_id_some(topology_number(t, value))) {
+        return "no device has the number that calls are to go to";
+    }
+    return NULL;
 }
 
-/* The part of a key behind its beginning; NULL: it begins otherwise. */
-static const char *behind(const char *key, const char *begin)
+/* The rest of `key` after `prefix`; NULL if it has another prefix, or if nothing follows. */
+static const char *after_prefix(const char *key, const char *prefix)
 {
-    size_t n = strlen(begin);
-    return strncmp(key, begin, n) == 0 && key[n] != '\0' ? key + n : NULL;
+    size_t n = strlen(prefix);
+    return strncmp(key, prefix, n) == 0 && key[n] != '\0' ? key + n : NULL;
 }
 
 const char *config_complaint(const struct topology *t, const char *text)
@@ -43,9 +47,11 @@ const char *config_complaint(const struct topology *t, const char *text)
     if (text[length] == '\0' || length >= sizeof key) {
         return "it is not KEY=VALUE, or the key is too long";
     }
+
     memcpy(key, text, length);
     const char *value = text + length + 1;
-    const char *number = behind(key, "recovery.");
+
+    const char *number = after_prefix(key, "recovery.");
     if (number != NULL) {
         return recovery_complaint(t, number, value);
     }
@@ -55,6 +61,8 @@ const char *config_complaint(const struct topology *t, const char *text)
     if (strcmp(key, "control") == 0 || strcmp(key, "login") == 0) {
         return "this policy is chosen in the topology file, before the cluster starts";
     }
-    return behind(key, "note.") != NULL ? NULL
-                                        : "nothing in the cluster reads configuration of that name";
+    if (after_prefix(key, "note.") != NULL) {
+        return NULL;
+    }
+    return "nothing in the cluster reads configuration of that name";
 }

@@ -1,7 +1,7 @@
 /* config: what configuration can be written while the cluster runs.
  *
  *     fallback=graceful|auto|manual  how devices go home (docs/policies.md)
- *     recovery.NUMBER=TO             where calls to a dialled number go that no node serves
+ *     recovery.NUMBER=TO             where calls to NUMBER go while no node serves it
  *     note.NAME=TEXT                 never read: a write that changes nothing
  *
  * An empty value resets the key, as if it had never been written. */

@@ -17,7 +17,7 @@ const char *err_text(enum err err)
     return texts[err];
 }
 
-/* The last words of a process with a bug: stderr is all that can be trusted here. */
+/* Writes straight to stderr: after a failed assertion, no other output can be trusted. */
 _Noreturn void err_bug(const char *file, int line, const char *what)
 {
     fprintf(stderr, "%s:%d: %s\n", file, line, what);

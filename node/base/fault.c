@@ -83,23 +83,28 @@ static const char *last_word(const char *text)
     return blank != NULL ? blank + 1 : text;
 }
 
-static bool tells(const struct fault_row *row, const char *text)
+static bool row_matches(const struct fault_row *row, const char *text)
 {
     size_t n = strcspn(text, " ");
     if (strlen(row->how) != n || strncmp(row->how, text, n) != 0) {
         return false;
     }
-    return row->meets == FAULT_MEETS_SERVICE
-               ? fault_service(text) != SERVICE_NONE
-               : row->detail[0] == '\0' || strcmp(row->detail, last_word(text)) == 0;
+
+    if (row->meets == FAULT_MEETS_SERVICE) {
+        return fault_service(text) != SERVICE_NONE;
+    }
+    return row->detail[0] == '\0' || strcmp(row->detail, last_word(text)) == 0;
 }
 
-/* Rows with more to say follow those with less. */
+/* The last match wins: a specific row ("partition one-way") follows the general one
+ * ("partition"). */
 enum fault_kind fault_told(const char *text)
 {
     enum fault_kind kind = FAULT_NONE;
     for (unsigned k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
-        kind = tells(&rows[k], text) ? (enum fault_kind)k : kind;
+        if (row_matches(&rows[k], text)) {
+            kind = (enum fault_kind)k;
+        }
     }
     return kind;
 }

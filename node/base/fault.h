@@ -14,7 +14,7 @@
 /* The kind of target. */
 enum fault_meets {
     FAULT_MEETS_PROCESS,
-    FAULT_MEETS_SERVICE, /* of a node, whose process lives */
+    FAULT_MEETS_SERVICE, /* one service of a node; the process keeps running */
     FAULT_MEETS_PARTS,   /* the network between two parts; reported for all their processes */
     FAULT_MEETS_NETWORK, /* the same, or all links of a process; degraded, not cut */
     FAULT_MEETS_DISK,
@@ -25,8 +25,8 @@ enum fault_meets {
 
 /* The `value` of a fault's events. A fault between two parts has an event for every process in
  * either part. */
-#define FAULT_TOLD_TARGET 1 /* or in the first part */
-#define FAULT_TOLD_OTHER  2
+#define FAULT_TOLD_TARGET 1 /* the process is the target, or is in the first part */
+#define FAULT_TOLD_OTHER  2 /* the process is in the second part */
 
 /* The effect on the target, which decides how the fault is undone. */
 enum fault_life {
@@ -52,12 +52,13 @@ enum fault_place {
     FAULT_PLACE_ROOT   /* wherever the user is root */
 };
 
-/* P(NAME, word, how, detail, meets, life, notice, place, done, meaning) for the faults of a whole
- * process that `kill --how` and scenarios name; X(the same) for all others.
+/* The table of faults. P rows affect a whole process, and can be named in `kill --how` and in
+ * scenarios; X rows are all others. Both have the columns (NAME, word, how, detail, meets, life,
+ * notice, place, done, meaning).
  *
- * `how`, and `detail` or the affected service, are the text of its events. `done` is what `status`
- * says: "hung 4 s ago". Events store the row number and seeds draw by it, so add new rows at the
- * end. */
+ * The text of a fault's events is `how`, then `detail` or the affected service. `status` prints
+ * `done`, as in "hung 4 s ago". Events store the row number and seeds draw by it, so add new rows
+ * at the end. */
 #define FAULT_ROWS(P, X)                                                                        \
     P(CRASH, crash, "crash", "", PROCESS, ENDS, CLOSED, ANY, "killed",                          \
       "SIGKILL, or a service that dies without warning")                                        \
@@ -121,8 +122,8 @@ struct fault_row {
     const char *done, *meaning;
 };
 
-/* The row of FAULT_NONE, for a failure that was not injected, describes a process that ended by
- * itself. */
+/* The table row of a fault. FAULT_NONE stands for a failure that was not injected; its row
+ * describes a process that ended by itself. */
 const struct fault_row *fault_row(enum fault_kind kind);
 /* Whether the fault affects the network between two parts rather than a single target. */
 bool fault_has_parts(enum fault_kind kind);
@@ -134,17 +135,17 @@ bool fault_spares(enum fault_kind kind);
 bool fault_survived(enum fault_kind kind);
 /* FAULT_NONE for a word that is not in the list. */
 enum fault_kind fault_named(const char *word);
-/* "crash", "disk_slow" */
+/* The fault's name in commands and scenarios: "crash", "disk_slow". */
 const char *fault_word(enum fault_kind kind);
-/* The text of its events: "crash callmanager", "partition one-way". */
+/* Write the text of the fault's events: "crash callmanager", "partition one-way". */
 void fault_text(enum fault_kind kind, enum service service, char *ret, size_t size);
 /* The equivalent fault for a single service; FAULT_NONE if there is none. */
 enum fault_kind fault_of_service(enum fault_kind kind);
 
-/* The fault that such a text names. Events also carry the fault's number; this function reads those
- * of older versions, which did not. */
+/* Parse a text written by fault_text. It is needed for events of older versions, which do not carry
+ * the fault's number. */
 enum fault_kind fault_told(const char *text);
-/* The service named at the end of such a text; SERVICE_NONE if there is none. */
+/* The service named at the end of a text written by fault_text; SERVICE_NONE if there is none. */
 enum service fault_service(const char *text);
 
 #endif

@@ -21,8 +21,7 @@ struct device_id {
     uint32_t v;
 };
 
-/* One call as its switch names it: node (8 bits), incarnation of its CallManager (16), number (40).
- */
+/* A call's id: the owning node (8 bits), its CallManager's incarnation (16), a counter (40). */
 struct call_id {
     uint64_t v;
 };
@@ -62,7 +61,7 @@ static inline struct proc_id call_id_owner(struct call_id id)
 
 #define CALL_ID_DIGITS 16
 
-/* The call as files show it: in hexadecimal digits. */
+/* Format a call id as files show it: in hexadecimal digits. */
 static inline const char *call_id_text(struct call_id id, char ret_text[CALL_ID_DIGITS + 1])
 {
     for (unsigned i = CALL_ID_DIGITS; i > 0; i--, id.v >>= 4) {
@@ -72,7 +71,8 @@ static inline const char *call_id_text(struct call_id id, char ret_text[CALL_ID_
     return ret_text;
 }
 
-/* The key of a call record within its PG pair, and two of its parts. */
+/* Build the key of a call record, which is unique within its PG pair. The next two functions
+ * extract the call and the leg from a key. */
 static inline int64_t tcd_key(int64_t icr_call_key, int64_t leg, int64_t segment)
 {
     return icr_call_key * 65536 + (leg & 255) * 256 + (segment & 255);
@@ -89,13 +89,15 @@ static inline int64_t tcd_key_leg(int64_t key)
 }
 
 /* Epochs of a PG pair grow by one. An epoch far beyond the known one is garbage, and accepting it
- * would leave no room for the next. A process that knows no epoch yet (0) accepts a wider range. */
+ * could use up the range of epochs. A process that knows no epoch yet (0) accepts any up to
+ * EPOCH_MAX. */
 #define EPOCH_AHEAD_MAX 1024
 #define EPOCH_MAX       (1u << 30)
 
-static inline bool epoch_plausible(uint32_t known, uint32_t told)
+static inline bool epoch_plausible(uint32_t known, uint32_t received)
 {
-    return told <= EPOCH_MAX && (known == 0 || told <= known || told - known <= EPOCH_AHEAD_MAX);
+    return received <= EPOCH_MAX &&
+           (known == 0 || received <= known || received - known <= EPOCH_AHEAD_MAX);
 }
 
 #endif

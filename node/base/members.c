@@ -23,15 +23,25 @@ static uint64_t bit_of(struct proc_id node)
 
 enum membership members_of(struct members m, struct proc_id node)
 {
-    return (m.voters & bit_of(node)) != 0     ? MEMBERSHIP_VOTER
-           : (m.standbys & bit_of(node)) != 0 ? MEMBERSHIP_STANDBY
-                                              : MEMBERSHIP_SPARE;
+    if ((m.voters & bit_of(node)) != 0) {
+        return MEMBERSHIP_VOTER;
+    }
+    if ((m.standbys & bit_of(node)) != 0) {
+        return MEMBERSHIP_STANDBY;
+    }
+    return MEMBERSHIP_SPARE;
 }
 
 struct members members_with(struct members m, struct proc_id node, enum membership as)
 {
-    m.voters = as == MEMBERSHIP_VOTER ? m.voters | bit_of(node) : m.voters & ~bit_of(node);
-    m.standbys = as == MEMBERSHIP_STANDBY ? m.standbys | bit_of(node) : m.standbys & ~bit_of(node);
+    m.voters &= ~bit_of(node);
+    m.standbys &= ~bit_of(node);
+
+    if (as == MEMBERSHIP_VOTER) {
+        m.voters |= bit_of(node);
+    } else if (as == MEMBERSHIP_STANDBY) {
+        m.standbys |= bit_of(node);
+    }
     return m;
 }
 
@@ -58,39 +68,46 @@ static uint64_t ctimanagers_of(const struct topology *t, uint32_t pair)
 {
     uint64_t nodes = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        nodes |= t->procs[i].pair == pair ? bit_of(t->procs[i].ctimanager_node) : 0;
+        if (t->procs[i].pair == pair) {
+            nodes |= bit_of(t->procs[i].ctimanager_node);
+        }
     }
     return nodes;
 }
 
 const char *members_lack(const struct topology *t, struct members m)
 {
-    const uint64_t serve = m.voters | m.standbys;
-    uint32_t nodes = 0;
+    const uint64_t serving = m.voters | m.standbys;
+
     for (uint32_t g = 0; g < t->groups_n; g++) {
         uint64_t group = 0;
         for (uint32_t i = 0; i < t->groups[g].members_n; i++) {
             group |= bit_of(t->groups[g].members[i]);
         }
-        if ((group & serve) == 0) {
+        if ((group & serving) == 0) {
             return "a group of phones would be left without a CallManager";
         }
     }
+
+    uint32_t nodes = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
         nodes += t->procs[i].kind == PROC_NODE;
-        if (t->procs[i].kind == PROC_PG && (ctimanagers_of(t, t->procs[i].pair) & serve) == 0) {
+        if (t->procs[i].kind == PROC_PG && (ctimanagers_of(t, t->procs[i].pair) & serving) == 0) {
             return "a PG would be left without a CTI Manager";
         }
     }
-    return m.voters == 0 || (nodes > 1 && members_count(m.voters) < MEMBERS_VOTERS_MIN)
-               ? "fewer than two voters would be left"
-               : NULL;
+
+    if (m.voters == 0 || (nodes > 1 && members_count(m.voters) < MEMBERS_VOTERS_MIN)) {
+        return "fewer than two voters would be left";
+    }
+    return NULL;
 }
 
 const char *members_names(const struct topology *t, uint64_t nodes, char ret[MEMBERS_NAMES_LEN])
 {
     size_t n = 0;
     snprintf(ret, MEMBERS_NAMES_LEN, "none");
+
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         if ((nodes >> v & 1) != 0 && t->procs[v - 1].kind == PROC_NODE) {
             n += (size_t)snprintf(ret + n, MEMBERS_NAMES_LEN - n, "%s%s", n > 0 ? "," : "",

@@ -5,7 +5,7 @@
 #include "node/base/topology.h"
 
 #define MEMBERS_VOTERS_MAX 5
-#define MEMBERS_VOTERS_MIN 2 /* of a cluster with several nodes: docs/raft.md says why */
+#define MEMBERS_VOTERS_MIN 2 /* in a cluster of several nodes; see docs/raft.md */
 #define MEMBERS_NAMES_LEN  (PEERS_MAX * (NAME_LEN + 1))
 
 /* Sets of nodes: bit v stands for the process v. */
@@ -13,8 +13,8 @@ struct members {
     uint64_t voters, standbys;
 };
 
-/* The members at the first start: the first five nodes that are not spares vote; a witness, which
- * is the last node, votes alone. */
+/* The members at the first start: the first five nodes that are not spares are voters, and the
+ * others standbys. If there is a witness (always the last node), it is the only voter. */
 struct members members_first(const struct topology *t);
 enum membership members_of(struct members m, struct proc_id node);
 struct members members_with(struct members m, struct proc_id node, enum membership as);
@@ -22,9 +22,9 @@ bool members_eq(struct members a, struct members b);
 uint32_t members_count(uint64_t nodes);
 /* Whether `nodes` include a majority of the voters. */
 bool members_majority(struct members m, uint64_t nodes);
-/* Why the site cannot work with these members; NULL: it can. */
+/* The reason why the site cannot work with these members, or NULL if it can. */
 const char *members_lack(const struct topology *t, struct members m);
-/* "pub,sub1"; "none". */
+/* The names of a set of nodes, as "pub,sub1"; "none" for the empty set. */
 const char *members_names(const struct topology *t, uint64_t nodes, char ret[MEMBERS_NAMES_LEN]);
 
 #endif

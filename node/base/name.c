@@ -11,26 +11,32 @@
 #define UPPER  "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define DIGITS "0123456789"
 
-/* Of `all`, and the first one of `first`. */
-static bool is_of(const char *name, const char *first, const char *all)
+/* Whether `name` begins with a character of `first`, and has only characters of `all`. */
+static bool is_made_of(const char *name, const char *first, const char *all)
 {
     return name[0] != '\0' && strchr(first, name[0]) != NULL && name[strspn(name, all)] == '\0';
 }
 
 bool name_is_host(const char *name)
 {
-    return is_of(name, LOWER UPPER, LOWER UPPER DIGITS "-_");
+    return is_made_of(name, LOWER UPPER, LOWER UPPER DIGITS "-_");
 }
 
 bool name_is_device(const char *name)
 {
-    size_t n = strncmp(name, "SEP", 3) == 0 ? 3 : strncmp(name, "RP", 2) == 0 ? 2 : 0;
+    size_t n = 0;
+    if (strncmp(name, "SEP", 3) == 0) {
+        n = 3;
+    } else if (strncmp(name, "RP", 2) == 0) {
+        n = 2;
+    }
+
     return n > 0 && name[n] != '\0' && name[n + strspn(name + n, DIGITS)] == '\0';
 }
 
 bool name_is_scenario(const char *name)
 {
-    return is_of(name, LOWER, LOWER DIGITS "-");
+    return is_made_of(name, LOWER, LOWER DIGITS "-");
 }
 
 bool name_is_same_host(const char *a, const char *b)
@@ -46,6 +52,7 @@ bool name_is_reserved(const char *name)
 {
     static const char *const words[] = {"leader", "follower", "publisher", "subscriber", "none",
                                         "guest",  "operator", "all",       "rest"};
+
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         if (name_is_same_host(words[i], name)) {
             return true;
@@ -68,6 +75,7 @@ const char *name_no_folder(const char *name)
     if (name[0] == '.') {
         return "begins with a dot, which hides its folder";
     }
+
     for (size_t n = 0; *name != '\0'; name += n) {
         n = utf8_length(name);
         if (n == 0 || utf8_is_control(utf8_code(name, n))) {

@@ -10,7 +10,7 @@
 bool name_is_host(const char *name);
 /* Whether the name has the form of a phone's or route point's name: SEP000000000001, RP80001. */
 bool name_is_device(const char *name);
-/* A word that commands take for something other than a process, such as `leader`. */
+/* Whether commands use this word for something other than a process, such as `leader`. */
 bool name_is_reserved(const char *name);
 /* Host names are compared without regard to case. */
 bool name_is_same_host(const char *a, const char *b);

@@ -9,17 +9,17 @@
 
 #include <stdint.h>
 
-#define NEAREST_LEN 64 /* longer words are compared by their beginnings */
+#define NEAREST_LEN 64 /* longer words are compared only up to this length */
 
 struct nearest {
     const char *word;
-    const char *best; /* borrowed from the offers; NULL before the first */
+    const char *best; /* the nearest candidate so far (borrowed), or NULL */
     uint32_t distance;
 };
 
 struct nearest nearest_to(const char *word);
 void nearest_offer(struct nearest *n, const char *candidate);
-/* The best offer if it looks like a typo, or begins with the word; else NULL. */
+/* The nearest candidate, if the word looks like a typo of it or is a prefix of it; else NULL. */
 const char *nearest_likely(const struct nearest *n);
 /* How many characters must be inserted, deleted, changed or swapped. */
 uint32_t nearest_distance(const char *a, const char *b);

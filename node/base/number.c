@@ -18,10 +18,11 @@ bool number_is_counted(const char *text)
 
 bool number_read(const char *text, uint64_t max, uint64_t *ret)
 {
-    uint64_t v = 0;
     if (!number_is_whole(text)) {
         return false;
     }
+
+    uint64_t v = 0;
     for (const char *p = text; *p != '\0'; p++) {
         uint64_t digit = (uint64_t)(*p - '0');
         if (digit > max || v > (max - digit) / 10) {
@@ -29,12 +30,13 @@ bool number_read(const char *text, uint64_t max, uint64_t *ret)
         }
         v = v * 10 + digit;
     }
+
     *ret = v;
     return true;
 }
 
-/* Digits, perhaps a point and up to three more digits; in thousandths. `*ret_rest` is what follows.
- */
+/* Parse a decimal with up to three digits after the point, as thousandths. `*ret_rest` is the text
+ * that follows it. */
 static bool thousandths(const char *text, uint64_t *ret, const char **ret_rest)
 {
     uint64_t v = 0;
@@ -48,6 +50,7 @@ static bool thousandths(const char *text, uint64_t *ret, const char **ret_rest)
     if (p == text) {
         return false;
     }
+
     uint64_t scale = 1000;
     v *= scale;
     if (*p == '.') {
@@ -56,6 +59,7 @@ static bool thousandths(const char *text, uint64_t *ret, const char **ret_rest)
             v += (uint64_t)(*p - '0') * scale;
         }
     }
+
     *ret = v;
     *ret_rest = p;
     return true;
@@ -67,11 +71,13 @@ bool number_read_duration(const char *text, struct duration *ret)
         const char *unit;
         int64_t us;
     } units[] = {{"", 1000000}, {"s", 1000000}, {"ms", 1000}, {"m", 60000000}, {"h", 3600000000}};
+
     uint64_t v = 0;
     const char *unit = NULL;
     if (!thousandths(text, &v, &unit)) {
         return false;
     }
+
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
         if (strcmp(unit, units[i].unit) == 0 && v <= YEAR_MS * 1000000 / (uint64_t)units[i].us) {
             ret->us = (int64_t)v * (units[i].us / 1000);
@@ -88,6 +94,7 @@ bool number_read_rate(const char *text, uint32_t *ret_mps)
     if (!thousandths(text, &v, &rest) || *rest != '\0' || v > 1000000000) {
         return false;
     }
+
     *ret_mps = (uint32_t)v;
     return true;
 }

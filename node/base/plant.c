@@ -1,6 +1,6 @@
 #include "node/base/plant.h"
 
-/* Before a run begins, and never while it lasts. */
+/* Set before a run begins, and never during one. */
 static enum plant planted;
 
 static const struct {

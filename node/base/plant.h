@@ -54,7 +54,7 @@ enum plant {
 bool plant_is(enum plant plant);
 /* Select the bug for this process from now on. NONE: no bug. */
 void plant_set(enum plant plant);
-/* Never NULL; empty for NONE. */
+/* A bug's word, judge and description. Never NULL; empty for NONE. */
 const char *plant_text(enum plant plant);
 const char *plant_judge(enum plant plant);
 const char *plant_meaning(enum plant plant);

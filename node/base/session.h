@@ -2,9 +2,9 @@
  * that loses, repeats and reorders when it reconnects; one session joins two processes on a link.
  *
  * A message appended while the session is up is delivered once and in order, or the session goes
- * down at both ends. A session does no I/O: the driver brings frames, news of the transport and the
- * time, and takes frames away with session_next. The connector is the end that dials, the listener
- * waits.
+ * down at both ends. A session does no I/O: the driver passes in frames, transport events and the
+ * time, and fetches outgoing frames with session_next. The connector is the end that dials, and the
+ * listener the end that accepts.
  *
  *           transport_up               HELLO answered
  *    DOWN ────────────────► GREETING ────────────────► UP ◄─────┐ HELLO of the same session:
@@ -14,24 +14,24 @@
  *       from UP or LOST: refused, silent, overflow,
  *       BYE, or the peer is in another session
  *
- * Opening: connector HELLO(a, 0); listener HELLO(b, a), and remembers the pair as a candidate; any
- * frame (a, b) makes the listener leave an older session (down, then up) for the candidate. So a
- * HELLO that comes late cannot end a live session, because its candidate is never confirmed. The
- * numbers a and b are random, hence a peer that lost its memory is never mistaken for its former
- * self.
+ * Opening: the connector sends HELLO(a, 0). The listener answers HELLO(b, a), and remembers the
+ * pair as a candidate. Any frame (a, b) confirms the candidate, which then replaces an older
+ * session (down, then up). So a delayed HELLO cannot end a live session, because its candidate is
+ * never confirmed. The ids a and b are random, so a restarted peer is never mistaken for its
+ * previous incarnation.
  *
  * A gap (a sequence number too high, or a heartbeat that reports frames that never arrived) is
- * answered with HELLO(own, peer's, last one received): send again from there. A request for a frame
- * that the sender no longer has, or an acknowledgement of an unsent frame, ends the session.
+ * answered with HELLO(own id, peer's id, last frame received), and the peer resends from there. An
+ * acknowledgement of a frame that was never sent ends the session.
  *
- * Silence: a session that heard nothing for heartbeat × misses goes down. When the driver itself
- * was late, that time is not counted. A greeting that goes unanswered for as long is reported: its
- * frames may be waiting for the transport to try again, which it does ever less often. A heartbeat
- * is the driver's own message, from its own loop.
+ * Silence: a session that receives nothing for heartbeat × misses goes down. Time during which the
+ * driver itself was stalled is not counted. A HELLO that goes unanswered for as long is reported,
+ * because the transport may be backing off, and a new connection may be faster. Heartbeats are sent
+ * from the driver's own loop, so they stop when that loop hangs.
  *
- * Memory: frames wait in a ring that the caller owns; messages are appended to the last frame as
+ * Memory: frames wait in a ring that the caller owns. Messages are appended to the last frame as
  * long as it was never sent, so batches form by themselves. An empty ring starts at its beginning
- * again: an idle session touches few pages. */
+ * again, so an idle session touches few pages. */
 #ifndef NODE_BASE_SESSION_H
 #define NODE_BASE_SESSION_H
 
@@ -53,13 +53,13 @@ enum session_frame_kind { SESSION_HELLO, SESSION_DATA, SESSION_HEARTBEAT, SESSIO
 struct session_frame {
     enum session_frame_kind kind;
     struct incarnation incarnation; /* of the sender */
-    uint64_t session;      /* the sender's number of the session; 0 in the BYE of a stranger */
-    uint64_t peer_session; /* the receiver's number of it; 0 if not known */
-    uint64_t seq;          /* DATA: its number, from 1; HEARTBEAT: of the last one sent */
-    uint64_t ack;          /* all up to here were received */
-    uint32_t credit;       /* frames that the sender accepts beyond `ack` */
+    uint64_t session;               /* the sender's id of the session; 0 in a BYE */
+    uint64_t peer_session;          /* the receiver's id of the session; 0 if not known */
+    uint64_t seq;                   /* DATA: its number, from 1; HEARTBEAT: the last DATA sent */
+    uint64_t ack;                   /* all frames up to this number were received */
+    uint32_t credit;                /* frames that the sender accepts beyond `ack` */
     uint64_t topology;
-    const uint8_t *payload; /* DATA; borrowed until the session is touched again */
+    const uint8_t *payload; /* DATA; valid until the next call on the session */
     size_t len;
 };
 
@@ -70,7 +70,7 @@ struct session_config {
     struct duration heartbeat;
     uint32_t misses;
     struct duration grace; /* how long a listener waits for a lost transport to come back */
-    uint32_t credit;       /* frames; below what the transport buffers */
+    uint32_t credit;       /* in frames; less than the transport can buffer */
     uint32_t frame_bytes_max;
     uint32_t frame_items_max;
 };
@@ -80,12 +80,12 @@ enum session_state { SESSION_DOWN, SESSION_GREETING, SESSION_UP, SESSION_LOST };
 /* The effects of an input, in this order: down, up, deliver. */
 struct session_news {
     bool down;
-    enum reason reason;   /* of `down` */
-    struct instant heard; /* of `down`: when the peer was last heard */
+    enum reason reason;   /* with `down`: why the session ended */
+    struct instant heard; /* with `down`: when the peer's last frame arrived */
     bool up;
-    bool deliver;  /* the payload of the frame that came */
+    bool deliver;  /* the payload of the received frame is to be delivered */
     bool mismatch; /* the peer has another topology; nothing was done */
-    bool silent;   /* connector: no answer over this transport; a new one may do better */
+    bool silent;   /* connector: HELLO got no answer; try a new connection */
 };
 
 struct session {
@@ -95,16 +95,18 @@ struct session {
     struct rand_state rand;
     uint64_t id, peer_id;
     struct incarnation peer_incarnation;
-    uint64_t candidate_id, candidate_peer; /* listener: waits for its confirmation */
+    uint64_t candidate_id, candidate_peer; /* listener: a session that is not yet confirmed */
     struct incarnation candidate_incarnation;
 
     bool hello_due, candidate_due, heartbeat_due;
-    uint64_t bye_to; /* peer's number of a session that is to be ended; 0: none */
+    uint64_t bye_to; /* the peer's id of a session to send BYE for; 0: none */
     struct instant last_heard, last_sent, last_tick, hello_at, ack_at, lost_at, gap_at;
 
     uint64_t rx_next, rx_acked;
-    uint64_t tx_una, tx_send, tx_next,
-        tx_high; /* unacknowledged from, to send, to number, ever sent */
+    uint64_t tx_una;  /* the first unacknowledged frame */
+    uint64_t tx_send; /* the next frame to send */
+    uint64_t tx_next; /* the number of the next new frame */
+    uint64_t tx_high; /* the highest frame ever sent */
     uint32_t peer_credit;
     uint8_t *ring;
     size_t ring_cap, head, tail, send_at, last_at;
@@ -113,12 +115,12 @@ struct session {
 };
 
 /* ring  aligned to 8, `cap` bytes, owned by the caller; holds at least two of the largest frames
- * seed  for the numbers of sessions; another one in every process */
+ * seed  for the session ids; must differ between processes */
 void session_init(struct session *s, const struct session_config *config, uint8_t *ring, size_t cap,
                   uint64_t seed);
 
-/* Append one message. Nothing happens to a session that is not up or lost. A full ring ends the
- * session: news.down with REASON_OVERFLOW. */
+/* Append one message; it is dropped unless the session is UP or LOST. A full ring ends the session:
+ * news.down with REASON_OVERFLOW. */
 struct session_news session_append(struct session *s, struct instant now, const uint8_t *bytes,
                                    size_t len);
 
@@ -129,7 +131,7 @@ struct session_news session_receive(struct session *s, struct instant now,
 /* The next frame to send now; false if there is none. Call after every input, until false. */
 bool session_next(struct session *s, struct instant now, struct session_frame *ret_frame);
 
-/* The connection is up (connector), has closed, or could not be made because nobody listens. */
+/* Transport events: the connection is up (connector), has closed, or was refused. */
 void session_transport_up(struct session *s, struct instant now);
 void session_transport_lost(struct session *s, struct instant now);
 struct session_news session_transport_refused(struct session *s, struct instant now);
@@ -138,10 +140,11 @@ struct session_news session_transport_refused(struct session *s, struct instant 
 struct session_news session_tick(struct session *s, struct instant now);
 struct instant session_deadline(const struct session *s);
 
-/* A connection of the transport closed, perhaps this one. Send a frame to find out. */
+/* Schedule a heartbeat to test the connection. Call when the transport reports that some connection
+ * closed, but not which. */
 void session_probe(struct session *s);
 
-/* Close the session gracefully: a BYE is queued for session_next. No news is reported. */
+/* Close the session gracefully: a BYE is queued for session_next. The caller gets no `down`. */
 void session_close(struct session *s, struct instant now);
 
 /* Up as far as the user of the session is concerned: a lost transport may still come back. */

@@ -29,7 +29,7 @@ static inline int64_t duration_to_ms(struct duration d)
     return d.us / 1000;
 }
 
-/* `i` moved by `d`; NEVER stays NEVER. */
+/* Add `d` to `i`; INSTANT_NEVER stays INSTANT_NEVER. */
 static inline struct instant instant_add(struct instant i, struct duration d)
 {
     if (i.us == INT64_MAX) {
@@ -61,8 +61,7 @@ struct hlc {
 
 /* Advance for a local event or a send at wall time `wall_ms`. */
 struct hlc hlc_tick(struct hlc *clock, int64_t wall_ms);
-/* Advance for the receipt of `seen`; a peer's clock more than HLC_AHEAD_MS ahead is not followed.
- */
+/* Advance on receipt of `seen`. A peer's clock that is over HLC_AHEAD_MS ahead is ignored. */
 struct hlc hlc_merge(struct hlc *clock, struct hlc seen, int64_t wall_ms);
 #define HLC_AHEAD_MS 60000
 

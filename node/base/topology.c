@@ -1,15 +1,18 @@
 #include "node/base/topology.h"
 
+#include "node/base/minmax.h"
 #include "node/base/number.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define REGISTER_WAIT_MS   1000 /* at least; else REGISTER_ELECTIONS elections */
+/* A device waits for a registration for this many election timeouts, but at least this long. */
 #define REGISTER_ELECTIONS 4
-#define MACHINE_PER_S      20000 /* registrations that a bound may expect of a small machine */
-#define SEP_DIGITS         12
+#define REGISTER_WAIT_MS   1000
+
+#define MACHINE_PER_S 20000u /* registrations a second that a small machine can handle */
+#define SEP_DIGITS    12
 
 /* clang-format off */
 #define MS(n) {.us = (n) * 1000LL}
@@ -133,40 +136,45 @@ static int64_t us_at_rate(uint32_t n, uint32_t per_s)
     return (int64_t)n * 1000000 / per_s;
 }
 
-/* How long the monitors of a pair take. */
+/* How long a PG side needs to monitor all route points and agent phones of its pair. */
 static int64_t monitoring_us(const struct topology *t, uint32_t pair)
 {
-    uint32_t points = 0, phones = 0;
+    uint32_t points = 0;
     for (uint32_t i = 0; i < t->dialled_n; i++) {
-        points += t->dialled[i].pair == pair ? 1 : 0;
+        points += t->dialled[i].pair == pair;
     }
+
+    uint32_t phones = 0;
     for (uint32_t i = 0; i < t->agents_n; i++) {
-        phones += t->agents[i].pair == pair ? t->agents[i].count : 0;
+        if (t->agents[i].pair == pair) {
+            phones += t->agents[i].count;
+        }
     }
+
     return us_at_rate(points, t->timers.point_monitors_per_s) +
            us_at_rate(phones, t->timers.phone_monitors_per_s);
 }
 
 void topology_fit_bounds(struct topology *t)
 {
-    const uint32_t per_s = t->timers.registrations_per_s;
-    int64_t home = us_at_rate(topology_devices(t), per_s < MACHINE_PER_S ? per_s : MACHINE_PER_S);
+    const uint32_t per_s = min(t->timers.registrations_per_s, MACHINE_PER_S);
+    int64_t home = us_at_rate(topology_devices(t), per_s);
+
     int64_t longest = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_PG) {
-            int64_t us = monitoring_us(t, t->procs[i].pair);
-            longest = us > longest ? us : longest;
+            longest = max(longest, monitoring_us(t, t->procs[i].pair));
         }
     }
+
     t->timers.home_bound.us += home;
     t->timers.live_bound.us += home + longest;
 }
 
 struct duration topology_register_wait(const struct topology_timers *timers)
 {
-    struct duration elections = {.us = REGISTER_ELECTIONS * timers->raft_election.us};
-    struct duration least = duration_ms(REGISTER_WAIT_MS);
-    return elections.us > least.us ? elections : least;
+    const int64_t elections_us = REGISTER_ELECTIONS * timers->raft_election.us;
+    return (struct duration){.us = max(elections_us, duration_ms(REGISTER_WAIT_MS).us)};
 }
 
 uint32_t topology_devices(const struct topology *t)
@@ -180,6 +188,7 @@ bool topology_device_place(const struct topology *t, struct device_id id,
     if (id.v == 0 || id.v > topology_devices(t)) {
         return false;
     }
+
     memset(ret_info, 0, sizeof *ret_info);
     uint32_t nth = id.v - 1;
     for (uint32_t i = 0; i < t->phones_n; i++) {
@@ -192,6 +201,7 @@ bool topology_device_place(const struct topology *t, struct device_id id,
         }
         nth -= range->count;
     }
+
     if (nth < t->gateways_n) {
         ret_info->kind = DEVICE_KIND_GATEWAY;
         ret_info->group = t->gateways[nth].group;
@@ -199,30 +209,35 @@ bool topology_device_place(const struct topology *t, struct device_id id,
         ret_info->index = nth;
         return true;
     }
+
     ret_info->kind = DEVICE_KIND_ROUTE_POINT;
     ret_info->index = nth - t->gateways_n;
     ret_info->group = t->dialled[ret_info->index].group;
     return true;
 }
 
-/* As "%0*llu", which is too slow for every event; `to` is zeroed, and has room for a number. */
-static void put_digits(char *to, uint64_t v, unsigned least)
+/* Like snprintf with "%0*llu", which is too slow to call for every event. `to` must be zeroed, and
+ * have room for NUMBER_LEN bytes. */
+static void put_digits(char *to, uint64_t v, unsigned width)
 {
     unsigned n = 0;
     for (uint64_t rest = v; rest > 0 && n < NUMBER_LEN - 1; rest /= 10) {
         n++;
     }
-    for (n = n > least ? n : least; n > 0; v /= 10) {
+
+    for (n = max(n, width); n > 0; v /= 10) {
         to[--n] = (char)('0' + v % 10);
     }
 }
 
 static void name_phone(const struct topology *t, struct device_id id, struct device_info *info)
 {
-    uint32_t nth = id.v - 1, i = 0;
+    uint32_t nth = id.v - 1;
+    uint32_t i = 0;
     for (; nth >= t->phones[i].count; i++) {
         nth -= t->phones[i].count;
     }
+
     memcpy(info->name, "SEP", 3);
     put_digits(info->name + 3, id.v, SEP_DIGITS);
     put_digits(info->number, t->phones[i].first + nth, 1);
@@ -233,6 +248,7 @@ bool topology_device(const struct topology *t, struct device_id id, struct devic
     if (!topology_device_place(t, id, ret_info)) {
         return false;
     }
+
     if (ret_info->kind == DEVICE_KIND_PHONE) {
         name_phone(t, id, ret_info);
     } else if (ret_info->kind == DEVICE_KIND_GATEWAY) {
@@ -257,7 +273,7 @@ struct device_id topology_route_point(const struct topology *t, uint32_t dialled
     return (struct device_id){phones_total(t) + t->gateways_n + dialled + 1};
 }
 
-/* The number of a phone: one that begins with 0 is another one, and no phone's. */
+/* Parse a phone's number. A leading zero is refused: 01001 is not the phone 1001. */
 static bool parse_number(const char *text, uint64_t *ret)
 {
     return number_is_counted(text) && number_read(text, UINT64_MAX, ret);
@@ -270,10 +286,12 @@ struct device_id topology_number(const struct topology *t, const char *number)
             return topology_route_point(t, i);
         }
     }
+
     uint64_t n = 0;
     if (!parse_number(number, &n)) {
         return (struct device_id){0};
     }
+
     uint32_t before = 0;
     for (uint32_t i = 0; i < t->phones_n; i++) {
         if (n >= t->phones[i].first && n - t->phones[i].first < t->phones[i].count) {
@@ -291,12 +309,14 @@ struct device_id topology_device_named(const struct topology *t, const char *nam
         v <= phones_total(t)) {
         return (struct device_id){(uint32_t)v};
     }
+
     if (strncmp(name, "RP", 2) == 0) {
         struct device_id id = topology_number(t, name + 2);
         if (id.v > phones_total(t)) {
             return id;
         }
     }
+
     for (uint32_t i = 0; i < t->gateways_n; i++) {
         if (strcmp(t->gateways[i].name, name) == 0) {
             return topology_gateway(t, i);
@@ -356,6 +376,7 @@ bool topology_agent_by_device(const struct topology *t, struct device_id device,
         !parse_number(info.number, &n)) {
         return false;
     }
+
     for (uint32_t i = 0; i < t->agents_n; i++) {
         if (n >= t->agents[i].phone && n - t->agents[i].phone < t->agents[i].count) {
             describe_agent(t, &t->agents[i], (uint32_t)(n - t->agents[i].phone), ret_info);
@@ -382,8 +403,12 @@ const struct topology_proc *topology_proc_of(const struct topology *t, struct pr
 
 const char *topology_name(const struct topology *t, struct proc_id id)
 {
+    if (id.v == 0) {
+        return "none";
+    }
+
     const struct topology_proc *p = topology_proc_of(t, id);
-    return p != NULL ? p->name : id.v == 0 ? "none" : "guest";
+    return p != NULL ? p->name : "guest";
 }
 
 struct proc_id topology_publisher(const struct topology *t)

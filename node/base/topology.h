@@ -33,16 +33,16 @@ enum side { SIDE_NONE, SIDE_A, SIDE_B };
 struct topology_proc {
     char name[NAME_LEN];
     enum proc_kind kind;
-    uint32_t host;        /* its address is 127.x.y.host on one machine */
-    char place[NAME_LEN]; /* its location; empty if the file gives none */
-    uint32_t capacity;    /* nodes: the phones that it can carry; 0: the file does not say */
-    bool witness;         /* nodes, never in a file: it alone votes (ADR 0021) */
-    bool publisher;       /* nodes */
-    bool spare;           /* nodes: not a member at the first start */
-    bool callmanager;     /* nodes: runs the service */
-    bool ctimanager;      /* nodes: runs the service */
-    enum side side;       /* PG and central controller sides */
-    uint32_t pair;        /* PGs: the PeripheralID of the pair, from 5000 */
+    uint32_t host;                  /* its address is 127.x.y.host on one machine */
+    char place[NAME_LEN];           /* its location; empty if the file gives none */
+    uint32_t capacity;              /* nodes: how many phones it can serve; 0: not given */
+    bool witness;                   /* nodes: the only voter; never set by a file (ADR 0021) */
+    bool publisher;                 /* nodes */
+    bool spare;                     /* nodes: not a member at the first start */
+    bool callmanager;               /* nodes: runs the service */
+    bool ctimanager;                /* nodes: runs the service */
+    enum side side;                 /* PG and central controller sides */
+    uint32_t pair;                  /* PGs: the PeripheralID of the pair, from 5000 */
     struct proc_id ctimanager_node; /* PGs: the one CTI Manager that this side is wired to */
 };
 
@@ -82,17 +82,17 @@ struct topology_agents {
     uint32_t first; /* first agent id */
     uint32_t count;
     uint64_t phone; /* directory number of the first agent's phone; the others follow */
-    uint32_t skill; /* index; with `spread`, agents take the skills in turn */
+    uint32_t skill; /* index into skills; with `spread`, the first of a rotation */
     bool spread;
     uint32_t pair;
 };
 
-/* The traffic that a seed draws. Rates are in thousandths of a call a second. */
+/* Parameters of the random call traffic. Rates are in thousandths of a call a second. */
 struct topology_traffic {
     uint64_t seed;
     uint32_t agent_calls_mps;
     uint32_t phone_calls_mps;
-    struct duration talk_mean; /* both kinds of call; drawn from 0.5 to 1.5 times this */
+    struct duration talk_mean; /* both kinds of call; each lasts 0.5 to 1.5 times this */
     struct duration wrapup_mean;
     struct duration ring_mean;   /* how long a person lets it ring before answering */
     struct duration patience;    /* a caller gives up after this long in a queue or ringing */
@@ -101,13 +101,13 @@ struct topology_traffic {
     uint32_t conference_percent; /* of agent calls */
 };
 
-/* Behaviour on which the sources differ (docs/policies.md). */
+/* Behaviour on which the published sources disagree (docs/policies.md). */
 struct topology_policies {
     enum fallback fallback; /* configuration may override it: registry_config() */
     enum control control;
     enum login login;
     enum cut_row cut_row;
-    bool pg_counts_once; /* towards the device majority, by either of its sides */
+    bool pg_counts_once; /* a PG pair counts once in the device majority */
 };
 
 /* The shared networks of a cluster in which every process has its own machine: the first three
@@ -122,7 +122,7 @@ struct topology_networks {
 #define TOPOLOGY_SNAPSHOT_KEEPS 64
 struct topology_raft {
     uint32_t snapshot_every;
-    uint32_t snapshot_keeps; /* before the snapshot, for a follower that is a little late */
+    uint32_t snapshot_keeps; /* entries kept before a snapshot, for a lagging follower */
 };
 
 /* A node tries for this many times node_down_after to get a command or read through a majority. */
@@ -140,7 +140,7 @@ struct topology_timers {
     struct duration mesh_heartbeat; /* SDL, member and controller links */
     uint32_t mesh_misses;
     struct duration fallback_watch;
-    uint32_t fallback_queue;      /* phones that may be on their way home at once */
+    uint32_t fallback_queue;      /* phones that may be falling back at once */
     uint32_t registrations_per_s; /* accepted by one CallManager */
     uint32_t point_monitors_per_s, phone_monitors_per_s; /* confirmed to one PIM */
     struct duration raft_election, raft_heartbeat;
@@ -152,7 +152,7 @@ struct topology_timers {
 
 struct topology {
     char name[NAME_LEN];
-    uint64_t hash; /* of the whole; a peer with a different hash is refused */
+    uint64_t hash; /* of the whole file; a peer with another hash is refused */
     uint32_t procs_n, groups_n, phones_n, gateways_n, skills_n, dialled_n, agents_n;
     struct topology_proc procs[PROCS_MAX]; /* proc_id v is procs[v - 1] */
     struct topology_group groups[GROUPS_MAX];
@@ -185,25 +185,24 @@ struct agent_info {
     uint32_t pair;
 };
 
-/* The defaults of a profile: "lab", "srnd" or "slow". ERR_UNKNOWN leaves *ret alone. */
+/* The timers of a profile: "lab", "srnd" or "slow". ERR_UNKNOWN leaves *ret_timers unchanged. */
 MUST_CHECK enum err topology_profile(const char *name, struct topology_timers *ret_timers);
 
-/* Call once all devices are known. The profile's bounds suit a small site; this adds the time that
- * this site needs at the profile's rates if one node takes all devices and one PG side of the
- * largest pair takes all monitors. */
+/* Extend home_bound and live_bound, whose defaults suit a small site. Adds the time that this site
+ * needs at the profile's rates if one node registers all devices, and one side of the largest PG
+ * pair starts all its monitors. Call once all devices are known. */
 void topology_fit_bounds(struct topology *t);
 
-/* How long a device waits for the answer to a registration: a leader may have to be elected first.
- */
+/* How long a device waits for the answer to a registration; it allows for a leader election. */
 struct duration topology_register_wait(const struct topology_timers *timers);
 
 uint32_t topology_devices(const struct topology *t);
-/* false: no such device. */
+/* Describe a device. Returns false if there is no such device. */
 bool topology_device(const struct topology *t, struct device_id id, struct device_info *ret_info);
 /* Like topology_device, but omits the name and number, for bulk look-ups. */
 bool topology_device_place(const struct topology *t, struct device_id id,
                            struct device_info *ret_info);
-/* none: no device has this number (gateways have none). */
+/* The device with this directory number; id 0 if there is none. Gateways have no number. */
 struct device_id topology_number(const struct topology *t, const char *number);
 struct device_id topology_device_named(const struct topology *t, const char *name);
 struct device_id topology_route_point(const struct topology *t, uint32_t dialled);

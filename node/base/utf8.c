@@ -3,27 +3,45 @@
 #include <stdbool.h>
 #include <string.h>
 
-/* U+EF00 and the byte that it stands for, which is above 0x7f. */
+/* A stand-in replaces an invalid byte. Its code point is U+EF00 plus the byte, which is above
+ * 0x7f. */
 #define STAND_IN_FIRST 0xef80
 #define STAND_IN_LAST  0xefff
 #define STAND_IN_LEN   3
 
+/* The length of the multi-byte character that begins with `lead`; 0 if none can begin so. */
+static size_t sequence_length(unsigned char lead)
+{
+    if (lead < 0xc2 || lead > 0xf4) {
+        return 0;
+    }
+    if (lead < 0xe0) {
+        return 2;
+    }
+    return lead < 0xf0 ? 3 : 4;
+}
+
 size_t utf8_length(const char *text)
 {
     const unsigned char *c = (const unsigned char *)text;
-    size_t len = c[0] < 0x80 ? 1 : c[0] >= 0xc2 && c[0] < 0xe0 ? 2 : (c[0] & 0xf0u) == 0xe0 ? 3 : 4;
-    if (len == 1 || c[0] < 0xc2 || c[0] > 0xf4) {
-        return len == 1 && c[0] != '\0' ? 1 : 0;
+    if (c[0] < 0x80) {
+        return c[0] != '\0' ? 1 : 0;
+    }
+
+    size_t len = sequence_length(c[0]);
+    if (len == 0) {
+        return 0;
     }
     for (size_t i = 1; i < len; i++) {
         if ((c[i] & 0xc0u) != 0x80) {
             return 0;
         }
     }
-    /* Overlong, half of a surrogate pair, beyond the last character. */
-    bool wrong = (c[0] == 0xe0 && c[1] < 0xa0) || (c[0] == 0xed && c[1] >= 0xa0) ||
-                 (c[0] == 0xf0 && c[1] < 0x90) || (c[0] == 0xf4 && c[1] >= 0x90);
-    return wrong ? 0 : len;
+
+    bool overlong = (c[0] == 0xe0 && c[1] < 0xa0) || (c[0] == 0xf0 && c[1] < 0x90);
+    bool surrogate = c[0] == 0xed && c[1] >= 0xa0;
+    bool beyond_unicode = c[0] == 0xf4 && c[1] >= 0x90;
+    return overlong || surrogate || beyond_unicode ? 0 : len;
 }
 
 uint32_t utf8_code(const char *text, size_t length)
@@ -42,23 +60,33 @@ static bool is_stand_in(const char *text)
            utf8_code(text, STAND_IN_LEN) <= STAND_IN_LAST;
 }
 
-/* A character that looks like a stand-in is taken for three bytes: so each text has its own. */
+/* A stand-in character in the input is treated as three invalid bytes, so that utf8_bytes can
+ * reverse the result exactly. */
 const char *utf8_fit(const char *bytes, char *ret, size_t size)
 {
     size_t n = 0;
     while (*bytes != '\0') {
-        size_t len = is_stand_in(bytes) ? 0 : utf8_length(bytes);
         const unsigned char byte = (unsigned char)*bytes;
         const char stand_in[STAND_IN_LEN] = {(char)0xee, (char)(0xbcu | byte >> 6),
                                              (char)(0x80u | (byte & 0x3fu))};
-        size_t put = len != 0 ? len : STAND_IN_LEN;
-        if (n + put >= size) {
+
+        const char *output = bytes;
+        size_t consumed = utf8_length(bytes);
+        size_t written = consumed;
+        if (consumed == 0 || is_stand_in(bytes)) {
+            output = stand_in;
+            consumed = 1;
+            written = STAND_IN_LEN;
+        }
+        if (n + written >= size) {
             break;
         }
-        memcpy(ret + n, len != 0 ? bytes : stand_in, put);
-        n += put;
-        bytes += len != 0 ? len : 1;
+
+        memcpy(ret + n, output, written);
+        n += written;
+        bytes += consumed;
     }
+
     ret[n] = '\0';
     return ret;
 }
@@ -67,10 +95,14 @@ const char *utf8_bytes(const char *text, char *ret, size_t size)
 {
     size_t n = 0;
     while (*text != '\0' && n + 1 < size) {
-        bool stands = is_stand_in(text);
-        ret[n++] = (char)(stands ? utf8_code(text, STAND_IN_LEN) & 0xffu : (unsigned char)*text);
-        text += stands ? STAND_IN_LEN : 1;
+        if (is_stand_in(text)) {
+            ret[n++] = (char)(utf8_code(text, STAND_IN_LEN) & 0xffu);
+            text += STAND_IN_LEN;
+        } else {
+            ret[n++] = *text++;
+        }
     }
+
     ret[n] = '\0';
     return ret;
 }

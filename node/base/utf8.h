@@ -9,7 +9,7 @@
 
 /* The length in bytes of the character at NUL-terminated `text`; 0 if missing or incomplete. */
 size_t utf8_length(const char *text);
-/* The number of the character at `text`, which has `length` bytes. */
+/* The code point of the character at `text`, which has `length` bytes. */
 uint32_t utf8_code(const char *text, size_t length);
 
 #define UTF8_FIT_FACTOR 3 /* utf8_fit lengthens a text by at most this factor */

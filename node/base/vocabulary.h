@@ -55,7 +55,7 @@
       "the sides of the pair have lost each other, and this one reaches more devices")          \
     X(REASON, NOT_MEMBER, not_member, "the node is a spare: it serves no devices until it is added")
 
-/* A key on a phone, or the same asked by CTI. */
+/* A key on a phone, or the equivalent CTI request. */
 #define KEY_MAP(X)                                                                       \
     X(KEY, NONE, none, "no key")                                                         \
     X(KEY, ANSWER, answer, "answer")                                                     \
@@ -109,7 +109,7 @@
     X(DEVICE_KIND, GATEWAY, gateway, "gateway") \
     X(DEVICE_KIND, ROUTE_POINT, route_point, "CTI route point")
 
-/* What the registry says of a device. */
+/* The state of a device in the registry. */
 #define DEVICE_STATE_MAP(X)                                          \
     X(DEVICE_STATE, UNREGISTERED, unregistered, "no node serves it") \
     X(DEVICE_STATE, REGISTERED, registered, "its owner serves it")   \
@@ -163,7 +163,8 @@
     X(AGENT_REQUEST, NOT_READY, not_ready, "go not ready") \
     X(AGENT_REQUEST, WRAPUP_DONE, wrapup_done, "end wrap-up")
 
-/* An input of the OPC, the same on both sides. */
+/* An input of the OPC, the PG's state machine for agents and calls. Both sides apply the same
+ * inputs. */
 #define OPC_INPUT_MAP(X)                                                                \
     X(OPC_INPUT, NONE, none, "nothing")                                                 \
     X(OPC_INPUT, DEVICE_EVENT, device_event, "a CTI event")                             \
@@ -192,7 +193,7 @@
     X(MDS_STATE, PAIRED_DISABLED, paired_disabled, "both serve, and the other side orders")  \
     X(MDS_STATE, PAIRED_ENABLED, paired_enabled, "both serve, and this side orders")
 
-/* An input of the routers, the same on both sides. */
+/* An input of the controller's router. Both sides apply the same inputs. */
 #define MDS_INPUT_MAP(X)                                                           \
     X(MDS_INPUT, NONE, none, "nothing")                                            \
     X(MDS_INPUT, BEGIN, begin, "a side begins without a partner")                  \
@@ -210,7 +211,7 @@
     X(RAFT_STATE, CANDIDATE, candidate, "candidate")       \
     X(RAFT_STATE, LEADER, leader, "leader")
 
-/* A node's membership of the cluster. A change goes up or down this list, a step at a time. */
+/* A node's membership of the cluster. It changes by one step of this list at a time. */
 #define MEMBERSHIP_MAP(X)                                                                         \
     X(MEMBERSHIP, SPARE, spare, "the node is not a member: it gets no log and runs no service")   \
     X(MEMBERSHIP, STANDBY, standby, "the node gets the log and serves phones, but does not vote") \
@@ -252,7 +253,7 @@
     X(OP_LIST, CALLS, calls, "calls")       \
     X(OP_LIST, AGENTS, agents, "agents")
 
-/* What an operator can order. */
+/* The commands that an operator can send. */
 #define OP_VERB_MAP(X)                                                                         \
     X(OP_VERB, NONE, none, "nothing")                                                          \
     X(OP_VERB, SERVICE_STOP, service_stop, "stop a service cleanly")                           \
@@ -274,7 +275,8 @@
 /* The reason code of a logout because the phone went out of service. */
 #define LOGOUT_PHONE_LOST 50003u
 
-/* Policies, where the sources differ (docs/policies.md); the first of each is the default. */
+/* Policies, where the published sources disagree (docs/policies.md). The first value of each is the
+ * default. */
 #define FALLBACK_MAP(X)                                                     \
     X(FALLBACK, GRACEFUL, graceful, "idle devices go home in small groups") \
     X(FALLBACK, AUTO, auto, "idle devices go home, all at once")            \

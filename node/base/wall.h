@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define WALL_STEPS_MAX 256            /* the newest; earlier times use the oldest step's offset */
+#define WALL_STEPS_MAX 256            /* steps kept; earlier times use the oldest one */
 #define WALL_STEP_US   INT64_C(50000) /* smaller differences are jitter between the two readings */
 
 struct wall_step {
@@ -14,7 +14,7 @@ struct wall_step {
     int64_t offset_us; /* the wall clock minus the monotonic one, since then */
 };
 
-/* All zero: nothing is known yet. */
+/* A zeroed struct is valid, and has no readings yet. */
 struct wall {
     uint32_t n;
     struct wall_step steps[WALL_STEPS_MAX];
@@ -22,10 +22,10 @@ struct wall {
 
 /* Record a reading of both clocks, later than all earlier readings. Returns true on a step. */
 bool wall_note(struct wall *w, int64_t at_us, int64_t wall_us);
-/* The wall clock minus the monotonic one at a moment; 0: nothing is known. */
+/* The wall clock minus the monotonic clock at `at_us`; 0 if there is no reading yet. */
 int64_t wall_offset(const struct wall *w, int64_t at_us);
-/* Convert a wall time to monotonic time. A time shown twice maps to its second occurrence, and a
- * skipped time maps to the step that skipped it. */
+/* Convert a wall time to monotonic time. A time that occurred twice (the clock was set back) maps
+ * to its second occurrence, and a skipped time maps to the step that skipped it. */
 int64_t wall_moment(const struct wall *w, int64_t wall_us);
 
 #endif

@@ -6,7 +6,7 @@
 
 enum err database_err(int code)
 {
-    switch (code & 0xff) { /* the rest of an extended code says where */
+    switch (code & 0xff) { /* the low byte is the primary result code */
     case SQLITE_OK:
     case SQLITE_ROW:
     case SQLITE_DONE:
@@ -26,16 +26,33 @@ enum err database_err(int code)
     }
 }
 
-/* What the look says of a page that it did not get: why not, which may be the disk's fault. */
+/* Classify a complaint of quick_check. If it could not read a page, its text has the reason, which
+ * may be an I/O error rather than damage. */
 static enum err page_err(const char *answer)
 {
     static const char words[] = "unable to get the page. error code=";
     const char *at = strstr(answer, words);
-    enum err err = at != NULL ? database_err((int)strtol(at + strlen(words), NULL, 10)) : ERR_OK;
+    if (at == NULL) {
+        return ERR_CORRUPT;
+    }
+
+    enum err err = database_err((int)strtol(at + strlen(words), NULL, 10));
     return err != ERR_OK ? err : ERR_CORRUPT;
 }
 
-/* The statement, not the table of that name: SQLite 3.46 takes its argument for a table. */
+static const char *describe(sqlite3 *db, enum err err, const char *answer)
+{
+    if (err == ERR_OK) {
+        return "";
+    }
+    if (answer == NULL) {
+        return sqlite3_errmsg(db);
+    }
+    return err == ERR_CORRUPT ? "its pages contradict each other" : "a page cannot be read";
+}
+
+/* Uses the PRAGMA statement, not its table-valued function, because SQLite 3.46 takes the
+ * function's argument for a table name. */
 enum err database_check(sqlite3 *db, char *ret_why, size_t size)
 {
     sqlite3_stmt *s = NULL;
@@ -43,6 +60,7 @@ enum err database_check(sqlite3 *db, char *ret_why, size_t size)
     if (code == SQLITE_OK) {
         code = sqlite3_step(s);
     }
+
     enum err err = database_err(code);
     const char *answer = code == SQLITE_ROW ? (const char *)sqlite3_column_text(s, 0) : NULL;
     if (code == SQLITE_ROW && answer == NULL) {
@@ -50,11 +68,8 @@ enum err database_check(sqlite3 *db, char *ret_why, size_t size)
     } else if (code == SQLITE_ROW && strcmp(answer, "ok") != 0) {
         err = page_err(answer);
     }
-    snprintf(ret_why, size, "%s",
-             err == ERR_OK        ? ""
-             : answer == NULL     ? sqlite3_errmsg(db)
-             : err == ERR_CORRUPT ? "its pages contradict each other"
-                                  : "a page cannot be read");
+
+    snprintf(ret_why, size, "%s", describe(db, err, answer));
     sqlite3_finalize(s);
     return err;
 }

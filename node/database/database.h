@@ -10,12 +10,14 @@
 #include <sqlite3.h>
 #include <stddef.h>
 
-/* ERR_OK       OK, ROW, DONE
+/* Map an SQLite result code to an error:
+ *
+ * ERR_OK       OK, ROW, DONE
  * ERR_CORRUPT  the file is damaged, or is not a database
- * ERR_TIMEOUT  another connection holds it for longer than the busy timeout of the connection
- * ERR_FULL
- * ERR_MEMORY   there is no memory
- * ERR_IO       anything else: it cannot be opened, read or written */
+ * ERR_TIMEOUT  another connection held a lock for longer than our busy timeout
+ * ERR_FULL     the disk is full
+ * ERR_MEMORY   out of memory
+ * ERR_IO       anything else: the file cannot be opened, read or written */
 MUST_CHECK enum err database_err(int code);
 
 /* Check all pages. `ret_why` describes the damage (ERR_CORRUPT), or why the check could not run

@@ -1,5 +1,6 @@
 #include "node/hub/hub.h"
 
+#include "node/base/minmax.h"
 #include "node/base/session.h"
 
 #include <stdio.h>
@@ -12,27 +13,27 @@ struct peer {
     struct hub *hub;
     enum link link;
     struct proc_id proc;
-    char routing[HUB_ROUTING_LEN]; /* at our listener */
+    char routing[HUB_ROUTING_LEN]; /* identifies the peer's connection at our listener */
     struct session session;
     uint8_t *ring;
-    bool dials;     /* else the listener's socket carries it */
-    bool wanted;    /* a role wants the connection kept */
-    bool in_vain;   /* the last try to dial brought no connection: one of the other end serves */
-    bool redial;    /* the dialer's socket went silent: make a new one */
-    bool dead;      /* to be freed at the end of the turn */
-    bool owes_down; /* the role has not been told yet */
-    enum reason reason; /* of that, and when the peer was heard last */
+    bool dials;         /* we dialled; otherwise the session runs over our listener */
+    bool wanted;        /* a role wants the connection kept */
+    bool dial_failed;   /* the last dial failed, so accept the peer's own connection */
+    bool redial;        /* the dialled socket went silent: make a new one */
+    bool dead;          /* to be freed at the end of the turn */
+    bool down_pending;  /* the `down` event has not been delivered yet */
+    enum reason reason; /* this and `heard` are the arguments of that event */
     struct instant heard;
-    struct instant idle_since; /* when it last had a session or hope for one */
+    struct instant idle_since; /* when the peer was created, or last lost its session */
 };
 
 struct hub {
     struct hub_config config;
     bool listens[LINK_COUNT];
     struct peer *peers[LINK_COUNT][PROC_SLOTS];
-    struct peer *list[LINK_COUNT * PROC_SLOTS]; /* the same, in a row */
+    struct peer *list[LINK_COUNT * PROC_SLOTS]; /* the same peers, as a compact list */
     size_t list_n;
-    struct msg message; /* the one that is being delivered */
+    struct msg message; /* the message that is being delivered */
     uint8_t packed[CODEC_ITEM_MAX + CODEC_HEADER_MAX];
 };
 
@@ -93,7 +94,7 @@ static void heartbeat_of(const struct hub *hub, enum link link, struct session_c
     }
 }
 
-/* A session without a past, as connector or as listener. */
+/* Give the peer a fresh session, as connector or as listener. */
 static void peer_reset(struct peer *p, bool connector)
 {
     const struct hub_config *c = &p->hub->config;
@@ -103,10 +104,11 @@ static void peer_reset(struct peer *p, bool connector)
                                     .topology = c->topology->hash,
                                     .grace = duration_ms(HUB_GRACE_MS),
                                     .credit = HUB_CREDIT,
-                                    .frame_bytes_max =
-                                        frame_max < HUB_BATCH_BYTES ? frame_max : HUB_BATCH_BYTES,
+                                    .frame_bytes_max = min(frame_max, HUB_BATCH_BYTES),
                                     .frame_items_max = CODEC_ITEMS_MAX};
     heartbeat_of(p->hub, p->link, &config);
+
+    /* Step the seed (Knuth's LCG), so that each session draws different ids. */
     p->hub->config.seed = p->hub->config.seed * 6364136223846793005u + 1442695040888963407u;
     session_init(&p->session, &config, p->ring, HUB_RING_BYTES,
                  p->hub->config.seed ^ (uint64_t)now_of(p->hub).us);
@@ -120,10 +122,12 @@ static struct peer *peer_new(struct hub *hub, enum link link, struct proc_id pro
     p->link = link;
     p->proc = proc;
     p->idle_since = now_of(hub);
-    /* Pages come when they are touched, and a session touches the first ones first. */
+
+    /* The ring is large, but memory is committed only for the pages that a session touches. */
     p->ring = malloc(HUB_RING_BYTES);
     ASSERT(p->ring != NULL);
     peer_reset(p, connector);
+
     ASSERT(hub->peers[link][proc.v] == NULL);
     hub->peers[link][proc.v] = p;
     hub->list[hub->list_n++] = p;
@@ -148,20 +152,25 @@ static void peer_free(struct peer *p)
 
 static struct peer *peer_of(const struct hub *hub, enum link link, struct proc_id proc)
 {
-    struct peer *p = proc.v < PROC_SLOTS ? hub->peers[link][proc.v] : NULL;
+    if (proc.v >= PROC_SLOTS) {
+        return NULL;
+    }
+
+    struct peer *p = hub->peers[link][proc.v];
     return p != NULL && !p->dead ? p : NULL;
 }
 
-/* Nothing of it is heard or told any more. */
+/* Drop the peer: it receives no more frames and causes no more events. It is freed at the end of
+ * the turn, because a caller may still hold it. */
 static void peer_kill(struct peer *p, bool linger)
 {
     hang_up(p, linger);
     p->dead = true;
-    p->owes_down = false;
+    p->down_pending = false;
     p->hub->peers[p->link][p->proc.v] = NULL;
 }
 
-static void bury(struct hub *hub)
+static void free_dead_peers(struct hub *hub)
 {
     size_t kept = 0;
     for (size_t i = 0; i < hub->list_n; i++) {
@@ -174,39 +183,41 @@ static void bury(struct hub *hub)
     hub->list_n = kept;
 }
 
-/* -- News of sessions. -- */
+/* -- Session events. A callback may kill the peer, so `dead` is checked after each one. -- */
 
-static void owe_down(struct peer *p, enum reason reason, struct instant heard)
+static void queue_down(struct peer *p, enum reason reason, struct instant heard)
 {
-    p->owes_down = true;
+    p->down_pending = true;
     p->reason = reason;
     p->heard = heard;
 }
 
-static void tell_down(struct peer *p)
+static void deliver_down(struct peer *p)
 {
-    if (p->owes_down) {
+    if (p->down_pending) {
         struct hub_events *e = &p->hub->config.events;
-        p->owes_down = false;
+        p->down_pending = false;
         e->down(e->context, p->link, p->proc, p->reason, p->heard);
     }
 }
 
-static void learn(struct peer *p, struct session_news news)
+static void handle_news(struct peer *p, struct session_news news)
 {
     struct hub_events *e = &p->hub->config.events;
     p->redial = p->redial || (p->dials && news.silent);
+
     if (news.mismatch) {
         rejected(p->hub, p->link, p->proc, ERR_VERSION);
     }
+
     if (news.down) {
-        owe_down(p, news.reason, news.heard);
+        queue_down(p, news.reason, news.heard);
         p->idle_since = now_of(p->hub);
         p->redial = p->redial || (p->dials && news.reason == REASON_TIMEOUT);
-        tell_down(p);
+        deliver_down(p);
     }
     if (news.up && !p->dead) {
-        tell_down(p);
+        deliver_down(p);
         e->up(e->context, p->link, p->proc);
     }
 }
@@ -219,11 +230,13 @@ static void deliver(struct peer *p, const struct codec_frame *frame)
     const uint8_t *item = NULL;
     size_t len = 0;
     enum err err = ERR_OK;
+
     for (unsigned i = 0; i < CODEC_ITEMS_MAX && !p->dead; i++) {
         err = codec_batch_next(&batch, &item, &len);
         if (err != ERR_OK) {
             break;
         }
+
         err = codec_unpack(p->link, frame->newer, item, len, &hub->message);
         if (err != ERR_OK) {
             rejected(hub, p->link, p->proc, err);
@@ -231,6 +244,7 @@ static void deliver(struct peer *p, const struct codec_frame *frame)
         }
         e->message(e->context, p->link, p->proc, &hub->message);
     }
+
     if (err != ERR_OK && err != ERR_UNKNOWN) {
         rejected(hub, p->link, p->proc, err);
     }
@@ -244,6 +258,7 @@ static void receive(struct peer *p, const struct codec_frame *frame)
         [CODEC_FRAME_HEARTBEAT] = SESSION_HEARTBEAT,
         [CODEC_FRAME_BYE] = SESSION_BYE,
     };
+
     struct session_frame f = {.kind = kinds[frame->kind],
                               .incarnation = frame->incarnation,
                               .session = frame->session,
@@ -252,32 +267,36 @@ static void receive(struct peer *p, const struct codec_frame *frame)
                               .ack = frame->ack,
                               .credit = frame->credit,
                               .topology = frame->topology};
+
     hlc_merge(p->hub->config.hlc, frame->hlc, wall_ms(p->hub));
-    tell_down(p);
+    deliver_down(p);
     if (p->dead) {
         return;
     }
+
     struct session_news news = session_receive(&p->session, now_of(p->hub), &f);
-    learn(p, news);
+    handle_news(p, news);
     if (news.deliver && !p->dead) {
         deliver(p, frame);
     }
 }
 
-/* Everything that the session has to send now. */
+/* Send all frames that the session has ready. */
 static void flush(struct peer *p, struct instant now)
 {
     struct hub *hub = p->hub;
     const struct hub_ground *g = &hub->config.ground;
     struct session_frame f;
+
     static const enum codec_frame_kind kinds[] = {
         [SESSION_HELLO] = CODEC_FRAME_HELLO,
         [SESSION_DATA] = CODEC_FRAME_DATA,
         [SESSION_HEARTBEAT] = CODEC_FRAME_HEARTBEAT,
         [SESSION_BYE] = CODEC_FRAME_BYE,
     };
-    bool socket = p->dials || hub->listens[p->link];
-    while (socket && session_next(&p->session, now, &f)) {
+
+    bool has_socket = p->dials || hub->listens[p->link];
+    while (has_socket && session_next(&p->session, now, &f)) {
         struct codec_frame frame = {.kind = kinds[f.kind],
                                     .incarnation = f.incarnation,
                                     .session = f.session,
@@ -290,19 +309,20 @@ static void flush(struct peer *p, struct instant now)
                                     .batch = f.payload,
                                     .batch_len = f.len};
         memcpy(frame.sender, hub->config.name, sizeof frame.sender);
+
         enum err err = g->send(g->context, p->link, p->proc, p->dials, p->routing, &frame);
         if (err == ERR_UNKNOWN) {
             session_transport_lost(&p->session, now);
         }
         if (err != ERR_OK) {
-            break; /* the session finds out what is missing */
+            break; /* the session detects the loss and resends */
         }
     }
 }
 
 /* -- Dialling. -- */
 
-/* The dialled peer that news of a socket is about; NULL: it was hung up meanwhile. */
+/* The peer that a socket event refers to; NULL if we have hung up in the meantime. */
 static struct peer *dialled(const struct hub *hub, enum link link, struct proc_id proc)
 {
     struct peer *p = peer_of(hub, link, proc);
@@ -322,7 +342,7 @@ void hub_dialled_up(struct hub *hub, enum link link, struct proc_id proc)
 {
     struct peer *p = dialled(hub, link, proc);
     if (p != NULL) {
-        p->in_vain = false;
+        p->dial_failed = false;
         session_transport_up(&p->session, now_of(hub));
     }
 }
@@ -339,8 +359,8 @@ void hub_dialled_refused(struct hub *hub, enum link link, struct proc_id proc)
 {
     struct peer *p = dialled(hub, link, proc);
     if (p != NULL) {
-        p->in_vain = true;
-        learn(p, session_transport_refused(&p->session, now_of(hub)));
+        p->dial_failed = true;
+        handle_news(p, session_transport_refused(&p->session, now_of(hub)));
     }
 }
 
@@ -348,7 +368,7 @@ void hub_dialled_unanswered(struct hub *hub, enum link link, struct proc_id proc
 {
     struct peer *p = dialled(hub, link, proc);
     if (p != NULL) {
-        p->in_vain = true;
+        p->dial_failed = true;
         session_transport_lost(&p->session, now_of(hub));
     }
 }
@@ -362,24 +382,26 @@ static enum err dial(struct peer *p)
     return err;
 }
 
-/* The session goes over the other end's connection from now on. */
-static void follow(struct peer *p)
+/* Give up our own connection, and use the one that the peer dialled. */
+static void switch_to_listener(struct peer *p)
 {
     if (session_is_up(&p->session)) {
-        owe_down(p, REASON_STALE_LINK, p->session.last_heard);
+        queue_down(p, REASON_STALE_LINK, p->session.last_heard);
     }
+
     hang_up(p, false);
     peer_reset(p, false);
     p->idle_since = now_of(p->hub);
 }
 
-/* A new socket for one that went silent, or whose session the other end no longer dials. */
+/* Dial with a new socket: the old one went silent, or the peer no longer dials us. */
 static void dial_again(struct peer *p)
 {
     hang_up(p, false);
     if (!p->session.config.connector) {
         peer_reset(p, true);
     }
+
     session_transport_lost(&p->session, now_of(p->hub));
     enum err err = dial(p);
     if (err != ERR_OK) {
@@ -392,6 +414,7 @@ enum err hub_connect(struct hub *hub, enum link link, struct proc_id proc, bool 
     ASSERT(link != LINK_LOCAL);
     ASSERT(proc.v != hub->config.self.v);
     struct peer *p = peer_of(hub, link, proc);
+
     if (!on) {
         if (p != NULL && p->wanted) {
             session_close(&p->session, now_of(hub));
@@ -400,10 +423,12 @@ enum err hub_connect(struct hub *hub, enum link link, struct proc_id proc, bool 
         }
         return ERR_OK;
     }
+
     if (p != NULL) {
-        p->wanted = true; /* the other end's connection serves, as long as it lasts */
+        p->wanted = true; /* keep using the existing connection while it lasts */
         return ERR_OK;
     }
+
     p = peer_new(hub, link, proc, true);
     p->wanted = true;
     enum err err = dial(p);
@@ -430,19 +455,21 @@ struct proc_id hub_guest(const struct hub *hub, const char *routing)
     return free_slot;
 }
 
-/* The session that a frame at our listener belongs to; NULL: not wanted. */
+/* Find or create the peer for a frame at our listener. Returns NULL if our own connection to that
+ * peer takes precedence. */
 static struct peer *admit(struct hub *hub, enum link link, struct proc_id proc, const char *routing)
 {
     struct peer *p = peer_of(hub, link, proc);
     if (p == NULL) {
         p = peer_new(hub, link, proc, false);
     } else if (p->dials) {
-        bool mine_wins = hub->config.self.v < proc.v && !p->in_vain;
+        bool mine_wins = hub->config.self.v < proc.v && !p->dial_failed;
         if (mine_wins || session_is_up(&p->session)) {
             return NULL;
         }
-        follow(p);
+        switch_to_listener(p);
     }
+
     snprintf(p->routing, sizeof p->routing, "%s", routing);
     return p;
 }
@@ -451,7 +478,11 @@ void hub_accepted_frame(struct hub *hub, enum link link, struct proc_id proc, co
                         const struct codec_frame *frame)
 {
     ASSERT(proc.v > 0 && proc.v < PROC_SLOTS);
-    struct peer *p = hub->listens[link] ? admit(hub, link, proc, routing) : NULL;
+    if (!hub->listens[link]) {
+        return;
+    }
+
+    struct peer *p = admit(hub, link, proc, routing);
     if (p != NULL) {
         receive(p, frame);
     }
@@ -471,13 +502,16 @@ enum err hub_listen(struct hub *hub, enum link link, bool on)
 {
     ASSERT(link != LINK_LOCAL);
     const struct hub_ground *g = &hub->config.ground;
+
     if (hub->listens[link] == on) {
         return ERR_OK;
     }
+
     enum err err = g->listen(g->context, link, on);
     if (err != ERR_OK) {
         return err;
     }
+
     hub->listens[link] = on;
     for (size_t i = 0; i < hub->list_n && !on; i++) {
         struct peer *p = hub->list[i];
@@ -496,25 +530,28 @@ void hub_send(struct hub *hub, enum link link, struct proc_id proc, const struct
     if (p == NULL || !session_is_up(&p->session)) {
         return;
     }
+
     ASSERT(msg_allowed(msg->kind, link));
     size_t len = 0;
     enum err err = codec_pack(msg, hub->packed, sizeof hub->packed, &len);
     ASSERT(err == ERR_OK);
+
     struct session_news news = session_append(&p->session, now_of(hub), hub->packed, len);
-    if (news.down) { /* told after the present event, not inside it */
-        owe_down(p, news.reason, news.heard);
+    if (news.down) { /* deliver it after the current event, not inside it */
+        queue_down(p, news.reason, news.heard);
     }
 }
 
-/* When an end that waits for the other one's connection has waited for long enough. */
+/* When to stop waiting for the peer to connect to us; INSTANT_NEVER if we are not waiting. */
 static struct instant give_up_at(const struct peer *p)
 {
     bool waits = !p->dials && p->session.state == SESSION_DOWN;
     bool guest = p->proc.v > PROCS_MAX;
     struct duration grace = duration_ms(HUB_GRACE_MS);
-    if (guest && p->session.candidate_id != 0) { /* a slow machine takes seconds to confirm */
+    if (guest && p->session.candidate_id != 0) { /* a slow guest needs time to confirm */
         grace.us += p->session.config.heartbeat.us * p->session.config.misses;
     }
+
     return waits && (p->wanted || guest) ? instant_add(p->idle_since, grace) : INSTANT_NEVER;
 }
 
@@ -525,13 +562,15 @@ void hub_turn(struct hub *hub, struct instant now)
         if (p->dead) {
             continue;
         }
-        tell_down(p);
+
+        deliver_down(p);
         if (!p->dead) {
-            learn(p, session_tick(&p->session, now));
+            handle_news(p, session_tick(&p->session, now));
         }
         if (p->dead) {
             continue;
         }
+
         bool given_up = instant_reached(now, give_up_at(p));
         if (p->redial || (given_up && p->wanted)) {
             dial_again(p);
@@ -539,12 +578,14 @@ void hub_turn(struct hub *hub, struct instant now)
             peer_kill(p, false); /* a guest that left */
         }
     }
+
     for (size_t i = 0; i < hub->list_n; i++) {
         if (!hub->list[i]->dead) {
             flush(hub->list[i], now);
         }
     }
-    bury(hub);
+
+    free_dead_peers(hub);
 }
 
 struct instant hub_deadline(const struct hub *hub)
@@ -552,7 +593,7 @@ struct instant hub_deadline(const struct hub *hub)
     struct instant at = INSTANT_NEVER;
     for (size_t i = 0; i < hub->list_n; i++) {
         const struct peer *p = hub->list[i];
-        if (p->owes_down || p->redial) {
+        if (p->down_pending || p->redial) {
             return (struct instant){0};
         }
         at = instant_min(at, session_deadline(&p->session));
@@ -567,10 +608,12 @@ void hub_free(struct hub **hub)
     if (h == NULL) {
         return;
     }
+
     for (size_t i = 0; i < h->list_n; i++) {
         hang_up(h->list[i], false);
         peer_free(h->list[i]);
     }
+
     free(h);
     *hub = NULL;
 }

@@ -1,13 +1,13 @@
-/* hub: all sessions of a process with all its peers: frames below, messages above.
+/* hub: all sessions of a process with its peers. It turns messages into frames, and back.
  *
- * One session for each (link, peer). Where both ends dial (SDL, members, PG sides), one connection
- * is enough: the one dialled by the process with the lower number wins; the other is ignored, and
- * closed when the winner's greeting arrives. Operators share a key; each gets a number above
- * PROCS_MAX for as long as its session lasts.
+ * There is one session for each (link, peer). Where both ends dial (SDL, members, PG sides), only
+ * the connection dialled by the process with the lower number is used; the other is ignored, and
+ * closed when the winner's HELLO arrives. Operators share a key; each is a guest, with a process
+ * number above PROCS_MAX for as long as its session lasts.
  *
- * A hub runs on a ground, which carries frames and supplies the clock. There are two: sockets
- * (node/runtime/sockets) and the simulated network (cluster/sim/sim_net). The ground knows who sent
- * a frame before passing it to the hub. */
+ * A hub runs on a "ground": a transport that carries frames and supplies the clock. There are two:
+ * sockets (node/runtime/sockets) and the simulated network (cluster/sim/sim_net). The ground
+ * authenticates the sender of a frame before passing it to the hub. */
 #ifndef NODE_HUB_HUB_H
 #define NODE_HUB_HUB_H
 
@@ -17,7 +17,7 @@
 
 #define HUB_GUESTS_MAX  32
 #define HUB_ROUTING_LEN 64 /* "sub1/station/0123456789abcdef"; with its NUL */
-#define HUB_CREDIT      64 /* frames on the way; below what the ground buffers */
+#define HUB_CREDIT      64 /* frames in flight; less than the transport buffers */
 #define HUB_GRACE_MS    500
 #define HUB_RING_BYTES  (4u << 20) /* of address space; an idle session uses a page or two */
 #define HUB_BATCH_BYTES (128u << 10)
@@ -28,27 +28,27 @@ struct hub_events {
     void *context;
     void (*message)(void *context, enum link link, struct proc_id peer, const struct msg *msg);
     void (*up)(void *context, enum link link, struct proc_id peer);
-    /* heard  when the peer was last heard */
+    /* `heard` is when the peer's last frame arrived. */
     void (*down)(void *context, enum link link, struct proc_id peer, enum reason reason,
                  struct instant heard);
     /* Incoming traffic was rejected, or a peer cannot be dialled. */
     void (*rejected)(void *context, enum link link, struct proc_id peer, enum err why);
 };
 
-/* The services that a hub needs from its ground. */
+/* The transport and the clock that a hub runs on. */
 struct hub_ground {
     void *context;
     struct instant (*now)(void *context);
     int64_t (*wall_ms)(void *context);
-    /* Errors  any error that prevents listening */
+    /* Open or close the listening socket. Returns any error that prevents listening. */
     enum err (*listen)(void *context, enum link link, bool on);
-    /* Keep dialling the listener of `peer` until hang_up. Calls hub_dialled_up, _lost, _refused and
-     * _unanswered, never from inside a call of the hub.
-     * Errors  the peer cannot be dialled at all */
+    /* Keep dialling the listener of `peer` until hang_up. The ground reports progress through
+     * hub_dialled_up, _lost, _refused and _unanswered, but never from inside a call made by the
+     * hub. Returns an error if the peer cannot be dialled at all. */
     enum err (*dial)(void *context, enum link link, struct proc_id peer);
-    /* linger  gives the last frames a moment to leave */
+    /* Close a dialled connection. With `linger`, queued frames get a moment to be sent. */
     void (*hang_up)(void *context, enum link link, struct proc_id peer, bool linger);
-    /* dialled  over our connection to `peer`; else over the one that it opened as `routing`.
+    /* Send over our own connection to `peer` if `dialled`; else over the accepted one, `routing`.
      * Errors   ERR_UNKNOWN  there is no such connection
      *          others       the frame is lost, as on any bad network */
     enum err (*send)(void *context, enum link link, struct proc_id peer, bool dialled,
@@ -58,10 +58,10 @@ struct hub_ground {
 struct hub_config {
     const struct topology *topology; /* borrowed */
     struct proc_id self;             /* none: an operator */
-    char name[NAME_LEN];             /* in its envelopes */
+    char name[NAME_LEN];             /* the sender's name in every frame */
     struct incarnation incarnation;
     uint64_t seed;
-    struct hlc *hlc; /* of the process; borrowed */
+    struct hlc *hlc; /* the process's clock; borrowed */
     struct hub_ground ground;
     struct hub_events events;
 };
@@ -69,7 +69,7 @@ struct hub_config {
 struct hub *hub_new(const struct hub_config *config);
 void hub_free(struct hub **hub);
 
-/* Errors  as of the ground */
+/* Start or stop listening, or dialling `peer`. Both return the errors of the ground. */
 MUST_CHECK enum err hub_listen(struct hub *hub, enum link link, bool on);
 MUST_CHECK enum err hub_connect(struct hub *hub, enum link link, struct proc_id peer, bool on);
 
@@ -80,9 +80,9 @@ void hub_send(struct hub *hub, enum link link, struct proc_id peer, const struct
 void hub_turn(struct hub *hub, struct instant now);
 struct instant hub_deadline(const struct hub *hub);
 
-/* -- From the ground. -- */
+/* -- Called by the ground. -- */
 
-/* A frame of `peer` at our listener. `routing` is the name that its connection has there. */
+/* A frame from `peer` arrived at our listener, on the connection that `routing` identifies. */
 void hub_accepted_frame(struct hub *hub, enum link link, struct proc_id peer, const char *routing,
                         const struct codec_frame *frame);
 /* A connection to our listener closed. The hub probes its sessions to find out which. */

@@ -10,15 +10,16 @@
 
 #define MAILBOX_BYTES_MAX (256u << 20)
 
-/* All zero: empty. Grows as needed, and keeps its room. */
+/* A zeroed mailbox is empty. It grows as needed, and never shrinks. */
 struct mailbox {
     uint8_t *bytes;
     size_t used, at, cap;
 };
 
-/* Roles never answer each other endlessly, so exceeding MAILBOX_BYTES_MAX is a bug. */
+/* Append a message. Exceeding MAILBOX_BYTES_MAX is a bug: it means that roles are answering each
+ * other endlessly. */
 void mailbox_put(struct mailbox *m, const struct msg *msg);
-/* Take the oldest message, including any put meanwhile. Returns false if there is none. */
+/* Take the oldest message. Returns false if there is none. */
 bool mailbox_take(struct mailbox *m, struct msg *ret_msg);
 bool mailbox_empty(const struct mailbox *m);
 /* Discard all messages. */

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#define ROUNDS_MAX        64 /* of local messages and deadlines in one turn */
+#define ROUNDS_MAX        64 /* rounds of local messages and deadlines in one turn */
 #define REJECTED_EVERY_MS 1000
 
 static struct instant read_clock(struct turn *t)
@@ -25,6 +25,7 @@ static void on_message(void *context, enum link link, struct proc_id peer, const
 {
     struct turn *t = context;
     const struct instant now = read_clock(t);
+
     t->sender = peer;
     t->process->message(t->process->self, now, link, peer, msg);
     t->sender = (struct proc_id){0};
@@ -35,6 +36,7 @@ static void on_up(void *context, enum link link, struct proc_id peer)
     struct turn *t = context;
     const struct instant now = read_clock(t);
     trace_link(t, link, (struct event){.kind = EVENT_LINK_UP, .peer = peer});
+
     if (t->process->link_up != NULL) {
         t->process->link_up(t->process->self, now, link, peer);
     }
@@ -47,6 +49,7 @@ static void on_down(void *context, enum link link, struct proc_id peer, enum rea
     const struct instant now = read_clock(t);
     const struct event e = {
         .kind = EVENT_LINK_DOWN, .peer = peer, .reason = reason, .value = now.us - heard.us};
+
     trace_link(t, link, e);
     if (t->process->link_down != NULL) {
         t->process->link_down(t->process->self, now, link, peer, reason);
@@ -77,8 +80,11 @@ void turn_send(struct turn *t, enum link link, struct proc_id peer, const struct
 
 struct proc_id turn_author(const struct turn *t, const struct msg *msg)
 {
-    const bool ordered = record_is(msg->kind) && proc_id_some(record_sender(msg));
-    return ordered ? record_sender(msg) : proc_id_some(t->sender) ? t->sender : t->self;
+    /* A duplexed controller has stamped the record with its original sender. */
+    if (record_is(msg->kind) && proc_id_some(record_sender(msg))) {
+        return record_sender(msg);
+    }
+    return proc_id_some(t->sender) ? t->sender : t->self;
 }
 
 void turn_stored(struct turn *t, uint64_t ticket)
@@ -112,6 +118,7 @@ static void run_due(struct turn *t)
         if (mailbox_empty(&t->local) && !due && !raft) {
             return;
         }
+
         while (mailbox_take(&t->local, &t->message)) {
             t->process->message(t->process->self, now, LINK_LOCAL, t->self, &t->message);
         }
@@ -121,6 +128,17 @@ static void run_due(struct turn *t)
     }
 }
 
+static const char *listener_name(unsigned listener)
+{
+    if (listener == TURN_AT_RAFT) {
+        return "raft";
+    }
+    if (listener == TURN_AT_TAP) {
+        return "tap";
+    }
+    return msg_link_name((enum link)listener);
+}
+
 static void trace_rejected(struct turn *t, unsigned listener, enum err why)
 {
     struct turn_rejected *r = &t->rejected[listener][why];
@@ -128,13 +146,12 @@ static void trace_rejected(struct turn *t, unsigned listener, enum err why)
         !instant_reached(t->now, instant_add(r->traced, duration_ms(REJECTED_EVERY_MS)))) {
         return;
     }
+
     struct event e = {
         .kind = EVENT_MESSAGE_REJECTED, .peer = r->peer, .value = (int64_t)r->waiting};
-    const char *where = listener == TURN_AT_RAFT  ? "raft"
-                        : listener == TURN_AT_TAP ? "tap"
-                                                  : msg_link_name((enum link)listener);
-    snprintf(e.text, sizeof e.text, "%s: %s", where, err_text(why));
+    snprintf(e.text, sizeof e.text, "%s: %s", listener_name(listener), err_text(why));
     world_trace(t->world, &e);
+
     t->untraced -= r->waiting;
     r->waiting = 0;
     r->traced = t->now;
@@ -143,14 +160,18 @@ static void trace_rejected(struct turn *t, unsigned listener, enum err why)
 void turn_end(struct turn *t)
 {
     run_due(t);
+
     if (t->ground.media != NULL) {
         t->ground.media(t->world->context);
         run_due(t);
     }
+
     if (t->ground.commit != NULL) {
         t->ground.commit(t->world->context);
     }
+
     hub_turn(t->hub, t->now);
+
     for (unsigned listener = 0; listener < TURN_LISTENERS && t->untraced > 0; listener++) {
         for (unsigned why = 0; why < ERR_COUNT; why++) {
             trace_rejected(t, listener, (enum err)why);
@@ -160,5 +181,8 @@ void turn_end(struct turn *t)
 
 struct instant turn_deadline(const struct turn *t)
 {
-    return mailbox_empty(&t->local) ? instant_min(roles_deadline(t), hub_deadline(t->hub)) : t->now;
+    if (!mailbox_empty(&t->local)) {
+        return t->now;
+    }
+    return instant_min(roles_deadline(t), hub_deadline(t->hub));
 }

@@ -18,8 +18,8 @@
 /* Where a peer may be refused: on a link, or at two listeners outside the hub. */
 enum { TURN_AT_RAFT = LINK_COUNT, TURN_AT_TAP, TURN_LISTENERS };
 
-/* The parts of a turn that differ between the worlds. They get the context of `world`; all but
- * `now` may be NULL. */
+/* The parts of a turn that differ between the real driver and the simulation. They are called with
+ * the context of `world`; all but `now` may be NULL. */
 struct turn_ground {
     struct instant (*now)(void *context);
     bool (*raft)(void *context); /* runs libraft's due work; false if there was none */
@@ -28,7 +28,7 @@ struct turn_ground {
 };
 
 struct turn_rejected {
-    uint64_t waiting; /* not yet traced */
+    uint64_t waiting; /* refusals that are not yet traced */
     struct proc_id peer;
     struct instant traced;
 };
@@ -41,9 +41,9 @@ struct turn {
     struct hub *hub;
     const struct process *process;
 
-    struct instant now;    /* of the event at hand */
-    struct proc_id sender; /* of the message at hand; none: the process itself */
-    uint64_t stored;       /* the last ticket that the roles were given */
+    struct instant now;    /* the time of the current event */
+    struct proc_id sender; /* of the current message; none: the process itself */
+    uint64_t stored;       /* the last ticket reported to the roles as durable */
     struct mailbox local;
     struct msg message;
     struct turn_rejected rejected[TURN_LISTENERS][ERR_COUNT];
@@ -51,11 +51,11 @@ struct turn {
 };
 
 struct hub_events turn_hub_events(struct turn *t);
-/* As `send` of struct world. */
+/* Implements `send` of struct world. */
 void turn_send(struct turn *t, enum link link, struct proc_id peer, const struct msg *msg);
 /* The process on whose behalf a role is storing `msg`. */
 struct proc_id turn_author(const struct turn *t, const struct msg *msg);
-/* Everything up to this ticket is durable. */
+/* Notify the roles that everything up to this ticket is durable. */
 void turn_stored(struct turn *t, uint64_t ticket);
 /* Counts a refusal. Each listener and reason gets at most one event a second. */
 void turn_reject(struct turn *t, unsigned listener, struct proc_id peer, enum err why);
