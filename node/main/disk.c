@@ -1,9 +1,9 @@
 /* rehome-disk: the disk of one process (disk_fs.h), for deploy/faults/disk.
  *
- *     rehome-disk FOLDER mount | unmount     unless it is so already
- *     rehome-disk FOLDER FAULT [LATENCY]     a fault of a disk, `none`, or `power`
+ *     rehome-disk FOLDER mount | unmount     does nothing if the folder is already in that state
+ *     rehome-disk FOLDER FAULT [LATENCY]     a disk fault, `none`, or `power`
  *
- * The last prints how many writes the fault before it refused. */
+ * The second form prints how many writes the previous fault refused. */
 #include "node/base/fault.h"
 #include "node/main/disk_fs.h"
 
@@ -22,19 +22,21 @@
 #include <sysexits.h>
 #include <unistd.h>
 
-static bool give(const char *folder, struct disk_fs_order *order)
+static bool send_order(const char *folder, struct disk_fs_order *order)
 {
     int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    bool taken = fd >= 0 && ioctl(fd, DISK_FS_ORDER, order) == 0;
-    int error = errno;
-    if (fd >= 0) {
-        close(fd);
+    if (fd < 0) {
+        return false;
     }
+
+    bool taken = ioctl(fd, DISK_FS_ORDER, order) == 0;
+    int error = errno;
+    close(fd);
     errno = error;
     return taken;
 }
 
-/* One whose server was killed hides the folder: it goes. */
+/* A mount whose FUSE server was killed (ENOTCONN) hides the folder, so it is unmounted here. */
 static bool is_mounted(const char *folder)
 {
     struct statfs fs;
@@ -45,24 +47,26 @@ static bool is_mounted(const char *folder)
         }
         return false;
     }
+
     return fs.f_type == FUSE_SUPER_MAGIC && statx(AT_FDCWD, folder, 0, 0, &st) == 0 &&
            (st.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0;
 }
 
-/* The server would stay for as long as any namespace has a copy of the mount. It holds nothing
- * back, so it may be killed. */
+/* The FUSE server would keep running while any namespace has a copy of the mount, so kill it. That
+ * is safe, because it buffers no writes. */
 static int unmount(const char *folder)
 {
     struct disk_fs_order order = {.fault = FAULT_NONE};
-    if (!give(folder, &order) || umount2(folder, MNT_DETACH) != 0) {
+    if (!send_order(folder, &order) || umount2(folder, MNT_DETACH) != 0) {
         err(EX_OSERR, "cannot unmount %s", folder);
     }
+
     (void)kill(order.pid, SIGKILL);
     return EX_OK;
 }
 
-/* The kernel remembers for a second how long a file was. */
-static int ask_anew(const char *path, const struct stat *known, int kind)
+/* The kernel caches a file's size for a second; make it fetch the size again after a power loss. */
+static int refresh_attributes(const char *path, const struct stat *known, int kind)
 {
     (void)known, (void)kind;
     struct statx st;
@@ -75,22 +79,34 @@ int main(int argc, char **argv)
     if (argc < 3) {
         errx(EX_USAGE, "this is started by `rehome up --disks`");
     }
+
     const bool mounted = is_mounted(argv[1]);
     if (strcmp(argv[2], "mount") == 0) {
-        return mounted ? EX_OK : disk_fs_serve(argv[1]);
+        if (mounted) {
+            return EX_OK;
+        }
+        return disk_fs_serve(argv[1]);
     }
     if (strcmp(argv[2], "unmount") == 0) {
-        return mounted ? unmount(argv[1]) : EX_OK;
+        if (!mounted) {
+            return EX_OK;
+        }
+        return unmount(argv[1]);
     }
+
     struct disk_fs_order order = {.fault = (int32_t)fault_named(argv[2]),
                                   .latency_us = argc > 3 ? strtoll(argv[3], NULL, 10) : 0};
-    if (mounted ? !give(argv[1], &order) : order.fault != FAULT_NONE) {
-        errx(EX_IOERR, "%s: %s", argv[1],
-             mounted ? strerror(errno) : "no rehome disk is mounted there");
+    if (!mounted && order.fault != FAULT_NONE) {
+        errx(EX_IOERR, "%s: no rehome disk is mounted there", argv[1]);
     }
+    if (mounted && !send_order(argv[1], &order)) {
+        errx(EX_IOERR, "%s: %s", argv[1], strerror(errno));
+    }
+
     if (order.fault == FAULT_POWER) {
-        (void)ftw(argv[1], ask_anew, 8);
+        (void)ftw(argv[1], refresh_attributes, 8);
     }
+
     printf("%lld\n", (long long)order.refused);
     return EX_OK;
 }

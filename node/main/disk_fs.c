@@ -3,6 +3,7 @@
 
 #include "cluster/fault/unsynced.h"
 #include "node/base/fault.h"
+#include "node/base/minmax.h"
 #include "node/main/disk_unnamed.h"
 
 #include <dirent.h>
@@ -18,21 +19,22 @@
 #include <sysexits.h>
 #include <unistd.h>
 
-#define THREADS_MAX 1000 /* each who waits for a disk that stalls holds one */
+#define THREADS_MAX 1000 /* every request that waits for a stalled disk holds a thread */
 #define NAP_US      5000
-#define SPARED      (UINT64_C(1) << 32) /* in a handle, above its descriptor */
+#define SPARED      (UINT64_C(1) << 32) /* flag in a file handle: faults skip this file */
 
 static struct {
-    int under; /* the folder below the mount */
+    int under; /* descriptor of the real folder, below the mount */
     atomic_int fault;
     _Atomic int64_t latency_us, refused;
-    pthread_mutex_t lock; /* of `unsynced`, and the writes that it knows of */
+    pthread_mutex_t lock; /* guards `unsynced`, and the writes that it tracks */
     struct unsynced unsynced;
 } disk = {.lock = PTHREAD_MUTEX_INITIALIZER};
 
 /* -- The faults. -- */
 
-/* Witnesses, the notes of other faults, and the memory that SQLite shares. */
+/* Files that faults do not affect: the records of the run, the markers of other faults, and
+ * SQLite's shared memory. */
 static bool is_spared(const char *path)
 {
     static const char *const names[] = {"/events.jsonl", "/log", "/pid*", "/fault.*", "*-shm"};
@@ -43,25 +45,35 @@ static bool is_spared(const char *path)
     return spared;
 }
 
-/* Whether a change fails, and errno says how. On a full disk only one that `grows` something. */
+/* The errno that `fault` gives a change, or 0. A full disk fails only changes that need space. */
+static int errno_of(int fault, bool grows)
+{
+    if (fault == FAULT_DISK_ERROR) {
+        return EIO;
+    }
+    if (fault == FAULT_DISK_READ_ONLY) {
+        return EROFS;
+    }
+    return fault == FAULT_DISK_FULL && grows ? ENOSPC : 0;
+}
+
+/* Whether the current fault makes a change fail. Sets errno, and counts the failure. */
 static bool refuses(bool spared, bool grows)
 {
-    const int fault = spared ? FAULT_NONE : disk.fault;
-    errno = fault == FAULT_DISK_ERROR           ? EIO
-            : fault == FAULT_DISK_READ_ONLY     ? EROFS
-            : fault == FAULT_DISK_FULL && grows ? ENOSPC
-                                                : 0;
+    errno = spared ? 0 : errno_of(disk.fault, grows);
     disk.refused += errno != 0;
     return errno != 0;
 }
 
-/* Whoever waits for the medium feels a slow one. */
+/* Delay a sync on a slow disk, or block it on a stalled one. Sleeps in short steps, so that healing
+ * the fault ends the wait. */
 static void wait_for_medium(void)
 {
     for (int64_t left_us = disk.latency_us; left_us > 0 && disk.fault == FAULT_DISK_SLOW;
          left_us -= NAP_US) {
-        usleep(left_us < NAP_US ? (useconds_t)left_us : NAP_US);
+        usleep((useconds_t)min(left_us, NAP_US));
     }
+
     while (disk.fault == FAULT_DISK_STALL) {
         usleep(NAP_US);
     }
@@ -75,6 +87,7 @@ static int on_ioctl(const char *path, unsigned command, void *arg, struct fuse_f
     if (command != DISK_FS_ORDER) {
         return -ENOTTY;
     }
+
     order->pid = getpid();
     if (order->fault == FAULT_POWER) {
         pthread_mutex_lock(&disk.lock);
@@ -82,6 +95,7 @@ static int on_ioctl(const char *path, unsigned command, void *arg, struct fuse_f
         pthread_mutex_unlock(&disk.lock);
         return lost == ERR_OK ? 0 : -EIO;
     }
+
     disk.latency_us = order->latency_us;
     disk.fault = order->fault;
     order->refused = atomic_exchange(&disk.refused, 0);
@@ -90,12 +104,12 @@ static int on_ioctl(const char *path, unsigned command, void *arg, struct fuse_f
 
 /* -- Files. -- */
 
-static const char *below(const char *path)
+static const char *relative_path(const char *path)
 {
     return path[1] != '\0' ? path + 1 : ".";
 }
 
-static int answer(long result)
+static int fuse_result(long result)
 {
     return result < 0 ? -errno : (int)result;
 }
@@ -105,49 +119,63 @@ static int fd_of(const struct fuse_file_info *file)
     return (int)(file->fh & ~SPARED);
 }
 
-static bool spares(const struct fuse_file_info *file)
+static bool is_handle_spared(const struct fuse_file_info *file)
 {
     return (file->fh & SPARED) != 0;
 }
 
-static void keep(int fd)
+static void mark_synced(int fd)
 {
     pthread_mutex_lock(&disk.lock);
     unsynced_keep(&disk.unsynced, fd);
     pthread_mutex_unlock(&disk.lock);
 }
 
-/* What is made belongs to who asked for it. */
-static int hand_over(int at, const char *name)
+/* Give a new file or folder to the user that created it; this server runs as root. */
+static int chown_to_caller(int at, const char *name)
 {
-    const struct fuse_context *who = fuse_get_context();
-    return answer(fchownat(at, name, who->uid, who->gid, AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH));
+    const struct fuse_context *caller = fuse_get_context();
+    return fuse_result(
+        fchownat(at, name, caller->uid, caller->gid, AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH));
 }
 
-/* The kernel says where to append, and asks for the sync that O_DSYNC stands for. */
+/* O_APPEND and O_DSYNC are not passed on: the kernel supplies the offset of an append, and sends a
+ * sync request for O_DSYNC. */
 static int open_named(const char *path, int asked, mode_t mode)
 {
     const int changes = asked & (O_CREAT | O_EXCL | O_TRUNC);
     const int access = (asked & O_ACCMODE) == O_RDONLY ? O_RDONLY : O_RDWR;
-    return changes != 0 && refuses(is_spared(path), (changes & O_CREAT) != 0)
-               ? -1
-               : openat(disk.under, below(path), access | changes | O_NOFOLLOW, mode);
+    if (changes != 0 && refuses(is_spared(path), (changes & O_CREAT) != 0)) {
+        return -1;
+    }
+    return openat(disk.under, relative_path(path), access | changes | O_NOFOLLOW, mode);
 }
 
 static int on_create(const char *path, mode_t mode, struct fuse_file_info *file)
 {
     const bool unnamed = (file->flags & O_TMPFILE) == O_TMPFILE;
-    int fd = unnamed ? disk_unnamed_fd(path) : open_named(path, file->flags, mode);
+    int fd;
+    if (unnamed) {
+        fd = disk_unnamed_fd(path);
+    } else {
+        fd = open_named(path, file->flags, mode);
+    }
     if (fd < 0) {
         return -errno;
     }
+
     if ((file->flags & O_TRUNC) != 0) {
-        keep(fd);
+        mark_synced(fd);
     }
-    int result = unnamed || (file->flags & O_CREAT) != 0 ? hand_over(fd, "") : 0;
+
+    int result = 0;
+    if (unnamed || (file->flags & O_CREAT) != 0) {
+        result = chown_to_caller(fd, "");
+    }
     if (result != 0) {
         close(fd);
     }
+
     file->fh = (uint64_t)fd | (is_spared(path) ? SPARED : 0);
     return result;
 }
@@ -160,60 +188,83 @@ static int on_open(const char *path, struct fuse_file_info *file)
 static int on_release(const char *path, struct fuse_file_info *file)
 {
     (void)path;
-    return answer(close(fd_of(file)));
+    return fuse_result(close(fd_of(file)));
 }
 
 static int on_read(const char *path, char *bytes, size_t n, off_t at, struct fuse_file_info *file)
 {
     (void)path;
-    return answer(pread(fd_of(file), bytes, n, at));
+    return fuse_result(pread(fd_of(file), bytes, n, at));
 }
 
 static int on_fsync(const char *path, int data_only, struct fuse_file_info *file)
 {
     (void)path;
-    if (!spares(file)) {
+    if (!is_handle_spared(file)) {
         wait_for_medium();
     }
-    if (refuses(spares(file), false)) {
+
+    if (refuses(is_handle_spared(file), false)) {
         return -errno;
     }
-    keep(fd_of(file));
-    return answer(data_only != 0 ? fdatasync(fd_of(file)) : fsync(fd_of(file)));
+
+    mark_synced(fd_of(file));
+    if (data_only != 0) {
+        return fuse_result(fdatasync(fd_of(file)));
+    }
+    return fuse_result(fsync(fd_of(file)));
 }
 
 static int on_write(const char *path, const char *bytes, size_t n, off_t at,
                     struct fuse_file_info *file)
 {
-    if (refuses(spares(file), true)) {
+    if (refuses(is_handle_spared(file), true)) {
         return -errno;
     }
+
     pthread_mutex_lock(&disk.lock);
-    bool noted = spares(file) || unsynced_note(&disk.unsynced, fd_of(file), at, n) == ERR_OK;
-    int written = answer(noted ? pwrite(fd_of(file), bytes, n, at) : -1);
+    int written;
+    if (is_handle_spared(file) || unsynced_note(&disk.unsynced, fd_of(file), at, n) == ERR_OK) {
+        written = fuse_result(pwrite(fd_of(file), bytes, n, at));
+    } else {
+        written = -errno;
+    }
     pthread_mutex_unlock(&disk.lock);
-    /* After a direct write, as libraft's, the kernel may not ask. */
-    bool syncs = written >= 0 && (file->flags & O_DIRECT) != 0 && (file->flags & O_DSYNC) != 0;
-    int synced = syncs ? on_fsync(path, 1, file) : 0;
-    return synced != 0 ? synced : written;
+
+    /* After a direct write, such as libraft's, the kernel may send no sync request for O_DSYNC. */
+    if (written >= 0 && (file->flags & O_DIRECT) != 0 && (file->flags & O_DSYNC) != 0) {
+        TRY(on_fsync(path, 1, file));
+    }
+    return written;
 }
 
 static int on_fallocate(const char *path, int mode, off_t at, off_t n, struct fuse_file_info *file)
 {
     (void)path;
-    return answer(refuses(spares(file), true) ? -1 : fallocate(fd_of(file), mode, at, n));
+    if (refuses(is_handle_spared(file), true)) {
+        return -errno;
+    }
+    return fuse_result(fallocate(fd_of(file), mode, at, n));
 }
 
 static int on_truncate(const char *path, off_t size, struct fuse_file_info *file)
 {
-    int fd = refuses(file != NULL ? spares(file) : is_spared(path), false) ? -1
-             : file != NULL ? dup(fd_of(file))
-                            : openat(disk.under, below(path), O_WRONLY | O_NOFOLLOW);
+    if (refuses(file != NULL ? is_handle_spared(file) : is_spared(path), false)) {
+        return -errno;
+    }
+
+    int fd;
+    if (file != NULL) {
+        fd = dup(fd_of(file));
+    } else {
+        fd = openat(disk.under, relative_path(path), O_WRONLY | O_NOFOLLOW);
+    }
     if (fd < 0) {
         return -errno;
     }
-    keep(fd);
-    int result = answer(ftruncate(fd, size));
+
+    mark_synced(fd);
+    int result = fuse_result(ftruncate(fd, size));
     close(fd);
     return result;
 }
@@ -222,20 +273,35 @@ static int on_truncate(const char *path, off_t size, struct fuse_file_info *file
 
 static int on_getattr(const char *path, struct stat *ret, struct fuse_file_info *file)
 {
-    const int unnamed = disk_unnamed_fd(path), fd = file != NULL ? fd_of(file) : unnamed;
-    int result = answer(fd >= 0 ? fstat(fd, ret)
-                                : fstatat(disk.under, below(path), ret, AT_SYMLINK_NOFOLLOW));
-    ret->st_nlink += unnamed >= 0; /* the kernel takes one away from a new one */
+    const int unnamed = disk_unnamed_fd(path);
+    const int fd = file != NULL ? fd_of(file) : unnamed;
+
+    int result;
+    if (fd >= 0) {
+        result = fuse_result(fstat(fd, ret));
+    } else {
+        result = fuse_result(fstatat(disk.under, relative_path(path), ret, AT_SYMLINK_NOFOLLOW));
+    }
+
+    /* The kernel expects a new O_TMPFILE to have one link, which it then subtracts. */
+    if (unnamed >= 0) {
+        ret->st_nlink++;
+    }
     return result;
 }
 
 static int on_link(const char *from, const char *to)
 {
-    const int fd = disk_unnamed_fd(from);
-    return answer(refuses(false, true)
-                      ? -1
-                      : linkat(fd >= 0 ? fd : disk.under, fd >= 0 ? "" : below(from), disk.under,
-                               below(to), AT_EMPTY_PATH));
+    if (refuses(false, true)) {
+        return -errno;
+    }
+
+    const int unnamed = disk_unnamed_fd(from);
+    if (unnamed >= 0) {
+        return fuse_result(linkat(unnamed, "", disk.under, relative_path(to), AT_EMPTY_PATH));
+    }
+    return fuse_result(
+        linkat(disk.under, relative_path(from), disk.under, relative_path(to), AT_EMPTY_PATH));
 }
 
 static int on_readdir(const char *path, void *list, fuse_fill_dir_t add, off_t at,
@@ -243,38 +309,46 @@ static int on_readdir(const char *path, void *list, fuse_fill_dir_t add, off_t a
 {
     (void)at, (void)file, (void)flags;
     struct dirent **entries = NULL;
-    int n = answer(scandirat(disk.under, below(path), &entries, NULL, NULL));
+    int n = fuse_result(scandirat(disk.under, relative_path(path), &entries, NULL, NULL));
+
     for (int i = 0; i < n; i++) {
         const struct stat kind = {.st_mode = (mode_t)DTTOIF(entries[i]->d_type)};
-        (void)add(list, entries[i]->d_name, &kind, 0, 0); /* libfuse reports a lack of memory */
+        /* Fails only without memory, which libfuse reports. */
+        (void)add(list, entries[i]->d_name, &kind, 0, 0);
         free(entries[i]);
     }
+
     free(entries);
-    return n < 0 ? n : 0;
+    return min(n, 0);
 }
 
 static int on_fsyncdir(const char *path, int data_only, struct fuse_file_info *file)
 {
     (void)data_only, (void)file;
-    int fd = openat(disk.under, below(path), O_RDONLY | O_DIRECTORY);
+    int fd = openat(disk.under, relative_path(path), O_RDONLY | O_DIRECTORY);
     if (fd < 0) {
         return -errno;
     }
-    int result = answer(fsync(fd));
+
+    int result = fuse_result(fsync(fd));
     close(fd);
     return result;
 }
 
 static int on_mkdir(const char *path, mode_t mode)
 {
-    return refuses(false, true) || mkdirat(disk.under, below(path), mode) != 0
-               ? -errno
-               : hand_over(disk.under, below(path));
+    if (refuses(false, true) || mkdirat(disk.under, relative_path(path), mode) != 0) {
+        return -errno;
+    }
+    return chown_to_caller(disk.under, relative_path(path));
 }
 
 static int on_rmdir(const char *path)
 {
-    return answer(refuses(false, false) ? -1 : unlinkat(disk.under, below(path), AT_REMOVEDIR));
+    if (refuses(false, false)) {
+        return -errno;
+    }
+    return fuse_result(unlinkat(disk.under, relative_path(path), AT_REMOVEDIR));
 }
 
 static int on_unlink(const char *path)
@@ -282,43 +356,47 @@ static int on_unlink(const char *path)
     if (refuses(is_spared(path), false)) {
         return -errno;
     }
-    int fd = openat(disk.under, below(path), O_PATH | O_NOFOLLOW);
+
+    int fd = openat(disk.under, relative_path(path), O_PATH | O_NOFOLLOW);
     if (fd >= 0) {
-        keep(fd); /* there is nothing left to lose */
+        mark_synced(fd); /* a deleted file has no writes for a power loss to undo */
         close(fd);
     }
-    return answer(unlinkat(disk.under, below(path), 0));
+
+    return fuse_result(unlinkat(disk.under, relative_path(path), 0));
 }
 
 static int on_rename(const char *from, const char *to, unsigned flags)
 {
-    return answer(refuses(is_spared(from), false)
-                      ? -1
-                      : renameat2(disk.under, below(from), disk.under, below(to), flags));
+    if (refuses(is_spared(from), false)) {
+        return -errno;
+    }
+    return fuse_result(
+        renameat2(disk.under, relative_path(from), disk.under, relative_path(to), flags));
 }
 
 static int on_chmod(const char *path, mode_t mode, struct fuse_file_info *file)
 {
     (void)file;
-    return answer(fchmodat(disk.under, below(path), mode, AT_SYMLINK_NOFOLLOW));
+    return fuse_result(fchmodat(disk.under, relative_path(path), mode, AT_SYMLINK_NOFOLLOW));
 }
 
 static int on_chown(const char *path, uid_t user, gid_t group, struct fuse_file_info *file)
 {
     (void)file;
-    return answer(fchownat(disk.under, below(path), user, group, AT_SYMLINK_NOFOLLOW));
+    return fuse_result(fchownat(disk.under, relative_path(path), user, group, AT_SYMLINK_NOFOLLOW));
 }
 
 static int on_utimens(const char *path, const struct timespec times[2], struct fuse_file_info *file)
 {
     (void)file;
-    return answer(utimensat(disk.under, below(path), times, AT_SYMLINK_NOFOLLOW));
+    return fuse_result(utimensat(disk.under, relative_path(path), times, AT_SYMLINK_NOFOLLOW));
 }
 
 static int on_statfs(const char *path, struct statvfs *ret)
 {
     (void)path;
-    int result = answer(fstatvfs(disk.under, ret));
+    int result = fuse_result(fstatvfs(disk.under, ret));
     if (disk.fault == FAULT_DISK_FULL) {
         ret->f_bfree = ret->f_bavail = 0;
     }
@@ -348,22 +426,26 @@ int disk_fs_serve(const char *folder)
                                                       .chown = on_chown,
                                                       .utimens = on_utimens,
                                                       .statfs = on_statfs};
+
     char name[] = "rehome-disk";
     char options[] = "-oallow_other,default_permissions";
     char *argv[] = {name, options, NULL};
     struct fuse_args args = FUSE_ARGS_INIT(2, argv);
+
     closefrom(STDERR_FILENO + 1);
     disk.under = open(folder, O_RDONLY | O_DIRECTORY);
     if (disk.under < 0) {
         err(EX_IOERR, "%s", folder);
     }
-    umask(0); /* the kernel has applied that of who asks */
+
+    umask(0); /* the kernel has already applied the caller's umask */
     struct fuse *fs = fuse_new(&args, &operations, sizeof operations, NULL);
     struct fuse_loop_config *loop = fuse_loop_cfg_create();
     if (fs == NULL || loop == NULL || fuse_mount(fs, folder) != 0 ||
         !disk_unnamed_begin(fuse_get_session(fs), disk.under) || fuse_daemonize(0) != 0) {
         errx(EX_OSERR, "cannot mount a disk on %s", folder);
     }
+
     fuse_loop_cfg_set_max_threads(loop, THREADS_MAX);
     return fuse_loop_mt(fs, loop) == 0 ? EX_OK : EX_OSERR;
 }

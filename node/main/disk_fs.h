@@ -9,10 +9,10 @@
 #include <stdint.h>
 #include <sys/ioctl.h>
 
-/* An ioctl on the folder. */
+/* The argument of the ioctl on the folder that sets a fault. */
 struct disk_fs_order {
-    int32_t fault;      /* disk fault from now on; FAULT_NONE: healthy; FAULT_POWER: once */
-    int32_t pid;        /* result: the serving process */
+    int32_t fault;      /* the new fault; FAULT_NONE heals; FAULT_POWER acts once */
+    int32_t pid;        /* result: the pid of the FUSE server */
     int64_t refused;    /* result: writes that failed since the previous order */
     int64_t latency_us; /* of FAULT_DISK_SLOW */
 };

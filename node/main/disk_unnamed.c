@@ -10,7 +10,8 @@
 
 static int folder;
 
-/* One that cannot be opened goes on as it came, and is refused. */
+/* Read a FUSE request, and rewrite TMPFILE into CREATE with the name "/FD-ID". If the file cannot
+ * be opened, the request passes unchanged, and libfuse refuses it. */
 static ssize_t on_request(int device, void *buffer, size_t size, void *context)
 {
     (void)context;
@@ -19,12 +20,17 @@ static ssize_t on_request(int device, void *buffer, size_t size, void *context)
         struct fuse_create_in create;
         char name[64];
     } *request = buffer;
+
     ssize_t n = read(device, buffer, size);
-    bool wanted = n > (ssize_t)sizeof request->head && request->head.opcode == FUSE_TMPFILE;
-    int fd = wanted ? openat(folder, ".", O_TMPFILE | O_RDWR, request->create.mode) : -1;
+    if (n <= (ssize_t)sizeof request->head || request->head.opcode != FUSE_TMPFILE) {
+        return n;
+    }
+
+    int fd = openat(folder, ".", O_TMPFILE | O_RDWR, request->create.mode);
     if (fd < 0) {
         return n;
     }
+
     snprintf(request->name, sizeof request->name, "/%d-%llu", fd,
              (unsigned long long)request->head.unique);
     request->head.opcode = FUSE_CREATE;
@@ -47,6 +53,11 @@ bool disk_unnamed_begin(struct fuse_session *session, int under)
 
 int disk_unnamed_fd(const char *path)
 {
-    const char *name = path != NULL ? strstr(path, "//") : NULL;
+    if (path == NULL) {
+        return -1;
+    }
+
+    /* Only a name made by on_request begins with a slash, which doubles it in the path. */
+    const char *name = strstr(path, "//");
     return name != NULL ? (int)strtol(name + 2, NULL, 10) : -1;
 }

@@ -10,7 +10,7 @@
 
 struct fuse_session;
 
-/* Before the first request. The files are made in the folder `under`. */
+/* Install the rewriting; call before the first request. Files are made in the folder `under`. */
 bool disk_unnamed_begin(struct fuse_session *session, int under);
 /* The descriptor behind an unnamed file's path, until the file is released; -1 for other paths. */
 int disk_unnamed_fd(const char *path);

@@ -10,8 +10,8 @@
 
 #define COPY_WAIT_MS 5000
 
-/* `rehome-icm --copy FROM TO`: a copy of the call records as they are at one moment, while the
- * process that owns them goes on. */
+/* `rehome-icm --copy FROM TO`: make a consistent copy of the call records, while the process that
+ * owns them keeps running. */
 static int copy(const char *from, const char *to)
 {
     sqlite3 *db = NULL;
@@ -24,6 +24,7 @@ static int copy(const char *from, const char *to)
     if (!good) {
         fprintf(stderr, "%s cannot be copied: %s\n", from, sqlite3_errmsg(db));
     }
+
     sqlite3_finalize(s);
     sqlite3_close(db);
     return good ? EX_OK : EX_IOERR;
@@ -36,11 +37,13 @@ int main(int argc, char **argv)
     if (argc == 4 && strcmp(argv[1], "--copy") == 0) {
         return copy(argv[2], argv[3]);
     }
+
     struct driver *driver = main_begin(argc, argv, PROC_ICM, &options);
     icm_process_init(&icm, &options.topology, options.self, driver_world(driver),
                      loop_wall_us() - loop_now().us);
     struct process process = icm_process_entries(&icm);
     main_end_when(driver, &icm.ended);
+
     int code = main_serve(driver, &process);
     driver_free(&driver);
     return code;

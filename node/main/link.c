@@ -1,9 +1,9 @@
-/* rehome-link: a slow link, where the kernel has no netem (deploy/faults/slow).
+/* rehome-link: a slow link, for kernels without netem (deploy/faults/slow).
  *
  *     rehome-link TAP DEVICE LATENCY JITTER LOSS RATE
  *
- * It makes the interface TAP and goes into the background. What is sent there leaves by DEVICE,
- * later. It ends when TAP is deleted. The numbers are those of dose_value. */
+ * It creates the interface TAP and goes into the background. Frames sent to TAP are delayed, and
+ * then sent on DEVICE. It exits when TAP is deleted. The numbers have the units of dose_value. */
 #include "cluster/fault/delay_line.h"
 
 #include <err.h>
@@ -40,12 +40,14 @@ static int open_tap(const char *name)
     return fd;
 }
 
-/* Past the filter that led the frame to us. */
-static int open_way_out(const char *device)
+/* Open a raw socket on `device`. It bypasses the qdisc, whose filter would redirect the frames to
+ * TAP again. */
+static int open_output(const char *device)
 {
     const int yes = 1;
     const struct sockaddr_ll at = {.sll_family = AF_PACKET,
                                    .sll_ifindex = (int)if_nametoindex(device)};
+
     int fd = socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC, 0);
     if (at.sll_ifindex == 0 || fd < 0 ||
         setsockopt(fd, SOL_PACKET, PACKET_QDISC_BYPASS, &yes, sizeof yes) != 0 ||
@@ -55,12 +57,26 @@ static int open_way_out(const char *device)
     return fd;
 }
 
-/* What the device does not take is lost, as on any link. */
+/* Send the frames that are due. A frame that the device refuses is lost, as on any link. */
 static void send_due(struct delay_line *line, int out, int64_t until_us)
 {
     for (struct delay_frame *f; (f = delay_line_take(line, until_us)) != NULL; free(f)) {
         (void)send(out, f->bytes, f->length, MSG_DONTWAIT);
     }
+}
+
+/* Sleep until a frame arrives on `tap`, or the first delayed frame is due. */
+static void wait_for_work(const struct delay_line *line, int tap, int64_t now)
+{
+    struct pollfd input = {.fd = tap, .events = POLLIN};
+    if (line->frames == NULL) {
+        (void)ppoll(&input, 1, NULL, NULL);
+        return;
+    }
+
+    const int64_t wait_us = line->frames->due_us - now;
+    const struct timespec wait = {wait_us / 1000000, wait_us % 1000000 * 1000};
+    (void)ppoll(&input, 1, &wait, NULL);
 }
 
 static void relay(struct delay_line *line, int tap, int out)
@@ -69,14 +85,12 @@ static void relay(struct delay_line *line, int tap, int out)
     for (;;) {
         const int64_t now = now_us();
         send_due(line, out, now);
+
         ssize_t n = read(tap, frame, sizeof frame);
         if (n > 0) {
             (void)delay_line_put(line, now, frame, (size_t)n);
         } else if (errno == EAGAIN) {
-            int64_t wait_us = line->frames != NULL ? line->frames->due_us - now : 0;
-            const struct timespec wait = {wait_us / 1000000, wait_us % 1000000 * 1000};
-            (void)ppoll(&(struct pollfd){.fd = tap, .events = POLLIN}, 1,
-                        line->frames != NULL ? &wait : NULL, NULL);
+            wait_for_work(line, tap, now);
         } else {
             send_due(line, out, INT64_MAX);
             return;
@@ -89,17 +103,20 @@ int main(int argc, char **argv)
     if (argc != 7) {
         errx(EX_USAGE, "this is started by `rehome slow`");
     }
+
     struct delay_line line = {.latency_us = strtoll(argv[3], NULL, 10),
                               .jitter_us = strtoll(argv[4], NULL, 10),
                               .loss = strtoll(argv[5], NULL, 10),
                               .rate = strtoll(argv[6], NULL, 10),
                               .rand = {(uint64_t)now_us()}};
+
     closefrom(STDERR_FILENO + 1);
     int tap = open_tap(argv[1]);
-    int out = open_way_out(argv[2]);
+    int out = open_output(argv[2]);
     if (daemon(0, 0) != 0) {
         err(EX_OSERR, "cannot go into the background");
     }
+
     relay(&line, tap, out);
     return EX_OK;
 }

@@ -18,7 +18,7 @@
 #include <sys/stat.h>
 #include <sysexits.h>
 
-/* The one driver of the process, for the signals. */
+/* The process's only driver; global so that the signal callbacks can reach it. */
 static struct driver *served;
 static uv_signal_t signals[2], clock_set;
 static char skew_path[PATH_MAX];
@@ -59,7 +59,7 @@ static error_t option(int key, char *arg, struct argp_state *state)
 }
 
 /* `--clock`: answers each line of stdin with "MONOTONIC WALL", both in microseconds. */
-static void tell_clocks(void)
+static void print_clocks(void)
 {
     char line[64];
     while (fgets(line, sizeof line, stdin) != NULL) {
@@ -82,11 +82,13 @@ static void parse_options(int argc, char **argv, struct main_options *ret_option
     };
     const struct argp argp = {options, option, NULL, "One process of a rehome cluster.",
                               NULL,    NULL,   NULL};
+
     std_fds_hold();
     if (argc == 2 && strcmp(argv[1], "--clock") == 0) {
-        tell_clocks();
+        print_clocks();
         exit(EX_OK);
     }
+
     *ret_options = (struct main_options){0};
     argp_err_exit_status = EX_USAGE;
     argp_parse(&argp, argc, argv, 0, NULL, ret_options);
@@ -99,22 +101,29 @@ static void on_signal(uv_signal_t *handle, int signum)
     driver_stop(served);
 }
 
-/* Linux has one wall clock for all processes, so `rehome clock` (deploy/faults/clock) notes how far
- * this one's is off, and sends a signal that harms nobody who does not listen yet. */
+/* Read this process's clock skew from its file. Linux has one wall clock for all processes, so
+ * `rehome clock` (deploy/faults/clock) writes the skew to that file and sends SIGURG, which a
+ * process without a handler ignores. */
 static void on_clock_set(uv_signal_t *handle, int signum)
 {
     (void)handle;
     (void)signum;
-    char text[32];
+
+    int64_t skew_us = 0;
     FILE *f = fopen(skew_path, "re");
-    loop_wall_skew(f != NULL && fgets(text, sizeof text, f) != NULL ? strtoll(text, NULL, 10) : 0);
     if (f != NULL) {
+        char text[32];
+        if (fgets(text, sizeof text, f) != NULL) {
+            skew_us = strtoll(text, NULL, 10);
+        }
         fclose(f);
     }
+
+    loop_wall_skew(skew_us);
 }
 
-/* A note from before the start counts from the first turn on: the first event of a life tells the
- * judges the clocks of its machine. */
+/* A skew that was set before the start is applied in the first turn, and no earlier: the judges
+ * take the machine's true clocks from the first event of an incarnation. */
 static void watch_clock(const char *state_dir)
 {
     snprintf(skew_path, sizeof skew_path, "%s/fault.clock", state_dir);
@@ -123,8 +132,9 @@ static void watch_clock(const char *state_dir)
     (void)raise(SIGURG);
 }
 
-/* Only where bugs can be planted (docs/adr/0013-planted-bugs.md). */
-static void plant_as_told(void)
+/* Select the bug that REHOME_PLANT names, in builds that have them
+ * (docs/adr/0013-planted-bugs.md). */
+static void plant_from_environment(void)
 {
 #ifdef REHOME_PLANTS
     const char *word = getenv("REHOME_PLANT");
@@ -138,17 +148,28 @@ static void plant_as_told(void)
 
 int main_exit_code(enum err err)
 {
-    return err == ERR_OK                                 ? EX_OK
-           : err == ERR_IN_USE                           ? EX_CANTCREAT
-           : err == ERR_INVALID || err == ERR_PERMISSION ? EX_CONFIG
-           : err == ERR_TIMEOUT                          ? EX_TEMPFAIL
-           : err == ERR_CORRUPT || err == ERR_VERSION    ? EX_DATAERR
-                                                         : EX_IOERR;
+    switch ((int)err) {
+    case ERR_OK:
+        return EX_OK;
+    case ERR_IN_USE:
+        return EX_CANTCREAT;
+    case ERR_INVALID:
+    case ERR_PERMISSION:
+        return EX_CONFIG;
+    case ERR_TIMEOUT:
+        return EX_TEMPFAIL;
+    case ERR_CORRUPT:
+    case ERR_VERSION:
+        return EX_DATAERR;
+    default:
+        return EX_IOERR;
+    }
 }
 
 static int make_driver(const struct main_options *options, enum proc_kind kind)
 {
     log_setup(options->name, LOG_INFO);
+
     struct driver_config config = {.topology = &options->topology,
                                    .self = options->self,
                                    .state_dir = options->state_dir,
@@ -164,10 +185,12 @@ static int make_driver(const struct main_options *options, enum proc_kind kind)
                 program_invocation_short_name);
         return EX_CONFIG;
     }
+
     if (mkdir(options->state_dir, 0700) != 0 && errno != EEXIST) {
         fprintf(stderr, "%s cannot be made; look at the folder above it\n", options->state_dir);
         return EX_IOERR;
     }
+
     listener_raise_limit();
     enum err err = driver_new(&config, &served);
     if (err != ERR_OK) {
@@ -175,13 +198,15 @@ static int make_driver(const struct main_options *options, enum proc_kind kind)
                 err_text(err), options->state_dir, options->keys_dir, options->block);
         return main_exit_code(err);
     }
+
     const int numbers[2] = {SIGTERM, SIGINT};
     for (unsigned i = 0; i < 2; i++) {
         uv_signal_init(driver_loop(served), &signals[i]);
         uv_signal_start(&signals[i], on_signal, numbers[i]);
     }
+
     watch_clock(options->state_dir);
-    plant_as_told();
+    plant_from_environment();
     signal(SIGPIPE, SIG_IGN);
     return EX_OK;
 }
@@ -192,6 +217,7 @@ struct driver *main_begin(int argc, char **argv, enum proc_kind kind, struct mai
     if (topology_file_load(o->topology_file, stderr, &o->topology) != ERR_OK) {
         exit(EX_CONFIG);
     }
+
     o->self = topology_proc_named(&o->topology, o->name);
     const int code = make_driver(o, kind);
     if (code != EX_OK) {
@@ -200,7 +226,7 @@ struct driver *main_begin(int argc, char **argv, enum proc_kind kind, struct mai
     return served;
 }
 
-static void look_for_end(void *context)
+static void stop_if_ended(void *context)
 {
     const bool *const *ended = context;
     if (**ended) {
@@ -212,7 +238,7 @@ void main_end_when(struct driver *driver, const bool *ended)
 {
     static const bool *watched;
     watched = ended;
-    driver_after_turn(driver, look_for_end, &watched);
+    driver_after_turn(driver, stop_if_ended, &watched);
 }
 
 int main_serve(struct driver *driver, const struct process *process)

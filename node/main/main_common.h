@@ -19,7 +19,7 @@ struct main_options {
 /* Reads the options and the topology, makes the driver, and lets SIGTERM and SIGINT stop it.
  *
  * argv  --topology FILE --name NAME --state DIR --keys DIR --block 127.x.y [--private-block x.y.z];
- *       `--clock` alone answers the command's question about the clock and exits
+ *       `--clock` alone prints the clocks for each line of stdin, and then exits
  * kind  the kind that the topology must give NAME
  *
  * After an error it explains on stderr and exits with 64 (options), 65 (state or keys are damaged),
@@ -32,10 +32,10 @@ struct driver *main_begin(int argc, char **argv, enum proc_kind kind,
  */
 void main_end_when(struct driver *driver, const bool *ended);
 
-/* The exit code for an error, as above. */
+/* The exit code for an error, as listed at main_begin. */
 int main_exit_code(enum err err);
 
-/* Serve until stopped, sending ready, alive and stopping to the service manager, if any. Returns
+/* Serve until stopped, sending READY, WATCHDOG and STOPPING to the service manager, if any. Returns
  * the exit code: 0; 65 or 74 if the stored state cannot be read; 73 if a port is in use. */
 MUST_CHECK int main_serve(struct driver *driver, const struct process *process);
 

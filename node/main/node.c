@@ -16,10 +16,12 @@
 #include <sysexits.h>
 #include <unistd.h>
 
-#define JOINED      "joined" /* noted when the node has begun to keep a term and a vote */
-#define FOLDER_LEN  512
-#define CLOSE_MS    2000  /* libraft gets at least this long to close its files and sockets, */
-#define CLOSE_TURNS 10000 /* and at least this many turns of the loop */
+#define JOINED     "joined" /* marker file: the node has stored a term and a vote */
+#define FOLDER_LEN 512
+
+/* To close its files and sockets, libraft gets at least this time and this many loop turns. */
+#define CLOSE_MS    2000
+#define CLOSE_TURNS 10000
 
 #define MARKS_EVERY_MS 10
 
@@ -28,24 +30,29 @@ struct program {
     struct node *node;
     struct raft_disk *disk;
     const char *state_dir;
-    char folder[FOLDER_LEN]; /* of the log, in it */
-    bool joined;             /* it is noted that there is a vote */
+    char folder[FOLDER_LEN]; /* of the Raft log, inside state_dir */
+    bool joined;             /* the marker file JOINED exists */
     uv_prepare_t prepare;
-    uint64_t marks[3]; /* of the log, as last traced */
+    uint64_t marks[3]; /* stored, committed and applied index, as last traced */
     struct instant marks_due;
-    enum err why; /* what libraft's world failed of */
+    enum err why; /* the first error of libraft's disk or network */
 };
 
 static uint64_t memory_kib(void)
 {
-    unsigned long size = 0, resident = 0;
+    unsigned long size = 0;
+    unsigned long resident = 0;
     FILE *f = fopen("/proc/self/statm", "re");
     if (f == NULL) {
         return 0;
     }
+
     int n = fscanf(f, "%lu %lu", &size, &resident);
     fclose(f);
-    return n == 2 ? (uint64_t)resident * (uint64_t)sysconf(_SC_PAGESIZE) / 1024 : 0;
+    if (n != 2) {
+        return 0;
+    }
+    return (uint64_t)resident * (uint64_t)sysconf(_SC_PAGESIZE) / 1024;
 }
 
 static void on_peer_lost(void *context, struct proc_id peer)
@@ -68,7 +75,10 @@ static void on_failed(void *context, enum err why, const char *what)
     if (why == ERR_IN_USE) {
         listen_advise(RAFT_PORT);
     }
-    p->why = p->why == ERR_OK ? why : p->why;
+
+    if (p->why == ERR_OK) {
+        p->why = why;
+    }
     p->node->failure = ERR_IO;
     p->node->ended = true;
 }
@@ -79,8 +89,8 @@ static void on_waits(void *context, const char *what)
     log_line(LOG_WARN, "event=raft_waits what=\"%s\"", what);
 }
 
-/* The damaged or lost log of a voter: the others have the same. */
-static void offer_a_way_back(const struct program *p, uint32_t nodes)
+/* Log how to recover from a damaged or lost Raft log, and whether other nodes have a copy. */
+static void log_recovery_advice(const struct program *p, uint32_t nodes)
 {
     if (nodes > 1) {
         log_line(LOG_ERROR,
@@ -90,17 +100,20 @@ static void offer_a_way_back(const struct program *p, uint32_t nodes)
         log_line(LOG_ERROR, "event=raft_alone copy=\"none: without its log the node begins with no "
                             "forwards and no configuration of its own\"");
     }
+
     log_next("mv '%s' '%s.damaged-%lld'; rm -f '%s/" JOINED "'", log_quote(p->folder).text,
              log_quote(p->folder).text, (long long)(loop_wall_us() / 1000000),
              log_quote(p->state_dir).text);
 }
 
-/* From the first vote on, a folder without one is a loss. */
+/* Write the marker JOINED once a vote is on disk. From then on, a Raft folder without a vote means
+ * that data was lost. */
 static void note_vote(struct program *p)
 {
     if (p->joined || !raft_disk_has_vote(p->folder)) {
         return;
     }
+
     p->joined = state_note(p->state_dir, JOINED) == ERR_OK;
     if (!p->joined) {
         p->node->failure = ERR_IO;
@@ -108,10 +121,7 @@ static void note_vote(struct program *p)
     }
 }
 
-/* Before the end of each turn: what libraft did in this one reaches the node, and what the node
- * says to it leaves with this turn. (libuv calls the prepare handle that was started last first.)
- */
-/* For the live page. The simulation leaves these out: no judge reads them. */
+/* Trace the log's indexes for the live page. No judge reads them, so the simulation omits them. */
 static void trace_marks(struct program *p, struct instant now)
 {
     const struct replica *r = member_replica(&p->node->member);
@@ -126,6 +136,9 @@ static void trace_marks(struct program *p, struct instant now)
     }
 }
 
+/* Poll the node after libraft's callbacks and before the driver ends the turn, so that the node's
+ * reactions are sent in the same turn. This handle runs before the driver's because libuv calls the
+ * most recently started prepare handle first. */
 static void before_end_of_turn(uv_prepare_t *handle)
 {
     struct program *p = handle->data;
@@ -135,6 +148,7 @@ static void before_end_of_turn(uv_prepare_t *handle)
         node_poll(p->node, now);
         trace_marks(p, now);
     }
+
     if (p->node->failure != ERR_OK) {
         driver_fail(p->driver, p->node->failure);
     } else if (p->node->ended) {
@@ -142,31 +156,33 @@ static void before_end_of_turn(uv_prepare_t *handle)
     }
 }
 
-/* All nodes of the topology, this one too: where they are, and by which key they are known. */
+/* Fill `book` with the address and the key of every node of the topology, including this one. */
 static enum err fill_book(struct program *p, const struct topology *topology, struct proc_id self,
                           struct raft_greeting_book *book)
 {
     const struct curve_keys *keys = driver_keys(p->driver);
-    enum err err = ERR_OK;
     *book = (struct raft_greeting_book){.self = self};
-    for (uint16_t v = 1; v <= topology->procs_n && book->n < NODES_MAX && err == ERR_OK; v++) {
+
+    for (uint16_t v = 1; v <= topology->procs_n && book->n < NODES_MAX; v++) {
         if (topology->procs[v - 1].kind != PROC_NODE) {
             continue;
         }
+
         char ip[RAFT_ADDRESS_LEN - 8];
         char address[RAFT_ADDRESS_LEN];
         bool known = driver_address(p->driver, (struct proc_id){v}, ip, sizeof ip);
         const struct curve_keys_known *key = curve_keys_of(keys, topology->procs[v - 1].name);
         ASSERT(known);
-        ASSERT(key != NULL); /* curve_keys_load read one for everybody */
+        ASSERT(key != NULL); /* curve_keys_load read a key for every process */
+
         snprintf(address, sizeof address, "%s:%d", ip, RAFT_PORT);
-        err = raft_greeting_know(book, (struct proc_id){v}, address, keys->own_secret_bytes,
-                                 key->bytes);
+        TRY(raft_greeting_know(book, (struct proc_id){v}, address, keys->own_secret_bytes,
+                               key->bytes));
     }
-    return err;
+    return ERR_OK;
 }
 
-/* The raft folder is there and sound. */
+/* Create the Raft folder if needed, check its contents, and open it. Returns an exit code. */
 static int open_disk(struct program *p, const struct main_options *options,
                      const struct raft_greeting_book *book)
 {
@@ -176,10 +192,12 @@ static int open_disk(struct program *p, const struct main_options *options,
         fprintf(stderr, "the name of the state folder is too long\n");
         return EX_CONFIG;
     }
+
     if (mkdir(p->folder, 0700) != 0 && errno != EEXIST) {
         fprintf(stderr, "%s cannot be made: %s\n", p->folder, strerror(errno));
         return EX_IOERR;
     }
+
     p->state_dir = options->state_dir;
     p->joined = state_noted(options->state_dir, JOINED);
     if (p->joined && !raft_disk_has_vote(p->folder)) {
@@ -188,20 +206,23 @@ static int open_disk(struct program *p, const struct main_options *options,
             "event=raft_unusable reason=\"%s: the log is gone, and a voter that has forgotten its "
             "vote could undo acknowledged entries\"",
             p->folder);
-        offer_a_way_back(p, book->n);
+        log_recovery_advice(p, book->n);
         return EX_DATAERR;
     }
+
     enum err err = raft_disk_check(p->folder, text);
     if (err != ERR_OK) {
         log_line(LOG_ERROR, "event=raft_unusable reason=\"%s\"", text);
         if (err == ERR_CORRUPT) {
-            offer_a_way_back(p, book->n);
+            log_recovery_advice(p, book->n);
         }
         return main_exit_code(err);
     }
+
     if (text[0] != '\0') {
         log_line(LOG_WARN, "event=raft_log_torn what=\"%s\" action=cut", text);
     }
+
     const struct raft_disk_config config = {.loop = driver_loop(p->driver),
                                             .folder = p->folder,
                                             .book = book,
@@ -218,7 +239,7 @@ static int open_disk(struct program *p, const struct main_options *options,
     return EX_OK;
 }
 
-/* libraft has looked at the disk, and does not want it. */
+/* Report that libraft could not be initialized on this disk. Returns the exit code. */
 static int refuse_disk(const struct program *p, enum err err)
 {
     log_line(LOG_ERROR, "event=raft_unusable reason=\"%s: %s\"", p->folder,
@@ -234,17 +255,43 @@ static int refuse_disk(const struct program *p, enum err err)
 static void close_all(struct program *p)
 {
     const struct instant end = instant_add(loop_now(), duration_ms(CLOSE_MS));
-    /* Turns alone pass in milliseconds on a loop that does not sleep. */
+    /* Both limits apply: if the loop does not sleep, all its turns pass in milliseconds. */
     for (uint32_t i = 0;
          !node_closed(p->node) && (i < CLOSE_TURNS || !instant_reached(loop_now(), end)); i++) {
         uv_run(driver_loop(p->driver), UV_RUN_ONCE);
     }
+
     if (!node_closed(p->node)) {
         log_line(LOG_WARN, "event=close_timeout action=exit");
         _exit(EX_IOERR);
     }
+
     raft_disk_free(&p->disk);
     uv_run(driver_loop(p->driver), UV_RUN_NOWAIT);
+}
+
+/* Close the node after its loop has ended with `code`. Returns the exit code of the process. */
+static int shut_down(struct program *p, int code)
+{
+    const enum err failure = p->node->failure;
+    if (p->why == ERR_IO) {
+        /* libraft would retry the failed write forever, and never finish closing. */
+        log_line(LOG_ERROR, "event=ended why=\"%s\"", err_text(failure));
+        _exit(main_exit_code(p->why));
+    }
+    if (failure != ERR_OK && p->why == ERR_OK) {
+        log_line(LOG_ERROR, "event=raft_failed what=\"%s\"", raft_disk_io(p->disk)->errmsg);
+    }
+
+    node_stop(p->node, loop_now());
+    close_all(p);
+    node_deinit(p->node);
+    if (failure == ERR_OK) {
+        return code;
+    }
+
+    log_line(LOG_ERROR, "event=ended why=\"%s\"", err_text(failure));
+    return main_exit_code(p->why != ERR_OK ? p->why : failure);
 }
 
 static int serve(struct program *p, const struct main_options *options)
@@ -256,10 +303,9 @@ static int serve(struct program *p, const struct main_options *options)
         fprintf(stderr, "%s: a key in %s is invalid\n", options->name, options->keys_dir);
         return EX_IOERR;
     }
-    int code = open_disk(p, options, &book);
-    if (code != EX_OK) {
-        return code;
-    }
+
+    TRY(open_disk(p, options, &book));
+
     struct node_config config = {.topology = topology,
                                  .self = self,
                                  .incarnation = driver_incarnation(p->driver),
@@ -271,42 +317,31 @@ static int serve(struct program *p, const struct main_options *options)
         peer->id = book.peers[i].id;
         snprintf(peer->address, sizeof peer->address, "%s", book.peers[i].address);
     }
+
     enum err err = node_init(p->node, &config);
     if (err != ERR_OK) {
-        code = refuse_disk(p, err);
+        const int code = refuse_disk(p, err);
         raft_disk_free(&p->disk);
         return code;
     }
+
     struct process process = node_entries(p->node);
     uv_prepare_init(driver_loop(p->driver), &p->prepare);
     p->prepare.data = p;
     uv_prepare_start(&p->prepare, before_end_of_turn);
-    code = main_serve(p->driver, &process);
+    const int code = main_serve(p->driver, &process);
     uv_prepare_stop(&p->prepare);
-    enum err failure = p->node->failure;
-    if (p->why == ERR_IO) {
-        /* libraft still has a write that it would try again, and never closes. */
-        log_line(LOG_ERROR, "event=ended why=\"%s\"", err_text(failure));
-        _exit(main_exit_code(p->why));
-    }
-    if (failure != ERR_OK && p->why == ERR_OK) {
-        log_line(LOG_ERROR, "event=raft_failed what=\"%s\"", raft_disk_io(p->disk)->errmsg);
-    }
-    node_stop(p->node, loop_now());
-    close_all(p);
-    node_deinit(p->node);
-    if (failure != ERR_OK) {
-        log_line(LOG_ERROR, "event=ended why=\"%s\"", err_text(failure));
-    }
-    return failure == ERR_OK ? code : main_exit_code(p->why != ERR_OK ? p->why : failure);
+
+    return shut_down(p, code);
 }
 
-/* As the same process, so that nobody has to start it. */
-static int start_later(const struct main_options *options, struct incarnation known, char **argv)
+/* Restart with an incarnation above `known`. It uses exec, so that no supervisor is needed. */
+static int restart_above(const struct main_options *options, struct incarnation known, char **argv)
 {
     if (state_count_reach(options->state_dir, known) != ERR_OK) {
         return EX_IOERR;
     }
+
     log_line(LOG_WARN,
              "event=starts_forgotten known=%llu reason=\"its state was lost\" action=\"starts "
              "again\"",
@@ -322,9 +357,15 @@ int main(int argc, char **argv)
     p.driver = main_begin(argc, argv, PROC_NODE, &options);
     p.node = calloc(1, sizeof *p.node);
     ASSERT(p.node != NULL);
+
     int code = serve(&p, &options);
     driver_free(&p.driver);
+
     struct incarnation known = p.node->outlived;
     free(p.node);
-    return code == EX_OK && incarnation_some(known) ? start_later(&options, known, argv) : code;
+
+    if (code == EX_OK && incarnation_some(known)) {
+        return restart_above(&options, known, argv);
+    }
+    return code;
 }

@@ -17,9 +17,11 @@ int main(int argc, char **argv)
         driver_free(&driver);
         return EX_OSERR;
     }
+
     struct process process = pg_process_entries(&pg);
     main_end_when(driver, &pg.ended);
     int code = main_serve(driver, &process);
+
     pg_process_deinit(&pg);
     driver_free(&driver);
     return code;

@@ -1,8 +1,8 @@
-/* rehome-recorder: follows the event files and call logs of its cluster into one run file.
+/* rehome-recorder: copies the growing event files and call logs of its cluster into one run file.
  *
- * It only reads: nobody waits for it, and after a restart it goes on where it was. Told to, it
- * looks devices up as well, so that the events show what clients are told. It serves the live
- * page, if its standard input is a socket to listen on. */
+ * It only reads, so no other process waits for it, and after a restart it resumes where it was. On
+ * request it also looks devices up, so that the events show what clients see. It serves the live
+ * page if its standard input is a listening socket. */
 #include "node/process/recorder.h"
 #include "cluster/live/live.h"
 #include "cluster/recording/runfile.h"
@@ -20,8 +20,8 @@
 struct program {
     struct driver *driver;
     struct runfile *runfile;
-    char cluster[4096]; /* the folder of all processes, above ours */
-    bool failed;        /* the last look failed: said once */
+    char cluster[4096]; /* the parent of our state folder, with those of all processes */
+    bool failed;        /* the last read failed; only the first failure is logged */
     struct recorder recorder;
     uv_timer_t timer;
 };
@@ -47,6 +47,7 @@ static int open_files(struct program *p, const struct main_options *options,
     char path[4096];
     snprintf(p->cluster, sizeof p->cluster, "%.4000s/..", options->state_dir);
     snprintf(path, sizeof path, "%.4000s/" RUNFILE_NAME, options->state_dir);
+
     enum err err = runfile_open(path, topology, &p->runfile);
     if (err == ERR_OK) {
         err = runfile_topology_keep(p->runfile, options->topology_file);
@@ -54,7 +55,7 @@ static int open_files(struct program *p, const struct main_options *options,
     if (err != ERR_OK) {
         fprintf(stderr, "%s cannot be opened: %s\n", path, err_text(err));
         if (err == ERR_CORRUPT) {
-            /* it is a copy, and is made again */
+            /* The run file is only a copy of the event files, so it can be rebuilt. */
             log_next("mv '%s' '%s.damaged'", log_quote(path).text, log_quote(path).text);
         }
         return main_exit_code(err);
@@ -70,11 +71,13 @@ static struct live *serve_page(struct program *p, const struct topology *topolog
                                  .topology = topology,
                                  .file = p->runfile,
                                  .folder = p->cluster};
+
     snprintf(path, sizeof path, "%s/../" SETTINGS_FILE, p->cluster);
     if (fstat(STDIN_FILENO, &input) != 0 || !S_ISSOCK(input.st_mode) ||
         !settings_read(path, &config.settings)) {
         return NULL;
     }
+
     config.socket = fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0);
     struct live *live = live_new(&config);
     if (live == NULL) {
@@ -88,21 +91,26 @@ int main(int argc, char **argv)
     static struct main_options options;
     static struct program p;
     p.driver = main_begin(argc, argv, PROC_RECORDER, &options);
+
     int code = open_files(&p, &options, &options.topology);
     if (code == EX_OK) {
         recorder_init(&p.recorder, &options.topology, driver_world(p.driver));
         struct process process = recorder_entries(&p.recorder);
         main_end_when(p.driver, &p.recorder.ended);
+
         uv_timer_init(driver_loop(p.driver), &p.timer);
         p.timer.data = &p;
         uv_timer_start(&p.timer, on_timer, 0, FOLLOW_MS);
+
         struct live *live = serve_page(&p, &options.topology);
         code = main_serve(p.driver, &process);
+
         live_free(&live);
         uv_timer_stop(&p.timer);
         follow(&p);
         runfile_free(&p.runfile);
     }
+
     driver_free(&p.driver);
     return code;
 }

@@ -1,9 +1,9 @@
 /* without_aio: a node writes its log without the kernel's asynchronous I/O (docs/adr/0020).
  *
- * libraft reaches that interface through syscall(), so this program has a syscall() of its own. It
- * refuses writes that must not block. libraft then does what it does on tmpfs: a thread of the pool
- * submits one write and waits for its result. That write is made here, with the flags that libraft
- * gave it. All other calls go to the C library. */
+ * libraft reaches that interface through syscall(), so this program defines its own syscall(). It
+ * refuses non-blocking writes. libraft then falls back as it does on tmpfs: a thread of the pool
+ * submits one write and waits for its result. That write is made here, with libraft's flags. All
+ * other calls go to the C library. */
 #include <dlfcn.h>
 #include <errno.h>
 #include <linux/aio_abi.h>
@@ -32,6 +32,7 @@ static long submit(long n, struct iocb *const *writes)
         errno = EOPNOTSUPP;
         return -1;
     }
+
     const ssize_t written =
         TEMP_FAILURE_RETRY(pwritev2((int)w->aio_fildes, address((long)w->aio_buf),
                                     (int)w->aio_nbytes, w->aio_offset, w->aio_rw_flags));
@@ -39,7 +40,7 @@ static long submit(long n, struct iocb *const *writes)
     return 1;
 }
 
-static call *of_the_library(void)
+static call *libc_syscall(void)
 {
     static call *_Atomic known;
     call *next = known;
@@ -51,7 +52,7 @@ static call *of_the_library(void)
     return next;
 }
 
-/* Like the C library's, it takes six arguments however many there are. */
+/* Like the C library's syscall(), this reads six arguments however many were passed. */
 __attribute__((no_sanitize_address)) long syscall(long sysno, ...)
 {
     long a[ARGS];
@@ -61,6 +62,7 @@ __attribute__((no_sanitize_address)) long syscall(long sysno, ...)
         a[i] = va_arg(args, long);
     }
     va_end(args);
+
     switch (sysno) {
     case SYS_io_setup:
         *(aio_context_t *)address(a[1]) = 1;
@@ -73,6 +75,6 @@ __attribute__((no_sanitize_address)) long syscall(long sysno, ...)
         memcpy(address(a[3]), &result, sizeof result);
         return 1;
     default:
-        return of_the_library()(sysno, a[0], a[1], a[2], a[3], a[4], a[5]);
+        return libc_syscall()(sysno, a[0], a[1], a[2], a[3], a[4], a[5]);
     }
 }

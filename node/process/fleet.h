@@ -1,9 +1,9 @@
-/* fleet: one fleet process: its phones with their people, its gateways with their callers, its
- * agents with their desktops, and the calls that begin.
+/* fleet: one fleet process. It simulates phones and their users, gateways and their callers, agents
+ * and their desktops, and it generates the calls.
  *
- * The fleet is one sans-I/O machine over tables in one block of memory that the caller gives. No
- * phone wakes the process by itself: keepalives go out in STATION_SLOTS bursts an interval, and all
- * other deadlines are kept in one heap. */
+ * The fleet is one sans-I/O machine over tables in one block of memory that the caller provides.
+ * Phones have no timers of their own: keepalives are sent in STATION_SLOTS bursts per interval, and
+ * all other deadlines are kept in one heap. */
 #ifndef NODE_PROCESS_FLEET_H
 #define NODE_PROCESS_FLEET_H
 
@@ -14,9 +14,9 @@
 #include "node/role/gateway/gateway.h"
 #include "node/role/phone/phone.h"
 
-#define FLEET_WAITS_MAX 64 /* operators who wait for an effect */
+#define FLEET_WAITS_MAX 64 /* operator commands that may be pending at once */
 
-/* An operator's pending order. */
+/* An operator's command that is waiting for its effect. */
 struct fleet_wait {
     bool used;
     struct proc_id peer;
@@ -41,28 +41,28 @@ struct fleet {
     struct agent *agents;
     struct gateway_channel *channels;
     uint16_t *agent_of; /* by phone: 1 + index of its agent; 0: none */
-    uint64_t *calls;    /* scratch for counting calls: one for each leg that can be */
+    uint64_t *calls;    /* scratch for counting calls: two words per possible leg */
     uint32_t phones_n, gateways_n, agents_n, channels_n;
     uint16_t slot[DEVICES_MAX + 1]; /* by device: 1 + index (phones, then gateways); 0: not ours */
-    struct alarm alarm;             /* phones, gateways, agents */
-    struct instant keepalive_at;    /* the next slot */
+    struct alarm alarm;             /* deadlines: phones, then gateways, then agents */
+    struct instant keepalive_at;    /* when the next burst of keepalives is due */
     uint32_t keepalive_slot, keepalive_round;
-    uint32_t forgive; /* slots in which nothing is counted as a miss */
+    uint32_t forgive; /* how many more bursts do not count missed keepalives */
     struct traffic traffic;
     uint32_t next_gateway, next_number;
     struct leg_log log;
     uint64_t calls_done;
     uint32_t waits_n; /* high-water mark */
     struct fleet_wait waits[FLEET_WAITS_MAX];
-    struct msg msg;     /* the one answer under construction */
-    struct instant now; /* of the present event */
+    struct msg msg;     /* the answer that is being built */
+    struct instant now; /* the time of the current event */
     bool stopping;      /* an operator asked it to stop; the driver checks after each event */
 };
 
 /* The bytes that fleet_init needs for the devices of `self`. */
 size_t fleet_size(const struct topology *topology, struct proc_id self);
 /* Make a fleet in `memory` (fleet_size bytes, aligned for any type, owned by the caller and
- * outliving the fleet). `topology` and `world` are borrowed for good. */
+ * outliving the fleet). `topology` and `world` must outlive the fleet too. */
 struct fleet *fleet_init(void *memory, const struct topology *topology, struct proc_id self,
                          struct incarnation incarnation, const struct world *world);
 /* Set the sink for finished legs (docs/protocol/call-log.md). Call before the start. */
@@ -73,10 +73,11 @@ struct process fleet_entries(struct fleet *f);
 /* Prepare for a clean stop: log the legs that are held back or still open. */
 void fleet_stop(struct fleet *f, struct instant now);
 
-/* For fleet_op and fleet_order. NULL: not of this fleet. */
+/* For fleet_op and fleet_order. They return NULL if the device is not in this fleet. */
 struct phone *fleet_phone(struct fleet *f, struct device_id device);
 struct agent *fleet_agent_at(struct fleet *f, struct device_id device);
-/* Process the effects of an action on this phone or agent that was made outside an event. */
+/* Call after acting on a phone or its agent directly: dispatches the notices, and updates their
+ * deadlines. */
 void fleet_touch(struct fleet *f, struct device_id device);
 
 #endif

@@ -23,7 +23,7 @@ void fleet_op_done(struct fleet *f, struct proc_id peer, uint64_t id, enum reaso
     answer(f, peer, MSG_OP_DONE);
 }
 
-/* The legs of all devices in one order: phones, then gateways. NULL: there are no more. */
+/* The nth leg of the fleet, counting phones first and then gateways; NULL past the last one. */
 static const struct call_leg *leg_at(const struct fleet *f, uint32_t nth, struct device_id *device)
 {
     if (nth < f->phones_n * PHONE_LEGS) {
@@ -31,6 +31,7 @@ static const struct call_leg *leg_at(const struct fleet *f, uint32_t nth, struct
         *device = p->station.device;
         return &p->legs[nth % PHONE_LEGS];
     }
+
     nth -= f->phones_n * PHONE_LEGS;
     for (uint32_t i = 0; i < f->gateways_n; i++) {
         const struct gateway *g = &f->gateways[i];
@@ -43,23 +44,25 @@ static const struct call_leg *leg_at(const struct fleet *f, uint32_t nth, struct
     return NULL;
 }
 
-static int compare(const void *a, const void *b)
+static int compare_call_ids(const void *a, const void *b)
 {
     uint64_t x = *(const uint64_t *)a;
     uint64_t y = *(const uint64_t *)b;
-    return x < y ? -1 : x > y;
+    return (x > y) - (x < y);
 }
 
 #define PRESERVED_BIT 1u
 #define FLOWING_BIT   2u
 
-/* Count calls, not legs: a call is preserved if any leg of it is, and flows if all that have media
- * hear something. Each leg gives a pair: its call, and its bits. */
+/* Count calls, not legs. A call is preserved if any of its legs is, and its media flows if every
+ * leg has a peer and receives from it. Each leg adds a pair (call id, flags) to f->calls, which is
+ * then sorted to group the legs by call. */
 static void count_calls(struct fleet *f, struct msg_op_fleet_status *m)
 {
     uint32_t n = 0;
     struct device_id device;
     const struct call_leg *leg;
+
     for (uint32_t i = 0; (leg = leg_at(f, i, &device)) != NULL; i++) {
         if (leg->state == LEG_IDLE) {
             continue;
@@ -69,7 +72,8 @@ static void count_calls(struct fleet *f, struct msg_op_fleet_status *m)
         f->calls[2 * n + 1] = (leg->preserved ? PRESERVED_BIT : 0) | (flowing ? FLOWING_BIT : 0);
         n++;
     }
-    qsort(f->calls, n, 2 * sizeof f->calls[0], compare);
+
+    qsort(f->calls, n, 2 * sizeof f->calls[0], compare_call_ids);
     for (uint32_t i = 0; i < n;) {
         uint64_t any = 0;
         uint64_t all = FLOWING_BIT;
@@ -78,6 +82,7 @@ static void count_calls(struct fleet *f, struct msg_op_fleet_status *m)
             any |= f->calls[2 * k + 1];
             all &= f->calls[2 * k + 1];
         }
+
         m->calls++;
         m->preserved += (any & PRESERVED_BIT) != 0;
         m->media_flowing += (all & FLOWING_BIT) != 0;
@@ -94,6 +99,7 @@ static void status(struct fleet *f, struct proc_id peer, uint64_t id)
                                     .calls_done = f->calls_done,
                                     .legs_logged = f->log.written,
                                     .legs_pending = leg_log_waiting(&f->log)};
+
     for (uint32_t i = 0; i < f->phones_n; i++) {
         m.phones_registered += f->phones[i].station.state == STATION_REGISTERED;
     }
@@ -102,10 +108,11 @@ static void status(struct fleet *f, struct proc_id peer, uint64_t id)
     }
     for (uint32_t i = 0; i < f->agents_n; i++) {
         const struct agent *a = &f->agents[i];
-        bool in = a->desk == AGENT_DESK_OPEN && a->state != AGENT_STATE_LOGGED_OFF;
-        m.agents_logged_in += in;
-        m.agents_ready += in && a->state == AGENT_STATE_READY;
+        bool logged_in = a->desk == AGENT_DESK_OPEN && a->state != AGENT_STATE_LOGGED_OFF;
+        m.agents_logged_in += logged_in;
+        m.agents_ready += logged_in && a->state == AGENT_STATE_READY;
     }
+
     count_calls(f, &m);
     f->msg.op_fleet_status = m;
     answer(f, peer, MSG_OP_FLEET_STATUS);
@@ -116,53 +123,65 @@ static const struct station *station_at(const struct fleet *f, uint32_t nth)
     return nth < f->phones_n ? &f->phones[nth].station : &f->gateways[nth - f->phones_n].station;
 }
 
-static void list_devices(struct fleet *f, struct proc_id peer, const struct msg_op_list *ask)
+static enum device_state device_state_of(const struct station *s)
+{
+    if (s->state == STATION_REGISTERED) {
+        return DEVICE_STATE_REGISTERED;
+    }
+    return s->state == STATION_PRESERVED ? DEVICE_STATE_IN_CALL : DEVICE_STATE_UNREGISTERED;
+}
+
+static void list_devices(struct fleet *f, struct proc_id peer, const struct msg_op_list *request)
 {
     struct msg_op_devices *m = &f->msg.op_devices;
     memset(m, 0, sizeof *m);
-    m->id = ask->id;
+    m->id = request->id;
     m->last = true;
+
     for (uint32_t i = 0; i < f->phones_n + f->gateways_n; i++) {
         const struct station *s = station_at(f, i);
-        if (s->device.v <= ask->after) {
+        if (s->device.v <= request->after) {
             continue;
         }
         if (m->rows_n == MAX_op_device) {
             m->last = false;
             break;
         }
+
         bool served = s->state == STATION_REGISTERED;
         m->rows[m->rows_n++] = (struct msg_op_device){
             .device = s->device,
             .kind = i < f->phones_n ? DEVICE_KIND_PHONE : DEVICE_KIND_GATEWAY,
             .node = served ? s->owner : (struct proc_id){0},
             .epoch = s->epoch,
-            .state = served                          ? DEVICE_STATE_REGISTERED
-                     : s->state == STATION_PRESERVED ? DEVICE_STATE_IN_CALL
-                                                     : DEVICE_STATE_UNREGISTERED,
+            .state = device_state_of(s),
         };
     }
+
     answer(f, peer, MSG_OP_DEVICES);
 }
 
-/* `after` is how many rows the asker has already. */
-static void list_calls(struct fleet *f, struct proc_id peer, const struct msg_op_list *ask)
+/* In this list, `after` is the number of rows that the operator already has. */
+static void list_calls(struct fleet *f, struct proc_id peer, const struct msg_op_list *request)
 {
     struct msg_op_calls *m = &f->msg.op_calls;
     struct device_id device;
     const struct call_leg *leg;
     uint32_t seen = 0;
+
     memset(m, 0, sizeof *m);
-    m->id = ask->id;
+    m->id = request->id;
     m->last = true;
+
     for (uint32_t i = 0; (leg = leg_at(f, i, &device)) != NULL; i++) {
-        if (leg->state == LEG_IDLE || ++seen <= ask->after) {
+        if (leg->state == LEG_IDLE || ++seen <= request->after) {
             continue;
         }
         if (m->rows_n == MAX_op_call) {
             m->last = false;
             break;
         }
+
         struct msg_op_call *row = &m->rows[m->rows_n++];
         *row = (struct msg_op_call){.call = leg->call,
                                     .device = device,
@@ -173,24 +192,27 @@ static void list_calls(struct fleet *f, struct proc_id peer, const struct msg_op
         memcpy(row->from, leg->from, sizeof row->from);
         memcpy(row->to, leg->to, sizeof row->to);
     }
+
     answer(f, peer, MSG_OP_CALLS);
 }
 
-static void list_agents(struct fleet *f, struct proc_id peer, const struct msg_op_list *ask)
+static void list_agents(struct fleet *f, struct proc_id peer, const struct msg_op_list *request)
 {
     struct msg_op_agents *m = &f->msg.op_agents;
     memset(m, 0, sizeof *m);
-    m->id = ask->id;
+    m->id = request->id;
     m->last = true;
+
     for (uint32_t i = 0; i < f->agents_n; i++) {
         const struct agent *a = &f->agents[i];
-        if (a->id.v <= ask->after) {
+        if (a->id.v <= request->after) {
             continue;
         }
         if (m->rows_n == MAX_op_agent) {
             m->last = false;
             break;
         }
+
         m->rows[m->rows_n++] = (struct msg_op_agent){
             .agent = a->id,
             .state = a->state,
@@ -201,6 +223,7 @@ static void list_agents(struct fleet *f, struct proc_id peer, const struct msg_o
             .in_service = a->desk == AGENT_DESK_OPEN && a->in_service,
         };
     }
+
     answer(f, peer, MSG_OP_AGENTS);
 }
 
@@ -213,6 +236,7 @@ static bool parse_rate(const char *text, uint32_t *ret)
         }
         n = 10 * n + (uint32_t)(text[i] - '0');
     }
+
     *ret = n;
     return true;
 }
@@ -224,6 +248,7 @@ static void set_traffic(struct fleet *f, struct proc_id peer, const struct msg_o
         fleet_op_done(f, peer, c->id, REASON_BAD_REQUEST, 0, "`to` is a rate in thousandths");
         return;
     }
+
     traffic_set(&f->traffic, TRAFFIC_AGENTS, f->now, c->value);
     traffic_set(&f->traffic, TRAFFIC_PHONES, f->now, phones);
     fleet_op_done(f, peer, c->id, REASON_NONE, c->value, "done");

@@ -1,11 +1,12 @@
 #include "node/process/fleet_order.h"
 
+#include "node/base/minmax.h"
 #include "node/process/fleet_op.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define EFFECT_MS 5000 /* an effect that has not come by then is answered with TIMEOUT */
+#define EFFECT_MS 5000 /* a command without effect by then is answered with TIMEOUT */
 #define TEXT_MAX  96
 
 static void finish(struct fleet *f, struct fleet_wait *w, enum reason reason, uint64_t value,
@@ -21,7 +22,7 @@ static struct fleet_wait *wait_for(struct fleet *f, struct proc_id peer, uint64_
     for (uint32_t i = 0; i < FLEET_WAITS_MAX; i++) {
         struct fleet_wait *w = &f->waits[i];
         if (!w->used) {
-            f->waits_n = i < f->waits_n ? f->waits_n : i + 1;
+            f->waits_n = max(f->waits_n, i + 1);
             *w = (struct fleet_wait){.used = true,
                                      .peer = peer,
                                      .id = id,
@@ -35,7 +36,9 @@ static struct fleet_wait *wait_for(struct fleet *f, struct proc_id peer, uint64_
 void fleet_order_gone(struct fleet *f, struct proc_id peer)
 {
     for (uint32_t i = 0; i < f->waits_n; i++) {
-        f->waits[i].used = f->waits[i].used && !proc_id_eq(f->waits[i].peer, peer);
+        if (proc_id_eq(f->waits[i].peer, peer)) {
+            f->waits[i].used = false;
+        }
     }
 }
 
@@ -57,6 +60,7 @@ void fleet_order_tick(struct fleet *f)
         if (!w->used || !instant_reached(f->now, w->until)) {
             continue;
         }
+
         if (w->closed) {
             finish(f, w, REASON_NOT_ACTIVE, 0, "no side has a desktop open for this agent");
         } else {
@@ -67,7 +71,7 @@ void fleet_order_tick(struct fleet *f)
 
 /* ---- Phones ---- */
 
-/* Is this what the key was pressed for? */
+/* Whether a leg in `state` shows that the key press had its effect. */
 static bool reached(enum key key, enum leg state)
 {
     if (key == KEY_DIAL) {
@@ -81,14 +85,17 @@ static bool reached(enum key key, enum leg state)
            ((key == KEY_ANSWER || key == KEY_CONFERENCE_COMPLETE) && state == LEG_CONNECTED);
 }
 
-/* Is the end of a leg what the key was pressed for? NONE: it is, or another leg is to follow. */
-static enum reason ended(enum key key, enum reason reason, bool *ret_done)
+/* Finish a key press whose leg has ended. For a transfer, that end is the expected effect. */
+static void finish_ended(struct fleet *f, struct fleet_wait *w, const struct notice *n)
 {
-    bool joins = key == KEY_CONFERENCE_COMPLETE && reason == REASON_CONFERENCED;
-    bool left =
-        (key == KEY_TRANSFER_COMPLETE || key == KEY_TRANSFER_BLIND) && reason == REASON_TRANSFERRED;
-    *ret_done = !joins; /* the consultation is over, and the other call is the conference */
-    return left ? REASON_NONE : reason;
+    /* Only the consultation leg has ended: keep waiting until the other leg is connected. */
+    if (w->key == KEY_CONFERENCE_COMPLETE && n->reason == REASON_CONFERENCED) {
+        return;
+    }
+
+    bool is_transfer = w->key == KEY_TRANSFER_COMPLETE || w->key == KEY_TRANSFER_BLIND;
+    bool succeeded = is_transfer && n->reason == REASON_TRANSFERRED;
+    finish(f, w, succeeded ? REASON_NONE : n->reason, n->call.v, "");
 }
 
 void fleet_order_notice(struct fleet *f, const struct notice *n)
@@ -98,23 +105,20 @@ void fleet_order_notice(struct fleet *f, const struct notice *n)
         if (!w->used || w->key == KEY_NONE || !device_id_eq(w->device, n->device)) {
             continue;
         }
+
         if (n->kind == NOTICE_KEY && n->key == w->key && n->reason != REASON_NONE) {
             finish(f, w, n->reason, n->call.v, "");
         } else if (n->kind == NOTICE_LEG && reached(w->key, n->state)) {
             finish(f, w, REASON_NONE, n->call.v, leg_text(n->state));
         } else if (n->kind == NOTICE_ENDED) {
-            bool done = true;
-            enum reason reason = ended(w->key, n->reason, &done);
-            if (done) {
-                finish(f, w, reason, n->call.v, "");
-            }
+            finish_ended(f, w, n);
         } else if (n->kind == NOTICE_PRESERVED) {
             finish(f, w, REASON_PRESERVED, n->call.v, "");
         }
     }
 }
 
-static void why_not(const struct phone *p, enum reason reason, char *ret_text)
+static void explain_phone_refusal(const struct phone *p, enum reason reason, char *ret_text)
 {
     const struct call_leg *leg = phone_leg(p);
     ret_text[0] = '\0';
@@ -135,11 +139,18 @@ void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op
                       "no phone of this fleet has that number");
         return;
     }
+
     enum key key = (enum key)c->key;
     const struct call_leg *leg = phone_leg(p);
     bool answered = key == KEY_ANSWER && leg != NULL && leg->state == LEG_CONNECTED;
     uint64_t call = leg != NULL ? leg->call.v : 0;
-    enum reason reason = answered ? REASON_NONE : phone_key(p, &f->env, f->now, key, c->to);
+
+    /* The simulated user may have answered already; that counts as success. */
+    enum reason reason = REASON_NONE;
+    if (!answered) {
+        reason = phone_key(p, &f->env, f->now, key, c->to);
+    }
+
     if (reason == REASON_NONE && !phone_idle(p)) {
         p->person.by_hand = true;
         struct agent *a = fleet_agent_at(f, device);
@@ -147,21 +158,27 @@ void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op
             agent_hands_off(a);
         }
     }
-    bool now = answered || key == KEY_HANGUP || c->value == FLEET_ORDER_NO_WAIT;
-    struct fleet_wait *w = now || reason != REASON_NONE ? NULL : wait_for(f, peer, c->id);
+
+    bool answer_now = answered || key == KEY_HANGUP || c->value == FLEET_ORDER_NO_WAIT;
+    struct fleet_wait *w = NULL;
+    if (reason == REASON_NONE && !answer_now) {
+        w = wait_for(f, peer, c->id);
+    }
+
     if (w != NULL) {
         w->device = device;
         w->key = key;
     } else {
         char text[TEXT_MAX] = "";
-        why_not(p, reason, text);
-        if (reason == REASON_NONE && !now) {
+        explain_phone_refusal(p, reason, text);
+        if (reason == REASON_NONE && !answer_now) {
             reason = REASON_FULL;
             snprintf(text, sizeof text,
                      "it was sent, but too many requests are pending to follow it");
         }
         fleet_op_done(f, peer, c->id, reason, call, text);
     }
+
     fleet_touch(f, device);
 }
 
@@ -187,9 +204,9 @@ static bool granted(enum agent_request request, enum agent_state state)
     return true;
 }
 
-/* Why the agent cannot, in words. */
-static void why_agent(const struct agent *a, enum agent_request request, enum reason reason,
-                      char *ret_text)
+/* Explain to the operator why the agent's request was refused; empty if the reason suffices. */
+static void explain_agent_refusal(const struct agent *a, enum agent_request request,
+                                  enum reason reason, char *ret_text)
 {
     const char *state = agent_state_text(a->state);
     ret_text[0] = '\0';
@@ -209,7 +226,7 @@ static void why_agent(const struct agent *a, enum agent_request request, enum re
 static void refuse(struct fleet *f, struct fleet_wait *w, const struct agent *a, enum reason reason)
 {
     char text[TEXT_MAX];
-    why_agent(a, w->request, reason, text);
+    explain_agent_refusal(a, w->request, reason, text);
     finish(f, w, reason, 0, text);
 }
 
@@ -218,8 +235,8 @@ static void done(struct fleet *f, struct fleet_wait *w, const struct agent *a)
     finish(f, w, REASON_NONE, 0, agent_state_text(a->state));
 }
 
-/* The PG took note of it: what the agent is after the call. */
-static void noted(struct fleet *f, struct fleet_wait *w, const struct agent *a)
+/* The PG accepted the request, but it takes effect only after the agent's call. */
+static void finish_noted(struct fleet *f, struct fleet_wait *w, const struct agent *a)
 {
     char text[TEXT_MAX];
     snprintf(text, sizeof text, "the agent is %s: %s after the call", agent_state_text(a->state),
@@ -227,8 +244,8 @@ static void noted(struct fleet *f, struct fleet_wait *w, const struct agent *a)
     finish(f, w, REASON_NONE, FLEET_ORDER_NOTED, text);
 }
 
-/* Ask, or wait for the desktop. */
-static void ask(struct fleet *f, struct fleet_wait *w, struct agent *a)
+/* Send the request to the PG. If no desktop is open, it stays pending and is sent later. */
+static void send_request(struct fleet *f, struct fleet_wait *w, struct agent *a)
 {
     bool asked = false;
     enum reason reason = agent_request(a, &f->hall, f->now, w->request, &asked);
@@ -236,6 +253,7 @@ static void ask(struct fleet *f, struct fleet_wait *w, struct agent *a)
     if (w->closed) {
         return;
     }
+
     if (reason != REASON_NONE) {
         refuse(f, w, a, reason);
     } else if (!asked) {
@@ -252,18 +270,19 @@ void fleet_order_desktop(struct fleet *f, struct agent *a, const struct msg *msg
         if (!w->used || !agent_id_eq(w->agent, a->id)) {
             continue;
         }
+
         const struct msg_desktop_result *r = &msg->desktop_result;
         bool result = msg->kind == MSG_DESKTOP_RESULT && r->request == w->request;
         if (a->desk != AGENT_DESK_OPEN) {
             w->closed = true;
         } else if (w->closed || msg->kind == MSG_DESKTOP_OPENED) {
-            ask(f, w, a); /* what was asked at another desktop may be lost */
+            send_request(f, w, a); /* a request sent on the previous desktop session may be lost */
         } else if (granted(w->request, a->state)) {
             done(f, w, a);
         } else if (result && r->reason != REASON_NONE) {
             refuse(f, w, a, (enum reason)r->reason);
         } else if (result && agent_in_call(a)) {
-            noted(f, w, a);
+            finish_noted(f, w, a);
         }
     }
 }
@@ -279,14 +298,17 @@ void fleet_order_agent(struct fleet *f, struct proc_id peer, const struct msg_op
         fleet_op_done(f, peer, c->id, REASON_BAD_REQUEST, 0, "no such agent in this fleet");
         return;
     }
+
     struct fleet_wait *w = wait_for(f, peer, c->id);
     if (w == NULL) {
         fleet_op_done(f, peer, c->id, REASON_FULL, 0, "too many requests are pending");
         return;
     }
+
     w->agent = a->id;
     w->request = (enum agent_request)c->request;
     w->no_wait = c->value == FLEET_ORDER_NO_WAIT;
-    ask(f, w, a);
+
+    send_request(f, w, a);
     fleet_touch(f, info.device);
 }

@@ -11,14 +11,15 @@ void icm_process_init(struct icm_process *p, const struct topology *topology, st
     mds_init(&p->mds, topology, self, world, wall_offset_us);
 }
 
-/* The two links of a pair go opposite ways, so that each side has news of the other one's death
- * from a connection of its own. */
+/* Side A dials the private link and side B the visible one, so that each side detects the other's
+ * death on a connection that it dialled itself. */
 static void open_pair(struct icm_process *p)
 {
     const struct world *w = p->world;
     if (!proc_id_some(p->mds.peer)) {
         return;
     }
+
     if (p->mds.side == SIDE_A) {
         w->connect(w->context, LINK_PRIVATE, p->mds.peer, true);
     } else {
@@ -31,6 +32,7 @@ static void start(void *self, struct instant now)
 {
     struct icm_process *p = self;
     mds_start(&p->mds, now);
+
     p->world->listen(p->world->context, LINK_CONTROLLER, true);
     open_pair(p);
     p->world->listen(p->world->context, LINK_OPERATOR, true);
@@ -48,11 +50,13 @@ static void restore(void *self, const struct msg *msg)
     mds_restore(&p->mds, msg);
 }
 
-static void order(struct icm_process *p, struct proc_id peer, const struct msg_op_command *command)
+static void run_command(struct icm_process *p, struct proc_id peer,
+                        const struct msg_op_command *command)
 {
     struct msg msg = {.kind = MSG_OP_DONE};
     msg.op_done.id = command->id;
     msg.op_done.reason = REASON_BAD_REQUEST;
+
     if (command->verb == OP_VERB_SHUTDOWN) {
         p->ended = true;
         msg.op_done.reason = REASON_NONE;
@@ -61,29 +65,32 @@ static void order(struct icm_process *p, struct proc_id peer, const struct msg_o
                  "a central controller does not know how to %s",
                  op_verb_text((enum op_verb)command->verb));
     }
+
     world_send(p->world, LINK_OPERATOR, peer, &msg);
 }
 
-static void tell_status(struct icm_process *p, struct proc_id peer, uint64_t id)
+static void send_status(struct icm_process *p, struct proc_id peer, uint64_t id)
 {
     struct msg msg = {.kind = MSG_OP_ICM_STATUS};
     struct world_rows rows;
     p->world->rows(p->world->context, &rows);
+
     icm_status(&p->mds.icm, &msg.op_icm_status);
     msg.op_icm_status.state = p->mds.state;
     msg.op_icm_status.id = id;
     msg.op_icm_status.tcd_rows = rows.tcd;
     msg.op_icm_status.logout_rows = rows.logout;
     msg.op_icm_status.state_rows = rows.state;
+
     world_send(p->world, LINK_OPERATOR, peer, &msg);
 }
 
 static void operator_message(struct icm_process *p, struct proc_id peer, const struct msg *in)
 {
     if (in->kind == MSG_OP_STATUS) {
-        tell_status(p, peer, in->op_status.id);
+        send_status(p, peer, in->op_status.id);
     } else if (in->kind == MSG_OP_COMMAND) {
-        order(p, peer, &in->op_command);
+        run_command(p, peer, &in->op_command);
     }
 }
 

@@ -1,5 +1,5 @@
-/* icm: one side of the central controller as a process: the controller's role behind CONTROLLER,
- * the other side behind PRIVATE, and an operator's questions behind OPERATOR. */
+/* icm: one side of the central controller as a process. It serves PGs on LINK_CONTROLLER, the other
+ * side on LINK_PRIVATE, and operators on LINK_OPERATOR. */
 #ifndef NODE_PROCESS_ICM_H
 #define NODE_PROCESS_ICM_H
 

@@ -1,5 +1,7 @@
 #include "node/process/leg_log.h"
 
+#include "node/base/minmax.h"
+
 #include <string.h>
 
 void leg_log_init(struct leg_log *l, struct leg_log_wait *waits)
@@ -9,7 +11,7 @@ void leg_log_init(struct leg_log *l, struct leg_log_wait *waits)
     memset(waits, 0, LEG_LOG_MAX * sizeof *waits);
 }
 
-static void let_go(struct leg_log *l, struct leg_log_wait *w)
+static void write_and_release(struct leg_log *l, struct leg_log_wait *w)
 {
     ASSERT(w->used);
     w->used = false;
@@ -17,6 +19,7 @@ static void let_go(struct leg_log *l, struct leg_log_wait *w)
     if (l->write != NULL) {
         l->write(l->context, &w->entry);
     }
+
     while (l->high > 0 && !l->waits[l->high - 1].used) {
         l->high--;
     }
@@ -27,7 +30,7 @@ static bool complete(const struct leg_log_wait *w)
     return w->entry.media_open == 0 && !w->wrapup;
 }
 
-static struct leg_log_wait *slot(struct leg_log *l)
+static struct leg_log_wait *take_slot(struct leg_log *l)
 {
     struct leg_log_wait *oldest = &l->waits[0];
     for (uint32_t i = 0; i < l->high; i++) {
@@ -38,22 +41,24 @@ static struct leg_log_wait *slot(struct leg_log *l)
             oldest = &l->waits[i];
         }
     }
+
     if (l->high < LEG_LOG_MAX) {
         return &l->waits[l->high++];
     }
-    let_go(l, oldest);
-    l->high = l->high > (uint32_t)(oldest - l->waits) ? l->high : (uint32_t)(oldest - l->waits) + 1;
+
+    write_and_release(l, oldest);
+    l->high = max(l->high, (uint32_t)(oldest - l->waits) + 1);
     return oldest;
 }
 
 void leg_log_add(struct leg_log *l, const struct leg_entry *entry, struct instant until,
                  bool wrapup)
 {
-    struct leg_log_wait *w = slot(l);
+    struct leg_log_wait *w = take_slot(l);
     ASSERT(!w->used);
     *w = (struct leg_log_wait){.entry = *entry, .until = until, .used = true, .wrapup = wrapup};
     if (complete(w)) {
-        let_go(l, w);
+        write_and_release(l, w);
     }
 }
 
@@ -74,16 +79,20 @@ void leg_log_media(struct leg_log *l, const struct media_report *report)
     if (w == NULL) {
         return;
     }
+
     if (report->gap.us > w->entry.gap_us) {
         w->entry.gap_us = report->gap.us;
     }
     if (report->silent) {
         return;
     }
+
     w->entry.received += report->received;
-    w->entry.media_open -= w->entry.media_open > 0;
+    if (w->entry.media_open > 0) {
+        w->entry.media_open--;
+    }
     if (complete(w)) {
-        let_go(l, w);
+        write_and_release(l, w);
     }
 }
 
@@ -94,11 +103,12 @@ void leg_log_wrapup(struct leg_log *l, struct device_id device, struct call_id c
     if (w == NULL) {
         return;
     }
+
     ASSERT(strlen(text) < sizeof w->entry.wrapup);
     strcpy(w->entry.wrapup, text);
     w->wrapup = false;
     if (complete(w)) {
-        let_go(l, w);
+        write_and_release(l, w);
     }
 }
 
@@ -115,7 +125,7 @@ void leg_log_flush(struct leg_log *l, struct instant now)
 {
     for (uint32_t i = 0; i < l->high; i++) {
         if (l->waits[i].used && instant_reached(now, l->waits[i].until)) {
-            let_go(l, &l->waits[i]);
+            write_and_release(l, &l->waits[i]);
         }
     }
 }

@@ -1,5 +1,5 @@
-/* leg_log: legs that are over, held back until their last media reports and their wrap-up data are
- * in, and then handed to the fleet's log.
+/* leg_log: holds ended legs until their last media reports and their wrap-up data have arrived, and
+ * then writes them to the fleet's call log.
  *
  * A leg is never held past its deadline; its line omits any data that has not arrived by then. */
 #ifndef NODE_PROCESS_LEG_LOG_H
@@ -12,12 +12,13 @@
 struct leg_log_wait {
     struct leg_entry entry;
     struct instant until;
-    bool used, wrapup; /* wrap-up data may still come */
+    bool used;
+    bool wrapup; /* wrap-up data may still come */
 };
 
 struct leg_log {
-    struct leg_log_wait *waits; /* LEG_LOG_MAX */
-    uint32_t high;              /* no slot from here on is used */
+    struct leg_log_wait *waits; /* LEG_LOG_MAX slots */
+    uint32_t high;              /* all slots from this index on are free */
     uint64_t written;
     void *context;
     void (*write)(void *context, const struct leg_entry *entry); /* may be NULL */

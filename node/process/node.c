@@ -5,7 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Whose proposal: the top bits of its tag. The CallManager's own tags stay below. */
+/* The top four bits of a proposal's tag identify its proposer, so that on_result can route the
+ * result. The proposer's own tag must fit in the other 60; the CallManager's uses all of them. */
 enum tag_owner { TAG_CALLMANAGER = 1, TAG_CTIMANAGER, TAG_OPERATOR };
 
 #define TAG_SHIFT      60
@@ -53,12 +54,12 @@ static void trace_service(struct node *n, enum event_kind kind, enum service ser
     world_trace(n->config.world, &e);
 }
 
-/* The CTI Manager hears whether the CallManager beside it serves. */
-static void tell_ctimanager(struct node *n)
+/* Notify the CTI Manager when the local CallManager starts or stops serving. */
+static void notify_ctimanager(struct node *n)
 {
     bool serving = callmanager_serving(&n->callmanager);
-    if (n->services[SERVICE_CTIMANAGER].up && serving != n->serving_told) {
-        n->serving_told = serving;
+    if (n->services[SERVICE_CTIMANAGER].up && serving != n->serving_reported) {
+        n->serving_reported = serving;
         ctimanager_local_callmanager(&n->ctimanager, n->now, serving);
     }
 }
@@ -70,60 +71,71 @@ bool node_service_start(struct node *n, enum service service)
     if (s->up || s->starts + 1 == NODE_STARTS_MAX) {
         return false;
     }
+
     s->up = true;
     s->starts++;
     s->incarnation.v = n->config.incarnation.v * NODE_STARTS_MAX + s->starts;
     trace_service(n, EVENT_SERVICE_START, service);
+
     if (service == SERVICE_CALLMANAGER) {
         callmanager_start(&n->callmanager, n->now, s->incarnation);
     } else {
         ctimanager_start(&n->ctimanager, n->now, s->incarnation);
-        n->serving_told = callmanager_serving(&n->callmanager);
-        ctimanager_local_callmanager(&n->ctimanager, n->now, n->serving_told);
+        n->serving_reported = callmanager_serving(&n->callmanager);
+        ctimanager_local_callmanager(&n->ctimanager, n->now, n->serving_reported);
     }
+
     member_service(&n->member, n->now, service, s->incarnation, true);
     n->again = true;
     return true;
 }
 
-bool node_service_end(struct node *n, enum service service, bool polite)
+bool node_service_end(struct node *n, enum service service, bool graceful)
 {
     ASSERT(service == SERVICE_CALLMANAGER || service == SERVICE_CTIMANAGER);
     struct node_service *s = &n->services[service];
     if (!s->up) {
         return false;
     }
+
     s->up = false;
-    trace_service(n, polite ? EVENT_SERVICE_STOP : EVENT_SERVICE_CRASH, service);
+    trace_service(n, graceful ? EVENT_SERVICE_STOP : EVENT_SERVICE_CRASH, service);
+
     if (service == SERVICE_CALLMANAGER) {
         callmanager_reset(&n->callmanager);
-        tell_ctimanager(n);
+        notify_ctimanager(n);
     } else {
-        if (polite) {
+        if (graceful) {
             ctimanager_stop(&n->ctimanager);
         } else {
             ctimanager_reset(&n->ctimanager);
         }
-        /* Its end of the LOCAL link is gone, and that is how the CallManager notices. */
+
+        /* Unsubscribe on the CTI Manager's behalf: there is no link whose loss would do that. */
         n->out.kind = MSG_SDL_SUBSCRIBE;
         n->out.correlation = 0;
         n->out.sdl_subscribe.on = false;
         callmanager_message(&n->callmanager, n->now, LINK_LOCAL, n->config.self, &n->out);
     }
+
     member_service(&n->member, n->now, service, s->incarnation, false);
     n->again = true;
     return true;
 }
 
-/* A member runs the services that the topology gives it; a spare runs none, and says so. */
+/* A member runs the services that the topology gives it. A spare runs none, and traces a stop for
+ * each, even if the service was not running. */
 static void follow_membership(struct node *n)
 {
     const struct topology_proc *p = topology_proc_of(n->config.topology, n->config.self);
     n->spare = member_is_spare(&n->member);
+
     for (enum service s = SERVICE_NONE + 1; s < SERVICE_COUNT; s++) {
-        if (!(s == SERVICE_CALLMANAGER ? p->callmanager : p->ctimanager)) {
+        const bool configured = s == SERVICE_CALLMANAGER ? p->callmanager : p->ctimanager;
+        if (!configured) {
             continue;
         }
+
         if (!n->spare) {
             node_service_start(n, s);
         } else if (!node_service_end(n, s, true)) {
@@ -132,7 +144,7 @@ static void follow_membership(struct node *n)
     }
 }
 
-/* ---- What the member tells ---- */
+/* ---- Callbacks of the Raft member ---- */
 
 static void on_result(void *context, struct instant now, uint64_t tag,
                       const struct msg_command_result *result, uint64_t index)
@@ -154,14 +166,16 @@ static void on_changed(void *context, struct instant now, const struct registry_
         device = change->device;
         n->changed[device.v] = now;
     }
+
     callmanager_registry_changed(&n->callmanager, now, change);
     if (change->kind != REGISTRY_CHANGE_FORWARD && change->kind != REGISTRY_CHANGE_CONFIG &&
         n->services[SERVICE_CTIMANAGER].up) {
-        tell_ctimanager(n);
+        notify_ctimanager(n);
         ctimanager_registry_changed(&n->ctimanager, now, device);
     }
+
     if (change->kind != REGISTRY_CHANGE_DEVICE) {
-        node_op_look(n);
+        node_op_check(n);
     }
 }
 
@@ -174,14 +188,14 @@ static void on_read(void *context, struct instant now, uint64_t tag, enum reason
 
 static void on_lease(void *context, struct instant now, bool held)
 {
-    /* The member traces it; the CallManager asks whenever it matters. */
+    /* Nothing to do: the member traces the change, and the CallManager checks the lease on use. */
     (void)context;
     (void)now;
     (void)held;
 }
 
-/* When nothing was applied for a while, every node says what its state is: the judge of REG-4 must
- * not depend on how busy the cluster is. */
+/* Trace the registry's hash once nothing was applied for a while, so that the judge of REG-4 can
+ * compare the replicas even in a quiet cluster. */
 static void trace_hash(struct node *n)
 {
     uint64_t applied = registry_applied(&n->registry);
@@ -205,6 +219,7 @@ void node_poll(struct node *n, struct instant now)
         n->spare != member_is_spare(&n->member)) {
         follow_membership(n);
     }
+
     for (uint32_t i = 0; i < POLLS_IN_A_ROW; i++) {
         n->again = false;
         member_poll(&n->member, now);
@@ -212,15 +227,18 @@ void node_poll(struct node *n, struct instant now)
             break;
         }
     }
+
     if (n->transferring) {
-        node_op_look(n);
+        node_op_check(n);
     }
     trace_hash(n);
+
     enum err failure = replica_failure(member_replica(&n->member));
     if (failure != ERR_OK && n->failure == ERR_OK) {
         n->failure = failure;
         n->ended = true;
     }
+
     const struct registry_node *known = registry_node(&n->registry, n->config.self);
     if (known->incarnation.v > n->config.incarnation.v) {
         n->outlived = known->incarnation;
@@ -239,12 +257,14 @@ static void start(void *self, struct instant now)
 {
     struct node *n = self;
     n->now = now;
+
     n->config.world->listen(n->config.world->context, LINK_OPERATOR, true);
     n->failure = member_start(&n->member, now);
     if (n->failure != ERR_OK) {
         n->ended = true;
         return;
     }
+
     follow_membership(n);
     node_poll(n, now);
 }
@@ -266,6 +286,7 @@ static void message(void *self, struct instant now, enum link link, struct proc_
 {
     struct node *n = self;
     n->now = now;
+
     if (link == LINK_STATION || link == LINK_SDL) {
         callmanager_message(&n->callmanager, now, link, peer, msg);
     } else if (link == LINK_MEMBER) {
@@ -279,7 +300,9 @@ static void message(void *self, struct instant now, enum link link, struct proc_
     } else if (link == LINK_OPERATOR) {
         node_op_message(n, peer, msg);
     }
-    if (link != LINK_STATION) { /* what all phones of a turn ask for goes into one batch */
+
+    /* No poll after a STATION message, so that all registrations of a turn form one batch. */
+    if (link != LINK_STATION) {
         node_poll(n, now);
     }
 }
@@ -288,6 +311,7 @@ static void link_up(void *self, struct instant now, enum link link, struct proc_
 {
     struct node *n = self;
     n->now = now;
+
     if (link == LINK_STATION || link == LINK_SDL) {
         callmanager_link_up(&n->callmanager, now, link, peer);
     } else if (link == LINK_MEMBER) {
@@ -295,6 +319,7 @@ static void link_up(void *self, struct instant now, enum link link, struct proc_
     } else if (link == LINK_JTAPI && n->services[SERVICE_CTIMANAGER].up) {
         ctimanager_link_up(&n->ctimanager, now, link, peer);
     }
+
     node_poll(n, now);
 }
 
@@ -303,6 +328,7 @@ static void link_down(void *self, struct instant now, enum link link, struct pro
 {
     struct node *n = self;
     n->now = now;
+
     if (link == LINK_STATION || link == LINK_SDL) {
         callmanager_link_down(&n->callmanager, now, link, peer);
     } else if (link == LINK_MEMBER) {
@@ -310,6 +336,7 @@ static void link_down(void *self, struct instant now, enum link link, struct pro
     } else if (link == LINK_JTAPI && n->services[SERVICE_CTIMANAGER].up) {
         ctimanager_link_down(&n->ctimanager, now, link, peer, reason);
     }
+
     node_poll(n, now);
 }
 
@@ -328,13 +355,15 @@ static void tick(void *self, struct instant now)
 {
     struct node *n = self;
     n->now = now;
+
     member_tick(&n->member, now);
     callmanager_tick(&n->callmanager, now);
     if (n->services[SERVICE_CTIMANAGER].up &&
         instant_reached(now, ctimanager_deadline(&n->ctimanager))) {
         ctimanager_tick(&n->ctimanager, now);
     }
-    node_op_look(n);
+
+    node_op_check(n);
     node_poll(n, now);
 }
 
@@ -351,14 +380,16 @@ struct process node_entries(struct node *n)
     };
 }
 
-/* ---- Life ---- */
+/* ---- Setup and shutdown ---- */
 
 enum err node_init(struct node *n, const struct node_config *config)
 {
     ASSERT(topology_proc_of(config->topology, config->self) != NULL);
     ASSERT(topology_proc_of(config->topology, config->self)->kind == PROC_NODE);
+
     n->config = *config;
     n->quiet_at = INSTANT_NEVER;
+
     struct member_config m = {.self = config->self,
                               .incarnation = config->incarnation,
                               .topology = config->topology,
@@ -368,17 +399,17 @@ enum err node_init(struct node *n, const struct node_config *config)
                               .peers_n = config->peers_n,
                               .hooks = {n, on_result, on_changed, on_read, on_lease}};
     memcpy(m.peers, config->peers, sizeof m.peers);
+
     const struct ctimanager_raft cti = {n, ctimanager_propose};
-    enum err err = ctimanager_init(&n->ctimanager, config->topology, config->self, config->world,
-                                   &n->registry, &cti);
-    if (err != ERR_OK) {
-        return err;
-    }
-    err = member_init(&n->member, &m);
+    TRY(ctimanager_init(&n->ctimanager, config->topology, config->self, config->world, &n->registry,
+                        &cti));
+
+    enum err err = member_init(&n->member, &m);
     if (err != ERR_OK) {
         ctimanager_deinit(&n->ctimanager);
         return err;
     }
+
     const struct callmanager_raft raft = {n, callmanager_propose, callmanager_lease};
     callmanager_init(&n->callmanager, config->topology, config->self, config->world, &n->registry,
                      &raft);

@@ -18,11 +18,12 @@
 #include "node/role/ctimanager/ctimanager.h"
 #include "proto/world.h"
 
-#define NODE_STARTS_MAX     1000 /* starts of one service in one life of the process */
-#define NODE_OPERATIONS_MAX 64   /* operators that wait for an answer */
-#define NODE_QUIET_MS       200  /* nothing applied for so long: the state's hash is traced */
-#define NODE_START_LIMIT_MS 5000 /* a started service that is not up by then: TIMEOUT */
-#define NODE_TRANSFER_TERMS 4    /* election timeouts before a hand-over fails */
+#define NODE_STARTS_MAX     1000 /* starts of one service in one incarnation of the process */
+#define NODE_OPERATIONS_MAX 64   /* operator requests that may be pending at once */
+/* The registry's hash is traced after this long without a commit. */
+#define NODE_QUIET_MS       200
+#define NODE_START_LIMIT_MS 5000 /* a started service must be in the registry within this time */
+#define NODE_TRANSFER_TERMS 4    /* election timeouts before a leadership transfer fails */
 
 struct node_config {
     const struct topology *topology;
@@ -48,10 +49,10 @@ struct node_operation {
     struct proc_id peer;
     uint64_t id;
     uint64_t ticket;           /* of the proposal or read; answers with older tickets are ignored */
-    uint32_t after, most;      /* OP_LIST */
-    enum service service;      /* SERVICE_START: until it is up; else none */
-    struct proc_id transferee; /* OP_TRANSFER: until it leads; else none */
-    struct instant until;      /* of these two */
+    uint32_t after, most;      /* OP_LIST: which rows were requested */
+    enum service service;      /* SERVICE_START: the service awaited; else none */
+    struct proc_id transferee; /* OP_TRANSFER: the node that is to lead; else none */
+    struct instant until;      /* the deadline of SERVICE_START or OP_TRANSFER */
     char text[EVENT_TEXT_LEN]; /* of a write: key=value */
     char was[EVENT_TEXT_LEN];  /* the value that it replaces */
 };
@@ -63,46 +64,46 @@ struct node {
     struct callmanager callmanager;
     struct ctimanager ctimanager;
     struct node_service services[SERVICE_COUNT];
-    bool spare;        /* as last noticed: its services are stopped */
-    bool serving_told; /* what the CTI Manager knows of the local CallManager */
-    bool again;        /* something was proposed while the member was polled */
+    bool spare;            /* the node was a spare at the last poll: no service runs */
+    bool serving_reported; /* the CallManager's state, as last reported to the CTI Manager */
+    bool again;            /* a command was proposed since the last poll, so poll again */
     struct instant now;
     uint64_t tickets;
     uint32_t operations_n; /* high-water mark */
     struct node_operation operations[NODE_OPERATIONS_MAX];
     bool transferring;                       /* an operation waits for a new leader */
     struct instant changed[DEVICES_MAX + 1]; /* when this node saw a device change */
-    uint64_t hashed;                         /* index of the last hash that was traced when quiet */
-    uint64_t seen;                           /* index that was applied when we last looked */
+    uint64_t hashed;                         /* the applied index whose hash was last traced */
+    uint64_t seen;                           /* the applied index at the last poll */
     struct instant quiet_at;
     struct msg out;
     bool ended;       /* SHUTDOWN was requested, or `failure`; the driver checks after each event */
     enum err failure; /* the member could not start, or its disk failed */
-    /* Non-zero if this node lost its state and the others remember a later incarnation of it. They
-     * ignore the node until it restarts with a still later one. */
+    /* Non-zero if this node lost its state, and the registry has this later incarnation of it. The
+     * other nodes ignore it until it restarts with a still later one. */
     struct incarnation outlived;
 };
 
-/* Make a stopped node; its storage (about 20 MiB, much of it never touched) is the caller's and
- * zeroed.
- * Errors   as of member_init and ctimanager_init: nothing is held */
+/* Initialize a stopped node in the caller's zeroed storage (about 20 MiB, much of it never
+ * touched). Returns the errors of member_init and ctimanager_init; nothing needs to be released
+ * after one. */
 MUST_CHECK enum err node_init(struct node *n, const struct node_config *config);
-/* After node_closed, or instead of a start. */
+/* Call once node_closed is true, or if the node was never started. */
 void node_deinit(struct node *n);
 /* Entry points for a driver; `n` must outlive them. */
 struct process node_entries(struct node *n);
-/* After every event of the loop, libraft's own included. */
+/* Run pending work. Call after every event of the loop, including libraft's own. */
 void node_poll(struct node *n, struct instant now);
 /* libraft's connection with a peer closed. */
 void node_peer_lost(struct node *n, struct instant now, struct proc_id peer);
-/* Leave politely: services stop, the member begins to close. */
+/* Stop gracefully: stop the services, and begin to close the Raft member. */
 void node_stop(struct node *n, struct instant now);
 bool node_closed(const struct node *n);
 
 /* For node_op.c. These return whether anything changed. */
 bool node_service_start(struct node *n, enum service service);
-bool node_service_end(struct node *n, enum service service, bool polite);
-/* Propose for an operator; its result comes to node_op_result. */
+bool node_service_end(struct node *n, enum service service, bool graceful);
+/* Propose a command for an operator. Its result is passed to node_op_result. */
 MUST_CHECK enum err node_propose(struct node *n, const struct msg_command *command,
                                  uint64_t ticket);
 

@@ -3,6 +3,7 @@
 #include "cluster/replica/replica_members.h"
 #include "cluster/replica/replica_progress.h"
 #include "node/base/config.h"
+#include "node/base/minmax.h"
 #include "node/base/plant.h"
 
 #include <stdio.h>
@@ -24,14 +25,14 @@ static void done(struct node *n, struct proc_id peer, uint64_t id, enum reason r
     world_send(n->config.world, LINK_OPERATOR, peer, m);
 }
 
-/* ---- Operators that wait ---- */
+/* ---- Pending operations ---- */
 
 static struct node_operation *wait_for(struct node *n, struct proc_id peer, uint64_t id)
 {
     for (uint32_t i = 0; i < NODE_OPERATIONS_MAX; i++) {
         struct node_operation *o = &n->operations[i];
         if (!o->used) {
-            n->operations_n = i < n->operations_n ? n->operations_n : i + 1;
+            n->operations_n = max(n->operations_n, i + 1);
             *o = (struct node_operation){.used = true,
                                          .peer = peer,
                                          .id = id,
@@ -43,7 +44,7 @@ static struct node_operation *wait_for(struct node *n, struct proc_id peer, uint
     return NULL;
 }
 
-static struct node_operation *waiting(struct node *n, uint64_t ticket)
+static struct node_operation *find_operation(struct node *n, uint64_t ticket)
 {
     for (uint32_t i = 0; i < n->operations_n; i++) {
         struct node_operation *o = &n->operations[i];
@@ -63,22 +64,27 @@ static void trace_refused(const struct node *n, enum reason reason, const char *
 
 void node_op_result(struct node *n, uint64_t ticket, enum reason reason, uint64_t index)
 {
-    struct node_operation *o = waiting(n, ticket);
-    if (o != NULL) {
-        o->used = false;
-        if (reason != REASON_NONE) {
-            trace_refused(n, reason, o->text);
-        }
-        done(n, o->peer, o->id, reason, index,
-             reason == REASON_NONE ? o->was : reason_meaning(reason));
+    struct node_operation *o = find_operation(n, ticket);
+    if (o == NULL) {
+        return;
+    }
+
+    o->used = false;
+    if (reason == REASON_NONE) {
+        done(n, o->peer, o->id, reason, index, o->was);
+    } else {
+        trace_refused(n, reason, o->text);
+        done(n, o->peer, o->id, reason, index, reason_meaning(reason));
     }
 }
 
-static void look_at_transfer(struct node *n, struct node_operation *o)
+static void check_transfer(struct node *n, struct node_operation *o)
 {
     const struct replica *r = member_replica(&n->member);
     bool leads = proc_id_eq(replica_leader(r), o->transferee);
     if (!leads && !instant_reached(n->now, o->until)) {
+        /* libraft abandons a transfer after one election timeout: retry while the target
+         * answers. */
         if ((replica_progress_heard(r) >> o->transferee.v & 1) != 0) {
             err_ignore(member_transfer(&n->member, o->transferee),
                        "only a hand-over that libraft gave up begins again");
@@ -86,34 +92,45 @@ static void look_at_transfer(struct node *n, struct node_operation *o)
         n->transferring = true;
         return;
     }
+
     o->used = false;
-    done(n, o->peer, o->id, leads ? REASON_NONE : REASON_TIMEOUT, replica_term(r),
-         leads ? ""
-               : "it did not take over in time; the leader stayed, or another one was elected");
+    if (leads) {
+        done(n, o->peer, o->id, REASON_NONE, replica_term(r), "");
+    } else {
+        done(n, o->peer, o->id, REASON_TIMEOUT, replica_term(r),
+             "it did not take over in time; the leader stayed, or another one was elected");
+    }
 }
 
-void node_op_look(struct node *n)
+static void check_service_start(struct node *n, struct node_operation *o)
+{
+    const struct node_service *s = &n->services[o->service];
+    const struct registry_node *r = registry_node(&n->registry, n->config.self);
+    bool registered = r != NULL && r->service_up[o->service] &&
+                      incarnation_eq(r->service[o->service], s->incarnation);
+    if (!registered && s->up && !instant_reached(n->now, o->until)) {
+        return;
+    }
+
+    o->used = false;
+    if (registered) {
+        done(n, o->peer, o->id, REASON_NONE, s->incarnation.v, "");
+    } else {
+        done(n, o->peer, o->id, REASON_TIMEOUT, s->incarnation.v,
+             "it started, and the registry does not show it yet");
+    }
+}
+
+void node_op_check(struct node *n)
 {
     n->transferring = false;
     for (uint32_t i = 0; i < n->operations_n; i++) {
         struct node_operation *o = &n->operations[i];
         if (o->used && proc_id_some(o->transferee)) {
-            look_at_transfer(n, o);
-            continue;
+            check_transfer(n, o);
+        } else if (o->used && o->service != SERVICE_NONE) {
+            check_service_start(n, o);
         }
-        if (!o->used || o->service == SERVICE_NONE) {
-            continue;
-        }
-        const struct node_service *s = &n->services[o->service];
-        const struct registry_node *r = registry_node(&n->registry, n->config.self);
-        bool shown = r != NULL && r->service_up[o->service] &&
-                     incarnation_eq(r->service[o->service], s->incarnation);
-        if (!shown && s->up && !instant_reached(n->now, o->until)) {
-            continue;
-        }
-        o->used = false;
-        done(n, o->peer, o->id, shown ? REASON_NONE : REASON_TIMEOUT, s->incarnation.v,
-             shown ? "" : "it started, and the registry does not show it yet");
     }
 }
 
@@ -153,17 +170,20 @@ static void status(struct node *n, struct proc_id peer, uint64_t id)
                                    .route_points = callmanager_devices(cm, DEVICE_KIND_ROUTE_POINT),
                                    .calls = callmanager_calls(cm),
                                    .devices = registry_devices(&n->registry)};
+
     const struct members members =
         members_with(replica_members(r), n->config.self, replica_members_own(r));
     s.voters = members.voters;
     s.standbys = members.standbys;
     s.followers_n = replica_progress_list(r, s.followers);
+
     for (uint32_t v = 1; v <= s.devices; v++) {
-        s.registered += proc_id_some(registry_owner(&n->registry, (struct device_id){v})) ? 1 : 0;
+        s.registered += proc_id_some(registry_owner(&n->registry, (struct device_id){v}));
     }
     if (n->config.memory_kib != NULL) {
         s.rss_kib = n->config.memory_kib();
     }
+
     struct msg *m = answer(n, MSG_OP_NODE_STATUS);
     m->op_node_status = s;
     world_send(n->config.world, LINK_OPERATOR, peer, m);
@@ -181,8 +201,12 @@ static void send_devices(struct node *n, struct proc_id peer, uint64_t id, uint3
     page->index = index;
     page->reason = REASON_NONE;
     page->rows_n = 0;
-    uint32_t v = after < total ? after + 1 : total + 1;
-    uint32_t room = most > 0 && most < MAX_op_device ? most : MAX_op_device;
+
+    uint32_t v = min(after, total) + 1;
+    uint32_t room = MAX_op_device;
+    if (most > 0) {
+        room = min(most, room);
+    }
     for (; v <= total && page->rows_n < room; v++) {
         const struct registry_device *d = registry_device(&n->registry, (struct device_id){v});
         page->rows[page->rows_n++] = (struct msg_op_device){.device = {v},
@@ -193,10 +217,11 @@ static void send_devices(struct node *n, struct proc_id peer, uint64_t id, uint3
                                                             .since_us = n->changed[v].us};
     }
     page->last = v > total;
+
     world_send(n->config.world, LINK_OPERATOR, peer, m);
 }
 
-static void no_devices(struct node *n, struct proc_id peer, uint64_t id, enum reason reason)
+static void refuse_devices(struct node *n, struct proc_id peer, uint64_t id, enum reason reason)
 {
     struct msg *m = answer(n, MSG_OP_DEVICES);
     m->op_devices.id = id;
@@ -209,15 +234,16 @@ static void no_devices(struct node *n, struct proc_id peer, uint64_t id, enum re
 
 void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t index)
 {
-    struct node_operation *o = waiting(n, ticket);
+    struct node_operation *o = find_operation(n, ticket);
     if (o == NULL) {
         return;
     }
+
     o->used = false;
     if (reason == REASON_NONE) {
         send_devices(n, o->peer, o->id, o->after, o->most, index);
     } else {
-        no_devices(n, o->peer, o->id, reason);
+        refuse_devices(n, o->peer, o->id, reason);
     }
 }
 
@@ -234,11 +260,11 @@ static void list(struct node *n, struct proc_id peer, const struct msg_op_list *
     } else if (!l->linearizable || PLANTED(STALE_READ)) {
         send_devices(n, peer, l->id, l->after, l->most, registry_applied(&n->registry));
     } else if (n->spare) {
-        no_devices(n, peer, l->id, REASON_NOT_MEMBER);
+        refuse_devices(n, peer, l->id, REASON_NOT_MEMBER);
     } else {
         struct node_operation *o = wait_for(n, peer, l->id);
         if (o == NULL || member_read(&n->member, n->now, o->ticket) != ERR_OK) {
-            no_devices(n, peer, l->id, REASON_FULL);
+            refuse_devices(n, peer, l->id, REASON_FULL);
             if (o != NULL) {
                 o->used = false;
             }
@@ -249,39 +275,45 @@ static void list(struct node *n, struct proc_id peer, const struct msg_op_list *
     }
 }
 
-static void read_log(struct node *n, struct proc_id peer, const struct msg_op_log_read *ask)
+static void read_log(struct node *n, struct proc_id peer, const struct msg_op_log_read *request)
 {
     struct msg *m = answer(n, MSG_OP_LOG);
     memset(&m->op_log, 0, sizeof m->op_log);
-    m->op_log.id = ask->id;
-    member_read_log(&n->member, ask->after, ask->skip, &m->op_log);
+    m->op_log.id = request->id;
+    member_read_log(&n->member, request->after, request->skip, &m->op_log);
     world_send(n->config.world, LINK_OPERATOR, peer, m);
 }
 
-/* ---- Orders ---- */
+/* ---- Commands ---- */
 
-static void transfer(struct node *n, struct proc_id peer, const struct msg_op_transfer *ask)
+static void transfer(struct node *n, struct proc_id peer, const struct msg_op_transfer *request)
 {
-    struct node_operation *o = wait_for(n, peer, ask->id);
+    struct node_operation *o = wait_for(n, peer, request->id);
     if (o == NULL) {
-        done(n, peer, ask->id, REASON_FULL, 0, reason_meaning(REASON_FULL));
+        done(n, peer, request->id, REASON_FULL, 0, reason_meaning(REASON_FULL));
         return;
     }
-    enum err err = member_transfer(&n->member, ask->to);
+
+    enum err err = member_transfer(&n->member, request->to);
     if (err != ERR_OK) {
         o->used = false;
-        done(n, peer, ask->id, err == ERR_INVALID ? REASON_BAD_REQUEST : REASON_BAD_STATE, 0,
-             err == ERR_INVALID ? "the target is not another voter of the cluster"
-                                : "this node is not the leader, or is already handing over");
+        if (err == ERR_INVALID) {
+            done(n, peer, request->id, REASON_BAD_REQUEST, 0,
+                 "the target is not another voter of the cluster");
+        } else {
+            done(n, peer, request->id, REASON_BAD_STATE, 0,
+                 "this node is not the leader, or is already handing over");
+        }
         return;
     }
+
     struct duration wait = {n->config.topology->timers.raft_election.us * NODE_TRANSFER_TERMS};
-    o->transferee = ask->to;
+    o->transferee = request->to;
     o->until = instant_add(n->now, wait);
     n->transferring = true;
 }
 
-/* `was`: the value that it replaces; NULL: there is none. */
+/* Propose an operator's write. `was` is the value that it replaces, or NULL if there is none. */
 static void propose(struct node *n, struct proc_id peer, uint64_t id,
                     const struct msg_command *command, const char *text, const char *was)
 {
@@ -290,6 +322,7 @@ static void propose(struct node *n, struct proc_id peer, uint64_t id,
         snprintf(o->text, sizeof o->text, "%s", text);
         snprintf(o->was, sizeof o->was, "%s", was != NULL ? was : "");
     }
+
     if (o == NULL || node_propose(n, command, o->ticket) != ERR_OK) {
         trace_refused(n, REASON_FULL, text);
         done(n, peer, id, REASON_FULL, 0, reason_meaning(REASON_FULL));
@@ -310,11 +343,13 @@ static void configure(struct node *n, struct proc_id peer, const struct msg_op_c
         done(n, peer, c->id, REASON_NOT_PUBLISHER, 0, text);
         return;
     }
+
     const char *complaint = config_complaint(n->config.topology, c->text);
     if (complaint != NULL) {
         done(n, peer, c->id, REASON_BAD_REQUEST, 0, complaint);
         return;
     }
+
     char key[NAME_LEN];
     snprintf(key, sizeof key, "%.*s", (int)strcspn(c->text, "="), c->text);
     struct msg_command command = {.kind = COMMAND_CONFIG};
@@ -327,24 +362,31 @@ static void forward(struct node *n, struct proc_id peer, const struct msg_op_com
     struct msg_command command = {.kind = COMMAND_FORWARD};
     snprintf(command.number, sizeof command.number, "%s", c->number);
     snprintf(command.text, sizeof command.text, "%s", c->to);
+
     char text[EVENT_TEXT_LEN];
     snprintf(text, sizeof text, "%s=%s", c->number, c->to);
     propose(n, peer, c->id, &command, text, registry_forward(&n->registry, c->number));
 }
 
-static void service_order(struct node *n, struct proc_id peer, const struct msg_op_command *c)
+static void run_service_command(struct node *n, struct proc_id peer, const struct msg_op_command *c)
 {
     if (c->service != SERVICE_CALLMANAGER && c->service != SERVICE_CTIMANAGER) {
         done(n, peer, c->id, REASON_BAD_REQUEST, 0, "which service?");
         return;
     }
+
     enum service service = (enum service)c->service;
     if (c->verb != OP_VERB_SERVICE_START) {
         bool ended = node_service_end(n, service, c->verb == OP_VERB_SERVICE_STOP);
-        done(n, peer, c->id, ended ? REASON_NONE : REASON_BAD_STATE,
-             n->services[service].incarnation.v, ended ? "" : "it is not running");
+        const uint64_t incarnation = n->services[service].incarnation.v;
+        if (ended) {
+            done(n, peer, c->id, REASON_NONE, incarnation, "");
+        } else {
+            done(n, peer, c->id, REASON_BAD_STATE, incarnation, "it is not running");
+        }
         return;
     }
+
     struct node_operation *o = wait_for(n, peer, c->id);
     if (o == NULL) {
         done(n, peer, c->id, REASON_FULL, 0, reason_meaning(REASON_FULL));
@@ -366,15 +408,17 @@ static void change_membership(struct node *n, struct proc_id peer, const struct 
     if (registry_node(&n->registry, node) != NULL && c->value < MEMBERSHIP_COUNT) {
         reason = replica_members_step(&n->member.replica, node, (enum membership)c->value, &why);
     }
+
     done(n, peer, c->id, reason, replica_members_committed(&n->member.replica), why);
 }
 
-static void order(struct node *n, struct proc_id peer, const struct msg_op_command *c)
+static void run_command(struct node *n, struct proc_id peer, const struct msg_op_command *c)
 {
     if (n->spare && c->verb != OP_VERB_SHUTDOWN) {
         done(n, peer, c->id, REASON_NOT_MEMBER, 0, "");
         return;
     }
+
     switch ((enum op_verb)c->verb) {
     case OP_VERB_MEMBERSHIP:
         change_membership(n, peer, c);
@@ -386,7 +430,7 @@ static void order(struct node *n, struct proc_id peer, const struct msg_op_comma
     case OP_VERB_SERVICE_STOP:
     case OP_VERB_SERVICE_CRASH:
     case OP_VERB_SERVICE_START:
-        service_order(n, peer, c);
+        run_service_command(n, peer, c);
         return;
     case OP_VERB_CONFIG_SET:
         configure(n, peer, c);
@@ -417,7 +461,7 @@ void node_op_message(struct node *n, struct proc_id peer, const struct msg *msg)
     } else if (msg->kind == MSG_OP_LIST) {
         list(n, peer, &msg->op_list);
     } else if (msg->kind == MSG_OP_COMMAND) {
-        order(n, peer, &msg->op_command);
+        run_command(n, peer, &msg->op_command);
     } else if (msg->kind == MSG_OP_LOG_READ) {
         read_log(n, peer, &msg->op_log_read);
     } else if (msg->kind == MSG_OP_TRANSFER) {

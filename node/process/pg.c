@@ -23,18 +23,20 @@ static void restore(void *self, const struct msg *msg)
     pg_restore(&p->pg, msg);
 }
 
-/* The links of a side, by the table in docs/protocol.md. */
+/* Open the links of a side, as listed in docs/protocol.md. */
 static void open_links(struct pg_process *p)
 {
     const struct world *w = p->pg.world;
     const struct topology *t = p->pg.topology;
     const struct topology_proc *own = topology_proc_of(t, p->pg.self);
+
     w->listen(w->context, LINK_DESKTOP, true);
     if (own->side == SIDE_B) {
         w->listen(w->context, LINK_PRIVATE, true);
     } else if (proc_id_some(p->pg.peer)) {
         w->connect(w->context, LINK_PRIVATE, p->pg.peer, true);
     }
+
     w->connect(w->context, LINK_JTAPI, p->pg.pim.manager, true);
     for (uint16_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_ICM) {
@@ -57,14 +59,15 @@ static void wall(void *self, int64_t offset_us)
     pg_wall(&p->pg, offset_us);
 }
 
-static void order(struct pg_process *p, struct instant now, struct proc_id peer,
-                  const struct msg_op_command *command)
+static void run_command(struct pg_process *p, struct instant now, struct proc_id peer,
+                        const struct msg_op_command *command)
 {
     struct msg msg = {.kind = MSG_OP_DONE};
     msg.op_done.id = command->id;
     msg.op_done.value = 0;
     msg.op_done.reason = REASON_NONE;
     msg.op_done.text[0] = '\0';
+
     if (command->verb == OP_VERB_SHUTDOWN) {
         pg_process_stop(p, now);
     } else {
@@ -72,28 +75,30 @@ static void order(struct pg_process *p, struct instant now, struct proc_id peer,
         snprintf(msg.op_done.text, sizeof msg.op_done.text, "a PG does not know how to %s",
                  op_verb_text((enum op_verb)command->verb));
     }
+
     world_send(p->pg.world, LINK_OPERATOR, peer, &msg);
 }
 
-static void list(struct pg_process *p, struct proc_id peer, const struct msg_op_list *ask)
+static void list(struct pg_process *p, struct proc_id peer, const struct msg_op_list *request)
 {
     struct msg msg = {.kind = MSG_NONE};
-    if (ask->what == OP_LIST_AGENTS) {
+    if (request->what == OP_LIST_AGENTS) {
         msg.kind = MSG_OP_AGENTS;
-        pg_list_agents(&p->pg, ask->after, &msg.op_agents);
-        msg.op_agents.id = ask->id;
-    } else if (ask->what == OP_LIST_CALLS) {
+        pg_list_agents(&p->pg, request->after, &msg.op_agents);
+        msg.op_agents.id = request->id;
+    } else if (request->what == OP_LIST_CALLS) {
         msg.kind = MSG_OP_CALLS;
-        pg_list_calls(&p->pg, ask->after, &msg.op_calls);
-        msg.op_calls.id = ask->id;
+        pg_list_calls(&p->pg, request->after, &msg.op_calls);
+        msg.op_calls.id = request->id;
     } else {
         msg.kind = MSG_OP_DEVICES;
-        msg.op_devices.id = ask->id;
+        msg.op_devices.id = request->id;
         msg.op_devices.index = 0;
         msg.op_devices.reason = REASON_BAD_REQUEST;
         msg.op_devices.last = true;
         msg.op_devices.rows_n = 0;
     }
+
     world_send(p->pg.world, LINK_OPERATOR, peer, &msg);
 }
 
@@ -108,7 +113,7 @@ static void operator_message(struct pg_process *p, struct instant now, struct pr
     } else if (in->kind == MSG_OP_LIST) {
         list(p, peer, &in->op_list);
     } else if (in->kind == MSG_OP_COMMAND) {
-        order(p, now, peer, &in->op_command);
+        run_command(p, now, peer, &in->op_command);
     }
 }
 

@@ -1,8 +1,9 @@
-/* pg: one Peripheral Gateway side as a process: the PG role on its links, and what an
- * operator asks of it.
+/* pg: one Peripheral Gateway side as a process: the PG role, its links, and its answers to
+ * operators.
  *
- * Listens for desktops and operators, side B also for side A (private network); connects to its own
- * CTI Manager and to every central controller side, and to nobody else (CTI-2). */
+ * It listens for desktops and operators; side B also listens for side A (private network). It
+ * connects to its own CTI Manager and to every central controller side, but to no other CTI Manager
+ * (CTI-2). */
 #ifndef NODE_PROCESS_PG_H
 #define NODE_PROCESS_PG_H
 
@@ -12,11 +13,11 @@ struct pg_process {
     struct pg pg;
     struct incarnation incarnation;
     int64_t wall_offset_us;
-    bool ended; /* an operator asked for a polite end: the driver stops */
+    bool ended; /* a graceful stop was requested; the driver checks this */
 };
 
 /* wall_offset_us  wall clock minus the driver's clock
- * Errors          ERR_MEMORY  nothing is held */
+ * Errors          ERR_MEMORY  nothing needs to be released */
 MUST_CHECK enum err pg_process_init(struct pg_process *p, const struct topology *topology,
                                     struct proc_id self, struct incarnation incarnation,
                                     const struct world *world, int64_t wall_offset_us);
@@ -24,7 +25,7 @@ void pg_process_deinit(struct pg_process *p);
 
 struct process pg_process_entries(struct pg_process *p);
 
-/* A polite end, by signal or by an operator: the other side takes over at once. */
+/* Stop gracefully, on a signal or an operator's command. The other side takes over at once. */
 void pg_process_stop(struct pg_process *p, struct instant now);
 
 #endif

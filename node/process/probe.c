@@ -17,13 +17,19 @@ enum err probe_set(struct probe *p, struct instant now, uint32_t rate)
     if (rate > PROBE_RATE_MAX) {
         return ERR_INVALID;
     }
-    bool was = p->rate > 0, is = rate > 0;
+
+    const bool was_on = p->rate > 0;
+    const bool on = rate > 0;
     p->rate = rate;
-    p->next = is ? now : INSTANT_NEVER;
-    for (uint16_t v = 1; v <= p->topology->procs_n && was != is; v++) {
+    p->next = on ? now : INSTANT_NEVER;
+    if (on == was_on) {
+        return ERR_OK;
+    }
+
+    for (uint16_t v = 1; v <= p->topology->procs_n; v++) {
         p->nodes[v] = (struct probe_node){0};
         if (is_node(p, v)) {
-            p->world->connect(p->world->context, LINK_OPERATOR, (struct proc_id){v}, is);
+            p->world->connect(p->world->context, LINK_OPERATOR, (struct proc_id){v}, on);
         }
     }
     return ERR_OK;
@@ -36,7 +42,7 @@ void probe_link(struct probe *p, struct proc_id peer, bool up)
     }
 }
 
-/* The next node that is there and owes no answer; 0: none. */
+/* The next connected node whose last lookup was answered or has timed out; 0 if there is none. */
 static uint16_t next_node(struct probe *p, struct instant now)
 {
     for (uint16_t i = 1; i <= p->topology->procs_n; i++) {
@@ -49,32 +55,37 @@ static uint16_t next_node(struct probe *p, struct instant now)
     return 0;
 }
 
-/* The device before the first one at a place. */
-static uint32_t before(const struct probe *p)
+/* How many devices precede the range that is currently looked up. */
+static uint32_t place_offset(const struct probe *p)
 {
     return (uint32_t)((uint64_t)topology_devices(p->topology) * p->place / PROBE_PLACES);
 }
 
-static void ask(struct probe *p, struct instant now)
+static void send_lookup(struct probe *p, struct instant now)
 {
     uint16_t v = next_node(p, now);
     if (v == 0) {
         return;
     }
-    /* All nodes are asked about one place, then about the next. */
-    p->place = v > p->turn ? p->place : (p->place + 1) % PROBE_PLACES;
+
+    /* Ask all nodes about one range, then move on to the next range. */
+    if (v <= p->turn) {
+        p->place = (p->place + 1) % PROBE_PLACES;
+    }
     p->turn = v;
     p->nodes[v].asked = ++p->questions;
     p->nodes[v].until = instant_add(now, duration_ms(PROBE_PATIENCE_MS));
+
     const struct event event = {
         .kind = EVENT_LOOKUP_ASKED, .peer = {v}, .value = (int64_t)p->questions};
     world_trace(p->world, &event);
+
     struct msg m;
     m.kind = MSG_OP_LIST;
     m.correlation = 0;
     m.op_list = (struct msg_op_list){.id = p->questions,
                                      .what = OP_LIST_DEVICES,
-                                     .after = before(p),
+                                     .after = place_offset(p),
                                      .linearizable = true,
                                      .most = PROBE_ROWS};
     world_send(p->world, LINK_OPERATOR, (struct proc_id){v}, &m);
@@ -86,11 +97,13 @@ void probe_answer(struct probe *p, struct proc_id peer, const struct msg_op_devi
         p->nodes[peer.v].asked != m->id) {
         return;
     }
+
     p->nodes[peer.v].asked = 0;
     if (m->reason != REASON_NONE) {
         p->refused++;
         return;
     }
+
     p->answered++;
     for (uint32_t i = 0; i < m->rows_n; i++) {
         const struct msg_op_device *row = &m->rows[i];
@@ -114,6 +127,7 @@ void probe_tick(struct probe *p, struct instant now)
     if (p->rate == 0 || !instant_reached(now, p->next)) {
         return;
     }
-    ask(p, now);
+
+    send_lookup(p, now);
     p->next = instant_add(now, (struct duration){US_PER_S / p->rate});
 }

@@ -1,8 +1,8 @@
-/* probe: a client that looks devices up, linearizably, through one living node after another, and
- * traces its questions and their answers for the judge of REG-3.
+/* probe: a client that makes linearizable lookups of devices, through each reachable node in turn,
+ * and traces the requests and their answers for the judge of REG-3.
  *
- * It keeps asking about the same few places in the list of devices, so that changes there are seen
- * through all nodes. It has at most one open question per node. */
+ * It cycles through the same few ranges of devices, so that a change there is read through all
+ * nodes. It has at most one pending lookup per node. */
 #ifndef NODE_PROCESS_PROBE_H
 #define NODE_PROCESS_PROBE_H
 
@@ -10,13 +10,13 @@
 #include "proto/world.h"
 
 #define PROBE_RATE_MAX    100 /* lookups a second */
-#define PROBE_PLACES      8   /* in the list of devices, evenly spread */
-#define PROBE_ROWS        16  /* devices a lookup */
+#define PROBE_PLACES      8   /* ranges of devices, evenly spread over the list */
+#define PROBE_ROWS        16  /* devices per lookup */
 #define PROBE_PATIENCE_MS 5000
 
 struct probe_node {
     bool up;
-    uint64_t asked; /* number of its question; 0: none */
+    uint64_t asked; /* id of the pending lookup; 0: none */
     struct instant until;
 };
 
@@ -26,13 +26,13 @@ struct probe {
     uint32_t rate; /* lookups a second; 0: idle, without links */
     struct instant next;
     uint64_t questions;
-    uint64_t answered, refused; /* refused: no node could answer for certain */
+    uint64_t answered, refused; /* refused: the node could not answer linearizably */
     uint32_t place;
     uint16_t turn; /* the node that was asked last */
     struct probe_node nodes[PROCS_MAX + 1];
 };
 
-/* `topology` and `world` are borrowed for good. */
+/* `topology` and `world` must outlive the probe. */
 void probe_init(struct probe *p, const struct topology *topology, const struct world *world);
 /* Set the number of lookups a second; 0 stops the probe.
  * Errors   ERR_INVALID  more than PROBE_RATE_MAX: nothing has changed */

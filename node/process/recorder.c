@@ -16,12 +16,13 @@ static void start(void *self, struct instant now)
     r->world->listen(r->world->context, LINK_OPERATOR, true);
 }
 
-static void order(struct recorder *r, struct instant now, struct proc_id peer,
-                  const struct msg_op_command *c)
+static void run_command(struct recorder *r, struct instant now, struct proc_id peer,
+                        const struct msg_op_command *c)
 {
     struct msg m = {.kind = MSG_OP_DONE};
     struct msg_op_done *done = &m.op_done;
     *done = (struct msg_op_done){.id = c->id, .reason = REASON_NONE};
+
     if (c->verb == OP_VERB_SHUTDOWN) {
         r->ended = true;
     } else if (c->verb != OP_VERB_LOOKUPS) {
@@ -32,6 +33,7 @@ static void order(struct recorder *r, struct instant now, struct proc_id peer,
         done->reason = REASON_BAD_REQUEST;
         snprintf(done->text, sizeof done->text, "at most %d lookups a second", PROBE_RATE_MAX);
     }
+
     world_send(r->world, LINK_OPERATOR, peer, &m);
 }
 
@@ -40,7 +42,7 @@ static void message(void *self, struct instant now, enum link link, struct proc_
 {
     struct recorder *r = self;
     if (link == LINK_OPERATOR && msg->kind == MSG_OP_COMMAND) {
-        order(r, now, peer, &msg->op_command);
+        run_command(r, now, peer, &msg->op_command);
     } else if (link == LINK_OPERATOR && msg->kind == MSG_OP_DEVICES) {
         probe_answer(&r->probe, peer, &msg->op_devices);
     }

@@ -1,5 +1,5 @@
-/* recorder: the recorder as its cluster sees it: it takes orders, and looks devices up if it is
- * told to. Its driver reads the data to record from files. */
+/* recorder: the recorder as a process of the cluster. It answers operators, and runs the lookup
+ * probe on request. The recording itself is done by node/main/recorder.c, from files. */
 #ifndef NODE_PROCESS_RECORDER_H
 #define NODE_PROCESS_RECORDER_H
 
@@ -11,7 +11,7 @@ struct recorder {
     bool ended; /* SHUTDOWN was requested; the driver checks after each event */
 };
 
-/* `topology` and `world` are borrowed for good. */
+/* `topology` and `world` must outlive the recorder. */
 void recorder_init(struct recorder *r, const struct topology *topology, const struct world *world);
 /* Entry points for a driver; `r` must outlive them. */
 struct process recorder_entries(struct recorder *r);

@@ -2,7 +2,7 @@
 
 #include "node/base/err.h"
 
-#define BEHIND_US 1000000 /* what a process slept through is not made up for */
+#define BEHIND_US 1000000 /* when further behind than this, the missed calls are skipped */
 
 void traffic_init(struct traffic *t, uint64_t seed)
 {
@@ -19,12 +19,14 @@ void traffic_share(struct traffic *t, enum traffic_kind kind, uint32_t share, ui
     t->streams[kind].whole = whole;
 }
 
-/* Uniform from 0 to twice the mean: integers only, and no burst that an exponential would have. */
+/* Draw the time of the next call. The gap is uniform from 0 to twice the mean: unlike an
+ * exponential gap, it needs only integers and is less bursty. */
 static struct instant draw(struct traffic *t, const struct traffic_stream *s, struct instant from)
 {
     if (s->mps == 0 || s->share == 0) {
         return INSTANT_NEVER;
     }
+
     int64_t mean = (int64_t)(1000000000ULL * s->whole / s->share / s->mps);
     return (struct instant){from.us + rand_between(&t->rand, 1, 2 * mean + 1)};
 }
@@ -47,6 +49,7 @@ bool traffic_due(struct traffic *t, enum traffic_kind kind, struct instant now)
     if (!instant_reached(now, s->next) || s->next.us == INSTANT_NEVER.us) {
         return false;
     }
+
     bool behind = now.us - s->next.us > BEHIND_US;
     s->next = draw(t, s, behind ? now : s->next);
     return true;

@@ -1,6 +1,6 @@
-/* traffic: when the next call begins: agent calls through the gateways, and calls between phones.
+/* traffic: schedules the random calls: agent calls through the gateways, and calls between phones.
  *
- * The rates of the topology are those of the whole cluster; a fleet process draws its share. */
+ * The rates of the topology are those of the whole cluster; a fleet process generates its share. */
 #ifndef NODE_PROCESS_TRAFFIC_H
 #define NODE_PROCESS_TRAFFIC_H
 
