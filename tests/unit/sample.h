@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Numbers grow, so that no two fields of a message have the same value. */
+/* The values increase, so that no two fields of a message have the same one. */
 static inline uint32_t sample_next(uint32_t *n)
 {
     *n += 1;
@@ -19,7 +19,8 @@ static inline uint32_t sample_next(uint32_t *n)
 #define SAMPLE_U64(name, bound)   m->name = UINT64_C(0x100000000) + sample_next(n);
 #define SAMPLE_I64(name, bound)   m->name = -(INT64_C(0x100000000) + (int64_t)sample_next(n));
 #define SAMPLE_BOOL(name, bound)  m->name = true;
-/* The first words of a long vocabulary only: it grows, and the sample of a message stays. */
+/* Samples use only the first values of a long enum, so that the golden bytes stay the same when the
+ * enum grows. */
 #define SAMPLE_WORDS               37u
 #define SAMPLE_MIN(a, b)           ((a) < (b) ? (a) : (b))
 #define SAMPLE_BOUND(bound)        SAMPLE_MIN((uint32_t)(bound), SAMPLE_WORDS)
@@ -61,6 +62,7 @@ static inline void sample_msg(enum msg_kind kind, struct msg *ret_msg)
     memset(ret_msg, 0, sizeof *ret_msg);
     ret_msg->kind = kind;
     ret_msg->correlation = 7;
+
     switch (kind) {
 #define SAMPLE_CASE(NAME, word, Pb, links)   \
     case MSG_##NAME:                         \

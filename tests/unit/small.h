@@ -21,12 +21,14 @@ static inline void small_proc(struct topology *t, const char *name, enum proc_ki
     p->pair = kind == PROC_PG ? 5000 : 0;
 }
 
-/* pub 1, sub1 2, sub2 3, pga 4, pgb 5, icma 6, fleet 7, recorder 8; 10 phones. */
+/* The process ids are pub 1, sub1 2, sub2 3, pga 4, pgb 5, icma 6, fleet 7, recorder 8. There are
+ * 10 phones. */
 static inline void small_topology(struct topology *t)
 {
     memset(t, 0, sizeof *t);
     snprintf(t->name, sizeof t->name, "small");
     t->hash = 4711;
+
     small_proc(t, "pub", PROC_NODE);
     small_proc(t, "sub1", PROC_NODE);
     small_proc(t, "sub2", PROC_NODE);
@@ -35,19 +37,22 @@ static inline void small_topology(struct topology *t)
     small_proc(t, "icma", PROC_ICM);
     small_proc(t, "fleet", PROC_FLEET);
     small_proc(t, "recorder", PROC_RECORDER);
+
     t->procs[3].ctimanager_node.v = 2;
     t->procs[4].ctimanager_node.v = 3;
+
     t->groups_n = 1;
     t->groups[0].members_n = 1;
     t->groups[0].members[0].v = 2;
     t->phones_n = 1;
     t->phones[0] = (struct topology_phones){.first = 1001, .count = 10, .fleet = {7}};
+
     if (topology_profile("lab", &t->timers) != ERR_OK) {
         abort();
     }
 }
 
-/* "127.A.B" */
+/* A block of loopback addresses, "127.A.B", derived from the pid so that parallel tests differ. */
 static inline void small_block(char *ret_block, size_t cap)
 {
     unsigned pid = (unsigned)getpid();

@@ -18,6 +18,7 @@ static void test_alarm__nothing_is_armed_at_first(void **state)
     struct alarm a;
     uint32_t id = 0;
     assert_true(sizeof memory >= alarm_size(N));
+
     alarm_init(&a, N, memory);
     assert_true(alarm_next(&a).us == INSTANT_NEVER.us);
     assert_false(alarm_due(&a, at(INT64_MAX), &id));
@@ -31,6 +32,7 @@ static void test_alarm__equal_deadlines_come_in_order_of_number(void **state)
     for (uint32_t i = N; i-- > 0;) {
         alarm_set(&a, i, at(7));
     }
+
     for (uint32_t i = 0; i < N; i++) {
         uint32_t id = N;
         assert_true(alarm_due(&a, at(7), &id));
@@ -39,8 +41,8 @@ static void test_alarm__equal_deadlines_come_in_order_of_number(void **state)
     assert_true(alarm_next(&a).us == INSTANT_NEVER.us);
 }
 
-/* Against the plainest implementation there is: look at all of them. */
-static void test_alarm__any_moves_keep_the_earliest_first(void **state)
+/* The heap is compared with a linear scan of a plain array. */
+static void test_alarm__the_earliest_deadline_is_first_after_random_changes(void **state)
 {
     (void)state;
     struct alarm a;
@@ -50,10 +52,12 @@ static void test_alarm__any_moves_keep_the_earliest_first(void **state)
     for (uint32_t i = 0; i < N; i++) {
         plain[i] = INSTANT_NEVER;
     }
+
     for (int step = 0; step < 20000; step++) {
         uint32_t id = (uint32_t)rand_below(&r, N);
         plain[id] = rand_below(&r, 4) == 0 ? INSTANT_NEVER : at((int64_t)rand_below(&r, 100));
         alarm_set(&a, id, plain[id]);
+
         if (rand_below(&r, 3) == 0) {
             uint32_t due = N;
             if (alarm_due(&a, at(20), &due)) {
@@ -61,6 +65,7 @@ static void test_alarm__any_moves_keep_the_earliest_first(void **state)
                 plain[due] = INSTANT_NEVER;
             }
         }
+
         struct instant first = INSTANT_NEVER;
         for (uint32_t i = 0; i < N; i++) {
             first = instant_min(first, plain[i]);
@@ -72,7 +77,7 @@ static void test_alarm__any_moves_keep_the_earliest_first(void **state)
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_alarm__nothing_is_armed_at_first),
     cmocka_unit_test(test_alarm__equal_deadlines_come_in_order_of_number),
-    cmocka_unit_test(test_alarm__any_moves_keep_the_earliest_first),
+    cmocka_unit_test(test_alarm__the_earliest_deadline_is_first_after_random_changes),
 };
 
 UNIT_MAIN(tests);

@@ -19,19 +19,20 @@ static int make(void **state)
     return 0;
 }
 
-static void test_config__what_the_cluster_reads_is_written(void **state)
+static void test_config__known_keys_with_valid_values_are_accepted(void **state)
 {
     (void)state;
     static const char *const good[] = {
         "fallback=graceful", "fallback=auto",       "fallback=manual",
         "fallback=",         "recovery.80001=1010", "recovery.80001=80001",
         "recovery.80001=",   "note.greeting=hello", "note.greeting="};
+
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
         assert_null(config_complaint(&t, good[i]));
     }
 }
 
-static void test_config__what_nothing_reads_is_refused(void **state)
+static void test_config__unknown_keys_and_invalid_values_are_refused_with_a_reason(void **state)
 {
     (void)state;
     static const struct {
@@ -49,6 +50,7 @@ static void test_config__what_nothing_reads_is_refused(void **state)
                {"recovery.80001=ten", "no device"},
                {"fallback", "KEY=VALUE"},
                {"note.a-name-that-is-longer-than-any=1", "too long"}};
+
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         const char *complaint = config_complaint(&t, bad[i].text);
         assert_non_null(complaint);
@@ -57,8 +59,9 @@ static void test_config__what_nothing_reads_is_refused(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup(test_config__what_the_cluster_reads_is_written, make),
-    cmocka_unit_test_setup(test_config__what_nothing_reads_is_refused, make),
+    cmocka_unit_test_setup(test_config__known_keys_with_valid_values_are_accepted, make),
+    cmocka_unit_test_setup(test_config__unknown_keys_and_invalid_values_are_refused_with_a_reason,
+                           make),
 };
 
 UNIT_MAIN(tests);

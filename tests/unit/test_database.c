@@ -31,7 +31,7 @@ static sqlite3 *open_db(const char *vfs)
     return db;
 }
 
-/* A table of many pages. */
+/* Create a table that spans many pages. */
 static void fill(void)
 {
     sqlite3 *db = open_db(NULL);
@@ -44,7 +44,7 @@ static void fill(void)
     sqlite3_close(db);
 }
 
-static void test_database__only_what_speaks_of_the_file_is_damage(void **state)
+static void test_database__only_corrupt_and_notadb_count_as_damage(void **state)
 {
     (void)state;
     assert_int_equal(database_err(SQLITE_OK), ERR_OK);
@@ -54,6 +54,7 @@ static void test_database__only_what_speaks_of_the_file_is_damage(void **state)
     assert_int_equal(database_err(SQLITE_BUSY_SNAPSHOT), ERR_TIMEOUT);
     assert_int_equal(database_err(SQLITE_FULL), ERR_FULL);
     assert_int_equal(database_err(SQLITE_IOERR_NOMEM), ERR_MEMORY);
+
     for (int code = 1; code < 256; code++) {
         bool damage = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
         assert_int_equal(database_err(code) == ERR_CORRUPT, damage);
@@ -66,33 +67,39 @@ static void test_database__pages_that_contradict_each_other_are_damage(void **st
     const uint8_t junk[16] = {0xff, 0xff, 0xff, 0xff, 0xff, 0xff};
     char why[128];
     fill();
+
     sqlite3 *db = open_db(NULL);
     assert_int_equal(database_check(db, why, sizeof why), ERR_OK);
     assert_string_equal(why, "");
     sqlite3_close(db);
+
     int fd = open(path, O_WRONLY);
     assert_int_equal(pwrite(fd, junk, sizeof junk, 3 * PAGE), sizeof junk);
     close(fd);
+
     db = open_db(NULL);
     assert_int_equal(database_check(db, why, sizeof why), ERR_CORRUPT);
     assert_string_equal(why, "its pages contradict each other");
     sqlite3_close(db);
 }
 
-static void test_database__a_lock_is_no_damage(void **state)
+static void test_database__a_lock_does_not_count_as_damage(void **state)
 {
     (void)state;
     char why[128];
     fill();
-    sqlite3 *theirs = open_db(NULL), *ours = open_db(NULL);
+    sqlite3 *theirs = open_db(NULL);
+    sqlite3 *ours = open_db(NULL);
     assert_int_equal(sqlite3_exec(theirs, "BEGIN EXCLUSIVE", NULL, NULL, NULL), SQLITE_OK);
+
     assert_int_equal(database_check(ours, why, sizeof why), ERR_TIMEOUT);
     assert_string_equal(why, "database is locked");
+
     sqlite3_close(ours);
     sqlite3_close(theirs);
 }
 
-/* -- A disk that does not give one page. -- */
+/* -- An SQLite VFS that fails to read one page. -- */
 
 static sqlite3_vfs failing;
 static sqlite3_io_methods failing_methods;
@@ -108,6 +115,7 @@ static int failing_open(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, 
     sqlite3_vfs *real = sqlite3_vfs_find(NULL);
     (void)vfs;
     int code = real->xOpen(real, name, file, flags, out);
+
     if (code == SQLITE_OK && (flags & SQLITE_OPEN_MAIN_DB) != 0) {
         real_methods = file->pMethods;
         failing_methods = *real_methods;
@@ -119,18 +127,21 @@ static int failing_open(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, 
     return code;
 }
 
-static void test_database__a_page_that_cannot_be_read_is_no_damage(void **state)
+static void test_database__a_read_error_does_not_count_as_damage(void **state)
 {
     (void)state;
     char why[128];
     fill();
+
     failing = *sqlite3_vfs_find(NULL);
     failing.zName = "failing";
     failing.xOpen = failing_open;
     assert_int_equal(sqlite3_vfs_register(&failing, 0), SQLITE_OK);
+
     sqlite3 *db = open_db("failing");
     assert_int_equal(database_check(db, why, sizeof why), ERR_IO);
     assert_string_equal(why, "a page cannot be read");
+
     sqlite3_close(db);
     sqlite3_vfs_unregister(&failing);
 }
@@ -138,10 +149,10 @@ static void test_database__a_page_that_cannot_be_read_is_no_damage(void **state)
 #define TEST(name) cmocka_unit_test_setup_teardown(test_database__##name, setup, teardown)
 
 static const struct CMUnitTest tests[] = {
-    TEST(only_what_speaks_of_the_file_is_damage),
+    TEST(only_corrupt_and_notadb_count_as_damage),
     TEST(pages_that_contradict_each_other_are_damage),
-    TEST(a_lock_is_no_damage),
-    TEST(a_page_that_cannot_be_read_is_no_damage),
+    TEST(a_lock_does_not_count_as_damage),
+    TEST(a_read_error_does_not_count_as_damage),
 };
 
 UNIT_MAIN(tests);

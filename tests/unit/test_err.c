@@ -19,7 +19,7 @@ static void test_err__every_error_has_a_text_of_its_own(void **state)
     }
 }
 
-static void test_err__a_text_fits_into_a_sentence(void **state)
+static void test_err__a_text_is_lower_case_and_has_no_full_stop(void **state)
 {
     (void)state;
     for (int e = 0; e < ERR_COUNT; e++) {
@@ -45,11 +45,12 @@ static void test_err__a_number_outside_the_list_is_unknown(void **state)
     assert_string_equal(err_text((enum err)4711), "an unknown error");
 }
 
-/* Run `breaks` in a child; what it said on stderr goes to `ret_said`, how it ended is returned. */
-static int in_a_child(void (*breaks)(void), char *ret_said, size_t size)
+/* Run `body` in a child process. Returns its wait status, and its stderr in `ret_output`. */
+static int in_a_child(void (*body)(void), char *ret_output, size_t size)
 {
     int ends[2];
     assert_int_equal(pipe(ends), 0);
+
     pid_t child = fork();
     assert_true(child >= 0);
     if (child == 0) {
@@ -57,23 +58,25 @@ static int in_a_child(void (*breaks)(void), char *ret_said, size_t size)
         (void)signal(SIGABRT, SIG_DFL);
         (void)setrlimit(RLIMIT_CORE, &no_core);
         (void)dup2(ends[1], STDERR_FILENO);
-        breaks();
+        body();
         _exit(0);
     }
+
     (void)close(ends[1]);
     size_t length = 0;
     ssize_t got = 0;
-    while (length + 1 < size && (got = read(ends[0], ret_said + length, size - 1 - length)) > 0) {
+    while (length + 1 < size && (got = read(ends[0], ret_output + length, size - 1 - length)) > 0) {
         length += (size_t)got;
     }
-    ret_said[length] = '\0';
+    ret_output[length] = '\0';
     (void)close(ends[0]);
+
     int status = 0;
     assert_int_equal(waitpid(child, &status, 0), child);
     return status;
 }
 
-static void break_a_promise(void)
+static void fail_an_assertion(void)
 {
     ASSERT(1 + 1 == 3);
 }
@@ -83,40 +86,43 @@ static void reach_the_unreachable(void)
     UNREACHABLE("all kinds are above");
 }
 
-static void keep_a_promise(void)
+static void pass_assertions(void)
 {
     ASSERT(1 + 1 == 2);
     ASSERT_SLOW(2 + 2 == 4);
 }
 
-static void test_err__a_failed_assertion_says_where_and_aborts(void **state)
+static void test_err__a_failed_assertion_prints_its_location_and_aborts(void **state)
 {
     (void)state;
-    char said[512];
-    int status = in_a_child(break_a_promise, said, sizeof said);
+    char output[512];
+    int status = in_a_child(fail_an_assertion, output, sizeof output);
+
     assert_true(WIFSIGNALED(status));
     assert_int_equal(WTERMSIG(status), SIGABRT);
-    assert_non_null(strstr(said, "test_err.c:"));
-    assert_non_null(strstr(said, "assertion failed: 1 + 1 == 3"));
+    assert_non_null(strstr(output, "test_err.c:"));
+    assert_non_null(strstr(output, "assertion failed: 1 + 1 == 3"));
 }
 
-static void test_err__the_unreachable_says_why_and_aborts(void **state)
+static void test_err__unreachable_prints_its_reason_and_aborts(void **state)
 {
     (void)state;
-    char said[512];
-    int status = in_a_child(reach_the_unreachable, said, sizeof said);
+    char output[512];
+    int status = in_a_child(reach_the_unreachable, output, sizeof output);
+
     assert_true(WIFSIGNALED(status));
-    assert_non_null(strstr(said, "unreachable: all kinds are above"));
+    assert_non_null(strstr(output, "unreachable: all kinds are above"));
 }
 
 static void test_err__an_assertion_that_holds_is_silent(void **state)
 {
     (void)state;
-    char said[512];
-    int status = in_a_child(keep_a_promise, said, sizeof said);
+    char output[512];
+    int status = in_a_child(pass_assertions, output, sizeof output);
+
     assert_true(WIFEXITED(status));
     assert_int_equal(WEXITSTATUS(status), 0);
-    assert_string_equal(said, "");
+    assert_string_equal(output, "");
 }
 
 static enum err step(int *steps, enum err result)
@@ -146,12 +152,12 @@ static void test_err__try_returns_the_first_error_and_skips_the_rest(void **stat
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_err__every_error_has_a_text_of_its_own),
-    cmocka_unit_test(test_err__a_text_fits_into_a_sentence),
+    cmocka_unit_test(test_err__a_text_is_lower_case_and_has_no_full_stop),
     cmocka_unit_test(test_err__ok_is_zero),
     cmocka_unit_test(test_err__try_returns_the_first_error_and_skips_the_rest),
     cmocka_unit_test(test_err__a_number_outside_the_list_is_unknown),
-    cmocka_unit_test(test_err__a_failed_assertion_says_where_and_aborts),
-    cmocka_unit_test(test_err__the_unreachable_says_why_and_aborts),
+    cmocka_unit_test(test_err__a_failed_assertion_prints_its_location_and_aborts),
+    cmocka_unit_test(test_err__unreachable_prints_its_reason_and_aborts),
     cmocka_unit_test(test_err__an_assertion_that_holds_is_silent),
 };
 

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-static void test_fault__its_text_says_what_it_is(void **state)
+static void test_fault__the_event_text_parses_back_to_the_fault_and_service(void **state)
 {
     (void)state;
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
@@ -18,7 +18,7 @@ static void test_fault__its_text_says_what_it_is(void **state)
     }
 }
 
-/* As versions wrote them whose events had no number: c608804. */
+/* Versions up to commit c608804 wrote fault events with only a text, and no fault number. */
 static void test_fault__texts_of_old_runs_are_understood(void **state)
 {
     (void)state;
@@ -36,6 +36,7 @@ static void test_fault__texts_of_old_runs_are_understood(void **state)
                  {"crashed", FAULT_NONE},
                  {"hang callmanager", FAULT_HANG},
                  {"", FAULT_NONE}};
+
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         struct event e = {.kind = i % 2 == 0 ? EVENT_FAULT : EVENT_HEAL, .value = 1};
         snprintf(e.text, sizeof e.text, "%s", texts[i].text);
@@ -44,14 +45,16 @@ static void test_fault__texts_of_old_runs_are_understood(void **state)
     }
 }
 
-static void test_fault__the_number_counts_where_there_is_one(void **state)
+static void test_fault__the_fault_number_takes_precedence_over_the_text(void **state)
 {
     (void)state;
     struct event e = {.kind = EVENT_FAULT, .value2 = FAULT_HANG, .text = "crash"};
     event_complete(&e);
     assert_int_equal(event_fault(&e), FAULT_HANG);
-    e.value2 = FAULT_COUNT; /* of a later version */
+
+    e.value2 = FAULT_COUNT; /* a fault that only a later version knows */
     assert_int_equal(event_fault(&e), FAULT_NONE);
+
     e = (struct event){.kind = EVENT_SERVICE_CRASH, .value2 = FAULT_HANG, .text = "callmanager"};
     event_complete(&e);
     assert_int_equal(event_fault(&e), FAULT_NONE);
@@ -67,8 +70,8 @@ static void test_fault__a_service_can_crash_and_stop_alone(void **state)
     assert_int_equal(fault_of_service(FAULT_NONE), FAULT_NONE);
 }
 
-/* The numbers are in run files. */
-static void test_fault__numbers_stay(void **state)
+/* Run files store these numbers. */
+static void test_fault__fault_numbers_are_stable(void **state)
 {
     (void)state;
     assert_int_equal(FAULT_CRASH, 1);
@@ -79,11 +82,11 @@ static void test_fault__numbers_stay(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_fault__its_text_says_what_it_is),
+    cmocka_unit_test(test_fault__the_event_text_parses_back_to_the_fault_and_service),
     cmocka_unit_test(test_fault__texts_of_old_runs_are_understood),
-    cmocka_unit_test(test_fault__the_number_counts_where_there_is_one),
+    cmocka_unit_test(test_fault__the_fault_number_takes_precedence_over_the_text),
     cmocka_unit_test(test_fault__a_service_can_crash_and_stop_alone),
-    cmocka_unit_test(test_fault__numbers_stay),
+    cmocka_unit_test(test_fault__fault_numbers_are_stable),
 };
 
 UNIT_MAIN(tests);

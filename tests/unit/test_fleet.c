@@ -1,5 +1,6 @@
 #include "node/process/fleet.h"
 
+#include "node/base/minmax.h"
 #include "tests/unit/fake_world.h"
 #include "tests/unit/unit.h"
 
@@ -12,8 +13,9 @@
 #define LEGS_MAX 256
 #define GUEST    ((struct proc_id){900})
 
-/* A CallManager of one line: it accepts every registration, joins whoever dials with whom he dials
- * (the dialled number: agents' phones in turn), and loses everything when told to. */
+/* The tests play a minimal CallManager. It accepts every registration, connects a caller to the
+ * phone that was dialled (for the dialled number: to the agents' phones in turn), and loses all
+ * calls when a node is killed. */
 struct fake_call {
     uint64_t id;
     struct device_id from, to;
@@ -48,14 +50,15 @@ static void on_record(void *context, const struct leg_entry *record)
     k->bad_records += record->call.v == 0 || record->end.us < record->begin.us;
 }
 
-static void say(enum link link, struct proc_id from, enum msg_kind kind)
+static void deliver(enum link link, struct proc_id from, enum msg_kind kind)
 {
     m.kind = kind;
     c.process.message(c.process.self, c.now, link, from, &m);
 }
 
-static void tell(struct proc_id from, struct device_id device, const struct fake_call *call,
-                 enum leg state, struct device_id peer, enum reason reason)
+static void send_leg_state(struct proc_id from, struct device_id device,
+                           const struct fake_call *call, enum leg state, struct device_id peer,
+                           enum reason reason)
 {
     m.station_call =
         (struct msg_station_call){.device = device,
@@ -66,7 +69,7 @@ static void tell(struct proc_id from, struct device_id device, const struct fake
                                   .reason = reason,
                                   .number = "1001",
                                   .peer = peer};
-    say(LINK_STATION, from, MSG_STATION_CALL);
+    deliver(LINK_STATION, from, MSG_STATION_CALL);
 }
 
 static bool busy(struct device_id device)
@@ -83,13 +86,17 @@ static void dial(struct proc_id node, const struct fake_sent *s)
 {
     struct fake_call *call = NULL;
     for (uint32_t i = 0; i < LEGS_MAX && call == NULL; i++) {
-        call = c.calls[i].id == 0 ? &c.calls[i] : NULL;
+        if (c.calls[i].id == 0) {
+            call = &c.calls[i];
+        }
     }
     assert_non_null(call);
+
     struct device_id to = topology_number(&c.topology, s->dial.number);
     if (to.v > PHONES) {
         to.v = 1 + c.next_agent++ % AGENTS;
     }
+
     *call = (struct fake_call){
         .id = ++c.next_call, .from = s->dial.device, .to = to, .line = s->dial.line};
     struct fake_call copy = *call;
@@ -98,14 +105,16 @@ static void dial(struct proc_id node, const struct fake_sent *s)
     if (p == NULL || !phone_idle(p) || !free_line) {
         free_line = p != NULL && phone_idle(p);
     }
-    tell(node, copy.from, &copy, LEG_DIALING, (struct device_id){0}, REASON_NONE);
+
+    send_leg_state(node, copy.from, &copy, LEG_DIALING, (struct device_id){0}, REASON_NONE);
     if (!free_line) {
         call->id = 0;
-        tell(node, copy.from, &copy, LEG_ENDED, (struct device_id){0}, REASON_BUSY);
+        send_leg_state(node, copy.from, &copy, LEG_ENDED, (struct device_id){0}, REASON_BUSY);
         return;
     }
-    tell(node, copy.from, &copy, LEG_RINGBACK, (struct device_id){0}, REASON_NONE);
-    tell(node, copy.to, &copy, LEG_RINGING, (struct device_id){0}, REASON_NONE);
+
+    send_leg_state(node, copy.from, &copy, LEG_RINGBACK, (struct device_id){0}, REASON_NONE);
+    send_leg_state(node, copy.to, &copy, LEG_RINGING, (struct device_id){0}, REASON_NONE);
 }
 
 static void key(struct proc_id node, const struct fake_sent *s)
@@ -115,14 +124,15 @@ static void key(struct proc_id node, const struct fake_sent *s)
         if (call->id == 0 || call->id != s->key.call.v) {
             continue;
         }
+
         struct fake_call copy = *call;
         if (s->key.key == KEY_ANSWER) {
-            tell(node, copy.to, &copy, LEG_CONNECTED, copy.from, REASON_NONE);
-            tell(node, copy.from, &copy, LEG_CONNECTED, copy.to, REASON_NONE);
+            send_leg_state(node, copy.to, &copy, LEG_CONNECTED, copy.from, REASON_NONE);
+            send_leg_state(node, copy.from, &copy, LEG_CONNECTED, copy.to, REASON_NONE);
         } else if (s->key.key == KEY_HANGUP) {
             call->id = 0;
             struct device_id other = device_id_eq(s->key.device, copy.from) ? copy.to : copy.from;
-            tell(node, other, &copy, LEG_ENDED, (struct device_id){0}, REASON_HUNG_UP);
+            send_leg_state(node, other, &copy, LEG_ENDED, (struct device_id){0}, REASON_HUNG_UP);
         }
         return;
     }
@@ -134,17 +144,18 @@ static void answer(const struct fake_sent *s)
     if (s->link != LINK_STATION || c.dead[node.v]) {
         return;
     }
+
     if (s->kind == MSG_STATION_REGISTER) {
         m.station_registered =
             (struct msg_station_registered){.device = s->reg.device,
                                             .counter = s->reg.counter,
                                             .epoch = ++c.epochs[s->reg.device.v]};
-        say(LINK_STATION, node, MSG_STATION_REGISTERED);
+        deliver(LINK_STATION, node, MSG_STATION_REGISTERED);
     } else if (s->kind == MSG_STATION_KEEPALIVE) {
         c.standby_keepalives[node.v] += s->keepalive.epoch == 0;
         m.station_keepalive_ack = (struct msg_station_keepalive_ack){.device = s->keepalive.device,
                                                                      .epoch = s->keepalive.epoch};
-        say(LINK_STATION, node, MSG_STATION_KEEPALIVE_ACK);
+        deliver(LINK_STATION, node, MSG_STATION_KEEPALIVE_ACK);
     } else if (s->kind == MSG_STATION_DIAL) {
         dial(node, s);
     } else if (s->kind == MSG_STATION_KEY) {
@@ -152,7 +163,7 @@ static void answer(const struct fake_sent *s)
     } else if (s->kind == MSG_STATION_FALLBACK) {
         m.station_fallback_answer = (struct msg_station_fallback_answer){
             .device = s->fallback.device, .epoch = s->fallback.epoch};
-        say(LINK_STATION, node, MSG_STATION_FALLBACK_ANSWER);
+        deliver(LINK_STATION, node, MSG_STATION_FALLBACK_ANSWER);
     }
 }
 
@@ -192,12 +203,14 @@ static void start(uint64_t seed)
     c.topology.traffic.seed = seed;
     c.topology.traffic.agent_calls_mps = 1000;
     c.topology.traffic.phone_calls_mps = 5000;
+
     size_t size = fleet_size(&c.topology, FAKE_FLEET);
     c.memory = malloc(size);
     assert_non_null(c.memory);
     c.fleet = fleet_init(c.memory, &c.topology, FAKE_FLEET, (struct incarnation){1}, &c.w.world);
     fleet_set_log(c.fleet, &c, on_record);
     c.process = fleet_entries(c.fleet);
+
     c.process.start(c.process.self, c.now);
     c.process.link_up(c.process.self, c.now, LINK_STATION, FAKE_SUB1);
     settle();
@@ -205,7 +218,7 @@ static void start(uint64_t seed)
     settle();
 }
 
-static void fall(struct proc_id node)
+static void kill_node(struct proc_id node)
 {
     c.dead[node.v] = true;
     memset(c.calls, 0, sizeof c.calls);
@@ -216,7 +229,7 @@ static void fall(struct proc_id node)
 static struct msg_op_fleet_status status(void)
 {
     m.op_status = (struct msg_op_status){.id = 5};
-    say(LINK_OPERATOR, GUEST, MSG_OP_STATUS);
+    deliver(LINK_OPERATOR, GUEST, MSG_OP_STATUS);
     const struct fake_sent *s = fake_world_next_of(&c.w, MSG_OP_FLEET_STATUS);
     assert_non_null(s);
     return s->status;
@@ -226,7 +239,8 @@ static struct msg_op_done command(struct msg_op_command cmd)
 {
     cmd.id = 9;
     m.op_command = cmd;
-    say(LINK_OPERATOR, GUEST, MSG_OP_COMMAND);
+    deliver(LINK_OPERATOR, GUEST, MSG_OP_COMMAND);
+
     for (int i = 0; i < 200; i++) {
         const struct fake_sent *s;
         while ((s = fake_world_next(&c.w)) != NULL) {
@@ -237,8 +251,9 @@ static struct msg_op_done command(struct msg_op_command cmd)
             }
             answer(&copy);
         }
+
         struct instant next = c.process.deadline(c.process.self);
-        c.now = next.us > c.now.us ? next : c.now;
+        c.now.us = max(c.now.us, next.us);
         c.process.tick(c.process.self, c.now);
     }
     fail_msg("no op_done");
@@ -255,12 +270,13 @@ static uint32_t served_by(struct proc_id node)
     return n;
 }
 
-static void test_fleet__everybody_registers_and_calls_flow(void **state)
+static void test_fleet__all_devices_register_and_calls_flow(void **state)
 {
     (void)state;
     start(7);
     assert_int_equal(served_by(FAKE_SUB1), PHONES);
     run(30000);
+
     struct msg_op_fleet_status s = status();
     assert_int_equal(s.phones_registered, PHONES);
     assert_int_equal(s.gateways_registered, 2);
@@ -273,16 +289,18 @@ static void test_fleet__everybody_registers_and_calls_flow(void **state)
     assert_true(c.fleet->env.rejected == 0);
 }
 
-static void test_fleet__idle_phones_move_and_busy_ones_follow(void **state)
+static void test_fleet__idle_phones_fail_over_at_once_and_busy_ones_after_their_call(void **state)
 {
     (void)state;
     start(7);
     run(20000);
-    fall(FAKE_SUB1);
+
+    kill_node(FAKE_SUB1);
     struct msg_op_fleet_status s = status();
     assert_true(s.preserved > 3);
     assert_true(served_by(FAKE_SUB2) < PHONES);
     assert_true(served_by(FAKE_SUB2) > PHONES / 2);
+
     run(2 * duration_to_ms(c.topology.traffic.talk_mean));
     assert_int_equal(served_by(FAKE_SUB2), PHONES);
     assert_int_equal(status().preserved, 0);
@@ -290,18 +308,20 @@ static void test_fleet__idle_phones_move_and_busy_ones_follow(void **state)
     assert_true(c.preserved > 0);
 }
 
-static void test_fleet__goes_home_after_the_watch(void **state)
+static void test_fleet__phones_fall_back_to_their_primary_after_the_watch_period(void **state)
 {
     (void)state;
     start(7);
-    fall(FAKE_SUB1);
+    kill_node(FAKE_SUB1);
     run(1000);
     assert_int_equal(served_by(FAKE_SUB2), PHONES);
+
     c.dead[FAKE_SUB1.v] = false;
     c.process.link_up(c.process.self, c.now, LINK_STATION, FAKE_SUB1);
     settle();
     run(2900);
     assert_int_equal(served_by(FAKE_SUB1), 0);
+
     command((struct msg_op_command){.verb = OP_VERB_TRAFFIC, .to = "0"});
     run(20000);
     assert_int_equal(served_by(FAKE_SUB1), PHONES);
@@ -312,7 +332,7 @@ static uint64_t digest_of(uint64_t seed)
 {
     start(seed);
     run(10000);
-    fall(FAKE_SUB1);
+    kill_node(FAKE_SUB1);
     run(10000);
     return c.w.digest;
 }
@@ -331,6 +351,7 @@ static void test_fleet__keepalives_go_out_in_few_bursts(void **state)
     start(7);
     command((struct msg_op_command){.verb = OP_VERB_TRAFFIC, .to = "0"});
     run(30000);
+
     uint32_t wakeups = 0;
     struct instant end = instant_add(c.now, duration_ms(10000));
     while (c.process.deadline(c.process.self).us <= end.us) {
@@ -339,6 +360,7 @@ static void test_fleet__keepalives_go_out_in_few_bursts(void **state)
         settle();
         wakeups++;
     }
+
     assert_true(wakeups <= 10 * STATION_SLOTS);
     assert_int_equal(served_by(FAKE_SUB1), PHONES);
 }
@@ -348,48 +370,57 @@ static void test_fleet__every_device_sends_standby_keepalives_at_their_interval(
     (void)state;
     start(7);
     run(1000);
+
     memset(c.standby_keepalives, 0, sizeof c.standby_keepalives);
     run(3 * duration_to_ms(c.topology.timers.standby_keepalive));
+
     assert_int_equal(c.standby_keepalives[FAKE_SUB1.v], 0);
     assert_int_equal(c.standby_keepalives[FAKE_SUB2.v], 3 * (PHONES + 2));
 }
 
-static void test_fleet__an_operator_dials_and_is_told_the_effect(void **state)
+static void test_fleet__an_operators_key_press_is_answered_with_its_effect(void **state)
 {
     (void)state;
     start(7);
     command((struct msg_op_command){.verb = OP_VERB_TRAFFIC, .to = "0"});
+
     struct msg_op_done d = command((struct msg_op_command){
         .verb = OP_VERB_PHONE, .key = KEY_DIAL, .number = "1101", .to = "1102"});
     assert_int_equal(d.reason, REASON_NONE);
     assert_true(d.value != 0);
-    run(60000); /* nobody hangs up by himself */
+
+    run(60000); /* under manual control, neither phone hangs up by itself */
     assert_int_equal(status().calls, 1);
+
     d = command(
         (struct msg_op_command){.verb = OP_VERB_PHONE, .key = KEY_RETRIEVE, .number = "1101"});
     assert_int_equal(d.reason, REASON_BAD_STATE);
-    fall(FAKE_SUB1);
+
+    kill_node(FAKE_SUB1);
     d = command((struct msg_op_command){.verb = OP_VERB_PHONE, .key = KEY_HOLD, .number = "1101"});
     assert_int_equal(d.reason, REASON_PRESERVED);
     run(60000);
     assert_int_equal(status().preserved, 1);
+
     d = command(
         (struct msg_op_command){.verb = OP_VERB_PHONE, .key = KEY_HANGUP, .number = "1101"});
     assert_int_equal(d.reason, REASON_NONE);
     assert_int_equal(served_by(FAKE_SUB2), PHONES - 1);
+
     d = command((struct msg_op_command){
         .verb = OP_VERB_PHONE, .key = KEY_DIAL, .number = "4711", .to = "1102"});
     assert_int_equal(d.reason, REASON_UNKNOWN_NUMBER);
 }
 
-/* The only call of the fleet, from this phone to 1102, has just been hung up. */
-static struct call_id talked(uint32_t number)
+/* Start a fleet without traffic, make a call from `number` to 1102, and hang it up. */
+static struct call_id finished_call(uint32_t number)
 {
     start(7);
     command((struct msg_op_command){.verb = OP_VERB_TRAFFIC, .to = "0"});
     struct msg_op_command key = {.verb = OP_VERB_PHONE, .key = KEY_DIAL, .to = "1102"};
     snprintf(key.number, sizeof key.number, "%u", number);
     struct call_id call = {command(key).value};
+
     run(10000);
     key.key = KEY_HANGUP;
     assert_int_equal(command(key).reason, REASON_NONE);
@@ -402,27 +433,30 @@ static void last_report(uint32_t number, struct call_id call)
     c.process.media(c.process.self, c.now, &report);
 }
 
-static void test_fleet__a_line_waits_a_while_for_its_last_media_report(void **state)
+static void test_fleet__a_log_entry_waits_a_limited_time_for_its_last_media_report(void **state)
 {
     (void)state;
-    struct call_id call = talked(1101);
+    struct call_id call = finished_call(1101);
     run(1499);
     assert_int_equal(c.records, 0);
+
     last_report(1101, call);
     assert_int_equal(c.records, 1);
-    run(1000 / STATION_SLOTS); /* the other one never comes */
+
+    run(1000 / STATION_SLOTS); /* the other leg gets no report, and times out */
     assert_int_equal(c.records, 2);
 }
 
-static void test_fleet__the_line_of_an_agent_waits_longer_for_its_wrapup_data(void **state)
+static void test_fleet__the_log_entry_of_an_agent_waits_longer_for_wrapup_data(void **state)
 {
     (void)state;
     for (unsigned entered = 0; entered <= 1; entered++) {
-        struct call_id call = talked(1001);
+        struct call_id call = finished_call(1001);
         last_report(1001, call);
         last_report(1102, call);
         run(3999 + 2 * duration_to_ms(c.topology.traffic.wrapup_mean));
         assert_int_equal(c.records, 1);
+
         if (entered == 1) {
             c.fleet->hall.wrapup(c.fleet->hall.context, (struct device_id){1}, call, "sold");
         } else {
@@ -432,14 +466,16 @@ static void test_fleet__the_line_of_an_agent_waits_longer_for_its_wrapup_data(vo
     }
 }
 
-static void test_fleet__what_is_open_at_the_end_is_logged_as_open(void **state)
+static void test_fleet__open_legs_are_logged_at_a_clean_stop(void **state)
 {
     (void)state;
     start(7);
     run(20000);
+
     uint32_t calls = status().calls;
     uint32_t before = c.records;
     fleet_stop(c.fleet, c.now);
+
     assert_true(c.records >= before + calls);
     assert_int_equal(c.bad_records, 0);
 }
@@ -455,17 +491,17 @@ static void test_fleet__ten_thousand_phones_fit_into_few_megabytes(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_fleet__everybody_registers_and_calls_flow),
-    cmocka_unit_test(test_fleet__idle_phones_move_and_busy_ones_follow),
-    cmocka_unit_test(test_fleet__goes_home_after_the_watch),
+    cmocka_unit_test(test_fleet__all_devices_register_and_calls_flow),
+    cmocka_unit_test(test_fleet__idle_phones_fail_over_at_once_and_busy_ones_after_their_call),
+    cmocka_unit_test(test_fleet__phones_fall_back_to_their_primary_after_the_watch_period),
     cmocka_unit_test(test_fleet__the_same_seed_has_the_same_effects),
     cmocka_unit_test(test_fleet__keepalives_go_out_in_few_bursts),
-    cmocka_unit_test(test_fleet__an_operator_dials_and_is_told_the_effect),
-    cmocka_unit_test(test_fleet__what_is_open_at_the_end_is_logged_as_open),
+    cmocka_unit_test(test_fleet__an_operators_key_press_is_answered_with_its_effect),
+    cmocka_unit_test(test_fleet__open_legs_are_logged_at_a_clean_stop),
     cmocka_unit_test(test_fleet__ten_thousand_phones_fit_into_few_megabytes),
     cmocka_unit_test(test_fleet__every_device_sends_standby_keepalives_at_their_interval),
-    cmocka_unit_test(test_fleet__a_line_waits_a_while_for_its_last_media_report),
-    cmocka_unit_test(test_fleet__the_line_of_an_agent_waits_longer_for_its_wrapup_data),
+    cmocka_unit_test(test_fleet__a_log_entry_waits_a_limited_time_for_its_last_media_report),
+    cmocka_unit_test(test_fleet__the_log_entry_of_an_agent_waits_longer_for_wrapup_data),
 };
 
 UNIT_MAIN(tests);

@@ -43,7 +43,7 @@ static void on_up(void *context, enum link link, struct proc_id peer)
     ups += link == LINK_OPERATOR && peer.v > PROCS_MAX;
 }
 
-static void hear(struct hub *hub, enum codec_frame_kind kind)
+static void receive_frame(struct hub *hub, enum codec_frame_kind kind)
 {
     const struct codec_frame frame = {.kind = kind,
                                       .incarnation = {1},
@@ -54,11 +54,12 @@ static void hear(struct hub *hub, enum codec_frame_kind kind)
     hub_turn(hub, now);
 }
 
-/* A PG side with the profile slow that answered the greeting of an operator `ms` ago. */
+/* A hub with the profile `slow` that answered an operator's HELLO `ms` ago. */
 static struct hub *greeted(int64_t ms)
 {
     small_topology(&topology);
     assert_int_equal(topology_profile("slow", &topology.timers), ERR_OK);
+
     struct hub *hub = hub_new(&(struct hub_config){
         .topology = &topology,
         .self = {4},
@@ -67,8 +68,10 @@ static struct hub *greeted(int64_t ms)
         .ground = {.now = read_clock, .wall_ms = read_wall, .listen = on_listen, .send = on_send},
         .events.up = on_up});
     assert_int_equal(hub_listen(hub, LINK_OPERATOR, true), ERR_OK);
+
     answer = (struct codec_frame){0};
-    hear(hub, CODEC_FRAME_HELLO);
+    receive_frame(hub, CODEC_FRAME_HELLO);
+
     now = instant_add(now, duration_ms(ms));
     hub_turn(hub, now);
     return hub;
@@ -78,12 +81,12 @@ static void test_hub__an_operator_on_a_slow_machine_gets_a_session(void **state)
 {
     (void)state;
     struct hub *hub = greeted(3000);
-    hear(hub, CODEC_FRAME_HEARTBEAT);
+    receive_frame(hub, CODEC_FRAME_HEARTBEAT);
     assert_int_equal(ups, 1);
     hub_free(&hub);
 }
 
-static void test_hub__an_operator_who_never_confirms_loses_the_slot(void **state)
+static void test_hub__an_operator_that_never_confirms_the_session_loses_its_slot(void **state)
 {
     (void)state;
     struct hub *hub = greeted(21000);
@@ -93,7 +96,7 @@ static void test_hub__an_operator_who_never_confirms_loses_the_slot(void **state
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_hub__an_operator_on_a_slow_machine_gets_a_session),
-    cmocka_unit_test(test_hub__an_operator_who_never_confirms_loses_the_slot),
+    cmocka_unit_test(test_hub__an_operator_that_never_confirms_the_session_loses_its_slot),
 };
 
 UNIT_MAIN(tests);

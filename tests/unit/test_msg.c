@@ -4,7 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
-static void test_msg__names_are_words_and_differ(void **state)
+static void test_msg__names_are_unique_and_lower_snake_case(void **state)
 {
     (void)state;
     for (unsigned kind = MSG_NONE; kind < MSG_COUNT; kind++) {
@@ -17,10 +17,11 @@ static void test_msg__names_are_words_and_differ(void **state)
             assert_string_not_equal(msg_name((enum msg_kind)other), name);
         }
     }
+
     assert_string_equal(msg_name(MSG_STATION_REGISTER), "station_register");
 }
 
-static void test_msg__what_is_no_kind_has_no_name_and_no_link(void **state)
+static void test_msg__an_invalid_kind_has_no_name_and_no_link(void **state)
 {
     (void)state;
     static const unsigned kinds[] = {MSG_COUNT, MSG_COUNT + 1, UINT32_MAX};
@@ -33,7 +34,7 @@ static void test_msg__what_is_no_kind_has_no_name_and_no_link(void **state)
     }
 }
 
-/* The first word of a name says whose message it is; here are those that it does not say. */
+/* The link that a message must use, by the prefix of its name. */
 static const struct {
     const char *prefix;
     enum link link;
@@ -44,7 +45,7 @@ static const struct {
     {"op_", LINK_OPERATOR},     {"lease_", LINK_MEMBER},     {"snapshot_", LINK_LOCAL},
 };
 
-static void test_msg__a_kind_travels_on_the_link_that_its_name_says(void **state)
+static void test_msg__a_kind_uses_the_link_that_its_name_prefix_implies(void **state)
 {
     (void)state;
     for (unsigned kind = MSG_NONE + 1; kind < MSG_COUNT; kind++) {
@@ -53,10 +54,11 @@ static void test_msg__a_kind_travels_on_the_link_that_its_name_says(void **state
         for (int link = 0; link < LINK_COUNT; link++) {
             links += msg_allowed((enum msg_kind)kind, (enum link)link);
         }
+
         assert_in_range(links, 1, 2);
         for (size_t i = 0; i < sizeof owners / sizeof owners[0]; i++) {
             if (strncmp(name, owners[i].prefix, strlen(owners[i].prefix)) == 0) {
-                /* What PG sides say, one side of the controller hands on to the other. */
+                /* A controller side forwards the PGs' messages to the other side. */
                 bool handed_on = owners[i].link == LINK_CONTROLLER &&
                                  msg_allowed((enum msg_kind)kind, LINK_PRIVATE);
                 assert_int_equal(links, handed_on ? 2 : 1);
@@ -70,7 +72,7 @@ static void test_msg__a_kind_travels_on_the_link_that_its_name_says(void **state
     }
 }
 
-static void test_msg__links_have_names_ports_and_limits_of_their_own(void **state)
+static void test_msg__links_have_unique_names_and_ports_and_a_frame_limit(void **state)
 {
     (void)state;
     for (int link = 0; link < LINK_COUNT; link++) {
@@ -89,10 +91,10 @@ static void test_msg__links_have_names_ports_and_limits_of_their_own(void **stat
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_msg__names_are_words_and_differ),
-    cmocka_unit_test(test_msg__what_is_no_kind_has_no_name_and_no_link),
-    cmocka_unit_test(test_msg__a_kind_travels_on_the_link_that_its_name_says),
-    cmocka_unit_test(test_msg__links_have_names_ports_and_limits_of_their_own),
+    cmocka_unit_test(test_msg__names_are_unique_and_lower_snake_case),
+    cmocka_unit_test(test_msg__an_invalid_kind_has_no_name_and_no_link),
+    cmocka_unit_test(test_msg__a_kind_uses_the_link_that_its_name_prefix_implies),
+    cmocka_unit_test(test_msg__links_have_unique_names_and_ports_and_a_frame_limit),
 };
 
 UNIT_MAIN(tests);

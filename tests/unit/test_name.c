@@ -4,12 +4,13 @@
 
 #include <stddef.h>
 
-static void test_name__hosts_are_named_as_servers_are(void **state)
+static void test_name__a_host_name_is_a_letter_then_letters_digits_or_dashes(void **state)
 {
     (void)state;
     static const char *const good[] = {"sub1", "CUCM-SUB1", "pg_a", "Z"};
     static const char *const bad[] = {"",    "1sub", "-a",  "_a",       "a b",
                                       "a/b", "..",   "a.b", "s\xc3\xbc"};
+
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
         assert_true(name_is_host(good[i]));
     }
@@ -18,18 +19,19 @@ static void test_name__hosts_are_named_as_servers_are(void **state)
     }
 }
 
-static void test_name__capitals_make_no_other_host_and_no_other_word(void **state)
+static void test_name__host_names_and_reserved_words_ignore_case(void **state)
 {
     (void)state;
     assert_true(name_is_same_host("CUCM-Sub1", "cucm-sub1"));
     assert_false(name_is_same_host("sub1", "sub"));
     assert_false(name_is_same_host("sub", "sub1"));
+
     assert_true(name_is_reserved("leader"));
     assert_true(name_is_reserved("Leader"));
     assert_false(name_is_reserved("leaders"));
 }
 
-static void test_name__devices_have_names_of_their_own(void **state)
+static void test_name__a_device_name_is_sep_or_rp_followed_by_digits(void **state)
 {
     (void)state;
     assert_true(name_is_device("SEP000000000001"));
@@ -39,7 +41,7 @@ static void test_name__devices_have_names_of_their_own(void **state)
     assert_false(name_is_device("rp1"));
 }
 
-static void test_name__a_folder_can_have_any_name_that_stays_where_it_is(void **state)
+static void test_name__a_folder_name_is_short_text_without_slash_or_leading_dot(void **state)
 {
     (void)state;
     static const char *const good[] = {
@@ -57,6 +59,7 @@ static void test_name__a_folder_can_have_any_name_that_stays_where_it_is(void **
                                       "\xc2\x85",
                                       "\xe4\xb8",
                                       "a name of thirty-two characters."};
+
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
         assert_null(name_no_folder(good[i]));
     }
@@ -67,10 +70,10 @@ static void test_name__a_folder_can_have_any_name_that_stays_where_it_is(void **
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_name__hosts_are_named_as_servers_are),
-    cmocka_unit_test(test_name__capitals_make_no_other_host_and_no_other_word),
-    cmocka_unit_test(test_name__devices_have_names_of_their_own),
-    cmocka_unit_test(test_name__a_folder_can_have_any_name_that_stays_where_it_is),
+    cmocka_unit_test(test_name__a_host_name_is_a_letter_then_letters_digits_or_dashes),
+    cmocka_unit_test(test_name__host_names_and_reserved_words_ignore_case),
+    cmocka_unit_test(test_name__a_device_name_is_sep_or_rp_followed_by_digits),
+    cmocka_unit_test(test_name__a_folder_name_is_short_text_without_slash_or_leading_dot),
 };
 
 UNIT_MAIN(tests);

@@ -9,11 +9,12 @@
 #include <uv.h>
 
 #define PORT     8600
-#define OPERATOR 2000u /* a guest */
+#define OPERATOR 2000u /* a process id outside the topology, as operators have */
 #define FLEET    2u
 #define MAIL_MAX 64
 
-/* One node in the real world: libraft on disk, a world that keeps the last answer of each kind. */
+/* A single node with the real libraft on disk, in a fake world that keeps the last sent message of
+ * each kind. */
 struct alone {
     struct topology topology;
     uv_loop_t loop;
@@ -28,7 +29,7 @@ struct alone {
     struct msg last[MSG_COUNT];
     uint32_t got[MSG_COUNT];
     uint32_t mail_n;
-    struct msg mail[MAIL_MAX]; /* LINK_LOCAL */
+    struct msg mail[MAIL_MAX]; /* queued messages of LINK_LOCAL */
 };
 
 static struct instant clock_now(void)
@@ -104,18 +105,20 @@ static void turn(struct alone *a)
     uv_run(&a->loop, UV_RUN_ONCE);
     struct instant now = clock_now();
     node_poll(a->node, now);
+
     for (uint32_t i = 0; i < a->mail_n; i++) {
         static struct msg m;
         m = a->mail[i];
         a->process.message(a->node, now, LINK_LOCAL, (struct proc_id){1}, &m);
     }
     a->mail_n = 0;
+
     if (instant_reached(now, a->process.deadline(a->node))) {
         a->process.tick(a->node, now);
     }
 }
 
-/* Turn until so many messages of a kind were sent; at most five seconds. */
+/* Run the loop until `n` messages of `kind` were sent, and return the last. Fails after 5 s. */
 static const struct msg *await(struct alone *a, enum msg_kind kind, uint32_t n)
 {
     struct instant end = instant_add(clock_now(), duration_ms(5000));
@@ -137,11 +140,12 @@ static void await_serving(struct alone *a)
     }
 }
 
-/* A node that is alone in its cluster, `pub` or another. */
+/* Start a cluster of one node, which is a publisher or a subscriber. */
 static struct alone *alone_start(bool publisher)
 {
     struct alone *a = calloc(1, sizeof *a);
     assert_non_null(a);
+
     fixture_topology(&a->topology, 300);
     a->topology.procs_n = 2;
     a->topology.procs[1] = a->topology.procs[3];
@@ -149,14 +153,17 @@ static struct alone *alone_start(bool publisher)
     a->topology.groups[0].members_n = 1;
     a->topology.phones[0].fleet.v = FLEET;
     a->topology.gateways[0].fleet.v = FLEET;
+
     a->folder = folder_make();
     a->world = (struct world){
         .context = a, .send = send_to, .listen = listen_on, .connect = connect_to, .trace = trace};
     assert_int_equal(uv_loop_init(&a->loop), 0);
     uv_timer_init(&a->loop, &a->pulse);
     uv_timer_start(&a->pulse, on_pulse, 1, 1);
+
     a->node = calloc(1, sizeof *a->node);
     assert_non_null(a->node);
+
     unsigned pid = (unsigned)getpid();
     char address[RAFT_ADDRESS_LEN];
     struct raft_greeting_book book = {0};
@@ -171,6 +178,7 @@ static struct alone *alone_start(bool publisher)
                                           .failed = on_failed,
                                           .waits = on_waits};
     assert_int_equal(raft_disk_new(&disk, &a->disk), ERR_OK);
+
     struct node_config config = {.topology = &a->topology,
                                  .self = {1},
                                  .incarnation = {1},
@@ -180,6 +188,7 @@ static struct alone *alone_start(bool publisher)
     config.peers[0].id.v = 1;
     snprintf(config.peers[0].address, sizeof config.peers[0].address, "%s", address);
     assert_int_equal(node_init(a->node, &config), ERR_OK);
+
     a->process = node_entries(a->node);
     a->process.start(a->node, clock_now());
     await_serving(a);
@@ -193,22 +202,24 @@ static void alone_end(struct alone *a)
         uv_run(&a->loop, UV_RUN_ONCE);
     }
     assert_true(node_closed(a->node));
+
     raft_disk_free(&a->disk);
     uv_close((uv_handle_t *)&a->pulse, NULL);
     uv_run(&a->loop, UV_RUN_DEFAULT);
     assert_int_equal(uv_loop_close(&a->loop), 0);
+
     node_deinit(a->node);
     folder_remove(&a->folder);
     free(a->node);
     free(a);
 }
 
-static void tell(struct alone *a, enum link link, uint16_t peer, const struct msg *msg)
+static void deliver(struct alone *a, enum link link, uint16_t peer, const struct msg *msg)
 {
     a->process.message(a->node, clock_now(), link, (struct proc_id){peer}, msg);
 }
 
-static const struct msg_op_done *order(struct alone *a, struct msg_op_command command)
+static const struct msg_op_done *run_command(struct alone *a, struct msg_op_command command)
 {
     static struct msg m;
     static uint64_t id;
@@ -216,7 +227,8 @@ static const struct msg_op_done *order(struct alone *a, struct msg_op_command co
     m.kind = MSG_OP_COMMAND;
     m.op_command = command;
     m.op_command.id = ++id;
-    tell(a, LINK_OPERATOR, OPERATOR, &m);
+
+    deliver(a, LINK_OPERATOR, OPERATOR, &m);
     const struct msg_op_done *done = &await(a, MSG_OP_DONE, before + 1)->op_done;
     assert_int_equal(done->id, id);
     return done;
@@ -228,18 +240,18 @@ static const struct msg_op_node_status *status(struct alone *a)
     m.kind = MSG_OP_STATUS;
     m.op_status.id = 5;
     uint32_t before = a->got[MSG_OP_NODE_STATUS];
-    tell(a, LINK_OPERATOR, OPERATOR, &m);
+    deliver(a, LINK_OPERATOR, OPERATOR, &m);
     return &await(a, MSG_OP_NODE_STATUS, before + 1)->op_node_status;
 }
 
-static void put(struct alone *a, uint32_t device)
+static void register_device(struct alone *a, uint32_t device)
 {
     static struct msg m;
     static uint64_t counter;
     uint32_t before = a->got[MSG_STATION_REGISTERED];
     m.kind = MSG_STATION_REGISTER;
     m.station_register = (struct msg_station_register){.device = {device}, .counter = ++counter};
-    tell(a, LINK_STATION, FLEET, &m);
+    deliver(a, LINK_STATION, FLEET, &m);
     await(a, MSG_STATION_REGISTERED, before + 1);
 }
 
@@ -248,7 +260,8 @@ static void test_node__both_services_come_up_and_serve(void **state)
     (void)state;
     struct alone *a = alone_start(true);
     a->process.link_up(a->node, clock_now(), LINK_STATION, (struct proc_id){FLEET});
-    put(a, 1);
+    register_device(a, 1);
+
     const struct msg_op_node_status *s = status(a);
     assert_int_equal(s->raft, RAFT_STATE_LEADER);
     assert_true(s->lease);
@@ -262,37 +275,42 @@ static void test_node__both_services_come_up_and_serve(void **state)
     assert_int_equal(a->traced[EVENT_SERVICE_START], 2);
     assert_true(a->listens[LINK_STATION]);
     assert_true(a->listens[LINK_JTAPI]);
+
     alone_end(a);
 }
 
 /* conforms: 1 */
-static void test_node__a_callmanager_crashes_alone_and_comes_back_anew(void **state)
+static void test_node__a_callmanager_crashes_alone_and_restarts_with_a_new_incarnation(void **state)
 {
     (void)state;
     struct alone *a = alone_start(true);
     a->process.link_up(a->node, clock_now(), LINK_STATION, (struct proc_id){FLEET});
-    put(a, 1);
+    register_device(a, 1);
+
     struct msg_op_command c = {.verb = OP_VERB_SERVICE_CRASH, .service = SERVICE_CALLMANAGER};
-    assert_int_equal(order(a, c)->reason, REASON_NONE);
+    assert_int_equal(run_command(a, c)->reason, REASON_NONE);
     assert_false(a->listens[LINK_STATION]);
     assert_false(a->listens[LINK_SDL]);
     assert_true(a->listens[LINK_JTAPI]);
     assert_int_equal(a->traced[EVENT_SERVICE_CRASH], 1);
     assert_false(a->node->ctimanager.callmanager_up);
-    assert_int_equal(order(a, c)->reason, REASON_BAD_STATE);
+    assert_int_equal(run_command(a, c)->reason, REASON_BAD_STATE);
+
     struct instant end = instant_add(clock_now(), duration_ms(5000));
     while (registry_service_up(&a->node->registry, (struct proc_id){1}, SERVICE_CALLMANAGER)) {
         assert_false(instant_reached(clock_now(), end));
         turn(a);
     }
     assert_int_equal(registry_owner(&a->node->registry, (struct device_id){1}).v, 0);
+
     c.verb = OP_VERB_SERVICE_START;
-    const struct msg_op_done *done = order(a, c);
+    const struct msg_op_done *done = run_command(a, c);
     assert_int_equal(done->reason, REASON_NONE);
     assert_int_equal(done->value, 1002);
     assert_true(callmanager_serving(&a->node->callmanager));
     assert_true(a->node->ctimanager.callmanager_up);
-    put(a, 1);
+    register_device(a, 1);
+
     alone_end(a);
 }
 
@@ -305,13 +323,15 @@ static void test_node__a_ctimanager_stops_and_the_callmanager_goes_on(void **sta
         turn(a);
     }
     assert_true(a->node->callmanager.local_subscribed);
+
     struct msg_op_command c = {.verb = OP_VERB_SERVICE_STOP, .service = SERVICE_CTIMANAGER};
-    assert_int_equal(order(a, c)->reason, REASON_NONE);
+    assert_int_equal(run_command(a, c)->reason, REASON_NONE);
     assert_false(a->listens[LINK_JTAPI]);
     assert_false(a->node->callmanager.local_subscribed);
     assert_true(callmanager_serving(&a->node->callmanager));
+
     c.verb = OP_VERB_SERVICE_START;
-    assert_int_equal(order(a, c)->reason, REASON_NONE);
+    assert_int_equal(run_command(a, c)->reason, REASON_NONE);
     for (int i = 0; i < 20; i++) {
         turn(a);
     }
@@ -323,33 +343,38 @@ static void test_node__configuration_and_forwards_are_written_when_committed(voi
 {
     (void)state;
     struct alone *a = alone_start(true);
+
     struct msg_op_command c = {.verb = OP_VERB_CONFIG_SET, .text = "recovery.8000=1001"};
-    assert_int_equal(order(a, c)->reason, REASON_NONE);
+    assert_int_equal(run_command(a, c)->reason, REASON_NONE);
     assert_string_equal(registry_config(&a->node->registry, "recovery.8000"), "1001");
+
     c = (struct msg_op_command){.verb = OP_VERB_FORWARD, .number = "1001", .to = "1002"};
-    assert_int_equal(order(a, c)->reason, REASON_NONE);
+    assert_int_equal(run_command(a, c)->reason, REASON_NONE);
     assert_string_equal(registry_forward(&a->node->registry, "1001"), "1002");
+
     c = (struct msg_op_command){.verb = OP_VERB_CONFIG_SET, .text = "nonsense=1"};
-    assert_int_equal(order(a, c)->reason, REASON_BAD_REQUEST);
+    assert_int_equal(run_command(a, c)->reason, REASON_BAD_REQUEST);
     c = (struct msg_op_command){.verb = OP_VERB_PHONE, .number = "1001"};
-    assert_int_equal(order(a, c)->reason, REASON_BAD_REQUEST);
+    assert_int_equal(run_command(a, c)->reason, REASON_BAD_REQUEST);
     alone_end(a);
 }
 
-static void test_node__a_write_is_answered_with_what_it_replaces(void **state)
+static void test_node__a_write_is_answered_with_the_previous_value(void **state)
 {
     (void)state;
     struct alone *a = alone_start(true);
+
     struct msg_op_command c = {.verb = OP_VERB_CONFIG_SET, .text = "recovery.8000=1001"};
-    assert_string_equal(order(a, c)->text, "");
+    assert_string_equal(run_command(a, c)->text, "");
     snprintf(c.text, sizeof c.text, "recovery.8000=1002");
-    assert_string_equal(order(a, c)->text, "1001");
+    assert_string_equal(run_command(a, c)->text, "1001");
     snprintf(c.text, sizeof c.text, "recovery.8000=");
-    assert_string_equal(order(a, c)->text, "1002");
+    assert_string_equal(run_command(a, c)->text, "1002");
+
     c = (struct msg_op_command){.verb = OP_VERB_FORWARD, .number = "1001", .to = "1002"};
-    assert_string_equal(order(a, c)->text, "");
+    assert_string_equal(run_command(a, c)->text, "");
     snprintf(c.to, sizeof c.to, "1003");
-    assert_string_equal(order(a, c)->text, "1002");
+    assert_string_equal(run_command(a, c)->text, "1002");
     alone_end(a);
 }
 
@@ -358,8 +383,9 @@ static void test_node__a_subscriber_does_not_write_configuration(void **state)
 {
     (void)state;
     struct alone *a = alone_start(false);
+
     struct msg_op_command c = {.verb = OP_VERB_CONFIG_SET, .text = "key=value"};
-    assert_int_equal(order(a, c)->reason, REASON_NOT_PUBLISHER);
+    assert_int_equal(run_command(a, c)->reason, REASON_NOT_PUBLISHER);
     assert_int_equal(a->traced[EVENT_WRITE_REFUSED], 1);
     alone_end(a);
 }
@@ -368,37 +394,42 @@ static void test_node__devices_are_listed_in_pages_linearizably(void **state)
 {
     (void)state;
     struct alone *a = alone_start(true);
+
     static struct msg m;
     m.kind = MSG_OP_LIST;
     m.op_list = (struct msg_op_list){.id = 9, .what = OP_LIST_DEVICES, .linearizable = true};
-    tell(a, LINK_OPERATOR, OPERATOR, &m);
+    deliver(a, LINK_OPERATOR, OPERATOR, &m);
     const struct msg_op_devices *page = &await(a, MSG_OP_DEVICES, 1)->op_devices;
     assert_int_equal(page->reason, REASON_NONE);
     assert_int_equal(page->rows_n, MAX_op_device);
     assert_false(page->last);
     assert_true(page->index > 0);
+
     m.op_list = (struct msg_op_list){.id = 10, .what = OP_LIST_DEVICES, .after = MAX_op_device};
-    tell(a, LINK_OPERATOR, OPERATOR, &m);
+    deliver(a, LINK_OPERATOR, OPERATOR, &m);
     page = &await(a, MSG_OP_DEVICES, 2)->op_devices;
     assert_int_equal(page->rows_n, 302 - MAX_op_device);
     assert_int_equal(page->rows[0].device.v, MAX_op_device + 1);
     assert_true(page->last);
+
     m.op_list = (struct msg_op_list){.id = 11, .what = OP_LIST_CALLS};
-    tell(a, LINK_OPERATOR, OPERATOR, &m);
+    deliver(a, LINK_OPERATOR, OPERATOR, &m);
     assert_true(await(a, MSG_OP_CALLS, 1)->op_calls.last);
     alone_end(a);
 }
 
-static void test_node__a_quiet_node_says_what_its_state_is(void **state)
+static void test_node__a_quiet_node_traces_its_state_hash_once(void **state)
 {
     (void)state;
     struct alone *a = alone_start(true);
+
     struct instant end = instant_add(clock_now(), duration_ms(3 * NODE_QUIET_MS));
     while (!instant_reached(clock_now(), end)) {
         turn(a);
     }
     uint32_t n = a->traced[EVENT_STATE_HASH];
     assert_true(n >= 1);
+
     end = instant_add(clock_now(), duration_ms(2 * NODE_QUIET_MS));
     while (!instant_reached(clock_now(), end)) {
         turn(a);
@@ -407,39 +438,43 @@ static void test_node__a_quiet_node_says_what_its_state_is(void **state)
     alone_end(a);
 }
 
-static void test_node__the_status_says_what_the_last_snapshot_covers(void **state)
+static void test_node__the_status_reports_the_index_of_the_last_snapshot(void **state)
 {
     (void)state;
     struct alone *a = alone_start(true);
     assert_int_equal(status(a)->snapshot, 0);
+
     raft_set_snapshot_threshold(&a->node->member.replica.raft, 1);
     a->process.link_up(a->node, clock_now(), LINK_STATION, (struct proc_id){FLEET});
     struct instant end = instant_add(clock_now(), duration_ms(5000));
     for (uint32_t device = 1; status(a)->snapshot == 0; device = device % 300 + 1) {
         assert_false(instant_reached(clock_now(), end));
-        put(a, device);
+        register_device(a, device);
     }
+
     const struct msg_op_node_status *s = status(a);
     assert_int_equal(s->snapshot, replica_snapshot(member_replica(&a->node->member)));
     assert_true(s->snapshot <= s->applied);
     alone_end(a);
 }
 
-static void test_node__its_log_is_read_as_it_stands(void **state)
+static void test_node__reading_the_raft_log_returns_its_newest_entry(void **state)
 {
     (void)state;
     struct alone *a = alone_start(true);
     static struct msg m;
     struct msg_op_command c = {.verb = OP_VERB_CONFIG_SET, .text = "recovery.8000=1001"};
-    assert_int_equal(order(a, c)->reason, REASON_NONE);
+    assert_int_equal(run_command(a, c)->reason, REASON_NONE);
+
     m.kind = MSG_OP_LOG_READ;
     m.op_log_read = (struct msg_op_log_read){.id = 9};
-    tell(a, LINK_OPERATOR, OPERATOR, &m);
+    deliver(a, LINK_OPERATOR, OPERATOR, &m);
     const struct msg_op_log *page = &await(a, MSG_OP_LOG, 1)->op_log;
     assert_int_equal(page->id, 9);
     assert_true(page->last);
     assert_int_equal(page->first, 1);
     assert_true(page->commit <= page->last_index);
+
     const struct msg_op_log_row *newest = &page->rows[page->rows_n - 1];
     assert_int_equal(newest->index, page->last_index);
     assert_int_equal(newest->command, COMMAND_CONFIG);
@@ -447,15 +482,17 @@ static void test_node__its_log_is_read_as_it_stands(void **state)
     alone_end(a);
 }
 
-static void test_node__nobody_is_there_to_hand_over_to(void **state)
+static void test_node__a_leadership_transfer_to_a_non_voter_is_refused(void **state)
 {
     (void)state;
     struct alone *a = alone_start(true);
+
     static struct msg m;
     m.kind = MSG_OP_TRANSFER;
     m.op_transfer = (struct msg_op_transfer){.id = 9, .to = {2}};
     uint32_t before = a->got[MSG_OP_DONE];
-    tell(a, LINK_OPERATOR, OPERATOR, &m);
+    deliver(a, LINK_OPERATOR, OPERATOR, &m);
+
     const struct msg_op_done *done = &await(a, MSG_OP_DONE, before + 1)->op_done;
     assert_int_equal(done->id, 9);
     assert_int_equal(done->reason, REASON_BAD_REQUEST);
@@ -463,11 +500,11 @@ static void test_node__nobody_is_there_to_hand_over_to(void **state)
     alone_end(a);
 }
 
-static void test_node__shutdown_is_asked_of_the_driver(void **state)
+static void test_node__shutdown_sets_the_ended_flag_for_the_driver(void **state)
 {
     (void)state;
     struct alone *a = alone_start(true);
-    assert_int_equal(order(a, (struct msg_op_command){.verb = OP_VERB_SHUTDOWN})->reason,
+    assert_int_equal(run_command(a, (struct msg_op_command){.verb = OP_VERB_SHUTDOWN})->reason,
                      REASON_NONE);
     assert_true(a->node->ended);
     alone_end(a);
@@ -475,17 +512,17 @@ static void test_node__shutdown_is_asked_of_the_driver(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_node__both_services_come_up_and_serve),
-    cmocka_unit_test(test_node__a_callmanager_crashes_alone_and_comes_back_anew),
+    cmocka_unit_test(test_node__a_callmanager_crashes_alone_and_restarts_with_a_new_incarnation),
     cmocka_unit_test(test_node__a_ctimanager_stops_and_the_callmanager_goes_on),
     cmocka_unit_test(test_node__configuration_and_forwards_are_written_when_committed),
-    cmocka_unit_test(test_node__a_write_is_answered_with_what_it_replaces),
+    cmocka_unit_test(test_node__a_write_is_answered_with_the_previous_value),
     cmocka_unit_test(test_node__a_subscriber_does_not_write_configuration),
     cmocka_unit_test(test_node__devices_are_listed_in_pages_linearizably),
-    cmocka_unit_test(test_node__a_quiet_node_says_what_its_state_is),
-    cmocka_unit_test(test_node__the_status_says_what_the_last_snapshot_covers),
-    cmocka_unit_test(test_node__its_log_is_read_as_it_stands),
-    cmocka_unit_test(test_node__nobody_is_there_to_hand_over_to),
-    cmocka_unit_test(test_node__shutdown_is_asked_of_the_driver),
+    cmocka_unit_test(test_node__a_quiet_node_traces_its_state_hash_once),
+    cmocka_unit_test(test_node__the_status_reports_the_index_of_the_last_snapshot),
+    cmocka_unit_test(test_node__reading_the_raft_log_returns_its_newest_entry),
+    cmocka_unit_test(test_node__a_leadership_transfer_to_a_non_voter_is_refused),
+    cmocka_unit_test(test_node__shutdown_sets_the_ended_flag_for_the_driver),
 };
 
 UNIT_MAIN(tests);

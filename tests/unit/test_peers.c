@@ -22,11 +22,12 @@ static bool may(const struct topology *t, enum link link, uint16_t dialler, uint
     return peers_may_dial(t, link, (struct proc_id){dialler}, (struct proc_id){listener});
 }
 
-static void test_peers__those_of_the_protocol_may(void **state)
+static void test_peers__the_links_of_the_protocol_are_allowed(void **state)
 {
     (void)state;
     static struct topology t;
     fill(&t);
+
     assert_true(may(&t, LINK_STATION, FLEET, SUB1));
     assert_true(may(&t, LINK_SDL, PUB, SUB2));
     assert_true(may(&t, LINK_SDL, SUB2, PUB));
@@ -38,12 +39,13 @@ static void test_peers__those_of_the_protocol_may(void **state)
     assert_true(may(&t, LINK_OPERATOR, RECORDER, FLEET));
 }
 
-static void test_peers__nobody_else_may(void **state)
+static void test_peers__no_other_link_is_allowed(void **state)
 {
     (void)state;
     static struct topology t;
     unsigned allowed = 0;
     fill(&t);
+
     for (enum link link = 0; link < LINK_COUNT; link++) {
         for (unsigned dialler = 0; dialler <= RECORDER + 1; dialler++) {
             for (unsigned listener = 0; listener <= RECORDER + 1; listener++) {
@@ -51,7 +53,9 @@ static void test_peers__nobody_else_may(void **state)
             }
         }
     }
-    /* STATION 3, SDL 6, JTAPI 2, MEMBER 6, DESKTOP 2, PRIVATE 2, CONTROLLER 2, OPERATOR 7 */
+
+    /* Allowed pairs by link: STATION 3, SDL 6, JTAPI 2, MEMBER 6, DESKTOP 2, PRIVATE 2, CONTROLLER
+     * 2, OPERATOR 7. */
     assert_int_equal(allowed, 30);
 }
 
@@ -64,12 +68,13 @@ static void test_peers__a_pg_side_has_one_cti_manager(void **state)
     assert_false(may(&t, LINK_JTAPI, FLEET, SUB1));
 }
 
-static void test_peers__a_service_that_does_not_run_has_no_callers(void **state)
+static void test_peers__a_node_without_a_callmanager_has_no_station_or_sdl_links(void **state)
 {
     (void)state;
     static struct topology t;
     fill(&t);
     t.procs[PUB - 1].callmanager = false;
+
     assert_false(may(&t, LINK_STATION, FLEET, PUB));
     assert_false(may(&t, LINK_SDL, SUB1, PUB));
     assert_false(may(&t, LINK_SDL, PUB, SUB1));
@@ -77,10 +82,10 @@ static void test_peers__a_service_that_does_not_run_has_no_callers(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_peers__those_of_the_protocol_may),
-    cmocka_unit_test(test_peers__nobody_else_may),
+    cmocka_unit_test(test_peers__the_links_of_the_protocol_are_allowed),
+    cmocka_unit_test(test_peers__no_other_link_is_allowed),
     cmocka_unit_test(test_peers__a_pg_side_has_one_cti_manager),
-    cmocka_unit_test(test_peers__a_service_that_does_not_run_has_no_callers),
+    cmocka_unit_test(test_peers__a_node_without_a_callmanager_has_no_station_or_sdl_links),
 };
 
 UNIT_MAIN(tests);

@@ -20,22 +20,26 @@ static void test_process_icm__op_status_is_answered(void **state)
 {
     (void)state;
     started();
+
     struct msg msg = {.kind = MSG_OP_STATUS};
     msg.op_status.id = 9;
     process.message(process.self, (struct instant){.us = 2}, LINK_OPERATOR, GUEST, &msg);
+
     assert_int_equal(last_sent(MSG_OP_ICM_STATUS)->msg.op_icm_status.id, 9);
     assert_int_equal(last_sent(MSG_OP_ICM_STATUS)->msg.op_icm_status.tcd_rows, 77);
 }
 
-static void test_process_icm__shutdown_ends_it_and_anything_else_is_refused(void **state)
+static void test_process_icm__shutdown_is_accepted_and_other_commands_are_refused(void **state)
 {
     (void)state;
     started();
+
     struct msg msg = {.kind = MSG_OP_COMMAND};
     msg.op_command.verb = OP_VERB_PHONE;
     process.message(process.self, (struct instant){.us = 2}, LINK_OPERATOR, GUEST, &msg);
     assert_int_equal(last_sent(MSG_OP_DONE)->msg.op_done.reason, REASON_BAD_REQUEST);
     assert_false(icm.ended);
+
     msg.op_command.verb = OP_VERB_SHUTDOWN;
     process.message(process.self, (struct instant){.us = 2}, LINK_OPERATOR, GUEST, &msg);
     assert_int_equal(last_sent(MSG_OP_DONE)->msg.op_done.reason, REASON_NONE);
@@ -44,7 +48,7 @@ static void test_process_icm__shutdown_ends_it_and_anything_else_is_refused(void
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_process_icm__op_status_is_answered),
-    cmocka_unit_test(test_process_icm__shutdown_ends_it_and_anything_else_is_refused),
+    cmocka_unit_test(test_process_icm__shutdown_is_accepted_and_other_commands_are_refused),
 };
 
 UNIT_MAIN(tests);

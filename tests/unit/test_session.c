@@ -13,8 +13,8 @@
 #define SEEDS        400
 #define STEPS        3000
 
-/* Two ends and what is on the way between them. The transport keeps order within a connection;
- * across connections it loses the newest, keeps old frames for later, and repeats. */
+/* The tests join two session ends by a wire. It keeps order within one connection. Across
+ * connections it may lose the newest frames, delay old ones, and repeat them. */
 struct wire_frame {
     struct session_frame frame;
     uint8_t bytes[FRAME_MAX];
@@ -29,13 +29,13 @@ struct end {
     struct session s;
     uint64_t ring[RING_BYTES / 8];
     struct wire out;
-    /* what the user of the session knows */
+    /* The session as its user sees it. */
     bool up;
-    uint32_t era, said;        /* this end's own sessions, and messages in the present one */
-    uint32_t heard_era, heard; /* the peer's, as they arrive */
+    uint32_t era, sent;              /* count of sessions; messages sent in the current one */
+    uint32_t received_era, received; /* the peer's era, and messages received in this session */
     unsigned downs, ups;
     enum reason reason;
-    struct instant heard_at; /* the peer, before it was down */
+    struct instant heard_at; /* from the last `down`: when the peer's last frame arrived */
 };
 
 struct pair {
@@ -57,6 +57,7 @@ static void pair_init(struct pair *p, uint64_t seed)
                                     .credit = 8,
                                     .frame_bytes_max = FRAME_MAX,
                                     .frame_items_max = 5};
+
     p->now.us = 1000000;
     p->rand.v = seed;
     session_init(&p->a.s, &config, (uint8_t *)p->a.ring, sizeof p->a.ring, seed * 2 + 1);
@@ -85,6 +86,7 @@ static void pump(struct pair *p, struct end *e)
         if (!p->connected || e->out.n == WIRE_MAX) {
             continue; /* lost */
         }
+
         struct wire_frame *w = malloc(sizeof *w);
         assert_non_null(w);
         w->frame = f;
@@ -97,23 +99,24 @@ static void pump(struct pair *p, struct end *e)
     }
 }
 
-static void hear(struct end *e, const struct session_frame *f)
+static void check_payload(struct end *e, const struct session_frame *f)
 {
     for (size_t at = 0; at < f->len;) {
         uint32_t m[3]; /* length, era, number */
         assert_true(at + sizeof m <= f->len);
         memcpy(m, f->payload + at, sizeof m);
-        if (e->heard == 0) {
-            e->heard_era = m[1];
+
+        if (e->received == 0) {
+            e->received_era = m[1];
         }
-        assert_int_equal(m[1], e->heard_era); /* one session of the peer, one session here */
-        assert_int_equal(m[2], e->heard + 1); /* in order, once */
-        e->heard++;
+        assert_int_equal(m[1], e->received_era); /* no message of another session */
+        assert_int_equal(m[2], e->received + 1); /* in order, once */
+        e->received++;
         at += m[0];
     }
 }
 
-static void learn(struct end *e, struct session_news news)
+static void handle_news(struct end *e, struct session_news news)
 {
     assert_false(news.mismatch);
     if (news.down) {
@@ -123,26 +126,28 @@ static void learn(struct end *e, struct session_news news)
         e->reason = news.reason;
         e->heard_at = news.heard;
     }
+
     if (news.up) {
         assert_false(e->up);
         e->up = true;
         e->ups++;
         e->era++;
-        e->said = 0;
-        e->heard = 0;
+        e->sent = 0;
+        e->received = 0;
     }
 }
 
-static void say(struct pair *p, struct end *e, size_t len)
+static void send_message(struct pair *p, struct end *e, size_t len)
 {
     uint8_t bytes[FRAME_MAX] = {0};
-    uint32_t m[3] = {(uint32_t)len, e->era, e->said + 1};
+    uint32_t m[3] = {(uint32_t)len, e->era, e->sent + 1};
     memcpy(bytes, m, sizeof m);
+
     struct session_news news = session_append(&e->s, p->now, bytes, len);
     if (e->up && !news.down) {
-        e->said++;
+        e->sent++;
     }
-    learn(e, news);
+    handle_news(e, news);
     pump(p, e);
 }
 
@@ -150,16 +155,18 @@ static void deliver_at(struct pair *p, struct end *from, struct end *to, size_t 
 {
     struct wire_frame *w = from->out.frames[i];
     struct session_news news = session_receive(&to->s, p->now, &w->frame);
-    learn(to, news);
+    handle_news(to, news);
     if (news.deliver) {
-        hear(to, &w->frame);
+        check_payload(to, &w->frame);
     }
+
     if (!keep) {
         free(w);
         from->out.n--;
         memmove(&from->out.frames[i], &from->out.frames[i + 1],
                 (from->out.n - i) * sizeof from->out.frames[0]);
     }
+
     pump(p, to);
 }
 
@@ -175,11 +182,11 @@ static void deliver_all(struct pair *p)
     }
 }
 
-static void pass(struct pair *p, int64_t ms)
+static void advance(struct pair *p, int64_t ms)
 {
     p->now = instant_add(p->now, duration_ms(ms));
-    learn(&p->a, session_tick(&p->a.s, p->now));
-    learn(&p->b, session_tick(&p->b.s, p->now));
+    handle_news(&p->a, session_tick(&p->a.s, p->now));
+    handle_news(&p->b, session_tick(&p->b.s, p->now));
     pump(p, &p->a);
     pump(p, &p->b);
 }
@@ -191,24 +198,24 @@ static void reconnect(struct pair *p)
     pump(p, &p->a);
 }
 
-static void lose(struct pair *p)
+static void disconnect(struct pair *p)
 {
     p->connected = false;
     session_transport_lost(&p->a.s, p->now);
     session_transport_lost(&p->b.s, p->now);
 }
 
-static void quiet(struct pair *p, int64_t ms)
+static void run_idle(struct pair *p, int64_t ms)
 {
     for (int64_t t = 0; t < ms; t += 10) {
-        pass(p, 10);
+        advance(p, 10);
         deliver_all(p);
     }
 }
 
 static struct pair pair;
 
-static void up(uint64_t seed)
+static void establish(uint64_t seed)
 {
     pair_init(&pair, seed);
     reconnect(&pair);
@@ -216,27 +223,31 @@ static void up(uint64_t seed)
     assert_true(pair.a.up && pair.b.up);
 }
 
-static void test_session__a_greeting_brings_both_ends_up(void **state)
+static void test_session__a_handshake_brings_both_ends_up(void **state)
 {
     (void)state;
-    up(1);
+    establish(1);
     assert_true(pair.a.s.peer_id == pair.b.s.id && pair.b.s.peer_id == pair.a.s.id);
-    say(&pair, &pair.a, 20);
-    say(&pair, &pair.b, 20);
+
+    send_message(&pair, &pair.a, 20);
+    send_message(&pair, &pair.b, 20);
     deliver_all(&pair);
-    assert_int_equal(pair.b.heard, 1);
-    assert_int_equal(pair.a.heard, 1);
+
+    assert_int_equal(pair.b.received, 1);
+    assert_int_equal(pair.a.received, 1);
     pair_deinit(&pair);
 }
 
 static void test_session__messages_of_one_turn_make_one_frame(void **state)
 {
     (void)state;
-    up(1);
+    establish(1);
+
     uint8_t m[12] = {12};
     for (unsigned i = 0; i < 5; i++) {
         assert_false(session_append(&pair.a.s, pair.now, m, sizeof m).down);
     }
+
     struct session_frame f;
     assert_true(session_next(&pair.a.s, pair.now, &f));
     assert_int_equal(f.len, 60);
@@ -247,20 +258,24 @@ static void test_session__messages_of_one_turn_make_one_frame(void **state)
 static void test_session__a_broken_connection_is_resumed_without_loss(void **state)
 {
     (void)state;
-    up(2);
+    establish(2);
+
     for (unsigned i = 0; i < 6; i++) {
-        say(&pair, &pair.a, 20);
-        say(&pair, &pair.b, 20);
+        send_message(&pair, &pair.a, 20);
+        send_message(&pair, &pair.b, 20);
     }
-    lose(&pair);
+
+    disconnect(&pair);
     wire_clear(&pair.a.out);
     wire_clear(&pair.b.out);
-    say(&pair, &pair.a, 20);
-    pass(&pair, 20);
+    send_message(&pair, &pair.a, 20);
+    advance(&pair, 20);
+
     reconnect(&pair);
     deliver_all(&pair);
-    assert_int_equal(pair.b.heard, 7);
-    assert_int_equal(pair.a.heard, 6);
+
+    assert_int_equal(pair.b.received, 7);
+    assert_int_equal(pair.a.received, 6);
     assert_int_equal(pair.a.downs + pair.b.downs, 0);
     assert_true(pair.a.s.resumed == 1);
     pair_deinit(&pair);
@@ -269,36 +284,40 @@ static void test_session__a_broken_connection_is_resumed_without_loss(void **sta
 static void test_session__a_loss_inside_a_connection_is_repaired(void **state)
 {
     (void)state;
-    up(3);
-    say(&pair, &pair.b, 20);
-    wire_clear(&pair.b.out); /* the transport dropped it and says nothing */
-    say(&pair, &pair.b, 20);
+    establish(3);
+
+    send_message(&pair, &pair.b, 20);
+    wire_clear(&pair.b.out); /* the transport drops the frame silently */
+    send_message(&pair, &pair.b, 20);
     deliver_all(&pair);
-    assert_int_equal(pair.a.heard, 2);
-    say(&pair, &pair.a, 20);
-    wire_clear(&pair.a.out); /* the last one: a heartbeat tells */
-    quiet(&pair, 2 * HEARTBEAT_MS);
-    assert_int_equal(pair.b.heard, 1);
+    assert_int_equal(pair.a.received, 2);
+
+    send_message(&pair, &pair.a, 20);
+    wire_clear(&pair.a.out); /* no later frame shows the gap, but a heartbeat does */
+    run_idle(&pair, 2 * HEARTBEAT_MS);
+    assert_int_equal(pair.b.received, 1);
     assert_int_equal(pair.a.downs + pair.b.downs, 0);
     pair_deinit(&pair);
 }
 
 /* conforms: 31, 51 */
-static void test_session__silence_takes_it_down_after_the_misses(void **state)
+static void test_session__the_session_goes_down_after_the_missed_heartbeats(void **state)
 {
     (void)state;
-    up(4);
-    quiet(&pair, 1000);
+    establish(4);
+    run_idle(&pair, 1000);
     assert_int_equal(pair.a.downs, 0);
+
     struct instant cut = pair.now;
     for (unsigned i = 0; i < 29; i++) {
-        pass(&pair, 10);
+        advance(&pair, 10);
         wire_clear(&pair.a.out);
         wire_clear(&pair.b.out);
     }
     assert_int_equal(pair.a.downs, 0);
-    for (unsigned i = 0; i < 12; i++) { /* the last sign of life was up to one heartbeat ago */
-        pass(&pair, 10);
+
+    for (unsigned i = 0; i < 12; i++) { /* the last frame came up to one heartbeat before the cut */
+        advance(&pair, 10);
         wire_clear(&pair.a.out);
         wire_clear(&pair.b.out);
     }
@@ -307,83 +326,94 @@ static void test_session__silence_takes_it_down_after_the_misses(void **state)
     assert_int_equal(pair.a.reason, REASON_TIMEOUT);
     assert_in_range(cut.us - pair.a.heard_at.us, 0, HEARTBEAT_MS * 1000);
     assert_in_range(cut.us - pair.b.heard_at.us, 0, HEARTBEAT_MS * 1000);
-    quiet(&pair, 2 * SESSION_HELLO_RETRY_MS);
+
+    run_idle(&pair, 2 * SESSION_HELLO_RETRY_MS);
     assert_true(pair.a.up && pair.b.up);
     pair_deinit(&pair);
 }
 
-static void test_session__a_greeting_that_nobody_answers_is_told(void **state)
+static void test_session__an_unanswered_hello_is_reported_once_per_silence_period(void **state)
 {
     (void)state;
-    up(5);
-    lose(&pair);
-    learn(&pair.a, session_transport_refused(&pair.a.s, pair.now));
+    establish(5);
+    disconnect(&pair);
+    handle_news(&pair.a, session_transport_refused(&pair.a.s, pair.now));
     session_transport_up(&pair.a.s, pair.now);
+
     unsigned silent = 0;
     for (unsigned ms = 10; ms <= 2 * HEARTBEAT_MS * MISSES; ms += 10) {
         struct session_frame f;
-        while (session_next(&pair.a.s, pair.now, &f)) { /* into the void */
+        while (session_next(&pair.a.s, pair.now, &f)) { /* discard the frames */
         }
         pair.now = instant_add(pair.now, duration_ms(10));
-        silent += session_tick(&pair.a.s, pair.now).silent ? 1 : 0;
+        silent += session_tick(&pair.a.s, pair.now).silent;
         assert_int_equal(silent, ms / ((uint64_t)HEARTBEAT_MS * MISSES));
     }
+
     session_transport_lost(&pair.a.s, pair.now);
     pair.now = instant_add(pair.now, duration_ms(10 * HEARTBEAT_MS * MISSES));
     assert_false(session_tick(&pair.a.s, pair.now).silent);
     pair_deinit(&pair);
 }
 
-static void test_session__what_this_process_slept_through_is_no_silence(void **state)
+static void test_session__a_stall_of_this_process_does_not_count_as_peer_silence(void **state)
 {
     (void)state;
-    up(5);
-    quiet(&pair, 500);
+    establish(5);
+    run_idle(&pair, 500);
+
     pair.now = instant_add(pair.now, duration_ms(5000)); /* both were stopped */
-    pass(&pair, 0);
+    advance(&pair, 0);
     deliver_all(&pair);
-    quiet(&pair, 500);
+    run_idle(&pair, 500);
+
     assert_int_equal(pair.a.downs + pair.b.downs, 0);
     pair_deinit(&pair);
 }
 
-static void test_session__a_refused_connection_is_down_at_once(void **state)
+static void test_session__a_refused_connection_ends_the_session_at_once(void **state)
 {
     (void)state;
-    up(6);
-    lose(&pair);
+    establish(6);
+
+    disconnect(&pair);
     assert_true(session_is_up(&pair.a.s));
-    learn(&pair.a, session_transport_refused(&pair.a.s, pair.now));
+
+    handle_news(&pair.a, session_transport_refused(&pair.a.s, pair.now));
     assert_int_equal(pair.a.downs, 1);
     assert_int_equal(pair.a.reason, REASON_NODE_LOST);
-    /* and for a connector that never was up, it is no news */
+
+    /* A second refusal reports nothing, because the session is already down. */
     assert_false(session_transport_refused(&pair.a.s, pair.now).down);
     pair_deinit(&pair);
 }
 
-static void test_session__a_listener_waits_for_its_grace(void **state)
+static void test_session__a_listener_keeps_a_lost_session_for_the_grace_period(void **state)
 {
     (void)state;
-    up(7);
-    lose(&pair);
+    establish(7);
+    disconnect(&pair);
     wire_clear(&pair.a.out);
-    pass(&pair, 100);
+
+    advance(&pair, 100);
     assert_int_equal(pair.b.downs, 0);
-    pass(&pair, 100);
+
+    advance(&pair, 100);
     assert_int_equal(pair.b.downs, 1);
     assert_int_equal(pair.b.reason, REASON_NODE_LOST);
     pair_deinit(&pair);
 }
 
-static void test_session__a_peer_that_started_anew_is_a_new_session(void **state)
+static void test_session__a_restarted_peer_gets_a_new_session(void **state)
 {
     (void)state;
     for (unsigned which = 0; which < 2; which++) {
-        up(8 + which);
-        say(&pair, &pair.a, 20);
-        say(&pair, &pair.b, 20);
+        establish(8 + which);
+        send_message(&pair, &pair.a, 20);
+        send_message(&pair, &pair.b, 20);
         deliver_all(&pair);
-        lose(&pair);
+
+        disconnect(&pair);
         struct end *dead = which == 0 ? &pair.a : &pair.b;
         struct end *alive = which == 0 ? &pair.b : &pair.a;
         struct session_config config = dead->s.config;
@@ -391,9 +421,11 @@ static void test_session__a_peer_that_started_anew_is_a_new_session(void **state
         session_init(&dead->s, &config, (uint8_t *)dead->ring, sizeof dead->ring, 999);
         dead->up = false;
         dead->downs = 0;
-        pass(&pair, 10);
+
+        advance(&pair, 10);
         reconnect(&pair);
         deliver_all(&pair);
+
         assert_true(dead->up && alive->up);
         assert_int_equal(alive->downs, 1);
         assert_int_equal(alive->reason, REASON_STALE_LINK);
@@ -402,7 +434,7 @@ static void test_session__a_peer_that_started_anew_is_a_new_session(void **state
     }
 }
 
-static void test_session__a_late_greeting_does_not_end_a_session(void **state)
+static void test_session__a_delayed_hello_does_not_end_a_session(void **state)
 {
     (void)state;
     pair_init(&pair, 10);
@@ -412,13 +444,16 @@ static void test_session__a_late_greeting_does_not_end_a_session(void **state)
     pair.a.out.n = 0;
     deliver_all(&pair);
     assert_true(pair.a.up && pair.b.up);
-    say(&pair, &pair.a, 20);
+
+    send_message(&pair, &pair.a, 20);
     deliver_all(&pair);
+
     pair.a.out.frames[pair.a.out.n++] = late;
     deliver_all(&pair);
-    say(&pair, &pair.a, 20);
+    send_message(&pair, &pair.a, 20);
     deliver_all(&pair);
-    assert_int_equal(pair.b.heard, 2);
+
+    assert_int_equal(pair.b.received, 2);
     assert_int_equal(pair.a.downs + pair.b.downs, 0);
     pair_deinit(&pair);
 }
@@ -426,56 +461,65 @@ static void test_session__a_late_greeting_does_not_end_a_session(void **state)
 static void test_session__a_full_ring_takes_both_ends_down(void **state)
 {
     (void)state;
-    up(11);
-    unsigned said = 0;
+    establish(11);
+
+    unsigned sent = 0;
     while (pair.a.downs == 0) {
-        say(&pair, &pair.a, 500);
-        said++;
-        assert_true(said < 100);
+        send_message(&pair, &pair.a, 500);
+        sent++;
+        assert_true(sent < 100);
     }
     assert_int_equal(pair.a.reason, REASON_OVERFLOW);
+
     deliver_all(&pair);
     assert_int_equal(pair.b.downs, 1);
     assert_true(pair.a.up && pair.b.up); /* a new session */
-    say(&pair, &pair.a, 500);
+
+    send_message(&pair, &pair.a, 500);
     deliver_all(&pair);
-    assert_int_equal(pair.b.heard, 1);
+    assert_int_equal(pair.b.received, 1);
     pair_deinit(&pair);
 }
 
-static void test_session__credit_bounds_what_is_on_the_way(void **state)
+static void test_session__credit_limits_the_frames_in_flight(void **state)
 {
     (void)state;
-    up(12);
+    establish(12);
+
     for (unsigned i = 0; i < 40; i++) {
-        say(&pair, &pair.a, 100);
+        send_message(&pair, &pair.a, 100);
     }
     assert_true(pair.a.out.n <= 8);
+
     deliver_all(&pair);
-    assert_int_equal(pair.b.heard, 40);
+    assert_int_equal(pair.b.received, 40);
     pair_deinit(&pair);
 }
 
-static void test_session__another_topology_is_a_stranger(void **state)
+static void test_session__a_peer_with_another_topology_is_rejected(void **state)
 {
     (void)state;
     pair_init(&pair, 13);
     pair.a.s.config.topology = 78;
+
     session_transport_up(&pair.a.s, pair.now);
     struct session_frame f;
     assert_true(session_next(&pair.a.s, pair.now, &f));
+
     assert_true(session_receive(&pair.b.s, pair.now, &f).mismatch);
     assert_false(session_next(&pair.b.s, pair.now, &f));
     pair_deinit(&pair);
 }
 
-static void test_session__closing_says_goodbye(void **state)
+static void test_session__closing_ends_the_session_at_the_peer(void **state)
 {
     (void)state;
-    up(14);
+    establish(14);
+
     session_close(&pair.a.s, pair.now);
     pump(&pair, &pair.a);
     deliver_all(&pair);
+
     assert_int_equal(pair.b.downs, 1);
     assert_false(session_is_up(&pair.b.s));
     pair_deinit(&pair);
@@ -484,7 +528,8 @@ static void test_session__closing_says_goodbye(void **state)
 static void test_session__garbage_frames_are_harmless(void **state)
 {
     (void)state;
-    up(15);
+    establish(15);
+
     struct rand_state r = {4711};
     for (unsigned i = 0; i < 100000; i++) {
         struct end *e = rand_below(&r, 2) == 0 ? &pair.a : &pair.b;
@@ -497,20 +542,23 @@ static void test_session__garbage_frames_are_harmless(void **state)
                                   .ack = rand_below(&r, 3),
                                   .credit = (uint32_t)rand_below(&r, 3),
                                   .topology = 77};
-        learn(e, session_receive(&e->s, pair.now, &f));
+
+        handle_news(e, session_receive(&e->s, pair.now, &f));
         while (session_next(&e->s, pair.now, &f)) {
         }
+
         if (rand_below(&r, 50) == 0) {
             wire_clear(&pair.a.out);
             wire_clear(&pair.b.out);
             pair.now = instant_add(pair.now, duration_ms(10));
-            learn(e, session_tick(&e->s, pair.now));
+            handle_news(e, session_tick(&e->s, pair.now));
         }
     }
     pair_deinit(&pair);
 }
 
-/* The connection breaks: of what is on the way, some is lost from a point on, some comes late. */
+/* Break the connection. The frames in flight are lost from a random point on; the earlier ones
+ * still arrive. */
 static void break_connection(struct pair *p)
 {
     struct wire *wires[] = {&p->a.out, &p->b.out};
@@ -520,29 +568,20 @@ static void break_connection(struct pair *p)
             free(wires[i]->frames[--wires[i]->n]);
         }
     }
+
     p->connected = false;
     if (rand_below(&p->rand, 4) != 0) {
         session_transport_lost(&p->a.s, p->now);
     }
     if (rand_below(&p->rand, 2) == 0) {
-        session_transport_lost(&p->b.s, p->now); /* a listener may learn of it by silence only */
+        session_transport_lost(&p->b.s, p->now); /* else the listener has to time out */
     }
 }
 
-static void random_step(struct pair *p)
+/* The rare cases of random_step, for `dice` from 940 to 999. */
+static void random_fault(struct pair *p, struct end *e, struct end *other, uint64_t dice)
 {
-    struct end *e = rand_below(&p->rand, 2) == 0 ? &p->a : &p->b;
-    struct end *other = e == &p->a ? &p->b : &p->a;
-    uint64_t dice = rand_below(&p->rand, 1000);
-    if (dice < 300) {
-        say(p, e, 12 + (size_t)rand_below(&p->rand, dice < 5 ? FRAME_MAX - 12 : 60));
-    } else if (dice < 800) {
-        if (e->out.n > 0) {
-            deliver_at(p, e, other, 0, false);
-        }
-    } else if (dice < 940) {
-        pass(p, rand_between(&p->rand, 0, 20));
-    } else if (dice < 960) {
+    if (dice < 960) {
         if (p->connected) {
             break_connection(p);
         }
@@ -551,69 +590,93 @@ static void random_step(struct pair *p)
             reconnect(p);
         }
     } else if (dice < 995) {
-        /* out of order, and again: an old connection's frame */
+        /* Deliver a frame out of order, and keep it to be repeated, as from an old connection. */
         if (e->out.n > 0) {
             deliver_at(p, e, other, (size_t)rand_below(&p->rand, e->out.n), true);
         }
     } else if (dice < 998 && e->out.n > 0) {
-        free(e->out.frames[--e->out.n]); /* the newest is dropped in silence */
+        free(e->out.frames[--e->out.n]); /* silently drop the newest frame */
     } else if (dice == 998) {
-        learn(&p->a, session_transport_refused(&p->a.s, p->now));
+        handle_news(&p->a, session_transport_refused(&p->a.s, p->now));
         p->connected = false;
     }
 }
 
-static void test_session__exactly_once_in_order_or_down(void **state)
+static void random_step(struct pair *p)
+{
+    struct end *e = rand_below(&p->rand, 2) == 0 ? &p->a : &p->b;
+    struct end *other = e == &p->a ? &p->b : &p->a;
+    uint64_t dice = rand_below(&p->rand, 1000);
+
+    if (dice < 300) {
+        send_message(p, e, 12 + (size_t)rand_below(&p->rand, dice < 5 ? FRAME_MAX - 12 : 60));
+    } else if (dice < 800) {
+        if (e->out.n > 0) {
+            deliver_at(p, e, other, 0, false);
+        }
+    } else if (dice < 940) {
+        advance(p, rand_between(&p->rand, 0, 20));
+    } else {
+        random_fault(p, e, other, dice);
+    }
+}
+
+static void test_session__messages_arrive_once_and_in_order_or_the_session_ends(void **state)
 {
     (void)state;
     unsigned resumed = 0;
     unsigned downs = 0;
-    unsigned heard = 0;
+    unsigned frames = 0;
+
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         pair_init(&pair, seed);
         for (unsigned step = 0; step < STEPS; step++) {
             random_step(&pair);
         }
+
         if (!pair.connected) {
             reconnect(&pair);
         }
-        quiet(&pair, 3000);
+        run_idle(&pair, 3000);
+
         if (!pair.a.up || !pair.b.up) {
             fail_msg("seed %u: no session after the last fault", (unsigned)seed);
         }
-        /* All that was said in the present session has arrived. */
-        if (pair.a.heard != pair.b.said || pair.b.heard != pair.a.said) {
-            fail_msg("seed %u: said %u heard %u; said %u heard %u", (unsigned)seed, pair.a.said,
-                     pair.b.heard, pair.b.said, pair.a.heard);
+        /* All messages sent in the current session have arrived. */
+        if (pair.a.received != pair.b.sent || pair.b.received != pair.a.sent) {
+            fail_msg("seed %u: sent %u received %u; sent %u received %u", (unsigned)seed,
+                     pair.a.sent, pair.b.received, pair.b.sent, pair.a.received);
         }
+
         resumed += (unsigned)pair.a.s.resumed;
         downs += pair.a.downs;
-        heard += (unsigned)(pair.a.s.frames_received + pair.b.s.frames_received);
+        frames += (unsigned)(pair.a.s.frames_received + pair.b.s.frames_received);
         pair_deinit(&pair);
     }
-    print_message("%u frames, %u resumed, %u down\n", heard, resumed, downs);
+
+    print_message("%u frames, %u resumed, %u down\n", frames, resumed, downs);
     assert_true(resumed > SEEDS);
     assert_true(downs > SEEDS);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_session__a_greeting_brings_both_ends_up),
+    cmocka_unit_test(test_session__a_handshake_brings_both_ends_up),
     cmocka_unit_test(test_session__messages_of_one_turn_make_one_frame),
     cmocka_unit_test(test_session__a_broken_connection_is_resumed_without_loss),
     cmocka_unit_test(test_session__a_loss_inside_a_connection_is_repaired),
-    cmocka_unit_test(test_session__silence_takes_it_down_after_the_misses),
-    cmocka_unit_test(test_session__a_greeting_that_nobody_answers_is_told),
-    cmocka_unit_test(test_session__what_this_process_slept_through_is_no_silence),
-    cmocka_unit_test(test_session__a_refused_connection_is_down_at_once),
-    cmocka_unit_test(test_session__a_listener_waits_for_its_grace),
-    cmocka_unit_test(test_session__a_peer_that_started_anew_is_a_new_session),
-    cmocka_unit_test(test_session__a_late_greeting_does_not_end_a_session),
+    cmocka_unit_test(test_session__the_session_goes_down_after_the_missed_heartbeats),
+    cmocka_unit_test(test_session__an_unanswered_hello_is_reported_once_per_silence_period),
+    cmocka_unit_test(test_session__a_stall_of_this_process_does_not_count_as_peer_silence),
+    cmocka_unit_test(test_session__a_refused_connection_ends_the_session_at_once),
+    cmocka_unit_test(test_session__a_listener_keeps_a_lost_session_for_the_grace_period),
+    cmocka_unit_test(test_session__a_restarted_peer_gets_a_new_session),
+    cmocka_unit_test(test_session__a_delayed_hello_does_not_end_a_session),
     cmocka_unit_test(test_session__a_full_ring_takes_both_ends_down),
-    cmocka_unit_test(test_session__credit_bounds_what_is_on_the_way),
-    cmocka_unit_test(test_session__another_topology_is_a_stranger),
-    cmocka_unit_test(test_session__closing_says_goodbye),
+    cmocka_unit_test(test_session__credit_limits_the_frames_in_flight),
+    cmocka_unit_test(test_session__a_peer_with_another_topology_is_rejected),
+    cmocka_unit_test(test_session__closing_ends_the_session_at_the_peer),
     cmocka_unit_test(test_session__garbage_frames_are_harmless),
-    cmocka_unit_test(test_session__exactly_once_in_order_or_down),
+    cmocka_unit_test(test_session__messages_arrive_once_and_in_order_or_the_session_ends),
 };
 
 UNIT_MAIN(tests);

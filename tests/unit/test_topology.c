@@ -14,28 +14,33 @@ static void add_proc(const char *name, enum proc_kind kind, bool publisher)
     p->publisher = publisher;
 }
 
-/* Phones 1001 to 1010 are devices 1 to 10, 5001 to 5005 are 11 to 15; gateways 16, 17; route points
- * 18, 19. Agents 7001 to 7004 sit at 1003 to 1006, agents 8001, 8002 at 5005 and nowhere. */
+/* Phones 1001 to 1010 are devices 1 to 10, and 5001 to 5005 are 11 to 15. Gateways are 16 and 17,
+ * route points 18 and 19. Agents 7001 to 7004 have the phones 1003 to 1006; agent 8001 has 5005,
+ * and the phone of 8002 does not exist. */
 static void make(void)
 {
     memset(&t, 0, sizeof t);
     add_proc("sub1", PROC_NODE, false);
     add_proc("pub", PROC_NODE, true);
     add_proc("fleet", PROC_FLEET, false);
+
     t.groups_n = 2;
     t.groups[0] = (struct topology_group){.members_n = 2, .members = {{1}, {2}}};
     t.groups[1] = (struct topology_group){.members_n = 1, .members = {{2}}};
     t.phones_n = 2;
     t.phones[0] = (struct topology_phones){.first = 1001, .count = 10, .fleet = {3}};
     t.phones[1] = (struct topology_phones){.first = 5001, .count = 5, .group = 1, .fleet = {3}};
+
     t.gateways_n = 2;
     snprintf(t.gateways[0].name, NAME_LEN, "gw1");
-    snprintf(t.gateways[1].name, NAME_LEN, "SEPia"); /* not a phone, whatever it looks like */
+    snprintf(t.gateways[1].name, NAME_LEN, "SEPia"); /* begins like a phone's name, but is none */
     t.gateways[1].group = 1;
+
     t.skills_n = 3;
     t.dialled_n = 2;
     snprintf(t.dialled[0].number, NUMBER_LEN, "80001");
     snprintf(t.dialled[1].number, NUMBER_LEN, "*900");
+
     t.agents_n = 2;
     t.agents[0] = (struct topology_agents){
         .first = 7001, .count = 4, .phone = 1003, .skill = 1, .spread = true, .pair = 5000};
@@ -51,12 +56,16 @@ static void test_topology__devices_are_phones_gateways_and_route_points(void **s
                                              DEVICE_KIND_ROUTE_POINT};
     static const uint32_t last[] = {15, 17, 19};
     struct device_info info;
+
     assert_int_equal(topology_devices(&t), 19);
     for (uint32_t v = 1, k = 0; v <= 19; v++) {
-        k += v > last[k];
+        if (v > last[k]) {
+            k++;
+        }
         assert_true(topology_device(&t, (struct device_id){v}, &info));
         assert_int_equal(info.kind, kinds[k]);
     }
+
     assert_false(topology_device(&t, (struct device_id){0}, &info));
     assert_false(topology_device(&t, (struct device_id){20}, &info));
     assert_false(topology_device(&t, (struct device_id){UINT32_MAX}, &info));
@@ -74,30 +83,34 @@ static void test_topology__every_device_is_found_by_its_name_and_number(void **s
             assert_int_equal(topology_number(&t, info.number).v, v);
         }
     }
+
     assert_int_equal(topology_gateway(&t, 1).v, 17);
     assert_int_equal(topology_route_point(&t, 1).v, 19);
 }
 
-static void test_topology__what_a_device_is_stands_where_its_range_says(void **state)
+static void test_topology__a_device_has_the_name_number_and_group_of_its_range(void **state)
 {
     (void)state;
     make();
     struct device_info info;
+
     assert_true(topology_device(&t, (struct device_id){12}, &info));
     assert_string_equal(info.name, "SEP000000000012");
     assert_string_equal(info.number, "5002");
     assert_int_equal(info.group, 1);
     assert_int_equal(info.fleet.v, 3);
+
     assert_true(topology_device(&t, (struct device_id){17}, &info));
     assert_int_equal(info.index, 1);
     assert_int_equal(info.group, 1);
     assert_string_equal(info.number, "");
+
     assert_true(topology_device(&t, (struct device_id){18}, &info));
     assert_string_equal(info.name, "RP80001");
     assert_int_equal(info.fleet.v, 0);
 }
 
-static void test_topology__what_nobody_has_is_not_found(void **state)
+static void test_topology__unknown_names_and_numbers_are_not_found(void **state)
 {
     (void)state;
     make();
@@ -129,6 +142,7 @@ static void test_topology__what_nobody_has_is_not_found(void **state)
                                           "80002",
                                           "99999999999999999999999",
                                           "18446744073709551616"};
+
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         assert_int_equal(topology_device_named(&t, names[i]).v, 0);
     }
@@ -137,11 +151,12 @@ static void test_topology__what_nobody_has_is_not_found(void **state)
     }
 }
 
-static void test_topology__agents_are_found_by_place_id_and_phone(void **state)
+static void test_topology__agents_are_found_by_index_id_and_phone(void **state)
 {
     (void)state;
     make();
     struct agent_info info, same;
+
     assert_int_equal(topology_agents_total(&t), 6);
     for (uint32_t nth = 0; nth < 6; nth++) {
         assert_true(topology_agent(&t, nth, &info));
@@ -152,6 +167,7 @@ static void test_topology__agents_are_found_by_place_id_and_phone(void **state)
             assert_int_equal(same.id.v, info.id.v);
         }
     }
+
     assert_false(topology_agent(&t, 6, &info));
     assert_false(topology_agent_by_id(&t, (struct agent_id){7000}, &info));
     assert_false(topology_agent_by_id(&t, (struct agent_id){7005}, &info));
@@ -160,7 +176,7 @@ static void test_topology__agents_are_found_by_place_id_and_phone(void **state)
     assert_false(topology_agent_by_device(&t, (struct device_id){0}, &info));
 }
 
-static void test_topology__agents_take_the_skills_in_turn_or_have_one(void **state)
+static void test_topology__agents_get_skills_in_rotation_or_all_the_same_one(void **state)
 {
     (void)state;
     make();
@@ -182,15 +198,18 @@ static void test_topology__processes_have_numbers_names_and_ranks(void **state)
         assert_int_equal(topology_proc_named(&t, topology_name(&t, id)).v, v);
         assert_ptr_equal(topology_proc_of(&t, id), &t.procs[v - 1]);
     }
+
     assert_int_equal(topology_proc_named(&t, "sub").v, 0);
     assert_null(topology_proc_of(&t, (struct proc_id){0}));
     assert_null(topology_proc_of(&t, (struct proc_id){4}));
     assert_string_equal(topology_name(&t, (struct proc_id){0}), "none");
     assert_string_equal(topology_name(&t, (struct proc_id){PROCS_MAX + 7}), "guest");
+
     assert_int_equal(topology_publisher(&t).v, 2);
     assert_int_equal(topology_rank(&t, 0, (struct proc_id){1}), 0);
     assert_int_equal(topology_rank(&t, 0, (struct proc_id){2}), 1);
     assert_int_equal(topology_rank(&t, 1, (struct proc_id){1}), GROUP_MEMBERS_MAX);
+
     t.procs[1].publisher = false;
     assert_int_equal(topology_publisher(&t).v, 0);
 }
@@ -200,6 +219,7 @@ static void test_topology__profiles_are_known_by_name_and_complete(void **state)
     (void)state;
     static const char *const names[] = {"lab", "srnd", "slow"};
     struct topology_timers timers;
+
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         memset(&timers, 0, sizeof timers);
         assert_int_equal(topology_profile(names[i], &timers), ERR_OK);
@@ -210,21 +230,23 @@ static void test_topology__profiles_are_known_by_name_and_complete(void **state)
         assert_true(timers.raft_election.us > timers.raft_heartbeat.us);
         assert_true(timers.point_monitors_per_s > 0 && timers.phone_monitors_per_s > 0 &&
                     timers.registrations_per_s > 0);
-        /* A route is given up before its caller, and an offer before the route. */
+        /* An offer to another node must time out before its route request does. */
         assert_true(timers.mesh_heartbeat.us * (timers.mesh_misses + 1) < timers.route_timeout.us);
     }
+
     struct topology_timers before = timers;
     assert_int_equal(topology_profile("fast", &timers), ERR_UNKNOWN);
     assert_int_equal(topology_profile("", &timers), ERR_UNKNOWN);
     assert_memory_equal(&before, &timers, sizeof timers);
 }
 
-static void test_topology__an_empty_one_has_nothing(void **state)
+static void test_topology__an_empty_topology_has_no_devices_agents_or_processes(void **state)
 {
     (void)state;
     memset(&t, 0, sizeof t);
     struct device_info device;
     struct agent_info agent;
+
     assert_int_equal(topology_devices(&t), 0);
     assert_int_equal(topology_agents_total(&t), 0);
     assert_false(topology_device(&t, (struct device_id){1}, &device));
@@ -237,13 +259,13 @@ static void test_topology__an_empty_one_has_nothing(void **state)
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_topology__devices_are_phones_gateways_and_route_points),
     cmocka_unit_test(test_topology__every_device_is_found_by_its_name_and_number),
-    cmocka_unit_test(test_topology__what_a_device_is_stands_where_its_range_says),
-    cmocka_unit_test(test_topology__what_nobody_has_is_not_found),
-    cmocka_unit_test(test_topology__agents_are_found_by_place_id_and_phone),
-    cmocka_unit_test(test_topology__agents_take_the_skills_in_turn_or_have_one),
+    cmocka_unit_test(test_topology__a_device_has_the_name_number_and_group_of_its_range),
+    cmocka_unit_test(test_topology__unknown_names_and_numbers_are_not_found),
+    cmocka_unit_test(test_topology__agents_are_found_by_index_id_and_phone),
+    cmocka_unit_test(test_topology__agents_get_skills_in_rotation_or_all_the_same_one),
     cmocka_unit_test(test_topology__processes_have_numbers_names_and_ranks),
     cmocka_unit_test(test_topology__profiles_are_known_by_name_and_complete),
-    cmocka_unit_test(test_topology__an_empty_one_has_nothing),
+    cmocka_unit_test(test_topology__an_empty_topology_has_no_devices_agents_or_processes),
 };
 
 UNIT_MAIN(tests);

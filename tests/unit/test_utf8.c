@@ -19,7 +19,7 @@ static bool is_text(const char *text)
     return true;
 }
 
-static void test_utf8__text_that_is_whole_stays_as_it_is(void **state)
+static void test_utf8__valid_text_is_unchanged(void **state)
 {
     (void)state;
     static const char whole[] = "Gr\xc3\xb6\xc3\x9f"
@@ -28,7 +28,7 @@ static void test_utf8__text_that_is_whole_stays_as_it_is(void **state)
     assert_string_equal(utf8_fit(whole, fit, sizeof fit), whole);
 }
 
-static void test_utf8__a_stray_byte_becomes_a_character(void **state)
+static void test_utf8__an_invalid_byte_becomes_a_private_use_character(void **state)
 {
     (void)state;
     char fit[LONG];
@@ -36,27 +36,30 @@ static void test_utf8__a_stray_byte_becomes_a_character(void **state)
     assert_string_equal(utf8_fit("cut \xc3", fit, sizeof fit), "cut \xee\xbf\x83");
 }
 
-/* Bytes at random, many of them of such that make characters or stand-ins. */
-static void test_utf8__any_bytes_become_text_and_come_back(void **state)
+/* Random bytes, biased towards those that form valid characters or stand-ins. */
+static void test_utf8__any_bytes_round_trip_through_valid_text(void **state)
 {
     (void)state;
     static const unsigned char likely[] = {0xee, 0xbe, 0xbf, 0x80, 0xa9,
                                            0xc3, 0xb6, 0xe2, 0xf0, 'a'};
     struct rand_state r = {.v = 18};
+
     for (int round = 0; round < ROUNDS; round++) {
-        char bytes[LONG + 1] = "", fit[LONG * UTF8_FIT_FACTOR + 1], back[sizeof fit];
+        char bytes[LONG + 1] = "";
         size_t n = rand_below(&r, LONG + 1);
         for (size_t i = 0; i < n; i++) {
             bytes[i] = (char)(rand_below(&r, 2) == 0 ? likely[rand_below(&r, sizeof likely)]
                                                      : 1 + rand_below(&r, 255));
         }
+
+        char fit[LONG * UTF8_FIT_FACTOR + 1], back[sizeof fit];
         utf8_fit(bytes, fit, sizeof fit);
         assert_true(is_text(fit));
         assert_string_equal(utf8_bytes(fit, back, sizeof back), bytes);
     }
 }
 
-static void test_utf8__what_does_not_fit_is_cut_between_characters(void **state)
+static void test_utf8__truncation_never_splits_a_character(void **state)
 {
     (void)state;
     for (size_t size = 1; size < 12; size++) {
@@ -68,10 +71,10 @@ static void test_utf8__what_does_not_fit_is_cut_between_characters(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_utf8__text_that_is_whole_stays_as_it_is),
-    cmocka_unit_test(test_utf8__a_stray_byte_becomes_a_character),
-    cmocka_unit_test(test_utf8__any_bytes_become_text_and_come_back),
-    cmocka_unit_test(test_utf8__what_does_not_fit_is_cut_between_characters),
+    cmocka_unit_test(test_utf8__valid_text_is_unchanged),
+    cmocka_unit_test(test_utf8__an_invalid_byte_becomes_a_private_use_character),
+    cmocka_unit_test(test_utf8__any_bytes_round_trip_through_valid_text),
+    cmocka_unit_test(test_utf8__truncation_never_splits_a_character),
 };
 
 UNIT_MAIN(tests);

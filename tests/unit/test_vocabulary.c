@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-/* One list of words, without its type. */
+/* One vocabulary list, with its enum type erased so that the tests can loop over all lists. */
 struct list {
     const char *name;
     unsigned count;
@@ -29,7 +29,7 @@ static const struct list lists[] = {VOCABULARY_MAP(LIST)};
 
 #define LISTS_N (sizeof lists / sizeof lists[0])
 
-static void test_vocabulary__the_words_of_a_list_differ_and_can_be_typed(void **state)
+static void test_vocabulary__the_words_of_a_list_are_unique_and_lower_snake_case(void **state)
 {
     (void)state;
     for (size_t i = 0; i < LISTS_N; i++) {
@@ -60,7 +60,7 @@ static void test_vocabulary__every_word_has_a_meaning(void **state)
     }
 }
 
-static void test_vocabulary__what_is_no_value_has_words_too(void **state)
+static void test_vocabulary__a_value_out_of_range_has_a_placeholder_text(void **state)
 {
     (void)state;
     for (size_t i = 0; i < LISTS_N; i++) {
@@ -71,10 +71,10 @@ static void test_vocabulary__what_is_no_value_has_words_too(void **state)
     }
 }
 
-static void test_vocabulary__nothing_comes_first(void **state)
+static void test_vocabulary__zero_means_none(void **state)
 {
     (void)state;
-    /* A struct of zeros says nothing, on the wire and in a record. */
+    /* So a zeroed message or record carries no reason, key or event. */
     assert_string_equal(reason_text(REASON_NONE), "none");
     assert_string_equal(key_text(KEY_NONE), "none");
     assert_string_equal(leg_text(LEG_IDLE), "idle");
@@ -89,7 +89,7 @@ static void test_vocabulary__nothing_comes_first(void **state)
 static void test_vocabulary__states_of_agents_are_numbered_as_in_the_records(void **state)
 {
     (void)state;
-    /* Agent_State_Trace.AgentState */
+    /* The values of Cisco's column Agent_State_Trace.AgentState. */
     assert_int_equal(AGENT_STATE_LOGGED_OFF, 0);
     assert_int_equal(AGENT_STATE_NOT_READY, 2);
     assert_int_equal(AGENT_STATE_READY, 3);
@@ -102,10 +102,10 @@ static void test_vocabulary__states_of_agents_are_numbered_as_in_the_records(voi
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_vocabulary__the_words_of_a_list_differ_and_can_be_typed),
+    cmocka_unit_test(test_vocabulary__the_words_of_a_list_are_unique_and_lower_snake_case),
     cmocka_unit_test(test_vocabulary__every_word_has_a_meaning),
-    cmocka_unit_test(test_vocabulary__what_is_no_value_has_words_too),
-    cmocka_unit_test(test_vocabulary__nothing_comes_first),
+    cmocka_unit_test(test_vocabulary__a_value_out_of_range_has_a_placeholder_text),
+    cmocka_unit_test(test_vocabulary__zero_means_none),
     cmocka_unit_test(test_vocabulary__states_of_agents_are_numbered_as_in_the_records),
 };
 
