@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* A batch while it is applied. */
+/* The context of the batch that is being applied. */
 struct step {
     struct registry *r;
     uint64_t index;
@@ -17,19 +17,19 @@ static const struct registry_node *node_at(const struct registry *r, struct proc
     return proc != NULL && proc->kind == PROC_NODE ? &r->nodes[node.v - 1] : NULL;
 }
 
-static struct msg_command_result answer(enum reason reason, uint32_t epoch)
+static struct msg_command_result result_of(enum reason reason, uint32_t epoch)
 {
     return (struct msg_command_result){.reason = (uint32_t)reason, .epoch = epoch};
 }
 
-static void tell(const struct registry *r, const struct registry_change *change)
+static void notify(const struct registry *r, const struct registry_change *change)
 {
     if (r->watch.changed != NULL) {
         r->watch.changed(r->watch.context, change);
     }
 }
 
-/* -- Every change of a row goes through one of these, so that the hash never lags. -- */
+/* -- Row setters. Every change goes through one of them, which keeps the hash up to date. -- */
 
 static void device_set(const struct step *s, struct device_id id, struct registry_device new)
 {
@@ -39,18 +39,20 @@ static void device_set(const struct step *s, struct device_id id, struct registr
         ASSERT(new.epoch > d->epoch);
     }
     ASSERT(proc_id_some(new.owner) == (new.state == DEVICE_STATE_REGISTERED));
+
     struct proc_id was = d->owner;
     new.since = s->index;
     s->r->hash ^= registry_row_device(id, d) ^ registry_row_device(id, &new);
     *d = new;
-    tell(s->r, &(struct registry_change){.kind = REGISTRY_CHANGE_DEVICE,
-                                         .index = s->index,
-                                         .device = id,
-                                         .node = new.owner,
-                                         .was = was,
-                                         .incarnation = new.incarnation,
-                                         .epoch = new.epoch,
-                                         .state = new.state});
+
+    notify(s->r, &(struct registry_change){.kind = REGISTRY_CHANGE_DEVICE,
+                                           .index = s->index,
+                                           .device = id,
+                                           .node = new.owner,
+                                           .was = was,
+                                           .incarnation = new.incarnation,
+                                           .epoch = new.epoch,
+                                           .state = new.state});
 }
 
 static void node_set(const struct step *s, struct proc_id id, struct registry_node new)
@@ -59,22 +61,24 @@ static void node_set(const struct step *s, struct proc_id id, struct registry_no
     struct registry_node old = *n;
     s->r->hash ^= registry_row_node(id, &old) ^ registry_row_node(id, &new);
     *n = new;
+
     if (old.up != new.up || !incarnation_eq(old.incarnation, new.incarnation)) {
-        tell(s->r, &(struct registry_change){.kind = REGISTRY_CHANGE_NODE,
-                                             .index = s->index,
-                                             .node = id,
-                                             .incarnation = new.incarnation,
-                                             .up = new.up});
+        notify(s->r, &(struct registry_change){.kind = REGISTRY_CHANGE_NODE,
+                                               .index = s->index,
+                                               .node = id,
+                                               .incarnation = new.incarnation,
+                                               .up = new.up});
     }
+
     for (enum service v = SERVICE_NONE; v < SERVICE_COUNT; v++) {
         if (old.service_up[v] != new.service_up[v] ||
             !incarnation_eq(old.service[v], new.service[v])) {
-            tell(s->r, &(struct registry_change){.kind = REGISTRY_CHANGE_SERVICE,
-                                                 .index = s->index,
-                                                 .node = id,
-                                                 .service = v,
-                                                 .incarnation = new.service[v],
-                                                 .up = new.service_up[v]});
+            notify(s->r, &(struct registry_change){.kind = REGISTRY_CHANGE_SERVICE,
+                                                   .index = s->index,
+                                                   .node = id,
+                                                   .service = v,
+                                                   .incarnation = new.service[v],
+                                                   .up = new.service_up[v]});
         }
     }
 }
@@ -91,8 +95,8 @@ static struct registry_device unowned(const struct registry_device *d)
     return new;
 }
 
-/* What the CallManager of a node owned is nobody's now. Every owner's service is up and current, so
- * this is called whenever one stops being so. */
+/* Release every device that the node's CallManager owns. Only a current CallManager that is up may
+ * own devices, so this runs whenever one goes down or is replaced. */
 static void release_all(const struct step *s, struct proc_id node)
 {
     for (uint32_t i = 0; i < s->r->devices_n; i++) {
@@ -102,7 +106,7 @@ static void release_all(const struct step *s, struct proc_id node)
     }
 }
 
-/* May this CallManager get a device? NONE: it is the current one, and up. */
+/* REASON_NONE if this CallManager incarnation may own devices: it is the current one, and up. */
 static enum reason may_own(const struct registry *r, struct proc_id node,
                            struct incarnation incarnation)
 {
@@ -110,6 +114,7 @@ static enum reason may_own(const struct registry *r, struct proc_id node,
     if (n == NULL) {
         return REASON_BAD_REQUEST;
     }
+
     if (!incarnation_some(incarnation) ||
         !incarnation_eq(n->service[SERVICE_CALLMANAGER], incarnation)) {
         return REASON_NOT_OWNER;
@@ -142,87 +147,99 @@ static struct msg_command_result do_register(const struct step *s, const struct 
 {
     const struct registry_device *d = registry_device(s->r, c->device);
     if (d == NULL) {
-        return answer(REASON_UNKNOWN_DEVICE, 0);
+        return result_of(REASON_UNKNOWN_DEVICE, 0);
     }
+
     if (d->kind == DEVICE_KIND_ROUTE_POINT || !proc_id_eq(c->node, s->origin) || c->counter == 0) {
-        return answer(REASON_BAD_REQUEST, d->epoch);
+        return result_of(REASON_BAD_REQUEST, d->epoch);
     }
     enum reason reason = may_own(s->r, c->node, c->incarnation);
     if (reason != REASON_NONE) {
-        return answer(reason, d->epoch);
+        return result_of(reason, d->epoch);
     }
+
+    /* A retry of the accepted registration succeeds and keeps the epoch. */
     if (c->counter == d->counter && owned_by(d, c->node, c->incarnation)) {
-        return answer(REASON_NONE, d->epoch);
+        return result_of(REASON_NONE, d->epoch);
     }
     if (c->counter <= d->counter) {
-        return answer(REASON_OLD_COUNTER, d->epoch);
+        return result_of(REASON_OLD_COUNTER, d->epoch);
     }
+
     device_set(s, c->device, owned(d, c->node, c->incarnation, c->counter));
-    return answer(REASON_NONE, d->epoch);
+    return result_of(REASON_NONE, d->epoch);
 }
 
-/* UNREGISTER and RELEASE: the owner says that the device is not there any more. */
+/* UNREGISTER and RELEASE: the owner reports that the device has left it. */
 static struct msg_command_result do_release(const struct step *s, const struct msg_command *c)
 {
     const struct registry_device *d = registry_device(s->r, c->device);
     if (d == NULL) {
-        return answer(REASON_UNKNOWN_DEVICE, 0);
+        return result_of(REASON_UNKNOWN_DEVICE, 0);
     }
+
     if (c->epoch != d->epoch) {
-        return answer(REASON_OLD_EPOCH, d->epoch);
+        return result_of(REASON_OLD_EPOCH, d->epoch);
     }
     if (!proc_id_eq(d->owner, s->origin)) {
-        return answer(REASON_NOT_OWNER, d->epoch);
+        return result_of(REASON_NOT_OWNER, d->epoch);
     }
+
     device_set(s, c->device, unowned(d));
-    return answer(REASON_NONE, d->epoch);
+    return result_of(REASON_NONE, d->epoch);
 }
 
 static struct msg_command_result do_in_call(const struct step *s, const struct msg_command *c)
 {
     const struct registry_device *d = registry_device(s->r, c->device);
     if (d == NULL) {
-        return answer(REASON_UNKNOWN_DEVICE, 0);
+        return result_of(REASON_UNKNOWN_DEVICE, 0);
     }
+
     if (d->kind == DEVICE_KIND_ROUTE_POINT || d->epoch == 0) {
-        return answer(REASON_BAD_REQUEST, d->epoch);
+        return result_of(REASON_BAD_REQUEST, d->epoch);
     }
+
     /* The loss of the owner raised the epoch by one, which the device may not know yet. */
     if (c->epoch != d->epoch && c->epoch != d->epoch - 1) {
-        return answer(REASON_OLD_EPOCH, d->epoch);
+        return result_of(REASON_OLD_EPOCH, d->epoch);
     }
     if (d->state == DEVICE_STATE_REGISTERED) {
-        return answer(REASON_BAD_STATE, d->epoch);
+        return result_of(REASON_BAD_STATE, d->epoch);
     }
+
     if (d->state == DEVICE_STATE_UNREGISTERED) {
         struct registry_device new = *d;
         new.state = DEVICE_STATE_IN_CALL;
         device_set(s, c->device, new);
     }
-    return answer(REASON_NONE, d->epoch);
+    return result_of(REASON_NONE, d->epoch);
 }
 
 static struct msg_command_result do_route_point(const struct step *s, const struct msg_command *c)
 {
     const struct registry_device *d = registry_device(s->r, c->device);
     if (d == NULL) {
-        return answer(REASON_UNKNOWN_DEVICE, 0);
+        return result_of(REASON_UNKNOWN_DEVICE, 0);
     }
+
     if (d->kind != DEVICE_KIND_ROUTE_POINT) {
-        return answer(REASON_BAD_REQUEST, d->epoch);
+        return result_of(REASON_BAD_REQUEST, d->epoch);
     }
     enum reason reason = may_own(s->r, c->node, c->incarnation);
     if (reason != REASON_NONE) {
-        return answer(reason, d->epoch);
+        return result_of(reason, d->epoch);
     }
+
     if (owned_by(d, c->node, c->incarnation)) {
-        return answer(REASON_NONE, d->epoch);
+        return result_of(REASON_NONE, d->epoch);
     }
     if (d->state == DEVICE_STATE_REGISTERED) {
-        return answer(REASON_NOT_OWNER, d->epoch); /* its owner lives: it does not move */
+        return result_of(REASON_NOT_OWNER, d->epoch); /* a route point stays with a living owner */
     }
+
     device_set(s, c->device, owned(d, c->node, c->incarnation, d->counter));
-    return answer(REASON_NONE, d->epoch);
+    return result_of(REASON_NONE, d->epoch);
 }
 
 static struct msg_command_result do_service(const struct step *s, const struct msg_command *c,
@@ -231,28 +248,33 @@ static struct msg_command_result do_service(const struct step *s, const struct m
     const struct registry_node *n = node_at(s->r, c->node);
     if (n == NULL || !proc_id_eq(c->node, s->origin) || c->service == SERVICE_NONE ||
         c->service >= SERVICE_COUNT || !incarnation_some(c->incarnation)) {
-        return answer(REASON_BAD_REQUEST, 0);
+        return result_of(REASON_BAD_REQUEST, 0);
     }
+
     struct registry_node new = *n;
     if (c->incarnation.v < n->service[c->service].v) {
-        return answer(up ? REASON_STALE_LINK : REASON_NONE, 0);
+        return result_of(up ? REASON_STALE_LINK : REASON_NONE, 0);
     }
+
     bool was_current =
         n->service_up[c->service] && incarnation_eq(n->service[c->service], c->incarnation);
     new.service[c->service] = c->incarnation;
     new.service_up[c->service] = up;
     new.up = true;
+
     if (c->service == SERVICE_CALLMANAGER && !(was_current && up)) {
         release_all(s, c->node);
     }
     node_set(s, c->node, new);
-    return answer(REASON_NONE, 0);
+    return result_of(REASON_NONE, 0);
 }
 
+/* Mark all services of a node down, and release its devices. */
 static void take_down(const struct step *s, struct proc_id node, struct incarnation now, bool up)
 {
     struct registry_node new = *node_at(s->r, node);
     release_all(s, node);
+
     memset(new.service_up, 0, sizeof new.service_up);
     new.incarnation = now;
     new.up = up;
@@ -263,15 +285,16 @@ static struct msg_command_result do_node_down(const struct step *s, const struct
 {
     const struct registry_node *n = node_at(s->r, c->node);
     if (n == NULL) {
-        return answer(REASON_BAD_REQUEST, 0);
+        return result_of(REASON_BAD_REQUEST, 0);
     }
     if (!incarnation_eq(n->incarnation, c->incarnation)) {
-        return answer(REASON_STALE_LINK, 0);
+        return result_of(REASON_STALE_LINK, 0);
     }
+
     if (n->up) {
         take_down(s, c->node, n->incarnation, false);
     }
-    return answer(REASON_NONE, 0);
+    return result_of(REASON_NONE, 0);
 }
 
 static struct msg_command_result apply_one(const struct step *s, const struct msg_command *c)
@@ -297,15 +320,15 @@ static struct msg_command_result apply_one(const struct step *s, const struct ms
         struct registry_change change = {.index = s->index};
         enum reason reason = registry_row_text(s->r, s->origin, c, &change);
         if (reason == REASON_NONE) {
-            tell(s->r, &change);
+            notify(s->r, &change);
         }
-        return answer(reason, 0);
+        return result_of(reason, 0);
     }
     case COMMAND_NONE:
     case COMMAND_COUNT:
-        return answer(REASON_BAD_REQUEST, 0);
+        return result_of(REASON_BAD_REQUEST, 0);
     }
-    return answer(REASON_BAD_REQUEST, 0); /* a later version's command */
+    return result_of(REASON_BAD_REQUEST, 0); /* a command from a newer version */
 }
 
 /* -- Batches. -- */
@@ -319,7 +342,7 @@ static void answer_all(const struct msg_propose *propose, uint64_t index, enum r
     ret->index = index;
     ret->results_n = propose->commands_n;
     for (uint32_t i = 0; i < propose->commands_n; i++) {
-        ret->results[i] = answer(reason, 0);
+        ret->results[i] = result_of(reason, 0);
     }
 }
 
@@ -329,11 +352,13 @@ bool registry_answered(const struct registry *r, const struct msg_propose *propo
     if (node_at(r, propose->origin) == NULL) {
         return false;
     }
+
     const struct registry_batch *b = &r->batches[propose->origin.v - 1];
     if (!incarnation_eq(b->incarnation, propose->incarnation) || b->seq != propose->seq ||
         b->seq == 0 || b->results_n != propose->commands_n) {
         return false;
     }
+
     answer_all(propose, b->index, REASON_NONE, ret_proposed);
     memcpy(ret_proposed->results, b->results, b->results_n * sizeof b->results[0]);
     return true;
@@ -345,29 +370,37 @@ void registry_apply(struct registry *r, uint64_t index, const struct msg_propose
     ASSERT(index >= r->applied);
     ASSERT(index > 0);
     ASSERT(propose->commands_n <= MAX_command);
+
     const struct step s = {.r = r, .index = index, .origin = propose->origin};
     r->applied = index;
     if (registry_answered(r, propose, ret_proposed)) {
         return;
     }
+
     const struct registry_node *n = node_at(r, propose->origin);
     if (n == NULL || propose->seq == 0 || !incarnation_some(propose->incarnation)) {
         answer_all(propose, index, REASON_BAD_REQUEST, ret_proposed);
         return;
     }
+
     struct registry_batch *b = &r->batches[propose->origin.v - 1];
     if (propose->incarnation.v < b->incarnation.v ||
         (incarnation_eq(propose->incarnation, b->incarnation) && propose->seq <= b->seq)) {
         answer_all(propose, index, REASON_STALE_LINK, ret_proposed);
         return;
     }
+
+    /* The origin has restarted: the services of its previous incarnation are gone. */
     if (propose->incarnation.v > n->incarnation.v) {
         take_down(&s, propose->origin, propose->incarnation, true);
     }
+
     answer_all(propose, index, REASON_NONE, ret_proposed);
     for (uint32_t i = 0; i < propose->commands_n; i++) {
         ret_proposed->results[i] = apply_one(&s, &propose->commands[i]);
     }
+
+    /* Remember the results, so that a retry of this batch gets the same answer. */
     r->hash ^= registry_row_batch(propose->origin, b);
     b->incarnation = propose->incarnation;
     b->seq = propose->seq;
@@ -382,11 +415,13 @@ void registry_init(struct registry *r, const struct topology *topology, struct r
 {
     ASSERT(topology->procs_n <= PROCS_MAX);
     ASSERT(topology_devices(topology) <= DEVICES_MAX);
+
     memset(r, 0,
            offsetof(struct registry, devices) + topology_devices(topology) * sizeof r->devices[0]);
     r->topology = topology;
     r->watch = watch;
     r->devices_n = topology_devices(topology);
+
     for (uint32_t i = 0; i < r->devices_n; i++) {
         struct device_info info;
         bool known = topology_device_place(topology, (struct device_id){i + 1}, &info);
@@ -442,6 +477,7 @@ bool registry_service_up(const struct registry *r, struct proc_id node, enum ser
 struct proc_id registry_first_living(const struct registry *r, uint32_t group)
 {
     ASSERT(group < r->topology->groups_n);
+
     const struct topology_group *g = &r->topology->groups[group];
     for (uint32_t i = 0; i < g->members_n; i++) {
         if (registry_service_up(r, g->members[i], SERVICE_CALLMANAGER)) {

@@ -1,14 +1,14 @@
 /* registry: the nodes' agreed state, as a pure state machine: which node owns which device, which
  * services live, forwards, configuration, and which batches were already applied.
  *
- * Fed with committed batches in the order of the Raft log, on every node alike; no clock, no I/O.
+ * Every node applies the same committed batches, in the order of the Raft log; no clock, no I/O.
  * The epoch of a device is the only truth about ownership: every change of owner raises it.
  *
  *                 REGISTER, ROUTE_POINT_OPEN: epoch + 1
  *   UNREGISTERED ------------------------------------------> REGISTERED --+ new counter: epoch + 1
  *     |      ^   <------------------------------------------     ^      <-+
  *     |      |    UNREGISTER, RELEASE, owner's service or node   |
- *     |      |    down or anew: epoch + 1, owner none            |
+ *     |      |    down or restarted: epoch + 1, no owner         |
  *     +------|--> IN_CALL ---------------------------------------+
  *     IN_CALL (same epoch)         REGISTER: epoch + 1
  *
@@ -20,7 +20,7 @@
  *   SERVICE_UP        node (= origin), service, incarnation
  *   SERVICE_DOWN      node (= origin), service, incarnation
  *   NODE_DOWN         node, incarnation (of the process, as registry_node() has it)
- *   ROUTE_POINT_OPEN  device, node (its owner to be), incarnation (of that node's CallManager)
+ *   ROUTE_POINT_OPEN  device, node (the new owner), incarnation (of that node's CallManager)
  *   FORWARD           number, text (the target; empty: none)
  *   CONFIG            text: key=value (empty value: none); origin is the publisher
  * The first batch of a new incarnation of a process takes all services of the older one down. */
@@ -36,11 +36,11 @@
 
 struct registry_device {
     struct proc_id owner;
-    enum device_kind kind; /* constant, of the topology */
+    enum device_kind kind; /* constant; from the topology */
     enum device_state state;
     uint32_t epoch;                 /* 0: never had an owner */
-    struct incarnation incarnation; /* of the owner's CallManager */
-    uint64_t counter;               /* of the last registration that was accepted */
+    struct incarnation incarnation; /* of the owning CallManager */
+    uint64_t counter;               /* the phone's counter in the last accepted REGISTER */
     uint64_t since;                 /* Raft index of the last change */
 };
 
@@ -55,9 +55,9 @@ enum registry_change_kind {
     REGISTRY_CHANGE_DEVICE,  /* device, node (owner now), was, incarnation, epoch, state */
     REGISTRY_CHANGE_SERVICE, /* node, service, incarnation, up */
     REGISTRY_CHANGE_NODE,    /* node, incarnation, up */
-    REGISTRY_CHANGE_FORWARD, /* device: of the number, if it is one; read registry_forward() */
+    REGISTRY_CHANGE_FORWARD, /* device (if the number has one); read registry_forward() */
     REGISTRY_CHANGE_CONFIG,  /* read registry_config() */
-    REGISTRY_CHANGE_ALL,     /* a snapshot was loaded, or too much changed: read everything anew */
+    REGISTRY_CHANGE_ALL,     /* a snapshot was loaded, or changes were lost: reread everything */
 };
 
 struct registry_change {
@@ -72,7 +72,7 @@ struct registry_change {
     enum device_state state;
 };
 
-/* Called for every change, while it is applied; must not call back into the registry's appliers. */
+/* Called for every change while it is applied. The callback must not modify the registry. */
 struct registry_watch {
     void *context;
     void (*changed)(void *context, const struct registry_change *change);
@@ -86,7 +86,7 @@ struct registry_setting {
     char key[NAME_LEN], value[REGISTRY_TEXT_LEN];
 };
 
-/* The last batch of an origin. */
+/* The last batch applied for one origin node, with its results. */
 struct registry_batch {
     struct incarnation incarnation;
     uint64_t seq, index;
@@ -126,23 +126,27 @@ bool registry_answered(const struct registry *r, const struct msg_propose *propo
 
 /* Index of the last applied batch; 0: none. */
 uint64_t registry_applied(const struct registry *r);
+
 /* A hash of all state, the same on every node that applied the same index, whatever its history.
  * Upholds REG-4. */
 uint64_t registry_hash(const struct registry *r);
 
-/* Look-ups. NULL, none, false: there is no such thing. Device numbers run from 1. */
+/* Look-ups. They return NULL, a zero id or false if nothing is found. Device ids start at 1. */
 uint32_t registry_devices(const struct registry *r);
 const struct registry_device *registry_device(const struct registry *r, struct device_id device);
 /* The owner, if the device is REGISTERED; none otherwise. */
 struct proc_id registry_owner(const struct registry *r, struct device_id device);
+
 /* Whether this CallManager owns the device under this epoch. It is checked before any action. */
 bool registry_owns(const struct registry *r, struct device_id device, struct proc_id node,
                    struct incarnation callmanager, uint32_t epoch);
+
 const struct registry_node *registry_node(const struct registry *r, struct proc_id node);
 bool registry_service_up(const struct registry *r, struct proc_id node, enum service service);
 /* The first member of a group whose CallManager is up; none if there is no such member. */
 struct proc_id registry_first_living(const struct registry *r, uint32_t group);
-/* Where calls to a number go instead; NULL: nowhere. */
+
+/* The number to which calls for `number` are forwarded; NULL if there is no forward. */
 const char *registry_forward(const struct registry *r, const char *number);
 const char *registry_config(const struct registry *r, const char *key);
 

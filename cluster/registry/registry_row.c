@@ -27,6 +27,7 @@ uint64_t registry_row_device(struct device_id id, const struct registry_device *
     if (d->since == 0) {
         return 0;
     }
+
     uint64_t h = mix(ROW_DEVICE, id.v);
     h = mix(h, d->owner.v | (uint64_t)d->state << 16 | (uint64_t)d->epoch << 32);
     h = mix(h, d->incarnation.v);
@@ -39,6 +40,7 @@ uint64_t registry_row_node(struct proc_id id, const struct registry_node *n)
     if (!incarnation_some(n->incarnation)) {
         return 0;
     }
+
     uint64_t h = mix(ROW_NODE, id.v);
     h = mix(h, n->incarnation.v);
     h = mix(h, n->up);
@@ -54,6 +56,7 @@ uint64_t registry_row_batch(struct proc_id id, const struct registry_batch *b)
     if (b->seq == 0) {
         return 0;
     }
+
     uint64_t h = mix(ROW_BATCH, id.v);
     h = mix(h, b->incarnation.v);
     h = mix(h, b->seq);
@@ -79,6 +82,7 @@ uint64_t registry_row_hash(const struct registry *r)
         struct proc_id id = {(uint16_t)(i + 1)};
         h ^= registry_row_node(id, &r->nodes[i]) ^ registry_row_batch(id, &r->batches[i]);
     }
+
     for (uint32_t i = 0; i < r->forwards_n; i++) {
         h ^= row_pair(ROW_FORWARD, r->forwards[i].number, r->forwards[i].to);
     }
@@ -88,7 +92,7 @@ uint64_t registry_row_hash(const struct registry *r)
     return h;
 }
 
-/* -- A sorted table of texts: rows of `size` bytes that begin with their key. -- */
+/* -- A sorted table of strings: rows of `size` bytes that begin with their key. -- */
 
 struct table {
     char *rows;
@@ -98,10 +102,11 @@ struct table {
     enum row_kind kind;
 };
 
-/* Place of the first row whose key is not below `key`. */
+/* Binary search: the index of the first row whose key is not below `key`. */
 static uint32_t table_place(const struct table *t, const char *key)
 {
-    uint32_t low = 0, high = *t->n;
+    uint32_t low = 0;
+    uint32_t high = *t->n;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         if (strcmp(t->rows + middle * t->size, key) < 0) {
@@ -120,32 +125,36 @@ static char *table_find(const struct table *t, const char *key)
     return at < *t->n && strcmp(row, key) == 0 ? row : NULL;
 }
 
-/* An empty value removes the row. Both texts fit: the caller looked. */
+/* Insert or replace a row; an empty value removes it. The caller has checked both lengths. */
 static enum reason table_set(const struct table *t, uint64_t *hash, const char *key,
                              const char *value)
 {
     uint32_t at = table_place(t, key);
     char *row = t->rows + at * t->size;
-    size_t behind = (*t->n - at) * t->size;
-    bool there = table_find(t, key) != NULL;
-    if (!there && *value == '\0') {
+    size_t tail_bytes = (*t->n - at) * t->size;
+    bool exists = table_find(t, key) != NULL;
+
+    if (!exists && *value == '\0') {
         return REASON_NONE;
     }
-    if (!there && *t->n == t->max) {
+    if (!exists && *t->n == t->max) {
         return REASON_FULL;
     }
-    if (there) {
+
+    if (exists) {
         *hash ^= row_pair(t->kind, row, row + t->key_len);
     }
     if (*value == '\0') {
-        memmove(row, row + t->size, behind - t->size);
+        memmove(row, row + t->size, tail_bytes - t->size);
         --*t->n;
         return REASON_NONE;
     }
-    if (!there) {
-        memmove(row + t->size, row, behind);
+
+    if (!exists) {
+        memmove(row + t->size, row, tail_bytes);
         ++*t->n;
     }
+
     memset(row, 0, t->size);
     snprintf(row, t->key_len, "%s", key);
     snprintf(row + t->key_len, t->size - t->key_len, "%s", value);
@@ -181,6 +190,7 @@ static enum reason set_setting(struct registry *r, const char *text)
         strlen(equals + 1) >= REGISTRY_TEXT_LEN) {
         return REASON_BAD_REQUEST;
     }
+
     memcpy(key, text, (size_t)(equals - text));
     struct table t = settings(r);
     return table_set(&t, &r->hash, key, equals + 1);
@@ -196,6 +206,7 @@ enum reason registry_row_text(struct registry *r, struct proc_id origin,
         ret_change->kind = REGISTRY_CHANGE_CONFIG;
         return set_setting(r, c->text);
     }
+
     ASSERT(c->kind == COMMAND_FORWARD);
     struct device_id device = topology_number(r->topology, c->number);
     if (!device_id_some(device)) {
@@ -204,13 +215,14 @@ enum reason registry_row_text(struct registry *r, struct proc_id origin,
     if (strlen(c->text) >= NUMBER_LEN) {
         return REASON_BAD_REQUEST;
     }
+
     ret_change->kind = REGISTRY_CHANGE_FORWARD;
     ret_change->device = device;
     struct table t = forwards(r);
     return table_set(&t, &r->hash, c->number, c->text);
 }
 
-/* The tables are written through the same view that reads them; nothing is changed here. */
+/* `struct table` has no const variant, so look-ups cast the const away. They write nothing. */
 static struct registry *unconst(const struct registry *r)
 {
     union {

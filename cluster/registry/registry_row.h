@@ -1,8 +1,8 @@
-/* registry_row: rows of the registry: what each adds to the hash, and the two tables of text.
+/* registry_row: the hash of each kind of registry row, and the tables of forwards and settings.
  *
- * For registry.c and registry_snapshot.c only. The hash of the whole is the XOR of the row hashes,
- * so a change costs two rows, and neither order nor history matter. A row in its first state adds
- * 0. */
+ * For registry.c and registry_snapshot.c only. The registry's hash is the XOR of the row hashes, so
+ * a change rehashes only the old and the new row, and neither order nor history matters. A row that
+ * was never written hashes to 0. */
 #ifndef CLUSTER_REGISTRY_REGISTRY_ROW_H
 #define CLUSTER_REGISTRY_REGISTRY_ROW_H
 
@@ -14,11 +14,11 @@ uint64_t registry_row_batch(struct proc_id id, const struct registry_batch *b);
 /* Recompute the hash from all rows. */
 uint64_t registry_row_hash(const struct registry *r);
 
-/* FORWARD and CONFIG. ret_change gets kind and device; it is set if the answer is NONE. */
+/* Apply a FORWARD or CONFIG command. On REASON_NONE, `ret_change` has its kind and device set. */
 enum reason registry_row_text(struct registry *r, struct proc_id origin,
                               const struct msg_command *c, struct registry_change *ret_change);
 
-/* NULL: there is none. */
+/* The value for a key; NULL if there is no such row. */
 const char *registry_row_forward(const struct registry *r, const char *number);
 const char *registry_row_setting(const struct registry *r, const char *key);
 

@@ -8,7 +8,7 @@
 
 #define HEAD_LEN 24
 #define PADDING  8
-/* The most that a row takes: all its numbers as long as they can be, and the tags. */
+/* Upper bounds on the encoded size of a row: the longest varints, plus their tags. */
 #define DEVICE_BYTES 72
 #define NODE_BYTES   72
 #define TEXT_BYTES   128
@@ -17,7 +17,7 @@
 
 static const uint8_t magic[8] = {'R', 'H', 'R', 'E', 'G', '0', '0', '1'};
 
-/* FNV-1a: it is there to find accidents, not forgers. */
+/* FNV-1a. It detects accidental damage, not tampering. */
 static uint64_t checksum(const uint8_t *bytes, size_t len)
 {
     uint64_t h = 0xcbf29ce484222325u;
@@ -51,6 +51,7 @@ size_t registry_snapshot_room(const struct registry *r)
     for (uint32_t i = 0; i < PROCS_MAX; i++) {
         room += ITEM_BYTES + (size_t)r->batches[i].results_n * RESULT_BYTES;
     }
+
     return room + ITEM_BYTES * (8 + (size_t)r->devices_n / MAX_snapshot_device +
                                 (size_t)(r->forwards_n + r->settings_n) / MAX_command);
 }
@@ -66,11 +67,15 @@ struct writer {
 
 static void write_msg(struct writer *w)
 {
-    size_t len = 0;
-    if (w->err == ERR_OK) {
-        w->err = codec_pack(w->msg, w->buf + w->len, w->cap - w->len, &len);
+    if (w->err != ERR_OK) {
+        return;
     }
-    w->len += w->err == ERR_OK ? len : 0;
+
+    size_t len = 0;
+    w->err = codec_pack(w->msg, w->buf + w->len, w->cap - w->len, &len);
+    if (w->err == ERR_OK) {
+        w->len += len;
+    }
 }
 
 static void rows_begin(struct writer *w)
@@ -98,6 +103,7 @@ static void write_devices(struct writer *w, const struct registry *r, uint32_t f
         if (d->since == 0) {
             continue;
         }
+
         rows->devices[rows->devices_n++] =
             (struct msg_snapshot_device){.device = {i + 1},
                                          .owner = d->owner,
@@ -118,6 +124,7 @@ static void write_nodes(struct writer *w, const struct registry *r)
         if (!incarnation_some(n->incarnation)) {
             continue;
         }
+
         rows->nodes[rows->nodes_n++] = (struct msg_snapshot_node){
             .node = {(uint16_t)(i + 1)},
             .up = n->up,
@@ -162,6 +169,7 @@ static void write_batches(struct writer *w, const struct registry *r)
         if (b->seq == 0) {
             continue;
         }
+
         struct msg_proposed *p = &w->msg->proposed;
         w->msg->kind = MSG_PROPOSED;
         p->origin.v = (uint16_t)(i + 1);
@@ -174,7 +182,7 @@ static void write_batches(struct writer *w, const struct registry *r)
     }
 }
 
-/* How many rows follow the head. */
+/* Count the rows of each kind into the snapshot's head. */
 static void count(const struct registry *r, struct msg_snapshot_head *head)
 {
     for (uint32_t i = 0; i < r->devices_n; i++) {
@@ -187,7 +195,7 @@ static void count(const struct registry *r, struct msg_snapshot_head *head)
     head->texts = r->forwards_n + r->settings_n;
 }
 
-/* Of the whole, with its padding. */
+/* Write the magic, length, checksum and padding. Returns the total length. */
 static size_t seal(uint8_t *buf, size_t len)
 {
     const size_t padding = (PADDING - len % PADDING) % PADDING;
@@ -203,6 +211,7 @@ bool registry_snapshot_slice(const struct registry *r, struct msg *scratch,
 {
     struct writer w = {
         .msg = scratch, .buf = part->buf, .cap = part->cap - PADDING, .len = part->len};
+
     if (part->len == 0) {
         w.len = HEAD_LEN;
         scratch->kind = MSG_SNAPSHOT_HEAD;
@@ -212,9 +221,11 @@ bool registry_snapshot_slice(const struct registry *r, struct msg *scratch,
         count(r, &scratch->snapshot_head);
         write_msg(&w);
     }
+
     rows_begin(&w);
     write_devices(&w, r, part->devices);
     part->devices += REGISTRY_SNAPSHOT_SLICE;
+
     const bool last = part->devices >= r->devices_n;
     if (last) {
         write_nodes(&w, r);
@@ -224,8 +235,12 @@ bool registry_snapshot_slice(const struct registry *r, struct msg *scratch,
     } else {
         rows_flush_if(&w, scratch->snapshot_rows.devices_n > 0);
     }
-    ASSERT(w.err == ERR_OK); /* there is room */
-    part->len = last ? seal(part->buf, w.len) : w.len;
+    ASSERT(w.err == ERR_OK); /* the buffer has registry_snapshot_room() bytes */
+
+    part->len = w.len;
+    if (last) {
+        part->len = seal(part->buf, w.len);
+    }
     return last;
 }
 
@@ -236,6 +251,7 @@ enum err registry_snapshot_encode(const struct registry *r, struct msg *scratch,
     if (cap < registry_snapshot_room(r)) {
         return ERR_FULL;
     }
+
     part.buf = buf;
     while (!registry_snapshot_slice(r, scratch, &part)) {
     }
@@ -253,6 +269,7 @@ enum err registry_snapshot_check(const uint8_t *buf, size_t len)
     if (memcmp(buf, magic, sizeof magic) != 0) {
         return ERR_VERSION;
     }
+
     uint64_t body = get64(buf + 8);
     if (body > len - HEAD_LEN) {
         return ERR_TRUNCATED;
@@ -260,6 +277,7 @@ enum err registry_snapshot_check(const uint8_t *buf, size_t len)
     if (len - HEAD_LEN - body >= PADDING) {
         return ERR_CORRUPT;
     }
+
     return checksum(buf + HEAD_LEN, (size_t)body) == get64(buf + 16) ? ERR_OK : ERR_CORRUPT;
 }
 
@@ -269,6 +287,7 @@ static bool read_device(struct registry *r, const struct msg_snapshot_device *fr
         proc_id_some(from->owner) != (from->state == DEVICE_STATE_REGISTERED)) {
         return false;
     }
+
     struct registry_device *d = &r->devices[from->device.v - 1];
     d->owner = from->owner;
     d->state = (enum device_state)from->state;
@@ -276,6 +295,7 @@ static bool read_device(struct registry *r, const struct msg_snapshot_device *fr
     d->incarnation = from->incarnation;
     d->counter = from->counter;
     d->since = from->since;
+
     r->hash ^= registry_row_device(from->device, d);
     return true;
 }
@@ -285,6 +305,7 @@ static bool read_node(struct registry *r, const struct msg_snapshot_node *from)
     if (from->node.v == 0 || from->node.v > PROCS_MAX) {
         return false;
     }
+
     struct registry_node *n = &r->nodes[from->node.v - 1];
     n->up = from->up;
     n->incarnation = from->incarnation;
@@ -292,6 +313,7 @@ static bool read_node(struct registry *r, const struct msg_snapshot_node *from)
     n->service[SERVICE_CALLMANAGER] = from->callmanager;
     n->service_up[SERVICE_CTIMANAGER] = from->ctimanager_up;
     n->service[SERVICE_CTIMANAGER] = from->ctimanager;
+
     r->hash ^= registry_row_node(from->node, n);
     return true;
 }
@@ -301,12 +323,14 @@ static bool read_batch(struct registry *r, const struct msg_proposed *from)
     if (from->origin.v == 0 || from->origin.v > PROCS_MAX) {
         return false;
     }
+
     struct registry_batch *b = &r->batches[from->origin.v - 1];
     b->incarnation = from->incarnation;
     b->seq = from->seq;
     b->index = from->index;
     b->results_n = from->results_n;
     memcpy(b->results, from->results, b->results_n * sizeof b->results[0]);
+
     r->hash ^= registry_row_batch(from->origin, b);
     return true;
 }
@@ -320,17 +344,17 @@ static bool read_text(struct registry *r, const struct msg_command *from)
 
 static bool read_rows(struct registry *r, const struct msg_snapshot_rows *rows)
 {
-    bool good = true;
-    for (uint32_t i = 0; i < rows->devices_n && good; i++) {
-        good = read_device(r, &rows->devices[i]);
+    bool valid = true;
+    for (uint32_t i = 0; i < rows->devices_n && valid; i++) {
+        valid = read_device(r, &rows->devices[i]);
     }
-    for (uint32_t i = 0; i < rows->nodes_n && good; i++) {
-        good = read_node(r, &rows->nodes[i]);
+    for (uint32_t i = 0; i < rows->nodes_n && valid; i++) {
+        valid = read_node(r, &rows->nodes[i]);
     }
-    for (uint32_t i = 0; i < rows->texts_n && good; i++) {
-        good = read_text(r, &rows->texts[i]);
+    for (uint32_t i = 0; i < rows->texts_n && valid; i++) {
+        valid = read_text(r, &rows->texts[i]);
     }
-    return good;
+    return valid;
 }
 
 static bool read_msg(struct registry *r, const struct msg *msg, struct msg_snapshot_head *head)
@@ -348,17 +372,17 @@ static bool read_msg(struct registry *r, const struct msg *msg, struct msg_snaps
 enum err registry_snapshot_decode(struct registry *r, struct msg *scratch, const uint8_t *buf,
                                   size_t len)
 {
-    enum err err = registry_snapshot_check(buf, len);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(registry_snapshot_check(buf, len));
+
     const struct topology *topology = r->topology;
     const struct registry_watch watch = r->watch;
     registry_init(r, topology, watch);
+
     struct msg_snapshot_head head = {0};
     const uint8_t *item = NULL;
     size_t item_len = 0;
     struct codec_batch batch = {buf + HEAD_LEN, buf + HEAD_LEN + get64(buf + 8)};
+    enum err err = ERR_OK;
     while ((err = codec_batch_next(&batch, &item, &item_len)) == ERR_OK) {
         err = codec_unpack_message(item, item_len, scratch);
         if (err != ERR_OK || !read_msg(r, scratch, &head)) {
@@ -366,10 +390,13 @@ enum err registry_snapshot_decode(struct registry *r, struct msg *scratch, const
             return err != ERR_OK ? err : ERR_INVALID;
         }
     }
+
+    /* ERR_UNKNOWN is the normal end of the codec batch. */
     if (err != ERR_UNKNOWN || head.topology != topology->hash || head.hash != r->hash) {
         registry_init(r, topology, watch);
         return ERR_INVALID;
     }
+
     r->applied = head.applied;
     if (watch.changed != NULL) {
         watch.changed(watch.context,

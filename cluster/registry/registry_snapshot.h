@@ -1,8 +1,8 @@
-/* registry_snapshot: the whole registry as bytes, and back.
+/* registry_snapshot: encodes the whole registry into bytes, and decodes it.
  *
  * "RHREG001", length and checksum of what follows (8 bytes each, little endian), then a codec
- * batch: a head, the rows, the last answer of each origin; zeros up to a multiple of 8. The
- * checksum is ours because libraft keeps none over the data of a snapshot. */
+ * batch: a head, the rows, the last answer of each origin; zeros up to a multiple of 8. libraft has
+ * no checksum over the data of a snapshot, so the format has its own. */
 #ifndef CLUSTER_REGISTRY_REGISTRY_SNAPSHOT_H
 #define CLUSTER_REGISTRY_REGISTRY_SNAPSHOT_H
 
@@ -12,13 +12,14 @@
 
 /* An upper bound of what registry_snapshot_encode writes now. */
 size_t registry_snapshot_room(const struct registry *r);
-/* `scratch` is room for one message; nothing in it is kept.
+
+/* Encode the whole registry in one call. `scratch` is overwritten.
  * Errors   ERR_FULL  `cap` is less than registry_snapshot_room() */
 MUST_CHECK enum err registry_snapshot_encode(const struct registry *r, struct msg *scratch,
                                              uint8_t *buf, size_t cap, size_t *ret_len);
-/* Encode in slices, for a registry that does not change in between. Begin with `buf` and `cap`,
- * which is registry_snapshot_room() at least, and call until it returns true; `len` is then the
- * length. */
+
+/* Encode in slices; the registry must not change between the calls. Set `buf` and `cap` (at least
+ * registry_snapshot_room()), and call until the result is true. `len` is then the length. */
 #define REGISTRY_SNAPSHOT_SLICE 2048 /* devices */
 struct registry_snapshot_part {
     uint8_t *buf;
@@ -27,12 +28,14 @@ struct registry_snapshot_part {
 };
 bool registry_snapshot_slice(const struct registry *r, struct msg *scratch,
                              struct registry_snapshot_part *part);
+
 /* Check that the bytes are an undamaged snapshot.
  * Errors   ERR_CORRUPT, ERR_TRUNCATED, ERR_VERSION */
 MUST_CHECK enum err registry_snapshot_check(const uint8_t *buf, size_t len);
+
 /* Replace all state; reports REGISTRY_CHANGE_ALL.
- * Errors   as of the check, and ERR_INVALID for rows that do not fit this topology or the hash in
- *          the head: the registry is empty then, and its process must end */
+ * Errors   those of registry_snapshot_check, and ERR_INVALID if the rows do not match this topology
+ *          or the hash in the head. The registry is then empty, and the process must exit. */
 MUST_CHECK enum err registry_snapshot_decode(struct registry *r, struct msg *scratch,
                                              const uint8_t *buf, size_t len);
 

@@ -3,15 +3,16 @@
 #include "cluster/replica/member_lead.h"
 #include "cluster/replica/member_queue.h"
 #include "cluster/replica/replica_members.h"
+#include "node/base/minmax.h"
 #include "proto/codec.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#define NOT_LEADER_WAIT_MS \
-    10 /* before a batch is sent again to whom our replica takes for leader */
+/* After NOT_LEADER, wait this long before resending the batch to the presumed leader. */
+#define NOT_LEADER_WAIT_MS 10
 
-/* -- What the registry and the replica tell. -- */
+/* -- Callbacks from the registry and the replica. -- */
 
 static void trace_change(const struct member *m, const struct registry_change *change)
 {
@@ -33,6 +34,8 @@ static void on_changed(void *context, const struct registry_change *change)
 {
     struct member *m = context;
     trace_change(m, change);
+
+    /* If the ring overflows, one REGISTRY_CHANGE_ALL replaces its contents. */
     if (change->kind == REGISTRY_CHANGE_ALL || m->changes_n == MEMBER_CHANGES_MAX) {
         m->changes_lost = true;
         m->changes_n = 0;
@@ -57,7 +60,7 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
                        const struct msg_proposed *proposed)
 {
     struct member *m = context;
-    if (proposed->index == index) { /* not an old answer */
+    if (proposed->index == index) { /* not a duplicate of an earlier batch */
         for (uint32_t i = 0; i < propose->commands_n; i++) {
             const struct msg_command *c = &propose->commands[i];
             if ((c->kind == COMMAND_FORWARD || c->kind == COMMAND_CONFIG) &&
@@ -66,9 +69,11 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
             }
         }
     }
+
     if (propose->origin.v == 0 || propose->origin.v > PROCS_MAX) {
-        return; /* the registry answered that it makes no sense */
+        return; /* the registry has refused it as BAD_REQUEST */
     }
+
     member_queue_answer(m, proposed, true);
     member_lead_applied(m, proposed);
 }
@@ -78,11 +83,12 @@ static void on_confirmed(void *context, bool ok, uint64_t index)
     member_lead_confirmed(context, ok, index);
 }
 
-/* -- Life. -- */
+/* -- Start and stop. -- */
 
 enum err member_init(struct member *m, const struct member_config *config)
 {
     ASSERT(incarnation_some(config->incarnation));
+
     m->config = *config;
     m->give_up.us = config->topology->timers.node_down_after.us * TOPOLOGY_GIVE_UP_FACTOR;
     m->head = m->answered = m->left = m->sent = m->tail = m->seq = 0;
@@ -93,6 +99,7 @@ enum err member_init(struct member *m, const struct member_config *config)
     m->renew_seq = m->lease_term = m->read_seq = m->dropped = 0;
     m->reads_n = 0;
     memset(m->services, 0, sizeof m->services);
+
     for (uint32_t i = 0; i < PROCS_MAX; i++) {
         struct member_peer *p = &m->peers[i];
         p->up = p->down_proposed = false;
@@ -100,27 +107,29 @@ enum err member_init(struct member *m, const struct member_config *config)
         p->queued_seq = p->read_seq = p->read_covered = 0;
         p->proven = p->counted = (struct instant){0};
     }
+
     registry_init(config->registry, config->topology, (struct registry_watch){m, on_changed});
-    struct replica_config below = {.self = config->self,
-                                   .topology = config->topology,
-                                   .registry = config->registry,
-                                   .world = config->world,
-                                   .io = config->io,
-                                   .peers_n = config->peers_n,
-                                   .hooks = {m, on_applied, on_confirmed}};
-    memcpy(below.peers, config->peers, sizeof below.peers);
-    return replica_init(&m->replica, &below);
+
+    struct replica_config replica_config = {.self = config->self,
+                                            .topology = config->topology,
+                                            .registry = config->registry,
+                                            .world = config->world,
+                                            .io = config->io,
+                                            .peers_n = config->peers_n,
+                                            .hooks = {m, on_applied, on_confirmed}};
+    memcpy(replica_config.peers, config->peers, sizeof replica_config.peers);
+    return replica_init(&m->replica, &replica_config);
 }
 
 enum err member_start(struct member *m, struct instant now)
 {
-    enum err err = replica_start(&m->replica);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(replica_start(&m->replica));
+
     const struct world *w = m->config.world;
     m->renew_at = m->lease_until = now;
+
     w->listen(w->context, LINK_MEMBER, true);
+    /* Of each pair of nodes, the one with the lower id connects. */
     for (uint32_t i = 0; i < m->config.peers_n; i++) {
         if (m->config.peers[i].id.v > m->config.self.v) {
             w->connect(w->context, LINK_MEMBER, m->config.peers[i].id, true);
@@ -146,21 +155,22 @@ bool member_has_lease(const struct member *m, struct instant now)
     return now.us < m->lease_until.us;
 }
 
-static void notice_lease(struct member *m, struct instant now)
+static void report_lease_change(struct member *m, struct instant now)
 {
     bool held = member_has_lease(m, now);
     if (held == m->leased) {
         return;
     }
+
     m->leased = held;
     world_trace(m->config.world,
                 &(struct event){.kind = held ? EVENT_LEASE_GOT : EVENT_LEASE_LOST});
     m->config.hooks.lease(m->config.hooks.context, now, held);
 }
 
-/* The leader's own lease rests on when a majority still followed it; everybody else's is granted.
- */
-static void lease_of_leader(struct member *m, struct instant now)
+/* Followers are granted their leases. The leader derives its own from the last time at which a
+ * majority is known to have followed it. */
+static void update_leader_lease(struct member *m, struct instant now)
 {
     if (m->serving) {
         m->lease_until = member_lead_lease(m, now);
@@ -174,6 +184,7 @@ static void renew(struct member *m, struct instant now)
     if (!proc_id_some(leader) || proc_id_eq(leader, m->config.self) || member_is_spare(m)) {
         return;
     }
+
     m->renewed[++m->renew_seq % MEMBER_RENEWALS] = now;
     m->out.kind = MSG_LEASE_RENEW;
     m->out.correlation = 0;
@@ -192,16 +203,20 @@ static void on_granted(struct member *m, const struct msg_lease_granted *granted
         m->dropped++;
         return;
     }
-    /* Counted from when we asked, by our own clock: a grant that was long on its way is short. */
+
+    /* The lease runs from when we sent the request, by our own clock, so a delayed grant cannot
+     * extend it. */
     struct instant until =
         instant_add(m->renewed[granted->seq % MEMBER_RENEWALS], duration_ms(granted->granted_ms));
     m->lease_term = granted->term;
     m->stamp = (struct instant){(int64_t)granted->stamp_us};
-    m->lease_until = until.us > m->lease_until.us ? until : m->lease_until;
+    m->lease_until.us = max(m->lease_until.us, until.us);
 }
 
-/* -- Services: what this node says of itself is brought into the registry, again and again. -- */
+/* -- Services. -- */
 
+/* Propose SERVICE_UP or SERVICE_DOWN if the registry disagrees with the local state of the
+ * service. */
 static void announce(struct member *m, struct instant now, enum service service)
 {
     struct member_service_state *s = &m->services[service];
@@ -210,10 +225,13 @@ static void announce(struct member *m, struct instant now, enum service service)
         n == NULL || member_is_spare(m)) {
         return;
     }
-    bool shown = n->service_up[service] && incarnation_eq(n->service[service], s->incarnation);
-    if (shown == s->up) {
+
+    bool registered_up =
+        n->service_up[service] && incarnation_eq(n->service[service], s->incarnation);
+    if (registered_up == s->up) {
         return;
     }
+
     const struct msg_command c = {.kind = s->up ? COMMAND_SERVICE_UP : COMMAND_SERVICE_DOWN,
                                   .node = m->config.self,
                                   .service = service,
@@ -227,6 +245,7 @@ void member_service(struct member *m, struct instant now, enum service service,
     ASSERT(service > SERVICE_NONE);
     ASSERT(service < SERVICE_COUNT);
     ASSERT(incarnation.v >= m->services[service].incarnation.v);
+
     m->services[service].incarnation = incarnation;
     m->services[service].up = up;
     m->services[service].retry_at = now;
@@ -244,8 +263,10 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
     if (member_lead_ignores(m, peer)) {
         return;
     }
+
     struct member_peer *p = &m->peers[peer.v - 1];
     p->counted = now;
+
     if (msg->kind == MSG_PROPOSE && proc_id_eq(msg->propose.origin, peer)) {
         member_lead_propose(m, peer, msg);
     } else if (msg->kind == MSG_PROPOSED) {
@@ -274,8 +295,10 @@ void member_link_up(struct member *m, struct instant now, struct proc_id peer)
     if (registry_node(m->config.registry, peer) == NULL) {
         return;
     }
+
     m->peers[peer.v - 1].up = true;
     m->peers[peer.v - 1].counted = now;
+
     if (proc_id_eq(replica_leader(&m->replica), peer)) {
         member_queue_resend(m, now);
         renew(m, now);
@@ -287,10 +310,12 @@ void member_link_down(struct member *m, struct instant now, struct proc_id peer)
     if (registry_node(m->config.registry, peer) == NULL) {
         return;
     }
+
     struct member_peer *p = &m->peers[peer.v - 1];
     p->up = false;
     p->waits.commands_n = 0;
     p->read_seq = 0;
+
     if (proc_id_eq(m->sent_to, peer) || proc_id_eq(replica_leader(&m->replica), peer)) {
         member_queue_resend(m, now);
     }
@@ -312,16 +337,18 @@ void member_tick(struct member *m, struct instant now)
 {
     struct duration period = m->config.topology->timers.lease_renew;
     if (instant_reached(now, m->renew_at)) {
-        /* Whoever finds its own loop late does not count that as its peers' silence. */
+        /* If our own loop was stalled, that time does not count as silence of the peers. */
         struct duration late = instant_since(now, m->renew_at);
         for (uint32_t i = 0; i < PROCS_MAX && late.us > period.us; i++) {
             m->peers[i].counted.us += late.us;
         }
+
         m->renew_at = instant_add(now, period);
         renew(m, now);
         member_lead_tick(m, now);
         member_queue_tick(m, now);
     }
+
     member_poll(m, now);
 }
 
@@ -334,18 +361,20 @@ static void deliver_changes(struct member *m, struct instant now)
         m->changes_n = 0;
         m->config.hooks.changed(m->config.hooks.context, now, &all);
     }
+
     while (m->changes_n > 0) {
         struct registry_change change = m->changes[m->changes_first];
         m->changes_first = (m->changes_first + 1) % MEMBER_CHANGES_MAX;
         m->changes_n--;
         m->config.hooks.changed(m->config.hooks.context, now, &change);
     }
-    m->changes_first = 0; /* so that the ring takes no more memory than the largest burst */
+    m->changes_first = 0; /* reuse the first slots, so that the other pages stay untouched */
 }
 
 void member_poll(struct member *m, struct instant now)
 {
     replica_poll(&m->replica, now);
+
     bool serving = replica_serving(&m->replica);
     if (serving && !m->serving) {
         member_lead_begin(m, now);
@@ -353,17 +382,23 @@ void member_poll(struct member *m, struct instant now)
         member_lead_end(m);
     }
     m->serving = serving;
-    lease_of_leader(m, now);
-    notice_lease(m, now);
-    if (m->head < m->answered) { /* the disks work on the next batch while this one is told */
+
+    update_leader_lease(m, now);
+    report_lease_change(m, now);
+
+    /* Send the next batch before delivering results, so that its disk write overlaps that work. */
+    if (m->head < m->answered) {
         member_queue_send(m, now);
         replica_poll(&m->replica, now);
     }
+
     deliver_changes(m, now);
     member_queue_deliver(m, now);
+
     for (enum service s = SERVICE_NONE + 1; s < SERVICE_COUNT; s++) {
         announce(m, now, s);
     }
+
     member_lead_poll(m);
     member_queue_send(m, now);
     replica_poll(&m->replica, now);

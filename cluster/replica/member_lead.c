@@ -20,8 +20,9 @@ static void send(struct member *m, struct proc_id to, const struct msg *msg)
 static void refuse(struct member *m, struct proc_id to, uint64_t seq)
 {
     if (proc_id_eq(to, m->config.self)) {
-        return; /* our own batch waits for a leader */
+        return; /* our own batch stays queued until there is a leader */
     }
+
     m->out.kind = MSG_NOT_LEADER;
     m->out.correlation = 0;
     m->out.not_leader = (struct msg_not_leader){
@@ -32,8 +33,9 @@ static void refuse(struct member *m, struct proc_id to, uint64_t seq)
 static void answer(struct member *m, const struct msg_proposed *proposed)
 {
     if (proc_id_eq(proposed->origin, m->config.self)) {
-        return; /* its own replica tells it */
+        return; /* we learn the result from our own replica */
     }
+
     m->out.kind = MSG_PROPOSED;
     m->out.correlation = 0;
     if (&m->out.proposed != proposed) {
@@ -48,6 +50,7 @@ void member_lead_propose(struct member *m, struct proc_id from, const struct msg
 {
     const struct msg_propose *propose = &msg->propose;
     struct member_peer *p = peer_at(m, from);
+
     if (replica_standing(&m->replica) != RAFT_STATE_LEADER) {
         refuse(m, from, propose->seq);
         return;
@@ -58,11 +61,12 @@ void member_lead_propose(struct member *m, struct proc_id from, const struct msg
     }
     if (incarnation_eq(p->queued_incarnation, propose->incarnation) &&
         p->queued_seq >= propose->seq) {
-        return; /* sent again while its entry is on its way */
+        return; /* a retry of a batch that is already in flight */
     }
     if (p->waits.commands_n > 0) {
-        return; /* it must not overtake that one, and comes again */
+        return; /* must not overtake the waiting batch; the origin will retry */
     }
+
     enum err err = replica_submit(&m->replica, msg);
     if (err == ERR_FULL) {
         size_t used = offsetof(struct msg_propose, commands) +
@@ -74,6 +78,7 @@ void member_lead_propose(struct member *m, struct proc_id from, const struct msg
         refuse(m, from, propose->seq);
         return;
     }
+
     p->queued_incarnation = propose->incarnation;
     p->queued_seq = propose->seq;
 }
@@ -85,6 +90,7 @@ void member_lead_poll(struct member *m)
         if (p->waits.commands_n == 0) {
             continue;
         }
+
         size_t used = offsetof(struct msg_propose, commands) +
                       p->waits.commands_n * sizeof p->waits.commands[0];
         m->out.kind = MSG_PROPOSE;
@@ -94,6 +100,7 @@ void member_lead_poll(struct member *m)
         if (err != ERR_OK) {
             return;
         }
+
         p->queued_incarnation = p->waits.incarnation;
         p->queued_seq = p->waits.seq;
         p->waits.commands_n = 0;
@@ -107,6 +114,7 @@ void member_lead_applied(struct member *m, const struct msg_proposed *proposed)
         p->queued_seq == proposed->seq) {
         p->queued_seq = 0;
     }
+
     if (replica_standing(&m->replica) == RAFT_STATE_LEADER) {
         answer(m, proposed);
     }
@@ -116,7 +124,7 @@ void member_lead_applied(struct member *m, const struct msg_proposed *proposed)
 
 struct instant member_lead_lease(const struct member *m, struct instant now)
 {
-    /* When the other voters still followed us, latest first. */
+    /* For each other voter, the last time it is known to have followed us; sorted, latest first. */
     struct instant proven[PROCS_MAX];
     const uint64_t voters = replica_members(&m->replica).voters;
     uint32_t n = 0;
@@ -124,6 +132,7 @@ struct instant member_lead_lease(const struct member *m, struct instant now)
         if ((voters >> v & 1) == 0 || v == m->config.self.v) {
             continue;
         }
+
         struct instant last = m->peers[v - 1].proven;
         uint32_t at = n++;
         for (; at > 0 && proven[at - 1].us < last.us; at--) {
@@ -131,7 +140,8 @@ struct instant member_lead_lease(const struct member *m, struct instant now)
         }
         proven[at] = last;
     }
-    uint32_t others = members_count(voters) / 2; /* needed besides ourselves */
+
+    uint32_t others = members_count(voters) / 2; /* voters needed for a majority, besides us */
     ASSERT(n >= others);
     return instant_add(others == 0 ? now : proven[others - 1],
                        m->config.topology->timers.lease_grant);
@@ -143,13 +153,16 @@ void member_lead_renew(struct member *m, struct instant now, struct proc_id from
     if (!m->serving) {
         return;
     }
-    /* When this arrives says nothing: it may have waited, for us or in a network. The stamp that it
-     * gives back says when it was not sent yet. Those of an earlier leadership are too old. */
+
+    /* The arrival time proves nothing: the renewal may have been queued, here or in the network. It
+     * echoes a timestamp of ours, and so was sent after that time. A timestamp from an earlier
+     * leadership is older than `proven`, and has no effect. */
     struct member_peer *p = peer_at(m, from);
     struct instant stamp = {(int64_t)renew->stamp_us};
     if (stamp.us > p->proven.us && stamp.us <= now.us) {
         p->proven = stamp;
     }
+
     bool grant = !p->down_proposed && member_has_lease(m, now);
     m->out.kind = MSG_LEASE_GRANTED;
     m->out.correlation = 0;
@@ -161,10 +174,15 @@ void member_lead_renew(struct member *m, struct instant now, struct proc_id from
     send(m, from, &m->out);
 }
 
-/* Again and again: a spare gets no log, and forgets this with every start. */
+/* Send DISMISSED to every connected spare. This repeats on each tick, because a spare receives no
+ * log and forgets the dismissal when it restarts. */
 static void dismiss_spares(struct member *m)
 {
-    const uint64_t index = m->serving ? replica_members_committed(&m->replica) : 0;
+    if (!m->serving) {
+        return;
+    }
+
+    const uint64_t index = replica_members_committed(&m->replica);
     for (uint32_t i = 0; i < m->config.peers_n && index > 1; i++) {
         const struct proc_id id = m->config.peers[i].id;
         if (peer_at(m, id)->up && member_lead_ignores(m, id)) {
@@ -184,15 +202,18 @@ bool member_lead_ignores(const struct member *m, struct proc_id node)
 void member_lead_tick(struct member *m, struct instant now)
 {
     dismiss_spares(m);
+
     if (m->serving && !member_has_lease(m, now)) {
-        /* Whom a majority does not reach can neither judge who is dead nor serve anybody. Raft's
-         * own connections live, or another would lead by now: let it. */
+        /* A leader without a lease hears no majority on LINK_MEMBER, so it can neither detect dead
+         * nodes nor serve. libraft's connections still work, or another node would lead by now, so
+         * hand the leadership over. */
         if (instant_since(now, m->served_since).us >
             m->config.topology->timers.node_down_after.us) {
             replica_yield(&m->replica);
         }
         return;
     }
+
     for (uint16_t i = 0; i < PROCS_MAX && m->serving; i++) {
         struct proc_id id = {(uint16_t)(i + 1)};
         const struct registry_node *n = registry_node(m->config.registry, id);
@@ -201,6 +222,7 @@ void member_lead_tick(struct member *m, struct instant now)
             instant_since(now, p->counted).us < m->config.topology->timers.node_down_after.us) {
             continue;
         }
+
         const struct msg_command down = {
             .kind = COMMAND_NODE_DOWN, .node = id, .incarnation = n->incarnation};
         p->down_proposed = member_queue_add(m, now, &down, 0, true) == ERR_OK;
@@ -214,9 +236,9 @@ void member_lead_down_done(struct member *m, struct proc_id node)
 
 void member_lead_begin(struct member *m, struct instant now)
 {
-    /* "A new leader waits a full node_down_after after its barrier first": it heard nobody yet.
-     * That the barrier passed proves that a majority followed us after it had begun, however late
-     * we are. */
+    /* A new leader has heard from no peer yet, so each gets a full node_down_after from now. The
+     * committed barrier proves that a majority followed us after the barrier was submitted, however
+     * late we notice the commit. */
     m->served_since = now;
     for (uint32_t i = 0; i < PROCS_MAX; i++) {
         m->peers[i].counted = now;
@@ -242,18 +264,20 @@ static void answer_read(struct member *m, struct proc_id to, uint64_t seq, enum 
         member_queue_read_answer(m, &a);
         return;
     }
+
     m->out.kind = MSG_READ_INDEX_ANSWER;
     m->out.correlation = 0;
     m->out.read_index_answer = a;
     send(m, to, &m->out);
 }
 
-/* One confirmation is good for all reads that were there when it was asked for. */
+/* Start a barrier to confirm our leadership. It covers all reads that are pending now. */
 static void confirm(struct member *m)
 {
     if (m->confirm_busy || replica_confirm(&m->replica) != ERR_OK) {
         return;
     }
+
     m->confirm_busy = true;
     for (uint32_t i = 0; i < PROCS_MAX; i++) {
         m->peers[i].read_covered = m->peers[i].read_seq;
@@ -266,6 +290,7 @@ void member_lead_read(struct member *m, struct proc_id from, uint64_t seq)
         answer_read(m, from, seq, REASON_NO_QUORUM, 0);
         return;
     }
+
     peer_at(m, from)->read_seq = seq;
     confirm(m);
 }
@@ -274,6 +299,7 @@ void member_lead_confirmed(struct member *m, bool ok, uint64_t index)
 {
     bool more = false;
     m->confirm_busy = false;
+
     for (uint16_t i = 0; i < PROCS_MAX; i++) {
         struct member_peer *p = &m->peers[i];
         uint64_t seq = ok ? p->read_covered : p->read_seq;
@@ -282,6 +308,7 @@ void member_lead_confirmed(struct member *m, bool ok, uint64_t index)
             more = more || p->read_seq != 0;
             continue;
         }
+
         if (p->read_seq == seq) {
             p->read_seq = 0;
         }
@@ -289,6 +316,7 @@ void member_lead_confirmed(struct member *m, bool ok, uint64_t index)
         answer_read(m, (struct proc_id){(uint16_t)(i + 1)}, seq,
                     ok ? REASON_NONE : REASON_NO_QUORUM, index);
     }
+
     if (more) {
         confirm(m);
     }

@@ -1,5 +1,5 @@
-/* member_lead: the leader's half of a member: takes batches and answers them, grants leases, finds
- * dead nodes, confirms reads. For member.c only. */
+/* member_lead: the leader's half of a member: accepts and answers batches, grants leases, detects
+ * dead nodes, confirms reads. For member.c and member_queue.c only. */
 #ifndef CLUSTER_REPLICA_MEMBER_LEAD_H
 #define CLUSTER_REPLICA_MEMBER_LEAD_H
 
@@ -14,18 +14,18 @@ void member_lead_propose(struct member *m, struct proc_id from, const struct msg
 void member_lead_applied(struct member *m, const struct msg_proposed *proposed);
 void member_lead_renew(struct member *m, struct instant now, struct proc_id from,
                        const struct msg_lease_renew *renew);
-/* A node, ourselves included, asks which index is linearizable. */
+/* A node, possibly this one, requests the index for a linearizable read. */
 void member_lead_read(struct member *m, struct proc_id from, uint64_t seq);
 void member_lead_confirmed(struct member *m, bool ok, uint64_t index);
 
-/* This node began or ceased to serve. */
+/* This node started or stopped serving as the leader. */
 void member_lead_begin(struct member *m, struct instant now);
 void member_lead_end(struct member *m);
-/* Retry the batches that did not fit. */
+/* Resubmit the batches that did not fit into the previous log entry. */
 void member_lead_poll(struct member *m);
 /* Declare silent nodes dead. */
 void member_lead_tick(struct member *m, struct instant now);
-/* The result of our NODE_DOWN. */
+/* The NODE_DOWN that we proposed for `node` has its result. */
 void member_lead_down_done(struct member *m, struct proc_id node);
 /* The time until which a leader may trust its leadership, given when a majority of voters last
  * followed it. */

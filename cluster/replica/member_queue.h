@@ -1,5 +1,5 @@
-/* member_queue: the commands and reads of the local roles on their way. For member.c and
- * member_lead.c only. */
+/* member_queue: the pending commands and reads of the local roles. For member.c and member_lead.c
+ * only. */
 #ifndef CLUSTER_REPLICA_MEMBER_QUEUE_H
 #define CLUSTER_REPLICA_MEMBER_QUEUE_H
 
@@ -8,10 +8,10 @@
 MUST_CHECK enum err member_queue_add(struct member *m, struct instant now,
                                      const struct msg_command *command, uint64_t tag,
                                      bool internal);
-/* The answer to a batch on its way, from the leader or from the local registry; others are
- * ignored. */
+/* Handle the answer to a batch in flight, from the leader or (`own_log`) from the local registry.
+ * Answers to other batches are ignored. */
 void member_queue_answer(struct member *m, const struct msg_proposed *proposed, bool own_log);
-/* The node that has the batch is gone or does not lead: resend the batch at `at`. */
+/* The node to which the batches were sent is gone or does not lead: resend them at `at`. */
 void member_queue_resend(struct member *m, struct instant at);
 void member_queue_read_answer(struct member *m, const struct msg_read_index_answer *answer);
 

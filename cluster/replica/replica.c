@@ -4,19 +4,18 @@
 #include "cluster/replica/replica_members.h"
 #include "cluster/replica/replica_progress.h"
 #include "cluster/replica/replica_seam.h"
+#include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "proto/codec.h"
 
 #include <string.h>
 
 #define ENTRY_ALIGN     8
-#define STAGGER_DIVISOR 8 /* of the election timeout: between voters that begin an election */
+#define STAGGER_DIVISOR 8 /* voters begin their campaigns an election timeout / 8 apart */
 #define SLICE_EVERY_MS  3
 #define LOST_RETRY_MS   5
-#define CATCH_UP_FACTOR \
-    4                     /* election timeouts for which a promotion keeps other changes waiting \
-                           */
-#define INSTALL_FACTOR 20 /* election timeouts until an InstallSnapshot counts as failed */
+#define CATCH_UP_FACTOR 4  /* election timeouts for which a promotion may block other changes */
+#define INSTALL_FACTOR  20 /* election timeouts until an InstallSnapshot counts as failed */
 
 static void trace(const struct replica *r, const struct event *event)
 {
@@ -30,7 +29,7 @@ static void put32(uint8_t *at, uint32_t v)
     }
 }
 
-static enum err translated(int code)
+static enum err err_from_raft(int code)
 {
     switch (code) {
     case 0:
@@ -54,7 +53,7 @@ static enum err translated(int code)
     }
 }
 
-/* -- Life. -- */
+/* -- Start and stop. -- */
 
 static const struct replica_peer *self_of(const struct replica_config *config)
 {
@@ -71,29 +70,34 @@ enum err replica_init(struct replica *r, const struct replica_config *config)
     const struct topology_timers *timers = &config->topology->timers;
     const struct replica_peer *self = self_of(config);
     ASSERT(config->peers_n <= PEERS_MAX);
+
     memset(r, 0, offsetof(struct replica, next));
     r->config = *config;
     r->lost_at = INSTANT_NEVER;
     r->fsm = replica_fsm_make(r);
+
     int code = raft_init(&r->raft, config->io, &r->fsm, config->self.v, self->address);
     if (code != 0) {
-        return translated(code);
+        return err_from_raft(code);
     }
     r->raft.data = r;
-    r->raft.tracer = NULL; /* its own formats a line for every step, and then drops it */
+    r->raft.tracer = NULL; /* the default tracer formats a line for every step, only to drop it */
+
     unsigned election = (unsigned)duration_to_ms(timers->raft_election);
     raft_set_election_timeout(&r->raft, election);
     raft_set_heartbeat_timeout(&r->raft, (unsigned)duration_to_ms(timers->raft_heartbeat));
     raft_set_install_snapshot_timeout(&r->raft, election * INSTALL_FACTOR);
     raft_set_pre_vote(&r->raft, true);
+
     const struct topology_raft *log = &config->topology->raft;
     const uint32_t every = log->snapshot_every != 0 ? log->snapshot_every : TOPOLOGY_SNAPSHOT_EVERY;
-    const uint32_t keeps = every < TOPOLOGY_SNAPSHOT_KEEPS ? every : TOPOLOGY_SNAPSHOT_KEEPS;
+    const uint32_t keeps = min(every, (uint32_t)TOPOLOGY_SNAPSHOT_KEEPS);
     r->snapshot_every = every;
     r->members = members_first(config->topology);
     raft_set_snapshot_threshold(&r->raft, every);
     raft_set_snapshot_trailing(&r->raft, log->snapshot_keeps != 0 ? log->snapshot_keeps : keeps);
     raft_set_max_catch_up_round_duration(&r->raft, election * CATCH_UP_FACTOR);
+
     replica_log_init(&r->log, config->io);
     replica_seam_join(r);
     return ERR_OK;
@@ -103,20 +107,23 @@ static int bootstrap(struct replica *r)
 {
     struct raft_configuration configuration;
     raft_configuration_init(&configuration);
+
     int code = 0;
     for (uint32_t i = 0; i < r->config.peers_n && code == 0; i++) {
         const struct replica_peer *peer = &r->config.peers[i];
-        const enum membership as = members_of(r->members, peer->id);
-        if (as != MEMBERSHIP_SPARE) {
-            code = raft_configuration_add(&configuration, peer->id.v, peer->address,
-                                          as == MEMBERSHIP_VOTER ? RAFT_VOTER : RAFT_STANDBY);
+        const enum membership membership = members_of(r->members, peer->id);
+        if (membership != MEMBERSHIP_SPARE) {
+            code =
+                raft_configuration_add(&configuration, peer->id.v, peer->address,
+                                       membership == MEMBERSHIP_VOTER ? RAFT_VOTER : RAFT_STANDBY);
         }
     }
+
     if (code == 0) {
         code = raft_bootstrap(&r->raft, &configuration);
     }
     raft_configuration_close(&configuration);
-    return code == RAFT_CANTBOOTSTRAP ? 0 : code; /* not the first start */
+    return code == RAFT_CANTBOOTSTRAP ? 0 : code; /* CANTBOOTSTRAP: not the first start */
 }
 
 enum err replica_start(struct replica *r)
@@ -127,9 +134,12 @@ enum err replica_start(struct replica *r)
         code = raft_start(&r->raft);
     }
     if (code != 0) {
-        r->failure = r->failure != ERR_OK ? r->failure : translated(code);
+        if (r->failure == ERR_OK) {
+            r->failure = err_from_raft(code);
+        }
         return r->failure;
     }
+
     r->kept_term = raft_current_term(&r->raft);
     r->running = true;
     return ERR_OK;
@@ -147,9 +157,10 @@ void replica_close(struct replica *r)
     if (r->taking.copy != NULL) {
         raft_free(r->taking.copy);
         r->taking.copy = NULL;
-        r->raft.legacy.closing = true; /* only then does libraft expect it */
+        r->raft.legacy.closing = true; /* libraft accepts RAFT_CANCELED only while closing */
         r->taking.cb(r->taking.req, RAFT_CANCELED);
     }
+
     raft_close(&r->raft, on_closed);
 }
 
@@ -176,31 +187,37 @@ static void begin_serving(struct replica *r)
     }
 }
 
-static void notice_standing(struct replica *r)
+static void notice_state_change(struct replica *r)
 {
     enum raft_standing standing = (enum raft_standing)raft_state(&r->raft);
     uint64_t term = raft_current_term(&r->raft);
     if (standing == r->standing && term == r->term) {
         return;
     }
-    /* libraft 0.22.1 does not notice that it leads if there is no room for the entry that it begins
-     * with (convertToLeader), and would not give up what it was asked when it leads no more; our
-     * requests would be in its queue twice. Nothing was asked since. */
+
+    /* If the disks have no room for a new leader's first entry, libraft 0.22.1 does not record that
+     * it became leader (convertToLeader). On stepping down it would then not fail the pending
+     * requests, and we would queue the same request structs twice. Setting prev_state is safe: no
+     * request was submitted since the state changed. */
     r->raft.legacy.prev_state = r->raft.state;
-    /* So it has given up all requests of a leader that is none any more, or is one anew. */
-    bool asked = r->confirm_busy || r->confirm_wanted;
-    bool led = r->standing == RAFT_STATE_LEADER;
+
+    /* The state or term changed, so libraft has failed all requests of the previous leadership. */
+    bool confirm_pending = r->confirm_busy || r->confirm_wanted;
+    bool was_leader = r->standing == RAFT_STATE_LEADER;
+
     r->standing = standing;
     r->term = term;
     r->entry_busy = r->barrier_busy = r->confirm_wanted = false;
     r->next_len = 0;
+
     struct event event = {.kind = EVENT_RAFT_STATE, .value = standing, .value2 = (int64_t)term};
     event.peer = replica_leader(r);
     trace(r, &event);
-    if (led && PLANTED(USURP)) {
+
+    if (was_leader && PLANTED(USURP)) {
         begin_serving(r);
     }
-    if (asked) {
+    if (confirm_pending) {
         confirmed(r, false);
     }
 }
@@ -209,8 +226,9 @@ static void begin_barrier(struct replica *r, struct instant now, bool confirm)
 {
     int code = raft_barrier(&r->raft, &r->barrier, NULL);
     if (code != 0) {
-        return; /* no room, or no leader any more: looked at again at the next poll */
+        return; /* no disk space, or no longer the leader: the next poll retries */
     }
+
     r->barrier_busy = true;
     r->barrier_at = now;
     if (confirm) {
@@ -237,19 +255,22 @@ static void begin_entry(struct replica *r)
         r->failure = ERR_MEMORY;
         return;
     }
+
     memset(r->next + r->next_len, 0, len - r->next_len);
     put32(r->next, REPLICA_FSM_FORMAT);
     put32(r->next + 4, (uint32_t)(r->next_len - REPLICA_FSM_HEAD));
     memcpy(buf.base, r->next, len);
+
     int code = raft_apply(&r->raft, &r->apply, &buf, 1, NULL);
     if (code == RAFT_NOTLEADER || code == RAFT_NOSPACE) {
-        raft_free(buf.base); /* no room on a majority of disks: the entry waits */
+        raft_free(buf.base); /* lost leadership, or a majority of disks is full: retry later */
         return;
     }
     if (code != 0) {
-        r->failure = translated(code); /* the buffer may be gone: it is left alone */
+        r->failure = err_from_raft(code); /* libraft may have freed the buffer, so do not free it */
         return;
     }
+
     r->entry_busy = true;
     r->next_len = 0;
 }
@@ -260,12 +281,14 @@ static void lead(struct replica *r, struct instant now)
     if (PLANTED(SERVE_EARLY)) {
         begin_serving(r);
     }
+
     if (r->barrier_busy && applied >= r->barrier.index) {
         end_barrier(r);
     }
     if (r->entry_busy && applied >= r->apply.index) {
         r->entry_busy = false;
     }
+
     if (!r->barrier_busy && (r->serving_term != r->term || r->confirm_wanted)) {
         begin_barrier(r, now, r->confirm_wanted);
     }
@@ -274,8 +297,7 @@ static void lead(struct replica *r, struct instant now)
     }
 }
 
-/* libraft's getters want a pointer that is not const, and change nothing. */
-
+/* libraft's getters take a non-const pointer, but write nothing. */
 static struct raft *raft_at(const struct replica *r)
 {
     union {
@@ -285,15 +307,16 @@ static struct raft *raft_at(const struct replica *r)
     return u.variable;
 }
 
-/* What libraft says of itself since the last poll does not count before replica_poll noticed it. */
+/* Whether this node leads. A new leadership counts only once replica_poll has noticed it. */
 static bool leads(const struct replica *r)
 {
     return r->running && r->standing == RAFT_STATE_LEADER &&
            raft_state(raft_at(r)) == RAFT_LEADER && r->term == raft_current_term(&r->raft);
 }
 
-/* -- A closed connection as news. -- */
+/* -- Early election when the connection to the leader closes. -- */
 
+/* This node's position among the voters other than `leader`, by id. */
 static uint32_t rank_without(const struct replica *r, struct proc_id leader)
 {
     uint32_t rank = 0;
@@ -310,6 +333,7 @@ void replica_peer_lost(struct replica *r, struct instant now, struct proc_id pee
         !proc_id_eq(replica_leader(r), peer) || replica_members_own(r) != MEMBERSHIP_VOTER) {
         return;
     }
+
     struct duration election = r->config.topology->timers.raft_election;
     struct duration step = {election.us / STAGGER_DIVISOR * rank_without(r, peer)};
     replica_seam_forget_leader(r);
@@ -318,8 +342,8 @@ void replica_peer_lost(struct replica *r, struct instant now, struct proc_id pee
     r->lost_until = instant_add(r->lost_at, election);
 }
 
-/* Nobody leads as far as this node knows, and it has not been granted its pre-votes. */
-static bool is_alone(const struct replica *r)
+/* Whether the term is unchanged, no leader is known, and this node has not won a pre-vote yet. */
+static bool still_leaderless(const struct replica *r)
 {
     int state = (int)raft_state(raft_at(r));
     return raft_current_term(&r->raft) == r->lost_term && !proc_id_some(replica_leader(r)) &&
@@ -327,18 +351,21 @@ static bool is_alone(const struct replica *r)
             (state == RAFT_CANDIDATE && r->raft.candidate_state.in_pre_vote));
 }
 
-/* Refused while entries are on their way to the disk, and by others who have not heard yet: hence
- * again and again. */
-static void act_on_loss(struct replica *r, struct instant now)
+/* Campaign every LOST_RETRY_MS until `lost_until`. One attempt is not enough: libraft does not
+ * campaign while it is writing entries, and voters that have not noticed the loss yet refuse. */
+static void campaign_after_loss(struct replica *r, struct instant now)
 {
     if (!instant_reached(now, r->lost_at)) {
         return;
     }
-    bool still = is_alone(r) && !instant_reached(now, r->lost_until);
-    r->lost_at = still ? instant_add(now, duration_ms(LOST_RETRY_MS)) : INSTANT_NEVER;
-    if (still) {
-        replica_seam_campaign(r);
+
+    if (!still_leaderless(r) || instant_reached(now, r->lost_until)) {
+        r->lost_at = INSTANT_NEVER;
+        return;
     }
+
+    r->lost_at = instant_add(now, duration_ms(LOST_RETRY_MS));
+    replica_seam_campaign(r);
 }
 
 void replica_yield(struct replica *r)
@@ -354,22 +381,25 @@ enum err replica_transfer(struct replica *r, struct proc_id to)
     if (proc_id_eq(to, r->config.self) || members_of(replica_members(r), to) != MEMBERSHIP_VOTER) {
         return ERR_INVALID;
     }
-    return translated(raft_transfer(&r->raft, &r->transfer, to.v, NULL));
+
+    return err_from_raft(raft_transfer(&r->raft, &r->transfer, to.v, NULL));
 }
 
 void replica_poll(struct replica *r, struct instant now)
 {
     if (r->running && r->failure == ERR_OK) {
-        act_on_loss(r, now);
+        campaign_after_loss(r, now);
     }
     if (!r->running || r->failure != ERR_OK) {
-        return; /* a term that is not on disk was never reached */
+        return; /* after a failure, do not report a term that may not be on disk */
     }
+
     if (r->taking.copy != NULL && instant_reached(now, r->taking.next_at)) {
         r->taking.next_at = instant_add(now, duration_ms(SLICE_EVERY_MS));
         replica_fsm_slice(r);
     }
-    notice_standing(r);
+
+    notice_state_change(r);
     replica_members_notice(r);
     if (r->standing == RAFT_STATE_LEADER) {
         lead(r, now);
@@ -379,9 +409,12 @@ void replica_poll(struct replica *r, struct instant now)
 
 struct instant replica_deadline(const struct replica *r)
 {
-    const bool takes = r->taking.copy != NULL && r->failure == ERR_OK;
-    return r->running ? instant_min(r->lost_at, takes ? r->taking.next_at : INSTANT_NEVER)
-                      : INSTANT_NEVER;
+    if (!r->running) {
+        return INSTANT_NEVER;
+    }
+
+    const bool taking_snapshot = r->taking.copy != NULL && r->failure == ERR_OK;
+    return taking_snapshot ? instant_min(r->lost_at, r->taking.next_at) : r->lost_at;
 }
 
 /* -- Requests. -- */
@@ -392,12 +425,11 @@ enum err replica_submit(struct replica *r, const struct msg *propose)
     if (!leads(r)) {
         return ERR_STATE;
     }
+
     size_t at = r->next_len > 0 ? r->next_len : REPLICA_FSM_HEAD;
     size_t len = 0;
-    enum err err = codec_pack(propose, r->next + at, sizeof r->next - at - ENTRY_ALIGN, &len);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(codec_pack(propose, r->next + at, sizeof r->next - at - ENTRY_ALIGN, &len));
+
     r->next_len = at + len;
     return ERR_OK;
 }
@@ -411,7 +443,7 @@ enum err replica_confirm(struct replica *r)
     return ERR_OK;
 }
 
-/* -- Questions. -- */
+/* -- Getters. -- */
 
 bool replica_serving(const struct replica *r)
 {

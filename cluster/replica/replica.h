@@ -1,15 +1,15 @@
 /* replica: one libraft instance without I/O of its own, which applies what is committed to the
  * registry.
  *
- * The one sans-I/O module with callbacks: libraft runs over the `struct raft_io` that the world
- * gives (disk and TCP, or simulated) and calls in from there. The outcome is reported through
- * hooks, from inside such a callback, or is noticed by `replica_poll`, which the driver calls after
- * every event of its loop.
+ * This is the only sans-I/O module with callbacks: libraft runs over the `struct raft_io` that the
+ * driver provides (disk and TCP, or simulated), and calls in from there. Results are reported
+ * through hooks from inside such a callback, or are detected by `replica_poll`, which the driver
+ * calls after every event of its loop.
  *
  * A log entry is a format number and a length (4 bytes each, little endian), then a codec batch of
  * `propose` messages, padded to 8 bytes. One entry is in flight at a time; what arrives meanwhile
- * forms the next (group commit). libraft never gets a callback for a request: not every raft_io
- * could fire it; a request's result is seen in the applied index. */
+ * forms the next (group commit). Requests to libraft carry no callback, because not every raft_io
+ * could fire one; a request is complete when the applied index reaches it. */
 #ifndef CLUSTER_REPLICA_REPLICA_H
 #define CLUSTER_REPLICA_REPLICA_H
 
@@ -34,8 +34,8 @@ struct replica_hooks {
     /* A batch was applied on this node, in log order. */
     void (*applied)(void *context, uint64_t index, const struct msg_propose *propose,
                     const struct msg_proposed *proposed);
-    /* The result of replica_confirm: everything committed before that is applied here, up to
-     * `index`; or not ok: this node no longer leads. */
+    /* The result of replica_confirm. If `ok`, everything committed before the request is applied
+     * here, up to `index`. Otherwise this node no longer leads. */
     void (*confirmed)(void *context, bool ok, uint64_t index);
 };
 
@@ -50,17 +50,17 @@ struct replica_config {
     struct replica_hooks hooks;
 };
 
-/* What a leader hears of a follower. */
+/* What the leader tracks about a follower. Times are in ms, by libraft's clock. */
 struct replica_follower {
     uint64_t term, stored;         /* the log position that it reported in this term */
-    uint64_t less_since;           /* libraft's clock: since when it reports less; 0: it does not */
-    uint64_t heard;                /* by that clock: its last answer */
-    uint64_t lacked, behind_since; /* entries, when it came back; 0: it keeps up */
-    uint64_t awaits;               /* it waits to hear that this index is committed; 0: no */
+    uint64_t less_since;           /* since when it reports less than `stored`; 0: it does not */
+    uint64_t heard;                /* the time of its last answer */
+    uint64_t lacked, behind_since; /* entries it lacked on returning, and when; 0: not behind */
+    uint64_t awaits;               /* notify it that this index is committed; 0: nothing due */
     enum progress progress;        /* as last traced */
 };
 
-/* The last request or answer that was traced for a peer. Repeats are left out. */
+/* The last vote request or answer traced for a peer, kept to suppress repeats. */
 struct replica_ballot {
     uint64_t term;
     bool pre_vote;
@@ -68,12 +68,13 @@ struct replica_ballot {
     uint64_t at; /* its last repeat, by libraft's clock */
 };
 
-/* A large snapshot, which is encoded from a copy of the registry while the loop goes on. */
+/* A large snapshot in progress. It is encoded in slices from a copy of the registry, so that the
+ * event loop is not blocked. */
 struct replica_taking {
     struct registry *copy; /* NULL: none is being taken */
     struct registry_snapshot_part part;
     struct instant next_at;
-    /* What libraft has asked to be stored. */
+    /* The arguments of libraft's snapshot_put call, deferred until the encoding is done. */
     unsigned trailing;
     struct raft_io_snapshot_put *req;
     const struct raft_snapshot *snapshot;
@@ -84,6 +85,8 @@ struct replica {
     struct raft raft;
     struct raft_fsm fsm;
     struct replica_config config;
+
+    /* The functions that the seam wraps: those of the raft_io, and libraft's two callbacks. */
     int (*io_start)(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick, raft_io_recv_cb recv);
     raft_io_tick_cb io_tick;
     raft_io_recv_cb io_recv;
@@ -98,36 +101,42 @@ struct replica {
     int (*io_truncate)(struct raft_io *io, raft_index index);
     int (*io_append)(struct raft_io *io, struct raft_io_append *req,
                      const struct raft_entry entries[], unsigned n, raft_io_append_cb cb);
+
     struct raft_message *receiving; /* being handled by libraft; NULL: none */
-    uint64_t last_index, last_term; /* of the log before that */
-    uint64_t kept_term;             /* on disk */
-    bool refusing;                  /* libraft answers a message of an earlier term */
+    uint64_t last_index, last_term; /* the end of the log before that message */
+    uint64_t kept_term;             /* the term that is on disk */
+    bool refusing;                  /* libraft is refusing a message of an earlier term */
+
     struct replica_follower followers[PROCS_MAX];
     struct replica_ballot asked[PROCS_MAX], answered[PROCS_MAX];
     struct members members; /* as last traced */
-    uint64_t dismissed;     /* a leader says that this entry removes the node; 0: none */
+    uint64_t dismissed;     /* index of the entry that removed this node, per a leader; 0: none */
     uint64_t led_since, ticked_at, leader_heard, dismissed_at; /* by libraft's clock */
     uint32_t snapshot_every;
     struct replica_taking taking;
+
     struct raft_change change;
     struct raft_apply apply;
     struct raft_barrier barrier;
     struct raft_transfer transfer;
+
     bool running, closed;
     bool entry_busy, barrier_busy, confirm_wanted, confirm_busy;
-    enum err failure; /* ERR_OK: none */
-    struct instant barrier_at,
-        passed;                  /* when the latest barrier, the latest that passed, was begun */
-    uint64_t serving_term;       /* this leader passed its barrier in this term; 0: never */
+    enum err failure;            /* ERR_OK: none */
+    struct instant barrier_at;   /* when the latest barrier was submitted */
+    struct instant passed;       /* when the latest committed barrier was submitted */
+    uint64_t serving_term;       /* the last term in which our barrier committed; 0: none */
     enum raft_standing standing; /* as last noticed */
     uint64_t term;               /* as last noticed */
-    bool ticked;                 /* libraft's clock runs */
-    uint64_t lost_term;          /* when the connection of its leader closed; act at lost_at */
-    struct instant lost_at, lost_until;
-    uint64_t hashed;  /* index of the last hash that was traced */
-    size_t log_bytes; /* applied since the last snapshot */
-    size_t next_len;  /* of the entry that forms while one is in flight */
-    /* From here on, memory is touched only as it is used. */
+
+    bool ticked;                        /* the first tick has run */
+    uint64_t lost_term;                 /* the term in which the leader's connection closed */
+    struct instant lost_at, lost_until; /* the next and the last time to campaign after that */
+    uint64_t hashed;                    /* index of the last hash that was traced */
+    size_t log_bytes;                   /* applied since the last snapshot */
+    size_t next_len;                    /* length of `next`, the entry being assembled */
+    /* The large fields come last: replica_init does not clear them, so unused pages stay
+     * untouched. */
     uint8_t next[REPLICA_ENTRY_MAX];
     struct msg decoded, answer;
     struct replica_log log; /* a copy for display */
@@ -137,13 +146,13 @@ struct replica {
  *
  * Errors   ERR_INVALID, ERR_MEMORY, ERR_IO: libraft refuses; nothing is to be closed */
 MUST_CHECK enum err replica_init(struct replica *r, const struct replica_config *config);
-/* On the very first start write the configuration of all peers to disk (an older one stays), then
- * load and begin. Loads synchronously.
+/* Load the disk synchronously and start. The very first start also writes the initial membership to
+ * disk; later starts keep the stored one.
  *
  * Errors   ERR_IO, ERR_CORRUPT: the disk; replica_close must still be called */
 MUST_CHECK enum err replica_start(struct replica *r);
-/* Begin to close; replica_closed() turns true from a callback of the raft_io, and only then may the
- * storage go. */
+/* Begin to close. replica_closed() becomes true in a callback of the raft_io; only then may `r` be
+ * freed. */
 void replica_close(struct replica *r);
 bool replica_closed(const struct replica *r);
 
@@ -151,11 +160,11 @@ bool replica_closed(const struct replica *r);
 void replica_poll(struct replica *r, struct instant now);
 struct instant replica_deadline(const struct replica *r);
 
-/* Leader only: put a batch (a MSG_PROPOSE) into the entry that forms.
- * Errors   ERR_STATE: not the leader; ERR_FULL: the entry is full, come again after a commit */
+/* Leader only: add a batch (a MSG_PROPOSE) to the next log entry.
+ * Errors   ERR_STATE: not the leader; ERR_FULL: the entry is full, retry after a commit */
 MUST_CHECK enum err replica_submit(struct replica *r, const struct msg *propose);
-/* Leader only: confirm by a barrier; callers that ask while none is in flight share one.
- * `confirmed` follows, once for all callers that asked before it began.
+/* Leader only: confirm the leadership with a barrier entry. The `confirmed` hook is called once for
+ * all requests that were made before the barrier was submitted.
  * Errors   ERR_STATE: not the leader */
 MUST_CHECK enum err replica_confirm(struct replica *r);
 
@@ -165,10 +174,10 @@ MUST_CHECK enum err replica_confirm(struct replica *r);
  * and the leader stays. */
 void replica_peer_lost(struct replica *r, struct instant now, struct proc_id peer);
 
-/* A leader that is no use to the others hands over to another voter, if it can. */
+/* Try to transfer the leadership to the responsive voter with the longest log. */
 void replica_yield(struct replica *r);
 
-/* Hand over to a certain voter; whether it took over is seen in replica_leader.
+/* Transfer the leadership to a given voter; replica_leader shows whether it took over.
  * Errors   ERR_STATE    not the leader, or already handing over
  *          ERR_INVALID  it is not another voter */
 MUST_CHECK enum err replica_transfer(struct replica *r, struct proc_id to);
@@ -180,9 +189,9 @@ void replica_compact(struct replica *r);
 void replica_read_log(const struct replica *r, uint64_t after, uint32_t skip, struct msg *scratch,
                       struct msg_op_log *ret_page);
 
-/* This node is leader and has passed its barrier. */
+/* Whether this node leads and has committed a barrier in its term. */
 bool replica_serving(const struct replica *r);
-/* When the latest barrier that passed was begun: a majority followed this node after that. */
+/* When the latest committed barrier was submitted: a majority followed this node after that. */
 struct instant replica_passed(const struct replica *r);
 /* The leader as this node knows it; none: unknown. */
 struct proc_id replica_leader(const struct replica *r);

@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define HASH_EVERY     8       /* log entries */
-#define SNAPSHOT_BYTES 2097152 /* the log is all in memory, and a start applies it again */
+#define HASH_EVERY     8       /* log entries between two traced state hashes */
+#define SNAPSHOT_BYTES 2097152 /* snapshot after this much log: it is kept in RAM and replayed */
 
 static void trace(const struct replica *r, const struct event *event)
 {
@@ -26,6 +26,7 @@ static void trace_hash(struct replica *r, uint64_t index)
     if (index / HASH_EVERY == r->hashed / HASH_EVERY) {
         return;
     }
+
     r->hashed = index;
     struct event event = {.kind = EVENT_STATE_HASH, .value = (int64_t)index};
     event.value2 = (int64_t)registry_hash(r->config.registry);
@@ -38,6 +39,7 @@ static enum err apply_entry(struct replica *r, uint64_t index, const uint8_t *by
         get32(bytes + 4) > len - REPLICA_FSM_HEAD) {
         return ERR_CORRUPT;
     }
+
     const uint8_t *item = NULL;
     size_t item_len = 0;
     struct codec_batch batch = {bytes + REPLICA_FSM_HEAD,
@@ -48,12 +50,14 @@ static enum err apply_entry(struct replica *r, uint64_t index, const uint8_t *by
         if (err != ERR_OK || r->decoded.kind != MSG_PROPOSE) {
             return ERR_CORRUPT;
         }
-        /* Only on a bystander: a leader or origin that skips can keep a cluster from starting. */
+        /* This planted bug spares the leader and the origin: there it could keep the cluster from
+         * starting. */
         if (PLANTED(SKIP_COMMAND) && r->decoded.propose.commands_n > 1 &&
             raft_state(&r->raft) != RAFT_LEADER &&
             !proc_id_eq(r->decoded.propose.origin, r->config.self)) {
             r->decoded.propose.commands_n--;
         }
+
         registry_apply(r->config.registry, index, &r->decoded.propose, &r->answer.proposed);
         replica_progress_awaits(r, r->decoded.propose.origin, index);
         r->config.hooks.applied(r->config.hooks.context, index, &r->decoded.propose,
@@ -72,7 +76,9 @@ static int fsm_apply(struct raft_fsm *fsm, const struct raft_buffer *buf, void *
         r->failure = err;
         return RAFT_CORRUPT;
     }
+
     trace_hash(r, index);
+
     r->log_bytes += buf->len;
     if (r->log_bytes > SNAPSHOT_BYTES) {
         raft_set_snapshot_threshold(&r->raft, 1);
@@ -86,8 +92,8 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsign
     size_t room = registry_snapshot_room(r->config.registry);
     struct raft_buffer *buf = raft_malloc(sizeof *buf);
     uint8_t *bytes = raft_malloc(room);
-    const struct registry *now = r->config.registry;
-    const bool large = registry_devices(now) > REGISTRY_SNAPSHOT_SLICE;
+    const struct registry *registry_now = r->config.registry;
+    const bool large = registry_devices(registry_now) > REGISTRY_SNAPSHOT_SLICE;
     struct registry *copy = large ? raft_malloc(sizeof *copy) : NULL;
     if (buf == NULL || bytes == NULL || (large && copy == NULL)) {
         raft_free(buf);
@@ -95,19 +101,24 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsign
         raft_free(copy);
         return RAFT_NOMEM;
     }
+
     *buf = (struct raft_buffer){.base = bytes};
+    /* A large registry is copied now and encoded later, in slices (replica_fsm_slice). */
     if (large) {
-        memcpy(copy, now,
-               offsetof(struct registry, devices) + registry_devices(now) * sizeof now->devices[0]);
+        memcpy(copy, registry_now,
+               offsetof(struct registry, devices) +
+                   registry_devices(registry_now) * sizeof registry_now->devices[0]);
         r->taking = (struct replica_taking){.copy = copy, .part = {.buf = bytes, .cap = room}};
     } else {
-        enum err err = registry_snapshot_encode(now, &r->answer, bytes, room, &buf->len);
+        enum err err = registry_snapshot_encode(registry_now, &r->answer, bytes, room, &buf->len);
         ASSERT(err == ERR_OK);
     }
+
     *bufs = buf;
     *n_bufs = 1;
     r->log_bytes = 0;
     raft_set_snapshot_threshold(&r->raft, r->snapshot_every);
+
     struct event event = {.kind = EVENT_RAFT_SNAPSHOT, .text = "taken"};
     event.value = (int64_t)raft_last_applied(&r->raft);
     trace(r, &event);
@@ -120,6 +131,7 @@ void replica_fsm_slice(struct replica *r)
     if (!registry_snapshot_slice(t->copy, &r->answer, &t->part)) {
         return;
     }
+
     raft_free(t->copy);
     t->copy = NULL;
     t->snapshot->bufs[0].len = t->part.len;
@@ -137,11 +149,18 @@ static int fsm_restore(struct raft_fsm *fsm, struct raft_buffer *buf)
         r->failure = ERR_CORRUPT;
         return RAFT_CORRUPT;
     }
+
     raft_free(buf->base);
     r->hashed = registry_applied(r->config.registry);
+
     struct event event = {.kind = EVENT_RAFT_SNAPSHOT};
-    snprintf(event.text, sizeof event.text, "%s", r->running ? "installed" : "loaded");
-    event.value = (int64_t)(r->running ? replica_snapshot(r) : r->hashed);
+    if (r->running) {
+        snprintf(event.text, sizeof event.text, "installed");
+        event.value = (int64_t)replica_snapshot(r);
+    } else {
+        snprintf(event.text, sizeof event.text, "loaded");
+        event.value = (int64_t)r->hashed;
+    }
     trace(r, &event);
     return 0;
 }

@@ -1,6 +1,7 @@
 #include "cluster/replica/replica_log.h"
 
 #include "cluster/replica/replica_fsm.h"
+#include "node/base/minmax.h"
 #include "proto/codec.h"
 
 #include <stdio.h>
@@ -13,12 +14,7 @@ static struct replica_log *log_of(struct raft_io *io)
     return &r->log;
 }
 
-static uint64_t least(uint64_t a, uint64_t b)
-{
-    return a < b ? a : b;
-}
-
-/* -- Remembering. -- */
+/* -- Recording. -- */
 
 static enum log_entry kind_of(const struct raft_entry *e)
 {
@@ -33,15 +29,19 @@ static enum log_entry kind_of(const struct raft_entry *e)
     return LOG_ENTRY_NONE;
 }
 
-/* In one piece: what would go over the end of the store begins at its begin. */
+/* Copy an entry's content into the ring and return its position. Content is never split: if it does
+ * not fit before the end of the ring, it starts at the beginning. */
 static uint64_t store(struct replica_log *l, const struct raft_buffer *buf)
 {
     size_t left = REPLICA_LOG_BYTES - (size_t)(l->stored % REPLICA_LOG_BYTES);
     if (buf->len > REPLICA_LOG_BYTES) {
-        l->stored += REPLICA_LOG_BYTES; /* nothing of it is kept: see content() */
+        l->stored += REPLICA_LOG_BYTES; /* too large to keep: content() will return NULL */
         return l->stored;
     }
-    l->stored += buf->len > left ? left : 0;
+
+    if (buf->len > left) {
+        l->stored += left;
+    }
     uint64_t at = l->stored;
     if (buf->len > 0) {
         memcpy(l->store + at % REPLICA_LOG_BYTES, buf->base, buf->len);
@@ -57,6 +57,7 @@ static void add(struct replica_log *l, const struct raft_entry *e)
                                     .kind = kind_of(e),
                                     .bytes = (uint32_t)e->buf.len,
                                     .at = store(l, &e->buf)};
+
     l->next++;
     if (l->next - l->first > REPLICA_LOG_ROWS) {
         l->first = l->next - REPLICA_LOG_ROWS;
@@ -101,12 +102,12 @@ static int seam_truncate(struct raft_io *io, raft_index index)
     int code = l->truncate(io, index);
     if (code == 0 && index < l->next) {
         l->next = index;
-        l->first = least(l->first, index);
+        l->first = min(l->first, index);
     }
     return code;
 }
 
-/* Without trailing entries it is a snapshot of the leader's, which takes the place of the log. */
+/* `trailing` is 0 for a snapshot installed from the leader, which replaces the whole log. */
 static int seam_snapshot_put(struct raft_io *io, unsigned trailing,
                              struct raft_io_snapshot_put *req, const struct raft_snapshot *snapshot,
                              raft_io_snapshot_put_cb cb)
@@ -125,10 +126,12 @@ void replica_log_init(struct replica_log *l, struct raft_io *io)
     l->first = 1;
     l->next = 1;
     l->stored = 0;
+
     l->load = io->load;
     l->append = io->append;
     l->truncate = io->truncate;
     l->snapshot_put = io->snapshot_put;
+
     io->load = seam_load;
     io->append = seam_append;
     io->truncate = seam_truncate;
@@ -137,7 +140,7 @@ void replica_log_init(struct replica_log *l, struct raft_io *io)
 
 /* -- Reading. -- */
 
-/* NULL: newer content took its place. */
+/* The content of an entry; NULL if newer content has overwritten it. */
 static const uint8_t *content(const struct replica_log *l, const struct replica_log_row *row)
 {
     bool kept = row->at + row->bytes <= l->stored && l->stored - row->at <= REPLICA_LOG_BYTES;
@@ -161,7 +164,7 @@ static bool batches_of(const struct replica_log_row *row, const uint8_t *bytes,
     return true;
 }
 
-/* The next batch of an entry; false: there is none. */
+/* Decode the entry's next batch into `scratch`; false at the end. */
 static bool next_batch(struct codec_batch *batches, struct msg *scratch)
 {
     const uint8_t *item = NULL;
@@ -201,6 +204,7 @@ static void put_commands(const struct replica_log_row *row, const uint8_t *bytes
     if (!batches_of(row, bytes, &batches)) {
         return;
     }
+
     while (page->rows_n < MAX_op_log_row && next_batch(&batches, scratch)) {
         const struct msg_propose *p = &scratch->propose;
         for (uint32_t i = 0; i < p->commands_n; i++) {
@@ -219,30 +223,34 @@ static void put_commands(const struct replica_log_row *row, const uint8_t *bytes
 static void name_members(const struct replica_log_row *row, const uint8_t *bytes,
                          struct msg_op_log_row *to)
 {
-    struct raft_configuration conf;
-    /* libraft decodes from a buffer that is not const, and changes nothing of it. */
+    if (row->kind != LOG_ENTRY_MEMBERS || bytes == NULL) {
+        return;
+    }
+
+    /* libraft's decoder takes a non-const buffer, but does not write to it. */
     union {
         const uint8_t *constant;
         void *variable;
     } u = {.constant = bytes};
     struct raft_buffer buf = {.base = u.variable, .len = row->bytes};
-    unsigned voters = 0, announced = 0;
-    if (row->kind != LOG_ENTRY_MEMBERS || bytes == NULL) {
-        return;
-    }
+    struct raft_configuration conf;
     if (raft_configuration_decode(&buf, &conf) != 0) {
         return;
     }
+
+    unsigned voters = 0;
+    unsigned announced = 0;
     for (unsigned i = 0; i < conf.n; i++) {
-        voters += conf.servers[i].role == RAFT_VOTER ? 1 : 0;
-        announced += conf.servers[i].role == RAFT_SPARE ? 1 : 0;
+        voters += conf.servers[i].role == RAFT_VOTER;
+        announced += conf.servers[i].role == RAFT_SPARE;
     }
+
     snprintf(to->text, sizeof to->text, "%u voters, %u others%s", voters,
              conf.n - voters - announced, announced > 0 ? "; a spare is announced" : "");
     raft_configuration_close(&conf);
 }
 
-/* Whether the whole of what is left of the entry went in. */
+/* Add an entry's rows to the page, after the first `skip` commands. Returns whether all fitted. */
 static bool put_entry(const struct replica_log *l, uint64_t index, uint32_t skip,
                       struct msg *scratch, struct msg_op_log *page)
 {
@@ -255,11 +263,13 @@ static bool put_entry(const struct replica_log *l, uint64_t index, uint32_t skip
                                   .bytes = row->bytes,
                                   .kept = bytes != NULL,
                                   .of = n};
+
     if (n > 0) {
         uint32_t before = page->rows_n;
         put_commands(row, bytes, skip, head, scratch, page);
-        return page->rows_n - before >= n - (skip < n ? skip : n);
+        return page->rows_n - before >= n - min(skip, n);
     }
+
     if (page->rows_n == MAX_op_log_row) {
         return false;
     }
@@ -271,12 +281,15 @@ static bool put_entry(const struct replica_log *l, uint64_t index, uint32_t skip
 void replica_log_page(const struct replica_log *l, uint64_t after, uint32_t skip,
                       struct msg *scratch, struct msg_op_log *page)
 {
-    uint64_t index = after + 1 > l->first ? after + 1 : l->first;
+    uint64_t index = max(after + 1, l->first);
     bool whole = true;
     page->first = l->first;
     page->last_index = l->next - 1;
     page->rows_n = 0;
-    skip = index == after + 1 ? skip : 0;
+    if (index != after + 1) {
+        skip = 0; /* `skip` refers to an entry that is no longer kept */
+    }
+
     for (; whole && index < l->next && page->rows_n < MAX_op_log_row; index++) {
         whole = put_entry(l, index, skip, scratch, page);
         skip = 0;

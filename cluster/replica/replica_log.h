@@ -11,13 +11,13 @@
 #include <raft.h>
 
 #define REPLICA_LOG_ROWS  1024    /* entries */
-#define REPLICA_LOG_BYTES 1048576 /* of content, of all of them */
+#define REPLICA_LOG_BYTES 1048576 /* for the content of all entries together */
 
 struct replica_log_row {
     uint64_t term;
     enum log_entry kind;
     uint32_t bytes;
-    uint64_t at; /* of its content in the store */
+    uint64_t at; /* the position of its content in `store` */
 };
 
 struct replica_log {
@@ -31,7 +31,7 @@ struct replica_log {
                         const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb cb);
     uint64_t first, next;                          /* indices that are remembered: [first, next) */
     struct replica_log_row rows[REPLICA_LOG_ROWS]; /* index i is rows[i % REPLICA_LOG_ROWS] */
-    uint64_t stored;                               /* bytes ever; the last of them are in store */
+    uint64_t stored;                               /* total ever stored; `store` has the newest */
     uint8_t store[REPLICA_LOG_BYTES];
 };
 

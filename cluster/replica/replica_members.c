@@ -2,6 +2,7 @@
 
 #include "cluster/replica/replica_progress.h"
 #include "cluster/replica/replica_seam.h"
+#include "node/base/minmax.h"
 
 static struct raft_server *server_of(const struct replica *r, raft_id id)
 {
@@ -15,9 +16,10 @@ static struct raft_server *server_of(const struct replica *r, raft_id id)
 
 static enum membership membership_of(const struct raft_server *s)
 {
-    return s == NULL || s->role == RAFT_SPARE ? MEMBERSHIP_SPARE
-           : s->role == RAFT_VOTER            ? MEMBERSHIP_VOTER
-                                              : MEMBERSHIP_STANDBY;
+    if (s == NULL || s->role == RAFT_SPARE) {
+        return MEMBERSHIP_SPARE;
+    }
+    return s->role == RAFT_VOTER ? MEMBERSHIP_VOTER : MEMBERSHIP_STANDBY;
 }
 
 struct members replica_members(const struct replica *r)
@@ -26,8 +28,11 @@ struct members replica_members(const struct replica *r)
     for (unsigned i = 0; r->running && i < r->raft.configuration.n; i++) {
         const struct raft_server *s = &r->raft.configuration.servers[i];
         const uint64_t bit = s->id <= PROCS_MAX ? UINT64_C(1) << s->id : 0;
-        m.voters |= s->role == RAFT_VOTER ? bit : 0;
-        m.standbys |= s->role == RAFT_STANDBY ? bit : 0;
+        if (s->role == RAFT_VOTER) {
+            m.voters |= bit;
+        } else if (s->role == RAFT_STANDBY) {
+            m.standbys |= bit;
+        }
     }
     return m;
 }
@@ -45,8 +50,10 @@ uint64_t replica_members_committed(const struct replica *r)
 
 enum membership replica_members_own(const struct replica *r)
 {
-    return !r->running || r->dismissed > newest_index(r) ? MEMBERSHIP_SPARE
-                                                         : membership_of(server_of(r, r->raft.id));
+    if (!r->running || r->dismissed > newest_index(r)) {
+        return MEMBERSHIP_SPARE;
+    }
+    return membership_of(server_of(r, r->raft.id));
 }
 
 void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t index)
@@ -56,7 +63,8 @@ void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t inde
          r->config.io->time(r->config.io) < r->leader_heard + r->raft.election_timeout)) {
         return;
     }
-    r->dismissed = index > r->dismissed ? index : r->dismissed;
+
+    r->dismissed = max(r->dismissed, index);
     r->dismissed_at = r->config.io->time(r->config.io);
     if (replica_members_own(r) == MEMBERSHIP_SPARE) {
         replica_seam_forget_leader(r);
@@ -67,8 +75,9 @@ void replica_members_notice(struct replica *r)
 {
     const struct members now = replica_members(r);
     if (r->leader_heard > r->dismissed_at + r->raft.election_timeout) {
-        r->dismissed = 0; /* nobody repeats it, and a leader sends its log: that decides again */
+        r->dismissed = 0; /* DISMISSED has stopped and a leader sends entries: trust the log */
     }
+
     if (!members_eq(now, r->members)) {
         r->members = now;
         world_trace(r->config.world, &(struct event){.kind = EVENT_RAFT_MEMBERS,
@@ -78,29 +87,32 @@ void replica_members_notice(struct replica *r)
     }
 }
 
-/* -- A change. -- */
+/* -- Changing the membership. -- */
 
-/* What comes of it is seen in the log. A node enters libraft's configuration without a role, and
- * gets one by the next entry. */
+/* Submit one membership change. Errors are ignored: the next step reads the result from the log.
+ * libraft adds a node as a spare, and a second entry assigns its role. */
 static void propose(struct replica *r, struct proc_id node, enum membership as)
 {
-    /* The entry is tiny, and a member with a full disk may be the one to go. */
+    /* Skip the free-space check: the entry is tiny, and may remove the very node whose disk is
+     * full. */
     const unsigned short threshold = r->raft.capacity_threshold;
     raft_set_capacity_threshold(&r->raft, 0);
+
     if (as == MEMBERSHIP_SPARE) {
         (void)raft_remove(&r->raft, &r->change, node.v, NULL);
     } else if (server_of(r, node.v) == NULL) {
         r->followers[node.v - 1] = (struct replica_follower){0};
-        /* The log only needs an address that no other member has: the seam fills in today's. */
+        /* The log only needs a unique address; seam_send substitutes the current one. */
         (void)raft_add(&r->raft, &r->change, node.v, topology_name(r->config.topology, node), NULL);
     } else {
         (void)raft_assign(&r->raft, &r->change, node.v,
                           as == MEMBERSHIP_VOTER ? RAFT_VOTER : RAFT_STANDBY, NULL);
     }
+
     raft_set_capacity_threshold(&r->raft, threshold);
 }
 
-static enum reason say(const char **ret_why, enum reason reason, const char *why)
+static enum reason with_reason(const char **ret_why, enum reason reason, const char *why)
 {
     *ret_why = why;
     return reason;
@@ -111,47 +123,55 @@ enum reason replica_members_step(struct replica *r, struct proc_id node, enum me
 {
     /* Only a leader that has committed an entry of its own term knows of every earlier change. */
     if (!replica_serving(r) || r->raft.state != RAFT_LEADER || raft_transferee(&r->raft) != 0) {
-        return say(ret_why, REASON_BUSY, "no leader serves");
+        return with_reason(ret_why, REASON_BUSY, "no leader serves");
     }
     if (replica_members_committed(r) == 0 || r->raft.leader_state.promotee_id != 0) {
-        return say(ret_why, REASON_BUSY, "a change of the members is under way");
+        return with_reason(ret_why, REASON_BUSY, "a change of the members is under way");
     }
+
     const struct members now = replica_members(r);
-    const enum membership is = members_of(now, node),
-                          next = is != MEMBERSHIP_STANDBY ? MEMBERSHIP_STANDBY : wanted;
+    const enum membership current = members_of(now, node);
+    /* A change between spare and voter goes through standby. */
+    const enum membership next = current != MEMBERSHIP_STANDBY ? MEMBERSHIP_STANDBY : wanted;
     const char *lack = members_lack(r->config.topology, members_with(now, node, wanted));
     const uint64_t heard = replica_progress_heard(r);
-    if (is == wanted) {
-        return say(ret_why, REASON_NONE, "");
+
+    if (current == wanted) {
+        return with_reason(ret_why, REASON_NONE, "");
     }
     if (lack != NULL) {
-        return say(ret_why, REASON_BAD_REQUEST, lack);
+        return with_reason(ret_why, REASON_BAD_REQUEST, lack);
     }
     if (next == MEMBERSHIP_VOTER && members_count(now.voters) == MEMBERS_VOTERS_MAX) {
-        return say(ret_why, REASON_FULL, "five nodes vote already");
+        return with_reason(ret_why, REASON_FULL, "five nodes vote already");
     }
     if (next == MEMBERSHIP_VOTER && (heard >> node.v & 1) == 0) {
-        return say(ret_why, REASON_BUSY, "it does not answer the leader");
+        return with_reason(ret_why, REASON_BUSY, "it does not answer the leader");
     }
     if (!members_majority(members_with(now, node, next), heard)) {
-        return say(ret_why, REASON_NO_QUORUM,
-                   "too few of the remaining voters answer to be a majority");
+        return with_reason(ret_why, REASON_NO_QUORUM,
+                           "too few of the remaining voters answer to be a majority");
     }
+
     if (proc_id_eq(node, r->config.self)) {
         replica_yield(r);
-        return say(ret_why, REASON_BUSY, "it is the leader, and must hand over first");
+        return with_reason(ret_why, REASON_BUSY, "it is the leader, and must hand over first");
     }
+
     propose(r, node, next);
-    return say(ret_why, REASON_BUSY, "a change of the members is under way");
+    return with_reason(ret_why, REASON_BUSY, "a change of the members is under way");
 }
 
-/* -- What libraft 0.22.1 does wrong about members (docs/raft.md). -- */
+/* -- Workarounds for the membership bugs of libraft 0.22.1 (docs/raft.md). -- */
 
-/* A follower takes a change for the first entry of its message, wherever it stands
- * (replicationAppend), and then never sees it committed: so each change begins a message.
+/* Cut an AppendEntries short before a membership entry, in two cases.
  *
- * A node that stores its own demotion no longer campaigns, but refuses the shorter logs of the
- * others, who still need its vote: so it gets that entry only after the commit. */
+ * A follower records a membership change under the index of the message's first entry
+ * (replicationAppend), and then never sees it committed. So a change must come first in its
+ * message.
+ *
+ * A node that stores its own demotion stops campaigning, but refuses its vote to nodes with shorter
+ * logs, which still need that vote. So it gets the entry only after the commit. */
 void replica_members_send(const struct replica *r, struct raft_message *message)
 {
     struct raft_append_entries *m = &message->append_entries;
@@ -164,9 +184,9 @@ void replica_members_send(const struct replica *r, struct raft_message *message)
     }
 }
 
-/* A standby refuses its vote (electionVote), though the candidate may hold the entry that promotes
- * it, and need it. The candidate decides whose vote counts. A dismissed node may have lost its log,
- * and gives none. */
+/* Let a standby vote. libraft would refuse (electionVote), though the candidate may hold the entry
+ * that promotes the standby, and need its vote. The candidate decides whose vote counts. A
+ * dismissed node may have lost its log, and must not vote. */
 static void receive_request(struct replica *r, struct raft_message *message,
                             struct raft_server *self)
 {
@@ -176,9 +196,9 @@ static void receive_request(struct replica *r, struct raft_message *message,
     self->role = role;
 }
 
-/* A second change proves that the first is committed. A follower that has not applied the first yet
- * forgets it (membershipUncommittedChange): a rollback or a snapshot would bring back older
- * members. */
+/* A second membership change proves that the first is committed. A follower that has not applied
+ * the first yet forgets it (membershipUncommittedChange), so a rollback or a snapshot would restore
+ * an older membership. Record the first change as committed here. */
 static void receive_change(struct replica *r, struct raft_message *message)
 {
     struct raft *raft = &r->raft;
@@ -191,6 +211,7 @@ static void receive_change(struct replica *r, struct raft_message *message)
             r->failure = ERR_MEMORY;
         }
     }
+
     r->io_recv(r->config.io, message);
     if (raft->configuration_uncommitted_index > first &&
         raft->configuration_committed_index < first) {

@@ -18,7 +18,7 @@ enum membership replica_members_own(const struct replica *r);
  * this node hears a different leader. */
 void replica_members_dismiss(struct replica *r, struct proc_id by, uint64_t index);
 
-/* Bring a node one step nearer to a membership. `*ret_why` goes with every answer but NONE.
+/* Move a node one step towards a membership. `*ret_why` explains every result but NONE.
  *
  * Returns  NONE         it has that membership, and the entry is committed
  *          BUSY         ask again, perhaps another leader
@@ -30,7 +30,7 @@ enum reason replica_members_step(struct replica *r, struct proc_id node, enum me
 /* After every event: trace a change. */
 void replica_members_notice(struct replica *r);
 
-/* For the seam: mend what libraft sends, and hand it what arrives. */
+/* For replica_seam.c: correct an outgoing message, and pass an incoming one to libraft. */
 void replica_members_send(const struct replica *r, struct raft_message *message);
 void replica_members_receive(struct replica *r, struct raft_message *message);
 

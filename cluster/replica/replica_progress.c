@@ -2,15 +2,17 @@
 
 #include "cluster/replica/replica_members.h"
 #include "cluster/replica/replica_seam.h"
+#include "node/base/minmax.h"
 
-#define LOST_LOG_ELECTIONS 4 /* timeouts of them, until a log counts as lost */
+#define LOST_LOG_ELECTIONS 4 /* election timeouts until a follower's log counts as lost */
 #define IN_FLIGHT          2 /* entries that a follower lacks without being behind */
 #define KNOWN_VERSION      2201
 
 _Static_assert(MAX_op_follower >= PEERS_MAX - 1, "every follower has a row");
 
-/* libraft has no getter for how it serves a follower. In the known version that is the first field
- * of a private record of this size. It is only read, and only to be shown. */
+/* libraft has no getter for a follower's replication mode (probe, pipeline, snapshot). In
+ * KNOWN_VERSION the mode is the first field of a private struct of this size. We only read it, for
+ * display. */
 struct private_progress {
     unsigned short state;
     uint64_t rest[6];
@@ -18,9 +20,12 @@ struct private_progress {
 
 static enum progress progress_at(const struct replica *r, unsigned i)
 {
+    if (RAFT_VERSION_NUMBER != KNOWN_VERSION) {
+        return PROGRESS_UNKNOWN;
+    }
+
     const struct private_progress *all = (const void *)r->raft.leader_state.progress;
-    return RAFT_VERSION_NUMBER == KNOWN_VERSION ? (enum progress)(PROGRESS_PROBE + all[i].state)
-                                                : PROGRESS_UNKNOWN;
+    return (enum progress)(PROGRESS_PROBE + all[i].state);
 }
 
 uint32_t replica_progress_list(const struct replica *r, struct msg_op_follower ret[MAX_op_follower])
@@ -43,7 +48,7 @@ static uint64_t now_ms(const struct replica *r)
     return r->config.io->time(r->config.io);
 }
 
-static bool is_heard(const struct replica *r, const struct replica_follower *f)
+static bool is_responsive(const struct replica *r, const struct replica_follower *f)
 {
     return f->term == replica_term(r) && f->heard != 0 &&
            now_ms(r) - f->heard < r->raft.election_timeout;
@@ -53,7 +58,9 @@ uint64_t replica_progress_heard(const struct replica *r)
 {
     uint64_t heard = UINT64_C(1) << r->config.self.v;
     for (uint16_t v = 1; v <= PROCS_MAX; v++) {
-        heard |= (uint64_t)is_heard(r, &r->followers[v - 1]) << v;
+        if (is_responsive(r, &r->followers[v - 1])) {
+            heard |= UINT64_C(1) << v;
+        }
     }
     return heard;
 }
@@ -61,19 +68,26 @@ uint64_t replica_progress_heard(const struct replica *r)
 struct proc_id replica_progress_best(const struct replica *r)
 {
     const uint64_t able = replica_progress_heard(r) & replica_members(r).voters;
-    struct msg_op_follower all[MAX_op_follower], best = {0};
-    for (uint32_t i = 0, n = replica_progress_list(r, all); i < n; i++) {
-        best = (able >> all[i].node.v & 1) != 0 && all[i].match > best.match ? all[i] : best;
+    struct msg_op_follower all[MAX_op_follower];
+    const uint32_t n = replica_progress_list(r, all);
+
+    struct msg_op_follower best = {0};
+    for (uint32_t i = 0; i < n; i++) {
+        if ((able >> all[i].node.v & 1) != 0 && all[i].match > best.match) {
+            best = all[i];
+        }
     }
     return best.node;
 }
 
-/* NULL: this node does not lead, or there is no such process. */
+/* A follower's record, reset in each new term. NULL if this node does not lead or `id` is
+ * invalid. */
 static struct replica_follower *follower_of(struct replica *r, raft_id id)
 {
     if (r->raft.state != RAFT_LEADER || id == 0 || id > PROCS_MAX) {
         return NULL;
     }
+
     struct replica_follower *f = &r->followers[id - 1];
     if (f->term != replica_term(r)) {
         *f = (struct replica_follower){.term = replica_term(r)};
@@ -81,13 +95,13 @@ static struct replica_follower *follower_of(struct replica *r, raft_id id)
     return f;
 }
 
-/* A follower without its log, which was damaged or on another disk, has less than it said before.
- * libraft 0.22.1 takes its answers for late ones and sends it no entries for as long as it leads
- * (progressMaybeDecrement and progressMaybeUpdate, src/progress.c). In a later term everybody is
- * asked anew what he has. Answers may be late indeed, all at once after a node stood still, but not
- * for long. */
-static void mind_lost_log(const struct replica *r, struct replica_follower *f,
-                          struct raft_append_entries_result *m)
+/* A follower whose log was damaged or replaced reports a lower index than before. libraft 0.22.1
+ * treats these answers as delayed, and sends it no entries for the rest of the term
+ * (progressMaybeDecrement and progressMaybeUpdate, src/progress.c). Raising the term in the answer
+ * forces an election, after which the leader probes every follower again. Answers can really be
+ * delayed, for example after a pause, so wait LOST_LOG_ELECTIONS timeouts first. */
+static void detect_lost_log(const struct replica *r, struct replica_follower *f,
+                            struct raft_append_entries_result *m)
 {
     if (m->last_log_index >= f->stored) {
         f->stored = m->last_log_index;
@@ -107,14 +121,19 @@ void replica_progress_receive(struct replica *r, struct raft_message *message)
     if (message->type != RAFT_APPEND_ENTRIES_RESULT || f == NULL || m->term != f->term) {
         return;
     }
-    const uint64_t has =
-        f->heard != 0 && f->stored < m->last_log_index ? f->stored : m->last_log_index;
-    if (!is_heard(r, f) && f->lacked == 0 && has + IN_FLIGHT < replica_committed(r)) {
+
+    /* A follower that returns after a silence starts a catch-up, which is traced when it ends. */
+    uint64_t has = m->last_log_index;
+    if (f->heard != 0) {
+        has = min(has, f->stored);
+    }
+    if (!is_responsive(r, f) && f->lacked == 0 && has + IN_FLIGHT < replica_committed(r)) {
         f->lacked = replica_committed(r) - has;
         f->behind_since = now_ms(r);
     }
+
     f->heard = now_ms(r);
-    mind_lost_log(r, f, m);
+    detect_lost_log(r, f, m);
 }
 
 void replica_progress_awaits(struct replica *r, struct proc_id node, uint64_t index)
@@ -137,21 +156,25 @@ static void trace(const struct replica *r, enum event_kind kind, struct proc_id 
 void replica_progress_poll(struct replica *r)
 {
     struct msg_op_follower all[MAX_op_follower];
-    for (uint32_t i = 0, n = replica_progress_list(r, all); i < n; i++) {
-        const struct msg_op_follower *is = &all[i];
-        struct replica_follower *f = follower_of(r, is->node.v);
-        if (f->progress != is->progress) {
-            f->progress = (enum progress)is->progress;
-            trace(r, EVENT_RAFT_PROGRESS, is->node, is->progress,
-                  is->match > 0 ? replica_last(r) - is->match : 0);
+    const uint32_t n = replica_progress_list(r, all);
+    for (uint32_t i = 0; i < n; i++) {
+        const struct msg_op_follower *row = &all[i];
+        struct replica_follower *f = follower_of(r, row->node.v);
+
+        if (f->progress != row->progress) {
+            f->progress = (enum progress)row->progress;
+            trace(r, EVENT_RAFT_PROGRESS, row->node, row->progress,
+                  row->match > 0 ? replica_last(r) - row->match : 0);
         }
-        if (f->lacked != 0 && is->match >= replica_committed(r)) {
-            trace(r, EVENT_RAFT_CAUGHT_UP, is->node, f->lacked,
+
+        if (f->lacked != 0 && row->match >= replica_committed(r)) {
+            trace(r, EVENT_RAFT_CAUGHT_UP, row->node, f->lacked,
                   (now_ms(r) - f->behind_since) * 1000);
             f->lacked = 0;
         }
-        if (f->awaits != 0 && is->match >= f->awaits) {
-            replica_seam_heartbeat(r, is->node, is->match);
+
+        if (f->awaits != 0 && row->match >= f->awaits) {
+            replica_seam_heartbeat(r, row->node, row->match);
             f->awaits = 0;
         }
     }

@@ -1,5 +1,5 @@
 /* replica_progress: what a leader knows of its followers: which of them answer, how far each log
- * agrees with its own, and how each is served. */
+ * matches its own, and each one's replication mode. */
 #ifndef CLUSTER_REPLICA_REPLICA_PROGRESS_H
 #define CLUSTER_REPLICA_REPLICA_PROGRESS_H
 
@@ -14,10 +14,10 @@ uint64_t replica_progress_heard(const struct replica *r);
  * voter. */
 struct proc_id replica_progress_best(const struct replica *r);
 
-/* A message arrives; it may be changed. */
+/* Inspect an incoming message before libraft does. May change its term. */
 void replica_progress_receive(struct replica *r, struct raft_message *message);
-/* A batch of `node` was applied at `index`. Its phones wait until it knows of the commit, which
- * libraft would report only with the next heartbeat. */
+/* A batch from `node` was applied at `index`. That node's phones wait until it learns of the
+ * commit, so notify it without waiting for libraft's next heartbeat. */
 void replica_progress_awaits(struct replica *r, struct proc_id node, uint64_t index);
 /* On a leader, after every event: trace changes and notify waiting followers. */
 void replica_progress_poll(struct replica *r);

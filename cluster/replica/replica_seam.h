@@ -10,7 +10,7 @@
 void replica_seam_join(struct replica *r);
 /* Make a follower forget its leader until it hears one, so that it grants pre-votes. */
 void replica_seam_forget_leader(struct replica *r);
-/* As if the election timeout were over: a follower, or a candidate of the pre-vote, asks for
+/* Expire the election timeout now: a follower, or a candidate in the pre-vote, asks for
  * pre-votes. */
 void replica_seam_campaign(struct replica *r);
 /* Send a leader's extra heartbeat to a follower whose log agrees up to `match`. */

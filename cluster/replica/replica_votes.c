@@ -4,8 +4,9 @@
 
 #include <stdio.h>
 
-#define REPEAT_ELECTIONS 3 /* timeouts; after a longer pause it is another campaign */
+#define REPEAT_ELECTIONS 3 /* election timeouts of pause after which a repeat is traced again */
 
+/* Why libraft refused a vote. The conditions are in the order of libraft's checks. */
 static enum ballot refusal(const struct replica *r, const struct raft_request_vote *asked)
 {
     const raft_id voted = raft_voted_for(&r->raft);
@@ -27,8 +28,8 @@ static enum ballot refusal(const struct replica *r, const struct raft_request_vo
     return asked->last_log_term < r->last_term ? BALLOT_LOG_NEWER : BALLOT_LOG_LONGER;
 }
 
-static void trace_news(const struct replica *r, struct replica_ballot *last,
-                       const struct raft_request_vote *asked, struct event *e)
+static void trace_unless_repeat(const struct replica *r, struct replica_ballot *last,
+                                const struct raft_request_vote *asked, struct event *e)
 {
     const uint64_t now = r->config.io->time(r->config.io);
     const bool repeat = last->term == asked->term && last->pre_vote == asked->pre_vote &&
@@ -38,10 +39,14 @@ static void trace_news(const struct replica *r, struct replica_ballot *last,
     if (repeat) {
         return;
     }
-    const bool answer = e->kind == EVENT_RAFT_VOTE;
+
+    const char *round = asked->pre_vote ? "pre-vote" : "vote";
     e->value2 = (int64_t)asked->term;
-    snprintf(e->text, sizeof e->text, "%s%s%s", asked->pre_vote ? "pre-vote" : "vote",
-             answer ? " " : "", answer ? ballot_meaning((enum ballot)e->value) : "");
+    if (e->kind == EVENT_RAFT_VOTE) {
+        snprintf(e->text, sizeof e->text, "%s %s", round, ballot_meaning((enum ballot)e->value));
+    } else {
+        snprintf(e->text, sizeof e->text, "%s", round);
+    }
     world_trace(r->config.world, e);
 }
 
@@ -50,15 +55,16 @@ void replica_votes_trace(struct replica *r, const struct raft_message *message)
     if (message->server_id == 0 || message->server_id > PROCS_MAX) {
         return;
     }
+
     struct event e = {.peer = {(uint16_t)message->server_id}};
     if (message->type == RAFT_REQUEST_VOTE) {
         e.kind = EVENT_RAFT_ASK;
         e.value = (int64_t)message->request_vote.last_log_index;
-        trace_news(r, &r->asked[e.peer.v - 1], &message->request_vote, &e);
+        trace_unless_repeat(r, &r->asked[e.peer.v - 1], &message->request_vote, &e);
     } else if (message->type == RAFT_REQUEST_VOTE_RESULT && r->receiving != NULL) {
         const struct raft_request_vote *asked = &r->receiving->request_vote;
         e.kind = EVENT_RAFT_VOTE;
         e.value = message->request_vote_result.vote_granted ? BALLOT_GRANTED : refusal(r, asked);
-        trace_news(r, &r->answered[e.peer.v - 1], asked, &e);
+        trace_unless_repeat(r, &r->answered[e.peer.v - 1], asked, &e);
     }
 }

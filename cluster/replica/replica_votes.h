@@ -1,7 +1,7 @@
 /* replica_votes: requests for votes, and the answers with their reasons, as events.
  *
- * libraft only says yes or no. The reason is read from its state, in the order of its checks. A
- * candidate repeats its pre-votes for as long as it is alone; repeats are not traced. */
+ * libraft reports only yes or no, so the reason is derived from its state. A candidate without a
+ * majority repeats its pre-votes indefinitely; repeats are not traced. */
 #ifndef CLUSTER_REPLICA_REPLICA_VOTES_H
 #define CLUSTER_REPLICA_REPLICA_VOTES_H
 
