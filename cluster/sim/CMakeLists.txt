@@ -9,6 +9,7 @@ rehome_library(sim FLOOR 5
         sim_probe.c
         sim_media.c
         sim_members.c
+        sim_merge.c
         sim_message.c
         sim_net.c
         sim_proc.c

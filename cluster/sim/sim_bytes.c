@@ -7,11 +7,12 @@
 #include <string.h>
 
 #define ROOM_FIRST    256
-#define NUMBER_BYTES  10 /* of 64 bits at 7 bits each */
+#define NUMBER_BYTES  10 /* the longest varint: 64 bits at 7 bits a byte */
 #define SERVERS_MAX   256
 #define ADDRESS_BYTES 128
 
-static uint8_t *more(struct sim_bytes *b, size_t len)
+/* Grow the buffer by `len` bytes, and return a pointer to them. */
+static uint8_t *extend(struct sim_bytes *b, size_t len)
 {
     if (b->room - b->len < len) {
         size_t room = b->room == 0 ? ROOM_FIRST : b->room;
@@ -23,6 +24,7 @@ static uint8_t *more(struct sim_bytes *b, size_t len)
         b->base = base;
         b->room = room;
     }
+
     uint8_t *at = b->base + b->len;
     b->len += len;
     return at;
@@ -35,15 +37,19 @@ void sim_bytes_put(struct sim_bytes *b, uint64_t v)
     do {
         digits[n] = (uint8_t)(v & 0x7f);
         v >>= 7;
-        digits[n++] |= v != 0 ? 0x80 : 0;
+        if (v != 0) {
+            digits[n] |= 0x80;
+        }
+        n++;
     } while (v != 0);
-    memcpy(more(b, n), digits, n);
+
+    memcpy(extend(b, n), digits, n);
 }
 
 void sim_bytes_put_raw(struct sim_bytes *b, const void *bytes, size_t len)
 {
     if (len > 0) {
-        memcpy(more(b, len), bytes, len);
+        memcpy(extend(b, len), bytes, len);
     }
 }
 
@@ -70,7 +76,7 @@ void sim_bytes_free(struct sim_bytes *b)
     *b = (struct sim_bytes){0};
 }
 
-static void spoil(struct sim_bytes_reader *r)
+static void mark_bad(struct sim_bytes_reader *r)
 {
     r->bad = true;
     r->at = r->end;
@@ -89,7 +95,8 @@ uint64_t sim_bytes_get(struct sim_bytes_reader *r)
             return v;
         }
     }
-    spoil(r);
+
+    mark_bad(r);
     return 0;
 }
 
@@ -97,7 +104,7 @@ uint64_t sim_bytes_get_max(struct sim_bytes_reader *r, uint64_t max)
 {
     uint64_t v = sim_bytes_get(r);
     if (v > max) {
-        spoil(r);
+        mark_bad(r);
         return 0;
     }
     return v;
@@ -106,9 +113,10 @@ uint64_t sim_bytes_get_max(struct sim_bytes_reader *r, uint64_t max)
 const uint8_t *sim_bytes_get_raw(struct sim_bytes_reader *r, size_t len)
 {
     if (r->bad || (size_t)(r->end - r->at) < len) {
-        spoil(r);
+        mark_bad(r);
         return NULL;
     }
+
     const uint8_t *at = r->at;
     r->at += len;
     return at;
@@ -120,9 +128,10 @@ void sim_bytes_get_text(struct sim_bytes_reader *r, char *ret_text, size_t room)
     const uint8_t *at = sim_bytes_get_raw(r, len);
     ret_text[0] = '\0';
     if (at == NULL || len == 0 || at[len - 1] != '\0') {
-        spoil(r);
+        mark_bad(r);
         return;
     }
+
     memcpy(ret_text, at, len);
 }
 
@@ -130,15 +139,17 @@ void sim_bytes_get_configuration(struct sim_bytes_reader *r, struct raft_configu
 {
     char address[ADDRESS_BYTES];
     raft_configuration_init(ret_c);
+
     uint64_t n = sim_bytes_get_max(r, SERVERS_MAX);
     for (uint64_t i = 0; i < n && !r->bad; i++) {
         raft_id id = sim_bytes_get(r);
         int role = (int)sim_bytes_get_max(r, RAFT_SPARE);
         sim_bytes_get_text(r, address, sizeof address);
         if (!r->bad && raft_configuration_add(ret_c, id, address, role) != 0) {
-            spoil(r);
+            mark_bad(r);
         }
     }
+
     if (r->bad) {
         raft_configuration_close(ret_c);
         raft_configuration_init(ret_c);

@@ -1,4 +1,4 @@
-/* sim_bytes: numbers and bytes one after the other, for data that only the simulator reads.
+/* sim_bytes: a minimal serialization format, for data that only the simulator reads.
  *
  * Numbers are little-endian base 128 (7 bits a byte, the highest bit says that more follow), so
  * that equal values have equal bytes on every machine. A reader never leaves its bounds: once a
@@ -21,7 +21,7 @@ struct sim_bytes {
 void sim_bytes_put(struct sim_bytes *b, uint64_t v);
 /* Append the bytes without their length. bytes may be NULL if len is 0. */
 void sim_bytes_put_raw(struct sim_bytes *b, const void *bytes, size_t len);
-/* Text with its NUL, as length and bytes. */
+/* Append a string as its length and its bytes, including the NUL. */
 void sim_bytes_put_text(struct sim_bytes *b, const char *text);
 void sim_bytes_put_configuration(struct sim_bytes *b, const struct raft_configuration *c);
 void sim_bytes_free(struct sim_bytes *b);
@@ -36,9 +36,9 @@ uint64_t sim_bytes_get(struct sim_bytes_reader *r);
 uint64_t sim_bytes_get_max(struct sim_bytes_reader *r, uint64_t max);
 /* A pointer to the next len bytes, in place; NULL if bad. */
 const uint8_t *sim_bytes_get_raw(struct sim_bytes_reader *r, size_t len);
-/* A text with its NUL into ret_text[room]; "" if bad. */
+/* Copy a string with its NUL into `ret_text`, of `room` bytes; "" if `bad` is set. */
 void sim_bytes_get_text(struct sim_bytes_reader *r, char *ret_text, size_t room);
-/* ret_c is to be closed by the caller; empty if bad. */
+/* The caller must close `ret_c`; it is empty if `bad` is set. */
 void sim_bytes_get_configuration(struct sim_bytes_reader *r, struct raft_configuration *ret_c);
 
 #endif

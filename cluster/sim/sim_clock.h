@@ -10,7 +10,7 @@
 
 #define SIM_CLOCK_PERIOD_US INT64_C(120000000)
 #define SIM_CLOCK_PPM_MAX   2000
-/* 2026-01-01T00:00:00Z, the wall at true time 0. */
+/* 2026-01-01T00:00:00Z, the wall clock at true time 0. */
 #define SIM_CLOCK_WALL_US INT64_C(1767225600000000)
 
 struct sim_clock {

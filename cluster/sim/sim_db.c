@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_db.h"
 
+#include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "proto/codec.h"
 #include "proto/record.h"
@@ -10,16 +11,17 @@
 #include <string.h>
 
 #define FIRST_CAP     64
-#define COMMIT_MIN_US 200 /* of one synced transaction */
+#define COMMIT_MIN_US 200 /* the latency of one synced transaction */
 #define COMMIT_MAX_US 1500
 #define RETRY_US      1000000
-#define KEYS_MAX      65536 /* remembered at least, if rows are not kept: more than comes again */
+/* Without `keep`, at least this many row identities are remembered: more than are ever resent. */
+#define KEYS_MAX 65536
 
-/* A message as bytes, of the heap. */
+/* An encoded message, or a request to trim. It owns `bytes`. */
 struct item {
-    uint64_t number; /* outbox number; or kind << 32 | pair */
+    uint64_t number; /* the sort key: see number_of() */
     struct proc_id sender;
-    bool trim; /* up to `number`; no bytes */
+    bool trim; /* delete the records up to `number`; has no bytes */
     size_t len;
     uint8_t *bytes;
 };
@@ -43,18 +45,19 @@ struct sim_db {
     struct sim_db_config config;
     struct rand_state rand;
     struct sim_db_faults faults;
-    struct items queue;           /* waits; the first `committing` are in the commit under way */
+    /* Pending writes; the first `committing` are in the current commit. */
+    struct items queue;
     struct items records;         /* durable, by outbox number (a PG's) */
     struct items last;            /* durable, by kind and pair */
     struct items ordered;         /* durable, by RecoveryKey (a duplexed controller's) */
-    struct set identities, older; /* of rows (the controller's) */
+    struct set identities, older; /* identities of stored rows, in two generations (controller) */
     struct sim_db_row *rows;
     size_t rows_n, rows_cap;
     struct event *outcomes; /* not yet traced */
     size_t outcomes_n, outcomes_cap;
     size_t committing;
     bool ended;    /* the commit is done, and waits for sim_db_settle */
-    uint64_t life; /* counts crashes: commits of an older one are void */
+    uint64_t life; /* counts crashes; a commit begun before the last one is ignored */
     uint64_t ticket, in_commit, durable;
     int64_t recovery_key;
     struct msg message;
@@ -70,7 +73,7 @@ struct sim_db *sim_db_new(const struct sim_db_config *config)
     return s;
 }
 
-static void forget(struct items *items, size_t from, size_t until)
+static void remove_range(struct items *items, size_t from, size_t until)
 {
     for (size_t i = from; i < until; i++) {
         free(items->at[i].bytes);
@@ -85,13 +88,15 @@ void sim_db_free(struct sim_db **store)
     if (s == NULL) {
         return;
     }
+
     struct items *all[] = {&s->queue, &s->records, &s->last, &s->ordered};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         if (all[i]->at != NULL) {
-            forget(all[i], 0, all[i]->n);
+            remove_range(all[i], 0, all[i]->n);
         }
         free(all[i]->at);
     }
+
     free(s->identities.slots);
     free(s->older.slots);
     free(s->rows);
@@ -109,19 +114,22 @@ static struct item *insert(struct items *items, size_t at, const struct item *it
         items->at = realloc(items->at, items->cap * sizeof items->at[0]);
         ASSERT(items->at != NULL);
     }
+
     memmove(items->at + at + 1, items->at + at, (items->n - at) * sizeof items->at[0]);
     items->at[at] = *item;
     items->n++;
     return &items->at[at];
 }
 
-/* Keep `item` under its number, in order; an older one of that number goes. Takes the bytes. */
+/* Insert `item` in the order of `number`, replacing an item with the same number. Takes ownership
+ * of its bytes. */
 static void replace(struct items *items, const struct item *item)
 {
     size_t at = items->n;
     while (at > 0 && items->at[at - 1].number > item->number) {
         at--;
     }
+
     if (at > 0 && items->at[at - 1].number == item->number) {
         free(items->at[at - 1].bytes);
         items->at[at - 1] = *item;
@@ -136,8 +144,9 @@ static void trim(struct items *items, uint64_t number)
     while (n < items->n && items->at[n].number <= number) {
         n++;
     }
+
     if (n > 0) {
-        forget(items, 0, n);
+        remove_range(items, 0, n);
     }
 }
 
@@ -145,10 +154,18 @@ static void trim(struct items *items, uint64_t number)
 
 static uint64_t number_of(const struct msg *msg)
 {
-    return record_is(msg->kind)        ? record_outbox(msg)
-           : msg->kind == MSG_PG_GRANT ? (uint64_t)msg->kind << 32 | msg->pg_grant.pair
-           : msg->kind == MSG_PG_HELLO ? (uint64_t)msg->kind << 32 | msg->pg_hello.pair
-                                       : (uint64_t)msg->kind << 32;
+    if (record_is(msg->kind)) {
+        return record_outbox(msg);
+    }
+
+    const uint64_t kind = (uint64_t)msg->kind << 32;
+    if (msg->kind == MSG_PG_GRANT) {
+        return kind | msg->pg_grant.pair;
+    }
+    if (msg->kind == MSG_PG_HELLO) {
+        return kind | msg->pg_hello.pair;
+    }
+    return kind;
 }
 
 uint64_t sim_db_put(struct sim_db *s, struct proc_id sender, const struct msg *msg)
@@ -156,9 +173,11 @@ uint64_t sim_db_put(struct sim_db *s, struct proc_id sender, const struct msg *m
     struct item item = {.number = number_of(msg), .sender = sender};
     enum err err = codec_pack_message(msg, s->packed, sizeof s->packed, &item.len);
     ASSERT(err == ERR_OK);
+
     item.bytes = malloc(item.len);
     ASSERT(item.bytes != NULL);
     memcpy(item.bytes, s->packed, item.len);
+
     insert(&s->queue, s->queue.n, &item);
     return ++s->ticket;
 }
@@ -178,11 +197,12 @@ static void on_commit(void *self, void *data, uint64_t number)
     }
 }
 
-static void begin(struct sim_db *s, int64_t wait_us)
+static void begin_commit(struct sim_db *s, int64_t wait_us)
 {
     int64_t at = s->config.heap->now_us + wait_us +
                  rand_between(&s->rand, COMMIT_MIN_US, COMMIT_MAX_US) + s->faults.slow_us;
-    at = at > s->faults.stall_us ? at : s->faults.stall_us;
+    at = max(at, s->faults.stall_us);
+
     s->committing = s->queue.n;
     s->in_commit = s->ticket;
     sim_heap_push(s->config.heap, at, on_commit, s, NULL, s->life);
@@ -191,7 +211,7 @@ static void begin(struct sim_db *s, int64_t wait_us)
 void sim_db_commit(struct sim_db *s)
 {
     if (s->committing == 0 && s->queue.n > 0) {
-        begin(s, 0);
+        begin_commit(s, 0);
     }
 }
 
@@ -216,19 +236,22 @@ static struct slot *slot_of(const struct set *set, uint64_t identity)
 
 static void grow(struct set *set)
 {
-    struct set more = {.n = set->n, .cap = set->cap == 0 ? 1024 : 2 * set->cap};
-    more.slots = calloc(more.cap, sizeof more.slots[0]);
-    ASSERT(more.slots != NULL);
+    struct set bigger = {.n = set->n, .cap = set->cap == 0 ? 1024 : 2 * set->cap};
+    bigger.slots = calloc(bigger.cap, sizeof bigger.slots[0]);
+    ASSERT(bigger.slots != NULL);
+
     for (size_t i = 0; i < set->cap; i++) {
         if (set->slots[i].identity != 0) {
-            *slot_of(&more, set->slots[i].identity) = set->slots[i];
+            *slot_of(&bigger, set->slots[i].identity) = set->slots[i];
         }
     }
+
     free(set->slots);
-    *set = more;
+    *set = bigger;
 }
 
-/* The RecoveryKey of the row that has the identity of `msg`; 0 until the caller sets it. */
+/* Find or add the slot for the identity of `msg`, and return a pointer to its RecoveryKey. In a new
+ * slot that is 0 until the caller sets it. */
 static int64_t *find_held(struct sim_db *s, const struct msg *msg)
 {
     const struct record_identity identity = record_identity(msg);
@@ -236,7 +259,10 @@ static int64_t *find_held(struct sim_db *s, const struct msg *msg)
     for (size_t i = 0; i < RECORD_IDENTITY_MAX; i++) {
         hash = scramble(hash ^ (uint64_t)identity.columns[i]);
     }
-    hash = hash != 0 ? hash : 1;
+    if (hash == 0) {
+        hash = 1; /* 0 marks a free slot */
+    }
+
     if (!s->config.keep && s->identities.n == KEYS_MAX) {
         free(s->older.slots);
         s->older = s->identities;
@@ -245,9 +271,10 @@ static int64_t *find_held(struct sim_db *s, const struct msg *msg)
     if (2 * s->identities.n >= s->identities.cap) {
         grow(&s->identities);
     }
+
     const bool old = s->older.cap > 0 && slot_of(&s->older, hash)->identity != 0;
     struct slot *slot = slot_of(old ? &s->older : &s->identities, hash);
-    s->identities.n += slot->identity == 0 ? 1 : 0;
+    s->identities.n += slot->identity == 0;
     slot->identity = hash;
     return &slot->recovery_key;
 }
@@ -271,6 +298,7 @@ static void fill_row(const struct sim_db *s, const struct msg_record_tcd *t,
                                 .talk_s = t->talk_ms / 1000,
                                 .work_s = t->work_ms / 1000,
                                 .partial = t->partial};
+
     if (device_id_some(t->device) && topology_device(s->config.topology, t->device, &device)) {
         snprintf(ret->instrument, sizeof ret->instrument, "%s", device.number);
     }
@@ -280,6 +308,7 @@ static void fill_row(const struct sim_db *s, const struct msg_record_tcd *t,
         snprintf(ret->fail_cause, sizeof ret->fail_cause, "%s",
                  reason_text((enum reason)t->fail_cause));
     }
+
     snprintf(ret->hash, sizeof ret->hash, "%016" PRIx64, history_row_sum(ret));
 }
 
@@ -293,6 +322,7 @@ static void keep_row(struct sim_db *s, const struct sim_db_row *row)
         s->rows = realloc(s->rows, s->rows_cap * sizeof s->rows[0]);
         ASSERT(s->rows != NULL);
     }
+
     s->rows[s->rows_n++] = *row;
 }
 
@@ -303,10 +333,11 @@ static void note_outcome(struct sim_db *s, const struct event *event)
         s->outcomes = realloc(s->outcomes, s->outcomes_cap * sizeof s->outcomes[0]);
         ASSERT(s->outcomes != NULL);
     }
+
     s->outcomes[s->outcomes_n++] = *event;
 }
 
-/* Only for PLANTED(AMEND): the last row of a key wins. */
+/* Only for the planted bug AMEND: a duplicate overwrites the stored row. */
 static void amend(struct sim_db *s, const struct msg_record_tcd *t, int64_t key)
 {
     for (size_t i = s->rows_n; i > 0; i--) {
@@ -338,6 +369,7 @@ static void add_row(struct sim_db *s, struct item *item)
     int64_t *held = find_held(s, msg);
     const enum record_fate fate = record_fate(msg, *held);
     const bool stored = fate != RECORD_DUPLICATE;
+
     if (fate == RECORD_REPLACES) {
         remove_row(s, *held);
     }
@@ -349,9 +381,11 @@ static void add_row(struct sim_db *s, struct item *item)
         replace(&s->ordered, item);
         item->bytes = NULL;
     }
+
     if (msg->kind != MSG_RECORD_TCD) {
         return;
     }
+
     const struct msg_record_tcd *t = &msg->record_tcd;
     struct event e = record_event(t, stored ? s->recovery_key : 0);
     if (stored) {
@@ -360,6 +394,7 @@ static void add_row(struct sim_db *s, struct item *item)
         memcpy(e.text, row.row.hash, sizeof e.text);
         keep_row(s, &row);
     }
+
     if (!stored && PLANTED(AMEND)) {
         amend(s, t, e.value);
     }
@@ -368,8 +403,8 @@ static void add_row(struct sim_db *s, struct item *item)
 
 /* -- The disk. -- */
 
-/* What is in the commit becomes durable. */
-static void apply(struct sim_db *s)
+/* Make the writes of the current commit durable. */
+static void apply_commit(struct sim_db *s)
 {
     for (size_t i = 0; i < s->committing; i++) {
         struct item *item = &s->queue.at[i];
@@ -377,6 +412,7 @@ static void apply(struct sim_db *s)
             trim(&s->records, item->number);
             continue;
         }
+
         enum err err = codec_unpack_message(item->bytes, item->len, &s->message);
         ASSERT(err == ERR_OK); /* packed by sim_db_put */
         if (!record_is(s->message.kind)) {
@@ -389,13 +425,14 @@ static void apply(struct sim_db *s)
             item->bytes = NULL;
         }
     }
-    forget(&s->queue, 0, s->committing);
+
+    remove_range(&s->queue, 0, s->committing);
     s->committing = 0;
     s->durable = s->in_commit;
 }
 
-static void tell(struct sim_db *s, void (*trace)(void *context, const struct event *e),
-                 void *context)
+static void trace_outcomes(struct sim_db *s, void (*trace)(void *context, const struct event *e),
+                           void *context)
 {
     for (size_t i = 0; i < s->outcomes_n; i++) {
         trace(context, &s->outcomes[i]);
@@ -409,8 +446,8 @@ void sim_db_stop(struct sim_db *s, void (*trace)(void *context, const struct eve
     if (!s->faults.fails && s->queue.n > 0) {
         s->committing = s->queue.n;
         s->in_commit = s->ticket;
-        apply(s);
-        tell(s, trace, context);
+        apply_commit(s);
+        trace_outcomes(s, trace, context);
     }
     sim_db_crash(s);
 }
@@ -421,13 +458,15 @@ uint64_t sim_db_settle(struct sim_db *s, void (*trace)(void *context, const stru
     if (!s->ended) {
         return s->durable;
     }
+
     s->ended = false;
     if (s->faults.fails) {
-        begin(s, RETRY_US);
+        begin_commit(s, RETRY_US);
         return s->durable;
     }
-    apply(s);
-    tell(s, trace, context);
+
+    apply_commit(s);
+    trace_outcomes(s, trace, context);
     return s->durable;
 }
 
@@ -450,7 +489,7 @@ void sim_db_last(const struct sim_db *s, int64_t ret_last[2])
     ret_last[0] = ret_last[1] = 0;
     for (size_t i = 0; i < s->ordered.n; i++) {
         int64_t key = (int64_t)s->ordered.at[i].number;
-        ret_last[key & 1] = key; /* they are in order */
+        ret_last[key & 1] = key; /* ascending order, so the highest key of each parity wins */
     }
 }
 
@@ -460,9 +499,13 @@ bool sim_db_row_after(struct sim_db *s, int64_t after, const int64_t held[2], st
     for (size_t end = s->ordered.n; first < end;) {
         const size_t middle = (first + end) / 2;
         const bool later = (int64_t)s->ordered.at[middle].number > after;
-        first = later ? first : middle + 1;
-        end = later ? middle : end;
+        if (later) {
+            end = middle;
+        } else {
+            first = middle + 1;
+        }
     }
+
     for (size_t i = first; i < s->ordered.n; i++) {
         const struct item *item = &s->ordered.at[i];
         int64_t key = (int64_t)item->number;
@@ -478,14 +521,15 @@ bool sim_db_row_after(struct sim_db *s, int64_t after, const int64_t held[2], st
 void sim_db_crash(struct sim_db *s)
 {
     if (s->committing > 0 && !s->faults.fails && rand_below(&s->rand, 2) == 0) {
-        apply(s); /* it was done, and nobody heard of it */
+        apply_commit(s); /* the commit reached the disk, but was never acknowledged */
     }
+
     s->life++;
     s->ended = false;
     s->committing = 0;
     s->outcomes_n = 0;
     if (s->queue.n > 0) {
-        forget(&s->queue, 0, s->queue.n);
+        remove_range(&s->queue, 0, s->queue.n);
     }
     s->durable = s->ticket;
 }

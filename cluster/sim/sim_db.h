@@ -2,11 +2,13 @@
  * the record store, with the rules of node/runtime/{store,outbox_db,logger}.
  *
  * A write waits for a commit, which covers all pending writes and takes simulated time. A crash
- * loses pending writes; of a commit that is under way either all or nothing stays, and its ticket
- * never comes. Records of a PG are kept under their outbox numbers until they are trimmed; the
- * controller's are rows: the first one of a key wins, and RecoveryKey is given in the order of
- * arrival, or came with the record (a duplexed controller; then the record is kept too, for the
- * other logger). For any other kind, the last message of each pair is kept. */
+ * loses pending writes. A commit in progress survives entirely or not at all, and is never
+ * acknowledged.
+ *
+ * A PG's records are kept under their outbox numbers until they are trimmed. The controller's
+ * records become rows, and the first row of a key wins. RecoveryKey is assigned in the order of
+ * arrival; on a duplexed controller it comes with the record, which is then also kept for the other
+ * logger. For any other kind of message, the last one of each pair is kept. */
 #ifndef CLUSTER_SIM_SIM_DB_H
 #define CLUSTER_SIM_SIM_DB_H
 
@@ -17,7 +19,7 @@
 
 /* The faults of a store's disk; all zero: none. */
 struct sim_db_faults {
-    int64_t slow_us;  /* more for each commit */
+    int64_t slow_us;  /* extra latency of each commit */
     int64_t stall_us; /* true time before which no commit ends */
     bool fails;       /* full, or input/output errors: a commit fails, and is tried again */
 };
@@ -30,8 +32,8 @@ struct sim_db_config {
     bool keep; /* keep the rows for the judges */
     uint64_t seed;
     void *context;
-    /* A commit has succeeded or failed. Answer with sim_db_settle, at once or, if the process
-     * hangs, later. */
+    /* A commit has succeeded or failed. The process must call sim_db_settle: at once or, if it
+     * hangs, when it resumes. */
     void (*done)(void *context, struct proc_id self);
 };
 
@@ -42,12 +44,13 @@ void sim_db_free(struct sim_db **store);
 
 /* -- The process. -- */
 
-/* sender  the process that the message came from */
+/* Queue a write, and return its ticket. `sender` is the process that the message came from. */
 uint64_t sim_db_put(struct sim_db *s, struct proc_id sender, const struct msg *msg);
 void sim_db_trim(struct sim_db *s, uint64_t outbox);
 /* At the end of each turn: begin a commit if something waits and none is under way. */
 void sim_db_commit(struct sim_db *s);
-/* The last ticket that is durable. `trace` gets the events of what was stored. */
+/* Complete a finished commit, and return the last durable ticket. `trace` gets an event for each
+ * call record that the commit stored or dropped as a duplicate. */
 uint64_t sim_db_settle(struct sim_db *s, void (*trace)(void *context, const struct event *e),
                        void *context);
 /* The last commit before the process ends: all pending writes become durable, unless the disk
@@ -57,7 +60,7 @@ void sim_db_stop(struct sim_db *s, void (*trace)(void *context, const struct eve
 void sim_db_restore(struct sim_db *s, void (*one)(void *context, const struct msg *msg),
                     void *context);
 
-/* As rows and row_after of struct world, for the record store of a pair. */
+/* The `rows` and `row_after` functions of struct world, for a duplexed controller's store. */
 void sim_db_last(const struct sim_db *s, int64_t ret_last[2]);
 bool sim_db_row_after(struct sim_db *s, int64_t after, const int64_t held[2], struct msg *ret_msg);
 

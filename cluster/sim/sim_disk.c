@@ -1,36 +1,37 @@
 #include "cluster/sim/sim_disk.h"
 
 #include "cluster/sim/sim_store.h"
+#include "node/base/minmax.h"
 #include "node/base/rand.h"
 
 #include <raft.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define ROOM_KIB 24576 /* told if there is no limit: three segments, as libraft on disk */
+#define ROOM_KIB 24576 /* free space reported without a limit: three libraft segments */
 
 enum op_kind { OP_APPEND, OP_TRUNCATE, OP_PUT, OP_GET };
 
-/* A write or a read on its way. */
+/* A pending write or read. */
 struct op {
     struct op *next;
     enum op_kind kind;
     void *tag;
     struct instant at; /* when it ends */
     uint64_t number;   /* order of arrival */
-    struct sim_item *items;
+    struct sim_entry *items;
     unsigned items_n;
-    uint64_t index; /* TRUNCATE */
+    uint64_t index; /* OP_TRUNCATE: the first entry to drop */
     struct sim_image *image;
     unsigned trailing;
 };
 
-/* What is done one after the other; the lanes go side by side. */
+/* The operations in one lane run in sequence; the lanes run in parallel. */
 enum lane_name { LANE_LOG, LANE_SNAPSHOT, LANE_READ, LANE_COUNT };
 
 struct lane {
     struct op *head, *tail;
-    struct instant begin, end; /* of its latest write, which may still be to come */
+    struct instant begin, end; /* of its latest batch of writes, which may lie in the future */
 };
 
 struct sim_disk {
@@ -39,7 +40,7 @@ struct sim_disk {
     struct sim_store store;
     struct lane lanes[LANE_COUNT];
     uint64_t ops;
-    int broken; /* what the process saw fail; nothing works any more for it */
+    int broken; /* the first error; all operations fail until the process ends */
     struct sim_disk_stats stats;
 };
 
@@ -53,13 +54,15 @@ static void *must(void *p)
 
 static int64_t latency(struct sim_disk *d)
 {
-    int64_t lo = d->faults.write_min.us, hi = d->faults.write_max.us;
+    int64_t lo = d->faults.write_min.us;
+    int64_t hi = d->faults.write_max.us;
     if (lo == 0 && hi == 0) {
         lo = SIM_DISK_MIN_US;
         hi = SIM_DISK_MAX_US;
     }
-    lo = lo > 0 ? lo : 1; /* nothing ends before it began */
-    hi = hi > lo ? hi : lo;
+
+    lo = max(lo, 1); /* every operation takes some time */
+    hi = max(hi, lo);
     return rand_between(&d->rand, lo, hi);
 }
 
@@ -68,17 +71,20 @@ static void push(struct sim_disk *d, enum lane_name name, struct instant now, si
 {
     struct lane *l = &d->lanes[name];
     struct op *o = must(malloc(sizeof *o));
-    /* What comes before the next write has begun goes with it. */
+
+    /* A write that arrives before the next batch starts joins that batch. */
     if (instant_reached(now, l->begin)) {
-        l->begin = now.us < l->end.us ? l->end : now;
+        l->begin.us = max(now.us, l->end.us);
         l->end = l->begin;
         l->end.us += latency(d);
     }
     l->end.us += (int64_t)(len / SIM_DISK_BYTES_PER_US);
+
     op.at = l->end;
     op.number = ++d->ops;
     op.next = NULL;
     *o = op;
+
     if (l->head == NULL) {
         l->head = o;
     } else {
@@ -97,7 +103,7 @@ static void op_free(struct op *o)
     free(o);
 }
 
-/* Index behind all that is written or on its way. */
+/* The index that the next appended entry gets, after all pending operations. */
 static uint64_t next_index(const struct sim_disk *d)
 {
     uint64_t next = sim_store_last(&d->store) + 1;
@@ -119,7 +125,7 @@ static uint64_t next_index(const struct sim_disk *d)
     return next;
 }
 
-/* `n` items of an append are on disk; what is left of them stays with the operation. */
+/* Write the first `n` items of an append to the store; the rest stay in the operation. */
 static void apply_items(struct sim_disk *d, struct op *o, unsigned n)
 {
     for (unsigned i = 0; i < n; i++) {
@@ -129,13 +135,15 @@ static void apply_items(struct sim_disk *d, struct op *o, unsigned n)
     o->items_n -= n;
 }
 
-/* The lowest index that a cut still on its way begins at. libraft lets a follower commit, and so
- * snapshot, entries whose write has not ended. */
-static uint64_t rewritten(const struct sim_disk *d)
+/* The lowest index of any pending truncation; UINT64_MAX if there is none. libraft lets a follower
+ * commit, and so snapshot, entries that are not written yet. */
+static uint64_t lowest_pending_truncation(const struct sim_disk *d)
 {
     uint64_t lowest = UINT64_MAX;
     for (const struct op *o = d->lanes[LANE_LOG].head; o != NULL; o = o->next) {
-        lowest = o->kind == OP_TRUNCATE && o->index < lowest ? o->index : lowest;
+        if (o->kind == OP_TRUNCATE) {
+            lowest = min(lowest, o->index);
+        }
     }
     return lowest;
 }
@@ -150,7 +158,7 @@ static void apply(struct sim_disk *d, struct op *o)
         sim_store_cut(&d->store, o->index);
         return;
     case OP_PUT:
-        sim_store_put(&d->store, o->image, o->trailing, rewritten(d));
+        sim_store_put(&d->store, o->image, o->trailing, lowest_pending_truncation(d));
         o->image = NULL;
         return;
     case OP_GET:
@@ -158,8 +166,8 @@ static void apply(struct sim_disk *d, struct op *o)
     }
 }
 
-/* Why an operation that ends now fails; 0: it does not. */
-static int trouble(const struct sim_disk *d, const struct op *o)
+/* The libraft error with which an operation fails if it ends now; 0 for success. */
+static int error_of(const struct sim_disk *d, const struct op *o)
 {
     if (d->broken != 0) {
         return d->broken;
@@ -167,9 +175,11 @@ static int trouble(const struct sim_disk *d, const struct op *o)
     if (d->faults.io_error) {
         return RAFT_IOERR;
     }
+
     if (o->kind != OP_APPEND && o->kind != OP_PUT) {
         return 0;
     }
+
     uint64_t more = o->image != NULL ? o->image->len : 0;
     for (unsigned i = 0; i < o->items_n; i++) {
         more += sim_store_item_bytes(&o->items[i]);
@@ -178,7 +188,7 @@ static int trouble(const struct sim_disk *d, const struct op *o)
     return d->faults.full || !fits ? RAFT_NOSPACE : 0;
 }
 
-static int try_now(struct sim_disk *d)
+static int check_sync_op(struct sim_disk *d)
 {
     if (d->broken == 0 && d->faults.io_error) {
         d->broken = RAFT_IOERR;
@@ -189,7 +199,7 @@ static int try_now(struct sim_disk *d)
     return d->broken;
 }
 
-/* -- Life. -- */
+/* -- Creation, faults and crashes. -- */
 
 struct sim_disk *sim_disk_new(uint64_t seed)
 {
@@ -217,6 +227,7 @@ void sim_disk_free(struct sim_disk **disk)
     if (d == NULL) {
         return;
     }
+
     *disk = NULL;
     drop_ops(d);
     sim_store_deinit(&d->store);
@@ -228,12 +239,14 @@ void sim_disk_set(struct sim_disk *d, const struct sim_disk_faults *faults)
     d->faults = *faults;
 }
 
-/* Half of an item got to the disk. */
+/* A torn write: only a prefix of the operation's first item reaches the disk. */
 static void tear(struct sim_disk *d, struct op *o)
 {
-    struct sim_item *r = &o->items[0];
-    size_t len = (size_t)rand_below(&d->rand, r->len > 0 ? r->len : 1);
-    r->sum = r->len > 0 ? r->sum : ~r->sum;
+    struct sim_entry *r = &o->items[0];
+    size_t len = (size_t)rand_below(&d->rand, max(r->len, 1u));
+    if (r->len == 0) {
+        r->sum = ~r->sum; /* an empty item cannot be shortened, so break its checksum */
+    }
     r->len = len;
     apply_items(d, o, 1);
     d->stats.torn++;
@@ -251,15 +264,24 @@ void sim_disk_crash(struct sim_disk *d)
     for (const struct op *o = l->head; o != NULL; o = o->next) {
         pieces += pieces_of(o);
     }
-    uint64_t kept = d->broken != 0 ? 0 : rand_below(&d->rand, pieces + 1);
-    bool torn = d->broken == 0 && rand_below(&d->rand, 2) == 0;
-    bool put = d->broken == 0 && rand_below(&d->rand, 2) == 0;
+
+    /* A random prefix of the pending log writes survives, and the write after it may be torn. */
+    uint64_t kept = 0;
+    bool torn = false;
+    bool put = false;
+    if (d->broken == 0) {
+        kept = rand_below(&d->rand, pieces + 1);
+        torn = rand_below(&d->rand, 2) == 0;
+        put = rand_below(&d->rand, 2) == 0;
+    }
+
     for (struct op *o = l->head; o != NULL; o = o->next) {
         if (kept >= pieces_of(o)) {
             kept -= pieces_of(o);
             apply(d, o);
             continue;
         }
+
         if (o->kind == OP_APPEND) {
             apply_items(d, o, (unsigned)kept);
             if (torn) {
@@ -267,13 +289,17 @@ void sim_disk_crash(struct sim_disk *d)
             }
         }
         for (; o != NULL; o = o->next) {
-            d->stats.lost += o->kind == OP_APPEND ? o->items_n : 0;
+            if (o->kind == OP_APPEND) {
+                d->stats.lost += o->items_n;
+            }
         }
         break;
     }
+
     if (put && d->lanes[LANE_SNAPSHOT].head != NULL) {
         apply(d, d->lanes[LANE_SNAPSHOT].head);
     }
+
     drop_ops(d);
     d->broken = 0;
 }
@@ -281,8 +307,9 @@ void sim_disk_crash(struct sim_disk *d)
 void sim_disk_leave(struct sim_disk *d)
 {
     if (d->broken != 0) {
-        drop_ops(d); /* a process that saw an error wrote nothing more */
+        drop_ops(d); /* after an error, no pending write reaches the disk */
     }
+
     d->broken = 0;
     for (unsigned i = 0; i < LANE_COUNT; i++) {
         for (struct op *o = d->lanes[i].head; o != NULL; o = o->next) {
@@ -291,11 +318,11 @@ void sim_disk_leave(struct sim_disk *d)
     }
 }
 
-/* The machine lived on: what the last process wrote got to the disk. */
-static void settle(struct sim_disk *d)
+/* The previous process ended without a machine crash, so its pending writes reach the disk. */
+static void flush_pending(struct sim_disk *d)
 {
     for (unsigned i = 0; i < LANE_COUNT; i++) {
-        for (struct op *o = d->lanes[i].head; o != NULL && trouble(d, o) == 0; o = o->next) {
+        for (struct op *o = d->lanes[i].head; o != NULL && error_of(d, o) == 0; o = o->next) {
             apply(d, o);
         }
     }
@@ -304,7 +331,8 @@ static void settle(struct sim_disk *d)
 
 bool sim_disk_damage(struct sim_disk *d)
 {
-    uint64_t which = rand_next(&d->rand), bit = rand_next(&d->rand);
+    uint64_t which = rand_next(&d->rand);
+    uint64_t bit = rand_next(&d->rand);
     return sim_store_damage(&d->store, which, bit);
 }
 
@@ -314,7 +342,7 @@ struct sim_disk_stats sim_disk_stats(const struct sim_disk *d)
     s.first = d->store.first;
     s.last = sim_store_last(&d->store);
     s.snapshot = d->store.image != NULL ? d->store.image->index : 0;
-    s.synced = d->store.synced > s.snapshot ? d->store.synced : s.snapshot;
+    s.synced = max(d->store.synced, s.snapshot);
     s.bytes = sim_store_bytes(&d->store);
     return s;
 }
@@ -328,7 +356,7 @@ uint64_t sim_disk_digest(const struct sim_disk *d)
 
 int sim_disk_set_term(struct sim_disk *d, uint64_t term)
 {
-    int code = try_now(d);
+    int code = check_sync_op(d);
     if (code == 0) {
         d->store.term = term;
         d->store.vote = 0;
@@ -338,7 +366,7 @@ int sim_disk_set_term(struct sim_disk *d, uint64_t term)
 
 int sim_disk_set_vote(struct sim_disk *d, uint64_t vote)
 {
-    int code = try_now(d);
+    int code = check_sync_op(d);
     if (code == 0) {
         d->store.vote = vote;
     }
@@ -347,17 +375,15 @@ int sim_disk_set_vote(struct sim_disk *d, uint64_t vote)
 
 static int write_configuration(struct sim_disk *d, const struct raft_configuration *configuration)
 {
-    int code = try_now(d);
+    TRY(check_sync_op(d));
+
     struct raft_entry entry = {.term = d->store.term, .type = RAFT_CHANGE};
-    if (code == 0) {
-        code = raft_configuration_encode(configuration, &entry.buf);
-    }
-    if (code == 0) {
-        sim_store_add(&d->store, sim_store_item(&entry, sim_store_last(&d->store) + 1));
-        d->store.synced = sim_store_last(&d->store);
-        raft_free(entry.buf.base);
-    }
-    return code;
+    TRY(raft_configuration_encode(configuration, &entry.buf));
+
+    sim_store_add(&d->store, sim_store_item(&entry, sim_store_last(&d->store) + 1));
+    d->store.synced = sim_store_last(&d->store);
+    raft_free(entry.buf.base);
+    return 0;
 }
 
 int sim_disk_bootstrap(struct sim_disk *d, const struct raft_configuration *configuration)
@@ -365,9 +391,12 @@ int sim_disk_bootstrap(struct sim_disk *d, const struct raft_configuration *conf
     if (d->store.term != 0 || d->store.items_n > 0 || d->store.image != NULL) {
         return RAFT_CANTBOOTSTRAP;
     }
+
     d->store.term = 1;
     int code = write_configuration(d, configuration);
-    d->store.term = code == 0 ? 1 : 0;
+    if (code != 0) {
+        d->store.term = 0;
+    }
     return code;
 }
 
@@ -380,18 +409,15 @@ int sim_disk_load(struct sim_disk *d, uint64_t *ret_term, uint64_t *ret_vote,
                   struct raft_snapshot **ret_snapshot, uint64_t *ret_first,
                   struct raft_entry **ret_entries, size_t *ret_n)
 {
-    int code = try_now(d);
     *ret_snapshot = NULL;
-    if (code == 0) {
-        settle(d);
-        code = sim_store_check(&d->store);
+    TRY(check_sync_op(d));
+
+    flush_pending(d);
+    TRY(sim_store_check(&d->store));
+    if (d->store.image != NULL) {
+        TRY(sim_store_snapshot(&d->store, ret_snapshot));
     }
-    if (code == 0 && d->store.image != NULL) {
-        code = sim_store_snapshot(&d->store, ret_snapshot);
-    }
-    if (code != 0) {
-        return code;
-    }
+
     *ret_term = d->store.term;
     *ret_vote = d->store.vote;
     *ret_first = d->store.first;
@@ -406,17 +432,18 @@ void sim_disk_append(struct sim_disk *d, struct instant now, void *tag,
     struct op op = {.kind = OP_APPEND, .tag = tag, .items_n = n};
     uint64_t index = next_index(d);
     size_t len = 0;
-    op.items = must(calloc(n > 0 ? n : 1, sizeof *op.items));
+    op.items = must(calloc(max(n, 1u), sizeof *op.items));
     for (unsigned i = 0; i < n; i++) {
         op.items[i] = sim_store_item(&entries[i], index + i);
         len += entries[i].buf.len;
     }
+
     push(d, LANE_LOG, now, len, op);
 }
 
 void sim_disk_truncate(struct sim_disk *d, struct instant now, uint64_t index)
 {
-    if (index < next_index(d)) { /* libraft also asks for what needs no cut */
+    if (index < next_index(d)) { /* libraft also asks to truncate beyond the end */
         push(d, LANE_LOG, now, 0, (struct op){.kind = OP_TRUNCATE, .index = index});
     }
 }
@@ -457,18 +484,20 @@ struct instant sim_disk_deadline(const struct sim_disk *d)
             at = instant_min(at, d->lanes[i].head->at);
         }
     }
-    return at.us < d->faults.stall_until.us ? d->faults.stall_until : at;
+
+    return (struct instant){max(at.us, d->faults.stall_until.us)};
 }
 
-/* An operation that ended is done, or has failed. */
-static struct sim_disk_end end(struct sim_disk *d, struct op *o)
+/* Carry out an operation whose time has come, or fail it. */
+static struct sim_disk_end complete(struct sim_disk *d, struct op *o)
 {
-    struct sim_disk_end e = {.tag = o->tag, .code = trouble(d, o)};
+    struct sim_disk_end e = {.tag = o->tag, .code = error_of(d, o)};
     if (e.code != 0) {
         d->broken = e.code;
         d->stats.failed++;
         return e;
     }
+
     unsigned n = o->items_n;
     apply(d, o);
     switch (o->kind) {
@@ -494,8 +523,9 @@ bool sim_disk_pop(struct sim_disk *d, struct instant now, struct sim_disk_end *r
         struct lane *l = earliest(d);
         struct op *o = l->head;
         l->head = o->next;
-        *ret = end(d, o);
+        *ret = complete(d, o);
         op_free(o);
+
         if (ret->tag != NULL || ret->code != 0) {
             return true;
         }
@@ -505,10 +535,14 @@ bool sim_disk_pop(struct sim_disk *d, struct instant now, struct sim_disk_end *r
 
 unsigned short sim_disk_room(const struct sim_disk *d)
 {
-    uint64_t used = sim_store_bytes(&d->store), kib = ROOM_KIB;
-    if (d->faults.capacity > 0) {
-        kib = used < d->faults.capacity ? (d->faults.capacity - used) / 1024 : 0;
+    if (d->faults.full) {
+        return 0;
     }
-    kib = d->faults.full ? 0 : kib;
-    return (unsigned short)(kib < ROOM_KIB ? kib : ROOM_KIB);
+    if (d->faults.capacity == 0) {
+        return ROOM_KIB;
+    }
+
+    const uint64_t used = sim_store_bytes(&d->store);
+    const uint64_t kib = used < d->faults.capacity ? (d->faults.capacity - used) / 1024 : 0;
+    return (unsigned short)min(kib, (uint64_t)ROOM_KIB);
 }

@@ -27,13 +27,14 @@ struct sim_disk;
 
 /* The faults of a disk; all zero: none. They apply to writes and reads that end from now on. */
 struct sim_disk_faults {
-    struct duration write_min, write_max; /* latency of what begins from now on, write and sync; if
-                                             both are 0: SIM_DISK_MIN_US to SIM_DISK_MAX_US */
-    struct instant stall_until; /* nothing ends before this, on the clock of the process; 0: no
-                                   stall. Term and vote go through: libraft waits for them */
-    uint64_t capacity;          /* bytes for log and snapshots; 0: no limit */
-    bool full;                  /* appends and snapshots fail with RAFT_NOSPACE */
-    bool io_error;              /* everything fails with RAFT_IOERR */
+    /* The latency of a write with its sync. Both 0: SIM_DISK_MIN_US to SIM_DISK_MAX_US. */
+    struct duration write_min, write_max;
+    /* No operation ends before this time, by the process's clock; 0: no stall. Term and vote are
+     * exempt, because libraft writes them synchronously. */
+    struct instant stall_until;
+    uint64_t capacity; /* bytes for log and snapshots; 0: no limit */
+    bool full;         /* appends and snapshots fail with RAFT_NOSPACE */
+    bool io_error;     /* everything fails with RAFT_IOERR */
 };
 
 #define SIM_DISK_MIN_US       100
@@ -61,17 +62,17 @@ struct sim_disk_stats {
     uint64_t first, last; /* indexes of the log as written; last < first: it is empty */
     uint64_t synced;      /* last entry (or snapshot index) that survives any crash */
     uint64_t snapshot;    /* index of the snapshot; 0: none */
-    uint64_t bytes;       /* that log and snapshot take */
-    uint64_t lost;        /* entries that crashes took away */
+    uint64_t bytes;       /* used by the log and the snapshot */
+    uint64_t lost;        /* unsynced entries lost in crashes */
     uint64_t torn;        /* log entries that crashes left torn */
     uint64_t appends, snapshots, failed; /* writes that succeeded, and that failed */
 };
 struct sim_disk_stats sim_disk_stats(const struct sim_disk *disk);
 
-/* A sum over what a load would see; equal disks have equal sums. */
+/* A checksum of what a load would see; equal disks have equal checksums. */
 uint64_t sim_disk_digest(const struct sim_disk *disk);
 
-/* -- What follows is for sim_raft: codes are libraft's. `tag` comes back from sim_disk_pop. -- */
+/* -- For sim_raft. Results are libraft's error codes; sim_disk_pop returns each `tag`. -- */
 
 int sim_disk_set_term(struct sim_disk *disk, uint64_t term);
 int sim_disk_set_vote(struct sim_disk *disk, uint64_t vote);
@@ -79,7 +80,7 @@ int sim_disk_set_vote(struct sim_disk *disk, uint64_t vote);
 int sim_disk_bootstrap(struct sim_disk *disk, const struct raft_configuration *configuration);
 /* Force a configuration by appending it to the log. */
 int sim_disk_recover(struct sim_disk *disk, const struct raft_configuration *configuration);
-/* As load of struct raft_io. Cuts a torn tail; what was loaded counts as synced. */
+/* Implements raft_io.load. Cuts off a torn tail; what was loaded counts as synced. */
 int sim_disk_load(struct sim_disk *disk, uint64_t *ret_term, uint64_t *ret_vote,
                   struct raft_snapshot **ret_snapshot, uint64_t *ret_first,
                   struct raft_entry **ret_entries, size_t *ret_n);
@@ -89,15 +90,15 @@ void sim_disk_append(struct sim_disk *disk, struct instant now, void *tag,
                      const struct raft_entry *entries, unsigned n);
 /* Drop the entry at `index` and what follows. Its completion is not reported. */
 void sim_disk_truncate(struct sim_disk *disk, struct instant now, uint64_t index);
-/* Copies the snapshot. trailing 0: it replaces the log, in order with appends; else the log keeps
- * so many entries before it. */
+/* Copies the snapshot. With `trailing` 0 it replaces the log, in order with the appends. Otherwise
+ * the log keeps `trailing` entries before the snapshot. */
 void sim_disk_put(struct sim_disk *disk, struct instant now, void *tag, unsigned trailing,
                   const struct raft_snapshot *snapshot);
-/* Begin to read the snapshot: the newest when the read ends. */
+/* Begin to read the snapshot. The result is the one that is newest when the read ends. */
 void sim_disk_get(struct sim_disk *disk, struct instant now, void *tag);
 
 struct sim_disk_end {
-    void *tag; /* NULL: of a truncate that failed */
+    void *tag; /* NULL for a failed truncation */
     int code;
     struct raft_snapshot *snapshot; /* of a successful get; the caller owns it */
 };

@@ -26,14 +26,14 @@ struct sim_fault {
     int64_t at_us, until_us; /* true time */
     enum fault_kind kind;
     enum sim_aim aim;
-    struct proc_id target; /* SIM_AIM_PROC: the target; else used until the role is filled */
+    struct proc_id target; /* the target; for other aims, the fallback if no process has the role */
     enum service service;  /* SERVICE_* */
-    uint64_t
-        group; /* PARTITION, ONE_WAY, PRIVATE, SLOW: processes besides the target, 1 << proc.v */
-    uint64_t others; /* the other part of the cut; none: all others */
-    bool reject;     /* PARTITION, PRIVATE: the sender is told at once */
-    /* Microseconds that a packet, a write or a clock is off; of STARVE_CPU those that the process
-     * runs in every 100 ms. */
+    /* PARTITION, ONE_WAY, PRIVATE, SLOW: the processes on the target's side, as 1 << proc.v. */
+    uint64_t group;
+    uint64_t others; /* the other side of the cut; 0: all other processes */
+    bool reject;     /* PARTITION, PRIVATE: the sender gets an immediate reset */
+    /* In microseconds: the delay of a packet or a write, or the offset of a clock. For STARVE_CPU,
+     * the time that the process runs in every 100 ms. */
     int64_t amount;
     int64_t jitter_us; /* SLOW */
     int32_t loss_ppm;

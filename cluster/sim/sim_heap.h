@@ -29,7 +29,7 @@ struct sim_heap {
 void sim_heap_init(struct sim_heap *h);
 /* What `data` points to is not freed: its owners do that. */
 void sim_heap_deinit(struct sim_heap *h);
-/* at_us  not before now_us */
+/* Schedule a call. `at_us` must not be before `now_us`. */
 void sim_heap_push(struct sim_heap *h, int64_t at_us, sim_call *call, void *self, void *data,
                    uint64_t number);
 /* Pop the first item and make its call. If it is later than `until_us`, advance the time to

@@ -20,7 +20,7 @@ void sim_history_deinit(struct sim_history *r)
     *r = (struct sim_history){0};
 }
 
-/* One more number into the digest: quick, and every bit of it counts. */
+/* Add a number to the digest. The mix is fast, and every input bit affects it. */
 static void mix(struct sim_history *r, uint64_t v)
 {
     uint64_t h = (r->digest ^ v) * UINT64_C(0x9e3779b97f4a7c15);
@@ -46,6 +46,7 @@ static void *grown(void *items, size_t n, size_t *cap, size_t size)
     if (n < *cap) {
         return items;
     }
+
     *cap = *cap == 0 ? FIRST_CAP : 2 * *cap;
     void *more = realloc(items, *cap * size);
     ASSERT(more != NULL);
@@ -57,6 +58,7 @@ void sim_history_event(struct sim_history *r, const struct event *e)
     ASSERT(e->kind > EVENT_NONE && e->kind < EVENT_COUNT);
     r->counts[e->kind]++;
     r->total++;
+
     mix(r, (uint64_t)e->kind << 48 | (uint64_t)e->proc.v << 32 | (uint64_t)e->peer.v << 16 |
                (uint64_t)e->reason);
     mix(r, (uint64_t)e->at.us);
@@ -68,6 +70,7 @@ void sim_history_event(struct sim_history *r, const struct event *e)
     mix(r, (uint64_t)e->value);
     mix(r, (uint64_t)e->value2);
     mix_text(r, e->text, sizeof e->text);
+
     if (r->keep) {
         r->events = grown(r->events, r->events_n, &r->events_cap, sizeof r->events[0]);
         r->events[r->events_n++] = *e;
@@ -95,6 +98,7 @@ void sim_history_leg(struct sim_history *r, const struct leg_entry *l, const cha
     snprintf(leg.from, sizeof leg.from, "%s", l->from);
     snprintf(leg.to, sizeof leg.to, "%s", l->to);
     snprintf(leg.wrapup, sizeof leg.wrapup, "%s", l->wrapup);
+
     mix(r, (uint64_t)leg.device.v << 32 | leg.agent.v);
     mix(r, leg.call.v);
     mix(r, leg.moved_from.v);
@@ -109,6 +113,7 @@ void sim_history_leg(struct sim_history *r, const struct leg_entry *l, const cha
     mix_text(r, leg.from, sizeof leg.from);
     mix_text(r, leg.to, sizeof leg.to);
     mix_text(r, leg.wrapup, sizeof leg.wrapup);
+
     if (r->keep) {
         r->legs = grown(r->legs, r->legs_n, &r->legs_cap, sizeof r->legs[0]);
         r->legs[r->legs_n++] = leg;

@@ -10,7 +10,7 @@
 #include "node/station/station_env.h"
 
 struct sim_history {
-    bool keep; /* else: count and digest only */
+    bool keep; /* store the events; else only count and digest them */
     struct event *events;
     size_t events_n, events_cap;
     struct history_leg *legs;
@@ -23,7 +23,7 @@ struct sim_history {
 void sim_history_init(struct sim_history *r, bool keep);
 void sim_history_deinit(struct sim_history *r);
 void sim_history_event(struct sim_history *r, const struct event *event);
-/* `number` is the device's; times are true times. */
+/* `number` is the device's phone number; the leg's times are true times. */
 void sim_history_leg(struct sim_history *r, const struct leg_entry *leg, const char *number);
 void sim_history_row(struct sim_history *r, const struct history_row *row);
 

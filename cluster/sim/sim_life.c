@@ -21,16 +21,16 @@ struct sim_life {
     bool stopped;
 };
 
-/* From the kernel and back to it: a process is large, and most of it is never touched. What malloc
- * gives again it clears first, and then all of it is memory. */
-static void *zeroed(size_t size)
+/* Zeroed memory straight from mmap. A process's struct is large and mostly untouched; calloc would
+ * clear a reused block, and so make all of it resident. */
+static void *map_zeroed(size_t size)
 {
     void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
     ASSERT(memory != MAP_FAILED);
     return memory;
 }
 
-static void drop(void *memory, size_t size)
+static void unmap(void *memory, size_t size)
 {
     if (memory != NULL) {
         int failed = munmap(memory, size);
@@ -48,6 +48,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
                                    .send = c->send};
     enum err err = sim_raft_new(&raft, &l->raft);
     ASSERT(err == ERR_OK);
+
     struct node_config config = {.topology = c->topology,
                                  .self = c->self,
                                  .incarnation = c->incarnation,
@@ -60,7 +61,8 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
             snprintf(peer->address, sizeof peer->address, "%u", (unsigned)v);
         }
     }
-    l->node = zeroed(sizeof *l->node);
+
+    l->node = map_zeroed(sizeof *l->node);
     err = node_init(l->node, &config);
     ASSERT(err == ERR_OK);
     l->process = node_entries(l->node);
@@ -70,6 +72,7 @@ struct sim_life *sim_life_new(const struct sim_life_config *c)
 {
     struct sim_life *l = calloc(1, sizeof *l);
     ASSERT(l != NULL);
+
     enum err err = ERR_OK;
     l->kind = topology_proc_of(c->topology, c->self)->kind;
     switch (l->kind) {
@@ -77,19 +80,19 @@ struct sim_life *sim_life_new(const struct sim_life_config *c)
         new_node(l, c);
         break;
     case PROC_PG:
-        l->pg = zeroed(sizeof *l->pg);
+        l->pg = map_zeroed(sizeof *l->pg);
         err = pg_process_init(l->pg, c->topology, c->self, c->incarnation, c->world,
                               c->wall_offset_us);
         ASSERT(err == ERR_OK);
         l->process = pg_process_entries(l->pg);
         break;
     case PROC_ICM:
-        l->icm = zeroed(sizeof *l->icm);
+        l->icm = map_zeroed(sizeof *l->icm);
         icm_process_init(l->icm, c->topology, c->self, c->world, c->wall_offset_us);
         l->process = icm_process_entries(l->icm);
         break;
     case PROC_FLEET:
-        l->fleet = fleet_init(zeroed(fleet_size(c->topology, c->self)), c->topology, c->self,
+        l->fleet = fleet_init(map_zeroed(fleet_size(c->topology, c->self)), c->topology, c->self,
                               c->incarnation, c->world);
         fleet_set_log(l->fleet, c->context, c->log_leg);
         l->process = fleet_entries(l->fleet);
@@ -139,14 +142,16 @@ void sim_life_free(struct sim_life **life)
         }
         sim_raft_free(&l->raft);
         node_deinit(l->node);
-        drop(l->node, sizeof *l->node);
+        unmap(l->node, sizeof *l->node);
     }
+
     if (l->pg != NULL) {
         pg_process_deinit(l->pg);
-        drop(l->pg, sizeof *l->pg);
+        unmap(l->pg, sizeof *l->pg);
     }
-    drop(l->icm, sizeof *l->icm);
-    drop(l->fleet, sizeof *l->fleet);
+    unmap(l->icm, sizeof *l->icm);
+    unmap(l->fleet, sizeof *l->fleet);
+
     free(l);
     *life = NULL;
 }

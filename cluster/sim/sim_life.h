@@ -1,4 +1,4 @@
-/* sim_life: the roles of one process from its start to its end, whatever its kind, and libraft if
+/* sim_life: one incarnation of a simulated process, from start to exit: its roles, and libraft if
  * it is a node. It builds the same objects as the real main(). */
 #ifndef CLUSTER_SIM_SIM_LIFE_H
 #define CLUSTER_SIM_SIM_LIFE_H
@@ -36,7 +36,7 @@ void sim_life_last(struct sim_life *l, struct instant now);
 bool sim_life_ended(const struct sim_life *l);
 void sim_life_free(struct sim_life **l);
 
-/* -- libraft; nothing happens in a process that has none. -- */
+/* -- libraft. Only nodes have it; the first two functions are safe for any process. -- */
 
 /* Run libraft's due work; false: there was none. */
 bool sim_life_raft_turn(struct sim_life *l, struct instant now);

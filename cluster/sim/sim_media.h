@@ -1,10 +1,10 @@
-/* sim_media: the voice of all fleets, as intervals: a flow hears its counterpart while both fleets
- * live and a path leads from there to here. No datagram is ever made; how many there would have
- * been, and the longest gap between two, follow from the times.
+/* sim_media: the voice streams of all fleets, modelled as intervals. A flow receives from its peer
+ * while both fleets run and the network path is open. No datagrams are created: their number and
+ * the longest gap between two are computed from the times.
  *
  * The rules are those of node/runtime/media: a gap lies between two datagrams that arrived; time
  * before the first or after the last does not count. A flow that heard nothing for media_lost_after
- * is silent: this is reported once, and again only if data arrived in between. A fleet's sleep
+ * is silent: this is reported once, and again only if data arrived in between. A fleet's pause
  * counts as a gap, but not as silence. */
 #ifndef CLUSTER_SIM_SIM_MEDIA_H
 #define CLUSTER_SIM_SIM_MEDIA_H
@@ -24,9 +24,9 @@ void sim_media_order(struct sim_media *m, struct proc_id fleet, const struct med
 void sim_media_changed(struct sim_media *m);
 /* The fleet died: its flows are gone. */
 void sim_media_end(struct sim_media *m, struct proc_id fleet);
-/* The fleet slept for so long. */
+/* The fleet was paused for `us` microseconds. */
 void sim_media_slept(struct sim_media *m, struct proc_id fleet, int64_t us);
-/* The next report that this fleet is owed; false: none. */
+/* Pop the fleet's next pending report; false if there is none. */
 bool sim_media_report(struct sim_media *m, struct proc_id fleet, struct media_report *ret_report);
 /* When the next report is due if nothing else happens; INT64_MAX: never. */
 int64_t sim_media_deadline(const struct sim_media *m, struct proc_id fleet);

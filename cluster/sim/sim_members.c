@@ -2,7 +2,7 @@
 
 #include <stdio.h>
 
-#define ASK_US_MAX 200000 /* between two steps: slowly enough for other faults to come between */
+#define ASK_US_MAX 200000 /* between two steps; long enough for other faults to interleave */
 #define ORDER_ID   UINT64_MAX
 
 void sim_members_init(struct sim_members *s, struct sim_shared *shared,
@@ -24,8 +24,11 @@ void sim_members_traced(struct sim_members *s, const struct event *e)
     } else if (e->kind == EVENT_RAFT_MEMBERS) {
         s->known[e->proc.v] = (struct members){(uint64_t)e->value, (uint64_t)e->value2};
     } else if (e->kind == EVENT_RAFT_STATE) {
-        s->leaders =
-            (s->leaders & ~bit_of(e->proc)) | (e->value == RAFT_STATE_LEADER ? bit_of(e->proc) : 0);
+        if (e->value == RAFT_STATE_LEADER) {
+            s->leaders |= bit_of(e->proc);
+        } else {
+            s->leaders &= ~bit_of(e->proc);
+        }
     }
 }
 
@@ -38,55 +41,61 @@ void sim_members_answer(struct sim_members *s, const struct msg *msg)
     }
 }
 
-static bool is_awake(const struct sim_proc *p)
+static bool is_running(const struct sim_proc *p)
 {
     return sim_proc_alive(p) && !sim_proc_paused(p);
 }
 
-static void ask(struct sim_members *s, struct proc_id node, enum membership wanted)
+static void request_step(struct sim_members *s, struct proc_id node, enum membership wanted)
 {
     struct msg_op_command order = {.id = ORDER_ID, .verb = OP_VERB_MEMBERSHIP, .value = wanted};
     snprintf(order.text, sizeof order.text, "%s", topology_name(s->shared->topology, node));
     s->asked = node;
+
     for (uint16_t v = 1; s->leaders >> v != 0; v++) {
-        if ((s->leaders >> v & 1) != 0 && is_awake(s->procs[v])) {
+        if ((s->leaders >> v & 1) != 0 && is_running(s->procs[v])) {
             sim_proc_order(s->procs[v], &order);
         }
     }
 }
 
-static void empty_if_safe(struct sim_members *s, struct proc_id node)
+/* Give the node an empty disk once every node runs and all others know that it is a spare. */
+static void replace_disk_if_safe(struct sim_members *s, struct proc_id node)
 {
     for (uint16_t v = 1; v <= PROCS_MAX; v++) {
         if (s->known[v].voters != 0 &&
-            (!is_awake(s->procs[v]) ||
+            (!is_running(s->procs[v]) ||
              (v != node.v && members_of(s->known[v], node) != MEMBERSHIP_SPARE))) {
             return;
         }
     }
+
     s->to_empty &= ~bit_of(node);
     sim_proc_replace(s->procs[node.v]);
 }
 
-static void wake(struct sim_members *s);
+static void schedule_turn(struct sim_members *s);
 
 static void on_turn(void *self, void *data, uint64_t number)
 {
     struct sim_members *s = self;
     (void)data;
     (void)number;
+
     for (struct proc_id node = {1}; node.v <= PROCS_MAX; node.v++) {
         if (((s->leaving | s->joining) & bit_of(node)) != 0) {
-            ask(s, node, (s->leaving & bit_of(node)) != 0 ? MEMBERSHIP_SPARE : MEMBERSHIP_VOTER);
+            request_step(s, node,
+                         (s->leaving & bit_of(node)) != 0 ? MEMBERSHIP_SPARE : MEMBERSHIP_VOTER);
         } else if ((s->to_empty & bit_of(node)) != 0) {
-            empty_if_safe(s, node);
+            replace_disk_if_safe(s, node);
         }
     }
+
     s->awake = false;
-    wake(s);
+    schedule_turn(s);
 }
 
-static void wake(struct sim_members *s)
+static void schedule_turn(struct sim_members *s)
 {
     struct sim_shared *g = s->shared;
     if (!s->awake && (s->leaving | s->joining | s->to_empty) != 0) {
@@ -100,8 +109,10 @@ void sim_members_remove(struct sim_members *s, struct proc_id node, bool empty)
 {
     s->joining &= ~bit_of(node);
     s->leaving |= bit_of(node);
-    s->to_empty |= empty ? bit_of(node) : 0;
-    wake(s);
+    if (empty) {
+        s->to_empty |= bit_of(node);
+    }
+    schedule_turn(s);
 }
 
 void sim_members_add(struct sim_members *s, struct proc_id node)
@@ -109,5 +120,5 @@ void sim_members_add(struct sim_members *s, struct proc_id node)
     s->leaving &= ~bit_of(node);
     s->to_empty &= ~bit_of(node);
     s->joining |= bit_of(node);
-    wake(s);
+    schedule_turn(s);
 }

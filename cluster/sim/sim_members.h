@@ -9,11 +9,11 @@
 struct sim_members {
     struct sim_shared *shared;
     struct sim_proc *const *procs;       /* by process */
-    struct members known[PROCS_MAX + 1]; /* what each node last said of the members */
+    struct members known[PROCS_MAX + 1]; /* the membership that each node last traced */
     uint64_t leaders;                    /* sets of nodes, as in struct members */
     uint64_t leaving, joining, to_empty;
     struct proc_id asked; /* the node that the pending request is about */
-    bool awake;
+    bool awake;           /* a turn is scheduled */
 };
 
 void sim_members_init(struct sim_members *s, struct sim_shared *shared,
@@ -21,7 +21,7 @@ void sim_members_init(struct sim_members *s, struct sim_shared *shared,
 /* `empty`: the node gets a new disk, as soon as all others know that it does not vote. */
 void sim_members_remove(struct sim_members *s, struct proc_id node, bool empty);
 void sim_members_add(struct sim_members *s, struct proc_id node);
-/* Every event, and every answer to an operator. */
+/* Call these for every traced event, and for every answer to an operator's command. */
 void sim_members_traced(struct sim_members *s, const struct event *e);
 void sim_members_answer(struct sim_members *s, const struct msg *msg);
 

@@ -1,20 +1,24 @@
 #include "cluster/sim/sim_message.h"
 
+#include "node/base/minmax.h"
+
 #include <limits.h>
 #include <raft.h>
 #include <string.h>
 
-#define ALIGN 8 /* of an entry's data */
+#define ALIGN 8 /* the alignment of each entry's data */
 
-/* -- Out. -- */
+/* -- Encoding. -- */
 
-/* libraft leaves what is in a barrier to chance (raft_barrier, src/legacy.c): nobody reads it. */
+/* libraft leaves a barrier's payload uninitialised (raft_barrier, src/legacy.c). Send zeros
+ * instead, to keep runs deterministic. */
 static void put_data(struct sim_bytes *b, const struct raft_entry *e)
 {
     if (e->type != RAFT_BARRIER) {
         sim_bytes_put_raw(b, e->buf.base, e->buf.len);
         return;
     }
+
     static const uint8_t zero = 0;
     for (size_t i = 0; i < e->buf.len; i++) {
         sim_bytes_put_raw(b, &zero, 1);
@@ -29,11 +33,13 @@ static void put_append(struct sim_bytes *b, const struct raft_append_entries *m)
     sim_bytes_put(b, m->prev_log_term);
     sim_bytes_put(b, m->leader_commit);
     sim_bytes_put(b, m->n_entries);
+
     for (unsigned i = 0; i < m->n_entries; i++) {
         sim_bytes_put(b, m->entries[i].term);
         sim_bytes_put(b, m->entries[i].type);
         sim_bytes_put(b, m->entries[i].buf.len);
     }
+
     for (unsigned i = 0; i < m->n_entries; i++) {
         put_data(b, &m->entries[i]);
     }
@@ -96,6 +102,7 @@ void sim_message_encode(struct sim_bytes *b, const char *address,
     b->len = 0;
     sim_bytes_put(b, message->type);
     sim_bytes_put_text(b, address);
+
     switch (message->type) {
     case RAFT_APPEND_ENTRIES:
         put_append(b, &message->append_entries);
@@ -119,14 +126,15 @@ void sim_message_encode(struct sim_bytes *b, const char *address,
     UNREACHABLE("libraft 0.22.1 has six messages");
 }
 
-/* -- In. -- */
+/* -- Decoding. -- */
 
 static size_t aligned(size_t len)
 {
     return (len + ALIGN - 1) / ALIGN * ALIGN;
 }
 
-/* What comes after the head: all entries in one batch, as libraft wants them. */
+/* Decode the entries into one allocation (a batch), as libraft expects. The first pass over the
+ * entry headers only adds up the sizes. */
 static void get_entries(struct sim_bytes_reader *r, struct raft_append_entries *m)
 {
     struct sim_bytes_reader heads = *r;
@@ -140,10 +148,12 @@ static void get_entries(struct sim_bytes_reader *r, struct raft_append_entries *
         m->n_entries = 0;
         return;
     }
-    uint8_t *batch = raft_calloc(1, total > 0 ? total : 1);
+
+    uint8_t *batch = raft_calloc(1, max(total, 1u));
     m->entries = raft_calloc(m->n_entries, sizeof *m->entries);
     ASSERT(batch != NULL && m->entries != NULL);
     m->entries[0].batch = batch;
+
     size_t at = 0;
     for (unsigned i = 0; i < m->n_entries; i++) {
         struct raft_entry *e = &m->entries[i];
@@ -152,6 +162,7 @@ static void get_entries(struct sim_bytes_reader *r, struct raft_append_entries *
         e->buf.len = (size_t)sim_bytes_get(&heads);
         e->buf.base = batch + at;
         e->batch = batch;
+
         const uint8_t *bytes = sim_bytes_get_raw(r, e->buf.len);
         if (bytes == NULL || heads.bad || e->type < RAFT_COMMAND || e->term == 0) {
             r->bad = true;
@@ -169,7 +180,8 @@ static void get_append(struct sim_bytes_reader *r, struct raft_append_entries *m
     m->prev_log_index = sim_bytes_get(r);
     m->prev_log_term = sim_bytes_get(r);
     m->leader_commit = sim_bytes_get(r);
-    /* Each entry has three numbers at least: more cannot be. */
+
+    /* Each entry takes at least three bytes, which bounds their number. */
     m->n_entries = (unsigned)sim_bytes_get_max(r, (uint64_t)(r->end - r->at) / 3);
     get_entries(r, m);
 }
@@ -214,11 +226,13 @@ static void get_install(struct sim_bytes_reader *r, struct raft_install_snapshot
     sim_bytes_get_configuration(r, &m->conf);
     m->conf_index = sim_bytes_get(r);
     m->data.len = (size_t)sim_bytes_get(r);
+
     const uint8_t *bytes = sim_bytes_get_raw(r, m->data.len);
     if (bytes == NULL || m->data.len == 0) {
         r->bad = true;
         return;
     }
+
     m->data.base = raft_malloc(m->data.len);
     ASSERT(m->data.base != NULL);
     memcpy(m->data.base, bytes, m->data.len);
@@ -254,6 +268,7 @@ enum err sim_message_decode(const uint8_t *bytes, size_t len,
     if (r.bad || type < RAFT_APPEND_ENTRIES) {
         return ERR_CORRUPT;
     }
+
     ret_message->type = (enum raft_message_type)type;
     ret_message->server_address = ret_address;
     switch (ret_message->type) {
@@ -276,6 +291,7 @@ enum err sim_message_decode(const uint8_t *bytes, size_t len,
         get_timeout_now(&r, &ret_message->timeout_now);
         break;
     }
+
     if (r.bad || r.at != r.end) {
         release(ret_message);
         return ERR_CORRUPT;

@@ -10,13 +10,13 @@ struct raft_message;
 
 #define SIM_MESSAGE_ADDRESS_LEN 64
 
-/* Replaces what is in `b`. address is the sender's own. */
+/* Encode a message into `b`, replacing its content. `address` is the sender's. */
 void sim_message_encode(struct sim_bytes *b, const char *address,
                         const struct raft_message *message);
-/* The message, all but its server_id. Its memory is to be given to libraft's recv, which frees it;
- * its address points to ret_address.
+/* Decode a message, except for its server_id. Pass it to libraft's recv callback, which frees its
+ * memory. Its server_address points to `ret_address`.
  *
- * Errors   ERR_CORRUPT: bytes that no sim_message_encode made; nothing is allocated */
+ * Errors   ERR_CORRUPT: the bytes are not from sim_message_encode; nothing is allocated */
 MUST_CHECK enum err sim_message_decode(const uint8_t *bytes, size_t len,
                                        char ret_address[SIM_MESSAGE_ADDRESS_LEN],
                                        struct raft_message *ret_message);

@@ -1,37 +1,39 @@
 #include "cluster/sim/sim_net.h"
 
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 #include <string.h>
 
 #define PROCS           (PROCS_MAX + 1)
-#define RETRY_MIN_US    20000 /* between two tries to connect; doubles up to the next */
+#define RETRY_MIN_US    20000 /* between connection attempts; doubles up to RETRY_MAX_US */
 #define RETRY_MAX_US    200000
-#define CONNECT_US      500000  /* no answer for so long: the try is given up */
-#define HANDSHAKE_US    1000000 /* a listener that hangs is given up after this */
-#define HANDSHAKE_TRIPS 4       /* ways of TCP, ZMTP and CURVE */
-#define RETRANSMIT_US   200000  /* the first; doubles */
+#define CONNECT_US      500000  /* an unanswered connection attempt times out */
+#define HANDSHAKE_US    1000000 /* the handshake with a hung listener times out */
+#define HANDSHAKE_TRIPS 4       /* one-way trips for TCP, ZMTP and CURVE */
+#define RETRANSMIT_US   200000  /* the first retransmission timeout; doubles */
 #define RETRANSMIT_MAX  120000000
 #define STRAY_LATE_US   500000
-#define UNANSWERED_US   2000000 /* libraft's connections (RAFT_TCP_UNANSWERED_MS) are given up */
-#define SMALL_PACKET    384     /* bytes; such packets are kept for the next one */
+#define UNANSWERED_US   2000000 /* libraft's connections time out (RAFT_TCP_UNANSWERED_MS) */
+#define SMALL_PACKET    384     /* bytes; packets up to this size are recycled */
 #define DIALLER         0
 #define LISTENER        1
 
-/* What one end sends to the other. */
+/* One direction of a connection. */
 struct way {
-    int64_t last_us; /* when what was sent last arrives */
-    struct sim_packet *held, *held_last;
+    int64_t last_us;                     /* when the last packet sent will arrive */
+    struct sim_packet *held, *held_last; /* queued while the path is cut */
     int64_t held_since;
-    bool resuming; /* a retransmission is on the heap */
+    bool resuming; /* a retransmission is scheduled */
 };
 
 struct conn {
     struct proc_id ends[2];
     uint32_t link;
-    uint32_t generation; /* counts the connections that were open */
-    bool dialled;        /* the dialler wants it */
-    uint32_t dial;       /* counts hang-ups: tries of an older one are void */
-    bool open[2];        /* as each end believes */
+    uint32_t generation; /* incremented each time the connection opens */
+    bool dialled;        /* the dialler wants the connection, and redials */
+    uint32_t dial;       /* counts dials and hang-ups; attempts with an older number are ignored */
+    bool open[2];        /* each end's own view */
     int64_t retry_us;
     struct way ways[2]; /* by the sending end */
 };
@@ -83,11 +85,12 @@ static struct sim_packet *packet_new(struct sim_net *net, const struct codec_fra
         p = net->spare;
         net->spare = p->next;
     } else {
-        size_t cap = frame->batch_len <= SMALL_PACKET ? SMALL_PACKET : frame->batch_len;
+        size_t cap = max(frame->batch_len, (size_t)SMALL_PACKET);
         p = malloc(sizeof *p + cap);
         ASSERT(p != NULL);
         p->cap = (uint32_t)cap;
     }
+
     p->next = NULL;
     p->refs = 1;
     p->frame = *frame;
@@ -104,6 +107,7 @@ void sim_net_release(struct sim_net *net, struct sim_packet *p)
     if (--p->refs > 0) {
         return;
     }
+
     if (p->cap == SMALL_PACKET) {
         p->next = net->spare;
         net->spare = p;
@@ -130,6 +134,7 @@ void sim_net_free(struct sim_net **ret_net)
     if (net == NULL) {
         return;
     }
+
     for (size_t i = 0; i < net->config.heap->n; i++) {
         free_packet_item(net, &net->config.heap->items[i]);
     }
@@ -138,11 +143,13 @@ void sim_net_free(struct sim_net **ret_net)
         drop_held(net, &net->list[i]->ways[1]);
         free(net->list[i]);
     }
+
     while (net->spare != NULL) {
         struct sim_packet *p = net->spare;
         net->spare = p->next;
         free(p);
     }
+
     free(net);
     *ret_net = NULL;
 }
@@ -171,14 +178,16 @@ static bool way_is_open(struct sim_net *net, const struct conn *c, int from)
     return path_of(net, c, from)->cuts == 0;
 }
 
-/* How long one packet takes. */
+/* Draw the delay of one packet, including the retransmissions after losses. */
 static int64_t delay_of(struct sim_net *net, const struct path *path)
 {
     const struct sim_net_config *c = &net->config;
     int64_t us = rand_between(&net->rand, c->delay_min.us, c->delay_max.us) + path->slow.latency_us;
+
     if (path->slow.jitter_us > 0) {
         us += rand_between(&net->rand, 0, path->slow.jitter_us);
     }
+
     for (int64_t wait = RETRANSMIT_US;
          path->slow.loss_ppm > 0 && wait < RETRANSMIT_MAX &&
          rand_below(&net->rand, 1000000) < (uint64_t)path->slow.loss_ppm;
@@ -212,95 +221,98 @@ static struct conn *conn_of(struct sim_net *net, uint32_t link, struct proc_id d
     return *slot;
 }
 
-static void tell(struct sim_net *net, struct proc_id to, enum sim_news_kind kind,
-                 const struct conn *c, struct proc_id peer, struct sim_packet *packet)
+static void notify(struct sim_net *net, struct proc_id to, enum sim_net_event_kind kind,
+                   const struct conn *c, struct proc_id peer, struct sim_packet *packet)
 {
-    struct sim_news news = {kind, c->link, peer, packet};
-    net->config.tell(net->config.context, to, &news);
+    struct sim_net_event event = {kind, c->link, peer, packet};
+    net->config.notify(net->config.context, to, &event);
 }
 
 static void try_later(struct sim_net *net, struct conn *c, int64_t us);
 
-/* One end learns that its connection is gone. */
-static void notice(struct sim_net *net, struct conn *c, int end)
+/* One end detects that its connection has closed. The dialler then reconnects. */
+static void notice_close(struct sim_net *net, struct conn *c, int end)
 {
     if (!c->open[end]) {
         return;
     }
+
     c->open[end] = false;
     drop_held(net, &c->ways[end]);
     if (end == DIALLER) {
-        tell(net, c->ends[DIALLER], SIM_NEWS_DIALLED_LOST, c, c->ends[LISTENER], NULL);
+        notify(net, c->ends[DIALLER], SIM_NET_DIALLED_LOST, c, c->ends[LISTENER], NULL);
         c->retry_us = RETRY_MIN_US;
         try_later(net, c, c->retry_us);
     } else {
-        tell(net, c->ends[LISTENER], SIM_NEWS_ACCEPTED_LOST, c, c->ends[DIALLER], NULL);
+        notify(net, c->ends[LISTENER], SIM_NET_ACCEPTED_LOST, c, c->ends[DIALLER], NULL);
     }
 }
 
-/* number: generation << 1 | the end that is to notice */
+/* A close or reset arrives. `number` is generation << 1 | receiving end. */
 static void on_closed(void *self, void *data, uint64_t number)
 {
     struct conn *c = data;
     if (c->generation == number >> 1) {
-        notice(self, c, (int)(number & 1));
+        notice_close(self, c, (int)(number & 1));
     }
 }
 
-/* The other end of `end` is told, if a path leads to it: after all that is on its way there, or by
- * a reset that overtakes it. */
-static void tell_closed(struct sim_net *net, struct conn *c, int end, bool linger)
+/* Send a close from `end` to the other end, if the path is open. It arrives after the data in
+ * flight; without `linger`, it may instead be a reset that overtakes the data. */
+static void send_close(struct sim_net *net, struct conn *c, int end, bool linger)
 {
     int other = 1 - end;
     if (!c->open[other] || !way_is_open(net, c, end)) {
         return;
     }
+
     int64_t at = now_of(net) + delay_of(net, path_of(net, c, end));
     if (linger || rand_below(&net->rand, 2) == 0) {
-        at = at > c->ways[end].last_us ? at : c->ways[end].last_us;
+        at = max(at, c->ways[end].last_us);
     }
     sim_heap_push(net->config.heap, at, on_closed, net, c,
                   (uint64_t)c->generation << 1 | (uint64_t)other);
 }
 
-/* `end` has no socket for it any more. */
-static void close_end(struct sim_net *net, struct conn *c, int end, bool say, bool linger)
+/* Close the socket at `end`, and discard its unsent data. */
+static void close_end(struct sim_net *net, struct conn *c, int end, bool notify_peer, bool linger)
 {
     drop_held(net, &c->ways[end]);
     if (c->open[end]) {
         c->open[end] = false;
         net->stats.closed++;
     }
-    if (say) {
-        tell_closed(net, c, end, linger);
+    if (notify_peer) {
+        send_close(net, c, end, linger);
     }
 }
 
-/* -- Packets on their way. -- */
+/* -- Packets in flight. -- */
 
-/* What was under way when its connection ended: mostly lost, sometimes late, or twice. */
-static bool strays(struct sim_net *net)
+/* A packet in flight when its connection closes is usually lost. One in four strays: it arrives
+ * late, perhaps twice. */
+static bool draw_stray(struct sim_net *net)
 {
     return rand_below(&net->rand, 4) == 0;
 }
 
-static bool is_there(const struct sim_net *net, const struct conn *c, int end)
+static bool can_receive(const struct sim_net *net, const struct conn *c, int end)
 {
     const struct endpoint *e = &net->procs[c->ends[end].v];
     return e->up && (end == DIALLER ? c->dialled : e->listens[c->link]);
 }
 
-static void hand_over(struct sim_net *net, struct conn *c, int to, struct sim_packet *p)
+static void deliver_packet(struct sim_net *net, struct conn *c, int to, struct sim_packet *p)
 {
-    tell(net, c->ends[to], to == DIALLER ? SIM_NEWS_DIALLED_PACKET : SIM_NEWS_ACCEPTED_PACKET, c,
-         c->ends[1 - to], p);
+    notify(net, c->ends[to], to == DIALLER ? SIM_NET_DIALLED_PACKET : SIM_NET_ACCEPTED_PACKET, c,
+           c->ends[1 - to], p);
 }
 
-/* A packet of a connection that is no more; number: the receiving end. Only sessions are made for
- * that: libraft's bytes never stray. */
+/* Deliver a packet of a closed connection; the lowest bit of `number` is the receiving end. Only
+ * the session layer tolerates strays, so libraft's packets never stray. */
 static void on_stray(void *self, void *data, uint64_t number);
 
-/* A packet arrives. number: generation << 1 | receiving end */
+/* A packet arrives. `number` is generation << 1 | receiving end. */
 static void on_packet(void *self, void *data, uint64_t number)
 {
     struct sim_net *net = self;
@@ -308,20 +320,23 @@ static void on_packet(void *self, void *data, uint64_t number)
     struct conn *c = p->conn;
     int to = (int)(number & 1);
     uint32_t generation = (uint32_t)(number >> 1);
-    if (c->generation == generation && c->open[to] && is_there(net, c, to)) {
-        hand_over(net, c, to, p);
+
+    if (c->generation == generation && c->open[to] && can_receive(net, c, to)) {
+        deliver_packet(net, c, to, p);
         return;
     }
+
     if (c->generation == generation && !c->open[to] && c->open[1 - to] &&
         net->procs[c->ends[to].v].powered && way_is_open(net, c, to)) {
-        /* Nobody has a socket for it: a reset goes back. */
+        /* The receiver has closed its socket, so its kernel answers with a reset. */
         int64_t at = now_of(net) + delay_of(net, path_of(net, c, to));
         sim_heap_push(net->config.heap, at, on_closed, net, c,
                       (uint64_t)generation << 1 | (uint64_t)(1 - to));
     }
-    if (c->link != SIM_NET_RAFT && is_there(net, c, to) && strays(net)) {
+
+    if (c->link != SIM_NET_RAFT && can_receive(net, c, to) && draw_stray(net)) {
         net->stats.strays++;
-        if (strays(net)) { /* a copy comes later still */
+        if (draw_stray(net)) { /* deliver a duplicate too */
             p->refs++;
             sim_heap_push(net->config.heap,
                           now_of(net) + rand_between(&net->rand, 0, STRAY_LATE_US), on_stray, net,
@@ -331,6 +346,7 @@ static void on_packet(void *self, void *data, uint64_t number)
                       on_stray, net, p, number);
         return;
     }
+
     sim_net_release(net, p);
 }
 
@@ -340,8 +356,8 @@ static void on_stray(void *self, void *data, uint64_t number)
     struct sim_packet *p = data;
     struct conn *c = p->conn;
     int to = (int)(number & 1);
-    if (is_there(net, c, to)) {
-        hand_over(net, c, to, p);
+    if (can_receive(net, c, to)) {
+        deliver_packet(net, c, to, p);
     } else {
         sim_net_release(net, p);
     }
@@ -354,23 +370,23 @@ static void free_packet_item(struct sim_net *net, const struct sim_item *item)
     }
 }
 
-static void launch(struct sim_net *net, struct conn *c, int from, struct sim_packet *p)
+static void transmit(struct sim_net *net, struct conn *c, int from, struct sim_packet *p)
 {
     struct way *w = &c->ways[from];
     int64_t at = now_of(net) + delay_of(net, path_of(net, c, from));
-    w->last_us = at > w->last_us ? at : w->last_us;
+    w->last_us = max(w->last_us, at);
     p->conn = c;
     sim_heap_push(net->config.heap, w->last_us, on_packet, net, p,
                   (uint64_t)c->generation << 1 | (uint64_t)(1 - from));
 }
 
-/* The next retransmission after `now` of what waits since `since`. */
+/* The first retransmission after `now` of data that was first sent at `since`. */
 static int64_t retransmission(int64_t since, int64_t now)
 {
     int64_t wait = RETRANSMIT_US;
     int64_t at = since + wait;
     while (at <= now) {
-        wait = wait * 2 < RETRANSMIT_MAX ? wait * 2 : RETRANSMIT_MAX;
+        wait = min(wait * 2, RETRANSMIT_MAX);
         at += wait;
     }
     return at;
@@ -384,12 +400,13 @@ static void on_resume(void *self, void *data, uint64_t number)
     struct way *w = &c->ways[from];
     w->resuming = false;
     if (!way_is_open(net, c, from)) {
-        return; /* cut again */
+        return; /* the path was cut again meanwhile */
     }
+
     while (w->held != NULL) {
         struct sim_packet *p = w->held;
         w->held = p->next;
-        launch(net, c, from, p);
+        transmit(net, c, from, p);
     }
     w->held_last = NULL;
 }
@@ -404,7 +421,8 @@ static void resume(struct sim_net *net, struct conn *c, int from)
     }
 }
 
-/* The kernel of a sender of libraft's bytes gives up. number: generation << 1 | end */
+/* Close a libraft connection whose data has been unacknowledged for UNANSWERED_US. `number` is
+ * generation << 1 | sending end. */
 static void on_unanswered(void *self, void *data, uint64_t number)
 {
     struct sim_net *net = self;
@@ -413,7 +431,7 @@ static void on_unanswered(void *self, void *data, uint64_t number)
     const struct way *w = &c->ways[from];
     if (c->generation == number >> 1 && w->held != NULL &&
         w->held_since + UNANSWERED_US <= now_of(net)) {
-        notice(net, c, from);
+        notice_close(net, c, from);
     }
 }
 
@@ -426,19 +444,22 @@ enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id t
     if (c == NULL || !c->open[end]) {
         return ERR_UNKNOWN;
     }
+
     struct way *w = &c->ways[end];
     if (path_of(net, c, end)->refusals > 0) {
         sim_heap_push(net->config.heap, now_of(net), on_closed, net, c,
                       (uint64_t)c->generation << 1 | (uint64_t)end);
         return ERR_OK;
     }
+
     struct sim_packet *p = packet_new(net, frame);
     net->stats.frames++;
     net->stats.bytes += frame->batch_len;
     if (w->held == NULL && way_is_open(net, c, end)) {
-        launch(net, c, end, p);
+        transmit(net, c, end, p);
         return ERR_OK;
     }
+
     net->stats.held++;
     if (w->held == NULL) {
         w->held = p;
@@ -451,6 +472,7 @@ enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id t
         w->held_last->next = p;
     }
     w->held_last = p;
+
     resume(net, c, end);
     return ERR_OK;
 }
@@ -464,21 +486,25 @@ static void on_connected(void *self, void *data, uint64_t number)
     if (c->dial != number || !c->dialled || c->open[DIALLER]) {
         return;
     }
-    bool whole = way_is_open(net, c, DIALLER) && way_is_open(net, c, LISTENER);
+
+    bool path_open = way_is_open(net, c, DIALLER) && way_is_open(net, c, LISTENER);
     const struct endpoint *e = &net->procs[c->ends[LISTENER].v];
-    if (!whole || !e->up || !e->listens[c->link] || e->paused) {
+    if (!path_open || !e->up || !e->listens[c->link] || e->paused) {
         try_later(net, c, CONNECT_US);
         return;
     }
-    drop_held(net, &c->ways[LISTENER]); /* of an older one that the listener thought was open */
+
+    /* Left from an old connection that the listener believed open. */
+    drop_held(net, &c->ways[LISTENER]);
     drop_held(net, &c->ways[DIALLER]);
     c->generation++;
     c->open[DIALLER] = true;
     c->open[LISTENER] = true;
     c->ways[DIALLER].last_us = now_of(net);
     c->ways[LISTENER].last_us = now_of(net);
+
     net->stats.opened++;
-    tell(net, c->ends[DIALLER], SIM_NEWS_DIALLED_UP, c, c->ends[LISTENER], NULL);
+    notify(net, c->ends[DIALLER], SIM_NET_DIALLED_UP, c, c->ends[LISTENER], NULL);
 }
 
 static void on_refused(void *self, void *data, uint64_t number)
@@ -488,10 +514,11 @@ static void on_refused(void *self, void *data, uint64_t number)
     if (c->dial != number || !c->dialled || c->open[DIALLER]) {
         return;
     }
+
     net->stats.refused++;
-    c->retry_us = c->retry_us * 2 < RETRY_MAX_US ? c->retry_us * 2 : RETRY_MAX_US;
+    c->retry_us = min(c->retry_us * 2, RETRY_MAX_US);
     try_later(net, c, c->retry_us);
-    tell(net, c->ends[DIALLER], SIM_NEWS_DIALLED_REFUSED, c, c->ends[LISTENER], NULL);
+    notify(net, c->ends[DIALLER], SIM_NET_DIALLED_REFUSED, c, c->ends[LISTENER], NULL);
 }
 
 static void on_try(void *self, void *data, uint64_t number)
@@ -501,16 +528,18 @@ static void on_try(void *self, void *data, uint64_t number)
     if (c->dial != number || !c->dialled || c->open[DIALLER]) {
         return;
     }
+
     const struct endpoint *e = &net->procs[c->ends[LISTENER].v];
-    bool whole = way_is_open(net, c, DIALLER) && way_is_open(net, c, LISTENER);
+    bool path_open = way_is_open(net, c, DIALLER) && way_is_open(net, c, LISTENER);
     if (path_of(net, c, DIALLER)->refusals > 0) {
         sim_heap_push(net->config.heap, now_of(net), on_refused, net, c, number);
         return;
     }
-    if (!whole || !e->powered) {
+    if (!path_open || !e->powered) {
         try_later(net, c, CONNECT_US);
         return;
     }
+
     int64_t trip =
         delay_of(net, path_of(net, c, DIALLER)) + delay_of(net, path_of(net, c, LISTENER));
     if (!e->up || !e->listens[c->link]) {
@@ -546,6 +575,7 @@ void sim_net_hang_up(struct sim_net *net, struct proc_id from, struct proc_id to
     if (c == NULL || !c->dialled) {
         return;
     }
+
     c->dialled = false;
     c->dial++;
     close_end(net, c, DIALLER, true, linger);
@@ -577,7 +607,7 @@ void sim_net_start(struct sim_net *net, struct proc_id proc)
 void sim_net_end(struct sim_net *net, struct proc_id proc, enum sim_end how)
 {
     struct endpoint *e = &net->procs[proc.v];
-    bool say = how == SIM_END_CLOSED;
+    bool notify_peer = how == SIM_END_CLOSED;
     for (size_t i = 0; i < net->list_n; i++) {
         struct conn *c = net->list[i];
         for (int end = 0; end < 2; end++) {
@@ -586,11 +616,12 @@ void sim_net_end(struct sim_net *net, struct proc_id proc, enum sim_end how)
                     c->dialled = false;
                     c->dial++;
                 }
-                close_end(net, c, end, say, false);
+                close_end(net, c, end, notify_peer, false);
             }
         }
     }
-    *e = (struct endpoint){.powered = say};
+
+    *e = (struct endpoint){.powered = notify_peer};
     net->config.changed(net->config.context);
 }
 
@@ -614,6 +645,7 @@ void sim_net_cut(struct sim_net *net, enum sim_wire wire, struct proc_id from, s
     struct path *path = &net->paths[wire][from.v][to.v];
     ASSERT(on || path->cuts > 0);
     path->cuts = (uint16_t)(on ? path->cuts + 1 : path->cuts - 1);
+
     for (size_t i = 0; i < net->list_n && path->cuts == 0; i++) {
         struct conn *c = net->list[i];
         if (c->ends[0].v == from.v && c->ends[1].v == to.v) {
@@ -622,6 +654,7 @@ void sim_net_cut(struct sim_net *net, enum sim_wire wire, struct proc_id from, s
             resume(net, c, LISTENER);
         }
     }
+
     net->config.changed(net->config.context);
 }
 
@@ -641,6 +674,7 @@ void sim_net_slow(struct sim_net *net, enum sim_wire wire, struct proc_id from, 
     slow->latency_us += more->latency_us;
     slow->jitter_us += more->jitter_us;
     slow->loss_ppm += more->loss_ppm;
+
     ASSERT(slow->latency_us >= 0);
     ASSERT(slow->jitter_us >= 0);
     ASSERT(slow->loss_ppm >= 0);

@@ -2,17 +2,16 @@
  * faults of their paths.
  *
  * A path is a directed pair of processes on one of two networks. Within a connection bytes arrive
- * in order; a path that is cut holds them back, as TCP does, and when it is whole again they follow
- * at the sender's next retransmission. A connection that ends loses, delays or repeats what was
- * under way. Its end is noticed at once if there is a path to the other end (a closed socket), else
- * only when something is sent over it later (a reset), or never: then only heartbeats find it.
+ * in order. A cut path holds them back, as TCP does; once it is restored, they follow at the
+ * sender's next retransmission. A connection that ends loses, delays or repeats the data in flight.
+ * The other end detects the close at once if the path to it is open. Otherwise it gets a reset when
+ * it next sends, or nothing at all, and then only heartbeats detect the failure.
  *
  *   dial ─> trying ─(a listener answers)─> open ─(closed, reset)─> trying …   until hang_up
  *              └─(nobody listens: refused; no answer: again after a while)
  *
- * Each end has a view of its own of whether a connection is open; this is how silent failures
- * arise. libraft's connections are of the pseudo link SIM_NET_RAFT: bytes go from the dialler
- * only. */
+ * Each end has its own view of whether a connection is open; this is how silent failures arise.
+ * libraft's connections use the pseudo link SIM_NET_RAFT, on which only the dialler sends. */
 #ifndef CLUSTER_SIM_SIM_NET_H
 #define CLUSTER_SIM_SIM_NET_H
 
@@ -26,26 +25,26 @@
 
 enum sim_wire { SIM_WIRE_VISIBLE, SIM_WIRE_PRIVATE, SIM_WIRES };
 
-/* A frame, or libraft's bytes, under way. */
+/* A frame, or a libraft message, in flight. */
 struct sim_packet {
     struct sim_packet *next; /* in a queue */
-    void *conn;              /* sim_net's own */
+    void *conn;              /* private to sim_net */
     uint32_t refs, cap;
-    struct codec_frame frame; /* of SIM_NET_RAFT only batch and batch_len */
+    struct codec_frame frame; /* for SIM_NET_RAFT, only batch and batch_len are set */
     uint8_t bytes[];
 };
 
-enum sim_news_kind {
-    SIM_NEWS_DIALLED_UP,
-    SIM_NEWS_DIALLED_LOST,
-    SIM_NEWS_DIALLED_REFUSED,
-    SIM_NEWS_DIALLED_PACKET,
-    SIM_NEWS_ACCEPTED_PACKET,
-    SIM_NEWS_ACCEPTED_LOST,
+enum sim_net_event_kind {
+    SIM_NET_DIALLED_UP,
+    SIM_NET_DIALLED_LOST,
+    SIM_NET_DIALLED_REFUSED,
+    SIM_NET_DIALLED_PACKET,
+    SIM_NET_ACCEPTED_PACKET,
+    SIM_NET_ACCEPTED_LOST,
 };
 
-struct sim_news {
-    enum sim_news_kind kind;
+struct sim_net_event {
+    enum sim_net_event_kind kind;
     uint32_t link; /* SIM_NET_RAFT, or an enum link */
     struct proc_id peer;
     struct sim_packet *packet; /* now owned by the receiver: sim_net_release */
@@ -62,8 +61,8 @@ struct sim_net_config {
     uint64_t seed;
     struct duration delay_min, delay_max; /* of every path without faults */
     void *context;
-    void (*tell)(void *context, struct proc_id to, const struct sim_news *news);
-    /* Some path was cut or mended, or a process stopped or began to answer. */
+    void (*notify)(void *context, struct proc_id to, const struct sim_net_event *event);
+    /* A path was cut or restored, or a process stopped or began to answer. */
     void (*changed)(void *context);
 };
 
@@ -86,11 +85,11 @@ bool sim_net_answers(const struct sim_net *net, struct proc_id proc);
 
 void sim_net_listen(struct sim_net *net, struct proc_id proc, uint32_t link, bool on);
 void sim_net_dial(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link);
-/* linger  data already sent still arrives */
+/* Close the connection and stop redialling. With `linger`, data already sent still arrives. */
 void sim_net_hang_up(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link,
                      bool linger);
-/* Over the connection that `from` dialled, or (not dialled) that `to` did.
- * Errors   ERR_UNKNOWN  there is none, as far as `from` knows; the frame is dropped */
+/* Send over the connection that `from` dialled or, if `dialled` is false, that `to` dialled.
+ * Errors   ERR_UNKNOWN  `from` has no such open connection; the frame is dropped */
 MUST_CHECK enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id to,
                                  uint32_t link, bool dialled, const struct codec_frame *frame);
 void sim_net_release(struct sim_net *net, struct sim_packet *packet);

@@ -1,6 +1,6 @@
 #include "cluster/sim/sim_probe.h"
 
-/* Far from the numbers of questions of whoever else asks as an operator. */
+/* The probe's request ids start far above those of other operator clients. */
 #define FIRST_QUESTION (UINT64_C(1) << 48)
 
 static void send_to(void *context, enum link link, struct proc_id peer, const struct msg *msg)
@@ -10,7 +10,7 @@ static void send_to(void *context, enum link link, struct proc_id peer, const st
     l->config.ask(l->config.context, peer, msg);
 }
 
-/* A node that is alive is connected. */
+/* Nothing to do: every living node counts as connected. */
 static void connect_to(void *context, enum link link, struct proc_id peer, bool on)
 {
     (void)context;
@@ -33,7 +33,7 @@ void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config)
     l->probe.questions = FIRST_QUESTION;
 }
 
-static void see_who_is_there(struct sim_probe *l)
+static void update_links(struct sim_probe *l)
 {
     for (uint16_t v = 1; v <= l->config.topology->procs_n; v++) {
         const struct proc_id node = {v};
@@ -49,8 +49,9 @@ static void on_due(void *self, void *data, uint64_t number)
     struct sim_probe *l = self;
     (void)data;
     (void)number;
+
     if (l->probe.rate > 0) {
-        see_who_is_there(l);
+        update_links(l);
         probe_tick(&l->probe, (struct instant){l->config.heap->now_us});
         sim_heap_push(l->config.heap, probe_deadline(&l->probe).us, on_due, l, NULL, 0);
     }

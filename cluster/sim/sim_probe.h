@@ -1,8 +1,8 @@
-/* sim_probe: a client that looks registrations up, as the recorder does while a real run is judged:
- * without it REG-3 would have no lookups to judge.
+/* sim_probe: a client that looks up registrations, as the recorder does in a real run. Without it,
+ * the checker of REG-3 would have no lookups to judge.
  *
- * It is the recorder's own probe; only its transport is simulated: a node that is alive can be
- * asked, at its own machine, and answers when it runs. */
+ * It is the recorder's own probe with a simulated transport: requests bypass the network and reach
+ * any living node, which answers unless it is paused. */
 #ifndef CLUSTER_SIM_SIM_PROBE_H
 #define CLUSTER_SIM_SIM_PROBE_H
 
@@ -24,11 +24,11 @@ struct sim_probe {
     struct probe probe;
 };
 
-/* `l` may not move from then on. Nothing is asked yet. */
+/* `l` must not move afterwards. No lookup is sent before sim_probe_begin. */
 void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config);
 /* Start `rate` lookups a second, 1 to PROBE_RATE_MAX. Call only once. */
 void sim_probe_begin(struct sim_probe *l, uint32_t rate);
-/* Nothing more is asked. */
+/* Stop sending lookups. */
 void sim_probe_end(struct sim_probe *l);
 /* A node answered an operator; answers to other clients are ignored. */
 void sim_probe_answer(struct sim_probe *l, struct proc_id node, const struct msg *msg);

@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_proc.h"
 
 #include "cluster/sim/sim_life.h"
+#include "node/base/minmax.h"
 #include "node/hub/turn.h"
 
 #include <stdio.h>
@@ -10,10 +11,10 @@
 #define LATE_US  50000
 #define OPERATOR (PROCS_MAX + 1)
 
-/* What came while the process hung, or while it is busy with something else. */
+/* An input that arrived while the process was paused. */
 struct pending {
-    struct sim_news news;
-    struct msg *order; /* else news */
+    struct sim_net_event event;
+    struct msg *order; /* an operator's message; if NULL, `event` holds a network event */
 };
 
 struct sim_proc {
@@ -24,7 +25,7 @@ struct sim_proc {
     struct sim_db *store;
     struct sim_disk *disk;
     uint64_t starts;
-    int64_t *skews; /* of the wall at each start */
+    int64_t *skews; /* the wall clock's skew at each start, by incarnation */
     struct rand_state rand;
 
     bool alive, paused, stored_waits;
@@ -34,7 +35,7 @@ struct sim_proc {
     struct turn turn;
     struct hlc hlc;
     uint64_t event_seq;
-    int64_t wake_at; /* the earliest wake that is on the heap */
+    int64_t wake_at; /* the earliest wake-up that is scheduled */
     struct pending *pending;
     size_t pending_n, pending_cap;
 };
@@ -66,8 +67,9 @@ static void trace(void *context, const struct event *event)
 {
     struct sim_proc *p = context;
     if (!p->alive) {
-        return; /* it is being taken apart */
+        return; /* the process is being torn down */
     }
+
     struct event e = *event;
     e.at.us = true_now(p);
     e.wall_us = wall_us(p);
@@ -75,6 +77,7 @@ static void trace(void *context, const struct event *event)
     e.proc = p->self;
     e.incarnation.v = p->starts;
     e.seq = ++p->event_seq;
+
     sim_history_event(&p->shared->history, &e);
     p->shared->traced(p->shared->context, &e);
 }
@@ -88,6 +91,7 @@ static void send_to(void *context, enum link link, struct proc_id peer, const st
     if (!p->alive) {
         return;
     }
+
     if (link != LINK_OPERATOR) {
         turn_send(&p->turn, link, peer, msg);
     } else if (p->shared->answer != NULL) {
@@ -116,7 +120,7 @@ static void connect_to(void *context, enum link link, struct proc_id peer, bool 
 static uint64_t store_put(void *context, const struct msg *msg)
 {
     struct sim_proc *p = context;
-    ASSERT(p->store != NULL); /* only PG and controller sides store */
+    ASSERT(p->store != NULL); /* only PGs and controllers have a store */
     return sim_db_put(p->store, turn_author(&p->turn, msg), msg);
 }
 
@@ -138,7 +142,7 @@ static void store_rows(void *context, struct world_rows *ret_rows)
     struct sim_proc *p = context;
     size_t n = 0;
     (void)sim_db_rows(p->store, &n);
-    *ret_rows = (struct world_rows){.tcd = n}; /* it keeps no others */
+    *ret_rows = (struct world_rows){.tcd = n}; /* sim_db keeps only call records (TCD) as rows */
     sim_db_last(p->store, ret_rows->last);
 }
 
@@ -205,7 +209,7 @@ static void commit(void *context)
     sim_db_commit(p->store);
 }
 
-static void give_media(void *context)
+static void deliver_media(void *context)
 {
     struct sim_proc *p = context;
     struct media_report report;
@@ -214,7 +218,7 @@ static void give_media(void *context)
     }
 }
 
-static void give_stored(struct sim_proc *p)
+static void deliver_stored(struct sim_proc *p)
 {
     p->stored_waits = false;
     turn_stored(&p->turn, sim_db_settle(p->store, trace, p));
@@ -222,16 +226,17 @@ static void give_stored(struct sim_proc *p)
 
 static void wake(void *self, void *data, uint64_t number);
 
-/* Be called again when something is due. */
-static void sleep_until(struct sim_proc *p)
+/* Schedule a wake-up for the earliest deadline of the process. */
+static void schedule_wake(struct sim_proc *p)
 {
     struct instant at = instant_min(turn_deadline(&p->turn), sim_life_raft_deadline(p->life));
     int64_t true_at = sim_clock_true(&p->clock, at);
     if (p->kind == PROC_FLEET) {
         int64_t media = sim_media_deadline(p->shared->media, p->self);
-        true_at = media < true_at ? media : true_at;
+        true_at = min(true_at, media);
     }
-    true_at = true_at > true_now(p) ? true_at : true_now(p) + 1;
+    true_at = max(true_at, true_now(p) + 1);
+
     if (true_at < p->wake_at) {
         p->wake_at = true_at;
         sim_heap_push(&p->shared->heap, true_at, wake, p, NULL, p->starts);
@@ -241,7 +246,7 @@ static void sleep_until(struct sim_proc *p)
 void sim_proc_rearm(struct sim_proc *p)
 {
     if (p->alive && p->turn.process != NULL && !p->paused) {
-        sleep_until(p);
+        schedule_wake(p);
     }
 }
 
@@ -252,7 +257,7 @@ static void end_turn(struct sim_proc *p)
         sim_proc_stop(p);
         return;
     }
-    sleep_until(p);
+    schedule_wake(p);
 }
 
 static void wake(void *self, void *data, uint64_t number)
@@ -262,6 +267,7 @@ static void wake(void *self, void *data, uint64_t number)
     if (!p->alive || number != p->starts || p->wake_at != true_now(p)) {
         return;
     }
+
     p->wake_at = INT64_MAX;
     if (!p->paused) {
         p->turn.now = now_of(p);
@@ -269,69 +275,70 @@ static void wake(void *self, void *data, uint64_t number)
     }
 }
 
-/* -- What comes from outside. -- */
+/* -- Inputs: the network, the operator, the store. -- */
 
-static void take_raft(struct sim_proc *p, const struct sim_news *news)
+static void dispatch_raft(struct sim_proc *p, const struct sim_net_event *event)
 {
-    switch (news->kind) {
-    case SIM_NEWS_DIALLED_UP:
-        sim_life_raft_connected(p->life, p->turn.now, news->peer, true);
+    switch (event->kind) {
+    case SIM_NET_DIALLED_UP:
+        sim_life_raft_connected(p->life, p->turn.now, event->peer, true);
         return;
-    case SIM_NEWS_DIALLED_LOST:
-        sim_life_raft_connected(p->life, p->turn.now, news->peer, false);
+    case SIM_NET_DIALLED_LOST:
+        sim_life_raft_connected(p->life, p->turn.now, event->peer, false);
         return;
-    case SIM_NEWS_ACCEPTED_LOST:
-        sim_life_raft_lost(p->life, p->turn.now, news->peer);
+    case SIM_NET_ACCEPTED_LOST:
+        sim_life_raft_lost(p->life, p->turn.now, event->peer);
         return;
-    case SIM_NEWS_ACCEPTED_PACKET:
-        sim_life_raft_receive(p->life, p->turn.now, news->peer, news->packet->frame.batch,
-                              news->packet->frame.batch_len);
+    case SIM_NET_ACCEPTED_PACKET:
+        sim_life_raft_receive(p->life, p->turn.now, event->peer, event->packet->frame.batch,
+                              event->packet->frame.batch_len);
         return;
-    case SIM_NEWS_DIALLED_REFUSED:
-    case SIM_NEWS_DIALLED_PACKET:
+    case SIM_NET_DIALLED_REFUSED:
+    case SIM_NET_DIALLED_PACKET:
         return;
     }
     UNREACHABLE("every kind of news is listed");
 }
 
-static void take(struct sim_proc *p, const struct sim_news *news)
+static void dispatch(struct sim_proc *p, const struct sim_net_event *event)
 {
-    enum link link = (enum link)news->link;
-    if (news->link == SIM_NET_RAFT) {
-        take_raft(p, news);
+    enum link link = (enum link)event->link;
+    if (event->link == SIM_NET_RAFT) {
+        dispatch_raft(p, event);
         return;
     }
-    switch (news->kind) {
-    case SIM_NEWS_DIALLED_UP:
-        hub_dialled_up(p->turn.hub, link, news->peer);
+
+    switch (event->kind) {
+    case SIM_NET_DIALLED_UP:
+        hub_dialled_up(p->turn.hub, link, event->peer);
         return;
-    case SIM_NEWS_DIALLED_LOST:
-        hub_dialled_lost(p->turn.hub, link, news->peer);
+    case SIM_NET_DIALLED_LOST:
+        hub_dialled_lost(p->turn.hub, link, event->peer);
         return;
-    case SIM_NEWS_DIALLED_REFUSED:
-        hub_dialled_refused(p->turn.hub, link, news->peer);
+    case SIM_NET_DIALLED_REFUSED:
+        hub_dialled_refused(p->turn.hub, link, event->peer);
         return;
-    case SIM_NEWS_DIALLED_PACKET:
-        hub_dialled_frame(p->turn.hub, link, news->peer, &news->packet->frame);
+    case SIM_NET_DIALLED_PACKET:
+        hub_dialled_frame(p->turn.hub, link, event->peer, &event->packet->frame);
         return;
-    case SIM_NEWS_ACCEPTED_PACKET:
-        hub_accepted_frame(p->turn.hub, link, news->peer, "", &news->packet->frame);
+    case SIM_NET_ACCEPTED_PACKET:
+        hub_accepted_frame(p->turn.hub, link, event->peer, "", &event->packet->frame);
         return;
-    case SIM_NEWS_ACCEPTED_LOST:
+    case SIM_NET_ACCEPTED_LOST:
         hub_someone_left(p->turn.hub, link);
         return;
     }
     UNREACHABLE("every kind of news is listed");
 }
 
-static void release(struct sim_proc *p, const struct sim_news *news)
+static void release(struct sim_proc *p, const struct sim_net_event *event)
 {
-    if (news->packet != NULL) {
-        sim_net_release(p->shared->net, news->packet);
+    if (event->packet != NULL) {
+        sim_net_release(p->shared->net, event->packet);
     }
 }
 
-static void put_off(struct sim_proc *p, const struct pending *what)
+static void defer(struct sim_proc *p, const struct pending *what)
 {
     if (p->pending_n == p->pending_cap) {
         p->pending_cap = p->pending_cap == 0 ? 64 : 2 * p->pending_cap;
@@ -344,32 +351,33 @@ static void put_off(struct sim_proc *p, const struct pending *what)
 static void drop_pending(struct sim_proc *p)
 {
     for (size_t i = 0; i < p->pending_n; i++) {
-        release(p, &p->pending[i].news);
+        release(p, &p->pending[i].event);
         free(p->pending[i].order);
     }
     p->pending_n = 0;
 }
 
-void sim_proc_news(struct sim_proc *p, const struct sim_news *news)
+void sim_proc_net_event(struct sim_proc *p, const struct sim_net_event *event)
 {
     if (!p->alive) {
-        release(p, news);
+        release(p, event);
         return;
     }
     if (p->paused) {
-        put_off(p, &(struct pending){.news = *news});
+        defer(p, &(struct pending){.event = *event});
         return;
     }
+
     p->turn.now = now_of(p);
-    take(p, news);
-    release(p, news);
+    dispatch(p, event);
+    release(p, event);
     end_turn(p);
 }
 
-static void take_order(struct sim_proc *p, const struct msg *msg)
+static void dispatch_order(struct sim_proc *p, const struct msg *msg)
 {
-    const struct proc_id guest = {OPERATOR};
-    p->turn.process->message(p->turn.process->self, p->turn.now, LINK_OPERATOR, guest, msg);
+    const struct proc_id client = {OPERATOR};
+    p->turn.process->message(p->turn.process->self, p->turn.now, LINK_OPERATOR, client, msg);
 }
 
 void sim_proc_ask(struct sim_proc *p, const struct msg *msg)
@@ -381,17 +389,18 @@ void sim_proc_ask(struct sim_proc *p, const struct msg *msg)
         struct pending later = {.order = malloc(sizeof *msg)};
         ASSERT(later.order != NULL);
         memcpy(later.order, msg, sizeof *msg);
-        put_off(p, &later);
+        defer(p, &later);
         return;
     }
+
     p->turn.now = now_of(p);
-    take_order(p, msg);
+    dispatch_order(p, msg);
     end_turn(p);
 }
 
 void sim_proc_order(struct sim_proc *p, const struct msg_op_command *command)
 {
-    static struct msg msg; /* too large for a stack; used up before this returns */
+    static struct msg msg; /* too large for the stack; consumed before this returns */
     msg.kind = MSG_OP_COMMAND;
     msg.correlation = 0;
     msg.op_command = *command;
@@ -409,12 +418,13 @@ static void on_stored(void *context, struct proc_id self)
         p->stored_waits = true;
         return;
     }
+
     p->turn.now = now_of(p);
-    give_stored(p);
+    deliver_stored(p);
     end_turn(p);
 }
 
-/* -- Its life. -- */
+/* -- Start, stop and pause. -- */
 
 struct sim_proc *sim_proc_new(struct sim_shared *shared, struct proc_id self,
                               const struct sim_clock *clock)
@@ -428,6 +438,7 @@ struct sim_proc *sim_proc_new(struct sim_shared *shared, struct proc_id self,
     p->rand.v = rand_next(&shared->rand);
     p->world = (struct world){p,         send_to,    listen_on,   connect_to, trace,
                               store_put, store_trim, order_media, store_rows, store_row_after};
+
     if (p->kind == PROC_NODE) {
         p->disk = sim_disk_new(rand_next(&p->rand));
     } else if (p->kind == PROC_PG || p->kind == PROC_ICM) {
@@ -449,9 +460,11 @@ void sim_proc_free(struct sim_proc **proc)
     if (p == NULL) {
         return;
     }
+
     if (p->alive) {
         sim_proc_kill(p, SIM_END_SILENT);
     }
+
     sim_disk_free(&p->disk);
     sim_db_free(&p->store);
     free(p->pending);
@@ -506,18 +519,21 @@ void sim_proc_start(struct sim_proc *p)
     p->skews = realloc(p->skews, (p->starts + 1) * sizeof p->skews[0]);
     ASSERT(p->skews != NULL);
     p->skews[p->starts] = p->clock.skew_us;
+
     p->alive = true;
     p->paused = false;
     p->stored_waits = false;
     p->wake_at = INT64_MAX;
     p->event_seq = 0;
     p->hlc.v = 0;
+
     p->turn = (struct turn){.self = p->self, .world = &p->world, .now = now_of(p)};
     p->turn.ground = (struct turn_ground){.now = now_of,
                                           .raft = run_raft,
-                                          .media = p->kind == PROC_FLEET ? give_media : NULL,
+                                          .media = p->kind == PROC_FLEET ? deliver_media : NULL,
                                           .commit = p->store != NULL ? commit : NULL};
     make_hub(p);
+
     struct sim_life_config config = {.topology = p->shared->topology,
                                      .self = p->self,
                                      .incarnation = {p->starts},
@@ -531,15 +547,18 @@ void sim_proc_start(struct sim_proc *p)
                                      .log_leg = log_leg};
     p->life = sim_life_new(&config);
     p->turn.process = sim_life_process(p->life);
+
     sim_net_start(p->shared->net, p->self);
     struct event e = {.kind = EVENT_PROCESS_START, .value = p->self.v};
     trace(p, &e);
+
     if (p->store != NULL) {
         p->turn.stored = sim_db_settle(p->store, trace, p);
         if (p->turn.process->restore != NULL) {
             sim_db_restore(p->store, restore_one, p);
         }
     }
+
     p->turn.process->start(p->turn.process->self, p->turn.now);
     if (p->kind == PROC_NODE) {
         join_raft(p);
@@ -547,8 +566,8 @@ void sim_proc_start(struct sim_proc *p)
     end_turn(p);
 }
 
-/* The end of whatever is left of it. */
-static void bury(struct sim_proc *p, enum sim_end how)
+/* Free everything that does not outlive the process, and end its connections. */
+static void tear_down(struct sim_proc *p, enum sim_end how)
 {
     p->alive = false;
     p->turn.process = NULL;
@@ -565,7 +584,7 @@ static void bury(struct sim_proc *p, enum sim_end how)
 void sim_proc_kill(struct sim_proc *p, enum sim_end how)
 {
     ASSERT(p->alive);
-    bury(p, how);
+    tear_down(p, how);
     if (p->disk != NULL) {
         sim_disk_crash(p->disk);
     }
@@ -581,12 +600,14 @@ void sim_proc_stop(struct sim_proc *p)
     sim_life_stop(p->life, p->turn.now);
     struct event stop = {.kind = EVENT_PROCESS_STOP};
     trace(p, &stop);
+
     hub_turn(p->turn.hub, p->turn.now);
     sim_life_last(p->life, p->turn.now);
     if (p->store != NULL) {
         sim_db_stop(p->store, trace, p);
     }
-    bury(p, SIM_END_CLOSED);
+
+    tear_down(p, SIM_END_CLOSED);
 }
 
 void sim_proc_pause(struct sim_proc *p, bool on)
@@ -599,6 +620,7 @@ void sim_proc_pause(struct sim_proc *p, bool on)
         p->paused_at = true_now(p);
         return;
     }
+
     int64_t slept = true_now(p) - p->paused_at;
     p->turn.now = now_of(p);
     if (slept > LATE_US) {
@@ -608,20 +630,22 @@ void sim_proc_pause(struct sim_proc *p, bool on)
     if (p->kind == PROC_FLEET) {
         sim_media_slept(p->shared->media, p->self, slept);
     }
-    /* libraft's timer comes first, as in a real loop; then what piled up. */
+
+    /* As in the real event loop, libraft's timer runs first, and then the queued inputs. */
     sim_life_raft_turn(p->life, p->turn.now);
     for (size_t i = 0; i < p->pending_n; i++) {
         struct pending *one = &p->pending[i];
         if (one->order != NULL) {
-            take_order(p, one->order);
+            dispatch_order(p, one->order);
         } else {
-            take(p, &one->news);
+            dispatch(p, &one->event);
         }
     }
     drop_pending(p);
     if (p->stored_waits) {
-        give_stored(p);
+        deliver_stored(p);
     }
+
     p->wake_at = INT64_MAX;
     end_turn(p);
 }

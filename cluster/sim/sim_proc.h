@@ -1,7 +1,7 @@
-/* sim_proc: one process of the simulated cluster: what lives as long as the process (its roles, its
- * sessions, libraft), what outlives it (disk, store, how often it has started), and the driver
- * between them and the world. It is to the simulation what node/runtime/driver and node/main are to
- * the real world.
+/* sim_proc: one process of the simulated cluster. It holds the volatile state (roles, sessions,
+ * libraft), the state that survives a restart (disk, store, start count), and the driver that
+ * connects them to the world. It is the simulation's counterpart of node/runtime/driver and
+ * node/main.
  *
  * A turn handles arrivals, then libraft, messages to oneself and deadlines until nothing is due,
  * then media and the store; finally everything that the roles sent leaves in batches. */
@@ -25,11 +25,11 @@ struct sim_shared {
     struct sim_history history;
     struct rand_state rand;
     void *context;
-    /* An operator gets an answer (op_*). May be NULL. */
+    /* Called with each answer (op_*) to an operator. May be NULL. */
     void (*answer)(void *context, struct proc_id from, const struct msg *msg);
-    /* Every event, after it was recorded. */
+    /* Called for every event, after it was recorded. */
     void (*traced)(void *context, const struct event *event);
-    /* Some fleet began or ended a stream of media: others may hear more, or less. */
+    /* A fleet began or ended a media stream, which may change the deadlines of other fleets. */
     void (*media_changed)(void *context);
 };
 
@@ -54,12 +54,12 @@ bool sim_proc_alive(const struct sim_proc *p);
 bool sim_proc_paused(const struct sim_proc *p);
 uint64_t sim_proc_starts(const struct sim_proc *p);
 
-/* From the network. Takes the packet. */
-void sim_proc_news(struct sim_proc *p, const struct sim_news *news);
-/* As the operator's command would order it; waits while the process hangs, does nothing if it is
- * not alive. */
+/* Deliver a network event. Takes ownership of its packet. */
+void sim_proc_net_event(struct sim_proc *p, const struct sim_net_event *event);
+/* Deliver an operator's command. It is queued while the process hangs, and dropped if the process
+ * is not alive. */
 void sim_proc_order(struct sim_proc *p, const struct msg_op_command *command);
-/* Ask (op_status, op_list); the answer comes by `answer`. */
+/* Deliver an operator's query (op_status, op_list); the `answer` callback gets the reply. */
 void sim_proc_ask(struct sim_proc *p, const struct msg *msg);
 
 /* Recompute the process's deadline, which may now be earlier. */
@@ -67,12 +67,13 @@ void sim_proc_rearm(struct sim_proc *p);
 
 /* The wall clock jumps. */
 void sim_proc_skew(struct sim_proc *p, int64_t skew_us);
-/* NULL: it has none. */
+/* NULL if this kind of process has no Raft disk, or no store. */
 struct sim_disk *sim_proc_disk(struct sim_proc *p);
 struct sim_db *sim_proc_store(struct sim_proc *p);
-/* What its clock shows at a true time. */
+/* What the process's monotonic clock shows at a true time. */
 struct instant sim_proc_clock_at(const struct sim_proc *p, int64_t true_us);
-/* The true time at which the process's wall clock showed `wall_us`, in its life number `starts`. */
+/* The true time at which the wall clock of the process showed `wall_us`, in incarnation
+ * `starts`. */
 int64_t sim_proc_true(const struct sim_proc *p, uint64_t starts, int64_t wall_us);
 
 #endif

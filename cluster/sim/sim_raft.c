@@ -12,7 +12,7 @@
 
 enum wait_kind { WAIT_APPEND, WAIT_PUT, WAIT_GET };
 
-/* A request of libraft's that the disk is busy with. */
+/* A libraft request that waits for the disk. */
 struct wait {
     struct wait *next, **link;
     enum wait_kind kind;
@@ -23,7 +23,7 @@ struct wait {
     };
 };
 
-/* A message that is gone, and whose request is still to be told. */
+/* A message that was sent, and whose completion callback has not run yet. */
 struct sent {
     struct raft_io_send *request;
     int code;
@@ -36,7 +36,7 @@ struct sim_raft {
     char address[SIM_MESSAGE_ADDRESS_LEN];
     bool connected[PROCS_MAX + 1]; /* by process */
     bool started, closing;
-    bool inside; /* a callback of libraft's runs */
+    bool inside; /* a libraft callback is running */
     struct duration tick_every;
     struct instant tick_at;
     raft_io_tick_cb tick;
@@ -60,8 +60,8 @@ static struct instant now_of(const struct sim_raft *r)
     return r->config.now(r->config.context);
 }
 
-/* What the disk said: remembered if it is bad. */
-static int noted(struct sim_raft *r, int code)
+/* Record the first disk error, and return `code`. */
+static int record_failure(struct sim_raft *r, int code)
 {
     if (code != 0 && r->failure == 0) {
         r->failure = code;
@@ -77,13 +77,14 @@ static struct wait *wait_new(struct sim_raft *r, enum wait_kind kind)
     struct wait *w = calloc(1, sizeof *w);
     ASSERT(w != NULL);
     w->kind = kind;
+
     w->link = r->waits_end;
     *r->waits_end = w;
     r->waits_end = &w->next;
     return w;
 }
 
-/* libraft is told, and frees its request. The snapshot of a read that went well is its too. */
+/* Complete a request: libraft's callback frees it, and takes ownership of `snapshot`. */
 static void wait_end(struct sim_raft *r, struct wait *w, int code, struct raft_snapshot *snapshot)
 {
     struct wait done = *w;
@@ -94,6 +95,7 @@ static void wait_end(struct sim_raft *r, struct wait *w, int code, struct raft_s
         r->waits_end = w->link;
     }
     free(w);
+
     r->inside = true;
     switch (done.kind) {
     case WAIT_APPEND:
@@ -118,6 +120,7 @@ static int io_init(struct raft_io *io, raft_id id, const char *address)
     if (strlen(address) >= sizeof r->address) {
         return RAFT_NAMETOOLONG;
     }
+
     snprintf(r->address, sizeof r->address, "%s", address);
     return 0;
 }
@@ -127,13 +130,17 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *voted_for,
                    struct raft_entry *entries[], size_t *n_entries)
 {
     struct sim_raft *r = of(io);
-    uint64_t t = 0, v = 0, first = 1;
-    int code =
-        noted(r, sim_disk_load(r->config.disk, &t, &v, snapshot, &first, entries, n_entries));
+    uint64_t t = 0;
+    uint64_t v = 0;
+    uint64_t first = 1;
+    int code = record_failure(
+        r, sim_disk_load(r->config.disk, &t, &v, snapshot, &first, entries, n_entries));
+
     if (PLANTED(FORGET_TERM) && t > 1) {
         t--;
         v = 0;
     }
+
     *term = t;
     *voted_for = v;
     *start_index = first;
@@ -144,6 +151,7 @@ static int io_start(struct raft_io *io, unsigned msecs, raft_io_tick_cb tick, ra
 {
     struct sim_raft *r = of(io);
     ASSERT(!r->started && !r->closing && msecs > 0);
+
     r->started = true;
     r->tick_every = duration_ms(msecs);
     r->tick_at = instant_add(now_of(r), r->tick_every);
@@ -156,22 +164,25 @@ static int io_bootstrap(struct raft_io *io, const struct raft_configuration *con
 {
     struct sim_raft *r = of(io);
     int code = sim_disk_bootstrap(r->config.disk, conf);
-    return code == RAFT_CANTBOOTSTRAP ? code : noted(r, code);
+    if (code == RAFT_CANTBOOTSTRAP) {
+        return code; /* not a failure: the disk is already initialised */
+    }
+    return record_failure(r, code);
 }
 
 static int io_recover(struct raft_io *io, const struct raft_configuration *conf)
 {
-    return noted(of(io), sim_disk_recover(of(io)->config.disk, conf));
+    return record_failure(of(io), sim_disk_recover(of(io)->config.disk, conf));
 }
 
 static int io_set_term(struct raft_io *io, raft_term term)
 {
-    return noted(of(io), sim_disk_set_term(of(io)->config.disk, term));
+    return record_failure(of(io), sim_disk_set_term(of(io)->config.disk, term));
 }
 
 static int io_set_vote(struct raft_io *io, raft_id id)
 {
-    return noted(of(io), sim_disk_set_vote(of(io)->config.disk, id));
+    return record_failure(of(io), sim_disk_set_vote(of(io)->config.disk, id));
 }
 
 static int io_append(struct raft_io *io, struct raft_io_append *req,
@@ -234,8 +245,10 @@ static int io_send(struct raft_io *io, struct raft_io_send *req, const struct ra
     if (r->closing) {
         return RAFT_CANCELED;
     }
+
     req->cb = cb;
     ASSERT(message->server_id > 0 && message->server_id <= PROCS_MAX);
+
     struct proc_id to = {(uint16_t)message->server_id};
     bool up = r->connected[to.v];
     if (up) {
@@ -246,13 +259,14 @@ static int io_send(struct raft_io *io, struct raft_io_send *req, const struct ra
     } else {
         r->stats.unconnected++;
     }
+
     sent_add(r, req, up ? 0 : RAFT_NOCONNECTION);
     return 0;
 }
 
-/* The bytes went out when libraft sent them; that it is told so only gives it its memory back, and
- * has no deadline of its own. */
-static void tell_sent(struct sim_raft *r, int code)
+/* Run the completion callbacks of all sends. They only let libraft free its memory, as the bytes
+ * left in io_send, so they need no deadline of their own. */
+static void complete_sends(struct sim_raft *r, int code)
 {
     r->inside = true;
     for (size_t i = 0; i < r->sent_n; i++) {
@@ -270,17 +284,21 @@ void sim_raft_receive(struct sim_raft *r, struct instant now, struct proc_id fro
     struct raft_message message;
     ASSERT(!r->inside);
     (void)now;
+
     if (!r->started || r->closing || sim_message_decode(bytes, len, address, &message) != ERR_OK) {
         r->stats.dropped++;
         return;
     }
+
     r->stats.received++;
     message.server_id = from.v;
     r->io.capacity = sim_disk_room(r->config.disk);
+
     r->inside = true;
     r->recv(&r->io, &message);
     r->inside = false;
-    tell_sent(r, 0);
+
+    complete_sends(r, 0);
 }
 
 void sim_raft_connected(struct sim_raft *r, struct proc_id peer, bool up)
@@ -304,11 +322,12 @@ static int io_random(struct raft_io *io, int min, int max)
 static void finish(struct sim_raft *r)
 {
     raft_io_close_cb closed = r->closed;
-    tell_sent(r, RAFT_CANCELED);
+    complete_sends(r, RAFT_CANCELED);
     for (struct wait *w = r->waits; w != NULL; w = r->waits) {
         wait_end(r, w, RAFT_CANCELED, NULL);
         ASSERT(r->waits != w);
     }
+
     sim_disk_leave(r->config.disk);
     r->closed = NULL;
     if (closed != NULL) {
@@ -316,7 +335,7 @@ static void finish(struct sim_raft *r)
     }
 }
 
-/* Cancels from the next tick on, not in here. */
+/* Pending requests are cancelled by the next tick, so that no callback runs inside this call. */
 static void io_close(struct raft_io *io, raft_io_close_cb cb)
 {
     struct sim_raft *r = of(io);
@@ -331,6 +350,7 @@ struct instant sim_raft_deadline(const struct sim_raft *r)
         struct instant at_once = {0};
         return r->closed != NULL ? at_once : INSTANT_NEVER;
     }
+
     struct instant at = sim_disk_deadline(r->config.disk);
     return r->started ? instant_min(at, r->tick_at) : at;
 }
@@ -338,7 +358,7 @@ struct instant sim_raft_deadline(const struct sim_raft *r)
 static void disk_ended(struct sim_raft *r, const struct sim_disk_end *end)
 {
     struct wait *w = end->tag;
-    noted(r, end->code);
+    record_failure(r, end->code);
     if (w != NULL) {
         wait_end(r, w, end->code, end->snapshot);
     }
@@ -354,22 +374,25 @@ void sim_raft_tick(struct sim_raft *r, struct instant now)
         }
         return;
     }
+
     r->io.capacity = sim_disk_room(r->config.disk);
     while (sim_disk_pop(r->config.disk, now, &end)) {
         disk_ended(r, &end);
         r->io.capacity = sim_disk_room(r->config.disk);
     }
+
     if (r->started && instant_reached(now, r->tick_at)) {
-        /* A process that slept gets one tick, not all that it missed. */
+        /* After a pause the process gets one tick, not every tick that it missed. */
         r->tick_at = instant_add(now, r->tick_every);
         r->inside = true;
         r->tick(&r->io);
         r->inside = false;
     }
-    tell_sent(r, 0);
+
+    complete_sends(r, 0);
 }
 
-/* -- Life. -- */
+/* -- Creation and state. -- */
 
 enum err sim_raft_new(const struct sim_raft_config *config, struct sim_raft **ret)
 {
@@ -377,6 +400,7 @@ enum err sim_raft_new(const struct sim_raft_config *config, struct sim_raft **re
     if (r == NULL) {
         return ERR_MEMORY;
     }
+
     r->config = *config;
     r->rand.v = config->seed;
     r->waits_end = &r->waits;
@@ -413,9 +437,11 @@ void sim_raft_free(struct sim_raft **raft)
     if (r == NULL) {
         return;
     }
+
     ASSERT(!r->inside);
-    /* Closed first (replica_close), or libraft's memory would be lost. */
+    /* replica_close must have been called first, or libraft's memory would leak. */
     ASSERT(r->closing || (!r->started && r->waits == NULL && r->sent_n == 0));
+
     *raft = NULL;
     finish(r);
     sim_bytes_free(&r->out);

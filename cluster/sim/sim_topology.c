@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_topology.h"
 
 #include "node/base/checksum.h"
+#include "node/base/minmax.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -11,7 +12,7 @@
 #define FIRST_DIALLED 80001
 #define FIRST_SKILL   5101
 #define SKILLS        4
-#define DIALLED       6 /* of each pair */
+#define DIALLED       6 /* dialled numbers for each PG pair */
 #define HOST_PG       21
 #define HOST_ICM      31
 #define HOST_FLEET    41
@@ -38,8 +39,8 @@ static void add_nodes(struct topology *t, const struct sim_topology_size *s)
     }
 }
 
-/* Both sides of a pair are wired to different nodes: pair 0 to sub1 and sub2, pair 1 to the last
- * two. */
+/* The two sides of a PG pair use different CTI Manager nodes: pair 0 uses sub1 and sub2, pair 1 the
+ * last two nodes. */
 static void add_pgs(struct topology *t, const struct sim_topology_size *s)
 {
     for (uint32_t i = 0; i < 2 * s->pairs; i++) {
@@ -52,13 +53,16 @@ static void add_pgs(struct topology *t, const struct sim_topology_size *s)
     }
 }
 
-static struct proc_id add_rest(struct topology *t, const struct sim_topology_size *s)
+/* Returns the id of the first fleet. */
+static struct proc_id add_controllers_and_fleets(struct topology *t,
+                                                 const struct sim_topology_size *s)
 {
     for (uint32_t i = 0; i < s->controllers; i++) {
         struct topology_proc *icm = add_proc(t, PROC_ICM, HOST_ICM + i);
         icm->side = i == 0 ? SIDE_A : SIDE_B;
         snprintf(icm->name, sizeof icm->name, "icm%c", (int)('a' + i));
     }
+
     struct proc_id first = {(uint16_t)(t->procs_n + 1)};
     for (uint32_t i = 0; i < s->fleets; i++) {
         struct topology_proc *p = add_proc(t, PROC_FLEET, HOST_FLEET + i);
@@ -67,7 +71,7 @@ static struct proc_id add_rest(struct topology *t, const struct sim_topology_siz
     return first;
 }
 
-/* Group g begins with the subscriber g + 1 and goes on with the next ones. */
+/* Group g prefers subscriber g + 1, and then the subscribers after it. */
 static void add_groups(struct topology *t, const struct sim_topology_size *s)
 {
     uint32_t subscribers = s->nodes - 1;
@@ -84,12 +88,13 @@ static void add_devices(struct topology *t, const struct sim_topology_size *s, s
 {
     uint64_t first = FIRST_PHONE;
     for (uint32_t i = 0; i < s->groups; i++) {
-        uint32_t count = s->phones / s->groups + (i < s->phones % s->groups ? 1 : 0);
+        uint32_t count = s->phones / s->groups + (i < s->phones % s->groups);
         struct topology_phones *range = &t->phones[t->phones_n++];
         *range = (struct topology_phones){.first = first, .count = count, .group = i};
         range->fleet.v = (uint16_t)(fleet.v + i % s->fleets);
         first += count;
     }
+
     for (uint32_t i = 0; i < s->gateways; i++) {
         struct topology_gateway *gateway = &t->gateways[t->gateways_n++];
         *gateway = (struct topology_gateway){.group = i % s->groups, .channels = 30};
@@ -107,12 +112,14 @@ static void add_contact_centre(struct topology *t, const struct sim_topology_siz
         t->skills[i].number = FIRST_SKILL + i;
     }
     t->skills_n = SKILLS;
+
     for (uint32_t i = 0; i < DIALLED * s->pairs; i++) {
         struct topology_dialled *d = &t->dialled[t->dialled_n++];
         *d = (struct topology_dialled){
             .group = i % s->groups, .skill = i % SKILLS, .pair = FIRST_PAIR + i % s->pairs};
         snprintf(d->number, sizeof d->number, "%u", FIRST_DIALLED + i);
     }
+
     for (uint32_t i = 0; i < s->pairs; i++) {
         uint32_t count = s->agents / s->pairs;
         t->agents[t->agents_n++] =
@@ -135,19 +142,19 @@ enum err sim_topology_make(const struct sim_topology_size *s, struct topology *t
     ASSERT(s->controllers == 1 || s->controllers == 2);
     ASSERT(s->agents >= s->pairs);
     ASSERT(s->agents <= s->phones);
+
     memset(t, 0, sizeof *t);
-    enum err err = topology_profile(s->profile, &t->timers);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(topology_profile(s->profile, &t->timers));
     snprintf(t->name, sizeof t->name, "sim");
+
     add_nodes(t, s);
     add_pgs(t, s);
-    struct proc_id fleet = add_rest(t, s);
+    struct proc_id fleet = add_controllers_and_fleets(t, s);
     add_groups(t, s);
     add_devices(t, s, fleet);
     add_contact_centre(t, s);
     topology_fit_bounds(t);
+
     t->traffic = (struct topology_traffic){.seed = s->traffic_seed,
                                            .agent_calls_mps = s->agent_calls_mps,
                                            .phone_calls_mps = s->phone_calls_mps,
@@ -158,6 +165,7 @@ enum err sim_topology_make(const struct sim_topology_size *s, struct topology *t
                                            .hold_percent = 20,
                                            .transfer_percent = 10,
                                            .conference_percent = 5};
+
     t->hash = checksum_number(
         checksum_bytes(CHECKSUM_BEGIN, s->profile, strlen(s->profile)),
         (int64_t)((s->controllers - 1) << 28 | s->nodes << 20 | s->phones << 4 | s->pairs));
@@ -171,7 +179,7 @@ void sim_topology_default(uint32_t phones, const char *profile, struct sim_topol
                                       .fleets = 1,
                                       .groups = 1,
                                       .phones = phones,
-                                      .agents = phones / 5 > 0 ? phones / 5 : 1,
+                                      .agents = max(phones / 5, 1u),
                                       .gateways = 4,
                                       .controllers = 1,
                                       .agent_calls_mps = phones * 16,
@@ -184,10 +192,11 @@ void sim_topology_draw(struct rand_state *rand, const char *profile, struct sim_
 {
     uint32_t phones =
         (uint32_t)rand_between(rand, SIM_TOPOLOGY_PHONES_MIN, SIM_TOPOLOGY_PHONES_MAX);
-    /* Most clusters are small: small ones find the same, and more of them fit in an hour. */
+    /* Most clusters are small: they find the same bugs, and more of them run in an hour. */
     if (rand_below(rand, 4) != 0) {
         phones = (uint32_t)rand_between(rand, SIM_TOPOLOGY_PHONES_MIN, 60);
     }
+
     *ret = (struct sim_topology_size){
         .nodes = (uint32_t)rand_between(rand, SIM_TOPOLOGY_NODES_MIN, SIM_TOPOLOGY_NODES_MAX),
         .pairs = (uint32_t)rand_between(rand, 1, 2),
@@ -199,6 +208,7 @@ void sim_topology_draw(struct rand_state *rand, const char *profile, struct sim_
         .controllers = 1,
         .traffic_seed = rand_next(rand)};
     snprintf(ret->profile, sizeof ret->profile, "%s", profile);
+
     ret->agent_calls_mps = (uint32_t)rand_between(rand, 100, 100 + ret->agents * 80);
     ret->phone_calls_mps = (uint32_t)rand_between(rand, 0, phones * 30);
 }

@@ -1,5 +1,4 @@
-/* sim_topology: clusters made in code: a plain description drawn from a seed, or given, becomes a
- * topology that obeys all rules of a topology file. */
+/* sim_topology: builds a valid topology in code, from sizes that are given or drawn from a seed. */
 #ifndef CLUSTER_SIM_SIM_TOPOLOGY_H
 #define CLUSTER_SIM_SIM_TOPOLOGY_H
 
@@ -30,7 +29,7 @@ struct sim_topology_size {
 /* Draw the cluster for a seed of the swarm. */
 void sim_topology_draw(struct rand_state *rand, const char *profile,
                        struct sim_topology_size *ret_size);
-/* The shape of the delivered default topology with `phones` phones. */
+/* The sizes of the default topology that ships with rehome, with `phones` phones. */
 void sim_topology_default(uint32_t phones, const char *profile, struct sim_topology_size *ret_size);
 /* Errors   ERR_UNKNOWN  no such profile; *ret_topology is undefined then */
 MUST_CHECK enum err sim_topology_make(const struct sim_topology_size *size,

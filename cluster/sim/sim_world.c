@@ -1,33 +1,34 @@
 #include "cluster/sim/sim_world.h"
 
 #include "cluster/sim/sim_members.h"
+#include "cluster/sim/sim_merge.h"
 #include "cluster/sim/sim_probe.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define GUEST         (PROCS_MAX + 1)
-#define START_SPREAD  20000 /* us between the first and the last start */
+#define GUEST         (PROCS_MAX + 1) /* the process id in the operator's events */
+#define START_SPREAD  20000           /* us between the first and the last start */
 #define OFFSET_MAX_US INT64_C(3600000000)
 #define DRIFT_PPM_MAX 200
 #define PAIRS_MAX     16
-#define PERIOD_US     100000 /* in which a starved process has its part, as in a control group */
+#define PERIOD_US     100000 /* a starved process runs for a share of this period, as in a cgroup */
 
 struct active {
     uint32_t pair;
     struct proc_id side;
 };
 
-/* A fault of the plan, and whom it met. */
-struct struck {
+/* A fault of the plan, as injected. */
+struct injected {
     bool on;
-    struct sim_fault fault; /* with the target that it met */
+    struct sim_fault fault; /* with its target resolved */
 };
 
 struct starved {
-    int64_t runs_us; /* of a period; 0: it is not starved */
-    uint64_t nth;    /* time that this changed: the turns of an earlier one are void */
+    int64_t runs_us; /* run time in each period; 0: not starved */
+    uint64_t nth;    /* counts changes; turns scheduled before the last one are ignored */
 };
 
 struct sim_world {
@@ -35,10 +36,10 @@ struct sim_world {
     struct sim_shared shared;
     struct sim_proc *procs[PROCS_MAX + 1];
     const struct sim_plan *plan;
-    struct struck *struck; /* by index in the plan */
+    struct injected *injected; /* by index in the plan */
     uint64_t fired[FAULT_COUNT];
-    uint64_t guest_seq, orders; /* events of the guest; its orders */
-    struct sim_probe looker;
+    uint64_t guest_seq, orders; /* the operator's last event number and command id */
+    struct sim_probe probe;
     struct sim_members members;
     struct proc_id leader;
     struct active active[PAIRS_MAX];
@@ -46,7 +47,7 @@ struct sim_world {
     struct starved starved[PROCS_MAX + 1];
 };
 
-/* -- What the world sees. -- */
+/* -- Callbacks from the processes and the network. -- */
 
 static void on_traced(void *context, const struct event *e)
 {
@@ -68,10 +69,10 @@ static void on_traced(void *context, const struct event *e)
     }
 }
 
-static void on_tell(void *context, struct proc_id to, const struct sim_news *news)
+static void on_net_event(void *context, struct proc_id to, const struct sim_net_event *event)
 {
     struct sim_world *w = context;
-    sim_proc_news(w->procs[to.v], news);
+    sim_proc_net_event(w->procs[to.v], event);
 }
 
 static void rearm_fleets(void *context)
@@ -95,13 +96,13 @@ static void on_answer(void *context, struct proc_id from, const struct msg *msg)
 {
     struct sim_world *w = context;
     sim_members_answer(&w->members, msg);
-    sim_probe_answer(&w->looker, from, msg);
+    sim_probe_answer(&w->probe, from, msg);
     if (w->config.answer != NULL) {
         w->config.answer(w->config.context, from, msg);
     }
 }
 
-/* -- Who looks registrations up. -- */
+/* -- The probe, which looks up registrations. -- */
 
 static void trace_guest(struct sim_world *w, struct event *e)
 {
@@ -114,30 +115,30 @@ static void trace_guest(struct sim_world *w, struct event *e)
     sim_history_event(&w->shared.history, e);
 }
 
-static bool looker_alive(void *context, struct proc_id node)
+static bool probe_node_alive(void *context, struct proc_id node)
 {
     const struct sim_world *w = context;
     return sim_proc_alive(w->procs[node.v]);
 }
 
-static void looker_ask(void *context, struct proc_id node, const struct msg *msg)
+static void probe_ask_node(void *context, struct proc_id node, const struct msg *msg)
 {
     struct sim_world *w = context;
     sim_proc_ask(w->procs[node.v], msg);
 }
 
-static void looker_trace(void *context, const struct event *event)
+static void probe_trace_event(void *context, const struct event *event)
 {
     struct event e = *event;
     trace_guest(context, &e);
 }
 
-/* -- From the beginning to the end. -- */
+/* -- Creating and running the world. -- */
 
 static struct sim_clock draw_clock(struct sim_world *w, enum proc_kind kind)
 {
     struct sim_clock clock = {0};
-    /* The fleet is the witness: its clock is the true one. */
+    /* A fleet's call log is the reference for the checkers, so its clock shows true time. */
     if (kind != PROC_FLEET && !w->config.true_clocks) {
         clock.offset_us = rand_between(&w->shared.rand, 0, OFFSET_MAX_US);
         clock.drift_ppm = rand_between(&w->shared.rand, 0, DRIFT_PPM_MAX);
@@ -161,6 +162,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     struct sim_world *w = calloc(1, sizeof *w);
     ASSERT(w != NULL);
     w->config = *config;
+
     struct sim_shared *g = &w->shared;
     g->topology = config->topology;
     g->rand.v = config->seed;
@@ -170,26 +172,30 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     g->media_changed = rearm_fleets;
     sim_heap_init(&g->heap);
     sim_history_init(&g->history, config->keep);
+
     g->net = sim_net_new(&(struct sim_net_config){.heap = &g->heap,
                                                   .seed = rand_next(&g->rand),
                                                   .delay_min = config->delay_min,
                                                   .delay_max = config->delay_max,
                                                   .context = w,
-                                                  .tell = on_tell,
+                                                  .notify = on_net_event,
                                                   .changed = on_net_changed});
     g->media = sim_media_new(config->topology, &g->heap, g->net, rand_next(&g->rand));
+
     sim_members_init(&w->members, g, w->procs);
-    sim_probe_init(&w->looker, &(struct sim_probe_config){.topology = config->topology,
-                                                          .heap = &g->heap,
-                                                          .context = w,
-                                                          .alive = looker_alive,
-                                                          .ask = looker_ask,
-                                                          .trace = looker_trace});
+    sim_probe_init(&w->probe, &(struct sim_probe_config){.topology = config->topology,
+                                                         .heap = &g->heap,
+                                                         .context = w,
+                                                         .alive = probe_node_alive,
+                                                         .ask = probe_ask_node,
+                                                         .trace = probe_trace_event});
+
     for (uint16_t v = 1; v <= config->topology->procs_n; v++) {
         const struct topology_proc *p = &config->topology->procs[v - 1];
         if (p->kind == PROC_RECORDER) {
             continue;
         }
+
         struct sim_clock clock = draw_clock(w, p->kind);
         w->procs[v] = sim_proc_new(g, (struct proc_id){v}, &clock);
         if (p->kind == PROC_PG) {
@@ -205,14 +211,16 @@ void sim_world_free(struct sim_world **world)
     if (w == NULL) {
         return;
     }
+
     for (uint32_t v = 1; v <= PROCS_MAX; v++) {
         sim_proc_free(&w->procs[v]);
     }
+
     sim_net_free(&w->shared.net);
     sim_media_free(&w->shared.media);
     sim_history_deinit(&w->shared.history);
     sim_heap_deinit(&w->shared.heap);
-    free(w->struck);
+    free(w->injected);
     free(w);
     *world = NULL;
 }
@@ -234,8 +242,9 @@ void sim_world_start(struct sim_world *w)
             sim_heap_push(&w->shared.heap, at, on_start, w, NULL, v);
         }
     }
+
     if (w->config.lookups > 0) {
-        sim_probe_begin(&w->looker, w->config.lookups);
+        sim_probe_begin(&w->probe, w->config.lookups);
     }
 }
 
@@ -278,7 +287,8 @@ static bool exists(const struct sim_world *w, uint16_t v)
     return w->procs[v] != NULL;
 }
 
-/* Everybody in a part of a cut is disturbed; on the private network only the pair is. */
+/* Whether a fault affects process `v`. A cut affects both its sides; a cut of the private network
+ * affects only the target's pair. */
 static bool is_disturbed(const struct sim_world *w, const struct sim_fault *f, uint16_t v)
 {
     const struct topology *t = w->config.topology;
@@ -287,9 +297,11 @@ static bool is_disturbed(const struct sim_world *w, const struct sim_fault *f, u
         const struct topology_proc *own = topology_proc_of(t, f->target);
         return p->kind == own->kind && p->pair == own->pair;
     }
-    return fault_row(f->kind)->meets == FAULT_MEETS_PARTS || f->others != 0
-               ? in_group(f, v) || is_cut_off(f, v)
-               : v == f->target.v;
+
+    if (fault_row(f->kind)->meets == FAULT_MEETS_PARTS || f->others != 0) {
+        return in_group(f, v) || is_cut_off(f, v);
+    }
+    return v == f->target.v;
 }
 
 static void trace_around(struct sim_world *w, enum event_kind kind, const struct sim_fault *f)
@@ -301,26 +313,36 @@ static void trace_around(struct sim_world *w, enum event_kind kind, const struct
     }
 }
 
+static void cut_path(struct sim_world *w, const struct sim_fault *f, enum sim_wire wire,
+                     struct proc_id from, struct proc_id to, bool on)
+{
+    if (f->reject) {
+        sim_net_refuse(w->shared.net, wire, from, to, on);
+    } else {
+        sim_net_cut(w->shared.net, wire, from, to, on);
+    }
+}
+
 static void cut_all(struct sim_world *w, const struct sim_fault *f, bool on)
 {
-    void (*cut)(struct sim_net *, enum sim_wire, struct proc_id, struct proc_id, bool) =
-        f->reject ? sim_net_refuse : sim_net_cut;
     uint16_t n = (uint16_t)w->config.topology->procs_n;
     for (uint16_t a = 1; a <= n; a++) {
         for (uint16_t b = 1; b <= n; b++) {
-            struct proc_id from = {a}, to = {b};
             if (a == b || !in_group(f, a) || !is_cut_off(f, b)) {
                 continue;
             }
+
+            struct proc_id from = {a};
+            struct proc_id to = {b};
             if (f->kind != FAULT_PRIVATE) {
-                cut(w->shared.net, SIM_WIRE_VISIBLE, from, to, on);
+                cut_path(w, f, SIM_WIRE_VISIBLE, from, to, on);
             }
             if (f->kind != FAULT_ONE_WAY && f->kind != FAULT_PRIVATE) {
-                cut(w->shared.net, SIM_WIRE_VISIBLE, to, from, on);
+                cut_path(w, f, SIM_WIRE_VISIBLE, to, from, on);
             }
             if (f->kind == FAULT_UNPLUG || f->kind == FAULT_PRIVATE) {
-                cut(w->shared.net, SIM_WIRE_PRIVATE, from, to, on);
-                cut(w->shared.net, SIM_WIRE_PRIVATE, to, from, on);
+                cut_path(w, f, SIM_WIRE_PRIVATE, from, to, on);
+                cut_path(w, f, SIM_WIRE_PRIVATE, to, from, on);
             }
         }
     }
@@ -340,8 +362,9 @@ static void slow_all(struct sim_world *w, const struct sim_fault *f, int sign)
     }
 }
 
-/* A starved process runs and stands still in turns. */
-static void on_turn(void *self, void *data, uint64_t number)
+/* Pause or resume a starved process, and schedule the next switch. `number` is nth * GUEST + the
+ * process id. */
+static void on_starve_turn(void *self, void *data, uint64_t number)
 {
     struct sim_world *w = self;
     (void)data;
@@ -351,10 +374,12 @@ static void on_turn(void *self, void *data, uint64_t number)
         (s->runs_us == 0 && !sim_proc_paused(p))) {
         return;
     }
+
     sim_proc_pause(p, !sim_proc_paused(p));
     if (s->runs_us > 0) {
         int64_t turn_us = sim_proc_paused(p) ? PERIOD_US - s->runs_us : s->runs_us;
-        sim_heap_push(&w->shared.heap, w->shared.heap.now_us + turn_us, on_turn, w, NULL, number);
+        sim_heap_push(&w->shared.heap, w->shared.heap.now_us + turn_us, on_starve_turn, w, NULL,
+                      number);
     }
 }
 
@@ -362,13 +387,14 @@ static void starve(struct sim_world *w, struct proc_id target, int64_t runs_us)
 {
     struct starved *s = &w->starved[target.v];
     s->runs_us = runs_us;
-    on_turn(w, NULL, ++s->nth * GUEST + target.v);
+    on_starve_turn(w, NULL, ++s->nth * GUEST + target.v);
 }
 
 static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
 {
     struct sim_proc *p = w->procs[f->target.v];
     const bool fails = on && f->kind != FAULT_DISK_SLOW && f->kind != FAULT_DISK_STALL;
+
     if (sim_proc_disk(p) != NULL) {
         struct sim_disk_faults faults = {0};
         if (on && f->kind == FAULT_DISK_SLOW) {
@@ -381,10 +407,14 @@ static void set_disk(struct sim_world *w, const struct sim_fault *f, bool on)
         faults.io_error = fails && !faults.full;
         sim_disk_set(sim_proc_disk(p), &faults);
     }
+
     if (sim_proc_store(p) != NULL) {
         struct sim_db_faults faults = {0};
-        faults.slow_us = on && f->kind == FAULT_DISK_SLOW ? f->amount : 0;
-        faults.stall_us = on && f->kind == FAULT_DISK_STALL ? f->until_us : 0;
+        if (on && f->kind == FAULT_DISK_SLOW) {
+            faults.slow_us = f->amount;
+        } else if (on && f->kind == FAULT_DISK_STALL) {
+            faults.stall_us = f->until_us;
+        }
         faults.fails = fails;
         sim_db_set(sim_proc_store(p), &faults);
     }
@@ -403,22 +433,24 @@ static bool has_disk(const struct sim_world *w, struct proc_id target)
     return kind == PROC_NODE || kind == PROC_PG || kind == PROC_ICM;
 }
 
-static bool makes_sense(const struct sim_world *w, const struct sim_fault *f)
+static bool is_applicable(const struct sim_world *w, const struct sim_fault *f)
 {
     if (!exists(w, f->target.v)) {
         return false;
     }
+
     const struct topology_proc *t = topology_proc_of(w->config.topology, f->target);
     const struct sim_proc *p = w->procs[f->target.v];
     const struct fault_row *row = fault_row(f->kind);
-    bool well = sim_proc_alive(p) && !sim_proc_paused(p);
+    bool running = sim_proc_alive(p) && !sim_proc_paused(p);
+
     switch (row->meets) {
-    case FAULT_MEETS_PROCESS: /* who hangs can be killed, and does not hear that he is to leave */
-        return well || row->life == FAULT_LIFE_ALONE ||
+    case FAULT_MEETS_PROCESS: /* a hung process can be killed, but cannot stop gracefully */
+        return running || row->life == FAULT_LIFE_ALONE ||
                (sim_proc_alive(p) && row->life == FAULT_LIFE_ENDS &&
                 row->notice != FAULT_NOTICE_FAREWELL);
     case FAULT_MEETS_SERVICE:
-        return well && t->kind == PROC_NODE &&
+        return running && t->kind == PROC_NODE &&
                (f->service == SERVICE_CALLMANAGER ? t->callmanager : t->ctimanager);
     case FAULT_MEETS_DISK:
         return has_disk(w, f->target);
@@ -428,7 +460,7 @@ static bool makes_sense(const struct sim_world *w, const struct sim_fault *f)
     case FAULT_MEETS_MEMBERS:
         return t->kind == PROC_NODE;
     case FAULT_MEETS_MACHINE:
-        return well;
+        return running;
     case FAULT_MEETS_NETWORK:
     case FAULT_MEETS_CLOCK:
         return true;
@@ -464,7 +496,7 @@ static void kill_by_kernel(struct sim_world *w, const struct sim_fault *f)
     end_process(w, f);
 }
 
-/* Make it, or undo it. */
+/* Inject a fault (`on`), or heal it. */
 static void set(struct sim_world *w, const struct sim_fault *f, bool on)
 {
     struct sim_proc *p = w->procs[f->target.v];
@@ -472,8 +504,12 @@ static void set(struct sim_world *w, const struct sim_fault *f, bool on)
     case FAULT_CRASH:
     case FAULT_POWER:
     case FAULT_STOP:
-    case FAULT_ROT: /* the check of the log is the real world's: here it only stays down */
-        (on ? end_process : start_again)(w, f);
+    case FAULT_ROT: /* log damage is not simulated here: the process only stays down */
+        if (on) {
+            end_process(w, f);
+        } else {
+            start_again(w, f);
+        }
         return;
     case FAULT_HANG:
         if (sim_proc_paused(p) != on) {
@@ -511,8 +547,12 @@ static void set(struct sim_world *w, const struct sim_fault *f, bool on)
     case FAULT_STARVE_CPU:
         starve(w, f->target, on ? f->amount : 0);
         return;
-    case FAULT_STARVE_MEMORY: /* memory is not counted here: the worst happens, at once */
-        (on ? kill_by_kernel : start_again)(w, f);
+    case FAULT_STARVE_MEMORY: /* memory is not modelled: the process is OOM-killed at once */
+        if (on) {
+            kill_by_kernel(w, f);
+        } else {
+            start_again(w, f);
+        }
         return;
     case FAULT_REMOVE:
     case FAULT_REPLACE:
@@ -531,7 +571,7 @@ static void set(struct sim_world *w, const struct sim_fault *f, bool on)
 
 bool sim_world_break(struct sim_world *w, const struct sim_fault *f)
 {
-    if (!makes_sense(w, f)) {
+    if (!is_applicable(w, f)) {
         return false;
     }
     w->fired[f->kind]++;
@@ -591,12 +631,12 @@ static struct proc_id resolve(const struct sim_world *w, const struct sim_fault 
     UNREACHABLE("every aim is listed");
 }
 
-/* One thing at a time is wrong with a process: a second fault that would be undone together with
- * the first could not be told from it. */
-static bool taken(const struct sim_world *w, struct proc_id target)
+/* A process has at most one planned fault at a time: healing one of two could undo the other as
+ * well. */
+static bool has_active_fault(const struct sim_world *w, struct proc_id target)
 {
     for (size_t i = 0; i < w->plan->n; i++) {
-        if (w->struck[i].on && w->struck[i].fault.target.v == target.v) {
+        if (w->injected[i].on && w->injected[i].fault.target.v == target.v) {
             return true;
         }
     }
@@ -607,18 +647,19 @@ static void on_heal(void *self, void *data, uint64_t number)
 {
     struct sim_world *w = self;
     (void)data;
-    w->struck[number].on = false;
-    sim_world_mend(w, &w->struck[number].fault);
+    w->injected[number].on = false;
+    sim_world_mend(w, &w->injected[number].fault);
 }
 
 static void on_fault(void *self, void *data, uint64_t number)
 {
     struct sim_world *w = self;
     (void)data;
-    struct struck *s = &w->struck[number];
+    struct injected *s = &w->injected[number];
     s->fault = w->plan->faults[number];
     s->fault.target = resolve(w, &s->fault);
-    if (!taken(w, s->fault.target) && sim_world_break(w, &s->fault)) {
+
+    if (!has_active_fault(w, s->fault.target) && sim_world_break(w, &s->fault)) {
         s->on = true;
         sim_heap_push(&w->shared.heap, s->fault.until_us, on_heal, w, NULL, number);
     }
@@ -628,15 +669,16 @@ void sim_world_plan(struct sim_world *w, const struct sim_plan *plan)
 {
     ASSERT(w->plan == NULL);
     w->plan = plan;
-    w->struck = calloc(plan->n + 1, sizeof w->struck[0]);
-    ASSERT(w->struck != NULL);
+    w->injected = calloc(plan->n + 1, sizeof w->injected[0]);
+    ASSERT(w->injected != NULL);
+
     for (size_t i = 0; i < plan->n; i++) {
         ASSERT(plan->faults[i].until_us >= plan->faults[i].at_us);
         sim_heap_push(&w->shared.heap, plan->faults[i].at_us, on_fault, w, NULL, i);
     }
 }
 
-/* -- Orders, looks, and the end. -- */
+/* -- Commands, getters and the end of a run. -- */
 
 void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones_mps)
 {
@@ -652,7 +694,7 @@ void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones
 
 void sim_world_finish(struct sim_world *w)
 {
-    sim_probe_end(&w->looker);
+    sim_probe_end(&w->probe);
     for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
         if (w->config.topology->procs[v - 1].kind == PROC_FLEET && sim_proc_alive(w->procs[v])) {
             sim_proc_stop(w->procs[v]);
@@ -701,64 +743,7 @@ uint64_t sim_world_fired(const struct sim_world *w, enum fault_kind kind)
     return w->fired[kind];
 }
 
-#define OUTBOX_STARTS 32 /* outbox numbers begin with the start of the process in these bits up */
-
-static size_t gather(struct sim_world *w, struct history_row **rows)
-{
-    size_t total = 0;
-    *rows = NULL;
-    for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
-        size_t n = 0;
-        if (w->config.topology->procs[v - 1].kind != PROC_ICM) {
-            continue;
-        }
-        const struct sim_db_row *from = sim_db_rows(sim_proc_store(w->procs[v]), &n);
-        *rows = realloc(*rows, (total + n + 1) * sizeof **rows);
-        ASSERT(*rows != NULL);
-        for (size_t i = 0; i < n; i++) {
-            struct history_row *row = &(*rows)[total++];
-            *row = from[i].row;
-            row->logger.v = v;
-            row->at_us = sim_proc_true(w->procs[from[i].sender.v], from[i].outbox >> OUTBOX_STARTS,
-                                       row->at_us);
-            sim_history_row(&w->shared.history, row);
-        }
-    }
-    enum err err = history_row_mark_copies(*rows, total);
-    ASSERT(err == ERR_OK);
-    return total;
-}
-
-/* As a recorded run is merged: what has one time goes by process, the operator first. */
-static int by_time(const void *a, const void *b)
-{
-    const struct event *x = a, *y = b;
-    if (x->at.us != y->at.us) {
-        return x->at.us < y->at.us ? -1 : 1;
-    }
-    uint16_t p = x->proc.v == GUEST ? 0 : x->proc.v, q = y->proc.v == GUEST ? 0 : y->proc.v;
-    if (p != q) {
-        return p < q ? -1 : 1;
-    }
-    if (x->incarnation.v != y->incarnation.v) {
-        return x->incarnation.v < y->incarnation.v ? -1 : 1;
-    }
-    return (x->seq > y->seq) - (x->seq < y->seq);
-}
-
 void sim_world_history(struct sim_world *w, struct history *ret, struct history_row **ret_rows)
 {
-    const struct sim_history *r = &w->shared.history;
-    size_t rows_n = gather(w, ret_rows);
-    if (r->events_n > 0) {
-        qsort(r->events, r->events_n, sizeof r->events[0], by_time);
-    }
-    *ret = (struct history){.topology = w->config.topology,
-                            .events = r->events,
-                            .events_n = r->events_n,
-                            .legs = r->legs,
-                            .legs_n = r->legs_n,
-                            .rows = *ret_rows,
-                            .rows_n = rows_n,
-                            .rows_known = true};
+    sim_merge_history(&w->shared, w->procs, ret, ret_rows);
 }

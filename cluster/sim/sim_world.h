@@ -12,9 +12,9 @@
 struct sim_world_config {
     const struct topology *topology; /* borrowed */
     uint64_t seed;
-    bool keep;        /* the history; else only its digest */
+    bool keep;        /* store the history; else only its digest */
     bool true_clocks; /* no drift and no offsets */
-    uint32_t lookups; /* a second, for REG-3; 0: none */
+    uint32_t lookups; /* registration lookups a second, for REG-3; 0: none */
     struct duration delay_min, delay_max;
     void *context;
     /* What a process answers to an operator. May be NULL. */
@@ -26,24 +26,24 @@ struct sim_world;
 struct sim_world *sim_world_new(const struct sim_world_config *config);
 void sim_world_free(struct sim_world **world);
 
-/* All processes, within a moment of each other. */
+/* Start all processes, at random times within 20 ms. */
 void sim_world_start(struct sim_world *w);
 /* Schedule the faults of a plan. The plan is borrowed for as long as the world lives. */
 void sim_world_plan(struct sim_world *w, const struct sim_plan *plan);
-/* Make or end one fault now, outside the plan. false: it does not apply now. */
+/* Inject or heal one fault now, outside the plan. false: the fault does not apply now. */
 bool sim_world_break(struct sim_world *w, const struct sim_fault *fault);
 void sim_world_mend(struct sim_world *w, const struct sim_fault *fault);
-/* Let time pass until then. */
+/* Run the simulation until the true time `until_us`. */
 void sim_world_run(struct sim_world *w, int64_t until_us);
 int64_t sim_world_now(const struct sim_world *w);
-/* Calls per second in thousandths, from now on. */
+/* Set the call rates, in thousandths of a call per second. */
 void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones_mps);
-/* The fleets end gracefully, and write down what is still open. */
+/* Stop the fleets gracefully, so that they log the calls that are still open. */
 void sim_world_finish(struct sim_world *w);
 
 struct sim_proc *sim_world_proc(struct sim_world *w, struct proc_id proc);
 const struct topology *sim_world_topology(const struct sim_world *w);
-/* None if the trace so far shows no such process. */
+/* The Raft leader and a pair's active PG side, according to the events so far; zero if none. */
 struct proc_id sim_world_leader(const struct sim_world *w);
 struct proc_id sim_world_active(const struct sim_world *w, uint32_t pair);
 const struct sim_history *sim_world_recording(const struct sim_world *w);
@@ -51,8 +51,8 @@ struct sim_net *sim_world_net(struct sim_world *w);
 /* How many faults of a kind really happened. */
 uint64_t sim_world_fired(const struct sim_world *w, enum fault_kind kind);
 
-/* The history for the judges; not prepared. It points into the world. `rows` is the caller's to
- * free. Ends the digest: no event may come after it. */
+/* The history for the checkers, before history_prepare. It points into the world; the caller frees
+ * `*ret_rows`. This completes the digest: no event may follow. */
 void sim_world_history(struct sim_world *w, struct history *ret_history,
                        struct history_row **ret_rows);
 

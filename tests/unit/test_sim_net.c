@@ -4,31 +4,32 @@
 
 #include <string.h>
 
-#define NEWS_MAX 64
+#define EVENTS_MAX 64
 
-/* Three processes, and what they are told. */
-struct bench {
+/* A network of two processes, and the events that they received. */
+struct fixture {
     struct sim_heap heap;
     struct sim_net *net;
     size_t n;
-    struct sim_news news[NEWS_MAX];
-    struct proc_id to[NEWS_MAX];
-    int64_t at[NEWS_MAX];
-    char bytes[NEWS_MAX][8];
+    struct sim_net_event events[EVENTS_MAX];
+    struct proc_id to[EVENTS_MAX];
+    int64_t at[EVENTS_MAX];
+    char bytes[EVENTS_MAX][8];
 };
 
-static const struct proc_id A = {1}, B = {2};
+static const struct proc_id A = {1};
+static const struct proc_id B = {2};
 
-static void tell(void *context, struct proc_id to, const struct sim_news *news)
+static void on_event(void *context, struct proc_id to, const struct sim_net_event *event)
 {
-    struct bench *b = context;
-    assert_true(b->n < NEWS_MAX);
-    b->news[b->n] = *news;
+    struct fixture *b = context;
+    assert_true(b->n < EVENTS_MAX);
+    b->events[b->n] = *event;
     b->to[b->n] = to;
     b->at[b->n] = b->heap.now_us;
-    if (news->packet != NULL) {
-        memcpy(b->bytes[b->n], news->packet->frame.batch, news->packet->frame.batch_len);
-        sim_net_release(b->net, news->packet);
+    if (event->packet != NULL) {
+        memcpy(b->bytes[b->n], event->packet->frame.batch, event->packet->frame.batch_len);
+        sim_net_release(b->net, event->packet);
     }
     b->n++;
 }
@@ -38,34 +39,34 @@ static void changed(void *context)
     (void)context;
 }
 
-static void begin(struct bench *b)
+static void begin(struct fixture *b)
 {
-    *b = (struct bench){.n = 0};
+    *b = (struct fixture){.n = 0};
     sim_heap_init(&b->heap);
     b->net = sim_net_new(&(struct sim_net_config){.heap = &b->heap,
                                                   .seed = 7,
                                                   .delay_min = {100},
                                                   .delay_max = {900},
                                                   .context = b,
-                                                  .tell = tell,
+                                                  .notify = on_event,
                                                   .changed = changed});
     sim_net_start(b->net, A);
     sim_net_start(b->net, B);
 }
 
-static void end(struct bench *b)
+static void end(struct fixture *b)
 {
     sim_net_free(&b->net);
     sim_heap_deinit(&b->heap);
 }
 
-static void run(struct bench *b, int64_t until_us)
+static void run(struct fixture *b, int64_t until_us)
 {
     while (sim_heap_run(&b->heap, until_us)) {
     }
 }
 
-static enum err send_text(struct bench *b, struct proc_id from, struct proc_id to, bool dialled,
+static enum err send_text(struct fixture *b, struct proc_id from, struct proc_id to, bool dialled,
                           const char *text)
 {
     struct codec_frame frame = {
@@ -73,177 +74,208 @@ static enum err send_text(struct bench *b, struct proc_id from, struct proc_id t
     return sim_net_send(b->net, from, to, LINK_SDL, dialled, &frame);
 }
 
-/* A has dialled B, and it is up; what was told until then is forgotten. */
-static void connected(struct bench *b)
+/* Connect A to B, and clear the recorded events. */
+static void connected(struct fixture *b)
 {
     begin(b);
     sim_net_listen(b->net, B, LINK_SDL, true);
     sim_net_dial(b->net, A, B, LINK_SDL);
     run(b, 100000);
+
     assert_int_equal(b->n, 1);
-    assert_int_equal(b->news[0].kind, SIM_NEWS_DIALLED_UP);
+    assert_int_equal(b->events[0].kind, SIM_NET_DIALLED_UP);
     b->n = 0;
 }
 
-static void test_sim_net__nobody_listens_is_refused_until_somebody_does(void **state)
+static void test_sim_net__a_connection_is_refused_until_the_peer_listens(void **state)
 {
     (void)state;
-    struct bench b;
+    struct fixture b;
     begin(&b);
+
     sim_net_dial(b.net, A, B, LINK_SDL);
     run(&b, 50000);
     assert_true(b.n >= 1);
-    assert_int_equal(b.news[0].kind, SIM_NEWS_DIALLED_REFUSED);
+    assert_int_equal(b.events[0].kind, SIM_NET_DIALLED_REFUSED);
+
     sim_net_listen(b.net, B, LINK_SDL, true);
     run(&b, 1000000);
-    assert_int_equal(b.news[b.n - 1].kind, SIM_NEWS_DIALLED_UP);
+    assert_int_equal(b.events[b.n - 1].kind, SIM_NET_DIALLED_UP);
+
     end(&b);
 }
 
 static void test_sim_net__order_holds_within_a_connection(void **state)
 {
     (void)state;
-    struct bench b;
+    struct fixture b;
     connected(&b);
+
     for (int c = 'a'; c <= 'z'; c++) {
         const char text[] = {(char)c, '\0'};
         assert_int_equal(send_text(&b, A, B, true, text), ERR_OK);
     }
+
     run(&b, 200000);
     assert_int_equal(b.n, 26);
     for (size_t i = 0; i < b.n; i++) {
-        assert_int_equal(b.news[i].kind, SIM_NEWS_ACCEPTED_PACKET);
+        assert_int_equal(b.events[i].kind, SIM_NET_ACCEPTED_PACKET);
         assert_int_equal(b.bytes[i][0], 'a' + (char)i);
     }
+
     end(&b);
 }
 
-static void test_sim_net__a_cut_holds_back_and_a_mended_path_lets_follow(void **state)
+static void test_sim_net__data_held_by_a_cut_is_retransmitted_after_the_cut_heals(void **state)
 {
     (void)state;
-    struct bench b;
+    struct fixture b;
     connected(&b);
+
     sim_net_cut(b.net, SIM_WIRE_VISIBLE, A, B, true);
     assert_int_equal(send_text(&b, A, B, true, "late"), ERR_OK);
-    assert_int_equal(send_text(&b, B, A, false, "now"), ERR_OK); /* the other way is whole */
+    assert_int_equal(send_text(&b, B, A, false, "now"), ERR_OK); /* the reverse path is open */
     run(&b, 1100000);
     assert_int_equal(b.n, 1);
     assert_string_equal(b.bytes[0], "now");
+
     sim_net_cut(b.net, SIM_WIRE_VISIBLE, A, B, false);
     run(&b, 1400000);
-    assert_int_equal(b.n, 1); /* the sender waits for its timer: 200, 600, 1400 ms */
+    assert_int_equal(b.n, 1); /* retransmissions are due after 200, 600 and 1400 ms */
+
     run(&b, 1600000);
     assert_int_equal(b.n, 2);
     assert_string_equal(b.bytes[1], "late");
+
     end(&b);
 }
 
-static void test_sim_net__who_sends_over_a_refused_path_is_told_at_once(void **state)
+static void test_sim_net__sending_over_a_refused_path_resets_the_connection_at_once(void **state)
 {
     (void)state;
-    struct bench b;
+    struct fixture b;
     connected(&b);
+
     sim_net_refuse(b.net, SIM_WIRE_VISIBLE, A, B, true);
     run(&b, 200000);
-    assert_int_equal(b.n, 0); /* nobody has sent anything */
+    assert_int_equal(b.n, 0); /* A detects nothing until it sends */
+
     assert_int_equal(send_text(&b, A, B, true, "x"), ERR_OK);
     run(&b, 201000);
     assert_int_equal(b.n, 1);
-    assert_int_equal(b.news[0].kind, SIM_NEWS_DIALLED_LOST);
+    assert_int_equal(b.events[0].kind, SIM_NET_DIALLED_LOST);
     assert_int_equal(b.to[0].v, A.v);
+
     run(&b, 1000000);
     assert_true(b.n > 2);
-    assert_int_equal(b.news[1].kind, SIM_NEWS_DIALLED_REFUSED);
+    assert_int_equal(b.events[1].kind, SIM_NET_DIALLED_REFUSED);
+
     sim_net_refuse(b.net, SIM_WIRE_VISIBLE, A, B, false);
     run(&b, 1500000);
-    assert_int_equal(b.news[b.n - 1].kind, SIM_NEWS_DIALLED_UP);
+    assert_int_equal(b.events[b.n - 1].kind, SIM_NET_DIALLED_UP);
+
     end(&b);
 }
 
 static void test_sim_net__private_cuts_do_not_touch_the_visible_network(void **state)
 {
     (void)state;
-    struct bench b;
+    struct fixture b;
     connected(&b);
+
     sim_net_cut(b.net, SIM_WIRE_PRIVATE, A, B, true);
     assert_int_equal(send_text(&b, A, B, true, "x"), ERR_OK);
     run(&b, 200000);
     assert_int_equal(b.n, 1);
+
     end(&b);
 }
 
-static void test_sim_net__a_crash_is_news_at_once(void **state)
+static void test_sim_net__the_peer_detects_a_process_crash_at_once(void **state)
 {
     (void)state;
-    struct bench b;
+    struct fixture b;
     connected(&b);
+
     sim_net_end(b.net, B, SIM_END_CLOSED);
     run(&b, 110000);
     assert_true(b.n >= 1);
-    assert_int_equal(b.news[0].kind, SIM_NEWS_DIALLED_LOST);
+    assert_int_equal(b.events[0].kind, SIM_NET_DIALLED_LOST);
     assert_int_equal(b.to[0].v, A.v);
     assert_int_equal(send_text(&b, A, B, true, "x"), ERR_UNKNOWN);
+
     end(&b);
 }
 
 static void test_sim_net__a_power_cut_is_silent_until_the_machine_is_back(void **state)
 {
     (void)state;
-    struct bench b;
+    struct fixture b;
     connected(&b);
+
     sim_net_end(b.net, B, SIM_END_SILENT);
     assert_int_equal(send_text(&b, A, B, true, "x"), ERR_OK);
     run(&b, 5000000);
     assert_int_equal(b.n, 0);
+
     sim_net_start(b.net, B);
-    assert_int_equal(send_text(&b, A, B, true, "y"), ERR_OK); /* a reset answers */
+    assert_int_equal(send_text(&b, A, B, true, "y"), ERR_OK); /* B answers with a reset */
     run(&b, 5010000);
     assert_true(b.n >= 1);
-    assert_int_equal(b.news[0].kind, SIM_NEWS_DIALLED_LOST);
+    assert_int_equal(b.events[0].kind, SIM_NET_DIALLED_LOST);
+
     end(&b);
 }
 
 static void test_sim_net__a_hanging_listener_is_not_connected_to(void **state)
 {
     (void)state;
-    struct bench b;
+    struct fixture b;
     begin(&b);
+
     sim_net_listen(b.net, B, LINK_SDL, true);
     sim_net_pause(b.net, B, true);
     sim_net_dial(b.net, A, B, LINK_SDL);
     run(&b, 3000000);
     assert_int_equal(b.n, 0);
+
     sim_net_pause(b.net, B, false);
     run(&b, 6000000);
     assert_int_equal(b.n, 1);
-    assert_int_equal(b.news[0].kind, SIM_NEWS_DIALLED_UP);
+    assert_int_equal(b.events[0].kind, SIM_NET_DIALLED_UP);
+
     end(&b);
 }
 
 static void test_sim_net__loss_delays_a_stream_and_loses_nothing(void **state)
 {
     (void)state;
-    struct bench b;
+    struct fixture b;
     connected(&b);
+
     const struct sim_net_slow slow = {.latency_us = 5000, .jitter_us = 1000, .loss_ppm = 300000};
     sim_net_slow(b.net, SIM_WIRE_VISIBLE, A, B, &slow);
     for (int i = 0; i < 20; i++) {
         assert_int_equal(send_text(&b, A, B, true, "x"), ERR_OK);
     }
+
     run(&b, 104000);
     assert_int_equal(b.n, 0);
+
     run(&b, 60000000);
     assert_int_equal(b.n, 20);
-    assert_true(b.at[19] > 300000); /* at least one was sent again */
+    assert_true(b.at[19] > 300000); /* at least one was retransmitted */
+
     end(&b);
 }
 
-static void test_sim_net__of_what_was_under_way_some_is_lost_and_some_comes_late(void **state)
+static void test_sim_net__packets_in_flight_at_a_close_are_lost_or_arrive_late(void **state)
 {
     (void)state;
-    struct bench b;
+    struct fixture b;
     uint64_t arrived = 0;
     connected(&b);
+
     for (int i = 0; i < 100; i++) {
         b.n = 0;
         assert_int_equal(send_text(&b, A, B, true, "old"), ERR_OK);
@@ -251,9 +283,10 @@ static void test_sim_net__of_what_was_under_way_some_is_lost_and_some_comes_late
         sim_net_dial(b.net, A, B, LINK_SDL);
         run(&b, b.heap.now_us + 1000000);
         for (size_t k = 0; k < b.n; k++) {
-            arrived += b.news[k].packet != NULL ? 1 : 0;
+            arrived += b.events[k].packet != NULL;
         }
     }
+
     assert_true(sim_net_stats(b.net).strays > 0);
     assert_true(arrived > 0);
     assert_true(arrived < 100);
@@ -261,16 +294,16 @@ static void test_sim_net__of_what_was_under_way_some_is_lost_and_some_comes_late
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_net__nobody_listens_is_refused_until_somebody_does),
+    cmocka_unit_test(test_sim_net__a_connection_is_refused_until_the_peer_listens),
     cmocka_unit_test(test_sim_net__order_holds_within_a_connection),
-    cmocka_unit_test(test_sim_net__a_cut_holds_back_and_a_mended_path_lets_follow),
-    cmocka_unit_test(test_sim_net__who_sends_over_a_refused_path_is_told_at_once),
+    cmocka_unit_test(test_sim_net__data_held_by_a_cut_is_retransmitted_after_the_cut_heals),
+    cmocka_unit_test(test_sim_net__sending_over_a_refused_path_resets_the_connection_at_once),
     cmocka_unit_test(test_sim_net__private_cuts_do_not_touch_the_visible_network),
-    cmocka_unit_test(test_sim_net__a_crash_is_news_at_once),
+    cmocka_unit_test(test_sim_net__the_peer_detects_a_process_crash_at_once),
     cmocka_unit_test(test_sim_net__a_power_cut_is_silent_until_the_machine_is_back),
     cmocka_unit_test(test_sim_net__a_hanging_listener_is_not_connected_to),
     cmocka_unit_test(test_sim_net__loss_delays_a_stream_and_loses_nothing),
-    cmocka_unit_test(test_sim_net__of_what_was_under_way_some_is_lost_and_some_comes_late),
+    cmocka_unit_test(test_sim_net__packets_in_flight_at_a_close_are_lost_or_arrive_late),
 };
 
 UNIT_MAIN(tests);

@@ -1,0 +1,78 @@
+#include "cluster/sim/sim_merge.h"
+
+#include <stdlib.h>
+
+#define OPERATOR          (PROCS_MAX + 1)
+#define INCARNATION_SHIFT 32 /* an outbox number has the sender's incarnation in its upper half */
+
+/* Copy the rows of all controllers, with their times converted to true time, and add them to the
+ * digest. Returns their number. */
+static size_t gather_rows(struct sim_shared *shared, struct sim_proc *const *procs,
+                          struct history_row **rows)
+{
+    size_t total = 0;
+    *rows = NULL;
+    for (uint16_t v = 1; v <= shared->topology->procs_n; v++) {
+        if (shared->topology->procs[v - 1].kind != PROC_ICM) {
+            continue;
+        }
+
+        size_t n = 0;
+        const struct sim_db_row *from = sim_db_rows(sim_proc_store(procs[v]), &n);
+        *rows = realloc(*rows, (total + n + 1) * sizeof **rows);
+        ASSERT(*rows != NULL);
+
+        for (size_t i = 0; i < n; i++) {
+            struct history_row *row = &(*rows)[total++];
+            *row = from[i].row;
+            row->logger.v = v;
+            row->at_us = sim_proc_true(procs[from[i].sender.v], from[i].outbox >> INCARNATION_SHIFT,
+                                       row->at_us);
+            sim_history_row(&shared->history, row);
+        }
+    }
+
+    enum err err = history_row_mark_copies(*rows, total);
+    ASSERT(err == ERR_OK);
+    return total;
+}
+
+/* The order of a recorded run: by time, and for equal times by process, the operator first. */
+static int by_time(const void *a, const void *b)
+{
+    const struct event *x = a;
+    const struct event *y = b;
+    if (x->at.us != y->at.us) {
+        return x->at.us < y->at.us ? -1 : 1;
+    }
+
+    const uint16_t p = x->proc.v == OPERATOR ? 0 : x->proc.v;
+    const uint16_t q = y->proc.v == OPERATOR ? 0 : y->proc.v;
+    if (p != q) {
+        return p < q ? -1 : 1;
+    }
+
+    if (x->incarnation.v != y->incarnation.v) {
+        return x->incarnation.v < y->incarnation.v ? -1 : 1;
+    }
+    return (x->seq > y->seq) - (x->seq < y->seq);
+}
+
+void sim_merge_history(struct sim_shared *shared, struct sim_proc *const *procs,
+                       struct history *ret_history, struct history_row **ret_rows)
+{
+    const struct sim_history *r = &shared->history;
+    const size_t rows_n = gather_rows(shared, procs, ret_rows);
+    if (r->events_n > 0) {
+        qsort(r->events, r->events_n, sizeof r->events[0], by_time);
+    }
+
+    *ret_history = (struct history){.topology = shared->topology,
+                                    .events = r->events,
+                                    .events_n = r->events_n,
+                                    .legs = r->legs,
+                                    .legs_n = r->legs_n,
+                                    .rows = *ret_rows,
+                                    .rows_n = rows_n,
+                                    .rows_known = true};
+}
