@@ -20,17 +20,22 @@ static bool is_on_path(const char *program)
 {
     const char *path = getenv("PATH");
     size_t folder = (size_t)(strrchr(program, '/') - program);
+
     while (path != NULL && *path != '\0') {
         size_t len = strcspn(path, ":");
         if (len == folder && strncmp(path, program, len) == 0) {
             return true;
         }
-        path += len + (path[len] == ':' ? 1 : 0);
+        path += len;
+        if (*path == ':') {
+            path++;
+        }
     }
+
     return false;
 }
 
-/* Scripts call it by its whole path, and look for `rehome` in what it says. */
+/* Scripts invoke the program by its absolute path, yet search its output for plain `rehome`. */
 static bool is_read_by_people(void)
 {
     return isatty(STDOUT_FILENO) != 0 && isatty(STDERR_FILENO) != 0;
@@ -39,21 +44,32 @@ static bool is_read_by_people(void)
 void advice_begin(const char *called)
 {
     const char *wrapper = getenv(CALLED);
-    char typed[sizeof own_name + 1] = "";
-    called = wrapper != NULL ? wrapper : called;
+    if (wrapper != NULL) {
+        called = wrapper;
+    }
     bool plain = called == NULL || strchr(called, '/') == NULL || is_on_path(called) ||
                  (called[0] == '/' && !is_read_by_people());
+
+    char typed[sizeof own_name + 1] = "";
     if (!plain && advice_add(typed, sizeof typed, called)) {
         snprintf(own_name, sizeof own_name, "%s", typed + 1);
     }
-    (void)unsetenv(CALLED); /* it is not how others are called that are started from here */
+
+    (void)unsetenv(CALLED); /* child processes are invoked under other names */
 }
 
-/* The end of what is read as one: a quoted part, a character behind a backslash, a character. */
-static const char *behind(const char *text)
+/* Skip one token: a quoted string, a backslash with the next character, or a single character. */
+static const char *skip_token(const char *text)
 {
-    const char *end = *text == '\'' || *text == '"' ? strchr(text + 1, *text) : NULL;
-    return end != NULL ? end + 1 : text + (*text == '\\' && text[1] != '\0' ? 2 : 1);
+    if (*text == '\'' || *text == '"') {
+        const char *closing = strchr(text + 1, *text);
+        if (closing != NULL) {
+            return closing + 1;
+        }
+    }
+
+    bool escaped = *text == '\\' && text[1] != '\0';
+    return escaped ? text + 2 : text + 1;
 }
 
 /* Whether the word at `at` follows a subcommand or an option, as in `rehome bench rehome`. */
@@ -66,26 +82,34 @@ static bool is_argument(const char *at, const char *word_before, const char *sub
 const char *advice_typed(const char *text, char ret[ADVICE_MAX])
 {
     size_t n = 0;
+    bool at_word_start = true;
+    const char *word = text;
+    const char *subcommand = NULL;
     ret[0] = '\0';
-    bool begins = true; /* a word */
-    const char *word = text, *subcommand = NULL;
+
     while (*text != '\0' && n + 1 < ADVICE_MAX) {
-        bool command = begins && strncmp(text, NAME " ", sizeof NAME) == 0 &&
+        bool command = at_word_start && strncmp(text, NAME " ", sizeof NAME) == 0 &&
                        (subcommand == NULL || !is_argument(text, word, subcommand));
-        word = begins ? text : word;
-        subcommand = command ? text + sizeof NAME : subcommand;
-        const char *next = command ? text + sizeof NAME - 1 : behind(text);
-        n += (size_t)snprintf(ret + n, ADVICE_MAX - n, "%.*s",
-                              command ? (int)sizeof own_name : (int)(next - text),
-                              command ? own_name : text);
-        begins = *text == ' ' || *text == '\n';
-        text = next;
+        if (at_word_start) {
+            word = text;
+        }
+        at_word_start = *text == ' ' || *text == '\n';
+
+        if (command) {
+            subcommand = text + sizeof NAME;
+            n += (size_t)snprintf(ret + n, ADVICE_MAX - n, "%s", own_name);
+            text += strlen(NAME);
+        } else {
+            const char *next = skip_token(text);
+            n += (size_t)snprintf(ret + n, ADVICE_MAX - n, "%.*s", (int)(next - text), text);
+            text = next;
+        }
     }
     return ret;
 }
 
-/* Text without controls, those of eight bits included. */
-static bool is_shown(const char *word)
+/* Whether the word is valid UTF-8 without control characters (C0, DEL or C1). */
+static bool is_printable(const char *word)
 {
     for (size_t len = 0; *word != '\0'; word += len) {
         const unsigned char *c = (const unsigned char *)word;
@@ -97,14 +121,15 @@ static bool is_shown(const char *word)
     return true;
 }
 
-/* As 'it'\''s', or, where bytes do not show, as $'\351'. */
+/* Quote a word as 'it'\''s', or as $'\351' if it has unprintable bytes. */
 static void quote(const char *word, FILE *out)
 {
-    bool shown = is_shown(word);
-    fputs(shown ? "'" : "$'", out);
+    bool printable = is_printable(word);
+
+    fputs(printable ? "'" : "$'", out);
     for (const char *c = word; *c != '\0'; c++) {
         unsigned char byte = (unsigned char)*c;
-        if (!shown && (byte < 0x20 || byte >= 0x7f || byte == '\\' || byte == '\'')) {
+        if (!printable && (byte < 0x20 || byte >= 0x7f || byte == '\\' || byte == '\'')) {
             fprintf(out, "\\%03o", byte);
         } else if (byte == '\'') {
             fputs("'\\''", out);
@@ -118,8 +143,9 @@ static void quote(const char *word, FILE *out)
 bool advice_add(char *command, size_t size, const char *word)
 {
     bool plain = word[0] != '\0' && word[0] != '=' && word[strspn(word, PLAIN_CHARS)] == '\0';
+
     char *text = NULL;
-    size_t len = 0, used = strlen(command);
+    size_t len = 0;
     FILE *out = memory_text(&text, &len);
     if (plain) {
         fputs(word, out);
@@ -127,6 +153,8 @@ bool advice_add(char *command, size_t size, const char *word)
         quote(word, out);
     }
     memory_end(out);
+
+    size_t used = strlen(command);
     bool fits = used + 1 + len < size;
     if (fits) {
         snprintf(command + used, size - used, " %s", text);

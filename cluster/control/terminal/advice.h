@@ -1,5 +1,5 @@
-/* advice: the commands that people are told to type. Each can be typed as it stands: it names the
- * program as the user invoked it, and a shell reads every word as it was meant.
+/* advice: the commands that messages suggest to the user. Each can be pasted into a shell: it names
+ * the program as the user invoked it, and its arguments are quoted where necessary.
  *
  * Internally, and in output for programs, a command begins with `rehome`. */
 #ifndef CLUSTER_CONTROL_TERMINAL_ADVICE_H
@@ -8,11 +8,11 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define ADVICE_MAX 16384 /* of a text with commands: several paths of whatever bytes, quoted */
+#define ADVICE_MAX 16384 /* bytes of a text with commands; enough for several quoted paths */
 
-/* How the program was called: argv[0], or what the wrapper says in its environment. */
+/* Record how the user invoked the program: `called` (argv[0]), or REHOME_CALLED if it is set. */
 void advice_begin(const char *called);
-/* A text in which every command `rehome …` begins as the user called it. */
+/* Copy the text, replacing `rehome` at the start of each command with the name that was invoked. */
 const char *advice_typed(const char *text, char ret[ADVICE_MAX]);
 /* Add a blank and a word to a command, in quotes if it needs them. false: there is no room for the
  * whole word, and nothing was added. */

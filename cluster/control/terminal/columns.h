@@ -1,6 +1,6 @@
-/* columns: every column of every table of the command, in one list: its head, and what it means.
+/* columns: every column of the command's tables, in one list, with its heading and its meaning.
  *
- * A table is made of these (table.h), so there is no column that `rehome explain` does not know. */
+ * Tables (table.h) can use only these columns, so `rehome explain` can describe every one. */
 #ifndef CLUSTER_CONTROL_TERMINAL_COLUMNS_H
 #define CLUSTER_CONTROL_TERMINAL_COLUMNS_H
 
@@ -154,7 +154,7 @@ enum column { COLUMN_END, COLUMN_MAP(COLUMN_ENUM) COLUMN_COUNT };
 const char *columns_head(enum column column);
 bool columns_right(enum column column);
 bool columns_breaks(enum column column);
-/* NULL: it is a column of the records (explain_records.h). */
+/* NULL for a column of the call records, which explain_records.h describes. */
 const char *columns_meaning(enum column column);
 
 #endif

@@ -1,14 +1,16 @@
 #include "cluster/control/terminal/frame.h"
 
+#include "node/base/minmax.h"
+
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
 #define TEXT_LEN  1024
-#define KEEP_FREE 64 /* for what ends a line and the frame */
+#define KEEP_FREE 64 /* bytes reserved for the escape sequences that end a line and the frame */
 #define EIGHTHS   8
 
-static void raw(struct frame *f, const char *text)
+static void append_raw(struct frame *f, const char *text)
 {
     size_t n = strlen(text);
     if (f->n + n + 1 < sizeof f->text) {
@@ -19,14 +21,15 @@ static void raw(struct frame *f, const char *text)
 
 void frame_begin(struct frame *f, uint32_t columns, uint32_t rows, bool colours, bool unicode)
 {
-    f->columns = columns > FRAME_COLUMNS ? FRAME_COLUMNS : columns;
+    f->columns = min(columns, (uint32_t)FRAME_COLUMNS);
     f->rows = rows;
     f->colours = colours;
     f->unicode = unicode;
     f->at = 0;
     f->line = 0;
     f->n = 0;
-    raw(f, "\033[H");
+
+    append_raw(f, "\033[H");
 }
 
 uint32_t frame_left(const struct frame *f)
@@ -34,16 +37,20 @@ uint32_t frame_left(const struct frame *f)
     return f->line < f->rows ? f->rows - f->line : 0;
 }
 
-/* As many whole characters as fit; controls and, where it cannot be shown, what is not ASCII become
- * a question mark. */
-static void copy(struct frame *f, const char *text)
+/* Append as many whole characters as fit. Control characters become a question mark, and so do
+ * non-ASCII characters on a terminal without Unicode. */
+static void append_visible(struct frame *f, const char *text)
 {
     for (const char *c = text; *c != '\0'; c++) {
-        bool begins = ((unsigned char)*c & 0xc0) != 0x80; /* a character */
+        bool begins = ((unsigned char)*c & 0xc0) != 0x80; /* not a UTF-8 continuation byte */
         if ((begins && f->at == f->columns) || f->n + KEEP_FREE >= sizeof f->text) {
             return;
         }
-        f->at += begins ? 1 : 0;
+
+        if (begins) {
+            f->at++;
+        }
+
         bool shown = f->unicode || (unsigned char)*c < 0x80;
         if ((unsigned char)*c < 0x20 || *c == 0x7f || (!shown && begins)) {
             f->text[f->n++] = '?';
@@ -62,10 +69,15 @@ static void put(struct frame *f, enum frame_style style, const char *text)
     if (frame_left(f) == 0) {
         return;
     }
+
     bool styled = f->colours && style != FRAME_PLAIN;
-    raw(f, styled ? escapes[style] : "");
-    copy(f, text);
-    raw(f, styled ? "\033[0m" : "");
+    if (styled) {
+        append_raw(f, escapes[style]);
+    }
+    append_visible(f, text);
+    if (styled) {
+        append_raw(f, "\033[0m");
+    }
 }
 
 void frame_put(struct frame *f, enum frame_style style, const char *format, ...)
@@ -75,6 +87,7 @@ void frame_put(struct frame *f, enum frame_style style, const char *format, ...)
     va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
+
     put(f, style, text);
 }
 
@@ -82,15 +95,20 @@ void frame_bar(struct frame *f, enum frame_style style, uint32_t width, uint64_t
                uint64_t most)
 {
     static const char *const parts[EIGHTHS] = {"", "▏", "▎", "▍", "▌", "▋", "▊", "▉"};
-    char text[FRAME_COLUMNS * 3 + 4] = "";
+
     uint64_t eighths = most > 0 ? value * width * EIGHTHS / most : 0;
-    size_t n = 0;
-    width = width > FRAME_COLUMNS ? FRAME_COLUMNS : width;
-    eighths = eighths > (uint64_t)width * EIGHTHS ? (uint64_t)width * EIGHTHS : eighths;
-    eighths = value > 0 && eighths == 0 ? 1 : eighths;
+    uint64_t columns = min(width, (uint32_t)FRAME_COLUMNS);
+    eighths = min(eighths, columns * EIGHTHS);
+    if (value > 0 && eighths == 0) {
+        eighths = 1;
+    }
     if (!f->unicode) {
+        /* ASCII has no partial blocks: round up to whole columns. */
         eighths = (eighths + EIGHTHS - 1) / EIGHTHS * EIGHTHS;
     }
+
+    char text[FRAME_COLUMNS * 3 + 4] = "";
+    size_t n = 0;
     for (uint64_t i = 0; i < eighths / EIGHTHS; i++) {
         n += (size_t)snprintf(text + n, sizeof text - n, "%s", f->unicode ? "█" : "#");
     }
@@ -102,7 +120,7 @@ void frame_tab(struct frame *f, uint32_t column)
 {
     while (frame_left(f) > 0 && f->at < column && f->at < f->columns &&
            f->n + KEEP_FREE < sizeof f->text) {
-        copy(f, " ");
+        append_visible(f, " ");
     }
 }
 
@@ -111,14 +129,22 @@ void frame_line_end(struct frame *f)
     if (frame_left(f) == 0) {
         return;
     }
-    raw(f, f->at < f->columns ? "\033[K" : "");
+
+    if (f->at < f->columns) {
+        append_raw(f, "\033[K");
+    }
     f->line++;
     f->at = 0;
-    /* After the last line the terminal would scroll. */
-    raw(f, frame_left(f) > 0 ? "\r\n" : "");
+
+    /* A newline after the last row would scroll the terminal. */
+    if (frame_left(f) > 0) {
+        append_raw(f, "\r\n");
+    }
 }
 
 void frame_end(struct frame *f)
 {
-    raw(f, frame_left(f) > 0 ? "\033[J" : "");
+    if (frame_left(f) > 0) {
+        append_raw(f, "\033[J");
+    }
 }

@@ -10,26 +10,26 @@
 #include <stdint.h>
 
 #define FRAME_BYTES   65536
-#define FRAME_COLUMNS 400 /* wider terminals are used up to here */
+#define FRAME_COLUMNS 400 /* a frame is never wider, even if the terminal is */
 
 enum frame_style { FRAME_PLAIN, FRAME_BOLD, FRAME_DIM, FRAME_GOOD, FRAME_BAD, FRAME_MARK };
 
 struct frame {
     uint32_t columns, rows; /* of the terminal */
-    bool colours, unicode;  /* whether it shows them */
-    uint32_t at, line;      /* column and line that come next */
+    bool colours, unicode;  /* what the terminal supports */
+    uint32_t at, line;      /* the cursor: column and line of the next character */
     size_t n;
     char text[FRAME_BYTES];
 };
 
 void frame_begin(struct frame *f, uint32_t columns, uint32_t rows, bool colours, bool unicode);
-/* Text at the present place; what does not fit into the line is cut off. */
+/* Add text at the cursor; what does not fit into the line is cut off. */
 void frame_put(struct frame *f, enum frame_style style, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* A bar of up to `width` columns for `value` of `most`; a non-zero value is always visible. */
 void frame_bar(struct frame *f, enum frame_style style, uint32_t width, uint64_t value,
                uint64_t most);
-/* Blanks up to a column. */
+/* Pad with spaces up to a column. */
 void frame_tab(struct frame *f, uint32_t column);
 void frame_line_end(struct frame *f);
 /* Lines that are left on the screen. */

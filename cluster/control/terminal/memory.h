@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* For results that fail only for lack of memory. */
+/* Abort unless `got`: for calls that can fail only for lack of memory. */
 static inline void memory_need(bool got)
 {
     if (!got) {
@@ -50,11 +50,13 @@ static inline void *memory_grow(void *items, size_t n, size_t *cap, size_t size)
     if (n < *cap) {
         return items;
     }
+
     *cap = *cap == 0 ? 256 : *cap * 2;
     return memory_more(items, *cap, size);
 }
 
-/* To write a text of any length, which is *ret_text after memory_end. */
+/* Open a stream that writes to memory. After memory_end, *ret_text holds the text; the caller frees
+ * it. */
 static inline FILE *memory_text(char **ret_text, size_t *ret_length)
 {
     FILE *f = open_memstream(ret_text, ret_length);

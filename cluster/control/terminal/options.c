@@ -14,23 +14,23 @@
 #include <string.h>
 #include <unistd.h>
 
-#define KEY_ROWS     1000 /* of the first row; above every letter */
+#define KEY_ROWS     1000 /* getopt's value for the first long option; above all short options */
 #define SHARED_MAX   7
 #define WORDS_LEN    128
 #define TEXT_AT      26 /* column where the help of an option begins */
 #define LETTERS_SIZE (2 * (OPTIONS_ROWS_MAX + SHARED_MAX) + 2)
 
 /* The rows of the command, then those that it shares with the others. */
-struct all {
+struct option_set {
     const char *command;
     struct option_row rows[OPTIONS_ROWS_MAX + SHARED_MAX];
     uint32_t n;
     bool help;
 };
 
-static const char *parsed_command = "COMMAND"; /* for the advice of later errors */
+static const char *parsed_command = "COMMAND"; /* later errors suggest its --help */
 
-static void gather(const struct options_spec *spec, struct options *o, struct all *ret)
+static void gather(const struct options_spec *spec, struct options *o, struct option_set *ret)
 {
     const struct option_row run[] = {
         {"run", 0, "R", "a recorded run instead: its name, its folder, latest, or a run file", NULL,
@@ -48,11 +48,17 @@ static void gather(const struct options_spec *spec, struct options *o, struct al
         {0, {"quiet", 'q', NULL, "no progress on stderr", &o->quiet, NULL}},
         {0, {"help", 'h', NULL, "this text", &ret->help, NULL}},
     };
+
     for (const struct option_row *r = spec->rows; r->name != NULL; r++) {
-        bool own = r->help != NULL;
-        memcpy(&ret->rows[ret->n], own ? r : run, own ? sizeof *r : sizeof run);
-        ret->n += own ? 1 : 2;
+        if (r->help != NULL) {
+            ret->rows[ret->n++] = *r;
+        } else {
+            /* The placeholder OPTIONS_RUN, the only row without a help text. */
+            ret->rows[ret->n++] = run[0];
+            ret->rows[ret->n++] = run[1];
+        }
     }
+
     for (size_t i = 0; i < sizeof shared / sizeof shared[0]; i++) {
         if ((spec->lacks & shared[i].lack) == 0) {
             ret->rows[ret->n++] = shared[i].row;
@@ -60,68 +66,98 @@ static void gather(const struct options_spec *spec, struct options *o, struct al
     }
 }
 
-static void help(const struct options_spec *spec, const struct all *all)
+static void print_option(const struct option_row *r)
+{
+    int n = 0;
+    if (r->letter != 0) {
+        n += printf("  -%c, --%s", r->letter, r->name);
+    } else {
+        n += printf("      --%s", r->name);
+    }
+    if (r->argument != NULL) {
+        n += printf(" %s", r->argument);
+    }
+
+    if (n > TEXT_AT - 2) {
+        putchar('\n');
+        n = 0;
+    }
+    printf("%*s", TEXT_AT - n, "");
+    wrap_put(stdout, r->help, TEXT_AT, TEXT_AT);
+}
+
+static void help(const struct options_spec *spec, const struct option_set *all)
 {
     int at = printf("usage: rehome %s [OPTION]...", all->command);
-    if (spec->args_doc != NULL && at + 1 + (int)strlen(spec->args_doc) > WRAP_COLUMNS) {
-        printf("\n             ");
+    if (spec->args_doc != NULL) {
+        if (at + 1 + (int)strlen(spec->args_doc) > WRAP_COLUMNS) {
+            printf("\n             ");
+        }
+        printf(" %s", spec->args_doc);
     }
-    printf("%s%s\n\n", spec->args_doc != NULL ? " " : "",
-           spec->args_doc != NULL ? spec->args_doc : "");
+    printf("\n\n");
+
     wrap_put(stdout, spec->doc, 0, 0);
     putchar('\n');
+
     for (uint32_t i = 0; i < all->n; i++) {
-        const struct option_row *r = &all->rows[i];
-        const char letter[] = {r->letter, '\0'};
-        int n = printf("  %s%s%s--%s%s%s", r->letter != 0 ? "-" : "", letter,
-                       r->letter != 0 ? ", " : "    ", r->name, r->argument != NULL ? " " : "",
-                       r->argument != NULL ? r->argument : "");
-        if (n > TEXT_AT - 2) {
-            putchar('\n');
-            n = 0;
-        }
-        printf("%*s", TEXT_AT - n, "");
-        wrap_put(stdout, r->help, TEXT_AT, TEXT_AT);
+        print_option(&all->rows[i]);
     }
+
     printf("\nfor example:\n  ");
     char typed[ADVICE_MAX];
     wrap_put_within(stdout, advice_typed(spec->examples, typed), WRAP_ENDLESS, 2, 2);
 }
 
-static _Noreturn void wrong(const struct all *all, const char *what, const char *word,
-                            const char *nearest)
+static const char *or_empty(const char *text)
+{
+    return text != NULL ? text : "";
+}
+
+static _Noreturn void usage_error(const struct option_set *all, const char *what, const char *word,
+                                  const char *nearest)
 {
     char next[64];
     snprintf(next, sizeof next, "rehome %s --help", all->command);
-    exit(outcome_error(OUTCOME_USAGE, next, "%s %s%s%s%s%s%s", all->command, what,
-                       word != NULL ? " '" : "", word != NULL ? word : "", word != NULL ? "'" : "",
-                       nearest != NULL ? "; did you mean " : "", nearest != NULL ? nearest : ""));
+
+    const char *before_word = word != NULL ? " '" : "";
+    const char *after_word = word != NULL ? "'" : "";
+    const char *before_nearest = nearest != NULL ? "; did you mean " : "";
+    exit(outcome_error(OUTCOME_USAGE, next, "%s %s%s%s%s%s%s", all->command, what, before_word,
+                       or_empty(word), after_word, before_nearest, or_empty(nearest)));
 }
 
-/* An option that the command has not, or not in this way. `got` is what getopt knows of it. */
-static _Noreturn void wrong_option(const struct all *all, int got, const char *word)
+/* Exit for an unknown option, or for a value given to a flag. `got` is getopt's optopt: a row's
+ * key, an unknown letter, or 0 for an unknown long option. */
+static _Noreturn void refuse_option(const struct option_set *all, int got, const char *word)
 {
     char text[2 * NEAREST_LEN];
     const char letter[] = {'-', (char)got, '\0'};
     if (got >= KEY_ROWS) {
         snprintf(text, sizeof text, "--%s", all->rows[got - KEY_ROWS].name);
-        wrong(all, "takes no value with", text, NULL);
+        usage_error(all, "takes no value with", text, NULL);
     }
     if (got != 0) {
-        wrong(all, "has no option", letter, NULL);
+        usage_error(all, "has no option", letter, NULL);
     }
+
     snprintf(text, sizeof text, "%.*s", (int)strcspn(word, "="), word);
     struct nearest near = nearest_to(text + 2);
     for (uint32_t i = 0; i < all->n; i++) {
         nearest_offer(&near, all->rows[i].name);
     }
-    char option[2 * NEAREST_LEN];
+
     const char *likely = nearest_likely(&near);
-    snprintf(option, sizeof option, "--%s", likely != NULL ? likely : "");
-    wrong(all, "has no option", text, likely != NULL ? option : NULL);
+    if (likely == NULL) {
+        usage_error(all, "has no option", text, NULL);
+    }
+
+    char option[2 * NEAREST_LEN];
+    snprintf(option, sizeof option, "--%s", likely);
+    usage_error(all, "has no option", text, option);
 }
 
-static const struct option_row *row_of(const struct all *all, int key)
+static const struct option_row *row_of(const struct option_set *all, int key)
 {
     for (uint32_t i = 0; i < all->n; i++) {
         if (key == KEY_ROWS + (int)i || key == all->rows[i].letter) {
@@ -131,19 +167,26 @@ static const struct option_row *row_of(const struct all *all, int key)
     UNREACHABLE("getopt knows the options that it was given");
 }
 
-/* A list may come in several parts; of anything else the last one counts. */
+/* Store an option's value. A repeated list option (",...") accumulates; otherwise the last value
+ * wins. */
 static void keep_text(const struct option_row *r, const char *text)
 {
+    bool extends_list = *r->text != NULL && strstr(r->argument, ",...") != NULL;
+    if (!extends_list) {
+        *r->text = text;
+        return;
+    }
+
     char *joined = NULL;
-    if (*r->text != NULL && strstr(r->argument, ",...") != NULL &&
-        asprintf(&joined, "%s,%s", *r->text, text) < 0) {
+    if (asprintf(&joined, "%s,%s", *r->text, text) < 0) {
         abort();
     }
-    *r->text = joined != NULL ? joined : text;
+    *r->text = joined;
 }
 
-/* The tables that getopt wants. */
-static void tables(const struct all *all, struct option *ret_long, char *ret_letters)
+/* Build the long and the short options for getopt_long. */
+static void build_getopt_tables(const struct option_set *all, struct option *ret_long,
+                                char *ret_letters)
 {
     *ret_letters++ = ':';
     for (uint32_t i = 0; i < all->n; i++) {
@@ -157,30 +200,34 @@ static void tables(const struct all *all, struct option *ret_long, char *ret_let
             }
         }
     }
+
     ret_long[all->n] = (struct option){0};
     *ret_letters = '\0';
 }
 
 void options_parse(const struct options_spec *spec, int argc, char **argv, struct options *ret)
 {
-    struct all all = {.command = argv[0]};
+    struct option_set all = {.command = argv[0]};
     struct option longs[OPTIONS_ROWS_MAX + SHARED_MAX + 1];
     char letters[LETTERS_SIZE];
+
     *ret = (struct options){0};
     parsed_command = argv[0];
+
     gather(spec, ret, &all);
-    tables(&all, longs, letters);
+    build_getopt_tables(&all, longs, letters);
     opterr = 0;
     for (int key; (key = getopt_long(argc, argv, letters, longs, NULL)) != -1;) {
         if (key == '?') {
-            wrong_option(&all, optopt, argv[optind - 1]);
+            refuse_option(&all, optopt, argv[optind - 1]);
         }
         const struct option_row *r = row_of(&all, key == ':' ? optopt : key);
         if (key == ':') {
             char text[NEAREST_LEN];
             snprintf(text, sizeof text, "--%s %s", r->name, r->argument);
-            wrong(&all, "needs a value:", text, NULL);
+            usage_error(&all, "needs a value:", text, NULL);
         }
+
         if (r->flag != NULL) {
             *r->flag = true;
         }
@@ -188,27 +235,32 @@ void options_parse(const struct options_spec *spec, int argc, char **argv, struc
             keep_text(r, optarg);
         }
     }
+
     if (all.help) {
         help(spec, &all);
         exit(OUTCOME_DONE);
     }
+
     for (; optind < argc; optind++) {
         if (ret->args_n == spec->args_max) {
-            wrong(&all, "takes no", argv[optind], NULL);
+            usage_error(&all, "takes no", argv[optind], NULL);
         }
         ret->args[ret->args_n++] = argv[optind];
     }
+
     if (ret->args_n < spec->args_min) {
         char what[128];
         snprintf(what, sizeof what, "needs %s", spec->args_doc);
-        wrong(&all, what, NULL, NULL);
+        usage_error(&all, what, NULL, NULL);
     }
+
     if (spec->check != NULL) {
         spec->check(ret);
     }
 }
 
-/* A word that is no typo of any choice gets the whole list, as the nearest would mislead. */
+/* Suggest the nearest choice only for a likely typo; otherwise it would mislead, so list them
+ * all. */
 static int refuse_choice(const char *kind, const struct nearest *near, const char *words)
 {
     if (nearest_likely(near) != NULL) {
@@ -232,10 +284,12 @@ static int refuse_choice(const char *kind, const struct nearest *near, const cha
 
 uint32_t options_choice(const char *kind, const char *text_or_null, const char *words)
 {
-    char all[WORDS_LEN], *rest = all;
+    char all[WORDS_LEN];
+    char *rest = all;
     ASSERT(strlen(words) < sizeof all);
     snprintf(all, sizeof all, "%s", words);
-    struct nearest near = nearest_to(text_or_null != NULL ? text_or_null : "");
+
+    struct nearest near = nearest_to(or_empty(text_or_null));
     for (uint32_t i = 0; rest != NULL; i++) {
         nearest_offer(&near, strsep(&rest, "|"));
         if (near.distance == 0 || text_or_null == NULL) {
@@ -273,6 +327,7 @@ uint32_t options_duration_ms(const char *what, const char *text)
                            "%s '%s' is not a duration up to 24h; write for example 20s or 500ms",
                            what, text));
     }
+
     if (duration_to_ms(d) <= 0) {
         exit(outcome_error(
             OUTCOME_USAGE, NULL,
@@ -284,6 +339,10 @@ uint32_t options_duration_ms(const char *what, const char *text)
 
 uint32_t options_jobs(const char *text)
 {
+    if (text != NULL) {
+        return options_number("--jobs", text, 1, 256);
+    }
+
     long cores = sysconf(_SC_NPROCESSORS_ONLN);
-    return text != NULL ? options_number("--jobs", text, 1, 256) : cores > 0 ? (uint32_t)cores : 1;
+    return cores > 0 ? (uint32_t)cores : 1;
 }

@@ -20,7 +20,7 @@ struct option_row {
     const char **text;
 };
 
-/* Among the rows of a command that can look at a recorded run: --run and --at. */
+/* A placeholder row that adds --run and --at, for a command that can inspect a recorded run. */
 /* clang-format off */
 #define OPTIONS_RUN {.name = "run"}
 /* clang-format on */
@@ -45,12 +45,12 @@ struct options_spec {
     const char *doc;
     const char *examples; /* whole commands, one a line */
     uint32_t lacks;
-    struct option_row rows[OPTIONS_ROWS_MAX + 1]; /* without a name after the last */
+    struct option_row rows[OPTIONS_ROWS_MAX + 1]; /* ends with a row without a name */
     uint32_t args_min, args_max;
-    /* Whether the words make sense together, before anything is looked at; ends the program with 64
-     * if not. NULL: no check. */
+    /* Check that the options and arguments are consistent, before any cluster or file is opened.
+     * Exits with 64 if they are not. NULL: no check. */
     void (*check)(const struct options *o);
-    /* Check the words against the chosen cluster before its processes are asked. Returns
+    /* Check the arguments against the chosen cluster before its processes are queried. Returns
      * OUTCOME_DONE or prints the error. NULL: no check. */
     int (*fits)(const struct options *o, const struct cluster *c);
 };
@@ -66,9 +66,9 @@ uint32_t options_choice(const char *kind, const char *text_or_null, const char *
 uint32_t options_number(const char *what, const char *text, uint32_t min, uint32_t max);
 /* Parse the value of --jobs; NULL: the number of cores. */
 uint32_t options_jobs(const char *text_or_null);
-/* "8", "0.5"; in thousandths. */
+/* Parse a rate such as "8" or "0.5" into thousandths; exits with 64 if it is invalid. */
 uint32_t options_rate(const char *what, const char *text);
-/* "20s", "500ms"; in milliseconds, at least 1. */
+/* Parse "20s" or "500ms" into milliseconds, at least 1; exits with 64 if it is invalid. */
 uint32_t options_duration_ms(const char *what, const char *text);
 
 #endif

@@ -24,7 +24,7 @@ void outcome_keep(char *ret, size_t size)
     kept.size = size;
 }
 
-/* A sentence for people, however long. */
+/* Print a message of any length on stderr, wrapped to the terminal. */
 __attribute__((format(printf, 2, 0))) static void put_line(const char *before, const char *format,
                                                            va_list args)
 {
@@ -34,6 +34,7 @@ __attribute__((format(printf, 2, 0))) static void put_line(const char *before, c
     fputs(before, out);
     vfprintf(out, format, args);
     memory_end(out);
+
     wrap_line(stderr, text);
     free(text);
 }
@@ -47,6 +48,7 @@ int outcome_error(enum outcome code, const char *next, const char *format, ...)
         va_end(args);
         return (int)code;
     }
+
     fflush(stdout);
     put_line("rehome: ", format, args);
     if (next != NULL) {
@@ -72,7 +74,7 @@ void outcome_progress(const char *format, ...)
     va_end(args);
 }
 
-/* Commands are not broken into lines: they could not be typed. */
+/* Not wrapped: a command with a line break could not be pasted. */
 void outcome_advice(const char *label, const char *commands)
 {
     char typed[ADVICE_MAX];
@@ -87,6 +89,7 @@ void outcome_done(const char *undo, const char *format, ...)
     va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
+
     advice_typed(undo != NULL ? undo : "", typed);
     if (typed[0] == '\0') {
         outcome_progress("%s", text);
@@ -117,10 +120,13 @@ enum outcome outcome_of(enum reason reason)
 
 enum outcome outcome_of_file(enum err err)
 {
-    return err == ERR_OK                                                      ? OUTCOME_DONE
-           : err == ERR_CORRUPT || err == ERR_VERSION || err == ERR_TRUNCATED ? OUTCOME_DATA
-           : err == ERR_TIMEOUT                                               ? OUTCOME_TIMEOUT
-                                                                              : OUTCOME_IO;
+    if (err == ERR_OK) {
+        return OUTCOME_DONE;
+    }
+    if (err == ERR_CORRUPT || err == ERR_VERSION || err == ERR_TRUNCATED) {
+        return OUTCOME_DATA;
+    }
+    return err == ERR_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_IO;
 }
 
 const char *outcome_meaning(int code)

@@ -1,8 +1,8 @@
 /* outcome: the exit codes of the command, in one list, and how it reports errors. Commands in
  * `next`, `undo` and the like begin with `rehome`; they are printed in a form that can be typed.
  *
- * An error says what failed, why, and what to type next. Data goes to stdout, all of this to
- * stderr. */
+ * An error says what failed, why, and what to type next. Errors, progress and advice go to stderr;
+ * only data goes to stdout. */
 #ifndef CLUSTER_CONTROL_TERMINAL_OUTCOME_H
 #define CLUSTER_CONTROL_TERMINAL_OUTCOME_H
 
@@ -33,23 +33,24 @@
 enum outcome { OUTCOME_MAP(OUTCOME_ENUM) };
 #undef OUTCOME_ENUM
 
-/* "rehome: what: why", then "  next:  next" if there is one; returns `code`. */
+/* Print "rehome: MESSAGE", then "  next:  NEXT" unless `next` is NULL. Returns `code`. */
 int outcome_error(enum outcome code, const char *next, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Return if the code is OUTCOME_DONE; otherwise exit with it, the error having been printed
  * already. For commands that have nothing to clean up. */
 void outcome_need(int code);
-/* Write later errors to `ret`, without advice, for callers that word their own message. NULL: print
+/* Write later errors to `ret`, without advice, for callers that build their own message. NULL:
+ * print
  * them again. */
 void outcome_keep(char *ret, size_t size);
 /* One line of progress. */
 void outcome_progress(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* A line that says what can be typed: "next:  rehome status      rehome down". */
+/* Print a line of suggested commands: "next:  rehome status      rehome down". */
 void outcome_advice(const char *label, const char *commands);
 /* What was done, on stderr, and the command that undoes it (NULL or empty: none), on the same line
  * if it is short enough. */
 void outcome_done(const char *undo, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* The exit code of a command whose order was answered with this reason. */
+/* The exit code for a request that a process answered with this reason. */
 enum outcome outcome_of(enum reason reason);
 /* The exit code of a command that could not read or write a file, or its database: OUTCOME_DATA
  * only if the file itself is wrong. */
@@ -57,8 +58,8 @@ enum outcome outcome_of_file(enum err err);
 /* What an exit code means; NULL for one that is not in the list. */
 const char *outcome_meaning(int code);
 
-/* OUTCOME_USAGE, with the nearest of the names that were offered to `near`. */
 struct nearest;
+/* Report an unknown name and suggest the nearest one offered to `near`. Returns OUTCOME_USAGE. */
 int outcome_no_such(const char *kind, const struct nearest *near);
 /* As outcome_no_such, for many names: suggests a name only if it is a likely match, and otherwise
  * `next`. */

@@ -21,9 +21,9 @@ bool output_arrives(void)
     return fflush(stdout) == 0 && ferror(stdout) == 0;
 }
 
-/* The error of an earlier write is still known to the stream; a network disk may tell one only when
- * the file is closed. */
-static void end(void)
+/* At exit: the stream remembers earlier write errors, and a network file system may report one only
+ * on close. */
+static void check_at_exit(void)
 {
     errno = 0;
     bool good = output_arrives();
@@ -31,16 +31,20 @@ static void end(void)
         (void)signal(SIGPIPE, SIG_DFL);
         (void)raise(SIGPIPE);
     }
+
     if (fclose(stdout) == 0 && good) {
         return;
     }
-    _exit(outcome_error(OUTCOME_IO, NULL, "cannot write to standard output%s%s",
-                        errno != 0 ? ": " : "", errno != 0 ? strerror(errno) : ""));
+
+    if (errno == 0) {
+        _exit(outcome_error(OUTCOME_IO, NULL, "cannot write to standard output"));
+    }
+    _exit(outcome_error(OUTCOME_IO, NULL, "cannot write to standard output: %s", strerror(errno)));
 }
 
 void output_begin(void)
 {
-    if (atexit(end) != 0) {
+    if (atexit(check_at_exit) != 0) {
         abort();
     }
 }

@@ -8,7 +8,8 @@
 /* Call before printing. Lost output then ends the program with OUTCOME_IO and a message, or
  * silently with SIGPIPE if only the reader has gone. */
 void output_begin(void);
-/* Whether output still arrives; an endless printing loop stops when it does not. */
+/* Flush stdout, and return whether every write has succeeded. An endless printing loop stops on
+ * false. */
 bool output_arrives(void);
 
 #endif

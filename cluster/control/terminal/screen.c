@@ -10,13 +10,14 @@
 #include <termios.h>
 #include <unistd.h>
 
-#define COLUMNS 80 /* of a terminal that does not say */
+#define COLUMNS 80 /* the size assumed if the terminal reports none */
 #define ROWS    24
 
-static const char enter[] = "\033[?1049h\033[?25l\033[2J"; /* another page, no cursor, empty */
+/* Switch to the alternate screen, hide the cursor and clear; and back. */
+static const char enter[] = "\033[?1049h\033[?25l\033[2J";
 static const char leave[] = "\033[?25h\033[?1049l";
 
-static struct termios before;
+static struct termios saved_termios;
 static bool colours, unicode;
 
 bool screen_possible(void)
@@ -31,31 +32,36 @@ static void write_all(const char *text, size_t n)
     while (n > 0) {
         ssize_t done = write(STDOUT_FILENO, text, n);
         if (done < 0 && errno != EINTR) {
-            return; /* nobody looks any more: the next key says so */
+            return; /* the terminal has gone: the next screen_key reports it */
         }
-        text += done > 0 ? done : 0;
-        n -= done > 0 ? (size_t)done : 0;
+        if (done > 0) {
+            text += done;
+            n -= (size_t)done;
+        }
     }
 }
 
 bool screen_open(void)
 {
     const char *no_colour = getenv("NO_COLOR");
-    if (!screen_possible() || tcgetattr(STDIN_FILENO, &before) != 0) {
+    if (!screen_possible() || tcgetattr(STDIN_FILENO, &saved_termios) != 0) {
         return false;
     }
-    /* What the terminal can show; nothing else of the locale is wanted. */
+
+    /* Only the character set is needed from the locale. */
     (void)setlocale(LC_CTYPE, "");
     unicode = strcmp(nl_langinfo(CODESET), "UTF-8") == 0;
     colours = no_colour == NULL || no_colour[0] == '\0';
-    struct termios now = before;
+
+    struct termios now = saved_termios;
     now.c_lflag &= (tcflag_t) ~(ICANON | ECHO);
     now.c_cc[VMIN] = 0;
     now.c_cc[VTIME] = 0;
-    now.c_cc[VSUSP] = _POSIX_VDISABLE; /* whoever comes back would find another page */
+    now.c_cc[VSUSP] = _POSIX_VDISABLE; /* no ^Z: the screen is not set up again on resume */
     if (tcsetattr(STDIN_FILENO, TCSANOW, &now) != 0) {
         return false;
     }
+
     write_all(enter, sizeof enter - 1);
     return true;
 }
@@ -63,14 +69,18 @@ bool screen_open(void)
 void screen_close(void)
 {
     write_all(leave, sizeof leave - 1);
-    (void)tcsetattr(STDIN_FILENO, TCSANOW, &before);
+    (void)tcsetattr(STDIN_FILENO, TCSANOW, &saved_termios);
 }
 
 void screen_frame(struct frame *ret)
 {
     struct winsize size;
     bool known = ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 && size.ws_row > 0;
-    frame_begin(ret, known ? size.ws_col : COLUMNS, known ? size.ws_row : ROWS, colours, unicode);
+    if (!known) {
+        size = (struct winsize){.ws_col = COLUMNS, .ws_row = ROWS};
+    }
+
+    frame_begin(ret, size.ws_col, size.ws_row, colours, unicode);
 }
 
 void screen_show(const struct frame *f)
@@ -78,22 +88,32 @@ void screen_show(const struct frame *f)
     write_all(f->text, f->n);
 }
 
-/* What was read and not looked at yet: two keys may come together. */
+/* Input that was read but not yet decoded: one read may return several keys. */
 static char pending[256];
 static size_t pending_n;
 
-/* The meaning of the first key, and how long it is. Arrows come as ESC [ C or ESC O C. */
-static int meaning(const char *keys, size_t n, size_t *ret_n)
+/* Decode the first key; *ret_n is its length in bytes. Arrows arrive as ESC [ C or ESC O C. */
+static int decode_key(const char *keys, size_t n, size_t *ret_n)
 {
     if (n >= 3 && keys[0] == '\033' && (keys[1] == '[' || keys[1] == 'O')) {
-        for (*ret_n = 3; *ret_n < n && keys[*ret_n - 1] < '@'; ++*ret_n) {
+        /* An escape sequence ends with its first byte from '@' up. */
+        size_t length = 3;
+        while (length < n && keys[length - 1] < '@') {
+            length++;
         }
+        *ret_n = length;
         return keys[2] >= 'A' && keys[2] <= 'D' ? SCREEN_KEY_UP + keys[2] - 'A' : SCREEN_KEY_NONE;
     }
+
     *ret_n = 1;
-    return keys[0] == '\r'   ? SCREEN_KEY_ENTER
-           : keys[0] == '\b' ? SCREEN_KEY_ERASE
-                             : (unsigned char)keys[0];
+    switch (keys[0]) {
+    case '\r':
+        return SCREEN_KEY_ENTER;
+    case '\b':
+        return SCREEN_KEY_ERASE;
+    default:
+        return (unsigned char)keys[0];
+    }
 }
 
 int screen_key(uint32_t wait_ms)
@@ -103,14 +123,17 @@ int screen_key(uint32_t wait_ms)
         if (poll(&p, 1, (int)wait_ms) <= 0) {
             return SCREEN_KEY_NONE;
         }
+
         ssize_t n = read(STDIN_FILENO, pending, sizeof pending);
         if (n <= 0) {
-            return n < 0 && (errno == EINTR || errno == EAGAIN) ? SCREEN_KEY_NONE : SCREEN_KEY_GONE;
+            bool try_again = n < 0 && (errno == EINTR || errno == EAGAIN);
+            return try_again ? SCREEN_KEY_NONE : SCREEN_KEY_GONE;
         }
         pending_n = (size_t)n;
     }
+
     size_t taken_n = 0;
-    int key = meaning(pending, pending_n, &taken_n);
+    int key = decode_key(pending, pending_n, &taken_n);
     pending_n -= taken_n;
     memmove(pending, pending + taken_n, pending_n);
     return key;

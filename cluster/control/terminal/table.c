@@ -4,6 +4,7 @@
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/control/terminal/wrap.h"
 #include "node/base/err.h"
+#include "node/base/minmax.h"
 
 #include <libsmartcols/libsmartcols.h>
 #include <stdarg.h>
@@ -12,7 +13,7 @@
 #include <string.h>
 
 #define CELL_MAX 512
-#define INDENT   2 /* of what a line had no room for */
+#define INDENT   2 /* of the continuation lines of a row */
 
 struct table {
     struct libscols_table *scols;
@@ -20,15 +21,22 @@ struct table {
     size_t at;
 };
 
+static int flags_of(enum column column)
+{
+    if (columns_right(column)) {
+        return SCOLS_FL_RIGHT;
+    }
+    return columns_breaks(column) ? SCOLS_FL_WRAP : 0;
+}
+
 struct table *table_new(const enum column *columns)
 {
     struct table *t = memory_new(1, sizeof *t);
     t->scols = scols_new_table();
     memory_need(t->scols != NULL);
+
     for (; *columns != COLUMN_END; columns++) {
-        int flags = columns_right(*columns)    ? SCOLS_FL_RIGHT
-                    : columns_breaks(*columns) ? SCOLS_FL_WRAP
-                                               : 0;
+        int flags = flags_of(*columns);
         struct libscols_column *c =
             scols_table_new_column(t->scols, columns_head(*columns), 0, flags);
         memory_need(c != NULL);
@@ -38,7 +46,8 @@ struct table *table_new(const enum column *columns)
                                             NULL);
         }
     }
-    /* The library breaks lines where a word may be in the middle: that is done here. */
+
+    /* libsmartcols would break lines in the middle of a word, so this module wraps them itself. */
     (void)scols_table_set_termforce(t->scols, SCOLS_TERMFORCE_NEVER);
     return t;
 }
@@ -58,6 +67,7 @@ void table_cell(struct table *t, const char *format, ...)
     va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
+
     memory_need(scols_line_set_data(t->line, t->at++, text) == 0);
 }
 
@@ -72,13 +82,12 @@ void table_number(struct table *t, bool known, uint64_t v)
 
 /* -- Columns of sentences, on a terminal that is too narrow for them. -- */
 
-/* What is known of a column. */
-struct column_of_table {
-    bool breaks;
-    int width;   /* that it gets */
-    int least;   /* its longest word */
-    int most;    /* its longest text */
-    double text; /* the length of all of its texts */
+struct column_layout {
+    bool breaks;   /* its text may be wrapped */
+    int width;     /* the width assigned to it */
+    int min_width; /* the width of its longest word */
+    int max_width; /* the width of its longest cell */
+    double text;   /* the total width of all its cells */
 };
 
 static const char *text_at(const struct table *t, size_t line, size_t column)
@@ -88,41 +97,49 @@ static const char *text_at(const struct table *t, size_t line, size_t column)
     return text != NULL ? text : "";
 }
 
-static struct column_of_table measure(const struct table *t, size_t column)
+static struct column_layout measure(const struct table *t, size_t column)
 {
     struct libscols_column *c = scols_table_get_column(t->scols, column);
     const char *head = scols_cell_get_data(scols_column_get_header(c));
-    struct column_of_table m = {.breaks = scols_column_is_wrap(c) != 0,
-                                .least = wrap_width(head),
-                                .most = wrap_width(head)};
+    struct column_layout m = {.breaks = scols_column_is_wrap(c) != 0,
+                              .min_width = wrap_width(head),
+                              .max_width = wrap_width(head)};
+
     for (size_t i = 0; i < scols_table_get_nlines(t->scols); i++) {
         const char *text = text_at(t, i, column);
-        int width = wrap_width(text), word = wrap_longest_word(text);
-        m.least = word > m.least ? word : m.least;
-        m.most = width > m.most ? width : m.most;
+        int width = wrap_width(text);
+        m.min_width = max(m.min_width, wrap_longest_word(text));
+        m.max_width = max(m.max_width, width);
         m.text += width;
     }
-    m.width = m.breaks ? m.least : m.most;
+
+    m.width = m.breaks ? m.min_width : m.max_width;
     return m;
 }
 
-/* Give what is left of the room, column by column, where it saves the most lines. */
-static void share(struct column_of_table *columns, size_t n, int room)
+/* Hand out the spare width one character at a time, each to the column where it saves the most
+ * lines. */
+static void distribute_width(struct column_layout *columns, size_t n, int room)
 {
     for (size_t i = 0; i < n; i++) {
-        room -= columns[i].width + (i > 0 ? 1 : 0);
+        room -= columns[i].width;
+        if (i > 0) {
+            room--; /* the blank between two columns */
+        }
     }
+
     for (; room > 0; room--) {
-        struct column_of_table *best = NULL;
+        struct column_layout *best = NULL;
         double saves = 0;
         for (size_t i = 0; i < n; i++) {
-            struct column_of_table *c = &columns[i];
+            struct column_layout *c = &columns[i];
             double gain = c->text / c->width / (c->width + 1);
-            if (c->width < c->most && gain > saves) {
+            if (c->width < c->max_width && gain > saves) {
                 best = c;
                 saves = gain;
             }
         }
+
         if (best == NULL) {
             return;
         }
@@ -130,7 +147,7 @@ static void share(struct column_of_table *columns, size_t n, int room)
     }
 }
 
-static void fold(const struct table *t, size_t column, int width)
+static void wrap_column(const struct table *t, size_t column, int width)
 {
     for (size_t i = 0; i < scols_table_get_nlines(t->scols); i++) {
         char *text = NULL;
@@ -138,37 +155,41 @@ static void fold(const struct table *t, size_t column, int width)
         FILE *out = memory_text(&text, &size);
         wrap_put_within(out, text_at(t, i, column), width, 0, 0);
         memory_end(out);
-        text[size - 1] = '\0'; /* the end of the last line */
+        text[size - 1] = '\0'; /* drop the final newline */
         memory_need(scols_line_refer_data(scols_table_get_line(t->scols, i), column, text) == 0);
     }
 }
 
-/* Return how many columns there are: none for a pipe, whose rows are lines. */
-static size_t fit(const struct table *t, struct column_of_table columns[COLUMN_COUNT])
+/* Wrap the columns to the terminal's width and return their number. For a pipe, wrap nothing and
+ * return 0. */
+static size_t fit(const struct table *t, struct column_layout columns[COLUMN_COUNT])
 {
     size_t n = scols_table_get_ncols(t->scols);
     int room = wrap_room(stdout);
     if (room == WRAP_ENDLESS) {
         return 0;
     }
+
     for (size_t i = 0; i < n; i++) {
         columns[i] = measure(t, i);
     }
-    share(columns, n, room);
+    distribute_width(columns, n, room);
+
     for (size_t i = 0; i < n; i++) {
-        if (columns[i].breaks && columns[i].width < columns[i].most) {
-            fold(t, i, columns[i].width);
+        if (columns[i].breaks && columns[i].width < columns[i].max_width) {
+            wrap_column(t, i, columns[i].width);
         }
     }
     return n;
 }
 
-/* Without the blanks that fill the last column. */
+/* Print one line without its trailing blanks, unless *lines_left is used up. */
 static void put_part(int indent, const char *text, size_t length, uint32_t *lines_left)
 {
     if (*lines_left == 0) {
         return;
     }
+
     --*lines_left;
     while (length > 0 && text[length - 1] == ' ') {
         length--;
@@ -176,13 +197,18 @@ static void put_part(int indent, const char *text, size_t length, uint32_t *line
     printf("%*s%.*s\n", indent, "", (int)length, text);
 }
 
-/* A line whose words do not fit, however narrow the columns are, goes on below with the next ones.
- */
-static void put_line(const char *line, const struct column_of_table *columns, size_t n,
+/* Print a line of the table. Columns that do not fit even at their narrowest continue on an
+ * indented line below. */
+static void put_line(const char *line, const struct column_layout *columns, size_t n,
                      uint32_t *lines_left)
 {
-    int room = wrap_room(stdout), indent = 0, used = 0;
-    size_t begin = 0, end = 0, length = strlen(line);
+    int room = wrap_room(stdout);
+    int indent = 0;
+    int used = 0;
+    size_t begin = 0;
+    size_t end = 0;
+    size_t length = strlen(line);
+
     for (size_t i = 0; i < n && end < length; i++) {
         if (used > 0 && indent + used + columns[i].width > room) {
             put_part(indent, line + begin, end - begin, lines_left);
@@ -193,6 +219,7 @@ static void put_line(const char *line, const struct column_of_table *columns, si
         used += columns[i].width + 1;
         end += wrap_bytes(line + end, columns[i].width + 1);
     }
+
     put_part(indent, line + begin, length - begin, lines_left);
 }
 
@@ -200,14 +227,16 @@ uint32_t table_end_within(struct table **t, uint32_t lines_max)
 {
     uint32_t lines_left = lines_max;
     char *text = NULL;
-    struct column_of_table columns[COLUMN_COUNT];
+    struct column_layout columns[COLUMN_COUNT];
     size_t n = fit(*t, columns);
+
     if (scols_table_get_nlines((*t)->scols) > 0) {
         memory_need(scols_print_table_to_string((*t)->scols, &text) == 0);
     }
     for (char *rest = text; rest != NULL && *rest != '\0';) {
         put_line(strsep(&rest, "\n"), columns, n, &lines_left);
     }
+
     free(text);
     scols_unref_table((*t)->scols);
     free(*t);

@@ -1,4 +1,4 @@
-/* text: a text that is put together piece by piece, in room of a fixed size. */
+/* text: builds a string piece by piece in a buffer of fixed size. */
 #ifndef CLUSTER_CONTROL_TERMINAL_TEXT_H
 #define CLUSTER_CONTROL_TERMINAL_TEXT_H
 

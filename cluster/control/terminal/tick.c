@@ -37,6 +37,7 @@ const char *tick_stamp(int64_t wall_us, char ret[TICK_STAMP_LEN])
     char date[TICK_STAMP_LEN - 6];
     (void)gmtime_r(&seconds, &tm);
     (void)strftime(date, sizeof date, "%Y-%m-%dT%H:%M:%S", &tm);
+
     snprintf(ret, TICK_STAMP_LEN, "%s.%03dZ", date, (int)(wall_us / 1000 % 1000));
     return ret;
 }

@@ -1,4 +1,4 @@
-/* tick: the clock of the command, its sleep, and whether somebody pressed ^C. */
+/* tick: the command's clocks, sleeping, and detection of ^C. */
 #ifndef CLUSTER_CONTROL_TERMINAL_TICK_H
 #define CLUSTER_CONTROL_TERMINAL_TICK_H
 
@@ -14,7 +14,7 @@ void tick_sleep_ms(uint32_t ms);
 /* RFC 3339 with milliseconds, UTC. */
 const char *tick_stamp(int64_t wall_us, char ret[TICK_STAMP_LEN]);
 
-/* From now on ^C, SIGTERM, a terminal that hangs up and a reader that is gone only set a flag. */
+/* From now on SIGINT, SIGTERM, SIGHUP and SIGPIPE only set the flag that tick_interrupted reads. */
 void tick_catch_interrupts(void);
 bool tick_interrupted(void);
 /* Clear the handled interrupt, so that clean-up can wait again. */

@@ -1,5 +1,6 @@
 #include "cluster/control/terminal/wrap.h"
 
+#include "node/base/minmax.h"
 #include "node/base/utf8.h"
 
 #include <string.h>
@@ -7,23 +8,31 @@
 #include <unistd.h>
 #include <wchar.h>
 
-#define LABELS_MAX 24 /* columns of a line before its sentence */
+#define LABELS_MAX 24 /* how far into a line the labels before its sentence may reach */
 
 int wrap_room(FILE *f)
 {
+    if (isatty(fileno(f)) == 0) {
+        return WRAP_ENDLESS;
+    }
+
     struct winsize size;
-    return isatty(fileno(f)) == 0                                        ? WRAP_ENDLESS
-           : ioctl(fileno(f), TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col
-                                                                         : WRAP_COLUMNS;
+    bool known = ioctl(fileno(f), TIOCGWINSZ, &size) == 0 && size.ws_col > 0;
+    return known ? size.ws_col : WRAP_COLUMNS;
 }
 
-/* The columns of the first character, and its bytes. One that is no text, and a control, are shown
- * as one or more characters of their own. */
+/* The display width of the first character; *ret_bytes is its length. An invalid byte or a control
+ * character counts as one column. */
 static int width_of_one(const char *text, size_t *ret_bytes)
 {
     size_t len = utf8_length(text);
-    int columns = len > 0 ? wcwidth((wchar_t)utf8_code(text, len)) : 1;
-    *ret_bytes = len > 0 ? len : 1;
+    if (len == 0) {
+        *ret_bytes = 1;
+        return 1;
+    }
+
+    *ret_bytes = len;
+    int columns = wcwidth((wchar_t)utf8_code(text, len));
     return columns >= 0 ? columns : 1;
 }
 
@@ -39,7 +48,8 @@ static int width_of(const char *text, int bytes)
 
 size_t wrap_bytes(const char *text, int columns)
 {
-    size_t bytes = 0, len = 0;
+    size_t bytes = 0;
+    size_t len = 0;
     while (text[bytes] != '\0') {
         columns -= width_of_one(text + bytes, &len);
         if (columns < 0) {
@@ -60,25 +70,33 @@ int wrap_longest_word(const char *text)
     int longest = 0;
     while (*text != '\0') {
         int bytes = (int)strcspn(text, " \n");
-        int width = width_of(text, bytes);
-        longest = width > longest ? width : longest;
-        text += bytes + (text[bytes] != '\0' ? 1 : 0);
+        longest = max(longest, width_of(text, bytes));
+
+        text += bytes;
+        if (*text != '\0') {
+            text++;
+        }
     }
     return longest;
 }
 
-/* What goes to the next line as one: a word; behind several blanks all up to the next ones. */
+/* The width that must stay on one line. That is the next word; after several blanks it is the whole
+ * phrase up to the next double blank, if that fits into `room`. */
 static int width_of_part(const char *text, int word, int blanks, int room)
 {
+    if (blanks <= 1) {
+        return word;
+    }
+
     const char *end = strstr(text, "  ");
     int bytes = end != NULL ? (int)(end - text) : (int)strlen(text);
-    int part = blanks > 1 ? width_of(text, bytes) : word;
+    int part = width_of(text, bytes);
     return part <= room ? part : word;
 }
 
 void wrap_put_within(FILE *f, const char *text, int columns, int at, int now)
 {
-    int blanks = 1; /* before the next word, unless a line begins with it */
+    int blanks = 1; /* to print before the next word, unless it begins a line */
     while (*text != '\0') {
         int bytes = (int)strcspn(text, " \n");
         int word = width_of(text, bytes);
@@ -90,26 +108,36 @@ void wrap_put_within(FILE *f, const char *text, int columns, int at, int now)
             fprintf(f, "%*s", blanks, "");
             now += blanks;
         }
+
         fprintf(f, "%.*s", bytes, text);
         now += word;
-        blanks = bytes > 0 ? 0 : blanks;
+        if (bytes > 0) {
+            blanks = 0;
+        }
         text += bytes;
+
         if (*text == '\n') {
             fprintf(f, "\n%*s", at, "");
             now = at;
+        } else if (*text == ' ') {
+            blanks++;
         }
-        blanks += *text == ' ' ? 1 : 0;
-        text += *text != '\0' ? 1 : 0;
+        if (*text != '\0') {
+            text++;
+        }
     }
     fputc('\n', f);
 }
 
-/* Where the sentence of a line begins: behind the columns with a time and a word, if it has any. */
+/* The offset of a line's sentence: after its leading labels, such as a time, which end with two
+ * blanks. */
 static int sentence_at(const char *line)
 {
     int at = 0;
     for (int i = 0; i < LABELS_MAX && line[i] != '\0' && line[i + 1] != '\0'; i++) {
-        at = line[i] == ' ' && line[i + 1] == ' ' ? i + 2 : at;
+        if (line[i] == ' ' && line[i + 1] == ' ') {
+            at = i + 2;
+        }
     }
     return at + (int)strspn(line + at, " ");
 }
@@ -122,6 +150,7 @@ void wrap_line(FILE *f, const char *text)
         fprintf(f, "%s\n", text);
         return;
     }
+
     fprintf(f, "%.*s", at, text);
     wrap_put_within(f, text + at, room, at, at);
 }

@@ -7,11 +7,11 @@
 #define WRAP_COLUMNS 80
 #define WRAP_ENDLESS 0x10000 /* a line of a pipe */
 
-/* How long a line may be where it goes: the width of a terminal, or WRAP_ENDLESS. */
+/* The line width of a stream: that of its terminal, or WRAP_ENDLESS if it is no terminal. */
 int wrap_room(FILE *f);
 
-/* Put text from column `at` on, into a line that is `now` columns long already; line breaks in the
- * text are kept. A word that is too long for any line is not broken. Ends the line. */
+/* Print text with a left margin of `at`, starting at column `now` of the current line, and end the
+ * line. Line breaks in the text are kept. A word that is too long for any line is not broken. */
 void wrap_put(FILE *f, const char *text, int at, int now);
 /* As wrap_put, with a given line width. */
 void wrap_put_within(FILE *f, const char *text, int columns, int at, int now);
@@ -23,7 +23,7 @@ void wrap_line(FILE *f, const char *text);
 /* The number of bytes of a text that fill `columns` columns, or its whole length if it is
  * shorter. */
 size_t wrap_bytes(const char *text, int columns);
-/* The columns that a text takes, or its longest word. */
+/* The display width of a text, and of its longest word. */
 int wrap_width(const char *text);
 int wrap_longest_word(const char *text);
 
