@@ -1,5 +1,7 @@
 #include "cluster/fault/cut.h"
 
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,15 +28,27 @@ void cut_port(enum cut_net net, uint32_t host, char ret[CUT_PORT_LEN])
 
 enum fault_kind cut_kind(const struct cut *cut)
 {
-    return cut->net == CUT_PRIVATE ? FAULT_PRIVATE : cut->one_way ? FAULT_ONE_WAY : FAULT_PARTITION;
+    if (cut->net == CUT_PRIVATE) {
+        return FAULT_PRIVATE;
+    }
+    return cut->one_way ? FAULT_ONE_WAY : FAULT_PARTITION;
+}
+
+static void append_detail(char word[CUT_WORD_LEN], enum fault_kind kind)
+{
+    size_t used = strlen(word);
+    snprintf(word + used, CUT_WORD_LEN - used, " %s", fault_row(kind)->detail);
 }
 
 void cut_word(const struct cut *cut, char ret[CUT_WORD_LEN])
 {
-    const char *one_way = cut->one_way ? fault_row(FAULT_ONE_WAY)->detail : "";
-    const char *private = cut->net == CUT_PRIVATE ? fault_row(FAULT_PRIVATE)->detail : "";
-    snprintf(ret, CUT_WORD_LEN, "%s%s%s%s%s", fault_row(FAULT_PARTITION)->how,
-             one_way[0] != '\0' ? " " : "", one_way, private[0] != '\0' ? " " : "", private);
+    snprintf(ret, CUT_WORD_LEN, "%s", fault_row(FAULT_PARTITION)->how);
+    if (cut->one_way) {
+        append_detail(ret, FAULT_ONE_WAY);
+    }
+    if (cut->net == CUT_PRIVATE) {
+        append_detail(ret, FAULT_PRIVATE);
+    }
 }
 
 void cut_table(uint32_t host, char ret[CUT_PORT_LEN])
@@ -58,7 +72,7 @@ static size_t put_side(uint64_t side, const struct topology *t, char *ret, size_
                                      t->procs[i].name);
         }
     }
-    return used < size ? used : size - 1;
+    return min(used, size - 1);
 }
 
 void cut_text(const struct cut *cut, const struct topology *t, char *ret, size_t size)
@@ -81,6 +95,7 @@ bool cut_separates(const struct cut *cut, const struct topology *t)
     if (cut->net == CUT_VISIBLE) {
         return true;
     }
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         for (uint32_t j = 0; j < t->procs_n; j++) {
             if (is_in(cut->from, i) && is_in(cut->to, j) &&
@@ -94,7 +109,7 @@ bool cut_separates(const struct cut *cut, const struct topology *t)
 
 /* -- Rules. -- */
 
-/* { "visible12", "visible13" } */
+/* Write the switch ports of one side as an nftables set: { "visible12", "visible13" }. */
 static void put_ports(FILE *out, const struct cut *cut, uint64_t side, const struct topology *t)
 {
     const char *before = "{ ";
@@ -110,20 +125,20 @@ static void put_ports(FILE *out, const struct cut *cut, uint64_t side, const str
 }
 
 static void put_addresses(FILE *out, const struct cut *cut, uint64_t side,
-                          const struct cut_networks *g)
+                          const struct cut_networks *networks)
 {
-    const struct topology *t = g->topology;
+    const struct topology *t = networks->topology;
     const char *before = "{ ";
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (is_in(side, i)) {
-            fprintf(out, "%s%s.%u", before, g->blocks[cut->net], t->procs[i].host);
+            fprintf(out, "%s%s.%u", before, networks->blocks[cut->net], t->procs[i].host);
             before = ", ";
         }
     }
     fprintf(out, " }");
 }
 
-/* The chain, empty, but for what follows. Counters of cuts that are healed stay and do no harm. */
+/* Create the chain if it is missing, and empty it. Counters of healed cuts stay and do no harm. */
 static void put_chain(FILE *out, const char *table, const char *chain, const char *hook)
 {
     fprintf(out,
@@ -182,16 +197,16 @@ void cut_drops(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_n
     }
 }
 
-/* Who has the rules: its table, and its address in the network of a cut. */
+/* The process that a set of rules is for: its table, and its host number. */
 struct owner {
     char table[CUT_PORT_LEN];
     uint32_t host;
 };
 
-static struct owner owner_of(const struct cut_networks *g, struct proc_id id)
+static struct owner owner_of(const struct cut_networks *networks, struct proc_id id)
 {
-    ASSERT(id.v >= 1 && id.v <= g->topology->procs_n);
-    struct owner o = {.host = topology_proc_of(g->topology, id)->host};
+    ASSERT(id.v >= 1 && id.v <= networks->topology->procs_n);
+    struct owner o = {.host = topology_proc_of(networks->topology, id)->host};
     cut_table(o.host, o.table);
     return o;
 }
@@ -203,17 +218,18 @@ static void put_own_chain(FILE *out, const struct owner *o, const char *chain, c
     put_chain(out, table, chain, hook);
 }
 
-static void put_refusal(FILE *out, const struct cut *cut, uint64_t to, const struct cut_networks *g,
-                        const struct owner *o)
+static void put_refusal(FILE *out, const struct cut *cut, uint64_t to,
+                        const struct cut_networks *networks, const struct owner *o)
 {
     fprintf(out, "add counter inet %s cut%u\nadd rule inet %s cuts ip saddr %s.%u ip daddr ",
-            o->table, cut->id, o->table, g->blocks[cut->net], o->host);
-    put_addresses(out, cut, to, g);
+            o->table, cut->id, o->table, networks->blocks[cut->net], o->host);
+    put_addresses(out, cut, to, networks);
+
     fprintf(out,
             " counter name cut%u meta l4proto tcp reject with tcp reset\n"
             "add rule inet %s cuts ip saddr %s.%u ip daddr ",
-            cut->id, o->table, g->blocks[cut->net], o->host);
-    put_addresses(out, cut, to, g);
+            cut->id, o->table, networks->blocks[cut->net], o->host);
+    put_addresses(out, cut, to, networks);
     fprintf(out, " reject with icmpx type admin-prohibited\n");
 }
 
@@ -222,6 +238,7 @@ void cut_refusals(FILE *out, const struct cut *cuts, uint32_t n,
 {
     const struct owner o = owner_of(networks, sender);
     put_own_chain(out, &o, "cuts", "output");
+
     for (uint32_t i = 0; i < n; i++) {
         const struct cut *c = &cuts[i];
         if (!c->reject) {
@@ -235,12 +252,12 @@ void cut_refusals(FILE *out, const struct cut *cuts, uint32_t n,
     }
 }
 
-static void put_loss(FILE *out, const struct cut *cut, uint64_t from, const struct cut_networks *g,
-                     const struct owner *o)
+static void put_loss(FILE *out, const struct cut *cut, uint64_t from,
+                     const struct cut_networks *networks, const struct owner *o)
 {
     fprintf(out, "add counter inet %s cut%u\nadd rule inet %s losses ip daddr %s.%u ip saddr ",
-            o->table, cut->id, o->table, g->blocks[cut->net], o->host);
-    put_addresses(out, cut, from, g);
+            o->table, cut->id, o->table, networks->blocks[cut->net], o->host);
+    put_addresses(out, cut, from, networks);
     fprintf(out, " counter name cut%u drop\n", cut->id);
 }
 
@@ -249,6 +266,7 @@ void cut_losses(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_
 {
     const struct owner o = owner_of(networks, receiver);
     put_own_chain(out, &o, "losses", "input");
+
     for (uint32_t i = 0; i < n; i++) {
         const struct cut *c = &cuts[i];
         if (c->reject) {
@@ -265,5 +283,8 @@ void cut_losses(FILE *out, const struct cut *cuts, uint32_t n, const struct cut_
 uint64_t cut_counted(const char *listing)
 {
     const char *packets = strstr(listing, "packets ");
-    return packets != NULL ? strtoull(packets + strlen("packets "), NULL, 10) : 0;
+    if (packets == NULL) {
+        return 0;
+    }
+    return strtoull(packets + strlen("packets "), NULL, 10);
 }

@@ -1,7 +1,8 @@
-/* delay_line: frames on a slow link: each is lost, or waits for its time and then for its turn.
+/* delay_line: the frames in flight on a slow link. Each is either lost, or delayed by the latency
+ * and then queued for the link's rate.
  *
- * As netem does it: jitter is spread evenly around the latency, so frames overtake each other,
- * unless the line has a rate. A line that is full drops new frames. */
+ * As in netem, jitter is uniform around the latency, so frames overtake each other unless the line
+ * has a rate. A line that is full drops new frames. */
 #ifndef CLUSTER_FAULT_DELAY_LINE_H
 #define CLUSTER_FAULT_DELAY_LINE_H
 
@@ -23,15 +24,15 @@ struct delay_frame {
 struct delay_line {
     int64_t latency_us, jitter_us;
     int64_t loss; /* parts of DOSE_ALL */
-    int64_t rate; /* bits a second; 0: any */
+    int64_t rate; /* bits a second; 0: unlimited */
     struct rand_state rand;
-    /* Zero at first. */
+    /* Internal state; initialize to zero. */
     int64_t busy_until_us;
-    struct delay_frame *frames; /* the first is due first */
+    struct delay_frame *frames; /* sorted by due time */
     uint32_t n;
 };
 
-/* false: it is lost. */
+/* Queue a copy of a frame. false: the frame is lost. */
 bool delay_line_put(struct delay_line *l, int64_t now_us, const uint8_t *bytes, size_t length);
 /* The next frame that is due, which the caller frees; NULL if no frame is due. */
 struct delay_frame *delay_line_take(struct delay_line *l, int64_t now_us);

@@ -39,7 +39,8 @@ unsigned dose_parts(enum fault_kind kind)
 static bool read_time(const char *text, int64_t *ret)
 {
     struct duration time = {0};
-    bool known = number_read_duration(text + (text[0] == '-' || text[0] == '+'), &time);
+    bool has_sign = text[0] == '-' || text[0] == '+';
+    bool known = number_read_duration(has_sign ? text + 1 : text, &time);
     *ret = text[0] == '-' ? -time.us : time.us;
     return known;
 }
@@ -54,10 +55,12 @@ static bool read_amount(const char *text, enum unit unit, int64_t *ret)
                    {UNIT_BITS, "mbit", 1000000}, {UNIT_BITS, "gbit", 1000000000},
                    {UNIT_BYTES, "", 1},          {UNIT_BYTES, "k", 1 << 10},
                    {UNIT_BYTES, "m", 1 << 20},   {UNIT_BYTES, "g", 1 << 30}};
+
     char number[DOSE_LEN];
     uint32_t thousandths = 0;
     size_t n = strspn(text, "0123456789.");
     snprintf(number, sizeof number, "%.*s", (int)n, text);
+
     for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {
         if (endings[i].unit == unit && strcasecmp(endings[i].ending, text + n) == 0 &&
             number_read_rate(number, &thousandths)) {
@@ -70,10 +73,19 @@ static bool read_amount(const char *text, enum unit unit, int64_t *ret)
 
 static bool read_part(enum dose_part part, const char *text, int64_t *ret)
 {
+    if (strlen(text) >= DOSE_LEN) {
+        return false;
+    }
+
     enum unit unit = rows[part].unit;
-    return strlen(text) < DOSE_LEN &&
-           (unit == UNIT_TIME ? read_time(text, ret) : read_amount(text, unit, ret)) &&
-           *ret >= rows[part].least && *ret <= rows[part].most;
+    bool parsed = false;
+    if (unit == UNIT_TIME) {
+        parsed = read_time(text, ret);
+    } else {
+        parsed = read_amount(text, unit, ret);
+    }
+
+    return parsed && *ret >= rows[part].least && *ret <= rows[part].most;
 }
 
 bool dose_set(struct dose *dose, enum dose_part part, const char *text)
@@ -82,6 +94,7 @@ bool dose_set(struct dose *dose, enum dose_part part, const char *text)
     if (!read_part(part, text, &value)) {
         return false;
     }
+
     memcpy(dose->of[part], text, strlen(text) + 1);
     return true;
 }

@@ -11,7 +11,7 @@
 #define DOSE_TEXT_LEN 128
 #define DOSE_ALL      100000 /* a share is counted in thousandths of a percent */
 
-/* X(NAME, word, unit, least, most, what it takes) */
+/* X(NAME, word, unit, minimum, maximum, the expected form for error messages) */
 #define DOSE_MAP(X)                                                              \
     X(LATENCY, latency, TIME, 1, INT64_C(60000000), "a time up to 1m, as 80ms")  \
     X(JITTER, jitter, TIME, 0, INT64_C(60000000), "a time up to 1m, as 20ms")    \
@@ -33,7 +33,8 @@ struct dose {
 const char *dose_word(enum dose_part part);
 /* The expected form, for error messages: "a share, as 1% or 0.5%". */
 const char *dose_takes(enum dose_part part);
-/* The parts that a fault can have, 1 << part; if there are any, it needs one of them. */
+/* The parts that this kind of fault accepts, as bits 1 << part. Unless that is 0, at least one must
+ * be given. */
 unsigned dose_parts(enum fault_kind kind);
 /* Returns false, and sets nothing, if the text is not valid for this part. */
 bool dose_set(struct dose *dose, enum dose_part part, const char *text);

@@ -1,6 +1,7 @@
 #include "cluster/fault/network.h"
 
 #include "cluster/fault/network_list.h"
+#include "node/base/minmax.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -12,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#define OPERATOR_HOST "10.77.255.1" /* in the visible network, in nobody's block */
+#define OPERATOR_HOST "10.77.255.1" /* in the visible network, outside the processes' block */
 #define MASK          16
 #define GONE_TRIES    200
 #define GONE_WAIT_NS  10000000
@@ -21,21 +22,24 @@ void network_of(const char *name, const char *folder, const struct topology *top
                 struct network *ret)
 {
     *ret = (struct network){.topology = topology};
+
     char *real = realpath(folder, NULL);
     uint64_t h = 0xcbf29ce484222325u; /* FNV-1a */
     for (const char *p = real != NULL ? real : folder; *p != '\0'; p++) {
         h = (h ^ (unsigned char)*p) * 0x100000001b3u;
     }
     free(real);
+
     snprintf(ret->prefix, sizeof ret->prefix, "rehome-%.*s-%012" PRIx64 "-", NAME_LEN, name,
              h & 0xffffffffffffu);
-    /* `ip -batch` would make several words of it, or a comment. */
+
+    /* `ip -batch` would split the name at these characters, or start a comment. */
     for (char *p = ret->prefix; (p = strpbrk(p, " \t'\"#\\")) != NULL;) {
         *p = '_';
     }
 }
 
-static const char *const feed[] = {"nft", "-f", "-", NULL};
+static const char *const nft_from_stdin[] = {"nft", "-f", "-", NULL};
 
 /* Whether a child can make a network namespace, and load `rules` there (NULL: none). */
 static bool can_in_new_namespace(const char *rules)
@@ -44,10 +48,11 @@ static bool can_in_new_namespace(const char *rules)
     fflush(NULL);
     const pid_t pid = fork();
     if (pid == 0) {
-        struct subprocess_said said;
-        const bool made = unshare(CLONE_NEWNET) == 0;
-        _exit(made && (rules == NULL || subprocess_run(feed, NULL, rules, &said) == ERR_OK) ? 0
-                                                                                            : 1);
+        struct subprocess_output output;
+        const bool works =
+            unshare(CLONE_NEWNET) == 0 &&
+            (rules == NULL || subprocess_run(nft_from_stdin, NULL, rules, &output) == ERR_OK);
+        _exit(works ? 0 : 1);
     }
     if (pid < 0) {
         return false;
@@ -74,15 +79,15 @@ bool network_can_cut(void)
                                 " cuts { type filter hook ingress device lo priority 0; }\n");
 }
 
-/* -- Texts for `ip -batch`. -- */
+/* -- Batches of commands for `ip -batch` and `nft -f`. -- */
 
-struct sheet {
+struct batch {
     char *text;
     size_t size;
     FILE *out;
 };
 
-static void sheet_open(struct sheet *s)
+static void batch_open(struct batch *s)
 {
     s->out = open_memstream(&s->text, &s->size);
     if (s->out == NULL) {
@@ -90,51 +95,56 @@ static void sheet_open(struct sheet *s)
     }
 }
 
-/* Let ip do all that was written, in a namespace of the network (NULL: here). With `force`, what
- * cannot be done does not keep it from the rest. */
-static enum err sheet_run(struct sheet *s, const char *netns, bool force,
-                          struct subprocess_said *ret_said)
+/* Run the batch with ip in the namespace `netns` (NULL: the current one), and free it. With
+ * `force`, ip continues after a command that fails. */
+static enum err batch_run_ip(struct batch *s, const char *netns, bool force,
+                             struct subprocess_output *ret_output)
 {
     const char *const plain[] = {"ip", "-batch", "-", NULL};
     const char *const forced[] = {"ip", "-force", "-batch", "-", NULL};
     if (fclose(s->out) != 0) {
         abort();
     }
-    enum err err = subprocess_run(force ? forced : plain, netns, s->text, ret_said);
+
+    enum err err = subprocess_run(force ? forced : plain, netns, s->text, ret_output);
     free(s->text);
     return err;
 }
 
-static enum err feed_it(const struct network *n, const char *who, struct sheet *s,
-                        struct subprocess_said *ret_said)
+/* Load the batch with nft in the namespace of `who`, and free it. */
+static enum err batch_run_nft(const struct network *n, const char *who, struct batch *s,
+                              struct subprocess_output *ret_output)
 {
     char path[NETWORK_PATH_LEN];
     network_list_path(n, who, path);
     if (fclose(s->out) != 0) {
         abort();
     }
-    enum err err = subprocess_run(feed, path, s->text, ret_said);
+
+    enum err err = subprocess_run(nft_from_stdin, path, s->text, ret_output);
     free(s->text);
     return err;
 }
 
-static enum err make_spaces(const struct network *n, struct subprocess_said *ret_said)
+static enum err make_namespaces(const struct network *n, struct subprocess_output *ret_output)
 {
-    struct sheet s;
-    sheet_open(&s);
+    struct batch s;
+    batch_open(&s);
     fprintf(s.out, "netns add %s" NETWORK_SWITCH "\n", n->prefix);
     for (uint32_t i = 0; i < n->topology->procs_n; i++) {
         fprintf(s.out, "netns add %s%s\n", n->prefix, n->topology->procs[i].name);
     }
-    return sheet_run(&s, NULL, false, ret_said);
+    return batch_run_ip(&s, NULL, false, ret_output);
 }
 
-/* Without addresses of IPv6: they would only chatter. */
-static enum err make_switch(const struct network *n, struct subprocess_said *ret_said)
+/* Create the bridges and a veth pair for each process. IPv6 addresses are off: they would only add
+ * background traffic. */
+static enum err make_switch(const struct network *n, struct subprocess_output *ret_output)
 {
-    struct sheet s;
+    struct batch s;
     char path[NETWORK_PATH_LEN];
-    sheet_open(&s);
+
+    batch_open(&s);
     fprintf(s.out, "link set lo up\n");
     for (enum cut_net net = 0; net < CUT_NETS; net++) {
         const char *word = cut_net_word(net);
@@ -154,17 +164,19 @@ static enum err make_switch(const struct network *n, struct subprocess_said *ret
                     port, word, n->prefix, p->name, port, port, word);
         }
     }
+
     fprintf(s.out, "addr add " OPERATOR_HOST "/%d dev %s\n", MASK, cut_net_word(CUT_VISIBLE));
     network_list_path(n, NETWORK_SWITCH, path);
-    return sheet_run(&s, path, false, ret_said);
+    return batch_run_ip(&s, path, false, ret_output);
 }
 
 static enum err make_proc(const struct network *n, const struct topology_proc *p,
-                          struct subprocess_said *ret_said)
+                          struct subprocess_output *ret_output)
 {
-    struct sheet s;
+    struct batch s;
     char path[NETWORK_PATH_LEN];
-    sheet_open(&s);
+
+    batch_open(&s);
     fprintf(s.out, "link set lo up\n");
     for (enum cut_net net = 0; net < CUT_NETS; net++) {
         const char *word = cut_net_word(net);
@@ -174,33 +186,30 @@ static enum err make_proc(const struct network *n, const struct topology_proc *p
                 "link set %s up\n",
                 word, cut_net_block(net), p->host, MASK, word, word);
     }
+
     network_list_path(n, p->name, path);
-    return sheet_run(&s, path, false, ret_said);
+    return batch_run_ip(&s, path, false, ret_output);
 }
 
-enum err network_make(const struct network *n, struct subprocess_said *ret_said)
+enum err network_make(const struct network *n, struct subprocess_output *ret_output)
 {
-    enum err err = make_spaces(n, ret_said);
-    if (err == ERR_OK) {
-        err = make_switch(n, ret_said);
-    }
-    for (uint32_t i = 0; i < n->topology->procs_n && err == ERR_OK; i++) {
-        err = make_proc(n, &n->topology->procs[i], ret_said);
-    }
-    if (err != ERR_OK) {
-        return err;
+    TRY(make_namespaces(n, ret_output));
+    TRY(make_switch(n, ret_output));
+    for (uint32_t i = 0; i < n->topology->procs_n; i++) {
+        TRY(make_proc(n, &n->topology->procs[i], ret_output));
     }
 
-    struct sheet s;
-    sheet_open(&s);
+    struct batch s;
+    batch_open(&s);
     cut_switch(s.out, n->topology);
-    return feed_it(n, NETWORK_SWITCH, &s, ret_said);
+    return batch_run_nft(n, NETWORK_SWITCH, &s, ret_output);
 }
 
-/* -- The end of it. -- */
+/* -- Removing the network. -- */
 
-/* Who is only looking, from the switch, is left alone. */
-static void leave_switch(struct network_list *list)
+/* Take the switch's namespace off the list: processes in it only observe, and must not be
+ * killed. */
+static void exclude_switch(struct network_list *list)
 {
     size_t tail = strlen(NETWORK_SWITCH);
     uint32_t kept = 0;
@@ -225,32 +234,36 @@ static bool kill_all(const struct network_list *list)
     return false;
 }
 
-enum err network_remove(const struct network *n, struct subprocess_said *ret_said)
+enum err network_remove(const struct network *n, struct subprocess_output *ret_output)
 {
     struct network_list *list = calloc(1, sizeof *list);
-    struct sheet s;
+    struct batch s;
     enum err err = ERR_OK;
     if (list == NULL) {
         abort();
     }
-    *ret_said = (struct subprocess_said){0};
+
+    *ret_output = (struct subprocess_output){0};
     network_list_find(n, list);
     if (list->n == 0) {
         goto done;
     }
-    sheet_open(&s);
+
+    batch_open(&s);
     for (uint32_t i = 0; i < list->n; i++) {
         fprintf(s.out, "netns del %s\n", list->names[i]);
     }
-    leave_switch(list);
+
+    exclude_switch(list);
     bool killed = kill_all(list);
-    err = sheet_run(&s, NULL, true, ret_said);
+    err = batch_run_ip(&s, NULL, true, ret_output);
     if (err == ERR_IO && network_found(n) == 0) {
-        err = ERR_OK; /* somebody else was at it, too */
+        err = ERR_OK; /* another command deleted the namespaces at the same time */
     }
     if (err == ERR_OK && !killed) {
         err = ERR_TIMEOUT;
     }
+
 done:
     free(list);
     return err;
@@ -262,13 +275,14 @@ uint32_t network_found(const struct network *n)
     if (list == NULL) {
         abort();
     }
+
     network_list_find(n, list);
     uint32_t found = list->n;
     free(list);
     return found;
 }
 
-/* -- While it is there. -- */
+/* -- Using the network. -- */
 
 enum err network_enter(const struct network *n, const char *who)
 {
@@ -278,34 +292,37 @@ enum err network_enter(const struct network *n, const char *who)
 }
 
 enum err network_plug(const struct network *n, struct proc_id proc, bool in,
-                      struct subprocess_said *ret_said)
+                      struct subprocess_output *ret_output)
 {
-    struct sheet s;
+    struct batch s;
     char path[NETWORK_PATH_LEN];
     const struct topology_proc *p = topology_proc_of(n->topology, proc);
     ASSERT(p != NULL);
-    sheet_open(&s);
+
+    batch_open(&s);
     for (enum cut_net net = 0; net < CUT_NETS; net++) {
         char port[CUT_PORT_LEN];
         cut_port(net, p->host, port);
         fprintf(s.out, "link set %s %s\n", port, in ? "up" : "down");
     }
+
     network_list_path(n, NETWORK_SWITCH, path);
-    return sheet_run(&s, path, false, ret_said);
+    return batch_run_ip(&s, path, false, ret_output);
 }
 
 bool network_plugged(const struct network *n, struct proc_id proc)
 {
-    struct subprocess_said said;
+    struct subprocess_output output;
     char path[NETWORK_PATH_LEN];
     char port[CUT_PORT_LEN];
     const struct topology_proc *p = topology_proc_of(n->topology, proc);
     const char *const show[] = {"ip", "-o", "link", "show", "dev", port, "up", NULL};
     ASSERT(p != NULL);
     cut_port(CUT_VISIBLE, p->host, port);
+
     network_list_path(n, NETWORK_SWITCH, path);
-    return subprocess_run(show, path, "", &said) != ERR_OK ||
-           said.n > 0; /* only what is up is shown */
+    /* ip prints the port only if it is up. */
+    return subprocess_run(show, path, "", &output) != ERR_OK || output.n > 0;
 }
 
 uint32_t network_kill(const struct network *n, struct proc_id proc)
@@ -316,43 +333,50 @@ uint32_t network_kill(const struct network *n, struct proc_id proc)
         abort();
     }
     ASSERT(p != NULL);
+
     list->n = 1;
     snprintf(list->names[0], NETWORK_PATH_LEN, "%s%s", n->prefix, p->name);
-    uint32_t met = network_list_signal(list, SIGKILL);
+    uint32_t signalled = network_list_signal(list, SIGKILL);
     free(list);
-    return met;
+    return signalled;
 }
 
 /* -- Cuts. -- */
 
 enum err network_cut(const struct network *n, const struct cut *cuts, uint32_t cuts_n,
-                     struct subprocess_said *ret_said)
+                     struct subprocess_output *ret_output)
 {
-    struct sheet s;
+    struct batch s;
     const struct cut_networks networks = {n->topology,
                                           {cut_net_block(CUT_VISIBLE), cut_net_block(CUT_PRIVATE)}};
-    sheet_open(&s);
+
+    batch_open(&s);
     cut_drops(s.out, cuts, cuts_n, &networks);
-    enum err err = feed_it(n, NETWORK_SWITCH, &s, ret_said);
-    for (uint16_t v = 1; v <= n->topology->procs_n && err == ERR_OK; v++) {
-        sheet_open(&s);
+    TRY(batch_run_nft(n, NETWORK_SWITCH, &s, ret_output));
+
+    for (uint16_t v = 1; v <= n->topology->procs_n; v++) {
+        batch_open(&s);
         cut_refusals(s.out, cuts, cuts_n, &networks, (struct proc_id){v});
-        err = feed_it(n, n->topology->procs[v - 1].name, &s, ret_said);
+        TRY(batch_run_nft(n, n->topology->procs[v - 1].name, &s, ret_output));
     }
-    return err;
+    return ERR_OK;
 }
 
 static int64_t counted_at(const struct network *n, const char *who, const char *table,
                           const struct cut *cut)
 {
-    struct subprocess_said said;
+    struct subprocess_output output;
     char path[NETWORK_PATH_LEN];
     char name[CUT_WORD_LEN];
     const char *const list[] = {"nft", "list", "counter", cut->reject ? "inet" : "netdev",
                                 table, name,   NULL};
+
     snprintf(name, sizeof name, "cut%u", cut->id);
     network_list_path(n, who, path);
-    return subprocess_run(list, path, "", &said) == ERR_OK ? (int64_t)cut_counted(said.text) : -1;
+    if (subprocess_run(list, path, "", &output) != ERR_OK) {
+        return -1;
+    }
+    return (int64_t)cut_counted(output.text);
 }
 
 int64_t network_counted(const struct network *n, const struct cut *cut)
@@ -360,14 +384,22 @@ int64_t network_counted(const struct network *n, const struct cut *cut)
     if (!cut->reject) {
         return counted_at(n, NETWORK_SWITCH, CUT_TABLE, cut);
     }
+
+    /* Rejects are counted at each sender. */
     int64_t sum = -1;
-    uint64_t senders = cut->from | (cut->one_way ? 0 : cut->to);
+    uint64_t senders = cut->from;
+    if (!cut->one_way) {
+        senders |= cut->to;
+    }
+
     for (uint16_t v = 1; v <= n->topology->procs_n; v++) {
         if ((senders >> v & 1) != 0) {
             char table[CUT_PORT_LEN];
             cut_table(n->topology->procs[v - 1].host, table);
             int64_t one = counted_at(n, n->topology->procs[v - 1].name, table, cut);
-            sum = one < 0 ? sum : one + (sum < 0 ? 0 : sum);
+            if (one >= 0) {
+                sum = max(sum, 0) + one;
+            }
         }
     }
     return sum;

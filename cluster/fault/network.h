@@ -3,13 +3,13 @@
  *
  *     sub1                 _switch                     pga
  *     visible 10.77.0.11 ─ visible11 ┐   ┌ visible21 ─ visible 10.77.0.21
- *                              bridge visible 10.77.255.1 (who stands here is the operator)
+ *                              bridge visible 10.77.255.1 (the operator's address)
  *     private 10.78.0.11 ─ private11 ┐   ┌ private21 ─ private 10.78.0.21
  *                              bridge private
  *
- * Their names in /run/netns are PREFIX and the name of the process, and nothing of a cluster is
- * anywhere else: the names are enough to remove the whole network. Clusters share no address,
- * because they share no network. */
+ * Each is named PREFIX plus the process's name in /run/netns. Nothing else of the network exists
+ * outside them, so the names are enough to remove it. Clusters can use the same addresses, because
+ * they share no network. */
 #ifndef CLUSTER_FAULT_NETWORK_H
 #define CLUSTER_FAULT_NETWORK_H
 
@@ -37,12 +37,12 @@ bool network_can_cut(void);
 /* Make all namespaces of the topology, with nothing cut. What is left of an earlier network has to
  * be removed before.
  * Errors  as subprocess_run; part of the network may remain */
-MUST_CHECK enum err network_make(const struct network *n, struct subprocess_said *ret_said);
-/* Kill everything left in the namespaces of processes, and take all namespaces away, whatever the
- * topology says. Succeeds if there is nothing to do.
+MUST_CHECK enum err network_make(const struct network *n, struct subprocess_output *ret_output);
+/* Kill everything left in the processes' namespaces, and delete every namespace with the prefix,
+ * whether or not the topology lists it. Succeeds if there is nothing to do.
  * Errors  as subprocess_run, ERR_TIMEOUT */
-MUST_CHECK enum err network_remove(const struct network *n, struct subprocess_said *ret_said);
-/* How many namespaces there are. */
+MUST_CHECK enum err network_remove(const struct network *n, struct subprocess_output *ret_output);
+/* How many namespaces with the network's prefix exist. */
 uint32_t network_found(const struct network *n);
 
 /* Move this thread into the namespace of `who`: a process, or NETWORK_SWITCH.
@@ -51,7 +51,7 @@ MUST_CHECK enum err network_enter(const struct network *n, const char *who);
 /* Plug a process in, or unplug it so that it sees no carrier.
  * Errors  as subprocess_run */
 MUST_CHECK enum err network_plug(const struct network *n, struct proc_id proc, bool in,
-                                 struct subprocess_said *ret_said);
+                                 struct subprocess_output *ret_output);
 /* Whether the process is plugged in; true if unknown. */
 bool network_plugged(const struct network *n, struct proc_id proc);
 /* Send SIGKILL at once to everything in a process's namespace; returns the count. */
@@ -59,7 +59,7 @@ uint32_t network_kill(const struct network *n, struct proc_id proc);
 /* Replace the active cuts with these.
  * Errors  as subprocess_run */
 MUST_CHECK enum err network_cut(const struct network *n, const struct cut *cuts, uint32_t cuts_n,
-                                struct subprocess_said *ret_said);
+                                struct subprocess_output *ret_output);
 /* How many packets a cut dropped or refused; -1 if no cut ever had this number, or the count is
  * unknown. */
 int64_t network_counted(const struct network *n, const struct cut *cut);

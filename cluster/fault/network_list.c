@@ -17,19 +17,21 @@ void network_list_path(const struct network *n, const char *who, char ret[NETWOR
 
 void network_list_find(const struct network *n, struct network_list *ret)
 {
-    size_t prefix = strlen(n->prefix);
-    DIR *dir = opendir(FOLDER);
     ret->n = 0;
-    for (struct dirent *e = dir != NULL ? readdir(dir) : NULL;
-         e != NULL && ret->n < NETWORK_LIST_MAX; e = readdir(dir)) {
+    DIR *dir = opendir(FOLDER);
+    if (dir == NULL) {
+        return;
+    }
+
+    size_t prefix = strlen(n->prefix);
+    for (struct dirent *e = readdir(dir); e != NULL && ret->n < NETWORK_LIST_MAX;
+         e = readdir(dir)) {
         if (strncmp(e->d_name, n->prefix, prefix) == 0 && strlen(e->d_name) < NETWORK_PATH_LEN) {
             snprintf(ret->names[ret->n++], NETWORK_PATH_LEN, "%.*s", NETWORK_PATH_LEN - 1,
                      e->d_name);
         }
     }
-    if (dir != NULL) {
-        closedir(dir);
-    }
+    closedir(dir);
 }
 
 /* Whether the process is in one of the namespaces. */
@@ -41,6 +43,7 @@ static bool is_in(pid_t pid, const struct stat *spaces, uint32_t n)
     if (stat(path, &st) != 0) {
         return false;
     }
+
     for (uint32_t i = 0; i < n; i++) {
         if (st.st_ino == spaces[i].st_ino && st.st_dev == spaces[i].st_dev) {
             return true;
@@ -52,14 +55,25 @@ static bool is_in(pid_t pid, const struct stat *spaces, uint32_t n)
 uint32_t network_list_signal(const struct network_list *list, int signal)
 {
     struct stat spaces[NETWORK_LIST_MAX];
-    uint32_t spaces_n = 0, found = 0;
+    uint32_t spaces_n = 0;
     for (uint32_t i = 0; i < list->n; i++) {
         char path[2 * NETWORK_PATH_LEN];
         snprintf(path, sizeof path, FOLDER "/%s", list->names[i]);
-        spaces_n += stat(path, &spaces[spaces_n]) == 0 ? 1 : 0;
+        if (stat(path, &spaces[spaces_n]) == 0) {
+            spaces_n++;
+        }
     }
-    DIR *dir = spaces_n > 0 ? opendir("/proc") : NULL;
-    for (struct dirent *e = dir != NULL ? readdir(dir) : NULL; e != NULL; e = readdir(dir)) {
+    if (spaces_n == 0) {
+        return 0;
+    }
+
+    DIR *dir = opendir("/proc");
+    if (dir == NULL) {
+        return 0;
+    }
+
+    uint32_t found = 0;
+    for (struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
         long pid = strtol(e->d_name, NULL, 10);
         if (pid > 0 && pid != getpid() && is_in((pid_t)pid, spaces, spaces_n)) {
             found++;
@@ -68,8 +82,6 @@ uint32_t network_list_signal(const struct network_list *list, int signal)
             }
         }
     }
-    if (dir != NULL) {
-        closedir(dir);
-    }
+    closedir(dir);
     return found;
 }

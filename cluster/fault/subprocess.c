@@ -22,19 +22,31 @@ enum err subprocess_enter(const char *netns)
 {
     int fd = open(netns, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
-        return errno == ENOENT ? ERR_UNKNOWN : errno == EACCES ? ERR_PERMISSION : ERR_IO;
+        if (errno == ENOENT) {
+            return ERR_UNKNOWN;
+        }
+        return errno == EACCES ? ERR_PERMISSION : ERR_IO;
     }
-    enum err err = setns(fd, CLONE_NEWNET) == 0 ? ERR_OK : errno == EPERM ? ERR_PERMISSION : ERR_IO;
+
+    enum err err = ERR_OK;
+    if (setns(fd, CLONE_NEWNET) != 0) {
+        err = errno == EPERM ? ERR_PERMISSION : ERR_IO;
+    }
     close(fd);
     return err;
 }
 
-/* Its stdin: a file in memory, so that nobody waits for anybody. -1: none. */
+/* An in-memory file with the text, for the child's stdin: unlike a pipe, it cannot deadlock.
+ * Returns -1 on failure. */
 static int text_file(const char *text)
 {
-    size_t left = strlen(text);
     int fd = memfd_create("tool", MFD_CLOEXEC);
-    while (fd >= 0 && left > 0) {
+    if (fd < 0) {
+        return -1;
+    }
+
+    size_t left = strlen(text);
+    while (left > 0) {
         ssize_t n = write(fd, text, left);
         if (n < 0 && errno != EINTR) {
             close(fd);
@@ -45,14 +57,15 @@ static int text_file(const char *text)
             left -= (size_t)n;
         }
     }
-    if (fd >= 0 && lseek(fd, 0, SEEK_SET) != 0) {
+
+    if (lseek(fd, 0, SEEK_SET) != 0) {
         close(fd);
         return -1;
     }
     return fd;
 }
 
-/* The system's programs are not in everybody's PATH. */
+/* ip and nft live in sbin folders, which an ordinary user's PATH may lack. */
 static void widen_path(void)
 {
     char path[PATH_LEN];
@@ -63,16 +76,16 @@ static void widen_path(void)
     }
 }
 
-/* In the child. */
-static _Noreturn void become(const char *const argv[], const char *netns, int in, int out,
-                             pid_t parent)
+static _Noreturn void exec_child(const char *const argv[], const char *netns, int in, int out,
+                                 pid_t parent)
 {
     union {
         const char *const *given;
         char *const *taken;
     } words = {.given = argv}; /* execvp changes nothing */
 
-    /* ^C is for who waits for it; but whoever cleans up after that one must not meet it at work. */
+    /* Start a new session, so that ^C reaches only the parent. Die with the parent, so that a later
+     * clean-up does not race with this child. */
     (void)setsid();
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent) {
         _exit(NO_NAMESPACE);
@@ -83,31 +96,39 @@ static _Noreturn void become(const char *const argv[], const char *netns, int in
     if (netns != NULL && subprocess_enter(netns) != ERR_OK) {
         _exit(NO_NAMESPACE);
     }
+
     widen_path();
     execvp(argv[0], words.taken);
     _exit(NO_PROGRAM);
 }
 
-/* Until it has closed its output. */
-static void listen_to(int fd, struct subprocess_said *ret)
+/* Read until end of file; discard what does not fit, so that the child never blocks. */
+static void read_output(int fd, struct subprocess_output *ret)
 {
     char rest[512] = "";
     for (;;) {
         bool full = ret->n + 1 >= sizeof ret->text;
-        ssize_t n = read(fd, full ? rest : ret->text + ret->n,
-                         full ? sizeof rest : sizeof ret->text - 1 - ret->n);
+        ssize_t n = 0;
+        if (full) {
+            n = read(fd, rest, sizeof rest);
+        } else {
+            n = read(fd, ret->text + ret->n, sizeof ret->text - 1 - ret->n);
+        }
+
         if (n < 0 && errno == EINTR) {
             continue;
         }
         if (n <= 0) {
             break;
         }
-        ret->n += full ? 0 : (size_t)n;
+        if (!full) {
+            ret->n += (size_t)n;
+        }
     }
     ret->text[ret->n] = '\0';
 }
 
-/* How it ended: its exit code, or 128 and more. */
+/* Wait for the child; returns its exit code, or 128 plus the signal that killed it. */
 static int wait_for(pid_t pid)
 {
     int status = 0;
@@ -120,11 +141,11 @@ static int wait_for(pid_t pid)
 }
 
 enum err subprocess_run(const char *const argv[], const char *netns, const char *text,
-                        struct subprocess_said *ret_said)
+                        struct subprocess_output *ret_output)
 {
     int report[2];
     int in = text_file(text);
-    *ret_said = (struct subprocess_said){0};
+    *ret_output = (struct subprocess_output){0};
     if (in < 0) {
         return ERR_IO;
     }
@@ -132,22 +153,25 @@ enum err subprocess_run(const char *const argv[], const char *netns, const char 
         close(in);
         return ERR_IO;
     }
+
     fflush(NULL);
     pid_t self = getpid();
     pid_t pid = fork();
     if (pid == 0) {
-        become(argv, netns, in, report[1], self);
+        exec_child(argv, netns, in, report[1], self);
     }
     close(in);
     close(report[1]);
+
     int code = NO_NAMESPACE;
     if (pid > 0) {
-        listen_to(report[0], ret_said);
+        read_output(report[0], ret_output);
         code = wait_for(pid);
     }
     close(report[0]);
+
     if (code == NO_PROGRAM || code == NO_NAMESPACE) {
-        snprintf(ret_said->text, sizeof ret_said->text, "%s cannot be run", argv[0]);
+        snprintf(ret_output->text, sizeof ret_output->text, "%s cannot be run", argv[0]);
         return code == NO_PROGRAM ? ERR_UNKNOWN : ERR_PERMISSION;
     }
     return code == 0 ? ERR_OK : ERR_IO;

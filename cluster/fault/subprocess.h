@@ -6,22 +6,22 @@
 
 #include <stddef.h>
 
-#define SUBPROCESS_SAID_LEN 4096
+#define SUBPROCESS_OUTPUT_LEN 4096
 
-/* What a program wrote to stdout and stderr; cut off at the end. */
-struct subprocess_said {
+/* What a program wrote to stdout and stderr, truncated if it is too long. */
+struct subprocess_output {
     size_t n;
-    char text[SUBPROCESS_SAID_LEN];
+    char text[SUBPROCESS_OUTPUT_LEN];
 };
 
 /* Run argv[0], looked for in the PATH and in the system directories, with `text` as its stdin.
  *
  * netns    the path of a network namespace to run it in; NULL: this one
- * Errors   ERR_UNKNOWN     there is no such program; `ret_said` names it
+ * Errors   ERR_UNKNOWN     there is no such program; `ret_output` names it
  *          ERR_PERMISSION  the namespace cannot be entered
- *          ERR_IO          it failed; `ret_said` has its output */
+ *          ERR_IO          it failed; `ret_output` has its output */
 MUST_CHECK enum err subprocess_run(const char *const argv[], const char *netns, const char *text,
-                                   struct subprocess_said *ret_said);
+                                   struct subprocess_output *ret_output);
 /* Move this thread, and everything that it starts from now on, into a network namespace.
  * Errors  ERR_UNKNOWN     there is no such namespace
  *         ERR_PERMISSION  it takes privileges

@@ -5,8 +5,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-struct before {
-    struct before *older;
+/* The bytes that one write replaced. */
+struct undo_record {
+    struct undo_record *older;
     off_t at;
     size_t length;
     char bytes[];
@@ -15,13 +16,13 @@ struct before {
 struct unsynced_file {
     struct unsynced_file *next;
     ino_t inode;
-    int fd;     /* of our own: the writer may close his */
-    off_t size; /* when it was synced last */
-    size_t held;
-    struct before *newest;
+    int fd;      /* a duplicate: the writer may close its own descriptor */
+    off_t size;  /* the file's length at the last sync */
+    size_t held; /* bytes of memory in its undo records */
+    struct undo_record *newest;
 };
 
-/* Where it is in the list, or the end of the list. */
+/* The link that points to the file's entry, or the NULL link at the end of the list. */
 static struct unsynced_file **find(struct unsynced *u, ino_t inode)
 {
     struct unsynced_file **at = &u->files;
@@ -34,21 +35,23 @@ static struct unsynced_file **find(struct unsynced *u, ino_t inode)
 static void forget(struct unsynced_file **at)
 {
     struct unsynced_file *f = *at;
-    for (struct before *b = f->newest, *older = NULL; b != NULL; b = older) {
+    for (struct undo_record *b = f->newest, *older = NULL; b != NULL; b = older) {
         older = b->older;
         free(b);
     }
+
     *at = f->next;
     close(f->fd);
     free(f);
 }
 
-static enum err begin(struct unsynced_file **end, int fd, const struct stat *st)
+static enum err track_file(struct unsynced_file **end, int fd, const struct stat *st)
 {
     *end = malloc(sizeof **end);
     if (*end == NULL) {
         return ERR_MEMORY;
     }
+
     **end = (struct unsynced_file){.inode = st->st_ino, .fd = dup(fd), .size = st->st_size};
     if ((*end)->fd < 0) {
         free(*end);
@@ -64,16 +67,20 @@ enum err unsynced_note(struct unsynced *u, int fd, off_t at, size_t length)
     if (fstat(fd, &st) != 0) {
         return ERR_IO;
     }
+
     struct unsynced_file **file = find(u, st.st_ino);
     if (*file != NULL && (*file)->held > UNSYNCED_BYTES_MAX) {
         forget(file);
         file = find(u, st.st_ino);
     }
-    enum err err = *file == NULL ? begin(file, fd, &st) : ERR_OK;
-    if (err != ERR_OK || at >= (*file)->size) {
-        return err; /* what is appended goes with the length */
+    if (*file == NULL) {
+        TRY(track_file(file, fd, &st));
     }
-    struct before *b = malloc(sizeof *b + length);
+    if (at >= (*file)->size) {
+        return ERR_OK; /* an append is undone by truncating to the synced length */
+    }
+
+    struct undo_record *b = malloc(sizeof *b + length);
     if (b == NULL) {
         return ERR_MEMORY;
     }
@@ -82,6 +89,7 @@ enum err unsynced_note(struct unsynced *u, int fd, off_t at, size_t length)
         free(b);
         return ERR_IO;
     }
+
     b->older = (*file)->newest;
     b->at = at;
     b->length = (size_t)n;
@@ -93,8 +101,12 @@ enum err unsynced_note(struct unsynced *u, int fd, off_t at, size_t length)
 void unsynced_keep(struct unsynced *u, int fd)
 {
     struct stat st;
-    struct unsynced_file **file = fstat(fd, &st) == 0 ? find(u, st.st_ino) : NULL;
-    if (file != NULL && *file != NULL) {
+    if (fstat(fd, &st) != 0) {
+        return;
+    }
+
+    struct unsynced_file **file = find(u, st.st_ino);
+    if (*file != NULL) {
         forget(file);
     }
 }
@@ -104,10 +116,14 @@ enum err unsynced_lose(struct unsynced *u)
     bool good = true;
     for (; u->files != NULL; forget(&u->files)) {
         const struct unsynced_file *f = u->files;
-        for (const struct before *b = f->newest; b != NULL; b = b->older) {
-            good = pwrite(f->fd, b->bytes, b->length, b->at) == (ssize_t)b->length && good;
+        for (const struct undo_record *b = f->newest; b != NULL; b = b->older) {
+            if (pwrite(f->fd, b->bytes, b->length, b->at) != (ssize_t)b->length) {
+                good = false;
+            }
         }
-        good = ftruncate(f->fd, f->size) == 0 && good;
+        if (ftruncate(f->fd, f->size) != 0) {
+            good = false;
+        }
     }
     return good ? ERR_OK : ERR_IO;
 }

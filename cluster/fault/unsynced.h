@@ -15,12 +15,13 @@
 
 struct unsynced_file;
 
-/* Zero at first. */
+/* Initialize to zero. */
 struct unsynced {
     struct unsynced_file *files;
 };
 
-/* Before `length` bytes of a file are written at `at`; `fd` can be read and written.
+/* Call before writing `length` bytes at offset `at`, to save what they overwrite. `fd` must be open
+ * for reading and writing.
  * Errors  ERR_IO, ERR_MEMORY; errno says why */
 MUST_CHECK enum err unsynced_note(struct unsynced *u, int fd, off_t at, size_t length);
 /* Mark the file's current content as synced. */

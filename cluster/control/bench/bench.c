@@ -6,20 +6,20 @@
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/runfile.h"
+#include "node/base/minmax.h"
 
 #include <signal.h>
 
 #define NODES   3
-#define WARM_UP 20 /* registrations before a figure counts */
-#define EVENTS_EACH \
-    (NODES + 1) /* of a registration: owner_changed on each node, register_acked \
-                 */
-#define SUB1 ((struct proc_id){2})
-#define SUB2 ((struct proc_id){3})
+#define WARM_UP 20 /* registrations before the measurement starts */
+/* Events per registration: owner_changed on each node, and register_acked. */
+#define EVENTS_EACH (NODES + 1)
+#define SUB1        ((struct proc_id){2})
+#define SUB2        ((struct proc_id){3})
 
 static json_int_t per_s(uint64_t n, int64_t us)
 {
-    return (json_int_t)(n * 1000000 / (uint64_t)(us > 0 ? us : 1));
+    return (json_int_t)(n * 1000000 / (uint64_t)max(us, 1));
 }
 
 static json_int_t ms_of(int64_t us)
@@ -32,7 +32,7 @@ static struct proc_id follower(const struct bench_site *site, uint32_t nth)
     return (struct proc_id){(uint16_t)((site->scene.leader.v + nth % (NODES - 1)) % NODES + 1)};
 }
 
-/* Answers when the last one was acknowledged. */
+/* Make `count` registrations; returns the time of the last acknowledgement. */
 static int64_t register_some(struct bench_load *load, struct proc_id node, uint32_t clients,
                              uint32_t count)
 {
@@ -44,17 +44,19 @@ static int64_t register_some(struct bench_load *load, struct proc_id node, uint3
 json_t *bench_registrations(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN])
 {
     const struct bench_site *site = bench_site_up(&(struct bench_site_size){.phones = o->clients});
-    const struct bench_load_plan plan = {.node = o->at_follower ? follower(site, 0)
-                                                                : site->scene.leader,
+    const struct proc_id node = o->at_follower ? follower(site, 0) : site->scene.leader;
+    const struct bench_load_plan plan = {.node = node,
                                          .clients = o->clients,
                                          .per_s = o->per_s,
                                          .count = o->count,
                                          .for_us = (int64_t)o->duration_ms * 1000};
+
     struct bench_load *load = bench_load_new(site);
     (void)register_some(load, plan.node, 1, WARM_UP);
     const struct bench_load_result r = bench_load_run(load, &plan);
     const json_int_t rate = per_s(r.done, r.ended_us - r.began_us);
     bench_load_free(&load);
+
     snprintf(ret_words, BENCH_WORDS_LEN,
              "%lld registrations a second, %u at a time, at %s; latency p50 %.2f ms, p99 %.2f ms",
              rate, o->clients, o->at_follower ? "a follower" : "the leader",
@@ -69,13 +71,18 @@ json_t *bench_registrations(const struct bench_options *o, char ret_words[BENCH_
 
 /* -- The leader fails. -- */
 
+/* Kill or stop the leader, then restore it. Returns the time from the signal to the next
+ * acknowledged registration. */
 static int64_t fail_over(struct bench_site *site, struct bench_load *load, uint32_t round,
                          bool hang)
 {
-    const struct proc_id leader = site->scene.leader, node = follower(site, round);
+    const struct proc_id leader = site->scene.leader;
+    const struct proc_id node = follower(site, round);
     (void)register_some(load, node, 1, WARM_UP);
+
     const int64_t failed_us = bench_site_signal(site, leader, hang ? SIGSTOP : SIGKILL);
     const int64_t gap_us = register_some(load, node, 1, 1) - failed_us;
+
     if (hang) {
         (void)bench_site_signal(site, leader, SIGCONT);
     } else {
@@ -95,36 +102,46 @@ json_t *bench_failover(const struct bench_options *o, char ret_words[BENCH_WORDS
         gaps_us[i] = fail_over(site, load, i, o->hang);
     }
     bench_load_free(&load);
+
     bench_load_sort(gaps_us, o->rounds);
-    const json_int_t min = ms_of(gaps_us[0]), p50 = ms_of(gaps_us[o->rounds / 2]),
-                     max = ms_of(gaps_us[o->rounds - 1]);
+    const json_int_t min_ms = ms_of(gaps_us[0]);
+    const json_int_t p50 = ms_of(gaps_us[o->rounds / 2]);
+    const json_int_t max_ms = ms_of(gaps_us[o->rounds - 1]);
+
     snprintf(ret_words, BENCH_WORDS_LEN,
              "%lld ms from a leader that %s to the next commit (median of %u; %lld to %lld ms)",
-             p50, o->hang ? "hangs" : "is killed", o->rounds, min, max);
+             p50, o->hang ? "hangs" : "is killed", o->rounds, min_ms, max_ms);
     return json_pack("{s:i, s:s, s:{s:I, s:I, s:I}}", "rounds", (int)o->rounds, "how",
-                     o->hang ? "hang" : "crash", "commit_gap_ms", "min", min, "p50", p50, "max",
-                     max);
+                     o->hang ? "hang" : "crash", "commit_gap_ms", "min", min_ms, "p50", p50, "max",
+                     max_ms);
 }
 
 /* -- The subscriber with all phones fails. -- */
 
+/* Whether sub1 is down, every phone is registered elsewhere, and any PG is active through sub2. */
 static bool has_moved(const struct bench_site *site)
 {
     const struct topology *t = &site->cluster.topology;
     const struct scene *s = &site->scene;
-    const struct proc_id side =
-        t->agents_n > 0 ? scene_active(s, t, t->agents[0].pair) : (struct proc_id){0};
+
     uint32_t served = 0;
     for (uint32_t i = 0; i < NODES; i++) {
         served += s->procs[i].node.phones;
     }
-    return s->procs[SUB1.v - 1].state == SCENE_DOWN && served == t->phones[0].count &&
-           s->phones_registered == served &&
-           (t->agents_n == 0 ||
-            (proc_id_some(side) && proc_id_eq(topology_proc_of(t, side)->ctimanager_node, SUB2)));
+    const bool phones_moved = s->procs[SUB1.v - 1].state == SCENE_DOWN &&
+                              served == t->phones[0].count && s->phones_registered == served;
+    if (!phones_moved) {
+        return false;
+    }
+    if (t->agents_n == 0) {
+        return true;
+    }
+
+    const struct proc_id side = scene_active(s, t, t->agents[0].pair);
+    return proc_id_some(side) && proc_id_eq(topology_proc_of(t, side)->ctimanager_node, SUB2);
 }
 
-/* The last event of each kind. */
+/* Record the time of the last event of each kind. */
 static void note_last(void *context, const struct event *e, const char *line)
 {
     int64_t *last_us = context;
@@ -136,27 +153,32 @@ static int64_t largest_node_kib(const struct bench_site *site)
 {
     uint64_t kib = 0;
     for (uint32_t i = 0; i < NODES; i++) {
-        kib = site->scene.procs[i].node.rss_kib > kib ? site->scene.procs[i].node.rss_kib : kib;
+        kib = max(kib, site->scene.procs[i].node.rss_kib);
     }
     return (int64_t)kib;
 }
 
 json_t *bench_rehome(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN])
 {
+    /* A site with one phone gives the baseline for the memory per device. */
     const int64_t empty_kib = largest_node_kib(
         bench_site_up(&(struct bench_site_size){.phones = 1, .agents = o->agents > 0}));
     struct bench_site *site =
         bench_site_up(&(struct bench_site_size){.phones = o->phones, .agents = o->agents});
+
     const int64_t failed_us = bench_site_signal(site, SUB1, SIGKILL);
     bench_site_await(site, has_moved, "all phones have moved");
+
     int64_t last_us[EVENT_COUNT] = {0};
     struct tail *tail = tail_new(&site->cluster, failed_us);
     tail_read(tail, note_last, last_us);
     tail_free(&tail);
-    const json_int_t moved = ms_of(last_us[EVENT_REGISTERED] - failed_us),
-                     active = ms_of(last_us[EVENT_PG_ACTIVE] - failed_us);
-    const json_int_t kib = largest_node_kib(site),
-                     bytes = (kib > empty_kib ? kib - empty_kib : 0) * 1024 / o->phones;
+
+    const json_int_t moved = ms_of(last_us[EVENT_REGISTERED] - failed_us);
+    const json_int_t active = ms_of(last_us[EVENT_PG_ACTIVE] - failed_us);
+    const json_int_t kib = largest_node_kib(site);
+    const json_int_t bytes = max(kib - empty_kib, 0) * 1024 / o->phones;
+
     snprintf(ret_words, BENCH_WORDS_LEN,
              "%u phones: up in %lld ms, and all re-homed %lld ms after SIGKILL; a node takes %lld "
              "bytes a device",
@@ -182,12 +204,14 @@ static int64_t recorded(const struct bench_site *site)
     sqlite3_stmt *query = NULL;
     int64_t n = 0;
     workdir_path(&site->cluster, path, sizeof path, "proc/recorder/" RUNFILE_NAME);
+
     if (runfile_look(path, &run) == ERR_OK &&
         sqlite3_prepare_v2(runfile_db(run), "SELECT max(id) FROM event", -1, &query, NULL) ==
             SQLITE_OK &&
         sqlite3_step(query) == SQLITE_ROW) {
         n = sqlite3_column_int64(query, 0);
     }
+
     sqlite3_finalize(query);
     runfile_free(&run);
     return n;
@@ -203,12 +227,17 @@ json_t *bench_events(const struct bench_options *o, char ret_words[BENCH_WORDS_L
     struct bench_site *site =
         bench_site_up(&(struct bench_site_size){.phones = o->clients, .recorder = true});
     struct bench_load *load = bench_load_new(site);
-    const int64_t before = recorded(site), began_us = tick_now_us();
+
+    const int64_t before = recorded(site);
+    const int64_t began_us = tick_now_us();
     (void)register_some(load, site->scene.leader, o->clients, o->count);
     bench_load_free(&load);
+
     events_wanted = before + (int64_t)o->count * EVENTS_EACH;
     bench_site_await(site, has_recorded, "all events are recorded");
-    const json_int_t n = recorded(site) - before, took_us = tick_now_us() - began_us;
+    const json_int_t n = recorded(site) - before;
+    const json_int_t took_us = tick_now_us() - began_us;
+
     snprintf(ret_words, BENCH_WORDS_LEN,
              "%lld events a second from the nodes into the run file (%lld in %lld ms)",
              per_s((uint64_t)n, took_us), n, ms_of(took_us));
@@ -222,20 +251,23 @@ json_t *bench_restart(const struct bench_options *o, char ret_words[BENCH_WORDS_
 {
     const struct bench_site *site = bench_site_up(&(struct bench_site_size){.phones = o->phones});
     struct bench_load *load = bench_load_new(site);
-    const struct bench_load_result r = bench_load_run(
-        load, &(struct bench_load_plan){.node = site->scene.leader,
-                                        .clients = o->clients < o->phones ? o->clients : o->phones,
-                                        .count = o->count});
+    const struct bench_load_result r =
+        bench_load_run(load, &(struct bench_load_plan){.node = site->scene.leader,
+                                                       .clients = min(o->clients, o->phones),
+                                                       .count = o->count});
+
     for (struct proc_id id = {1}; id.v <= NODES; id.v++) {
         (void)bench_site_signal(site, id, SIGKILL);
         bench_site_gone(site, id);
     }
+
     const int64_t began_us = tick_now_us();
     for (struct proc_id id = {1}; id.v <= NODES; id.v++) {
         outcome_need(proc_start(&site->cluster, id));
     }
     const json_int_t took = ms_of(register_some(load, follower(site, 0), 1, 1) - began_us);
     bench_load_free(&load);
+
     snprintf(ret_words, BENCH_WORDS_LEN,
              "%lld ms from the start of all nodes to the next registration, with %u phones and "
              "after %u registrations",

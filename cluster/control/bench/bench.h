@@ -16,7 +16,8 @@ struct bench_options {
     bool at_follower, hang;
 };
 
-/* Start a cluster and measure. Returns the figures and prints them in words. */
+/* Start a cluster and measure. Returns the figures as JSON, and a sentence with them in
+ * ret_words. */
 typedef json_t *bench_run(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN]);
 bench_run bench_registrations, bench_failover, bench_rehome, bench_events, bench_restart;
 

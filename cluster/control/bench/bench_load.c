@@ -2,6 +2,7 @@
 
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/minmax.h"
 #include "node/runtime/driver.h"
 
 #include <signal.h>
@@ -9,11 +10,11 @@
 #define SECOND_US     INT64_C(1000000)
 #define SILENCE_US    (30 * SECOND_US)
 #define RETRY_US      2000
-#define LOOK_US       100000              /* for ^C */
-#define COUNTER_FIRST (UINT64_C(1) << 40) /* above all that the fleet has used */
+#define POLL_US       100000              /* how often to check for ^C */
+#define COUNTER_FIRST (UINT64_C(1) << 40) /* above every counter that the fleet has used */
 
 struct request {
-    uint64_t counter; /* 0: this phone has none */
+    uint64_t counter; /* 0: this phone has no request outstanding */
     int64_t due_us;
     bool refused;
 };
@@ -24,19 +25,21 @@ struct bench_load {
     struct bench_load_plan plan;
     struct bench_load_result result;
     bool up;
-    uint32_t phones, phone; /* the last that asked */
+    uint32_t phones;
+    uint32_t phone; /* the phone that sent the last request */
     uint32_t sent;
     uint64_t counter;
-    int64_t look_us;          /* at the refused requests, and at the clock */
+    int64_t poll_us;          /* when to retry refused requests and check for the end of the run */
     struct request *requests; /* by device */
     int64_t *took_us;
     struct msg out;
 };
 
-static void ask(struct bench_load *l, uint32_t phone)
+static void send_request(struct bench_load *l, uint32_t phone)
 {
     l->requests[phone].counter = ++l->counter;
     l->requests[phone].refused = false;
+
     l->out.kind = MSG_STATION_REGISTER;
     l->out.correlation = phone;
     l->out.station_register =
@@ -44,47 +47,65 @@ static void ask(struct bench_load *l, uint32_t phone)
     world_send(driver_world(l->driver), LINK_STATION, l->plan.node, &l->out);
 }
 
-/* Of the next request; INT64_MAX: none can go. */
+/* When the next request is due; INT64_MAX if none may be sent now. */
 static int64_t next_due(const struct bench_load *l)
 {
     if (!l->up || l->sent == l->plan.count || l->sent - l->result.done == l->plan.clients) {
         return INT64_MAX;
     }
-    return l->plan.per_s == 0 ? 0 : l->result.began_us + l->sent * SECOND_US / l->plan.per_s;
+    if (l->plan.per_s == 0) {
+        return 0;
+    }
+    return l->result.began_us + l->sent * SECOND_US / l->plan.per_s;
 }
 
-static void ask_due(struct bench_load *l, int64_t now_us)
+static void send_due(struct bench_load *l, int64_t now_us)
 {
-    l->result.began_us = l->sent == 0 ? now_us : l->result.began_us;
+    if (l->sent == 0) {
+        l->result.began_us = now_us;
+    }
     if (l->plan.for_us != 0 && now_us - l->result.began_us >= l->plan.for_us) {
         l->plan.count = l->sent;
     }
+
     for (; next_due(l) <= now_us; l->sent++) {
         do {
             l->phone = l->phone % l->phones + 1;
         } while (l->requests[l->phone].counter != 0);
         l->requests[l->phone].due_us = l->plan.per_s == 0 ? now_us : next_due(l);
-        ask(l, l->phone);
+        send_request(l, l->phone);
     }
+
     if (l->result.done == l->plan.count) {
         driver_stop(l->driver);
     }
 }
 
-static void ask_again(struct bench_load *l, bool all)
+static void resend(struct bench_load *l, bool all)
 {
     for (uint32_t phone = 1; phone <= l->phones && l->up; phone++) {
         if (l->requests[phone].counter != 0 && (all || l->requests[phone].refused)) {
-            ask(l, phone);
+            send_request(l, phone);
         }
     }
 }
 
 static struct request *request_of(struct bench_load *l, struct device_id device, uint64_t counter)
 {
-    return device.v <= l->phones && l->requests[device.v].counter == counter
-               ? &l->requests[device.v]
-               : NULL;
+    bool outstanding = device.v <= l->phones && l->requests[device.v].counter == counter;
+    return outstanding ? &l->requests[device.v] : NULL;
+}
+
+/* The request that a message answers, or NULL. */
+static struct request *request_answered_by(struct bench_load *l, const struct msg *m)
+{
+    if (m->kind == MSG_STATION_REGISTERED) {
+        return request_of(l, m->station_registered.device, m->station_registered.counter);
+    }
+    if (m->kind == MSG_STATION_REFUSED) {
+        return request_of(l, m->station_refused.device, m->station_refused.counter);
+    }
+    return NULL;
 }
 
 static void on_message(void *self, struct instant now, enum link link, struct proc_id peer,
@@ -93,21 +114,21 @@ static void on_message(void *self, struct instant now, enum link link, struct pr
     struct bench_load *l = self;
     (void)link;
     (void)peer;
-    struct request *r =
-        m->kind == MSG_STATION_REGISTERED
-            ? request_of(l, m->station_registered.device, m->station_registered.counter)
-        : m->kind == MSG_STATION_REFUSED
-            ? request_of(l, m->station_refused.device, m->station_refused.counter)
-            : NULL;
-    if (r != NULL && m->kind == MSG_STATION_REFUSED) {
+
+    struct request *r = request_answered_by(l, m);
+    if (r == NULL) {
+        return;
+    }
+
+    if (m->kind == MSG_STATION_REFUSED) {
         r->refused = true;
         l->result.refused++;
-        l->look_us = l->look_us < now.us + RETRY_US ? l->look_us : now.us + RETRY_US;
-    } else if (r != NULL) {
+        l->poll_us = min(l->poll_us, now.us + RETRY_US);
+    } else {
         r->counter = 0;
         l->took_us[l->result.done++] = now.us - r->due_us;
         l->result.ended_us = now.us;
-        ask_due(l, now.us);
+        send_due(l, now.us);
     }
 }
 
@@ -117,7 +138,7 @@ static void on_up(void *self, struct instant now, enum link link, struct proc_id
     (void)now;
     if (link == LINK_STATION && proc_id_eq(peer, l->plan.node)) {
         l->up = true;
-        ask_again(l, true);
+        resend(l, true);
     }
 }
 
@@ -127,23 +148,26 @@ static void on_down(void *self, struct instant now, enum link link, struct proc_
     struct bench_load *l = self;
     (void)now;
     (void)reason;
-    l->up = l->up && !(link == LINK_STATION && proc_id_eq(peer, l->plan.node));
+    if (link == LINK_STATION && proc_id_eq(peer, l->plan.node)) {
+        l->up = false;
+    }
 }
 
 static struct instant on_deadline(const void *self)
 {
     const struct bench_load *l = self;
-    return instant_min((struct instant){next_due(l)}, (struct instant){l->look_us});
+    return instant_min((struct instant){next_due(l)}, (struct instant){l->poll_us});
 }
 
 static void on_tick(void *self, struct instant now)
 {
     struct bench_load *l = self;
-    if (now.us >= l->look_us) {
-        l->look_us = now.us + LOOK_US;
-        ask_again(l, false);
+    if (now.us >= l->poll_us) {
+        l->poll_us = now.us + POLL_US;
+        resend(l, false);
     }
-    ask_due(l, now.us);
+
+    send_due(l, now.us);
     if (tick_interrupted() || now.us - l->result.ended_us > SILENCE_US) {
         driver_stop(l->driver);
     }
@@ -156,6 +180,7 @@ struct bench_load *bench_load_new(const struct bench_site *site)
     struct bench_load *l = memory_new(1, sizeof *l);
     (void)bench_site_signal(site, fleet, SIGTERM);
     bench_site_gone(site, fleet);
+
     workdir_path(c, l->state, sizeof l->state, "proc/%s", topology_name(&c->topology, fleet));
     workdir_path(c, l->keys_dir, sizeof l->keys_dir, "keys");
     const struct driver_config config = {.topology = &c->topology,
@@ -168,6 +193,7 @@ struct bench_load *bench_load_new(const struct bench_site *site)
         exit(outcome_error(OUTCOME_IO, NULL, "cannot take the place of the fleet: %s",
                            err_text(err)));
     }
+
     l->phones = c->topology.phones[0].count;
     l->counter = COUNTER_FIRST;
     l->requests = memory_new(l->phones + 1, sizeof *l->requests);
@@ -186,8 +212,12 @@ void bench_load_free(struct bench_load **load)
 
 static int by_time(const void *a, const void *b)
 {
-    const int64_t *x = a, *y = b;
-    return (*x > *y) - (*x < *y);
+    const int64_t *x = a;
+    const int64_t *y = b;
+    if (*x == *y) {
+        return 0;
+    }
+    return *x < *y ? -1 : 1;
 }
 
 void bench_load_sort(int64_t *times, size_t n)
@@ -204,8 +234,10 @@ struct bench_load_result bench_load_run(struct bench_load *l, const struct bench
                                     .link_down = on_down,
                                     .deadline = on_deadline,
                                     .tick = on_tick};
+
     ASSERT(plan->clients <= l->phones);
     ASSERT(plan->count <= BENCH_LOAD_MAX);
+
     if (!proc_id_eq(plan->node, l->plan.node)) {
         if (proc_id_some(l->plan.node)) {
             w->connect(w->context, LINK_STATION, l->plan.node, false);
@@ -213,16 +245,21 @@ struct bench_load_result bench_load_run(struct bench_load *l, const struct bench
         w->connect(w->context, LINK_STATION, plan->node, true);
         l->up = false;
     }
+
     l->plan = *plan;
     l->sent = 0;
     l->result = (struct bench_load_result){.ended_us = tick_now_us()};
     err_ignore(driver_run(l->driver, &process), "a fleet has nothing stored");
+
     const uint32_t n = l->result.done;
     if (n < l->plan.count) {
-        exit(tick_interrupted() ? outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted")
-                                : outcome_error(OUTCOME_TIMEOUT, "try again on an idle machine",
-                                                "after %u registrations no more were answered", n));
+        if (tick_interrupted()) {
+            exit(outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted"));
+        }
+        exit(outcome_error(OUTCOME_TIMEOUT, "try again on an idle machine",
+                           "after %u registrations no more were answered", n));
     }
+
     bench_load_sort(l->took_us, n);
     l->result.p50_us = l->took_us[n / 2];
     l->result.p99_us = l->took_us[n * 99 / 100];

@@ -12,21 +12,21 @@ struct bench_load_plan {
     struct proc_id node;
     uint32_t clients; /* requests that may be outstanding */
     uint32_t per_s;   /* 0: each client asks again as soon as it has its answer */
-    uint32_t count;   /* the run ends after so many, */
-    int64_t for_us;   /* or after this time, unless it is 0 */
+    uint32_t count;   /* the run ends after this many registrations */
+    int64_t for_us;   /* if not 0, the run also ends after this time */
 };
 
-/* At a fixed rate, latency counts from when a request was due: a stall is charged to all that had
- * to wait. */
+/* At a fixed rate, latency counts from when a request was due, so a stall is charged to every
+ * request that it delayed. */
 struct bench_load_result {
-    uint32_t done, refused; /* a refused request is made again, and its clock runs on */
+    uint32_t done, refused; /* a refused request is retried; its latency includes the retry */
     int64_t began_us, ended_us;
     int64_t p50_us, p99_us, max_us;
 };
 
 struct bench_load;
 
-/* Stops the fleet of the site. */
+/* Stop the site's fleet and take its place. */
 struct bench_load *bench_load_new(const struct bench_site *site);
 void bench_load_free(struct bench_load **load);
 struct bench_load_result bench_load_run(struct bench_load *load,

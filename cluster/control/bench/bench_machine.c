@@ -23,9 +23,11 @@ static int64_t sync_us(const char *folder)
     static const char block[BLOCK] = {1};
     char path[WORKDIR_PATH_MAX + NAME_LEN];
     int64_t took_us[WRITES];
+
     snprintf(path, sizeof path, "%s/bench-XXXXXX", folder);
     const int fd = mkstemp(path);
     bool good = fd >= 0 && unlink(path) == 0;
+
     for (size_t i = 0; i < WRITES && good; i++) {
         const int64_t began_us = tick_now_us();
         good = pwrite(fd, block, BLOCK, 0) == BLOCK && fdatasync(fd) == 0;
@@ -35,6 +37,7 @@ static int64_t sync_us(const char *folder)
         exit(outcome_error(OUTCOME_IO, NULL, "cannot write in %s: %s", folder, strerror(errno)));
     }
     close(fd);
+
     bench_load_sort(took_us, WRITES);
     return took_us[WRITES / 2];
 }
@@ -46,10 +49,14 @@ json_t *bench_machine_json(const char *folder)
     uv_cpu_info_t *cpus = NULL;
     int n = 0;
     double load[3];
+
     (void)uname(&system);
     (void)statfs(folder, &disk);
-    n = uv_cpu_info(&cpus, &n) == 0 ? n : 0;
+    if (uv_cpu_info(&cpus, &n) != 0) {
+        n = 0;
+    }
     uv_loadavg(load);
+
     json_t *machine =
         json_pack("{s:i, s:o, s:I, s:o, s:i, s:b, s:I}", "cores", (int)uv_available_parallelism(),
                   "cpu", json_text_of(n > 0 ? cpus[0].model : system.machine), "memory_mib",

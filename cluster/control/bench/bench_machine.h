@@ -5,7 +5,7 @@
 
 #include <jansson.h>
 
-/* The disk is that of `folder`. */
+/* Describe this machine. The disk that is measured is the one that holds `folder`. */
 json_t *bench_machine_json(const char *folder);
 
 #endif

@@ -16,7 +16,7 @@
 
 static struct bench_site *current;
 
-static void describe(const struct bench_site_size *size, char text[TEXT_LEN])
+static void write_topology(const struct bench_site_size *size, char text[TEXT_LEN])
 {
     snprintf(text, TEXT_LEN,
              "name: bench\n"
@@ -26,8 +26,12 @@ static void describe(const struct bench_site_size *size, char text[TEXT_LEN])
              "- {name: sub2, role: subscriber, host: 3, services: [callmanager, ctimanager]}\n"
              "fleets: [{name: fleet, host: 41}]\n"
              "groups: [{name: home, members: [sub1, sub2, pub]}]\n"
-             "phones: [{first: 1001, count: %u, group: home, fleet: fleet}]\n%s",
-             size->phones, size->recorder ? "recorders: [{name: recorder, host: 51}]\n" : "");
+             "phones: [{first: 1001, count: %u, group: home, fleet: fleet}]\n",
+             size->phones);
+
+    if (size->recorder) {
+        text_add(text, TEXT_LEN, "recorders: [{name: recorder, host: 51}]\n");
+    }
     if (size->agents > 0) {
         text_add(text, TEXT_LEN,
                  "peripheral_gateways:\n"
@@ -45,8 +49,8 @@ void bench_site_down(void)
 {
     if (current != NULL) {
         operator_close(&current->desk);
-        err_ignore(cluster_run_down(&current->cluster, true) == OUTCOME_DONE ? ERR_OK : ERR_IO,
-                   "it was said");
+        const int code = cluster_run_down(&current->cluster, true);
+        err_ignore(code == OUTCOME_DONE ? ERR_OK : ERR_IO, "the error was printed");
         free(current);
         current = NULL;
     }
@@ -56,16 +60,19 @@ struct bench_site *bench_site_up(const struct bench_site_size *size)
 {
     struct workdir workdir;
     char name[NAME_LEN], path[WORKDIR_PATH_MAX + 2 * NAME_LEN], text[TEXT_LEN];
+
     bench_site_down();
     outcome_need(workdir_find(&workdir));
     outcome_need(workdir_none_up(&workdir, "rehome down"));
     outcome_need(workdir_make_folder(workdir.root));
+
     snprintf(name, sizeof name, "bench-%d", (int)getpid());
     snprintf(path, sizeof path, "%s/%s.yaml", workdir.root, name);
-    describe(size, text);
+    write_topology(size, text);
     if (workdir_write(path, text, strlen(text)) != ERR_OK) {
         exit(outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno)));
     }
+
     struct bench_site *site = memory_new(1, sizeof *site);
     const struct cluster_run_options up = {
         .topology = path, .cluster = name, .wait = true, .quiet = true};
@@ -77,6 +84,7 @@ struct bench_site *bench_site_up(const struct bench_site_size *size)
         free(site);
         exit(code);
     }
+
     current = site;
     (void)atexit(bench_site_down);
     outcome_need(operator_open(&site->cluster, &site->desk));
@@ -105,12 +113,17 @@ void bench_site_await(struct bench_site *site, bench_site_holds *is, const char 
 
 bool bench_site_steady(const struct bench_site *site)
 {
-    bool steady = proc_id_some(site->scene.leader);
-    for (struct proc_id id = {1}; id.v <= site->scene.nodes; id.v++) {
-        steady = steady && scene_serves(&site->scene, &site->cluster.topology, id) &&
-                 scene_trails(&site->scene, id) == 0;
+    if (!proc_id_some(site->scene.leader)) {
+        return false;
     }
-    return steady;
+
+    for (struct proc_id id = {1}; id.v <= site->scene.nodes; id.v++) {
+        if (!scene_serves(&site->scene, &site->cluster.topology, id) ||
+            scene_trails(&site->scene, id) != 0) {
+            return false;
+        }
+    }
+    return true;
 }
 
 int64_t bench_site_signal(const struct bench_site *site, struct proc_id id, int signal)

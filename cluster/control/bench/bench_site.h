@@ -15,7 +15,7 @@ struct bench_site {
     struct cluster cluster;
     struct operator_desk *desk;
     struct scene scene;
-    int64_t up_us; /* how long it took until it was healthy */
+    int64_t up_us; /* the time from the start until the cluster was healthy */
 };
 
 /* Start a site and return when it is healthy. There is one site at a time; it is destroyed by the
@@ -32,7 +32,7 @@ bench_site_holds bench_site_steady;
 
 /* Returns the moment of the signal. */
 int64_t bench_site_signal(const struct bench_site *site, struct proc_id id, int signal);
-/* Wait until a process that was told to end is gone. */
+/* Wait until a signalled process has exited. */
 void bench_site_gone(const struct bench_site *site, struct proc_id id);
 
 #endif

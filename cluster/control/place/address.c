@@ -17,42 +17,48 @@
 #define PUBLISHED "REHOME_PUBLISHED"
 #define BOM       "\xef\xbb\xbf"
 
-static int held = -1;
+static int held = -1; /* the page's socket, until address_take hands it over */
 static bool listens;
 
 void address_hold(void)
 {
-    held = held >= 0 ? held : socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    if (held < 0) {
+        held = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    }
 }
 
-/* Fills in the port; errno says why not. Two may bind one port, and then only the first can listen.
- */
+/* Listen at `port` (0: any) and store the actual port in `s`. On failure, see errno. With
+ * SO_REUSEADDR two processes can bind the same port, so listen() can fail too. */
 static bool listen_at(struct settings *s, int port)
 {
     struct sockaddr_in at = {.sin_family = AF_INET, .sin_port = htons((uint16_t)port)};
     socklen_t size = sizeof at;
+
     address_hold();
     listens = inet_pton(AF_INET, s->address, &at.sin_addr) == 1 &&
               setsockopt(held, SOL_SOCKET, SO_REUSEADDR, &(int){1}, sizeof(int)) == 0 &&
               bind(held, (struct sockaddr *)&at, size) == 0;
+
     if (listens &&
         (listen(held, SOMAXCONN) != 0 || getsockname(held, (struct sockaddr *)&at, &size) != 0)) {
         close(held);
         held = -1;
         listens = false;
     }
-    s->port = listens ? ntohs(at.sin_port) : s->port;
+    if (listens) {
+        s->port = ntohs(at.sin_port);
+    }
     return listens;
 }
 
 static int begin_listening(struct settings *s)
 {
-    return listen_at(s, s->port) || (s->any_port && listen_at(s, 0))
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_EXISTS,
-                               "name another port with --listen, or leave that option out",
-                               "the live page cannot listen on %s:%d: %s", s->address, s->port,
-                               strerror(errno));
+    if (listen_at(s, s->port) || (s->any_port && listen_at(s, 0))) {
+        return OUTCOME_DONE;
+    }
+    return outcome_error(
+        OUTCOME_EXISTS, "name another port with --listen, or leave that option out",
+        "the live page cannot listen on %s:%d: %s", s->address, s->port, strerror(errno));
 }
 
 static bool read_listen(const char *text, struct settings *s)
@@ -63,20 +69,22 @@ static bool read_listen(const char *text, struct settings *s)
     const bool fits = colon == NULL || snprintf(s->address, sizeof s->address, "%.*s",
                                                 (int)(colon - text), text) < (int)sizeof s->address;
     const bool good = fits && inet_pton(AF_INET, s->address, &address) == 1 &&
+
                       number_read(colon != NULL ? colon + 1 : text, UINT16_MAX, &port);
     s->port = (int)port;
     s->any_port = port == 0;
     return good;
 }
 
-static bool whole_path(const char *path, char ret[SETTINGS_PATH_LEN])
+static bool absolute_path(const char *path, char ret[SETTINGS_PATH_LEN])
 {
     char whole[PATH_MAX];
     return realpath(path, whole) != NULL &&
            snprintf(ret, SETTINGS_PATH_LEN, "%s", whole) < SETTINGS_PATH_LEN;
 }
 
-/* The engine forwards only the default port, so no other port will do. */
+/* Apply REHOME_PUBLISHED. The container engine forwards only the default port, so there is no
+ * fallback to another. */
 static void read_published(struct settings *s)
 {
     const char *published = getenv(PUBLISHED);
@@ -91,7 +99,8 @@ static void read_published(struct settings *s)
 
 static int check_hints(const struct cluster *c, const char *path, const struct settings *s)
 {
-    json_t *hints = settings_power_hints(s), *command = NULL;
+    json_t *hints = settings_power_hints(s);
+    json_t *command = NULL;
     const char *name = NULL;
     int code = OUTCOME_DONE;
 
@@ -142,7 +151,8 @@ static bool can_cut_power(const struct cluster *c)
     return backend_of(c)->power != NULL;
 }
 
-/* A second server of a running cluster shows the hints of the first. */
+/* Record what the backend can break, and the power hints. Without --power-hints, a second server of
+ * a running cluster takes the hints of the first. */
 static int describe_cluster(const struct cluster *c, const struct address_wish *wish,
                             struct settings *s)
 {
@@ -169,9 +179,8 @@ int address_make(const struct cluster *c, const struct address_wish *wish, struc
                              .read_only = wish->read_only,
                              .began_us = c->began_us};
     memcpy(ret->cluster, c->name, sizeof ret->cluster);
-    const int code = c->name[0] != '\0' ? describe_cluster(c, wish, ret) : OUTCOME_DONE;
-    if (code != OUTCOME_DONE) {
-        return code;
+    if (c->name[0] != '\0') {
+        TRY(describe_cluster(c, wish, ret));
     }
 
     if (wish->listen == NULL) {
@@ -183,23 +192,28 @@ int address_make(const struct cluster *c, const struct address_wish *wish, struc
     } else if (ret->port == PORT && strcmp(ret->address, "0.0.0.0") == 0) {
         read_published(ret);
     }
-    if (getentropy(secret, sizeof secret) != 0 || !whole_path(c->workdir.root, ret->workdir) ||
-        !whole_path("/proc/self/exe", ret->command)) {
+
+    if (getentropy(secret, sizeof secret) != 0 || !absolute_path(c->workdir.root, ret->workdir) ||
+        !absolute_path("/proc/self/exe", ret->command)) {
         return outcome_error(OUTCOME_IO, NULL, "cannot prepare the live page: %s", strerror(errno));
     }
     snprintf(ret->token, sizeof ret->token, "%016llx%016llx", secret[0], secret[1]);
     return begin_listening(ret);
 }
 
-static int keep(const struct cluster *c, const struct settings *s)
+static int save_settings(const struct cluster *c, const struct settings *s)
 {
-    char path[WORKDIR_PATH_MAX], *text = settings_text(s);
+    char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, SETTINGS_FILE);
+
+    char *text = settings_text(s);
+
     const enum err err = workdir_write(path, text, strlen(text));
     free(text);
-    return err == ERR_OK
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+    return OUTCOME_DONE;
 }
 
 int address_prepare(const struct cluster *c, const struct address_wish *wish)
@@ -208,15 +222,22 @@ int address_prepare(const struct cluster *c, const struct address_wish *wish)
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, SETTINGS_FILE);
     (void)unlink(path);
-    if (wish != NULL && (backend_of(c)->away || design_kind(&c->topology, PROC_RECORDER) != 0)) {
-        const int code = address_make(c, wish, &s);
-        return code == OUTCOME_DONE ? keep(c, &s) : code;
+    if (wish == NULL) {
+        return OUTCOME_DONE;
     }
-    return wish == NULL || (wish->listen == NULL && !wish->read_only)
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_USAGE,
-                               "give --listen and --read-only to `rehome open` instead",
-                               "this cluster has no recorder, which would serve the live page");
+
+    const bool has_server = backend_of(c)->away || design_kind(&c->topology, PROC_RECORDER) != 0;
+    if (has_server) {
+        TRY(address_make(c, wish, &s));
+        return save_settings(c, &s);
+    }
+
+    if (wish->listen != NULL || wish->read_only) {
+        return outcome_error(OUTCOME_USAGE,
+                             "give --listen and --read-only to `rehome open` instead",
+                             "this cluster has no recorder, which would serve the live page");
+    }
+    return OUTCOME_DONE;
 }
 
 bool address_of(const struct cluster *c, struct settings *ret)
@@ -228,11 +249,14 @@ bool address_of(const struct cluster *c, struct settings *ret)
 
 int address_take(const struct cluster *c)
 {
-    struct settings s;
-    if (!listens && !(address_of(c, &s) && begin_listening(&s) == OUTCOME_DONE &&
-                      keep(c, &s) == OUTCOME_DONE)) {
-        return -1;
+    if (!listens) {
+        struct settings s;
+        if (!address_of(c, &s) || begin_listening(&s) != OUTCOME_DONE ||
+            save_settings(c, &s) != OUTCOME_DONE) {
+            return -1;
+        }
     }
+
     const int socket = held;
     held = -1;
     listens = false;

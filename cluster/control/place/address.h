@@ -1,5 +1,5 @@
-/* address: where the live page of a cluster is. The command makes the socket, because the recorder
- * may run in a network namespace that no browser reaches.
+/* address: the address and listening socket of a cluster's live page. The command creates the
+ * socket, because the recorder may run in a network namespace that no browser reaches.
  *
  * REHOME_PUBLISHED=HOST:PORT in the environment says that a container engine forwards that address
  * to port 7346 here. The page then listens on all interfaces, and its URL has that address. */
@@ -25,19 +25,19 @@ struct address_wish {
     {"read-only", 0, NULL, "the live page can break nothing", &(wish).read_only, NULL}
 /* clang-format on */
 
-/* Call before the command leaves the network that it was started in. */
+/* Create the socket. Call before the command enters another network namespace. */
 void address_hold(void);
-/* Settings with a new token, for a cluster (whose name may be empty); it listens from now on.
- * Prints any error, as does the next function. */
+/* Create the page's settings with a new token, and start listening. The cluster's name may be
+ * empty. Prints any error, as does the next function. */
 MUST_CHECK int address_make(const struct cluster *c, const struct address_wish *wish,
                             struct settings *ret);
 /* As address_make, for a cluster that is about to start; with NULL it will have no page. */
 MUST_CHECK int address_prepare(const struct cluster *c, const struct address_wish *wish_or_null);
-/* The socket that listens, for the caller to close. For a server that starts again, it listens
- * where it did before. -1: there is no page. */
+/* Hand the listening socket to the caller, which closes it. For a server that restarts, it listens
+ * at the stored address again. -1: there is no page. */
 int address_take(const struct cluster *c);
 
-/* false: this cluster has no page. */
+/* Read the stored settings of the cluster's page. false: this cluster has no page. */
 bool address_of(const struct cluster *c, struct settings *ret);
 /* The page's URL, including the token. */
 const char *address_url(const struct settings *s, char ret[ADDRESS_URL_LEN]);

@@ -35,6 +35,7 @@ int backend_named(const char *word_or_null, const struct backend **ret)
         return outcome_error(OUTCOME_USAGE, NULL,
                              "there is no backend '%s'; the nearest name is '%s'", word, near.best);
     }
+
     *ret = find(word);
     return OUTCOME_DONE;
 }
@@ -50,26 +51,32 @@ const char *backend_topology(const struct backend *b, const char *named_or_null)
 int backend_cuts(const struct cluster *c, const char *what)
 {
     const struct backend *b = backend_of(c);
-    return b->cut != NULL
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_CONFIG,
-                               "rehome down; then, as root: rehome up --backend netns",
-                               "%s needs networks that can be cut, and the backend %s has none",
-                               what, b->word);
+    if (b->cut == NULL) {
+        return outcome_error(
+            OUTCOME_CONFIG, "rehome down; then, as root: rehome up --backend netns",
+            "%s needs networks that can be cut, and the backend %s has none", what, b->word);
+    }
+    return OUTCOME_DONE;
 }
 
 int backend_fetch(const struct cluster *c, bool all)
 {
     const struct backend *b = backend_of(c);
-    return b->fetch != NULL ? b->fetch(c, all) : OUTCOME_DONE;
+    if (b->fetch == NULL) {
+        return OUTCOME_DONE;
+    }
+    return b->fetch(c, all);
 }
 
 int backend_remove_all(const struct cluster *c, bool destroy)
 {
+    /* Every backend cleans up, even after one has failed; the first error is returned. */
     int code = OUTCOME_DONE;
     for (size_t i = 0; i < BACKENDS_N; i++) {
         int one = backends[i]->remove(c, destroy);
-        code = code == OUTCOME_DONE ? one : code;
+        if (code == OUTCOME_DONE) {
+            code = one;
+        }
     }
     return code;
 }

@@ -1,9 +1,9 @@
 /* backend: where the processes of a cluster run, and what can be broken there.
  *
- *     local   one network for all, the loopback; needs nothing
+ *     local   all processes share the loopback network; needs no privileges
  *     netns   a network namespace for each process, a switch between them; needs root
  *     ssh     a machine for each process, reached by ssh
- *     vagrant the same, as `vagrant ssh-config` says
+ *     vagrant as ssh, with the configuration from `vagrant ssh-config`
  *
  * Functions that return an int print their errors and return an exit code. */
 #ifndef CLUSTER_CONTROL_PLACE_BACKEND_H
@@ -13,16 +13,16 @@
 #include "cluster/control/place/workdir.h"
 #include "cluster/fault/cut.h"
 
-/* What the options of `rehome up` say about the place; NULL: nothing. */
+/* The options of `rehome up` about where the processes run; a member is NULL if not given. */
 struct backend_place {
     const char *block;      /* the addresses on the loopback */
     const char *ssh_config; /* how the machines are reached; only for backends with machines */
-    const char *prefix;     /* where the daemons are there */
-    const char *power;      /* the program that cuts their power */
+    const char *prefix;     /* where the daemons are installed on the machines */
+    const char *power;      /* the program that switches machines off and on */
     const char *topology;   /* the machines' topology file; set by the caller */
 };
 
-/* The options that fill it in, for commands that start a cluster. */
+/* The option rows that fill in a backend_place, for commands that start a cluster. */
 #define BACKEND_PLACE_ROWS(place)                                                               \
     {"ssh-config",                                                                              \
      0,                                                                                         \
@@ -40,12 +40,13 @@ struct backend_place {
 
 struct backend {
     const char *word;
-    const char *(*topology)(void); /* the one to use if none is named; may be NULL */
+    const char *(*topology)(void); /* returns the default topology; may be NULL */
     bool away;                     /* the processes run on other machines */
     /* Whether this user can use the backend; if not, prints an alternative. Creates nothing. */
     int (*permitted)(const char *instead);
-    /* Fill in c->block and c->private_block; c->block is what it was before or "". `*ret_hold`
-     * reserves the addresses until it is closed; -1: no reservation is needed. */
+    /* Fill in c->block and c->private_block; on entry c->block is the cluster's previous block or
+     * "". `*ret_hold` is a descriptor that reserves the addresses until it is closed; -1: no
+     * reservation is needed. */
     int (*reserve)(struct cluster *c, const struct backend_place *place, int *ret_hold);
     /* Create what the processes need before they start, after removing the remains of an earlier
      * start. */
@@ -56,8 +57,8 @@ struct backend {
     /* Move the command to where it can reach the processes. Call before it opens a socket. */
     int (*visit)(const struct cluster *c);
     const struct proc_ways *procs;
-    /* Bring what the processes wrote since the last time to the cluster's folder; NULL: they write
-     * there themselves. `all`: logs and call records, too. */
+    /* Copy the processes' new output to the cluster's folder; NULL if they write there directly.
+     * `all`: logs and call records, too. */
     int (*fetch)(const struct cluster *c, bool all);
     /* In the child that becomes a process: enter that process's environment. On failure, see
      * errno. */
@@ -66,7 +67,7 @@ struct backend {
     int (*plug)(const struct cluster *c, struct proc_id id, bool in);
     bool (*plugged)(const struct cluster *c, struct proc_id id); /* true if unknown */
     int (*power)(const struct cluster *c, struct proc_id id, bool on);
-    int (*can_power)(const struct cluster *c); /* NULL: it can */
+    int (*can_power)(const struct cluster *c); /* NULL: power can always be cut */
     const char *power_words;                   /* describes what a power cut does */
     int (*cut)(const struct cluster *c, const struct cut *cuts, uint32_t n);
     /* How many packets a cut dropped or refused; -1 if no cut ever had this number, or the count is
@@ -78,7 +79,7 @@ extern const struct backend backend_local, backend_netns, backend_ssh, backend_v
 
 /* The backend that a cluster was started on. */
 const struct backend *backend_of(const struct cluster *c);
-/* NULL: the default. OUTCOME_USAGE with the nearest word, OUTCOME_CONFIG if it is not built yet. */
+/* Look up a backend by name; NULL selects the default. OUTCOME_USAGE suggests the nearest name. */
 MUST_CHECK int backend_named(const char *word_or_null, const struct backend **ret);
 /* The topology that is named, or else the backend's own; NULL: there is neither. */
 const char *backend_topology(const struct backend *b, const char *named_or_null);

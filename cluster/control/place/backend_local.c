@@ -12,28 +12,28 @@ static int permitted(const char *instead)
     return OUTCOME_DONE;
 }
 
-static int nothing(const struct cluster *c)
+static int do_nothing(const struct cluster *c)
 {
     (void)c;
     return OUTCOME_DONE;
 }
 
-static int nothing_left(const struct cluster *c, bool destroy)
+static int remove_nothing(const struct cluster *c, bool destroy)
 {
     (void)c;
     (void)destroy;
     return OUTCOME_DONE;
 }
 
-static enum err stay(const struct cluster *c, struct proc_id id)
+static enum err enter_nothing(const struct cluster *c, struct proc_id id)
 {
     (void)c;
     (void)id;
     return ERR_OK;
 }
 
-/* The ports of a cluster are what its links are known by, and the same everywhere; a network of
- * its own has them all. */
+/* Port numbers identify the links and cannot be changed, so the only way around a taken port is a
+ * network of the cluster's own. */
 static int port_is_taken(const char *port)
 {
     char next[160];
@@ -45,21 +45,39 @@ static int port_is_taken(const char *port)
                          port);
 }
 
-/* The old block, if this cluster was up before; a new one if it is taken by now. */
+/* `taken` is the address and port in use, or "" if the whole block is. */
+static int block_is_taken(const char *wanted, const char *taken)
+{
+    const char *next = "leave --block out, or stop the cluster that uses it";
+    if (taken[0] != '\0') {
+        return outcome_error(OUTCOME_EXISTS, next, "%s is in use", taken);
+    }
+    return outcome_error(OUTCOME_EXISTS, next, "the block %s is in use",
+                         wanted != NULL ? wanted : "127.x.y, wherever one looks,");
+}
+
+/* Reserve the block of --block. Without that option, prefer the cluster's previous block, and take
+ * any free one if that is in use. */
 static int reserve(struct cluster *c, const struct backend_place *place, int *ret_hold)
 {
     const char *wanted = place->block;
     char block[LOOPBACK_LEN];
     char taken[LOOPBACK_PORT_LEN];
+
     uint64_t seed = c->topology.hash;
     for (const char *p = c->folder; *p != '\0'; p++) {
         seed = seed * 31 + (unsigned char)*p;
     }
-    const char *first = wanted != NULL ? wanted : c->block[0] != '\0' ? c->block : NULL;
+
+    const char *first = wanted;
+    if (first == NULL && c->block[0] != '\0') {
+        first = c->block;
+    }
     enum err err = loopback_reserve(&c->topology, first, seed, block, ret_hold, taken);
     if (err != ERR_OK && wanted == NULL && first != NULL) {
         err = loopback_reserve(&c->topology, NULL, seed, block, ret_hold, taken);
     }
+
     if (err == ERR_INVALID) {
         return outcome_error(OUTCOME_USAGE, "for example --block 127.7.3",
                              "'%s' is not a block of addresses", wanted);
@@ -68,12 +86,9 @@ static int reserve(struct cluster *c, const struct backend_place *place, int *re
         return port_is_taken(taken + strlen(LOOPBACK_EVERYWHERE));
     }
     if (err != ERR_OK) {
-        return outcome_error(OUTCOME_EXISTS, "leave --block out, or stop the cluster that uses it",
-                             "%s%s is in use", taken[0] != '\0' ? "" : "the block ",
-                             taken[0] != '\0' ? taken
-                             : wanted != NULL ? wanted
-                                              : "127.x.y, wherever one looks,");
+        return block_is_taken(wanted, taken);
     }
+
     snprintf(c->block, sizeof c->block, "%s", block);
     snprintf(c->private_block, sizeof c->private_block, "%s", block);
     return OUTCOME_DONE;
@@ -82,8 +97,8 @@ static int reserve(struct cluster *c, const struct backend_place *place, int *re
 const struct backend backend_local = {.word = "local",
                                       .permitted = permitted,
                                       .reserve = reserve,
-                                      .make = nothing,
-                                      .remove = nothing_left,
-                                      .visit = nothing,
+                                      .make = do_nothing,
+                                      .remove = remove_nothing,
+                                      .visit = do_nothing,
                                       .procs = &proc_local,
-                                      .enter = stay};
+                                      .enter = enter_nothing};

@@ -18,39 +18,53 @@ static struct network network(const struct cluster *c)
     return n;
 }
 
-/* What is wrong, in the words of the program that failed. */
-static int complain(enum err err, const char *what, struct subprocess_said *said)
+/* Report an error of ip or nft with the first line of its output, and return the exit code. */
+static int report(enum err err, const char *what, struct subprocess_output *output)
 {
-    if (err == ERR_OK) {
+    enum outcome code = OUTCOME_IO;
+    const char *next = NULL;
+    switch ((int)err) {
+    case ERR_OK:
         return OUTCOME_DONE;
+    case ERR_UNKNOWN:
+        code = OUTCOME_UNREACHABLE;
+        next = "apt-get install iproute2 nftables";
+        break;
+    case ERR_PERMISSION:
+        code = OUTCOME_PRIVILEGES;
+        next = "be root";
+        break;
+    case ERR_TIMEOUT:
+        code = OUTCOME_TIMEOUT;
+        break;
+    default:
+        break;
     }
-    said->text[strcspn(said->text, "\n")] = '\0';
-    return outcome_error(err == ERR_UNKNOWN      ? OUTCOME_UNREACHABLE
-                         : err == ERR_PERMISSION ? OUTCOME_PRIVILEGES
-                         : err == ERR_TIMEOUT    ? OUTCOME_TIMEOUT
-                                                 : OUTCOME_IO,
-                         err == ERR_UNKNOWN      ? "apt-get install iproute2 nftables"
-                         : err == ERR_PERMISSION ? "be root"
-                                                 : NULL,
-                         "cannot %s: %s", what, said->text[0] != '\0' ? said->text : err_text(err));
+
+    output->text[strcspn(output->text, "\n")] = '\0';
+    return outcome_error(code, next, "cannot %s: %s", what,
+                         output->text[0] != '\0' ? output->text : err_text(err));
 }
 
-/* And whether the programs are there; else it would be said when half of it is made. */
+/* Also check that ip and nft work, so that a lack shows before half the network is created. */
 static int permitted(const char *instead)
 {
     static const char *const ip[] = {"ip", "-V", NULL};
     static const char *const nft[] = {"nft", "--version", NULL};
-    struct subprocess_said said;
+    struct subprocess_output output;
     if (network_permitted() != ERR_OK) {
         char next[NEXT_LEN];
         snprintf(next, sizeof next, "run as root; or: %s", instead);
         return outcome_error(OUTCOME_PRIVILEGES, next,
                              "network namespaces are for root only (CAP_SYS_ADMIN)");
     }
-    enum err err = subprocess_run(ip, NULL, "", &said);
-    err = err == ERR_OK ? subprocess_run(nft, NULL, "", &said) : err;
+
+    enum err err = subprocess_run(ip, NULL, "", &output);
+    if (err == ERR_OK) {
+        err = subprocess_run(nft, NULL, "", &output);
+    }
     if (err != ERR_OK) {
-        return complain(err, "make networks", &said);
+        return report(err, "make networks", &output);
     }
 
     if (!network_can_cut()) {
@@ -62,45 +76,47 @@ static int permitted(const char *instead)
     return OUTCOME_DONE;
 }
 
-/* The network is nobody else's, so all addresses are free. */
+/* The cluster has its own namespaces, so no address needs to be reserved. */
 static int reserve(struct cluster *c, const struct backend_place *place, int *ret_hold)
 {
     if (place->block != NULL) {
         return outcome_error(OUTCOME_USAGE, "leave --block out",
                              "on netns a cluster has all addresses to itself");
     }
+
     snprintf(c->block, sizeof c->block, "%s", cut_net_block(CUT_VISIBLE));
     snprintf(c->private_block, sizeof c->private_block, "%s", cut_net_block(CUT_PRIVATE));
     *ret_hold = -1;
     return OUTCOME_DONE;
 }
 
-static int remove_it(const struct cluster *c, bool destroy)
+static int remove_network(const struct cluster *c, bool destroy)
 {
-    (void)destroy; /* nothing is kept */
+    (void)destroy; /* this backend keeps no data outside the cluster's folder */
     struct network n = network(c);
-    struct subprocess_said said;
-    return complain(network_remove(&n, &said), "remove the network namespaces", &said);
+    struct subprocess_output output;
+    return report(network_remove(&n, &output), "remove the network namespaces", &output);
 }
 
 static int make(const struct cluster *c)
 {
     struct network n = network(c);
-    struct subprocess_said said;
-    int code = remove_it(c, false);
-    return code == OUTCOME_DONE
-               ? complain(network_make(&n, &said), "make the network namespaces", &said)
-               : code;
+    struct subprocess_output output;
+    TRY(remove_network(c, false));
+    return report(network_make(&n, &output), "make the network namespaces", &output);
 }
 
-/* Where there is no network any more, there is nobody to be reached either. */
+/* Enter the switch's namespace. If it no longer exists, that is no error: no process runs then. */
 static int visit(const struct cluster *c)
 {
     struct network n = network(c);
-    struct subprocess_said said = {0};
+    struct subprocess_output output = {0};
     address_hold();
     enum err err = network_enter(&n, NETWORK_SWITCH);
-    return complain(err == ERR_UNKNOWN ? ERR_OK : err, "enter the network of the cluster", &said);
+    if (err == ERR_UNKNOWN) {
+        return OUTCOME_DONE;
+    }
+    return report(err, "enter the network of the cluster", &output);
 }
 
 static enum err enter(const struct cluster *c, struct proc_id id)
@@ -112,23 +128,27 @@ static enum err enter(const struct cluster *c, struct proc_id id)
 static int plug(const struct cluster *c, struct proc_id id, bool in)
 {
     struct network n = network(c);
-    struct subprocess_said said;
-    return complain(network_plug(&n, id, in, &said), in ? "put the plugs in" : "pull the plugs out",
-                    &said);
+    struct subprocess_output output;
+    return report(network_plug(&n, id, in, &output), in ? "put the plugs in" : "pull the plugs out",
+                  &output);
 }
 
-/* The cable of the namespace stays in: whatever is started in it has power again. */
+/* Power off kills everything in the namespace and discards unsynced writes. The network links stay
+ * up, so power on needs no action. */
 static int power(const struct cluster *c, struct proc_id id, bool on)
 {
     struct network n = network(c);
     if (on) {
         return OUTCOME_DONE;
     }
+
     const char *name = topology_name(&c->topology, id);
     if (network_kill(&n, id) == 0) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "%s does not run", name);
     }
-    /* Its last write comes before the loss; one that hangs in its disk makes no more. */
+
+    /* Discard the writes only after the last one. A process that outlasts the wait is blocked in
+     * its disk and writes no more. */
     (void)proc_wait_gone(c, name, DYING_MS);
     return script_disk(c, UINT64_C(1) << id.v, "power");
 }
@@ -136,8 +156,8 @@ static int power(const struct cluster *c, struct proc_id id, bool on)
 static int cut(const struct cluster *c, const struct cut *cuts, uint32_t cuts_n)
 {
     struct network n = network(c);
-    struct subprocess_said said;
-    return complain(network_cut(&n, cuts, cuts_n, &said), "cut the network", &said);
+    struct subprocess_output output;
+    return report(network_cut(&n, cuts, cuts_n, &output), "cut the network", &output);
 }
 
 static bool plugged(const struct cluster *c, struct proc_id id)
@@ -156,7 +176,7 @@ const struct backend backend_netns = {.word = "netns",
                                       .permitted = permitted,
                                       .reserve = reserve,
                                       .make = make,
-                                      .remove = remove_it,
+                                      .remove = remove_network,
                                       .visit = visit,
                                       .procs = &proc_local,
                                       .enter = enter,

@@ -9,6 +9,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/fault/subprocess.h"
+#include "node/base/minmax.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -18,20 +19,21 @@
 
 #define BACK_MS           180000 /* until a machine that has power again can be reached */
 #define TRY_MS            1000
-#define POWER_MS          900000            /* who gives power may wait for the machine */
-#define TOPOLOGY_VARIABLE "REHOME_TOPOLOGY" /* which the Vagrantfile reads */
+#define POWER_MS          900000            /* the power program may wait for the machine to boot */
+#define TOPOLOGY_VARIABLE "REHOME_TOPOLOGY" /* read by the Vagrantfile */
 
-/* -- Before and after. -- */
+/* -- Setting up and removing. -- */
 
 static int permitted(const char *instead)
 {
     (void)instead;
     static const char *const ssh[] = {"ssh", "-V", NULL};
-    struct subprocess_said said;
-    return subprocess_run(ssh, NULL, "", &said) == ERR_OK
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_UNREACHABLE, "apt-get install openssh-client",
-                               "ssh cannot be run here");
+    struct subprocess_output output;
+    if (subprocess_run(ssh, NULL, "", &output) != ERR_OK) {
+        return outcome_error(OUTCOME_UNREACHABLE, "apt-get install openssh-client",
+                             "ssh cannot be run here");
+    }
+    return OUTCOME_DONE;
 }
 
 static int reserve(struct cluster *c, const struct backend_place *place, int *ret_hold)
@@ -48,6 +50,7 @@ static int reserve(struct cluster *c, const struct backend_place *place, int *re
                              "the topology '%s' does not say in which networks its machines are",
                              c->topology.name);
     }
+
     snprintf(c->block, sizeof c->block, "%.*s", WORKDIR_BLOCK_LEN - 1, n->visible_block);
     snprintf(c->private_block, sizeof c->private_block, "%.*s", WORKDIR_BLOCK_LEN - 1,
              n->private_block);
@@ -57,24 +60,28 @@ static int reserve(struct cluster *c, const struct backend_place *place, int *re
 
 static int make(const struct cluster *c)
 {
-    int code = deploy_all(c);
-    return code == OUTCOME_DONE ? clocks_measure(c, (struct proc_id){0}, false) : code;
+    TRY(deploy_all(c));
+    return clocks_measure(c, (struct proc_id){0}, false);
 }
 
-static int remove_it(const struct cluster *c, bool destroy)
+static int remove_deployed(const struct cluster *c, bool destroy)
 {
-    return machines_known(c) ? deploy_remove(c, destroy) : OUTCOME_DONE;
+    if (!machines_known(c)) {
+        return OUTCOME_DONE;
+    }
+    return deploy_remove(c, destroy);
 }
 
-/* What Vagrant made is Vagrant's; the rest is gone with that of ssh. */
-static int nothing(const struct cluster *c, bool destroy)
+/* The machines belong to Vagrant, and backend_ssh's `remove` cleans up what was deployed on
+ * them. */
+static int remove_nothing(const struct cluster *c, bool destroy)
 {
     (void)c;
     (void)destroy;
     return OUTCOME_DONE;
 }
 
-static int stay(const struct cluster *c)
+static int visit_nothing(const struct cluster *c)
 {
     (void)c;
     return OUTCOME_DONE;
@@ -82,6 +89,8 @@ static int stay(const struct cluster *c)
 
 /* -- What can be broken. -- */
 
+/* Set the interfaces with the process's addresses up or down. Refuses to take down the one that ssh
+ * uses; when plugging in, "-" disables that check. */
 static int plug(const struct cluster *c, struct proc_id id, bool in)
 {
     uint32_t host = topology_proc_of(&c->topology, id)->host;
@@ -100,7 +109,7 @@ static int plug(const struct cluster *c, struct proc_id id, bool in)
                        NULL);
 }
 
-/* A plug that is out is an interface with our address that is down. */
+/* A machine is unplugged if the interface with its visible address is down. */
 static bool plugged(const struct cluster *c, struct proc_id id)
 {
     uint32_t host = topology_proc_of(&c->topology, id)->host;
@@ -109,49 +118,65 @@ static bool plugged(const struct cluster *c, struct proc_id id)
         "ip -4 -o addr show to %s.%u/32 | { read -r _ dev _ && [ -z \"$(ip -o link show dev "
         "\"$dev\" up)\" ] && echo out; }",
         c->block, host);
+
     machines_run(c, &job, 1, MACHINES_ASK_MS);
-    bool out = job.err == ERR_OK && job.said.text != NULL && strstr(job.said.text, "out") != NULL;
-    shell_said_free(&job.said);
+    bool out =
+        job.err == ERR_OK && job.output.text != NULL && strstr(job.output.text, "out") != NULL;
+    shell_output_free(&job.output);
     return !out;
 }
 
 static int can_power(const struct cluster *c)
 {
     char program[WORKDIR_PATH_MAX], folder[WORKDIR_PATH_MAX];
-    return machines_power(c, program, folder)
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_CONFIG, "rehome up --backend ssh --power PROGRAM",
-                               "no program was given to cut the machines' power");
+    if (!machines_power(c, program, folder)) {
+        return outcome_error(OUTCOME_CONFIG, "rehome up --backend ssh --power PROGRAM",
+                             "no program was given to cut the machines' power");
+    }
+    return OUTCOME_DONE;
 }
 
-/* PROGRAM off|on MACHINE, where `up` was, and with the topology that it is a machine of. If it
- * fails, all that it said is shown: what it was at, and why not. */
+/* Run a script in a local shell and wait for it. `s` is NULL if the shell could not be started. */
+static enum err run_in_shell(struct shell *s, const char *script, uint32_t timeout_ms,
+                             struct shell_output *ret_output)
+{
+    if (s == NULL) {
+        return ERR_IO;
+    }
+
+    TRY(shell_send(s, script));
+    return shell_wait(s, timeout_ms, ret_output);
+}
+
+/* Run `PROGRAM off|on MACHINE` in the folder where `up` ran, with REHOME_TOPOLOGY set. On failure,
+ * print its whole output: that shows both the step and the reason. */
 static int run_power(const struct cluster *c, const char *name, const char *what)
 {
     char program[WORKDIR_PATH_MAX], folder[WORKDIR_PATH_MAX], topology[WORKDIR_PATH_MAX];
-    struct shell_said said = {.code = -1};
-    int code = can_power(c);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    struct shell_output output = {.code = -1};
+    TRY(can_power(c));
+
     (void)machines_power(c, program, folder);
     workdir_path(c, topology, sizeof topology, "topology.yaml");
     const char *const argv[] = {"sh", "-s", "--", folder, topology, program, what, name, NULL};
     struct shell *s = shell_open(argv);
-    enum err err = s != NULL ? shell_send(s, "( cd \"$1\" && export " TOPOLOGY_VARIABLE
-                                             "=\"$2\" && shift 2 && \"$@\" )")
-                             : ERR_IO;
-    err = err == ERR_OK ? shell_hear(s, POWER_MS, &said) : err;
+    enum err err =
+        run_in_shell(s, "( cd \"$1\" && export " TOPOLOGY_VARIABLE "=\"$2\" && shift 2 && \"$@\" )",
+                     POWER_MS, &output);
+
+    int code = OUTCOME_DONE;
     if (err != ERR_OK) {
-        outcome_progress("%s", said.text != NULL ? said.text : err_text(err));
+        outcome_progress("%s", output.text != NULL ? output.text : err_text(err));
         code = outcome_error(err == ERR_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_IO, NULL,
                              "%s %s %s failed: see above", program, what, name);
     }
-    shell_said_free(&said);
+
+    shell_output_free(&output);
     shell_close(&s);
     return code;
 }
 
+/* Poll a machine that has power again until ssh reaches it. */
 static int wait_back(const struct cluster *c, struct proc_id id)
 {
     int64_t until_us = tick_now_us() + (int64_t)BACK_MS * 1000;
@@ -160,13 +185,14 @@ static int wait_back(const struct cluster *c, struct proc_id id)
         struct machines_job job = machines_job(id, "true");
         machines_forget(c, id);
         machines_run(c, &job, 1, MACHINES_ASK_MS);
+
         bool late = tick_now_us() > until_us;
         if (job.err == ERR_OK || late) {
             code = machines_judge(c, &job, "reach it again");
         } else {
             tick_sleep_ms(TRY_MS);
         }
-        shell_said_free(&job.said);
+        shell_output_free(&job.output);
     }
     return code;
 }
@@ -174,28 +200,32 @@ static int wait_back(const struct cluster *c, struct proc_id id)
 static int power(const struct cluster *c, struct proc_id id, bool on)
 {
     const char *name = topology_name(&c->topology, id);
-    machines_set_off(c, name, !on); /* first: whoever cuts it may be killed at it */
+    /* Record the new state first, in case this command is killed while it switches the power. */
+    machines_set_off(c, name, !on);
     int code = run_power(c, name, on ? "on" : "off");
     if (code != OUTCOME_DONE) {
         machines_set_off(c, name, on);
         return code;
     }
+
     proc_remote_changed();
     if (!on) {
         machines_forget(c, id);
         return OUTCOME_DONE;
     }
-    code = wait_back(c, id);
-    return code == OUTCOME_DONE ? clocks_measure(c, id, true) : code;
+
+    TRY(wait_back(c, id));
+    return clocks_measure(c, id, true);
 }
 
-/* All rules of one machine, at once. */
+/* A script that loads all nftables rules of one machine atomically; the caller frees it. */
 static char *rules(const struct cluster *c, const struct cut *cuts, uint32_t n, struct proc_id id)
 {
     const struct cut_networks networks = {&c->topology, {c->block, c->private_block}};
     char *text = NULL;
     size_t size = 0;
     FILE *out = memory_text(&text, &size);
+
     fprintf(out, "nft -f - <<'END'\n");
     cut_losses(out, cuts, n, &networks, id);
     cut_refusals(out, cuts, n, &networks, id);
@@ -204,7 +234,8 @@ static char *rules(const struct cluster *c, const struct cut *cuts, uint32_t n, 
     return text;
 }
 
-/* Machines without power have no rules, and none when they are back: they are cut again then. */
+/* Machines without power are skipped. They boot without rules, and the cuts are applied again
+ * then. */
 static int cut(const struct cluster *c, const struct cut *cuts, uint32_t cuts_n)
 {
     struct machines_job jobs[PROCS_MAX];
@@ -216,10 +247,13 @@ static int cut(const struct cluster *c, const struct cut *cuts, uint32_t cuts_n)
             jobs[n++] = (struct machines_job){.to = id, .script = rules(c, cuts, cuts_n, id)};
         }
     }
+
     machines_run(c, jobs, n, MACHINES_ASK_MS);
     for (uint32_t i = 0; i < n; i++) {
-        code = code == OUTCOME_DONE ? machines_judge(c, &jobs[i], "cut the network") : code;
-        shell_said_free(&jobs[i].said);
+        if (code == OUTCOME_DONE) {
+            code = machines_judge(c, &jobs[i], "cut the network");
+        }
+        shell_output_free(&jobs[i].output);
     }
     return code;
 }
@@ -229,8 +263,13 @@ static int64_t counted(const struct cluster *c, const struct cut *one)
     struct machines_job jobs[PROCS_MAX];
     int64_t sum = -1;
     uint32_t n = 0;
-    uint64_t counts = one->reject ? one->from : one->to;
-    counts |= one->one_way ? 0 : one->from | one->to;
+
+    /* Rejects are counted at the senders, drops at the receivers. */
+    uint64_t counts = one->from | one->to;
+    if (one->one_way) {
+        counts = one->reject ? one->from : one->to;
+    }
+
     for (uint16_t v = 1; v <= c->topology.procs_n; v++) {
         if ((counts >> v & 1) != 0) {
             char table[CUT_PORT_LEN];
@@ -239,12 +278,13 @@ static int64_t counted(const struct cluster *c, const struct cut *one)
                 machines_job((struct proc_id){v}, "nft list counter inet %s cut%u", table, one->id);
         }
     }
+
     machines_run(c, jobs, n, MACHINES_ASK_MS);
     for (uint32_t i = 0; i < n; i++) {
         if (jobs[i].err == ERR_OK) {
-            sum = (sum < 0 ? 0 : sum) + (int64_t)cut_counted(jobs[i].said.text);
+            sum = max(sum, 0) + (int64_t)cut_counted(jobs[i].output.text);
         }
-        shell_said_free(&jobs[i].said);
+        shell_output_free(&jobs[i].output);
     }
     return sum;
 }
@@ -254,47 +294,51 @@ static int64_t counted(const struct cluster *c, const struct cut *one)
 /* Existing machines keep the topology that they were made with. */
 static const char *topology_of_vagrant(void)
 {
-    static struct subprocess_said said;
+    static struct subprocess_output output;
     char program[WORKDIR_PATH_MAX];
     const char *const argv[] = {program, NULL};
     if (!delivered_program("vagrant", "topology", program, sizeof program) ||
-        subprocess_run(argv, NULL, "", &said) != ERR_OK) {
+        subprocess_run(argv, NULL, "", &output) != ERR_OK) {
         return "vagrant";
     }
 
-    said.text[strcspn(said.text, "\n")] = '\0';
-    return said.text[0] != '\0' ? said.text : "vagrant";
+    output.text[strcspn(output.text, "\n")] = '\0';
+    return output.text[0] != '\0' ? output.text : "vagrant";
 }
 
-/* What `vagrant ssh-config` says, in a file. */
+/* Write the output of `vagrant ssh-config` to a file, and return its path. */
 static int ask_vagrant(const struct cluster *c, const char *topology,
                        char ret_path[WORKDIR_PATH_MAX])
 {
     char program[WORKDIR_PATH_MAX];
     const char *const argv[] = {"sh", "-s", "--", program, NULL};
-    struct shell_said said = {.code = -1};
+    struct shell_output output = {.code = -1};
     if (!delivered_program("vagrant", "ssh-config", program, sizeof program)) {
         return outcome_error(OUTCOME_UNREACHABLE, NULL, "vagrant/ssh-config is not installed");
     }
+
     workdir_path(c, ret_path, WORKDIR_PATH_MAX, "ssh");
-    int code = workdir_make_folder(ret_path);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(workdir_make_folder(ret_path));
     workdir_path(c, ret_path, WORKDIR_PATH_MAX, "ssh/vagrant");
-    struct shell *s =
-        setenv(TOPOLOGY_VARIABLE, topology, 1) == 0 ? shell_open(argv) : NULL; /* by whole path */
-    enum err err = s != NULL ? shell_send(s, "( \"$1\" )") : ERR_IO;
-    err = err == ERR_OK ? shell_hear(s, MACHINES_START_MS, &said) : err;
+
+    /* `topology` is an absolute path, so the script may change its folder. */
+    struct shell *s = NULL;
+    if (setenv(TOPOLOGY_VARIABLE, topology, 1) == 0) {
+        s = shell_open(argv);
+    }
+    enum err err = run_in_shell(s, "( \"$1\" )", MACHINES_START_MS, &output);
+
+    int code = OUTCOME_DONE;
     if (err != ERR_OK) {
         char line[256];
         code = outcome_error(OUTCOME_UNREACHABLE, "vagrant up", "vagrant ssh-config: %s",
-                             shell_first_line(&said, line, sizeof line));
-    } else if (workdir_write(ret_path, said.text, said.n) != ERR_OK) {
+                             shell_first_line(&output, line, sizeof line));
+    } else if (workdir_write(ret_path, output.text, output.n) != ERR_OK) {
         code =
             outcome_error(OUTCOME_EXISTS, NULL, "cannot write %s: %s", ret_path, strerror(errno));
     }
-    shell_said_free(&said);
+
+    shell_output_free(&output);
     shell_close(&s);
     return code;
 }
@@ -304,22 +348,23 @@ static int reserve_vagrant(struct cluster *c, const struct backend_place *place,
     char config[WORKDIR_PATH_MAX];
     char program[WORKDIR_PATH_MAX];
     struct backend_place full = *place;
-    int code = OUTCOME_DONE;
+
     if (place->ssh_config == NULL) {
-        code = ask_vagrant(c, place->topology, config);
+        TRY(ask_vagrant(c, place->topology, config));
         full.ssh_config = config;
     }
     if (place->power == NULL && delivered_program("vagrant", "power", program, sizeof program)) {
         full.power = program;
     }
-    return code == OUTCOME_DONE ? reserve(c, &full, ret_hold) : code;
+
+    return reserve(c, &full, ret_hold);
 }
 
-/* Since `vagrant up` the machines run a cluster of their own, which makes room. */
+/* `vagrant up` starts a cluster on the machines themselves. Take that one down before deploying. */
 static int make_vagrant(const struct cluster *c)
 {
     struct machines_layout l;
-    struct shell_said said = {.code = -1};
+    struct shell_output output = {.code = -1};
     (void)machines_layout(c, &l);
     struct machines_job job =
         machines_job((struct proc_id){1},
@@ -327,25 +372,28 @@ static int make_vagrant(const struct cluster *c)
                      " [ \"$(cat '%s/cluster')\" = '%s' ] ||"
                      " ! /usr/local/bin/rehome down --destroy >/dev/null 2>&1 || echo down",
                      l.etc, l.etc, l.owner);
-    int code = machines_do(c, job, MACHINES_COMMAND_MS, "ask for room", &said);
-    if (code == OUTCOME_DONE && said.n > 0) {
+
+    int code = machines_do(c, job, MACHINES_COMMAND_MS, "ask for room", &output);
+    if (code == OUTCOME_DONE && output.n > 0) {
         outcome_progress("the cluster that the machines had started themselves is taken down");
     }
-    shell_said_free(&said);
-    return code == OUTCOME_DONE ? make(c) : code;
+    shell_output_free(&output);
+
+    TRY(code);
+    return make(c);
 }
 
-#define MACHINES                                                                              \
-    .permitted = permitted, .away = true, .visit = stay, .procs = &proc_remote, .plug = plug, \
-    .plugged = plugged, .power = power, .can_power = can_power,                               \
-    .power_words = "The power of its machine is cut", .cut = cut, .counted = counted,         \
+#define MACHINES                                                                         \
+    .permitted = permitted, .away = true, .visit = visit_nothing, .procs = &proc_remote, \
+    .plug = plug, .plugged = plugged, .power = power, .can_power = can_power,            \
+    .power_words = "The power of its machine is cut", .cut = cut, .counted = counted,    \
     .fetch = fetch_take
 
 const struct backend backend_ssh = {
-    .word = "ssh", .reserve = reserve, .make = make, .remove = remove_it, MACHINES};
+    .word = "ssh", .reserve = reserve, .make = make, .remove = remove_deployed, MACHINES};
 const struct backend backend_vagrant = {.word = "vagrant",
                                         .topology = topology_of_vagrant,
                                         .reserve = reserve_vagrant,
                                         .make = make_vagrant,
-                                        .remove = nothing,
+                                        .remove = remove_nothing,
                                         MACHINES};

@@ -1,4 +1,4 @@
-/* build_id: a number that tells one build of the programs from another. */
+/* build_id: a checksum that identifies a build of the programs. */
 #ifndef CLUSTER_CONTROL_PLACE_BUILD_ID_H
 #define CLUSTER_CONTROL_PLACE_BUILD_ID_H
 

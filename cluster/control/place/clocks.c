@@ -14,7 +14,7 @@
 #include <string.h>
 
 #define SAME_BOOT_US INT64_C(2000000)
-#define FAR_US       INT64_C(500000) /* so far from ours a wall clock is worth a word */
+#define FAR_US       INT64_C(500000) /* warn of a wall clock that is this far from ours */
 #define FILE_NAME    "ssh/clocks.json"
 #define ANSWER_MS    20000
 #define PROGRAM_LEN  (WORKDIR_PATH_MAX + 64)
@@ -25,6 +25,7 @@ void clocks_read(const struct cluster *c, struct clocks *ret)
     memset(ret, 0, sizeof *ret);
     workdir_path(c, path, sizeof path, FILE_NAME);
     json_t *list = json_load_file(path, 0, NULL);
+
     for (size_t i = 0; i < json_array_size(list) && ret->n < CLOCKS_MAX; i++) {
         const json_t *o = json_array_get(list, i);
         struct clocks_one *one = &ret->at[ret->n++];
@@ -47,6 +48,7 @@ static int save(const struct cluster *c, const struct clocks *clocks)
     char path[WORKDIR_PATH_MAX];
     json_t *list = json_array();
     workdir_path(c, path, sizeof path, FILE_NAME);
+
     for (uint32_t i = 0; i < clocks->n; i++) {
         const struct clocks_one *o = &clocks->at[i];
         json_array_append_new(
@@ -57,12 +59,16 @@ static int save(const struct cluster *c, const struct clocks *clocks)
                             "samples", (int)o->samples, "init", (json_int_t)o->init, "restarted_us",
                             (json_int_t)o->restarted_us));
     }
+
     char *text = json_dumps(list, JSON_INDENT(1));
     json_decref(list);
     memory_need(text != NULL);
     enum err err = workdir_write(path, text, strlen(text));
     free(text);
-    return err == ERR_OK ? OUTCOME_DONE : outcome_error(OUTCOME_IO, NULL, "cannot write %s", path);
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot write %s", path);
+    }
+    return OUTCOME_DONE;
 }
 
 /* -- Measuring. -- */
@@ -92,7 +98,7 @@ void clocks_better(struct clocks_one *best, const struct clocks_one *sample)
     best->samples = samples;
 }
 
-/* "81387430000 1795464900000000": the monotonic clock and the wall clock. */
+/* Parse "81387430000 1795464900000000": the monotonic clock and the wall clock. */
 static bool read_answer(const char *line, int64_t *ret_there_us, int64_t *ret_wall_us)
 {
     char *middle = NULL;
@@ -102,31 +108,37 @@ static bool read_answer(const char *line, int64_t *ret_there_us, int64_t *ret_wa
     return middle != line && end != middle && *end == '\0';
 }
 
-static bool ask(struct shell *s, struct clocks_one *best)
+/* Make one round trip and merge its sample into `best`. false: no answer came in time. */
+static bool take_sample(struct shell *s, struct clocks_one *best)
 {
     char line[64];
-    int64_t there_us = 0, wall_us = 0;
+    int64_t there_us = 0;
+    int64_t wall_us = 0;
     int64_t before_us = tick_now_us();
     int64_t after_us = before_us;
-    enum err err = shell_write(s, "?\n");
-    bool answered = false;
-    while (err == ERR_OK && !answered) { /* a login may greet first */
-        err = shell_line(s, ANSWER_MS, line, sizeof line);
-        after_us = tick_now_us();
-        answered = err == ERR_OK && read_answer(line, &there_us, &wall_us);
-        err = err == ERR_TRUNCATED ? ERR_OK : err;
-        err = after_us > before_us + ANSWER_MS * INT64_C(1000) ? ERR_TIMEOUT : err;
-    }
-    if (err != ERR_OK) {
+    if (shell_write(s, "?\n") != ERR_OK) {
         return false;
     }
+
+    /* Skip lines that are no answer, such as a login banner. */
+    for (bool answered = false; !answered;) {
+        enum err err = shell_line(s, ANSWER_MS, line, sizeof line);
+        after_us = tick_now_us();
+
+        bool late = after_us > before_us + ANSWER_MS * INT64_C(1000);
+        if (late || (err != ERR_OK && err != ERR_TRUNCATED)) {
+            return false;
+        }
+        answered = err == ERR_OK && read_answer(line, &there_us, &wall_us);
+    }
+
     struct clocks_one sample =
         clocks_sample(before_us, after_us, there_us, wall_us, tick_wall_us() - tick_now_us());
     clocks_better(best, &sample);
     return true;
 }
 
-/* false: it could not be asked so often. */
+/* Measure one machine's clocks. false: it did not answer all CLOCKS_SAMPLES queries. */
 static bool measure(const struct cluster *c, struct proc_id id, struct clocks_one *ret)
 {
     struct machines_layout l;
@@ -135,12 +147,15 @@ static bool measure(const struct cluster *c, struct proc_id id, struct clocks_on
     (void)machines_layout(c, &l);
     snprintf(program, sizeof program, "'%s/%s' --clock", l.programs, proc_program(p->kind));
     struct shell *s = machines_program(c, id, program);
+
     struct clocks_one first = {.samples = 0};
     *ret = (struct clocks_one){.samples = 0};
-    bool good = s != NULL && ask(s, &first); /* the way there was still being made */
+    /* Discard the first sample: it includes the ssh login. */
+    bool good = s != NULL && take_sample(s, &first);
     while (good && ret->samples < CLOCKS_SAMPLES) {
-        good = ask(s, ret);
+        good = take_sample(s, ret);
     }
+
     snprintf(ret->name, sizeof ret->name, "%s", p->name);
     shell_close(&s);
     return good;
@@ -153,10 +168,13 @@ bool clocks_add(struct clocks *clocks, const struct clocks_one *one)
         if (strcmp(old->name, one->name) == 0 &&
             llabs(old->boot_us - one->boot_us) <= SAME_BOOT_US) {
             bool same_here = llabs(old->here_us - one->here_us) <= SAME_BOOT_US;
-            *old = same_here ? *old : *one;
+            if (!same_here) {
+                *old = *one;
+            }
             return true;
         }
     }
+
     if (clocks->n == CLOCKS_MAX) {
         return false;
     }
@@ -168,16 +186,19 @@ int clocks_measure(const struct cluster *c, struct proc_id one_or_none, bool qui
 {
     struct clocks clocks;
     clocks_read(c, &clocks);
+
     for (uint16_t v = 1; v <= c->topology.procs_n; v++) {
         struct clocks_one one;
         const char *name = c->topology.procs[v - 1].name;
         if ((proc_id_some(one_or_none) && one_or_none.v != v) || machines_is_off(c, name)) {
             continue;
         }
+
         if (!measure(c, (struct proc_id){v}, &one)) {
             outcome_progress("the clock of %s cannot be measured", name);
             continue;
         }
+
         if (!quiet && llabs(one.wall_shift_us) > FAR_US) {
             outcome_progress(
                 "the clock of %s is %.1f s %s; its times are converted to this machine's clock",
@@ -191,10 +212,11 @@ int clocks_measure(const struct cluster *c, struct proc_id one_or_none, bool qui
                 CLOCKS_MAX, name);
         }
     }
+
     return save(c, &clocks);
 }
 
-/* -- Using it. -- */
+/* -- Converting times. -- */
 
 const struct clocks_one *clocks_of(const struct clocks *clocks, const char *name, int64_t boot_us)
 {
@@ -224,21 +246,28 @@ int64_t clocks_moment(const struct clocks *clocks, const char *name, const char 
 
 bool clocks_still(const struct cluster *c, const char *name, const char *answer)
 {
-    int64_t there_us = 0, wall_us = 0;
+    int64_t there_us = 0;
+    int64_t wall_us = 0;
     struct clocks clocks;
     clocks_read(c, &clocks);
-    bool told = read_answer(answer, &there_us, &wall_us);
+
+    bool parsed = read_answer(answer, &there_us, &wall_us);
     const struct clocks_one *one = clocks_of(&clocks, name, wall_us - there_us);
-    return told && one != NULL && llabs(one->boot_us - (wall_us - there_us)) <= SAME_BOOT_US;
+    return parsed && one != NULL && llabs(one->boot_us - (wall_us - there_us)) <= SAME_BOOT_US;
 }
 
 int clocks_note_init(const struct cluster *c, const char *name, const char *answer, int64_t init)
 {
-    int64_t there_us = 0, wall_us = 0;
+    int64_t there_us = 0;
+    int64_t wall_us = 0;
     struct clocks clocks;
     clocks_read(c, &clocks);
-    const bool told = read_answer(answer, &there_us, &wall_us) && init > 0;
-    const struct clocks_one *found = told ? clocks_of(&clocks, name, wall_us - there_us) : NULL;
+
+    if (!read_answer(answer, &there_us, &wall_us) || init <= 0) {
+        return OUTCOME_DONE;
+    }
+
+    const struct clocks_one *found = clocks_of(&clocks, name, wall_us - there_us);
     if (found == NULL || found->init == init) {
         return OUTCOME_DONE;
     }
@@ -251,7 +280,7 @@ int clocks_note_init(const struct cluster *c, const char *name, const char *answ
     return save(c, &clocks);
 }
 
-/* Whether the machine has booted again between the making of the cluster and its time `at_us`. */
+/* Whether the machine rebooted between the creation of the cluster and `at_us` on its own clock. */
 static bool has_rebooted(const struct clocks *clocks, const struct clocks_one *one, int64_t at_us)
 {
     const struct clocks_one *first = clocks->at;
@@ -261,7 +290,7 @@ static bool has_rebooted(const struct clocks *clocks, const struct clocks_one *o
     return first != one || (one->restarted_us != 0 && at_us >= one->restarted_us);
 }
 
-/* A stamp and the monotonic time that goes with it, under these keys. */
+/* Read a wall-clock timestamp and its monotonic time from the keys `stamp` and `us`. */
 static bool read_pair(const json_t *o, const char *stamp, const char *us, int64_t *ret_wall_us,
                       int64_t *ret_us)
 {
@@ -280,22 +309,32 @@ char *clocks_line(const struct clocks *clocks, const char *name, const char *lin
     const bool starts = kind != NULL && strcmp(kind, event_word(EVENT_PROCESS_START)) == 0;
     const struct clocks_one *one = NULL;
     char *text = NULL;
-    int64_t wall_us = 0, us = 0;
+    int64_t wall_us = 0;
+    int64_t us = 0;
+
     for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
         if (!read_pair(o, pairs[i][0], pairs[i][1], &wall_us, &us)) {
             continue;
         }
-        *life_us = starts ? wall_us - us : *life_us;
-        one = one != NULL ? one : clocks_of(clocks, name, *life_us != 0 ? *life_us : wall_us - us);
+
+        if (starts) {
+            *life_us = wall_us - us;
+        }
+        if (one == NULL) {
+            one = clocks_of(clocks, name, *life_us != 0 ? *life_us : wall_us - us);
+        }
+
         const bool boots = starts && one != NULL && has_rebooted(clocks, one, us);
         if (one == NULL || (one->shift_us == 0 && one->wall_shift_us == 0 && !boots)) {
             break;
         }
+
         char stamp[LINE_STAMP_LEN];
         line_stamp(wall_us + one->wall_shift_us, stamp);
         json_object_set_new(o, pairs[i][0], json_string(stamp));
         json_object_set_new(o, pairs[i][1], json_integer(us + one->shift_us));
         if (starts) {
+            /* value2 of a process_start identifies its monotonic clock, which is now ours. */
             json_object_set_new(o, "value2", json_integer(loop_clock()));
         }
         if (boots) {
@@ -304,6 +343,7 @@ char *clocks_line(const struct clocks *clocks, const char *name, const char *lin
         free(text);
         text = json_dumps(o, JSON_COMPACT);
     }
+
     json_decref(o);
     return text;
 }

@@ -1,10 +1,10 @@
 /* clocks: by how much the clocks of other machines differ from those of this one.
  *
- * A program there answers each line with its two clocks; of many round trips the quickest counts,
- * and half of it is the offset's uncertainty. A smaller offset counts as zero. The monotonic clock
- * begins anew with each boot of a machine: each gets an entry of its own, and an entry is known by
- * the time of its boot. A container that restarts keeps its host's clocks, so it keeps its entry,
- * which notes the restart. */
+ * A program on the machine answers each line with its monotonic and its wall clock. Of many round
+ * trips the fastest is used; half its duration is the offset's uncertainty, and an offset below
+ * that counts as zero. The monotonic clock restarts with each boot, so each boot of a machine has
+ * its own entry, identified by the boot time. A container that restarts keeps its host's clocks, so
+ * it keeps its entry, which notes the restart. */
 #ifndef CLUSTER_CONTROL_PLACE_CLOCKS_H
 #define CLUSTER_CONTROL_PLACE_CLOCKS_H
 
@@ -15,14 +15,14 @@
 
 struct clocks_one {
     char name[NAME_LEN];
-    int64_t boot_us;  /* there: its wall clock when its monotonic one was 0 */
+    int64_t boot_us;  /* the machine's boot time: its wall clock when its monotonic one was 0 */
     int64_t here_us;  /* this machine's boot_us at the time of measurement */
     int64_t shift_us; /* add to its monotonic clock to get ours */
-    int64_t wall_shift_us;
-    int64_t known_to_us;
+    int64_t wall_shift_us; /* the same for its wall clock */
+    int64_t known_to_us;   /* the uncertainty of both shifts */
     uint32_t samples;
     int64_t init;         /* the start time of its process 1, in clock ticks; 0: not known */
-    int64_t restarted_us; /* there: when another process 1 was first seen; 0: never */
+    int64_t restarted_us; /* its monotonic time when a new process 1 was first seen; 0: never */
 };
 
 struct clocks {
@@ -45,24 +45,24 @@ MUST_CHECK int clocks_note_init(const struct cluster *c, const char *name, const
  * two clocks when the data was written; NULL: none. */
 const struct clocks_one *clocks_of(const struct clocks *clocks, const char *name, int64_t boot_us);
 
-/* Convert a machine's uptime in seconds, "81387.43", to our clock. Returns the first bound unless
- * the result is known to lie between the two. */
+/* Convert a machine's uptime in seconds, "81387.43", to our clock. Returns `since_us` unless the
+ * result lies between `since_us` and `until_us`. */
 int64_t clocks_moment(const struct clocks *clocks, const char *name, const char *uptime,
                       int64_t since_us, int64_t until_us);
-/* From the two clocks there between two readings of ours: an entry with one sample. `boot_us` is
- * ours: the wall clock when the monotonic one was 0. */
+/* An entry from one round trip: the machine read its two clocks between our `before_us` and
+ * `after_us`. `boot_us` is our own boot time. */
 struct clocks_one clocks_sample(int64_t before_us, int64_t after_us, int64_t there_us,
                                 int64_t there_wall_us, int64_t boot_us);
-/* Keep an entry. The first of a boot stays, because times already converted with it do not change,
- * unless this machine began a new monotonic clock since. false: there is no room. */
+/* Add an entry. If that boot has one already, the old entry stays, because times were converted
+ * with it; it is replaced only if this machine has rebooted since. false: there is no room. */
 bool clocks_add(struct clocks *clocks, const struct clocks_one *one);
-/* Keep the better of the two. */
+/* Keep the entry with the smaller uncertainty in `best`, and add up the sample counts. */
 void clocks_better(struct clocks_one *best, const struct clocks_one *sample);
 /* A line of events.jsonl or calls.log converted to our clocks; freed by the caller. NULL: it is to
  * be left as it is.
  *
- * A life stays with the boot that it began in, whatever its wall clock does: `*life_us` carries
- * that from line to line of a file, and is 0 at first. */
+ * All lines of one run of a process use the entry of the boot in which it started, even if the wall
+ * clock jumps: `*life_us` carries that boot time from line to line, and is 0 at first. */
 char *clocks_line(const struct clocks *clocks, const char *name, const char *line, size_t length,
                   int64_t *life_us);
 

@@ -19,6 +19,7 @@ static bool shared_folder(const char *kind, char *ret, size_t size)
     if (share == NULL) {
         return false;
     }
+
     snprintf(ret, size, "%s/%s", share, kind);
     return access(ret, R_OK | X_OK) == 0;
 }
@@ -33,12 +34,13 @@ static bool own_folder(const char *kind, char *ret, size_t size)
     if (n < 0) {
         return false;
     }
+
     self[n] = '\0';
     const char *folder = dirname(self);
     for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
         snprintf(ret, size, "%s%s/%s", folder, places[i], kind);
         if (access(ret, R_OK | X_OK) == 0 && realpath(ret, found) != NULL && strlen(found) < size) {
-            memcpy(ret, found, strlen(found) + 1); /* complaints name it */
+            memcpy(ret, found, strlen(found) + 1); /* error messages show the path without ".." */
             return true;
         }
     }
@@ -55,12 +57,20 @@ static int by_name(const void *a, const void *b)
     return strcmp(a, b);
 }
 
-static void list(bool there, struct delivered *ret)
+/* List the .yaml files in ret->folder; none if the folder was not found. */
+static void list(bool found, struct delivered *ret)
 {
     ret->n = 0;
-    DIR *dir = there ? opendir(ret->folder) : NULL;
-    for (struct dirent *e = dir != NULL ? readdir(dir) : NULL; e != NULL && ret->n < DELIVERED_MAX;
-         e = readdir(dir)) {
+    if (!found) {
+        return;
+    }
+
+    DIR *dir = opendir(ret->folder);
+    if (dir == NULL) {
+        return;
+    }
+
+    for (struct dirent *e = readdir(dir); e != NULL && ret->n < DELIVERED_MAX; e = readdir(dir)) {
         size_t length = strlen(e->d_name);
         if (length > strlen(SUFFIX) && length - strlen(SUFFIX) < NAME_LEN &&
             strcmp(e->d_name + length - strlen(SUFFIX), SUFFIX) == 0) {
@@ -68,9 +78,8 @@ static void list(bool there, struct delivered *ret)
                      e->d_name);
         }
     }
-    if (dir != NULL) {
-        closedir(dir);
-    }
+    closedir(dir);
+
     qsort(ret->names, ret->n, sizeof ret->names[0], by_name);
 }
 
@@ -102,6 +111,7 @@ bool delivered_path(const char *kind, const char *name, char *ret_path, size_t s
     if (!folder_of(kind, folder, sizeof folder) || strchr(name, '/') != NULL) {
         return false;
     }
+
     snprintf(ret_path, size, "%s/%s%s", folder, name, whole ? "" : SUFFIX);
     return access(ret_path, R_OK) == 0;
 }
@@ -122,6 +132,7 @@ bool delivered_program(const char *kind, const char *name, char *ret_path, size_
     if (!folder_of(kind, folder, sizeof folder)) {
         return false;
     }
+
     snprintf(ret_path, size, "%s/%s", folder, name);
     return access(ret_path, X_OK) == 0;
 }

@@ -24,7 +24,7 @@ struct delivered {
 void delivered_list(const char *kind, struct delivered *ret);
 /* As delivered_list, but uses $REHOME_SHARE only if the program has no such files of its own. */
 void delivered_list_own(const char *kind, struct delivered *ret);
-/* List the files and offer each to `near`, whose best is in `ret`. */
+/* List the files into `ret` and offer each name to `near`, whose best match points into `ret`. */
 void delivered_offer(const char *kind, struct delivered *ret, struct nearest *near);
 /* The path of a delivered file; false if it does not exist. */
 bool delivered_path(const char *kind, const char *name, char *ret_path, size_t size);

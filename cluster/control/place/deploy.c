@@ -12,7 +12,8 @@
 
 #define END "REHOME-END-OF-FILE"
 
-/* Commands that write a file of ours over there. false: it cannot be read. */
+/* Write shell commands that recreate the local file `path` on a machine. false: it cannot be
+ * read. */
 static bool put_file(FILE *out, const char *path, const char *folder, const char *name,
                      const char *mode)
 {
@@ -22,11 +23,13 @@ static bool put_file(FILE *out, const char *path, const char *folder, const char
     if (in == NULL) {
         return false;
     }
+
     fprintf(out, "cat >'%s/%s' <<'" END "'\n", folder, name);
     while ((n = fread(text, 1, sizeof text, in)) > 0) {
         (void)fwrite(text, 1, n, out);
     }
     fprintf(out, "\n" END "\nchmod %s '%s/%s'\n", mode, folder, name);
+
     bool good = !ferror(in);
     fclose(in);
     return good;
@@ -41,10 +44,12 @@ static bool put_key(FILE *out, const struct cluster *c, const struct machines_la
     snprintf(file, sizeof file, "%s.cert%s", name, secret ? "_secret" : "");
     workdir_path(c, path, sizeof path, "keys/%s", file);
     snprintf(folder, sizeof folder, "%s/keys", l->etc);
+
     return put_file(out, path, folder, file, "600");
 }
 
-/* What must hold before anything is changed there; whatever does not says so and is the end. */
+/* Write the shell function `check`, which runs before anything is changed on the machine and stops
+ * with a message at the first unmet condition. */
 static void put_checks(FILE *out, const struct cluster *c, const struct machines_layout *l,
                        const struct topology_proc *p)
 {
@@ -56,12 +61,14 @@ static void put_checks(FILE *out, const struct cluster *c, const struct machines
                 " { echo 'no interface has the address %s.%u'; return 1; }\n",
                 blocks[i], p->host, blocks[i], p->host);
     }
+
     fprintf(out,
             "[ -x '%s/%s' ] || { echo 'there is no %s/%s'; return 1; }\n"
             "[ ! -e '%s/%s' ] || [ \"$(cat '%s/cluster' 2>/dev/null)\" = '%s' ] ||"
             " { echo 'it has the state of another cluster: %s/%s'; return 1; }\n",
             l->programs, proc_program(p->kind), l->programs, proc_program(p->kind), l->state,
             p->name, l->etc, l->owner, l->state, p->name);
+
     if (l->units) {
         fprintf(out,
                 "[ -d /run/systemd/system ] ||"
@@ -70,6 +77,7 @@ static void put_checks(FILE *out, const struct cluster *c, const struct machines
     fprintf(out, "}\n");
 }
 
+/* Write the shell function `put`, which installs the files. false: a local file cannot be read. */
 static bool put_files(FILE *out, const struct cluster *c, const struct machines_layout *l,
                       const struct topology_proc *p)
 {
@@ -81,6 +89,7 @@ static bool put_files(FILE *out, const struct cluster *c, const struct machines_
             "chmod 644 '%s/network' '%s/cluster'\n",
             l->etc, l->etc, l->etc, l->etc, l->owner, l->etc, p->name, l->etc, p->name, l->etc,
             c->block, c->private_block, l->etc, l->etc, l->etc);
+
     workdir_path(c, path, sizeof path, "topology.yaml");
     bool good = put_file(out, path, l->etc, "topology.yaml", "644");
     for (uint32_t i = 0; i < c->topology.procs_n && good; i++) {
@@ -88,30 +97,35 @@ static bool put_files(FILE *out, const struct cluster *c, const struct machines_
     }
     good =
         good && put_key(out, c, l, CURVE_KEYS_OPERATOR, false) && put_key(out, c, l, p->name, true);
+
     if (l->units) {
         fprintf(out, "chown -R rehome:rehome '%s/keys'\n", l->etc);
     }
-    /* A disk keeps what it was asked to keep: a node whose power is cut at once finds all of it. */
+
+    /* Sync, so that the files survive a power cut right after the deployment. */
     fprintf(out, "find '%s' -exec sync {} +\n}\n", l->etc);
     return good;
 }
 
-/* NULL: a file of ours cannot be read. */
+/* The deployment script for one process; the caller frees it. NULL: a local file cannot be read. */
 static char *script(const struct cluster *c, const struct machines_layout *l,
                     const struct topology_proc *p)
 {
     char *text = NULL;
     size_t size = 0;
     FILE *out = memory_text(&text, &size);
+
     put_checks(out, c, l, p);
     bool good = put_files(out, c, l, p);
     /* The processes of one machine share these files, so their scripts take turns. */
     fprintf(out, "check && (set -e; umask 077; flock 9; put) 9<'%s'\n", l->programs);
     memory_end(out);
+
     if (!good) {
         free(text);
+        return NULL;
     }
-    return good ? text : NULL;
+    return text;
 }
 
 int deploy_all(const struct cluster *c)
@@ -121,6 +135,7 @@ int deploy_all(const struct cluster *c)
     struct machines_job jobs[PROCS_MAX] = {0};
     int code = OUTCOME_DONE;
     (void)machines_layout(c, &l);
+
     for (uint32_t i = 0; i < n; i++) {
         jobs[i].to.v = (uint16_t)(i + 1);
         jobs[i].script = script(c, &l, &c->topology.procs[i]);
@@ -130,39 +145,47 @@ int deploy_all(const struct cluster *c)
             n = i;
         }
     }
+
     if (code == OUTCOME_DONE) {
         machines_run(c, jobs, n, MACHINES_START_MS);
     }
     for (uint32_t i = 0; i < n; i++) {
-        code = code == OUTCOME_DONE ? machines_judge(c, &jobs[i], "deploy the cluster") : code;
-        shell_said_free(&jobs[i].said);
+        if (code == OUTCOME_DONE) {
+            code = machines_judge(c, &jobs[i], "deploy the cluster");
+        }
+        shell_output_free(&jobs[i].output);
         free(jobs[i].script);
     }
     return code;
 }
 
-/* What processes of one machine share goes with the last of them. */
+/* Files that the processes of one machine share are removed with the last secret key. */
 static struct machines_job remove_job(const struct cluster *c, const struct machines_layout *l,
                                       struct proc_id id, bool destroy)
 {
     const struct topology_proc *p = topology_proc_of(&c->topology, id);
     char table[CUT_PORT_LEN];
     cut_table(p->host, table);
+
+    char release[WORKDIR_PATH_MAX + NAME_LEN + 32] = "";
+    if (l->units) {
+        snprintf(release, sizeof release, "%s/hold --release %s\n", l->programs, p->name);
+    }
+
     return machines_job(
         id,
         "if [ \"$(cat '%s/cluster' 2>/dev/null)\" = '%s' ]; then\n"
         "nft delete table inet %s 2>/dev/null\n"
         "for a in %s.%u %s.%u; do ip -4 -o addr show to $a/32 | while read -r _ dev _; do"
         " ip link set \"$dev\" up; done; done\n"
-        "%s%s%s%s"
+        "%s"
         "if %s; then rm -rf '%s/%s' '%s/keys/%s.cert_secret'\n"
         "set -- '%s'/keys/*_secret; [ -e \"$1\" ] ||"
         " rm -rf '%s/topology.yaml' '%s/network' '%s/keys' '%s/cluster'; fi\n"
         "fi",
-        l->etc, l->owner, table, c->block, p->host, c->private_block, p->host,
-        l->units ? l->programs : "", l->units ? "/hold --release " : "", l->units ? p->name : "",
-        l->units ? "\n" : "", destroy ? "true" : "false", l->state, p->name, l->etc, p->name,
-        l->etc, l->etc, l->etc, l->etc, l->etc);
+        l->etc, l->owner, table, c->block, p->host, c->private_block, p->host, release,
+        destroy ? "true" : "false", l->state, p->name, l->etc, p->name, l->etc, l->etc, l->etc,
+        l->etc, l->etc);
 }
 
 int deploy_remove(const struct cluster *c, bool destroy)
@@ -172,27 +195,31 @@ int deploy_remove(const struct cluster *c, bool destroy)
     if (!machines_layout(c, &l) || n == 0) {
         return OUTCOME_DONE;
     }
-    char gone[512] = "";
+
+    char unreached[512] = "";
     struct machines_job jobs[PROCS_MAX] = {0};
     int code = OUTCOME_DONE;
     for (uint16_t v = 1; v <= n; v++) {
         jobs[v - 1] = remove_job(c, &l, (struct proc_id){v}, destroy);
     }
+
     machines_run(c, jobs, n, MACHINES_START_MS);
     for (uint16_t v = 1; v <= n; v++) {
         struct machines_job *job = &jobs[v - 1];
         if (job->err == ERR_INVALID && code == OUTCOME_DONE) {
             code = machines_judge(c, job, "clean up");
         } else if (job->err != ERR_OK && job->err != ERR_INVALID) {
-            text_add(gone, sizeof gone, "%s%s", gone[0] != '\0' ? ", " : "",
+            text_add(unreached, sizeof unreached, "%s%s", unreached[0] != '\0' ? ", " : "",
                      topology_name(&c->topology, job->to));
         }
-        shell_said_free(&job->said);
+        shell_output_free(&job->output);
         machines_forget(c, job->to);
-        machines_set_off(c, topology_name(&c->topology, job->to), false); /* as far as we know */
+        /* Without a cluster, we no longer track which machines are switched off. */
+        machines_set_off(c, topology_name(&c->topology, job->to), false);
     }
-    if (gone[0] != '\0') {
-        outcome_progress("not reached: %s; nothing was removed there", gone);
+
+    if (unreached[0] != '\0') {
+        outcome_progress("not reached: %s; nothing was removed there", unreached);
     }
     return code;
 }

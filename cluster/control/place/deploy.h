@@ -5,8 +5,8 @@
 #include "cluster/control/place/machines.h"
 
 /* Check each machine (addresses, programs, and that no other cluster has its state there), and give
- * it the topology, the addresses, everybody's public keys and its own secret one. The machines are
- * handled in parallel; the first error is printed. */
+ * it the topology, the addresses, all public keys and its own secret key. The machines are handled
+ * in parallel; the first error is printed. */
 MUST_CHECK int deploy_all(const struct cluster *c);
 /* Undo cuts and holds; with `destroy`, remove what was deployed and the state. A machine that
  * cannot be reached is named and left as it is. */

@@ -19,14 +19,14 @@
 
 #define CHUNK_BYTES 4000000
 #define RECORDS     "icm.db"
-#define PLACE_FILE  "proc/%s/%s.taken"
+#define CURSOR_FILE "proc/%s/%s.taken"
 #define FETCH_MS    120000
 
-/* How far a file there was taken, and how long it was here then: what is longer was not finished.
- */
-struct place {
-    int64_t there, here;
-    int64_t life_us; /* of clocks_line */
+/* How far a file has been fetched. Local bytes beyond `here` are from an unfinished fetch. */
+struct cursor {
+    int64_t there;   /* the offset in the machine's file */
+    int64_t here;    /* the length of the local copy at that point */
+    int64_t life_us; /* the state that clocks_line carries between lines */
 };
 
 struct fetch {
@@ -36,58 +36,71 @@ struct fetch {
     int code;
 };
 
-static struct place read_place(const struct cluster *c, const char *proc, const char *name)
+static struct cursor read_cursor(const struct cluster *c, const char *proc, const char *name)
 {
     char path[WORKDIR_PATH_MAX];
-    struct place at = {0};
-    workdir_path(c, path, sizeof path, PLACE_FILE, proc, name);
+    struct cursor at = {0};
+    workdir_path(c, path, sizeof path, CURSOR_FILE, proc, name);
+
     FILE *in = fopen(path, "re");
     if (in != NULL) {
         if (fscanf(in, "%" SCNd64 " %" SCNd64 " %" SCNd64, &at.there, &at.here, &at.life_us) < 2) {
-            at = (struct place){0};
+            at = (struct cursor){0};
         }
         fclose(in);
     }
     return at;
 }
 
-static bool write_place(const struct cluster *c, const char *proc, const char *name,
-                        const struct place *at)
+static bool write_cursor(const struct cluster *c, const char *proc, const char *name,
+                         const struct cursor *at)
 {
     char path[WORKDIR_PATH_MAX];
     char text[64];
     int n = snprintf(text, sizeof text, "%" PRId64 " %" PRId64 " %" PRId64 "\n", at->there,
                      at->here, at->life_us);
-    workdir_path(c, path, sizeof path, PLACE_FILE, proc, name);
+    workdir_path(c, path, sizeof path, CURSOR_FILE, proc, name);
     return workdir_write(path, text, (size_t)n) == ERR_OK;
 }
 
-/* Whole lines of `text` to the end of a file; how many bytes they were. -1: not written. */
+/* Convert the complete lines of `text` to our clocks and append them to a file. Returns the bytes
+ * of `text` that were consumed, or -1 if the write failed. */
 static int64_t append(struct fetch *f, const char *proc, const char *path, const char *text,
-                      size_t n, struct place *at)
+                      size_t n, struct cursor *at)
 {
     int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-    FILE *out = fd >= 0 && ftruncate(fd, at->here) == 0 && lseek(fd, at->here, SEEK_SET) >= 0
-                    ? fdopen(fd, "w")
-                    : NULL;
-    size_t used = 0;
-    if (out == NULL) {
-        if (fd >= 0) {
-            close(fd);
-        }
+    if (fd < 0) {
         return -1;
     }
+
+    FILE *out = NULL;
+    if (ftruncate(fd, at->here) == 0 && lseek(fd, at->here, SEEK_SET) >= 0) {
+        out = fdopen(fd, "w");
+    }
+    if (out == NULL) {
+        close(fd);
+        return -1;
+    }
+
+    size_t used = 0;
     for (const char *end = NULL; (end = memchr(text + used, '\n', n - used)) != NULL;) {
         size_t length = (size_t)(end - (text + used));
         char *line = clocks_line(&f->clocks, proc, text + used, length, &at->life_us);
-        fprintf(out, "%.*s\n", line != NULL ? (int)strlen(line) : (int)length,
-                line != NULL ? line : text + used);
+        if (line != NULL) {
+            fprintf(out, "%s\n", line);
+        } else {
+            fprintf(out, "%.*s\n", (int)length, text + used);
+        }
         free(line);
         used += length + 1;
     }
+
     bool good = fflush(out) == 0;
     at->here = ftell(out);
-    return fclose(out) == 0 && good ? (int64_t)used : -1;
+    if (fclose(out) != 0 || !good) {
+        return -1;
+    }
+    return (int64_t)used;
 }
 
 /* Append what a machine sent from offset `asked` of its file, which has `size` bytes. Another fetch
@@ -96,10 +109,10 @@ static bool store(struct fetch *f, const char *proc, const char *name, int64_t a
                   const char *text, size_t n)
 {
     char path[WORKDIR_PATH_MAX];
-    struct place at = read_place(f->c, proc, name);
+    struct cursor at = read_cursor(f->c, proc, name);
     if (size < asked) {
-        /* The machine has another file under the old name. */
-        return at.there != asked || write_place(f->c, proc, name, &(struct place){0});
+        /* The machine's file has shrunk, so it was replaced: start again from offset 0. */
+        return at.there != asked || write_cursor(f->c, proc, name, &(struct cursor){0});
     }
 
     const int64_t stored = at.there - asked;
@@ -107,7 +120,8 @@ static bool store(struct fetch *f, const char *proc, const char *name, int64_t a
         return true;
     }
 
-    /* Read last: a machine's clock is measured before its process starts. */
+    /* Read the clocks only now: they are measured before a process starts, so they cover all that
+     * it has written. */
     clocks_read(f->c, &f->clocks);
     workdir_proc_path(f->c, proc, name, path, sizeof path);
     const int64_t used = append(f, proc, path, text + stored, n - (size_t)stored, &at);
@@ -116,21 +130,22 @@ static bool store(struct fetch *f, const char *proc, const char *name, int64_t a
     }
 
     at.there += used;
-    return write_place(f->c, proc, name, &at);
+    return write_cursor(f->c, proc, name, &at);
 }
 
-/* The answer is "SIZE\n" and what follows the offset `asked`. Returns whether there may be more. */
-static bool take(struct fetch *f, const char *proc, const char *name, const struct shell_said *said,
-                 int64_t asked)
+/* Store a machine's answer: "SIZE\n", then the file's content from offset `asked`. Returns whether
+ * there may be more to fetch. */
+static bool store_answer(struct fetch *f, const char *proc, const char *name,
+                         const struct shell_output *output, int64_t asked)
 {
     char path[WORKDIR_PATH_MAX];
     char *rest = NULL;
-    const int64_t size = strtoll(said->text, &rest, 10);
-    if (rest == said->text || *rest != '\n' || size == asked) {
+    const int64_t size = strtoll(output->text, &rest, 10);
+    if (rest == output->text || *rest != '\n' || size == asked) {
         return false; /* no such file yet, or nothing new */
     }
     rest++;
-    const size_t n = said->n - (size_t)(rest - said->text);
+    const size_t n = output->n - (size_t)(rest - output->text);
 
     /* The lock is not held while a machine is asked, which may take minutes. */
     workdir_proc_path(f->c, proc, name, path, sizeof path);
@@ -145,23 +160,23 @@ static bool take(struct fetch *f, const char *proc, const char *name, const stru
     return size < asked || (n >= CHUNK_BYTES && memchr(rest, '\n', n) != NULL);
 }
 
-/* A command that looks on fetches again and again: it says once that a machine is away, until it is
- * back. */
-static void note(const struct fetch *f, const struct machines_job *job)
+/* Report an unreachable machine once per outage, because a command that follows events fetches
+ * repeatedly. */
+static void report_unreachable(const struct fetch *f, const struct machines_job *job)
 {
-    static bool told[PROCS_MAX + 1];
+    static bool reported[PROCS_MAX + 1];
     bool away = job->err != ERR_OK && job->err != ERR_INVALID;
-    bool said = told[job->to.v];
-    told[job->to.v] = away;
-    if (!away || said) {
+    bool was_reported = reported[job->to.v];
+    reported[job->to.v] = away;
+    if (!away || was_reported) {
         return;
     }
     outcome_progress("%s cannot be reached: its output since the last fetch is not recorded",
                      topology_name(&f->c->topology, job->to));
 }
 
-/* Nothing is taken that the disk does not hold: a file that was longer when it was taken than after
- * a power cut would go on at another place, with what was never seen before it. */
+/* The script syncs the file before it reads. Otherwise a power cut could shorten the file below our
+ * offset, and we would miss the lines written after the reboot. */
 static struct machines_job lines_job(const struct fetch *f, struct proc_id id, const char *name,
                                      int64_t there)
 {
@@ -176,7 +191,7 @@ static struct machines_job lines_job(const struct fetch *f, struct proc_id id, c
 }
 
 /* Fetch the file `name` of a set of processes, to its end. */
-static void take_lines(struct fetch *f, const char *name, uint64_t procs)
+static void fetch_lines(struct fetch *f, const char *name, uint64_t procs)
 {
     const struct topology *t = &f->c->topology;
     struct machines_job jobs[PROCS_MAX];
@@ -186,7 +201,7 @@ static void take_lines(struct fetch *f, const char *name, uint64_t procs)
         uint32_t n = 0;
         for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
             if (design_has(procs, id)) {
-                asked[n] = read_place(f->c, topology_name(t, id), name).there;
+                asked[n] = read_cursor(f->c, topology_name(t, id), name).there;
                 jobs[n] = lines_job(f, id, name, asked[n]);
                 n++;
             }
@@ -196,63 +211,69 @@ static void take_lines(struct fetch *f, const char *name, uint64_t procs)
         procs = 0;
         for (uint32_t i = 0; i < n; i++) {
             struct machines_job *job = &jobs[i];
-            note(f, job);
+            report_unreachable(f, job);
             if (job->err == ERR_OK &&
-                take(f, topology_name(t, job->to), name, &job->said, asked[i])) {
+                store_answer(f, topology_name(t, job->to), name, &job->output, asked[i])) {
                 procs |= design_bit(job->to);
             }
-            shell_said_free(&job->said);
+            shell_output_free(&job->output);
         }
     }
 }
 
-/* A whole file as a script writes it. */
-static void take_whole(struct fetch *f, struct machines_job job, const char *name)
+/* Run a job and save its output as the file `name`. If the call records cannot be fetched, mark the
+ * old copy as out of date. */
+static void fetch_whole(struct fetch *f, struct machines_job job, const char *name)
 {
     char path[WORKDIR_PATH_MAX];
     char late[WORKDIR_PATH_MAX + sizeof RUNFILE_LATE];
+
     machines_run(f->c, &job, 1, FETCH_MS);
-    note(f, &job);
+    report_unreachable(f, &job);
+
     workdir_proc_path(f->c, topology_name(&f->c->topology, job.to), name, path, sizeof path);
     snprintf(late, sizeof late, "%s" RUNFILE_LATE, path);
     if (job.err != ERR_OK && strcmp(name, RECORDS) == 0 && access(path, F_OK) == 0) {
-        err_ignore(workdir_write(late, "", 0), "then what is here is taken for the newest");
+        err_ignore(workdir_write(late, "", 0), "the old copy then passes for current");
     } else {
         (void)unlink(late);
     }
-    if (job.err == ERR_OK && workdir_write(path, job.said.text, job.said.n) != ERR_OK) {
+
+    if (job.err == ERR_OK && workdir_write(path, job.output.text, job.output.n) != ERR_OK) {
         f->code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
     }
-    shell_said_free(&job.said);
+    shell_output_free(&job.output);
 }
 
-static void take_log(struct fetch *f, struct proc_id id)
+static void fetch_log(struct fetch *f, struct proc_id id)
 {
     const struct topology_proc *p = topology_proc_of(&f->c->topology, id);
     char unit[2 * NAME_LEN];
     proc_remote_unit(p, unit, sizeof unit);
-    take_whole(f,
-               f->layout.units ? machines_job(id, "journalctl -q --no-pager -o cat -u %s", unit)
-                               : machines_job(id, "cat '%s/%s/log'", f->layout.state, p->name),
-               "log");
-}
 
-/* The program itself makes the copy: it is one moment of the database. */
-static void take_records(struct fetch *f, struct proc_id id)
-{
-    const struct topology_proc *p = topology_proc_of(&f->c->topology, id);
-    if (p->kind == PROC_ICM) {
-        take_whole(f,
-                   machines_job(id,
-                                "d=$(mktemp -d) && '%s/%s' --copy '%s/%s/" RECORDS
-                                "' \"$d/copy\" && cat \"$d/copy\"; e=$?; rm -rf \"$d\"; (exit $e)",
-                                f->layout.programs, proc_program(p->kind), f->layout.state,
-                                p->name),
-                   RECORDS);
+    if (f->layout.units) {
+        fetch_whole(f, machines_job(id, "journalctl -q --no-pager -o cat -u %s", unit), "log");
+    } else {
+        fetch_whole(f, machines_job(id, "cat '%s/%s/log'", f->layout.state, p->name), "log");
     }
 }
 
-static void take_logs_and_records(struct fetch *f)
+/* The controller's own program copies the database, so that the copy is a consistent snapshot. */
+static void fetch_records(struct fetch *f, struct proc_id id)
+{
+    const struct topology_proc *p = topology_proc_of(&f->c->topology, id);
+    if (p->kind == PROC_ICM) {
+        fetch_whole(f,
+                    machines_job(id,
+                                 "d=$(mktemp -d) && '%s/%s' --copy '%s/%s/" RECORDS
+                                 "' \"$d/copy\" && cat \"$d/copy\"; e=$?; rm -rf \"$d\"; (exit $e)",
+                                 f->layout.programs, proc_program(p->kind), f->layout.state,
+                                 p->name),
+                    RECORDS);
+    }
+}
+
+static void fetch_logs_and_records(struct fetch *f)
 {
     char path[WORKDIR_PATH_MAX];
     workdir_path(f->c, path, sizeof path, "ssh/fetch.lock");
@@ -263,8 +284,8 @@ static void take_logs_and_records(struct fetch *f)
 
     for (struct proc_id id = {1}; id.v <= f->c->topology.procs_n && f->code == OUTCOME_DONE;
          id.v++) {
-        take_log(f, id);
-        take_records(f, id);
+        fetch_log(f, id);
+        fetch_records(f, id);
     }
 
     if (lock >= 0) {
@@ -276,13 +297,13 @@ int fetch_take(const struct cluster *c, bool all)
 {
     struct fetch f = {.c = c};
     if (!machines_layout(c, &f.layout)) {
-        return OUTCOME_DONE; /* it never was up */
+        return OUTCOME_DONE; /* the cluster was never started */
     }
 
-    take_lines(&f, SPINE_FILE, UINT64_MAX);
-    take_lines(&f, CALL_LOG_FILE, design_kind(&c->topology, PROC_FLEET));
+    fetch_lines(&f, SPINE_FILE, UINT64_MAX);
+    fetch_lines(&f, CALL_LOG_FILE, design_kind(&c->topology, PROC_FLEET));
     if (all && f.code == OUTCOME_DONE) {
-        take_logs_and_records(&f);
+        fetch_logs_and_records(&f);
     }
     return f.code;
 }
@@ -291,7 +312,7 @@ int fetch_events_of(const struct cluster *c, struct proc_id id)
 {
     struct fetch f = {.c = c};
     if (machines_layout(c, &f.layout)) {
-        take_lines(&f, SPINE_FILE, design_bit(id));
+        fetch_lines(&f, SPINE_FILE, design_bit(id));
     }
     return f.code;
 }

@@ -5,7 +5,7 @@
 
 #include "cluster/control/place/workdir.h"
 
-/* Take what was added to event files and call logs since the last time; with `all`, copy logs and
+/* Fetch what was added to event files and call logs since the last time; with `all`, copy logs and
  * the databases of call records, too. A machine that cannot be reached is reported, and its data is
  * fetched next time. Prints any other error. */
 MUST_CHECK int fetch_take(const struct cluster *c, bool all);

@@ -5,6 +5,7 @@
 #include "cluster/control/place/slowdown.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/minmax.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -19,19 +20,19 @@
 #define STEP_MS      100
 #define HURRY_US     1000000
 #define IDLE_US      2000000 /* between two fetches while no page is open; times the slowdown */
-#define PAUSE_FACTOR 10      /* a pause lasts this many fetches, which spares a slow machine */
+#define PAUSE_FACTOR 10      /* pause this many times as long as a fetch took, for slow machines */
 #define PAUSE_MAX_US 5000000
 
 #define STUCK_US     1000000 /* a longer fetch no longer holds the page back; times the slowdown */
-#define UNWRITTEN_US 50000   /* a process writes its events at the end of each turn */
+#define UNWRITTEN_US 50000   /* events may be this late: they are written once per loop iteration */
 #define NEVER        INT64_MAX
 
-/* In memory that the children share. */
+/* Shared between the parent and its children. */
 static struct {
     _Atomic int64_t hurry_until_us;
     struct {
-        _Atomic int64_t
-            until_us; /* the start of its last fetch; NEVER: the machine did not answer */
+        /* The start of the last fetch; NEVER: the machine did not answer. */
+        _Atomic int64_t until_us;
         _Atomic int64_t stuck_us; /* when the running fetch counts as stuck; NEVER: none runs */
     } of[PROCS_MAX];
 } * shared;
@@ -42,10 +43,7 @@ static void pause_after(const struct cluster *c, int64_t began_us)
 {
     const int64_t ended_us = tick_now_us();
     const int64_t idle_us = (int64_t)IDLE_US * slowdown_of(&c->topology);
-    int64_t watched_us = PAUSE_FACTOR * (ended_us - began_us);
-    if (watched_us > PAUSE_MAX_US) {
-        watched_us = PAUSE_MAX_US;
-    }
+    const int64_t watched_us = min(PAUSE_FACTOR * (ended_us - began_us), PAUSE_MAX_US);
 
     for (;;) {
         tick_sleep_ms(STEP_MS);
@@ -57,7 +55,7 @@ static void pause_after(const struct cluster *c, int64_t began_us)
     }
 }
 
-/* SIGKILL may end it anywhere, because the next fetch repeats an unfinished one. */
+/* In the child. SIGKILL is safe at any point, because the next fetch repeats an unfinished one. */
 static _Noreturn void fetch_for_ever(const struct cluster *c, struct proc_id id, pid_t parent)
 {
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent) {

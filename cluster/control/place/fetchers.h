@@ -11,7 +11,7 @@ MUST_CHECK int fetchers_start(const struct cluster *c, int socket);
 /* The time up to which the events of all machines that answer have been fetched. With `hurry`, the
  * children fetch often for the next second. */
 int64_t fetchers_until_us(bool hurry);
-/* Stop them, and wait for their end. Does nothing if there are none. */
+/* Kill the children and wait for them. Does nothing if there are none. */
 void fetchers_stop(void);
 
 #endif

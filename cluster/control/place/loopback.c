@@ -23,8 +23,11 @@ static int bound(uint32_t x, uint32_t y, uint32_t host, uint16_t port, int type)
     if (fd < 0) {
         return -1;
     }
-    int on = type == SOCK_STREAM;
-    (void)setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on); /* TIME_WAIT is no owner */
+
+    /* Connections in TIME_WAIT must not make a TCP port look taken. */
+    int on = type == SOCK_STREAM ? 1 : 0;
+    (void)setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+
     struct sockaddr_in a = {.sin_family = AF_INET, .sin_port = htons(port)};
     a.sin_addr.s_addr = htonl(127u << 24 | x << 16 | y << 8 | host);
     if (bind(fd, (const struct sockaddr *)&a, sizeof a) != 0 ||
@@ -38,10 +41,12 @@ static int bound(uint32_t x, uint32_t y, uint32_t host, uint16_t port, int type)
 static bool is_free(uint32_t x, uint32_t y, uint32_t host, uint16_t port, int type)
 {
     int fd = bound(x, y, host, port, type);
-    if (fd >= 0) {
-        close(fd);
+    if (fd < 0) {
+        return false;
     }
-    return fd >= 0;
+
+    close(fd);
+    return true;
 }
 
 struct port {
@@ -49,7 +54,7 @@ struct port {
     int type;
 };
 
-/* All that a process may listen at, whatever its kind; how many. */
+/* List every port that a process of any kind may listen on; returns their number. */
 static uint32_t ports_of_all(struct port ret[LINK_COUNT + 3])
 {
     uint32_t n = 0;
@@ -75,8 +80,8 @@ static bool host_is_free(uint32_t x, uint32_t y, uint32_t host, char ret_taken[L
     return true;
 }
 
-/* Who listens at no certain address has the port at all of them: then no block is free. It is
- * asked for at addresses that nobody chooses; to ask for 0.0.0.0 would find whoever has one. */
+/* Detect a port that is bound to the wildcard address, which rules out every block. Probe three
+ * unlikely addresses: binding 0.0.0.0 would also fail for a listener at a single address. */
 static bool everywhere_free(char ret_taken[LOOPBACK_PORT_LEN])
 {
     static const uint32_t odd[] = {3, 7, 11};
@@ -85,7 +90,7 @@ static bool everywhere_free(char ret_taken[LOOPBACK_PORT_LEN])
     for (uint32_t i = 0; i < n; i++) {
         uint32_t taken = 0;
         for (size_t k = 0; k < sizeof odd / sizeof odd[0]; k++) {
-            taken += is_free(odd[k], 255 - odd[k], 253, ports[i].number, ports[i].type) ? 0 : 1;
+            taken += !is_free(odd[k], 255 - odd[k], 253, ports[i].number, ports[i].type);
         }
         if (taken == sizeof odd / sizeof odd[0]) {
             snprintf(ret_taken, LOOPBACK_PORT_LEN, LOOPBACK_EVERYWHERE "%u", ports[i].number);
@@ -95,31 +100,42 @@ static bool everywhere_free(char ret_taken[LOOPBACK_PORT_LEN])
     return true;
 }
 
+/* Reserve the block 127.x.y. Returns the socket that holds it, or -1 if it is in use. */
 static int reserve(const struct topology *t, uint32_t x, uint32_t y,
                    char ret_taken[LOOPBACK_PORT_LEN])
 {
-    int holder = bound(x, y, HOLDER_HOST, HOLDER_PORT, SOCK_STREAM);
-    bool all_free = holder >= 0;
     ret_taken[0] = '\0';
+    int holder = bound(x, y, HOLDER_HOST, HOLDER_PORT, SOCK_STREAM);
+    if (holder < 0) {
+        return -1;
+    }
+
+    /* An operator port at any host shows another cluster, whatever its topology. */
+    bool all_free = true;
     for (uint32_t host = 1; all_free && host < HOLDER_HOST; host++) {
         all_free = is_free(x, y, host, msg_link_port(LINK_OPERATOR), SOCK_STREAM);
     }
     for (uint32_t i = 0; all_free && i < t->procs_n; i++) {
         all_free = host_is_free(x, y, t->procs[i].host, ret_taken);
     }
-    if (!all_free && holder >= 0) {
+
+    if (!all_free) {
         close(holder);
+        return -1;
     }
-    return all_free ? holder : -1;
+    return holder;
 }
 
-/* "127.x.y" and nothing else. */
+/* Parse "127.x.y", with nothing after it. */
 static bool read_block(const char *text, uint32_t *ret_x, uint32_t *ret_y)
 {
-    char x[LOOPBACK_LEN], y[LOOPBACK_LEN], more = 0;
-    uint64_t second = 0, third = 0;
+    char x[LOOPBACK_LEN], y[LOOPBACK_LEN];
+    char more = 0;
+    uint64_t second = 0;
+    uint64_t third = 0;
     bool good = sscanf(text, "127.%15[0-9].%15[0-9]%c", x, y, &more) == 2 &&
                 number_read(x, 255, &second) && number_read(y, 255, &third);
+
     *ret_x = (uint32_t)second;
     *ret_y = (uint32_t)third;
     return good;
@@ -132,18 +148,22 @@ enum err loopback_reserve(const struct topology *topology, const char *wanted, u
     uint32_t x = 0;
     uint32_t y = 0;
     ret_taken[0] = '\0';
+
     if (wanted != NULL && !read_block(wanted, &x, &y)) {
         return ERR_INVALID;
     }
     if (!everywhere_free(ret_taken)) {
         return ERR_IN_USE;
     }
-    for (uint32_t i = 0; i < (wanted != NULL ? 1 : TRIES_MAX); i++) {
+
+    const uint32_t tries = wanted != NULL ? 1 : TRIES_MAX;
+    for (uint32_t i = 0; i < tries; i++) {
         if (wanted == NULL) {
             uint64_t at = seed + i;
             x = FIRST_SECOND + (uint32_t)((at >> 8) % (255 - FIRST_SECOND));
             y = (uint32_t)(at % 256);
         }
+
         int fd = reserve(topology, x, y, ret_taken);
         if (fd >= 0) {
             snprintf(ret_block, LOOPBACK_LEN, "127.%u.%u", x, y);

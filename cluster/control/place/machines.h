@@ -1,29 +1,29 @@
 /* machines: the machines of a cluster whose processes run elsewhere: one for each process, named
  * after it, and reached by the system's ssh.
  *
- *     clusters/NAME/ssh/config         how each is reached: as the user's own configuration says,
- *                                      else by its visible address; one connection for all
- *                       machines.json  the rest of what `up` was told
- *                       PROCESS        the socket of the connection, while it is there
+ *     clusters/NAME/ssh/config         how each is reached: by the user's own configuration, else
+ *                                      at its visible address; commands share one connection
+ *                       machines.json  the other options of `up`
+ *                       PROCESS        the control socket of an open connection
  *
- * With a prefix the daemons are in PREFIX/libexec/rehome and are started as they are; without one
- * they are units of systemd, as the packages install them. A command keeps one root shell open on
- * each machine. */
+ * With a prefix the daemons are in PREFIX/libexec/rehome and are started directly; without one they
+ * are systemd units, as the packages install them. A command keeps one root shell open on each
+ * machine. */
 #ifndef CLUSTER_CONTROL_PLACE_MACHINES_H
 #define CLUSTER_CONTROL_PLACE_MACHINES_H
 
 #include "cluster/control/place/backend.h"
 #include "cluster/fault/shell.h"
 
-#define MACHINES_ASK_MS     30000 /* for something small; a machine may be an emulated one */
+#define MACHINES_ASK_MS     30000 /* for a short script; generous, as a machine may be emulated */
 #define MACHINES_START_MS   120000
-#define MACHINES_COMMAND_MS 600000 /* for a `rehome` there, which asks all other machines */
-#define MACHINES_CONNECT_S  10     /* for a machine to identify itself; times the slowdown */
+#define MACHINES_COMMAND_MS 600000 /* for a remote `rehome`, which contacts all other machines */
+#define MACHINES_CONNECT_S  10     /* ssh's ConnectTimeout; multiplied by the slowdown */
 
 /* Where things are on a machine. */
 struct machines_layout {
     bool units;                /* the daemons are units of systemd */
-    char owner[NAME_LEN + 24]; /* whose state they keep; lasts as long as the cluster's folder */
+    char owner[NAME_LEN + 24]; /* marks the machines' state as this cluster's, until destroyed */
     char etc[WORKDIR_PATH_MAX];
     char state[WORKDIR_PATH_MAX];
     char programs[WORKDIR_PATH_MAX];
@@ -39,12 +39,12 @@ bool machines_layout(const struct cluster *c, struct machines_layout *ret);
 bool machines_power(const struct cluster *c, char ret_program[WORKDIR_PATH_MAX],
                     char ret_folder[WORKDIR_PATH_MAX]);
 
-/* A script for one of them. `script` is freed by machines_run. */
+/* A script for one machine. `script` is freed by machines_run. */
 struct machines_job {
     struct proc_id to;
     char *script;
-    enum err err; /* as shell_hear; ERR_UNKNOWN: it could not be reached a moment ago, either */
-    struct shell_said said;
+    enum err err; /* as shell_wait; ERR_UNKNOWN: skipped, as the machine is off or just failed */
+    struct shell_output output;
 };
 
 /* A job with a script as by printf. */
@@ -53,13 +53,13 @@ struct machines_job machines_job(struct proc_id to, const char *format, ...)
 /* Run the jobs in parallel, one for each machine; the caller owns their output. */
 void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n,
                   uint32_t timeout_ms);
-/* Run one and print any error: "cannot WHAT: …". `*ret_said` may be NULL. */
+/* Run one and print any error: "cannot WHAT: …". `*ret_output` may be NULL. */
 MUST_CHECK int machines_do(const struct cluster *c, struct machines_job job, uint32_t timeout_ms,
-                           const char *what, struct shell_said *ret_said);
+                           const char *what, struct shell_output *ret_output);
 /* Returns OUTCOME_DONE if the job succeeded; otherwise prints the error. */
 MUST_CHECK int machines_judge(const struct cluster *c, const struct machines_job *job,
                               const char *what);
-/* A program there that answers line by line. NULL: no process can be started. */
+/* Start a program on a machine that answers line by line. NULL: no process can be started. */
 struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program);
 
 /* Close a machine's shell and the connection that outlives the command. */

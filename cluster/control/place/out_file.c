@@ -18,20 +18,30 @@ FILE *out_file_begin(struct out_file *d)
 static bool write_through(const struct out_file *d, const char *path)
 {
     FILE *f = fopen(path, "we");
-    bool written = f != NULL && fwrite(d->text, 1, d->length, f) == d->length;
-    return f != NULL && fclose(f) == 0 && written;
+    if (f == NULL) {
+        return false;
+    }
+
+    bool written = fwrite(d->text, 1, d->length, f) == d->length;
+    return fclose(f) == 0 && written;
 }
 
 int out_file_end(struct out_file *d, const char *path)
 {
     struct stat st;
     memory_end(d->out);
-    bool written = lstat(path, &st) == 0 && !S_ISREG(st.st_mode)
-                       ? write_through(d, path)
-                       : whole_file_write(path, d->text, d->length, 0644) == ERR_OK;
-    int code = written
-                   ? OUTCOME_DONE
-                   : outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+
+    bool written = false;
+    if (lstat(path, &st) == 0 && !S_ISREG(st.st_mode)) {
+        written = write_through(d, path);
+    } else {
+        written = whole_file_write(path, d->text, d->length, 0644) == ERR_OK;
+    }
+
+    int code = OUTCOME_DONE;
+    if (!written) {
+        code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
     free(d->text);
     return code;
 }

@@ -13,7 +13,7 @@ struct out_file {
 };
 
 FILE *out_file_begin(struct out_file *d);
-/* Prints any error. */
+/* Write the text to `path` and free it. Prints any error. */
 MUST_CHECK int out_file_end(struct out_file *d, const char *path);
 
 #endif

@@ -17,7 +17,7 @@
 
 static char kept[KEPT_MAX][WORKDIR_PATH_MAX];
 
-/* Whether a folder is somebody else's, and this is root. */
+/* Whether we are root and the folder belongs to another user. */
 static bool is_anothers(const char *folder, struct stat *ret)
 {
     return geteuid() == 0 && stat(folder, ret) == 0 && ret->st_uid != 0;
@@ -29,12 +29,13 @@ void owner_inherit(const char *path)
     struct stat st;
     snprintf(above, sizeof above, "%s", path);
     if (is_anothers(dirname(above), &st) && lchown(path, st.st_uid, st.st_gid) != 0) {
-        return; /* a file system that has no owners */
+        return; /* ignored: the file system may have no owners */
     }
 }
 
-/* By descriptors, and never through a link: the owner could point one anywhere meanwhile. A file
- * with a second name may be somebody's elsewhere. Takes `fd`. */
+/* Chown root's files below the folder `fd`, and close `fd`. Works by descriptors and follows no
+ * symlink, which the owner could redirect meanwhile. Skips files with a second hard link, which may
+ * belong elsewhere. */
 static void give(int fd, const struct stat *to, unsigned depth)
 {
     DIR *dir = fdopendir(fd);
@@ -42,20 +43,24 @@ static void give(int fd, const struct stat *to, unsigned depth)
         close(fd);
         return;
     }
+
     for (struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
         struct stat st;
         if (strcmp(e->d_name, ".") == 0 || strcmp(e->d_name, "..") == 0) {
             continue;
         }
+
         int one = openat(dirfd(dir), e->d_name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
         bool known = one >= 0 && fstat(one, &st) == 0;
         if (known && st.st_uid == 0 && (S_ISDIR(st.st_mode) || st.st_nlink == 1) &&
             fchownat(one, "", to->st_uid, to->st_gid, AT_EMPTY_PATH) != 0) {
             known = false;
         }
-        int below = known && S_ISDIR(st.st_mode) && depth < DEPTH_MAX
-                        ? openat(one, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-                        : -1;
+
+        int below = -1;
+        if (known && S_ISDIR(st.st_mode) && depth < DEPTH_MAX) {
+            below = openat(one, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+        }
         if (one >= 0) {
             close(one);
         }
@@ -69,7 +74,11 @@ static void give(int fd, const struct stat *to, unsigned depth)
 void owner_give(const char *folder)
 {
     struct stat st;
-    int fd = is_anothers(folder, &st) ? open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC) : -1;
+    if (!is_anothers(folder, &st)) {
+        return;
+    }
+
+    int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd >= 0) {
         give(fd, &st, 0);
     }
@@ -89,6 +98,7 @@ void owner_keep(const char *folder)
     if (!is_anothers(folder, &st)) {
         return;
     }
+
     owner_give(folder);
     while (i < KEPT_MAX && kept[i][0] != '\0' && strcmp(kept[i], folder) != 0) {
         i++;
@@ -101,8 +111,8 @@ void owner_keep(const char *folder)
     }
 }
 
-/* Whoever keeps the programs where the owner cannot get at them, as some containers do, has no
- * owner who could come back to this cluster. */
+/* Whether the user may execute the program. Some containers keep the programs out of the owner's
+ * reach; the owner could not use the cluster then anyway, so its processes stay root's. */
 static bool can_run(const struct stat *who, const char *program)
 {
     bool can = setegid(who->st_gid) == 0 && seteuid(who->st_uid) == 0 &&
@@ -116,5 +126,6 @@ bool owner_become(const char *folder, const char *program)
     if (!is_anothers(folder, &st) || !can_run(&st, program)) {
         return true;
     }
+
     return setgroups(0, NULL) == 0 && setgid(st.st_gid) == 0 && setuid(st.st_uid) == 0;
 }

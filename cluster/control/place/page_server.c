@@ -21,14 +21,9 @@ int page_server_begin_life(const struct cluster *c)
     workdir_path(c, path, sizeof path, PAGE_SERVER_FILE);
     workdir_path(c, folder, sizeof folder, "proc");
 
-    /* A machine that was off at the last `down` still holds events of that life. */
-    int code = workdir_make_folder(folder);
-    if (code == OUTCOME_DONE) {
-        code = backend_fetch(c, false);
-    }
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    /* A machine that was off at the last `down` still holds events from before it. */
+    TRY(workdir_make_folder(folder));
+    TRY(backend_fetch(c, false));
 
     const enum err err = live_begin_life(path, &c->topology, folder, c->began_us);
     if (err != ERR_OK) {
@@ -52,7 +47,10 @@ int page_server_start(const struct cluster *c)
         return OUTCOME_DONE;
     }
 
-    const int socket = address_of(c, &s) ? address_take(c) : -1;
+    if (!address_of(c, &s)) {
+        return OUTCOME_EXISTS;
+    }
+    const int socket = address_take(c);
     if (socket < 0) {
         return OUTCOME_EXISTS;
     }

@@ -12,7 +12,7 @@
 
 #define PAGE_SERVER_FILE "page.db"
 
-/* Call before the processes of a new life start, so that the page leaves out the earlier lives. */
+/* Call before the cluster's processes start, so that the page omits events from earlier starts. */
 MUST_CHECK int page_server_begin_life(const struct cluster *c);
 /* Start the server, unless it runs. The cluster must have a page (address_of). */
 MUST_CHECK int page_server_start(const struct cluster *c);

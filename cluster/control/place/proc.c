@@ -4,6 +4,7 @@
 #include "cluster/control/place/proc_local.h"
 #include "cluster/control/place/script.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/minmax.h"
 #include "node/runtime/log.h"
 
 #include <errno.h>
@@ -17,8 +18,8 @@
 
 #define LOG_END_MAX  2000
 #define BY_SIGNAL    128
-#define THREADS_NTH  18 /* of the fields of stat after the name: how many threads there are, */
-#define STARTED_NTH  20 /* and when it started */
+#define THREADS_NTH  18 /* num_threads in /proc/PID/stat, counted from the field after the name */
+#define STARTED_NTH  20 /* starttime, counted likewise */
 #define WAIT_STEP_MS 5
 
 /* The fields after the name: state, …, number of threads, …, start time. */
@@ -29,6 +30,7 @@ bool proc_stat_parse(const char *text, struct proc_stat *ret)
     if (p == NULL || p[1] != ' ') {
         return false;
     }
+
     p += 2;
     char state = *p;
     for (int field = 1; field < STARTED_NTH; field++) {
@@ -41,10 +43,17 @@ bool proc_stat_parse(const char *text, struct proc_stat *ret)
             threads = strtoull(p, NULL, 10);
         }
     }
+
     ret->started = strtoull(p, NULL, 10);
-    /* A zombie with other threads still has its sockets and files: they are on their way out. */
-    bool gone = state == 'X' || (state == 'Z' && threads <= 1);
-    ret->state = gone ? PROC_STATE_DEAD : state == 'T' ? PROC_STATE_STOPPED : PROC_STATE_ALIVE;
+
+    /* A zombie whose other threads are still exiting holds its sockets and files: not dead yet. */
+    if (state == 'X' || (state == 'Z' && threads <= 1)) {
+        ret->state = PROC_STATE_DEAD;
+    } else if (state == 'T') {
+        ret->state = PROC_STATE_STOPPED;
+    } else {
+        ret->state = PROC_STATE_ALIVE;
+    }
     return true;
 }
 
@@ -52,10 +61,12 @@ int proc_start(const struct cluster *c, struct proc_id id)
 {
     char folder[WORKDIR_PATH_MAX];
     workdir_proc_path(c, topology_name(&c->topology, id), "", folder, sizeof folder);
-    int code =
-        access(folder, F_OK) != 0 && errno == ENOENT ? workdir_make_folder(folder) : OUTCOME_DONE;
-    code = code == OUTCOME_DONE ? script_disk(c, UINT64_C(1) << id.v, "mount") : code;
-    return code == OUTCOME_DONE ? backend_of(c)->procs->start(c, id) : code;
+    if (access(folder, F_OK) != 0 && errno == ENOENT) {
+        TRY(workdir_make_folder(folder));
+    }
+
+    TRY(script_disk(c, UINT64_C(1) << id.v, "mount"));
+    return backend_of(c)->procs->start(c, id);
 }
 
 enum proc_state proc_read(const struct cluster *c, const char *name, struct proc_pid *ret)
@@ -100,6 +111,7 @@ bool proc_find(const char *name, char *ret, size_t size)
         self[n] = '\0';
         folder = dirname(self);
     }
+
     for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
         int n = snprintf(ret, size, "%s%s/%s", folder, places[i], name);
         if (n > 0 && (size_t)n < size && access(ret, X_OK) == 0) {
@@ -134,7 +146,8 @@ long proc_log_size(const char *path)
     return stat(path, &st) == 0 ? (long)st.st_size : 0;
 }
 
-/* The end of its log, and what the process itself says is to be done; "": it does not say. */
+/* Print the end of a process's log, from offset `from` at the earliest. Its line of advice, if any,
+ * goes to `ret_next` instead. */
 static void show_log(const struct cluster *c, const char *name, long from, char *ret_next,
                      size_t next_size)
 {
@@ -146,10 +159,15 @@ static void show_log(const struct cluster *c, const char *name, long from, char 
     if (in == NULL) {
         return;
     }
-    from = size - from > LOG_END_MAX ? size - LOG_END_MAX : from;
-    size_t n = fseek(in, from, SEEK_SET) == 0 ? fread(text, 1, LOG_END_MAX, in) : 0;
+
+    from = max(from, size - LOG_END_MAX);
+    size_t n = 0;
+    if (fseek(in, from, SEEK_SET) == 0) {
+        n = fread(text, 1, LOG_END_MAX, in);
+    }
     fclose(in);
     text[n] = '\0';
+
     char *next = strstr(text, "\n" LOG_NEXT);
     if (next != NULL) {
         const char *words = next + strlen("\n" LOG_NEXT);
@@ -157,6 +175,7 @@ static void show_log(const struct cluster *c, const char *name, long from, char 
         next[1] = '\0';
         n = strlen(text);
     }
+
     fprintf(stderr, "%s:\n%s%s", path, text, n > 0 && text[n - 1] != '\n' ? "\n" : "");
 }
 
@@ -175,20 +194,23 @@ static int outcome_of_exit(int code)
     case BY_SIGNAL + SIGBUS:
         return OUTCOME_BUG;
     default:
-        return OUTCOME_UNREACHABLE; /* somebody ended it, or nobody knows */
+        return OUTCOME_UNREACHABLE; /* it was killed, or the cause is unknown */
     }
 }
 
 int proc_complain(const struct cluster *c, const char *name, const char *then)
 {
-    char next[LOG_END_MAX] = "", advice[LOG_END_MAX + WORKDIR_PATH_MAX];
+    char next[LOG_END_MAX] = "";
+    char advice[LOG_END_MAX + WORKDIR_PATH_MAX];
     struct proc_pid pid;
     long log_from = 0;
     int code = -1;
-    err_ignore(backend_fetch(c, true) == OUTCOME_DONE ? ERR_OK : ERR_IO, "it was said");
+
+    err_ignore(backend_fetch(c, true) == OUTCOME_DONE ? ERR_OK : ERR_IO, "the error was printed");
     (void)proc_read(c, name, &pid);
     (void)proc_local_ended(&pid, &log_from, &code);
     show_log(c, name, log_from, next, sizeof next);
+
     int outcome = outcome_of_exit(code);
     snprintf(advice, sizeof advice, "%s; %s", next, then);
     return outcome_error((enum outcome)outcome, next[0] != '\0' ? advice : "look at its log above",

@@ -1,7 +1,7 @@
-/* proc: the daemons of a cluster as operating-system processes: start, look, signal.
+/* proc: the daemons of a cluster as operating-system processes: start, query, signal.
  *
  * A pid is stored with its start time, so a pid that the system has reused is never signalled.
- * Whether they are processes of this machine or of others is the backend's business. */
+ * The backend decides whether they run on this machine or on others. */
 #ifndef CLUSTER_CONTROL_PLACE_PROC_H
 #define CLUSTER_CONTROL_PLACE_PROC_H
 
@@ -10,14 +10,14 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-enum proc_state { PROC_STATE_DEAD, PROC_STATE_ALIVE, PROC_STATE_STOPPED /* SIGSTOP's */ };
+enum proc_state { PROC_STATE_DEAD, PROC_STATE_ALIVE, PROC_STATE_STOPPED /* by SIGSTOP */ };
 
 struct proc_pid {
     pid_t pid;
     uint64_t started; /* in clock ticks since boot */
 };
 
-/* What /proc/PID/stat says of it. */
+/* The fields of /proc/PID/stat that are needed. */
 struct proc_stat {
     enum proc_state state;
     uint64_t started;
@@ -36,7 +36,8 @@ struct proc_ways {
 
 /* The pid and state of a process; dead if there is no such process. */
 enum proc_state proc_read(const struct cluster *c, const char *name, struct proc_pid *ret);
-/* Whether it was started since the cluster came up, and is gone: not just out of reach. */
+/* Whether the process was started since the cluster came up and has exited, as opposed to being
+ * unreachable. */
 bool proc_ended(const struct cluster *c, const char *name);
 /* Start the daemon of a process of the topology; its output goes to its log. Prints any error. */
 MUST_CHECK int proc_start(const struct cluster *c, struct proc_id id);
@@ -53,11 +54,11 @@ const char *proc_program(enum proc_kind kind);
 bool proc_find(const char *program, char *ret, size_t size);
 /* Whether the program for this kind of process exists. */
 bool proc_exists(enum proc_kind kind);
-/* How long a log is; 0 if there is none. */
+/* The size of a log in bytes; 0 if it does not exist. */
 long proc_log_size(const char *path);
 /* Report that the daemon of `name` ended unexpectedly: print the end of its log (since its start,
- * if this program started it) and return the matching exit code. The advice is the log's, followed
- * by `then`, the command that restarts it. */
+ * if this program started it) and return the matching exit code. If the log has advice, print that,
+ * followed by `then`, the command that restarts the daemon. */
 MUST_CHECK int proc_complain(const struct cluster *c, const char *name, const char *then);
 
 #endif

@@ -29,7 +29,7 @@ static struct {
     struct {
         pid_t pid;
         long log_from;
-        int code; /* -1: it lives */
+        int code; /* -1: still running */
     } at[PROCS_MAX];
 } children;
 
@@ -41,13 +41,14 @@ static void remember(pid_t pid, long log_from)
     children.at[i].code = -1;
 }
 
-/* Perhaps a child of ours, which has to be waited for. */
+/* If the process is our child and has exited, collect it and record its exit code. */
 static void reap(pid_t pid)
 {
     int status = 0;
     if (pid <= 0 || waitpid(pid, &status, WNOHANG) != pid) {
         return;
     }
+
     for (uint32_t i = 0; i < children.n && i < PROCS_MAX; i++) {
         if (children.at[i].pid == pid) {
             children.at[i].code =
@@ -65,6 +66,7 @@ static bool read_stat(pid_t pid, struct proc_stat *ret)
     if (fd < 0) {
         return false;
     }
+
     ssize_t n = read(fd, text, sizeof text - 1);
     close(fd);
     if (n <= 0) {
@@ -78,8 +80,9 @@ enum proc_state proc_local_look(const struct proc_pid *pid)
 {
     struct proc_stat s = {.state = PROC_STATE_DEAD};
     reap(pid->pid);
-    return pid->pid > 0 && read_stat(pid->pid, &s) && s.started == pid->started ? s.state
-                                                                                : PROC_STATE_DEAD;
+
+    bool is_same = pid->pid > 0 && read_stat(pid->pid, &s) && s.started == pid->started;
+    return is_same ? s.state : PROC_STATE_DEAD;
 }
 
 enum proc_state proc_local_read(const char *path, struct proc_pid *ret)
@@ -90,13 +93,16 @@ enum proc_state proc_local_read(const char *path, struct proc_pid *ret)
     if (in == NULL) {
         return PROC_STATE_DEAD;
     }
+
     bool read = fgets(text, sizeof text, in) != NULL;
     fclose(in);
+
     char *end = NULL;
     long pid = strtol(text, &end, 10);
     if (!read || *end != ' ' || pid <= 0 || pid > INT32_MAX) {
         return PROC_STATE_DEAD;
     }
+
     ret->pid = (pid_t)pid;
     ret->started = strtoull(end, NULL, 10);
     return proc_local_look(ret);
@@ -119,7 +125,7 @@ static enum proc_state read_pid(const struct cluster *c, const char *name, struc
     return spare;
 }
 
-/* How far the child came, if it did not become the daemon. */
+/* The step at which a child failed before its exec. */
 enum step { STEP_ENTER = 1, STEP_OWNER, STEP_LOG, STEP_PID, STEP_FILES, STEP_PROGRAM };
 
 struct failure {
@@ -135,7 +141,7 @@ static _Noreturn void give_up(int report, enum step step)
     _exit(OUTCOME_BUG);
 }
 
-/* The file that says which process this is. */
+/* Write a pid file: the pid and the start time of the process. */
 static bool write_pid(const char *path, const struct proc_pid *pid)
 {
     char text[64];
@@ -150,51 +156,62 @@ static bool write_own_pid(const char *path)
     return write_pid(path, &(struct proc_pid){getpid(), s.started});
 }
 
-/* Every descriptor from `first` on goes with the exec. */
-static bool let_go_from(int first)
+/* Make sure that no descriptor from `first` up survives the exec. */
+static bool close_from(int first)
 {
     if (close_range((unsigned)first, ~0u, 0) == 0) {
         return true;
     }
-    /* Linux before 5.9, and sandboxes that are older than that call. */
+
+    /* Fallback for Linux before 5.9, and for sandboxes that do not know close_range. */
     DIR *list = opendir("/proc/self/fd");
+    if (list == NULL) {
+        return false;
+    }
+
     const struct dirent *entry;
-    bool done = list != NULL;
+    bool done = true;
     while (done && (entry = readdir(list)) != NULL) {
         int fd = atoi(entry->d_name);
         done = fd < first || fcntl(fd, F_SETFD, FD_CLOEXEC) == 0;
     }
-    if (list != NULL) {
-        closedir(list);
-    }
+    closedir(list);
     return done;
 }
 
-/* In the child. Its pid is on disk before it is a daemon: whoever ends this program in between
- * leaves none that nobody knows. */
-static _Noreturn void become(const char *program, const char *log, const char *pid_path,
-                             char *const argv[], int input, int report)
+/* In the child. It writes its own pid file before the exec, so that killing the command at any
+ * point leaves no untracked daemon. */
+static _Noreturn void exec_daemon(const char *program, const char *log, const char *pid_path,
+                                  char *const argv[], int input, int report)
 {
     (void)setsid();
-    int in = input >= 0 ? input : open("/dev/null", O_RDONLY);
+
+    int in = input;
+    if (in < 0) {
+        in = open("/dev/null", O_RDONLY);
+    }
     int out = open(log, O_WRONLY | O_CREAT | O_APPEND, 0600);
     if (in < 0 || out < 0 || dup2(in, 0) < 0 || dup2(out, 1) < 0 || dup2(out, 2) < 0) {
         give_up(report, STEP_LOG);
     }
+
     if (!write_own_pid(pid_path)) {
         give_up(report, STEP_PID);
     }
+
     if (report != 3 && dup3(report, 3, O_CLOEXEC) < 0) {
         give_up(report, STEP_FILES);
     }
-    if (!let_go_from(4)) {
+    if (!close_from(4)) {
         give_up(3, STEP_FILES);
     }
-    /* A service manager that started this command is not the daemon's. */
+
+    /* If systemd started this command, the daemon must not notify it in the command's place. */
     (void)unsetenv("NOTIFY_SOCKET");
     (void)unsetenv("WATCHDOG_USEC");
     (void)unsetenv("WATCHDOG_PID");
-    /* A shell ignores these two in a background job, and nohup ignores SIGHUP. */
+
+    /* Ignored signals are inherited: a background job ignores SIGINT and SIGQUIT, nohup SIGHUP. */
     (void)signal(SIGINT, SIG_DFL);
     (void)signal(SIGQUIT, SIG_DFL);
     (void)signal(SIGTERM, SIG_DFL);
@@ -202,12 +219,13 @@ static _Noreturn void become(const char *program, const char *log, const char *p
     sigset_t none;
     sigemptyset(&none);
     (void)sigprocmask(SIG_SETMASK, &none, NULL);
+
     execv(program, argv);
     give_up(3, STEP_PROGRAM);
 }
 
-/* What the child tells before it is a daemon; nothing, if all is well. */
-static int hear(int report, const char *name, const char *log, const char *pid_path)
+/* Wait for the child's exec, which closes the pipe. If the child reports a failure, print it. */
+static int await_exec(int report, const char *name, const char *log, const char *pid_path)
 {
     struct failure f = {0};
     ssize_t n = read(report, &f, sizeof f);
@@ -217,6 +235,7 @@ static int hear(int report, const char *name, const char *log, const char *pid_p
     if (n != (ssize_t)sizeof f) {
         return OUTCOME_DONE;
     }
+
     if (f.step == STEP_ENTER) {
         return outcome_error(f.error == EPERM ? OUTCOME_PRIVILEGES : OUTCOME_IO, "rehome down",
                              "cannot enter the network of %s: %s", name, strerror(f.error));
@@ -230,14 +249,12 @@ static int hear(int report, const char *name, const char *log, const char *pid_p
                              "cannot start %s without the open files of this command: %s", name,
                              strerror(f.error));
     }
-    return outcome_error(f.step == STEP_PROGRAM ? OUTCOME_UNREACHABLE : OUTCOME_EXISTS, NULL,
-                         "cannot %s of %s%s%s: %s",
-                         f.step == STEP_PROGRAM ? "run the program" : "write the file", name,
-                         f.step == STEP_PROGRAM ? "" : ", ",
-                         f.step == STEP_LOG   ? log
-                         : f.step == STEP_PID ? pid_path
-                                              : "",
-                         strerror(f.error));
+    if (f.step == STEP_PROGRAM) {
+        return outcome_error(OUTCOME_UNREACHABLE, NULL, "cannot run the program of %s: %s", name,
+                             strerror(f.error));
+    }
+    return outcome_error(OUTCOME_EXISTS, NULL, "cannot write the file of %s, %s: %s", name,
+                         f.step == STEP_LOG ? log : pid_path, strerror(f.error));
 }
 
 int proc_local_spawn(const struct cluster *c, const struct proc_local_daemon *d)
@@ -246,7 +263,10 @@ int proc_local_spawn(const struct cluster *c, const struct proc_local_daemon *d)
     const long log_from = proc_log_size(d->log);
     fflush(NULL);
 
-    const pid_t pid = pipe2(report, O_CLOEXEC) == 0 ? fork() : -1;
+    pid_t pid = -1;
+    if (pipe2(report, O_CLOEXEC) == 0) {
+        pid = fork();
+    }
     if (pid == 0) {
         if (proc_id_some(d->id) && backend_of(c)->enter(c, d->id) != ERR_OK) {
             give_up(report[1], STEP_ENTER);
@@ -254,7 +274,7 @@ int proc_local_spawn(const struct cluster *c, const struct proc_local_daemon *d)
         if (proc_id_some(d->id) && !owner_become(c->folder, d->argv[0])) {
             give_up(report[1], STEP_OWNER);
         }
-        become(d->argv[0], d->log, d->pid_path, d->argv, d->input, report[1]);
+        exec_daemon(d->argv[0], d->log, d->pid_path, d->argv, d->input, report[1]);
     }
 
     const int error = errno;
@@ -266,7 +286,7 @@ int proc_local_spawn(const struct cluster *c, const struct proc_local_daemon *d)
     int code;
     if (pid > 0) {
         remember(pid, log_from);
-        code = hear(report[0], d->name, d->log, d->pid_path);
+        code = await_exec(report[0], d->name, d->log, d->pid_path);
     } else {
         code = outcome_error(OUTCOME_IO, NULL, "cannot start %s: %s", d->name, strerror(error));
     }
@@ -300,6 +320,7 @@ static int start(const struct cluster *c, struct proc_id id)
         return outcome_error(OUTCOME_UNREACHABLE, "build it, or say where it is in REHOME_BIN",
                              "the program %s is not beside this one", proc_program(p->kind));
     }
+
     workdir_path(c, topology, sizeof topology, "topology.yaml");
     workdir_path(c, keys_dir, sizeof keys_dir, "keys");
     workdir_proc_path(c, p->name, "", state, sizeof state);
@@ -307,18 +328,25 @@ static int start(const struct cluster *c, struct proc_id id)
     snprintf(name, sizeof name, "%s", p->name);
     snprintf(block, sizeof block, "%s", c->block);
     snprintf(private_block, sizeof private_block, "%s", c->private_block);
-    int code = workdir_make_folder(state);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
-    owner_give(c->folder); /* the daemon has to read and write there */
+
+    TRY(workdir_make_folder(state));
+
+    owner_give(c->folder); /* the daemon runs as the owner, and must read and write there */
+
     char words[][16] = {"--topology", "--name", "--state", "--keys", "--block", "--private-block"};
     char *const argv[] = {program,  words[0], topology, words[1], name,     words[2],      state,
                           words[3], keys_dir, words[4], block,    words[5], private_block, NULL};
+
     char pid_path[WORKDIR_PATH_MAX];
     workdir_proc_path(c, p->name, "pid", pid_path, sizeof pid_path);
-    const int input = p->kind == PROC_RECORDER ? address_take(c) : -1;
-    code =
+
+    /* The recorder serves the live page, and gets the listening socket as its stdin. */
+    int input = -1;
+    if (p->kind == PROC_RECORDER) {
+        input = address_take(c);
+    }
+
+    int code =
         proc_local_spawn(c, &(struct proc_local_daemon){p->name, id, argv, log, pid_path, input});
     if (code == OUTCOME_DONE && c->disks) {
         copy_pid(c, p->name, pid_path);
@@ -326,12 +354,13 @@ static int start(const struct cluster *c, struct proc_id id)
     return code;
 }
 
-static bool send(const struct cluster *c, const char *name, int number, int64_t *ret_at_us)
+static bool send_signal(const struct cluster *c, const char *name, int number, int64_t *ret_at_us)
 {
     struct proc_pid pid;
     if (read_pid(c, name, &pid) == PROC_STATE_DEAD) {
         return false;
     }
+
     *ret_at_us = tick_now_us();
     return kill(pid.pid, number) == 0;
 }
@@ -355,4 +384,4 @@ bool proc_local_ended(const struct proc_pid *pid, long *ret_log_from, int *ret_c
 }
 
 const struct proc_ways proc_local = {
-    .start = start, .read = read_pid, .signal = send, .ended = ended};
+    .start = start, .read = read_pid, .signal = send_signal, .ended = ended};

@@ -9,8 +9,9 @@ extern const struct proc_ways proc_local;
 
 /* Dead if there is no such process, or its pid has been reused. */
 enum proc_state proc_local_look(const struct proc_pid *pid);
-/* How a daemon that this program started ended: where its log began, and its exit code, 128 and
- * more if it was a signal, -1 if it lives. false: this program did not start it. */
+/* For a daemon that this program started: the offset in its log at its start, and its exit code
+ * (128 plus the signal if it was killed, -1 if it still runs). false: this program did not start
+ * it. */
 bool proc_local_ended(const struct proc_pid *pid, long *ret_log_from, int *ret_code);
 
 /* As proc_read, for the pid file at `path`. */
@@ -18,7 +19,7 @@ enum proc_state proc_local_read(const char *path, struct proc_pid *ret);
 
 struct proc_local_daemon {
     const char *name; /* for messages */
-    /* It runs in the network of this process, as the cluster's owner; none: as this command. */
+    /* Run in the network of this process, as the cluster's owner. Zero: as this command runs. */
     struct proc_id id;
     char *const *argv;
     const char *log, *pid_path;

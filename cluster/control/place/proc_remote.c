@@ -11,24 +11,24 @@
 #include <string.h>
 #include <unistd.h>
 
-#define LOOK_AGE_US 100000                      /* so old may be what was seen of a process */
-#define LOOK_MS     (MACHINES_CONNECT_S * 1500) /* who cannot be reached has been told apart */
-#define UNIT_LEN    (2 * NAME_LEN)
-#define UPTIME_LEN  32
-#define FIND_LEN    (WORKDIR_PATH_MAX + 512)
+#define CACHE_AGE_US 100000                      /* how long cached process states stay valid */
+#define QUERY_MS     (MACHINES_CONNECT_S * 1500) /* above ssh's timeout: unreachable is not slow */
+#define UNIT_LEN     (2 * NAME_LEN)
+#define UPTIME_LEN   32
+#define FIND_LEN     (WORKDIR_PATH_MAX + 512)
 
-/* What all machines said when they were asked last. */
+/* The cached process states, from the last query of all machines. */
 static struct {
     char folder[WORKDIR_PATH_MAX];
     int64_t at_us;
     struct proc_pid pids[PROCS_MAX + 1];
     enum proc_state states[PROCS_MAX + 1];
-    bool told[PROCS_MAX + 1]; /* the machine itself said so */
-} seen;
+    bool answered[PROCS_MAX + 1]; /* the machine answered, so the state is not a guess */
+} cache;
 
 void proc_remote_changed(void)
 {
-    seen.at_us = 0;
+    cache.at_us = 0;
 }
 
 void proc_remote_unit(const struct topology_proc *p, char *ret, size_t size)
@@ -36,15 +36,16 @@ void proc_remote_unit(const struct topology_proc *p, char *ret, size_t size)
     snprintf(ret, size, "%s@%s.service", proc_program(p->kind), p->name);
 }
 
-/* The words of a script that find a process: then $pid is its number and $stat its line of /proc.
- * Each way it is the one that was started and nobody else. The group of a unit that runs holds its
- * process alone, as daemons have no children; to ask systemd, ten times a second, costs a slow
- * machine more than all else. */
-static void find_words(const struct machines_layout *l, const struct topology_proc *p,
-                       char ret[FIND_LEN])
+/* Shell commands that find a process and set $pid, and $stat to its line in /proc; never a process
+ * that has reused the pid. A unit's cgroup holds only its daemon, which has no children. The cgroup
+ * is read first, because asking systemd ten times a second would be a slow machine's biggest
+ * load. */
+static void find_script(const struct machines_layout *l, const struct topology_proc *p,
+                        char ret[FIND_LEN])
 {
     char unit[UNIT_LEN];
     proc_remote_unit(p, unit, sizeof unit);
+
     if (l->units) {
         snprintf(ret, FIND_LEN,
                  "for group in /sys/fs/cgroup/system.slice/*/%s/cgroup.procs; do"
@@ -61,47 +62,61 @@ static void find_words(const struct machines_layout *l, const struct topology_pr
     }
 }
 
-/* "PID STAT"; nothing else: it is dead. A machine that does not answer in time may only be slow,
- * and one that was not asked again so soon is what it was: then the process itself is asked. */
-static void take(uint16_t v, const struct machines_job *job)
+/* Cache a machine's answer: "PID STAT", or nothing if the process is dead. After a timeout the
+ * process counts as alive, since the machine may only be slow; a skipped machine keeps its last
+ * state. Callers then learn the truth by querying the process itself. */
+static void store_state(uint16_t v, const struct machines_job *job)
 {
     struct proc_stat s = {.state = PROC_STATE_DEAD};
     if (job->err == ERR_UNKNOWN) {
         return;
     }
-    seen.told[v] = job->err == ERR_OK || job->err == ERR_INVALID;
+
+    cache.answered[v] = job->err == ERR_OK || job->err == ERR_INVALID;
     if (job->err == ERR_TIMEOUT) {
-        seen.states[v] = PROC_STATE_ALIVE;
-        seen.pids[v] = (struct proc_pid){0};
+        cache.states[v] = PROC_STATE_ALIVE;
+        cache.pids[v] = (struct proc_pid){0};
         return;
     }
+
     char *end = NULL;
-    long pid = job->err == ERR_OK ? strtol(job->said.text, &end, 10) : 0;
+    long pid = 0;
+    if (job->err == ERR_OK) {
+        pid = strtol(job->output.text, &end, 10);
+    }
+
     bool lives = pid > 0 && proc_stat_parse(end, &s) && s.state != PROC_STATE_DEAD;
-    seen.states[v] = lives ? s.state : PROC_STATE_DEAD;
-    seen.pids[v] =
-        lives ? (struct proc_pid){.pid = (pid_t)pid, .started = s.started} : (struct proc_pid){0};
+    if (lives) {
+        cache.states[v] = s.state;
+        cache.pids[v] = (struct proc_pid){.pid = (pid_t)pid, .started = s.started};
+    } else {
+        cache.states[v] = PROC_STATE_DEAD;
+        cache.pids[v] = (struct proc_pid){0};
+    }
 }
 
-static void look(const struct cluster *c)
+static void query_all(const struct cluster *c)
 {
     struct machines_layout l;
     char find[FIND_LEN];
     uint16_t n = (uint16_t)c->topology.procs_n;
     struct machines_job *jobs = memory_new(n, sizeof *jobs);
     (void)machines_layout(c, &l);
+
     for (uint16_t v = 1; v <= n; v++) {
-        find_words(&l, &c->topology.procs[v - 1], find);
+        find_script(&l, &c->topology.procs[v - 1], find);
         jobs[v - 1] = machines_job((struct proc_id){v}, "%s && echo \"$pid $stat\"", find);
     }
-    machines_run(c, jobs, n, LOOK_MS * slowdown_of(&c->topology));
+
+    machines_run(c, jobs, n, QUERY_MS * slowdown_of(&c->topology));
     for (uint16_t v = 1; v <= n; v++) {
-        take(v, &jobs[v - 1]);
-        shell_said_free(&jobs[v - 1].said);
+        store_state(v, &jobs[v - 1]);
+        shell_output_free(&jobs[v - 1].output);
     }
     free(jobs);
-    snprintf(seen.folder, sizeof seen.folder, "%s", c->folder);
-    seen.at_us = tick_now_us();
+
+    snprintf(cache.folder, sizeof cache.folder, "%s", c->folder);
+    cache.at_us = tick_now_us();
 }
 
 static enum proc_state read_pid(const struct cluster *c, const char *name, struct proc_pid *ret)
@@ -110,26 +125,28 @@ static enum proc_state read_pid(const struct cluster *c, const char *name, struc
     if (!proc_id_some(id) || !machines_known(c) || machines_is_off(c, name)) {
         return PROC_STATE_DEAD;
     }
-    if (strcmp(seen.folder, c->folder) != 0 ||
-        tick_now_us() > seen.at_us + (int64_t)LOOK_AGE_US * slowdown_of(&c->topology)) {
-        look(c);
+
+    if (strcmp(cache.folder, c->folder) != 0 ||
+        tick_now_us() > cache.at_us + (int64_t)CACHE_AGE_US * slowdown_of(&c->topology)) {
+        query_all(c);
     }
-    *ret = seen.pids[id.v];
-    return seen.states[id.v];
+    *ret = cache.pids[id.v];
+    return cache.states[id.v];
 }
 
 static bool ended(const struct cluster *c, const char *name)
 {
     struct proc_pid pid;
     char path[WORKDIR_PATH_MAX];
-    workdir_proc_path(c, name, "pid", path, sizeof path); /* there since it was started */
+    workdir_proc_path(c, name, "pid", path, sizeof path); /* exists once the process was started */
     return read_pid(c, name, &pid) == PROC_STATE_DEAD &&
-           seen.told[topology_proc_named(&c->topology, name).v] && access(path, F_OK) == 0;
+           cache.answered[topology_proc_named(&c->topology, name).v] && access(path, F_OK) == 0;
 }
 
-/* One that is there still has outlived a `down` that did not reach its machine, and goes. A unit is
- * held when it has started, not before: what is held is started by nobody. Without units the
- * process writes who it is before it becomes the daemon, and that is waited for. */
+/* Start a daemon. One that still runs has survived a `down` that did not reach its machine, and is
+ * replaced. A unit is put on hold (no automatic restart) only after its start, because a held unit
+ * cannot be started. Without units, the process writes its pid file before its exec, and the script
+ * waits for that file. */
 static struct machines_job start_job(const struct cluster *c, const struct machines_layout *l,
                                      struct proc_id id)
 {
@@ -137,13 +154,15 @@ static struct machines_job start_job(const struct cluster *c, const struct machi
     char unit[UNIT_LEN];
     char find[FIND_LEN];
     proc_remote_unit(p, unit, sizeof unit);
+
     if (l->units) {
         return machines_job(id,
                             "systemctl reset-failed %s 2>/dev/null\n"
                             "%s/hold --release %s && systemctl restart %s && %s/hold %s",
                             unit, l->programs, p->name, unit, l->programs, p->name);
     }
-    find_words(l, p, find);
+
+    find_script(l, p, find);
     return machines_job(
         id,
         "%s && kill -9 $pid && while [ -e /proc/$pid/exe ]; do sleep 0.01; done\n"
@@ -162,11 +181,11 @@ static struct machines_job start_job(const struct cluster *c, const struct machi
 
 /* A machine that has rebooted has new clocks. They are measured before its process starts, because
  * the live page may fetch and convert the first event at once. */
-static int know_clocks(const struct cluster *c, const struct machines_layout *l, struct proc_id id,
-                       const char *what)
+static int update_clocks(const struct cluster *c, const struct machines_layout *l,
+                         struct proc_id id, const char *what)
 {
     const struct topology_proc *p = topology_proc_of(&c->topology, id);
-    struct shell_said said = {.code = -1};
+    struct shell_output output = {.code = -1};
     char clocks[64];
 
     const struct machines_job job =
@@ -174,22 +193,22 @@ static int know_clocks(const struct cluster *c, const struct machines_layout *l,
                      "echo | '%s/%s' --clock; read -r stat </proc/1/stat && set -- ${stat##*) } && "
                      "echo \"${20}\"; true",
                      l->programs, proc_program(p->kind));
-    int code = machines_do(c, job, MACHINES_START_MS, what, &said);
+    int code = machines_do(c, job, MACHINES_START_MS, what, &output);
     if (code != OUTCOME_DONE) {
         return code;
     }
 
-    shell_first_line(&said, clocks, sizeof clocks);
+    shell_first_line(&output, clocks, sizeof clocks);
     if (!clocks_still(c, p->name, clocks)) {
         code = clocks_measure(c, id, true);
     }
 
-    const char *second_line = said.text != NULL ? strchr(said.text, '\n') : NULL;
+    const char *second_line = output.text != NULL ? strchr(output.text, '\n') : NULL;
     if (code == OUTCOME_DONE && second_line != NULL) {
         code = clocks_note_init(c, p->name, clocks, strtoll(second_line, NULL, 10));
     }
 
-    shell_said_free(&said);
+    shell_output_free(&output);
     return code;
 }
 
@@ -201,48 +220,49 @@ static int start(const struct cluster *c, struct proc_id id)
     const char *name = topology_name(&c->topology, id);
     (void)machines_layout(c, &l);
     workdir_proc_path(c, name, "", path, sizeof path); /* for what will be fetched */
-    int code = workdir_make_folder(path);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(workdir_make_folder(path));
 
     snprintf(what, sizeof what, "start %s", name);
-    code = know_clocks(c, &l, id, what);
+    int code = update_clocks(c, &l, id, what);
     if (code == OUTCOME_DONE) {
         code = machines_do(c, start_job(c, &l, id), MACHINES_START_MS, what, NULL);
     }
 
-    workdir_proc_path(c, name, "pid", path, sizeof path); /* its age is that of the process */
-    err_ignore(workdir_write(path, "there\n", 6), "then it is taken for an old one");
+    /* A placeholder pid file, also after an error: its age serves as the age of the process. */
+    workdir_proc_path(c, name, "pid", path, sizeof path);
+    err_ignore(workdir_write(path, "there\n", 6), "the process then counts as started long ago");
     proc_remote_changed();
     return code;
 }
 
-/* The way to the machine, and to find the process there, takes much longer than the signal: the
- * machine tells when it was sent. */
-static bool send(const struct cluster *c, const char *name, int number, int64_t *ret_at_us)
+/* Reaching the machine and finding the process take much longer than the signal, so the machine
+ * reports its uptime at the moment of the kill. */
+static bool send_signal(const struct cluster *c, const char *name, int number, int64_t *ret_at_us)
 {
     struct clocks clocks;
-    char told[UPTIME_LEN];
+    char uptime[UPTIME_LEN];
     struct machines_layout l;
     char find[FIND_LEN];
     struct proc_id id = topology_proc_named(&c->topology, name);
     if (!proc_id_some(id) || !machines_known(c)) {
         return false;
     }
+
     (void)machines_layout(c, &l);
-    find_words(&l, topology_proc_of(&c->topology, id), find);
+    find_script(&l, topology_proc_of(&c->topology, id), find);
     struct machines_job job = machines_job(
         id, "%s && read -r up idle </proc/uptime && kill -%d $pid && echo $up", find, number);
+
     int64_t before_us = tick_now_us();
     machines_run(c, &job, 1, MACHINES_ASK_MS);
     clocks_read(c, &clocks);
-    *ret_at_us = clocks_moment(&clocks, name, shell_first_line(&job.said, told, sizeof told),
+    *ret_at_us = clocks_moment(&clocks, name, shell_first_line(&job.output, uptime, sizeof uptime),
                                before_us, tick_now_us());
-    shell_said_free(&job.said);
+
+    shell_output_free(&job.output);
     proc_remote_changed();
     return job.err == ERR_OK;
 }
 
 const struct proc_ways proc_remote = {
-    .start = start, .read = read_pid, .signal = send, .ended = ended};
+    .start = start, .read = read_pid, .signal = send_signal, .ended = ended};

@@ -10,8 +10,8 @@
 
 #define ROOT_LEN (WORKDIR_PATH_MAX / 2)
 
-/* The link changes at once: whoever follows it finds the old run or the new one. It is a comfort
- * only: a run without it is found by its name. */
+/* The link is replaced atomically. Errors are ignored: the link is a convenience, and a run can
+ * always be found by its name. */
 void run_folder_point(const struct workdir *h, const char *folder)
 {
     const char *id = strrchr(folder, '/');
@@ -19,6 +19,7 @@ void run_folder_point(const struct workdir *h, const char *folder)
     char latest[WORKDIR_PATH_MAX];
     snprintf(latest, sizeof latest, "%.*s/runs/latest", ROOT_LEN, h->root);
     snprintf(fresh, sizeof fresh, "%.*s/runs/latest.%d", ROOT_LEN, h->root, (int)getpid());
+
     ASSERT(id != NULL);
     if (symlink(id + 1, fresh) == 0) {
         owner_inherit(fresh);
@@ -37,6 +38,7 @@ int run_folder_make(const struct workdir *h, const char *what, char ret_folder[W
     (void)strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", &tm);
     snprintf(ret_folder, WORKDIR_PATH_MAX, "%.*s/runs/%s-%.32s-%d", ROOT_LEN, h->root, stamp, what,
              (int)getpid());
+
     int code = workdir_make_folder(ret_folder);
     owner_keep(ret_folder);
     return code;

@@ -13,7 +13,11 @@ static void put_variable(FILE *out, const char *name, const char *value)
 {
     fprintf(out, "%s='", name);
     for (const char *p = value; *p != '\0'; p++) {
-        fprintf(out, *p == '\'' ? "'\\%c'" : "%c", *p);
+        if (*p == '\'') {
+            fputs("'\\''", out);
+        } else {
+            fputc(*p, out);
+        }
     }
     fputs("'\n", out);
 }
@@ -23,6 +27,7 @@ static void put_place(FILE *out, const struct cluster *c, const struct topology_
     struct machines_layout l = {.units = false};
     char state[WORKDIR_PATH_MAX + NAME_LEN], unit[2 * NAME_LEN], netns[NETWORK_PATH_LEN];
     struct network n;
+
     const bool away = backend_of(c)->away && machines_layout(c, &l);
     if (away) {
         snprintf(state, sizeof state, "%s/%s", l.state, p->name);
@@ -30,6 +35,7 @@ static void put_place(FILE *out, const struct cluster *c, const struct topology_
         workdir_proc_path(c, p->name, "", state, sizeof state);
         (void)proc_find(proc_program(p->kind), l.programs, sizeof l.programs);
     }
+
     network_of(c->name, c->folder, &c->topology, &n);
     network_list_path(&n, p->name, netns);
     put_variable(out, "NETNS", backend_of(c) == &backend_netns ? netns : "");
@@ -39,7 +45,7 @@ static void put_place(FILE *out, const struct cluster *c, const struct topology_
     put_variable(out, "UNIT", l.units ? unit : "");
 }
 
-/* As a command that runs it in a shell of its own. */
+/* Write a shell command that sets the variables and runs the script `text` in a subshell. */
 static void put_script(FILE *out, const struct cluster *c, const struct script *s,
                        struct proc_id id, FILE *text)
 {
@@ -53,6 +59,7 @@ static void put_script(FILE *out, const struct cluster *c, const struct script *
               "--regid=%g' \"$STATE\")\n",
               out);
     }
+
     fprintf(out, "\"$@\" sh -s %s <<'REHOME-END'\n", s->verb);
     rewind(text);
     for (int byte; (byte = getc(text)) != EOF;) {
@@ -61,14 +68,15 @@ static void put_script(FILE *out, const struct cluster *c, const struct script *
     fputs("REHOME-END\n)\n", out);
 }
 
-/* They outlive a command that is killed, so whoever comes next waits for them, by a lock. */
+/* The scripts outlive a command that is killed, so a lock makes the next command wait for them. */
 static int run_here(const struct cluster *c, struct script *s, FILE *text, const char *what)
 {
-    struct subprocess_said said;
+    struct subprocess_output output;
     const char *const argv[] = {"flock", c->folder, "sh", "-s", NULL};
     char *all = NULL;
     size_t length = 0;
     FILE *out = memory_text(&all, &length);
+
     for (uint16_t v = 1; v <= c->topology.procs_n; v++) {
         if ((s->at >> v & 1) != 0) {
             fputs("{\n", out);
@@ -78,12 +86,14 @@ static int run_here(const struct cluster *c, struct script *s, FILE *text, const
     }
     fputs("failed=0; for pid; do wait $pid || failed=1; done; exit $failed\n", out);
     memory_end(out);
-    enum err err = subprocess_run(argv, NULL, all, &said);
+
+    enum err err = subprocess_run(argv, NULL, all, &output);
     free(all);
-    snprintf(s->said, sizeof s->said, "%.*s", (int)strcspn(said.text, "\n"), said.text);
-    return err == ERR_OK
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_IO, "rehome faults", "cannot %s: %s", what, s->said);
+    snprintf(s->said, sizeof s->said, "%.*s", (int)strcspn(output.text, "\n"), output.text);
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_IO, "rehome faults", "cannot %s: %s", what, s->said);
+    }
+    return OUTCOME_DONE;
 }
 
 static int run_there(const struct cluster *c, struct script *s, FILE *text, const char *what)
@@ -100,12 +110,16 @@ static int run_there(const struct cluster *c, struct script *s, FILE *text, cons
             jobs[n++].to.v = v;
         }
     }
+
     machines_run(c, jobs, n, MACHINES_START_MS);
     for (uint32_t i = 0; i < n; i++) {
-        code = code == OUTCOME_DONE ? machines_judge(c, &jobs[i], what) : code;
-        (void)shell_first_line(&jobs[i].said, s->said, sizeof s->said);
-        shell_said_free(&jobs[i].said);
+        if (code == OUTCOME_DONE) {
+            code = machines_judge(c, &jobs[i], what);
+        }
+        (void)shell_first_line(&jobs[i].output, s->said, sizeof s->said);
+        shell_output_free(&jobs[i].output);
     }
+
     proc_remote_changed();
     return code;
 }
@@ -113,13 +127,23 @@ static int run_there(const struct cluster *c, struct script *s, FILE *text, cons
 int script_run(const struct cluster *c, struct script *s)
 {
     char path[DELIVERED_PATH_MAX], what[2 * NAME_LEN];
-    FILE *text = delivered_program("faults", s->name, path, sizeof path) ? fopen(path, "re") : NULL;
+    FILE *text = NULL;
+    if (delivered_program("faults", s->name, path, sizeof path)) {
+        text = fopen(path, "re");
+    }
     if (text == NULL) {
         return outcome_error(OUTCOME_IO, "set REHOME_SHARE to the folder that has faults/",
                              "faults/%s is not installed", s->name);
     }
+
     snprintf(what, sizeof what, "do `%s %s`", s->name, s->verb);
-    int code = (backend_of(c)->away ? run_there : run_here)(c, s, text, what);
+    int code = OUTCOME_DONE;
+    if (backend_of(c)->away) {
+        code = run_there(c, s, text, what);
+    } else {
+        code = run_here(c, s, text, what);
+    }
+
     fclose(text);
     return code;
 }
@@ -133,7 +157,13 @@ int script_disk(const struct cluster *c, uint64_t at, const char *verb)
 {
     struct script s = {.name = "disk", .verb = verb};
     for (uint16_t v = 1; v <= c->topology.procs_n && c->disks; v++) {
-        s.at |= (uint64_t)script_has_disk(&c->topology.procs[v - 1]) << v & at;
+        if (script_has_disk(&c->topology.procs[v - 1])) {
+            s.at |= at & (UINT64_C(1) << v);
+        }
     }
-    return s.at != 0 ? script_run(c, &s) : OUTCOME_DONE;
+
+    if (s.at == 0) {
+        return OUTCOME_DONE;
+    }
+    return script_run(c, &s);
 }

@@ -15,19 +15,19 @@
 struct script {
     const char *name, *verb;
     bool as_owner; /* as the folder's owner, not root: it only changes files there */
-    uint64_t at;   /* for which processes, all at once: 1 << proc.v */
+    uint64_t at;   /* the processes to run it for, in parallel: bits 1 << proc.v */
     /* Writes shell lines that precede the script; may be NULL. */
     void (*variables)(FILE *out, const struct cluster *c, struct proc_id id, const void *context);
     const void *context;
-    char said[SCRIPT_SAID_LEN]; /* afterwards: its first line */
+    char said[SCRIPT_SAID_LEN]; /* result: the first line of the script's output */
 };
 
-/* On a machine without power there is nothing to do. Prints any error. */
+/* Run the script; machines without power are skipped. Prints any error. */
 MUST_CHECK int script_run(const struct cluster *c, struct script *s);
 
-/* Whether a process keeps anything on a disk, and so has one of its own if the cluster has any. */
+/* Whether a process stores data, and so gets its own disk in a cluster with disks. */
 bool script_has_disk(const struct topology_proc *p);
-/* `disk VERB` for those of these processes that have a disk of their own. */
+/* Run `disk VERB` for those processes in `at` that have their own disk. */
 MUST_CHECK int script_disk(const struct cluster *c, uint64_t at, const char *verb);
 
 #endif

@@ -4,8 +4,8 @@
 
 #include "node/base/topology.h"
 
-/* The factor relative to the profile lab. The profile slow is for slow machines, and its elections
- * take longer by the same factor. */
+/* The ratio of the topology's election timeout to that of the timer profile `lab`; at least 1. The
+ * profile `slow`, for slow machines, has longer elections. */
 uint32_t slowdown_of(const struct topology *t);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-/* Within quotes. */
+/* Write a character of a quoted string. */
 static void put(FILE *out, char c)
 {
     if (c == '\\' || c == '"') {
@@ -11,8 +11,8 @@ static void put(FILE *out, char c)
     fputc(c, out);
 }
 
-/* A pattern. Newer versions of ssh also look for tokens in it, and older ones know no way to write
- * a percent sign for both: it is any character then, as is one that would end the line. */
+/* Include takes a glob pattern. Newer versions of ssh also expand % and $ in it, and no escape
+ * works for both old and new. So these, and control characters, become the wildcard `?`. */
 void ssh_path_include(FILE *out, const char *path)
 {
     fputc('"', out);
@@ -36,8 +36,11 @@ bool ssh_path_control(FILE *out, const char *path)
             return false;
         }
     }
+
     for (; *path != '\0'; path++) {
-        fputs(*path == '%' ? "%" : "", out);
+        if (*path == '%') {
+            fputc('%', out);
+        }
         put(out, *path);
     }
     return true;

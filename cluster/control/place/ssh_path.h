@@ -6,10 +6,10 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-/* As the argument of Include, in quotes. */
+/* Write the path as the argument of Include, in quotes. */
 void ssh_path_include(FILE *out, const char *path);
-/* As the beginning of a ControlPath, without quotes around it. false: there is no way to write it,
- * and nothing was written. */
+/* Write the path as the beginning of a ControlPath, without quotes. false: the path cannot be
+ * expressed there, and nothing was written. */
 bool ssh_path_control(FILE *out, const char *path);
 
 #endif

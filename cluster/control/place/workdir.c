@@ -25,7 +25,7 @@
 
 #define HASH_LEN 17
 
-static int no_room(void)
+static int path_too_long(void)
 {
     return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a shorter path",
                          "the path of the state folder is too long");
@@ -45,16 +45,18 @@ int workdir_find(struct workdir *ret)
         n = snprintf(ret->root, sizeof ret->root, "%s/.local/state/rehome",
                      user != NULL ? user : "");
     }
+
     if (n < 0 || n > WORKDIR_PATH_MAX / 2) {
-        return no_room();
+        return path_too_long();
     }
+
     if (ret->root[0] != '/') {
         char cwd[WORKDIR_PATH_MAX / 2];
         char relative[WORKDIR_PATH_MAX / 2];
         snprintf(relative, sizeof relative, "%.*s", (int)sizeof relative - 1, ret->root);
         if (getcwd(cwd, sizeof cwd) == NULL ||
             strlen(cwd) + strlen(relative) > WORKDIR_PATH_MAX / 2) {
-            return no_room();
+            return path_too_long();
         }
         snprintf(ret->root, sizeof ret->root, "%s/%s", cwd, relative);
     }
@@ -69,6 +71,7 @@ static int make_folder(const char *path, mode_t mode)
         if (*p != '/' && *p != '\0') {
             continue;
         }
+
         char kept = *p;
         *p = '\0';
         if (mkdir(part, mode) == 0) {
@@ -77,11 +80,13 @@ static int make_folder(const char *path, mode_t mode)
             return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a writable folder",
                                  "cannot create %s: %s", part, strerror(errno));
         }
+
         *p = kept;
         if (kept == '\0') {
             break;
         }
     }
+
     if (access(path, W_OK | X_OK) != 0) {
         return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a writable folder",
                              "cannot write in %s: %s", path, strerror(errno));
@@ -105,9 +110,10 @@ int workdir_room(const char *path, uint32_t need_mib)
     if (statvfs(path, &fs) != 0) {
         return outcome_error(OUTCOME_IO, NULL, "cannot look at %s: %s", path, strerror(errno));
     }
+
     uint64_t blocks = geteuid() == 0 ? fs.f_bfree : fs.f_bavail;
     uint64_t mib = (blocks * fs.f_frsize) >> 20;
-    bool known = fs.f_blocks > 0; /* ramfs and some of FUSE do not say */
+    bool known = fs.f_blocks > 0; /* ramfs and some FUSE file systems report no size */
     if (known && mib < need_mib) {
         return outcome_error(OUTCOME_EXISTS, "make room, or set REHOME_HOME to a larger disk",
                              "%s has room for %" PRIu64 " MiB, and this cluster needs %u", path,
@@ -137,13 +143,17 @@ void workdir_proc_path(const struct cluster *c, const char *proc, const char *re
     workdir_path(c, ret, size, "proc/%s%s%s", proc, rest[0] != '\0' ? "/" : "", rest);
 }
 
-/* The folders in a folder, but for hidden ones. */
+/* The names in a folder, except hidden ones. */
 static struct workdir_names names_in(const char *path)
 {
     struct workdir_names names = {0};
     size_t room = 0;
     DIR *dir = opendir(path);
-    for (struct dirent *e = dir != NULL ? readdir(dir) : NULL; e != NULL; e = readdir(dir)) {
+    if (dir == NULL) {
+        return names;
+    }
+
+    for (struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
         if (e->d_name[0] == '.' || strlen(e->d_name) >= NAME_LEN) {
             continue;
         }
@@ -153,9 +163,8 @@ static struct workdir_names names_in(const char *path)
         }
         snprintf(names.at[names.n++], NAME_LEN, "%.*s", NAME_LEN - 1, e->d_name);
     }
-    if (dir != NULL) {
-        closedir(dir);
-    }
+
+    closedir(dir);
     return names;
 }
 
@@ -178,8 +187,8 @@ static void folder_of(const struct workdir *h, const char *name, char *ret, size
     snprintf(ret, size, "%.*s/clusters/%.*s", WORKDIR_PATH_MAX / 2 + 8, h->root, NAME_LEN, name);
 }
 
-static void copy_word(const json_t *object, const char *key, const char *otherwise, char *ret,
-                      size_t size)
+static void copy_string(const json_t *object, const char *key, const char *otherwise, char *ret,
+                        size_t size)
 {
     const char *text = json_string_value(json_object_get(object, key));
     snprintf(ret, size, "%s", text != NULL ? text : otherwise);
@@ -190,15 +199,18 @@ bool workdir_running(const struct workdir *h, const char *name)
     struct cluster c = {.workdir = *h};
     char path[WORKDIR_PATH_MAX];
     bool alive = false;
+
     folder_of(h, name, c.folder, sizeof c.folder);
     workdir_path(&c, path, sizeof path, "cluster.json");
     json_t *root = json_load_file(path, 0, NULL);
     bool up = json_is_true(json_object_get(root, "up"));
-    copy_word(root, "backend", "", c.backend, sizeof c.backend);
+    copy_string(root, "backend", "", c.backend, sizeof c.backend);
     json_decref(root);
+
     if (backend_of(&c)->away) {
-        return up; /* to ask the machines of every cluster takes too long */
+        return up; /* asking the machines of every cluster would take too long */
     }
+
     struct workdir_names procs = workdir_procs(&c);
     for (uint32_t i = 0; i < procs.n && !alive; i++) {
         struct proc_pid pid;
@@ -230,8 +242,8 @@ static time_t last_used(const struct workdir *h, const char *name)
     return stat(path, &st) == 0 ? st.st_mtime : 0;
 }
 
-/* Keys and processes are their owner's; root may do everything. */
-static int owned(const struct cluster *c)
+/* Only the cluster's owner, or root, can read its keys and signal its processes. */
+static int check_owner(const struct cluster *c)
 {
     struct stat st;
     if (geteuid() != 0 && stat(c->folder, &st) == 0 && st.st_uid != geteuid()) {
@@ -242,20 +254,22 @@ static int owned(const struct cluster *c)
     return OUTCOME_DONE;
 }
 
-static int known(const struct workdir *h, const char *name)
+static int check_exists(const struct workdir *h, const char *name)
 {
     struct workdir_names all = clusters(h);
     struct nearest near = nearest_to(name);
     for (uint32_t i = 0; i < all.n; i++) {
         nearest_offer(&near, all.at[i]);
     }
+
     int code = OUTCOME_DONE;
-    if (near.best == NULL || strcmp(near.best, name) != 0) {
-        code = outcome_error(OUTCOME_USAGE, near.best == NULL ? "rehome up" : NULL,
-                             "there is no cluster '%s'%s%s%s", name,
-                             near.best != NULL ? "; the nearest name is '" : "",
-                             near.best != NULL ? near.best : "", near.best != NULL ? "'" : "");
+    if (near.best == NULL) {
+        code = outcome_error(OUTCOME_USAGE, "rehome up", "there is no cluster '%s'", name);
+    } else if (strcmp(near.best, name) != 0) {
+        code = outcome_error(OUTCOME_USAGE, NULL,
+                             "there is no cluster '%s'; the nearest name is '%s'", name, near.best);
     }
+
     free(all.at);
     return code;
 }
@@ -263,18 +277,14 @@ static int known(const struct workdir *h, const char *name)
 int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
 {
     char path[WORKDIR_PATH_MAX];
-    int code = known(h, name);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(check_exists(h, name));
+
     memset(ret, 0, sizeof *ret);
     ret->workdir = *h;
     snprintf(ret->name, sizeof ret->name, "%s", name);
     folder_of(h, name, ret->folder, sizeof ret->folder);
-    code = owned(ret);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(check_owner(ret));
+
     owner_keep(ret->folder);
     workdir_path(ret, path, sizeof path, "cluster.json");
     json_error_t error;
@@ -285,15 +295,17 @@ int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
         return outcome_error(OUTCOME_DATA, "rehome down; rehome up", "%s:%d:%d: %s", path,
                              error.line, error.column, root == NULL ? error.text : "no block");
     }
+
     snprintf(ret->block, sizeof ret->block, "%s", block);
-    copy_word(root, "private_block", block, ret->private_block, sizeof ret->private_block);
-    copy_word(root, "backend", "local", ret->backend, sizeof ret->backend);
-    copy_word(root, "again", "rehome up", ret->again, sizeof ret->again);
+    copy_string(root, "private_block", block, ret->private_block, sizeof ret->private_block);
+    copy_string(root, "backend", "local", ret->backend, sizeof ret->backend);
+    copy_string(root, "again", "rehome up", ret->again, sizeof ret->again);
     ret->up = json_is_true(json_object_get(root, "up"));
     ret->disks = json_is_true(json_object_get(root, "disks"));
     ret->began_us = json_integer_value(json_object_get(root, "began_us"));
     ret->clock = json_integer_value(json_object_get(root, "clock"));
     ret->wall_us = json_integer_value(json_object_get(root, "wall_us"));
+
     char hash[HASH_LEN];
     const char *started = json_string_value(json_object_get(root, "topology"));
     workdir_path(ret, path, sizeof path, "topology.yaml");
@@ -301,6 +313,7 @@ int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
     snprintf(hash, sizeof hash, "%016" PRIx64, ret->topology.hash);
     ret->changed =
         err == ERR_OK && started != NULL && strcmp(started, hash) != 0 && workdir_running(h, name);
+
     json_decref(root);
     return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
 }
@@ -313,13 +326,16 @@ int workdir_same_life(const struct cluster *c)
     bool same = json_is_true(json_object_get(root, "up")) &&
                 json_integer_value(json_object_get(root, "began_us")) == c->began_us;
     json_decref(root);
-    return same || !c->up ? OUTCOME_DONE
-                          : outcome_error(OUTCOME_UNREACHABLE, "rehome status",
-                                          "cluster '%s' was taken down meanwhile", c->name);
+
+    if (c->up && !same) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status",
+                             "cluster '%s' was taken down meanwhile", c->name);
+    }
+    return OUTCOME_DONE;
 }
 
-/* Clusters that cannot be seen are not the same as none. */
-static int readable(const struct workdir *h)
+/* Report an unreadable folder, which would otherwise look like one without clusters. */
+static int check_readable(const struct workdir *h)
 {
     char path[WORKDIR_PATH_MAX];
     snprintf(path, sizeof path, "%.*s/clusters", WORKDIR_PATH_MAX / 2 + 8, h->root);
@@ -333,14 +349,13 @@ static int readable(const struct workdir *h)
 int workdir_cluster(const char *name_or_null, struct cluster *ret)
 {
     struct workdir h;
-    int code = workdir_find(&h);
-    code = code == OUTCOME_DONE ? readable(&h) : code;
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(workdir_find(&h));
+    TRY(check_readable(&h));
     if (name_or_null != NULL) {
         return workdir_load(&h, name_or_null, ret);
     }
+
+    /* Prefer a running cluster; among equals, the one that was used last. */
     const char *best = NULL;
     bool best_runs = false;
     struct workdir_names all = clusters(&h);
@@ -355,9 +370,13 @@ int workdir_cluster(const char *name_or_null, struct cluster *ret)
             best_runs = runs;
         }
     }
-    code = best != NULL ? workdir_load(&h, best, ret)
-                        : outcome_error(OUTCOME_UNREACHABLE, "rehome up",
-                                        "there is no cluster in %s", h.root);
+
+    int code = OUTCOME_DONE;
+    if (best != NULL) {
+        code = workdir_load(&h, best, ret);
+    } else {
+        code = outcome_error(OUTCOME_UNREACHABLE, "rehome up", "there is no cluster in %s", h.root);
+    }
     free(all.at);
     return code;
 }
@@ -368,10 +387,11 @@ int workdir_save(const struct cluster *c, bool up)
     workdir_path(c, path, sizeof path, "cluster.json");
     char hash[HASH_LEN];
     snprintf(hash, sizeof hash, "%016" PRIx64, c->topology.hash);
+
     json_t *root =
         json_pack("{s:i, s:o, s:s, s:s, s:s, s:b, s:s, s:I, s:I, s:I, s:o}", "schema", 1, "name",
                   json_text_of(c->name), "backend", c->backend, "block", c->block, "private_block",
-                  c->private_block, "up", up ? 1 : 0, "topology", hash, "began_us",
+                  c->private_block, "up", (int)up, "topology", hash, "began_us",
                   (json_int_t)c->began_us, "clock", (json_int_t)c->clock, "wall_us",
                   (json_int_t)c->wall_us, "again", json_text_of(c->again));
     json_object_set_new(root, "disks", json_boolean(up && c->disks));
@@ -380,6 +400,7 @@ int workdir_save(const struct cluster *c, bool up)
     if (text == NULL) {
         abort();
     }
+
     enum err err = workdir_write(path, text, strlen(text));
     free(text);
     if (err != ERR_OK) {
@@ -398,50 +419,54 @@ int64_t workdir_age_ms(const char *path)
     return tick_wall_us() / 1000 - then;
 }
 
-/* The first that could not be removed: nftw has no context. */
+/* The first path that could not be removed. Static, because nftw passes no context. */
 static struct {
     char path[WORKDIR_PATH_MAX];
     int error;
-} stays;
+} first_failure;
 
 static int remove_one(const char *path, const struct stat *st, int kind, struct FTW *walk)
 {
     (void)st;
     (void)kind;
     (void)walk;
-    if (remove(path) != 0 && errno != ENOENT && stays.error == 0) {
-        stays.error = errno;
-        snprintf(stays.path, sizeof stays.path, "%s", path);
+    if (remove(path) != 0 && errno != ENOENT && first_failure.error == 0) {
+        first_failure.error = errno;
+        snprintf(first_failure.path, sizeof first_failure.path, "%s", path);
     }
     return 0;
 }
 
 void workdir_remove(const char *path)
 {
-    stays.error = 0;
+    first_failure.error = 0;
     (void)nftw(path, remove_one, 16, FTW_DEPTH | FTW_PHYS);
 }
 
-/* First out of the way, as one thing: half of a state is none that anybody should come up with. */
+/* Rename the folder first, atomically, so that no later `up` can start from half-removed state. */
 int workdir_destroy(const struct cluster *c)
 {
-    char next[ADVICE_MAX] = "rm -r", gone[WORKDIR_PATH_MAX];
+    char next[ADVICE_MAX] = "rm -r";
+    char gone[WORKDIR_PATH_MAX];
     const char *name = strrchr(c->folder, '/') + 1;
     int n = snprintf(gone, sizeof gone, "%.*s.%s", (int)(name - c->folder), c->folder, name);
     ASSERT(n > 0 && (size_t)n < sizeof gone);
-    workdir_remove(gone); /* what is left of the last one */
+
+    workdir_remove(gone); /* the remains of an earlier attempt */
     if (rename(c->folder, gone) == 0) {
         workdir_remove(gone);
-    } else if (stays.error == 0) {
-        stays.error = errno;
-        snprintf(stays.path, sizeof stays.path, "%s", c->folder);
+    } else if (first_failure.error == 0) {
+        first_failure.error = errno;
+        snprintf(first_failure.path, sizeof first_failure.path, "%s", c->folder);
     }
-    if (stays.error == 0 || stays.error == ENOENT) {
+
+    if (first_failure.error == 0 || first_failure.error == ENOENT) {
         return OUTCOME_DONE;
     }
-    err_ignore(advice_add(next, sizeof next, gone) ? ERR_OK : ERR_FULL, "a path has room");
-    return outcome_error(OUTCOME_IO, next, "%s cannot be removed: %s", stays.path,
-                         strerror(stays.error));
+    err_ignore(advice_add(next, sizeof next, gone) ? ERR_OK : ERR_FULL,
+               "ADVICE_MAX has room for any path");
+    return outcome_error(OUTCOME_IO, next, "%s cannot be removed: %s", first_failure.path,
+                         strerror(first_failure.error));
 }
 
 void workdir_sweep(const struct workdir *h)
@@ -463,7 +488,8 @@ void workdir_sweep(const struct workdir *h)
 int workdir_none_up(const struct workdir *h, const char *next)
 {
     char name[NAME_LEN];
-    return workdir_running_one(h, name)
-               ? outcome_error(OUTCOME_EXISTS, next, "cluster '%s' is up already", name)
-               : OUTCOME_DONE;
+    if (workdir_running_one(h, name)) {
+        return outcome_error(OUTCOME_EXISTS, next, "cluster '%s' is up already", name);
+    }
+    return OUTCOME_DONE;
 }

@@ -1,15 +1,15 @@
 /* workdir: the folder that holds all the command's state ($REHOME_HOME), and the choice of cluster.
  *
  *     clusters/NAME/cluster.json      backend, addresses, state; written by up and down
- *                  topology.yaml      the effective one
+ *                  topology.yaml      the effective topology
  *                  faults.json        what is broken on purpose at the moment; faults.lock
  *                  page.json          address and token of the live page; every `up` makes it anew
  *                  keys/              CURVE keys, 0600
- *                  proc/PROCESS/      what it keeps, events.jsonl, log, pid; or what was fetched
+ *                  proc/PROCESS/      its state, events.jsonl, log, pid; or fetched copies
  *                  ssh/               how its machines are reached, if it has some
  *     runs/ID/                        a recorded run; runs/latest points to the newest
  *     impact/KEY/                     the last `rehome impact` of a site
- *     reports/ID.html                 of a run that lies where nothing can be written */
+ *     reports/ID.html                 the report of a run whose own folder is read-only */
 #ifndef CLUSTER_CONTROL_PLACE_WORKDIR_H
 #define CLUSTER_CONTROL_PLACE_WORKDIR_H
 
@@ -44,9 +44,9 @@ struct cluster {
     bool disks;             /* its servers have disks of their own, which can be broken */
     bool changed;           /* it runs with a topology other than the stored one */
     char again[ADVICE_MAX]; /* the command that starts it as it was started */
-    int64_t began_us;       /* monotonic: when it was started last; 0: not known */
-    int64_t clock;          /* the number of that clock (loop_clock) */
-    int64_t wall_us;        /* the wall clock then; 0: not known */
+    int64_t began_us;       /* monotonic time of its last start; 0: not known */
+    int64_t clock;          /* identifies that monotonic clock (loop_clock) */
+    int64_t wall_us;        /* the wall clock at that start; 0: not known */
     struct topology topology;
 };
 
@@ -97,7 +97,7 @@ int64_t workdir_age_ms(const char *path);
 void workdir_remove(const char *path);
 /* Remove the state of a cluster; prints an error if some of it cannot be removed. */
 MUST_CHECK int workdir_destroy(const struct cluster *c);
-/* Whether no other cluster is up in this workdir; prints an error if one is. */
+/* Check that no cluster is up in this workdir; if one is, print an error with the advice `next`. */
 MUST_CHECK int workdir_none_up(const struct workdir *h, const char *next);
 
 #endif
