@@ -22,14 +22,14 @@ static void test_advice__commands_begin_as_the_user_called_the_program(void **st
         "mend it; or: '../my work/rehome' down\n'../my work/rehome' up");
 }
 
-static void test_advice__no_command_is_an_empty_text(void **state)
+static void test_advice__an_empty_text_stays_empty(void **state)
 {
     (void)state;
     typed_when_called("./rehome", "rehome status");
     assert_string_equal(typed_when_called("./rehome", ""), "");
 }
 
-static void test_advice__words_of_the_user_are_no_commands(void **state)
+static void test_advice__rehome_as_an_argument_is_not_replaced(void **state)
 {
     (void)state;
     assert_string_equal(typed_when_called("./rehome", "rehome up --topology '/a rehome b.yaml'"),
@@ -45,7 +45,7 @@ static void test_advice__words_of_the_user_are_no_commands(void **state)
                         "./rehome down, ./rehome up or ./rehome sim");
 }
 
-static void test_advice__the_wrapper_says_how_it_was_called_and_only_once(void **state)
+static void test_advice__rehome_called_overrides_argv0_and_is_then_unset(void **state)
 {
     (void)state;
     setenv("REHOME_CALLED", "./rehome", 1);
@@ -60,8 +60,8 @@ static void test_advice__a_program_on_the_path_is_called_by_its_name(void **stat
     assert_string_equal(typed_when_called("/opt/bin/rehome", "rehome up"), "rehome up");
 }
 
-/* What a shell makes of a word is asked of a shell. */
-static void test_advice__a_shell_reads_each_word_as_it_was(void **state)
+/* bash itself parses each quoted word and prints it back. */
+static void test_advice__bash_reads_each_quoted_word_back_unchanged(void **state)
 {
     (void)state;
     static const char *const words[] = {"plain.yaml",
@@ -88,10 +88,12 @@ static void test_advice__a_shell_reads_each_word_as_it_was(void **state)
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
         char command[ADVICE_MAX] = "printf %s";
         char read[64] = "";
+
         assert_true(advice_add(command, sizeof command, words[i]));
         setenv("WORD", command, 1);
         FILE *shell = popen("exec bash -c \"$WORD\"", "r");
         assert_non_null(shell);
+
         size_t n = fread(read, 1, sizeof read - 1, shell);
         assert_int_equal(pclose(shell), 0);
         assert_int_equal(n, strlen(words[i]));
@@ -104,6 +106,7 @@ static void test_advice__a_word_is_added_whole_or_not_at_all(void **state)
 {
     (void)state;
     char command[12] = "rehome up";
+
     assert_false(advice_add(command, sizeof command, "-q"));
     assert_string_equal(command, "rehome up");
     assert_true(advice_add(command, sizeof command, "q"));
@@ -112,11 +115,11 @@ static void test_advice__a_word_is_added_whole_or_not_at_all(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_advice__commands_begin_as_the_user_called_the_program),
-    cmocka_unit_test(test_advice__no_command_is_an_empty_text),
-    cmocka_unit_test(test_advice__words_of_the_user_are_no_commands),
-    cmocka_unit_test(test_advice__the_wrapper_says_how_it_was_called_and_only_once),
+    cmocka_unit_test(test_advice__an_empty_text_stays_empty),
+    cmocka_unit_test(test_advice__rehome_as_an_argument_is_not_replaced),
+    cmocka_unit_test(test_advice__rehome_called_overrides_argv0_and_is_then_unset),
     cmocka_unit_test(test_advice__a_program_on_the_path_is_called_by_its_name),
-    cmocka_unit_test(test_advice__a_shell_reads_each_word_as_it_was),
+    cmocka_unit_test(test_advice__bash_reads_each_quoted_word_back_unchanged),
     cmocka_unit_test(test_advice__a_word_is_added_whole_or_not_at_all),
 };
 

@@ -17,19 +17,19 @@ static struct clocks two_boots(void)
                {.name = "sub2", .boot_us = WALL, .shift_us = 3}}};
 }
 
-static void test_clocks__the_middle_of_a_round_trip_is_compared(void **state)
+static void test_clocks__the_offset_is_taken_at_the_middle_of_the_round_trip(void **state)
 {
     (void)state;
-    /* There it is 5,000 when here it is 1,000,100, to half of the 200 that the answer took. */
+    /* The machine read 5,000 at our 1,000,100, give or take half of the 200 us round trip. */
     struct clocks_one one = clocks_sample(1000000, 1000200, 5000, WALL + 5000, WALL - 995000);
     assert_int_equal(one.shift_us, 1000100 - 5000);
     assert_int_equal(one.boot_us, WALL);
     assert_int_equal(one.known_to_us, 100);
-    /* The walls agree to what is known of them: there is no offset. */
+    /* The wall clocks agree within the uncertainty, so there is no offset. */
     assert_int_equal(one.wall_shift_us, 0);
 }
 
-static void test_clocks__what_is_smaller_than_the_measure_is_no_offset(void **state)
+static void test_clocks__an_offset_within_the_uncertainty_counts_as_zero(void **state)
 {
     (void)state;
     assert_int_equal(clocks_sample(1000, 1200, 1000, 0, 0).shift_us, 0);
@@ -37,7 +37,7 @@ static void test_clocks__what_is_smaller_than_the_measure_is_no_offset(void **st
     assert_int_equal(clocks_sample(1000, 1200, 999, 0, 0).shift_us, 101);
 }
 
-static void test_clocks__the_quickest_of_many_counts(void **state)
+static void test_clocks__the_sample_with_the_fastest_round_trip_is_kept(void **state)
 {
     (void)state;
     struct clocks_one best = {.samples = 0};
@@ -51,7 +51,7 @@ static void test_clocks__the_quickest_of_many_counts(void **state)
     assert_int_equal(best.samples, 3);
 }
 
-static void test_clocks__each_boot_of_a_machine_has_its_own(void **state)
+static void test_clocks__each_boot_of_a_machine_has_its_own_offset(void **state)
 {
     (void)state;
     const struct clocks c = two_boots();
@@ -60,22 +60,25 @@ static void test_clocks__each_boot_of_a_machine_has_its_own(void **state)
     assert_null(clocks_of(&c, "pga", WALL));
 }
 
-static void test_clocks__a_boot_is_measured_again_only_by_another_clock_of_ours(void **state)
+static void test_clocks__an_entry_is_replaced_only_after_our_own_reboot(void **state)
 {
     (void)state;
     struct clocks c = two_boots();
     struct clocks_one again = c.at[1];
     again.boot_us += 1000;
     again.shift_us += 30;
+
     clocks_add(&c, &again);
     assert_int_equal(c.n, 3);
     assert_int_equal(c.at[1].shift_us, 70000000);
-    /* This machine was started anew: its monotonic clock began again, that of sub1 went on. */
+
+    /* This machine has rebooted: its monotonic clock restarted, while sub1's kept running. */
     again.here_us += 3600000000;
     again.shift_us = -5;
     clocks_add(&c, &again);
     assert_int_equal(c.n, 3);
     assert_int_equal(c.at[1].shift_us, -5);
+
     /* A new boot of sub1 has an entry of its own. */
     again.boot_us += 60000000;
     clocks_add(&c, &again);
@@ -83,17 +86,18 @@ static void test_clocks__a_boot_is_measured_again_only_by_another_clock_of_ours(
     assert_int_equal(c.at[0].shift_us, 1000);
 }
 
-static void test_clocks__a_line_is_brought_to_our_clocks_and_nothing_else_of_it_changes(
-    void **state)
+static void test_clocks__converting_a_line_changes_only_its_timestamps(void **state)
 {
     (void)state;
     const struct clocks c = two_boots();
     const char *line = "{\"at\":\"2026-11-23T20:15:09.000001Z\",\"at_us\":9000001,\"seq\":7}";
+
     char *text = clocks_line(&c, "sub1", line, strlen(line), &(int64_t){0});
     assert_non_null(text);
     assert_string_equal(text,
                         "{\"at\":\"2026-11-23T20:15:07.000001Z\",\"at_us\":79000001,\"seq\":7}");
     free(text);
+
     const char *leg = "{\"call\":\"1f\",\"begin\":\"2026-11-23T20:15:09.000000Z\",\"answer\":null,"
                       "\"end\":\"2026-11-23T20:15:10.000000Z\",\"begin_us\":9000000,"
                       "\"answer_us\":0,\"end_us\":10000000,\"held_us\":5}";
@@ -106,18 +110,19 @@ static void test_clocks__a_line_is_brought_to_our_clocks_and_nothing_else_of_it_
     free(text);
 }
 
-static void test_clocks__what_needs_no_change_is_left_byte_for_byte(void **state)
+static void test_clocks__a_line_that_needs_no_conversion_is_left_alone(void **state)
 {
     (void)state;
     struct clocks c = two_boots();
     const char *line = "{\"at\":\"2026-11-23T20:15:09.000001Z\",\"at_us\":9000001,\"seq\":7}";
-    assert_null(clocks_line(&c, "pga", line, strlen(line), &(int64_t){0})); /* nobody measured it */
+    assert_null(clocks_line(&c, "pga", line, strlen(line), &(int64_t){0})); /* never measured */
     assert_null(clocks_line(&c, "sub1", line, 20, &(int64_t){0}));          /* half a line */
+
     c.at[2].shift_us = 0;
     assert_null(clocks_line(&c, "sub2", line, strlen(line), &(int64_t){0}));
 }
 
-static void test_clocks__a_start_after_the_restart_of_a_container_is_a_boot(void **state)
+static void test_clocks__a_start_after_a_container_restart_is_marked_as_a_boot(void **state)
 {
     (void)state;
     struct clocks c = {.n = 1, .at = {{.name = "pga", .restarted_us = 9000002}}};
@@ -132,21 +137,21 @@ static void test_clocks__a_start_after_the_restart_of_a_container_is_a_boot(void
     free(text);
 }
 
-static void test_clocks__a_moment_that_a_machine_told_is_between_ours(void **state)
+static void test_clocks__a_remote_uptime_converts_to_a_time_within_the_bounds(void **state)
 {
     (void)state;
     const struct clocks c = two_boots();
-    /* By the boot that fits. */
+    /* The conversion uses the boot whose result lies within the bounds. */
     assert_int_equal(clocks_moment(&c, "sub1", "81.25", 81000000, 82000000), 81251000);
     assert_int_equal(clocks_moment(&c, "sub1", "11.25", 81000000, 82000000), 81250000);
     assert_int_equal(clocks_moment(&c, "sub2", "81.00", 81000000, 82000000), 81000003);
-    /* Another time, an unknown machine, no word at all: not before the order. */
+    /* A time out of bounds, an unknown machine or an empty answer gives the lower bound. */
     assert_int_equal(clocks_moment(&c, "sub1", "80.99", 81000000, 82000000), 81000000);
     assert_int_equal(clocks_moment(&c, "pga", "81.25", 81000000, 82000000), 81000000);
     assert_int_equal(clocks_moment(&c, "sub1", "", 81000000, 82000000), 81000000);
 }
 
-static void test_clocks__one_start_too_many_is_told(void **state)
+static void test_clocks__a_full_table_refuses_a_new_boot(void **state)
 {
     (void)state;
     struct clocks c = {.n = 0};
@@ -155,12 +160,13 @@ static void test_clocks__one_start_too_many_is_told(void **state)
         one.boot_us += 60000000;
         assert_true(clocks_add(&c, &one));
     }
-    assert_true(clocks_add(&c, &one)); /* it is known */
+
+    assert_true(clocks_add(&c, &one)); /* a known boot needs no new entry */
     one.boot_us += 60000000;
     assert_false(clocks_add(&c, &one));
 }
 
-static void test_clocks__a_wall_clock_that_is_set_back_leads_to_no_earlier_boot(void **state)
+static void test_clocks__a_wall_clock_set_back_does_not_select_an_earlier_boot(void **state)
 {
     (void)state;
     static const struct clocks two = {.n = 2,
@@ -169,6 +175,7 @@ static void test_clocks__a_wall_clock_that_is_set_back_leads_to_no_earlier_boot(
     static const char start[] =
         "{\"at\":\"1970-01-01T00:01:01.000000Z\",\"at_us\":1000000,\"kind\":\"process_start\"}";
     static const char later[] = "{\"at\":\"1970-01-01T00:00:03.000000Z\",\"at_us\":2000000}";
+
     int64_t life_us = 0;
     free(clocks_line(&two, "pga", start, strlen(start), &life_us));
     char *line = clocks_line(&two, "pga", later, strlen(later), &life_us);
@@ -177,17 +184,17 @@ static void test_clocks__a_wall_clock_that_is_set_back_leads_to_no_earlier_boot(
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_clocks__a_wall_clock_that_is_set_back_leads_to_no_earlier_boot),
-    cmocka_unit_test(test_clocks__one_start_too_many_is_told),
-    cmocka_unit_test(test_clocks__the_middle_of_a_round_trip_is_compared),
-    cmocka_unit_test(test_clocks__what_is_smaller_than_the_measure_is_no_offset),
-    cmocka_unit_test(test_clocks__the_quickest_of_many_counts),
-    cmocka_unit_test(test_clocks__each_boot_of_a_machine_has_its_own),
-    cmocka_unit_test(test_clocks__a_boot_is_measured_again_only_by_another_clock_of_ours),
-    cmocka_unit_test(test_clocks__a_start_after_the_restart_of_a_container_is_a_boot),
-    cmocka_unit_test(test_clocks__a_moment_that_a_machine_told_is_between_ours),
-    cmocka_unit_test(test_clocks__a_line_is_brought_to_our_clocks_and_nothing_else_of_it_changes),
-    cmocka_unit_test(test_clocks__what_needs_no_change_is_left_byte_for_byte),
+    cmocka_unit_test(test_clocks__a_wall_clock_set_back_does_not_select_an_earlier_boot),
+    cmocka_unit_test(test_clocks__a_full_table_refuses_a_new_boot),
+    cmocka_unit_test(test_clocks__the_offset_is_taken_at_the_middle_of_the_round_trip),
+    cmocka_unit_test(test_clocks__an_offset_within_the_uncertainty_counts_as_zero),
+    cmocka_unit_test(test_clocks__the_sample_with_the_fastest_round_trip_is_kept),
+    cmocka_unit_test(test_clocks__each_boot_of_a_machine_has_its_own_offset),
+    cmocka_unit_test(test_clocks__an_entry_is_replaced_only_after_our_own_reboot),
+    cmocka_unit_test(test_clocks__a_start_after_a_container_restart_is_marked_as_a_boot),
+    cmocka_unit_test(test_clocks__a_remote_uptime_converts_to_a_time_within_the_bounds),
+    cmocka_unit_test(test_clocks__converting_a_line_changes_only_its_timestamps),
+    cmocka_unit_test(test_clocks__a_line_that_needs_no_conversion_is_left_alone),
 };
 
 UNIT_MAIN(tests);

@@ -67,7 +67,7 @@ static void test_cut__without_cuts_nothing_is_dropped_or_refused(void **state)
     assert_string_equal(refusals(NULL, 0, 1), EMPTY_SENDER("rehome1"));
 }
 
-static void test_cut__both_directions_are_dropped_and_counted_as_one(void **state)
+static void test_cut__both_directions_are_dropped_and_share_one_counter(void **state)
 {
     (void)state;
     const struct cut cut = {.id = 3, .from = SUB1, .to = PUB | PGA};
@@ -95,19 +95,20 @@ static void test_cut__one_way_loses_only_what_the_first_side_sends(void **state)
                                      "daddr ip { 10.78.0.12 } counter name cut1 drop\n");
 }
 
-static void test_cut__several_cuts_are_one_text(void **state)
+static void test_cut__the_switch_rules_hold_all_drop_cuts_and_no_reject_cut(void **state)
 {
     (void)state;
     const struct cut cuts[] = {{.id = 1, .from = PUB, .to = SUB1, .one_way = true},
                                {.id = 2, .from = PUB, .to = PGA, .reject = true},
                                {.id = 5, .from = PGA, .to = PGB, .one_way = true}};
+
     const char *all = drops(cuts, 3);
     assert_non_null(strstr(all, "counter name cut1 drop"));
     assert_null(strstr(all, "cut2"));
     assert_non_null(strstr(all, "counter name cut5 drop"));
 }
 
-static void test_cut__each_sender_refuses_for_the_other_side(void **state)
+static void test_cut__each_sender_rejects_its_packets_to_the_other_side(void **state)
 {
     (void)state;
     const struct cut cut = {.id = 2, .from = PUB, .to = PGA, .reject = true};
@@ -124,7 +125,7 @@ static void test_cut__each_sender_refuses_for_the_other_side(void **state)
     assert_string_equal(refusals(&cut, 1, 2), EMPTY_SENDER("rehome2"));
 }
 
-static void test_cut__a_refusal_in_one_way_is_that_of_the_first_side(void **state)
+static void test_cut__a_one_way_reject_has_rules_only_at_the_sending_side(void **state)
 {
     (void)state;
     const struct cut cut = {.id = 2, .from = PUB, .to = PGA, .reject = true, .one_way = true};
@@ -132,7 +133,7 @@ static void test_cut__a_refusal_in_one_way_is_that_of_the_first_side(void **stat
     assert_string_equal(refusals(&cut, 1, 3), EMPTY_SENDER("rehome11"));
 }
 
-static void test_cut__events_have_the_words_of_the_judges(void **state)
+static void test_cut__the_event_text_names_direction_and_network(void **state)
 {
     (void)state;
     const struct {
@@ -149,13 +150,14 @@ static void test_cut__events_have_the_words_of_the_judges(void **state)
     }
 }
 
-static void test_cut__sides_are_named_and_cut_off_when_they_are_long(void **state)
+static void test_cut__the_text_lists_both_sides_and_is_truncated_to_fit(void **state)
 {
     (void)state;
     const struct cut cut = {.from = PUB | SUB1, .to = PGA | PGB};
     char sides[64];
     cut_text(&cut, &topology, sides, sizeof sides);
     assert_string_equal(sides, "pub,sub1 / pga,pgb");
+
     for (size_t size = 1; size < 20; size++) {
         char shorter[20];
         cut_text(&cut, &topology, shorter, size);
@@ -164,7 +166,7 @@ static void test_cut__sides_are_named_and_cut_off_when_they_are_long(void **stat
     }
 }
 
-static void test_cut__a_name_of_a_port_fits_the_kernel(void **state)
+static void test_cut__the_longest_port_name_fits_an_interface_name(void **state)
 {
     (void)state;
     char port[CUT_PORT_LEN];
@@ -172,7 +174,7 @@ static void test_cut__a_name_of_a_port_fits_the_kernel(void **state)
     assert_string_equal(port, "visible254");
 }
 
-static void test_cut__packets_are_read_from_a_listing(void **state)
+static void test_cut__the_packet_count_is_parsed_from_nft_output(void **state)
 {
     (void)state;
     assert_int_equal(cut_counted("table netdev rehome {\n\tcounter cut3 {\n\t\tpackets 12 bytes "
@@ -194,6 +196,7 @@ static void test_cut__without_a_switch_the_receiver_drops_by_address(void **stat
         .id = 4, .from = PGA, .to = PGB, .net = CUT_PRIVATE, .one_way = true};
     const struct cut refused = {.id = 5, .from = SUB1, .to = PUB, .reject = true};
     const struct cut cuts[] = {both, one_way, refused};
+
     assert_string_equal(
         losses(cuts, 3, 2),
         EMPTY_RECEIVER("rehome2") "add counter inet rehome2 cut3\n"
@@ -204,11 +207,12 @@ static void test_cut__without_a_switch_the_receiver_drops_by_address(void **stat
         EMPTY_RECEIVER("rehome12") "add counter inet rehome12 cut4\n"
                                    "add rule inet rehome12 losses ip daddr 192.168.57.12 "
                                    "ip saddr { 192.168.57.11 } counter name cut4 drop\n");
-    /* Who only sends loses nothing that it gets. */
+
+    /* The sending side of a one-way cut drops nothing that it receives. */
     assert_string_equal(losses(cuts + 1, 1, 3), EMPTY_RECEIVER("rehome11"));
 }
 
-static void test_cut__on_the_private_network_only_two_sides_of_one_kind_meet(void **state)
+static void test_cut__a_private_cut_separates_only_the_two_sides_of_a_pair(void **state)
 {
     (void)state;
     static const struct topology t = {
@@ -230,6 +234,7 @@ static void test_cut__on_the_private_network_only_two_sides_of_one_kind_meet(voi
         {1 << 2, 1 << 5 | 1 << 6, false}, /* pga / icma,icmb */
         {1 << 1, 1 << 2 | 1 << 3, false}, /* pub / pga,pgb */
     };
+
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct cut cut = {.from = rows[i].from, .to = rows[i].to, .net = CUT_PRIVATE};
         assert_int_equal(cut_separates(&cut, &t), rows[i].meet);
@@ -239,18 +244,18 @@ static void test_cut__on_the_private_network_only_two_sides_of_one_kind_meet(voi
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_cut__on_the_private_network_only_two_sides_of_one_kind_meet),
+    cmocka_unit_test(test_cut__a_private_cut_separates_only_the_two_sides_of_a_pair),
     cmocka_unit_test(test_cut__without_a_switch_the_receiver_drops_by_address),
     cmocka_unit_test(test_cut__without_cuts_nothing_is_dropped_or_refused),
-    cmocka_unit_test(test_cut__both_directions_are_dropped_and_counted_as_one),
+    cmocka_unit_test(test_cut__both_directions_are_dropped_and_share_one_counter),
     cmocka_unit_test(test_cut__one_way_loses_only_what_the_first_side_sends),
-    cmocka_unit_test(test_cut__several_cuts_are_one_text),
-    cmocka_unit_test(test_cut__each_sender_refuses_for_the_other_side),
-    cmocka_unit_test(test_cut__a_refusal_in_one_way_is_that_of_the_first_side),
-    cmocka_unit_test(test_cut__events_have_the_words_of_the_judges),
-    cmocka_unit_test(test_cut__sides_are_named_and_cut_off_when_they_are_long),
-    cmocka_unit_test(test_cut__a_name_of_a_port_fits_the_kernel),
-    cmocka_unit_test(test_cut__packets_are_read_from_a_listing),
+    cmocka_unit_test(test_cut__the_switch_rules_hold_all_drop_cuts_and_no_reject_cut),
+    cmocka_unit_test(test_cut__each_sender_rejects_its_packets_to_the_other_side),
+    cmocka_unit_test(test_cut__a_one_way_reject_has_rules_only_at_the_sending_side),
+    cmocka_unit_test(test_cut__the_event_text_names_direction_and_network),
+    cmocka_unit_test(test_cut__the_text_lists_both_sides_and_is_truncated_to_fit),
+    cmocka_unit_test(test_cut__the_longest_port_name_fits_an_interface_name),
+    cmocka_unit_test(test_cut__the_packet_count_is_parsed_from_nft_output),
 };
 
 UNIT_MAIN(tests);

@@ -61,7 +61,7 @@ static void test_delay_line__with_a_rate_jitter_keeps_the_order(void **state)
     }
 }
 
-static void test_delay_line__jitter_ends_at_the_limit_of_netem(void **state)
+static void test_delay_line__jitter_is_capped_at_the_limit_of_netem(void **state)
 {
     (void)state;
     struct delay_line l = {.latency_us = 10000000, .jitter_us = 60000000};
@@ -70,7 +70,7 @@ static void test_delay_line__jitter_ends_at_the_limit_of_netem(void **state)
     assert_int_equal(drain(&l, 10000000 + 2147483), 1000);
 }
 
-static void test_delay_line__its_share_is_lost_and_all_that_has_no_room(void **state)
+static void test_delay_line__frames_are_lost_at_the_loss_rate_and_when_it_is_full(void **state)
 {
     (void)state;
     struct delay_line l = {.loss = 10000};
@@ -83,8 +83,8 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_delay_line__jitter_is_spread_around_the_latency),
     cmocka_unit_test(test_delay_line__frames_leave_at_the_rate),
     cmocka_unit_test(test_delay_line__with_a_rate_jitter_keeps_the_order),
-    cmocka_unit_test(test_delay_line__jitter_ends_at_the_limit_of_netem),
-    cmocka_unit_test(test_delay_line__its_share_is_lost_and_all_that_has_no_room),
+    cmocka_unit_test(test_delay_line__jitter_is_capped_at_the_limit_of_netem),
+    cmocka_unit_test(test_delay_line__frames_are_lost_at_the_loss_rate_and_when_it_is_full),
 };
 
 UNIT_MAIN(tests);

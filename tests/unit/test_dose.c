@@ -2,7 +2,7 @@
 
 #include "tests/unit/unit.h"
 
-static void test_dose__each_part_is_read_in_its_unit(void **state)
+static void test_dose__each_parameter_is_parsed_in_its_unit(void **state)
 {
     (void)state;
     static const struct {
@@ -18,6 +18,7 @@ static void test_dose__each_part_is_read_in_its_unit(void **state)
                 {DOSE_SKEW, "-1h", INT64_C(-3600000000)},
                 {DOSE_CPU, "05%", 5000},
                 {DOSE_MEMORY, "256k", 262144}};
+
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct dose d = {0};
         assert_true(dose_set(&d, rows[i].part, rows[i].text));
@@ -25,7 +26,7 @@ static void test_dose__each_part_is_read_in_its_unit(void **state)
     }
 }
 
-static void test_dose__what_is_no_dose_sets_nothing(void **state)
+static void test_dose__an_invalid_value_is_refused_and_sets_nothing(void **state)
 {
     (void)state;
     static const struct {
@@ -37,6 +38,7 @@ static void test_dose__what_is_no_dose_sets_nothing(void **state)
                 {DOSE_RATE, "1mbps"},  {DOSE_RATE, "1000000gbit"},
                 {DOSE_SKEW, "9999h"},  {DOSE_CPU, "0%"},
                 {DOSE_MEMORY, "1k;ls"}};
+
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct dose d = {0};
         char text[DOSE_TEXT_LEN];
@@ -46,8 +48,8 @@ static void test_dose__what_is_no_dose_sets_nothing(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_dose__each_part_is_read_in_its_unit),
-    cmocka_unit_test(test_dose__what_is_no_dose_sets_nothing),
+    cmocka_unit_test(test_dose__each_parameter_is_parsed_in_its_unit),
+    cmocka_unit_test(test_dose__an_invalid_value_is_refused_and_sets_nothing),
 };
 
 UNIT_MAIN(tests);

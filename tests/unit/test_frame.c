@@ -7,7 +7,7 @@
 
 static struct frame f;
 
-/* What is seen: the text without its escapes, lines ended by '\n'. */
+/* The frame's visible text: without escape sequences, and with '\n' as the line end. */
 static const char *seen(void)
 {
     static char plain[FRAME_BYTES];
@@ -34,6 +34,7 @@ static void test_frame__a_line_is_cut_at_the_edge(void **state)
 {
     (void)state;
     begin(10, 5, true);
+
     frame_put(&f, FRAME_PLAIN, "%s", "0123456");
     frame_put(&f, FRAME_BOLD, "%s", "789abc");
     frame_put(&f, FRAME_PLAIN, "%s", "def");
@@ -41,6 +42,7 @@ static void test_frame__a_line_is_cut_at_the_edge(void **state)
     frame_put(&f, FRAME_PLAIN, "x");
     frame_line_end(&f);
     frame_end(&f);
+
     assert_string_equal(seen(), "0123456789\nx\n");
 }
 
@@ -52,6 +54,7 @@ static void test_frame__it_never_has_more_lines_than_the_terminal(void **state)
         frame_put(&f, FRAME_PLAIN, "%d", i);
         frame_line_end(&f);
     }
+
     frame_end(&f);
     /* No line end after the last line: the terminal would scroll. */
     assert_string_equal(seen(), "0\n1\n2");
@@ -65,13 +68,14 @@ static void test_frame__characters_are_counted_not_bytes(void **state)
     frame_put(&f, FRAME_PLAIN, "%s", "müßig");
     frame_line_end(&f);
     assert_string_equal(seen(), "müßi\n");
+
     begin(4, 2, false);
     frame_put(&f, FRAME_PLAIN, "%s", "müßig");
     frame_line_end(&f);
     assert_string_equal(seen(), "m??i\n");
 }
 
-static void test_frame__nothing_that_is_shown_can_command_the_terminal(void **state)
+static void test_frame__control_characters_in_text_become_question_marks(void **state)
 {
     (void)state;
     begin(40, 2, true);
@@ -95,7 +99,9 @@ static void test_frame__bars_are_in_proportion(void **state)
     frame_line_end(&f);
     frame_bar(&f, FRAME_PLAIN, 4, 7, 0);
     frame_line_end(&f);
+
     assert_string_equal(seen(), "\n▏\n██\n████\n▏\n");
+
     begin(40, 9, false);
     frame_bar(&f, FRAME_PLAIN, 4, 1, 1000);
     frame_line_end(&f);
@@ -104,7 +110,7 @@ static void test_frame__bars_are_in_proportion(void **state)
     assert_string_equal(seen(), "#\n##\n");
 }
 
-static void test_frame__what_does_not_fit_into_memory_is_left_out(void **state)
+static void test_frame__output_beyond_the_buffer_is_dropped(void **state)
 {
     (void)state;
     begin(400, 1000, true);
@@ -112,11 +118,12 @@ static void test_frame__what_does_not_fit_into_memory_is_left_out(void **state)
         frame_bar(&f, FRAME_BAD, 400, 1, 1);
         frame_line_end(&f);
     }
+
     frame_end(&f);
     assert_true(f.n < sizeof f.text);
 }
 
-static void test_frame__a_terminal_without_room_shows_nothing(void **state)
+static void test_frame__a_terminal_of_size_zero_shows_nothing(void **state)
 {
     (void)state;
     begin(0, 0, true);
@@ -132,10 +139,10 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_frame__a_line_is_cut_at_the_edge),
     cmocka_unit_test(test_frame__it_never_has_more_lines_than_the_terminal),
     cmocka_unit_test(test_frame__characters_are_counted_not_bytes),
-    cmocka_unit_test(test_frame__nothing_that_is_shown_can_command_the_terminal),
+    cmocka_unit_test(test_frame__control_characters_in_text_become_question_marks),
     cmocka_unit_test(test_frame__bars_are_in_proportion),
-    cmocka_unit_test(test_frame__what_does_not_fit_into_memory_is_left_out),
-    cmocka_unit_test(test_frame__a_terminal_without_room_shows_nothing),
+    cmocka_unit_test(test_frame__output_beyond_the_buffer_is_dropped),
+    cmocka_unit_test(test_frame__a_terminal_of_size_zero_shows_nothing),
 };
 
 UNIT_MAIN(tests);

@@ -15,22 +15,24 @@
 static const struct topology topology = {.procs_n = 1, .procs = {{.name = "pub", .host = 7}}};
 static char taken[LOOPBACK_PORT_LEN];
 
-static void test_loopback__what_is_held_is_not_given_again(void **state)
+static void test_loopback__a_reserved_block_is_not_given_out_again(void **state)
 {
     (void)state;
     char first[LOOPBACK_LEN];
     char second[LOOPBACK_LEN];
     int a = -1;
     int b = -1;
+
     assert_int_equal(loopback_reserve(&topology, NULL, 4711, first, &a, taken), ERR_OK);
     assert_int_equal(loopback_reserve(&topology, first, 0, second, &b, taken), ERR_IN_USE);
     assert_int_equal(loopback_reserve(&topology, NULL, 4711, second, &b, taken), ERR_OK);
     assert_string_not_equal(first, second);
+
     close(a);
     close(b);
 }
 
-static void test_loopback__what_was_let_go_is_free(void **state)
+static void test_loopback__a_released_block_can_be_reserved_again(void **state)
 {
     (void)state;
     char first[LOOPBACK_LEN];
@@ -38,12 +40,13 @@ static void test_loopback__what_was_let_go_is_free(void **state)
     int fd = -1;
     assert_int_equal(loopback_reserve(&topology, NULL, 815, first, &fd, taken), ERR_OK);
     close(fd);
+
     assert_int_equal(loopback_reserve(&topology, first, 0, again, &fd, taken), ERR_OK);
     assert_string_equal(first, again);
     close(fd);
 }
 
-static void test_loopback__a_block_is_three_numbers_of_the_loopback(void **state)
+static void test_loopback__a_block_not_of_the_form_127_x_y_is_invalid(void **state)
 {
     (void)state;
     static const char *const bad[] = {"127.1", "10.1.2", "127.1.2.3", "127.256.1", "127.a.b", ""};
@@ -54,7 +57,7 @@ static void test_loopback__a_block_is_three_numbers_of_the_loopback(void **state
     }
 }
 
-static void test_loopback__a_port_that_somebody_has_is_named(void **state)
+static void test_loopback__a_port_in_use_is_reported_with_its_address(void **state)
 {
     (void)state;
     char block[LOOPBACK_LEN];
@@ -62,25 +65,29 @@ static void test_loopback__a_port_that_somebody_has_is_named(void **state)
     int fd = -1;
     assert_int_equal(loopback_reserve(&topology, NULL, 99, block, &fd, taken), ERR_OK);
     close(fd);
+
     char address[32];
     char expected[LOOPBACK_PORT_LEN];
     snprintf(address, sizeof address, "%s.7", block);
     snprintf(expected, sizeof expected, "%s.7:8002", block);
+
     struct sockaddr_in a = {.sin_family = AF_INET, .sin_port = htons(8002)};
     assert_int_equal(inet_pton(AF_INET, address, &a.sin_addr), 1);
     int foreign = socket(AF_INET, SOCK_STREAM, 0);
     assert_int_equal(bind(foreign, (const struct sockaddr *)&a, sizeof a), 0);
     assert_int_equal(listen(foreign, 1), 0);
+
     assert_int_equal(loopback_reserve(&topology, block, 0, other, &fd, taken), ERR_IN_USE);
     assert_string_equal(taken, expected);
+
     assert_int_equal(loopback_reserve(&topology, NULL, 99, other, &fd, taken), ERR_OK);
     assert_string_not_equal(block, other);
     close(fd);
     close(foreign);
 }
 
-/* Be in a network of one's own, where nobody else has a port; false: that is not allowed here. */
-static bool leave_the_others(void)
+/* Enter a new network namespace, in which no port is in use. false: that is not allowed here. */
+static bool enter_new_namespace(void)
 {
     struct ifreq lo = {.ifr_name = "lo", .ifr_flags = IFF_UP};
     if (unshare(CLONE_NEWNET) != 0 && unshare(CLONE_NEWUSER | CLONE_NEWNET) != 0) {
@@ -92,33 +99,36 @@ static bool leave_the_others(void)
     return true;
 }
 
-static void test_loopback__a_port_that_somebody_has_everywhere_is_named(void **state)
+static void test_loopback__a_wildcard_listener_rules_out_every_block(void **state)
 {
     (void)state;
     char block[LOOPBACK_LEN];
     int fd = -1;
-    if (!leave_the_others()) {
+    if (!enter_new_namespace()) {
         skip();
     }
+
     const struct sockaddr_in a = {.sin_family = AF_INET, .sin_port = htons(9000)};
     int foreign = socket(AF_INET, SOCK_STREAM, 0);
     assert_int_equal(bind(foreign, (const struct sockaddr *)&a, sizeof a), 0);
     assert_int_equal(listen(foreign, 1), 0);
+
     assert_int_equal(loopback_reserve(&topology, NULL, 99, block, &fd, taken), ERR_IN_USE);
     assert_string_equal(taken, LOOPBACK_EVERYWHERE "9000");
     assert_int_equal(loopback_reserve(&topology, "127.99.1", 0, block, &fd, taken), ERR_IN_USE);
     assert_string_equal(taken, LOOPBACK_EVERYWHERE "9000");
+
     close(foreign);
     assert_int_equal(loopback_reserve(&topology, NULL, 99, block, &fd, taken), ERR_OK);
     close(fd);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_loopback__what_is_held_is_not_given_again),
-    cmocka_unit_test(test_loopback__what_was_let_go_is_free),
-    cmocka_unit_test(test_loopback__a_block_is_three_numbers_of_the_loopback),
-    cmocka_unit_test(test_loopback__a_port_that_somebody_has_is_named),
-    cmocka_unit_test(test_loopback__a_port_that_somebody_has_everywhere_is_named),
+    cmocka_unit_test(test_loopback__a_reserved_block_is_not_given_out_again),
+    cmocka_unit_test(test_loopback__a_released_block_can_be_reserved_again),
+    cmocka_unit_test(test_loopback__a_block_not_of_the_form_127_x_y_is_invalid),
+    cmocka_unit_test(test_loopback__a_port_in_use_is_reported_with_its_address),
+    cmocka_unit_test(test_loopback__a_wildcard_listener_rules_out_every_block),
 };
 
 UNIT_MAIN(tests);

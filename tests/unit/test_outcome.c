@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-static void test_outcome__an_order_ends_as_its_reason_says(void **state)
+static void test_outcome__each_reason_maps_to_its_exit_code(void **state)
 {
     (void)state;
     static const struct {
@@ -26,12 +26,13 @@ static void test_outcome__an_order_ends_as_its_reason_says(void **state)
         {REASON_NOT_ACTIVE, OUTCOME_UNREACHABLE},
         {REASON_PROVIDER_LOST, OUTCOME_UNREACHABLE},
     };
+
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_int_equal(outcome_of(cases[i].reason), cases[i].outcome);
     }
 }
 
-static void test_outcome__every_end_of_an_order_has_a_meaning(void **state)
+static void test_outcome__the_exit_code_of_every_reason_has_a_description(void **state)
 {
     (void)state;
     for (int reason = 0; reason < REASON_COUNT; reason++) {
@@ -39,12 +40,13 @@ static void test_outcome__every_end_of_an_order_has_a_meaning(void **state)
         assert_non_null(outcome_meaning(code));
         assert_true((code == 0) == (reason == REASON_NONE));
     }
+
     assert_null(outcome_meaning(2));
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_outcome__an_order_ends_as_its_reason_says),
-    cmocka_unit_test(test_outcome__every_end_of_an_order_has_a_meaning),
+    cmocka_unit_test(test_outcome__each_reason_maps_to_its_exit_code),
+    cmocka_unit_test(test_outcome__the_exit_code_of_every_reason_has_a_description),
 };
 
 UNIT_MAIN(tests);

@@ -20,13 +20,14 @@ static void *wait_for_ever(void *unused)
     return NULL;
 }
 
-/* A process; with `headless`, its first thread has ended and another one lives. */
+/* Fork a process with two threads; with `headless`, its main thread exits and the other lives
+ * on. */
 static pid_t child(bool headless)
 {
     pid_t pid = fork();
     if (pid == 0) {
         pthread_t thread;
-        prctl(PR_SET_PDEATHSIG, SIGKILL); /* a test that failed leaves nobody behind */
+        prctl(PR_SET_PDEATHSIG, SIGKILL); /* so that a failed test leaves no process behind */
         if (pthread_create(&thread, NULL, wait_for_ever, NULL) != 0) {
             _exit(1);
         }
@@ -41,7 +42,8 @@ static pid_t child(bool headless)
 
 static char state_of(pid_t pid, unsigned long long *ret_started)
 {
-    char path[64], state = '?';
+    char path[64];
+    char state = '?';
     snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
     FILE *in = fopen(path, "re");
     assert_non_null(in);
@@ -49,12 +51,13 @@ static char state_of(pid_t pid, unsigned long long *ret_started)
                    "%*d (%*[^)]) %c %*d %*d %*d %*d %*d %*u %*u %*u %*u %*u %*u %*u %*d %*d "
                    "%*d %*d %*d %*d %llu",
                    &state, ret_started);
+
     fclose(in);
     assert_int_equal(n, 2);
     return state;
 }
 
-static struct proc_pid known(pid_t pid, char state)
+static struct proc_pid await_state(pid_t pid, char state)
 {
     unsigned long long started = 0;
     for (unsigned i = 0; i < 5000 && state_of(pid, &started) != state; i++) {
@@ -64,49 +67,52 @@ static struct proc_pid known(pid_t pid, char state)
     return (struct proc_pid){.pid = pid, .started = started};
 }
 
-static void end(pid_t pid)
+static void kill_and_reap(pid_t pid)
 {
     assert_int_equal(kill(pid, SIGKILL), 0);
     waitpid(pid, NULL, 0);
 }
 
-static void test_proc__a_process_lives_stops_and_dies(void **state)
+static void test_proc__a_process_is_seen_as_alive_stopped_and_dead(void **state)
 {
     (void)state;
     pid_t pid = child(false);
-    struct proc_pid p = known(pid, 'S');
+    struct proc_pid p = await_state(pid, 'S');
     assert_int_equal(proc_local_look(&p), PROC_STATE_ALIVE);
+
     kill(pid, SIGSTOP);
-    p = known(pid, 'T');
+    p = await_state(pid, 'T');
     assert_int_equal(proc_local_look(&p), PROC_STATE_STOPPED);
-    end(pid);
+
+    kill_and_reap(pid);
     assert_int_equal(proc_local_look(&p), PROC_STATE_DEAD);
 }
 
-static void test_proc__who_has_a_thread_left_still_holds_its_ports(void **state)
+static void test_proc__a_zombie_with_a_running_thread_counts_as_alive(void **state)
 {
     (void)state;
     pid_t pid = child(true);
-    struct proc_pid p = known(pid, 'Z');
+    struct proc_pid p = await_state(pid, 'Z');
     assert_int_equal(proc_local_look(&p), PROC_STATE_ALIVE);
-    end(pid);
+
+    kill_and_reap(pid);
     assert_int_equal(proc_local_look(&p), PROC_STATE_DEAD);
 }
 
-static void test_proc__another_process_with_the_same_number_is_not_it(void **state)
+static void test_proc__a_reused_pid_counts_as_dead(void **state)
 {
     (void)state;
     pid_t pid = child(false);
-    struct proc_pid p = known(pid, 'S');
+    struct proc_pid p = await_state(pid, 'S');
     p.started++;
     assert_int_equal(proc_local_look(&p), PROC_STATE_DEAD);
-    end(pid);
+    kill_and_reap(pid);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_proc__a_process_lives_stops_and_dies),
-    cmocka_unit_test(test_proc__who_has_a_thread_left_still_holds_its_ports),
-    cmocka_unit_test(test_proc__another_process_with_the_same_number_is_not_it),
+    cmocka_unit_test(test_proc__a_process_is_seen_as_alive_stopped_and_dead),
+    cmocka_unit_test(test_proc__a_zombie_with_a_running_thread_counts_as_alive),
+    cmocka_unit_test(test_proc__a_reused_pid_counts_as_dead),
 };
 
 UNIT_MAIN(tests);

@@ -23,7 +23,7 @@ static void make_place(struct place *p, const char *name)
     snprintf(p->config, sizeof p->config, "%s.config", p->folder);
 }
 
-/* What ssh makes of a configuration: the value of a key for a host. */
+/* Ask `ssh -G` for the value that a key has with this configuration. */
 static void ask_ssh(const struct place *p, const char *key, char *ret, int size)
 {
     char command[2 * PATH_MAX];
@@ -53,25 +53,29 @@ static void test_ssh_path__a_file_of_any_name_is_included(void **state)
         struct place p = {0};
         char user[PATH_MAX];
         make_place(&p, names[i]);
+
         FILE *own = fopen(p.path, "w");
         assert_non_null(own);
         fputs("User somebody\n", own);
         fclose(own);
+
         FILE *config = fopen(p.config, "w");
         assert_non_null(config);
         fputs("Include ", config);
         ssh_path_include(config, p.path);
         fputc('\n', config);
         fclose(config);
+
         ask_ssh(&p, "user", user, sizeof user);
         assert_string_equal(user, "somebody");
+
         unlink(p.path);
         unlink(p.config);
         rmdir(p.folder);
     }
 }
 
-static void test_ssh_path__a_socket_is_where_it_was_meant_to_be(void **state)
+static void test_ssh_path__ssh_reads_an_escaped_control_path_back_unchanged(void **state)
 {
     (void)state;
     skip_without_ssh();
@@ -79,16 +83,19 @@ static void test_ssh_path__a_socket_is_where_it_was_meant_to_be(void **state)
         struct place p = {0};
         char got[PATH_MAX], wanted[PATH_MAX + 8];
         make_place(&p, names[i]);
+
         FILE *config = fopen(p.config, "w");
         assert_non_null(config);
         fputs("ControlPath \"", config);
         bool can = ssh_path_control(config, p.path);
         fputs("%n\"\n", config);
         fclose(config);
+
         ask_ssh(&p, "controlpath", got, sizeof got);
         snprintf(wanted, sizeof wanted, "%s%s", can ? p.path : "", "host");
         assert_string_equal(got, wanted);
         assert_true(can != (strstr(names[i], "${") != NULL || strchr(names[i], '\n') != NULL));
+
         unlink(p.config);
         rmdir(p.folder);
     }
@@ -96,7 +103,7 @@ static void test_ssh_path__a_socket_is_where_it_was_meant_to_be(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_ssh_path__a_file_of_any_name_is_included),
-    cmocka_unit_test(test_ssh_path__a_socket_is_where_it_was_meant_to_be),
+    cmocka_unit_test(test_ssh_path__ssh_reads_an_escaped_control_path_back_unchanged),
 };
 
 UNIT_MAIN(tests);

@@ -12,6 +12,7 @@ static void check_filled(const char *text, int columns, int at, const char *want
     FILE *out = open_memstream(&got, &size);
     assert_non_null(out);
     wrap_put_within(out, text, columns, at, at);
+
     assert_int_equal(fclose(out), 0);
     assert_string_equal(got, wanted);
     free(got);
@@ -31,19 +32,20 @@ static void test_wrap__lines_end_at_blanks_and_keep_their_indent(void **state)
     check_filled("one\ntwo", 80, 4, "one\n    two\n");
 }
 
-static void test_wrap__what_several_blanks_set_apart_stays_together(void **state)
+static void test_wrap__a_phrase_after_several_blanks_stays_on_one_line(void **state)
 {
     (void)state;
     check_filled("one   p50 1 ms   p99 2 ms", 18, 2, "one   p50 1 ms\n  p99 2 ms\n");
-    check_filled("one  two three four", 10, 0,
-                 "one  two\nthree four\n"); /* it has no room anywhere */
+    /* A phrase that is too long for any line is wrapped word by word. */
+    check_filled("one  two three four", 10, 0, "one  two\nthree four\n");
 }
 
 static void test_wrap__a_text_can_be_cut_at_a_column(void **state)
 {
     (void)state;
     assert_int_equal(wrap_bytes("St\xc3\xb6rung", 3), 4);
-    assert_int_equal(wrap_bytes("\xe5\xae\xa2\xe6\x9c\x8d", 3), 3); /* a wide one is not halved */
+    /* A double-width character is not split. */
+    assert_int_equal(wrap_bytes("\xe5\xae\xa2\xe6\x9c\x8d", 3), 3);
     assert_int_equal(wrap_bytes("one", 9), 3);
 }
 
@@ -53,18 +55,18 @@ static void test_wrap__a_word_is_never_broken(void **state)
     check_filled("a /path/that/is/long b", 8, 0, "a\n/path/that/is/long\nb\n");
 }
 
-static void test_wrap__characters_count_not_bytes(void **state)
+static void test_wrap__width_is_counted_in_columns_not_bytes(void **state)
 {
     (void)state;
     check_filled("\xc3\xa4\xc3\xb6\xc3\xbc \xc3\x9f", 5, 0, "\xc3\xa4\xc3\xb6\xc3\xbc \xc3\x9f\n");
     assert_int_equal(wrap_width("St\xc3\xb6rung"), 7);
-    assert_int_equal(wrap_width("\xe5\xae\xa2\xe6\x9c\x8d"), 4); /* two wide ones */
+    assert_int_equal(wrap_width("\xe5\xae\xa2\xe6\x9c\x8d"), 4); /* two double-width characters */
     assert_int_equal(wrap_longest_word("zu \xc3\x9c"
                                        "bung 1"),
                      5);
 }
 
-static void test_wrap__a_pipe_has_no_width(void **state)
+static void test_wrap__a_stream_that_is_no_terminal_has_unlimited_width(void **state)
 {
     (void)state;
     FILE *out = tmpfile();
@@ -75,11 +77,11 @@ static void test_wrap__a_pipe_has_no_width(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_wrap__lines_end_at_blanks_and_keep_their_indent),
-    cmocka_unit_test(test_wrap__what_several_blanks_set_apart_stays_together),
+    cmocka_unit_test(test_wrap__a_phrase_after_several_blanks_stays_on_one_line),
     cmocka_unit_test_setup(test_wrap__a_text_can_be_cut_at_a_column, utf8),
     cmocka_unit_test(test_wrap__a_word_is_never_broken),
-    cmocka_unit_test_setup(test_wrap__characters_count_not_bytes, utf8),
-    cmocka_unit_test(test_wrap__a_pipe_has_no_width),
+    cmocka_unit_test_setup(test_wrap__width_is_counted_in_columns_not_bytes, utf8),
+    cmocka_unit_test(test_wrap__a_stream_that_is_no_terminal_has_unlimited_width),
 };
 
 UNIT_MAIN(tests);
