@@ -1,5 +1,5 @@
-# A contact centre on machines of its own: `vagrant up` makes them and starts it (docs/vagrant.md).
-# `vagrant up --provider docker` makes them as containers.
+# A contact centre on its own machines: `vagrant up` creates them and starts the cluster (docs/vagrant.md).
+# `vagrant up --provider docker` creates them as containers.
 #
 #   REHOME_TOPOLOGY     the topology file (default: deploy/topologies/vagrant.yaml)
 #   REHOME_MACHINES     all: a machine for each process but the recorder; else nodes have one each, and the others share two
@@ -9,7 +9,7 @@
 #   REHOME_BOX_URL      a mirror or a file of the disk image from which the default box is made
 #   REHOME_BASE_IMAGE   the Debian 13 image from which containers are made (default: debian:13 of Docker Hub)
 #
-# It also runs on Windows, where there is no shell: it calls no program but those of the provider.
+# This file must also work on Windows, which has no shell: it calls no programs except the provider's.
 
 require_relative "deploy/vagrant/box"
 require_relative "deploy/vagrant/docker"

@@ -1,4 +1,4 @@
-# The libraries of the system, each found by pkg-config and known here by one short name.
+# The system's libraries. Each is found by pkg-config and gets a short name for PACKAGES in rehome.cmake.
 find_package(PkgConfig REQUIRED)
 
 function(rehome_package name module)

@@ -6,7 +6,7 @@
 #   rehome_test(MODULE [USES name …] [PACKAGES name …] [SOURCES more.c …] [TIMEOUT seconds])
 #
 # USES names libraries of ours by the NAME they were declared with, PACKAGES those of packages.cmake.
-# The target behind NAME is rehome_NAME; nobody needs to know.
+# The CMake target behind NAME is rehome_NAME, which callers need not use.
 
 set(REHOME_SOURCE_DIR ${CMAKE_CURRENT_LIST_DIR}/../..)
 cmake_path(NORMAL_PATH REHOME_SOURCE_DIR)
@@ -30,7 +30,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O2 -g")
 set(CMAKE_C_FLAGS_RELEASE "-O2")
 
-# What one clone compiled is found by the next, wherever that lies: no path of this one gets into an object.
+# Let clones in different folders share ccache: no absolute path of the clone gets into an object file.
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_C_COMPILER_LAUNCHER)
     set(CMAKE_C_COMPILER_LAUNCHER env CCACHE_BASEDIR=${REHOME_SOURCE_DIR} CCACHE_ABSSTDERR=1 ${CCACHE})
@@ -40,7 +40,7 @@ set(REHOME_WARNINGS
     -Wall -Wextra -Wpedantic -Werror -Wshadow -Wconversion -Wundef -Wvla -Wsign-conversion -Wcast-qual
     -Wstrict-prototypes -Wmissing-prototypes -Wswitch-enum -Wformat=2)
 
-# Generated sources alone: all that must be there before somebody reads what is written by hand (tests/lint/tidy).
+# Only the generated sources: clang-tidy needs them before it can read the hand-written ones (tests/lint/tidy).
 add_custom_target(generated)
 
 # What every target is compiled with. GENERATED: code that protoc-c wrote, which casts const away.
@@ -74,7 +74,7 @@ function(rehome_compile target floor)
     endif()
 endfunction()
 
-# Link `target` of floor `floor` to what it uses. Upward and sideways are errors.
+# Link `target`, of floor `floor`, to what it uses. A library of the same or a higher floor is an error.
 function(rehome_link target floor)
     cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "USES;PACKAGES")
     foreach(name IN LISTS arg_USES)
@@ -82,7 +82,7 @@ function(rehome_link target floor)
             message(FATAL_ERROR "${target} uses `${name}`, which no folder before it declares")
         endif()
         get_target_property(below rehome_${name} REHOME_FLOOR)
-        # Floor 2 has two storeys: the replica stands on the registry (tests/lint/floors.txt).
+        # The one exception: replica uses registry, although both are on floor 2 (tests/lint/floors.txt).
         if(NOT floor GREATER below AND NOT "${target}:${name}" STREQUAL "rehome_replica:registry")
             message(FATAL_ERROR "${target} is on floor ${floor} and uses `${name}` of floor ${below}: "
                                 "a library links to lower floors only (docs/style.md)")
@@ -94,7 +94,7 @@ function(rehome_link target floor)
     endforeach()
 endfunction()
 
-# A misspelt keyword must not pass in silence.
+# Fail on arguments that no keyword took, such as a misspelt keyword.
 macro(rehome_no_leftovers)
     if(arg_UNPARSED_ARGUMENTS)
         message(FATAL_ERROR "${name}: what is `${arg_UNPARSED_ARGUMENTS}`?")
@@ -202,7 +202,7 @@ function(rehome_test name)
             message(FATAL_ERROR "tests/unit/test_${name}.c: `${test}` does not begin with test_${name}__")
         endif()
         add_test(NAME ${test} COMMAND ${target} ${test} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-        # Who may take long begins first: nobody waits for it alone at the end.
+        # COST starts the tests with long timeouts first, so that none of them runs alone at the end.
         set_tests_properties(${test} PROPERTIES TIMEOUT ${arg_TIMEOUT} COST ${arg_TIMEOUT} LABELS unit
                              SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")
     endforeach()
@@ -221,9 +221,9 @@ function(rehome_bench name)
     rehome_link(${target} 7 USES ${arg_USES} PACKAGES ${arg_PACKAGES})
 endfunction()
 
-# tests/fuzz/fuzz_NAME.c, and its corpus: tests/fuzz/corpus/NAME and the folders of CORPUS. With libFuzzer it is a
-# program to run, and `fuzz_NAME.corpus` beside it lists the folders; without, a test over the corpus and SEEDS inputs
-# that are drawn, or made from those of the corpus.
+# Builds tests/fuzz/fuzz_NAME.c; its corpus is tests/fuzz/corpus/NAME and the folders of CORPUS. With libFuzzer it is a
+# program to run by hand, and `fuzz_NAME.corpus` beside it lists the folders. Without, it is a test over the corpus and
+# SEEDS further inputs, which are random or mutated from the corpus.
 function(rehome_fuzz name)
     cmake_parse_arguments(PARSE_ARGV 1 arg "" "SEEDS" "SOURCES;USES;PACKAGES;CORPUS")
     rehome_no_leftovers()
@@ -255,7 +255,7 @@ function(rehome_fuzz name)
     set_tests_properties(fuzz__${name} PROPERTIES TIMEOUT 120 LABELS fuzz)
 endfunction()
 
-# What is not a program. The manual pages are made of what the programs say while they are installed.
+# Install everything that is not a program. The manual pages are generated from --help at install time.
 function(rehome_install)
     install(FILES README.md CHANGELOG.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR})
     install(DIRECTORY deploy/topologies deploy/scenarios deploy/grafana DESTINATION ${CMAKE_INSTALL_DATADIR}/rehome)

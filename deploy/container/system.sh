@@ -2,10 +2,10 @@
 # system: how ./demo and ./check decide between this system and a container, and how they get the container's image.
 #
 #   system_plan WHO     WHO is demo or check. Sets `plan` to ready, install or container; for a container also `obstacle`
-#   system_engine WHO   sets `engine` to one that answers and says why a container is used, or exits with advice
-#   system_image WHO    builds the image, which system_image_name names
+#   system_engine WHO   sets `engine` to a working one and prints why a container is used, or exits with advice
+#   system_image WHO    builds the image; system_image_name prints its name
 #
-# It is read at the root of the clone, by any POSIX shell, on macOS, too.
+# Source it at the root of the clone. It must work in any POSIX shell, on macOS, too.
 
 # The tools that the steps of ./check cannot do without; the tests that need any other tool skip.
 system_check_tools='bats parallel clang-format clang-tidy cppcheck shellcheck python3 jq sqlite3 curl node npm chromium'
@@ -52,7 +52,7 @@ system_plan() {
         lists=deploy/packages.txt
         [ "$1" = demo ] || lists="$lists deploy/packages-check.txt"
 
-        # Asking apt again would cost time and a password at every call.
+        # Use the cached answer: asking apt again would cost time and a sudo password at every call.
         if [ -n "$lacking" ] && [ -s "build/container/obstacle-$1" ]; then
             obstacle=$(cat "build/container/obstacle-$1")
             return

@@ -7,7 +7,7 @@ require_relative "remedies"
 module Rehome
   module Box
     class << self
-      # The user's REHOME_BOX_URL, or nil. The Vagrantfile knows it, and the action that makes the box needs it later.
+      # The user's REHOME_BOX_URL, or nil. The Vagrantfile passes it to `configure`; the action that makes the box reads it later.
       attr_reader :location
 
       def own_name

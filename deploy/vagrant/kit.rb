@@ -1,11 +1,11 @@
-# kit: what a machine is sent, as one archive that Ruby writes itself: the host may have neither tar nor rsync.
+# kit: packs the files for a machine into a tar archive, in pure Ruby: the host may have neither tar nor rsync.
 
 require "digest"
 require "rubygems/package"
 
 module Rehome
   module Kit
-    # What packages are made of. Whatever else lies in the clone is the user's: it is not sent, and causes no new build.
+    # The sources of the packages. Other files in the clone are the user's: they are not sent, and cause no new build.
     SOURCES = %w[CHANGELOG.md CMakeLists.txt CMakePresets.json LICENSE README.md cluster deploy docs node proto].freeze
 
     # File managers and Python leave these in any folder.
@@ -13,7 +13,7 @@ module Rehome
 
     module_function
 
-    # `files`: what is in it, by name.
+    # `files` maps names to contents.
     def write(io, files)
       Gem::Package::TarWriter.new(io) do |tar|
         files.each do |name, bytes|
@@ -22,7 +22,7 @@ module Rehome
       end
     end
 
-    # All that packages are made of. The names are those in the tree, however long the way to it is.
+    # The contents of all source files, by their path relative to `root`.
     def sources(root)
       # Without a locale Ruby labels a path as binary, and then cannot join it to a name with accents.
       root = root.dup.force_encoding("UTF-8") if [Encoding::BINARY, Encoding::US_ASCII].include?(root.encoding)
@@ -37,7 +37,7 @@ module Rehome
       Digest::SHA256.hexdigest(files.flat_map { |name, bytes| [name.b, bytes.bytesize.to_s, bytes] }.join("\0"))[0, 12]
     end
 
-    # Windows knows no file that can be run.
+    # Windows has no executable bit, so a script is recognised by its "#!".
     def mode(bytes)
       bytes.start_with?("#!") ? 0o755 : 0o644
     end

@@ -1,8 +1,8 @@
-# plan: which machines a topology takes, and what each must know. Plain Ruby, of files and words alone.
+# plan: the machines that a topology needs, and the configuration files of each. Plain Ruby, independent of Vagrant.
 #
-# Each node of the cluster has a machine of its own. The others share two, as side A and side B of a small site do; the
-# last of them, where the phones are, is where the command runs. With `apart` every process has one, except the recorders:
-# they watch the cluster, so they stay with the command.
+# Each node of the cluster has its own machine. The other processes share two, like side A and side B of a small site; the
+# last machine has the phones and runs the command. With `apart` every process has a machine, except the recorders: they watch
+# the cluster, so they stay with the command.
 
 require "yaml"
 
@@ -39,7 +39,7 @@ module Rehome
       machines.last
     end
 
-    # In the visible and the private network the processes meet; over the third one ssh reaches a machine whose plugs are out.
+    # The visible and the private network, and a third one for ssh, which stays up when a machine is unplugged from the other two.
     def networks
       blocks = %w[visible private].map { |name| @topology["networks"][name].sub(%r{\.0/24$}, "") }
       *start, third = blocks.last.split(".").map(&:to_i)
@@ -51,7 +51,7 @@ module Rehome
       networks.map { |block| "#{block}.#{machine.number}" }
     end
 
-    # The files that say so on each machine, by name.
+    # The configuration files of a machine: their contents by name.
     def texts(machine)
       {
         "addresses" => lines(machine.processes.product(networks.first(2))) do |(process, block)|
@@ -70,7 +70,7 @@ module Rehome
       }
     end
 
-    # How ssh reaches them. The first name of a Host is that of the machine, the others are what else runs there.
+    # The ssh configuration for all machines. The first name of a Host is the machine's, the others are its processes.
     def ssh(key)
       hosts = machines.to_h { |machine| [machine, [machine.name, *machine.processes.map { |process| process["name"] }].uniq.join(" ")] }
       <<~SSH
@@ -88,7 +88,7 @@ module Rehome
 
     private
 
-    # Every value is a text, as rehome has it: a process may be called `no`, and host 010 is 10.
+    # Read every value as a string, as rehome does: a process may be called `no`, and host 010 is 10.
     def read(node)
       case node
       when Psych::Nodes::Mapping then node.children.map { |child| read(child) }.each_slice(2).to_h
@@ -113,7 +113,7 @@ module Rehome
       groups
     end
 
-    # MiB. The first builds the packages.
+    # In MiB. The first machine gets more, because it builds the packages.
     def memory(group, index)
       384 + 128 * (group.size - 1) + (index.zero? ? 128 : 0) + (group.any? { |process| process["kind"] == "fleets" } ? 128 : 0)
     end

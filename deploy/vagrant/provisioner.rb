@@ -1,9 +1,9 @@
-# provisioner: what Vagrant does with a machine of the plan, in the Ruby that comes with it: nothing else is asked of the host.
+# provisioner: the steps that Vagrant runs on each machine of the plan. They need nothing on the host but Vagrant's own Ruby.
 #
 #   install   keys, names, packages; where there are no packages, the first machine that needs them builds them
-#   start     at each `vagrant up`: its addresses, and the cluster, when all machines are there
+#   start     at each `vagrant up`: sets the addresses, and starts the cluster once all machines are ready
 #
-# What it must know next time is in .vagrant/rehome, and gone with the last machine.
+# Its state is in .vagrant/rehome, which is removed with the last machine.
 
 require "fileutils"
 require "shellwords"
@@ -24,7 +24,7 @@ module Rehome
     ROOT = File.expand_path("../..", __dir__)
     PACKAGES = File.join(ROOT, "build", "packages")
 
-    # Vagrant takes a step for done that has begun: what failed then is done now.
+    # Vagrant counts a step as done once it has begun, so `start` repeats an installation that failed.
     def provision
       Docker.connect(@machine, config.plan.addresses(config.machine)) if Docker.provides?(@machine)
       install if config.step == "install" || !File.exist?(installed)
@@ -39,7 +39,8 @@ module Rehome
 
     private
 
-    # With libvirt a network goes with the machine that made it, but only if no other is in it then: those still there inherit it.
+    # vagrant-libvirt removes a network with the machine that created it, unless it is still in use. So pass that duty on to a
+    # remaining machine.
     def bequeath_networks
       mine = @machine.data_dir.join("created_networks")
       machines = @machine.data_dir.parent.parent
@@ -88,7 +89,7 @@ module Rehome
       Dir.children(SCRIPTS).to_h { |name| [name, File.binread(File.join(SCRIPTS, name))] }
     end
 
-    # One pair for the cluster: each machine lets the others in, and the host.
+    # One ssh key pair for the cluster, with which the machines log in to each other, and the host to them.
     def keys
       locked("keys") do
         unless File.exist?(memory("key"))
@@ -102,7 +103,7 @@ module Rehome
       %w[key key.pub].to_h { |name| [name, File.binread(memory(name))] }
     end
 
-    # Of all that was built for such a machine it has what was built last. What a machine built is for the sources of then.
+    # The newest packages for this release and architecture. They are built first if they are missing or out of date.
     def packages(release, architecture)
       locked("packages") do
         built = latest(release, architecture)
@@ -119,7 +120,7 @@ module Rehome
       lists.max_by { |name| File.mtime(File.join(PACKAGES, name)) }&.slice(/\Arehome_(.*)\.changes\z/, 1)
     end
 
-    # What somebody packaged here is meant, whatever changed since.
+    # Packages that a machine built must match the current sources. Those that the user built have no digest, and are always used.
     def fresh?(built)
       [nil, sources_digest].include?(built[/~tree(\h+)/, 1])
     end
@@ -132,7 +133,7 @@ module Rehome
       Kit.digest(sources)
     end
 
-    # The first machine does it, which has the memory; alone, any other.
+    # The first machine builds, because it has the memory for it. If that machine does not exist, this one does.
     def build(release, architecture)
       first = @machine.env.machine(config.plan.machines.first.name.to_sym, @machine.provider_name, true)
       builder = first.id ? first : @machine
@@ -147,7 +148,7 @@ module Rehome
       latest(release, architecture)
     end
 
-    # Machines are made side by side, where the provider can.
+    # A provider may create machines in parallel.
     def locked(what)
       File.open(memory("#{what}.lock"), "w") do |file|
         file.flock(File::LOCK_EX)
@@ -155,7 +156,7 @@ module Rehome
       end
     end
 
-    # Nobody else can read what is in the folder.
+    # Unpack the files into a new folder on the machine, which only its owner can read.
     def deliver(files, folder, there = @machine)
       Tempfile.create("rehome") do |archive|
         archive.binmode
@@ -189,7 +190,7 @@ module Rehome
     end
   end
 
-  # The remedies speak of firmware and hypervisors, which is wrong advice for a container.
+  # The remedies are about firmware and hypervisors, which is wrong advice for a container.
   class MachineRemedies < Remedies
     def call(env) = Docker.provides?(env[:machine]) ? @app.call(env) : super
   end

@@ -1,4 +1,4 @@
-# remedies: for what fails on a laptop that never ran virtual machines, the sentence that the provider does not say.
+# remedies: adds advice to the errors of providers that are typical on a laptop that never ran virtual machines.
 
 module Rehome
   class Remedies
@@ -6,7 +6,7 @@ module Rehome
 
     # The first row that matches is used.
     ROWS = {
-      # box/error.rb says what to do itself, and a path in its message could match any row.
+      # The errors of box/error.rb have their own advice, and a path in their message could match any row.
       /\AThe box for the machines was not made/ => nil,
       /The box '.*' could not be found|box you're attempting to add (has no available|doesn't support)|metadata for this box/ =>
         "Vagrant did not find that box for this provider and processor, and HashiCorp announced the end of its registry for " \
@@ -50,8 +50,8 @@ module Rehome
         "The disk is full: the machines take 2 GB each.",
     }.freeze
 
-    # Vagrant rejects a provider before it runs any action on a machine. It then unloads its environment while the error is
-    # on its way out.
+    # Vagrant rejects a provider before it runs any action on a machine, so the only hook is the unloading of its environment,
+    # while the exception propagates.
     class ForProviders
       def initialize(app, _env)
         @app = app

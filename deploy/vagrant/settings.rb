@@ -1,4 +1,4 @@
-# settings: what the environment told `vagrant up` holds for every command, for as long as a machine of it is there.
+# settings: stores the environment variables of `vagrant up`, so that they apply to every later command while a machine exists.
 
 require "fileutils"
 require "json"
@@ -22,7 +22,7 @@ module Rehome
       value unless value.to_s.empty?
     end
 
-    # The file itself may change, or be gone, while its machines are there.
+    # Existing machines use a stored copy, because the original file may change or be removed.
     def topology
       ENV["REHOME_TOPOLOGY"] || @kept_topology || @delivered
     end
@@ -45,7 +45,7 @@ module Rehome
 
     private
 
-    # The first release kept none: it made a machine for each process.
+    # The first release stored no settings, and always made a machine for each process.
     def read
       File.exist?(file("settings")) ? YAML.safe_load(File.read(file("settings"))) : { "REHOME_MACHINES" => "all" }
     end

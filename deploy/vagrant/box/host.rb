@@ -1,4 +1,4 @@
-# host: the processor of the host, in Debian's words. Ruby's own platform does not tell: Vagrant's Ruby may be an Intel program
+# host: the host's processor architecture, by Debian's name. RUBY_PLATFORM is no guide: Vagrant's Ruby may be an Intel program
 # that macOS or Windows emulates on an ARM processor, and the provider runs only guests of the real processor.
 
 require "etc"

@@ -7,7 +7,7 @@ module Rehome
     module Iso
       BLOCK = 2048
 
-      # The first 16 blocks are reserved. The volume descriptor and the end of the descriptors follow them, and then these.
+      # Block numbers. Blocks 0 to 15 are reserved, 16 is the volume descriptor, and 17 ends the descriptors.
       PATH_TABLE_LITTLE = 18
       PATH_TABLE_BIG = 19
       ROOT = 20

@@ -100,7 +100,7 @@ module Rehome
         end
       end
 
-      # `vagrant box add` moves a box file by file, and an interruption would leave half a box. One rename cannot.
+      # `vagrant box add` moves a box file by file, and an interruption would leave half a box. A single rename is atomic.
       # libvirt keeps a copy of the disk under the version of the box, so each box that is made needs a new version.
       def publish(staged, name)
         Dir.glob("*/*", base: staged).each { |file| File.open(File.join(staged, file), "r+b", &:fsync) }
