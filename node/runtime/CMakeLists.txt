@@ -33,7 +33,7 @@ rehome_library(runtime_raft FLOOR 5
     USES replica
     PACKAGES raft uv sodium)
 
-# A real cluster in one loop: also what tests the replica and the member.
+# These run a real cluster in one loop; so do the tests of the replica and the member.
 rehome_test(raft_disk USES runtime_raft SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/raft_cluster.c TIMEOUT 60)
 rehome_test(raft_greeting USES runtime_raft)
 rehome_test(raft_tcp USES runtime_raft SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/raft_cluster.c TIMEOUT 60)

@@ -21,8 +21,9 @@ struct call_log {
     struct incarnation incarnation;
     struct wall wall;
     int file;
-    bool torn;           /* the last write left a part of a line */
-    uint64_t lost, held; /* lines: dropped; in the buffer */
+    bool torn;     /* the last write left a part of a line */
+    uint64_t lost; /* lines dropped after a failed write */
+    uint64_t held; /* lines in the buffer */
     uint64_t seq;
     size_t used;
     char buffer[BUFFER_BYTES];
@@ -36,19 +37,23 @@ enum err call_log_new(const char *dir, const struct topology *topology,
     if (length < 0 || (size_t)length >= sizeof path) {
         return ERR_IO;
     }
+
     int file = open(path, O_RDWR | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
     if (file < 0) {
         return ERR_IO;
     }
+
     struct call_log *log = calloc(1, sizeof *log);
     ASSERT(log != NULL);
     log->topology = topology;
     log->incarnation = incarnation;
     log->file = file;
-    /* A crash may have left half a line: what follows begins on one of its own. */
+
+    /* A crash may have left half a line. If so, the next entry must start with a newline. */
     char last = '\n';
     off_t size = lseek(file, 0, SEEK_END);
     log->torn = size > 0 && pread(file, &last, 1, size - 1) == 1 && last != '\n';
+
     *ret_log = log;
     return ERR_OK;
 }
@@ -63,7 +68,8 @@ void call_log_free(struct call_log **log)
     if (*log == NULL) {
         return;
     }
-    err_ignore(call_log_flush(*log), "counted as lost, and nobody is left to tell");
+
+    err_ignore(call_log_flush(*log), "the log is closing, so the loss cannot be reported");
     close((*log)->file);
     free(*log);
     *log = NULL;
@@ -76,20 +82,23 @@ static json_t *time_json(const struct call_log *log, struct instant at)
     if (at.us == INSTANT_NEVER.us) {
         return json_null();
     }
+
     int64_t us = at.us + wall_offset(&log->wall, at.us);
     time_t seconds = (time_t)(us / 1000000);
     struct tm tm;
     gmtime_r(&seconds, &tm);
+
     size_t n = strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%S", &tm);
     snprintf(text + n, sizeof text - n, ".%06" PRId64 "Z", us % 1000000);
     return json_string(text);
 }
 
-/* What somebody dialled or noted: perhaps cut in the middle of a character. */
-static json_t *words_json(const char *words)
+/* A dialled number or a wrap-up note as valid UTF-8: it may have been truncated in the middle of a
+ * character. */
+static json_t *text_json(const char *raw)
 {
     char text[LEG_WRAPUP_LEN * UTF8_FIT_FACTOR];
-    return json_string(utf8_fit(words, text, sizeof text));
+    return json_string(utf8_fit(raw, text, sizeof text));
 }
 
 static json_t *entry_json(struct call_log *log, const struct leg_entry *r)
@@ -99,6 +108,7 @@ static json_t *entry_json(struct call_log *log, const struct leg_entry *r)
     bool known = topology_device(log->topology, r->device, &device);
     ASSERT(known);
     snprintf(call, sizeof call, "%016" PRIx64, r->call.v);
+
     bool answered = r->answer.us != INSTANT_NEVER.us;
     json_t *o = json_object();
     json_object_set_new(o, "incarnation", json_integer((json_int_t)log->incarnation.v));
@@ -111,26 +121,30 @@ static json_t *entry_json(struct call_log *log, const struct leg_entry *r)
         snprintf(call, sizeof call, "%016" PRIx64, r->moved_from.v);
         json_object_set_new(o, "moved_from", json_string(call));
     }
+
     json_object_set_new(o, "direction", json_string(r->incoming ? "in" : "out"));
     if (device.kind == DEVICE_KIND_GATEWAY) {
         json_object_set_new(o, "line", json_integer(r->line));
     }
-    json_object_set_new(o, "from", words_json(r->from));
-    json_object_set_new(o, "to", words_json(r->to));
+    json_object_set_new(o, "from", text_json(r->from));
+    json_object_set_new(o, "to", text_json(r->to));
+
     json_object_set_new(o, "begin", time_json(log, r->begin));
     json_object_set_new(o, "answer", time_json(log, r->answer));
     json_object_set_new(o, "end", time_json(log, r->end));
     json_object_set_new(o, "begin_us", json_integer(r->begin.us));
     json_object_set_new(o, "answer_us", json_integer(answered ? r->answer.us : 0));
     json_object_set_new(o, "end_us", json_integer(r->end.us));
+
     json_object_set_new(o, "reason", json_string(reason_text(r->reason)));
     json_object_set_new(o, "preserved", json_boolean(r->preserved));
     json_object_set_new(o, "held_us", json_integer(r->held_us));
     json_object_set_new(o, "transferred", json_boolean(r->transferred));
-    json_object_set_new(o, "wrapup", words_json(r->wrapup));
+    json_object_set_new(o, "wrapup", text_json(r->wrapup));
     if (r->open) {
         json_object_set_new(o, "open", json_true());
     }
+
     json_t *media = json_object();
     json_object_set_new(media, "received", json_integer((json_int_t)r->received));
     json_object_set_new(media, "gap_ms", json_integer(r->gap_us / 1000));
@@ -148,11 +162,13 @@ void call_log_write(void *log, const struct leg_entry *entry)
         l->buffer[l->used++] = '\n';
         l->torn = false;
     }
+
     json_t *o = entry_json(l, entry);
     size_t n = json_dumpb(o, l->buffer + l->used, BUFFER_BYTES - l->used - 1, JSON_COMPACT);
     json_decref(o);
     ASSERT(n > 0);
     ASSERT(n < CALL_LOG_LINE_MAX - 1);
+
     l->used += n;
     l->buffer[l->used++] = '\n';
     l->held++;
@@ -166,6 +182,7 @@ enum err call_log_flush(struct call_log *log)
         if (n < 0 && errno == EINTR) {
             continue;
         }
+
         if (n <= 0) {
             log->lost += log->held;
             log->torn = true;
@@ -175,6 +192,7 @@ enum err call_log_flush(struct call_log *log)
         }
         done += (size_t)n;
     }
+
     log->held = 0;
     log->used = 0;
     return ERR_OK;

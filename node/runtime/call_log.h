@@ -17,10 +17,10 @@ struct call_log;
  * Errors   ERR_IO  the file cannot be opened */
 MUST_CHECK enum err call_log_new(const char *dir, const struct topology *topology,
                                  struct incarnation incarnation, struct call_log **ret_log);
-/* Give the wall time at a monotonic instant, at the start and periodically. The times in the file
- * follow these readings. */
+/* Record the wall time of a monotonic instant. Call it at the start and then periodically: the
+ * timestamps in the file are computed from these readings. */
 void call_log_clock(struct call_log *log, struct instant now, int64_t wall_us);
-/* Flushes. */
+/* Flush the buffered lines and close the file. */
 void call_log_free(struct call_log **log);
 /* Add a line. `log` is a struct call_log: the signature is that of fleet_set_log. */
 void call_log_write(void *log, const struct leg_entry *entry);

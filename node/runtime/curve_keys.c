@@ -21,40 +21,46 @@ static enum err path_of(const char *dir, const char *name, const char *suffix, c
     return n > 0 && n < PATH_LEN ? ERR_OK : ERR_TOO_BIG;
 }
 
-static enum err bad(const char *path, enum err err, const char *why)
+static enum err report_unusable(const char *path, enum err err, const char *why)
 {
     log_line(LOG_ERROR, "event=key_unusable path=%s reason=\"%s\"", path, why);
     if (err == ERR_CORRUPT) {
-        log_next("rm '%s'", log_quote(path).text); /* it is made anew when the cluster comes up */
+        log_next("rm '%s'", log_quote(path).text); /* starting the cluster creates a new key */
     }
     return err;
 }
 
-/* One of the two keys in a certificate of czmq: the line `WORD = "…"`. ret_text: empty, there is
- * none.
+/* Read one key from a czmq certificate: the line `FIELD = "…"`. ret_text is empty if the file has
+ * no such line.
  *
- * Errors  ERR_UNKNOWN  there is no file, or an empty one, as a full disk leaves it
+ * Errors  ERR_UNKNOWN  the file is missing, or empty (a full disk leaves it so)
  *         ERR_IO       see errno */
-static enum err read_key(const char *path, const char *word, char ret_text[CURVE_KEYS_TEXT_LEN])
+static enum err read_key(const char *path, const char *field, char ret_text[CURVE_KEYS_TEXT_LEN])
 {
-    char line[LINE_LEN], begin[32];
+    char line[LINE_LEN], prefix[32];
     bool empty = true;
     ret_text[0] = '\0';
-    snprintf(begin, sizeof begin, "%s = \"", word);
+    snprintf(prefix, sizeof prefix, "%s = \"", field);
+
     FILE *file = fopen(path, "re");
     if (file == NULL) {
         return errno == ENOENT ? ERR_UNKNOWN : ERR_IO;
     }
+
     while (fgets(line, sizeof line, file) != NULL) {
-        const char *at = strstr(line, begin);
+        const char *at = strstr(line, prefix);
         empty = false;
-        if (at != NULL && strcspn(at + strlen(begin), "\"") == CURVE_KEYS_TEXT_LEN - 1) {
-            snprintf(ret_text, CURVE_KEYS_TEXT_LEN, "%s", at + strlen(begin));
+        if (at != NULL && strcspn(at + strlen(prefix), "\"") == CURVE_KEYS_TEXT_LEN - 1) {
+            snprintf(ret_text, CURVE_KEYS_TEXT_LEN, "%s", at + strlen(prefix));
         }
     }
-    bool good = !ferror(file);
+
+    bool failed = ferror(file) != 0;
     fclose(file);
-    return !good ? ERR_IO : empty ? ERR_UNKNOWN : ERR_OK;
+    if (failed) {
+        return ERR_IO;
+    }
+    return empty ? ERR_UNKNOWN : ERR_OK;
 }
 
 static enum err write_key(const char *path, const char *name, const char *public_key,
@@ -69,70 +75,88 @@ static enum err write_key(const char *path, const char *name, const char *public
     if (secret != NULL) {
         n += snprintf(text + n, sizeof text - (size_t)n, "    secret-key = \"%s\"\n", secret);
     }
+
     return whole_file_write(path, text, (size_t)n, secret != NULL ? 0600 : 0644);
 }
 
-/* The public key of a whole certificate; ERR_UNKNOWN: there is none. */
+/* Read both keys from a secret certificate, and check that they match. ERR_UNKNOWN: the file is
+ * missing or empty. */
 static enum err read_secret(const char *path, char ret_public[CURVE_KEYS_TEXT_LEN],
                             char ret_secret[CURVE_KEYS_TEXT_LEN])
 {
-    char belongs[CURVE_KEYS_TEXT_LEN];
+    char derived[CURVE_KEYS_TEXT_LEN];
     enum err err = read_key(path, "public-key", ret_public);
-    err = err == ERR_OK ? read_key(path, "secret-key", ret_secret) : err;
+    if (err == ERR_OK) {
+        err = read_key(path, "secret-key", ret_secret);
+    }
+    if (err == ERR_UNKNOWN) {
+        return err;
+    }
     if (err != ERR_OK) {
-        return err == ERR_UNKNOWN ? err : bad(path, err, strerror(errno));
+        return report_unusable(path, err, strerror(errno));
     }
+
     if (ret_public[0] == '\0' && ret_secret[0] == '\0') {
-        return bad(path, ERR_CORRUPT, "no certificate");
+        return report_unusable(path, ERR_CORRUPT, "no certificate");
     }
-    return zmq_curve_public(belongs, ret_secret) == 0 && strcmp(belongs, ret_public) == 0
-               ? ERR_OK
-               : bad(path, ERR_CORRUPT, "it holds no secret key that matches the public one");
+    if (zmq_curve_public(derived, ret_secret) != 0 || strcmp(derived, ret_public) != 0) {
+        return report_unusable(path, ERR_CORRUPT,
+                               "it holds no secret key that matches the public one");
+    }
+    return ERR_OK;
 }
 
-/* The secret file is written last, and holds both: who has it has a key, and its public file can be
- * made of it again. */
+/* Create the missing key files of `name`. The secret file is written last and holds both keys: if
+ * it exists the pair is complete, and a lost public file can be rebuilt from it. */
 static enum err make_one(const char *dir, const char *name)
 {
     char path[PATH_LEN], secret_path[PATH_LEN];
     char public_key[CURVE_KEYS_TEXT_LEN], secret[CURVE_KEYS_TEXT_LEN], known[CURVE_KEYS_TEXT_LEN];
     enum err err = path_of(dir, name, "", path);
-    err = err == ERR_OK ? path_of(dir, name, "_secret", secret_path) : err;
-    if (err != ERR_OK) {
-        return bad(dir, err, "its name is too long");
+    if (err == ERR_OK) {
+        err = path_of(dir, name, "_secret", secret_path);
     }
+    if (err != ERR_OK) {
+        return report_unusable(dir, err, "its name is too long");
+    }
+
     err = read_secret(secret_path, public_key, secret);
     if (err == ERR_OK) {
-        err = read_key(path, "public-key", known);
-        return err == ERR_OK && known[0] != '\0' ? ERR_OK
-               : write_key(path, name, public_key, NULL) == ERR_OK
-                   ? ERR_OK
-                   : bad(path, ERR_IO, strerror(errno));
+        if (read_key(path, "public-key", known) == ERR_OK && known[0] != '\0') {
+            return ERR_OK;
+        }
+        if (write_key(path, name, public_key, NULL) != ERR_OK) {
+            return report_unusable(path, ERR_IO, strerror(errno));
+        }
+        return ERR_OK;
     }
     if (err != ERR_UNKNOWN) {
         return err;
     }
+
     if (zmq_curve_keypair(public_key, secret) != 0) {
-        return bad(path, ERR_IO, "libzmq makes no keys");
+        return report_unusable(path, ERR_IO, "libzmq makes no keys");
     }
     if (write_key(path, name, public_key, NULL) != ERR_OK) {
-        return bad(path, ERR_IO, strerror(errno));
+        return report_unusable(path, ERR_IO, strerror(errno));
     }
-    return write_key(secret_path, name, public_key, secret) == ERR_OK
-               ? ERR_OK
-               : bad(secret_path, ERR_IO, strerror(errno));
+    if (write_key(secret_path, name, public_key, secret) != ERR_OK) {
+        return report_unusable(secret_path, ERR_IO, strerror(errno));
+    }
+    return ERR_OK;
 }
 
 enum err curve_keys_make(const char *dir, const struct topology *topology)
 {
     if (mkdir(dir, 0700) != 0 && errno != EEXIST) {
-        return bad(dir, ERR_IO, strerror(errno));
+        return report_unusable(dir, ERR_IO, strerror(errno));
     }
-    enum err err = make_one(dir, CURVE_KEYS_OPERATOR);
-    for (uint32_t i = 0; i < topology->procs_n && err == ERR_OK; i++) {
-        err = make_one(dir, topology->procs[i].name);
+
+    TRY(make_one(dir, CURVE_KEYS_OPERATOR));
+    for (uint32_t i = 0; i < topology->procs_n; i++) {
+        TRY(make_one(dir, topology->procs[i].name));
     }
-    return err;
+    return ERR_OK;
 }
 
 static enum err load_public(const char *dir, const char *name, struct curve_keys *keys)
@@ -140,13 +164,16 @@ static enum err load_public(const char *dir, const char *name, struct curve_keys
     char path[PATH_LEN];
     struct curve_keys_known *known = &keys->known[keys->known_n];
     enum err err = path_of(dir, name, "", path);
-    err = err == ERR_OK ? read_key(path, "public-key", known->text) : err;
+    if (err == ERR_OK) {
+        err = read_key(path, "public-key", known->text);
+    }
     if (err == ERR_IO || (err == ERR_UNKNOWN && access(path, F_OK) != 0)) {
-        return bad(path, ERR_IO, strerror(errno));
+        return report_unusable(path, ERR_IO, strerror(errno));
     }
     if (known->text[0] == '\0' || zmq_z85_decode(known->bytes, known->text) == NULL) {
-        return bad(path, ERR_CORRUPT, "it holds no public key");
+        return report_unusable(path, ERR_CORRUPT, "it holds no public key");
     }
+
     snprintf(known->name, sizeof known->name, "%s", name);
     keys->known_n++;
     return ERR_OK;
@@ -156,36 +183,40 @@ static enum err load_own(const char *dir, const char *name, struct curve_keys *k
 {
     char path[PATH_LEN];
     struct stat st;
-    enum err err = path_of(dir, name, "_secret", path);
+    TRY(path_of(dir, name, "_secret", path));
+    if (stat(path, &st) != 0) {
+        return report_unusable(path, ERR_IO, strerror(errno));
+    }
+    if ((st.st_mode & 077) != 0) {
+        return report_unusable(path, ERR_PERMISSION, "it is open to others; chmod 600 closes it");
+    }
+
+    enum err err = read_secret(path, keys->own_public, keys->own_secret);
+    if (err == ERR_UNKNOWN) {
+        return report_unusable(path, ERR_CORRUPT, "it is empty");
+    }
     if (err != ERR_OK) {
         return err;
     }
-    if (stat(path, &st) != 0) {
-        return bad(path, ERR_IO, strerror(errno));
-    }
-    if ((st.st_mode & 077) != 0) {
-        return bad(path, ERR_PERMISSION, "it is open to others; chmod 600 closes it");
-    }
-    err = read_secret(path, keys->own_public, keys->own_secret);
-    if (err != ERR_OK) {
-        return err == ERR_UNKNOWN ? bad(path, ERR_CORRUPT, "it is empty") : err;
-    }
+
     const struct curve_keys_known *own = curve_keys_of(keys, name);
-    return own != NULL && strcmp(own->text, keys->own_public) == 0 &&
-                   zmq_z85_decode(keys->own_secret_bytes, keys->own_secret) != NULL
-               ? ERR_OK
-               : bad(path, ERR_CORRUPT, "it holds no secret key that matches the public one");
+    if (own == NULL || strcmp(own->text, keys->own_public) != 0 ||
+        zmq_z85_decode(keys->own_secret_bytes, keys->own_secret) == NULL) {
+        return report_unusable(path, ERR_CORRUPT,
+                               "it holds no secret key that matches the public one");
+    }
+    return ERR_OK;
 }
 
 enum err curve_keys_load(const char *dir, const char *name, const struct topology *topology,
                          struct curve_keys *ret_keys)
 {
     *ret_keys = (struct curve_keys){0};
-    enum err err = load_public(dir, CURVE_KEYS_OPERATOR, ret_keys);
-    for (uint32_t i = 0; i < topology->procs_n && err == ERR_OK; i++) {
-        err = load_public(dir, topology->procs[i].name, ret_keys);
+    TRY(load_public(dir, CURVE_KEYS_OPERATOR, ret_keys));
+    for (uint32_t i = 0; i < topology->procs_n; i++) {
+        TRY(load_public(dir, topology->procs[i].name, ret_keys));
     }
-    return err == ERR_OK ? load_own(dir, name, ret_keys) : err;
+    return load_own(dir, name, ret_keys);
 }
 
 const struct curve_keys_known *curve_keys_of(const struct curve_keys *keys, const char *name)

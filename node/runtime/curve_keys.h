@@ -44,7 +44,7 @@ MUST_CHECK enum err curve_keys_make(const char *dir, const struct topology *topo
 MUST_CHECK enum err curve_keys_load(const char *dir, const char *name,
                                     const struct topology *topology, struct curve_keys *ret_keys);
 
-/* NULL if there is none. */
+/* Find a public key by its owner's name, or by its bytes. NULL if it is unknown. */
 const struct curve_keys_known *curve_keys_of(const struct curve_keys *keys, const char *name);
 const struct curve_keys_known *curve_keys_owner(const struct curve_keys *keys,
                                                 const uint8_t bytes[32]);

@@ -1,5 +1,6 @@
 #include "node/runtime/dialler.h"
 
+#include "node/base/minmax.h"
 #include "node/runtime/listener.h"
 #include "node/runtime/zmonitor.h"
 
@@ -8,23 +9,23 @@
 #include <string.h>
 #include <zmq.h>
 
-#define GREETING_MS \
-    (LISTENER_HANDSHAKE_MS + LISTENER_HANDSHAKE_MS / 2) /* libzmq ends it before \
-                                                         */
-#define NEVER_MS (INT_MAX / 2)                          /* libzmq adds a random part */
+/* Longer than libzmq's handshake timeout, which normally ends the attempt first. */
+#define HANDSHAKE_TIMEOUT_MS (LISTENER_HANDSHAKE_MS + LISTENER_HANDSHAKE_MS / 2)
+/* Turns off libzmq's own reconnect. Half of INT_MAX, because libzmq adds random jitter. */
+#define NEVER_MS (INT_MAX / 2)
 
-enum state { RESTS, DIALS, GREETS, TALKS };
+enum state { PAUSED, CONNECTING, HANDSHAKING, CONNECTED };
 
 struct dialler {
     struct dialler_config config;
-    void *socket; /* NULL: it rests */
+    void *socket; /* NULL while PAUSED */
     struct zmonitor *monitor;
     enum state state;
-    bool overdue; /* its time is up; the loop has one more turn to hear otherwise */
-    bool cut;     /* the connection ended within the handshake, without a wrong word */
-    bool ended;
+    bool overdue; /* the timeout has passed; the loop gets one more turn to read events */
+    bool cut;     /* the connection closed during the handshake, without a protocol error */
+    bool ended;   /* dialler_free was called */
     uint64_t pause_ms;
-    uv_timer_t timer; /* its close callback frees the caller */
+    uv_timer_t timer; /* its close callback frees the dialler */
 };
 
 static bool set_int(void *socket, int option, int value)
@@ -51,29 +52,31 @@ static bool set_options(void *socket, const struct dialler_config *c)
            set_int(socket, ZMQ_RECONNECT_IVL, NEVER_MS);
 }
 
-static void on_time(uv_timer_t *timer);
+static void on_timer(uv_timer_t *timer);
 
-static void wait(struct dialler *c, enum state state, uint64_t ms)
+static void enter_state(struct dialler *c, enum state state, uint64_t ms)
 {
     c->state = state;
     c->overdue = false;
-    int rc = uv_timer_start(&c->timer, on_time, ms, 0);
+    int rc = uv_timer_start(&c->timer, on_timer, ms, 0);
     ASSERT(rc == 0);
 }
 
-/* This try is over. */
-static void rest(struct dialler *c, enum dialler_news news)
+/* Close the socket of this attempt, schedule the next attempt, and report `status`. */
+static void end_attempt(struct dialler *c, enum dialler_status status)
 {
     zmonitor_free(&c->monitor);
     c->config.socket(c->config.context, NULL);
     if (c->ended) {
-        return;
+        return; /* the callback freed this dialler */
     }
+
     zmq_close(c->socket);
     c->socket = NULL;
-    wait(c, RESTS, c->pause_ms);
-    c->pause_ms = 2 * c->pause_ms < DIALLER_PAUSE_MAX_MS ? 2 * c->pause_ms : DIALLER_PAUSE_MAX_MS;
-    c->config.told(c->config.context, news);
+    enter_state(c, PAUSED, c->pause_ms);
+    c->pause_ms = min(2 * c->pause_ms, (uint64_t)DIALLER_PAUSE_MAX_MS);
+
+    c->config.status(c->config.context, status);
 }
 
 static void on_event(void *context, uint16_t event, uint32_t value)
@@ -81,18 +84,20 @@ static void on_event(void *context, uint16_t event, uint32_t value)
     struct dialler *c = context;
     (void)value;
     if (event == ZMQ_EVENT_CONNECTED) {
-        wait(c, GREETS, GREETING_MS + c->config.slack_ms);
+        enter_state(c, HANDSHAKING, HANDSHAKE_TIMEOUT_MS + c->config.slack_ms);
     } else if (event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED) {
         uv_timer_stop(&c->timer);
-        c->state = TALKS;
+        c->state = CONNECTED;
         c->pause_ms = DIALLER_PAUSE_MS;
-        c->config.told(c->config.context, DIALLER_IN);
+        c->config.status(c->config.context, DIALLER_UP);
     } else if (event == ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL) {
-        c->cut = true; /* "disconnected" follows */
+        c->cut = true; /* ZMQ_EVENT_DISCONNECTED follows */
     } else if (event == ZMQ_EVENT_CLOSED) {
-        rest(c, DIALLER_REFUSED);
+        end_attempt(c, DIALLER_REFUSED);
+    } else if (c->state == CONNECTED) {
+        end_attempt(c, DIALLER_LOST);
     } else {
-        rest(c, c->state == TALKS ? DIALLER_OUT : c->cut ? DIALLER_UNANSWERED : DIALLER_STRANGER);
+        end_attempt(c, c->cut ? DIALLER_UNANSWERED : DIALLER_WRONG_PEER);
     }
 }
 
@@ -101,16 +106,19 @@ static enum err dial(struct dialler *c)
     const struct dialler_config *g = &c->config;
     const int events = ZMQ_EVENT_CONNECTED | ZMQ_EVENT_CLOSED | ZMQ_EVENT_DISCONNECTED |
                        ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL;
+
     c->cut = false;
     c->socket = zmq_socket(g->zmq, ZMQ_DEALER);
-    /* The monitor first: it must see all of it. */
+
+    /* Attach the monitor before connecting, so that it misses no event. */
     if (c->socket != NULL && set_options(c->socket, g) &&
         zmonitor_new(g->loop, g->zmq, c->socket, events, on_event, c, &c->monitor) == ERR_OK &&
         zmq_connect(c->socket, g->endpoint) == 0) {
-        wait(c, DIALS, DIALLER_ANSWER_MS + g->slack_ms);
+        enter_state(c, CONNECTING, DIALLER_ANSWER_MS + g->slack_ms);
         g->socket(g->context, c->socket);
         return ERR_OK;
     }
+
     zmonitor_free(&c->monitor);
     if (c->socket != NULL) {
         zmq_close(c->socket);
@@ -119,36 +127,40 @@ static enum err dial(struct dialler *c)
     return ERR_IO;
 }
 
-static void on_time(uv_timer_t *timer)
+static void on_timer(uv_timer_t *timer)
 {
     struct dialler *c = timer->data;
-    if (c->state == RESTS) {
+    if (c->state == PAUSED) {
         if (dial(c) != ERR_OK) {
-            wait(c, RESTS, DIALLER_PAUSE_MAX_MS);
+            enter_state(c, PAUSED, DIALLER_PAUSE_MAX_MS);
         }
     } else if (!c->overdue) {
-        wait(c, c->state, 1); /* a loop that was away has not read yet what came meanwhile */
+        /* If the loop was stalled, the peer's answer may be waiting unread: allow one more turn. */
+        enter_state(c, c->state, 1);
         c->overdue = true;
     } else {
-        rest(c, DIALLER_UNANSWERED);
+        end_attempt(c, DIALLER_UNANSWERED);
     }
 }
 
-enum err dialler_new(const struct dialler_config *config, struct dialler **ret_caller)
+enum err dialler_new(const struct dialler_config *config, struct dialler **ret_dialler)
 {
     struct dialler *c = calloc(1, sizeof *c);
     ASSERT(c != NULL);
     c->config = *config;
     c->pause_ms = DIALLER_PAUSE_MS;
+
     int rc = uv_timer_init(&config->loop->uv, &c->timer);
     ASSERT(rc == 0);
     c->timer.data = c;
+
     enum err err = dial(c);
     if (err != ERR_OK) {
         dialler_free(&c);
         return err;
     }
-    *ret_caller = c;
+
+    *ret_dialler = c;
     return ERR_OK;
 }
 
@@ -163,6 +175,7 @@ void dialler_free(struct dialler **dialler)
     if (c == NULL) {
         return;
     }
+
     *dialler = NULL;
     c->ended = true;
     zmonitor_free(&c->monitor);

@@ -1,5 +1,6 @@
 #include "node/runtime/driver.h"
 
+#include "node/base/minmax.h"
 #include "node/hub/turn.h"
 #include "node/runtime/journal.h"
 #include "node/runtime/listener.h"
@@ -18,10 +19,10 @@
 #include <unistd.h>
 #include <zmq.h>
 
-#define DROPPED_EVERY 100 /* ms between two events about media that was dropped */
+#define DROPPED_EVERY_MS 100 /* least interval in ms between two EVENT_MEDIA_DROPPED */
 
-#define WALL_DRIFT_US 10000  /* the roles hear of it when the wall clock has moved by so much, */
-#define WALL_STEP_US  500000 /* and everybody if it stepped */
+#define WALL_DRIFT_US 10000  /* the roles are notified when the wall clock moves by this much */
+#define WALL_STEP_US  500000 /* a move this large is also traced as EVENT_CLOCK_STEPPED */
 
 #define ZMQ_SOCKETS_MAX 4096
 
@@ -35,19 +36,19 @@ struct driver {
     struct sockets *sockets;
     struct turn turn;
     struct spine *spine;
-    struct store *store; /* PG and central controller sides */
-    struct media *media; /* fleets */
+    struct store *store; /* only for PG and central controller sides */
+    struct media *media; /* only for fleets */
     struct incarnation incarnation;
-    enum err failure; /* why the process has to end */
+    enum err failure; /* the first fatal error */
     uint64_t seed, event_seq;
     struct hlc hlc;
     int64_t wall_offset_us;
-    bool wall_seen;                    /* since the loop waited */
-    uint64_t at_tap;                   /* spine_turned_away, as far as it is counted */
-    void (*after_turn)(void *context); /* NULL: nothing */
+    bool wall_checked;                 /* the wall clock was checked in this turn */
+    uint64_t tap_refusals;             /* refusals at the event tap that are already counted */
+    void (*after_turn)(void *context); /* may be NULL */
     void *after_context;
-    struct media_counts media_told;
-    struct instant media_told_at;
+    struct media_counts media_traced; /* the counts at the last EVENT_MEDIA_DROPPED */
+    struct instant media_traced_at;
 };
 
 /* -- Events. -- */
@@ -58,19 +59,21 @@ static void trace(void *context, const struct event *event)
     if (d->spine == NULL) {
         return;
     }
+
     struct event e = *event;
     ASSERT(e.kind != EVENT_NONE);
-    e.at = loop_now(); /* what libraft does in a turn comes long after the driver's last word */
+    e.at = loop_now(); /* not turn.now: libraft's callbacks can run long after it was read */
     e.wall_us = loop_wall_us();
     e.hlc = hlc_tick(&d->hlc, e.wall_us / 1000);
     e.proc = d->config.self;
     e.incarnation = d->incarnation;
     e.seq = ++d->event_seq;
+
     spine_write(d->spine, &e);
     journal_event(d->config.topology, &e);
 }
 
-/* -- What the roles ask for. -- */
+/* -- The functions of `struct world`, which the roles call. -- */
 
 static void send_to(void *context, enum link link, struct proc_id peer, const struct msg *msg)
 {
@@ -83,7 +86,7 @@ static void listen_on(void *context, enum link link, bool on)
     struct driver *d = context;
     enum err err = hub_listen(d->turn.hub, link, on);
     if (err != ERR_OK) {
-        /* A service that nobody can reach is worse than none. */
+        /* Exit rather than run a service that no peer can reach. */
         log_line(LOG_ERROR, "event=link_failed link=%s reason=\"%s\" action=exit",
                  msg_link_name(link), err_text(err));
         driver_fail(d, err);
@@ -137,24 +140,27 @@ static void order_media(void *context, const struct media_order *order)
 
 /* -- A turn. -- */
 
-/* Whoever dates something needs the wall clock of that moment: the first who is told of anything
- * after the loop has waited looks at it. */
-static void look_at_wall(struct driver *d)
+/* Detect a drift or step of the wall clock and pass it to the process. This runs once a turn,
+ * before the first event is delivered, so that the roles' timestamps use the current offset. */
+static void check_wall_clock(struct driver *d)
 {
-    if (d->wall_seen) {
+    if (d->wall_checked) {
         return;
     }
-    d->wall_seen = true;
+
+    d->wall_checked = true;
     int64_t offset_us = loop_wall_offset_us();
     int64_t by_us = offset_us - d->wall_offset_us;
     if (llabs(by_us) < WALL_DRIFT_US) {
         return;
     }
+
     d->wall_offset_us = offset_us;
     if (llabs(by_us) >= WALL_STEP_US) {
         struct event e = {.kind = EVENT_CLOCK_STEPPED, .value = by_us};
         trace(d, &e);
     }
+
     if (d->turn.process->wall != NULL) {
         d->turn.process->wall(d->turn.process->self, offset_us);
     }
@@ -162,7 +168,7 @@ static void look_at_wall(struct driver *d)
 
 static struct instant read_clocks(void *context)
 {
-    look_at_wall(context);
+    check_wall_clock(context);
     return loop_now();
 }
 
@@ -186,57 +192,66 @@ static struct instant deadline_of(const struct driver *d)
     if (d->media != NULL) {
         at = instant_min(at, media_deadline(d->media));
     }
-    return d->store != NULL ? instant_min(at, store_deadline(d->store)) : at;
+    if (d->store != NULL) {
+        at = instant_min(at, store_deadline(d->store));
+    }
+    return at;
 }
 
-/* What of the media was dropped since this was told last. */
+/* Trace the media packets dropped since the last such event, at most once in `every`. */
 static void trace_dropped(struct driver *d, struct duration every)
 {
-    struct media_counts now = media_counted(d->media), *told = &d->media_told;
+    struct media_counts now = media_counted(d->media);
+    struct media_counts *traced = &d->media_traced;
     struct event e = {.kind = EVENT_MEDIA_DROPPED,
-                      .value = (int64_t)(now.dropped - told->dropped),
-                      .value2 = (int64_t)(now.full - told->full)};
+                      .value = (int64_t)(now.dropped - traced->dropped),
+                      .value2 = (int64_t)(now.full - traced->full)};
+
     if ((e.value > 0 || e.value2 > 0) &&
-        instant_reached(d->turn.now, instant_add(d->media_told_at, every))) {
-        *told = now;
-        d->media_told_at = d->turn.now;
+        instant_reached(d->turn.now, instant_add(d->media_traced_at, every))) {
+        *traced = now;
+        d->media_traced_at = d->turn.now;
         trace(d, &e);
     }
 }
 
-static void give_media(void *context)
+static void run_media(void *context)
 {
     struct driver *d = context;
     media_turn(d->media, d->turn.now, on_media, d);
-    trace_dropped(d, duration_ms(DROPPED_EVERY));
+    trace_dropped(d, duration_ms(DROPPED_EVERY_MS));
 }
 
 static struct instant turn(void *context, struct instant now, struct duration late)
 {
     struct driver *d = context;
     d->turn.now = now;
+
     if (late.us > LOOP_LATE_US) {
         struct event e = {.kind = EVENT_LOOP_LATE, .value = late.us, .value2 = d->loop.still.us};
         trace(d, &e);
     }
-    for (; d->spine != NULL && d->at_tap < spine_turned_away(d->spine); d->at_tap++) {
+
+    for (; d->spine != NULL && d->tap_refusals < spine_refused(d->spine); d->tap_refusals++) {
         turn_reject(&d->turn, TURN_AT_TAP, (struct proc_id){0}, ERR_PERMISSION);
     }
+
     turn_end(&d->turn);
     if (d->spine != NULL) {
         spine_flush(d->spine);
     }
-    d->wall_seen = false;
+
+    d->wall_checked = false;
     if (d->after_turn != NULL) {
         d->after_turn(d->after_context);
     }
     return deadline_of(d);
 }
 
-/* -- From the beginning to the end. -- */
+/* -- Start and stop. -- */
 
-/* What only some kinds of processes have. */
-static enum err open_kind(struct driver *d, const char *block)
+/* PG and controller sides have a store, fleets have media sockets. */
+static enum err open_store_or_media(struct driver *d, const char *block)
 {
     const struct driver_config *c = &d->config;
     switch (topology_proc_of(c->topology, c->self)->kind) {
@@ -277,9 +292,11 @@ static enum err open_hub(struct driver *d, const char *block)
         .shared = {.loop = &d->loop, .zmq = d->zmq, .curve_keys = &d->curve_keys},
         .context = &d->turn,
         .rejected = turn_hub_events(&d->turn).rejected};
+
     const int64_t slack_ms =
         d->config.topology->timers.raft_election.us / 1000 - LISTENER_HANDSHAKE_MS;
-    config.shared.slack_ms = slack_ms > 0 ? (uint32_t)slack_ms : 0;
+    config.shared.slack_ms = (uint32_t)max(slack_ms, 0);
+
     bool guest = !proc_id_some(d->config.self);
     snprintf(config.name, sizeof config.name, "%s",
              guest ? CURVE_KEYS_OPERATOR : topology_name(d->config.topology, d->config.self));
@@ -287,25 +304,22 @@ static enum err open_hub(struct driver *d, const char *block)
     snprintf(config.block, sizeof config.block, "%s.", block);
     snprintf(config.private_block, sizeof config.private_block, "%s.",
              d->config.private_block != NULL ? d->config.private_block : block);
+
     make_hub(d, &config);
-    enum err err =
-        curve_keys_load(d->config.keys_dir, config.name, d->config.topology, &d->curve_keys);
-    if (err != ERR_OK || guest) {
-        return err;
+    TRY(curve_keys_load(d->config.keys_dir, config.name, d->config.topology, &d->curve_keys));
+    if (guest) {
+        return ERR_OK; /* an operator does not listen */
     }
-    err = zap_new(&d->loop, d->zmq, &d->curve_keys, &d->zap);
-    if (err != ERR_OK) {
-        return err;
-    }
+
+    TRY(zap_new(&d->loop, d->zmq, &d->curve_keys, &d->zap));
+
     char address[LINK_ADDRESS_LEN];
     if (!sockets_address(d->sockets, LINK_OPERATOR, d->config.self, address)) {
         return ERR_INVALID;
     }
-    err = spine_new(d->config.state_dir, d->config.topology, &config.shared, address, &d->spine);
-    if (err == ERR_OK) {
-        err = open_kind(d, config.block);
-    }
-    return err != ERR_OK ? err : hub_listen(d->turn.hub, LINK_OPERATOR, true);
+    TRY(spine_new(d->config.state_dir, d->config.topology, &config.shared, address, &d->spine));
+    TRY(open_store_or_media(d, config.block));
+    return hub_listen(d->turn.hub, LINK_OPERATOR, true);
 }
 
 enum err driver_new(const struct driver_config *config, struct driver **ret_driver)
@@ -316,21 +330,25 @@ enum err driver_new(const struct driver_config *config, struct driver **ret_driv
     d->incarnation.v = 1;
     d->world = (struct world){d,     send_to, listen_on,   connect_to, trace,
                               store, trim,    order_media, rows,       row_after};
+
     enum err err = loop_init(&d->loop);
     if (err != ERR_OK) {
         free(d);
         return err;
     }
+
     d->loop.context = d;
     d->turn.self = config->self;
     d->turn.world = &d->world;
     d->turn.now = loop_now();
+
     if (proc_id_some(config->self)) {
         err = state_count_start(config->state_dir, &d->incarnation);
     }
     if (err == ERR_OK && getrandom(&d->seed, sizeof d->seed, 0) != sizeof d->seed) {
         err = ERR_IO;
     }
+
     d->zmq = zmq_ctx_new();
     if (d->zmq == NULL || zmq_ctx_set(d->zmq, ZMQ_MAX_SOCKETS, ZMQ_SOCKETS_MAX) != 0) {
         err = ERR_IO;
@@ -338,10 +356,12 @@ enum err driver_new(const struct driver_config *config, struct driver **ret_driv
     if (err == ERR_OK) {
         err = open_hub(d, config->block);
     }
+
     if (err != ERR_OK) {
         driver_free(&d);
         return err;
     }
+
     *ret_driver = d;
     return ERR_OK;
 }
@@ -352,12 +372,14 @@ void driver_free(struct driver **driver)
     if (d == NULL) {
         return;
     }
+
     hub_free(&d->turn.hub);
     sockets_free(&d->sockets);
     spine_free(&d->spine);
     media_free(&d->media);
     store_free(&d->store);
     zap_free(&d->zap);
+
     loop_deinit(&d->loop);
     if (d->zmq != NULL) {
         zmq_ctx_term(d->zmq);
@@ -403,6 +425,7 @@ bool driver_address(const struct driver *d, struct proc_id proc, char *ret_addre
     if (!sockets_address(d->sockets, LINK_OPERATOR, proc, address)) {
         return false;
     }
+
     snprintf(ret_address, cap, "%s", address);
     return true;
 }
@@ -418,13 +441,15 @@ enum err driver_run(struct driver *d, const struct process *process)
 {
     ASSERT(process->message != NULL);
     ASSERT(process->deadline == NULL || process->tick != NULL);
+
     d->turn.process = process;
     d->turn.ground = (struct turn_ground){.now = read_clocks,
-                                          .media = d->media != NULL ? give_media : NULL,
+                                          .media = d->media != NULL ? run_media : NULL,
                                           .commit = d->store != NULL ? commit : NULL};
     d->loop.turn = turn;
     d->turn.now = loop_now();
     d->wall_offset_us = loop_wall_offset_us();
+
     if (proc_id_some(d->config.self)) {
         struct event e = {
             .kind = EVENT_PROCESS_START, .value = (int64_t)getpid(), .value2 = loop_clock()};
@@ -432,6 +457,7 @@ enum err driver_run(struct driver *d, const struct process *process)
         log_line(LOG_INFO, "event=start incarnation=%llu seed=%llu",
                  (unsigned long long)d->incarnation.v, (unsigned long long)d->seed);
     }
+
     if (d->store != NULL) {
         enum err err = store_restore(d->store, on_restore, d);
         if (err != ERR_OK) {
@@ -439,10 +465,12 @@ enum err driver_run(struct driver *d, const struct process *process)
             return err;
         }
     }
+
     if (process->start != NULL) {
         process->start(process->self, d->turn.now);
     }
     loop_run(&d->loop);
+
     d->turn.now = loop_now();
     if (d->media != NULL) {
         trace_dropped(d, (struct duration){0});
@@ -450,14 +478,16 @@ enum err driver_run(struct driver *d, const struct process *process)
     struct event stop = {.kind = EVENT_PROCESS_STOP};
     snprintf(stop.text, sizeof stop.text, "%s", d->failure != ERR_OK ? err_text(d->failure) : "");
     trace(d, &stop);
-    err_ignore(d->store != NULL && store_commit_last(d->store, d->turn.now, trace, d) == 0
-                   ? ERR_STATE
-                   : ERR_OK,
-               "what is not stored was not acknowledged");
+
+    if (d->store != NULL) {
+        /* A failed commit is safe to ignore: rows that are not stored were not acknowledged. */
+        (void)store_commit_last(d->store, d->turn.now, trace, d);
+    }
     hub_turn(d->turn.hub, d->turn.now);
     if (d->spine != NULL) {
         spine_flush(d->spine);
     }
+
     d->loop.turn = NULL;
     return d->failure;
 }
@@ -475,6 +505,8 @@ void driver_stop(struct driver *d)
 
 void driver_fail(struct driver *d, enum err why)
 {
-    d->failure = d->failure != ERR_OK ? d->failure : why;
+    if (d->failure == ERR_OK) {
+        d->failure = why;
+    }
     loop_stop(&d->loop);
 }

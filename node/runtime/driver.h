@@ -1,8 +1,8 @@
-/* driver: the real world behind `struct world` for one process: clock, sessions, disk, media.
+/* driver: implements `struct world` for one real process: clock, sessions, disk, media.
  *
- * A turn of the loop: frames that arrived become messages, then messages of LINK_LOCAL, deadlines,
- * one store commit, and at last everything that the roles sent leaves in batches. Roles are called
- * one event at a time; their requests are carried out after the event.
+ * In one turn of the loop the driver delivers the received frames as messages, then the messages of
+ * LINK_LOCAL, then the deadlines. It commits the store once, and finally sends in batches what the
+ * roles have queued. Roles handle one event at a time; their requests are carried out afterwards.
  *
  *     driver_new → driver_world → roles are made → driver_run → driver_free
  *
@@ -19,15 +19,15 @@ struct curve_keys; /* node/runtime/curve_keys.h */
 
 struct driver_config {
     const struct topology *topology; /* borrowed */
-    struct proc_id self;             /* none: an operator, a guest of the cluster */
-    const char *guest;               /* operators: "PID-N" */
+    struct proc_id self;             /* none for an operator, which is not part of the topology */
+    const char *guest;               /* for operators: a unique name, "PID-N" */
     const char *state_dir;           /* exists; NULL for operators */
     const char *keys_dir;
     const char *block;         /* "127.7.3": the first three numbers of every address */
     const char *private_block; /* the block of the private network; NULL: there is one network */
 };
 
-/* Count this start, load the keys, open the event file.
+/* Increment the incarnation, load the keys, open the event file.
  *
  * Errors   ERR_IO        state or keys cannot be read or written
  *          ERR_CORRUPT   state or keys are damaged; the log names the file
@@ -38,7 +38,7 @@ struct driver_config {
 MUST_CHECK enum err driver_new(const struct driver_config *config, struct driver **ret_driver);
 void driver_free(struct driver **driver);
 
-/* For the roles, valid as long as the driver. */
+/* The interface that the roles use; valid as long as the driver. */
 const struct world *driver_world(struct driver *driver);
 /* The loop, for code that shares it, such as libraft. A turn follows each of its callbacks, so the
  * deadlines and messages that it causes need no extra handling. */
@@ -63,7 +63,7 @@ MUST_CHECK enum err driver_run(struct driver *driver, const struct process *proc
  * handle of libuv runs earlier, because the handle started last is called first.) */
 void driver_after_turn(struct driver *driver, void (*after)(void *context), void *context);
 void driver_stop(struct driver *driver);
-/* As driver_stop, because the process cannot go on: its last event says why. */
+/* Like driver_stop, after a fatal error. The process's stop event records `why`. */
 void driver_fail(struct driver *driver, enum err why);
 
 /* Count and trace a connection refused at libraft's port, like a rejection by the hub. */

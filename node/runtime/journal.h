@@ -1,9 +1,9 @@
 /* journal: what a process writes to its host's journal when its stderr is the journal.
  *
- * A line of the log becomes an entry with its priority. The few events that a host's administrator
- * must know become entries, too, each kind with an id of its own that the catalogue explains
- * (deploy/systemd/rehome.catalog, `journalctl --catalog`); the newest of them is the status of the
- * process. All other events are for programs, in the spine. */
+ * Each log line becomes an entry with its priority. So do the few events that a host's
+ * administrator needs; each kind has its own message id, explained in the catalogue
+ * (deploy/systemd/rehome.catalog, `journalctl --catalog`). The newest of them is also the status of
+ * the process in systemd. All other events go only to the event file (spine.h). */
 #ifndef NODE_RUNTIME_JOURNAL_H
 #define NODE_RUNTIME_JOURNAL_H
 
@@ -38,7 +38,7 @@ enum journal_entry { JOURNAL_NONE, JOURNAL_MAP(JOURNAL_ENUM) JOURNAL_COUNT };
 
 /* Whether stderr is the journal. */
 bool journal_reached(void);
-/* A line of the log; `priority` as of syslog(3). Only if the journal is reached. */
+/* Write a log line; `priority` as in syslog(3). Call it only if journal_reached(). */
 void journal_line(const char *process, int priority, const char *text);
 /* Report an event of this process, if it is listed above, to the service manager and, if stderr is
  * the journal, to the journal. */

@@ -11,17 +11,17 @@
 #include <zmq.h>
 
 #define GOODBYE_MS  100
-#define CURVE_BYTES 64 /* a frame is that much larger, or less, when it is encrypted */
+#define CURVE_BYTES 64 /* the most that encryption adds to a frame */
 
 struct link_socket {
     struct link_shared shared;
     struct link_events events;
     bool listens;
-    void *zmq; /* NULL: a connector between two tries */
+    void *zmq; /* NULL while a connector is between two attempts */
     struct zwatch *watch;
-    struct listener *listener; /* of a listener */
-    struct dialler *dialler;   /* of a connector; its sockets are the caller's */
-    bool *closed;              /* set by link_close while frames are read */
+    struct listener *listener; /* only for a listener */
+    struct dialler *dialler;   /* only for a connector; it owns the socket `zmq` */
+    bool *closed;              /* points to a flag of take_frames; link_close sets it */
 };
 
 static bool set_int(void *socket, int option, int value)
@@ -31,7 +31,7 @@ static bool set_int(void *socket, int option, int value)
 
 /* -- Frames. -- */
 
-/* The rest of a message that has more parts than it should. */
+/* Discard the remaining parts of a message that has too many. */
 static void skip_parts(void *socket)
 {
     int more = 1;
@@ -44,7 +44,7 @@ static void skip_parts(void *socket)
     }
 }
 
-/* False: there is nothing to read any more. */
+/* Read and deliver one frame. Returns false if none is waiting. */
 static bool take_frame(struct link_socket *s)
 {
     char routing[LINK_ROUTING_LEN] = "";
@@ -53,8 +53,12 @@ static bool take_frame(struct link_socket *s)
         if (n < 0) {
             return false;
         }
-        routing[n < LINK_ROUTING_LEN ? n : 0] = '\0'; /* too long: nobody's */
+        if (n >= LINK_ROUTING_LEN) {
+            n = 0; /* an id that is too long becomes empty */
+        }
+        routing[n] = '\0';
     }
+
     zmq_msg_t message;
     zmq_msg_init(&message);
     if (zpart_recv_msg(s->zmq, &message, ZMQ_DONTWAIT) < 0) {
@@ -64,6 +68,7 @@ static bool take_frame(struct link_socket *s)
     if (zmq_msg_more(&message)) {
         skip_parts(s->zmq);
     }
+
     const char *user = s->listens ? zmq_msg_gets(&message, "User-Id") : NULL;
     if (!s->listens || user != NULL) {
         s->events.frame(s->events.context, user, routing, zmq_msg_data(&message),
@@ -73,24 +78,24 @@ static bool take_frame(struct link_socket *s)
     return true;
 }
 
-/* False: the socket was closed by somebody who got a frame. */
-static bool take_frames(struct link_socket *s, unsigned max)
+/* Deliver up to `limit` frames. Returns false if the callback closed the socket: `s` is freed. */
+static bool take_frames(struct link_socket *s, unsigned limit)
 {
     bool closed = false;
     s->closed = &closed; /* cppcheck-suppress autoVariables ; until this returns */
-    for (unsigned i = 0; i < max && take_frame(s); i++) {
+    for (unsigned i = 0; i < limit && take_frame(s); i++) {
         if (closed) {
             return false;
         }
     }
+
     s->closed = NULL;
     return true;
 }
 
 static void on_frames(void *context)
 {
-    struct link_socket *s = context;
-    err_ignore(take_frames(s, LINK_FRAMES_TURN) ? ERR_OK : ERR_STATE, "nothing else is done");
+    (void)take_frames(context, LINK_FRAMES_TURN);
 }
 
 enum err link_listen(const struct link_shared *shared, const char *address, uint16_t port,
@@ -102,6 +107,7 @@ enum err link_listen(const struct link_shared *shared, const char *address, uint
     *s = (struct link_socket){.shared = *shared, .events = *events, .listens = true};
     s->zmq = zmq_socket(shared->zmq, ZMQ_ROUTER);
     ASSERT(s->zmq != NULL); /* out of file descriptors or memory: the process cannot work */
+
     const struct listener_config listener = {.loop = shared->loop,
                                              .zmq = shared->zmq,
                                              .socket = s->zmq,
@@ -112,7 +118,8 @@ enum err link_listen(const struct link_shared *shared, const char *address, uint
                                              .slack_ms = shared->slack_ms,
                                              .context = events->context,
                                              .left = events->someone_left,
-                                             .turned_away = events->turned_away};
+                                             .refused = events->refused};
+
     enum err err = ERR_IO;
     if (set_int(s->zmq, ZMQ_SNDHWM, LINK_HWM) && set_int(s->zmq, ZMQ_RCVHWM, LINK_HWM) &&
         set_int(s->zmq, ZMQ_ROUTER_HANDOVER, 1) && set_int(s->zmq, ZMQ_ROUTER_MANDATORY, 1)) {
@@ -122,6 +129,7 @@ enum err link_listen(const struct link_shared *shared, const char *address, uint
         link_close(&s);
         return err;
     }
+
     s->watch = zwatch_new(shared->loop, s->zmq, on_frames, s);
     *ret_socket = s;
     return ERR_OK;
@@ -130,9 +138,12 @@ enum err link_listen(const struct link_shared *shared, const char *address, uint
 static void on_socket(void *context, void *socket)
 {
     struct link_socket *s = context;
+
+    /* The dialler is about to close the old socket: deliver what that has received. */
     if (socket == NULL && !take_frames(s, LINK_HWM)) {
         return;
     }
+
     zwatch_free(&s->watch);
     s->zmq = socket;
     if (socket != NULL) {
@@ -140,10 +151,10 @@ static void on_socket(void *context, void *socket)
     }
 }
 
-static void on_told(void *context, enum dialler_news news)
+static void on_status(void *context, enum dialler_status status)
 {
     struct link_socket *s = context;
-    s->events.told(s->events.context, news);
+    s->events.status(s->events.context, status);
 }
 
 enum err link_dial(const struct link_shared *shared, const char *from, const char *address,
@@ -154,9 +165,11 @@ enum err link_dial(const struct link_shared *shared, const char *from, const cha
     if (key == NULL) {
         return ERR_UNKNOWN;
     }
+
     struct link_socket *s = calloc(1, sizeof *s);
     ASSERT(s != NULL);
     *s = (struct link_socket){.shared = *shared, .events = *events};
+
     struct dialler_config dialler = {.loop = shared->loop,
                                      .zmq = shared->zmq,
                                      .curve_keys = shared->curve_keys,
@@ -165,11 +178,12 @@ enum err link_dial(const struct link_shared *shared, const char *from, const cha
                                      .slack_ms = shared->slack_ms,
                                      .context = s,
                                      .socket = on_socket,
-                                     .told = on_told};
+                                     .status = on_status};
     snprintf(dialler.endpoint, sizeof dialler.endpoint, "tcp://%s%s%s:%u", from,
              from[0] != '\0' ? ":0;" : "", address, port);
     snprintf(dialler.routing, sizeof dialler.routing, "%s", routing);
     memcpy(dialler.server_key, key->text, sizeof dialler.server_key);
+
     enum err err = dialler_new(&dialler, &s->dialler);
     if (err != ERR_OK) {
         link_close(&s);
@@ -194,6 +208,7 @@ enum err link_send(struct link_socket *s, const char *routing, struct link_out *
         zmq_msg_close(message);
         return ERR_FULL;
     }
+
     zwatch_used(s->watch);
     if (s->listens &&
         zpart_send(s->zmq, routing, strlen(routing), ZMQ_SNDMORE | ZMQ_DONTWAIT) < 0) {
@@ -210,8 +225,10 @@ enum err link_send(struct link_socket *s, const char *routing, struct link_out *
 
 void link_linger(struct link_socket *s)
 {
-    err_ignore(s->zmq == NULL || set_int(s->zmq, ZMQ_LINGER, GOODBYE_MS) ? ERR_OK : ERR_IO,
-               "the peer would learn of the end a little later");
+    if (s->zmq != NULL) {
+        /* If this fails, the peer only detects the close a little later. */
+        (void)set_int(s->zmq, ZMQ_LINGER, GOODBYE_MS);
+    }
 }
 
 void link_close(struct link_socket **socket)
@@ -220,10 +237,12 @@ void link_close(struct link_socket **socket)
     if (s == NULL) {
         return;
     }
+
     *socket = NULL;
     if (s->closed != NULL) {
         *s->closed = true;
     }
+
     zwatch_free(&s->watch);
     dialler_free(&s->dialler);
     listener_close(&s->listener);

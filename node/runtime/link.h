@@ -1,8 +1,8 @@
-/* link: a ZeroMQ socket under sessions: a listener (ROUTER) or a connector (DEALER), CURVE
- * always.
+/* link: the ZeroMQ socket that carries sessions: a listener (ROUTER) or a connector (DEALER),
+ * always encrypted with CURVE.
  *
  * The options are those that measurements showed to be necessary (docs/zeromq.md): handover and
- * mandatory routing, linger 0, caps on messages and handshakes, no heartbeats of ZMTP. Frames are
+ * mandatory routing, linger 0, limits on messages and handshakes, no ZMTP heartbeats. Frames are
  * opaque here. Monitor events are hints, never proof. */
 #ifndef NODE_RUNTIME_LINK_H
 #define NODE_RUNTIME_LINK_H
@@ -16,7 +16,7 @@
 
 #define LINK_ROUTING_LEN 64 /* "sub1/station/0123456789abcdef"; with its NUL */
 #define LINK_HWM         1000
-#define LINK_FRAMES_TURN 64 /* taken from one socket in one turn */
+#define LINK_FRAMES_TURN 64 /* most frames read from one socket in one turn */
 #define LINK_ADDRESS_LEN 64
 
 struct link_events {
@@ -26,12 +26,12 @@ struct link_events {
      * connector. */
     void (*frame)(void *context, const char *user, const char *routing, const uint8_t *bytes,
                   size_t len);
-    /* Connectors: progress reports from the dialler. */
-    void (*told)(void *context, enum dialler_news news);
-    /* Listeners: a connection closed; try sending to find out which. */
+    /* Connectors: the dialler connected, failed to, or lost its connection. */
+    void (*status)(void *context, enum dialler_status status);
+    /* Listeners: a connection closed. libzmq does not report which; a send to its peer fails. */
     void (*someone_left)(void *context);
     /* Listeners: a peer without a known key was refused. */
-    void (*turned_away)(void *context);
+    void (*refused)(void *context);
 };
 
 /* What all sockets of a process share. */
@@ -63,15 +63,17 @@ MUST_CHECK enum err link_dial(const struct link_shared *shared, const char *from
                               const char *server, const char *routing,
                               const struct link_events *events, struct link_socket **ret_socket);
 
-/* Bytes for one frame, to be filled and given to link_send or link_drop. */
+/* A buffer for one frame: fill `bytes`, then pass it to link_send. */
 struct link_out {
     uint64_t message[8]; /* a zmq_msg_t */
     uint8_t *bytes;
 };
 void link_out_begin(struct link_out *out, size_t len);
 
-/* routing  of the peer; unused on a connector
- * Errors   ERR_UNKNOWN  nobody with this name is connected
+/* Send the frame and release its buffer.
+ *
+ * routing  the peer's routing id; unused on a connector
+ * Errors   ERR_UNKNOWN  no peer with this routing id is connected
  *          ERR_FULL     the pipe is full, or there is no connection; the frame is lost, as on any
  *                       bad network */
 MUST_CHECK enum err link_send(struct link_socket *socket, const char *routing,
@@ -80,7 +82,7 @@ MUST_CHECK enum err link_send(struct link_socket *socket, const char *routing,
 /* Give the last frames a moment to leave after link_close. */
 void link_linger(struct link_socket *socket);
 
-/* NULL is fine. May be called from an event of the socket itself. */
+/* Accepts NULL. May be called from a callback of this socket. */
 void link_close(struct link_socket **socket);
 
 #endif

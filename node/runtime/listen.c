@@ -17,7 +17,7 @@ enum err listen_refused(const char *address, uint16_t port, int error)
     if (error == EADDRINUSE) {
         listen_advise(port);
     } else if (error == EADDRNOTAVAIL) {
-        log_next("ip -brief address"); /* this machine has another one */
+        log_next("ip -brief address"); /* this machine does not have that address */
     } else {
         return ERR_IO;
     }

@@ -1,5 +1,6 @@
 #include "node/runtime/listener.h"
 
+#include "node/base/minmax.h"
 #include "node/runtime/listen.h"
 #include "node/runtime/log.h"
 #include "node/runtime/zap.h"
@@ -19,33 +20,34 @@
 
 #define BACKLOG      256
 #define ENDPOINT_LEN 96
-/* Descriptors that stay free for what is not a caller: the log, snapshots, dialling. */
+/* Descriptors kept free for other uses than incoming connections: the log, snapshots, dialling. */
 #define FILES_RESERVE(limit) ((limit) / 4)
 
 struct listener {
     struct listener_config config;
     char endpoint[ENDPOINT_LEN];
-    int fd; /* listens; libzmq owns it */
+    int fd; /* the listening socket; libzmq owns it */
     struct zmonitor *monitor;
-    uv_timer_t timer; /* while it is shut; its close callback frees the door */
-    bool shut;
-    uint32_t fd_max;
-    uint64_t shaken; /* handshakes so far, plus one */
-    uint64_t *came;  /* by descriptor: `shaken` when it came; 0: nobody, or not known */
-    uint32_t came_n;
+    uv_timer_t timer; /* ends a pause; its close callback frees the listener */
+    bool paused;
+    uint32_t fd_max;     /* a connection with this descriptor or a higher one starts a pause */
+    uint64_t handshakes; /* successful handshakes so far, plus one */
+    /* By descriptor: the value of `handshakes` when it was accepted; 0 if unused or unknown. */
+    uint64_t *handshakes_at_accept;
+    uint32_t fds_n;
 };
 
 void listener_raise_limit(void)
 {
     struct rlimit limit;
     if (getrlimit(RLIMIT_NOFILE, &limit) == 0) {
-        limit.rlim_cur = limit.rlim_max < LISTENER_FILES_MAX ? limit.rlim_max : LISTENER_FILES_MAX;
-        err_ignore(setrlimit(RLIMIT_NOFILE, &limit) == 0 ? ERR_OK : ERR_IO,
-                   "the doors shut at whatever the limit is");
+        limit.rlim_cur = min(limit.rlim_max, (rlim_t)LISTENER_FILES_MAX);
+        /* If this fails, the listeners adapt to the old limit. */
+        (void)setrlimit(RLIMIT_NOFILE, &limit);
     }
 }
 
-static uint32_t descriptors_for_callers(void)
+static uint32_t descriptors_for_connections(void)
 {
     struct rlimit limit;
     if (getrlimit(RLIMIT_NOFILE, &limit) != 0 || limit.rlim_cur > LISTENER_FILES_MAX) {
@@ -71,80 +73,83 @@ static bool set_options(const struct listener_config *c)
            zmq_setsockopt(c->socket, ZMQ_ZAP_DOMAIN, ZAP_DOMAIN, strlen(ZAP_DOMAIN)) == 0;
 }
 
-static void open_again(uv_timer_t *timer)
+static void resume_accepting(uv_timer_t *timer)
 {
-    struct listener *d = timer->data;
+    struct listener *l = timer->data;
     int unused = 0;
-    int rc = setsockopt(d->fd, SOL_SOCKET, SO_DETACH_FILTER, &unused, sizeof unused);
+    int rc = setsockopt(l->fd, SOL_SOCKET, SO_DETACH_FILTER, &unused, sizeof unused);
     ASSERT(rc == 0);
-    d->shut = false;
+    l->paused = false;
 }
 
-/* A filter that passes nothing: the kernel drops what comes for the listening socket, and only
- * that. */
-static void shut(struct listener *d)
+/* Attach a BPF filter that drops every packet for the listening socket. Established connections are
+ * not affected. */
+static void pause_accepting(struct listener *l)
 {
-    static struct sock_filter nothing[] = {{.code = BPF_RET | BPF_K}};
-    struct sock_fprog program = {.len = 1, .filter = nothing};
-    if (d->shut) {
+    static struct sock_filter drop_all[] = {{.code = BPF_RET | BPF_K}};
+    struct sock_fprog program = {.len = 1, .filter = drop_all};
+    if (l->paused) {
         return;
     }
-    if (setsockopt(d->fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) != 0) {
-        log_line(LOG_ERROR, "event=door_not_shut endpoint=%s errno=%d", d->endpoint, errno);
+
+    if (setsockopt(l->fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) != 0) {
+        log_line(LOG_ERROR, "event=door_not_shut endpoint=%s errno=%d", l->endpoint, errno);
         return;
     }
-    d->shut = true;
-    const uint32_t shut_ms = LISTENER_SHUT_MS + d->config.slack_ms;
-    log_line(LOG_WARN, "event=door_shut endpoint=%s carry_on=\"open again in %u ms\"", d->endpoint,
-             shut_ms);
-    int rc = uv_timer_start(&d->timer, open_again, shut_ms, 0);
+
+    l->paused = true;
+    const uint32_t pause_ms = LISTENER_PAUSE_MS + l->config.slack_ms;
+    log_line(LOG_WARN, "event=door_shut endpoint=%s carry_on=\"open again in %u ms\"", l->endpoint,
+             pause_ms);
+    int rc = uv_timer_start(&l->timer, resume_accepting, pause_ms, 0);
     ASSERT(rc == 0);
 }
 
-/* ZeroMQ does not say whose handshake succeeded. Somebody who left was turned away for sure if none
- * has succeeded since he came. */
-static void on_left(struct listener *d, uint32_t fd)
+/* ZeroMQ does not report which connection completed a handshake. But if no handshake has succeeded
+ * since this connection was accepted, it was certainly refused. */
+static void on_disconnected(struct listener *l, uint32_t fd)
 {
-    bool stranger = fd < d->came_n && d->came[fd] == d->shaken;
-    if (fd < d->came_n) {
-        d->came[fd] = 0;
+    bool refused = fd < l->fds_n && l->handshakes_at_accept[fd] == l->handshakes;
+    if (fd < l->fds_n) {
+        l->handshakes_at_accept[fd] = 0;
     }
-    if (stranger && d->config.turned_away != NULL) {
-        d->config.turned_away(d->config.context);
-    } else if (!stranger && d->config.left != NULL) {
-        d->config.left(d->config.context);
+
+    if (refused && l->config.refused != NULL) {
+        l->config.refused(l->config.context);
+    } else if (!refused && l->config.left != NULL) {
+        l->config.left(l->config.context);
     }
 }
 
-static void on_came(struct listener *d, uint32_t fd)
+static void on_accepted(struct listener *l, uint32_t fd)
 {
-    if (fd < d->came_n) {
-        d->came[fd] = d->shaken;
+    if (fd < l->fds_n) {
+        l->handshakes_at_accept[fd] = l->handshakes;
     }
-    if (fd >= d->fd_max) {
-        shut(d);
+    if (fd >= l->fd_max) {
+        pause_accepting(l);
     }
 }
 
 static void on_event(void *context, uint16_t event, uint32_t value)
 {
-    struct listener *d = context;
+    struct listener *l = context;
     if (event == ZMQ_EVENT_ACCEPTED) {
-        on_came(d, value);
+        on_accepted(l, value);
     } else if (event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED) {
-        d->shaken++;
+        l->handshakes++;
     } else {
-        on_left(d, value);
+        on_disconnected(l, value);
     }
 }
 
-static void destroy(struct listener *d)
+static void destroy(struct listener *l)
 {
-    free(d->came);
-    free(d);
+    free(l->handshakes_at_accept);
+    free(l);
 }
 
-/* The listening socket. */
+/* Create the listening TCP socket ourselves, so that a filter can be attached to it later. */
 static enum err listen_at(const struct listener_config *c, int *ret_fd)
 {
     struct sockaddr_in a = {.sin_family = AF_INET, .sin_port = htons(c->port)};
@@ -152,12 +157,14 @@ static enum err listen_at(const struct listener_config *c, int *ret_fd)
     if (inet_pton(AF_INET, c->address, &a.sin_addr) != 1) {
         return ERR_IO;
     }
+
     int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     if (fd >= 0 && setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0 &&
         bind(fd, (const struct sockaddr *)&a, sizeof a) == 0 && listen(fd, BACKLOG) == 0) {
         *ret_fd = fd;
         return ERR_OK;
     }
+
     enum err err = listen_refused(c->address, c->port, errno);
     if (fd >= 0) {
         close(fd);
@@ -165,49 +172,51 @@ static enum err listen_at(const struct listener_config *c, int *ret_fd)
     return err;
 }
 
-static enum err bind_it(struct listener *d)
+static enum err bind_socket(struct listener *l)
 {
-    const struct listener_config *c = &d->config;
-    enum err err = listen_at(c, &d->fd);
-    if (err != ERR_OK) {
-        return err;
-    }
-    if (set_options(c) && set_int(c->socket, ZMQ_USE_FD, d->fd) &&
-        zmq_bind(c->socket, d->endpoint) == 0) {
+    const struct listener_config *c = &l->config;
+    TRY(listen_at(c, &l->fd));
+
+    if (set_options(c) && set_int(c->socket, ZMQ_USE_FD, l->fd) &&
+        zmq_bind(c->socket, l->endpoint) == 0) {
         return ERR_OK;
     }
-    close(d->fd);
+
+    close(l->fd);
     return ERR_IO;
 }
 
-enum err listener_open(const struct listener_config *config, struct listener **ret_door)
+enum err listener_open(const struct listener_config *config, struct listener **ret_listener)
 {
-    struct listener *d = calloc(1, sizeof *d);
-    ASSERT(d != NULL);
-    d->config = *config;
-    d->fd_max = descriptors_for_callers();
-    d->shaken = 1;
-    d->came_n = LISTENER_FILES_MAX; /* pages come when they are touched */
-    d->came = calloc(d->came_n, sizeof d->came[0]);
-    ASSERT(d->came != NULL);
-    snprintf(d->endpoint, sizeof d->endpoint, "tcp://%s:%u", config->address, config->port);
-    /* The monitor first: it must see the first caller. */
+    struct listener *l = calloc(1, sizeof *l);
+    ASSERT(l != NULL);
+
+    l->config = *config;
+    l->fd_max = descriptors_for_connections();
+    l->handshakes = 1;
+    l->fds_n = LISTENER_FILES_MAX; /* cheap: untouched pages take no memory */
+    l->handshakes_at_accept = calloc(l->fds_n, sizeof l->handshakes_at_accept[0]);
+    ASSERT(l->handshakes_at_accept != NULL);
+    snprintf(l->endpoint, sizeof l->endpoint, "tcp://%s:%u", config->address, config->port);
+
+    /* Attach the monitor before binding, so that it sees the first connection. */
     enum err err =
         zmonitor_new(config->loop, config->zmq, config->socket,
                      ZMQ_EVENT_ACCEPTED | ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_DISCONNECTED,
-                     on_event, d, &d->monitor);
+                     on_event, l, &l->monitor);
     if (err == ERR_OK) {
-        err = bind_it(d);
+        err = bind_socket(l);
     }
     if (err != ERR_OK) {
-        zmonitor_free(&d->monitor);
-        destroy(d);
+        zmonitor_free(&l->monitor);
+        destroy(l);
         return err;
     }
-    int rc = uv_timer_init(&config->loop->uv, &d->timer);
+
+    int rc = uv_timer_init(&config->loop->uv, &l->timer);
     ASSERT(rc == 0);
-    d->timer.data = d;
-    *ret_door = d;
+    l->timer.data = l;
+    *ret_listener = l;
     return ERR_OK;
 }
 
@@ -218,10 +227,10 @@ static void on_closed(uv_handle_t *handle)
 
 void listener_close(struct listener **listener)
 {
-    struct listener *d = *listener;
-    if (d != NULL) {
+    struct listener *l = *listener;
+    if (l != NULL) {
         *listener = NULL;
-        zmonitor_free(&d->monitor);
-        uv_close((uv_handle_t *)&d->timer, on_closed);
+        zmonitor_free(&l->monitor);
+        uv_close((uv_handle_t *)&l->timer, on_closed);
     }
 }

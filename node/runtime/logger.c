@@ -12,7 +12,7 @@
 
 #define TABLES 3
 
-/* The columns of record_identity. */
+/* The columns that identify a row, in the order of record_identity(). */
 #define TCD_IDENTITY    "PeripheralID, ICRCallKey, Leg, Segment"
 #define LOGOUT_IDENTITY "PeripheralID, SkillTargetID, WallUs"
 #define STATE_IDENTITY  "PeripheralID, SkillTargetID, WallUs, EventName, AgentState, ReasonCode"
@@ -52,7 +52,7 @@ static const char schema[] =
     "CREATE TABLE IF NOT EXISTS Cursor (Sender TEXT PRIMARY KEY, Outbox INTEGER) WITHOUT ROWID;"
     "CREATE TABLE IF NOT EXISTS Counter (Name TEXT PRIMARY KEY, Value INTEGER) WITHOUT ROWID;"
     "INSERT OR IGNORE INTO Counter VALUES ('RecoveryKey', 0);"
-    /* The records of a duplexed controller, for the other logger. */
+    /* Verbatim records of a duplexed controller, from which the other side's logger catches up. */
     "CREATE TABLE IF NOT EXISTS Recovery (RecoveryKey INTEGER PRIMARY KEY, Item BLOB NOT NULL,"
     " Checksum INTEGER NOT NULL);";
 
@@ -60,16 +60,19 @@ struct logger {
     sqlite3 *db;
     const struct topology *topology;
     sqlite3_stmt *tcd, *logout, *state, *cursor, *counter, *keep, *after;
-    sqlite3_stmt *find[TABLES], *remove[TABLES]; /* by identity; by RecoveryKey */
-    int64_t recovery_key, recovery_key_durable;  /* the last that was given here */
-    int64_t next_key;                            /* of the record at hand */
-    struct world_rows rows, rows_new;            /* durable; of this transaction */
-    struct msg message;                          /* that is read back */
-    struct event *outcomes;                      /* of this transaction */
+    sqlite3_stmt *find[TABLES];   /* by identity */
+    sqlite3_stmt *remove[TABLES]; /* by RecoveryKey */
+    int64_t recovery_key;         /* the last one assigned here */
+    int64_t recovery_key_durable; /* the last one committed */
+    int64_t next_key;             /* the RecoveryKey of the record being stored */
+    struct world_rows rows;       /* counts of committed rows */
+    struct world_rows rows_new;   /* counts of rows added by this transaction */
+    struct msg message;           /* buffer for a record that is read back */
+    struct event *outcomes;       /* events to trace when this transaction commits */
     size_t outcomes_n, outcomes_cap;
 };
 
-/* -- A row that is bound and summed column by column. -- */
+/* -- Binding a row's columns one by one, while computing its checksum. -- */
 
 struct row {
     sqlite3_stmt *statement;
@@ -120,8 +123,8 @@ static void put_int(struct row *r, int64_t v)
     sqlite3_bind_int64(r->statement, ++r->column, v);
 }
 
-/* Zero is what a message has for nothing. */
-static void put_some(struct row *r, int64_t v)
+/* In a message, zero means absent: store it as NULL. */
+static void put_optional(struct row *r, int64_t v)
 {
     if (v != 0) {
         put_int(r, v);
@@ -130,12 +133,13 @@ static void put_some(struct row *r, int64_t v)
     }
 }
 
-static void put_word(struct row *r, const char *text)
+static void put_text(struct row *r, const char *text)
 {
     if (text[0] == '\0') {
         put_null(r);
         return;
     }
+
     r->sum = checksum_bytes(r->sum, text, strlen(text));
     sqlite3_bind_text(r->statement, ++r->column, text, -1, SQLITE_TRANSIENT);
 }
@@ -147,9 +151,10 @@ static void put_time(struct row *r, int64_t wall_us)
     struct tm tm;
     time_t seconds = (time_t)(wall_us / 1000000);
     gmtime_r(&seconds, &tm);
+
     size_t n = strftime(text, sizeof text, "%Y-%m-%d %H:%M:%S", &tm);
     snprintf(text + n, sizeof text - n, ".%03d", (int)(wall_us / 1000 % 1000));
-    put_word(r, text);
+    put_text(r, text);
 }
 
 static int64_t row_end(struct row *r)
@@ -160,7 +165,8 @@ static int64_t row_end(struct row *r)
     return sum;
 }
 
-/* Whole seconds of consecutive parts, so that their sum is the whole seconds of the sum. */
+/* The whole seconds of the next part of a call, which begins at *at_ms. Rounding the boundaries,
+ * not the lengths, makes the parts add up to the rounded total. */
 static int64_t part_s(int64_t *at_ms, uint32_t part_ms)
 {
     int64_t begin = *at_ms / 1000;
@@ -179,6 +185,7 @@ static void tcd_times(struct row *r, const struct msg_record_tcd *t)
     int64_t talk = part_s(&at, t->talk_ms);
     int64_t hold = part_s(&at, t->hold_ms);
     int64_t work = part_s(&at, t->work_ms);
+
     put_null(r); /* NetworkTime */
     put_int(r, at == t->duration_ms ? at / 1000 : t->duration_ms / 1000);
     put_int(r, ring);
@@ -190,21 +197,25 @@ static void tcd_times(struct row *r, const struct msg_record_tcd *t)
     put_int(r, queue);
 }
 
-static void tcd_who(struct row *r, const struct logger *l, const struct msg_record_tcd *t)
+static void tcd_call_and_agent(struct row *r, const struct logger *l,
+                               const struct msg_record_tcd *t)
 {
     char text[24] = "";
     struct device_info device = {.number = ""};
-    put_word(r, t->wrapup);
+    put_text(r, t->wrapup);
     put_null(r); /* CallTypeID */
     put_null(r); /* CallGUID */
+
     snprintf(text, sizeof text, "%016" PRIx64, t->call.v);
-    put_word(r, t->call.v != 0 ? text : "");
+    put_text(r, t->call.v != 0 ? text : "");
     snprintf(text, sizeof text, "%u", t->agent.v);
-    put_word(r, t->agent.v != 0 ? text : "");
+    put_text(r, t->agent.v != 0 ? text : "");
+
     if (device_id_some(t->device) && !topology_device(l->topology, t->device, &device)) {
         device.number[0] = '\0';
     }
-    put_word(r, device.number);
+    put_text(r, device.number);
+
     put_int(r, 0); /* TimeZone: UTC */
     put_time(r, loop_wall_us());
 }
@@ -214,35 +225,38 @@ static bool tcd_row(struct logger *l, const struct msg_record_tcd *t, int64_t *r
     struct row r = row_begin(l->tcd, l->next_key);
     put_time(&r, t->wall_us);
     put_int(&r, t->peripheral);
-    put_some(&r, t->key != 0 ? t->day : 0);
-    put_some(&r, t->key);
-    put_some(&r, t->key_seq);
-    put_some(&r, t->call_type);
-    put_some(&r, t->peripheral_call_key);
+    put_optional(&r, t->key != 0 ? t->day : 0);
+    put_optional(&r, t->key);
+    put_optional(&r, t->key_seq);
+    put_optional(&r, t->call_type);
+    put_optional(&r, t->peripheral_call_key);
     put_int(&r, t->disposition);
     put_int(&r, 0); /* CallDispositionFlag: always 0 in the old releases */
-    put_word(&r, t->digits);
-    put_word(&r, t->ani);
-    put_some(&r, t->agent.v);
-    put_some(&r, t->skill);
+    put_text(&r, t->digits);
+    put_text(&r, t->ani);
+    put_optional(&r, t->agent.v);
+    put_optional(&r, t->skill);
     put_nulls(&r, 3); /* ServiceSkillTargetID, RouteID, NetworkTargetID */
     tcd_times(&r, t);
-    put_word(&r, t->partial ? "Y" : "N"); /* NewTransaction: more rows may come */
+
+    put_text(&r, t->partial ? "Y" : "N"); /* NewTransaction: more rows may come */
     put_null(&r);                         /* AnsweredWithinServiceLevel */
-    put_word(&r, "N");                    /* BadCallTag */
+    put_text(&r, "N");                    /* BadCallTag */
     put_int(&r, t->icr_call_key);
-    put_some(&r, t->icr_call_key_parent);
-    put_some(&r, t->icr_call_key_child);
+    put_optional(&r, t->icr_call_key_parent);
+    put_optional(&r, t->icr_call_key_child);
     put_int(&r, 1);    /* MRDomainID: voice */
     put_nulls(&r, 10); /* Variable1 to Variable10 */
-    tcd_who(&r, l, t);
+    tcd_call_and_agent(&r, l, t);
+
     put_int(&r, t->leg);
     put_int(&r, t->segment);
-    put_word(&r, t->partial ? "Y" : "N");
-    put_word(&r, t->fail_cause != REASON_NONE ? reason_text((enum reason)t->fail_cause) : "");
+    put_text(&r, t->partial ? "Y" : "N");
+    put_text(&r, t->fail_cause != REASON_NONE ? reason_text((enum reason)t->fail_cause) : "");
     put_int(&r, t->wall_us);
     put_int(&r, t->duration_ms);
     put_int(&r, t->talk_ms);
+
     *ret_checksum = row_end(&r);
     return store_step(l->tcd);
 }
@@ -252,14 +266,15 @@ static bool logout_row(struct logger *l, const struct msg_record_logout *o)
     struct row r = row_begin(l->logout, l->next_key);
     put_time(&r, o->wall_us);
     put_int(&r, o->login_ms / 1000);
-    put_null(&r);
-    put_int(&r, (int32_t)o->reason_code); /* -1 and -2 exist */
+    put_null(&r);                         /* NetworkTargetID */
+    put_int(&r, (int32_t)o->reason_code); /* signed: -1 and -2 are valid codes */
     put_int(&r, o->agent.v);
-    put_int(&r, 1);
-    put_int(&r, 0);
+    put_int(&r, 1); /* MRDomainID: voice */
+    put_int(&r, 0); /* TimeZone: UTC */
     put_int(&r, o->peripheral);
-    put_some(&r, o->skill);
+    put_optional(&r, o->skill);
     put_int(&r, o->wall_us);
+
     row_end(&r);
     return store_step(l->logout);
 }
@@ -269,18 +284,19 @@ static bool state_row(struct logger *l, const struct msg_record_state *s)
     struct row r = row_begin(l->state, l->next_key);
     put_time(&r, s->wall_us);
     put_int(&r, s->agent.v);
-    put_int(&r, 1);
-    put_some(&r, s->skill);
+    put_int(&r, 1); /* MRDomainID: voice */
+    put_optional(&r, s->skill);
     put_int(&r, s->event);
     put_int(&r, s->state);
     put_int(&r, (int32_t)s->reason_code);
     put_null(&r); /* Direction */
-    put_some(&r, s->icr_call_key);
-    put_some(&r, s->peripheral_call_key);
-    put_nulls(&r, 3); /* RouterCallKey and its parts: of tasks that are not voice */
-    put_int(&r, 0);
+    put_optional(&r, s->icr_call_key);
+    put_optional(&r, s->peripheral_call_key);
+    put_nulls(&r, 3); /* the RouterCallKey columns: for non-voice tasks only */
+    put_int(&r, 0);   /* TimeZone: UTC */
     put_int(&r, s->peripheral);
     put_int(&r, s->wall_us);
+
     row_end(&r);
     return store_step(l->state);
 }
@@ -326,6 +342,7 @@ static bool read_counter(sqlite3 *db, int64_t *ret_value)
     return got;
 }
 
+/* The highest RecoveryKey that each controller side has assigned; its lowest bit is the side. */
 static bool last_keys(sqlite3 *db, int64_t ret_last[2])
 {
     sqlite3_stmt *get =
@@ -337,6 +354,7 @@ static bool last_keys(sqlite3 *db, int64_t ret_last[2])
         ret_last[side] = got ? sqlite3_column_int64(get, 0) : 0;
         sqlite3_reset(get);
     }
+
     sqlite3_finalize(get);
     return got;
 }
@@ -381,6 +399,7 @@ static void *logger_open(sqlite3 *db, const struct topology *topology)
     ASSERT(l != NULL);
     l->db = db;
     l->topology = topology;
+
     l->tcd = insert_all(db, "Termination_Call_Detail", 59);
     l->logout = insert_all(db, "Agent_Logout", 12);
     l->state = insert_all(db, "Agent_State_Trace", 18);
@@ -391,6 +410,7 @@ static void *logger_open(sqlite3 *db, const struct topology *topology)
     l->after = store_prepare(db, "SELECT Item, Checksum FROM Recovery WHERE RecoveryKey > ?1 AND"
                                  " RecoveryKey > iif(RecoveryKey & 1, ?3, ?2)"
                                  " ORDER BY RecoveryKey LIMIT 1");
+
     if (!prepare_lookups(l) || l->tcd == NULL || l->logout == NULL || l->state == NULL ||
         l->cursor == NULL || l->counter == NULL || l->keep == NULL || l->after == NULL ||
         !read_counter(db, &l->recovery_key_durable) || !count_rows(db, &l->rows) ||
@@ -398,6 +418,7 @@ static void *logger_open(sqlite3 *db, const struct topology *topology)
         logger_close(l);
         return NULL;
     }
+
     l->recovery_key = l->recovery_key_durable;
     return l;
 }
@@ -410,14 +431,15 @@ static bool move_cursor(struct logger *l, const char *sender, uint64_t outbox)
 }
 
 /* The RecoveryKey of the row that has the identity of `msg`, or 0. */
-static bool find_held(sqlite3_stmt *find, const struct msg *msg, int64_t *ret_held)
+static bool find_existing(sqlite3_stmt *find, const struct msg *msg, int64_t *ret_key)
 {
     const struct record_identity identity = record_identity(msg);
     for (int i = 0; i < sqlite3_bind_parameter_count(find); i++) {
         sqlite3_bind_int64(find, i + 1, identity.columns[i]);
     }
+
     const int rc = sqlite3_step(find);
-    *ret_held = rc == SQLITE_ROW ? sqlite3_column_int64(find, 0) : 0;
+    *ret_key = rc == SQLITE_ROW ? sqlite3_column_int64(find, 0) : 0;
     sqlite3_reset(find);
     return rc == SQLITE_ROW || rc == SQLITE_DONE;
 }
@@ -430,6 +452,7 @@ static void note_outcome(struct logger *l, const struct msg_record_tcd *t, bool 
         l->outcomes = realloc(l->outcomes, l->outcomes_cap * sizeof l->outcomes[0]);
         ASSERT(l->outcomes != NULL);
     }
+
     struct event *e = &l->outcomes[l->outcomes_n++];
     *e = record_event(t, stored ? l->next_key : 0);
     if (stored) {
@@ -437,16 +460,43 @@ static void note_outcome(struct logger *l, const struct msg_record_tcd *t, bool 
     }
 }
 
+/* The table for `msg`, as an index into `find` and `remove`, and its counter of new rows. */
+static unsigned table_of(struct logger *l, const struct msg *msg, uint64_t **ret_rows)
+{
+    if (msg->kind == MSG_RECORD_TCD) {
+        *ret_rows = &l->rows_new.tcd;
+        return 0;
+    }
+    if (msg->kind == MSG_RECORD_LOGOUT) {
+        *ret_rows = &l->rows_new.logout;
+        return 1;
+    }
+    *ret_rows = &l->rows_new.state;
+    return 2;
+}
+
+/* ret_checksum is set only for a call record. */
+static bool insert_row(struct logger *l, const struct msg *msg, int64_t *ret_checksum)
+{
+    if (msg->kind == MSG_RECORD_TCD) {
+        return tcd_row(l, &msg->record_tcd, ret_checksum);
+    }
+    if (msg->kind == MSG_RECORD_LOGOUT) {
+        return logout_row(l, &msg->record_logout);
+    }
+    return state_row(l, &msg->record_state);
+}
+
 static bool logger_record(void *self, const char *sender, const struct msg *msg,
                           const uint8_t *item, size_t len)
 {
     struct logger *l = self;
-    const bool tcd = msg->kind == MSG_RECORD_TCD, logout = msg->kind == MSG_RECORD_LOGOUT;
     const bool ordered = record_recovery_key(msg) != 0;
-    const unsigned table = tcd ? 0 : logout ? 1 : 2;
-    uint64_t *rows = tcd ? &l->rows_new.tcd : logout ? &l->rows_new.logout : &l->rows_new.state;
-    int64_t held = 0, checksum = 0;
-    bool done = find_held(l->find[table], msg, &held), stored = false;
+    uint64_t *rows = NULL;
+    const unsigned table = table_of(l, msg, &rows);
+
+    int64_t held = 0;
+    bool done = find_existing(l->find[table], msg, &held);
     const enum record_fate fate = record_fate(msg, held);
     l->next_key = ordered ? record_recovery_key(msg) : l->recovery_key + 1;
     if (fate == RECORD_REPLACES) {
@@ -454,20 +504,26 @@ static bool logger_record(void *self, const char *sender, const struct msg *msg,
         done = store_step(l->remove[table]);
         --*rows;
     }
+
+    int64_t checksum = 0;
+    bool stored = false;
     if (done && fate != RECORD_DUPLICATE) {
-        done = tcd      ? tcd_row(l, &msg->record_tcd, &checksum)
-               : logout ? logout_row(l, &msg->record_logout)
-                        : state_row(l, &msg->record_state);
+        done = insert_row(l, msg, &checksum);
         stored = done && sqlite3_changes(l->db) == 1;
     }
-    *rows += stored ? 1 : 0;
-    l->recovery_key += stored && !ordered ? 1 : 0;
-    if (stored && ordered) {
-        sqlite3_bind_int64(l->keep, 1, l->next_key);
-        store_bind_item(l->keep, 2, item, len);
-        done = store_step(l->keep);
+
+    if (stored) {
+        ++*rows;
+        if (ordered) {
+            sqlite3_bind_int64(l->keep, 1, l->next_key);
+            store_bind_item(l->keep, 2, item, len);
+            done = store_step(l->keep);
+        } else {
+            l->recovery_key++;
+        }
     }
-    if (tcd) {
+
+    if (msg->kind == MSG_RECORD_TCD) {
         note_outcome(l, &msg->record_tcd, stored, checksum);
     }
     return done && move_cursor(l, sender, record_outbox(msg));
@@ -500,6 +556,7 @@ static void logger_settled(void *self, bool committed,
             trace(context, &l->outcomes[i]);
         }
     }
+
     l->recovery_key = l->recovery_key_durable;
     l->rows_new = (struct world_rows){0};
     l->outcomes_n = 0;
@@ -511,7 +568,7 @@ static void logger_rows(const void *self, struct world_rows *ret_rows)
     *ret_rows = l->rows;
 }
 
-static void take_one(void *context, const struct msg *msg)
+static void copy_message(void *context, const struct msg *msg)
 {
     struct msg *ret = context;
     *ret = *msg;
@@ -523,8 +580,9 @@ static bool logger_row_after(void *self, int64_t after, const int64_t held[2], s
     sqlite3_bind_int64(l->after, 1, after);
     sqlite3_bind_int64(l->after, 2, held[0]);
     sqlite3_bind_int64(l->after, 3, held[1]);
+
     ret_msg->kind = MSG_NONE;
-    enum err err = store_each(l->after, &l->message, take_one, ret_msg);
+    enum err err = store_each(l->after, &l->message, copy_message, ret_msg);
     return err == ERR_OK && ret_msg->kind != MSG_NONE;
 }
 
@@ -537,7 +595,8 @@ static enum err logger_restore(void *self, void (*one)(void *context, const stru
     return ERR_OK; /* what the router needs is in the State table */
 }
 
-/* No key is given twice, also if the counter was in what could not be read. */
+/* Runs after a rescue. The counter may have been in the unreadable part of the file: raise it above
+ * every surviving row, so that no RecoveryKey is reused. */
 static const char rescued[] =
     "UPDATE Counter SET Value = max(Value,"
     " (SELECT ifnull(max(RecoveryKey), 0) FROM Termination_Call_Detail),"

@@ -3,14 +3,15 @@
  * end.
  *
  * The first row of a key wins: (PeripheralID, ICRCallKey, Leg, Segment) for a call record; a second
- * delivery changes nothing. RecoveryKey is given here, in the order of arrival, and is never given
- * twice; a record that was ordered by a duplexed controller has one, and is kept as it came for the
- * other logger. Of two ordered records, the one with the smaller key counts as first, whichever
- * arrives first. The row, the sender's cursor and the counter of keys are one transaction. Times in
- * the standard columns are whole seconds and keep the rule Duration = LocalQTime + RingTime +
- * TalkTime + WorkTime + HoldTime + DelayTime; the milliseconds are in columns of ours.
+ * delivery changes nothing. RecoveryKey is assigned here, in the order of arrival, and is never
+ * reused. A record that a duplexed controller has ordered already has a RecoveryKey, and is also
+ * stored verbatim for the other side's logger. Of two ordered records, the one with the smaller key
+ * wins, whichever arrives first. The row, the sender's cursor and the key counter change in one
+ * transaction. Times in the standard columns are whole seconds and keep the rule Duration =
+ * LocalQTime + RingTime + TalkTime + WorkTime + HoldTime + DelayTime; the milliseconds are in our
+ * own columns.
  *
- * SQLite does not see what a disk changed silently, so each row has a checksum over its other
+ * SQLite does not detect silent disk corruption, so each row has a checksum over its other
  * columns (logger_checksum). */
 #ifndef NODE_RUNTIME_LOGGER_H
 #define NODE_RUNTIME_LOGGER_H

@@ -9,7 +9,7 @@ enum where {
     ANYWHERE,
     AT_FRONT,  /* before the first word */
     AT_VALUE,  /* where a value begins */
-    AFTER_KEY, /* where no colon was yet */
+    AFTER_KEY, /* before the first colon */
 };
 
 static const struct kind {
@@ -55,16 +55,20 @@ bool lookalike_find(const char *line, size_t length, struct lookalike *ret)
     bool fits[] = {[ANYWHERE] = true, [AT_FRONT] = true, [AT_VALUE] = true, [AFTER_KEY] = true};
     const char *end = line + length;
     size_t n = 0;
+
     for (size_t column = 0; line < end; line += n, column++) {
         n = utf8_length(line);
         if (n == 0 || n > (size_t)(end - line)) {
-            return false; /* no text: it is said as such */
+            return false; /* invalid UTF-8 is reported elsewhere */
         }
+
         const struct kind *kind = kind_of(utf8_code(line, n));
         if (kind != NULL && fits[kind->where]) {
             *ret = (struct lookalike){.column = column, .what = kind->what, .write = kind->write};
             return true;
         }
+
+        /* Update which positions still apply to the next character. */
         bool blank = *line == ' ' || *line == '\t';
         fits[AT_FRONT] = fits[AT_FRONT] && blank;
         fits[AT_VALUE] = (fits[AT_VALUE] && blank) || strchr(":-,[{", *line) != NULL;

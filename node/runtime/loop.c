@@ -1,15 +1,16 @@
 #include "node/runtime/loop.h"
 
 #include "node/base/checksum.h"
+#include "node/base/minmax.h"
 #include "node/runtime/zwatch.h"
 
 #include <stdio.h>
 #include <time.h>
 
-#define AT_ONCE_US 100
+#define AT_ONCE_US 100 /* two clock readings this close together count as simultaneous */
 #define TRIES      5
 
-static _Atomic int64_t wall_skew_us; /* every thread logs */
+static _Atomic int64_t wall_skew_us; /* atomic: every thread reads it when it logs */
 
 static int64_t clock_us(clockid_t clock)
 {
@@ -37,6 +38,8 @@ int64_t loop_wall_offset_us(void)
 {
     int64_t offset_us = 0;
     int64_t nearest_us = INT64_MAX;
+
+    /* Read the wall clock between two monotonic readings, and keep the tightest attempt. */
     for (int i = 0; i < TRIES && nearest_us > AT_ONCE_US; i++) {
         int64_t before_us = clock_us(CLOCK_MONOTONIC);
         int64_t wall_us = loop_wall_us();
@@ -49,16 +52,18 @@ int64_t loop_wall_offset_us(void)
     return offset_us;
 }
 
-/* A file of /proc into a sum; false: it is not there. */
+/* Add a file of /proc to a checksum. Returns false if the file is missing or empty. */
 static bool sum_file(const char *path, uint64_t *sum)
 {
-    char text[256];
+    char text[256] = "";
+    size_t n = 0;
     FILE *f = fopen(path, "re");
-    size_t n = f != NULL ? fread(text, 1, sizeof text, f) : 0;
-    *sum = checksum_bytes(*sum, text, n);
     if (f != NULL) {
+        n = fread(text, 1, sizeof text, f);
         fclose(f);
     }
+
+    *sum = checksum_bytes(*sum, text, n);
     return n > 0;
 }
 
@@ -66,28 +71,30 @@ int64_t loop_clock(void)
 {
     uint64_t sum = CHECKSUM_BEGIN;
     bool known = sum_file("/proc/sys/kernel/random/boot_id", &sum);
-    (void)sum_file("/proc/self/timens_offsets", &sum); /* only kernels with such namespaces */
-    return known ? (int64_t)(sum >> 16) + 1 : 0;       /* exact in JSON, too */
+    (void)sum_file("/proc/self/timens_offsets", &sum); /* missing without time namespaces */
+
+    /* 48 bits, so that the value is exact as a JSON number. */
+    return known ? (int64_t)(sum >> 16) + 1 : 0;
 }
 
-static void on_nothing(uv_timer_t *timer)
+static void on_wakeup(uv_timer_t *timer)
 {
-    (void)timer; /* it only ends the wait */
+    (void)timer; /* the timer only has to wake the loop */
 }
 
 static void on_idle(uv_idle_t *idle)
 {
-    (void)idle; /* it only keeps the loop from waiting */
+    (void)idle; /* an active idle handle keeps the loop from blocking */
 }
 
-/* A thread that is late has worked since, or could not run: it was stopped, the machine slept or
- * was busy with others, a disk did not answer. */
-static struct duration stood_still(struct loop *loop, struct duration late)
+/* The part of `late` that this thread did not spend on the CPU: it was stopped, the machine was
+ * suspended or busy, or a disk blocked it. */
+static struct duration time_stalled(struct loop *loop, struct duration late)
 {
     struct duration ran = {.us = clock_us(CLOCK_THREAD_CPUTIME_ID)};
     int64_t still = late.us - (ran.us - loop->ran.us);
     loop->ran = ran;
-    return (struct duration){.us = still > 0 ? still : 0};
+    return (struct duration){.us = max(still, 0)};
 }
 
 /* The end of a turn, before the loop waits. */
@@ -95,26 +102,31 @@ static void on_prepare(uv_prepare_t *prepare)
 {
     struct loop *loop = prepare->data;
     struct instant now = loop_now();
+
     if (loop->turn != NULL) {
         struct instant due = instant_min(loop->deadline, loop->turn_begin);
         struct duration late = {.us = now.us > due.us ? now.us - due.us : 0};
-        loop->still = stood_still(loop, late);
-        struct instant asked = loop->turn(loop->context, now, late);
-        /* What came up in this turn waited for its end: the next one is that late. */
-        loop->deadline.us = asked.us > now.us ? asked.us : now.us;
+        loop->still = time_stalled(loop, late);
+        struct instant next = loop->turn(loop->context, now, late);
+
+        /* A deadline in the past counts from the start of this call: the work arose during the
+         * call, so the next turn is late by no more than the call took. */
+        loop->deadline.us = max(next.us, now.us);
         now = loop_now();
     }
     loop->turn_begin = INSTANT_NEVER;
+
     if (zwatch_pending(loop) || instant_reached(now, loop->deadline)) {
         uv_idle_start(&loop->idle, on_idle);
         return;
     }
+
     uv_idle_stop(&loop->idle);
     uv_timer_stop(&loop->timer);
     if (loop->deadline.us != INSTANT_NEVER.us) {
         uv_update_time(&loop->uv);
         uint64_t ms = (uint64_t)(loop->deadline.us - now.us + 999) / 1000;
-        uv_timer_start(&loop->timer, on_nothing, ms, 0);
+        uv_timer_start(&loop->timer, on_wakeup, ms, 0);
     }
 }
 
@@ -131,10 +143,12 @@ enum err loop_init(struct loop *loop)
     if (uv_loop_init(&loop->uv) != 0) {
         return ERR_IO;
     }
+
     uv_prepare_init(&loop->uv, &loop->prepare);
     uv_check_init(&loop->uv, &loop->check);
     uv_idle_init(&loop->uv, &loop->idle);
     uv_timer_init(&loop->uv, &loop->timer);
+
     loop->prepare.data = loop;
     loop->check.data = loop;
     uv_prepare_start(&loop->prepare, on_prepare);

@@ -1,6 +1,6 @@
-/* loop: a libuv loop whose turns have an end, a clock, and a deadline.
+/* loop: a libuv loop that runs in turns, with a clock and a deadline.
  *
- * One turn: input on the ZeroMQ sockets is handed to their owners, then `turn` is called, which
+ * In one turn, input on the ZeroMQ sockets is handed to their owners. Then `turn` is called, which
  * does all that is due, flushes, and returns when it must be called again. Other libuv handles
  * (libraft's) may live in the same loop; `turn` runs after them, too. */
 #ifndef NODE_RUNTIME_LOOP_H
@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <uv.h>
 
-#define LOOP_LATE_US 50000 /* later than this is worth an event */
+#define LOOP_LATE_US 50000 /* a longer delay is traced as EVENT_LOOP_LATE */
 
 struct zwatch;
 
@@ -31,14 +31,14 @@ struct loop {
     struct instant deadline; /* what `turn` returned */
     struct instant turn_begin;
     struct duration ran;   /* CPU time of this thread, up to the start of the last turn */
-    struct duration still; /* how much of `late` the machine did not let it run */
+    struct duration still; /* the part of `late` in which the thread got no CPU time */
 };
 
 MUST_CHECK enum err loop_init(struct loop *loop);
 /* Run turns until loop_stop. */
 void loop_run(struct loop *loop);
 void loop_stop(struct loop *loop);
-/* Close everything that is left in it. */
+/* Close the handles that are still open, and then the loop. */
 void loop_deinit(struct loop *loop);
 
 /* CLOCK_MONOTONIC, and microseconds since 1970. */

@@ -1,5 +1,6 @@
 #include "node/runtime/media.h"
 
+#include "node/base/minmax.h"
 #include "node/runtime/listen.h"
 #include "node/runtime/log.h"
 
@@ -20,11 +21,11 @@
 #define SOCKET_BYTES (4 << 20)
 #define RTP_VERSION  0x80
 
-/* The datagram, as it is in memory: both ends are this program on machines of one kind. */
+/* Sent in host byte order and layout: both ends run this program on the same architecture. */
 struct datagram {
     uint8_t version, kind;
     uint16_t seq;
-    uint32_t stamp; /* in 125 us, as G.711's clock */
+    uint32_t stamp; /* in units of 125 us, the sample clock of G.711 */
     uint32_t from, to;
     uint64_t call;
 };
@@ -33,10 +34,12 @@ struct flow {
     struct device_id device, peer;
     struct call_id call;
     struct sockaddr_in address;
-    struct instant next, heard; /* heard: the last datagram was read, or the beginning */
-    struct duration late_then;  /* media.late when it was heard */
-    struct instant arrived;     /* the kernel had the last datagram: a loop that reads late hears
-                                   what came while it was away all at once */
+    struct instant next;      /* when the next datagram is due */
+    struct instant last_read; /* when the last datagram was read; at first, the flow's start */
+    struct duration late_at_last_read; /* media.late at `last_read` */
+    /* When the kernel received the last datagram. Gaps are measured by this, because a stalled loop
+     * reads all waiting datagrams at once. */
+    struct instant arrived;
     uint64_t received;
     struct duration gap;
     uint16_t seq;
@@ -48,9 +51,9 @@ struct media {
     char block[NAME_LEN];
     int fd;
     uv_poll_t *poll;         /* freed by its close callback */
-    struct instant due;      /* when the next datagrams were to leave, as of the last turn */
-    struct duration noticed; /* how late this process was for them, as far as `late` has it */
-    struct duration late;    /* all that this process was late */
+    struct instant due;      /* when the next datagram is due, as of the last turn */
+    struct duration noticed; /* the part of the delay since `due` that is already in `late` */
+    struct duration late;    /* the total time that this process was stalled */
     uint32_t n;
     struct flow flows[MEDIA_FLOWS_MAX];
     uint32_t slots[SLOTS]; /* index into flows, plus one; open addressing */
@@ -90,8 +93,8 @@ static void link_slot(struct media *m, uint32_t index)
     m->slots[at] = index + 1;
 }
 
-/* Flows end rarely and are few: the whole index is made anew. */
-static void index_again(struct media *m)
+/* Flows are few and end rarely, so a removal simply rebuilds the whole index. */
+static void rebuild_index(struct media *m)
 {
     memset(m->slots, 0, sizeof m->slots);
     for (uint32_t i = 0; i < m->n; i++) {
@@ -101,8 +104,9 @@ static void index_again(struct media *m)
 
 /* -- Silence. -- */
 
-/* A process that slept did not send either, and what was sent to it waits or is lost: that is not
- * the silence of its peers. Lateness below an interval is the ordinary kind and counts. */
+/* Add up the time that this process was stalled. Datagrams sent to it meanwhile are queued or lost,
+ * so that time must not count as silence of its peers. A delay below one media interval is normal
+ * jitter and is not added. */
 static void notice_lateness(struct media *m, struct instant now)
 {
     struct duration late = instant_since(now, instant_min(now, m->due));
@@ -114,19 +118,20 @@ static void notice_lateness(struct media *m, struct instant now)
 
 static struct instant silent_at(const struct media *m, const struct flow *f)
 {
-    struct duration excused = {m->late.us - f->late_then.us};
-    ASSERT(excused.us >= 0);
-    return instant_add(instant_add(f->heard, m->topology->timers.media_lost_after), excused);
+    struct duration stalled = {m->late.us - f->late_at_last_read.us};
+    ASSERT(stalled.us >= 0);
+    return instant_add(instant_add(f->last_read, m->topology->timers.media_lost_after), stalled);
 }
 
 /* -- Orders. -- */
 
-static void owe_report(struct media *m, const struct flow *f, struct duration gap)
+static void queue_report(struct media *m, const struct flow *f, struct duration gap)
 {
     if (m->reports_n == MEDIA_FLOWS_MAX) {
         m->counts.full++;
         return;
     }
+
     m->reports[m->reports_n++] = (struct media_report){.device = f->device,
                                                        .call = f->call,
                                                        .peer = f->peer,
@@ -143,20 +148,22 @@ static bool address_of(const struct media *m, struct device_id peer,
     if (!topology_device(m->topology, peer, &info) || !proc_id_some(info.fleet)) {
         return false;
     }
+
     snprintf(text, sizeof text, "%s%u", m->block, topology_proc_of(m->topology, info.fleet)->host);
     *ret_address = (struct sockaddr_in){.sin_family = AF_INET, .sin_port = htons(MEDIA_PORT)};
     return inet_pton(AF_INET, text, &ret_address->sin_addr) == 1;
 }
 
-static void begin(struct media *m, struct instant now, const struct media_order *order)
+static void begin_flow(struct media *m, struct instant now, const struct media_order *order)
 {
     struct flow f = {.device = order->device,
                      .peer = order->peer,
                      .call = order->call,
                      .next = now,
-                     .heard = now,
+                     .last_read = now,
                      .arrived = now,
-                     .late_then = m->late};
+                     .late_at_last_read = m->late};
+
     if (find(m, order->device, order->call, order->peer) != NULL) {
         return;
     }
@@ -168,36 +175,38 @@ static void begin(struct media *m, struct instant now, const struct media_order 
         m->counts.full++;
         return;
     }
+
     m->flows[m->n] = f;
     link_slot(m, m->n);
     m->n++;
 }
 
-static void end(struct media *m, const struct media_order *order)
+static void end_flows(struct media *m, const struct media_order *order)
 {
     bool ended = false;
     for (uint32_t i = 0; i < m->n;) {
         struct flow *f = &m->flows[i];
         if (f->device.v == order->device.v && f->call.v == order->call.v) {
             f->silent = false;
-            owe_report(m, f, f->gap);
+            queue_report(m, f, f->gap);
             *f = m->flows[--m->n];
             ended = true;
         } else {
             i++;
         }
     }
+
     if (ended) {
-        index_again(m);
+        rebuild_index(m);
     }
 }
 
 void media_order(struct media *m, struct instant now, const struct media_order *order)
 {
     if (device_id_some(order->peer)) {
-        begin(m, now, order);
+        begin_flow(m, now, order);
     } else {
-        end(m, order);
+        end_flows(m, order);
     }
 }
 
@@ -211,7 +220,7 @@ struct burst {
     struct mmsghdr headers[BATCH];
 };
 
-static void burst_point(struct burst *b, unsigned i)
+static void burst_prepare_header(struct burst *b, unsigned i)
 {
     b->vectors[i] = (struct iovec){&b->datagrams[i], sizeof b->datagrams[i]};
     b->headers[i] = (struct mmsghdr){.msg_hdr = {.msg_name = &b->addresses[i],
@@ -220,7 +229,7 @@ static void burst_point(struct burst *b, unsigned i)
                                                  .msg_iovlen = 1}};
 }
 
-/* The kernel's words on when a datagram came, and how many it had dropped by then. */
+/* Room for a datagram's control messages: its arrival time, and the socket's drop count. */
 struct stamp {
     _Alignas(
         max_align_t) char bytes[CMSG_SPACE(sizeof(struct timespec)) + CMSG_SPACE(sizeof(uint32_t))];
@@ -231,14 +240,14 @@ static int64_t us_of(struct timespec t)
     return (int64_t)t.tv_sec * 1000000 + t.tv_nsec / 1000;
 }
 
-/* What the kernel does not take is lost, as datagrams are. */
+/* A datagram that the kernel does not accept is dropped, as UDP allows. */
 static void burst_send(struct media *m, struct burst *b)
 {
     unsigned done = 0;
     while (done < b->n) {
         int n = sendmmsg(m->fd, b->headers + done, b->n - done, MSG_DONTWAIT);
         if (n <= 0) {
-            done++; /* this one cannot leave; the others may */
+            done++; /* skip the datagram that failed and try the rest */
             continue;
         }
         m->counts.sent += (uint64_t)n;
@@ -257,11 +266,12 @@ static void burst_add(struct burst *b, struct flow *f, struct instant now)
                                         .to = f->peer.v,
                                         .call = f->call.v};
     b->addresses[i] = f->address;
-    burst_point(b, i);
+    burst_prepare_header(b, i);
 }
 
-/* When the kernel took in a datagram that was read now. Its stamp is of the wall's clock, which may
- * be set between the two: nothing arrives after it is read, or (in hear) before what was heard. */
+/* The monotonic time at which the kernel received a datagram; also updates the drop count. The
+ * kernel's timestamp is wall time, and the wall clock may have stepped since. So the result is
+ * capped at `now`, and count_datagram keeps it from going backwards. */
 static struct instant arrival(struct media *m, struct instant now, int64_t real_us,
                               struct msghdr *message)
 {
@@ -271,9 +281,9 @@ static struct instant arrival(struct media *m, struct instant now, int64_t real_
             struct timespec stamp;
             memcpy(&stamp, CMSG_DATA(c), sizeof stamp);
             int64_t age = real_us - us_of(stamp);
-            arrived.us = now.us - (age > 0 ? age : 0);
+            arrived.us = now.us - max(age, 0);
         } else if (c->cmsg_level == SOL_SOCKET && c->cmsg_type == SO_RXQ_OVFL) {
-            uint32_t dropped = 0; /* since the socket was made, and may go round */
+            uint32_t dropped = 0; /* total for the socket; may wrap around */
             memcpy(&dropped, CMSG_DATA(c), sizeof dropped);
             m->counts.dropped += (uint32_t)(dropped - (uint32_t)m->counts.dropped);
         }
@@ -281,15 +291,16 @@ static struct instant arrival(struct media *m, struct instant now, int64_t real_
     return arrived;
 }
 
-static void hear(struct media *m, struct instant now, struct instant arrived,
-                 const struct datagram *d)
+static void count_datagram(struct media *m, struct instant now, struct instant arrived,
+                           const struct datagram *d)
 {
     struct flow *f =
         find(m, (struct device_id){d->to}, (struct call_id){d->call}, (struct device_id){d->from});
     if (f == NULL) {
-        m->counts.strange++; /* before the order came, or after the end */
+        m->counts.unmatched++; /* its flow has not started yet, or has ended */
         return;
     }
+
     if (!instant_reached(arrived, f->arrived)) {
         arrived = f->arrived;
     }
@@ -297,15 +308,16 @@ static void hear(struct media *m, struct instant now, struct instant arrived,
     if (f->received > 0 && gap.us > f->gap.us) {
         f->gap = gap;
     }
+
     f->received++;
-    f->heard = now;
+    f->last_read = now;
     f->arrived = arrived;
-    f->late_then = m->late;
+    f->late_at_last_read = m->late;
     f->silent = false;
     m->counts.received++;
 }
 
-/* What has arrived. */
+/* Read the waiting datagrams, in at most RECEIVE_MAX batches. */
 static void receive(struct media *m)
 {
     struct burst b;
@@ -314,22 +326,25 @@ static void receive(struct media *m)
     struct instant now = loop_now();
     clock_gettime(CLOCK_REALTIME, &real);
     notice_lateness(m, now);
+
     for (unsigned round = 0; round < RECEIVE_MAX; round++) {
         for (unsigned i = 0; i < BATCH; i++) {
-            burst_point(&b, i);
+            burst_prepare_header(&b, i);
             b.headers[i].msg_hdr.msg_control = &stamps[i];
             b.headers[i].msg_hdr.msg_controllen = sizeof stamps[i];
         }
+
         int n = recvmmsg(m->fd, b.headers, BATCH, MSG_DONTWAIT, NULL);
         for (int i = 0; i < n; i++) {
             if (b.headers[i].msg_len == sizeof(struct datagram) &&
                 b.datagrams[i].version == RTP_VERSION) {
                 struct instant arrived = arrival(m, now, us_of(real), &b.headers[i].msg_hdr);
-                hear(m, now, arrived, &b.datagrams[i]);
+                count_datagram(m, now, arrived, &b.datagrams[i]);
             } else {
-                m->counts.strange++;
+                m->counts.unmatched++;
             }
         }
+
         if (n < BATCH) {
             return;
         }
@@ -343,8 +358,8 @@ static void on_readable(uv_poll_t *poll, int status, int events)
     receive(poll->data);
 }
 
-/* The next moment of a flow, in step with those before: after a pause the flows are as far apart as
- * they were, and what was missed is not sent. */
+/* A flow's next send time, on its original schedule. After a stall the flows stay spread out, and
+ * the missed datagrams are not sent. */
 static struct instant next_after(struct instant next, struct instant now, struct duration interval)
 {
     int64_t missed = now.us > next.us ? (now.us - next.us) / interval.us : 0;
@@ -357,10 +372,12 @@ void media_turn(struct media *m, struct instant now,
     struct burst b;
     const struct topology_timers *t = &m->topology->timers;
     struct instant slot = instant_add(now, duration_ms(MEDIA_SLOT_MS));
+
     notice_lateness(m, now);
     m->due = INSTANT_NEVER;
     m->noticed = (struct duration){0};
     b.n = 0;
+
     for (uint32_t i = 0; i < m->n; i++) {
         struct flow *f = &m->flows[i];
         if (instant_reached(slot, f->next)) {
@@ -369,21 +386,24 @@ void media_turn(struct media *m, struct instant now,
         }
         if (b.n == BATCH) {
             burst_send(m, &b);
-            receive(m); /* most of it is for this process: the kernel keeps a few hundred */
+            /* Most datagrams come back to this socket: drain it before its buffer overflows. */
+            receive(m);
         }
         if (!f->silent && instant_reached(now, silent_at(m, f))) {
             f->silent = true;
-            owe_report(m, f, instant_since(now, f->arrived));
+            queue_report(m, f, instant_since(now, f->arrived));
         }
         m->due = instant_min(m->due, f->next);
     }
     burst_send(m, &b);
-    /* Reports may cause orders, which owe new reports: those wait for the next turn. */
+
+    /* A report may cause an order that queues another report; that one waits for the next turn. */
     uint32_t n = m->reports_n;
     for (uint32_t i = 0; i < n; i++) {
         struct media_report r = m->reports[i];
         report(context, &r);
     }
+
     m->reports_n -= n;
     memmove(m->reports, m->reports + n, m->reports_n * sizeof m->reports[0]);
 }
@@ -393,6 +413,7 @@ struct instant media_deadline(const struct media *m)
     if (m->reports_n > 0) {
         return (struct instant){0};
     }
+
     struct instant at = INSTANT_NEVER;
     for (uint32_t i = 0; i < m->n; i++) {
         at = instant_min(at, m->flows[i].next);
@@ -403,41 +424,43 @@ struct instant media_deadline(const struct media *m)
     return at;
 }
 
-/* -- From the beginning to the end. -- */
+/* -- Setup and teardown. -- */
 
-/* The kernel gives twice what is asked for, for its own needs. */
-static int width(int fd, int option)
+/* The usable size of a socket buffer. Linux reports twice that, to cover its own overhead. */
+static int buffer_size(int fd, int option)
 {
     int bytes = 0;
     socklen_t len = sizeof bytes;
-    return getsockopt(fd, SOL_SOCKET, option, &bytes, &len) == 0 ? bytes / 2 : 0;
+    if (getsockopt(fd, SOL_SOCKET, option, &bytes, &len) != 0) {
+        return 0;
+    }
+    return bytes / 2;
 }
 
-/* It cuts what it is asked for without a word, unless it is forced, which only root may. Returns
- * how many bytes it gives. */
-static int widen(int fd, int option, int force)
+/* Ask for a buffer of SOCKET_BYTES, and return the size granted. The kernel silently caps the
+ * request unless the `force` option is used, which needs root. */
+static int enlarge_buffer(int fd, int option, int force)
 {
     int bytes = SOCKET_BYTES;
     bool asked = setsockopt(fd, SOL_SOCKET, option, &bytes, sizeof bytes) == 0;
-    if (!asked || width(fd, option) < bytes) {
-        err_ignore(setsockopt(fd, SOL_SOCKET, force, &bytes, sizeof bytes) == 0 ? ERR_OK
-                                                                                : ERR_PERMISSION,
-                   "the width says what came of it");
+    if (!asked || buffer_size(fd, option) < bytes) {
+        (void)setsockopt(fd, SOL_SOCKET, force, &bytes, sizeof bytes);
     }
-    return width(fd, option);
+    return buffer_size(fd, option);
 }
 
-static void set_up(int fd)
+static void configure_socket(int fd)
 {
     int yes = 1;
-    int in = widen(fd, SO_RCVBUF, SO_RCVBUFFORCE);
-    int out = widen(fd, SO_SNDBUF, SO_SNDBUFFORCE);
+    int in = enlarge_buffer(fd, SO_RCVBUF, SO_RCVBUFFORCE);
+    int out = enlarge_buffer(fd, SO_SNDBUF, SO_SNDBUFFORCE);
     if (in < SOCKET_BYTES || out < SOCKET_BYTES) {
         log_line(LOG_WARN,
                  "event=media_buffer receive=%d send=%d wanted=%d carry_on=\"what the kernel drops "
                  "is counted\" more=\"sysctl net.core.rmem_max=%d net.core.wmem_max=%d\"",
                  in, out, SOCKET_BYTES, SOCKET_BYTES, SOCKET_BYTES);
     }
+
     if (setsockopt(fd, SOL_SOCKET, SO_TIMESTAMPNS, &yes, sizeof yes) != 0) {
         log_line(LOG_WARN, "event=media_stamps errno=%d carry_on=\"when they were read\"", errno);
     }
@@ -454,6 +477,7 @@ enum err media_new(struct loop *loop, const struct topology *topology, const cha
     m->topology = topology;
     m->due = INSTANT_NEVER;
     snprintf(m->block, sizeof m->block, "%s", block);
+
     char text[64];
     struct sockaddr_in address = {.sin_family = AF_INET, .sin_port = htons(MEDIA_PORT)};
     snprintf(text, sizeof text, "%s%u", block, topology_proc_of(topology, self)->host);
@@ -462,11 +486,13 @@ enum err media_new(struct loop *loop, const struct topology *topology, const cha
     if (m->fd < 0 || inet_pton(AF_INET, text, &address.sin_addr) != 1) {
         goto fail_free;
     }
-    set_up(m->fd);
+
+    configure_socket(m->fd);
     if (bind(m->fd, (struct sockaddr *)&address, sizeof address) != 0) {
         err = listen_refused(text, MEDIA_PORT, errno);
         goto fail_free;
     }
+
     m->poll = calloc(1, sizeof *m->poll);
     ASSERT(m->poll != NULL);
     int rc = uv_poll_init(&loop->uv, m->poll, m->fd);
@@ -474,8 +500,10 @@ enum err media_new(struct loop *loop, const struct topology *topology, const cha
     m->poll->data = m;
     rc = uv_poll_start(m->poll, UV_READABLE, on_readable);
     ASSERT(rc == 0);
+
     *ret_media = m;
     return ERR_OK;
+
 fail_free:
     media_free(&m);
     return err;
@@ -492,6 +520,7 @@ void media_free(struct media **media)
     if (m == NULL) {
         return;
     }
+
     if (m->poll != NULL) {
         uv_poll_stop(m->poll);
         uv_close((uv_handle_t *)m->poll, on_closed);

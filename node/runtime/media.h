@@ -2,15 +2,15 @@
  *
  * A flow is (device, call, peer): every media interval it sends one datagram to the process that
  * plays the peer, and it counts what the peer sends to it in the same call. A gap is the time
- * between two datagrams that arrived, by the kernel's stamps; the time before the first and after
+ * between two received datagrams, by the kernel's timestamps; the time before the first and after
  * the last is not a gap, since the parties begin and hang up at different moments. A flow that
- * heard nothing for media_lost_after (from its beginning, or since the last datagram) is silent:
- * that is reported once, and again only if data arrived in between. Time that this process slept
- * through (its loop was late by an interval or more) is a gap like any other, but does not count as
+ * received nothing for media_lost_after (from its start, or since the last datagram) is silent:
+ * that is reported once, and again only if data arrived in between. Time in which this process was
+ * stalled (its loop was late by an interval or more) is a gap like any other, but does not count as
  * silence.
  *
- * The kernel keeps a few hundred datagrams for a socket, unless it is allowed more; dropped
- * datagrams are counted. */
+ * With the default buffer size, the kernel queues only a few hundred datagrams for a socket. Those
+ * that it drops are counted. */
 #ifndef NODE_RUNTIME_MEDIA_H
 #define NODE_RUNTIME_MEDIA_H
 
@@ -20,7 +20,7 @@
 
 #define MEDIA_PORT      16384
 #define MEDIA_FLOWS_MAX 4096
-#define MEDIA_SLOT_MS   5 /* flows that are due within one slot leave together */
+#define MEDIA_SLOT_MS   5 /* flows that are due within one slot are sent together */
 
 struct media;
 
@@ -30,6 +30,7 @@ MUST_CHECK enum err media_new(struct loop *loop, const struct topology *topology
                               struct proc_id self, struct media **ret_media);
 void media_free(struct media **media);
 
+/* Start the flow to order->peer or, if no peer is given, end the device's flows in that call. */
 void media_order(struct media *media, struct instant now, const struct media_order *order);
 
 /* Send the datagrams that are due and deliver pending reports. */
@@ -38,10 +39,11 @@ void media_turn(struct media *media, struct instant now,
 struct instant media_deadline(const struct media *media);
 
 struct media_counts {
-    uint64_t sent, received, strange;
-    uint64_t dropped; /* by the kernel, because they were not read in time */
-    uint64_t full;    /* flows that were not begun, or not reported: the tables were full */
-    uint64_t nowhere; /* flows to a device without a fleet */
+    uint64_t sent, received;
+    uint64_t unmatched; /* datagrams that were malformed or matched no flow */
+    uint64_t dropped;   /* by the kernel, because they were not read in time */
+    uint64_t full;      /* flows that were not started, or not reported: the tables were full */
+    uint64_t nowhere;   /* flows to a device without a fleet */
     uint32_t flows;
 };
 struct media_counts media_counted(const struct media *media);

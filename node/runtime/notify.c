@@ -13,7 +13,11 @@ static void on_timer(uv_timer_t *timer)
 void notify_begin(struct notify *n, uv_loop_t *loop)
 {
     uint64_t within_us = 0;
-    uint64_t every_ms = sd_watchdog_enabled(0, &within_us) > 0 ? within_us / 2000 : 0;
+    uint64_t every_ms = 0;
+    if (sd_watchdog_enabled(0, &within_us) > 0) {
+        every_ms = within_us / 2000; /* half the watchdog's interval */
+    }
+
     n->ready = false;
     uv_timer_init(loop, &n->timer);
     n->timer.data = n;

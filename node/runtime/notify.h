@@ -1,7 +1,7 @@
 /* notify: reports a process's state to its service manager: ready, alive, stopping.
  *
- * The protocol of sd_notify(3). Without a manager ($NOTIFY_SOCKET is not set) nothing is sent. The
- * sign of life comes from the loop itself, so a loop that hangs gives none. */
+ * This is the protocol of sd_notify(3). Without a manager ($NOTIFY_SOCKET is not set) nothing is
+ * sent. The loop itself sends the watchdog keepalives, so they stop when it hangs. */
 #ifndef NODE_RUNTIME_NOTIFY_H
 #define NODE_RUNTIME_NOTIFY_H
 
@@ -16,7 +16,7 @@ struct notify {
 
 /* Send "ready" in the loop's first turn, then keepalives twice as often as the manager requires. */
 void notify_begin(struct notify *notify, uv_loop_t *loop);
-/* "Stopping": no more signs of life. */
+/* Send "stopping", and stop the keepalives. */
 void notify_end(struct notify *notify);
 /* Report the process's current state, as one line for `systemctl status`. */
 void notify_status(const char *text);

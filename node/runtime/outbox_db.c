@@ -1,5 +1,5 @@
-/* outbox_db: the backend of a PG side's store: records as bytes under their outbox numbers, until
- * the central controller has them. */
+/* outbox_db: the backend of a PG side's store. It keeps encoded records under their outbox numbers
+ * until the central controller has acknowledged them. */
 #include "node/runtime/store.h"
 
 #include "proto/record.h"
@@ -25,9 +25,11 @@ static void *outbox_open(sqlite3 *db, const struct topology *topology)
     (void)topology;
     struct outbox_db *o = calloc(1, sizeof *o);
     ASSERT(o != NULL);
+
     o->put = store_prepare(db, "INSERT OR REPLACE INTO Outbox VALUES (?, ?, ?)");
     o->trim = store_prepare(db, "DELETE FROM Outbox WHERE Number <= ?");
     o->all = store_prepare(db, "SELECT Item, Checksum FROM Outbox ORDER BY Number");
+
     if (o->put == NULL || o->trim == NULL || o->all == NULL) {
         outbox_close(o);
         return NULL;

@@ -1,6 +1,7 @@
 #include "node/runtime/raft_check.h"
 
 #include "cluster/registry/registry_snapshot.h"
+#include "node/base/minmax.h"
 #include "node/runtime/raft_metadata.h"
 
 #include <dirent.h>
@@ -27,8 +28,8 @@ static const uint8_t mark_magic[8] = {'R', 'H', 'M', 'A', 'R', 'K', '0', '1'};
 struct segment {
     char name[NAME_MAX_LEN];
     bool open;
-    unsigned long long first, end; /* closed */
-    unsigned long long counter;    /* open */
+    unsigned long long first, end; /* of a closed segment: its first and last index */
+    unsigned long long counter;    /* of an open segment: the number in its name */
 };
 
 struct snapshot {
@@ -41,10 +42,10 @@ struct check {
     char *text;
     struct segment *segments;
     size_t segments_n;
-    struct snapshot newest; /* name empty: there is none */
-    uint64_t last;          /* index of the last entry read so far, */
-    const char *last_name;  /* and where it was */
-    uint64_t term;          /* the highest of an entry or the snapshot */
+    struct snapshot newest; /* its name is empty if there is no snapshot */
+    uint64_t last;          /* the index of the last entry read so far */
+    const char *last_name;  /* the segment that holds that entry */
+    uint64_t term;          /* the highest term of an entry or of the snapshot */
 };
 
 struct content {
@@ -52,7 +53,7 @@ struct content {
     size_t len;
 };
 
-static enum err say(const struct check *c, enum err err, const char *name, const char *what)
+static enum err report(const struct check *c, enum err err, const char *name, const char *what)
 {
     snprintf(c->text, RAFT_CHECK_TEXT_LEN, "%s/%s: %s", c->folder, name, what);
     return err;
@@ -68,11 +69,16 @@ static uint32_t crc32_of(const uint8_t *bytes, size_t len, uint32_t crc)
         for (uint32_t i = 0; i < 256; i++) {
             uint32_t v = i << 24;
             for (unsigned bit = 0; bit < 8; bit++) {
-                v = (v & 0x80000000u) != 0 ? v << 1 ^ 0x04c11db7u : v << 1;
+                bool carry = (v & 0x80000000u) != 0;
+                v <<= 1;
+                if (carry) {
+                    v ^= 0x04c11db7u;
+                }
             }
             table[i] = v;
         }
     }
+
     for (size_t i = 0; i < len; i++) {
         crc = crc << 8 ^ table[(crc >> 24 ^ bytes[i]) & 255];
     }
@@ -106,7 +112,7 @@ static bool only_zeros(const uint8_t *bytes, size_t len)
     return true;
 }
 
-/* ERR_TRUNCATED: there is less. */
+/* ERR_TRUNCATED: the file has fewer than `len` bytes. */
 static enum err read_all(int fd, size_t len, uint8_t *bytes)
 {
     for (size_t at = 0; at < len;) {
@@ -122,12 +128,12 @@ static enum err read_all(int fd, size_t len, uint8_t *bytes)
     return ERR_OK;
 }
 
-/* What the system said last, which is no damage. */
-static enum err say_errno(const struct check *c, const char *name, const char *what)
+/* Report errno as ERR_IO: a failed system call does not mean that the file is damaged. */
+static enum err report_errno(const struct check *c, const char *name, const char *what)
 {
     char text[160];
     snprintf(text, sizeof text, "%s: %s", what, strerror(errno));
-    return say(c, ERR_IO, name, text);
+    return report(c, ERR_IO, name, text);
 }
 
 static enum err read_file(const struct check *c, const char *name, struct content *ret)
@@ -137,31 +143,32 @@ static enum err read_file(const struct check *c, const char *name, struct conten
     snprintf(path, sizeof path, "%s/%s", c->folder, name);
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0 || fstat(fd, &st) != 0) {
-        err_ignore(say_errno(c, name, "cannot be opened"), "it is answered below");
+        enum err err = report_errno(c, name, "cannot be opened");
         if (fd >= 0) {
             close(fd);
         }
-        return ERR_IO;
+        return err;
     }
     if (st.st_size > FILE_MAX) {
         close(fd);
-        return say(c, ERR_CORRUPT, name, "is larger than any file that rehome writes");
+        return report(c, ERR_CORRUPT, name, "is larger than any file that rehome writes");
     }
+
     ret->len = (size_t)st.st_size;
     ret->bytes = malloc(ret->len + 1);
-    enum err err = ret->bytes == NULL ? ERR_MEMORY : read_all(fd, ret->len, ret->bytes);
+    if (ret->bytes == NULL) {
+        close(fd);
+        return report(c, ERR_MEMORY, name, "is too large for the memory that is left");
+    }
+
+    enum err err = read_all(fd, ret->len, ret->bytes);
     if (err != ERR_OK) {
-        err_ignore(err == ERR_MEMORY ? say(c, err, name, "is too large for the memory that is left")
-                                     : say_errno(c, name, "cannot be read"),
-                   "it is answered below");
+        err_ignore(report_errno(c, name, "cannot be read"), "read_all's error is returned instead");
         free(ret->bytes);
         ret->bytes = NULL;
     }
     close(fd);
-    if (err != ERR_OK) {
-        return err;
-    }
-    return ERR_OK;
+    return err;
 }
 
 /* -- Segments. -- */
@@ -171,22 +178,25 @@ struct batch {
     uint64_t entries, term; /* the term of its last entry */
 };
 
-/* Is there a whole and sound batch at `at`? */
+/* Whether a complete batch with valid checksums begins at offset `at`. */
 static bool batch_at(const struct content *f, size_t at, struct batch *ret)
 {
     if (f->len < BATCH_PREAMBLE || at > f->len - BATCH_PREAMBLE) {
         return false;
     }
+
     const uint8_t *b = f->bytes + at;
     uint64_t n = get64(b + 8);
     if (n == 0 || n > BATCH_ENTRIES_MAX) {
         return false;
     }
+
     size_t header = 8 + (size_t)n * BATCH_ENTRY_HEADER;
     size_t left = f->len - at - 8;
     if (header > left || crc32_of(b + 8, header, 0) != get32(b)) {
         return false;
     }
+
     size_t data = 0;
     for (uint64_t i = 0; i < n; i++) {
         data += get32(b + 16 + i * BATCH_ENTRY_HEADER + 12);
@@ -194,21 +204,23 @@ static bool batch_at(const struct content *f, size_t at, struct batch *ret)
     if (data > left - header || crc32_of(b + 8 + header, data, 0) != get32(b + 4)) {
         return false;
     }
+
     *ret = (struct batch){.end = at + 8 + header + data,
                           .entries = n,
                           .term = get64(b + 16 + (n - 1) * BATCH_ENTRY_HEADER)};
     return true;
 }
 
-/* Sound batches from the start; *ret_at is where the first one that is none begins. */
+/* Count the entries of the segment's leading valid batches. *ret_at is the offset after them. */
 static uint64_t read_batches(struct check *c, const struct content *f, size_t *ret_at)
 {
     uint64_t entries = 0;
     struct batch batch = {.end = 8};
     size_t at = 8;
+
     while (batch_at(f, at, &batch)) {
         entries += batch.entries;
-        c->term = batch.term > c->term ? batch.term : c->term;
+        c->term = max(c->term, batch.term);
         at = batch.end;
     }
     *ret_at = at;
@@ -218,27 +230,28 @@ static uint64_t read_batches(struct check *c, const struct content *f, size_t *r
 static enum err check_closed(struct check *c, const struct segment *s)
 {
     struct content f = {0};
-    enum err err = read_file(c, s->name, &f);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(read_file(c, s->name, &f));
+
+    enum err err = ERR_OK;
     size_t at = 0;
     uint64_t expected = s->end - s->first + 1;
     if (f.len < 8 || get64(f.bytes) != DISK_FORMAT) {
-        err = say(c, ERR_CORRUPT, s->name, "is not a segment: its format number is wrong");
+        err = report(c, ERR_CORRUPT, s->name, "is not a segment: its format number is wrong");
     } else if (read_batches(c, &f, &at) != expected || at != f.len) {
         char what[128];
         snprintf(what, sizeof what, "is damaged or truncated at byte %zu of %zu", at, f.len);
-        err = say(c, ERR_CORRUPT, s->name, what);
+        err = report(c, ERR_CORRUPT, s->name, what);
     }
+
     c->last = s->end;
     c->last_name = s->name;
     free(f.bytes);
     return err;
 }
 
-/* A sound batch behind a damaged one: what lies between was lost on disk, not in a torn write. */
-static bool goes_on(const struct content *f, size_t from)
+/* Whether a valid batch follows the damaged one at `from`. If so, the damage is disk corruption: a
+ * torn write can only be the last one. */
+static bool has_batch_after(const struct content *f, size_t from)
 {
     struct batch batch;
     for (size_t at = from + 8; at + BATCH_PREAMBLE <= f->len; at += 8) {
@@ -252,38 +265,41 @@ static bool goes_on(const struct content *f, size_t from)
 static enum err check_open(struct check *c, const struct segment *s, bool *torn)
 {
     struct content f = {0};
-    enum err err = read_file(c, s->name, &f);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(read_file(c, s->name, &f));
+
+    enum err err = ERR_OK;
     size_t at = 8;
     uint64_t entries = 0;
     bool blank = only_zeros(f.bytes, f.len);
     if (blank) {
-        goto done; /* made in advance, never written */
+        goto done; /* preallocated and never written */
     }
     if (f.len < 8 || get64(f.bytes) != DISK_FORMAT) {
-        err = say(c, ERR_CORRUPT, s->name, "is not a segment: its format number is wrong");
+        err = report(c, ERR_CORRUPT, s->name, "is not a segment: its format number is wrong");
         goto done;
     }
+
     entries = read_batches(c, &f, &at);
     if (*torn) {
-        err = say(c, ERR_CORRUPT, s->name, "follows a segment that is damaged");
+        err = report(c, ERR_CORRUPT, s->name, "follows a segment that is damaged");
         goto done;
     }
+
     if (!only_zeros(f.bytes + at, f.len - at)) {
         char what[160];
         *torn = true;
-        if (goes_on(&f, at)) {
+        if (has_batch_after(&f, at)) {
             snprintf(what, sizeof what, "is damaged at byte %zu and has valid data after that", at);
-            err = say(c, ERR_CORRUPT, s->name, what);
+            err = report(c, ERR_CORRUPT, s->name, what);
             goto done;
         }
         snprintf(what, sizeof what, "ends with a torn write at byte %zu; it will be cut there", at);
-        err_ignore(say(c, ERR_OK, s->name, what), "a warning");
+        err_ignore(report(c, ERR_OK, s->name, what), "a warning");
     }
+
     c->last += entries;
     c->last_name = s->name;
+
 done:
     free(f.bytes);
     return err;
@@ -294,16 +310,15 @@ done:
 static enum err check_meta(const struct check *c, const char *name)
 {
     struct content f = {0};
-    enum err err = read_file(c, name, &f);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(read_file(c, name, &f));
+
+    enum err err = ERR_OK;
     uint64_t len = f.len >= META_HEAD ? get64(f.bytes + 24) : 0;
     if (f.len < META_HEAD || get64(f.bytes) != DISK_FORMAT || len == 0 || len > CONFIGURATION_MAX ||
         len > f.len - META_HEAD ||
         crc32_of(f.bytes + META_HEAD, (size_t)len, crc32_of(f.bytes + 16, 16, 0)) !=
             (uint32_t)get64(f.bytes + 8)) {
-        err = say(c, ERR_CORRUPT, name, "is damaged");
+        err = report(c, ERR_CORRUPT, name, "is damaged");
     }
     free(f.bytes);
     return err;
@@ -314,24 +329,24 @@ static enum err check_snapshot(struct check *c)
     if (c->newest.name[0] == '\0') {
         return ERR_OK;
     }
+
     char meta[NAME_MAX_LEN + 8];
     snprintf(meta, sizeof meta, "%s.meta", c->newest.name);
-    enum err err = check_meta(c, meta);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(check_meta(c, meta));
+
     struct content f = {0};
-    err = read_file(c, c->newest.name, &f);
-    if (err != ERR_OK) {
-        return err;
-    }
-    err = registry_snapshot_check(f.bytes, f.len);
+    TRY(read_file(c, c->newest.name, &f));
+    enum err err = registry_snapshot_check(f.bytes, f.len);
     free(f.bytes);
     if (err != ERR_OK) {
         char what[128];
         snprintf(what, sizeof what, "is not a valid snapshot: %s", err_text(err));
-        return say(c, err == ERR_VERSION ? err : ERR_CORRUPT, c->newest.name, what);
+        if (err != ERR_VERSION) {
+            err = ERR_CORRUPT;
+        }
+        return report(c, err, c->newest.name, what);
     }
+
     c->last = c->newest.index;
     c->term = c->newest.term;
     return ERR_OK;
@@ -339,7 +354,7 @@ static enum err check_snapshot(struct check *c)
 
 /* -- The folder. -- */
 
-/* A decimal number at *at, which moves behind it; false: there is none. */
+/* Parse a decimal number at *at and advance past it. Returns false if there is none. */
 static bool take_number(const char **at, unsigned long long *ret)
 {
     char *end = NULL;
@@ -361,6 +376,18 @@ static bool take_text(const char **at, const char *text)
     return true;
 }
 
+static bool is_newer(const struct snapshot *a, const struct snapshot *b)
+{
+    if (a->term != b->term) {
+        return a->term > b->term;
+    }
+    if (a->index != b->index) {
+        return a->index > b->index;
+    }
+    return a->time > b->time;
+}
+
+/* If `name` is the .meta file of a snapshot newer than c->newest, record that snapshot. */
 static void note_snapshot(struct check *c, const char *name)
 {
     struct snapshot s = {0};
@@ -370,22 +397,21 @@ static void note_snapshot(struct check *c, const char *name)
         !take_text(&at, ".meta") || *at != '\0') {
         return;
     }
+
     snprintf(s.name, sizeof s.name, "snapshot-%llu-%llu-%llu", s.term, s.index, s.time);
     char path[4096];
     struct stat st;
     snprintf(path, sizeof path, "%s/%s", c->folder, s.name);
     if (stat(path, &st) != 0) {
-        return; /* its data was never finished: libraft passes it over, and so do we */
+        return; /* its data file was never finished: libraft skips it too */
     }
-    bool newer = s.term != c->newest.term     ? s.term > c->newest.term
-                 : s.index != c->newest.index ? s.index > c->newest.index
-                                              : s.time > c->newest.time;
-    if (c->newest.name[0] == '\0' || newer) {
+
+    if (c->newest.name[0] == '\0' || is_newer(&s, &c->newest)) {
         c->newest = s;
     }
 }
 
-static bool segment_named(const char *name, struct segment *ret)
+static bool parse_segment_name(const char *name, struct segment *ret)
 {
     const char *at = name;
     memset(ret, 0, sizeof *ret);
@@ -394,6 +420,7 @@ static bool segment_named(const char *name, struct segment *ret)
         return false;
     }
     memcpy(ret->name, name, len + 1);
+
     ret->open = take_text(&at, "open-");
     if (ret->open) {
         return take_number(&at, &ret->counter) && *at == '\0';
@@ -408,36 +435,43 @@ static int by_age(const void *a, const void *b)
     if (x->open != y->open) {
         return x->open ? 1 : -1;
     }
-    unsigned long long i = x->open ? x->counter : x->first, j = x->open ? y->counter : y->first;
-    return i < j ? -1 : i > j;
+
+    unsigned long long i = x->open ? x->counter : x->first;
+    unsigned long long j = x->open ? y->counter : y->first;
+    if (i != j) {
+        return i < j ? -1 : 1;
+    }
+    return 0;
 }
 
-static enum err list(struct check *c)
+static enum err list_folder(struct check *c)
 {
     DIR *dir = opendir(c->folder);
     if (dir == NULL) {
-        return say_errno(c, "", "cannot be listed");
+        return report_errno(c, "", "cannot be listed");
     }
+
     enum err err = ERR_OK;
     for (const struct dirent *e = readdir(dir); e != NULL && err == ERR_OK; e = readdir(dir)) {
         struct segment s;
         note_snapshot(c, e->d_name);
-        if (!segment_named(e->d_name, &s)) {
+        if (!parse_segment_name(e->d_name, &s)) {
             continue;
         }
         if (c->segments_n == RAFT_CHECK_FILES_MAX) {
-            err = say(c, ERR_FULL, "", "has too many segments");
+            err = report(c, ERR_FULL, "", "has too many segments");
             break;
         }
         c->segments[c->segments_n++] = s;
     }
+
     closedir(dir);
     qsort(c->segments, c->segments_n, sizeof c->segments[0], by_age);
     return err;
 }
 
-/* Where the segments that count begin: the last row without a gap. */
-static size_t first_that_counts(const struct check *c, size_t closed)
+/* The position where the last gapless run of closed segments begins. Older ones are ignored. */
+static size_t first_contiguous(const struct check *c, size_t closed)
 {
     size_t i = closed > 0 ? closed - 1 : 0;
     while (i > 0 && c->segments[i - 1].end + 1 == c->segments[i].first) {
@@ -452,25 +486,23 @@ static enum err check_segments(struct check *c)
     while (closed < c->segments_n && !c->segments[closed].open) {
         closed++;
     }
-    uint64_t base = c->last; /* of the snapshot */
-    size_t begin = first_that_counts(c, closed);
+
+    uint64_t base = c->last; /* the snapshot's index */
+    size_t begin = first_contiguous(c, closed);
     if (closed > 0 && c->segments[begin].first > base + 1) {
-        return say(c, ERR_CORRUPT, c->segments[begin].name, "has a gap before it");
+        return report(c, ERR_CORRUPT, c->segments[begin].name, "has a gap before it");
     }
+
     for (size_t i = begin; i < closed; i++) {
-        enum err err = check_closed(c, &c->segments[i]);
-        if (err != ERR_OK) {
-            return err;
-        }
+        TRY(check_closed(c, &c->segments[i]));
     }
+
     bool torn = false;
     for (size_t i = closed; i < c->segments_n; i++) {
-        enum err err = check_open(c, &c->segments[i], &torn);
-        if (err != ERR_OK) {
-            return err;
-        }
+        TRY(check_open(c, &c->segments[i], &torn));
     }
-    c->last = c->last > base ? c->last : base;
+
+    c->last = max(c->last, base);
     return ERR_OK;
 }
 
@@ -481,19 +513,22 @@ static enum err check_mark(const struct check *c)
     if (err == ERR_UNKNOWN) {
         return ERR_OK;
     }
+    if (err == ERR_CORRUPT) {
+        return report(c, err, RAFT_CHECK_MARK, "is damaged");
+    }
     if (err != ERR_OK) {
-        return err == ERR_CORRUPT ? say(c, err, RAFT_CHECK_MARK, "is damaged")
-                                  : say_errno(c, RAFT_CHECK_MARK, "cannot be read");
+        return report_errno(c, RAFT_CHECK_MARK, "cannot be read");
     }
     if (c->last >= mark) {
         return ERR_OK;
     }
+
     char what[160];
     const char *name = c->last_name != NULL ? c->last_name : RAFT_CHECK_MARK;
     snprintf(what, sizeof what,
              "the log ends at %" PRIu64 ", but it reached %" PRIu64 " before: entries are lost",
              c->last, mark);
-    return say(c, ERR_CORRUPT, name, what);
+    return report(c, ERR_CORRUPT, name, what);
 }
 
 enum err raft_check_folder(const char *folder, char ret_text[RAFT_CHECK_TEXT_LEN])
@@ -504,7 +539,8 @@ enum err raft_check_folder(const char *folder, char ret_text[RAFT_CHECK_TEXT_LEN
     if (c.segments == NULL) {
         return ERR_MEMORY;
     }
-    enum err err = list(&c);
+
+    enum err err = list_folder(&c);
     if (err == ERR_OK) {
         err = check_snapshot(&c);
     }
@@ -517,6 +553,7 @@ enum err raft_check_folder(const char *folder, char ret_text[RAFT_CHECK_TEXT_LEN
     if (err == ERR_OK) {
         err = check_mark(&c);
     }
+
     free(c.segments);
     return err;
 }
@@ -539,14 +576,21 @@ enum err raft_check_mark_read(const char *folder, uint64_t *ret_index)
     if (fd < 0) {
         return errno == ENOENT ? ERR_UNKNOWN : ERR_IO;
     }
+
     struct stat st;
-    enum err err = fstat(fd, &st) != 0 ? ERR_IO
-                   : st.st_size == 0   ? ERR_UNKNOWN /* made, and never written: a full disk */
-                                       : read_all(fd, sizeof bytes, bytes);
+    enum err err;
+    if (fstat(fd, &st) != 0) {
+        err = ERR_IO;
+    } else if (st.st_size == 0) {
+        err = ERR_UNKNOWN; /* created but never written, as on a full disk */
+    } else {
+        err = read_all(fd, sizeof bytes, bytes);
+    }
     close(fd);
     if (err == ERR_IO || err == ERR_UNKNOWN) {
         return err;
     }
+
     if (err != ERR_OK || memcmp(bytes, mark_magic, sizeof mark_magic) != 0 ||
         get64(bytes + 8) != ~get64(bytes + 16)) {
         return ERR_CORRUPT;

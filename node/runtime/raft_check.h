@@ -1,5 +1,6 @@
-/* raft_check: reads the files that libraft left on disk and says whether they may be trusted, and
- * the mark: how far the log is known to have reached. The formats are those of <raft/uv.h>. */
+/* raft_check: verifies the files that libraft left on disk, before libraft loads them. It also
+ * reads and encodes the mark: our own file with the highest index that the log is known to have
+ * reached. The other formats are those of <raft/uv.h>. */
 #ifndef NODE_RUNTIME_RAFT_CHECK_H
 #define NODE_RUNTIME_RAFT_CHECK_H
 
@@ -18,7 +19,7 @@ MUST_CHECK enum err raft_check_folder(const char *folder, char ret_text[RAFT_CHE
 
 /* The mark: "RHMARK01", the index, and its complement. */
 void raft_check_mark_encode(uint64_t index, uint8_t ret_bytes[RAFT_CHECK_MARK_LEN]);
-/* ERR_UNKNOWN: there is none yet. */
+/* ERR_UNKNOWN: no mark has been written yet. */
 MUST_CHECK enum err raft_check_mark_read(const char *folder, uint64_t *ret_index);
 
 #endif

@@ -1,5 +1,6 @@
 #include "node/runtime/raft_disk.h"
 
+#include "node/base/minmax.h"
 #include "node/runtime/raft_check.h"
 #include "node/runtime/raft_tcp.h"
 #include "node/runtime/raft_watch.h"
@@ -15,12 +16,12 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-/* libraft counts room in an unsigned short of KiB: three segments must stay below 64 MiB. */
+/* libraft counts free space in KiB, in an unsigned short: three segments must stay below 64 MiB. */
 #define SEGMENT_BYTES    8388608
 #define CONNECT_RETRY_MS 100
 #define DISK_RETRY_MS    (RAFT_WATCH_LOST_MS + 1000)
 
-/* One timer is for the mark and for the watch. */
+/* One timer drives both the mark and raft_watch. */
 #define TURN_MS RAFT_WATCH_TURN_MS
 
 _Static_assert(RAFT_DISK_TEXT_LEN == RAFT_CHECK_TEXT_LEN, "one text");
@@ -28,21 +29,22 @@ _Static_assert(RAFT_DISK_TEXT_LEN == RAFT_CHECK_TEXT_LEN, "one text");
 struct raft_disk {
     struct raft_disk_config config;
     char folder[4096];
-    struct raft_io io;    /* libraft's, with our functions in front of some */
-    struct raft_io below; /* libraft's functions */
+    struct raft_io io;       /* libraft's I/O, with some functions replaced by our wrappers */
+    struct raft_io original; /* libraft's original functions */
     struct raft_greeting_book book;
     struct raft_uv_transport transport;
     uv_timer_t timer;
     uv_work_t mark_work;
-    uv_mutex_t mark_lock; /* mark and the file */
+    uv_mutex_t mark_lock; /* guards `mark`, its file, and changes of `stored` */
     int mark_fd;
-    uint64_t mark;         /* what the file says */
-    uint64_t next, stored; /* index of the next append, and of the last that is on disk */
+    uint64_t mark;   /* the index in the mark file */
+    uint64_t next;   /* the index of the next append */
+    uint64_t stored; /* the last index that is on disk */
     struct raft_watch watch;
     bool marking, closing, free_wanted, failed;
-    uint64_t lost;    /* peers that get another knock with the next turn: bit v */
-    bool was_full;    /* when an append waited last */
-    unsigned handles; /* of ours that libuv still knows */
+    uint64_t lost;    /* peers to probe again at the next timer tick; bit v is process v */
+    bool was_full;    /* the disk was full the last time that an append stalled */
+    unsigned handles; /* our libuv handles that are not closed yet */
 };
 
 static struct raft_disk *disk_of(struct raft_io *io)
@@ -50,7 +52,7 @@ static struct raft_disk *disk_of(struct raft_io *io)
     return (struct raft_disk *)(void *)((char *)io - offsetof(struct raft_disk, io));
 }
 
-static void give_up(struct raft_disk *d, const char *what)
+static void report_failure(struct raft_disk *d, const char *what)
 {
     if (!d->failed) {
         d->failed = true;
@@ -63,7 +65,7 @@ static void fail(struct raft_disk *d, const char *what, int code)
     char text[RAFT_DISK_TEXT_LEN];
     if (code != RAFT_CANCELED) {
         snprintf(text, sizeof text, "%s: %s %s", what, raft_strerror(code), d->io.errmsg);
-        give_up(d, text);
+        report_failure(d, text);
     }
 }
 
@@ -84,7 +86,7 @@ enum err raft_disk_check(const char *folder, char ret_text[RAFT_DISK_TEXT_LEN])
     return raft_check_folder(folder, ret_text);
 }
 
-/* -- The mark: written behind the log, lowered before the log is cut. -- */
+/* -- The mark: raised after the log is written, lowered before the log is truncated. -- */
 
 static int mark_write(struct raft_disk *d, uint64_t index)
 {
@@ -103,8 +105,8 @@ static void mark_in_thread(uv_work_t *work)
     struct raft_disk *d = work->data;
     uv_mutex_lock(&d->mark_lock);
     if (d->stored > d->mark) {
-        err_ignore(mark_write(d, d->stored) == 0 ? ERR_OK : ERR_IO,
-                   "an older mark only says less; the log itself reports a broken disk");
+        /* A failure leaves an older mark, which is safe. The log's writes report a broken disk. */
+        (void)mark_write(d, d->stored);
     }
     uv_mutex_unlock(&d->mark_lock);
 }
@@ -114,6 +116,7 @@ static void maybe_free(struct raft_disk *d)
     if (!d->free_wanted || d->handles > 0 || d->marking) {
         return;
     }
+
     raft_uv_close(&d->io);
     raft_tcp_deinit(&d->transport);
     uv_mutex_destroy(&d->mark_lock);
@@ -132,16 +135,18 @@ static void mark_done(uv_work_t *work, int status)
     maybe_free(d);
 }
 
-/* An append waits. Without room for another segment it is right to, and libraft tries again. */
-static void look_at_room(struct raft_disk *d)
+/* An append has stalled. That is expected if there is no space for another segment, and libraft
+ * will retry. Otherwise the disk has failed. */
+static void check_free_space(struct raft_disk *d)
 {
     struct statvfs fs;
     bool full = statvfs(d->folder, &fs) == 0 && fs.f_blocks > 0 &&
                 (uint64_t)fs.f_bavail * fs.f_frsize < 2 * SEGMENT_BYTES;
+
     if (full) {
         d->config.waits(d->config.context, "the disk is full: entries wait for room");
-    } else if (!d->was_full) { /* else it may be tried again in a moment */
-        give_up(d, "the Raft log cannot be written: the disk does not answer");
+    } else if (!d->was_full) { /* if space was just freed, wait for libraft's retry */
+        report_failure(d, "the Raft log cannot be written: the disk does not answer");
     }
     d->was_full = full;
 }
@@ -150,14 +155,14 @@ static void watch_disk(struct raft_disk *d)
 {
     char why[RAFT_WATCH_TEXT_LEN], text[RAFT_DISK_TEXT_LEN];
     switch (raft_watch_turn(&d->watch, why)) {
-    case RAFT_WATCH_WELL:
+    case RAFT_WATCH_OK:
         return;
     case RAFT_WATCH_FAILED:
         snprintf(text, sizeof text, "the Raft log cannot be written: %s", why);
-        give_up(d, text);
+        report_failure(d, text);
         return;
     case RAFT_WATCH_LOST:
-        look_at_room(d);
+        check_free_space(d);
         return;
     case RAFT_WATCH_SLOW:
         d->config.waits(
@@ -165,36 +170,40 @@ static void watch_disk(struct raft_disk *d)
             "no snapshot could be stored for a minute: the log grows until one is stored");
         return;
     }
-    UNREACHABLE("all words are above");
+    UNREACHABLE("every status is handled above");
 }
 
-static void on_knocked(struct raft_io_send *req, int status)
+static void on_probe_sent(struct raft_io_send *req, int status)
 {
     (void)status;
     free(req);
 }
 
-/* An answer from term 0, which everybody ignores. */
-static void knock(struct raft_disk *d, uint64_t peers)
+/* Write to the connection of each peer in the bit set, so that libraft detects a dead one. The
+ * message is an AppendEntries result of term 0, which every node ignores. */
+static void probe_peers(struct raft_disk *d, uint64_t peers)
 {
     for (const struct raft_greeting_peer *p = d->book.peers; p < d->book.peers + d->book.n; p++) {
-        const struct raft_message nothing = {
+        if ((peers >> p->id.v & 1) == 0 || d->closing) {
+            continue;
+        }
+
+        const struct raft_message probe = {
             .type = RAFT_APPEND_ENTRIES_RESULT, .server_id = p->id.v, .server_address = p->address};
-        struct raft_io_send *req =
-            (peers >> p->id.v & 1) != 0 && !d->closing ? calloc(1, sizeof *req) : NULL;
-        if (req != NULL && d->below.send(&d->io, req, &nothing, on_knocked) != 0) {
+        struct raft_io_send *req = calloc(1, sizeof *req);
+        if (req != NULL && d->original.send(&d->io, req, &probe, on_probe_sent) != 0) {
             free(req);
         }
     }
 }
 
-/* The first write is answered by a reset, and the one after that fails: at once on one machine,
- * else with the next turn. */
+/* The first write provokes a TCP reset, and only a write after the reset fails. On loopback that is
+ * the second probe here; over a network it is the probe at the next timer tick. */
 void raft_disk_redial(struct raft_disk *d, struct proc_id peer)
 {
     d->lost |= UINT64_C(1) << peer.v;
-    knock(d, UINT64_C(1) << peer.v);
-    knock(d, UINT64_C(1) << peer.v);
+    probe_peers(d, UINT64_C(1) << peer.v);
+    probe_peers(d, UINT64_C(1) << peer.v);
 }
 
 static void on_timer(uv_timer_t *timer)
@@ -202,23 +211,26 @@ static void on_timer(uv_timer_t *timer)
     struct raft_disk *d = timer->data;
     if (!d->closing) {
         watch_disk(d);
-        knock(d, d->lost);
+        probe_peers(d, d->lost);
         d->lost = 0;
     }
-    /* Only this thread raises `stored`; the lock is for lowering it meanwhile. */
+
+    /* No lock is needed to read `stored`: only this thread changes it. */
     if (d->marking || d->closing || d->stored <= d->mark) {
         return;
     }
+
     d->mark_work.data = d;
     d->marking = uv_queue_work(d->config.loop, &d->mark_work, mark_in_thread, mark_done) == 0;
 }
 
-/* The log will not reach beyond `index`, and that is right. */
+/* Lower the mark to `index` before the log is shortened on purpose, so that the next start does not
+ * report lost entries. */
 static int mark_lower(struct raft_disk *d, uint64_t index)
 {
     int code = 0;
     uv_mutex_lock(&d->mark_lock);
-    d->stored = index < d->stored ? index : d->stored;
+    d->stored = min(d->stored, index);
     if (index < d->mark) {
         code = mark_write(d, index);
     }
@@ -226,7 +238,7 @@ static int mark_lower(struct raft_disk *d, uint64_t index)
     return code;
 }
 
-/* -- The disk. -- */
+/* -- Wrappers around libraft's disk functions. -- */
 
 struct append {
     struct raft_io_append ours, *theirs;
@@ -234,7 +246,7 @@ struct append {
     uint64_t last;
 };
 
-static int refuse(struct raft_disk *d, const char *what)
+static int report_errno(struct raft_disk *d, const char *what)
 {
     int code = errno == ENOSPC ? RAFT_NOSPACE : RAFT_IOERR;
     snprintf(d->io.errmsg, sizeof d->io.errmsg, "%s: %s", what, strerror(errno));
@@ -247,16 +259,17 @@ static int open_mark(struct raft_disk *d)
     snprintf(path, sizeof path, "%s/%s", d->folder, RAFT_CHECK_MARK);
     enum err err = raft_check_mark_read(d->folder, &d->mark);
     if (err != ERR_OK && err != ERR_UNKNOWN) {
-        return refuse(d, RAFT_CHECK_MARK " cannot be read");
+        return report_errno(d, RAFT_CHECK_MARK " cannot be read");
     }
+
     d->mark_fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     if (d->mark_fd < 0 || (err == ERR_UNKNOWN && mark_write(d, 0) != 0)) {
-        return refuse(d, RAFT_CHECK_MARK " cannot be written");
+        return report_errno(d, RAFT_CHECK_MARK " cannot be written");
     }
     return 0;
 }
 
-static bool has_nameless_files(const char *folder)
+static bool supports_tmpfile(const char *folder)
 {
     int fd = open(folder, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
     if (fd >= 0) {
@@ -265,13 +278,13 @@ static bool has_nameless_files(const char *folder)
     return fd >= 0 || (errno != EOPNOTSUPP && errno != EISDIR && errno != EINVAL);
 }
 
-/* libraft looks for what it needs of a file system, but not for files without a name: it stores
- * snapshots by way of them, and where there are none it tries for ever. No cluster begins there;
- * one that has begun there, as the first release allowed, goes on. */
+/* libraft probes the file system for its needs, but not for O_TMPFILE. It stores snapshots that
+ * way, and retries forever where that is unsupported. So a new node refuses such a file system; a
+ * node that already has state there (the first release allowed it) continues with a warning. */
 static int io_init(struct raft_io *io, raft_id id, const char *address)
 {
     struct raft_disk *d = disk_of(io);
-    if (!has_nameless_files(d->folder)) {
+    if (!supports_tmpfile(d->folder)) {
         if (!raft_disk_has_vote(d->folder)) {
             snprintf(io->errmsg, sizeof io->errmsg,
                      "unsupported file system: no files without a name (O_TMPFILE)");
@@ -280,8 +293,9 @@ static int io_init(struct raft_io *io, raft_id id, const char *address)
         d->config.waits(d->config.context, "no snapshot can be stored, and the log grows: this "
                                            "file system has no files without a name (O_TMPFILE)");
     }
-    int code = open_mark(d);
-    return code == 0 ? d->below.init(io, id, address) : code;
+
+    TRY(open_mark(d));
+    return d->original.init(io, id, address);
 }
 
 static int io_load(struct raft_io *io, raft_term *term, raft_id *voted_for,
@@ -289,7 +303,7 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *voted_for,
                    struct raft_entry *entries[], size_t *n_entries)
 {
     struct raft_disk *d = disk_of(io);
-    int code = d->below.load(io, term, voted_for, snapshot, start_index, entries, n_entries);
+    int code = d->original.load(io, term, voted_for, snapshot, start_index, entries, n_entries);
     if (code == 0) {
         d->next = *start_index + *n_entries;
         d->stored = d->next - 1;
@@ -302,12 +316,14 @@ static void on_append(struct raft_io_append *req, int status)
     struct append *a = req->data;
     struct raft_disk *d = a->disk;
     struct raft_io_append *theirs = a->theirs;
-    /* An index that was cut off meanwhile is not there any more. */
+
+    /* If the log was truncated below `last` during the write, those entries are not stored. */
     if (status == 0 && a->last < d->next && a->last > d->stored) {
         uv_mutex_lock(&d->mark_lock);
         d->stored = a->last;
         uv_mutex_unlock(&d->mark_lock);
     }
+
     raft_free(a);
     raft_watch_answered(&d->watch.appends);
     if (status != 0) {
@@ -324,11 +340,13 @@ static int io_append(struct raft_io *io, struct raft_io_append *req,
     if (a == NULL) {
         return RAFT_NOMEM;
     }
+
     *a = (struct append){.theirs = req, .disk = d, .last = d->next + n - 1};
     a->ours.data = a;
     req->cb = cb;
     d->next += n;
-    int code = d->below.append(io, &a->ours, entries, n, on_append);
+
+    int code = d->original.append(io, &a->ours, entries, n, on_append);
     if (code != 0) {
         d->next -= n;
         raft_free(a);
@@ -342,14 +360,19 @@ static int io_append(struct raft_io *io, struct raft_io_append *req,
 static int io_truncate(struct raft_io *io, raft_index index)
 {
     struct raft_disk *d = disk_of(io);
-    int code = index <= d->mark || index <= d->stored ? mark_lower(d, index - 1) : 0;
-    if (code == 0) {
-        code = d->below.truncate(io, index);
+    int code = 0;
+    if (index <= d->mark || index <= d->stored) {
+        code = mark_lower(d, index - 1);
     }
+    if (code == 0) {
+        code = d->original.truncate(io, index);
+    }
+
     if (code != 0) {
         fail(d, "cut the log", code);
         return code;
     }
+
     d->next = index;
     return 0;
 }
@@ -379,17 +402,20 @@ static int io_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io
     if (p == NULL) {
         return RAFT_NOMEM;
     }
+
     *p = (struct put){.theirs = req, .disk = d};
     p->ours.data = p;
     req->cb = cb;
+
     int code = 0;
-    if (trailing == 0) { /* installed from the leader: the log begins anew behind it */
+    if (trailing == 0) { /* a snapshot from the leader: the log restarts after it */
         code = mark_lower(d, snapshot->index);
         d->next = snapshot->index + 1;
     }
     if (code == 0) {
-        code = d->below.snapshot_put(io, trailing, &p->ours, snapshot, on_put);
+        code = d->original.snapshot_put(io, trailing, &p->ours, snapshot, on_put);
     }
+
     if (code != 0) {
         raft_free(p);
         fail(d, "store a snapshot", code);
@@ -402,7 +428,7 @@ static int io_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io
 static int io_set_term(struct raft_io *io, raft_term term)
 {
     struct raft_disk *d = disk_of(io);
-    int code = d->below.set_term(io, term);
+    int code = d->original.set_term(io, term);
     if (code != 0) {
         fail(d, "store the term", code);
     }
@@ -412,7 +438,7 @@ static int io_set_term(struct raft_io *io, raft_term term)
 static int io_set_vote(struct raft_io *io, raft_id id)
 {
     struct raft_disk *d = disk_of(io);
-    int code = d->below.set_vote(io, id);
+    int code = d->original.set_vote(io, id);
     if (code != 0) {
         fail(d, "store the vote", code);
     }
@@ -431,14 +457,14 @@ static void io_close(struct raft_io *io, raft_io_close_cb cb)
     struct raft_disk *d = disk_of(io);
     d->closing = true;
     uv_close((uv_handle_t *)&d->timer, on_handle_closed);
-    d->below.close(io, cb);
+    d->original.close(io, cb);
 }
 
-/* -- Life. -- */
+/* -- Setup and teardown. -- */
 
 static void wrap(struct raft_disk *d)
 {
-    d->below = d->io;
+    d->original = d->io;
     d->io.init = io_init;
     d->io.load = io_load;
     d->io.append = io_append;
@@ -447,6 +473,7 @@ static void wrap(struct raft_disk *d)
     d->io.set_term = io_set_term;
     d->io.set_vote = io_set_vote;
     d->io.close = io_close;
+
     raft_uv_set_segment_size(&d->io, SEGMENT_BYTES);
     raft_uv_set_auto_recovery(&d->io, false);
     raft_uv_set_disk_retry(&d->io, DISK_RETRY_MS);
@@ -454,7 +481,7 @@ static void wrap(struct raft_disk *d)
     raft_uv_set_connect_retry_delay(&d->io, CONNECT_RETRY_MS);
 }
 
-/* -- Memory that libraft does not set is zero: a snapshot that it did not read can be told. -- */
+/* -- libraft gets zeroed memory, so that a snapshot that it failed to read can be detected. -- */
 
 static void *zeroed(void *data, size_t size)
 {
@@ -479,18 +506,23 @@ enum err raft_disk_new(const struct raft_disk_config *config, struct raft_disk *
     if (d == NULL) {
         return ERR_MEMORY;
     }
+
     d->config = *config;
     d->mark_fd = -1;
     zero_memory();
-    /* libuv writes to sockets whose far end is gone: that is an error code, not the end. */
+
+    /* libuv may write to a socket that its peer has closed: that must fail, not kill the
+     * process. */
     signal(SIGPIPE, SIG_IGN);
     snprintf(d->folder, sizeof d->folder, "%s", config->folder);
+
     if (!raft_watch_init(&d->watch)) {
         goto fail_memory;
     }
     if (uv_mutex_init(&d->mark_lock) != 0) {
         goto fail_watch;
     }
+
     d->book = *config->book;
     const struct raft_tcp_config net = {.loop = config->loop,
                                         .book = &d->book,
@@ -502,12 +534,14 @@ enum err raft_disk_new(const struct raft_disk_config *config, struct raft_disk *
     if (err != ERR_OK) {
         goto fail_mutex;
     }
+
     err = ERR_IO;
     d->io.version = 2;
     if (raft_uv_init(&d->io, config->loop, d->folder, &d->transport) != 0) {
         goto fail_transport;
     }
     wrap(d);
+
     if (uv_timer_init(config->loop, &d->timer) != 0) {
         goto fail_io;
     }
@@ -516,6 +550,7 @@ enum err raft_disk_new(const struct raft_disk_config *config, struct raft_disk *
     if (uv_timer_start(&d->timer, on_timer, TURN_MS, TURN_MS) != 0) {
         UNREACHABLE("a timer that is not closing starts");
     }
+
     *ret = d;
     return ERR_OK;
 
@@ -543,11 +578,13 @@ void raft_disk_free(struct raft_disk **disk)
     if (d == NULL) {
         return;
     }
+
     *disk = NULL;
     d->free_wanted = true;
     if (!d->closing) {
         d->closing = true;
         uv_close((uv_handle_t *)&d->timer, on_handle_closed);
     }
+
     maybe_free(d);
 }

@@ -1,6 +1,6 @@
-/* raft_disk: libraft's I/O in the real world: its log and snapshots on disk, its messages over
- * raft_tcp, plus two things that libraft lacks: a check of the files before the start, and a mark
- * of how far the log reached. */
+/* raft_disk: libraft's I/O for a real process: the log and snapshots on disk, and messages over
+ * raft_tcp. It adds two things that libraft lacks: a check of the files before the start, and the
+ * mark, a file with the highest index that the log has reached. */
 #ifndef NODE_RUNTIME_RAFT_DISK_H
 #define NODE_RUNTIME_RAFT_DISK_H
 
@@ -17,7 +17,7 @@ struct raft_disk_config {
     const char *folder;                    /* exists; belongs to this process */
     const struct raft_greeting_book *book; /* this node and its peers; copied */
     void *context;
-    /* A connection with a peer closed: news for member_peer_lost. */
+    /* A connection from a peer closed; meant for member_peer_lost. */
     void (*peer_lost)(void *context, struct proc_id peer);
     /* A connection was refused because it is not from a node of this cluster. */
     void (*refused)(void *context, enum err why);
@@ -36,12 +36,12 @@ struct raft_disk_config {
  * Errors    ERR_CORRUPT, ERR_IO; nothing is ever changed on disk */
 MUST_CHECK enum err raft_disk_check(const char *folder, char ret_text[RAFT_DISK_TEXT_LEN]);
 
-/* Whether a node has begun to keep its term and vote in this folder; also true if that cannot be
- * determined. */
+/* Whether this folder has a metadata file, which holds libraft's term and vote. Also true if that
+ * cannot be determined. */
 bool raft_disk_has_vote(const char *folder);
 
-/* Make the I/O. Does not check: call raft_disk_check first.
- * Errors   ERR_MEMORY, ERR_IO: nothing is made */
+/* Create the I/O. It does not verify the files: call raft_disk_check first.
+ * Errors   ERR_MEMORY, ERR_IO: nothing is created */
 MUST_CHECK enum err raft_disk_new(const struct raft_disk_config *config, struct raft_disk **ret);
 /* For struct member_config; valid until raft_disk_free. */
 struct raft_io *raft_disk_io(struct raft_disk *d);

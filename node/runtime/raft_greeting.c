@@ -5,7 +5,7 @@
 #include <string.h>
 
 #define MAGIC_LEN   8
-#define NAME_PREFIX 6 /* of the magic: what does not change with the version */
+#define NAME_PREFIX 6 /* the leading bytes of the magic, the same in every version */
 #define PROOF_TEXT  (1 + MAGIC_LEN + 8 + 8 + 2 * RAFT_GREETING_NONCE_LEN)
 
 _Static_assert(RAFT_GREETING_KEY_LEN == crypto_box_BEFORENMBYTES, "a Diffie-Hellman secret");
@@ -40,6 +40,7 @@ enum err raft_greeting_know(struct raft_greeting_book *book, struct proc_id id, 
     struct raft_greeting_peer peer = {.id = id};
     uint8_t shared[RAFT_GREETING_KEY_LEN];
     int len = snprintf(peer.address, sizeof peer.address, "%s", address);
+
     if (book->n == NODES_MAX) {
         return ERR_FULL;
     }
@@ -47,11 +48,13 @@ enum err raft_greeting_know(struct raft_greeting_book *book, struct proc_id id, 
         crypto_box_beforenm(shared, public_key, secret) != 0) {
         return ERR_INVALID;
     }
-    /* CURVE uses the same secret, so this purpose gets a key of its own. */
+
+    /* CURVE uses the same Diffie-Hellman secret, so derive a separate key for this handshake. */
     int rc = crypto_generichash(peer.key, sizeof peer.key, purpose, sizeof purpose, shared,
                                 sizeof shared);
     ASSERT(rc == 0);
     sodium_memzero(shared, sizeof shared);
+
     book->peers[book->n++] = peer;
     return ERR_OK;
 }
@@ -72,13 +75,14 @@ static uint8_t *nonce_of(struct raft_greeting *g, enum side_of_wire side)
     return g->nonces + (side == DIALLER ? 0 : RAFT_GREETING_NONCE_LEN);
 }
 
-/* What `prover` signs. `own` says at which end this is. */
+/* Build the bytes that `prover` signs. `own` is this node's end of the connection. */
 static void proof_text(const struct raft_greeting *g, enum side_of_wire prover,
                        enum side_of_wire own, uint8_t ret_text[PROOF_TEXT])
 {
     uint64_t self = g->self.v;
     uint64_t peer = g->peer->id.v;
     uint8_t *at = ret_text;
+
     *at++ = (uint8_t)prover;
     memcpy(at, magic, sizeof magic);
     put_u64(at + MAGIC_LEN, own == DIALLER ? self : peer);
@@ -99,15 +103,18 @@ static enum err verify(const struct raft_greeting *g, enum side_of_wire own,
 {
     uint8_t text[PROOF_TEXT];
     proof_text(g, own == DIALLER ? LISTENER : DIALLER, own, text);
-    return crypto_auth_verify(proof, text, sizeof text, g->peer->key) == 0 ? ERR_OK
-                                                                           : ERR_PERMISSION;
+    if (crypto_auth_verify(proof, text, sizeof text, g->peer->key) != 0) {
+        return ERR_PERMISSION;
+    }
+    return ERR_OK;
 }
 
 static enum err check_magic(const uint8_t *bytes)
 {
-    return memcmp(bytes, magic, sizeof magic) == 0  ? ERR_OK
-           : memcmp(bytes, magic, NAME_PREFIX) == 0 ? ERR_VERSION
-                                                    : ERR_INVALID;
+    if (memcmp(bytes, magic, sizeof magic) == 0) {
+        return ERR_OK;
+    }
+    return memcmp(bytes, magic, NAME_PREFIX) == 0 ? ERR_VERSION : ERR_INVALID;
 }
 
 void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_book *book,
@@ -116,6 +123,7 @@ void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_boo
 {
     *g = (struct raft_greeting){.self = book->self, .peer = peer};
     randombytes_buf(nonce_of(g, DIALLER), RAFT_GREETING_NONCE_LEN);
+
     memcpy(ret_hello, magic, sizeof magic);
     put_u64(ret_hello + MAGIC_LEN, book->self.v);
     memcpy(ret_hello + MAGIC_LEN + 8, nonce_of(g, DIALLER), RAFT_GREETING_NONCE_LEN);
@@ -125,18 +133,17 @@ enum err raft_greeting_answer(struct raft_greeting *g, const struct raft_greetin
                               const uint8_t hello[RAFT_GREETING_HELLO_LEN],
                               uint8_t ret_answer[RAFT_GREETING_ANSWER_LEN])
 {
-    enum err err = check_magic(hello);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(check_magic(hello));
     uint64_t id = get_u64(hello + MAGIC_LEN);
     const struct raft_greeting_peer *peer = raft_greeting_peer(book, id);
     if (peer == NULL || id == book->self.v) {
         return ERR_PERMISSION;
     }
+
     *g = (struct raft_greeting){.self = book->self, .peer = peer};
     memcpy(nonce_of(g, DIALLER), hello + MAGIC_LEN + 8, RAFT_GREETING_NONCE_LEN);
     randombytes_buf(nonce_of(g, LISTENER), RAFT_GREETING_NONCE_LEN);
+
     memcpy(ret_answer, magic, sizeof magic);
     memcpy(ret_answer + MAGIC_LEN, nonce_of(g, LISTENER), RAFT_GREETING_NONCE_LEN);
     sign(g, LISTENER, ret_answer + MAGIC_LEN + RAFT_GREETING_NONCE_LEN);
@@ -147,16 +154,12 @@ enum err raft_greeting_prove(struct raft_greeting *g,
                              const uint8_t answer[RAFT_GREETING_ANSWER_LEN],
                              uint8_t ret_proof[RAFT_GREETING_PROOF_LEN])
 {
-    enum err err = check_magic(answer);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(check_magic(answer));
     memcpy(nonce_of(g, LISTENER), answer + MAGIC_LEN, RAFT_GREETING_NONCE_LEN);
-    err = verify(g, DIALLER, answer + MAGIC_LEN + RAFT_GREETING_NONCE_LEN);
-    if (err == ERR_OK) {
-        sign(g, DIALLER, ret_proof);
-    }
-    return err;
+    TRY(verify(g, DIALLER, answer + MAGIC_LEN + RAFT_GREETING_NONCE_LEN));
+
+    sign(g, DIALLER, ret_proof);
+    return ERR_OK;
 }
 
 enum err raft_greeting_admit(const struct raft_greeting *g,

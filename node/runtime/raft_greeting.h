@@ -3,11 +3,11 @@
  * libraft trusts whatever arrives on its TCP port: a header with a wrong count ends the process, a
  * high term deposes the leader. So only a node that holds a key of this cluster gets that far:
  *
- *     dialler ── HELLO   magic, its number, nonce          ──► listener
+ *     dialler ── HELLO   magic, its node id, nonce          ──► listener
  *     dialler ◄─ ANSWER  magic, nonce, proof of the listener ── listener
  *     dialler ── PROOF   proof of the dialler               ──► listener
  *
- * A proof is an HMAC over the prover's role, both numbers and both nonces, under a key that only
+ * A proof is an HMAC over the prover's role, both node ids and both nonces, under a key that only
  * the two can compute: the Diffie-Hellman secret of their CURVE keys. No I/O happens here. */
 #ifndef NODE_RUNTIME_RAFT_GREETING_H
 #define NODE_RUNTIME_RAFT_GREETING_H
@@ -33,7 +33,7 @@ struct raft_greeting_peer {
     uint8_t key[RAFT_GREETING_KEY_LEN];
 };
 
-/* The nodes that may speak with this one. */
+/* The nodes that may connect to this one, with their addresses and shared keys. */
 struct raft_greeting_book {
     struct proc_id self;
     uint32_t n;
@@ -48,11 +48,11 @@ MUST_CHECK enum err raft_greeting_know(struct raft_greeting_book *book, struct p
                                        const char *address,
                                        const uint8_t secret[RAFT_GREETING_KEY_LEN],
                                        const uint8_t public_key[RAFT_GREETING_KEY_LEN]);
-/* NULL: not in the book. */
+/* NULL if the node is not in `book`. */
 const struct raft_greeting_peer *raft_greeting_peer(const struct raft_greeting_book *book,
                                                     uint64_t id);
 
-/* One greeting, at either end. */
+/* The state of one handshake, at either end. */
 struct raft_greeting {
     struct proc_id self;
     const struct raft_greeting_peer *peer;       /* as claimed; proven only after the last step */
@@ -66,8 +66,8 @@ void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_boo
 
 /* Listener: a HELLO came.
  *
- * Errors  ERR_INVALID     no HELLO at all
- *         ERR_VERSION     one of another version
+ * Errors  ERR_INVALID     the bytes are not a HELLO
+ *         ERR_VERSION     a HELLO of another version
  *         ERR_PERMISSION  the sender is not in the book; *g is not set */
 MUST_CHECK enum err raft_greeting_answer(struct raft_greeting *g,
                                          const struct raft_greeting_book *book,

@@ -12,7 +12,7 @@
 
 struct metadata {
     const char *name;
-    bool there; /* false: missing, or cut short by a crash while it was written */
+    bool present; /* false: missing, or cut short by a crash while it was written */
     uint64_t version, term;
 };
 
@@ -25,8 +25,8 @@ static uint64_t get64(const uint8_t *at)
     return v;
 }
 
-static enum err say(const char *folder, const struct metadata *m, enum err err, const char *what,
-                    char *text, size_t cap)
+static enum err report(const char *folder, const struct metadata *m, enum err err, const char *what,
+                       char *text, size_t cap)
 {
     snprintf(text, cap, "%s/%s: %s", folder, m->name, what);
     return err;
@@ -39,22 +39,27 @@ static enum err read_one(const char *folder, struct metadata *m, char *text, siz
     snprintf(path, sizeof path, "%s/%s", folder, m->name);
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
-        return errno == ENOENT ? ERR_OK : say(folder, m, ERR_IO, "cannot be opened", text, cap);
+        if (errno == ENOENT) {
+            return ERR_OK;
+        }
+        return report(folder, m, ERR_IO, "cannot be opened", text, cap);
     }
+
     ssize_t n = read(fd, bytes, sizeof bytes);
     close(fd);
     if (n < 0) {
-        return say(folder, m, ERR_IO, "cannot be read", text, cap);
+        return report(folder, m, ERR_IO, "cannot be read", text, cap);
     }
     if (n < RAFT_METADATA_LEN) {
-        return ERR_OK;
+        return ERR_OK; /* a torn write: treat the file as missing */
     }
-    m->there = true;
+
+    m->present = true;
     m->version = get64(bytes + 8);
     m->term = get64(bytes + 16);
     if (n > RAFT_METADATA_LEN || get64(bytes) != FORMAT || m->version == 0) {
-        return say(folder, m, ERR_CORRUPT, "is not a metadata file: its format is wrong", text,
-                   cap);
+        return report(folder, m, ERR_CORRUPT, "is not a metadata file: its format is wrong", text,
+                      cap);
     }
     return ERR_OK;
 }
@@ -64,31 +69,32 @@ enum err raft_metadata_check(const char *folder, bool has_log, uint64_t log_term
 {
     struct metadata both[2] = {{.name = "metadata1"}, {.name = "metadata2"}};
     for (unsigned i = 0; i < 2; i++) {
-        enum err err = read_one(folder, &both[i], text, cap);
-        if (err != ERR_OK) {
-            return err;
-        }
+        TRY(read_one(folder, &both[i], text, cap));
     }
+
     const struct metadata *newer =
-        both[1].there && both[1].version > both[0].version ? &both[1] : &both[0];
-    if (!newer->there) {
-        return !has_log ? ERR_OK
-                        : say(folder, newer, ERR_CORRUPT,
-                              "is missing or cut short, and so is metadata2, but there is a log",
-                              text, cap);
+        both[1].present && both[1].version > both[0].version ? &both[1] : &both[0];
+    if (!newer->present) {
+        if (!has_log) {
+            return ERR_OK;
+        }
+        return report(folder, newer, ERR_CORRUPT,
+                      "is missing or cut short, and so is metadata2, but there is a log", text,
+                      cap);
     }
-    if (both[0].there && both[1].there && both[0].version == both[1].version) {
-        return say(folder, &both[1], ERR_CORRUPT, "has the version of metadata1", text, cap);
+
+    if (both[0].present && both[1].present && both[0].version == both[1].version) {
+        return report(folder, &both[1], ERR_CORRUPT, "has the version of metadata1", text, cap);
     }
     if (newer->term > TERM_MAX) {
-        return say(folder, newer, ERR_CORRUPT, "holds an impossibly high term", text, cap);
+        return report(folder, newer, ERR_CORRUPT, "holds an impossibly high term", text, cap);
     }
     if (newer->term < log_term) {
         char what[128];
         snprintf(what, sizeof what,
                  "says term %" PRIu64 ", but the log has entries of term %" PRIu64, newer->term,
                  log_term);
-        return say(folder, newer, ERR_CORRUPT, what, text, cap);
+        return report(folder, newer, ERR_CORRUPT, what, text, cap);
     }
     return ERR_OK;
 }

@@ -1,5 +1,5 @@
-/* raft_metadata: the two files in which libraft keeps its term and its vote, written in turn, so
- * that one of them is whole after any crash. The format is that of <raft/uv.h>. */
+/* raft_metadata: the two files in which libraft keeps its term and its vote. It writes them
+ * alternately, so that one is intact after any crash. The format is that of <raft/uv.h>. */
 #ifndef NODE_RUNTIME_RAFT_METADATA_H
 #define NODE_RUNTIME_RAFT_METADATA_H
 
@@ -13,8 +13,8 @@
 
 /* Check the files in a folder as libraft would read them.
  *
- * has_log   there are entries or a snapshot: then there must be a term, too
- * log_term  of the newest entry; no term is older than its entries
+ * has_log   there are entries or a snapshot, so a metadata file must exist
+ * log_term  the term of the newest entry; the stored term must not be lower
  * text      of at least `cap` bytes; a sentence that names the file, if the result is not ERR_OK
  * Errors    ERR_CORRUPT, ERR_IO */
 MUST_CHECK enum err raft_metadata_check(const char *folder, bool has_log, uint64_t log_term,

@@ -11,27 +11,28 @@
 #define BACKLOG  128
 #define SWEEP_MS 100
 
-/* A connection whose two ends do not know each other yet. */
+/* A connection whose handshake is not finished yet. */
 struct greeter {
     struct raft_tcp *net;
     struct greeter *next;
-    uv_tcp_t *tcp; /* of raft_malloc: libraft frees it */
+    uv_tcp_t *tcp; /* allocated with raft_malloc, because libraft frees it */
     uv_connect_t connect;
-    struct raft_uv_connect *request; /* of libraft; NULL: it came in */
+    /* libraft's connect request; NULL for an incoming connection. */
+    struct raft_uv_connect *request;
     struct raft_greeting greeting;
     uint64_t began_ms;
     bool closing;
-    int status; /* for the request */
+    int status; /* passed to the request's callback after the close */
     enum { WAIT_HELLO, WAIT_ANSWER, WAIT_PROOF } step;
     size_t got, wanted;
     uint8_t bytes[RAFT_GREETING_LEN_MAX];
 };
 
-/* A connection that came in and is libraft's: told when that closes it, as it does when the far end
- * has, or says what is no message. */
+/* An incoming connection that was handed to libraft. libraft closes it when the peer does, or after
+ * a malformed message; on_check detects that and calls peer_lost. */
 struct watch {
     struct watch *next;
-    const uv_handle_t *tcp; /* there as long as this is: see on_check */
+    const uv_handle_t *tcp; /* valid as long as this watch exists: see on_check */
     struct proc_id peer;
 };
 
@@ -45,18 +46,18 @@ struct raft_tcp {
     uv_timer_t sweep;
     uv_check_t check;
     bool closing;
-    unsigned handles; /* of ours that libuv still knows */
-    unsigned strangers;
+    unsigned handles;         /* our libuv handles that are not closed yet */
+    unsigned unauthenticated; /* incoming connections that are still in the handshake */
     struct greeter *greeters; /* the oldest first */
     struct watch *watches;
 };
 
-static uint8_t *room(struct greeter *g)
+static uint8_t *read_position(struct greeter *g)
 {
     return g->bytes + g->got;
 }
 
-static int complain(struct raft_tcp *net, const char *what, int code)
+static int report_error(struct raft_tcp *net, const char *what, int code)
 {
     snprintf(net->transport->errmsg, sizeof net->transport->errmsg, "%s: %s", what,
              uv_strerror(code));
@@ -71,6 +72,7 @@ static bool read_address(const char *text, struct sockaddr_in *ret)
     if (colon == NULL || (size_t)(colon - text) >= sizeof host) {
         return false;
     }
+
     snprintf(host, sizeof host, "%.*s", (int)(colon - text), text);
     long port = strtol(colon + 1, &end, 10);
     return *end == '\0' && port > 0 && port < 65536 && uv_ip4_addr(host, (int)port, ret) == 0;
@@ -90,10 +92,10 @@ static void on_handle_closed(uv_handle_t *handle)
     handle_gone(handle->data);
 }
 
-/* -- The news that a connection has closed. -- */
+/* -- Detecting closed connections. -- */
 
-/* After each poll, in which libraft closes. libuv calls it back, and it frees the memory, only
- * after this. */
+/* Runs after each poll phase, in which libraft closes connections. The handles are still valid
+ * here: libraft frees them in their close callbacks, which libuv runs after the check phase. */
 static void on_check(uv_check_t *check)
 {
     struct raft_tcp *net = check->data;
@@ -104,6 +106,7 @@ static void on_check(uv_check_t *check)
             at = &w->next;
             continue;
         }
+
         struct proc_id peer = w->peer;
         *at = w->next;
         free(w);
@@ -114,7 +117,7 @@ static void on_check(uv_check_t *check)
 static void watch_begin(struct raft_tcp *net, struct proc_id peer, const uv_tcp_t *tcp)
 {
     struct watch *w = calloc(1, sizeof *w);
-    if (w != NULL) { /* news is welcome, not needed */
+    if (w != NULL) { /* without memory, skip it: peer_lost is only a hint */
         *w = (struct watch){.next = net->watches, .tcp = (const uv_handle_t *)tcp, .peer = peer};
         net->watches = w;
     }
@@ -129,9 +132,9 @@ static void watches_end(struct raft_tcp *net)
     }
 }
 
-/* -- Greeters. -- */
+/* -- Handshakes. -- */
 
-static void forget(struct greeter *g)
+static void unlink_greeter(struct greeter *g)
 {
     struct raft_tcp *net = g->net;
     struct greeter **at = &net->greeters;
@@ -139,7 +142,10 @@ static void forget(struct greeter *g)
         at = &(*at)->next;
     }
     *at = g->next;
-    net->strangers -= g->request == NULL;
+
+    if (g->request == NULL) {
+        net->unauthenticated--;
+    }
     if (net->greeters == NULL && !net->closing) {
         uv_timer_stop(&net->sweep);
     }
@@ -153,16 +159,17 @@ static void on_greeter_closed(uv_handle_t *handle)
     int status = g->status;
     raft_free(g->tcp);
     free(g);
+
     if (request != NULL) {
         request->cb(request, NULL, status);
     }
     handle_gone(net);
 }
 
-static void give_up(struct greeter *g, int status)
+static void close_greeter(struct greeter *g, int status)
 {
     if (!g->closing) {
-        forget(g);
+        unlink_greeter(g);
         g->closing = true;
         g->status = status;
         uv_close((uv_handle_t *)g->tcp, on_greeter_closed);
@@ -172,21 +179,23 @@ static void give_up(struct greeter *g, int status)
 static void refuse(struct greeter *g, enum err why)
 {
     struct raft_tcp *net = g->net;
-    give_up(g, RAFT_NOCONNECTION);
+    close_greeter(g, RAFT_NOCONNECTION);
     net->config.refused(net->config.context, why);
 }
 
-/* The connection is libraft's from now on. */
+/* The handshake has succeeded: pass the connection to libraft. */
 static void hand_over(struct greeter *g)
 {
     struct raft_tcp *net = g->net;
     struct raft_uv_connect *request = g->request;
     const struct raft_greeting_peer *peer = g->greeting.peer;
     uv_tcp_t *tcp = g->tcp;
-    forget(g);
+
+    unlink_greeter(g);
     net->handles--;
     free(g);
     tcp->data = NULL;
+
     if (request != NULL) {
         request->cb(request, (struct uv_stream_s *)tcp, 0);
     } else {
@@ -195,8 +204,9 @@ static void hand_over(struct greeter *g)
     }
 }
 
-/* A few bytes into an empty buffer of the kernel: they fit, or the connection is dead. */
-static bool say(struct greeter *g, const uint8_t *bytes, size_t len)
+/* Send a handshake message. It is tiny and the send buffer is empty, so a short write means that
+ * the connection is dead. */
+static bool send_bytes(struct greeter *g, const uint8_t *bytes, size_t len)
 {
     uv_buf_t buf = {.base = (char *)g->bytes, .len = len};
     memmove(g->bytes, bytes, len);
@@ -209,6 +219,7 @@ static void on_step(struct greeter *g)
     uint8_t answer[RAFT_GREETING_LEN_MAX];
     enum err err = ERR_OK;
     size_t len = 0;
+
     switch (g->step) {
     case WAIT_HELLO:
         err = raft_greeting_answer(&g->greeting, g->net->config.book, g->bytes, answer);
@@ -222,39 +233,42 @@ static void on_step(struct greeter *g)
         err = raft_greeting_admit(&g->greeting, g->bytes);
         break;
     }
+
     if (err != ERR_OK) {
         refuse(g, err);
         return;
     }
-    if (len > 0 && !say(g, answer, len)) {
-        give_up(g, RAFT_NOCONNECTION);
+    if (len > 0 && !send_bytes(g, answer, len)) {
+        close_greeter(g, RAFT_NOCONNECTION);
         return;
     }
+
     if (g->step == WAIT_HELLO) {
         g->step = WAIT_PROOF;
         g->wanted = RAFT_GREETING_PROOF_LEN;
         return;
     }
+
     uv_read_stop((uv_stream_t *)g->tcp);
     hand_over(g);
 }
 
-static void on_room(uv_handle_t *handle, size_t suggested, uv_buf_t *ret_buf)
+static void on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *ret_buf)
 {
     struct greeter *g = handle->data;
     (void)suggested;
-    /* Not one byte more: what follows is libraft's. */
-    *ret_buf = (uv_buf_t){.base = (char *)room(g), .len = g->wanted - g->got};
+    /* Read no further than the handshake message: the bytes after it are for libraft. */
+    *ret_buf = (uv_buf_t){.base = (char *)read_position(g), .len = g->wanted - g->got};
 }
 
-static void on_bytes(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
+static void on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
 {
     struct greeter *g = stream->data;
     (void)buf;
     if (n < 0 && g->request == NULL) {
         refuse(g, ERR_TRUNCATED);
     } else if (n < 0) {
-        give_up(g, RAFT_NOCONNECTION);
+        close_greeter(g, RAFT_NOCONNECTION);
     } else {
         g->got += (size_t)n;
         if (g->got == g->wanted) {
@@ -272,12 +286,12 @@ static void on_sweep(uv_timer_t *timer)
         if (g->request == NULL) {
             refuse(g, ERR_TIMEOUT);
         } else {
-            give_up(g, RAFT_NOCONNECTION);
+            close_greeter(g, RAFT_NOCONNECTION);
         }
     }
 }
 
-/* NULL: no memory. */
+/* Returns NULL if out of memory. */
 static struct greeter *greeter_new(struct raft_tcp *net, struct raft_uv_connect *request)
 {
     struct greeter *g = calloc(1, sizeof *g);
@@ -287,18 +301,23 @@ static struct greeter *greeter_new(struct raft_tcp *net, struct raft_uv_connect 
         raft_free(tcp);
         return NULL;
     }
+
     g->net = net;
     g->tcp = tcp;
     g->request = request;
     g->began_ms = uv_now(net->config.loop);
     tcp->data = g;
+
     struct greeter **at = &net->greeters;
     while (*at != NULL) {
         at = &(*at)->next;
     }
     *at = g;
+
     net->handles++;
-    net->strangers += request == NULL;
+    if (request == NULL) {
+        net->unauthenticated++;
+    }
     if (!uv_is_active((const uv_handle_t *)&net->sweep)) {
         int rc = uv_timer_start(&net->sweep, on_sweep, SWEEP_MS, SWEEP_MS);
         ASSERT(rc == 0);
@@ -306,9 +325,9 @@ static struct greeter *greeter_new(struct raft_tcp *net, struct raft_uv_connect 
     return g;
 }
 
-/* -- libraft's side. -- */
+/* -- The transport interface that libraft calls. -- */
 
-static void make_room(struct raft_tcp *net)
+static void refuse_oldest(struct raft_tcp *net)
 {
     for (struct greeter *g = net->greeters; g != NULL; g = g->next) {
         if (g->request == NULL) {
@@ -321,17 +340,21 @@ static void make_room(struct raft_tcp *net)
 static void on_connection(uv_stream_t *listener, int status)
 {
     struct raft_tcp *net = listener->data;
-    struct greeter *g = status == 0 ? greeter_new(net, NULL) : NULL;
-    if (g == NULL) {
-        return; /* it is closed by libuv, or asked for again */
+    struct greeter *g = NULL;
+    if (status == 0) {
+        g = greeter_new(net, NULL);
     }
+    if (g == NULL) {
+        return; /* libuv closes the connection, or offers it again */
+    }
+
     g->step = WAIT_HELLO;
     g->wanted = RAFT_GREETING_HELLO_LEN;
     if (uv_accept(listener, (uv_stream_t *)g->tcp) != 0 || uv_tcp_nodelay(g->tcp, 1) != 0 ||
-        uv_read_start((uv_stream_t *)g->tcp, on_room, on_bytes) != 0) {
-        give_up(g, RAFT_NOCONNECTION);
-    } else if (net->strangers > RAFT_TCP_STRANGERS_MAX) {
-        make_room(net);
+        uv_read_start((uv_stream_t *)g->tcp, on_alloc, on_read) != 0) {
+        close_greeter(g, RAFT_NOCONNECTION);
+    } else if (net->unauthenticated > RAFT_TCP_UNAUTHENTICATED_MAX) {
+        refuse_oldest(net);
     }
 }
 
@@ -340,7 +363,7 @@ static int net_init(struct raft_uv_transport *transport, raft_id id, const char 
     struct raft_tcp *net = transport->impl;
     ASSERT(id == net->config.book->self.v);
     if (!read_address(address, &net->own)) {
-        return complain(net, address, UV_EINVAL);
+        return report_error(net, address, UV_EINVAL);
     }
     return 0;
 }
@@ -349,18 +372,22 @@ static int net_listen(struct raft_uv_transport *transport, raft_uv_accept_cb cb)
 {
     struct raft_tcp *net = transport->impl;
     net->accepted = cb;
+
     int code = uv_timer_init(net->config.loop, &net->sweep);
     ASSERT(code == 0);
     net->sweep.data = net;
+
     code = uv_tcp_init(net->config.loop, &net->listener);
     ASSERT(code == 0);
     net->listener.data = net;
+
     code = uv_check_init(net->config.loop, &net->check);
     ASSERT(code == 0);
     net->check.data = net;
     code = uv_check_start(&net->check, on_check);
     ASSERT(code == 0);
     net->handles += 3;
+
     code = uv_tcp_bind(&net->listener, (const struct sockaddr *)&net->own, 0);
     if (code == 0) {
         code = uv_listen((uv_stream_t *)&net->listener, BACKLOG, on_connection);
@@ -368,18 +395,19 @@ static int net_listen(struct raft_uv_transport *transport, raft_uv_accept_cb cb)
     if (code == 0) {
         return 0;
     }
+
     char ip[RAFT_ADDRESS_LEN] = "";
     char what[RAFT_ADDRESS_LEN + 64];
-    err_ignore(uv_ip4_name(&net->own, ip, sizeof ip) == 0 ? ERR_OK : ERR_INVALID, "only words");
+    (void)uv_ip4_name(&net->own, ip, sizeof ip); /* only for the message */
     snprintf(what, sizeof what, "cannot listen at %s:%u: %s", ip, ntohs(net->own.sin_port),
              uv_strerror(code));
     net->config.failed(net->config.context,
                        code == UV_EADDRINUSE || code == UV_EADDRNOTAVAIL ? ERR_IN_USE : ERR_IO,
                        what);
-    return complain(net, "cannot listen for the nodes", code);
+    return report_error(net, "cannot listen for the nodes", code);
 }
 
-static bool give_up_in_time(const uv_tcp_t *tcp)
+static bool set_user_timeout(const uv_tcp_t *tcp)
 {
     const unsigned ms = RAFT_TCP_UNANSWERED_MS;
     uv_os_fd_t fd;
@@ -392,18 +420,19 @@ static void on_connected(uv_connect_t *connect, int status)
     struct greeter *g = connect->data;
     uint8_t hello[RAFT_GREETING_HELLO_LEN];
     if (status == UV_ECANCELED) {
-        return; /* it was given up, and its close callback frees it */
+        return; /* close_greeter was called; the close callback frees `g` */
     }
-    if (status != 0 || uv_tcp_nodelay(g->tcp, 1) != 0 || !give_up_in_time(g->tcp)) {
-        give_up(g, RAFT_NOCONNECTION);
+    if (status != 0 || uv_tcp_nodelay(g->tcp, 1) != 0 || !set_user_timeout(g->tcp)) {
+        close_greeter(g, RAFT_NOCONNECTION);
         return;
     }
+
     raft_greeting_hello(&g->greeting, g->net->config.book, g->greeting.peer, hello);
     g->step = WAIT_ANSWER;
     g->wanted = RAFT_GREETING_ANSWER_LEN;
-    if (!say(g, hello, sizeof hello) ||
-        uv_read_start((uv_stream_t *)g->tcp, on_room, on_bytes) != 0) {
-        give_up(g, RAFT_NOCONNECTION);
+    if (!send_bytes(g, hello, sizeof hello) ||
+        uv_read_start((uv_stream_t *)g->tcp, on_alloc, on_read) != 0) {
+        close_greeter(g, RAFT_NOCONNECTION);
     }
 }
 
@@ -415,8 +444,9 @@ static int net_connect(struct raft_uv_transport *transport, struct raft_uv_conne
     struct sockaddr_in to;
     const struct raft_greeting_peer *peer = raft_greeting_peer(net->config.book, id);
     if (peer == NULL || !read_address(address, &to)) {
-        return complain(net, address, UV_EINVAL);
+        return report_error(net, address, UV_EINVAL);
     }
+
     struct greeter *g = greeter_new(net, request);
     if (g == NULL) {
         return RAFT_NOMEM;
@@ -424,10 +454,11 @@ static int net_connect(struct raft_uv_transport *transport, struct raft_uv_conne
     request->cb = cb;
     g->greeting.peer = peer;
     g->connect.data = g;
-    from.sin_port = 0; /* faults are injected by address */
+
+    from.sin_port = 0; /* any port, but our own address: faults are injected by address */
     if (uv_tcp_bind(g->tcp, (const struct sockaddr *)&from, 0) != 0 ||
         uv_tcp_connect(&g->connect, g->tcp, (const struct sockaddr *)&to, on_connected) != 0) {
-        give_up(g, RAFT_NOCONNECTION); /* libraft hears of it from the close callback */
+        close_greeter(g, RAFT_NOCONNECTION); /* the close callback reports it to libraft */
     }
     return 0;
 }
@@ -438,14 +469,15 @@ static void net_close(struct raft_uv_transport *transport, raft_uv_transport_clo
     ASSERT(!net->closing);
     net->closing = true;
     net->closed = cb;
-    net->handles++; /* this function, until it is done */
+    net->handles++; /* a reference that delays `cb` until the end of this function */
+
     if (net->listener.data != NULL) {
         uv_close((uv_handle_t *)&net->listener, on_handle_closed);
         uv_close((uv_handle_t *)&net->sweep, on_handle_closed);
         uv_close((uv_handle_t *)&net->check, on_handle_closed);
     }
     while (net->greeters != NULL) {
-        give_up(net->greeters, RAFT_CANCELED);
+        close_greeter(net->greeters, RAFT_CANCELED);
     }
     watches_end(net);
     handle_gone(net);
@@ -457,9 +489,10 @@ enum err raft_tcp_init(struct raft_uv_transport *transport, const struct raft_tc
     if (net == NULL) {
         return ERR_MEMORY;
     }
+
     net->config = *config;
     net->transport = transport;
-    *transport = (struct raft_uv_transport){.version = 1, /* libraft refuses what says none */
+    *transport = (struct raft_uv_transport){.version = 1, /* libraft rejects version 0 */
                                             .impl = net,
                                             .init = net_init,
                                             .listen = net_listen,

@@ -8,8 +8,8 @@
 #define SQL_LEN     1024
 #define TABLE_NAMES "SELECT name FROM sqlite_schema WHERE type = 'table'"
 
-/* Whether an item and its checksum still belong together; a row without them has nothing to say. */
-static bool sound(sqlite3_stmt *row, int columns)
+/* Whether the row's Item matches the Checksum in the next column. A row without an Item passes. */
+static bool checksum_matches(sqlite3_stmt *row, int columns)
 {
     for (int i = 0; i + 1 < columns; i++) {
         if (strcmp(sqlite3_column_name(row, i), "Item") == 0) {
@@ -43,49 +43,64 @@ static enum end copy(sqlite3 *damaged, const char *select, sqlite3_stmt *put, ui
         sqlite3_finalize(s);
         return DAMAGED;
     }
+
     int code = SQLITE_ROW;
     bool written = true;
     while (written && (code = sqlite3_step(s)) == SQLITE_ROW) {
-        if (sound(s, columns)) {
+        if (checksum_matches(s, columns)) {
             written = put_row(put, s, columns);
             *rows += written;
         }
     }
     sqlite3_finalize(s);
-    return !written ? UNWRITABLE : code == SQLITE_DONE ? REACHED : DAMAGED;
+
+    if (!written) {
+        return UNWRITABLE;
+    }
+    return code == SQLITE_DONE ? REACHED : DAMAGED;
 }
 
-/* "INSERT OR REPLACE INTO table VALUES (?,?,…)" for all columns that it has. */
-static sqlite3_stmt *insertion(sqlite3 *fresh, const char *table)
+/* Prepare "INSERT OR REPLACE INTO table VALUES (?,?,…)" for all columns of the table. */
+static sqlite3_stmt *prepare_insert(sqlite3 *fresh, const char *table)
 {
     char sql[SQL_LEN];
     sqlite3_stmt *s = NULL;
     snprintf(sql, sizeof sql, "SELECT * FROM \"%s\"", table);
-    int columns =
-        sqlite3_prepare_v2(fresh, sql, -1, &s, NULL) == SQLITE_OK ? sqlite3_column_count(s) : 0;
+    int columns = 0;
+    if (sqlite3_prepare_v2(fresh, sql, -1, &s, NULL) == SQLITE_OK) {
+        columns = sqlite3_column_count(s);
+    }
     sqlite3_finalize(s);
     s = NULL;
+
     int n = snprintf(sql, sizeof sql, "INSERT OR REPLACE INTO \"%s\" VALUES (?", table);
     for (int i = 1; i < columns && n < SQL_LEN - 4; i++) {
         n += snprintf(sql + n, sizeof sql - (size_t)n, ",?");
     }
     snprintf(sql + n, sizeof sql - (size_t)n, ")");
-    return sqlite3_prepare_v2(fresh, sql, -1, &s, NULL) == SQLITE_OK ? s : NULL;
+
+    if (sqlite3_prepare_v2(fresh, sql, -1, &s, NULL) != SQLITE_OK) {
+        return NULL;
+    }
+    return s;
 }
 
 static bool copy_table(sqlite3 *damaged, sqlite3 *fresh, const char *table, uint64_t *rows)
 {
     char sql[SQL_LEN];
-    sqlite3_stmt *put = insertion(fresh, table);
+    sqlite3_stmt *put = prepare_insert(fresh, table);
     if (put == NULL) {
         return false;
     }
+
     snprintf(sql, sizeof sql, "SELECT * FROM \"%s\"", table);
     enum end end = copy(damaged, sql, put, rows);
     if (end == DAMAGED) {
+        /* Read backwards, to reach the rows after the damage. */
         snprintf(sql, sizeof sql, "SELECT * FROM \"%s\" ORDER BY rowid DESC", table);
         end = copy(damaged, sql, put, rows);
     }
+
     sqlite3_finalize(put);
     return end != UNWRITABLE;
 }

@@ -9,7 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Copy into the tables that `fresh` has. False: `fresh` cannot be written. */
+/* Copy the rows of every table that exists in `fresh`. Returns false if `fresh` cannot be
+ * written. */
 bool rescue_rows(sqlite3 *damaged, sqlite3 *fresh, uint64_t *ret_rows);
 
 #endif

@@ -15,7 +15,7 @@ struct dialer {
     enum link link;
     struct proc_id peer;
     struct link_socket *socket;
-    uint64_t secret; /* ends the own name at that listener; 0: never dialled */
+    uint64_t secret; /* random suffix of our routing id; 0 before the first dial */
 };
 
 struct listener {
@@ -32,21 +32,21 @@ struct sockets {
     struct codec_room room;
 };
 
-bool sockets_address(const struct sockets *w, enum link link, struct proc_id id,
+bool sockets_address(const struct sockets *s, enum link link, struct proc_id id,
                      char ret_address[LINK_ADDRESS_LEN])
 {
-    if (id.v == 0 || id.v > w->config.topology->procs_n) {
+    if (id.v == 0 || id.v > s->config.topology->procs_n) {
         return false;
     }
     snprintf(ret_address, LINK_ADDRESS_LEN, "%s%u",
-             link == LINK_PRIVATE ? w->config.private_block : w->config.block,
-             topology_proc_of(w->config.topology, id)->host);
+             link == LINK_PRIVATE ? s->config.private_block : s->config.block,
+             topology_proc_of(s->config.topology, id)->host);
     return true;
 }
 
-static void rejected(struct sockets *w, enum link link, struct proc_id peer, enum err why)
+static void rejected(struct sockets *s, enum link link, struct proc_id peer, enum err why)
 {
-    w->config.rejected(w->config.context, link, peer, why);
+    s->config.rejected(s->config.context, link, peer, why);
 }
 
 /* -- Dialling. -- */
@@ -55,36 +55,38 @@ static void on_dialer_frame(void *context, const char *user, const char *routing
                             const uint8_t *bytes, size_t len)
 {
     const struct dialer *d = context;
-    struct sockets *w = d->sockets;
+    struct sockets *s = d->sockets;
     struct codec_frame frame;
     (void)user;
     (void)routing;
-    enum err err = codec_frame_unpack(d->link, bytes, len, w->room, &frame);
-    if (err == ERR_OK && strcmp(frame.sender, topology_name(w->config.topology, d->peer)) != 0) {
+
+    enum err err = codec_frame_unpack(d->link, bytes, len, s->room, &frame);
+    if (err == ERR_OK && strcmp(frame.sender, topology_name(s->config.topology, d->peer)) != 0) {
         err = ERR_PERMISSION;
     }
     if (err != ERR_OK) {
-        rejected(w, d->link, d->peer, err);
+        rejected(s, d->link, d->peer, err);
         return;
     }
-    hub_dialled_frame(w->hub, d->link, d->peer, &frame);
+
+    hub_dialled_frame(s->hub, d->link, d->peer, &frame);
 }
 
-static void on_dialer_told(void *context, enum dialler_news news)
+static void on_dialer_status(void *context, enum dialler_status status)
 {
     const struct dialer *d = context;
     struct hub *hub = d->sockets->hub;
-    switch (news) {
-    case DIALLER_IN:
+    switch (status) {
+    case DIALLER_UP:
         hub_dialled_up(hub, d->link, d->peer);
         return;
-    case DIALLER_OUT:
+    case DIALLER_LOST:
         hub_dialled_lost(hub, d->link, d->peer);
         return;
     case DIALLER_REFUSED:
         hub_dialled_refused(hub, d->link, d->peer);
         return;
-    case DIALLER_STRANGER:
+    case DIALLER_WRONG_PEER:
         rejected(d->sockets, d->link, d->peer, ERR_PERMISSION);
         hub_dialled_unanswered(hub, d->link, d->peer);
         return;
@@ -92,12 +94,12 @@ static void on_dialer_told(void *context, enum dialler_news news)
         hub_dialled_unanswered(hub, d->link, d->peer);
         return;
     }
-    UNREACHABLE("all news are listed");
+    UNREACHABLE("every status is handled above");
 }
 
-/* A listener gives the frames for a name to whoever came last with it, whatever his key is. So a
- * name is one that only its owner and that listener know; it stays when the owner dials again,
- * whose dead connection it then takes the place of. */
+/* A ROUTER socket sends the frames for a routing id to the last connection that claimed it,
+ * whatever its key. So the id ends in a secret that only this process and that listener know. A
+ * redial keeps the secret, so that the new connection replaces the dead one. */
 static uint64_t secret_of(const struct dialer *d)
 {
     uint64_t secret = d->secret;
@@ -109,23 +111,26 @@ static uint64_t secret_of(const struct dialer *d)
 }
 
 /* Errors  as link_dial */
-static enum err wires_dial(void *context, enum link link, struct proc_id peer)
+static enum err ground_dial(void *context, enum link link, struct proc_id peer)
 {
-    struct sockets *w = context;
-    const struct sockets_config *c = &w->config;
+    struct sockets *s = context;
+    const struct sockets_config *c = &s->config;
     char from[LINK_ADDRESS_LEN] = "";
     char address[LINK_ADDRESS_LEN];
     char routing[HUB_ROUTING_LEN + NAME_LEN];
-    struct dialer *d = peer.v <= PROCS_MAX ? &w->dialers[link][peer.v] : NULL;
-    if (d == NULL || !sockets_address(w, link, peer, address)) {
+    if (peer.v > PROCS_MAX || !sockets_address(s, link, peer, address)) {
         return ERR_UNKNOWN;
     }
-    err_ignore(sockets_address(w, link, c->self, from) ? ERR_OK : ERR_UNKNOWN,
-               "an operator has no address of its own");
-    *d = (struct dialer){.sockets = w, .link = link, .peer = peer, .secret = secret_of(d)};
+
+    /* An operator has no address: `from` stays empty, and the kernel chooses one. */
+    (void)sockets_address(s, link, c->self, from);
+    struct dialer *d = &s->dialers[link][peer.v];
+    *d = (struct dialer){.sockets = s, .link = link, .peer = peer, .secret = secret_of(d)};
     snprintf(routing, sizeof routing, "%s/%s/%016" PRIx64, c->name,
              c->guest[0] != '\0' ? c->guest : msg_link_name(link), d->secret);
-    struct link_events events = {.context = d, .frame = on_dialer_frame, .told = on_dialer_told};
+
+    struct link_events events = {
+        .context = d, .frame = on_dialer_frame, .status = on_dialer_status};
     enum err err =
         link_dial(&c->shared, from, address, msg_link_port(link), msg_link_frame_max(link),
                   topology_name(c->topology, peer), routing, &events, &d->socket);
@@ -136,10 +141,10 @@ static enum err wires_dial(void *context, enum link link, struct proc_id peer)
     return err;
 }
 
-static void wires_hang_up(void *context, enum link link, struct proc_id peer, bool linger)
+static void ground_hang_up(void *context, enum link link, struct proc_id peer, bool linger)
 {
-    struct sockets *w = context;
-    struct dialer *d = &w->dialers[link][peer.v];
+    struct sockets *s = context;
+    struct dialer *d = &s->dialers[link][peer.v];
     if (linger && d->socket != NULL) {
         link_linger(d->socket);
     }
@@ -148,40 +153,49 @@ static void wires_hang_up(void *context, enum link link, struct proc_id peer, bo
 
 /* -- Listening. -- */
 
-/* Who sent this: all three names must be the same one, of somebody who has business on this link.
- */
-static enum err identify(const struct sockets *w, enum link link, const char *user,
+/* Authenticate a frame's sender: the key's owner, the routing id and the envelope must give the
+ * same name, and that process must be allowed to dial this link. */
+static enum err identify(const struct sockets *s, enum link link, const char *user,
                          const char *routing, const char *sender, struct proc_id *ret_proc)
 {
     size_t len = strlen(user);
     if (strncmp(routing, user, len) != 0 || routing[len] != '/' || strcmp(sender, user) != 0) {
         return ERR_PERMISSION;
     }
+
     if (strcmp(user, CURVE_KEYS_OPERATOR) == 0) {
-        *ret_proc = hub_guest(w->hub, routing);
-        return link != LINK_OPERATOR ? ERR_PERMISSION : ret_proc->v == 0 ? ERR_FULL : ERR_OK;
+        *ret_proc = hub_guest(s->hub, routing);
+        if (link != LINK_OPERATOR) {
+            return ERR_PERMISSION;
+        }
+        return ret_proc->v == 0 ? ERR_FULL : ERR_OK;
     }
-    *ret_proc = topology_proc_named(w->config.topology, user);
-    return peers_may_dial(w->config.topology, link, *ret_proc, w->config.self) ? ERR_OK
-                                                                               : ERR_PERMISSION;
+
+    *ret_proc = topology_proc_named(s->config.topology, user);
+    if (!peers_may_dial(s->config.topology, link, *ret_proc, s->config.self)) {
+        return ERR_PERMISSION;
+    }
+    return ERR_OK;
 }
 
 static void on_listener_frame(void *context, const char *user, const char *routing,
                               const uint8_t *bytes, size_t len)
 {
     const struct listener *l = context;
-    struct sockets *w = l->sockets;
+    struct sockets *s = l->sockets;
     struct codec_frame frame;
     struct proc_id proc = {0};
-    enum err err = codec_frame_unpack(l->link, bytes, len, w->room, &frame);
+
+    enum err err = codec_frame_unpack(l->link, bytes, len, s->room, &frame);
     if (err == ERR_OK) {
-        err = identify(w, l->link, user, routing, frame.sender, &proc);
+        err = identify(s, l->link, user, routing, frame.sender, &proc);
     }
     if (err != ERR_OK) {
-        rejected(w, l->link, proc, err);
+        rejected(s, l->link, proc, err);
         return;
     }
-    hub_accepted_frame(w->hub, l->link, proc, routing, &frame);
+
+    hub_accepted_frame(s->hub, l->link, proc, routing, &frame);
 }
 
 static void on_someone_left(void *context)
@@ -190,57 +204,59 @@ static void on_someone_left(void *context)
     hub_someone_left(l->sockets->hub, l->link);
 }
 
-static void on_turned_away(void *context)
+static void on_refused(void *context)
 {
     const struct listener *l = context;
     rejected(l->sockets, l->link, (struct proc_id){0}, ERR_PERMISSION);
 }
 
 /* Errors  as link_listen */
-static enum err wires_listen(void *context, enum link link, bool on)
+static enum err ground_listen(void *context, enum link link, bool on)
 {
-    struct sockets *w = context;
-    struct listener *l = &w->listeners[link];
+    struct sockets *s = context;
+    struct listener *l = &s->listeners[link];
     char address[LINK_ADDRESS_LEN];
     if (!on) {
         link_close(&l->socket);
         return ERR_OK;
     }
-    if (!sockets_address(w, link, w->config.self, address)) {
+
+    if (!sockets_address(s, link, s->config.self, address)) {
         return ERR_INVALID;
     }
     struct link_events events = {.context = l,
                                  .frame = on_listener_frame,
                                  .someone_left = on_someone_left,
-                                 .turned_away = on_turned_away};
-    return link_listen(&w->config.shared, address, msg_link_port(link), msg_link_frame_max(link),
+                                 .refused = on_refused};
+    return link_listen(&s->config.shared, address, msg_link_port(link), msg_link_frame_max(link),
                        &events, &l->socket);
 }
 
 /* -- Sending. -- */
 
-static enum err wires_send(void *context, enum link link, struct proc_id peer, bool dialled,
-                           const char *routing, const struct codec_frame *frame)
+static enum err ground_send(void *context, enum link link, struct proc_id peer, bool dialled,
+                            const char *routing, const struct codec_frame *frame)
 {
-    struct sockets *w = context;
+    struct sockets *s = context;
     struct link_out out;
     struct link_socket *socket =
-        dialled ? w->dialers[link][peer.v].socket : w->listeners[link].socket;
+        dialled ? s->dialers[link][peer.v].socket : s->listeners[link].socket;
     ASSERT(socket != NULL);
+
     link_out_begin(&out, codec_frame_len(frame));
     codec_frame_pack(frame, out.bytes);
     return link_send(socket, routing, &out);
 }
 
-/* -- From the beginning to the end. -- */
+/* -- Clocks, setup and teardown. -- */
 
-static struct instant wires_now(void *context)
+static struct instant ground_now(void *context)
 {
     (void)context;
     return loop_now();
 }
 
-static int64_t wires_wall_ms(void *context)
+static int64_t ground_wall_ms(void *context)
 {
     (void)context;
     return loop_wall_us() / 1000;
@@ -248,50 +264,53 @@ static int64_t wires_wall_ms(void *context)
 
 struct sockets *sockets_new(const struct sockets_config *config)
 {
-    struct sockets *w = calloc(1, sizeof *w);
-    ASSERT(w != NULL);
-    w->config = *config;
+    struct sockets *s = calloc(1, sizeof *s);
+    ASSERT(s != NULL);
+    s->config = *config;
     for (enum link link = 0; link < LINK_COUNT; link++) {
-        w->listeners[link] = (struct listener){.sockets = w, .link = link};
-        if (msg_link_frame_max(link) > w->room.cap) {
-            w->room.cap = msg_link_frame_max(link);
+        s->listeners[link] = (struct listener){.sockets = s, .link = link};
+        if (msg_link_frame_max(link) > s->room.cap) {
+            s->room.cap = msg_link_frame_max(link);
         }
     }
-    w->room.cap += CODEC_ROOM_MORE;
-    w->room.bytes = malloc(w->room.cap);
-    ASSERT(w->room.bytes != NULL);
-    return w;
+
+    s->room.cap += CODEC_ROOM_MORE;
+    s->room.bytes = malloc(s->room.cap);
+    ASSERT(s->room.bytes != NULL);
+    return s;
 }
 
-struct hub_ground sockets_ground(struct sockets *w)
+struct hub_ground sockets_ground(struct sockets *s)
 {
-    return (struct hub_ground){.context = w,
-                               .now = wires_now,
-                               .wall_ms = wires_wall_ms,
-                               .listen = wires_listen,
-                               .dial = wires_dial,
-                               .hang_up = wires_hang_up,
-                               .send = wires_send};
+    return (struct hub_ground){.context = s,
+                               .now = ground_now,
+                               .wall_ms = ground_wall_ms,
+                               .listen = ground_listen,
+                               .dial = ground_dial,
+                               .hang_up = ground_hang_up,
+                               .send = ground_send};
 }
 
-void sockets_attach(struct sockets *w, struct hub *hub)
+void sockets_attach(struct sockets *s, struct hub *hub)
 {
-    w->hub = hub;
+    s->hub = hub;
 }
 
 void sockets_free(struct sockets **sockets)
 {
-    struct sockets *w = *sockets;
-    if (w == NULL) {
+    struct sockets *s = *sockets;
+    if (s == NULL) {
         return;
     }
+
     for (enum link link = 0; link < LINK_COUNT; link++) {
-        link_close(&w->listeners[link].socket);
+        link_close(&s->listeners[link].socket);
         for (uint32_t v = 0; v <= PROCS_MAX; v++) {
-            link_close(&w->dialers[link][v].socket);
+            link_close(&s->dialers[link][v].socket);
         }
     }
-    free(w->room.bytes);
-    free(w);
+
+    free(s->room.bytes);
+    free(s);
     *sockets = NULL;
 }

@@ -1,8 +1,8 @@
-/* sockets: the ground of a hub in the real world: a listener for each link, a connector for each
- * peer that was dialled, and the identities of the peers.
+/* sockets: the hub's real transport (`struct hub_ground`): a listener for each link, a connector
+ * for each peer that was dialled, and the authentication of peers.
  *
- * Peers are known by the owner of their key: the key, the routing id and the sender in the envelope
- * must all give the same name. */
+ * A peer is identified by the owner of its key: the key, the routing id and the sender in the
+ * envelope must all give the same name. */
 #ifndef NODE_RUNTIME_SOCKETS_H
 #define NODE_RUNTIME_SOCKETS_H
 
@@ -13,9 +13,9 @@ struct sockets;
 
 struct sockets_config {
     const struct topology *topology; /* borrowed */
-    struct proc_id self;             /* none: an operator */
-    char name[NAME_LEN];             /* whose key it is */
-    char guest[NAME_LEN];            /* operators: what makes their routing ids differ, "4711-1" */
+    struct proc_id self;             /* none for an operator */
+    char name[NAME_LEN];             /* the name of this process's key */
+    char guest[NAME_LEN];            /* for operators: makes the routing id unique, "4711-1" */
     char block[NAME_LEN];            /* "127.7.3." */
     char private_block[NAME_LEN];    /* the block of the network that LINK_PRIVATE runs over */
     struct link_shared shared;
@@ -25,10 +25,10 @@ struct sockets_config {
 };
 
 struct sockets *sockets_new(const struct sockets_config *config);
-/* For the hub that stands on it; frames go to the hub given to sockets_attach. */
+/* The functions that the hub calls. Received frames go to the hub given to sockets_attach. */
 struct hub_ground sockets_ground(struct sockets *sockets);
 void sockets_attach(struct sockets *sockets, struct hub *hub);
-/* After the hub. NULL is fine. */
+/* Call it after hub_free. Accepts NULL. */
 void sockets_free(struct sockets **sockets);
 
 /* "127.7.3.12", on the network of that link; false for a peer without an address. */

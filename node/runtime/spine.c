@@ -19,17 +19,17 @@
 
 #define BUFFER_BYTES (256u * 1024)
 #define TAP_HWM      20000
-#define TAP_TURN     64 /* subscriptions taken in one turn */
+#define TAP_TURN     64 /* most subscription messages read in one turn */
 
 struct spine {
     const struct topology *topology;
     int fd;
-    void *tap; /* XPUB; NULL: none */
+    void *tap; /* the XPUB socket; may be NULL */
     struct listener *listener;
     struct zwatch *watch;
     unsigned subscribers;
-    bool broken; /* the last write failed: said once */
-    uint64_t lost, waiting, turned_away;
+    bool broken; /* the last write failed, and that is already logged */
+    uint64_t lost, waiting, refused;
     size_t used;
     char buffer[BUFFER_BYTES];
 };
@@ -62,7 +62,9 @@ static void put_u64(struct line *l, uint64_t v)
         *--at = (char)('0' + two % 10);
         *--at = (char)('0' + two / 10);
     } while (v != 0);
-    at += *at == '0';
+    if (*at == '0') {
+        at++; /* the last pair of digits had a leading zero */
+    }
     put_bytes(l, at, (size_t)(digits + sizeof digits - at));
 }
 
@@ -84,8 +86,8 @@ static void put_padded(struct line *l, uint64_t v, unsigned width)
     l->n += width;
 }
 
-/* JSON's own escapes. A byte that is no UTF-8 becomes `?`: a text that was cut in the middle of a
- * character must not make the line unreadable. */
+/* Write `text` with JSON escapes. An invalid UTF-8 byte becomes `?`: a text that was truncated in
+ * the middle of a character must not make the line unreadable. */
 static void put_escaped(struct line *l, const char *text)
 {
     size_t len = 0;
@@ -93,15 +95,16 @@ static void put_escaped(struct line *l, const char *text)
         len++;
     }
     put_bytes(l, text, len);
+
     for (const char *c = text + len; *c != '\0'; c += len) {
         unsigned char byte = (unsigned char)*c;
         len = utf8_length(c);
-        if (len != 1) {
-            put_bytes(l, len == 0 ? "?" : c, len == 0 ? 1 : len);
-            len = len == 0 ? 1 : len;
-            continue;
-        }
-        if (byte == '"' || byte == '\\') {
+        if (len == 0) {
+            put_text(l, "?");
+            len = 1;
+        } else if (len > 1) {
+            put_bytes(l, c, len);
+        } else if (byte == '"' || byte == '\\') {
             l->text[l->n++] = '\\';
             l->text[l->n++] = *c;
         } else if (byte < 0x20 || byte == 0x7f) {
@@ -116,13 +119,15 @@ static void put_escaped(struct line *l, const char *text)
 
 static void put_wall(struct line *l, int64_t wall_us)
 {
-    static _Thread_local time_t second = -1; /* which thousands of events share */
+    /* The formatted date is cached: thousands of events share one second. */
+    static _Thread_local time_t second = -1;
     static _Thread_local char date[sizeof "2026-11-23T20:15:00."];
     if (second != wall_us / 1000000) {
         struct tm tm;
         second = (time_t)(wall_us / 1000000);
         strftime(date, sizeof date, "%Y-%m-%dT%H:%M:%S.", gmtime_r(&second, &tm));
     }
+
     put_bytes(l, date, sizeof date - 1);
     put_padded(l, (uint64_t)(wall_us % 1000000), 6);
     put_text(l, "Z");
@@ -158,11 +163,13 @@ size_t spine_format(const struct topology *topology, const struct event *e,
 {
     ASSERT(e->wall_us >= 0);
     ASSERT(memchr(e->text, '\0', sizeof e->text) != NULL);
+
     struct line l = {.text = ret_line};
     put_text(&l, "{\"at\":\"");
     put_wall(&l, e->wall_us);
     put_text(&l, "\"");
     put_number(&l, "at_us", e->at.us, true);
+
     struct device_info room;
 #define NUMBER(column, member, type, always) put_number(&l, #column, (int64_t)e->member, always);
 #define WORD(column, member, noun) \
@@ -174,7 +181,7 @@ size_t spine_format(const struct topology *topology, const struct event *e,
 
 /* -- The file and the tap. -- */
 
-/* Subscriptions and their ends: 1 or 0 first. */
+/* Count the subscribers. An XPUB message begins with 1 for a subscription, 0 for a cancellation. */
 static void on_subscription(void *context)
 {
     struct spine *s = context;
@@ -183,15 +190,18 @@ static void on_subscription(void *context)
         if (zpart_recv(s->tap, &byte, sizeof byte, ZMQ_DONTWAIT) < 0) {
             return;
         }
-        s->subscribers += byte == 1 ? 1 : 0;
-        s->subscribers -= byte == 0 && s->subscribers > 0 ? 1 : 0;
+        if (byte == 1) {
+            s->subscribers++;
+        } else if (byte == 0 && s->subscribers > 0) {
+            s->subscribers--;
+        }
     }
 }
 
-static void on_turned_away(void *context)
+static void on_refused(void *context)
 {
     struct spine *s = context;
-    s->turned_away++;
+    s->refused++;
 }
 
 static enum err tap_open(struct spine *s, const struct link_shared *shared, const char *address)
@@ -203,6 +213,7 @@ static enum err tap_open(struct spine *s, const struct link_shared *shared, cons
         zmq_setsockopt(s->tap, ZMQ_XPUB_VERBOSER, &on, sizeof on) != 0) {
         return ERR_IO;
     }
+
     const struct listener_config listener = {.loop = shared->loop,
                                              .zmq = shared->zmq,
                                              .socket = s->tap,
@@ -212,16 +223,15 @@ static enum err tap_open(struct spine *s, const struct link_shared *shared, cons
                                              .bytes_max = SPINE_LINE_MAX,
                                              .slack_ms = shared->slack_ms,
                                              .context = s,
-                                             .turned_away = on_turned_away};
-    enum err err = listener_open(&listener, &s->listener);
-    if (err == ERR_OK) {
-        s->watch = zwatch_new(shared->loop, s->tap, on_subscription, s);
-    }
-    return err;
+                                             .refused = on_refused};
+    TRY(listener_open(&listener, &s->listener));
+
+    s->watch = zwatch_new(shared->loop, s->tap, on_subscription, s);
+    return ERR_OK;
 }
 
 /* A crash may have left half a line; the next one must not be joined to it. */
-static bool ends_in_line(int fd)
+static bool ends_with_newline(int fd)
 {
     char last = '\n';
     off_t size = lseek(fd, 0, SEEK_END);
@@ -236,26 +246,31 @@ enum err spine_new(const char *dir, const struct topology *topology,
     if (n < 0 || (size_t)n >= sizeof path) {
         return ERR_TOO_BIG;
     }
+
     struct spine *s = calloc(1, sizeof *s);
     ASSERT(s != NULL);
     s->topology = topology;
+
     enum err err = ERR_IO;
     s->fd = open(path, O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, 0644);
     if (s->fd < 0) {
         log_line(LOG_ERROR, "event=spine_unusable path=%s reason=\"%s\"", path, strerror(errno));
         goto fail_free;
     }
-    if (!ends_in_line(s->fd)) {
+    if (!ends_with_newline(s->fd)) {
         s->buffer[s->used++] = '\n';
     }
+
     if (address != NULL) {
         err = tap_open(s, shared, address);
         if (err != ERR_OK) {
             goto fail_free;
         }
     }
+
     *ret_spine = s;
     return ERR_OK;
+
 fail_free:
     spine_free(&s);
     return err;
@@ -267,6 +282,7 @@ void spine_free(struct spine **spine)
     if (s == NULL) {
         return;
     }
+
     spine_flush(s);
     zwatch_free(&s->watch);
     listener_close(&s->listener);
@@ -276,6 +292,7 @@ void spine_free(struct spine **spine)
     if (s->fd >= 0) {
         close(s->fd);
     }
+
     free(s);
     *spine = NULL;
 }
@@ -285,14 +302,16 @@ void spine_write(struct spine *s, const struct event *event)
     if (sizeof s->buffer - s->used < SPINE_LINE_MAX) {
         spine_flush(s);
     }
+
     char *line = s->buffer + s->used;
     size_t len = spine_format(s->topology, event, line);
     s->used += len;
     s->waiting++;
+
     if (s->subscribers > 0) {
         zwatch_used(s->watch);
-        err_ignore(zpart_send(s->tap, line, len - 1, ZMQ_DONTWAIT) < 0 ? ERR_FULL : ERR_OK,
-                   "observers may miss events; the numbers tell them");
+        /* A slow subscriber may miss events; it can detect that from the gap in `seq`. */
+        (void)zpart_send(s->tap, line, len - 1, ZMQ_DONTWAIT);
     }
 }
 
@@ -301,6 +320,7 @@ void spine_flush(struct spine *s)
     if (s->used == 0) {
         return;
     }
+
     ssize_t n = write(s->fd, s->buffer, s->used);
     bool failed = n != (ssize_t)s->used;
     if (failed) {
@@ -310,17 +330,18 @@ void spine_flush(struct spine *s)
                      n < 0 ? errno : 0);
         }
     }
+
     s->broken = failed;
     s->used = 0;
     s->waiting = 0;
     if (n > 0 && failed) {
-        s->buffer[s->used++] = '\n'; /* ends the half line */
+        s->buffer[s->used++] = '\n'; /* terminate the partly written line */
     }
 }
 
-uint64_t spine_turned_away(const struct spine *s)
+uint64_t spine_refused(const struct spine *s)
 {
-    return s->turned_away;
+    return s->refused;
 }
 
 uint64_t spine_lost(const struct spine *s)

@@ -1,4 +1,5 @@
-/* spine: the event file of a process, one JSON object per line, and the same lines published.
+/* spine: the event file of a process, one JSON object per line. The same lines are published on a
+ * ZeroMQ socket, the tap.
  *
  * Lines are collected during a turn of the loop and written with one write(): the file holds whole
  * lines, except for the last one after a crash, which readers skip. A line has: `at` (RFC 3339 with
@@ -30,7 +31,7 @@ void spine_flush(struct spine *spine);
 /* Lines that could not be written. */
 uint64_t spine_lost(const struct spine *spine);
 /* The number of diallers refused at the tap for lack of a known key. */
-uint64_t spine_turned_away(const struct spine *spine);
+uint64_t spine_refused(const struct spine *spine);
 
 /* One event as a line with its newline; returns its length. */
 size_t spine_format(const struct topology *topology, const struct event *event,

@@ -7,19 +7,20 @@
 
 #include <stdbool.h>
 
-/* Count a start of the process: the number in DIR/incarnation plus one, on disk before it is
- * returned.
+/* Increment the number in DIR/incarnation, which counts the starts of the process. The new number
+ * is on disk before it is returned.
  *
  * Errors are logged with the name of the file.
  *
  * Errors   ERR_IO       not readable or writable
  *          ERR_CORRUPT  the file holds no number */
 MUST_CHECK enum err state_count_start(const char *dir, struct incarnation *ret_incarnation);
-/* Make the next incarnation later than `incarnation`, which peers remember. Errors as above. */
+/* Set the counter to `incarnation`, which peers remember, so that the next start gets a higher one.
+ * Errors as above. */
 MUST_CHECK enum err state_count_reach(const char *dir, struct incarnation incarnation);
-/* Note on disk that something has happened here, once and for all. Errors are logged.
+/* Create the empty marker file DIR/`what`, durably; state_noted checks for it. Errors are logged.
  *
- * Errors   ERR_IO  not writable; nothing is noted */
+ * Errors   ERR_IO  not writable */
 MUST_CHECK enum err state_note(const char *dir, const char *what);
 bool state_noted(const char *dir, const char *what);
 

@@ -1,5 +1,5 @@
-/* std_fds: the descriptors 0, 1 and 2 of a program whose parent closed them, as some job runners
- * do. Whatever a program opens next would get their numbers: a socket would be "standard error". */
+/* std_fds: guards the descriptors 0, 1 and 2 when the parent closed them, as some job runners do.
+ * Otherwise the next files opened get those numbers, and a socket could become stderr. */
 #ifndef NODE_RUNTIME_STD_FDS_H
 #define NODE_RUNTIME_STD_FDS_H
 

@@ -1,6 +1,7 @@
 #include "node/runtime/store.h"
 
 #include "node/base/checksum.h"
+#include "node/base/minmax.h"
 #include "node/database/database.h"
 #include "node/runtime/log.h"
 #include "node/runtime/store_file.h"
@@ -15,11 +16,11 @@
 
 enum op { OP_PUT, OP_TRIM };
 
-/* What waits: an entry, then `len` bytes of an item. */
+/* The queue is a sequence of these headers, each followed by the `len` bytes of its item. */
 struct entry {
     enum op op;
     uint32_t len;
-    uint64_t number; /* PUT: the ticket; TRIM: up to where */
+    uint64_t number; /* OP_PUT: the ticket; OP_TRIM: the last outbox number to delete */
     char sender[NAME_LEN];
 };
 
@@ -27,7 +28,7 @@ struct store {
     const struct store_backend *backend;
     void *self;
     struct store_file file;
-    sqlite3 *db; /* of the file */
+    sqlite3 *db; /* the same as file.db */
     sqlite3_stmt *put_state, *get_state;
     uint8_t *queue;
     size_t used, cap;
@@ -43,8 +44,9 @@ sqlite3_stmt *store_prepare(sqlite3 *db, const char *sql)
     int rc = sqlite3_prepare_v3(db, sql, -1, SQLITE_PREPARE_PERSISTENT, &statement, NULL);
     if (rc != SQLITE_OK) {
         log_line(LOG_ERROR, "event=sql_failed reason=\"%s\"", sqlite3_errmsg(db));
+        return NULL;
     }
-    return rc == SQLITE_OK ? statement : NULL;
+    return statement;
 }
 
 bool store_step(sqlite3_stmt *statement)
@@ -59,7 +61,8 @@ static bool run(struct store *s, const char *sql)
     return sqlite3_exec(s->db, sql, NULL, NULL, NULL) == SQLITE_OK;
 }
 
-/* Two controller sides hold the same records, and fill each other's gaps. */
+/* Whether this is the logger of a duplexed controller: then the other side has the same records,
+ * and can refill a lost database. */
 static bool has_twin(const struct topology *topology, const struct store_backend *backend)
 {
     unsigned controllers = 0;
@@ -76,11 +79,13 @@ enum err store_new(const char *dir, const struct topology *topology,
     ASSERT(s != NULL);
     s->backend = backend;
     s->retry_at = INSTANT_NEVER;
+
     enum err err = store_file_open(&s->file, dir, backend, has_twin(topology, backend));
     if (err != ERR_OK) {
         store_free(&s);
         return err;
     }
+
     s->db = s->file.db;
     s->put_state = store_prepare(s->db, "INSERT OR REPLACE INTO State VALUES (?, ?, ?, ?)");
     s->get_state = store_prepare(s->db, "SELECT Item, Checksum FROM State ORDER BY Kind, Pair");
@@ -89,6 +94,7 @@ enum err store_new(const char *dir, const struct topology *topology,
         store_free(&s);
         return ERR_IO;
     }
+
     *ret_store = s;
     return ERR_OK;
 }
@@ -99,6 +105,7 @@ void store_free(struct store **store)
     if (s == NULL) {
         return;
     }
+
     if (s->self != NULL) {
         s->backend->close(s->self);
     }
@@ -133,28 +140,36 @@ enum err store_each(sqlite3_stmt *select, struct msg *message,
         }
     }
     sqlite3_reset(select);
-    return err == ERR_OK ? database_err(rc) : err;
+
+    if (err != ERR_OK) {
+        return err;
+    }
+    return database_err(rc);
 }
 
 enum err store_restore(struct store *s, void (*one)(void *context, const struct msg *msg),
                        void *context)
 {
     enum err err = store_each(s->get_state, &s->message, one, context);
-    err = err == ERR_OK ? s->backend->restore(s->self, one, context) : err;
-    return err == ERR_OK
-               ? ERR_OK
-               : store_file_refuse(&s->file, err,
-                                   err == ERR_CORRUPT ? "a row has changed since it was written"
-                                                      : sqlite3_errmsg(s->db));
+    if (err == ERR_OK) {
+        err = s->backend->restore(s->self, one, context);
+    }
+    if (err == ERR_OK) {
+        return ERR_OK;
+    }
+
+    const char *why =
+        err == ERR_CORRUPT ? "a row has changed since it was written" : sqlite3_errmsg(s->db);
+    return store_file_refuse(&s->file, err, why);
 }
 
-/* Room for one more entry. A queue that a broken disk filled up is the end: going on would forget
- * what was promised. */
+/* Make room for `more` bytes. If a broken disk lets the queue reach its limit, the process aborts:
+ * it must not drop items that it has given tickets for. */
 static uint8_t *reserve(struct store *s, size_t more)
 {
     if (s->cap - s->used < more) {
         ASSERT(s->used + more < STORE_QUEUE_MAX);
-        s->cap += more > GROW_BYTES ? more : GROW_BYTES;
+        s->cap += max(more, (size_t)GROW_BYTES);
         s->queue = realloc(s->queue, s->cap);
         ASSERT(s->queue != NULL);
     }
@@ -172,10 +187,12 @@ uint64_t store_put(struct store *s, const char *sender, const struct msg *msg)
     struct entry entry = {.op = OP_PUT, .number = ++s->ticket};
     size_t len = 0;
     snprintf(entry.sender, sizeof entry.sender, "%s", sender);
+
     uint8_t *at = reserve(s, sizeof entry + CODEC_ITEM_MAX);
     enum err err = codec_pack_message(msg, at + sizeof entry, CODEC_ITEM_MAX, &len);
     ASSERT(err == ERR_OK);
     entry.len = (uint32_t)len;
+
     push(s, &entry);
     return entry.number;
 }
@@ -189,9 +206,13 @@ void store_trim(struct store *s, uint64_t outbox)
 
 static uint32_t pair_of(const struct msg *msg)
 {
-    return msg->kind == MSG_PG_GRANT   ? msg->pg_grant.pair
-           : msg->kind == MSG_PG_HELLO ? msg->pg_hello.pair
-                                       : 0;
+    if (msg->kind == MSG_PG_GRANT) {
+        return msg->pg_grant.pair;
+    }
+    if (msg->kind == MSG_PG_HELLO) {
+        return msg->pg_hello.pair;
+    }
+    return 0;
 }
 
 static bool keep_last(struct store *s, const uint8_t *item, size_t len)
@@ -207,6 +228,7 @@ static bool apply(struct store *s, const struct entry *entry, const uint8_t *ite
     if (entry->op == OP_TRIM) {
         return s->backend->trim(s->self, entry->number);
     }
+
     enum err err = codec_unpack_message(item, entry->len, &s->message);
     ASSERT(err == ERR_OK); /* packed by store_put */
     if (record_is(s->message.kind)) {
@@ -235,6 +257,7 @@ uint64_t store_commit(struct store *s, struct instant now,
     if (s->used == 0 || waits) {
         return s->durable;
     }
+
     bool done = run(s, "BEGIN IMMEDIATE") && apply_all(s) && run(s, "COMMIT");
     if (!done) {
         if (!s->broken) {
@@ -246,6 +269,7 @@ uint64_t store_commit(struct store *s, struct instant now,
             ASSERT(rolled_back);
         }
     }
+
     s->broken = !done;
     s->retry_at = done ? INSTANT_NEVER : instant_add(now, duration_ms(STORE_RETRY_MS));
     s->backend->settled(s->self, done, trace, context);

@@ -26,10 +26,10 @@ struct store_backend {
     const char *schema; /* SQL, run at every start */
     /* SQL, run on the rows rescued from a damaged file; may be NULL. */
     const char *rescued;
-    /* Statements prepared; NULL if that failed. */
+    /* Prepare the backend's statements; returns NULL on failure. */
     void *(*open)(sqlite3 *db, const struct topology *topology);
     void (*close)(void *self);
-    /* Inside the transaction. False: it failed, all is rolled back. */
+    /* Called inside the transaction. If one returns false, everything is rolled back. */
     bool (*record)(void *self, const char *sender, const struct msg *msg, const uint8_t *item,
                    size_t len);
     bool (*trim)(void *self, uint64_t outbox);
@@ -39,9 +39,9 @@ struct store_backend {
                     void *context);
     enum err (*restore)(void *self, void (*one)(void *context, const struct msg *msg),
                         void *context);
-    /* How many rows are durable; NULL: it keeps none. */
+    /* Count the committed rows. NULL for a backend without such tables. */
     void (*rows)(const void *self, struct world_rows *ret_rows);
-    /* As in struct world; NULL: it keeps none. */
+    /* Implements row_after of struct world. NULL for a backend without such tables. */
     bool (*row_after)(void *self, int64_t after, const int64_t held[2], struct msg *ret_msg);
 };
 
@@ -70,28 +70,29 @@ MUST_CHECK enum err store_restore(struct store *store,
 uint64_t store_put(struct store *store, const char *sender, const struct msg *msg);
 void store_trim(struct store *store, uint64_t outbox);
 
-/* Commit the queue. Returns the last durable ticket (0: none yet). `trace` gets the events of the
- * stored items. */
+/* Commit the queue. Returns the last durable ticket, or 0 if there is none yet. `trace` gets the
+ * events of the stored items. */
 uint64_t store_commit(struct store *store, struct instant now,
                       void (*trace)(void *context, const struct event *e), void *context);
 /* Like store_commit, for shutdown: tries at once, even if the disk has just failed. */
 uint64_t store_commit_last(struct store *store, struct instant now,
                            void (*trace)(void *context, const struct event *e), void *context);
-/* When to call store_commit again although nothing was put. */
+/* When store_commit must be called next: at once if items are queued, later for a retry. */
 struct instant store_deadline(const struct store *store);
 
-/* All zero if it keeps no rows. */
+/* Count the committed rows; all zero for the PG's outbox. */
 void store_rows(const struct store *store, struct world_rows *ret_rows);
 
-/* As in world; also false if the stored data cannot be read. */
+/* Implements row_after of struct world; also false if the stored data cannot be read. */
 bool store_row_after(struct store *store, int64_t after, const int64_t held[2],
                      struct msg *ret_msg);
 
-/* For backends: ASSERTs that the SQL is right. */
+/* For backends: prepare a statement. On failure, logs the reason and returns NULL. */
 sqlite3_stmt *store_prepare(sqlite3 *db, const char *sql);
-/* Bind an item and its checksum to the parameters `first` and the next; give back all rows of a
- * SELECT of the two. */
+/* Bind an item to the parameter `first`, and its checksum to the next. */
 void store_bind_item(sqlite3_stmt *statement, int first, const uint8_t *item, size_t len);
+/* Run a SELECT of item and checksum; verify each row, decode it into `message` and pass it to
+ * `one`. */
 MUST_CHECK enum err store_each(sqlite3_stmt *select, struct msg *message,
                                void (*one)(void *context, const struct msg *msg), void *context);
 /* Run a statement that returns no rows, and reset it. */

@@ -14,7 +14,7 @@
 #define HINT_LEN           160
 #define HOST_NAME          "letters, digits, - and _, a letter first"
 
-/* A process as the checks see it: where its entry stands in the file. */
+/* A process of any kind, with the list and index of its entry in the file. */
 struct proc {
     const char *name, *place;
     uint32_t host;
@@ -81,7 +81,7 @@ static uint32_t free_host(const struct check *c)
     return 0;
 }
 
-/* Two spellings of one place would hide that a pair stands there. */
+/* Two spellings of one place would hide that both processes of a pair are in the same place. */
 static void check_places(struct check *c, const struct proc *p, const struct proc *earlier)
 {
     if (p->place != NULL && earlier->place != NULL && strcmp(p->place, earlier->place) != 0 &&
@@ -105,10 +105,12 @@ static void check_procs(struct check *c)
             COMPLAIN(c, name, "call it something else", "'%s' is reserved by the command line",
                      p->name);
         }
+
         snprintf(hint, sizeof hint, "write another number, for example %u", free_host(c));
         if (p->host < 1 || p->host > 254) {
             COMPLAIN(c, host, hint, "host %u is not in 1 to 254", p->host);
         }
+
         for (uint32_t k = 0; k < i; k++) {
             const struct proc *q = &c->procs[k];
             check_places(c, p, q);
@@ -145,7 +147,7 @@ static bool runs(const struct raw_node *node, enum service service)
     return false;
 }
 
-/* A name that stands for nothing: complain, and offer the nearest of `names`. */
+/* Report an unknown name, and suggest the most similar of the `n` known ones. */
 static void no_such(struct check *c, yaml_node_t *node, const char *kind, const char *name,
                     const char *(*nth_name)(const struct raw_topology *, uint32_t), uint32_t n)
 {
@@ -154,6 +156,7 @@ static void no_such(struct check *c, yaml_node_t *node, const char *kind, const 
     for (uint32_t i = 0; i < n; i++) {
         nearest_offer(&near, nth_name(c->raw, i));
     }
+
     const char *likely = nearest_likely(&near);
     if (likely != NULL) {
         snprintf(hint, sizeof hint, "did you mean '%s'?", likely);
@@ -162,6 +165,7 @@ static void no_such(struct check *c, yaml_node_t *node, const char *kind, const 
     } else {
         snprintf(hint, sizeof hint, "the file has none");
     }
+
     COMPLAIN(c, node, hint, "there is no %s '%s'", kind, name);
 }
 
@@ -190,10 +194,13 @@ HAS_NAME(skills)
 #undef HAS_NAME
 #undef NTH_NAME
 
-#define NAMES(c, list, kind, name, ...) \
-    (list##_has((c)->raw, name)         \
-         ? (void)0                      \
-         : no_such(c, AT(c, __VA_ARGS__), kind, name, nth_of_##list, (c)->raw->list##_count))
+/* Report `name` unless it is in `list`. The last arguments give the path of its YAML node. */
+#define CHECK_NAME(c, list, kind, name, ...)                                                   \
+    do {                                                                                       \
+        if (!list##_has((c)->raw, name)) {                                                     \
+            no_such(c, AT(c, __VA_ARGS__), kind, name, nth_of_##list, (c)->raw->list##_count); \
+        }                                                                                      \
+    } while (0)
 
 static void check_nodes(struct check *c)
 {
@@ -208,6 +215,7 @@ static void check_nodes(struct check *c)
                      "a capacity is at least 1 phone");
         }
     }
+
     if (publishers == 0) {
         COMPLAIN(c, AT(c, "nodes"), "give one of them `role: publisher`",
                  "the cluster has no publisher");
@@ -225,6 +233,7 @@ static void check_member(struct check *c, uint32_t g, uint32_t m)
         COMPLAIN(c, at, "name a node whose services have callmanager",
                  "node '%s' runs no CallManager, no device can register there", node->name);
     }
+
     for (uint32_t k = 0; k < m; k++) {
         if (strcmp(group->members[k], group->members[m]) == 0) {
             COMPLAIN(c, at, "leave one out", "'%s' is in group '%s' twice", group->members[m],
@@ -260,10 +269,12 @@ static void check_pgs(struct check *c)
             COMPLAIN(c, cti, "name a node whose services have ctimanager",
                      "node '%s' runs no CTI Manager", node->name);
         }
+
         if (pg->pair < 5000 || pg->pair > 65535) {
             COMPLAIN(c, AT(c, "peripheral_gateways[%u].pair", i), "pairs are numbered from 5000",
                      "pair %u is not in 5000 to 65535", pg->pair);
         }
+
         for (uint32_t k = 0; k < i; k++) {
             const struct raw_side *other = &c->raw->peripheral_gateways[k];
             if (pg->pair == other->pair && pg->side == other->side) {
@@ -273,6 +284,7 @@ static void check_pgs(struct check *c)
             }
         }
     }
+
     if (c->raw->controllers_count == 2 &&
         c->raw->controllers[0].side == c->raw->controllers[1].side) {
         COMPLAIN(c, AT(c, "controllers[1].side"), "one is A, the other B",
@@ -306,10 +318,11 @@ static void check_pair(struct check *c, const char *list, uint32_t nth, uint32_t
     }
 }
 
-/* The first of numbers that are counted on from it; 0 is complained about elsewhere. */
+/* The first number of a range must not have a leading zero. The value 0 itself is reported
+ * elsewhere. */
 static void check_first(struct check *c, yaml_node_t *node, uint64_t value)
 {
-    const char *text = yaml_file_word(node);
+    const char *text = yaml_file_scalar(node);
     if (value != 0 && !number_is_counted(text)) {
         COMPLAIN(c, node, "for example 1001",
                  "%s begins with 0: the range is counted up from it, which drops the 0", text);
@@ -326,22 +339,27 @@ static void check_phones(struct check *c)
     uint64_t total = (uint64_t)c->raw->gateways_count + c->raw->dialled_count;
     for (uint32_t i = 0; i < c->raw->phones_count; i++) {
         const struct raw_phones *p = &c->raw->phones[i];
-        NAMES(c, groups, "group", p->group, "phones[%u].group", i);
-        NAMES(c, fleets, "fleet", p->fleet, "phones[%u].fleet", i);
+        CHECK_NAME(c, groups, "group", p->group, "phones[%u].group", i);
+        CHECK_NAME(c, fleets, "fleet", p->fleet, "phones[%u].fleet", i);
+
         check_first(c, AT(c, "phones[%u].first", i), p->first);
-        uint64_t last =
-            p->first > PHONE_NUMBER_MAX ? p->first : p->first + p->count - (p->count > 0 ? 1 : 0);
+        uint64_t last = p->first;
+        if (p->first <= PHONE_NUMBER_MAX && p->count > 0) {
+            last += p->count - 1;
+        }
         if (p->first == 0 || last > PHONE_NUMBER_MAX) {
             COMPLAIN(c, AT(c, "phones[%u].first", i), "for example 1001",
                      "%llu cannot be a directory number",
                      (unsigned long long)(p->first == 0 ? 0 : last));
         }
+
         total += p->count;
         if (p->count > DEVICES_MAX || total > DEVICES_MAX) {
             COMPLAIN(c, AT(c, "phones[%u].count", i), "make it smaller",
                      "with these there are %llu devices, there can be at most %d",
                      (unsigned long long)total, DEVICES_MAX);
         }
+
         for (uint32_t k = 0; k < i; k++) {
             const struct raw_phones *q = &c->raw->phones[k];
             if (overlap(p->first, p->count, q->first, q->count)) {
@@ -361,18 +379,21 @@ static void check_gateways(struct check *c)
     for (uint32_t i = 0; i < c->raw->gateways_count; i++) {
         const struct raw_gateway *g = &c->raw->gateways[i];
         yaml_node_t *name = AT(c, "gateways[%u].name", i);
-        NAMES(c, groups, "group", g->group, "gateways[%u].group", i);
-        NAMES(c, fleets, "fleet", g->fleet, "gateways[%u].fleet", i);
+        CHECK_NAME(c, groups, "group", g->group, "gateways[%u].group", i);
+        CHECK_NAME(c, fleets, "fleet", g->fleet, "gateways[%u].fleet", i);
+
         if (!name_is_host(g->name)) {
             COMPLAIN(c, name, HOST_NAME, "'%s' cannot be the name of a gateway", g->name);
         } else if (name_is_device(g->name)) {
             COMPLAIN(c, name, "call it something else", "'%s' is the name of %s", g->name,
                      g->name[0] == 'S' ? "a phone" : "a route point");
         }
+
         if (g->channels < 1 || g->channels > 1000) {
             COMPLAIN(c, AT(c, "gateways[%u].channels", i), "for example 30",
                      "channels %u is not in 1 to 1000", g->channels);
         }
+
         for (uint32_t k = 0; k < i; k++) {
             if (name_is_same_host(g->name, c->raw->gateways[k].name)) {
                 COMPLAIN(c, name, "rename one of them", "two gateways are named '%s'", g->name);
@@ -413,9 +434,10 @@ static void check_dialled(struct check *c)
     for (uint32_t i = 0; i < c->raw->dialled_count; i++) {
         const struct raw_dialled *d = &c->raw->dialled[i];
         yaml_node_t *number = AT(c, "dialled[%u].number", i);
-        NAMES(c, groups, "group", d->group, "dialled[%u].group", i);
-        NAMES(c, skills, "skill group", d->skill, "dialled[%u].skill", i);
+        CHECK_NAME(c, groups, "group", d->group, "dialled[%u].group", i);
+        CHECK_NAME(c, skills, "skill group", d->skill, "dialled[%u].skill", i);
         check_pair(c, "dialled", i, d->pair);
+
         uint64_t phone = 0;
         if (!number_is_whole(d->number) || strlen(d->number) > DIALLED_DIGITS_MAX) {
             COMPLAIN(c, number, "digits only, at most 15, for example 80001",
@@ -425,6 +447,7 @@ static void check_dialled(struct check *c)
             COMPLAIN(c, number, "choose a number outside", "%s is the number of a phone",
                      d->number);
         }
+
         for (uint32_t k = 0; k < i; k++) {
             if (strcmp(d->number, c->raw->dialled[k].number) == 0) {
                 COMPLAIN(c, number, "leave one out", "%s is here twice", d->number);
@@ -440,6 +463,7 @@ static void check_agent_phones(struct check *c, uint32_t i)
         if (phones_with(c, a->phone + n) != NULL) {
             continue;
         }
+
         char hint[HINT_LEN];
         if (n == 0) {
             snprintf(hint, sizeof hint, "phones begin at %llu",
@@ -461,16 +485,21 @@ static void check_agents(struct check *c)
     uint64_t total = 0;
     for (uint32_t i = 0; i < c->raw->agents_count; i++) {
         const struct raw_agents *a = &c->raw->agents[i];
-        NAMES(c, skills, "skill group", a->skill, "agents[%u].skill", i);
+        CHECK_NAME(c, skills, "skill group", a->skill, "agents[%u].skill", i);
         check_pair(c, "agents", i, a->pair);
         check_first(c, AT(c, "agents[%u].first", i), a->first);
         check_first(c, AT(c, "agents[%u].phone", i), a->phone);
-        uint64_t last = (uint64_t)a->first + a->count - (a->count > 0 ? 1 : 0);
+
+        uint64_t last = a->first;
+        if (a->count > 0) {
+            last += a->count - 1;
+        }
         if (a->first == 0 || last > AGENT_NUMBER_MAX) {
             COMPLAIN(c, AT(c, "agents[%u].first", i), "for example 5001",
                      "%llu cannot be the number of an agent",
                      (unsigned long long)(a->first == 0 ? 0 : last));
         }
+
         total += a->count;
         if (a->count > AGENTS_MAX || total > AGENTS_MAX) {
             COMPLAIN(c, AT(c, "agents[%u].count", i), "make it smaller",
@@ -478,6 +507,7 @@ static void check_agents(struct check *c)
                      (unsigned long long)total, AGENTS_MAX);
             return;
         }
+
         check_agent_phones(c, i);
         for (uint32_t k = 0; k < i; k++) {
             const struct raw_agents *b = &c->raw->agents[k];
@@ -521,6 +551,7 @@ static void check_traffic(struct check *c)
     check_duration(c, "wrapup", t->wrapup);
     check_duration(c, "ring", t->ring);
     check_duration(c, "patience", t->patience);
+
     uint64_t sum = (uint64_t)t->hold_percent + t->transfer_percent + t->conference_percent;
     if (sum > 100) {
         COMPLAIN(c, AT(c, "traffic.hold_percent"), "make them smaller",
@@ -547,6 +578,7 @@ static void check_networks(struct check *c)
     if (n->visible_net[0] == '\0' && n->private_net[0] == '\0') {
         return;
     }
+
     check_network(c, "visible", n->visible_net);
     check_network(c, "private", n->private_net);
     if (strcmp(n->visible_net, n->private_net) == 0) {

@@ -4,7 +4,8 @@
 
 #include "node/runtime/topology_raw.h"
 
-/* Every complaint goes to the file's stream, with the place of the value that it is about. */
+/* Run all checks. Each error goes to the file's complaint stream, with the position of its
+ * value. */
 void topology_check_all(struct yaml_file *f, const struct raw_topology *raw);
 /* Check the name under which a cluster will keep its state; complains like topology_check_all. */
 void topology_check_name(struct yaml_file *f, const struct raw_topology *raw);

@@ -47,6 +47,7 @@ static void build_procs(const struct raw_topology *raw, struct topology *t)
             p->ctimanager = p->ctimanager || n->services[k] == SERVICE_CTIMANAGER;
         }
     }
+
     for (uint32_t i = 0; i < raw->peripheral_gateways_count; i++) {
         const struct raw_side *s = &raw->peripheral_gateways[i];
         struct topology_proc *p = add_proc(t, PROC_PG, s->name, s->host, s->place);
@@ -54,10 +55,12 @@ static void build_procs(const struct raw_topology *raw, struct topology *t)
         p->pair = s->pair;
         p->ctimanager_node = topology_proc_named(t, s->ctimanager);
     }
+
     for (uint32_t i = 0; i < raw->controllers_count; i++) {
         const struct raw_side *s = &raw->controllers[i];
         add_proc(t, PROC_ICM, s->name, s->host, s->place)->side = s->side;
     }
+
     for (uint32_t i = 0; i < raw->fleets_count; i++) {
         add_proc(t, PROC_FLEET, raw->fleets[i].name, raw->fleets[i].host, raw->fleets[i].place);
     }
@@ -98,6 +101,7 @@ static void build_groups(const struct raw_topology *raw, struct topology *t)
             ASSERT(proc_id_some(g->members[m]));
         }
     }
+
     t->skills_n = raw->skills_count;
     for (uint32_t i = 0; i < raw->skills_count; i++) {
         snprintf(t->skills[i].name, sizeof t->skills[i].name, "%s", raw->skills[i].name);
@@ -115,6 +119,7 @@ static void build_devices(const struct raw_topology *raw, struct topology *t)
                                                 .group = group_named(t, p->group),
                                                 .fleet = topology_proc_named(t, p->fleet)};
     }
+
     t->gateways_n = raw->gateways_count;
     for (uint32_t i = 0; i < raw->gateways_count; i++) {
         const struct raw_gateway *g = &raw->gateways[i];
@@ -123,6 +128,7 @@ static void build_devices(const struct raw_topology *raw, struct topology *t)
                                                    .fleet = topology_proc_named(t, g->fleet)};
         snprintf(t->gateways[i].name, sizeof t->gateways[i].name, "%s", g->name);
     }
+
     t->dialled_n = raw->dialled_count;
     for (uint32_t i = 0; i < raw->dialled_count; i++) {
         const struct raw_dialled *d = &raw->dialled[i];
@@ -130,6 +136,7 @@ static void build_devices(const struct raw_topology *raw, struct topology *t)
             .group = group_named(t, d->group), .skill = skill_named(t, d->skill), .pair = d->pair};
         snprintf(t->dialled[i].number, sizeof t->dialled[i].number, "%s", d->number);
     }
+
     t->agents_n = raw->agents_count;
     for (uint32_t i = 0; i < raw->agents_count; i++) {
         const struct raw_agents *a = &raw->agents[i];
@@ -195,8 +202,8 @@ static void build_monitors(const struct raw_monitors *raw_or_null, struct topolo
     }
 }
 
-/* What a file may leave out. */
-static void fill_in(struct raw_topology *raw)
+/* Set the defaults of the traffic values that the file omits. */
+static void fill_defaults(struct raw_topology *raw)
 {
     static const char *const defaults[] = {"0", "0", "5s", "3s", "1s", "20s"};
     struct raw_traffic *t = &raw->traffic;
@@ -206,6 +213,7 @@ static void fill_in(struct raw_topology *raw)
                            t->wrapup,
                            t->ring,
                            t->patience};
+
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         if (texts[i][0] == '\0') {
             snprintf(texts[i], RAW_WORD_LEN, "%s", defaults[i]);
@@ -218,15 +226,14 @@ static enum err build(struct yaml_file *f, struct raw_topology *raw, struct topo
 {
     char *text = NULL;
     size_t length = 0;
-    enum err err = yaml_schema_write(&topology_raw_schema, raw, &text, &length);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(yaml_schema_write(&topology_raw_schema, raw, &text, &length));
+
     memset(ret, 0, sizeof *ret);
     snprintf(ret->name, sizeof ret->name, "%s", raw->name);
     ret->hash = hash_of(text, length);
-    err = topology_profile(profile_words[raw->profile], &ret->timers);
+    enum err err = topology_profile(profile_words[raw->profile], &ret->timers);
     ASSERT(err == ERR_OK);
+
     build_procs(raw, ret);
     build_groups(raw, ret);
     build_devices(raw, ret);
@@ -238,50 +245,64 @@ static enum err build(struct yaml_file *f, struct raw_topology *raw, struct topo
     ret->policies.pg_counts_once =
         raw->policies.pg_counts_once != NULL && *raw->policies.pg_counts_once;
     build_networks(&raw->networks, &ret->networks);
+
+    /* The lab profile confirms the monitors of all agents' phones within half a second. */
     const uint32_t in_half_a_second = 2 * topology_agents_total(ret);
     if (raw->profile == RAW_LAB && in_half_a_second > ret->timers.phone_monitors_per_s) {
         ret->timers.phone_monitors_per_s = in_half_a_second;
     }
     build_monitors(raw->monitors, &ret->timers);
-    ret->raft = raw->raft != NULL ? *raw->raft : ret->raft;
+    if (raw->raft != NULL) {
+        ret->raft = *raw->raft;
+    }
     topology_fit_bounds(ret);
+
     const char *lack = members_lack(ret, members_first(ret));
     if (lack != NULL) {
         yaml_file_complain(f, yaml_file_at(f, "nodes"), "take `member: false` from one of them",
                            "with these spares %s", lack);
+        free(text);
+        return ERR_INVALID;
     }
-    if (ret_text != NULL && lack == NULL) {
+
+    if (ret_text != NULL) {
         *ret_text = text;
         *ret_length = length;
     } else {
         free(text);
     }
-    return lack == NULL ? ERR_OK : ERR_INVALID;
+    return ERR_OK;
 }
 
-/* What is in `f`, which was opened with `err`; closes it. */
-static enum err take(struct yaml_file *f, enum err err, const struct topology_change *change,
-                     struct topology *ret, char **ret_text, size_t *ret_length)
+/* Build the topology from `f`, and close `f`. `err` is the result of opening it. */
+static enum err read_and_close(struct yaml_file *f, enum err err,
+                               const struct topology_change *change, struct topology *ret,
+                               char **ret_text, size_t *ret_length)
 {
     void *data = NULL;
     if (err == ERR_OK) {
         err = yaml_schema_read(f, &topology_raw_schema, &data);
     }
+
     struct raw_topology *raw = data;
     if (err == ERR_OK) {
         topology_check_all(f, raw);
         if (change->name_is_folder && change->name == NULL) {
             topology_check_name(f, raw);
         }
-        err = f->faults == 0 ? ERR_OK : ERR_INVALID;
+        if (f->faults > 0) {
+            err = ERR_INVALID;
+        }
     }
+
     if (err == ERR_OK) {
-        fill_in(raw);
+        fill_defaults(raw);
         err = topology_scale_apply(raw, change, f->complaints);
     }
     if (err == ERR_OK) {
         err = build(f, raw, ret, ret_text, ret_length);
     }
+
     yaml_schema_free(&topology_raw_schema, data);
     yaml_file_close(f);
     return err;
@@ -293,20 +314,20 @@ enum err topology_file_prepare(const char *path, const struct topology_change *c
 {
     struct yaml_file f;
     enum err err = yaml_file_open(&f, path, complaints);
-    return take(&f, err, change, ret, ret_text, ret_length);
+    return read_and_close(&f, err, change, ret, ret_text, ret_length);
 }
 
 enum err topology_file_load(const char *path, FILE *complaints, struct topology *ret)
 {
-    const struct topology_change nothing = {.name = NULL};
-    return topology_file_prepare(path, &nothing, complaints, ret, NULL, NULL);
+    const struct topology_change no_change = {.name = NULL};
+    return topology_file_prepare(path, &no_change, complaints, ret, NULL, NULL);
 }
 
 enum err topology_file_parse(const char *path, const char *text, FILE *complaints,
                              struct topology *ret)
 {
-    const struct topology_change nothing = {.name = NULL};
+    const struct topology_change no_change = {.name = NULL};
     struct yaml_file f;
     enum err err = yaml_file_open_text(&f, path, text, complaints);
-    return take(&f, err, &nothing, ret, NULL, NULL);
+    return read_and_close(&f, err, &no_change, ret, NULL, NULL);
 }

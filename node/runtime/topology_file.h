@@ -19,21 +19,21 @@
 /* What the options of `rehome up` change; a zero or NULL field keeps the file's value. */
 struct topology_change {
     const char *name;
-    bool name_is_folder; /* and so has to be the file's own, if `name` is NULL */
+    bool name_is_folder; /* the name must be a valid folder name; checked if `name` is NULL */
     const char *profile; /* lab, srnd, slow */
-    uint32_t phones;     /* in all; the ranges keep their proportions */
+    uint32_t phones;     /* the total; the ranges keep their proportions */
     bool phones_set;
     uint32_t agents;
     bool agents_set;
-    uint32_t
-        calls_per_second_m; /* both kinds together, in thousandths; they keep their proportions */
+    /* Agent and phone calls together, in thousandths; the two keep their proportions. */
+    uint32_t calls_per_second_m;
     bool calls_set;
     uint64_t seed; /* of the traffic */
     bool seed_set;
 };
 
-/* Load a file. Complaints (file:line:col: what, the line, a caret and a hint) go to `complaints`;
- * NULL: nowhere.
+/* Load a file. Errors are printed to `complaints` (file:line:col: what, the line, a caret and a
+ * hint), unless that is NULL.
  * Errors   ERR_IO       it cannot be read
  *          ERR_INVALID  at least one complaint about its content; *ret is unchanged */
 MUST_CHECK enum err topology_file_load(const char *path, FILE *complaints, struct topology *ret);
@@ -42,8 +42,8 @@ MUST_CHECK enum err topology_file_load(const char *path, FILE *complaints, struc
 MUST_CHECK enum err topology_file_parse(const char *path, const char *text, FILE *complaints,
                                         struct topology *ret);
 
-/* Load and change. `*ret_text` is the effective file, freed by the caller with free(); NULL if the
- * caller does not want it. Errors as above. */
+/* Load a file and apply `change`. `*ret_text` is the text of the effective file; the caller frees
+ * it. `ret_text` may be NULL. Errors as above. */
 MUST_CHECK enum err topology_file_prepare(const char *path, const struct topology_change *change,
                                           FILE *complaints, struct topology *ret, char **ret_text,
                                           size_t *ret_length);

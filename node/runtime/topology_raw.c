@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Sequences carry a name of libcyaml's own choosing for their length: `x_count`. */
+/* libcyaml expects the length of a sequence `x` in a member named `x_count`. */
 #define ALWAYS   CYAML_FLAG_DEFAULT
 #define MAYBE    CYAML_FLAG_OPTIONAL
 #define LIST     CYAML_FLAG_POINTER
@@ -174,16 +174,20 @@ const cyaml_schema_value_t topology_raw_schema = {
 
 bool topology_raw_network(const char *text, char ret_block[NAME_LEN])
 {
-    unsigned a = 0, b = 0, c = 0;
+    unsigned a = 0;
+    unsigned b = 0;
+    unsigned c = 0;
     char again[RAW_WORD_LEN];
     if (sscanf(text, "%3u.%3u.%3u.0/24", &a, &b, &c) != 3 || a < 1 || a > 223 || b > 255 ||
         c > 255) {
         return false;
     }
+
     snprintf(again, sizeof again, "%u.%u.%u.0/24", a, b, c);
     if (strcmp(again, text) != 0) {
-        return false; /* something before, between or after it */
+        return false; /* sscanf accepts extra characters; the round trip does not */
     }
+
     snprintf(ret_block, NAME_LEN, "%u.%u.%u", a, b, c);
     return true;
 }

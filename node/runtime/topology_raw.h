@@ -1,8 +1,8 @@
 /* topology_raw: a topology file as it is written, before names become numbers.
  *
- * libcyaml fills it and writes it; topology_check complains about its semantic errors;
- * topology_scale changes it by the options of `rehome up`; topology_file turns it into the plain
- * value that processes hold. */
+ * yaml_schema reads and writes it; topology_check reports its semantic errors; topology_scale
+ * applies the options of `rehome up`; topology_file turns it into the plain value that processes
+ * hold. */
 #ifndef NODE_RUNTIME_TOPOLOGY_RAW_H
 #define NODE_RUNTIME_TOPOLOGY_RAW_H
 
@@ -23,8 +23,8 @@ struct raw_node {
     uint32_t host;
     enum service *services;
     uint32_t services_count;
-    bool *member; /* NULL: it is a member */
-    char *place;  /* NULL: none is named; likewise elsewhere */
+    bool *member; /* NULL means true */
+    char *place;  /* NULL if not given; likewise in the other structs */
     uint32_t *capacity;
 };
 
@@ -41,7 +41,7 @@ struct raw_side {
 struct raw_proc {
     char name[NAME_LEN];
     uint32_t host;
-    char *place; /* of a fleet */
+    char *place; /* only for a fleet */
 };
 
 struct raw_group {
@@ -103,7 +103,7 @@ struct raw_policies {
     enum control control;
     enum login login;
     enum cut_row cut_row;
-    bool *pg_counts_once; /* NULL: no */
+    bool *pg_counts_once; /* NULL means false */
 };
 
 struct raw_networks {
@@ -145,15 +145,16 @@ struct raw_topology {
     struct raw_traffic traffic;
     struct raw_policies policies;
     struct raw_networks networks;
-    struct raw_monitors *monitors; /* NULL: none are named, and the text of the topology, by whose
-                                      hash processes know each other, does not mention them */
-    struct topology_raft *raft;    /* NULL: likewise */
+    /* NULL if not given. The canonical text then omits them, so they do not affect the topology's
+     * hash, which processes compare when they connect. */
+    struct raw_monitors *monitors;
+    struct topology_raft *raft;
 };
 
 /* The schema of a topology file. */
 extern const cyaml_schema_value_t topology_raw_schema;
 
-/* "192.168.56.0/24": its first three numbers; false: not such a network. */
+/* Extract "192.168.56" from "192.168.56.0/24". Returns false for any other form of network. */
 bool topology_raw_network(const char *text, char ret_block[NAME_LEN]);
 
 #endif

@@ -1,5 +1,6 @@
 #include "node/runtime/topology_scale.h"
 
+#include "node/base/minmax.h"
 #include "node/base/number.h"
 
 #include <stdlib.h>
@@ -7,20 +8,22 @@
 
 #define RATE_LEN 32
 
-/* Share `total` out over `n` counts in their present proportions; what is left over goes to the
- * first ones. */
+/* Distribute `total` over `n` counts in the proportions of `old`. The remainder goes to the first
+ * counts. */
 static void share(uint32_t total, uint32_t n, const uint32_t *old, uint32_t *ret)
 {
     uint64_t sum = 0;
     for (uint32_t i = 0; i < n; i++) {
         sum += old[i];
     }
+
     uint32_t given = 0;
     for (uint32_t i = 0; i < n; i++) {
         ret[i] = sum == 0 ? 0 : (uint32_t)((uint64_t)total * old[i] / sum);
         given += ret[i];
     }
-    for (uint32_t i = 0; n > 0 && given < total; i = i + 1 < n ? i + 1 : 0) {
+
+    for (uint32_t i = 0; n > 0 && given < total; i = (i + 1) % n) {
         ret[i]++;
         given++;
     }
@@ -39,20 +42,23 @@ static enum err scale_phones(struct raw_topology *raw, uint32_t total, FILE *com
                 DEVICES_MAX);
         return ERR_INVALID;
     }
+
     for (uint32_t i = 0; i < raw->phones_count; i++) {
         old[i] = raw->phones[i].count;
     }
     share(total, raw->phones_count, old, now);
+
     uint64_t next = 0;
     for (uint32_t i = 0; i < raw->phones_count; i++) {
         struct raw_phones *p = &raw->phones[i];
-        uint64_t first = p->first < next ? next : p->first;
+        uint64_t first = max(p->first, next);
         for (uint32_t k = 0; k < raw->agents_count; k++) {
             struct raw_agents *a = &raw->agents[k];
             if (a->phone >= p->first && a->phone - p->first < old[i] && first != p->first) {
                 a->phone += first - p->first;
             }
         }
+
         p->first = first;
         p->count = now[i];
         next = first + now[i];
@@ -60,7 +66,7 @@ static enum err scale_phones(struct raw_topology *raw, uint32_t total, FILE *com
     return ERR_OK;
 }
 
-/* How many phones in a row there are from `number` on. */
+/* How many phones the range that contains `number` has from that number on; 0 if there is none. */
 static uint32_t phones_from(const struct raw_topology *raw, uint64_t number)
 {
     for (uint32_t i = 0; i < raw->phones_count; i++) {
@@ -80,10 +86,12 @@ static enum err scale_agents(struct raw_topology *raw, uint32_t total, FILE *com
         fprintf(complaints, "--agents %u: the topology has no agents to begin with\n", total);
         return ERR_INVALID;
     }
+
     for (uint32_t i = 0; i < raw->agents_count; i++) {
         old[i] = raw->agents[i].count;
     }
     share(total, raw->agents_count, old, now);
+
     uint64_t next = 0;
     for (uint32_t i = 0; i < raw->agents_count; i++) {
         struct raw_agents *a = &raw->agents[i];
@@ -95,19 +103,22 @@ static enum err scale_agents(struct raw_topology *raw, uint32_t total, FILE *com
                     phones_from(raw, a->phone));
             return ERR_INVALID;
         }
-        a->first = a->first < next ? (uint32_t)next : a->first;
+
+        if (a->first < next) {
+            a->first = (uint32_t)next;
+        }
         a->count = now[i];
         next = (uint64_t)a->first + now[i];
     }
     return ERR_OK;
 }
 
-/* Fewer phones than agents: the agents without a phone go. */
+/* After the phones were scaled down, drop the agents that no longer have a phone. */
 static void shrink_agents(struct raw_topology *raw)
 {
     for (uint32_t i = 0; i < raw->agents_count; i++) {
         uint32_t fit = phones_from(raw, raw->agents[i].phone);
-        raw->agents[i].count = raw->agents[i].count < fit ? raw->agents[i].count : fit;
+        raw->agents[i].count = min(raw->agents[i].count, fit);
     }
 }
 
@@ -119,42 +130,50 @@ static void scale_calls(struct raw_traffic *t, uint32_t total_m)
         !number_read_rate(t->phone_calls_per_second, &old[1]) || old[0] + old[1] == 0) {
         old[0] = 1;
     }
+
     share(total_m, 2, old, now);
     snprintf(t->agent_calls_per_second, RATE_LEN, "%u.%03u", now[0] / 1000, now[0] % 1000);
     snprintf(t->phone_calls_per_second, RATE_LEN, "%u.%03u", now[1] / 1000, now[1] % 1000);
 }
 
+static enum raw_profile profile_named(const char *name)
+{
+    if (strcmp(name, "srnd") == 0) {
+        return RAW_SRND;
+    }
+    return strcmp(name, "slow") == 0 ? RAW_SLOW : RAW_LAB;
+}
+
 enum err topology_scale_apply(struct raw_topology *raw, const struct topology_change *change,
                               FILE *complaints)
 {
-    enum err err = ERR_OK;
     if (change->name != NULL) {
         snprintf(raw->name, sizeof raw->name, "%s", change->name);
     }
     if (change->seed_set) {
         raw->traffic.seed = change->seed;
     }
+
     if (change->profile != NULL) {
         struct topology_timers timers;
         if (topology_profile(change->profile, &timers) != ERR_OK) {
             fprintf(complaints, "--profile '%s' is not one of lab, srnd, slow\n", change->profile);
             return ERR_INVALID;
         }
-        raw->profile = strcmp(change->profile, "srnd") == 0   ? RAW_SRND
-                       : strcmp(change->profile, "slow") == 0 ? RAW_SLOW
-                                                              : RAW_LAB;
+        raw->profile = profile_named(change->profile);
     }
+
     if (change->phones_set) {
-        err = scale_phones(raw, change->phones, complaints);
-        if (err == ERR_OK && !change->agents_set) {
+        TRY(scale_phones(raw, change->phones, complaints));
+        if (!change->agents_set) {
             shrink_agents(raw);
         }
     }
-    if (err == ERR_OK && change->agents_set) {
-        err = scale_agents(raw, change->agents, complaints);
+    if (change->agents_set) {
+        TRY(scale_agents(raw, change->agents, complaints));
     }
-    if (err == ERR_OK && change->calls_set) {
+    if (change->calls_set) {
         scale_calls(&raw->traffic, change->calls_per_second_m);
     }
-    return err;
+    return ERR_OK;
 }

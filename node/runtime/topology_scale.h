@@ -5,9 +5,9 @@
 #include "node/runtime/topology_file.h"
 #include "node/runtime/topology_raw.h"
 
-/* Apply `change`. Ranges keep their proportions; ranges that would run into the next one push it
- * up, along with its agents. ERR_INVALID: the change is impossible; the reason goes to
- * `complaints`. */
+/* Apply `change`. Ranges keep their proportions. A range of phones that grows into the next one
+ * moves that one to higher numbers, along with its agents. ERR_INVALID: the change is impossible;
+ * the reason goes to `complaints`. */
 MUST_CHECK enum err topology_scale_apply(struct raw_topology *raw,
                                          const struct topology_change *change, FILE *complaints);
 

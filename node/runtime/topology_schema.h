@@ -1,4 +1,4 @@
-/* topology_schema: every key of a topology file, and what it says of a site.
+/* topology_schema: every key of a topology file, with its description for users.
  *
  * The schema (topology_raw) defines the keys and their types; a test keeps the two consistent.
  * `rehome explain` and docs/site.md are made from this list. */

@@ -16,7 +16,9 @@ static bool write_all(int fd, const char *text, size_t length)
             continue;
         }
         if (n <= 0) {
-            errno = n == 0 ? ENOSPC : errno;
+            if (n == 0) {
+                errno = ENOSPC;
+            }
             return false;
         }
         done += (size_t)n;
@@ -24,7 +26,7 @@ static bool write_all(int fd, const char *text, size_t length)
     return fsync(fd) == 0;
 }
 
-/* The new name is on the disk, too. */
+/* Sync the folder that contains `path`, so that a rename in it is durable. */
 static bool sync_folder(const char *path)
 {
     char copy[WHOLE_FILE_PATH_LEN];
@@ -45,18 +47,23 @@ enum err whole_file_write(const char *path, const char *text, size_t length, mod
         errno = ENAMETOOLONG;
         return ERR_TOO_BIG;
     }
+
     int fd = open(other, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode);
     if (fd < 0) {
         return ERR_IO;
     }
-    /* (It may be the half of an earlier one, with a mode of its own.) */
+
+    /* An interrupted write may have left this file with another mode, so set the mode again. */
     bool good = fchmod(fd, mode) == 0 && write_all(fd, text, length);
     int why = errno;
     good = close(fd) == 0 && good;
     if (good && rename(other, path) == 0) {
         return sync_folder(path) ? ERR_OK : ERR_IO;
     }
-    why = good ? errno : why;
+
+    if (good) {
+        why = errno; /* of the rename */
+    }
     unlink(other);
     errno = why;
     return ERR_IO;

@@ -1,5 +1,6 @@
 #include "node/runtime/yaml_file.h"
 
+#include "node/base/minmax.h"
 #include "node/base/utf8.h"
 #include "node/runtime/lookalike.h"
 
@@ -11,44 +12,51 @@
 
 #define TEXT_MAX       512
 #define PATH_MAX_LEN   256
-#define SHOWN_MAX      160 /* characters of a line before the caret, and behind it */
+#define SHOWN_MAX      160 /* most characters of a line shown on each side of the caret */
 #define CHARACTER_MAX  4   /* bytes */
 #define DIRECTIVES_MAX 16
 
-static bool continues(char byte)
+static bool is_continuation_byte(char byte)
 {
     return ((unsigned char)byte & 0xc0) == 0x80;
 }
 
-/* The beginning of a line; NULL: there is none. */
+/* The start of a line, counted from 0; NULL if the file has no such line. */
 static const char *line_at(const struct yaml_file *f, size_t line, size_t *ret_length)
 {
-    const char *p = f->text;
-    const char *end = p != NULL ? p + f->length : NULL;
-    for (size_t i = 0; i < line && p < end; i++) {
-        p = memchr(p, '\n', (size_t)(end - p));
-        p = p != NULL ? p + 1 : end;
-    }
-    if (p == NULL || p >= end) {
+    if (f->text == NULL) {
         return NULL;
     }
+
+    const char *p = f->text;
+    const char *end = p + f->length;
+    for (size_t i = 0; i < line && p < end; i++) {
+        const char *newline = memchr(p, '\n', (size_t)(end - p));
+        p = newline != NULL ? newline + 1 : end;
+    }
+    if (p >= end) {
+        return NULL;
+    }
+
     const char *stop = memchr(p, '\n', (size_t)(end - p));
     *ret_length = (size_t)((stop != NULL ? stop : end) - p);
     return p;
 }
 
-/* The bytes of so many characters, or as many as there are. */
+/* The length in bytes of the first `characters` UTF-8 characters, at most `length`. */
 static size_t width_of(const char *p, size_t length, size_t characters)
 {
     size_t width = 0;
-    while (width < length && (characters > 0 || continues(p[width]))) {
-        characters -= continues(p[width]) ? 0 : 1;
+    while (width < length && (characters > 0 || is_continuation_byte(p[width]))) {
+        if (!is_continuation_byte(p[width])) {
+            characters--;
+        }
         width++;
     }
     return width;
 }
 
-/* A text for terminals: what would command them becomes `?`. */
+/* Print text safely to a terminal: control characters and invalid bytes become `?`. */
 static void put_text(FILE *out, const char *p, size_t length)
 {
     char text[CHARACTER_MAX * 2 * SHOWN_MAX + 1];
@@ -57,15 +65,19 @@ static void put_text(FILE *out, const char *p, size_t length)
         n = utf8_length(p + i);
         bool shown =
             n > 0 && n <= length - i && (p[i] == '\t' || !utf8_is_control(utf8_code(p + i, n)));
-        n = n > 0 ? n : 1;
-        memcpy(text + used, shown ? p + i : "?", shown ? n : 1);
-        used += shown ? n : 1;
+        if (shown) {
+            memcpy(text + used, p + i, n);
+            used += n;
+        } else {
+            text[used++] = '?';
+            n = max(n, (size_t)1);
+        }
     }
     fprintf(out, "%.*s", (int)used, text);
 }
 
-/* The source line and the caret below it; of a long line what is around the caret. `line` and
- * `column` count from 0. */
+/* Print the source line with a caret below it. Of a long line, print only the part around the
+ * caret. `line` and `column` count from 0. */
 static void show_place(const struct yaml_file *f, size_t line, size_t column, const char *hint)
 {
     size_t length = 0;
@@ -73,24 +85,28 @@ static void show_place(const struct yaml_file *f, size_t line, size_t column, co
     if (p == NULL) {
         return;
     }
+
     size_t left_out = column > SHOWN_MAX ? column - SHOWN_MAX / 2 : 0;
     size_t skipped = width_of(p, length, left_out);
     size_t before = width_of(p + skipped, length - skipped, column - left_out);
     size_t width = before + width_of(p + skipped + before, length - skipped - before, SHOWN_MAX);
+
+    /* Pad with one blank for each character, and keep tabs, so that the caret lines up. */
     char caret[SHOWN_MAX + 1] = "";
     size_t n = 0;
     for (size_t i = 0; n < column - left_out; i++) {
-        if (i >= before || !continues(p[skipped + i])) {
+        if (i >= before || !is_continuation_byte(p[skipped + i])) {
             caret[n++] = i < before && p[skipped + i] == '\t' ? '\t' : ' ';
         }
     }
+
     fprintf(f->complaints, "%5zu | ", line + 1);
     put_text(f->complaints, p + skipped, width);
     fprintf(f->complaints, "\n      | %.*s^%s%s\n", (int)n, caret, hint != NULL ? " " : "",
             hint != NULL ? hint : "");
 }
 
-/* What may be the cause, and nobody sees. */
+/* Point out an invisible or look-alike character in the line: it may be the cause of the error. */
 static void show_lookalike(const struct yaml_file *f, size_t line)
 {
     struct lookalike found;
@@ -109,11 +125,13 @@ static void complain_at(struct yaml_file *f, size_t line, size_t column, const c
     if (f->complaints == NULL || f->faults > YAML_FILE_FAULTS_MAX) {
         return;
     }
+
     fprintf(f->complaints, "%s:%zu:%zu: ", f->path, line + 1, column + 1);
     put_text(f->complaints, text, strlen(text));
     fputc('\n', f->complaints);
     show_place(f, line, column, hint);
     show_lookalike(f, line);
+
     if (f->faults == YAML_FILE_FAULTS_MAX) {
         fprintf(f->complaints, "%s: there may be more; mend these first\n", f->path);
     }
@@ -127,6 +145,7 @@ void yaml_file_complain(struct yaml_file *f, const yaml_node_t *node, const char
     va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
+
     if (node == NULL) {
         complain_at(f, 0, 0, hint, text);
     } else {
@@ -134,7 +153,7 @@ void yaml_file_complain(struct yaml_file *f, const yaml_node_t *node, const char
     }
 }
 
-/* -- From bytes to a text. -- */
+/* -- Reading and decoding the file. -- */
 
 static enum err read_all(struct yaml_file *f)
 {
@@ -142,11 +161,13 @@ static enum err read_all(struct yaml_file *f)
     if (in == NULL) {
         return ERR_IO;
     }
+
     f->text = malloc(YAML_FILE_BYTES_MAX + 2);
     if (f->text == NULL) {
         fclose(in);
         return ERR_MEMORY;
     }
+
     f->length = fread(f->text, 1, YAML_FILE_BYTES_MAX + 1, in);
     f->text[f->length] = '\0';
     int failed = ferror(in);
@@ -158,40 +179,43 @@ static enum err read_all(struct yaml_file *f)
     return ERR_OK;
 }
 
-static enum err limit(struct yaml_file *f)
+static enum err check_size(struct yaml_file *f)
 {
     if (f->length <= YAML_FILE_BYTES_MAX) {
         return ERR_OK;
     }
-    f->length = 0; /* no line of it is shown */
+    f->length = 0; /* so that the complaint quotes no line */
     complain_at(f, 0, 0, NULL, "the file is larger than 1 MiB; leave something out");
     return ERR_TOO_BIG;
 }
 
-/* Text of two bytes a character, as Windows saves it, becomes UTF-8, which may take three. What is
- * none stays as it is: libyaml says where. */
-static enum err decode(struct yaml_file *f)
+/* Convert UTF-16 with a byte-order mark, as Windows saves it, to UTF-8; two bytes may become three.
+ * Invalid UTF-16 stays unchanged, so that libyaml reports the position. */
+static enum err decode_utf16(struct yaml_file *f)
 {
     if (f->length < 2 ||
         (memcmp(f->text, "\xff\xfe", 2) != 0 && memcmp(f->text, "\xfe\xff", 2) != 0)) {
         return ERR_OK;
     }
-    iconv_t way = iconv_open("UTF-8", "UTF-16");
+
+    iconv_t converter = iconv_open("UTF-8", "UTF-16");
     size_t room = f->length / 2 * 3;
     char *text = malloc(room + 1);
-    if (way == (iconv_t)-1 || text == NULL) {
+    if (converter == (iconv_t)-1 || text == NULL) {
         free(text);
         return ERR_MEMORY;
     }
+
     char *from = f->text;
     char *to = text;
     size_t left = f->length;
-    bool whole = iconv(way, &from, &left, &to, &room) != (size_t)-1;
-    iconv_close(way);
+    bool whole = iconv(converter, &from, &left, &to, &room) != (size_t)-1;
+    iconv_close(converter);
     if (!whole) {
         free(text);
         return ERR_OK;
     }
+
     free(f->text);
     f->text = text;
     f->length = (size_t)(to - text);
@@ -199,7 +223,7 @@ static enum err decode(struct yaml_file *f)
     return ERR_OK;
 }
 
-/* How many bytes at `p` end a line for YAML; 0: it goes on. */
+/* The length of the YAML line break at `p`, other than a plain newline; 0 if there is none. */
 static size_t line_end(const char *p)
 {
     static const char *const ends[] = {"\r\n", "\r", "\xc2\x85", "\xe2\x80\xa8", "\xe2\x80\xa9"};
@@ -212,24 +236,33 @@ static size_t line_end(const char *p)
     return 0;
 }
 
-/* One way to end a line, and no mark in front. */
-static void tidy(struct yaml_file *f)
+/* Turn every kind of line break into a plain newline, and remove a leading byte-order mark. */
+static void normalize_newlines(struct yaml_file *f)
 {
     const char *end = f->text + f->length;
     const char *from = f->text;
     char *to = f->text;
-    from += strncmp(from, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+    if (strncmp(from, "\xef\xbb\xbf", 3) == 0) {
+        from += 3;
+    }
+
     while (from < end) {
         size_t n = line_end(from);
-        *to++ = (char)(n > 0 ? '\n' : *from);
-        from += n > 0 ? n : 1;
+        if (n > 0) {
+            *to++ = '\n';
+            from += n;
+        } else {
+            *to++ = *from++;
+        }
     }
+
     f->length = (size_t)(to - f->text);
     *to = '\0';
 }
-/* -- From a text to a document. -- */
 
-/* The place of the character that a byte belongs to; columns are characters. */
+/* -- Parsing. -- */
+
+/* The line and column of a byte offset; columns count characters, not bytes. */
 static yaml_mark_t place_of(const struct yaml_file *f, size_t offset)
 {
     yaml_mark_t mark = {0};
@@ -237,21 +270,21 @@ static yaml_mark_t place_of(const struct yaml_file *f, size_t offset)
         if (f->text[i] == '\n') {
             mark.line++;
             mark.column = 0;
-        } else if (!continues(f->text[i])) {
+        } else if (!is_continuation_byte(f->text[i])) {
             mark.column++;
         }
     }
     return mark;
 }
 
-/* Where what is no text begins: the reader of libyaml knows only a byte, and of a character that is
- * broken off the byte that is not part of it. */
-static yaml_mark_t place_of_no_text(const struct yaml_file *f, const yaml_parser_t *parser)
+/* The position of an encoding error. libyaml gives only a byte offset, and for a truncated UTF-8
+ * sequence that is the byte after it: step back to the start of the sequence. */
+static yaml_mark_t place_of_bad_byte(const struct yaml_file *f, const yaml_parser_t *parser)
 {
     size_t at = parser->problem_offset;
     if (parser->problem != NULL && strstr(parser->problem, "trailing") != NULL && at > 0) {
         at--;
-        while (at > 0 && continues(f->text[at])) {
+        while (at > 0 && is_continuation_byte(f->text[at])) {
             at--;
         }
     }
@@ -265,21 +298,23 @@ static bool is_empty(const struct yaml_file *f, size_t line)
     return p == NULL || strspn(p, " ") >= width;
 }
 
-/* What is wrong in a line can be seen by YAML in the next one only. */
-static void complain_of(struct yaml_file *f, const yaml_parser_t *parser)
+/* Report libyaml's error. It often detects a mistake only in the next line, so also look for
+ * look-alike characters in the previous non-empty line. */
+static void report_parser_error(struct yaml_file *f, const yaml_parser_t *parser)
 {
     char text[TEXT_MAX];
-    bool no_text = parser->error == YAML_READER_ERROR;
-    yaml_mark_t at = no_text ? place_of_no_text(f, parser) : parser->problem_mark;
+    bool bad_encoding = parser->error == YAML_READER_ERROR;
+    yaml_mark_t at = bad_encoding ? place_of_bad_byte(f, parser) : parser->problem_mark;
     snprintf(text, sizeof text, "not YAML: %s%s%s",
              parser->problem != NULL ? parser->problem : "it cannot be parsed",
              parser->context != NULL ? ", " : "", parser->context != NULL ? parser->context : "");
-    complain_at(f, at.line, at.column, no_text ? "save the file as plain UTF-8" : NULL, text);
+    complain_at(f, at.line, at.column, bad_encoding ? "save the file as plain UTF-8" : NULL, text);
+
     size_t before = at.line;
     while (before > 0 && is_empty(f, before - 1)) {
         before--;
     }
-    if (f->complaints != NULL && !no_text && before > 0) {
+    if (f->complaints != NULL && !bad_encoding && before > 0) {
         show_lookalike(f, before - 1);
     }
 }
@@ -288,8 +323,8 @@ struct walk {
     uint32_t depth, values, documents;
 };
 
-/* Count an event; NULL, or what is wrong with it. */
-static const char *look_at(struct walk *w, yaml_event_type_t type, const char **ret_hint)
+/* Count a parser event against the limits. Returns the error message, or NULL. */
+static const char *check_event(struct walk *w, yaml_event_type_t type, const char **ret_hint)
 {
     *ret_hint = "leave something out";
     switch ((int)type) {
@@ -312,35 +347,44 @@ static const char *look_at(struct walk *w, yaml_event_type_t type, const char **
     default:
         return NULL;
     }
+
     w->values++;
     if (w->documents > 1) {
         *ret_hint = "leave it out";
         return "this is a second document, a file has one";
     }
-    return w->depth > YAML_FILE_DEPTH_MAX     ? "lists and keys are nested too deeply"
-           : w->values > YAML_FILE_VALUES_MAX ? "no file needs that many keys and values"
-                                              : NULL;
+    if (w->depth > YAML_FILE_DEPTH_MAX) {
+        return "lists and keys are nested too deeply";
+    }
+    if (w->values > YAML_FILE_VALUES_MAX) {
+        return "no file needs that many keys and values";
+    }
+    return NULL;
 }
 
-/* Lines such as `%TAG ! !`: libyaml compares each with all before. */
+/* Limit directives such as `%TAG ! !`: libyaml compares each with all earlier ones, in quadratic
+ * time. */
 static enum err count_directives(struct yaml_file *f)
 {
     uint32_t n = 0;
     size_t line = 0;
     for (const char *p = f->text; *p != '\0'; line++) {
-        n += *p == '%' ? 1 : 0;
+        n += *p == '%';
         if (n > DIRECTIVES_MAX) {
             complain_at(f, line, 0, "leave it out", "no file needs that many directives");
             return ERR_INVALID;
         }
+
         p += strcspn(p, "\n");
-        p += *p == '\n' ? 1 : 0;
+        if (*p == '\n') {
+            p++;
+        }
     }
     return ERR_OK;
 }
 
-/* libyaml takes time with the square of what stands in a document, and has no limit of its own: so
- * it makes one only of what is known to be small. */
+/* libyaml needs quadratic time to build a document, and has no limits of its own. So this first
+ * pass checks the limits on the event stream, before the document is built. */
 static enum err walk(struct yaml_file *f, yaml_parser_t *parser)
 {
     struct walk w = {0};
@@ -348,11 +392,12 @@ static enum err walk(struct yaml_file *f, yaml_parser_t *parser)
         yaml_event_t event;
         const char *hint = NULL;
         if (!yaml_parser_parse(parser, &event)) {
-            complain_of(f, parser);
+            report_parser_error(f, parser);
             return parser->error == YAML_MEMORY_ERROR ? ERR_MEMORY : ERR_INVALID;
         }
+
         more = event.type != YAML_STREAM_END_EVENT;
-        const char *wrong = look_at(&w, event.type, &hint);
+        const char *wrong = check_event(&w, event.type, &hint);
         if (wrong != NULL) {
             complain_at(f, event.start_mark.line, event.start_mark.column, hint, wrong);
         }
@@ -361,25 +406,29 @@ static enum err walk(struct yaml_file *f, yaml_parser_t *parser)
             return ERR_INVALID;
         }
     }
+
     if (w.documents == 0) {
         complain_at(f, 0, 0, NULL, "the file is empty");
+        return ERR_INVALID;
     }
-    return w.documents == 0 ? ERR_INVALID : ERR_OK;
+    return ERR_OK;
 }
 
 static enum err load(struct yaml_file *f, yaml_parser_t *parser)
 {
     f->loaded = yaml_parser_load(parser, &f->document) != 0;
     if (!f->loaded) {
-        complain_of(f, parser);
+        report_parser_error(f, parser);
+        return ERR_INVALID;
     }
-    return f->loaded ? ERR_OK : ERR_INVALID;
+    return ERR_OK;
 }
 
 static enum err parse(struct yaml_file *f)
 {
     static enum err (*const passes[])(struct yaml_file *, yaml_parser_t *) = {walk, load};
-    tidy(f);
+    normalize_newlines(f);
+
     enum err err = count_directives(f);
     for (size_t i = 0; i < 2 && err == ERR_OK; i++) {
         yaml_parser_t parser;
@@ -398,6 +447,7 @@ enum err yaml_file_open(struct yaml_file *f, const char *path, FILE *complaints)
     memset(f, 0, sizeof *f);
     f->path = path;
     f->complaints = complaints;
+
     enum err err = read_all(f);
     if (err != ERR_OK) {
         f->faults++;
@@ -406,9 +456,10 @@ enum err yaml_file_open(struct yaml_file *f, const char *path, FILE *complaints)
         }
         return err;
     }
-    err = limit(f);
-    err = err == ERR_OK ? decode(f) : err;
-    return err == ERR_OK ? parse(f) : err;
+
+    TRY(check_size(f));
+    TRY(decode_utf16(f));
+    return parse(f);
 }
 
 enum err yaml_file_open_text(struct yaml_file *f, const char *path, const char *text,
@@ -418,12 +469,13 @@ enum err yaml_file_open_text(struct yaml_file *f, const char *path, const char *
     f->path = path;
     f->complaints = complaints;
     f->length = strlen(text);
-    enum err err = limit(f);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(check_size(f));
+
     f->text = strdup(text);
-    return f->text != NULL ? parse(f) : ERR_MEMORY;
+    if (f->text == NULL) {
+        return ERR_MEMORY;
+    }
+    return parse(f);
 }
 
 void yaml_file_close(struct yaml_file *f)
@@ -436,7 +488,7 @@ void yaml_file_close(struct yaml_file *f)
     f->text = NULL;
 }
 
-const char *yaml_file_word(const yaml_node_t *node)
+const char *yaml_file_scalar(const yaml_node_t *node)
 {
     return node->type == YAML_SCALAR_NODE ? (const char *)node->data.scalar.value : "";
 }
@@ -446,11 +498,12 @@ static yaml_node_t *child_named(struct yaml_file *f, yaml_node_t *map, const cha
     if (map->type != YAML_MAPPING_NODE) {
         return NULL;
     }
+
     for (yaml_node_pair_t *p = map->data.mapping.pairs.start; p < map->data.mapping.pairs.top;
          p++) {
         yaml_node_t *name = yaml_document_get_node(&f->document, p->key);
-        if (name->type == YAML_SCALAR_NODE && strlen(yaml_file_word(name)) == len &&
-            strncmp(yaml_file_word(name), key, len) == 0) {
+        if (name->type == YAML_SCALAR_NODE && strlen(yaml_file_scalar(name)) == len &&
+            strncmp(yaml_file_scalar(name), key, len) == 0) {
             return yaml_document_get_node(&f->document, p->value);
         }
     }
@@ -462,9 +515,12 @@ static yaml_node_t *child_nth(struct yaml_file *f, yaml_node_t *list, unsigned l
     if (list->type != YAML_SEQUENCE_NODE) {
         return NULL;
     }
+
     yaml_node_item_t *item = list->data.sequence.items.start + nth;
-    return item < list->data.sequence.items.top ? yaml_document_get_node(&f->document, *item)
-                                                : NULL;
+    if (item >= list->data.sequence.items.top) {
+        return NULL;
+    }
+    return yaml_document_get_node(&f->document, *item);
 }
 
 yaml_node_t *yaml_file_at(struct yaml_file *f, const char *format, ...)
@@ -474,6 +530,7 @@ yaml_node_t *yaml_file_at(struct yaml_file *f, const char *format, ...)
     va_start(args, format);
     vsnprintf(path, sizeof path, format, args);
     va_end(args);
+
     yaml_node_t *node = yaml_document_get_root_node(&f->document);
     const char *p = path;
     while (*p != '\0' && node != NULL) {
@@ -481,13 +538,19 @@ yaml_node_t *yaml_file_at(struct yaml_file *f, const char *format, ...)
         if (*p == '[') {
             char *end = NULL;
             next = child_nth(f, node, strtoul(p + 1, &end, 10));
-            p = *end == ']' ? end + 1 : end;
+            p = end;
+            if (*p == ']') {
+                p++;
+            }
         } else {
             size_t len = strcspn(p, ".[");
             next = child_named(f, node, p, len);
             p += len;
         }
-        p += *p == '.' ? 1 : 0;
+        if (*p == '.') {
+            p++;
+        }
+
         if (next == NULL) {
             return node;
         }

@@ -19,7 +19,7 @@
 #define YAML_FILE_BYTES_MAX  ((size_t)1024 * 1024)
 #define YAML_FILE_DEPTH_MAX  16     /* of nested lists and mappings */
 #define YAML_FILE_VALUES_MAX 100000 /* the longest list of faults has some 60,000 */
-#define YAML_FILE_FAULTS_MAX 20     /* complaints that are printed; the rest is only counted */
+#define YAML_FILE_FAULTS_MAX 20     /* complaints that are printed; the rest are only counted */
 
 struct yaml_file {
     const char *path; /* as it was given; borrowed */
@@ -27,7 +27,7 @@ struct yaml_file {
     size_t length;
     yaml_document_t document;
     bool loaded;
-    FILE *complaints; /* where complaints go; NULL: nowhere */
+    FILE *complaints; /* where errors are printed; may be NULL */
     uint32_t faults;
 };
 
@@ -40,15 +40,15 @@ MUST_CHECK enum err yaml_file_open_text(struct yaml_file *f, const char *path, c
                                         FILE *complaints);
 void yaml_file_close(struct yaml_file *f);
 
-/* The text of a node; empty if it is a list or has keys. */
-const char *yaml_file_word(const yaml_node_t *node);
+/* The text of a scalar node; empty for a list or a mapping. */
+const char *yaml_file_scalar(const yaml_node_t *node);
 
 /* The node at a path like "nodes[2].role"; if it is missing, the deepest existing node on that
  * path. */
 yaml_node_t *yaml_file_at(struct yaml_file *f, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Report one complaint. `hint` is printed after the caret; NULL: none. */
+/* Report one error at `node`. `hint` is printed after the caret, and may be NULL. */
 void yaml_file_complain(struct yaml_file *f, const yaml_node_t *node, const char *hint,
                         const char *format, ...) __attribute__((format(printf, 4, 5)));
 

@@ -19,15 +19,22 @@ static void put_text(FILE *out, const char *text)
     for (const char *p = text; *p != '\0'; p++) {
         plain = plain && (isalnum((unsigned char)*p) || strchr(" _-./%", *p) != NULL);
     }
-    fputs(plain ? "" : "\"", out);
-    for (const unsigned char *p = (const unsigned char *)text; *p != '\0'; p++) {
-        fprintf(out,
-                *p < ' ' || *p == 0x7f    ? "\\x%02x"
-                : *p == '"' || *p == '\\' ? "\\%c"
-                                          : "%c",
-                *p);
+    if (plain) {
+        fputs(text, out);
+        return;
     }
-    fputs(plain ? "" : "\"", out);
+
+    fputc('"', out);
+    for (const unsigned char *p = (const unsigned char *)text; *p != '\0'; p++) {
+        if (*p < ' ' || *p == 0x7f) {
+            fprintf(out, "\\x%02x", *p);
+        } else if (*p == '"' || *p == '\\') {
+            fprintf(out, "\\%c", *p);
+        } else {
+            fputc(*p, out);
+        }
+    }
+    fputc('"', out);
 }
 
 static void put_scalar(FILE *out, const cyaml_schema_value_t *v, const char *at)
@@ -41,21 +48,25 @@ static void put_scalar(FILE *out, const cyaml_schema_value_t *v, const char *at)
     } else {
         ASSERT(v->type == CYAML_ENUM);
         for (uint32_t i = 0; i < v->enumeration.count; i++) {
-            fputs(v->enumeration.strings[i].val == number_at(at) ? v->enumeration.strings[i].str
-                                                                 : "",
-                  out);
+            if (v->enumeration.strings[i].val == number_at(at)) {
+                fputs(v->enumeration.strings[i].str, out);
+            }
         }
     }
 }
 
 static bool is_left_out(const cyaml_schema_field_t *k, const char *data)
 {
+    if ((k->value.flags & CYAML_FLAG_OPTIONAL) == 0) {
+        return false;
+    }
+
     const cyaml_type_e type = k->value.type;
-    return (k->value.flags & CYAML_FLAG_OPTIONAL) != 0 &&
-           (type == CYAML_STRING || type == CYAML_BOOL
-                ? data[k->data_offset] == 0
-                : number_at(data + (type == CYAML_SEQUENCE ? k->count_offset : k->data_offset)) ==
-                      0);
+    if (type == CYAML_STRING || type == CYAML_BOOL) {
+        return data[k->data_offset] == 0;
+    }
+    const uint32_t offset = type == CYAML_SEQUENCE ? k->count_offset : k->data_offset;
+    return number_at(data + offset) == 0;
 }
 
 static void put_entry(FILE *out, const cyaml_schema_field_t *fields, const char *data)
@@ -77,13 +88,16 @@ static void put_list(FILE *out, const cyaml_schema_field_t *k, const char *data)
     const uint32_t n = number_at(data + k->count_offset);
     const char *at = NULL;
     memcpy((void *)&at, data + k->data_offset, sizeof at);
+
     for (uint32_t i = 0; i < n; i++, at += k->value.data_size) {
         if (entry->type == CYAML_MAPPING) {
             put_entry(out, entry->mapping.fields, at);
         } else {
             fputs(i == 0 ? " [" : ", ", out);
             put_scalar(out, entry, at);
-            fputs(i + 1 == n ? "]" : "", out);
+            if (i + 1 == n) {
+                fputc(']', out);
+            }
         }
     }
 }
@@ -94,6 +108,7 @@ void yaml_print_mapping(FILE *out, const cyaml_schema_value_t *schema, const voi
         if (is_left_out(k, data)) {
             continue;
         }
+
         fprintf(out, "%s:", k->key);
         if (k->value.type == CYAML_SEQUENCE) {
             put_list(out, k, data);

@@ -6,7 +6,8 @@
 #include <cyaml/cyaml.h>
 #include <stdio.h>
 
-/* The schema has only texts in place, enums, numbers of 32 bits, booleans, and lists by pointer. */
+/* The schema may contain only inline strings, enums, 32-bit numbers, booleans, and lists held by
+ * pointer. */
 void yaml_print_mapping(FILE *out, const cyaml_schema_value_t *schema, const void *data);
 
 #endif

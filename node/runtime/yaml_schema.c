@@ -24,17 +24,20 @@ static yaml_node_t *node_of(struct yaml_file *f, int id)
     return yaml_document_get_node(&f->document, id);
 }
 
-/* A number of the size that the schema says. */
+/* Store `v` as an integer of `size` bytes. */
 static void put(char *data, uint32_t size, uint64_t v)
 {
     const uint8_t v8 = (uint8_t)v;
     const uint32_t v32 = (uint32_t)v;
     ASSERT(size == sizeof v8 || size == sizeof v32 || size == sizeof v);
-    memcpy(data,
-           size == sizeof v8    ? (const void *)&v8
-           : size == sizeof v32 ? (const void *)&v32
-                                : &v,
-           size);
+
+    if (size == sizeof v8) {
+        memcpy(data, &v8, sizeof v8);
+    } else if (size == sizeof v32) {
+        memcpy(data, &v32, sizeof v32);
+    } else {
+        memcpy(data, &v, sizeof v);
+    }
 }
 
 static void list_word(char known[TEXT_MAX], const char *word)
@@ -58,16 +61,17 @@ static void complain_of_key(struct yaml_file *f, const yaml_node_t *name,
 {
     char hint[TEXT_MAX];
     char known[TEXT_MAX] = "";
-    struct nearest near = nearest_to(yaml_file_word(name));
+    struct nearest near = nearest_to(yaml_file_scalar(name));
     for (const cyaml_schema_field_t *field = fields; field->key != NULL; field++) {
         nearest_offer(&near, field->key);
         list_word(known, field->key);
     }
+
     yaml_file_complain(f, name, did_you_mean(&near, hint, sizeof hint),
                        "unknown key '%s'; known here: %s", near.word, known);
 }
 
-/* The array of a list; the answer is how many entries it has. */
+/* Read a list into a new array. Returns the number of entries. */
 static uint32_t read_sequence(struct yaml_file *f, const yaml_node_t *node, const char *key,
                               const cyaml_schema_value_t *schema, char **ret_array)
 {
@@ -76,6 +80,7 @@ static uint32_t read_sequence(struct yaml_file *f, const yaml_node_t *node, cons
                            "%s must be a list", key);
         return 0;
     }
+
     const yaml_node_item_t *items = node->data.sequence.items.start;
     size_t n = (size_t)(node->data.sequence.items.top - items);
     char hint[TEXT_MAX];
@@ -91,8 +96,12 @@ static uint32_t read_sequence(struct yaml_file *f, const yaml_node_t *node, cons
                            schema->sequence.max);
         return 0;
     }
-    char *array = n > 0 ? calloc(n, schema->data_size) : NULL;
-    ASSERT(n == 0 || array != NULL);
+
+    char *array = NULL;
+    if (n > 0) {
+        array = calloc(n, schema->data_size);
+        ASSERT(array != NULL);
+    }
     *ret_array = array;
     for (size_t i = 0; i < n; i++) {
         read_value(f, node_of(f, items[i]), key, schema->sequence.entry,
@@ -105,24 +114,30 @@ static void read_field(struct yaml_file *f, const yaml_node_t *node,
                        const cyaml_schema_field_t *field, char *data)
 {
     if (field->value.type != CYAML_SEQUENCE && (field->value.flags & CYAML_FLAG_POINTER) != 0) {
-        char *part = calloc(1, field->value.type == CYAML_STRING ? field->value.string.max + 1
-                                                                 : field->value.data_size);
+        size_t size = field->value.data_size;
+        if (field->value.type == CYAML_STRING) {
+            size = field->value.string.max + 1;
+        }
+
+        char *part = calloc(1, size);
         ASSERT(part != NULL);
         memcpy(data + field->data_offset, &part, sizeof part);
         read_value(f, node, field->key, &field->value, part);
         return;
     }
+
     if (field->value.type != CYAML_SEQUENCE) {
         read_value(f, node, field->key, &field->value, data + field->data_offset);
         return;
     }
+
     char *array = NULL;
     uint32_t n = read_sequence(f, node, field->key, &field->value, &array);
     memcpy(data + field->data_offset, &array, sizeof array);
     put(data + field->count_offset, field->count_size, n);
 }
 
-/* Every key once, and those that must be there. */
+/* Read a mapping, and report unknown, repeated and missing keys. */
 static void read_mapping(struct yaml_file *f, const yaml_node_t *node, const char *key,
                          const cyaml_schema_field_t *fields, char *data)
 {
@@ -132,14 +147,16 @@ static void read_mapping(struct yaml_file *f, const yaml_node_t *node, const cha
                            key);
         return;
     }
+
     const yaml_node_pair_t *top = node->data.mapping.pairs.top;
     for (const yaml_node_pair_t *p = node->data.mapping.pairs.start; p < top; p++) {
         const yaml_node_t *name = node_of(f, p->key);
         size_t i = 0;
-        while (fields[i].key != NULL && strcmp(fields[i].key, yaml_file_word(name)) != 0) {
+        while (fields[i].key != NULL && strcmp(fields[i].key, yaml_file_scalar(name)) != 0) {
             i++;
         }
         ASSERT(i < FIELDS_MAX);
+
         if (fields[i].key == NULL) {
             complain_of_key(f, name, fields);
         } else if (seen[i] != NULL) {
@@ -151,6 +168,7 @@ static void read_mapping(struct yaml_file *f, const yaml_node_t *node, const cha
             read_field(f, node_of(f, p->value), &fields[i], data);
         }
     }
+
     for (size_t i = 0; fields[i].key != NULL; i++) {
         if ((fields[i].value.flags & CYAML_FLAG_OPTIONAL) == 0 && seen[i] == NULL) {
             char hint[TEXT_MAX];
@@ -165,7 +183,7 @@ static void read_word(struct yaml_file *f, const yaml_node_t *node, const char *
 {
     char hint[TEXT_MAX];
     char known[TEXT_MAX] = "";
-    struct nearest near = nearest_to(yaml_file_word(node));
+    struct nearest near = nearest_to(yaml_file_scalar(node));
     for (uint32_t i = 0; i < schema->enumeration.count; i++) {
         const cyaml_strval_t *word = &schema->enumeration.strings[i];
         if (strcmp(word->str, near.word) == 0) {
@@ -175,6 +193,7 @@ static void read_word(struct yaml_file *f, const yaml_node_t *node, const char *
         nearest_offer(&near, word->str);
         list_word(known, word->str);
     }
+
     yaml_file_complain(f, node, did_you_mean(&near, hint, sizeof hint), "%s '%s' is not one of %s",
                        key, near.word, known);
 }
@@ -182,7 +201,7 @@ static void read_word(struct yaml_file *f, const yaml_node_t *node, const char *
 static void read_number(struct yaml_file *f, const yaml_node_t *node, const char *key,
                         const cyaml_schema_value_t *schema, char *data)
 {
-    const char *text = yaml_file_word(node);
+    const char *text = yaml_file_scalar(node);
     uint64_t v = 0;
     uint64_t max = UINT64_MAX >> (8 * (sizeof v - schema->data_size));
     if (number_read(text, max, &v)) {
@@ -196,7 +215,7 @@ static void read_number(struct yaml_file *f, const yaml_node_t *node, const char
 
 static void read_bool(struct yaml_file *f, const yaml_node_t *node, const char *key, char *data)
 {
-    const char *text = yaml_file_word(node);
+    const char *text = yaml_file_scalar(node);
     bool yes = strcasecmp(text, "true") == 0;
     if (!yes && strcasecmp(text, "false") != 0) {
         yaml_file_complain(f, node, "write true or false", "%s '%s' is neither true nor false", key,
@@ -208,7 +227,7 @@ static void read_bool(struct yaml_file *f, const yaml_node_t *node, const char *
 static void read_text(struct yaml_file *f, const yaml_node_t *node, const char *key,
                       const cyaml_schema_value_t *schema, char *data)
 {
-    const char *text = yaml_file_word(node);
+    const char *text = yaml_file_scalar(node);
     size_t length = node->data.scalar.length;
     if (length < schema->string.min) {
         yaml_file_complain(f, node, NULL, "%s is empty", key);
@@ -234,6 +253,7 @@ static void read_value(struct yaml_file *f, const yaml_node_t *node, const char 
                            "%s takes exactly one value, not a list", key);
         return;
     }
+
     switch ((int)schema->type) {
     case CYAML_ENUM:
         read_word(f, node, key, schema, data);
@@ -259,11 +279,13 @@ enum err yaml_schema_read(struct yaml_file *f, const cyaml_schema_value_t *schem
     if (data == NULL) {
         return ERR_MEMORY;
     }
+
     read_value(f, yaml_document_get_root_node(&f->document), "the file", schema, data);
     if (f->faults > 0) {
         yaml_schema_free(schema, data);
         return ERR_INVALID;
     }
+
     *ret_data = data;
     return ERR_OK;
 }
@@ -279,5 +301,8 @@ enum err yaml_schema_write(const cyaml_schema_value_t *schema, const void *data,
                            size_t *ret_length)
 {
     cyaml_err_t e = cyaml_save_data(ret_text, ret_length, &config, schema, data, 0);
-    return e == CYAML_OK ? ERR_OK : e == CYAML_ERR_OOM ? ERR_MEMORY : ERR_INVALID;
+    if (e == CYAML_OK) {
+        return ERR_OK;
+    }
+    return e == CYAML_ERR_OOM ? ERR_MEMORY : ERR_INVALID;
 }

@@ -11,14 +11,14 @@
 #define PARTS_MAX     8 /* version, request, domain, address, identity, mechanism, credentials */
 #define PART_BYTES    256
 #define REQUESTS_TURN 64
-#define TELL_EVERY_MS 1000 /* whoever knocks must not fill our disk */
+#define LOG_EVERY_MS  1000 /* rate limit, so that refused clients cannot fill the disk */
 
 struct zap {
     void *socket;
     struct zwatch *watch;
     const struct curve_keys *curve_keys;
-    uint64_t refused, told;
-    struct instant told_at;
+    uint64_t refused, logged;
+    struct instant logged_at;
 };
 
 struct request {
@@ -27,7 +27,8 @@ struct request {
     char parts[PARTS_MAX][PART_BYTES];
 };
 
-/* All parts of one request; more or longer ones than a request has make it none (parts_n = 0). */
+/* Receive all parts of one request; false if none is waiting. A request with too many or too long
+ * parts is returned empty (parts_n = 0). */
 static bool receive(struct zap *zap, struct request *ret_request)
 {
     ret_request->parts_n = 0;
@@ -38,6 +39,7 @@ static bool receive(struct zap *zap, struct request *ret_request)
         if (n < 0) {
             return false;
         }
+
         good = good && n < PART_BYTES && ret_request->parts_n < PARTS_MAX;
         if (good) {
             unsigned i = ret_request->parts_n++;
@@ -45,6 +47,7 @@ static bool receive(struct zap *zap, struct request *ret_request)
             memcpy(ret_request->parts[i], part, (size_t)n);
             ret_request->parts[i][n] = '\0';
         }
+
         int more = 0;
         size_t size = sizeof more;
         zmq_getsockopt(zap->socket, ZMQ_RCVMORE, &more, &size);
@@ -52,13 +55,14 @@ static bool receive(struct zap *zap, struct request *ret_request)
             break;
         }
     }
+
     if (!good) {
         ret_request->parts_n = 0;
     }
     return true;
 }
 
-static const struct curve_keys_known *judge(const struct zap *zap, const struct request *r)
+static const struct curve_keys_known *authenticate(const struct zap *zap, const struct request *r)
 {
     if (r->parts_n != 7 || strcmp(r->parts[0], "1.0") != 0 ||
         strcmp(r->parts[2], ZAP_DOMAIN) != 0 || strcmp(r->parts[5], "CURVE") != 0 ||
@@ -70,12 +74,14 @@ static const struct curve_keys_known *judge(const struct zap *zap, const struct 
 
 static void answer(struct zap *zap, const struct request *r, const struct curve_keys_known *owner)
 {
-    const char *parts[] = {"1.0",
-                           r->parts_n > 1 ? r->parts[1] : "",
-                           owner != NULL ? "200" : "400",
-                           owner != NULL ? "OK" : "no such key",
-                           owner != NULL ? owner->name : "",
-                           ""};
+    /* The reply: version, request id, status code, status text, user id, metadata. */
+    const char *parts[] = {"1.0", r->parts_n > 1 ? r->parts[1] : "", "400", "no such key", "", ""};
+    if (owner != NULL) {
+        parts[2] = "200";
+        parts[3] = "OK";
+        parts[4] = owner->name;
+    }
+
     for (unsigned i = 0; i < 6; i++) {
         size_t len = i == 1 && r->parts_n > 1 ? r->len[1] : strlen(parts[i]);
         if (zpart_send(zap->socket, parts[i], len, i < 5 ? ZMQ_SNDMORE : 0) < 0) {
@@ -85,15 +91,15 @@ static void answer(struct zap *zap, const struct request *r, const struct curve_
     }
 }
 
-static void tell(struct zap *zap, const char *address)
+static void log_refusals(struct zap *zap, const char *address)
 {
     struct instant now = loop_now();
-    if (zap->told == 0 ||
-        instant_reached(now, instant_add(zap->told_at, duration_ms(TELL_EVERY_MS)))) {
+    if (zap->logged == 0 ||
+        instant_reached(now, instant_add(zap->logged_at, duration_ms(LOG_EVERY_MS)))) {
         log_line(LOG_WARN, "event=client_refused n=%llu last=%s carry_on=\"it gets nothing\"",
-                 (unsigned long long)(zap->refused - zap->told), address);
-        zap->told = zap->refused;
-        zap->told_at = now;
+                 (unsigned long long)(zap->refused - zap->logged), address);
+        zap->logged = zap->refused;
+        zap->logged_at = now;
     }
 }
 
@@ -102,10 +108,10 @@ static void on_readable(void *context)
     struct zap *zap = context;
     struct request r;
     for (unsigned i = 0; i < REQUESTS_TURN && receive(zap, &r); i++) {
-        const struct curve_keys_known *owner = judge(zap, &r);
+        const struct curve_keys_known *owner = authenticate(zap, &r);
         if (owner == NULL) {
             zap->refused++;
-            tell(zap, r.parts_n > 3 ? r.parts[3] : "?");
+            log_refusals(zap, r.parts_n > 3 ? r.parts[3] : "?");
         }
         answer(zap, &r, owner);
     }
@@ -117,11 +123,13 @@ enum err zap_new(struct loop *loop, void *context, const struct curve_keys *keys
     struct zap *zap = calloc(1, sizeof *zap);
     ASSERT(zap != NULL);
     zap->curve_keys = keys;
+
     zap->socket = zmq_socket(context, ZMQ_REP);
     if (zap->socket == NULL) {
         free(zap);
         return ERR_IO;
     }
+
     int linger = 0;
     zmq_setsockopt(zap->socket, ZMQ_LINGER, &linger, sizeof linger);
     if (zmq_bind(zap->socket, "inproc://zeromq.zap.01") != 0) {
@@ -129,6 +137,7 @@ enum err zap_new(struct loop *loop, void *context, const struct curve_keys *keys
         free(zap);
         return ERR_IN_USE;
     }
+
     zap->watch = zwatch_new(loop, zap->socket, on_readable, zap);
     *ret_zap = zap;
     return ERR_OK;

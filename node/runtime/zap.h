@@ -1,8 +1,8 @@
-/* zap: the authentication handler that every CURVE server of this process asks (RFC 27).
+/* zap: the authentication handler for every CURVE server socket of this process (ZeroMQ RFC 27).
  *
- * A client with a known key is let in and its messages bear the name of the key's owner as User-Id;
- * any other client is refused. libzmq accepts every key when there is no handler, so the handler is
- * created first. */
+ * A client with a known key is admitted, and its messages carry the name of the key's owner as
+ * User-Id; any other client is refused. libzmq accepts every key when there is no handler, so the
+ * handler is created first. */
 #ifndef NODE_RUNTIME_ZAP_H
 #define NODE_RUNTIME_ZAP_H
 
@@ -13,7 +13,7 @@
 
 struct zap;
 
-/* context  of ZeroMQ; one handler in each
+/* context  the ZeroMQ context; each can have only one handler
  * keys     borrowed; may be replaced in place */
 MUST_CHECK enum err zap_new(struct loop *loop, void *context, const struct curve_keys *keys,
                             struct zap **ret_zap);

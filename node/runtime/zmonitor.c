@@ -15,22 +15,22 @@ struct zmonitor {
     void *watched;
     void *socket;
     struct zwatch *watch;
-    void (*told)(void *context, uint16_t event, uint32_t value);
+    void (*on_event)(void *context, uint16_t event, uint32_t value);
     void *context;
-    bool *freed; /* set by zmonitor_free while `told` runs */
+    bool *freed; /* points to a flag of on_readable; zmonitor_free sets it */
 };
 
-/* False: there is none. */
-static bool take(void *socket, uint16_t *ret_event, uint32_t *ret_value)
+/* Returns false if no event is waiting. */
+static bool receive_event(void *socket, uint16_t *ret_event, uint32_t *ret_value)
 {
     uint8_t first[6];
     int n = zpart_recv(socket, first, sizeof first, ZMQ_DONTWAIT);
     if (n < (int)sizeof first) {
         return false;
     }
+
     char address[256];
-    err_ignore(zpart_recv(socket, address, sizeof address, ZMQ_DONTWAIT) < 0 ? ERR_IO : ERR_OK,
-               "the second part is only the address");
+    (void)zpart_recv(socket, address, sizeof address, ZMQ_DONTWAIT); /* the unused second part */
     memcpy(ret_event, first, sizeof *ret_event);
     memcpy(ret_value, first + 2, sizeof *ret_value);
     return true;
@@ -42,9 +42,10 @@ static void on_readable(void *context)
     bool freed = false;
     uint16_t event = 0;
     uint32_t value = 0;
+
     m->freed = &freed;
-    for (unsigned i = 0; i < EVENTS_TURN && take(m->socket, &event, &value); i++) {
-        m->told(m->context, event, value);
+    for (unsigned i = 0; i < EVENTS_TURN && receive_event(m->socket, &event, &value); i++) {
+        m->on_event(m->context, event, value);
         if (freed) {
             return;
         }
@@ -53,29 +54,33 @@ static void on_readable(void *context)
 }
 
 enum err zmonitor_new(struct loop *loop, void *zmq, void *socket, int events,
-                      void (*told)(void *context, uint16_t event, uint32_t value), void *context,
-                      struct zmonitor **ret_monitor)
+                      void (*on_event)(void *context, uint16_t event, uint32_t value),
+                      void *context, struct zmonitor **ret_monitor)
 {
-    static uint64_t made; /* a name is free again a while after its monitor: none has it twice */
+    /* libzmq releases an inproc name only some time after the close, so never reuse one. */
+    static uint64_t next_id;
     char address[64];
     int zero = 0;
     struct zmonitor *m = calloc(1, sizeof *m);
     ASSERT(m != NULL);
-    *m = (struct zmonitor){.watched = socket, .told = told, .context = context};
-    snprintf(address, sizeof address, "inproc://monitor-%" PRIu64, ++made);
+    *m = (struct zmonitor){.watched = socket, .on_event = on_event, .context = context};
+
+    snprintf(address, sizeof address, "inproc://monitor-%" PRIu64, ++next_id);
     if (zmq_socket_monitor(socket, address, events) != 0) {
         free(m);
         return ERR_IO;
     }
+
     m->socket = zmq_socket(zmq, ZMQ_PAIR);
-    /* No high-water mark: ZeroMQ's own thread waits for room in this pipe, with a lock that
-     * zmonitor_free needs, too. */
+    /* No high-water mark: on a full pipe, ZeroMQ's I/O thread would block while holding a lock that
+     * zmonitor_free needs. */
     if (m->socket == NULL || zmq_setsockopt(m->socket, ZMQ_LINGER, &zero, sizeof zero) != 0 ||
         zmq_setsockopt(m->socket, ZMQ_RCVHWM, &zero, sizeof zero) != 0 ||
         zmq_connect(m->socket, address) != 0) {
         zmonitor_free(&m);
         return ERR_IO;
     }
+
     m->watch = zwatch_new(loop, m->socket, on_readable, m);
     *ret_monitor = m;
     return ERR_OK;
@@ -87,10 +92,12 @@ void zmonitor_free(struct zmonitor **monitor)
     if (m == NULL) {
         return;
     }
+
     *monitor = NULL;
     if (m->freed != NULL) {
         *m->freed = true;
     }
+
     zwatch_free(&m->watch);
     zmq_socket_monitor(m->watched, NULL, 0);
     if (m->socket != NULL) {

@@ -6,13 +6,13 @@
 
 struct zmonitor;
 
-/* events  ZMQ_EVENT_… or-ed
- * told    gets one event and its number (a file descriptor, an errno); may free the monitor
- * Errors  ERR_IO */
+/* events    a mask of ZMQ_EVENT_…
+ * on_event  gets each event and its value (a file descriptor or an errno); may free the monitor
+ * Errors    ERR_IO */
 MUST_CHECK enum err zmonitor_new(struct loop *loop, void *zmq, void *socket, int events,
-                                 void (*told)(void *context, uint16_t event, uint32_t value),
+                                 void (*on_event)(void *context, uint16_t event, uint32_t value),
                                  void *context, struct zmonitor **ret_monitor);
-/* Before the socket is closed. NULL is fine. */
+/* Call it before closing the socket. Accepts NULL. */
 void zmonitor_free(struct zmonitor **monitor);
 
 #endif

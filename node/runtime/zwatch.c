@@ -8,19 +8,19 @@ struct zwatch {
     uv_poll_t poll;
     struct loop *loop;
     struct zwatch *next;
-    void *socket; /* NULL: freed, waits for its close callback */
-    bool unsure;  /* it may be readable: it has not said that it is not since it was used */
+    void *socket;        /* NULL after zwatch_free, until the close callback runs */
+    bool maybe_readable; /* it may be readable: ZMQ_EVENTS must be queried again */
     void (*readable)(void *context);
     void *context;
 };
 
-/* zwatch_dispatch looks what it is. */
+/* Only mark the socket: zwatch_dispatch queries whether it is really readable. */
 static void on_poll(uv_poll_t *poll, int status, int events)
 {
     (void)status;
     (void)events;
     struct zwatch *watch = poll->data;
-    watch->unsure = true;
+    watch->maybe_readable = true;
 }
 
 struct zwatch *zwatch_new(struct loop *loop, void *socket, void (*readable)(void *context),
@@ -28,6 +28,7 @@ struct zwatch *zwatch_new(struct loop *loop, void *socket, void (*readable)(void
 {
     struct zwatch *watch = calloc(1, sizeof *watch);
     ASSERT(watch != NULL);
+
     int fd = -1;
     size_t size = sizeof fd;
     int rc = zmq_getsockopt(socket, ZMQ_FD, &fd, &size);
@@ -36,18 +37,20 @@ struct zwatch *zwatch_new(struct loop *loop, void *socket, void (*readable)(void
     ASSERT(rc == 0);
     rc = uv_poll_start(&watch->poll, UV_READABLE, on_poll);
     ASSERT(rc == 0);
+
     watch->poll.data = watch;
     watch->loop = loop;
     watch->socket = socket;
     watch->readable = readable;
     watch->context = context;
-    watch->unsure = true;
+    watch->maybe_readable = true;
+
     watch->next = loop->watches;
     loop->watches = watch;
     return watch;
 }
 
-/* Only here does a watch leave the list: no callback of ours is running. */
+/* A watch is unlinked only here, where zwatch_dispatch cannot be walking the list. */
 static void on_closed(uv_handle_t *handle)
 {
     struct zwatch *watch = handle->data;
@@ -71,15 +74,17 @@ void zwatch_free(struct zwatch **watch)
 
 void zwatch_used(struct zwatch *watch)
 {
-    watch->unsure = true;
+    watch->maybe_readable = true;
 }
 
-/* One that says no has done all that was asked of it: its descriptor tells when there is more. */
+/* Once ZMQ_EVENTS has reported no input, the descriptor will signal the next one: until then the
+ * socket need not be queried. */
 static bool is_readable(struct zwatch *watch)
 {
-    if (!watch->unsure || watch->socket == NULL) {
+    if (!watch->maybe_readable || watch->socket == NULL) {
         return false;
     }
+
     int events = 0;
     size_t size = sizeof events;
     while (zmq_getsockopt(watch->socket, ZMQ_EVENTS, &events, &size) != 0) {
@@ -87,8 +92,9 @@ static bool is_readable(struct zwatch *watch)
             return false;
         }
     }
-    watch->unsure = (events & ZMQ_POLLIN) != 0;
-    return watch->unsure;
+
+    watch->maybe_readable = (events & ZMQ_POLLIN) != 0;
+    return watch->maybe_readable;
 }
 
 bool zwatch_pending(struct loop *loop)

@@ -18,7 +18,7 @@ struct zwatch *zwatch_new(struct loop *loop, void *socket, void (*readable)(void
                           void *context);
 /* Call after any use of the socket outside `readable`. */
 void zwatch_used(struct zwatch *watch);
-/* Before the socket is closed. NULL is fine. */
+/* Call it before closing the socket. Accepts NULL. */
 void zwatch_free(struct zwatch **watch);
 
 /* For the loop: check whether any socket is readable; call back those that are. */
