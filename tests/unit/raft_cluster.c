@@ -15,7 +15,7 @@ struct instant cluster_now(void)
     return (struct instant){(int64_t)(uv_hrtime() / 1000)};
 }
 
-/* -- The world of a node. -- */
+/* -- Each node's `struct world`. -- */
 
 static void world_send_(void *context, enum link link, struct proc_id peer, const struct msg *msg)
 {
@@ -24,15 +24,18 @@ static void world_send_(void *context, enum link link, struct proc_id peer, cons
     assert_int_equal(link, LINK_MEMBER);
     assert_true(peer.v >= 1 && peer.v <= FIXTURE_NODES);
     assert_false(proc_id_eq(peer, node->id));
+
     if (!c->nodes[peer.v - 1].running || c->cut[node->id.v - 1][peer.v - 1]) {
         return;
     }
+
     struct cluster_mail *mail = malloc(sizeof *mail);
     assert_non_null(mail);
     mail->next = NULL;
     mail->from = node->id;
     mail->to = peer;
     mail->msg = *msg;
+
     *c->mail_end = mail;
     c->mail_end = &mail->next;
 }
@@ -126,7 +129,7 @@ static void on_waits(void *context, const char *what)
     (void)what;
 }
 
-/* -- Life. -- */
+/* -- Starting nodes. -- */
 
 static void on_pulse(uv_timer_t *timer)
 {
@@ -140,12 +143,15 @@ struct cluster *cluster_new(uint32_t n, uint32_t phones)
     assert_int_equal(uv_loop_init(&c->loop), 0);
     assert_int_equal(uv_timer_init(&c->loop, &c->pulse), 0);
     assert_int_equal(uv_timer_start(&c->pulse, on_pulse, 1, 1), 0);
+
     c->mail_end = &c->mail;
     c->n = n;
     fixture_topology(&c->topology, phones);
+
     const char *base = getenv("TMPDIR");
     snprintf(c->folder, sizeof c->folder, "%s/rehome-raft-XXXXXX", base != NULL ? base : "/tmp");
     assert_non_null(mkdtemp(c->folder));
+
     for (uint32_t i = 0; i < n; i++) {
         struct cluster_node *node = &c->nodes[i];
         node->cluster = c;
@@ -156,7 +162,7 @@ struct cluster *cluster_new(uint32_t n, uint32_t phones)
     return c;
 }
 
-static void tell_links(struct cluster *c, uint32_t node, bool up)
+static void notify_links(struct cluster *c, uint32_t node, bool up)
 {
     struct proc_id id = c->nodes[node].id;
     for (uint32_t i = 0; i < c->n; i++) {
@@ -184,6 +190,7 @@ void cluster_start(struct cluster *c, uint32_t n)
     struct cluster_node *node = &c->nodes[n];
     char text[RAFT_DISK_TEXT_LEN];
     assert_false(node->running);
+
     node->incarnation++;
     node->member = calloc(1, sizeof *node->member);
     node->registry = calloc(1, sizeof *node->registry);
@@ -194,16 +201,19 @@ void cluster_start(struct cluster *c, uint32_t n)
                                  .listen = world_listen_,
                                  .connect = world_connect_,
                                  .trace = world_trace_};
+
     enum err err = raft_disk_check(node->folder, text);
     if (err != ERR_OK) {
         fail_msg("%s", text);
     }
+
     struct raft_greeting_book book = {0};
     for (uint32_t i = 0; i < c->n; i++) {
         char address[RAFT_ADDRESS_LEN];
         cluster_address(i, address);
         raft_keys_know(&book, node->id.v, (uint16_t)(i + 1), address);
     }
+
     const struct raft_disk_config disk = {.loop = &c->loop,
                                           .folder = node->folder,
                                           .book = &book,
@@ -213,6 +223,7 @@ void cluster_start(struct cluster *c, uint32_t n)
                                           .failed = on_failed,
                                           .waits = on_waits};
     assert_int_equal(raft_disk_new(&disk, &node->disk), ERR_OK);
+
     struct member_config config = {.self = node->id,
                                    .incarnation = {node->incarnation},
                                    .topology = &c->topology,
@@ -225,12 +236,14 @@ void cluster_start(struct cluster *c, uint32_t n)
         config.peers[i].id.v = (uint16_t)(i + 1);
         cluster_address(i, config.peers[i].address);
     }
+
     assert_int_equal(member_init(node->member, &config), ERR_OK);
     assert_int_equal(member_start(node->member, cluster_now()), ERR_OK);
+
     node->running = true;
     member_service(node->member, cluster_now(), SERVICE_CALLMANAGER, cluster_callmanager(c, n),
                    true);
-    tell_links(c, n, true);
+    notify_links(c, n, true);
 }
 
 void cluster_start_all(struct cluster *c)
@@ -247,7 +260,10 @@ static void deliver_mail(struct cluster *c)
     while (c->mail != NULL) {
         struct cluster_mail *mail = c->mail;
         c->mail = mail->next;
-        c->mail_end = c->mail == NULL ? &c->mail : c->mail_end;
+        if (c->mail == NULL) {
+            c->mail_end = &c->mail;
+        }
+
         struct cluster_node *to = &c->nodes[mail->to.v - 1];
         if (to->running && !c->cut[mail->from.v - 1][mail->to.v - 1]) {
             member_message(to->member, cluster_now(), mail->from, &mail->msg);
@@ -260,6 +276,7 @@ static void deliver_mail(struct cluster *c)
 static void step(struct cluster *c)
 {
     uv_run(&c->loop, UV_RUN_ONCE);
+
     for (uint32_t i = 0; i < c->n; i++) {
         struct cluster_node *node = &c->nodes[i];
         if (!node->running) {
@@ -273,6 +290,7 @@ static void step(struct cluster *c)
         }
         assert_int_equal(replica_failure(member_replica(node->member)), ERR_OK);
     }
+
     deliver_mail(c);
 }
 
@@ -282,12 +300,14 @@ void cluster_kill(struct cluster *c, uint32_t n)
     assert_true(node->running);
     node->running = false;
     member_close(node->member);
+
     for (uint32_t i = 0; i < 5000 && !member_closed(node->member); i++) {
         step(c);
     }
     assert_true(member_closed(node->member));
+
     raft_disk_free(&node->disk);
-    tell_links(c, n, false);
+    notify_links(c, n, false);
     free(node->member);
     free(node->registry);
     node->member = NULL;
@@ -319,9 +339,11 @@ void cluster_free(struct cluster *c)
             cluster_kill(c, i);
         }
     }
+
     uv_close((uv_handle_t *)&c->pulse, NULL);
     uv_run(&c->loop, UV_RUN_DEFAULT);
     assert_int_equal(uv_loop_close(&c->loop), 0);
+
     drop_mail(c);
     nftw(c->folder, remove_one, 8, FTW_DEPTH | FTW_PHYS);
     free(c);
@@ -362,7 +384,9 @@ bool cluster_agrees(struct cluster *c)
         if (!node->running) {
             continue;
         }
-        first = first != NULL ? first : node;
+        if (first == NULL) {
+            first = node;
+        }
         if (registry_applied(node->registry) != registry_applied(first->registry) ||
             registry_hash(node->registry) != registry_hash(first->registry)) {
             return false;
@@ -376,6 +400,7 @@ bool cluster_services_up(struct cluster *c)
     if (!cluster_has_leader(c)) {
         return false;
     }
+
     for (uint32_t i = 0; i < c->n; i++) {
         const struct registry_node *n =
             registry_node(c->nodes[cluster_leader(c)].registry, c->nodes[i].id);
@@ -391,10 +416,12 @@ bool cluster_services_up(struct cluster *c)
 void cluster_cut(struct cluster *c, uint32_t a, uint32_t b, bool cut)
 {
     c->cut[a][b] = c->cut[b][a] = cut;
-    struct cluster_node *x = &c->nodes[a], *y = &c->nodes[b];
+    struct cluster_node *x = &c->nodes[a];
+    struct cluster_node *y = &c->nodes[b];
     if (!x->running || !y->running) {
         return;
     }
+
     if (cut) {
         member_link_down(x->member, cluster_now(), y->id);
         member_link_down(y->member, cluster_now(), x->id);

@@ -25,13 +25,13 @@ struct cluster_node {
     struct world world;
     uint32_t results_n, changes, reads_n;
     struct msg_command_result results[CLUSTER_RESULTS_MAX]; /* by tag */
-    uint8_t told[CLUSTER_RESULTS_MAX];                      /* how often, by tag */
-    bool early; /* a result came before the local registry held it */
+    uint8_t told[CLUSTER_RESULTS_MAX];                      /* how many results arrived, by tag */
+    bool early; /* a result arrived before the local registry had applied it */
     enum reason read_reason;
     uint64_t read_index;
     uint32_t events[EVENT_COUNT];
-    uint32_t refused[ERR_COUNT]; /* who was not let in by raft_tcp */
-    uint32_t lost;               /* connections of peers that closed */
+    uint32_t refused[ERR_COUNT]; /* connections that raft_tcp refused, by reason */
+    uint32_t lost;               /* calls of peer_lost */
     char failure[RAFT_DISK_TEXT_LEN];
 };
 
@@ -52,12 +52,12 @@ struct cluster {
     char folder[96];
 };
 
-/* A cluster of the first n nodes over fresh folders; nothing runs yet. */
+/* Create a cluster of the first n nodes, each with an empty folder. No node runs yet. */
 struct cluster *cluster_new(uint32_t n, uint32_t phones);
 void cluster_free(struct cluster *c);
-/* Node numbers run from 0. Starting again is a new incarnation over the old folder. */
+/* Start a node; numbers run from 0. A restart is a new incarnation that uses the old folder. */
 void cluster_start(struct cluster *c, uint32_t node);
-/* All its connections close; what it had in memory is gone. */
+/* Stop a node: its connections close, and its memory is freed. */
 void cluster_kill(struct cluster *c, uint32_t node);
 void cluster_start_all(struct cluster *c);
 
@@ -65,19 +65,20 @@ void cluster_start_all(struct cluster *c);
 void cluster_address(uint32_t node, char ret_address[RAFT_ADDRESS_LEN]);
 
 struct instant cluster_now(void);
-/* Run until `done` or for so many ms; true: it is done. */
+/* Run the cluster until `done` holds, for at most `ms`. Returns whether it held. `done` may be
+ * NULL. */
 bool cluster_until(struct cluster *c, bool (*done)(struct cluster *c), int64_t ms);
 /* The node that serves as leader; n if there is none. */
 uint32_t cluster_leader(const struct cluster *c);
 bool cluster_has_leader(struct cluster *c);
-/* All running nodes applied what the first of them did, and have its hash. */
+/* Whether all running nodes have the same applied index and the same registry hash. */
 bool cluster_agrees(struct cluster *c);
-/* All CallManagers of running nodes are up in the registry of the leader. */
+/* Whether the leader's registry shows the CallManager of every running node as up. */
 bool cluster_services_up(struct cluster *c);
 
 /* Cut or heal LINK_MEMBER between two nodes. */
 void cluster_cut(struct cluster *c, uint32_t a, uint32_t b, bool cut);
-/* Incarnation of the CallManager of a node now. */
+/* The current incarnation of a node's CallManager. */
 struct incarnation cluster_callmanager(const struct cluster *c, uint32_t node);
 void cluster_register(struct cluster *c, uint32_t node, uint32_t device, uint64_t counter,
                       uint64_t tag);

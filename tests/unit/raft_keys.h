@@ -1,4 +1,4 @@
-/* raft_keys: CURVE keys for nodes of a test, drawn from their numbers. */
+/* raft_keys: CURVE keys for nodes of a test, derived from their ids. */
 #ifndef TESTS_UNIT_RAFT_KEYS_H
 #define TESTS_UNIT_RAFT_KEYS_H
 
@@ -21,7 +21,7 @@ static inline struct raft_keys raft_keys_of(uint16_t node)
     return keys;
 }
 
-/* `self` knows `peer`. */
+/* Add `peer` to the book of `self`, with their shared key. */
 static inline void raft_keys_know(struct raft_greeting_book *book, uint16_t self, uint16_t peer,
                                   const char *address)
 {

@@ -69,8 +69,10 @@ static void test_call_log__a_leg_is_one_line_with_all_its_fields(void **state)
     struct call_log *log = NULL;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
     call_log_clock(log, (struct instant){0}, 86400000000);
+
     call_log_write(log, &record);
     assert_int_equal(call_log_flush(log), ERR_OK);
+
     json_t *o = line_of_file(0);
     assert_non_null(o);
     assert_int_equal(json_integer_value(json_object_get(o, "incarnation")), 3);
@@ -87,22 +89,27 @@ static void test_call_log__a_leg_is_one_line_with_all_its_fields(void **state)
     assert_true(json_is_true(json_object_get(o, "preserved")));
     assert_string_equal(json_string_value(json_object_get(o, "wrapup")), "W5001-\"1\"");
     assert_null(json_object_get(o, "open"));
+
     json_t *media = json_object_get(o, "media");
     assert_int_equal(json_integer_value(json_object_get(media, "received")), 123);
     assert_int_equal(json_integer_value(json_object_get(media, "gap_ms")), 52);
+
     json_decref(o);
     call_log_free(&log);
 }
 
-static void test_call_log__times_are_those_that_the_wall_clock_showed(void **state)
+static void test_call_log__times_follow_a_step_of_the_wall_clock(void **state)
 {
     (void)state;
     struct call_log *log = NULL;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
+
     call_log_clock(log, (struct instant){0}, 86400000000);
     call_log_clock(log, (struct instant){2000000}, 2 * INT64_C(86400000000) + 2000000);
-    call_log_write(log, &record); /* from 1 s to 4 s; the machine slept for a day at 2 s */
+    /* The leg lasts from 1 s to 4 s; at 2 s the clock steps by a day. */
+    call_log_write(log, &record);
     call_log_free(&log);
+
     json_t *o = line_of_file(0);
     assert_string_equal(json_string_value(json_object_get(o, "begin")),
                         "1970-01-02T00:00:01.000000Z");
@@ -111,7 +118,8 @@ static void test_call_log__times_are_those_that_the_wall_clock_showed(void **sta
     json_decref(o);
 }
 
-static void test_call_log__an_unanswered_gateway_leg_has_a_line_and_no_answer(void **state)
+static void test_call_log__an_unanswered_gateway_leg_has_a_line_number_and_no_answer_time(
+    void **state)
 {
     (void)state;
     struct call_log *log = NULL;
@@ -120,9 +128,11 @@ static void test_call_log__an_unanswered_gateway_leg_has_a_line_and_no_answer(vo
     r.line = 7;
     r.answer = INSTANT_NEVER;
     r.open = true;
+
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
     call_log_write(log, &r);
     call_log_free(&log);
+
     json_t *o = line_of_file(0);
     assert_non_null(o);
     assert_string_equal(json_string_value(json_object_get(o, "device")), "gw1");
@@ -133,38 +143,42 @@ static void test_call_log__an_unanswered_gateway_leg_has_a_line_and_no_answer(vo
     json_decref(o);
 }
 
-static void test_call_log__after_half_a_line_the_next_is_whole(void **state)
+static void test_call_log__an_entry_after_a_torn_line_starts_on_a_new_line(void **state)
 {
     (void)state;
     FILE *file = fopen(path, "w");
     assert_non_null(file);
     fputs("{\"device\":\"SEP", file);
     fclose(file);
+
     struct call_log *log = NULL;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
     call_log_write(log, &record);
     call_log_free(&log);
+
     json_t *o = line_of_file(1);
     assert_non_null(o);
     json_decref(o);
 }
 
-static void test_call_log__many_lines_fit(void **state)
+static void test_call_log__more_lines_than_the_buffer_holds_are_all_written(void **state)
 {
     (void)state;
     struct call_log *log = NULL;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
+
     for (int i = 0; i < 2000; i++) {
         call_log_write(log, &record);
     }
     assert_int_equal(call_log_lost(log), 0);
     call_log_free(&log);
+
     json_t *o = line_of_file(1999);
     assert_non_null(o);
     json_decref(o);
 }
 
-static void test_call_log__no_folder_is_an_error(void **state)
+static void test_call_log__a_missing_folder_is_an_error(void **state)
 {
     (void)state;
     struct call_log *log = NULL;
@@ -173,14 +187,16 @@ static void test_call_log__no_folder_is_an_error(void **state)
     assert_null(log);
 }
 
-static void test_call_log__a_full_disk_is_counted(void **state)
+static void test_call_log__lines_lost_to_a_full_disk_are_counted(void **state)
 {
     (void)state;
     assert_int_equal(symlink("/dev/full", path), 0);
     struct call_log *log = NULL;
     assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
+
     call_log_write(log, &record);
     call_log_write(log, &record);
+
     assert_int_equal(call_log_flush(log), ERR_IO);
     assert_int_equal(call_log_lost(log), 2);
     call_log_free(&log);
@@ -189,12 +205,12 @@ static void test_call_log__a_full_disk_is_counted(void **state)
 #define WITH_FOLDER(test) cmocka_unit_test_setup_teardown(test, make_folder, remove_folder)
 static const struct CMUnitTest tests[] = {
     WITH_FOLDER(test_call_log__a_leg_is_one_line_with_all_its_fields),
-    WITH_FOLDER(test_call_log__times_are_those_that_the_wall_clock_showed),
-    WITH_FOLDER(test_call_log__an_unanswered_gateway_leg_has_a_line_and_no_answer),
-    WITH_FOLDER(test_call_log__after_half_a_line_the_next_is_whole),
-    WITH_FOLDER(test_call_log__many_lines_fit),
-    WITH_FOLDER(test_call_log__no_folder_is_an_error),
-    WITH_FOLDER(test_call_log__a_full_disk_is_counted),
+    WITH_FOLDER(test_call_log__times_follow_a_step_of_the_wall_clock),
+    WITH_FOLDER(test_call_log__an_unanswered_gateway_leg_has_a_line_number_and_no_answer_time),
+    WITH_FOLDER(test_call_log__an_entry_after_a_torn_line_starts_on_a_new_line),
+    WITH_FOLDER(test_call_log__more_lines_than_the_buffer_holds_are_all_written),
+    WITH_FOLDER(test_call_log__a_missing_folder_is_an_error),
+    WITH_FOLDER(test_call_log__lines_lost_to_a_full_disk_are_counted),
 };
 
 UNIT_MAIN(tests);

@@ -43,19 +43,20 @@ static void assert_all_load(const char *in)
     assert_int_equal(curve_keys_load(in, CURVE_KEYS_OPERATOR, &topology, &keys), ERR_OK);
 }
 
-static void test_curve_keys__what_is_there_stays(void **state)
+static void test_curve_keys__existing_keys_are_kept(void **state)
 {
     (void)state;
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_all_load(dir);
     struct curve_keys first = keys;
+
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_all_load(dir);
     assert_memory_equal(&first, &keys, sizeof keys);
 }
 
-/* No file may grow beyond a few bytes, as on a full disk. */
-static void test_curve_keys__a_full_disk_leaves_no_key_that_is_none(void **state)
+/* A file size limit of a few bytes stands in for a full disk. */
+static void test_curve_keys__a_full_disk_leaves_no_invalid_key_file(void **state)
 {
     (void)state;
     struct rlimit limit;
@@ -63,52 +64,57 @@ static void test_curve_keys__a_full_disk_leaves_no_key_that_is_none(void **state
     assert_int_equal(getrlimit(RLIMIT_FSIZE, &limit), 0);
     limit.rlim_cur = 20;
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &limit), 0);
+
     enum err err = curve_keys_make(dir, &topology);
     limit.rlim_cur = limit.rlim_max;
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &limit), 0);
     assert_int_equal(err, ERR_IO);
+
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_all_load(dir);
 }
 
-static void test_curve_keys__an_empty_file_is_no_key(void **state)
+static void test_curve_keys__empty_key_files_are_replaced(void **state)
 {
     (void)state;
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(truncate(file("sub1.cert"), 0), 0);
     assert_int_equal(truncate(file("sub1.cert_secret"), 0), 0);
+
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_CORRUPT);
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_all_load(dir);
 }
 
-static void test_curve_keys__a_lost_public_key_is_made_of_the_secret_one(void **state)
+static void test_curve_keys__a_lost_public_key_is_derived_from_the_secret_key(void **state)
 {
     (void)state;
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_OK);
     char before[CURVE_KEYS_TEXT_LEN];
     memcpy(before, keys.own_public, sizeof before);
+
     assert_int_equal(unlink(file("sub1.cert")), 0);
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_OK);
     assert_string_equal(keys.own_public, before);
 }
 
-static void test_curve_keys__half_a_key_is_refused_and_stays(void **state)
+static void test_curve_keys__a_truncated_secret_key_is_refused_and_not_overwritten(void **state)
 {
     (void)state;
     struct stat st;
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(stat(file("sub1.cert_secret"), &st), 0);
     assert_int_equal(truncate(file("sub1.cert_secret"), st.st_size - 10), 0);
+
     assert_int_equal(curve_keys_make(dir, &topology), ERR_CORRUPT);
     assert_int_equal(stat(file("sub1.cert_secret"), &st), 0);
     assert_true(st.st_size > 0);
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_CORRUPT);
 }
 
-static void test_curve_keys__a_folder_with_a_long_name_is_good(void **state)
+static void test_curve_keys__a_long_folder_path_works(void **state)
 {
     (void)state;
     char deep[512];
@@ -117,6 +123,7 @@ static void test_curve_keys__a_folder_with_a_long_name_is_good(void **state)
         n += snprintf(deep + n, sizeof deep - (size_t)n, "/%0100u", i);
         assert_int_equal(mkdir(deep, 0700), 0);
     }
+
     assert_int_equal(curve_keys_make(deep, &topology), ERR_OK);
     assert_all_load(deep);
 }
@@ -124,12 +131,12 @@ static void test_curve_keys__a_folder_with_a_long_name_is_good(void **state)
 #define KEYS_TEST(name) cmocka_unit_test_setup_teardown(test_curve_keys__##name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
-    KEYS_TEST(what_is_there_stays),
-    KEYS_TEST(a_full_disk_leaves_no_key_that_is_none),
-    KEYS_TEST(an_empty_file_is_no_key),
-    KEYS_TEST(a_lost_public_key_is_made_of_the_secret_one),
-    KEYS_TEST(half_a_key_is_refused_and_stays),
-    KEYS_TEST(a_folder_with_a_long_name_is_good),
+    KEYS_TEST(existing_keys_are_kept),
+    KEYS_TEST(a_full_disk_leaves_no_invalid_key_file),
+    KEYS_TEST(empty_key_files_are_replaced),
+    KEYS_TEST(a_lost_public_key_is_derived_from_the_secret_key),
+    KEYS_TEST(a_truncated_secret_key_is_refused_and_not_overwritten),
+    KEYS_TEST(a_long_folder_path_works),
 };
 
 UNIT_MAIN(tests);

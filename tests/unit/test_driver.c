@@ -1,4 +1,5 @@
-/* Processes that speak over real sockets: each is a fork with a driver and a role that counts. */
+/* Processes that exchange messages over real sockets: each is a fork with a driver and a test
+ * role. */
 #include "node/runtime/driver.h"
 
 #include "cluster/recording/line.h"
@@ -15,8 +16,8 @@
 
 #define LINK_TESTED LINK_SDL
 
-/* Sends sdl_snapshot messages with growing numbers to its peer, as fast as they come back or as the
- * clock says, and writes what it sees to its event file: `value` counts. */
+/* The test role. Every millisecond it sends `burst` numbered sdl_snapshot messages to its peer, and
+ * it checks the numbers of those that it receives. It traces its counts as events, in `value`. */
 struct role {
     const struct world *world;
     struct proc_id self, peer;
@@ -25,8 +26,8 @@ struct role {
     uint32_t burst;
     struct instant due;
     unsigned errors;
-    bool stores; /* a PG side: a record every millisecond */
-    uint64_t outbox, told, restored;
+    bool stores; /* as a PG side, it also stores a record every millisecond */
+    uint64_t outbox, last_ticket, restored;
     struct driver *driver;
     struct instant end;
 };
@@ -47,10 +48,12 @@ static void role_start(void *self, struct instant now)
     r->world->listen(r->world->context, LINK_TESTED, true);
     r->world->connect(r->world->context, LINK_TESTED, r->peer, true);
     r->due = now;
+
     struct msg local = {.kind = MSG_SDL_SUBSCRIBE, .correlation = 9};
     local.sdl_subscribe.on = true;
     world_send(r->world, LINK_LOCAL, r->self, &local);
-    /* What happens late in a turn: libraft's callbacks do. */
+
+    /* Trace an event late in the turn, as libraft's callbacks do. */
     struct instant late = instant_add(now, duration_ms(20));
     while (!instant_reached(loop_now(), late)) {
     }
@@ -66,6 +69,7 @@ static void role_message(void *self, struct instant now, enum link link, struct 
         note(r, "local", msg->sdl_subscribe.on ? 1 : 0);
         return;
     }
+
     if (peer.v != r->peer.v || !r->up || msg->kind != MSG_SDL_SNAPSHOT ||
         msg->sdl_snapshot.device.v != r->expected) {
         r->errors++;
@@ -80,7 +84,7 @@ static void role_up(void *self, struct instant now, enum link link, struct proc_
     (void)now;
     (void)link;
     (void)peer;
-    r->errors += r->up ? 1 : 0;
+    r->errors += r->up;
     r->up = true;
     r->next = 1;
     r->expected = 1;
@@ -94,7 +98,7 @@ static void role_down(void *self, struct instant now, enum link link, struct pro
     (void)link;
     (void)peer;
     (void)reason;
-    r->errors += r->up ? 0 : 1;
+    r->errors += !r->up;
     r->up = false;
     note(r, "heard", (int64_t)r->expected - 1);
 }
@@ -113,11 +117,13 @@ static void role_tick(void *self, struct instant now)
         msg.sdl_snapshot.device.v = r->next++;
         world_send(r->world, LINK_TESTED, r->peer, &msg);
     }
+
     if (r->stores) {
         struct msg msg = {.kind = MSG_RECORD_TCD};
         msg.record_tcd.outbox = ++r->outbox;
         r->world->store(r->world->context, &msg);
     }
+
     r->due = instant_add(now, duration_ms(1));
     if (instant_reached(now, r->end)) {
         driver_stop(r->driver);
@@ -135,15 +141,15 @@ static void role_stored(void *self, struct instant now, uint64_t ticket)
 {
     struct role *r = self;
     (void)now;
-    r->errors += ticket > r->told ? 0 : 1;
-    record_event(r, "stored", (int64_t)(ticket - r->told));
-    r->told = ticket;
+    r->errors += ticket <= r->last_ticket;
+    record_event(r, "stored", (int64_t)(ticket - r->last_ticket));
+    r->last_ticket = ticket;
 }
 
 static void role_restore(void *self, const struct msg *msg)
 {
     struct role *r = self;
-    r->errors += msg->record_tcd.outbox == r->outbox + 1 ? 0 : 1;
+    r->errors += msg->record_tcd.outbox != r->outbox + 1;
     r->outbox = msg->record_tcd.outbox;
     record_event(r, "restored", 1);
 }
@@ -154,6 +160,7 @@ static void serve(uint16_t self, uint16_t peer, int64_t ms, uint32_t burst)
     char state[128];
     snprintf(state, sizeof state, "%s/%u", dir, self);
     mkdir(state, 0700);
+
     struct driver_config config = {.topology = &topology,
                                    .self = {self},
                                    .state_dir = state,
@@ -165,6 +172,7 @@ static void serve(uint16_t self, uint16_t peer, int64_t ms, uint32_t burst)
         fprintf(stderr, "driver_new: %s\n", err_text(err));
         _exit(2);
     }
+
     role = (struct role){.world = driver_world(driver),
                          .self = {self},
                          .peer = {peer},
@@ -181,9 +189,11 @@ static void serve(uint16_t self, uint16_t peer, int64_t ms, uint32_t burst)
                               .link_down = role_down,
                               .deadline = role_deadline,
                               .tick = role_tick};
+
     if (driver_run(driver, &process) != ERR_OK) {
         _exit(3);
     }
+
     note(&role, "heard", (int64_t)role.expected - 1);
     note(&role, "errors", role.errors);
     driver_free(&driver);
@@ -208,10 +218,9 @@ static int finish(pid_t pid)
     return status;
 }
 
-static struct event found; /* the last one of events_of */
+static struct event last_match; /* the last event that events_of matched */
 
-/* The sum of `value`, and how many there are, of the events of a process with this kind and text.
- */
+/* Count a process's events with this kind and text, and sum their `value`. */
 static unsigned events_of(unsigned self, enum event_kind kind, const char *text, int64_t *ret_sum)
 {
     char path[160];
@@ -221,14 +230,15 @@ static unsigned events_of(unsigned self, enum event_kind kind, const char *text,
     *ret_sum = 0;
     FILE *file = fopen(path, "r");
     if (file == NULL) {
-        return 0; /* it has not started yet */
+        return 0; /* the process has not started yet */
     }
+
     while (fgets(line, sizeof line, file) != NULL) {
         struct event e;
         assert_int_equal(line_event(&topology, line, strlen(line), &e), ERR_OK);
         if (e.kind == kind && (text == NULL || strcmp(e.text, text) == 0)) {
             *ret_sum += e.value;
-            found = e;
+            last_match = e;
             n++;
         }
     }
@@ -236,7 +246,7 @@ static unsigned events_of(unsigned self, enum event_kind kind, const char *text,
     return n;
 }
 
-/* Until the process has had `n` sessions. */
+/* Wait until the process has had `n` sessions, for at most 5 s. */
 static void await_sessions(unsigned self, unsigned n)
 {
     int64_t sum = 0;
@@ -272,25 +282,29 @@ static void test_driver__two_processes_that_both_dial_exchange_messages(void **s
     pid_t b = spawn(3, 2, 1200, 20);
     assert_int_equal(finish(a), 0);
     assert_int_equal(finish(b), 0);
+
     events_of(2, EVENT_CONFIG_WRITTEN, "heard", &heard);
     print_message("heard %d\n", (int)heard);
     assert_true(heard > 2000);
     assert_int_equal(events_of(2, EVENT_CONFIG_WRITTEN, "local", &heard), 1);
     assert_int_equal(heard, 1);
-    /* one session, not two that fight */
+
+    /* Although both dial, there is only one session. */
     assert_int_equal(events_of(2, EVENT_LINK_UP, "sdl", &heard), 1);
     assert_int_equal(events_of(3, EVENT_LINK_UP, "sdl", &heard), 1);
-    /* an event has the time at which it happened, not that of its turn */
+
+    /* An event carries the time when it was traced, not the start of its turn. */
     assert_int_equal(events_of(2, EVENT_CONFIG_WRITTEN, "late", &heard), 1);
-    assert_true(found.at.us >= found.value);
+    assert_true(last_match.at.us >= last_match.value);
 }
 
-static void test_driver__a_killed_process_is_news_and_its_return_is_a_new_session(void **state)
+static void test_driver__a_kill_ends_the_session_and_a_restart_begins_a_new_one(void **state)
 {
     (void)state;
     int64_t sum = 0;
     pid_t a = spawn(2, 3, 5000, 5);
     pid_t b = spawn(3, 2, 10000, 5);
+
     for (unsigned i = 0; i < 3; i++) {
         await_sessions(2, i + 1);
         usleep(100000);
@@ -298,11 +312,13 @@ static void test_driver__a_killed_process_is_news_and_its_return_is_a_new_sessio
         finish(b);
         b = spawn(3, 2, i < 2 ? 10000 : 1200, 5);
     }
+
     assert_int_equal(finish(a), 0);
     assert_int_equal(finish(b), 0);
+
     assert_int_equal(events_of(2, EVENT_LINK_UP, "sdl", &sum), 4);
     assert_true(events_of(2, EVENT_LINK_DOWN, "sdl", &sum) >= 3);
-    assert_in_range(sum, 1, 4 * 5000 * 1000); /* us for which it was silent */
+    assert_in_range(sum, 1, 4 * 5000 * 1000); /* `value` is the peer's silence, in us */
     assert_int_equal(events_of(3, EVENT_PROCESS_START, NULL, &sum), 4); /* incarnations 1 to 4 */
     assert_int_equal(events_of(2, EVENT_CONFIG_WRITTEN, "wrong", &sum), 0);
     events_of(2, EVENT_CONFIG_WRITTEN, "heard", &sum);
@@ -310,7 +326,7 @@ static void test_driver__a_killed_process_is_news_and_its_return_is_a_new_sessio
     assert_true(sum > 1000);
 }
 
-static void test_driver__a_stopped_process_is_down_by_silence_and_comes_back(void **state)
+static void test_driver__a_frozen_peer_times_out_and_reconnects_after_it_resumes(void **state)
 {
     (void)state;
     int64_t sum = 0;
@@ -318,11 +334,14 @@ static void test_driver__a_stopped_process_is_down_by_silence_and_comes_back(voi
     pid_t b = spawn(3, 2, 6000, 5);
     await_sessions(2, 1);
     await_sessions(3, 1);
+
     kill(b, SIGSTOP);
     usleep(2000000);
     kill(b, SIGCONT);
+
     assert_int_equal(finish(a), 0);
     assert_int_equal(finish(b), 0);
+
     assert_int_equal(events_of(2, EVENT_LINK_UP, "sdl", &sum), 2);
     assert_true(events_of(3, EVENT_LOOP_LATE, NULL, &sum) >= 1);
     assert_true(sum > 1500000);
@@ -345,14 +364,17 @@ static void test_driver__a_known_key_under_another_name_is_refused(void **state)
     char forged[80];
     snprintf(honest, sizeof honest, "%s", dir);
     snprintf(forged, sizeof forged, "%s/forged", dir);
+
     copy(honest, "*.cert", forged, "");
     copy(honest, "pga.cert", forged, "sub2.cert");
     copy(honest, "pga.cert_secret", forged, "sub2.cert_secret");
+
     pid_t a = spawn(2, 3, 1500, 1);
     snprintf(keys_dir, sizeof keys_dir, "%s", forged);
-    pid_t b = spawn(3, 2, 1500, 1); /* has pga's key, and says that it is sub2 */
+    pid_t b = spawn(3, 2, 1500, 1); /* claims to be sub2, with pga's key */
     assert_int_equal(finish(a), 0);
     assert_int_equal(finish(b), 0);
+
     assert_int_equal(events_of(2, EVENT_LINK_UP, NULL, &sum), 0);
     assert_int_equal(events_of(3, EVENT_LINK_UP, NULL, &sum), 0);
     assert_true(events_of(2, EVENT_MESSAGE_REJECTED, "sdl: not permitted", &sum) >= 1);
@@ -368,14 +390,14 @@ static void on_stolen(void *context, const char *user, const char *routing, cons
     ++*(unsigned *)context;
 }
 
-static void on_called(void *context, enum dialler_news news)
+static void on_status(void *context, enum dialler_status status)
 {
     (void)context;
-    (void)news;
+    (void)status;
 }
 
-/* Who holds a key of the cluster says at sub2's door that he is sub1, and listens. */
-static unsigned listen_in(void)
+/* Dial sub2 with pga's valid key but sub1's routing id. Returns how many frames this receives. */
+static unsigned impersonate_sub1(void)
 {
     static struct curve_keys keys;
     struct loop loop;
@@ -385,39 +407,44 @@ static unsigned listen_in(void)
     assert_int_equal(loop_init(&loop), ERR_OK);
     assert_int_equal(curve_keys_load(keys_dir, "pga", &topology, &keys), ERR_OK);
     snprintf(address, sizeof address, "%s.13", block);
+
     const struct link_shared shared = {.loop = &loop, .zmq = zmq, .curve_keys = &keys};
-    const struct link_events events = {.context = &stolen, .frame = on_stolen, .told = on_called};
+    const struct link_events events = {.context = &stolen, .frame = on_stolen, .status = on_status};
     struct link_socket *thief = NULL;
     assert_int_equal(link_dial(&shared, "", address, msg_link_port(LINK_TESTED),
                                msg_link_frame_max(LINK_TESTED), "sub2", "sub1/sdl", &events,
                                &thief),
                      ERR_OK);
+
     struct instant end = instant_add(loop_now(), duration_ms(700));
     while (!instant_reached(loop_now(), end)) {
         uv_run(&loop.uv, UV_RUN_NOWAIT);
         usleep(500);
     }
+
     link_close(&thief);
     loop_deinit(&loop);
     zmq_ctx_term(zmq);
     return stolen;
 }
 
-static void test_driver__nobody_takes_the_name_of_another(void **state)
+static void test_driver__a_key_holder_cannot_hijack_another_peers_routing_id(void **state)
 {
     (void)state;
     int64_t sum = 0;
     pid_t a = spawn(2, 3, 4000, 5);
     pid_t b = spawn(3, 2, 4000, 5);
     await_sessions(3, 1);
-    assert_int_equal(listen_in(), 0);
+
+    assert_int_equal(impersonate_sub1(), 0);
     assert_int_equal(finish(a), 0);
     assert_int_equal(finish(b), 0);
     assert_int_equal(events_of(3, EVENT_LINK_UP, "sdl", &sum), 1);
 }
 
-/* A PG side that stores a record every millisecond is told of each commit, and has them back. */
-static void test_driver__what_is_stored_is_told_and_restored(void **state)
+/* A PG side stores a record every millisecond and is killed. Its restart must restore every record
+ * that was confirmed. */
+static void test_driver__confirmed_records_are_restored_after_a_kill(void **state)
 {
     (void)state;
     int64_t stored = 0;
@@ -427,9 +454,11 @@ static void test_driver__what_is_stored_is_told_and_restored(void **state)
     kill(pid, SIGKILL);
     finish(pid);
     events_of(4, EVENT_TCD_WRITTEN, "stored", &stored);
+
     pid = spawn(4, 5, 300, 0);
     assert_int_equal(finish(pid), 0);
     events_of(4, EVENT_TCD_WRITTEN, "restored", &restored);
+
     print_message("stored %d, restored %d\n", (int)stored, (int)restored);
     assert_true(stored > 50);
     assert_true(restored >= stored);
@@ -454,11 +483,11 @@ static void test_driver__throughput(void **state)
 
 static const struct CMUnitTest tests[] = {
     DRIVER_TEST(test_driver__two_processes_that_both_dial_exchange_messages),
-    DRIVER_TEST(test_driver__a_killed_process_is_news_and_its_return_is_a_new_session),
-    DRIVER_TEST(test_driver__a_stopped_process_is_down_by_silence_and_comes_back),
+    DRIVER_TEST(test_driver__a_kill_ends_the_session_and_a_restart_begins_a_new_one),
+    DRIVER_TEST(test_driver__a_frozen_peer_times_out_and_reconnects_after_it_resumes),
     DRIVER_TEST(test_driver__a_known_key_under_another_name_is_refused),
-    DRIVER_TEST(test_driver__nobody_takes_the_name_of_another),
-    DRIVER_TEST(test_driver__what_is_stored_is_told_and_restored),
+    DRIVER_TEST(test_driver__a_key_holder_cannot_hijack_another_peers_routing_id),
+    DRIVER_TEST(test_driver__confirmed_records_are_restored_after_a_kill),
     DRIVER_TEST(test_driver__throughput),
 };
 

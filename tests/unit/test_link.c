@@ -1,5 +1,6 @@
 #include "node/runtime/link.h"
 
+#include "node/base/minmax.h"
 #include "node/runtime/log.h"
 #include "node/runtime/zap.h"
 #include "tests/unit/small.h"
@@ -17,9 +18,9 @@
 #define PORT      2000
 #define BYTES_MAX 65536
 
-/* A listener of sub1, and what it and a dialler see. */
+/* The callbacks that one end of the link has received. */
 struct seen {
-    unsigned frames, ups, losts, refusals, unanswered, strangers, left, away;
+    unsigned frames, ups, losses, refusals, unanswered, wrong_peers, left, turned_away;
     size_t len;
     char user[NAME_LEN];
     char routing[LINK_ROUTING_LEN];
@@ -43,18 +44,18 @@ static void on_frame(void *context, const char *user, const char *routing, const
     s->len = len;
     snprintf(s->user, sizeof s->user, "%s", user != NULL ? user : "");
     snprintf(s->routing, sizeof s->routing, "%s", routing);
-    snprintf(s->bytes, sizeof s->bytes, "%.*s", (int)(len < 60 ? len : 60), (const char *)bytes);
+    snprintf(s->bytes, sizeof s->bytes, "%.*s", (int)min(len, (size_t)60), (const char *)bytes);
 }
 
-static void on_told(void *context, enum dialler_news news)
+static void on_status(void *context, enum dialler_status status)
 {
     struct seen *s = context;
-    unsigned *const counts[] = {[DIALLER_IN] = &s->ups,
-                                [DIALLER_OUT] = &s->losts,
+    unsigned *const counts[] = {[DIALLER_UP] = &s->ups,
+                                [DIALLER_LOST] = &s->losses,
                                 [DIALLER_REFUSED] = &s->refusals,
                                 [DIALLER_UNANSWERED] = &s->unanswered,
-                                [DIALLER_STRANGER] = &s->strangers};
-    ++*counts[news];
+                                [DIALLER_WRONG_PEER] = &s->wrong_peers};
+    ++*counts[status];
 }
 
 static void on_left(void *context)
@@ -62,17 +63,17 @@ static void on_left(void *context)
     ((struct seen *)context)->left++;
 }
 
-static void on_away(void *context)
+static void on_refused(void *context)
 {
-    ((struct seen *)context)->away++;
+    ((struct seen *)context)->turned_away++;
 }
 
 static struct link_events events_of(struct seen *seen)
 {
-    return (struct link_events){seen, on_frame, on_told, on_left, on_away};
+    return (struct link_events){seen, on_frame, on_status, on_left, on_refused};
 }
 
-static struct link_shared ground_of(const struct curve_keys *keys)
+static struct link_shared shared_of(const struct curve_keys *keys)
 {
     return (struct link_shared){.loop = &loop, .zmq = zmq, .curve_keys = keys};
 }
@@ -81,15 +82,18 @@ static int set_up(void **state)
 {
     (void)state;
     log_setup("test", LOG_ERROR);
+
     small_topology(&topology);
     small_folder(dir, sizeof dir);
     small_block(block, sizeof block);
     snprintf(address, sizeof address, "%s.12", block);
     memset(&at_server, 0, sizeof at_server);
     memset(&at_client, 0, sizeof at_client);
+
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &server_keys), ERR_OK);
     assert_int_equal(curve_keys_load(dir, "fleet", &topology, &client_keys), ERR_OK);
+
     assert_int_equal(loop_init(&loop), ERR_OK);
     zmq = zmq_ctx_new();
     assert_int_equal(zap_new(&loop, zmq, &server_keys, &zap), ERR_OK);
@@ -120,7 +124,7 @@ static void wait_for(const unsigned *what, unsigned n, int64_t ms)
 
 static struct link_socket *listener(void)
 {
-    struct link_shared shared = ground_of(&server_keys);
+    struct link_shared shared = shared_of(&server_keys);
     struct link_events events = events_of(&at_server);
     struct link_socket *s = NULL;
     assert_int_equal(link_listen(&shared, address, PORT, BYTES_MAX, &events, &s), ERR_OK);
@@ -129,7 +133,7 @@ static struct link_socket *listener(void)
 
 static struct link_socket *dialler(const struct curve_keys *keys, const char *routing)
 {
-    struct link_shared shared = ground_of(keys);
+    struct link_shared shared = shared_of(keys);
     struct link_events events = events_of(&at_client);
     struct link_socket *s = NULL;
     char from[48];
@@ -139,34 +143,37 @@ static struct link_socket *dialler(const struct curve_keys *keys, const char *ro
     return s;
 }
 
-static enum err say(struct link_socket *s, const char *routing, const char *text, size_t len)
+static enum err send_text(struct link_socket *s, const char *routing, const char *text, size_t len)
 {
     struct link_out out;
     link_out_begin(&out, len);
     memset(out.bytes, 'x', len);
-    memcpy(out.bytes, text, strlen(text) < len ? strlen(text) : len);
+    memcpy(out.bytes, text, min(strlen(text), len));
     return link_send(s, routing, &out);
 }
 
-static void test_link__frames_go_both_ways_under_the_name_of_the_key(void **state)
+static void test_link__frames_go_both_ways_and_carry_the_keys_owner(void **state)
 {
     (void)state;
     server = listener();
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.ups, 1, 2000);
     assert_int_equal(at_client.ups, 1);
-    assert_int_equal(say(client, "", "hello", 5), ERR_OK);
+
+    assert_int_equal(send_text(client, "", "hello", 5), ERR_OK);
     wait_for(&at_server.frames, 1, 2000);
     assert_string_equal(at_server.bytes, "hello");
     assert_string_equal(at_server.user, "fleet");
     assert_string_equal(at_server.routing, "fleet/station");
-    assert_int_equal(say(server, "fleet/station", "there", 5), ERR_OK);
+
+    assert_int_equal(send_text(server, "fleet/station", "there", 5), ERR_OK);
     wait_for(&at_client.frames, 1, 2000);
     assert_string_equal(at_client.bytes, "there");
-    assert_int_equal(say(server, "nobody/station", "there", 5), ERR_UNKNOWN);
+
+    assert_int_equal(send_text(server, "nobody/station", "there", 5), ERR_UNKNOWN);
 }
 
-static void test_link__a_new_one_does_not_meet_what_is_left_of_the_last(void **state)
+static void test_link__a_connector_can_be_reopened_right_after_a_close(void **state)
 {
     (void)state;
     for (int i = 0; i < 100; i++) {
@@ -175,90 +182,102 @@ static void test_link__a_new_one_does_not_meet_what_is_left_of_the_last(void **s
     }
 }
 
-static void test_link__a_key_that_is_not_known_gets_nothing(void **state)
+static void test_link__a_client_with_an_unknown_key_is_refused(void **state)
 {
     (void)state;
     server = listener();
-    struct curve_keys strange = client_keys;
-    assert_int_equal(zmq_curve_keypair(strange.own_public, strange.own_secret), 0);
-    client = dialler(&strange, "fleet/station");
+    struct curve_keys unknown = client_keys;
+    assert_int_equal(zmq_curve_keypair(unknown.own_public, unknown.own_secret), 0);
+    client = dialler(&unknown, "fleet/station");
+
     wait_for(&at_client.ups, 1, 500);
     assert_int_equal(at_client.ups, 0);
     assert_int_equal(at_server.frames, 0);
     assert_true(zap_refused(zap) > 0);
 }
 
-static void test_link__a_server_with_another_key_gets_nothing(void **state)
+static void test_link__a_server_with_the_wrong_key_is_refused(void **state)
 {
     (void)state;
     struct curve_keys wrong = server_keys;
     assert_int_equal(zmq_curve_keypair(wrong.own_public, wrong.own_secret), 0);
-    struct link_shared shared = ground_of(&wrong);
+    struct link_shared shared = shared_of(&wrong);
     struct link_events events = events_of(&at_server);
     assert_int_equal(link_listen(&shared, address, PORT, BYTES_MAX, &events, &server), ERR_OK);
     client = dialler(&client_keys, "fleet/station");
+
     wait_for(&at_client.ups, 1, 500);
     assert_int_equal(at_client.ups, 0);
     assert_int_equal(at_server.frames, 0);
 }
 
-static void test_link__no_encryption_no_entry(void **state)
+static void test_link__an_unencrypted_client_is_refused(void **state)
 {
     (void)state;
     server = listener();
+
     void *plain = zmq_socket(zmq, ZMQ_DEALER);
     char endpoint[64];
     int linger = 0;
     zmq_setsockopt(plain, ZMQ_LINGER, &linger, sizeof linger);
     snprintf(endpoint, sizeof endpoint, "tcp://%s:%d", address, PORT);
     assert_int_equal(zmq_connect(plain, endpoint), 0);
-    /* Who has been turned away already has nowhere to send to, and would wait for ever. */
+
+    /* Do not block: if the client was refused already, it has no connection and would wait
+     * forever. */
     int sent = zmq_send(plain, "hi", 2, ZMQ_DONTWAIT);
     assert_true(sent == 2 || zmq_errno() == EAGAIN);
+
     wait_for(&at_server.frames, 1, 300);
     assert_int_equal(at_server.frames, 0);
     zmq_close(plain);
 }
 
-static void test_link__what_is_too_large_does_not_arrive(void **state)
+static void test_link__an_oversized_frame_is_dropped_with_its_connection(void **state)
 {
     (void)state;
     server = listener();
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.ups, 1, 2000);
-    assert_int_equal(say(client, "", "big", BYTES_MAX + 100), ERR_OK);
+
+    assert_int_equal(send_text(client, "", "big", BYTES_MAX + 100), ERR_OK);
     wait_for(&at_server.frames, 1, 300);
     assert_int_equal(at_server.frames, 0);
-    assert_int_equal(at_client.losts, 1);
+    assert_int_equal(at_client.losses, 1);
+
     wait_for(&at_client.ups, 2, 2000);
-    assert_int_equal(say(client, "", "small", BYTES_MAX), ERR_OK);
+    assert_int_equal(send_text(client, "", "small", BYTES_MAX), ERR_OK);
     wait_for(&at_server.frames, 1, 2000);
     assert_int_equal(at_server.len, BYTES_MAX);
 }
 
-static void test_link__the_end_of_a_listener_is_news_and_its_return_too(void **state)
+static void test_link__a_listeners_close_and_restart_are_reported(void **state)
 {
     (void)state;
     server = listener();
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.ups, 1, 2000);
+
     link_close(&server);
     struct instant begin = loop_now();
     wait_for(&at_client.refusals, 1, 2000);
     struct duration took = instant_since(loop_now(), begin);
-    assert_int_equal(at_client.losts, 1);
+
+    assert_int_equal(at_client.losses, 1);
     assert_true(at_client.refusals >= 1);
     print_message("refused after %d us\n", (int)took.us);
     assert_true(took.us < 300000);
+
     server = listener();
     wait_for(&at_client.ups, 2, 2000);
     assert_int_equal(at_client.ups, 2);
+
     link_close(&client);
     wait_for(&at_server.left, 1, 2000);
     assert_int_equal(at_server.left, 1);
 }
 
-/* A listening TCP socket at the address of sub1 that is none of ZeroMQ's. */
+/* A plain TCP socket, not ZeroMQ's, that listens at sub1's address. */
 static int other_program(void)
 {
     struct sockaddr_in a = {.sin_family = AF_INET, .sin_port = htons(PORT)};
@@ -272,67 +291,74 @@ static int other_program(void)
     return fd;
 }
 
-static void test_link__another_program_at_the_port_is_not_the_end(void **state)
+static void test_link__dialling_continues_after_another_program_had_the_port(void **state)
 {
     (void)state;
     static const char page[] = "HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n"
                                "<html>some text that is longer than a greeting of ZeroMQ</html>";
     int web = other_program();
     client = dialler(&client_keys, "fleet/station");
-    for (unsigned i = 0; i < 4000 && at_client.strangers < 3; i++) {
+
+    for (unsigned i = 0; i < 4000 && at_client.wrong_peers < 3; i++) {
         int caller = accept(web, NULL, NULL);
         if (caller >= 0) {
             assert_int_equal(write(caller, page, sizeof page), sizeof page);
         }
-        wait_for(&at_client.strangers, 3, 1);
+        wait_for(&at_client.wrong_peers, 3, 1);
         if (caller >= 0) {
             close(caller);
         }
     }
     close(web);
-    assert_int_equal(at_client.strangers, 3);
-    assert_int_equal(at_client.losts, 0);
+
+    assert_int_equal(at_client.wrong_peers, 3);
+    assert_int_equal(at_client.losses, 0);
+
     server = listener();
     wait_for(&at_client.ups, 1, 4000);
     assert_int_equal(at_client.ups, 1);
 }
 
-/* As behind a door that is shut, or a cut network. */
-static void test_link__a_call_that_nobody_answers_is_not_refused(void **state)
+/* The port drops all packets, like a paused listener or a cut network. */
+static void test_link__a_silent_port_is_reported_as_unanswered_not_refused(void **state)
 {
     (void)state;
-    struct sock_filter nothing[] = {{.code = BPF_RET | BPF_K}};
-    struct sock_fprog program = {.len = 1, .filter = nothing};
-    int shut = other_program();
-    assert_int_equal(setsockopt(shut, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program), 0);
+    struct sock_filter drop_all[] = {{.code = BPF_RET | BPF_K}};
+    struct sock_fprog program = {.len = 1, .filter = drop_all};
+    int silent = other_program();
+    assert_int_equal(setsockopt(silent, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program), 0);
+
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.unanswered, 2, 4000);
     assert_int_equal(at_client.unanswered, 2);
     assert_int_equal(at_client.refusals, 0);
-    close(shut);
+
+    close(silent);
     wait_for(&at_client.refusals, 1, 4000);
     assert_int_equal(at_client.refusals, 1);
 }
 
-/* What the peer said last is read, although the connection is gone when it is. */
-static void test_link__last_words_arrive(void **state)
+/* The connection is already closed when the connector starts to read. */
+static void test_link__frames_sent_just_before_a_close_are_delivered(void **state)
 {
     (void)state;
-    enum { WORDS = 3 * LINK_FRAMES_TURN };
+    enum { FRAMES_N = 3 * LINK_FRAMES_TURN };
     server = listener();
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.ups, 1, 4000);
-    assert_int_equal(say(client, "", "hello", 5), ERR_OK);
+    assert_int_equal(send_text(client, "", "hello", 5), ERR_OK);
     wait_for(&at_server.frames, 1, 4000);
-    for (unsigned i = 0; i < WORDS; i++) {
-        assert_int_equal(say(server, "fleet/station", "bye", 3), ERR_OK);
+
+    for (unsigned i = 0; i < FRAMES_N; i++) {
+        assert_int_equal(send_text(server, "fleet/station", "bye", 3), ERR_OK);
     }
     link_linger(server);
     link_close(&server);
-    usleep(200000); /* all of it, and the end, is there before anything is read */
-    wait_for(&at_client.losts, 1, 4000);
-    assert_int_equal(at_client.losts, 1);
-    assert_int_equal(at_client.frames, WORDS);
+
+    usleep(200000); /* let all frames and the close arrive before the first read */
+    wait_for(&at_client.losses, 1, 4000);
+    assert_int_equal(at_client.losses, 1);
+    assert_int_equal(at_client.frames, FRAMES_N);
 }
 
 static void on_alarm(int signum)
@@ -340,7 +366,7 @@ static void on_alarm(int signum)
     (void)signum;
 }
 
-/* A signal every few microseconds: some meet a message between its parts. */
+/* Raise a signal every `us` microseconds, so that some interrupt a message between its parts. */
 static void alarm_every(int us)
 {
     const struct itimerval every = {.it_interval.tv_usec = us, .it_value.tv_usec = us};
@@ -349,32 +375,34 @@ static void alarm_every(int us)
     assert_int_equal(setitimer(ITIMER_REAL, &every, NULL), 0);
 }
 
-static void test_link__signals_send_nothing_astray(void **state)
+static void test_link__signals_do_not_lose_or_misroute_frames(void **state)
 {
     (void)state;
     enum { ROUNDS = 100, FRAMES = 200 };
     server = listener();
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.ups, 1, 4000);
-    assert_int_equal(say(client, "", "hello", 5), ERR_OK);
+    assert_int_equal(send_text(client, "", "hello", 5), ERR_OK);
     wait_for(&at_server.frames, 1, 4000);
+
     alarm_every(20);
     for (unsigned i = 0; i < ROUNDS; i++) {
         for (unsigned k = 0; k < FRAMES; k++) {
-            assert_int_equal(say(server, "fleet/station", "there", 5), ERR_OK);
+            assert_int_equal(send_text(server, "fleet/station", "there", 5), ERR_OK);
         }
         wait_for(&at_client.frames, (i + 1) * FRAMES, 4000);
     }
     alarm_every(0);
+
     assert_int_equal(at_client.frames, ROUNDS * FRAMES);
     assert_int_equal(at_client.len, 5);
 }
 
-static void test_link__a_taken_address_is_said(void **state)
+static void test_link__listening_on_a_taken_address_fails(void **state)
 {
     (void)state;
     server = listener();
-    struct link_shared shared = ground_of(&server_keys);
+    struct link_shared shared = shared_of(&server_keys);
     struct link_events events = events_of(&at_server);
     struct link_socket *second = NULL;
     assert_int_equal(link_listen(&shared, address, PORT, BYTES_MAX, &events, &second), ERR_IN_USE);
@@ -388,9 +416,11 @@ static void test_link__secret_keys_are_private(void **state)
     snprintf(path, sizeof path, "%s/sub1.cert_secret", dir);
     assert_int_equal(stat(path, &st), 0);
     assert_int_equal(st.st_mode & 0777, 0600);
+
     struct curve_keys keys;
     assert_int_equal(chmod(path, 0640), 0);
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_PERMISSION);
+
     snprintf(path, sizeof path, "%s/sub1.cert", dir);
     assert_int_equal(unlink(path), 0);
     assert_int_equal(curve_keys_load(dir, "fleet", &topology, &keys), ERR_IO);
@@ -399,18 +429,18 @@ static void test_link__secret_keys_are_private(void **state)
 #define LINK_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
-    LINK_TEST(test_link__frames_go_both_ways_under_the_name_of_the_key),
-    LINK_TEST(test_link__a_new_one_does_not_meet_what_is_left_of_the_last),
-    LINK_TEST(test_link__a_key_that_is_not_known_gets_nothing),
-    LINK_TEST(test_link__a_server_with_another_key_gets_nothing),
-    LINK_TEST(test_link__no_encryption_no_entry),
-    LINK_TEST(test_link__what_is_too_large_does_not_arrive),
-    LINK_TEST(test_link__the_end_of_a_listener_is_news_and_its_return_too),
-    LINK_TEST(test_link__another_program_at_the_port_is_not_the_end),
-    LINK_TEST(test_link__a_call_that_nobody_answers_is_not_refused),
-    LINK_TEST(test_link__last_words_arrive),
-    LINK_TEST(test_link__signals_send_nothing_astray),
-    LINK_TEST(test_link__a_taken_address_is_said),
+    LINK_TEST(test_link__frames_go_both_ways_and_carry_the_keys_owner),
+    LINK_TEST(test_link__a_connector_can_be_reopened_right_after_a_close),
+    LINK_TEST(test_link__a_client_with_an_unknown_key_is_refused),
+    LINK_TEST(test_link__a_server_with_the_wrong_key_is_refused),
+    LINK_TEST(test_link__an_unencrypted_client_is_refused),
+    LINK_TEST(test_link__an_oversized_frame_is_dropped_with_its_connection),
+    LINK_TEST(test_link__a_listeners_close_and_restart_are_reported),
+    LINK_TEST(test_link__dialling_continues_after_another_program_had_the_port),
+    LINK_TEST(test_link__a_silent_port_is_reported_as_unanswered_not_refused),
+    LINK_TEST(test_link__frames_sent_just_before_a_close_are_delivered),
+    LINK_TEST(test_link__signals_do_not_lose_or_misroute_frames),
+    LINK_TEST(test_link__listening_on_a_taken_address_fails),
     LINK_TEST(test_link__secret_keys_are_private),
 };
 

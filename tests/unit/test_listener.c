@@ -13,10 +13,10 @@
 #include <zmq.h>
 
 #define PORT  2000
-#define FILES 400 /* the limit in the test of a crowd */
+#define FILES 400 /* the descriptor limit in the test of exhaustion */
 #define CROWD 360
 
-/* A door of sub1 and a link of the fleet. */
+/* sub1 listens, and the fleet dials it. */
 static struct topology topology;
 static struct loop loop;
 static void *zmq;
@@ -24,7 +24,7 @@ static struct curve_keys server_keys, client_keys;
 static struct zap *zap;
 static char dir[64], block[32], address[48];
 static struct link_socket *server, *client;
-static unsigned left, away, ups, losts, frames, slack_ms;
+static unsigned left, refused, ups, losses, frames, slack_ms;
 
 static void on_frame(void *context, const char *user, const char *routing, const uint8_t *bytes,
                      size_t len)
@@ -37,11 +37,11 @@ static void on_frame(void *context, const char *user, const char *routing, const
     frames++;
 }
 
-static void on_told(void *context, enum dialler_news news)
+static void on_status(void *context, enum dialler_status status)
 {
     (void)context;
-    ups += news == DIALLER_IN;
-    losts += news == DIALLER_OUT;
+    ups += status == DIALLER_UP;
+    losses += status == DIALLER_LOST;
 }
 
 static void on_left(void *context)
@@ -50,24 +50,24 @@ static void on_left(void *context)
     left++;
 }
 
-static void on_away(void *context)
+static void on_refused(void *context)
 {
     (void)context;
-    away++;
+    refused++;
 }
 
 static void listen_here(void)
 {
     struct link_shared shared = {
         .loop = &loop, .zmq = zmq, .curve_keys = &server_keys, .slack_ms = slack_ms};
-    struct link_events events = {NULL, on_frame, NULL, on_left, on_away};
+    struct link_events events = {NULL, on_frame, NULL, on_left, on_refused};
     assert_int_equal(link_listen(&shared, address, PORT, 65536, &events, &server), ERR_OK);
 }
 
 static void dial(void)
 {
     struct link_shared shared = {.loop = &loop, .zmq = zmq, .curve_keys = &client_keys};
-    struct link_events events = {NULL, on_frame, on_told, NULL, NULL};
+    struct link_events events = {NULL, on_frame, on_status, NULL, NULL};
     assert_int_equal(
         link_dial(&shared, "", address, PORT, 65536, "sub1", "fleet/station", &events, &client),
         ERR_OK);
@@ -77,14 +77,17 @@ static int set_up(void **state)
 {
     (void)state;
     log_setup("test", LOG_ERROR);
+
     small_topology(&topology);
     small_folder(dir, sizeof dir);
     small_block(block, sizeof block);
     snprintf(address, sizeof address, "%s.12", block);
-    left = away = ups = losts = frames = slack_ms = 0;
+    left = refused = ups = losses = frames = slack_ms = 0;
+
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &server_keys), ERR_OK);
     assert_int_equal(curve_keys_load(dir, "fleet", &topology, &client_keys), ERR_OK);
+
     assert_int_equal(loop_init(&loop), ERR_OK);
     zmq = zmq_ctx_new();
     assert_int_equal(zap_new(&loop, zmq, &server_keys, &zap), ERR_OK);
@@ -112,8 +115,8 @@ static void wait_for(const unsigned *what, unsigned n, int64_t ms)
     }
 }
 
-/* A connection of somebody; -1: nobody answers. */
-static int stranger(const void *bytes, size_t len)
+/* Open a raw connection and send `bytes`. Returns -1 if the connect times out. */
+static int raw_connect(const void *bytes, size_t len)
 {
     struct sockaddr_in a = {.sin_family = AF_INET, .sin_port = htons(PORT)};
     assert_int_equal(inet_pton(AF_INET, address, &a.sin_addr), 1);
@@ -121,6 +124,7 @@ static int stranger(const void *bytes, size_t len)
     assert_true(fd >= 0);
     struct timeval patience = {.tv_usec = 200000};
     assert_int_equal(setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience), 0);
+
     if (connect(fd, (const struct sockaddr *)&a, sizeof a) != 0) {
         close(fd);
         return -1;
@@ -129,21 +133,23 @@ static int stranger(const void *bytes, size_t len)
     return fd;
 }
 
-static void test_listener__a_slow_machine_has_longer_for_its_handshake(void **state)
+static void test_listener__slack_extends_the_handshake_timeout(void **state)
 {
     (void)state;
     slack_ms = 500;
     listen_here();
+
     const struct instant before = loop_now();
-    const int fd = stranger("", 0);
-    wait_for(&away, 1, 10000);
-    assert_int_equal(away, 1);
+    const int fd = raw_connect("", 0);
+    wait_for(&refused, 1, 10000);
+
+    assert_int_equal(refused, 1);
     assert_true(
         instant_reached(loop_now(), instant_add(before, duration_ms(LISTENER_HANDSHAKE_MS + 400))));
     close(fd);
 }
 
-static void test_listener__everybody_without_a_key_is_counted(void **state)
+static void test_listener__every_connection_without_a_key_counts_as_refused(void **state)
 {
     (void)state;
     static const char http[] = "GET / HTTP/1.1\r\nHost: a-host-with-a-rather-long-name\r\n\r\n";
@@ -151,98 +157,110 @@ static void test_listener__everybody_without_a_key_is_counted(void **state)
     static const uint8_t plain[64 + 2] = {0xff, [9] = 0x7f, 3, 0, 'P', 'L', 'A', 'I', 'N'};
     static const uint8_t curve[64 + 10] = {0xff, [9] = 0x7f, 3,   0,        'C',         'U',
                                            'R',  'V',        'E', [64] = 6, [65] = 0xff, 0xff};
+
     listen_here();
-    close(stranger("", 0));
-    wait_for(&away, 1, 2000);
-    assert_int_equal(away, 1);
-    int fds[] = {stranger(http, sizeof http), stranger(half, sizeof half),
-                 stranger(plain, sizeof plain), stranger(curve, sizeof curve)};
-    wait_for(&away, 5, LISTENER_HANDSHAKE_MS + 2000); /* who waits is sent away, too */
-    assert_int_equal(away, 5);
+    close(raw_connect("", 0));
+    wait_for(&refused, 1, 2000);
+    assert_int_equal(refused, 1);
+
+    int fds[] = {raw_connect(http, sizeof http), raw_connect(half, sizeof half),
+                 raw_connect(plain, sizeof plain), raw_connect(curve, sizeof curve)};
+    wait_for(&refused, 5, LISTENER_HANDSHAKE_MS + 2000); /* silent ones time out */
+    assert_int_equal(refused, 5);
     assert_int_equal(left, 0);
     assert_int_equal(frames, 0);
+
     for (unsigned i = 0; i < sizeof fds / sizeof fds[0]; i++) {
         close(fds[i]);
     }
 }
 
-static void test_listener__who_was_inside_is_not_counted(void **state)
+static void test_listener__an_authenticated_peer_that_leaves_does_not_count_as_refused(void **state)
 {
     (void)state;
     listen_here();
     dial();
     wait_for(&ups, 1, 2000);
     assert_int_equal(ups, 1);
-    close(stranger("x", 1));
-    wait_for(&away, 1, 2000);
+
+    close(raw_connect("x", 1));
+    wait_for(&refused, 1, 2000);
+
     link_close(&client);
     wait_for(&left, 1, 2000);
     assert_int_equal(left, 1);
-    assert_int_equal(away, 1);
+    assert_int_equal(refused, 1);
 }
 
-/* ZeroMQ's thread must not wait for us with a lock in its hand. */
-static void test_listener__a_flood_that_nobody_looks_at_does_not_lock_the_door(void **state)
+/* ZeroMQ's I/O thread must not block on the monitor's pipe while it holds a lock. */
+static void test_listener__close_does_not_deadlock_after_a_flood_of_unread_events(void **state)
 {
     (void)state;
     unsigned flood = 0;
     listen_here();
+
     for (unsigned i = 0; i < 6000; i++) {
-        int fd = stranger("", 0);
-        if (fd >= 0) { /* or the kernel's queue was full */
+        int fd = raw_connect("", 0);
+        if (fd >= 0) { /* otherwise the kernel's backlog was full */
             close(fd);
             flood++;
         }
     }
     assert_true(flood > 3000);
-    link_close(&server); /* came never back when the events had filled a queue */
+
+    link_close(&server); /* this hangs if the monitor's pipe is full */
     assert_null(server);
 }
 
-static void test_listener__a_crowd_finds_it_shut_and_it_opens_again(void **state)
+static void test_listener__accepting_pauses_near_the_descriptor_limit_and_resumes(void **state)
 {
     (void)state;
     int crowd[CROWD];
-    unsigned inside = 0;
+    unsigned accepted = 0;
     struct rlimit limit;
+
     assert_int_equal(getrlimit(RLIMIT_NOFILE, &limit), 0);
     limit.rlim_cur = FILES;
     assert_int_equal(setrlimit(RLIMIT_NOFILE, &limit), 0);
     listen_here();
-    limit.rlim_cur = FILES + 2 * CROWD; /* the crowd's ends are in this process, too */
+    limit.rlim_cur = FILES + 2 * CROWD; /* the clients' descriptors are in this process, too */
     assert_int_equal(setrlimit(RLIMIT_NOFILE, &limit), 0);
+
     dial();
     wait_for(&ups, 1, 2000);
-    bool was_shut = false;
-    for (unsigned i = 0; i < CROWD && !was_shut; i++) {
-        crowd[inside] = stranger("\xff", 1);
-        was_shut = crowd[inside] < 0;
-        inside += !was_shut;
+
+    bool was_paused = false;
+    for (unsigned i = 0; i < CROWD && !was_paused; i++) {
+        crowd[accepted] = raw_connect("\xff", 1);
+        was_paused = crowd[accepted] < 0;
+        accepted += !was_paused;
         wait_for(&frames, 1, 2);
     }
-    assert_true(was_shut);
-    assert_true(inside < CROWD);
-    for (unsigned i = 0; i < inside; i++) {
+    assert_true(was_paused);
+    assert_true(accepted < CROWD);
+
+    for (unsigned i = 0; i < accepted; i++) {
         close(crowd[i]);
     }
-    wait_for(&away, inside, 2000);
-    assert_int_equal(away, inside);
-    assert_int_equal(losts, 0); /* who was inside noticed nothing */
+    wait_for(&refused, accepted, 2000);
+    assert_int_equal(refused, accepted);
+    assert_int_equal(losses, 0); /* the established connection was not affected */
+
     link_close(&client);
     dial();
-    wait_for(&ups, 2, LISTENER_SHUT_MS + 3000);
+    wait_for(&ups, 2, LISTENER_PAUSE_MS + 3000);
     assert_int_equal(ups, 2);
 }
 
 #define LISTENER_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup_teardown(test_listener__a_slow_machine_has_longer_for_its_handshake,
-                                    set_up, tear_down),
-    LISTENER_TEST(test_listener__everybody_without_a_key_is_counted),
-    LISTENER_TEST(test_listener__who_was_inside_is_not_counted),
-    LISTENER_TEST(test_listener__a_flood_that_nobody_looks_at_does_not_lock_the_door),
-    LISTENER_TEST(test_listener__a_crowd_finds_it_shut_and_it_opens_again),
+    cmocka_unit_test_setup_teardown(test_listener__slack_extends_the_handshake_timeout, set_up,
+                                    tear_down),
+    LISTENER_TEST(test_listener__every_connection_without_a_key_counts_as_refused),
+    LISTENER_TEST(test_listener__an_authenticated_peer_that_leaves_does_not_count_as_refused),
+    LISTENER_TEST(test_listener__close_does_not_deadlock_after_a_flood_of_unread_events),
+    LISTENER_TEST(test_listener__accepting_pauses_near_the_descriptor_limit_and_resumes),
 };
 
 UNIT_MAIN(tests);

@@ -31,6 +31,7 @@ static int set_up(void **state)
     small_topology(&topology);
     small_folder(dir, sizeof dir);
     events_n = 0;
+
     assert_int_equal(store_new(dir, &topology, &logger_backend, &store), ERR_OK);
     snprintf(path, sizeof path, "%s/%s", dir, LOGGER_FILE);
     assert_int_equal(sqlite3_open_v2(path, &reader, SQLITE_OPEN_READONLY, NULL), SQLITE_OK);
@@ -46,7 +47,7 @@ static int tear_down(void **state)
     return 0;
 }
 
-static int64_t ask(const char *sql)
+static int64_t query(const char *sql)
 {
     sqlite3_stmt *s = NULL;
     assert_int_equal(sqlite3_prepare_v2(reader, sql, -1, &s, NULL), SQLITE_OK);
@@ -56,7 +57,7 @@ static int64_t ask(const char *sql)
     return v;
 }
 
-/* A record as a controller with one side gives it: in no order yet. */
+/* A record as a simplex controller stores it: without a RecoveryKey. */
 static void a_record(enum msg_kind kind)
 {
     sample_msg(kind, &msg);
@@ -107,18 +108,21 @@ static void test_logger__a_record_is_a_row_with_the_columns_of_the_schema(void *
     (void)state;
     put_tcd("pga", 1, 77, 13);
     commit();
+
     assert_int_equal(
-        ask("SELECT count(*) FROM Termination_Call_Detail WHERE PeripheralID = 5000"
-            " AND ICRCallKey = 77 AND ICRCallKeyParent = 70"
-            " AND ICRCallKeyChild = 80 AND Leg = 2 AND Segment = 1 AND CallDisposition = 13"
-            " AND DateTime = '2026-11-23 20:15:00.123' AND Partial = 'Y'"
-            " AND typeof(RecoveryKey) = 'real' AND RecoveryKey = 1.0"
-            " AND Variable1 IS NULL AND WrapupData IS NOT NULL"),
+        query("SELECT count(*) FROM Termination_Call_Detail WHERE PeripheralID = 5000"
+              " AND ICRCallKey = 77 AND ICRCallKeyParent = 70"
+              " AND ICRCallKeyChild = 80 AND Leg = 2 AND Segment = 1 AND CallDisposition = 13"
+              " AND DateTime = '2026-11-23 20:15:00.123' AND Partial = 'Y'"
+              " AND typeof(RecoveryKey) = 'real' AND RecoveryKey = 1.0"
+              " AND Variable1 IS NULL AND WrapupData IS NOT NULL"),
         1);
-    assert_int_equal(ask("SELECT Duration = LocalQTime + RingTime + TalkTime + WorkTime + HoldTime"
-                         " + DelayTime FROM Termination_Call_Detail"),
-                     1);
-    assert_int_equal(ask("SELECT Duration FROM Termination_Call_Detail"), 19);
+    assert_int_equal(
+        query("SELECT Duration = LocalQTime + RingTime + TalkTime + WorkTime + HoldTime"
+              " + DelayTime FROM Termination_Call_Detail"),
+        1);
+    assert_int_equal(query("SELECT Duration FROM Termination_Call_Detail"), 19);
+
     assert_int_equal(events_n, 1);
     assert_int_equal(events[0].kind, EVENT_TCD_STORED);
     assert_true(events[0].value == 77 * 65536 + 2 * 256 + 1 && events[0].value2 == 1);
@@ -133,17 +137,19 @@ static uint64_t rows(void)
     return n.tcd;
 }
 
-static void test_logger__it_knows_how_many_rows_it_has(void **state)
+static void test_logger__the_row_count_includes_only_committed_rows(void **state)
 {
     (void)state;
     assert_int_equal(rows(), 0);
     put_tcd("pga", 1, 77, 13);
     assert_int_equal(rows(), 0); /* nothing is durable yet */
     commit();
-    put_tcd("pgb", 9, 77, 27); /* known already */
+
+    put_tcd("pgb", 9, 77, 27); /* a duplicate */
     put_tcd("pgb", 10, 78, 13);
     commit();
     assert_int_equal(rows(), 2);
+
     store_free(&store);
     assert_int_equal(store_new(dir, &topology, &logger_backend, &store), ERR_OK);
     assert_int_equal(rows(), 2);
@@ -154,60 +160,71 @@ static void test_logger__the_first_row_of_a_key_wins(void **state)
     (void)state;
     put_tcd("pga", 1, 77, 13);
     commit();
-    put_tcd("pgb", 9, 77, 27); /* the other side tells it again, otherwise */
+    put_tcd("pgb", 9, 77, 27); /* the other PG side sends the same call with another disposition */
     put_tcd("pgb", 10, 78, 13);
     commit();
-    assert_int_equal(ask("SELECT count(*) FROM Termination_Call_Detail"), 2);
-    assert_int_equal(ask("SELECT CallDisposition FROM Termination_Call_Detail"
-                         " WHERE ICRCallKey = 77"),
+
+    assert_int_equal(query("SELECT count(*) FROM Termination_Call_Detail"), 2);
+    assert_int_equal(query("SELECT CallDisposition FROM Termination_Call_Detail"
+                           " WHERE ICRCallKey = 77"),
                      13);
+
     assert_int_equal(events_n, 3);
     assert_int_equal(events[1].kind, EVENT_TCD_DUPLICATE);
     assert_int_equal(events[2].kind, EVENT_TCD_STORED);
-    assert_true(events[2].value2 == 2); /* a duplicate takes no key */
-    assert_int_equal(ask("SELECT Outbox FROM Cursor WHERE Sender = 'pga'"), 1);
-    assert_int_equal(ask("SELECT Outbox FROM Cursor WHERE Sender = 'pgb'"), 10);
+    assert_true(events[2].value2 == 2); /* a duplicate uses no RecoveryKey */
+    assert_int_equal(query("SELECT Outbox FROM Cursor WHERE Sender = 'pga'"), 1);
+    assert_int_equal(query("SELECT Outbox FROM Cursor WHERE Sender = 'pgb'"), 10);
 }
 
-static void test_logger__recovery_keys_go_on_after_a_restart(void **state)
+static void test_logger__recovery_keys_continue_after_a_restart(void **state)
 {
     (void)state;
     put_tcd("pga", 1, 77, 13);
     put_tcd("pga", 2, 78, 13);
     commit();
+
     store_free(&store);
     assert_int_equal(store_new(dir, &topology, &logger_backend, &store), ERR_OK);
     put_tcd("pga", 3, 79, 13);
     commit();
-    assert_int_equal(ask("SELECT RecoveryKey FROM Termination_Call_Detail WHERE ICRCallKey = 79"),
+
+    assert_int_equal(query("SELECT RecoveryKey FROM Termination_Call_Detail WHERE ICRCallKey = 79"),
                      3);
 }
 
-static void test_logger__a_record_that_was_ordered_keeps_its_key_and_can_be_had_back(void **state)
+static void test_logger__an_ordered_record_keeps_its_key_and_can_be_read_back(void **state)
 {
     (void)state;
-    static const int64_t keys[] = {1000, 1003, 1004}; /* of side A, B and A */
+    /* Even keys are side A's, odd ones side B's. */
+    static const int64_t keys[] = {1000, 1003, 1004};
     struct world_rows rows;
     static struct msg back;
     for (uint32_t i = 0; i < 3; i++) {
         put_ordered(i + 1, keys[i]);
     }
-    put_ordered(1, 2000); /* the first row of a key wins: */
+
+    /* Of two records for one call, the smaller RecoveryKey wins, whichever arrives first. */
+    put_ordered(1, 2000);
     put_ordered(4, 3000);
-    put_ordered(4, 998); /* that is the one that was ordered first, not that came first */
+    put_ordered(4, 998);
     commit();
-    assert_int_equal(ask("SELECT RecoveryKey FROM Termination_Call_Detail WHERE ICRCallKey = 4"),
+
+    assert_int_equal(query("SELECT RecoveryKey FROM Termination_Call_Detail WHERE ICRCallKey = 4"),
                      998);
-    assert_int_equal(ask("SELECT count(*) FROM Termination_Call_Detail"), 4);
-    assert_int_equal(ask("SELECT max(RecoveryKey) FROM Termination_Call_Detail"), 1004);
-    assert_int_equal(ask("SELECT Outbox FROM Cursor WHERE Sender = 'pga'"), 4);
+    assert_int_equal(query("SELECT count(*) FROM Termination_Call_Detail"), 4);
+    assert_int_equal(query("SELECT max(RecoveryKey) FROM Termination_Call_Detail"), 1004);
+    assert_int_equal(query("SELECT Outbox FROM Cursor WHERE Sender = 'pga'"), 4);
     store_rows(store, &rows);
     assert_int_equal(rows.tcd, 4);
-    store_free(&store); /* what is the last of each side is known at the next start */
+
+    /* The last key of each side survives a restart. */
+    store_free(&store);
     assert_int_equal(store_new(dir, &topology, &logger_backend, &store), ERR_OK);
     store_rows(store, &rows);
     assert_int_equal(rows.last[0], 3000);
     assert_int_equal(rows.last[1], 1003);
+
     assert_true(store_row_after(store, 0, (const int64_t[2]){0, 0}, &back));
     assert_int_equal(record_recovery_key(&back), 998);
     assert_true(store_row_after(store, 0, (const int64_t[2]){1000, 0}, &back));
@@ -217,7 +234,7 @@ static void test_logger__a_record_that_was_ordered_keeps_its_key_and_can_be_had_
     assert_false(store_row_after(store, 0, (const int64_t[2]){3000, 1003}, &back));
 }
 
-static void test_logger__agent_records_are_rows_once(void **state)
+static void test_logger__duplicate_agent_records_are_stored_once(void **state)
 {
     (void)state;
     for (unsigned i = 0; i < 2; i++) {
@@ -230,9 +247,10 @@ static void test_logger__agent_records_are_rows_once(void **state)
         store_put(store, "pga", &msg);
     }
     commit();
-    assert_int_equal(ask("SELECT count(*) FROM Agent_Logout WHERE ReasonCode = -2"), 1);
-    assert_int_equal(ask("SELECT count(*) FROM Agent_State_Trace"), 1);
-    assert_int_equal(ask("SELECT Value FROM Counter"), 2);
+
+    assert_int_equal(query("SELECT count(*) FROM Agent_Logout WHERE ReasonCode = -2"), 1);
+    assert_int_equal(query("SELECT count(*) FROM Agent_State_Trace"), 1);
+    assert_int_equal(query("SELECT Value FROM Counter"), 2);
 }
 
 static void test_logger__every_row_has_its_checksum(void **state)
@@ -242,7 +260,7 @@ static void test_logger__every_row_has_its_checksum(void **state)
                                          "Agent_State_Trace"};
     put_tcd("pga", 1, 77, 13);
     a_record(MSG_RECORD_TCD);
-    memset(&msg.record_tcd, 0, sizeof msg.record_tcd); /* a row of as much NULL as there can be */
+    memset(&msg.record_tcd, 0, sizeof msg.record_tcd); /* a row with as many NULLs as possible */
     store_put(store, "pga", &msg);
     a_record(MSG_RECORD_LOGOUT);
     msg.record_logout.wall_us = 1;
@@ -251,6 +269,7 @@ static void test_logger__every_row_has_its_checksum(void **state)
     msg.record_state.wall_us = 1;
     store_put(store, "pga", &msg);
     commit();
+
     unsigned rows = 0;
     for (unsigned i = 0; i < 3; i++) {
         char sql[64];
@@ -265,19 +284,22 @@ static void test_logger__every_row_has_its_checksum(void **state)
         }
         sqlite3_finalize(s);
     }
+
     assert_int_equal(rows, 4);
 }
 
-static void test_logger__a_reader_does_not_stop_it(void **state)
+static void test_logger__an_open_reader_does_not_block_a_commit(void **state)
 {
     (void)state;
     sqlite3_stmt *s = NULL;
     put_tcd("pga", 1, 77, 13);
     put_tcd("pga", 2, 78, 13);
     commit();
+
     const char *sql = "SELECT * FROM Termination_Call_Detail";
     assert_int_equal(sqlite3_prepare_v2(reader, sql, -1, &s, NULL), SQLITE_OK);
-    assert_int_equal(sqlite3_step(s), SQLITE_ROW); /* and holds its snapshot */
+    assert_int_equal(sqlite3_step(s), SQLITE_ROW); /* the reader now holds a snapshot */
+
     put_tcd("pga", 3, 79, 13);
     struct instant begin = loop_now();
     assert_true(store_commit(store, begin, on_event, NULL) == 3);
@@ -289,13 +311,13 @@ static void test_logger__a_reader_does_not_stop_it(void **state)
 
 static const struct CMUnitTest tests[] = {
     LOGGER_TEST(test_logger__a_record_is_a_row_with_the_columns_of_the_schema),
-    LOGGER_TEST(test_logger__it_knows_how_many_rows_it_has),
+    LOGGER_TEST(test_logger__the_row_count_includes_only_committed_rows),
     LOGGER_TEST(test_logger__the_first_row_of_a_key_wins),
-    LOGGER_TEST(test_logger__recovery_keys_go_on_after_a_restart),
-    LOGGER_TEST(test_logger__a_record_that_was_ordered_keeps_its_key_and_can_be_had_back),
-    LOGGER_TEST(test_logger__agent_records_are_rows_once),
+    LOGGER_TEST(test_logger__recovery_keys_continue_after_a_restart),
+    LOGGER_TEST(test_logger__an_ordered_record_keeps_its_key_and_can_be_read_back),
+    LOGGER_TEST(test_logger__duplicate_agent_records_are_stored_once),
     LOGGER_TEST(test_logger__every_row_has_its_checksum),
-    LOGGER_TEST(test_logger__a_reader_does_not_stop_it),
+    LOGGER_TEST(test_logger__an_open_reader_does_not_block_a_commit),
 };
 
 UNIT_MAIN(tests);

@@ -5,13 +5,13 @@
 #include <time.h>
 #include <unistd.h>
 
-#define LONG_US 80000 /* what the first turn takes */
+#define LONG_US 80000 /* the duration of the first turn */
 
 static struct loop loop;
 static struct duration late[2];
 static uint32_t turns;
-static int64_t asks_us;  /* when the first turn wants the next, from its own begin */
-static int64_t works_us; /* processor time that it takes; 0: it sleeps */
+static int64_t asks_us;  /* the first turn's next deadline, relative to its start */
+static int64_t works_us; /* the CPU time that the first turn uses; 0: it sleeps */
 
 static int64_t worked_us(void)
 {
@@ -28,6 +28,7 @@ static struct instant turn(void *context, struct instant now, struct duration by
         loop_stop(&loop);
         return INSTANT_NEVER;
     }
+
     for (int64_t begin = worked_us(); worked_us() < begin + works_us;) {
     }
     if (works_us == 0) {
@@ -36,8 +37,9 @@ static struct instant turn(void *context, struct instant now, struct duration by
     return (struct instant){.us = now.us + asks_us};
 }
 
-/* Also when a turn asks for another one at once, or for one whose time went by in it. */
-static void test_loop__what_a_long_turn_kept_waiting_is_late(void **state)
+/* The cases: the long turn returns a deadline of now, one in the past, and one that passes while it
+ * runs. */
+static void test_loop__the_turn_after_a_long_turn_is_reported_as_late(void **state)
 {
     (void)state;
     static const int64_t cases[] = {0, -5000000, 1000};
@@ -47,17 +49,19 @@ static void test_loop__what_a_long_turn_kept_waiting_is_late(void **state)
         loop.deadline = loop_now();
         turns = 0;
         asks_us = cases[i];
+
         loop_run(&loop);
         loop_deinit(&loop);
+
         assert_int_equal(turns, 2);
         int64_t least = LONG_US - (asks_us > 0 ? asks_us : 0);
         assert_true(late[1].us >= least);
         assert_true(late[1].us < least + 1000000);
-        assert_true(loop.still.us > least / 2); /* it slept, and did not work */
+        assert_true(loop.still.us > least / 2); /* the delay was sleep, not CPU time */
     }
 }
 
-static void test_loop__who_works_does_not_stand_still(void **state)
+static void test_loop__cpu_time_does_not_count_as_a_stall(void **state)
 {
     (void)state;
     assert_int_equal(loop_init(&loop), ERR_OK);
@@ -66,16 +70,18 @@ static void test_loop__who_works_does_not_stand_still(void **state)
     turns = 0;
     asks_us = 0;
     works_us = LONG_US;
+
     loop_run(&loop);
     loop_deinit(&loop);
     works_us = 0;
+
     assert_true(late[1].us >= LONG_US);
     assert_true(loop.still.us <= late[1].us - LONG_US);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_loop__what_a_long_turn_kept_waiting_is_late),
-    cmocka_unit_test(test_loop__who_works_does_not_stand_still),
+    cmocka_unit_test(test_loop__the_turn_after_a_long_turn_is_reported_as_late),
+    cmocka_unit_test(test_loop__cpu_time_does_not_count_as_a_stall),
 };
 
 UNIT_MAIN(tests);

@@ -36,12 +36,14 @@ static int set_up(void **state)
     char name[32];
     (void)state;
     log_setup("test", LOG_ERROR);
+
     small_topology(&topology);
     topology.phones[0].count = 2 * CALLS_LOAD;
     topology.timers.media_lost_after = duration_ms(300);
     small_block(name, sizeof name);
     snprintf(block, sizeof block, "%s.", name);
     reports_n = 0;
+
     assert_int_equal(loop_init(&loop), ERR_OK);
     assert_int_equal(media_new(&loop, &topology, block, (struct proc_id){7}, &media), ERR_OK);
     loop.turn = turn;
@@ -77,16 +79,18 @@ static void order(uint32_t device, uint64_t call, uint32_t peer)
     media_order(media, loop_now(), &o);
 }
 
-static void test_media__two_parties_hear_each_other(void **state)
+static void test_media__two_parties_receive_each_others_datagrams(void **state)
 {
     (void)state;
     order(1, 7, 2);
     order(2, 7, 1);
     pass(1000);
     assert_int_equal(reports_n, 0);
+
     order(1, 7, 0);
     order(2, 7, 0);
     pass(20);
+
     assert_int_equal(reports_n, 2);
     for (unsigned i = 0; i < 2; i++) {
         assert_false(reports[i].silent);
@@ -102,58 +106,67 @@ static void test_media__silence_is_reported_once_and_a_gap_is_measured(void **st
     order(1, 7, 2);
     order(2, 7, 1);
     pass(200);
-    order(2, 7, 0); /* the other party stops, and nobody says so */
+
+    order(2, 7, 0); /* device 2 stops sending; device 1 is not notified */
     pass(700);
     assert_int_equal(reports_n, 2);
     assert_int_equal(reports[0].device.v, 2);
     assert_int_equal(reports[1].device.v, 1);
     assert_true(reports[1].silent);
     assert_true(reports[1].gap.us >= 300000 && reports[1].gap.us < 400000);
-    order(2, 7, 1); /* and goes on */
+
+    order(2, 7, 1); /* device 2 resumes */
     pass(200);
     order(1, 7, 0);
     pass(20);
+
     assert_int_equal(reports_n, 3);
     assert_false(reports[2].silent);
     assert_true(reports[2].gap.us >= 650000 && reports[2].gap.us < 900000);
 }
 
-/* Both parties live here: while this process slept, nobody spoke, and that is nobody's fault. */
-static void test_media__ones_own_sleep_is_not_the_silence_of_others(void **state)
+/* Both parties run in this process, so while it is stalled neither sends. */
+static void test_media__a_stall_of_this_process_is_not_reported_as_silence(void **state)
 {
     (void)state;
     order(1, 7, 2);
     order(2, 7, 1);
-    order(3, 8, 4); /* nobody ever speaks to this one */
+    order(3, 8, 4); /* device 4 never sends */
     pass(200);
+
     usleep(500000);
     pass(50);
     assert_int_equal(reports_n, 0);
+
     pass(300);
     assert_int_equal(reports_n, 1);
     assert_int_equal(reports[0].device.v, 3);
+
     order(1, 7, 0);
     pass(20);
     assert_int_equal(reports_n, 2);
     assert_false(reports[1].silent);
-    assert_true(reports[1].gap.us >= 450000); /* it was a gap nevertheless */
+    assert_true(reports[1].gap.us >= 450000); /* the stall still counts as a gap */
 }
 
-/* What came while the loop was away came one by one, however it is read. */
-static void test_media__a_gap_is_between_arrivals_and_not_between_readings(void **state)
+/* Datagrams that arrive evenly while the loop does not read are read in one batch afterwards. */
+static void test_media__gaps_are_measured_between_arrivals_not_reads(void **state)
 {
     (void)state;
     order(1, 7, 2);
     order(2, 7, 1);
     pass(200);
-    for (unsigned i = 0; i < 4; i++) { /* sends, and reads nothing */
+
+    for (unsigned i = 0; i < 4; i++) { /* send without reading */
         usleep(50000);
         media_turn(media, loop_now(), on_report, NULL);
     }
     pass(50);
+
     order(1, 7, 0);
     order(2, 7, 0);
     pass(20);
+
     assert_int_equal(reports_n, 2);
     for (unsigned i = 0; i < 2; i++) {
         assert_true(reports[i].received >= 8);
@@ -161,7 +174,7 @@ static void test_media__a_gap_is_between_arrivals_and_not_between_readings(void 
     }
 }
 
-/* What a kernel gives that cuts what it is asked for. */
+/* Shrink the media socket's receive buffer, as a kernel with a low rmem_max does. */
 static void shrink_buffer(int bytes)
 {
     bool found = false;
@@ -190,26 +203,29 @@ static void test_media__a_burst_larger_than_the_buffer_is_no_loss(void **state)
     (void)state;
     begin_calls(CALLS_LOAD);
     shrink_buffer(65536);
+
     pass(100);
-    usleep(150000); /* everybody is due at once */
+    usleep(150000); /* after this stall, all flows are due at once */
     pass(300);
+
     struct media_counts counts = media_counted(media);
     assert_int_equal(counts.dropped, 0);
     assert_true(counts.received >= 4 * 2 * CALLS_LOAD);
 }
 
-static void test_media__what_the_kernel_dropped_is_counted(void **state)
+static void test_media__datagrams_dropped_by_the_kernel_are_counted(void **state)
 {
     (void)state;
     begin_calls(20);
-    shrink_buffer(1); /* as few as it can: two or three */
+    shrink_buffer(1); /* the kernel's minimum holds two or three datagrams */
     pass(200);
+
     struct media_counts counts = media_counted(media);
     assert_true(counts.dropped > 0);
     assert_true(counts.received + counts.dropped <= counts.sent);
 }
 
-static void test_media__flows_are_as_far_apart_after_a_pause_as_before(void **state)
+static void test_media__flows_keep_their_spacing_after_a_stall(void **state)
 {
     (void)state;
     struct instant begin = loop_now();
@@ -217,15 +233,17 @@ static void test_media__flows_are_as_far_apart_after_a_pause_as_before(void **st
     media_order(media, begin, &o);
     o = (struct media_order){.device = {2}, .call = {7}, .peer = {1}};
     media_order(media, instant_add(begin, duration_ms(20)), &o);
+
     struct instant late = instant_add(begin, duration_ms(135));
     media_turn(media, late, on_report, NULL);
     assert_int_equal(media_counted(media).sent, 2);
+
     media_turn(media, media_deadline(media), on_report, NULL);
     assert_int_equal(media_counted(media).sent, 3);
     assert_int_equal(instant_since(media_deadline(media), begin).us, 170000);
 }
 
-static void test_media__three_parties_of_a_conference(void **state)
+static void test_media__a_three_party_conference_has_six_flows(void **state)
 {
     (void)state;
     for (uint32_t a = 1; a <= 3; a++) {
@@ -237,6 +255,7 @@ static void test_media__three_parties_of_a_conference(void **state)
     }
     pass(300);
     assert_int_equal(media_counted(media).flows, 6);
+
     order(1, 9, 0);
     pass(20);
     assert_int_equal(reports_n, 2);
@@ -244,7 +263,7 @@ static void test_media__three_parties_of_a_conference(void **state)
     assert_int_equal(media_counted(media).flows, 4);
 }
 
-static void test_media__a_peer_that_has_no_fleet_gets_nothing(void **state)
+static void test_media__a_flow_to_a_device_without_a_fleet_is_not_started(void **state)
 {
     (void)state;
     order(1, 9, 99999);
@@ -252,14 +271,16 @@ static void test_media__a_peer_that_has_no_fleet_gets_nothing(void **state)
     assert_true(media_counted(media).nowhere == 1);
 }
 
-static void test_media__hundreds_of_flows_are_cheap(void **state)
+static void test_media__hundreds_of_flows_are_sent_on_time_and_received(void **state)
 {
     (void)state;
     struct rusage before, after;
     begin_calls(CALLS_LOAD);
+
     getrusage(RUSAGE_SELF, &before);
     pass(2000);
     getrusage(RUSAGE_SELF, &after);
+
     double cpu = (double)(after.ru_utime.tv_sec - before.ru_utime.tv_sec) +
                  (double)(after.ru_stime.tv_sec - before.ru_stime.tv_sec) +
                  (double)(after.ru_utime.tv_usec - before.ru_utime.tv_usec) / 1e6 +
@@ -267,6 +288,7 @@ static void test_media__hundreds_of_flows_are_cheap(void **state)
     struct media_counts counts = media_counted(media);
     print_message("%u flows: %u sent, %u received in 2 s, %.1f %% of a core\n", counts.flows,
                   (unsigned)counts.sent, (unsigned)counts.received, cpu / 2 * 100);
+
     assert_true(counts.sent >= 2 * CALLS_LOAD * 36);
     assert_true(counts.received >= counts.sent * 99 / 100);
 }
@@ -274,16 +296,16 @@ static void test_media__hundreds_of_flows_are_cheap(void **state)
 #define MEDIA_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
-    MEDIA_TEST(test_media__two_parties_hear_each_other),
+    MEDIA_TEST(test_media__two_parties_receive_each_others_datagrams),
     MEDIA_TEST(test_media__silence_is_reported_once_and_a_gap_is_measured),
-    MEDIA_TEST(test_media__ones_own_sleep_is_not_the_silence_of_others),
-    MEDIA_TEST(test_media__a_gap_is_between_arrivals_and_not_between_readings),
+    MEDIA_TEST(test_media__a_stall_of_this_process_is_not_reported_as_silence),
+    MEDIA_TEST(test_media__gaps_are_measured_between_arrivals_not_reads),
     MEDIA_TEST(test_media__a_burst_larger_than_the_buffer_is_no_loss),
-    MEDIA_TEST(test_media__what_the_kernel_dropped_is_counted),
-    MEDIA_TEST(test_media__flows_are_as_far_apart_after_a_pause_as_before),
-    MEDIA_TEST(test_media__three_parties_of_a_conference),
-    MEDIA_TEST(test_media__a_peer_that_has_no_fleet_gets_nothing),
-    MEDIA_TEST(test_media__hundreds_of_flows_are_cheap),
+    MEDIA_TEST(test_media__datagrams_dropped_by_the_kernel_are_counted),
+    MEDIA_TEST(test_media__flows_keep_their_spacing_after_a_stall),
+    MEDIA_TEST(test_media__a_three_party_conference_has_six_flows),
+    MEDIA_TEST(test_media__a_flow_to_a_device_without_a_fleet_is_not_started),
+    MEDIA_TEST(test_media__hundreds_of_flows_are_sent_on_time_and_received),
 };
 
 UNIT_MAIN(tests);

@@ -10,14 +10,14 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#define WATCHDOG_US "40000" /* a sign of life every 20 ms */
+#define WATCHDOG_US "40000" /* a keepalive every 20 ms */
 #define QUIET_MS    100
 
 static uv_loop_t loop;
 static struct notify notify;
 static struct sockaddr_un address = {.sun_family = AF_UNIX};
-static int manager; /* what systemd would read from */
-static char told[256];
+static int manager; /* the socket that stands in for systemd */
+static char message[256];
 
 static int set_up(void **state)
 {
@@ -27,6 +27,7 @@ static int set_up(void **state)
     snprintf(pid, sizeof pid, "%d", (int)getpid());
     manager = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     assert_int_equal(bind(manager, (const struct sockaddr *)&address, sizeof address), 0);
+
     assert_int_equal(setenv("NOTIFY_SOCKET", address.sun_path, 1), 0);
     assert_int_equal(setenv("WATCHDOG_PID", pid, 1), 0);
     assert_int_equal(setenv("WATCHDOG_USEC", WATCHDOG_US, 1), 0);
@@ -49,87 +50,94 @@ static int tear_down(void **state)
     return uv_loop_close(&loop);
 }
 
-/* The next that was told within `ms`; "" if nothing was. */
-static const char *heard(int ms)
+/* The next notification, if one arrives within `ms`; otherwise "". */
+static const char *next_message(int ms)
 {
     struct pollfd poll_fd = {manager, POLLIN, 0};
-    told[0] = '\0';
+    message[0] = '\0';
     if (poll(&poll_fd, 1, ms) == 1) {
-        ssize_t n = recv(manager, told, sizeof told - 1, 0);
+        ssize_t n = recv(manager, message, sizeof message - 1, 0);
         assert_true(n >= 0);
-        told[n] = '\0';
+        message[n] = '\0';
     }
-    return told;
+    return message;
 }
 
-static void test_notify__ready_is_told_by_the_loop_and_not_before(void **state)
+static void test_notify__ready_is_sent_in_the_first_turn_of_the_loop(void **state)
 {
     (void)state;
     notify_begin(&notify, &loop);
-    assert_string_equal(heard(0), "");
+    assert_string_equal(next_message(0), "");
+
     uv_run(&loop, UV_RUN_NOWAIT);
-    assert_string_equal(heard(0), "READY=1\nWATCHDOG=1");
+    assert_string_equal(next_message(0), "READY=1\nWATCHDOG=1");
 }
 
-static void test_notify__a_loop_that_runs_gives_signs_of_life(void **state)
+static void test_notify__a_running_loop_sends_keepalives(void **state)
 {
     (void)state;
     notify_begin(&notify, &loop);
     uv_run(&loop, UV_RUN_NOWAIT);
-    assert_string_equal(heard(0), "READY=1\nWATCHDOG=1");
+    assert_string_equal(next_message(0), "READY=1\nWATCHDOG=1");
+
     for (int i = 0; i < 3; i++) {
         uv_run(&loop, UV_RUN_ONCE);
-        assert_string_equal(heard(0), "WATCHDOG=1");
+        assert_string_equal(next_message(0), "WATCHDOG=1");
     }
 }
 
-static void test_notify__a_loop_that_hangs_gives_none(void **state)
+static void test_notify__a_hanging_loop_sends_no_keepalives(void **state)
 {
     (void)state;
     notify_begin(&notify, &loop);
     uv_run(&loop, UV_RUN_NOWAIT);
-    assert_string_equal(heard(0), "READY=1\nWATCHDOG=1");
-    assert_string_equal(heard(QUIET_MS), "");
+    assert_string_equal(next_message(0), "READY=1\nWATCHDOG=1");
+    assert_string_equal(next_message(QUIET_MS), "");
 }
 
-static void test_notify__without_a_watchdog_there_are_no_signs_of_life(void **state)
+static void test_notify__without_a_watchdog_no_keepalives_are_sent(void **state)
 {
     (void)state;
     unsetenv("WATCHDOG_USEC");
     notify_begin(&notify, &loop);
-    uv_run(&loop, UV_RUN_DEFAULT); /* ends, because nothing is left to come */
-    assert_string_equal(heard(0), "READY=1\nWATCHDOG=1");
-    assert_string_equal(heard(0), "");
+    uv_run(&loop, UV_RUN_DEFAULT); /* returns, because no timer is left */
+
+    assert_string_equal(next_message(0), "READY=1\nWATCHDOG=1");
+    assert_string_equal(next_message(0), "");
 }
 
-static void test_notify__who_stops_says_so_and_no_more(void **state)
+static void test_notify__stopping_is_the_last_notification(void **state)
 {
     (void)state;
     notify_begin(&notify, &loop);
     uv_run(&loop, UV_RUN_NOWAIT);
+
     notify_end(&notify);
     uv_run(&loop, UV_RUN_DEFAULT);
-    assert_string_equal(heard(0), "READY=1\nWATCHDOG=1");
-    assert_string_equal(heard(0), "STOPPING=1");
-    assert_string_equal(heard(0), "");
+
+    assert_string_equal(next_message(0), "READY=1\nWATCHDOG=1");
+    assert_string_equal(next_message(0), "STOPPING=1");
+    assert_string_equal(next_message(0), "");
 }
 
 static void test_notify__status_is_one_line(void **state)
 {
     (void)state;
     notify_status("sub1 follows pub in term 7");
-    assert_string_equal(heard(0), "STATUS=sub1 follows pub in term 7");
+    assert_string_equal(next_message(0), "STATUS=sub1 follows pub in term 7");
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup_teardown(test_notify__ready_is_told_by_the_loop_and_not_before, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_notify__a_loop_that_runs_gives_signs_of_life, set_up,
-                                    tear_down),
-    cmocka_unit_test_setup_teardown(test_notify__a_loop_that_hangs_gives_none, set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_notify__without_a_watchdog_there_are_no_signs_of_life,
+    cmocka_unit_test_setup_teardown(test_notify__ready_is_sent_in_the_first_turn_of_the_loop,
                                     set_up, tear_down),
-    cmocka_unit_test_setup_teardown(test_notify__who_stops_says_so_and_no_more, set_up, tear_down),
+    cmocka_unit_test_setup_teardown(test_notify__a_running_loop_sends_keepalives, set_up,
+                                    tear_down),
+    cmocka_unit_test_setup_teardown(test_notify__a_hanging_loop_sends_no_keepalives, set_up,
+                                    tear_down),
+    cmocka_unit_test_setup_teardown(test_notify__without_a_watchdog_no_keepalives_are_sent, set_up,
+                                    tear_down),
+    cmocka_unit_test_setup_teardown(test_notify__stopping_is_the_last_notification, set_up,
+                                    tear_down),
     cmocka_unit_test_setup_teardown(test_notify__status_is_one_line, set_up, tear_down),
 };
 

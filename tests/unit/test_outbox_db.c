@@ -12,7 +12,7 @@
 
 static struct topology topology;
 static char dir[64];
-static uint64_t first_number; /* of the records that came back; the others follow without a gap */
+static uint64_t first_number; /* of the restored records, which must follow without a gap */
 static unsigned numbers_n, others_n;
 static struct msg msg;
 static struct msg_pg_grant grants[4];
@@ -39,7 +39,9 @@ static void on_one(void *context, const struct msg *m)
 {
     (void)context;
     if (m->kind == MSG_RECORD_TCD) {
-        first_number = numbers_n == 0 ? m->record_tcd.outbox : first_number;
+        if (numbers_n == 0) {
+            first_number = m->record_tcd.outbox;
+        }
         assert_true(m->record_tcd.outbox == first_number + numbers_n++);
     } else if (m->kind == MSG_PG_GRANT) {
         grants[others_n++] = m->pg_grant;
@@ -77,23 +79,25 @@ static void restore(void)
     store_free(&s);
 }
 
-static void test_outbox_db__what_was_committed_comes_back_in_order(void **state)
+static void test_outbox_db__committed_records_are_restored_in_order(void **state)
 {
     (void)state;
     struct store *s = open_outbox();
     for (uint64_t i = 1; i <= 100; i++) {
         assert_true(put(s, i) == i);
     }
+
     assert_true(store_deadline(s).us == 0);
     assert_true(store_commit(s, loop_now(), no_trace, NULL) == 100);
     assert_true(store_deadline(s).us == INSTANT_NEVER.us);
     store_free(&s);
+
     restore();
     assert_int_equal(numbers_n, 100);
     assert_true(first_number == 1);
 }
 
-static void test_outbox_db__what_was_trimmed_is_gone(void **state)
+static void test_outbox_db__trimmed_records_are_not_restored(void **state)
 {
     (void)state;
     struct store *s = open_outbox();
@@ -103,22 +107,24 @@ static void test_outbox_db__what_was_trimmed_is_gone(void **state)
     store_trim(s, 7);
     assert_true(store_commit(s, loop_now(), no_trace, NULL) == 10);
     store_free(&s);
+
     restore();
     assert_int_equal(numbers_n, 3);
     assert_true(first_number == 8);
 }
 
-static void test_outbox_db__what_was_not_committed_is_not_there(void **state)
+static void test_outbox_db__uncommitted_records_are_not_restored(void **state)
 {
     (void)state;
     struct store *s = open_outbox();
     put(s, 1);
     store_free(&s);
+
     restore();
     assert_int_equal(numbers_n, 0);
 }
 
-static void test_outbox_db__of_other_kinds_the_last_is_kept(void **state)
+static void test_outbox_db__only_the_last_grant_of_each_pair_is_kept(void **state)
 {
     (void)state;
     struct store *s = open_outbox();
@@ -132,13 +138,14 @@ static void test_outbox_db__of_other_kinds_the_last_is_kept(void **state)
     }
     assert_true(store_commit(s, loop_now(), no_trace, NULL) == 6);
     store_free(&s);
+
     restore();
     assert_int_equal(others_n, 2);
     assert_int_equal(grants[0].epoch, 5003);
     assert_int_equal(grants[1].epoch, 5004);
 }
 
-/* No file can grow, until it is off again. */
+/* Simulate a full disk with a file size limit, or lift the limit. */
 static void full_disk(bool on)
 {
     struct rlimit limit;
@@ -149,27 +156,30 @@ static void full_disk(bool on)
     log_setup("test", LOG_ERROR);
 }
 
-static void test_outbox_db__a_full_disk_is_tried_again(void **state)
+static void test_outbox_db__a_commit_is_retried_after_a_full_disk(void **state)
 {
     (void)state;
     struct store *s = open_outbox();
     struct instant now = loop_now();
+
     full_disk(true);
     for (uint64_t i = 1; i <= 100; i++) {
         put(s, i);
     }
     assert_true(store_commit(s, now, no_trace, NULL) == 0);
     assert_true(store_deadline(s).us == instant_add(now, duration_ms(STORE_RETRY_MS)).us);
+
     full_disk(false);
-    assert_true(store_commit(s, now, no_trace, NULL) == 0); /* not before its time */
+    assert_true(store_commit(s, now, no_trace, NULL) == 0); /* the retry is not due yet */
     now = instant_add(now, duration_ms(STORE_RETRY_MS));
     assert_true(store_commit(s, now, no_trace, NULL) == 100);
     store_free(&s);
+
     restore();
     assert_int_equal(numbers_n, 100);
 }
 
-static void test_outbox_db__who_ends_tries_once_more_at_once(void **state)
+static void test_outbox_db__the_last_commit_retries_without_waiting(void **state)
 {
     (void)state;
     struct store *s = open_outbox();
@@ -177,9 +187,11 @@ static void test_outbox_db__who_ends_tries_once_more_at_once(void **state)
     full_disk(true);
     put(s, 1);
     assert_true(store_commit(s, now, no_trace, NULL) == 0);
+
     full_disk(false);
     assert_true(store_commit_last(s, now, no_trace, NULL) == 1);
     store_free(&s);
+
     restore();
     assert_int_equal(numbers_n, 1);
 }
@@ -194,27 +206,30 @@ static void change(const char *sql)
     sqlite3_close(db);
 }
 
-static void test_outbox_db__a_changed_byte_is_noticed(void **state)
+static void test_outbox_db__a_changed_byte_is_detected(void **state)
 {
     (void)state;
     struct store *s = open_outbox();
     put(s, 1);
     assert_true(store_commit(s, loop_now(), no_trace, NULL) == 1);
     store_free(&s);
+
     change("UPDATE Outbox SET Item = substr(Item, 1, length(Item) - 1) || x'21'");
+
     s = open_outbox();
     assert_int_equal(store_restore(s, on_one, NULL), ERR_CORRUPT);
     assert_int_equal(numbers_n, 0);
     store_free(&s);
 }
 
-static void test_outbox_db__a_file_that_is_not_ours_is_refused(void **state)
+static void test_outbox_db__a_foreign_or_invalid_file_is_refused(void **state)
 {
     (void)state;
     char path[128];
     struct store *s = NULL;
     change("CREATE TABLE Theirs (Something TEXT)");
     assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_VERSION);
+
     snprintf(path, sizeof path, "%s/outbox.db", dir);
     FILE *file = fopen(path, "w");
     assert_non_null(file);
@@ -225,7 +240,7 @@ static void test_outbox_db__a_file_that_is_not_ours_is_refused(void **state)
     assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_CORRUPT);
 }
 
-/* A process that is killed while it stores: what it said was durable is. */
+/* Kill a process while it stores: every record that it reported as durable must be restored. */
 static void test_outbox_db__a_kill_loses_nothing_that_was_acknowledged(void **state)
 {
     (void)state;
@@ -233,8 +248,9 @@ static void test_outbox_db__a_kill_loses_nothing_that_was_acknowledged(void **st
     for (unsigned round = 0; round < 5; round++) {
         int fds[2];
         uint64_t last = 0;
-        uint64_t said = 0;
+        uint64_t reported = 0;
         assert_int_equal(pipe(fds), 0);
+
         pid_t pid = fork();
         if (pid == 0) {
             struct store *s = open_outbox();
@@ -247,15 +263,18 @@ static void test_outbox_db__a_kill_loses_nothing_that_was_acknowledged(void **st
             }
         }
         close(fds[1]);
-        /* It dies at any moment after its first word. */
+
+        /* Kill the child at a varying time after its first commit. */
         assert_int_equal(read(fds[0], &last, sizeof last), sizeof last);
         usleep(10000 * (round + 1));
         kill(pid, SIGKILL);
         waitpid(pid, NULL, 0);
-        while (read(fds[0], &said, sizeof said) == sizeof said) {
-            last = said;
+
+        while (read(fds[0], &reported, sizeof reported) == sizeof reported) {
+            last = reported;
         }
         close(fds[0]);
+
         restore();
         assert_true(last > base);
         assert_true(numbers_n >= last);
@@ -267,14 +286,14 @@ static void test_outbox_db__a_kill_loses_nothing_that_was_acknowledged(void **st
 #define OUTBOX_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
-    OUTBOX_TEST(test_outbox_db__what_was_committed_comes_back_in_order),
-    OUTBOX_TEST(test_outbox_db__what_was_trimmed_is_gone),
-    OUTBOX_TEST(test_outbox_db__what_was_not_committed_is_not_there),
-    OUTBOX_TEST(test_outbox_db__of_other_kinds_the_last_is_kept),
-    OUTBOX_TEST(test_outbox_db__a_full_disk_is_tried_again),
-    OUTBOX_TEST(test_outbox_db__who_ends_tries_once_more_at_once),
-    OUTBOX_TEST(test_outbox_db__a_changed_byte_is_noticed),
-    OUTBOX_TEST(test_outbox_db__a_file_that_is_not_ours_is_refused),
+    OUTBOX_TEST(test_outbox_db__committed_records_are_restored_in_order),
+    OUTBOX_TEST(test_outbox_db__trimmed_records_are_not_restored),
+    OUTBOX_TEST(test_outbox_db__uncommitted_records_are_not_restored),
+    OUTBOX_TEST(test_outbox_db__only_the_last_grant_of_each_pair_is_kept),
+    OUTBOX_TEST(test_outbox_db__a_commit_is_retried_after_a_full_disk),
+    OUTBOX_TEST(test_outbox_db__the_last_commit_retries_without_waiting),
+    OUTBOX_TEST(test_outbox_db__a_changed_byte_is_detected),
+    OUTBOX_TEST(test_outbox_db__a_foreign_or_invalid_file_is_refused),
     OUTBOX_TEST(test_outbox_db__a_kill_loses_nothing_that_was_acknowledged),
 };
 

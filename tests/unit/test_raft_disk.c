@@ -18,21 +18,22 @@ static bool answered(struct cluster *c)
     return c->nodes[0].results_n >= wanted;
 }
 
-static void settle(struct cluster *c, uint32_t device, uint64_t counter)
+static void register_and_wait(struct cluster *c, uint32_t device, uint64_t counter)
 {
     wanted = c->nodes[0].results_n + 1;
     cluster_register(c, 0, device, counter, 0);
     assert_true(cluster_until(c, answered, 5000));
 }
 
-/* One node that wrote some entries and still runs: its last segment is open. */
-static struct cluster *written(uint32_t entries)
+/* A single node that has committed `entries` registrations and still runs, so its last segment is
+ * open. */
+static struct cluster *node_with_entries(uint32_t entries)
 {
     struct cluster *c = cluster_new(1, PHONES);
     cluster_start_all(c);
     assert_true(cluster_until(c, cluster_services_up, 5000));
     for (uint32_t i = 0; i < entries; i++) {
-        settle(c, 1 + i % PHONES, 1 + i);
+        register_and_wait(c, 1 + i % PHONES, 1 + i);
     }
     return c;
 }
@@ -40,8 +41,10 @@ static struct cluster *written(uint32_t entries)
 static void copy_file(const char *from, const char *to)
 {
     static uint8_t bytes[1 << 16];
-    int in = open(from, O_RDONLY), out = open(to, O_WRONLY | O_CREAT | O_TRUNC, 0600);
+    int in = open(from, O_RDONLY);
+    int out = open(to, O_WRONLY | O_CREAT | O_TRUNC, 0600);
     assert_true(in >= 0 && out >= 0);
+
     for (ssize_t n = read(in, bytes, sizeof bytes); n > 0; n = read(in, bytes, sizeof bytes)) {
         assert_int_equal(write(out, bytes, (size_t)n), n);
     }
@@ -49,12 +52,13 @@ static void copy_file(const char *from, const char *to)
     close(out);
 }
 
-/* What a crash now would leave, in a folder of its own. */
+/* Copy the node's files to a new folder, as a crash at this moment would leave them. */
 static void crash_copy(const struct cluster *c, char ret_folder[200])
 {
     static uint32_t copies;
     snprintf(ret_folder, 200, "%s/copy%u", c->folder, copies++);
     assert_int_equal(mkdir(ret_folder, 0700), 0);
+
     DIR *dir = opendir(c->nodes[0].folder);
     for (struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
         char from[512], to[512];
@@ -68,7 +72,7 @@ static void crash_copy(const struct cluster *c, char ret_folder[200])
     closedir(dir);
 }
 
-/* The file whose name begins so; of several the one with the most in it. */
+/* Find the largest non-blank file whose name begins with `prefix`; `meta` selects .meta files. */
 static void find(const char *folder, const char *prefix, bool meta, char ret_path[512])
 {
     off_t most = -1;
@@ -82,6 +86,7 @@ static void find(const char *folder, const char *prefix, bool meta, char ret_pat
             stat(path, &st) != 0) {
             continue;
         }
+
         uint64_t head = 0;
         int fd = open(path, O_RDONLY);
         bool blank = read(fd, &head, sizeof head) != (ssize_t)sizeof head || head == 0;
@@ -91,6 +96,7 @@ static void find(const char *folder, const char *prefix, bool meta, char ret_pat
             snprintf(ret_path, 512, "%s", path);
         }
     }
+
     closedir(dir);
     assert_true(most > 0);
 }
@@ -112,7 +118,7 @@ static off_t size_of(const char *path)
     return st.st_size;
 }
 
-/* The last byte of a file that is not zero. */
+/* The offset of the file's last non-zero byte. */
 static off_t last_byte(const char *path)
 {
     off_t n = size_of(path);
@@ -120,6 +126,7 @@ static off_t last_byte(const char *path)
     uint8_t *bytes = mmap(NULL, (size_t)n, PROT_READ, MAP_PRIVATE, fd, 0);
     assert_ptr_not_equal(bytes, MAP_FAILED);
     close(fd);
+
     off_t at = n - 1;
     while (at > 0 && bytes[at] == 0) {
         at--;
@@ -128,7 +135,7 @@ static off_t last_byte(const char *path)
     return at;
 }
 
-static void refused(const char *folder, const char *path, const char *why)
+static void assert_refused(const char *folder, const char *path, const char *why)
 {
     char text[RAFT_DISK_TEXT_LEN];
     assert_int_equal(raft_disk_check(folder, text), ERR_CORRUPT);
@@ -137,7 +144,7 @@ static void refused(const char *folder, const char *path, const char *why)
     }
 }
 
-static void accepted(const char *folder, const char *warning)
+static void assert_accepted(const char *folder, const char *warning)
 {
     char text[RAFT_DISK_TEXT_LEN];
     enum err err = raft_disk_check(folder, text);
@@ -146,15 +153,17 @@ static void accepted(const char *folder, const char *warning)
     }
 }
 
-static void test_raft_disk__what_a_crash_leaves_is_accepted(void **state)
+static void test_raft_disk__the_files_left_by_a_crash_are_accepted(void **state)
 {
     (void)state;
     char folder[200];
-    struct cluster *c = written(20);
+    struct cluster *c = node_with_entries(20);
+
     crash_copy(c, folder);
-    accepted(folder, "");
+    assert_accepted(folder, "");
+
     cluster_kill(c, 0);
-    accepted(c->nodes[0].folder, "");
+    assert_accepted(c->nodes[0].folder, "");
     cluster_free(c);
 }
 
@@ -162,7 +171,7 @@ static void test_raft_disk__an_empty_folder_is_accepted(void **state)
 {
     (void)state;
     struct cluster *c = cluster_new(1, PHONES);
-    accepted(c->nodes[0].folder, "");
+    assert_accepted(c->nodes[0].folder, "");
     cluster_free(c);
 }
 
@@ -170,11 +179,12 @@ static void test_raft_disk__a_torn_last_write_is_cut_with_a_warning(void **state
 {
     (void)state;
     char folder[200], path[512];
-    struct cluster *c = written(20);
+    struct cluster *c = node_with_entries(20);
     crash_copy(c, folder);
+
     find(folder, "open-", false, path);
     flip(path, last_byte(path));
-    accepted(folder, "torn write");
+    assert_accepted(folder, "torn write");
     cluster_free(c);
 }
 
@@ -182,11 +192,12 @@ static void test_raft_disk__a_hole_in_an_open_segment_is_refused(void **state)
 {
     (void)state;
     char folder[200], path[512];
-    struct cluster *c = written(20);
+    struct cluster *c = node_with_entries(20);
     crash_copy(c, folder);
+
     find(folder, "open-", false, path);
     flip(path, 200);
-    refused(folder, strrchr(path, '/'), "has valid data after that");
+    assert_refused(folder, strrchr(path, '/'), "has valid data after that");
     cluster_free(c);
 }
 
@@ -194,13 +205,14 @@ static void test_raft_disk__a_log_that_ends_below_the_mark_is_refused(void **sta
 {
     (void)state;
     char folder[200], path[512];
-    struct cluster *c = written(20);
-    cluster_until(c, NULL, 1200); /* the mark follows within half a second */
+    struct cluster *c = node_with_entries(20);
+    cluster_until(c, NULL, 1200); /* the mark is updated within half a second */
     crash_copy(c, folder);
-    accepted(folder, "");
+    assert_accepted(folder, "");
+
     find(folder, "open-", false, path);
     flip(path, last_byte(path));
-    refused(folder, strrchr(path, '/'), "entries are lost");
+    assert_refused(folder, strrchr(path, '/'), "entries are lost");
     cluster_free(c);
 }
 
@@ -208,16 +220,19 @@ static void test_raft_disk__a_damaged_closed_segment_is_refused(void **state)
 {
     (void)state;
     char folder[200], path[512];
-    struct cluster *c = written(20);
+    struct cluster *c = node_with_entries(20);
     cluster_kill(c, 0);
     crash_copy(c, folder);
+
     find(folder, "0000000000000002-", false, path);
     flip(path, size_of(path) / 2);
-    refused(folder, strrchr(path, '/'), "damaged or truncated");
+    assert_refused(folder, strrchr(path, '/'), "damaged or truncated");
+
     flip(path, size_of(path) / 2);
-    accepted(folder, "");
+    assert_accepted(folder, "");
+
     assert_int_equal(truncate(path, size_of(path) - 8), 0);
-    refused(folder, strrchr(path, '/'), "damaged or truncated");
+    assert_refused(folder, strrchr(path, '/'), "damaged or truncated");
     cluster_free(c);
 }
 
@@ -225,12 +240,13 @@ static void test_raft_disk__a_missing_segment_is_refused(void **state)
 {
     (void)state;
     char folder[200], path[512];
-    struct cluster *c = written(20);
+    struct cluster *c = node_with_entries(20);
     cluster_kill(c, 0);
     crash_copy(c, folder);
+
     find(folder, "0000000000000001-", false, path);
     assert_int_equal(unlink(path), 0);
-    refused(folder, "0000000000000002-", "gap");
+    assert_refused(folder, "0000000000000002-", "gap");
     cluster_free(c);
 }
 
@@ -238,18 +254,21 @@ static void test_raft_disk__a_bad_snapshot_is_refused(void **state)
 {
     (void)state;
     char folder[200], path[512];
-    struct cluster *c = written(1100);
+    struct cluster *c = node_with_entries(1100);
     cluster_kill(c, 0);
     crash_copy(c, folder);
-    accepted(folder, "");
+    assert_accepted(folder, "");
+
     find(folder, "snapshot-", false, path);
     flip(path, size_of(path) / 2);
-    refused(folder, strrchr(path, '/'), "not a valid snapshot");
+    assert_refused(folder, strrchr(path, '/'), "not a valid snapshot");
+
     flip(path, size_of(path) / 2);
-    accepted(folder, "");
+    assert_accepted(folder, "");
+
     find(folder, "snapshot-", true, path);
     flip(path, size_of(path) - 1);
-    refused(folder, strrchr(path, '/'), "is damaged");
+    assert_refused(folder, strrchr(path, '/'), "is damaged");
     cluster_free(c);
 }
 
@@ -257,26 +276,29 @@ static void test_raft_disk__a_damaged_mark_is_refused(void **state)
 {
     (void)state;
     char folder[200], path[512];
-    struct cluster *c = written(5);
+    struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
+
     snprintf(path, sizeof path, "%s/%s", folder, RAFT_CHECK_MARK);
     flip(path, 9);
-    refused(folder, "/mark", "is damaged");
+    assert_refused(folder, "/mark", "is damaged");
     cluster_free(c);
 }
 
-/* The disk was full when the mark was made: it says nothing yet. */
-static void test_raft_disk__an_empty_mark_is_none(void **state)
+/* An empty mark file means that the disk was full when the file was created. */
+static void test_raft_disk__an_empty_mark_file_counts_as_missing(void **state)
 {
     (void)state;
     char folder[200], path[512], text[RAFT_DISK_TEXT_LEN];
-    struct cluster *c = written(5);
+    struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
     snprintf(path, sizeof path, "%s/%s", folder, RAFT_CHECK_MARK);
+
     assert_int_equal(truncate(path, 0), 0);
     assert_int_equal(raft_disk_check(folder, text), ERR_OK);
+
     assert_int_equal(truncate(path, 5), 0);
-    refused(folder, "/mark", "is damaged");
+    assert_refused(folder, "/mark", "is damaged");
     cluster_free(c);
 }
 
@@ -294,22 +316,25 @@ static void test_raft_disk__metadata_that_is_garbage_is_refused(void **state)
     (void)state;
     static const char garbage[40] = "this is no metadata, whatever it may be";
     char folder[200];
-    struct cluster *c = written(5);
+    struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
+
     overwrite(folder, "metadata1", garbage, 32);
-    refused(folder, "/metadata1", "format is wrong");
+    assert_refused(folder, "/metadata1", "format is wrong");
+
     overwrite(folder, "metadata1", garbage, 40);
-    refused(folder, "/metadata1", "format is wrong");
+    assert_refused(folder, "/metadata1", "format is wrong");
     cluster_free(c);
 }
 
-static void test_raft_disk__one_metadata_file_that_a_crash_cut_is_accepted(void **state)
+static void test_raft_disk__one_truncated_metadata_file_is_accepted(void **state)
 {
     (void)state;
     char folder[200], path[512];
-    struct cluster *c = written(5);
+    struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
-    /* The older one: the newer one holds the term of the log. */
+
+    /* Truncate the older file: the newer one holds the term of the log. */
     find(folder, "metadata1", false, path);
     uint8_t versions[2] = {0};
     for (unsigned i = 0; i < 2; i++) {
@@ -320,8 +345,9 @@ static void test_raft_disk__one_metadata_file_that_a_crash_cut_is_accepted(void 
             close(fd);
         }
     }
+
     overwrite(folder, versions[0] < versions[1] ? "metadata1" : "metadata2", "short", 5);
-    accepted(folder, "");
+    assert_accepted(folder, "");
     cluster_free(c);
 }
 
@@ -329,11 +355,12 @@ static void test_raft_disk__a_log_without_a_term_is_refused(void **state)
 {
     (void)state;
     char folder[200];
-    struct cluster *c = written(5);
+    struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
+
     overwrite(folder, "metadata1", "short", 5);
     overwrite(folder, "metadata2", "", 0);
-    refused(folder, "/metadata1", "there is a log");
+    assert_refused(folder, "/metadata1", "there is a log");
     cluster_free(c);
 }
 
@@ -342,43 +369,47 @@ static void test_raft_disk__a_term_older_than_the_log_is_refused(void **state)
     (void)state;
     char folder[200];
     char bytes[32] = {1, [8] = 9}; /* version 9, term 0 */
-    struct cluster *c = written(5);
+    struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
+
     overwrite(folder, "metadata1", bytes, sizeof bytes);
-    refused(folder, "/metadata1", "says term 0");
+    assert_refused(folder, "/metadata1", "says term 0");
     cluster_free(c);
 }
 
-static void test_raft_disk__a_term_that_no_cluster_reaches_is_refused(void **state)
+static void test_raft_disk__an_impossibly_high_term_is_refused(void **state)
 {
     (void)state;
     const char bytes[32] = {1, [8] = 99, [23] = 16};
     char folder[200];
-    struct cluster *c = written(5);
+    struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
+
     overwrite(folder, "metadata1", bytes, sizeof bytes);
-    refused(folder, "/metadata1", "an impossibly high term");
+    assert_refused(folder, "/metadata1", "an impossibly high term");
     cluster_free(c);
 }
 
-static void test_raft_disk__files_of_others_are_passed_over(void **state)
+static void test_raft_disk__unrelated_files_are_ignored(void **state)
 {
     (void)state;
     char folder[200];
-    struct cluster *c = written(5);
+    struct cluster *c = node_with_entries(5);
     crash_copy(c, folder);
+
     overwrite(folder, "README", "hello", 5);
     overwrite(folder, "0000000000000009-what", "hello", 5);
     overwrite(folder, "open-", "hello", 5);
-    accepted(folder, "");
+    assert_accepted(folder, "");
+
     overwrite(folder, "0000000000000900-0000000000000901", "hello", 5);
-    refused(folder, "0000000000000900-", "gap");
+    assert_refused(folder, "0000000000000900-", "gap");
     cluster_free(c);
 }
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_raft_disk__an_empty_folder_is_accepted),
-    cmocka_unit_test(test_raft_disk__what_a_crash_leaves_is_accepted),
+    cmocka_unit_test(test_raft_disk__the_files_left_by_a_crash_are_accepted),
     cmocka_unit_test(test_raft_disk__a_torn_last_write_is_cut_with_a_warning),
     cmocka_unit_test(test_raft_disk__a_hole_in_an_open_segment_is_refused),
     cmocka_unit_test(test_raft_disk__a_log_that_ends_below_the_mark_is_refused),
@@ -386,13 +417,13 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_raft_disk__a_missing_segment_is_refused),
     cmocka_unit_test(test_raft_disk__a_bad_snapshot_is_refused),
     cmocka_unit_test(test_raft_disk__a_damaged_mark_is_refused),
-    cmocka_unit_test(test_raft_disk__an_empty_mark_is_none),
+    cmocka_unit_test(test_raft_disk__an_empty_mark_file_counts_as_missing),
     cmocka_unit_test(test_raft_disk__metadata_that_is_garbage_is_refused),
-    cmocka_unit_test(test_raft_disk__one_metadata_file_that_a_crash_cut_is_accepted),
+    cmocka_unit_test(test_raft_disk__one_truncated_metadata_file_is_accepted),
     cmocka_unit_test(test_raft_disk__a_log_without_a_term_is_refused),
     cmocka_unit_test(test_raft_disk__a_term_older_than_the_log_is_refused),
-    cmocka_unit_test(test_raft_disk__a_term_that_no_cluster_reaches_is_refused),
-    cmocka_unit_test(test_raft_disk__files_of_others_are_passed_over),
+    cmocka_unit_test(test_raft_disk__an_impossibly_high_term_is_refused),
+    cmocka_unit_test(test_raft_disk__unrelated_files_are_ignored),
 };
 
 UNIT_MAIN(tests);

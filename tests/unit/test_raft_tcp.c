@@ -1,4 +1,4 @@
-/* Three real members, and strangers at the port of libraft. */
+/* Three real members, and unauthenticated clients that connect to libraft's port. */
 #include "node/runtime/raft_tcp.h"
 #include "tests/unit/raft_cluster.h"
 #include "tests/unit/raft_keys.h"
@@ -60,8 +60,9 @@ static struct sockaddr_in address_of(uint32_t node)
     return a;
 }
 
-/* A stranger's connection; the kernel takes it, whether the node looks or not. */
-static int stranger(const void *bytes, size_t len)
+/* Open a raw connection to the victim and send `bytes`. The kernel accepts it even while the node's
+ * loop is not running. */
+static int raw_connect(const void *bytes, size_t len)
 {
     struct sockaddr_in a = address_of(VICTIM);
     int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -78,13 +79,13 @@ static bool was_closed(int fd)
     return n == 0 || (n < 0 && errno == ECONNRESET);
 }
 
-static int ours; /* the far end of a connection that a node looks at */
+static int client_fd; /* the test's end of a connection to the victim */
 
 static bool has_answered(struct cluster *c)
 {
     int n = 0;
     (void)c;
-    return ioctl(ours, FIONREAD, &n) == 0 && n >= RAFT_GREETING_ANSWER_LEN;
+    return ioctl(client_fd, FIONREAD, &n) == 0 && n >= RAFT_GREETING_ANSWER_LEN;
 }
 
 static bool has_lost(struct cluster *c)
@@ -95,10 +96,10 @@ static bool has_lost(struct cluster *c)
 static bool has_closed(struct cluster *c)
 {
     (void)c;
-    return was_closed(ours);
+    return was_closed(client_fd);
 }
 
-/* Be let in by the victim, as the node with this number. */
+/* Complete the handshake with the victim, as the node with this id. */
 static void greet_as(struct cluster *c, uint16_t id)
 {
     struct raft_greeting_book book = {0};
@@ -106,13 +107,15 @@ static void greet_as(struct cluster *c, uint16_t id)
     uint8_t hello[RAFT_GREETING_HELLO_LEN];
     uint8_t answer[RAFT_GREETING_ANSWER_LEN];
     uint8_t proof[RAFT_GREETING_PROOF_LEN];
+
     raft_keys_know(&book, id, VICTIM + 1, "127.0.0.1:1");
     raft_greeting_hello(&g, &book, &book.peers[0], hello);
-    ours = stranger(hello, sizeof hello);
+    client_fd = raw_connect(hello, sizeof hello);
     assert_true(cluster_until(c, has_answered, 2000));
-    assert_int_equal(recv(ours, answer, sizeof answer, MSG_DONTWAIT), sizeof answer);
+
+    assert_int_equal(recv(client_fd, answer, sizeof answer, MSG_DONTWAIT), sizeof answer);
     assert_int_equal(raft_greeting_prove(&g, answer, proof), ERR_OK);
-    assert_int_equal(send(ours, proof, sizeof proof, MSG_NOSIGNAL), sizeof proof);
+    assert_int_equal(send(client_fd, proof, sizeof proof, MSG_NOSIGNAL), sizeof proof);
 }
 
 static struct cluster *running(void)
@@ -123,8 +126,8 @@ static struct cluster *running(void)
     return c;
 }
 
-/* The registry still takes entries, at all three. */
-static void still_works(struct cluster *c, uint64_t counter)
+/* Check that the cluster still has a leader, and that all three registries agree. */
+static void assert_still_works(struct cluster *c, uint64_t counter)
 {
     cluster_register(c, VICTIM, 1, counter, counter);
     assert_true(cluster_until(c, cluster_has_leader, 5000));
@@ -135,19 +138,21 @@ static void still_works(struct cluster *c, uint64_t counter)
     }
 }
 
-static void test_raft_tcp__what_libraft_would_believe_is_not_let_in(void **state)
+static void test_raft_tcp__a_plain_libraft_handshake_is_refused(void **state)
 {
     (void)state;
-    /* libraft's own handshake, as of node 3, and an AppendEntries of 2^32 entries behind it. */
-    static const uint64_t believed[] = {1, 3, 16, 0x3a302e302e373231, 0x31, 1, 40, 99,
-                                        0, 0, 0,  0xffffffff};
+    /* libraft's own handshake as node 3, followed by an AppendEntries that claims 2^32 entries. */
+    static const uint64_t attack[] = {1, 3, 16, 0x3a302e302e373231, 0x31, 1, 40, 99,
+                                      0, 0, 0,  0xffffffff};
     struct cluster *c = running();
-    int fd = stranger(believed, sizeof believed);
+
+    int fd = raw_connect(attack, sizeof attack);
     wanted = 1;
     assert_true(cluster_until(c, refused_invalid, 2000));
     assert_true(was_closed(fd));
     close(fd);
-    still_works(c, 1);
+
+    assert_still_works(c, 1);
     cluster_free(c);
 }
 
@@ -158,29 +163,33 @@ static void test_raft_tcp__garbage_of_every_length_is_refused(void **state)
     struct cluster *c = running();
     unsigned seed = 7;
     unsigned n = 0;
+
     for (size_t len = RAFT_GREETING_HELLO_LEN; len <= sizeof bytes; len += 7) {
         for (size_t i = 0; i < len; i++) {
             bytes[i] = (uint8_t)rand_r(&seed);
         }
-        close(stranger(bytes, len));
+        close(raw_connect(bytes, len));
         n++;
     }
     wanted = n;
     assert_true(cluster_until(c, refused_invalid, 5000));
+
     for (size_t len = 0; len < RAFT_GREETING_HELLO_LEN; len += 5) {
-        close(stranger(bytes, len));
+        close(raw_connect(bytes, len));
     }
     wanted = 1;
     assert_true(cluster_until(c, refused_truncated, 5000));
-    still_works(c, 1);
+
+    assert_still_works(c, 1);
     cluster_free(c);
 }
 
-static void test_raft_tcp__a_silent_stranger_is_sent_away(void **state)
+static void test_raft_tcp__an_unfinished_handshake_times_out(void **state)
 {
     (void)state;
     struct cluster *c = running();
-    int fd = stranger("RHRAFT01", 8);
+
+    int fd = raw_connect("RHRAFT01", 8);
     wanted = 1;
     assert_true(cluster_until(c, refused_timeout, RAFT_TCP_GREETING_MS + 1000));
     assert_true(was_closed(fd));
@@ -188,7 +197,7 @@ static void test_raft_tcp__a_silent_stranger_is_sent_away(void **state)
     cluster_free(c);
 }
 
-static void test_raft_tcp__a_stranger_who_knows_a_nodes_number_is_refused(void **state)
+static void test_raft_tcp__a_node_id_with_the_wrong_key_is_refused(void **state)
 {
     (void)state;
     struct cluster *c = running();
@@ -196,83 +205,98 @@ static void test_raft_tcp__a_stranger_who_knows_a_nodes_number_is_refused(void *
     struct raft_greeting g;
     uint8_t hello[RAFT_GREETING_HELLO_LEN];
     uint8_t proof[RAFT_GREETING_PROOF_LEN] = {0};
+
     raft_keys_know(&book, 7, VICTIM + 1, "127.0.0.1:1");
     book.self.v = 1;
     raft_greeting_hello(&g, &book, &book.peers[0], hello);
-    int fd = stranger(hello, sizeof hello);
+
+    int fd = raw_connect(hello, sizeof hello);
     assert_int_equal(send(fd, proof, sizeof proof, MSG_NOSIGNAL), sizeof proof);
     wanted = 1;
     assert_true(cluster_until(c, refused_permission, 2000));
     close(fd);
-    still_works(c, 1);
+
+    assert_still_works(c, 1);
     cluster_free(c);
 }
 
-static void test_raft_tcp__a_peer_that_hangs_up_is_news(void **state)
+static void test_raft_tcp__a_closed_connection_is_reported_as_peer_lost(void **state)
 {
     (void)state;
     struct cluster *c = running();
     greet_as(c, 3);
     cluster_until(c, NULL, 50);
+
     wanted = c->nodes[VICTIM].lost + 1;
-    close(ours);
+    close(client_fd);
     assert_true(cluster_until(c, has_lost, 2000));
-    still_works(c, 1);
+
+    assert_still_works(c, 1);
     cluster_free(c);
 }
 
-/* libraft closes what it cannot read. Whoever sent it has to hear that, or goes on sending to
- * nobody. */
-static void test_raft_tcp__what_libraft_closes_is_closed_for_the_far_end(void **state)
+/* libraft closes a connection after a malformed message. The sender must see that close, or it
+ * keeps sending into a dead connection. */
+static void test_raft_tcp__a_close_by_libraft_reaches_the_peer(void **state)
 {
     (void)state;
     static const uint64_t without_header[] = {1, 0};
     struct cluster *c = running();
     greet_as(c, 3);
     assert_false(cluster_until(c, has_closed, 50));
-    assert_int_equal(send(ours, without_header, sizeof without_header, MSG_NOSIGNAL),
+
+    assert_int_equal(send(client_fd, without_header, sizeof without_header, MSG_NOSIGNAL),
                      sizeof without_header);
     assert_true(cluster_until(c, has_closed, 2000));
-    close(ours);
-    still_works(c, 1);
+    close(client_fd);
+
+    assert_still_works(c, 1);
     cluster_free(c);
 }
 
-static void test_raft_tcp__a_crowd_of_strangers_does_not_keep_a_node_out(void **state)
+static void test_raft_tcp__a_flood_of_unauthenticated_connections_does_not_lock_out_a_node(
+    void **state)
 {
     (void)state;
-    static int fds[RAFT_TCP_STRANGERS_MAX + 50];
+    static int fds[RAFT_TCP_UNAUTHENTICATED_MAX + 50];
     struct cluster *c = running();
+
     for (unsigned i = 0; i < sizeof fds / sizeof fds[0]; i++) {
-        fds[i] = stranger("R", 1);
-        /* The kernel's own queue is shorter, and a newer libuv accepts only one in a turn. */
+        fds[i] = raw_connect("R", 1);
+        /* Run the loop each time: the kernel's backlog is shorter than the flood, and newer
+         * versions of libuv accept only one connection in a turn. */
         (void)uv_run(&c->loop, UV_RUN_NOWAIT);
     }
+
     wanted = 50;
     assert_true(cluster_until(c, refused_full, 2000));
     assert_true(was_closed(fds[0]));
+
     cluster_kill(c, 2);
     cluster_start(c, 2);
-    still_works(c, 1);
+    assert_still_works(c, 1);
+
     for (unsigned i = 0; i < sizeof fds / sizeof fds[0]; i++) {
         close(fds[i]);
     }
     cluster_free(c);
 }
 
-static uint32_t not_believed(const struct cluster *c)
+static uint32_t refusals(const struct cluster *c)
 {
     return c->nodes[0].refused[ERR_PERMISSION] + c->nodes[1].refused[ERR_PERMISSION];
 }
 
-static void test_raft_tcp__whoever_listens_in_a_nodes_place_is_not_believed(void **state)
+static void test_raft_tcp__an_impostor_at_a_nodes_address_is_refused(void **state)
 {
     (void)state;
-    static const uint8_t lie[RAFT_GREETING_ANSWER_LEN] = "RHRAFT01";
+    static const uint8_t forged_answer[RAFT_GREETING_ANSWER_LEN] = "RHRAFT01";
     struct cluster *c = running();
     cluster_kill(c, 2);
-    /* Before anybody listens: a caller would give up while a slow election goes on. */
+    /* Finish the election before the impostor listens: during a slow one, the dialler's handshake
+     * would time out. */
     assert_true(cluster_until(c, cluster_has_leader, 5000));
+
     struct sockaddr_in a = address_of(2);
     int on = 1;
     int listener = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -281,32 +305,37 @@ static void test_raft_tcp__whoever_listens_in_a_nodes_place_is_not_believed(void
     assert_int_equal(listen(listener, 8), 0);
     struct timeval patience = {.tv_usec = 1000};
     assert_int_equal(setsockopt(listener, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience), 0);
+
     int fd = -1;
-    for (unsigned i = 0; i < 500 && not_believed(c) == 0; i++) {
+    for (unsigned i = 0; i < 500 && refusals(c) == 0; i++) {
         cluster_until(c, NULL, 10);
         if (fd < 0 && (fd = accept(listener, NULL, NULL)) >= 0) {
-            assert_int_equal(send(fd, lie, sizeof lie, MSG_NOSIGNAL), sizeof lie);
+            assert_int_equal(send(fd, forged_answer, sizeof forged_answer, MSG_NOSIGNAL),
+                             sizeof forged_answer);
         }
     }
+
     assert_true(fd >= 0);
-    assert_int_equal(not_believed(c), 1);
+    assert_int_equal(refusals(c), 1);
     uint8_t got[256];
     ssize_t n = recv(fd, got, sizeof got, MSG_DONTWAIT);
-    assert_int_equal(n, RAFT_GREETING_HELLO_LEN); /* nothing of libraft's */
+    assert_int_equal(n, RAFT_GREETING_HELLO_LEN); /* only our HELLO, no Raft message */
+
     close(fd);
     close(listener);
     cluster_free(c);
 }
 
-/* What libraft sends over such a connection while the network is cut would wait for the timer of
- * the kernel, which doubles: after a cut of six seconds, six more. */
-static void test_raft_tcp__a_connection_that_nobody_answers_is_given_up_by_the_kernel(void **state)
+/* Without TCP_USER_TIMEOUT, data sent during a network cut waits for TCP's doubling retransmission
+ * timer: after a cut of six seconds, for six more. */
+static void test_raft_tcp__outgoing_connections_have_a_tcp_user_timeout(void **state)
 {
     (void)state;
     uint32_t dialled = 0;
     struct cluster *c = cluster_new(3, PHONES);
     cluster_start_all(c);
     assert_true(cluster_until(c, cluster_services_up, 10000));
+
     uint16_t port = ntohs(address_of(VICTIM).sin_port);
     for (int fd = 3; fd < 1024; fd++) {
         struct sockaddr_in peer = {0};
@@ -316,25 +345,28 @@ static void test_raft_tcp__a_connection_that_nobody_answers_is_given_up_by_the_k
             ntohs(peer.sin_port) != port) {
             continue;
         }
+
         dialled++;
         len = sizeof ms;
         assert_int_equal(getsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &ms, &len), 0);
         assert_int_equal(ms, RAFT_TCP_UNANSWERED_MS);
     }
-    assert_true(dialled >= 4); /* the leader's, and those of who asked for votes */
+
+    assert_true(dialled >= 4); /* opened by the leader and by candidates */
     cluster_free(c);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_raft_tcp__what_libraft_would_believe_is_not_let_in),
+    cmocka_unit_test(test_raft_tcp__a_plain_libraft_handshake_is_refused),
     cmocka_unit_test(test_raft_tcp__garbage_of_every_length_is_refused),
-    cmocka_unit_test(test_raft_tcp__a_silent_stranger_is_sent_away),
-    cmocka_unit_test(test_raft_tcp__a_stranger_who_knows_a_nodes_number_is_refused),
-    cmocka_unit_test(test_raft_tcp__a_peer_that_hangs_up_is_news),
-    cmocka_unit_test(test_raft_tcp__what_libraft_closes_is_closed_for_the_far_end),
-    cmocka_unit_test(test_raft_tcp__a_crowd_of_strangers_does_not_keep_a_node_out),
-    cmocka_unit_test(test_raft_tcp__a_connection_that_nobody_answers_is_given_up_by_the_kernel),
-    cmocka_unit_test(test_raft_tcp__whoever_listens_in_a_nodes_place_is_not_believed),
+    cmocka_unit_test(test_raft_tcp__an_unfinished_handshake_times_out),
+    cmocka_unit_test(test_raft_tcp__a_node_id_with_the_wrong_key_is_refused),
+    cmocka_unit_test(test_raft_tcp__a_closed_connection_is_reported_as_peer_lost),
+    cmocka_unit_test(test_raft_tcp__a_close_by_libraft_reaches_the_peer),
+    cmocka_unit_test(
+        test_raft_tcp__a_flood_of_unauthenticated_connections_does_not_lock_out_a_node),
+    cmocka_unit_test(test_raft_tcp__outgoing_connections_have_a_tcp_user_timeout),
+    cmocka_unit_test(test_raft_tcp__an_impostor_at_a_nodes_address_is_refused),
 };
 
 UNIT_MAIN(tests);

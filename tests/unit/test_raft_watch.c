@@ -12,7 +12,7 @@
 #define ENTRY_BYTES 4096
 #define ENTRIES     8
 
-/* The I/O of one node, without the node: the test asks of it what libraft would. */
+/* One node's raft_io without libraft's core: the test calls the I/O functions directly. */
 struct io {
     uv_loop_t loop;
     char dir[64];
@@ -40,7 +40,7 @@ static void on_failed(void *context, enum err why, const char *what)
 {
     struct io *t = context;
     assert_int_equal(why, ERR_IO);
-    assert_string_equal(t->failure, ""); /* once */
+    assert_string_equal(t->failure, ""); /* a failure is reported only once */
     snprintf(t->failure, sizeof t->failure, "%s", what);
 }
 
@@ -64,7 +64,7 @@ static void on_message(struct raft_io *io, struct raft_message *message)
 
 static struct io *io_new(void)
 {
-    static unsigned port = 18700; /* nobody closes the last one */
+    static unsigned port = 18700; /* a new port each time: earlier tests leave theirs open */
     struct io *t = calloc(1, sizeof *t);
     struct raft_greeting_book book = {0};
     char address[RAFT_ADDRESS_LEN];
@@ -74,12 +74,15 @@ static struct io *io_new(void)
     raft_index first = 0;
     struct raft_entry *entries = NULL;
     size_t n = 0;
+
     assert_non_null(t);
     small_folder(t->dir, sizeof t->dir);
     assert_int_equal(uv_loop_init(&t->loop), 0);
+
     snprintf(address, sizeof address, "127.99.%u.%u:%u", (unsigned)getpid() >> 8 & 255,
              (unsigned)getpid() & 255, port++);
     raft_keys_know(&book, 1, 1, address);
+
     const struct raft_disk_config config = {.loop = &t->loop,
                                             .folder = t->dir,
                                             .book = &book,
@@ -89,6 +92,7 @@ static struct io *io_new(void)
                                             .failed = on_failed,
                                             .waits = on_waits};
     assert_int_equal(raft_disk_new(&config, &t->disk), ERR_OK);
+
     t->io = raft_disk_io(t->disk);
     assert_int_equal(t->io->init(t->io, 1, address), 0);
     assert_int_equal(t->io->load(t->io, &term, &vote, &snapshot, &first, &entries, &n), 0);
@@ -96,7 +100,8 @@ static struct io *io_new(void)
     return t;
 }
 
-/* libraft cannot close what failed: its memory, its files and its loop stay until the end. */
+/* libraft cannot close an I/O that has failed, so its memory, files and loop are left until
+ * exit. */
 static void io_leave(struct io *t)
 {
     small_remove(t->dir);
@@ -136,7 +141,7 @@ static void append(struct io *t)
     assert_int_equal(t->io->append(t->io, request, &entry, 1, on_stored), 0);
 }
 
-/* From now on no file grows: the kernel refuses each write behind the first bytes. */
+/* Make the kernel refuse every write beyond the first 64 bytes of a file, or lift that limit. */
 static void refuse_writes(bool refuse)
 {
     struct rlimit limit;
@@ -146,7 +151,7 @@ static void refuse_writes(bool refuse)
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &limit), 0);
 }
 
-static void test_raft_watch__a_write_that_fails_is_told_with_its_reason(void **state)
+static void test_raft_watch__a_failed_write_is_reported_with_its_reason(void **state)
 {
     (void)state;
     struct io *t = io_new();
@@ -155,17 +160,19 @@ static void test_raft_watch__a_write_that_fails_is_told_with_its_reason(void **s
     }
     assert_true(until(t, all_stored, 10000));
     assert_false(failed(t));
+
     refuse_writes(true);
     append(t);
-    bool told = until(t, failed, 9000);
+    bool reported = until(t, failed, 9000);
     refuse_writes(false);
-    assert_true(told);
+
+    assert_true(reported);
     assert_non_null(strstr(t->failure, "the Raft log cannot be written"));
     assert_non_null(strstr(t->failure, "File too large"));
     io_leave(t);
 }
 
-static void test_raft_watch__a_log_that_cannot_be_cut_is_told(void **state)
+static void test_raft_watch__a_failed_truncation_is_reported(void **state)
 {
     (void)state;
     struct io *t = io_new();
@@ -173,16 +180,18 @@ static void test_raft_watch__a_log_that_cannot_be_cut_is_told(void **state)
         append(t);
     }
     assert_true(until(t, all_stored, 10000));
+
     refuse_writes(true);
     assert_int_equal(t->io->truncate(t->io, ENTRIES / 2), 0);
-    bool told = until(t, failed, 9000);
+    bool reported = until(t, failed, 9000);
     refuse_writes(false);
-    assert_true(told);
+
+    assert_true(reported);
     assert_non_null(strstr(t->failure, "the Raft log cannot be written"));
     io_leave(t);
 }
 
-static void test_raft_watch__a_log_that_is_cut_is_no_failure(void **state)
+static void test_raft_watch__a_successful_truncation_is_not_reported(void **state)
 {
     (void)state;
     struct io *t = io_new();
@@ -190,24 +199,26 @@ static void test_raft_watch__a_log_that_is_cut_is_no_failure(void **state)
         append(t);
     }
     assert_true(until(t, all_stored, 10000));
+
     assert_int_equal(t->io->truncate(t->io, ENTRIES / 2), 0);
     t->stored = ENTRIES - 1;
     append(t);
-    assert_true(until(t, all_stored, 10000)); /* behind the cut */
+    assert_true(until(t, all_stored, 10000)); /* the append after the truncation */
+
     assert_false(until(t, failed, 1200));
     assert_int_equal(t->waited, 0);
     io_leave(t);
 }
 
-/* The watch counts its turns: they come every millisecond now. */
-static void hurry(uv_handle_t *handle, void *context)
+/* raft_watch counts timer ticks, not time. Make its timer fire every millisecond. */
+static void speed_up_timer(uv_handle_t *handle, void *context)
 {
     uv_timer_t *timer = (uv_timer_t *)handle;
-    unsigned *hurried = context;
+    unsigned *sped_up = context;
     if (handle->type == UV_TIMER && uv_timer_get_repeat(timer) == RAFT_WATCH_TURN_MS) {
         uv_timer_set_repeat(timer, 1);
         assert_int_equal(uv_timer_again(timer), 0);
-        ++*hurried;
+        ++*sped_up;
     }
 }
 
@@ -222,7 +233,7 @@ static void on_put(struct raft_io_snapshot_put *request, int status)
     fail_msg("a snapshot that cannot be stored is answered: %d", status);
 }
 
-static void test_raft_watch__a_snapshot_that_is_never_stored_is_told_again_and_again(void **state)
+static void test_raft_watch__a_stuck_snapshot_is_reported_repeatedly(void **state)
 {
     (void)state;
     static uint8_t bytes[ENTRY_BYTES];
@@ -230,32 +241,37 @@ static void test_raft_watch__a_snapshot_that_is_never_stored_is_told_again_and_a
     static struct raft_io_snapshot_put request;
     struct raft_snapshot snapshot = {.index = ENTRIES, .term = 1, .bufs = &content, .n_bufs = 1};
     struct io *t = io_new();
-    unsigned hurried = 0;
+    unsigned sped_up = 0;
+
     for (unsigned i = 0; i < ENTRIES; i++) {
         append(t);
     }
     assert_true(until(t, all_stored, 10000));
+
     raft_configuration_init(&snapshot.configuration);
     assert_int_equal(raft_configuration_add(&snapshot.configuration, 1, "127.0.0.1:1", RAFT_VOTER),
                      0);
+
     refuse_writes(true);
     assert_int_equal(t->io->snapshot_put(t->io, ENTRIES, &request, &snapshot, on_put), 0);
-    uv_walk(&t->loop, hurry, &hurried);
-    assert_int_equal(hurried, 1);
-    bool told = until(t, waited_twice, 9000);
+    uv_walk(&t->loop, speed_up_timer, &sped_up);
+    assert_int_equal(sped_up, 1);
+    bool reported = until(t, waited_twice, 9000);
     refuse_writes(false);
-    assert_true(told);
+
+    assert_true(reported);
     assert_non_null(strstr(t->waits_for, "no snapshot could be stored"));
     assert_false(failed(t));
+
     raft_configuration_close(&snapshot.configuration);
     io_leave(t);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_raft_watch__a_write_that_fails_is_told_with_its_reason),
-    cmocka_unit_test(test_raft_watch__a_log_that_cannot_be_cut_is_told),
-    cmocka_unit_test(test_raft_watch__a_log_that_is_cut_is_no_failure),
-    cmocka_unit_test(test_raft_watch__a_snapshot_that_is_never_stored_is_told_again_and_again),
+    cmocka_unit_test(test_raft_watch__a_failed_write_is_reported_with_its_reason),
+    cmocka_unit_test(test_raft_watch__a_failed_truncation_is_reported),
+    cmocka_unit_test(test_raft_watch__a_successful_truncation_is_not_reported),
+    cmocka_unit_test(test_raft_watch__a_stuck_snapshot_is_reported_repeatedly),
 };
 
 UNIT_MAIN(tests);

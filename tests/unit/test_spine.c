@@ -48,13 +48,14 @@ static struct event full(void)
     return e;
 }
 
-static void test_spine__a_line_is_the_json_that_the_reference_says(void **state)
+static void test_spine__a_line_has_the_documented_json_format(void **state)
 {
     (void)state;
     char line[SPINE_LINE_MAX];
     struct event e = full();
     size_t len = spine_format(&topology, &e, line);
     line[len] = '\0';
+
     struct device_info device;
     char want[SPINE_LINE_MAX];
     assert_true(topology_device(&topology, e.device, &device));
@@ -90,6 +91,7 @@ static void test_spine__a_line_is_read_back(void **state)
     size_t len = spine_format(&topology, &e, line);
     memset(&back, 0, sizeof back);
     assert_int_equal(line_event(&topology, line, len, &back), ERR_OK);
+
     assert_true(back.kind == e.kind && back.at.us == e.at.us && back.wall_us == e.wall_us);
     assert_true(back.hlc.v == e.hlc.v && back.proc.v == e.proc.v && back.seq == e.seq);
     assert_true(back.incarnation.v == e.incarnation.v && back.peer.v == e.peer.v);
@@ -98,8 +100,8 @@ static void test_spine__a_line_is_read_back(void **state)
     assert_string_equal(back.text, e.text);
 }
 
-/* snprintf cuts a text anywhere; the event must not be lost with half a character. */
-static void test_spine__what_is_no_utf8_does_not_spoil_the_line(void **state)
+/* snprintf may truncate a text in the middle of a character; the event must stay readable. */
+static void test_spine__invalid_utf8_becomes_question_marks(void **state)
 {
     (void)state;
     static const char *const bad[][2] = {
@@ -109,9 +111,10 @@ static void test_spine__what_is_no_utf8_does_not_spoil_the_line(void **state)
         {"\x80 \xff", "? ?"},
         {"\xc0\xaf", "??"},           /* overlong */
         {"\xed\xa0\x80", "???"},      /* half of a surrogate pair */
-        {"\xf4\x90\x80\x80", "????"}, /* beyond the last character */
+        {"\xf4\x90\x80\x80", "????"}, /* above U+10FFFF */
         {"\xe2\x82\xac \xf0\x9f\x98\x80", "\xe2\x82\xac \xf0\x9f\x98\x80"},
     };
+
     for (unsigned i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         char line[SPINE_LINE_MAX];
         struct event back;
@@ -137,21 +140,24 @@ static unsigned lines(char *ret_last, size_t cap)
     return n;
 }
 
-static void test_spine__half_a_line_of_a_crash_does_not_spoil_the_next(void **state)
+static void test_spine__an_event_after_a_torn_line_starts_on_a_new_line(void **state)
 {
     (void)state;
     char path[128];
     char last[SPINE_LINE_MAX];
     struct spine *spine = NULL;
     struct event e = full();
+
     snprintf(path, sizeof path, "%s/%s", dir, SPINE_FILE);
     FILE *file = fopen(path, "w");
     assert_non_null(file);
     fputs("{\"at\":\"2026-11", file);
     fclose(file);
+
     assert_int_equal(spine_new(dir, &topology, NULL, NULL, &spine), ERR_OK);
     spine_write(spine, &e);
     spine_flush(spine);
+
     assert_int_equal(lines(last, sizeof last), 2);
     assert_int_equal(line_event(&topology, last, strlen(last), &(struct event){0}), ERR_OK);
     spine_free(&spine);
@@ -164,6 +170,7 @@ static void test_spine__more_than_the_buffer_holds_is_written(void **state)
     struct spine *spine = NULL;
     struct event e = full();
     assert_int_equal(spine_new(dir, &topology, NULL, NULL, &spine), ERR_OK);
+
     struct instant begin = loop_now();
     for (unsigned i = 0; i < 10000; i++) {
         e.seq = i;
@@ -171,11 +178,12 @@ static void test_spine__more_than_the_buffer_holds_is_written(void **state)
     }
     struct duration took = instant_since(loop_now(), begin);
     spine_free(&spine);
+
     print_message("%.2f us an event\n", (double)took.us / 10000);
     assert_int_equal(lines(last, sizeof last), 10000);
 }
 
-static void test_spine__the_tap_gives_the_same_lines(void **state)
+static void test_spine__a_subscriber_of_the_tap_receives_the_event_lines(void **state)
 {
     (void)state;
     struct loop loop;
@@ -185,16 +193,19 @@ static void test_spine__the_tap_gives_the_same_lines(void **state)
     char block[32], address[48], endpoint[80], line[SPINE_LINE_MAX];
     int linger = 0;
     int n = -1;
+
     small_block(block, sizeof block);
     snprintf(address, sizeof address, "%s.12", block);
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
     assert_int_equal(curve_keys_load(dir, "sub1", &topology, &keys), ERR_OK);
     assert_int_equal(curve_keys_load(dir, "recorder", &topology, &mine), ERR_OK);
+
     assert_int_equal(loop_init(&loop), ERR_OK);
     void *context = zmq_ctx_new();
     struct link_shared shared = {.loop = &loop, .zmq = context, .curve_keys = &keys};
     assert_int_equal(zap_new(&loop, context, &keys, &zap), ERR_OK);
     assert_int_equal(spine_new(dir, &topology, &shared, address, &spine), ERR_OK);
+
     void *sub = zmq_socket(context, ZMQ_SUB);
     zmq_setsockopt(sub, ZMQ_LINGER, &linger, sizeof linger);
     zmq_setsockopt(sub, ZMQ_CURVE_SERVERKEY, keys.own_public, CURVE_KEYS_TEXT_LEN - 1);
@@ -203,6 +214,7 @@ static void test_spine__the_tap_gives_the_same_lines(void **state)
     zmq_setsockopt(sub, ZMQ_SUBSCRIBE, "", 0);
     snprintf(endpoint, sizeof endpoint, "tcp://%s:%d", address, TAP_PORT);
     assert_int_equal(zmq_connect(sub, endpoint), 0);
+
     struct event e = full();
     for (unsigned i = 0; i < 2000 && n < 0; i++) {
         uv_run(&loop.uv, UV_RUN_NOWAIT);
@@ -210,9 +222,11 @@ static void test_spine__the_tap_gives_the_same_lines(void **state)
         usleep(1000);
         n = zmq_recv(sub, line, sizeof line - 1, ZMQ_DONTWAIT);
     }
+
     assert_true(n > 0);
     line[n] = '\0';
     assert_int_equal(line_event(&topology, line, strlen(line), &(struct event){0}), ERR_OK);
+
     zmq_close(sub);
     spine_free(&spine);
     zap_free(&zap);
@@ -223,13 +237,13 @@ static void test_spine__the_tap_gives_the_same_lines(void **state)
 #define SPINE_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
-    SPINE_TEST(test_spine__a_line_is_the_json_that_the_reference_says),
+    SPINE_TEST(test_spine__a_line_has_the_documented_json_format),
     SPINE_TEST(test_spine__zero_fields_are_left_out),
     SPINE_TEST(test_spine__a_line_is_read_back),
-    SPINE_TEST(test_spine__what_is_no_utf8_does_not_spoil_the_line),
-    SPINE_TEST(test_spine__half_a_line_of_a_crash_does_not_spoil_the_next),
+    SPINE_TEST(test_spine__invalid_utf8_becomes_question_marks),
+    SPINE_TEST(test_spine__an_event_after_a_torn_line_starts_on_a_new_line),
     SPINE_TEST(test_spine__more_than_the_buffer_holds_is_written),
-    SPINE_TEST(test_spine__the_tap_gives_the_same_lines),
+    SPINE_TEST(test_spine__a_subscriber_of_the_tap_receives_the_event_lines),
 };
 
 UNIT_MAIN(tests);

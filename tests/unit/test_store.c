@@ -20,7 +20,7 @@
 static struct topology topology;
 static char dir[64];
 static struct msg msg;
-static unsigned given;
+static unsigned restored;
 
 static int set_up(void **state)
 {
@@ -28,7 +28,7 @@ static int set_up(void **state)
     log_setup("test", LOG_ERROR);
     small_topology(&topology);
     small_folder(dir, sizeof dir);
-    given = 0;
+    restored = 0;
     return 0;
 }
 
@@ -42,7 +42,7 @@ static int tear_down(void **state)
 static void on_one(void *context, const struct msg *m)
 {
     (void)context;
-    given += m->kind == MSG_RECORD_TCD;
+    restored += m->kind == MSG_RECORD_TCD;
 }
 
 static void no_trace(void *context, const struct event *e)
@@ -69,11 +69,12 @@ static void put_records(struct store *s, uint32_t from, uint32_t to)
         msg.record_tcd.icr_call_key = i;
         store_put(s, "pga", &msg);
     }
+
     uint64_t ticket = store_commit_last(s, loop_now(), no_trace, NULL);
     assert_true(ticket >= to - from + 1);
 }
 
-/* A file with records; its log is in it. */
+/* Create a database with RECORDS records. Closing it moves the WAL into the main file. */
 static void fill(const struct store_backend *backend)
 {
     struct store *s = NULL;
@@ -82,7 +83,7 @@ static void fill(const struct store_backend *backend)
     store_free(&s);
 }
 
-/* Destroy the page in which the search ends: of the largest table, somewhere in the middle. */
+/* Overwrite the header of one page of the database file. */
 static void damage(const struct store_backend *backend, off_t page)
 {
     const uint8_t junk[64] = {0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff};
@@ -103,14 +104,15 @@ static void move_away(const struct store_backend *backend)
     assert_int_equal(rename(path_of(backend, ""), path_of(backend, ".damaged")), 0);
 }
 
-/* -- A file that somebody else holds. -- */
+/* -- A file that another process has locked. -- */
 
-/* A process that locks the file, and lets go `ms` later (-1: not by itself). */
+/* Fork a process that locks the file and unlocks it after `ms`; with -1, only when it is killed. */
 static pid_t lock(const struct store_backend *backend, int ms)
 {
     int ready[2];
     char byte = 0;
     assert_int_equal(pipe(ready), 0);
+
     pid_t pid = fork();
     if (pid == 0) {
         sqlite3 *db = NULL;
@@ -122,40 +124,44 @@ static pid_t lock(const struct store_backend *backend, int ms)
         sqlite3_close(db);
         _exit(0);
     }
+
     close(ready[1]);
     assert_int_equal(read(ready[0], &byte, 1), 1);
     close(ready[0]);
     return pid;
 }
 
-static void test_store__a_lock_that_passes_is_waited_for(void **state)
+static void test_store__opening_waits_for_a_short_lock(void **state)
 {
     (void)state;
     struct store *s = NULL;
     fill(&outbox_db_backend);
     pid_t pid = lock(&outbox_db_backend, 300);
+
     assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
     assert_int_equal(store_restore(s, on_one, NULL), ERR_OK);
-    assert_int_equal(given, RECORDS);
+    assert_int_equal(restored, RECORDS);
     store_free(&s);
     waitpid(pid, NULL, 0);
 }
 
-static void test_store__a_lock_that_stays_is_no_damage(void **state)
+static void test_store__a_lasting_lock_is_a_timeout_and_not_damage(void **state)
 {
     (void)state;
     struct store *s = NULL;
     fill(&logger_backend);
     pid_t pid = lock(&logger_backend, -1);
+
     assert_int_equal(store_new(dir, &topology, &logger_backend, &s), ERR_TIMEOUT);
     assert_int_not_equal(access(path_of(&logger_backend, ".rescued"), F_OK), 0);
+
     kill(pid, SIGKILL);
     waitpid(pid, NULL, 0);
     assert_int_equal(store_new(dir, &topology, &logger_backend, &s), ERR_OK);
     store_free(&s);
 }
 
-static void test_store__who_serves_does_not_wait_for_a_lock(void **state)
+static void test_store__a_commit_does_not_wait_long_for_a_lock(void **state)
 {
     (void)state;
     struct store *s = NULL;
@@ -164,12 +170,14 @@ static void test_store__who_serves_does_not_wait_for_a_lock(void **state)
     assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
     assert_int_equal(sqlite3_open(path_of(&outbox_db_backend, ""), &db), SQLITE_OK);
     assert_int_equal(sqlite3_exec(db, "BEGIN IMMEDIATE", NULL, NULL, NULL), SQLITE_OK);
+
     sample_msg(MSG_RECORD_TCD, &msg);
     msg.record_tcd.outbox = RECORDS + 1;
     uint64_t ticket = store_put(s, "pga", &msg);
     struct instant before = loop_now();
     assert_true(store_commit(s, before, no_trace, NULL) < ticket);
     assert_true(loop_now().us - before.us < 1000000);
+
     sqlite3_close(db);
     assert_int_equal(store_commit_last(s, loop_now(), no_trace, NULL), ticket);
     store_free(&s);
@@ -177,23 +185,26 @@ static void test_store__who_serves_does_not_wait_for_a_lock(void **state)
 
 /* -- A damaged file. -- */
 
-static void test_store__what_can_be_read_of_a_damaged_outbox_goes_on(void **state)
+static void test_store__the_readable_rows_of_a_damaged_outbox_are_rescued(void **state)
 {
     (void)state;
     struct store *s = NULL;
     fill(&outbox_db_backend);
     damage(&outbox_db_backend, pages_of(&outbox_db_backend) / 2);
+
     assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_CORRUPT);
-    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_CORRUPT); /* it stays */
+    /* The damaged file is refused until it is moved away. */
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_CORRUPT);
+
     move_away(&outbox_db_backend);
     assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
     assert_int_equal(store_restore(s, on_one, NULL), ERR_OK);
-    print_message("%u of %u records\n", given, RECORDS);
-    assert_in_range(given, RECORDS * 3 / 4, RECORDS - 1);
+    print_message("%u of %u records\n", restored, RECORDS);
+    assert_in_range(restored, RECORDS * 3 / 4, RECORDS - 1);
     store_free(&s);
 }
 
-static void test_store__a_row_that_was_changed_is_left_out(void **state)
+static void test_store__a_row_with_a_wrong_checksum_is_not_rescued(void **state)
 {
     (void)state;
     struct store *s = NULL;
@@ -204,41 +215,45 @@ static void test_store__a_row_that_was_changed_is_left_out(void **state)
         sqlite3_exec(db, "UPDATE Outbox SET Checksum = 1 WHERE Number = 7", NULL, NULL, NULL),
         SQLITE_OK);
     sqlite3_close(db);
+
     assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
     assert_int_equal(store_restore(s, on_one, NULL), ERR_CORRUPT);
     store_free(&s);
+
     move_away(&outbox_db_backend);
-    given = 0;
+    restored = 0;
     assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
     assert_int_equal(store_restore(s, on_one, NULL), ERR_OK);
-    assert_int_equal(given, RECORDS - 1);
+    assert_int_equal(restored, RECORDS - 1);
     store_free(&s);
 }
 
-static void test_store__a_rescued_logger_gives_no_key_twice(void **state)
+static void test_store__a_rescued_logger_reuses_no_recovery_key(void **state)
 {
     (void)state;
     struct store *s = NULL;
     struct world_rows rows;
     fill(&logger_backend);
     for (off_t page = 1, last = pages_of(&logger_backend); page < last; page++) {
-        /* Every page but the schema's in its turn: whatever it held, nothing new is lost. */
+        /* Damage each page in turn, except the schema's. New rows must be stored in every case. */
         damage(&logger_backend, page);
         assert_int_equal(store_new(dir, &topology, &logger_backend, &s), ERR_CORRUPT);
         move_away(&logger_backend);
         assert_int_equal(store_new(dir, &topology, &logger_backend, &s), ERR_OK);
+
         store_rows(s, &rows);
         uint64_t before = rows.tcd;
         put_records(s, RECORDS + 1, RECORDS + 3);
         store_rows(s, &rows);
         assert_int_equal(rows.tcd, before + 3);
+
         store_free(&s);
         assert_int_equal(unlink(path_of(&logger_backend, "")), 0);
         fill(&logger_backend);
     }
 }
 
-static void test_store__one_of_two_loggers_begins_with_nothing(void **state)
+static void test_store__a_damaged_duplexed_logger_restarts_empty(void **state)
 {
     (void)state;
     struct store *s = NULL;
@@ -246,7 +261,9 @@ static void test_store__one_of_two_loggers_begins_with_nothing(void **state)
     small_proc(&topology, "icmb", PROC_ICM);
     fill(&logger_backend);
     damage(&logger_backend, pages_of(&logger_backend) / 2);
+
     assert_int_equal(store_new(dir, &topology, &logger_backend, &s), ERR_CORRUPT);
+
     move_away(&logger_backend);
     assert_int_equal(store_new(dir, &topology, &logger_backend, &s), ERR_OK);
     store_rows(s, &rows);
@@ -257,13 +274,13 @@ static void test_store__one_of_two_loggers_begins_with_nothing(void **state)
 #define STORE_TEST(name) cmocka_unit_test_setup_teardown(test_store__##name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
-    STORE_TEST(a_lock_that_passes_is_waited_for),
-    STORE_TEST(a_lock_that_stays_is_no_damage),
-    STORE_TEST(who_serves_does_not_wait_for_a_lock),
-    STORE_TEST(what_can_be_read_of_a_damaged_outbox_goes_on),
-    STORE_TEST(a_row_that_was_changed_is_left_out),
-    STORE_TEST(a_rescued_logger_gives_no_key_twice),
-    STORE_TEST(one_of_two_loggers_begins_with_nothing),
+    STORE_TEST(opening_waits_for_a_short_lock),
+    STORE_TEST(a_lasting_lock_is_a_timeout_and_not_damage),
+    STORE_TEST(a_commit_does_not_wait_long_for_a_lock),
+    STORE_TEST(the_readable_rows_of_a_damaged_outbox_are_rescued),
+    STORE_TEST(a_row_with_a_wrong_checksum_is_not_rescued),
+    STORE_TEST(a_rescued_logger_reuses_no_recovery_key),
+    STORE_TEST(a_damaged_duplexed_logger_restarts_empty),
 };
 
 UNIT_MAIN(tests);

@@ -8,32 +8,34 @@
 #include <string.h>
 #include <unistd.h>
 
-#define SAID_MAX  8192
-#define DEFAULT   "deploy/topologies/default.yaml"
-#define BAD       "tests/unit/topology/bad"
-#define GOOD      "deploy/topologies"
-#define PATH_SIZE 512
+#define ERRORS_MAX 8192
+#define DEFAULT    "deploy/topologies/default.yaml"
+#define BAD        "tests/unit/topology/bad"
+#define GOOD       "deploy/topologies"
+#define PATH_SIZE  512
 
 static struct topology topology;
 
-/* Prepare and keep what was complained about. */
-static enum err prepare(const char *path, const struct topology_change *change, char *said)
+/* Run topology_file_prepare, and capture its error messages in `errors`. */
+static enum err prepare(const char *path, const struct topology_change *change, char *errors)
 {
     char *text = NULL;
     size_t length = 0;
-    FILE *complaints = fmemopen(said, SAID_MAX, "w");
+    FILE *complaints = fmemopen(errors, ERRORS_MAX, "w");
     assert_non_null(complaints);
-    memset(said, 0, SAID_MAX);
+    memset(errors, 0, ERRORS_MAX);
+
     enum err err = topology_file_prepare(path, change, complaints, &topology, &text, &length);
     fclose(complaints);
     free(text);
     return err;
 }
 
-static void test_topology_file__the_default_is_the_cluster_of_the_design(void **state)
+static void test_topology_file__the_default_file_describes_the_designed_cluster(void **state)
 {
     (void)state;
     assert_int_equal(topology_file_load(DEFAULT, stderr, &topology), ERR_OK);
+
     assert_string_equal(topology.name, "default");
     assert_int_equal(topology.procs_n, 8);
     assert_int_equal(topology_devices(&topology), 1000 + 4 + 10);
@@ -42,22 +44,25 @@ static void test_topology_file__the_default_is_the_cluster_of_the_design(void **
     assert_int_equal(topology.traffic.phone_calls_mps, 12000);
     assert_int_equal(topology.traffic.talk_mean.us, 5000000);
     assert_string_equal(topology.timers.profile, "lab");
+
     const struct topology_proc *pga =
         topology_proc_of(&topology, topology_proc_named(&topology, "pga"));
     assert_non_null(pga);
     assert_string_equal(topology_name(&topology, pga->ctimanager_node), "sub1");
     assert_int_equal(topology_rank(&topology, 0, topology_proc_named(&topology, "sub2")), 1);
+
     struct agent_info agent;
     assert_true(topology_agent_by_id(&topology, (struct agent_id){5012}, &agent));
     assert_string_equal(agent.number, "1012");
 }
 
-static void test_topology_file__every_file_that_is_delivered_loads(void **state)
+static void test_topology_file__every_shipped_topology_loads(void **state)
 {
     (void)state;
     DIR *dir = opendir(GOOD);
     assert_non_null(dir);
     unsigned seen = 0;
+
     for (struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
         char path[PATH_SIZE];
         if (strstr(e->d_name, ".yaml") == NULL) {
@@ -67,6 +72,7 @@ static void test_topology_file__every_file_that_is_delivered_loads(void **state)
         assert_int_equal(topology_file_load(path, stderr, &topology), ERR_OK);
         seen++;
     }
+
     closedir(dir);
     assert_true(seen >= 5);
 }
@@ -75,117 +81,128 @@ static void expect_complaint(const char *yaml)
 {
     char path[PATH_SIZE];
     char want[PATH_SIZE] = "";
-    char said[SAID_MAX];
+    char errors[ERRORS_MAX];
     snprintf(path, sizeof path, BAD "/%.*s.txt", (int)(strlen(yaml) - 5), yaml);
     FILE *in = fopen(path, "r");
     assert_non_null(in);
     assert_non_null(fgets(want, sizeof want, in));
     fclose(in);
     want[strcspn(want, "\n")] = '\0';
+
     snprintf(path, sizeof path, BAD "/%s", yaml);
     const struct topology_change none = {.name_is_folder = true};
-    enum err err = prepare(path, &none, said);
-    if (err != ERR_INVALID || strstr(said, want) == NULL) {
-        fail_msg("%s: expected \"%s\", got %s:\n%s", yaml, want, err_text(err), said);
+    enum err err = prepare(path, &none, errors);
+    if (err != ERR_INVALID || strstr(errors, want) == NULL) {
+        fail_msg("%s: expected \"%s\", got %s:\n%s", yaml, want, err_text(err), errors);
     }
-    /* The file, a line and a column. */
+
+    /* The message begins with FILE:LINE:COLUMN. */
     char *end = NULL;
-    assert_int_equal(strncmp(said, path, strlen(path)), 0);
-    unsigned long line = strtoul(said + strlen(path) + 1, &end, 10);
+    assert_int_equal(strncmp(errors, path, strlen(path)), 0);
+    unsigned long line = strtoul(errors + strlen(path) + 1, &end, 10);
     assert_int_equal(*end, ':');
     unsigned long column = strtoul(end + 1, &end, 10);
     assert_int_equal(*end, ':');
     assert_true(line >= 1 && column >= 1);
 }
 
-static void test_topology_file__every_bad_file_is_refused_with_its_place(void **state)
+static void test_topology_file__every_bad_file_is_refused_with_line_and_column(void **state)
 {
     (void)state;
     DIR *dir = opendir(BAD);
     assert_non_null(dir);
     unsigned seen = 0;
+
     for (struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
         if (strstr(e->d_name, ".yaml") != NULL) {
             expect_complaint(e->d_name);
             seen++;
         }
     }
+
     closedir(dir);
     assert_true(seen >= 30);
 }
 
-static void test_topology_file__the_caret_stands_under_the_word(void **state)
+static void test_topology_file__the_caret_points_at_the_wrong_value(void **state)
 {
     (void)state;
-    char said[SAID_MAX];
+    char errors[ERRORS_MAX];
     const struct topology_change none = {.name = NULL};
-    assert_int_equal(prepare(BAD "/wrong-role.yaml", &none, said), ERR_INVALID);
+    assert_int_equal(prepare(BAD "/wrong-role.yaml", &none, errors), ERR_INVALID);
     assert_string_equal(
-        said, BAD "/wrong-role.yaml:7:24: role 'subscribr' is not one of publisher, subscriber\n"
-                  "    7 |   - {name: sub1, role: subscribr, host: 2, services: [callmanager, "
-                  "ctimanager]}\n"
-                  "      |                        ^ did you mean 'subscriber'?\n");
+        errors, BAD "/wrong-role.yaml:7:24: role 'subscribr' is not one of publisher, subscriber\n"
+                    "    7 |   - {name: sub1, role: subscribr, host: 2, services: [callmanager, "
+                    "ctimanager]}\n"
+                    "      |                        ^ did you mean 'subscriber'?\n");
 }
 
-/* A file with these bytes, and its place in what is complained about it. */
-static void expect_place(const char *bytes, size_t n, const char *want)
+/* Load a file with these bytes. The error message must begin with the file's name and `want`. */
+static void expect_error_at(const char *bytes, size_t n, const char *want)
 {
-    char said[SAID_MAX];
+    char errors[ERRORS_MAX];
     char path[] = "/tmp/test_topology_file.XXXXXX";
     const struct topology_change none = {.name = NULL};
+
     int fd = mkstemp(path);
     assert_true(fd >= 0);
     assert_int_equal(write(fd, bytes, n), (ssize_t)n);
     close(fd);
-    enum err err = prepare(path, &none, said);
+
+    enum err err = prepare(path, &none, errors);
     unlink(path);
+
     assert_int_not_equal(err, ERR_OK);
-    assert_int_equal(strncmp(said, path, strlen(path)), 0);
-    if (strncmp(said + strlen(path), want, strlen(want)) != 0) {
-        fail_msg("expected \"%s\", got \"%s\"", want, said);
+    assert_int_equal(strncmp(errors, path, strlen(path)), 0);
+    if (strncmp(errors + strlen(path), want, strlen(want)) != 0) {
+        fail_msg("expected \"%s\", got \"%s\"", want, errors);
     }
 }
 
-static void test_topology_file__what_is_no_text_is_named_with_its_place(void **state)
+static void test_topology_file__invalid_encoding_is_reported_with_line_and_column(void **state)
 {
     (void)state;
     static const char latin1[] = "name: a\n# \xc3\xa9\nschema: \xe9t\xe9\n";
     static const char nul[] = "name: a\n\nschema: \0\n";
     static const char cut_off[] = "name: a\nschema: \xe2\x82";
     static const char broken[] = "name: \xc3\xa9\xe2\x82x\n";
-    expect_place(latin1, sizeof latin1 - 1, ":3:9: not YAML: invalid");
-    expect_place(nul, sizeof nul - 1, ":3:9: not YAML: control characters");
-    expect_place(cut_off, sizeof cut_off - 1, ":2:9: not YAML: incomplete");
-    expect_place(broken, sizeof broken - 1, ":1:8: not YAML: invalid");
+
+    expect_error_at(latin1, sizeof latin1 - 1, ":3:9: not YAML: invalid");
+    expect_error_at(nul, sizeof nul - 1, ":3:9: not YAML: control characters");
+    expect_error_at(cut_off, sizeof cut_off - 1, ":2:9: not YAML: incomplete");
+    expect_error_at(broken, sizeof broken - 1, ":1:8: not YAML: invalid");
 }
 
-static void test_topology_file__a_huge_file_is_named_with_its_place(void **state)
+static void test_topology_file__a_file_over_the_size_limit_is_refused(void **state)
 {
     (void)state;
     size_t n = 1024 * 1024 + 1;
     char *bytes = malloc(n);
     assert_non_null(bytes);
     memset(bytes, '#', n);
-    expect_place(bytes, n, ":1:1: the file is larger than 1 MiB");
+
+    expect_error_at(bytes, n, ":1:1: the file is larger than 1 MiB");
     bytes[n - 1] = '\0';
     assert_int_equal(topology_file_parse("a.yaml", bytes, NULL, &topology), ERR_INVALID);
+
     char *more = malloc(2 * n);
     assert_non_null(more);
     memset(more, '#', 2 * n);
     more[2 * n - 1] = '\0';
     assert_int_equal(topology_file_parse("a.yaml", more, NULL, &topology), ERR_TOO_BIG);
+
     free(more);
     free(bytes);
 }
 
-static void test_topology_file__a_byte_order_mark_is_no_part_of_the_text(void **state)
+static void test_topology_file__a_byte_order_mark_is_ignored(void **state)
 {
     (void)state;
     static const char marked[] = "\xef\xbb\xbfname: a\nshcema: 1\n";
-    expect_place(marked, sizeof marked - 1, ":2:1: unknown key 'shcema'");
+    expect_error_at(marked, sizeof marked - 1, ":2:1: unknown key 'shcema'");
 }
 
-static void test_topology_file__a_complaint_shows_the_line_however_the_file_is_saved(void **state)
+static void test_topology_file__an_error_quotes_its_line_in_utf16_and_cr_files(void **state)
 {
     (void)state;
     static const char wide[] = "\xff\xfen\0a\0m\0e\0:\0 \0\xfc\0\r\0\n\0x\0:\0 \0\x31\0\r\0\n\0";
@@ -195,19 +212,21 @@ static void test_topology_file__a_complaint_shows_the_line_however_the_file_is_s
         "peripheral_gateways, controllers, fleets, recorders, groups, phones, "
         "gateways, skills, dialled, agents, traffic, policies, networks, monitors, raft\n"
         "    2 | x: 1\n";
-    expect_place(wide, sizeof wide - 1, want);
-    expect_place(old, sizeof old - 1, want);
+
+    expect_error_at(wide, sizeof wide - 1, want);
+    expect_error_at(old, sizeof old - 1, want);
 }
 
-static void test_topology_file__a_complaint_gives_no_orders_to_terminals(void **state)
+static void test_topology_file__an_error_replaces_terminal_escape_characters(void **state)
 {
     (void)state;
     static const char escapes[] = "name: a\n\"\\e[2J\\u009b2J\": \x1b[2J\n";
     static const char written[] = "name: a\n\"\\e[2J\\u009b2J\": 1\n";
-    expect_place(escapes, sizeof escapes - 1,
-                 ":2:18: not YAML: control characters are not allowed\n"
-                 "    2 | \"\\e[2J\\u009b2J\": ?[2J\n");
-    expect_place(written, sizeof written - 1, ":2:1: unknown key '?[2J?2J'; known");
+
+    expect_error_at(escapes, sizeof escapes - 1,
+                    ":2:18: not YAML: control characters are not allowed\n"
+                    "    2 | \"\\e[2J\\u009b2J\": ?[2J\n");
+    expect_error_at(written, sizeof written - 1, ":2:1: unknown key '?[2J?2J'; known");
 }
 
 static const char odd_site[] =
@@ -226,10 +245,11 @@ static const char odd_site[] =
     "agents: [{first: 1, count: 2, phone: 1001, skill: null, spread: True, pair: 5000}]\n"
     "traffic: {hold_percent: 020, talk: 010s}\n";
 
-static void test_topology_file__numbers_are_decimal_and_names_are_words(void **state)
+static void test_topology_file__numbers_are_decimal_and_yaml_keywords_are_plain_names(void **state)
 {
     (void)state;
     assert_int_equal(topology_file_parse("a.yaml", odd_site, stderr, &topology), ERR_OK);
+
     const struct topology_proc *pub = &topology.procs[0];
     assert_string_equal(pub->name, "CUCM-PUB");
     assert_int_equal(pub->host, 10);
@@ -240,6 +260,7 @@ static void test_topology_file__numbers_are_decimal_and_names_are_words(void **s
     assert_int_equal(topology.traffic.hold_percent, 20);
     assert_int_equal(topology.traffic.talk_mean.us, 10000000);
     assert_true(topology.agents[0].spread);
+
     static const char *const names[] = {"no", "on", "off", "yes"};
     for (uint16_t i = 0; i < 4; i++) {
         assert_int_equal(topology_proc_named(&topology, names[i]).v, i + 2);
@@ -253,50 +274,54 @@ static void test_topology_file__a_dialled_number_keeps_its_zeros(void **state)
     (void)state;
     struct device_info info;
     assert_int_equal(topology_file_parse("a.yaml", odd_site, stderr, &topology), ERR_OK);
+
     struct device_id point = topology_number(&topology, "01001");
     assert_true(topology_device(&topology, point, &info));
     assert_int_equal(info.kind, DEVICE_KIND_ROUTE_POINT);
     assert_string_equal(info.number, "01001");
+
     assert_int_equal(topology_device_named(&topology, "RP01001").v, point.v);
     assert_int_equal(topology_number(&topology, "1001").v, 1);
     assert_int_equal(topology_number(&topology, "01002").v, 0);
 }
 
-static void test_topology_file__only_a_cluster_that_is_to_be_needs_the_name_of_a_folder(
-    void **state)
+static void test_topology_file__the_name_must_suit_a_folder_only_on_request(void **state)
 {
     (void)state;
     char path[] = "/tmp/test_topology_file.XXXXXX";
-    char said[SAID_MAX];
+    char errors[ERRORS_MAX];
     const struct topology_change own = {.name_is_folder = true};
     const struct topology_change other = {.name = "site", .name_is_folder = true};
+
     int fd = mkstemp(path);
     assert_true(fd >= 0);
     assert_int_equal(write(fd, odd_site, sizeof odd_site - 1), (ssize_t)sizeof odd_site - 1);
     close(fd);
+
     enum err as_it_is = topology_file_load(path, stderr, &topology);
-    enum err renamed = prepare(path, &other, said);
-    enum err named = prepare(path, &own, said);
+    enum err renamed = prepare(path, &other, errors);
+    enum err named = prepare(path, &own, errors);
     unlink(path);
+
     assert_int_equal(as_it_is, ERR_OK);
     assert_int_equal(renamed, ERR_OK);
     assert_int_equal(named, ERR_INVALID);
-    assert_non_null(strstr(said, ":1:7: the name of the cluster contains a /"));
+    assert_non_null(strstr(errors, ":1:7: the name of the cluster contains a /"));
 }
 
-static void test_topology_file__a_missing_file_is_io(void **state)
+static void test_topology_file__a_missing_file_is_an_io_error(void **state)
 {
     (void)state;
-    char said[SAID_MAX];
+    char errors[ERRORS_MAX];
     const struct topology_change none = {.name = NULL};
-    assert_int_equal(prepare("/nowhere/x.yaml", &none, said), ERR_IO);
-    assert_string_equal(said, "/nowhere/x.yaml: No such file or directory\n");
+    assert_int_equal(prepare("/nowhere/x.yaml", &none, errors), ERR_IO);
+    assert_string_equal(errors, "/nowhere/x.yaml: No such file or directory\n");
 }
 
 static void test_topology_file__options_change_phones_agents_calls_and_profile(void **state)
 {
     (void)state;
-    char said[SAID_MAX];
+    char errors[ERRORS_MAX];
     const struct topology_change change = {.name = "mine",
                                            .profile = "srnd",
                                            .phones = 2001,
@@ -305,7 +330,9 @@ static void test_topology_file__options_change_phones_agents_calls_and_profile(v
                                            .agents_set = true,
                                            .calls_per_second_m = 10000,
                                            .calls_set = true};
-    assert_int_equal(prepare(GOOD "/balanced.yaml", &change, said), ERR_OK);
+
+    assert_int_equal(prepare(GOOD "/balanced.yaml", &change, errors), ERR_OK);
+
     assert_string_equal(topology.name, "mine");
     assert_string_equal(topology.timers.profile, "srnd");
     assert_int_equal(topology.phones[0].count + topology.phones[1].count, 2001);
@@ -313,30 +340,31 @@ static void test_topology_file__options_change_phones_agents_calls_and_profile(v
     assert_int_equal(topology_agents_total(&topology), 10);
     assert_int_equal(topology.traffic.agent_calls_mps, 4000);
     assert_int_equal(topology.traffic.phone_calls_mps, 6000);
+
     struct agent_info last;
     assert_true(topology_agent(&topology, 9, &last));
     assert_true(device_id_some(last.device));
 }
 
-static void test_topology_file__fewer_phones_take_their_agents_along(void **state)
+static void test_topology_file__scaling_phones_down_drops_the_agents_without_one(void **state)
 {
     (void)state;
-    char said[SAID_MAX];
+    char errors[ERRORS_MAX];
     const struct topology_change change = {.phones = 40, .phones_set = true};
-    assert_int_equal(prepare(DEFAULT, &change, said), ERR_OK);
+    assert_int_equal(prepare(DEFAULT, &change, errors), ERR_OK);
     assert_int_equal(topology_agents_total(&topology), 40);
 }
 
 static void test_topology_file__too_many_agents_are_refused(void **state)
 {
     (void)state;
-    char said[SAID_MAX];
+    char errors[ERRORS_MAX];
     const struct topology_change change = {.agents = 1001, .agents_set = true};
-    assert_int_equal(prepare(DEFAULT, &change, said), ERR_INVALID);
-    assert_non_null(strstr(said, "--agents 1001"));
+    assert_int_equal(prepare(DEFAULT, &change, errors), ERR_INVALID);
+    assert_non_null(strstr(errors, "--agents 1001"));
 }
 
-static void test_topology_file__the_effective_file_is_the_same_topology(void **state)
+static void test_topology_file__the_effective_file_loads_as_the_same_topology(void **state)
 {
     (void)state;
     static struct topology again;
@@ -345,14 +373,17 @@ static void test_topology_file__the_effective_file_is_the_same_topology(void **s
     const struct topology_change change = {.phones = 300, .phones_set = true};
     assert_int_equal(topology_file_prepare(DEFAULT, &change, stderr, &topology, &text, &length),
                      ERR_OK);
+
     char path[] = "/tmp/test_topology_file.XXXXXX";
     int fd = mkstemp(path);
     assert_true(fd >= 0);
     assert_int_equal(write(fd, text, length), (ssize_t)length);
     close(fd);
     free(text);
+
     enum err err = topology_file_load(path, stderr, &again);
     unlink(path);
+
     assert_int_equal(err, ERR_OK);
     assert_int_equal(again.hash, topology.hash);
     assert_memory_equal(&again, &topology, sizeof again);
@@ -366,33 +397,37 @@ static void load_srnd(const char *more)
     char path[] = "/tmp/topology-XXXXXX";
     assert_int_equal(topology_file_prepare(DEFAULT, &srnd, stderr, &topology, &text, &length),
                      ERR_OK);
+
     int fd = mkstemp(path);
     assert_true(fd >= 0);
     assert_int_equal(write(fd, text, length), (ssize_t)length);
     assert_int_equal(write(fd, more, strlen(more)), (ssize_t)strlen(more));
     close(fd);
     free(text);
+
     enum err err = topology_file_load(path, stderr, &topology);
     unlink(path);
     assert_int_equal(err, ERR_OK);
 }
 
-static void test_topology_file__its_size_and_rates_say_how_long_a_return_may_take(void **state)
+static void test_topology_file__recovery_bounds_grow_with_size_and_monitor_rates(void **state)
 {
     (void)state;
     struct topology_timers srnd;
     assert_int_equal(topology_profile("srnd", &srnd), ERR_OK);
+
     load_srnd("");
     /* 1,014 devices at 100 a second; 10 dialled numbers at 5 and 100 agents' phones at 25. */
     assert_int_equal(topology.timers.home_bound.us - srnd.home_bound.us, 10140000);
     assert_int_equal(topology.timers.live_bound.us - srnd.live_bound.us, 10140000 + 6000000);
+
     load_srnd("monitors: {phones_per_s: 10}\n");
     assert_int_equal(topology.timers.point_monitors_per_s, 5);
     assert_int_equal(topology.timers.phone_monitors_per_s, 10);
     assert_int_equal(topology.timers.live_bound.us - srnd.live_bound.us, 10140000 + 12000000);
 }
 
-static void test_topology_file__another_content_has_another_hash(void **state)
+static void test_topology_file__different_content_has_a_different_hash(void **state)
 {
     (void)state;
     assert_int_equal(topology_file_load(DEFAULT, stderr, &topology), ERR_OK);
@@ -402,25 +437,25 @@ static void test_topology_file__another_content_has_another_hash(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_topology_file__the_default_is_the_cluster_of_the_design),
-    cmocka_unit_test(test_topology_file__every_file_that_is_delivered_loads),
-    cmocka_unit_test(test_topology_file__every_bad_file_is_refused_with_its_place),
-    cmocka_unit_test(test_topology_file__the_caret_stands_under_the_word),
-    cmocka_unit_test(test_topology_file__what_is_no_text_is_named_with_its_place),
-    cmocka_unit_test(test_topology_file__a_huge_file_is_named_with_its_place),
-    cmocka_unit_test(test_topology_file__a_byte_order_mark_is_no_part_of_the_text),
-    cmocka_unit_test(test_topology_file__a_complaint_shows_the_line_however_the_file_is_saved),
-    cmocka_unit_test(test_topology_file__a_complaint_gives_no_orders_to_terminals),
-    cmocka_unit_test(test_topology_file__numbers_are_decimal_and_names_are_words),
+    cmocka_unit_test(test_topology_file__the_default_file_describes_the_designed_cluster),
+    cmocka_unit_test(test_topology_file__every_shipped_topology_loads),
+    cmocka_unit_test(test_topology_file__every_bad_file_is_refused_with_line_and_column),
+    cmocka_unit_test(test_topology_file__the_caret_points_at_the_wrong_value),
+    cmocka_unit_test(test_topology_file__invalid_encoding_is_reported_with_line_and_column),
+    cmocka_unit_test(test_topology_file__a_file_over_the_size_limit_is_refused),
+    cmocka_unit_test(test_topology_file__a_byte_order_mark_is_ignored),
+    cmocka_unit_test(test_topology_file__an_error_quotes_its_line_in_utf16_and_cr_files),
+    cmocka_unit_test(test_topology_file__an_error_replaces_terminal_escape_characters),
+    cmocka_unit_test(test_topology_file__numbers_are_decimal_and_yaml_keywords_are_plain_names),
     cmocka_unit_test(test_topology_file__a_dialled_number_keeps_its_zeros),
-    cmocka_unit_test(test_topology_file__only_a_cluster_that_is_to_be_needs_the_name_of_a_folder),
-    cmocka_unit_test(test_topology_file__a_missing_file_is_io),
+    cmocka_unit_test(test_topology_file__the_name_must_suit_a_folder_only_on_request),
+    cmocka_unit_test(test_topology_file__a_missing_file_is_an_io_error),
     cmocka_unit_test(test_topology_file__options_change_phones_agents_calls_and_profile),
-    cmocka_unit_test(test_topology_file__fewer_phones_take_their_agents_along),
+    cmocka_unit_test(test_topology_file__scaling_phones_down_drops_the_agents_without_one),
     cmocka_unit_test(test_topology_file__too_many_agents_are_refused),
-    cmocka_unit_test(test_topology_file__the_effective_file_is_the_same_topology),
-    cmocka_unit_test(test_topology_file__its_size_and_rates_say_how_long_a_return_may_take),
-    cmocka_unit_test(test_topology_file__another_content_has_another_hash),
+    cmocka_unit_test(test_topology_file__the_effective_file_loads_as_the_same_topology),
+    cmocka_unit_test(test_topology_file__recovery_bounds_grow_with_size_and_monitor_rates),
+    cmocka_unit_test(test_topology_file__different_content_has_a_different_hash),
 };
 
 UNIT_MAIN(tests);
