@@ -55,32 +55,51 @@ static bool is_word(const char *text, size_t len, const char *word)
     return len == strlen(word) && strncmp(text, word, len) == 0;
 }
 
-/* "1 calls were routed" is "1 call was routed". Sentences are written for many; the verb follows
- * its noun at once. What ends in s and is no plural is short (ms), or ends in ss or us. */
-static void agree(char *text)
+/* Make the verb at the start of `text` singular, if it is a known plural. */
+static void make_verb_singular(char *text)
 {
     static const char *const verbs[][2] = {{"were", "was"}, {"are", "is"}, {"have", "has"}};
-    bool begins = true; /* a word */
-    for (char *c = text; *c != '\0'; begins = *c++ == ' ') {
+    size_t end = strcspn(text, " ,;:");
+
+    for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++) {
+        if (is_word(text, end, verbs[i][0])) {
+            size_t n = strlen(verbs[i][1]);
+            memcpy(text, verbs[i][1], n);
+            memmove(text + n, text + end, strlen(text + end) + 1);
+            return;
+        }
+    }
+}
+
+/* Turn "1 calls were routed" into "1 call was routed". Judges write their sentences in the plural,
+ * with the verb right after the noun. */
+static void fix_singulars(char *text)
+{
+    bool at_word_start = true;
+    for (char *c = text; *c != '\0'; at_word_start = *c++ == ' ') {
+        if (!at_word_start || strncmp(c, "1 ", 2) != 0) {
+            continue;
+        }
+
+        /* A short word ("ms"), or one that ends in "ss" or "us", is not a plural. */
         char *noun = c + 2;
-        size_t len = begins && strncmp(c, "1 ", 2) == 0 ? strcspn(noun, " ,;:") : 0;
+        size_t len = strcspn(noun, " ,;:");
         if (len < 4 || noun[len - 1] != 's' || strchr("su", noun[len - 2]) != NULL) {
             continue;
         }
-        bool ies = strncmp(noun + len - 3, "ies", 3) == 0;
-        size_t kept = ies ? len - 2 : len - 1;
-        noun[kept - 1] = (char)(ies ? 'y' : noun[kept - 1]);
-        memmove(noun + kept, noun + len, strlen(noun + len) + 1);
-        char *verb = noun + kept + (noun[kept] == ' ' ? 1 : 0);
-        size_t end = strcspn(verb, " ,;:");
-        for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++) {
-            if (is_word(verb, end, verbs[i][0])) {
-                size_t n = strlen(verbs[i][1]);
-                memcpy(verb, verbs[i][1], n);
-                memmove(verb + n, verb + end, strlen(verb + end) + 1);
-                break;
-            }
+
+        size_t kept = len - 1;
+        if (strncmp(noun + len - 3, "ies", 3) == 0) {
+            kept = len - 2;
+            noun[kept - 1] = 'y';
         }
+        memmove(noun + kept, noun + len, strlen(noun + len) + 1);
+
+        char *verb = noun + kept;
+        if (*verb == ' ') {
+            verb++;
+        }
+        make_verb_singular(verb);
     }
 }
 
@@ -90,13 +109,17 @@ void check_say(struct check_result *result, enum verdict verdict, const char *fo
     va_start(args, format);
     vsnprintf(result->observed, sizeof result->observed, format, args);
     va_end(args);
-    agree(result->observed);
+
+    fix_singulars(result->observed);
     result->verdict = verdict;
 }
 
 enum verdict check_verdict(uint64_t good, uint64_t bad)
 {
-    return bad > 0 ? VERDICT_FAIL : good > 0 ? VERDICT_PASS : VERDICT_INCONCLUSIVE;
+    if (bad > 0) {
+        return VERDICT_FAIL;
+    }
+    return good > 0 ? VERDICT_PASS : VERDICT_INCONCLUSIVE;
 }
 
 enum verdict check_share(const struct check_result *result, uint64_t good, uint64_t bad)
@@ -117,19 +140,20 @@ const struct check *check_invariants(size_t *ret_n)
     return invariants;
 }
 
-static bool spoils(const struct check_result *result, enum verdict verdict)
+static bool decides_run(const struct check_result *result, enum verdict verdict)
 {
     return result->verdict == verdict && (verdict == VERDICT_FAIL || result->must);
 }
 
-/* A failure outweighs what could not be judged, and that outweighs the rest. */
+/* The verdict of the run: any failure, else any required result that is inconclusive, else a pass.
+ * Marks the results that decided it. */
 static enum verdict sum_up(struct check_result *results, size_t n)
 {
     static const enum verdict worst_first[] = {VERDICT_FAIL, VERDICT_INCONCLUSIVE};
     for (size_t k = 0; k < sizeof worst_first / sizeof worst_first[0]; k++) {
         bool any = false;
         for (size_t i = 0; i < n; i++) {
-            results[i].decides = spoils(&results[i], worst_first[k]);
+            results[i].decides = decides_run(&results[i], worst_first[k]);
             any = any || results[i].decides;
         }
         if (any) {
@@ -139,13 +163,14 @@ static enum verdict sum_up(struct check_result *results, size_t n)
     return VERDICT_PASS;
 }
 
-/* A torn record proves no innocence; it may still prove guilt. Whoever reads the verdict is told.
- */
-static size_t look_at_record(const struct history *h, struct check_result *result)
+/* An incomplete recording can show a violation but cannot prove a pass, so it adds a required,
+ * inconclusive result. Returns the number of results added. */
+static size_t check_recording(const struct history *h, struct check_result *result)
 {
     if (h->gaps == 0 && h->lines_gone == 0) {
         return 0;
     }
+
     *result = (struct check_result){
         .id = CHECK_RECORD, .title = "The recording is complete", .must = true};
     check_say(
@@ -156,15 +181,15 @@ static size_t look_at_record(const struct history *h, struct check_result *resul
     return 1;
 }
 
-/* The same run by a clock that stood still with the machine, made when it is wanted. */
-struct second {
+/* The same run with the machine's standstills cut out of its times. It is built on first use. */
+struct cut_run {
     const struct history *h;
     struct history *cut;
     struct ledger ledger;
     bool made;
 };
 
-static void second_make(struct second *s)
+static void cut_run_make(struct cut_run *s)
 {
     s->made = true;
     s->cut = standstill_cut(s->h);
@@ -173,7 +198,7 @@ static void second_make(struct second *s)
     }
 }
 
-static void second_free(struct second *s)
+static void cut_run_free(struct cut_run *s)
 {
     if (s->cut != NULL && s->cut->ledger != NULL) {
         ledger_free(&s->ledger);
@@ -181,24 +206,26 @@ static void second_free(struct second *s)
     standstill_free(&s->cut);
 }
 
-/* A judge that fails a run may have measured the machine: he looks again without its standstills.
- */
-static void judge_again(struct second *s, check_judge *judge, struct check_result *result)
+/* A failed bound may be due to a standstill of the machine, so judge the run again with the
+ * standstills cut out. The first result stays if the judge fails again. */
+static void judge_again(struct cut_run *s, check_judge *judge, struct check_result *result)
 {
     int64_t tenths = standstill_us(s->h, s->h->begin_us, s->h->end_us) / 100000;
+    if (tenths == 0) {
+        return;
+    }
+
     struct check_result again = {.verdict = VERDICT_INCONCLUSIVE,
                                  .observed = "there is not enough memory to judge the rest",
                                  .at_most_us = result->at_most_us,
                                  .at_least = result->at_least};
-    if (tenths == 0) {
-        return;
-    }
     if (!s->made) {
-        second_make(s);
+        cut_run_make(s);
     }
     if (s->cut != NULL) {
         judge(s->cut, &again);
     }
+
     if (again.verdict != VERDICT_FAIL) {
         check_say(result, again.verdict,
                   "%.180s; this machine stood still for %lld.%lld s, which is not counted",
@@ -206,16 +233,16 @@ static void judge_again(struct second *s, check_judge *judge, struct check_resul
     }
 }
 
-static void ask(const struct history *h, struct second *second, check_judge *judge,
-                struct check_result *result)
+static void run_judge(const struct history *h, struct cut_run *cut_run, check_judge *judge,
+                      struct check_result *result)
 {
     judge(h, result);
     if (result->verdict == VERDICT_FAIL) {
-        judge_again(second, judge, result);
+        judge_again(cut_run, judge, result);
     }
 }
 
-static void begin(struct check_result *result, const char *id, const char *title, bool must)
+static void result_init(struct check_result *result, const char *id, const char *title, bool must)
 {
     memset(result, 0, sizeof *result);
     snprintf(result->id, sizeof result->id, "%s", id);
@@ -223,13 +250,14 @@ static void begin(struct check_result *result, const char *id, const char *title
     result->must = must;
 }
 
-/* Whether the promise is one of this run; that it is not is said. */
+/* Whether the promise's condition holds in this run. If not, `result` gives the reason. */
 static bool applies(const struct history *h, const struct promise *p, struct check_result *result)
 {
     const struct promise_condition *when = promise_condition(p->when);
     if (p->when[0] == '\0') {
         return true;
     }
+
     if (when == NULL) {
         check_say(result, VERDICT_INCONCLUSIVE, "this version has no condition '%s'", p->when);
         return false;
@@ -237,38 +265,48 @@ static bool applies(const struct history *h, const struct promise *p, struct che
     if (incident_fault(h, result) == NULL) {
         return false;
     }
+
     check_say(result, VERDICT_DOES_NOT_APPLY, "this is promised when %s", when->meaning);
     return when->holds(h);
 }
 
-/* What was wanted stands beside what was seen. */
+/* Append the promise's own bounds to the observation. */
 static void add_bounds(const struct promise *p, struct check_result *result)
 {
     size_t used = strlen(result->observed);
-    if (p->at_most[0] != '\0' || p->at_least[0] != '\0') {
-        snprintf(result->observed + used, sizeof result->observed - used, " (wanted: %s%s%s%s%s)",
-                 p->at_most[0] != '\0' ? "at most " : "", p->at_most,
-                 p->at_most[0] != '\0' && p->at_least[0] != '\0' ? ", " : "",
-                 p->at_least[0] != '\0' ? "at least " : "", p->at_least);
+    char *end = result->observed + used;
+    size_t room = sizeof result->observed - used;
+    bool has_most = p->at_most[0] != '\0';
+    bool has_least = p->at_least[0] != '\0';
+
+    if (has_most && has_least) {
+        snprintf(end, room, " (wanted: at most %s, at least %s)", p->at_most, p->at_least);
+    } else if (has_most) {
+        snprintf(end, room, " (wanted: at most %s)", p->at_most);
+    } else if (has_least) {
+        snprintf(end, room, " (wanted: at least %s)", p->at_least);
     }
 }
 
-/* An invariant is judged once: a promise that names it takes its answer, if anything failed. */
-static void judge_promise(const struct history *h, struct second *second, const struct promise *p,
+/* A promise names either a promise judge or an invariant. An invariant is not judged again: the
+ * promise copies its result from `known`, provided that the run had a fault. */
+static void judge_promise(const struct history *h, struct cut_run *cut_run, const struct promise *p,
                           const struct check_result *known, size_t known_n,
                           struct check_result *result)
 {
     const struct promise_judge *judge = promise_judge(p->judge);
-    begin(result, p->id, p->text, p->must);
+    result_init(result, p->id, p->text, p->must);
     if (!applies(h, p, result)) {
         return;
     }
+
     if (judge != NULL) {
         promise_bounds(p, result);
-        ask(h, second, judge->judge, result);
+        run_judge(h, cut_run, judge->judge, result);
         add_bounds(p, result);
         return;
     }
+
     for (size_t i = 0; i < known_n; i++) {
         if (strcmp(known[i].id, p->judge) == 0) {
             if (incident_fault(h, result) != NULL) {
@@ -279,6 +317,7 @@ static void judge_promise(const struct history *h, struct second *second, const 
             return;
         }
     }
+
     check_say(result, VERDICT_INCONCLUSIVE, "this version has no judge '%s'", p->judge);
 }
 
@@ -289,21 +328,24 @@ size_t check_run(const struct history *h, const struct promise *promises, size_t
     struct ledger ledger;
     bool own = h->ledger == NULL && ledger_make(h, &ledger) == ERR_OK;
     judged.ledger = own ? &ledger : h->ledger;
-    struct second second = {.h = h};
-    size_t n = look_at_record(h, &results[0]);
+
+    struct cut_run cut_run = {.h = h};
+    size_t n = check_recording(h, &results[0]);
     for (size_t i = 0; i < sizeof invariants / sizeof invariants[0]; i++, n++) {
-        begin(&results[n], invariants[i].id, invariants[i].title, invariants[i].required);
-        ask(&judged, &second, invariants[i].judge, &results[n]);
+        result_init(&results[n], invariants[i].id, invariants[i].title, invariants[i].required);
+        run_judge(&judged, &cut_run, invariants[i].judge, &results[n]);
     }
+
     const size_t known_n = n;
     for (size_t i = 0; i < promises_n; i++, n++) {
         ASSERT(n < CHECK_RESULTS_MAX);
-        judge_promise(&judged, &second, &promises[i], results, known_n, &results[n]);
+        judge_promise(&judged, &cut_run, &promises[i], results, known_n, &results[n]);
     }
+
     *ret_verdict = sum_up(results, n);
     if (own) {
         ledger_free(&ledger);
     }
-    second_free(&second);
+    cut_run_free(&cut_run);
     return n;
 }

@@ -1,8 +1,7 @@
 /* check: the list of the judges, and the result that a judge returns.
  *
- * A judge reads a prepared history and says pass, fail, or inconclusive (it saw nothing that it
- * could judge), with one sentence of what it observed. No judge includes the code that it
- * judges. */
+ * A judge reads a prepared history and returns pass, fail, or inconclusive (it saw nothing that it
+ * could judge), with one sentence on what it observed. No judge includes the code that it judges. */
 #ifndef CLUSTER_CHECK_CHECK_H
 #define CLUSTER_CHECK_CHECK_H
 
@@ -11,10 +10,12 @@
 #define CHECK_ID_LEN       24
 #define CHECK_TITLE_LEN    200
 #define CHECK_OBSERVED_LEN 256
-#define CHECK_RESULTS_MAX  112 /* those of a run, of its scenario, and steps that were missed */
-#define CHECK_RECORD       "RECORD"  /* of a recording that is torn */
-#define CHECK_STEP         "STEP"    /* of a step of a scenario that did not come in time */
-#define CHECK_AT_MOST      "AT-MOST" /* of a bound on a time, from the command line */
+#define CHECK_RESULTS_MAX  112 /* for the invariants, the promises, and missed steps */
+
+/* The ids of results that come from no judge. */
+#define CHECK_RECORD  "RECORD"  /* the recording is incomplete */
+#define CHECK_STEP    "STEP"    /* a step of the scenario did not happen in time */
+#define CHECK_AT_MOST "AT-MOST" /* a time limit from the command line */
 
 struct promise;
 
@@ -27,7 +28,7 @@ struct check_result {
     enum verdict verdict;
     char observed[CHECK_OBSERVED_LEN];
     char same_as[CHECK_ID_LEN]; /* the invariant that gave this result; "": none */
-    bool must;                  /* the run is inconclusive without it */
+    bool must;                  /* if this result is inconclusive, so is the run */
     bool decides;               /* this result decided the run's verdict */
     /* The limits that the promise sets; 0: the judge's default. */
     int64_t at_most_us;
@@ -40,13 +41,13 @@ struct check {
     const char *id;
     const char *title;
     check_judge *judge;
-    bool required; /* without it the run is inconclusive */
+    bool required; /* if its result is inconclusive, so is the run */
 };
 
 const char *check_verdict_text(enum verdict verdict);
 /* The invariants of every run. */
 const struct check *check_invariants(size_t *ret_n);
-/* Judge a history by the invariants, then by what the scenario promises of its runs (promise.h).
+/* Judge a history by the invariants, then by the scenario's promises (promise.h).
  * Returns how many results there are, at most CHECK_RESULTS_MAX. */
 size_t check_run(const struct history *h, const struct promise *promises, size_t promises_n,
                  struct check_result results[CHECK_RESULTS_MAX], enum verdict *ret_verdict);

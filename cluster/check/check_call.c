@@ -2,44 +2,48 @@
 #include "cluster/check/judges.h"
 #include "cluster/check/standstill.h"
 
+#include "node/base/minmax.h"
+
 #include <stdio.h>
 
-#define GAP_INTERVALS 10
+#define GAP_INTERVALS 10 /* media intervals that a pause may last */
 
 static uint32_t fleets(const struct history *h)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < h->topology->procs_n; i++) {
-        n += h->topology->procs[i].kind == PROC_FLEET ? 1 : 0;
+        n += h->topology->procs[i].kind == PROC_FLEET;
     }
     return n;
 }
 
-/* The fleets are the witnesses of media; whether one was itself broken in a time. Media of one
- * fleet's phones never leaves it, so that the network of an only one is no matter; nor is for other
- * times that somebody let one stand still (`paused`). */
+/* Whether a fleet, which is what measures media, had a fault in from..until. A network fault of the
+ * only fleet does not count, because its media never leaves the process. An external pause counts
+ * only if `paused` is set. */
 static bool fleet_failed(const struct history *h, int64_t from, int64_t until, bool paused)
 {
     bool only = fleets(h) == 1;
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        if (history_kind(h, o->proc) == PROC_FLEET && o->injected && o->from <= until &&
-            o->until >= from && !(only && fault_has_parts(o->fault)) &&
-            (paused || !o->outside || !history_hangs(o))) {
+        bool overlaps = o->from <= until && o->until >= from;
+        bool harmless =
+            (only && fault_has_parts(o->fault)) || (!paused && o->outside && history_hangs(o));
+        if (history_kind(h, o->proc) == PROC_FLEET && o->injected && overlaps && !harmless) {
             return true;
         }
     }
     return false;
 }
 
-/* Silence after the other party stopped its media is no gap: how long it may have been at most. Its
- * line in the call log may come seconds later, so its end in the spine counts, too. */
+/* How long the leg went on after another party had hung up; that silence is not a gap. The other
+ * party's line in the call log may come seconds later, so its CALL_END event counts, too. */
 static int64_t silence_after_hangup(const struct history *h, const struct history_leg *leg)
 {
-    int64_t longest = 0;
     if (leg->open) {
         return 0;
     }
+
+    int64_t longest = 0;
     struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < legs.n; i++) {
         const struct history_leg *other = &h->legs[legs.at[i]];
@@ -48,6 +52,7 @@ static int64_t silence_after_hangup(const struct history *h, const struct histor
             longest = leg->end_us - other->end_us;
         }
     }
+
     struct key_index_row events = key_index_of(&h->index.by_call, leg->call.v);
     for (uint32_t i = 0; i < events.n && h->events[events.at[i]].at.us < leg->end_us; i++) {
         const struct event *e = &h->events[events.at[i]];
@@ -56,11 +61,12 @@ static int64_t silence_after_hangup(const struct history *h, const struct histor
             longest = leg->end_us - e->at.us;
         }
     }
+
     return longest;
 }
 
-/* Whether a party of one call came into another one. */
-static bool came_over(const struct history *h, struct call_id from, struct call_id to)
+/* Whether a leg moved from call `from` into call `to`. */
+static bool moved_into(const struct history *h, struct call_id from, struct call_id to)
 {
     struct key_index_row legs = key_index_of(&h->index.legs_by_origin, from.v);
     for (uint32_t i = 0; i < legs.n; i++) {
@@ -72,36 +78,42 @@ static bool came_over(const struct history *h, struct call_id from, struct call_
     return false;
 }
 
-/* A conference that its CallManager did not finish: one of this call's parties came back from the
- * consultation, and the third one never came over. It is not heard from then on. */
+/* How long the leg was silent because its CallManager did not finish a conference: a party of this
+ * call ended its consultation leg, but the third party never joined. */
 static int64_t silence_of_third(const struct history *h, const struct history_leg *leg)
 {
     int64_t since = leg->end_us;
     struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < legs.n; i++) {
         const struct history_leg *here = &h->legs[legs.at[i]];
-        uint32_t n =
-            call_id_eq(here->call, leg->call) ? history_legs(h, here->device, leg->end_us) : 0;
-        for (uint32_t k = n; k > 0; k--) {
+        if (!call_id_eq(here->call, leg->call)) {
+            continue;
+        }
+
+        for (uint32_t k = history_legs(h, here->device, leg->end_us); k > 0; k--) {
             uint32_t place = h->legs_of[here->device.v].first + k - 1;
             const struct history_leg *back = &h->legs[h->leg_index[place]];
             if (h->busy[place].latest <= leg->begin_us) {
-                break; /* nor did one before it last so long */
+                break; /* this leg and all earlier ones ended before `leg` began */
             }
+
             bool within = back->end_us > leg->begin_us && back->end_us < since;
             if (back->reason == REASON_CONFERENCED && within &&
-                !call_id_eq(back->call, leg->call) && !came_over(h, back->call, leg->call)) {
+                !call_id_eq(back->call, leg->call) && !moved_into(h, back->call, leg->call)) {
                 since = back->end_us;
             }
         }
     }
+
     return leg->end_us - since;
 }
 
-/* The caller's CallManager died before it could connect him: he never spoke. */
-static bool nobody_spoke(const struct history *h, const struct history_leg *leg)
+/* Whether no other party of the call was ever connected, as when the caller's CallManager died
+ * during setup. */
+static bool never_connected(const struct history *h, const struct history_leg *leg)
 {
-    bool known = false, spoke = false;
+    bool known = false;
+    bool spoke = false;
     struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < legs.n; i++) {
         const struct history_leg *other = &h->legs[legs.at[i]];
@@ -113,9 +125,9 @@ static bool nobody_spoke(const struct history *h, const struct history_leg *leg)
     return known && !spoke;
 }
 
-/* Whether the device was told within from..until to talk to the other one. */
-static bool told_to_talk(const struct history *h, struct device_id device, struct device_id other,
-                         int64_t from, int64_t until)
+/* Whether `device` began to exchange media with `other` within from..until. */
+static bool began_media(const struct history *h, struct device_id device, struct device_id other,
+                        int64_t from, int64_t until)
 {
     struct key_index_row row = key_index_of(&h->index.by_device, device.v);
     for (uint32_t i = key_index_before(row, history_from(h, from));
@@ -129,8 +141,8 @@ static bool told_to_talk(const struct history *h, struct device_id device, struc
     return false;
 }
 
-/* Whoever was joined to this leg, and whose CallManager died, hung or was cut off before it could
- * tell, does not know of it: nobody hears the other. How long that may have been at most. */
+/* How long the leg was silent because its new media peer never started its own media: the peer's
+ * CallManager died, hung or was cut off before it could send the command. */
 static int64_t silence_of_joined(const struct history *h, const struct history_leg *leg)
 {
     struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
@@ -140,7 +152,7 @@ static int64_t silence_of_joined(const struct history *h, const struct history_l
         struct device_id joined = {(uint32_t)begin->value};
         if (begin->kind == EVENT_MEDIA_BEGIN && call_id_eq(begin->call, leg->call) &&
             device_id_eq(begin->device, leg->device) &&
-            !told_to_talk(h, joined, leg->device, leg->begin_us, leg->end_us) &&
+            !began_media(h, joined, leg->device, leg->begin_us, leg->end_us) &&
             history_mute(h, history_server(h, joined, begin->at.us),
                          begin->at.us - expect_news_us(h), begin->at.us + expect_news_us(h))) {
             return leg->end_us - begin->at.us;
@@ -149,34 +161,40 @@ static int64_t silence_of_joined(const struct history *h, const struct history_l
     return 0;
 }
 
-static bool parts(int64_t key)
+/* Whether the key separates a party from the others in its call. */
+static bool separates_parties(int64_t key)
 {
     return key == KEY_HOLD || key == KEY_TRANSFER || key == KEY_TRANSFER_BLIND ||
            key == KEY_TRANSFER_COMPLETE || key == KEY_CONFERENCE;
 }
 
-/* A party of the call asked for what parts it from the others, the others were told to stop their
- * media, and this one's CallManager died before it could tell it. */
+/* How long the leg was silent because a hold or transfer stopped the other parties' media, and this
+ * leg's CallManager died before it could stop this leg's media too. */
 static int64_t silence_of_parted(const struct history *h, const struct history_leg *leg)
 {
     bool asked = false;
     int64_t since = leg->end_us;
     struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+
     for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us)); i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         bool other = call_id_eq(e->call, leg->call) && !device_id_eq(e->device, leg->device);
         if (e->at.us > leg->end_us) {
             break;
         }
+
         if (e->kind == EVENT_KEY_TAKEN && call_id_eq(e->call, leg->call)) {
-            asked = parts(e->value);
-            since = e->value == KEY_RETRIEVE ? leg->end_us : since; /* they are to talk again */
+            asked = separates_parties(e->value);
+            if (e->value == KEY_RETRIEVE) {
+                since = leg->end_us; /* media must flow again */
+            }
         } else if (e->kind == EVENT_MEDIA_END && other && asked && since == leg->end_us) {
             since = e->at.us;
         } else if (e->kind == EVENT_MEDIA_BEGIN && other) {
             since = leg->end_us;
         }
     }
+
     return leg->end_us - since;
 }
 
@@ -188,7 +206,7 @@ int64_t check_call_pause_max(const struct history *h)
 int64_t check_call_pause(const struct history *h, const struct history_leg *leg)
 {
     int64_t most = check_call_pause_max(h);
-    bool silent = (leg->received == 0 && nobody_spoke(h, leg)) ||
+    bool silent = (leg->received == 0 && never_connected(h, leg)) ||
                   (leg->gap_us > most && (leg->gap_us <= silence_after_hangup(h, leg) + most ||
                                           leg->gap_us <= silence_of_third(h, leg) + most ||
                                           leg->gap_us <= silence_of_joined(h, leg) + most ||
@@ -205,42 +223,48 @@ struct check_talks check_call_talks(const struct history *h)
         if (leg->answer_us == 0 || fleet_failed(h, leg->begin_us, end, true)) {
             continue;
         }
+
         t.judged++;
         int64_t most = check_call_pause_max(h);
         int64_t gap = check_call_pause(h, leg);
-        /* While the machine stood still nobody spoke, and nobody could have. */
-        int64_t still = gap > most ? standstill_longest_us(h, leg->begin_us, end) : 0;
-        still = still < gap ? still : gap;
-        t.still_us = still > t.still_us ? still : t.still_us;
+
+        /* No media can flow while the machine stands still. */
+        int64_t still = gap > most ? min(standstill_longest_us(h, leg->begin_us, end), gap) : 0;
+        t.still_us = max(t.still_us, still);
         gap -= still;
+
         if (gap > t.longest_us) {
             t.longest_us = gap;
             t.worst = leg;
         }
-        t.bad += gap > most ? 1 : 0;
+        t.bad += gap > most;
     }
+
     return t;
 }
 
 void check_call_1(const struct history *h, struct check_result *ret)
 {
-    uint64_t dropped = 0, unheard = 0;
     if (fleet_failed(h, h->rehearsed_us, h->end_us, false)) {
         check_say(ret, VERDICT_INCONCLUSIVE, "the fleet itself failed, and it is the witness");
         return;
     }
+
+    uint64_t dropped = 0;
+    uint64_t without_room = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         if (h->events[i].kind == EVENT_MEDIA_DROPPED) {
             dropped += (uint64_t)h->events[i].value;
-            unheard += (uint64_t)h->events[i].value2;
+            without_room += (uint64_t)h->events[i].value2;
         }
     }
+
     const struct check_talks t = check_call_talks(h);
-    if (unheard > 0) {
+    if (without_room > 0) {
         check_say(
             ret, VERDICT_INCONCLUSIVE,
             "the fleet had no room for the media of %llu parties; move some to a second fleet",
-            (unsigned long long)unheard);
+            (unsigned long long)without_room);
         return;
     }
     if (t.bad > 0 && dropped > 0) {
@@ -258,6 +282,7 @@ void check_call_1(const struct history *h, struct check_result *ret)
                   t.worst->number[0] != '\0' ? t.worst->number : "a gateway");
         return;
     }
+
     long long tenths = t.still_us / 100000;
     char still[80] = "";
     if (tenths > 0) {
@@ -275,17 +300,21 @@ static bool is_feature(int64_t state)
 
 void check_call_2(const struct history *h, struct check_result *ret)
 {
-    uint64_t preserved = 0, refused = 0, bad = 0;
+    uint64_t preserved = 0;
+    uint64_t refused = 0;
+    uint64_t bad = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        /* The CallManagers say the same of their side: the phone's word is the one that counts. */
+        /* CallManagers log the same kinds of event; only the phone's view counts. */
         if (history_kind(h, e->proc) != PROC_FLEET) {
             continue;
         }
-        refused += e->kind == EVENT_KEY_REFUSED && e->reason == REASON_PRESERVED ? 1 : 0;
+
+        refused += e->kind == EVENT_KEY_REFUSED && e->reason == REASON_PRESERVED;
         if (e->kind != EVENT_CALL_PRESERVED) {
             continue;
         }
+
         preserved++;
         struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
         for (uint32_t k = key_index_before(row, i + 1); k < row.n; k++) {
@@ -302,11 +331,13 @@ void check_call_2(const struct history *h, struct check_result *ret)
             }
         }
     }
+
     if (bad > 0) {
         check_say(ret, VERDICT_FAIL, "%llu features worked in %llu preserved calls",
                   (unsigned long long)bad, (unsigned long long)preserved);
         return;
     }
+
     check_say(ret, check_verdict(preserved, 0),
               "%llu preserved legs, %llu keys refused with a reason, none done",
               (unsigned long long)preserved, (unsigned long long)refused);

@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What a side applied of one provider. */
+/* A CTI_APPLIED event, keyed by PG side and provider. */
 struct applied {
     uint16_t proc;
     int64_t provider;
@@ -12,7 +12,8 @@ struct applied {
 
 static int by_provider(const void *a, const void *b)
 {
-    const struct applied *x = a, *y = b;
+    const struct applied *x = a;
+    const struct applied *y = b;
     if (x->proc != y->proc) {
         return x->proc < y->proc ? -1 : 1;
     }
@@ -22,17 +23,22 @@ static int by_provider(const void *a, const void *b)
     return (x->event > y->event) - (x->event < y->event);
 }
 
-/* After a gap the PG must give its provider up: the next word about it is that it is down. */
-static bool passed_over(const struct history *h, size_t gap)
+/* Whether the PG applied events beyond the gap at index `gap`. It must instead drop the
+ * provider. */
+static bool skipped_gap(const struct history *h, size_t gap)
 {
     static const enum event_kind ends[] = {EVENT_PROVIDER_DOWN, EVENT_PROVIDER_UP,
                                            EVENT_PROCESS_START};
     const struct proc_id side = h->events[gap].proc;
     const struct event *end = &h->events[h->events_n];
+
     for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
         const struct event *e = history_next(h, ends[i], side, gap + 1);
-        end = e != NULL && e < end ? e : end;
+        if (e != NULL && e < end) {
+            end = e;
+        }
     }
+
     const struct event *e = history_next(h, EVENT_CTI_APPLIED, side, gap + 1);
     while (e != NULL && e < end && e->value < h->events[gap].value2) {
         e = history_next(h, EVENT_CTI_APPLIED, side, (size_t)(e - h->events) + 1);
@@ -40,13 +46,14 @@ static bool passed_over(const struct history *h, size_t gap)
     return e != NULL && e < end;
 }
 
-/* All of it, provider after provider; NULL: out of memory. */
+/* All CTI_APPLIED events, sorted by side and provider; NULL: out of memory. */
 static struct applied *collect(const struct history *h, size_t *ret_n)
 {
     size_t n = 0;
     for (size_t i = 0; i < h->events_n; i++) {
-        n += h->events[i].kind == EVENT_CTI_APPLIED ? 1 : 0;
+        n += h->events[i].kind == EVENT_CTI_APPLIED;
     }
+
     struct applied *all = calloc(n + 1, sizeof all[0]);
     for (size_t i = 0, k = 0; all != NULL && i < h->events_n; i++) {
         const struct event *e = &h->events[i];
@@ -54,6 +61,7 @@ static struct applied *collect(const struct history *h, size_t *ret_n)
             all[k++] = (struct applied){e->proc.v, e->value2, i};
         }
     }
+
     if (all != NULL) {
         qsort(all, n, sizeof all[0], by_provider);
     }
@@ -63,40 +71,53 @@ static struct applied *collect(const struct history *h, size_t *ret_n)
 
 void check_cti_1(const struct history *h, struct check_result *ret)
 {
-    size_t all_n = 0, n = 0;
+    size_t all_n = 0;
+    size_t n = 0;
     struct applied *all = collect(h, &all_n);
     if (all == NULL) {
         check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
         return;
     }
-    uint64_t applied = 0, backward = 0, gaps = 0, silent = 0, miscounted = 0;
+
+    uint64_t applied = 0;
+    uint64_t backward = 0;
+    uint64_t gaps = 0;
+    uint64_t skipped = 0;
+    uint64_t miscounted = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         bool gap = h->events[i].kind == EVENT_CTI_GAP;
-        gaps += gap ? 1 : 0;
-        silent += gap && passed_over(h, i) ? 1 : 0;
+        gaps += gap;
+        skipped += gap && skipped_gap(h, i);
     }
-    int64_t last = 0; /* of this provider */
+
+    int64_t last = 0; /* the last sequence number applied of this provider */
     for (size_t i = 0; i < all_n; i++) {
         const struct event *e = &h->events[all[i].event];
         if (i == 0 || all[i].proc != all[i - 1].proc || all[i].provider != all[i - 1].provider) {
             last = 0;
             n++;
         }
-        /* The PG counts what it applies; a record from before that says nothing. */
-        miscounted += e->text[0] != '\0' && strtoll(e->text, NULL, 10) != e->value ? 1 : 0;
-        backward += e->value <= last ? 1 : 0;
-        applied += e->value > last ? (uint64_t)(e->value - last) : 0;
-        last = e->value > last ? e->value : last;
+
+        /* The text is the PG's own count of applied events; older recordings lack it. */
+        miscounted += e->text[0] != '\0' && strtoll(e->text, NULL, 10) != e->value;
+        if (e->value > last) {
+            applied += (uint64_t)(e->value - last);
+            last = e->value;
+        } else {
+            backward++;
+        }
     }
     free(all);
-    if (backward + silent + miscounted > 0) {
+
+    if (backward + skipped + miscounted > 0) {
         check_say(ret, VERDICT_FAIL,
                   "%llu times an event was applied again, %llu gaps were skipped, %llu times "
                   "the number of the last event was not the number of those applied",
-                  (unsigned long long)backward, (unsigned long long)silent,
+                  (unsigned long long)backward, (unsigned long long)skipped,
                   (unsigned long long)miscounted);
         return;
     }
+
     check_say(ret, check_verdict(applied, 0),
               "%llu events of %zu providers applied in order; %llu gaps, none skipped",
               (unsigned long long)applied, n, (unsigned long long)gaps);
@@ -104,7 +125,8 @@ void check_cti_1(const struct history *h, struct check_result *ret)
 
 void check_cti_2(const struct history *h, struct check_result *ret)
 {
-    uint64_t opened = 0, bad = 0;
+    uint64_t opened = 0;
+    uint64_t bad = 0;
     const struct event *first = NULL;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
@@ -113,16 +135,22 @@ void check_cti_2(const struct history *h, struct check_result *ret)
         if ((e->kind != EVENT_PROVIDER_UP && !link) || p == NULL || p->kind != PROC_PG) {
             continue;
         }
-        opened += e->kind == EVENT_PROVIDER_UP ? 1 : 0;
+
+        opened += e->kind == EVENT_PROVIDER_UP;
         if (!proc_id_eq(e->peer, p->ctimanager_node)) {
-            first = bad++ == 0 ? e : first;
+            if (bad == 0) {
+                first = e;
+            }
+            bad++;
         }
     }
+
     if (bad > 0) {
         check_say(ret, VERDICT_FAIL, "%s opened a provider at %s, which is not its CTI Manager",
                   topology_name(h->topology, first->proc), topology_name(h->topology, first->peer));
         return;
     }
+
     check_say(ret, check_verdict(opened, 0), "%llu providers opened, each at its own CTI Manager",
               (unsigned long long)opened);
 }

@@ -1,42 +1,48 @@
 #include "cluster/check/judges.h"
 
+#include "node/base/minmax.h"
+
 #include <stdio.h>
 #include <string.h>
 
 #define MS         1000
-#define EARLY_PART 10 /* of the watch: clocks differ, and so do those who look */
+#define EARLY_PART 10 /* tolerate 1/10 of fallback_watch: clocks and observers differ */
 
 struct tally {
     uint64_t expected, moved;
     int64_t slowest;
     uint32_t missing;    /* a device that did not move in time */
-    uint64_t on_the_way; /* when the run ended */
-    bool unbound;        /* some had no sound node to go to, and so no bound */
+    uint64_t on_the_way; /* devices still moving when the run ended */
+    bool unbound;        /* some devices had no healthy node to go to, so no bound applies */
 };
 
 struct stay {
     uint64_t moves, causeless, early;
-    uint32_t device; /* one that should have stayed */
+    uint32_t device; /* an example that should have stayed */
 };
 
-/* The outage was over in time, and too short for the device to notice, or it is back already. What
- * a later outage of the same node did to it is another question. */
+/* Whether the outage ended by `at`, and the device is at that node again or never left it. A later
+ * outage of the same node is judged separately. */
 static bool stayed(const struct history *h, struct device_id id, const struct history_outage *o,
                    int64_t at)
 {
     if (o->until > at) {
         return false;
     }
+
     for (HISTORY_OUTAGES(i, h, o->until, at)) {
         const struct history_outage *next = &h->outages[i];
         bool later = proc_id_eq(next->proc, o->proc) && next->from > o->until;
-        at = later && next->from <= at ? next->from - 1 : at;
+        if (later && next->from <= at) {
+            at = next->from - 1;
+        }
     }
+
     return proc_id_eq(history_server(h, id, at), o->proc);
 }
 
-/* Whether a device that loses `lost` had somewhere to go all the time: a sound member of its group,
- * and a sound majority of the voters, without which nobody may take it (REG-2). */
+/* Whether a device that loses `lost` could register elsewhere throughout from..until. That needs a
+ * healthy member of its group, and a healthy majority of the voters (REG-2). */
 static bool has_refuge(const struct history *h, const struct device_info *info, struct proc_id lost,
                        int64_t from, int64_t until)
 {
@@ -49,8 +55,9 @@ static bool has_refuge(const struct history *h, const struct device_info *info, 
     return refuge && history_majority(h, from, until);
 }
 
-/* When a phone that was idle at `at` could go: it may hear only within the bound that it was taken
- * from its node, and be in a call then, which the node gave it when it was back; else `at`. */
+/* When a phone that was idle at `at` was free to move; usually `at`. The phone may detect the loss
+ * of its node only later within the bound, and be in a call by then, which the recovered node gave
+ * it. It is then free when that call ends. */
 static int64_t free_to_go(const struct history *h, struct device_id id, int64_t at, int64_t bound)
 {
     const struct history_span *span = &h->moves_of[id.v];
@@ -65,13 +72,16 @@ static int64_t free_to_go(const struct history *h, struct device_id id, int64_t 
     return at;
 }
 
-/* Every device of a CallManager that died, and that has somewhere to go, registers there within the
- * bound. If the run ended before, those count that did, unless some were still on their way. */
-static void follow(const struct history *h, const struct history_outage *o, struct tally *t)
+/* Count the devices of a failed CallManager that had to register elsewhere within the bound, and
+ * those that did. If the run ended within the bound, they count only if all had moved by then. */
+static void count_failovers(const struct history *h, const struct history_outage *o,
+                            struct tally *t)
 {
     int64_t bound = h->topology->timers.home_bound.us;
-    uint64_t early = 0, on_the_way = 0;
+    uint64_t early = 0;
+    uint64_t on_the_way = 0;
     int64_t slowest = 0;
+
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct device_id id = {d};
         struct device_info info;
@@ -79,10 +89,13 @@ static void follow(const struct history *h, const struct history_outage *o, stru
             !proc_id_eq(history_server(h, id, o->from), o->proc)) {
             continue;
         }
+
         int64_t from = o->from;
         if (info.kind == DEVICE_KIND_PHONE) {
             from = history_busy_until(h, id, o->from);
-            from = from == HISTORY_FOREVER ? from : free_to_go(h, id, from, bound);
+            if (from != HISTORY_FOREVER) {
+                from = free_to_go(h, id, from, bound);
+            }
         }
         if (from == HISTORY_FOREVER || from > h->end_us) {
             continue; /* still busy */
@@ -91,46 +104,49 @@ static void follow(const struct history *h, const struct history_outage *o, stru
             t->unbound = true;
             continue;
         }
+
         const struct history_move *move = history_rehomed(h, id, o->from);
         if (from + bound > h->end_us) {
-            early += move != NULL ? 1 : 0;
-            on_the_way += move == NULL ? 1 : 0;
-            slowest = move != NULL && move->at - from > slowest ? move->at - from : slowest;
+            if (move != NULL) {
+                early++;
+                slowest = max(slowest, move->at - from);
+            } else {
+                on_the_way++;
+            }
             continue;
         }
+
         t->expected++;
-        if ((move == NULL || move->at > from + bound) && stayed(h, id, o, from + bound)) {
+        if (move != NULL && move->at <= from + bound) {
             t->moved++;
-            continue;
-        }
-        if (move == NULL || move->at > from + bound) {
+            t->slowest = max(t->slowest, move->at - from);
+        } else if (stayed(h, id, o, from + bound)) {
+            t->moved++;
+        } else {
             t->missing = d;
-            continue;
         }
-        t->moved++;
-        int64_t took = move->at > from ? move->at - from : 0;
-        t->slowest = took > t->slowest ? took : t->slowest;
     }
+
     if (on_the_way == 0) {
         t->expected += early;
         t->moved += early;
-        t->slowest = slowest > t->slowest ? slowest : t->slowest;
+        t->slowest = max(t->slowest, slowest);
     }
     t->on_the_way += on_the_way;
 }
 
-/* Whether a gateway is let go before another one: a node lets one go after the other, of whatever
- * group. */
-static bool before_it(const struct history *h, struct device_id device, uint32_t group,
-                      struct proc_id node, int64_t at)
+/* Whether `device` is a gateway that may be drained ahead of a gateway of `group` at `node`. A node
+ * drains its gateways one at a time, whatever their group. */
+static bool drains_ahead(const struct history *h, struct device_id device, uint32_t group,
+                         struct proc_id node, int64_t at)
 {
     struct device_info info;
     return topology_device(h->topology, device, &info) && info.kind == DEVICE_KIND_GATEWAY &&
            (info.group == group || proc_id_eq(history_server(h, device, at), node));
 }
 
-/* When the last gateway has hung up that goes home before this one: of those that have calls at
- * `at`, or when they are let go afterwards. Until then a gateway takes new calls. */
+/* When the gateways that go home ahead of `device` have ended their last call. Calls count that are
+ * up at `at`, or when a later drain begins: until its drain, a gateway accepts new calls. */
 static int64_t drained_at(const struct history *h, struct device_id device, uint32_t group,
                           int64_t at)
 {
@@ -138,38 +154,41 @@ static int64_t drained_at(const struct history *h, struct device_id device, uint
     int64_t last = at;
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct device_id id = {d};
-        if (before_it(h, id, group, node, at)) {
-            int64_t until = history_busy_until(h, id, at);
-            last = until > last ? until : last;
+        if (drains_ahead(h, id, group, node, at)) {
+            last = max(last, history_busy_until(h, id, at));
         }
     }
+
     size_t place = history_from(h, at);
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         struct key_index_row row = history_told(h, EVENT_DRAIN, (struct proc_id){v});
         for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
             const struct event *e = &h->events[row.at[i]];
             if (e->kind == EVENT_DRAIN && e->proc.v == v &&
-                before_it(h, e->device, group, node, e->at.us)) {
-                int64_t until = history_busy_until(h, e->device, e->at.us);
-                last = until > last ? until : last;
+                drains_ahead(h, e->device, group, node, e->at.us)) {
+                last = max(last, history_busy_until(h, e->device, e->at.us));
             }
         }
     }
+
     return last;
 }
 
-/* At the end every idle device is at the first living member of its group. If all are, they did it
- * in time; else only those are judged whose time is over. */
-static void settled(const struct history *h, struct tally *t)
+/* Count the idle devices that are at the first living member of their group when the run ends.
+ * Devices whose time to settle is not over yet count only if all of them have arrived. */
+static void count_at_home(const struct history *h, struct tally *t)
 {
     if (h->topology->policies.fallback == FALLBACK_MANUAL) {
-        return; /* whoever is away stays away */
+        return; /* devices do not go home by themselves */
     }
+
     const struct topology_timers *timers = &h->topology->timers;
-    /* On their way home devices watch, then travel in small groups. */
+    /* Before it goes home a device waits for fallback_watch; then devices move in small batches. */
     int64_t settle = timers->fallback_watch.us + 2 * timers->home_bound.us;
     int64_t calm = history_calm_since(h);
-    uint64_t early = 0, on_the_way = 0;
+    uint64_t early = 0;
+    uint64_t on_the_way = 0;
+
     for (uint32_t d = 1; d <= h->devices_n && calm <= h->end_us; d++) {
         struct device_id id = {d};
         struct device_info info;
@@ -178,59 +197,78 @@ static void settled(const struct history *h, struct tally *t)
                 h->end_us - timers->home_bound.us) {
             continue;
         }
+
         struct proc_id target = history_first_living(h, info.group, h->end_us);
         int64_t from =
             info.kind == DEVICE_KIND_GATEWAY ? drained_at(h, id, info.group, calm) : calm;
         if (!proc_id_some(target)) {
             continue;
         }
+
         bool there = proc_id_eq(history_server(h, id, h->end_us), target);
         if (from > h->end_us - settle || calm > h->end_us - settle) {
-            early += there ? 1 : 0;
-            on_the_way += there ? 0 : 1;
+            early += there;
+            on_the_way += !there;
             continue;
         }
+
         t->expected++;
-        t->moved += there ? 1 : 0;
-        t->missing = there ? t->missing : d;
+        if (there) {
+            t->moved++;
+        } else {
+            t->missing = d;
+        }
     }
+
     if (on_the_way == 0) {
         t->expected += early;
         t->moved += early;
     }
 }
 
+/* Why no device had to move, as the start of a sentence that ends with `from`. */
+static const char *why_none_moved(const struct tally *moved, const char *from)
+{
+    if (from[0] == '\0') {
+        return "no CallManager was lost";
+    }
+    if (moved->on_the_way > 0) {
+        return "the run ended before all had left ";
+    }
+    if (moved->unbound) {
+        return "without a healthy backup and a majority, no bound applies to the devices of ";
+    }
+    return "no idle device had to leave ";
+}
+
 void check_home_1(const struct history *h, struct check_result *ret)
 {
-    struct tally moved = {0}, home = {0};
+    struct tally moved = {0};
+    struct tally home = {0};
     const char *from = "";
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (!o->degraded && history_kind(h, o->proc) == PROC_NODE &&
             o->service != SERVICE_CTIMANAGER) {
-            follow(h, o, &moved);
+            count_failovers(h, o, &moved);
             const char *name = topology_name(h->topology, o->proc);
             from = from[0] == '\0' || from == name ? name : "several nodes";
         }
     }
-    settled(h, &home);
+
+    count_at_home(h, &home);
     uint64_t bad = moved.expected - moved.moved + (home.expected - home.moved);
-    char left[CHECK_OBSERVED_LEN / 2],
-        end[CHECK_OBSERVED_LEN / 4] = "", example[CHECK_OBSERVED_LEN / 4] = "";
+
+    char left[CHECK_OBSERVED_LEN / 2];
+    char end[CHECK_OBSERVED_LEN / 4] = "";
+    char example[CHECK_OBSERVED_LEN / 4] = "";
     if (moved.expected > 0) {
         snprintf(left, sizeof left,
                  "%llu of %llu devices of %s registered elsewhere%s, the slowest after %lld ms",
                  (unsigned long long)moved.moved, (unsigned long long)moved.expected, from,
                  bad > 0 ? " in time" : "", (long long)(moved.slowest / MS));
     } else {
-        snprintf(
-            left, sizeof left, "%s%s",
-            from[0] == '\0'        ? "no CallManager was lost"
-            : moved.on_the_way > 0 ? "the run ended before all had left "
-            : moved.unbound
-                ? "without a healthy backup and a majority, no bound applies to the devices of "
-                : "no idle device had to leave ",
-            from);
+        snprintf(left, sizeof left, "%s%s", why_none_moved(&moved, from), from);
     }
     if (home.expected > 0) {
         snprintf(end, sizeof end, "; %u of %u %sat home at the end", (unsigned)home.moved,
@@ -240,12 +278,13 @@ void check_home_1(const struct history *h, struct check_result *ret)
         snprintf(example, sizeof example, "; for example not device %u",
                  moved.missing != 0 ? moved.missing : home.missing);
     }
+
     check_say(ret, check_verdict(moved.expected + home.expected, bad), "%s%s%s", left, end,
               example);
 }
 
-/* When a device notices at the latest that its CallManager is silent. */
-static int64_t notice_us(const struct history *h)
+/* The longest time that a device takes to detect a silent CallManager. */
+static int64_t detection_us(const struct history *h)
 {
     const struct topology_timers *t = &h->topology->timers;
     return t->phone_keepalive.us * ((int64_t)t->phone_misses + 2) + t->node_down_after.us;
@@ -259,6 +298,7 @@ static bool lacked_lease(const struct history *h, struct proc_id node, int64_t f
     if (lost == NULL) {
         return false;
     }
+
     const struct event *got = history_next(h, EVENT_LEASE_GOT, node, (size_t)(lost - h->events));
     return got == NULL || got >= end || got->at.us >= from;
 }
@@ -276,8 +316,8 @@ static bool was_down(const struct history *h, struct proc_id node, int64_t from,
     return false;
 }
 
-/* The registry had taken the device from the node where it lived under `epoch`. That node may hear
- * of it long after: from a leader whose disk stalls, for example. */
+/* Whether the registry had taken the device from the node that owned it under `epoch`. That node
+ * may learn of it much later, for example if the leader's disk stalls. */
 static bool was_taken(const struct history *h, struct device_id device, uint32_t epoch,
                       int64_t moved)
 {
@@ -285,17 +325,17 @@ static bool was_taken(const struct history *h, struct device_id device, uint32_t
     return owned != NULL && owned->taken > epoch;
 }
 
-/* Why a device may have left `node`: it was down, disturbed, or without a lease when the device
- * lost it, or shortly before. */
+/* Whether a device had a reason to leave `node`: the node was down, disturbed, or without a lease
+ * when the device lost it, or shortly before. */
 static bool had_reason(const struct history *h, struct proc_id node, int64_t left, int64_t moved)
 {
-    int64_t from = left - notice_us(h);
+    int64_t from = left - detection_us(h);
     return was_down(h, node, from, moved) || history_disturbed(h, node, from, moved) ||
            lacked_lease(h, node, from, moved);
 }
 
-/* A device that lost nobody goes home only to a CallManager that has been there for the watch. (How
- * long a device was connected to one that only hung or was cut off is not recorded.) */
+/* Whether a fallback came too early: the home CallManager had not been up for fallback_watch. Only
+ * starts are checked, because no event records when a device reconnected after a hang or a cut. */
 static bool too_early(const struct history *h, struct proc_id home, int64_t moved)
 {
     int64_t watch = h->topology->timers.fallback_watch.us;
@@ -305,6 +345,7 @@ static bool too_early(const struct history *h, struct proc_id home, int64_t move
     if (start != NULL && start < end) {
         return true;
     }
+
     struct key_index_row row = history_told(h, EVENT_SERVICE_START, home);
     for (uint32_t i = key_index_before(row, from); i < row.n && &h->events[row.at[i]] < end; i++) {
         const struct event *e = &h->events[row.at[i]];
@@ -316,31 +357,39 @@ static bool too_early(const struct history *h, struct proc_id home, int64_t move
     return false;
 }
 
-/* The moves of one device. */
-static void stays(const struct history *h, uint32_t d, const struct device_info *info,
-                  struct stay *ret)
+/* Judge each move of device `d` from one node to another. */
+static void judge_moves(const struct history *h, uint32_t d, const struct device_info *info,
+                        struct stay *ret)
 {
     struct proc_id at = {0};
     uint32_t epoch = 0;
     int64_t left = 0;
     const struct history_span *span = &h->moves_of[d];
+
     for (uint32_t i = 0; i < span->n; i++) {
         const struct history_move *move = &h->moves[span->first + i];
         if (!proc_id_some(move->node)) {
-            left = left == 0 ? move->at : left;
-            continue; /* where it turns up next is what counts */
+            if (left == 0) {
+                left = move->at;
+            }
+            continue; /* judged at its next registration */
         }
+
         if (proc_id_some(at) && !proc_id_eq(at, move->node)) {
             bool home = topology_rank(h->topology, info->group, move->node) <
                         topology_rank(h->topology, info->group, at);
             bool early = home && left == 0 && too_early(h, move->node, move->at);
             bool causeless = !home && !had_reason(h, at, left != 0 ? left : move->at, move->at) &&
                              !was_taken(h, (struct device_id){d}, epoch, move->at);
+
             ret->moves++;
-            ret->early += early ? 1 : 0;
-            ret->causeless += causeless ? 1 : 0;
-            ret->device = early || causeless ? d : ret->device;
+            ret->early += early;
+            ret->causeless += causeless;
+            if (early || causeless) {
+                ret->device = d;
+            }
         }
+
         at = move->node;
         epoch = move->epoch;
         left = 0;
@@ -353,9 +402,10 @@ void check_home_2(const struct history *h, struct check_result *ret)
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct device_info info;
         if (topology_device(h->topology, (struct device_id){d}, &info)) {
-            stays(h, d, &info, &all);
+            judge_moves(h, d, &info, &all);
         }
     }
+
     if (all.causeless + all.early > 0) {
         check_say(ret, VERDICT_FAIL,
                   "of %llu moves %llu were away from a healthy CallManager, %llu home before the "
@@ -364,6 +414,7 @@ void check_home_2(const struct history *h, struct check_result *ret)
                   (unsigned long long)all.early, all.device);
         return;
     }
+
     check_say(ret, check_verdict(all.moves, 0),
               "%llu moves, each away from a failed CallManager or home",
               (unsigned long long)all.moves);

@@ -8,11 +8,11 @@
  * so only an event that comes this much later shows that the side went on. */
 #define STEP_US INT64_C(1000000)
 
-/* One life of a controller side, as its own events tell it. */
+/* The state of one incarnation of a controller side, from its own events. */
 struct life {
     bool begun; /* its start was recorded, so all its paths are known */
     bool alone;
-    bool blamed; /* for the present lack of the majority */
+    bool blamed; /* the current lack of a majority is already counted */
     bool paths[PROCS_MAX + 1];
     const struct event *lacks_since; /* NULL: it has the majority, or does not serve alone */
 };
@@ -24,7 +24,8 @@ struct tally {
     int64_t at_us;
 };
 
-/* The PG sides with a path, or their pairs under the policy `pg_counts_once`. NULL: all of them. */
+/* The number of PG sides with a path, or of their pairs under the policy `pg_counts_once`. If
+ * `paths` is NULL, all count. */
 static uint32_t devices(const struct topology *t, const bool *paths)
 {
     uint32_t pairs[PROCS_MAX];
@@ -128,6 +129,7 @@ static void follow(const struct history *h, const struct event *e, struct life *
 static void judge_side(const struct history *h, struct proc_id side, struct tally *tally)
 {
     struct life life = {0};
+
     for (size_t i = 0; i < h->events_n; i++) {
         if (proc_id_eq(h->events[i].proc, side)) {
             follow(h, &h->events[i], &life, tally);

@@ -1,18 +1,21 @@
 #include "cluster/check/judges.h"
 
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 
-/* What a replica said of a device when it applied an index. */
+/* An OWNER_CHANGED event: a device's owner as one replica applied it at one index. */
 struct owned {
     uint32_t device, epoch;
     int64_t index;
     uint16_t node, replica;
-    size_t order; /* of the events: one entry may change a device twice */
+    size_t order; /* event index; one log entry may change a device twice */
 };
 
 static int by_device_and_index(const void *a, const void *b)
 {
-    const struct owned *x = a, *y = b;
+    const struct owned *x = a;
+    const struct owned *y = b;
     if (x->device != y->device) {
         return x->device < y->device ? -1 : 1;
     }
@@ -40,6 +43,7 @@ static struct owned *collect(const struct history *h, size_t *ret_n)
                                       .order = i};
         }
     }
+
     if (all != NULL) {
         qsort(all, n, sizeof all[0], by_device_and_index);
     }
@@ -47,8 +51,8 @@ static struct owned *collect(const struct history *h, size_t *ret_n)
     return all;
 }
 
-/* Somebody had applied by then that `node` has the device under the epoch of event `e`. A node that
- * takes its state from a snapshot does not tell of each entry in it; another one did. */
+/* Whether any replica had applied, before `by`, that `node` owns the device under the epoch of `e`.
+ * Any replica will do, because a node that installs a snapshot logs no event for its entries. */
 static bool applied(const struct history *h, const struct event *e, struct proc_id node, int64_t by)
 {
     for (uint32_t i = history_owner_since(h, e->device, by); i > 0; i--) {
@@ -60,9 +64,9 @@ static bool applied(const struct history *h, const struct event *e, struct proc_
     return false;
 }
 
-/* The node's own word of the acknowledgement that event `ack` tells of is gone with its power, and
- * so is what it had applied before. */
-static bool is_witness_gone(const struct history *h, size_t ack, struct proc_id node)
+/* Whether the node's own REGISTER_ACKED for event `ack` is missing because the node lost power
+ * later. Its events about what it had applied are then lost too. */
+static bool lost_own_events(const struct history *h, size_t ack, struct proc_id node)
 {
     const struct event *e = &h->events[ack];
     struct key_index_row row = key_index_of(&h->index.by_device, e->device.v);
@@ -73,6 +77,7 @@ static bool is_witness_gone(const struct history *h, size_t ack, struct proc_id 
             return false;
         }
     }
+
     for (HISTORY_OUTAGES(i, h, e->at.us, HISTORY_FOREVER)) {
         if (proc_id_eq(h->outages[i].proc, node) && h->outages[i].fault == FAULT_POWER) {
             return true;
@@ -81,23 +86,24 @@ static bool is_witness_gone(const struct history *h, size_t ack, struct proc_id 
     return false;
 }
 
-/* The registry had the registration before event `ack` said that it is done. Where only the others
- * can tell, they may have applied it later. */
+/* Whether the registration was applied before the acknowledgement at index `ack`. If the node's own
+ * events are lost, the other replicas may have applied it later. */
 static bool committed(const struct history *h, size_t ack, struct proc_id node)
 {
     const struct event *e = &h->events[ack];
     return applied(h, e, node, e->at.us + 1) ||
-           (is_witness_gone(h, ack, node) && applied(h, e, node, HISTORY_FOREVER));
+           (lost_own_events(h, ack, node) && applied(h, e, node, HISTORY_FOREVER));
 }
 
-/* Whether this is the last word of its replica about the device at its index. */
+/* Whether entry `i` is its replica's last about that device at that log index. */
 static bool is_last(const struct owned *all, size_t n, size_t i)
 {
     return i + 1 == n || all[i].device != all[i + 1].device || all[i].index != all[i + 1].index ||
            all[i].replica != all[i + 1].replica;
 }
 
-/* Epochs never fall with the index, and one index says one thing: else something was lost. */
+/* Count the signs of a lost entry: replicas that disagree at one index, or an epoch that falls as
+ * the index rises. */
 static uint64_t contradictions(const struct owned *all, size_t n, uint32_t *ret_device)
 {
     uint64_t bad = 0;
@@ -107,6 +113,7 @@ static uint64_t contradictions(const struct owned *all, size_t n, uint32_t *ret_
         if (!is_last(all, n, i)) {
             continue;
         }
+
         bool known = a != NULL && a->device == b->device;
         if (known && a->index == b->index && (a->epoch != b->epoch || a->node != b->node)) {
             bad++;
@@ -128,7 +135,9 @@ void check_reg_1(const struct history *h, struct check_result *ret)
         check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
         return;
     }
-    uint64_t acked = 0, lost = 0;
+
+    uint64_t acked = 0;
+    uint64_t lost = 0;
     uint32_t device = 0;
     uint64_t against = contradictions(all, n, &device);
     for (size_t i = 0; i < h->events_n; i++) {
@@ -136,14 +145,16 @@ void check_reg_1(const struct history *h, struct check_result *ret)
         if (e->kind != EVENT_REGISTERED && e->kind != EVENT_REGISTER_ACKED) {
             continue;
         }
+
         struct proc_id node = e->kind == EVENT_REGISTERED ? e->peer : e->proc;
-        acked += e->kind == EVENT_REGISTERED ? 1 : 0;
+        acked += e->kind == EVENT_REGISTERED;
         if (!committed(h, i, node)) {
             lost++;
             device = e->device.v;
         }
     }
     free(all);
+
     if (n == 0 || acked == 0) {
         check_say(ret, VERDICT_INCONCLUSIVE, "no registration was acknowledged");
         return;
@@ -159,13 +170,13 @@ void check_reg_1(const struct history *h, struct check_result *ret)
               (unsigned long long)acked);
 }
 
-/* What the judge of REG-2 keeps while it reads. */
+/* The state of REG-2 during its scan of the events. */
 struct fence {
     bool no_lease[PROCS_MAX + 1];
-    int64_t lost_at[PROCS_MAX + 1]; /* since when there is none */
+    int64_t lost_at[PROCS_MAX + 1]; /* by node: since when it has no lease */
     uint32_t *known;                /* the newest epoch that each node applied, by device */
-    uint64_t acks, presses, old_epoch, no_right;
-    const struct event *first; /* that is wrong */
+    uint64_t acks, presses, old_epoch, unleased;
+    const struct event *first; /* the first violation */
 };
 
 static void note_node(const struct history *h, struct fence *f, const struct event *e)
@@ -177,13 +188,14 @@ static void note_node(const struct history *h, struct fence *f, const struct eve
         f->no_lease[node] = true;
         f->lost_at[node] = e->at.us;
     }
+
     for (uint32_t d = 0; d <= h->devices_n && e->kind == EVENT_PROCESS_START; d++) {
         f->known[(size_t)d * (PROCS_MAX + 1) + node] = 0;
     }
 }
 
-/* The registration that event `i` acknowledges was asked for since then. A device that got no
- * answer asks again, there and elsewhere, with a newer counter: only its own one counts. */
+/* Whether the registration that event `i` acknowledges was requested after `since`. A device
+ * retries with a newer counter, so only the request with the same counter counts. */
 static bool asked_since(const struct history *h, size_t i, int64_t since)
 {
     const struct event *ack = &h->events[i];
@@ -199,30 +211,32 @@ static bool asked_since(const struct history *h, size_t i, int64_t since)
     return false;
 }
 
-/* A node that has no lease may finish what it began while it had one: it says that a registration
- * is done that was asked for before. A new call is begun the moment it is asked for. */
+/* Judge an acknowledgement or an accepted key. A node without a lease may finish earlier work, so
+ * it may acknowledge a registration that was requested while it had one. Dialling is always new
+ * work. */
 static void judge_work(const struct history *h, struct fence *f, size_t i, uint32_t known)
 {
     const struct event *e = &h->events[i];
     bool ack = e->kind == EVENT_REGISTER_ACKED;
     bool old = e->epoch < known;
-    bool no_right = f->no_lease[e->proc.v] &&
+    bool unleased = f->no_lease[e->proc.v] &&
                     (ack ? asked_since(h, i, f->lost_at[e->proc.v]) : e->value == KEY_DIAL);
-    f->acks += ack ? 1 : 0;
-    f->presses += ack ? 0 : 1;
-    f->old_epoch += old ? 1 : 0;
-    f->no_right += no_right ? 1 : 0;
-    if ((old || no_right) && f->first == NULL) {
+
+    f->acks += ack;
+    f->presses += !ack;
+    f->old_epoch += old;
+    f->unleased += unleased;
+    if ((old || unleased) && f->first == NULL) {
         f->first = e;
     }
 }
 
-static void read_on(const struct history *h, struct fence *f, size_t i)
+static void read_event(const struct history *h, struct fence *f, size_t i)
 {
     const struct event *e = &h->events[i];
     size_t cell = (size_t)e->device.v * (PROCS_MAX + 1) + e->proc.v;
     if (e->kind == EVENT_OWNER_CHANGED) {
-        f->known[cell] = e->epoch > f->known[cell] ? e->epoch : f->known[cell];
+        f->known[cell] = max(f->known[cell], e->epoch);
     } else if (e->kind == EVENT_REGISTER_ACKED || e->kind == EVENT_KEY_TAKEN) {
         judge_work(h, f, i, f->known[cell]);
     } else {
@@ -238,17 +252,18 @@ void check_reg_2(const struct history *h, struct check_result *ret)
     for (size_t i = 0; ready && i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->proc.v >= 1 && e->proc.v <= PROCS_MAX && e->device.v <= h->devices_n) {
-            read_on(h, &f, i);
+            read_event(h, &f, i);
         }
     }
     free(f.known);
+
     if (!ready) {
         check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
     } else if (f.first != NULL) {
         check_say(ret, VERDICT_FAIL,
                   "%llu times something was done under an old epoch, %llu times something new "
                   "without a lease; first by %s for device %u",
-                  (unsigned long long)f.old_epoch, (unsigned long long)f.no_right,
+                  (unsigned long long)f.old_epoch, (unsigned long long)f.unleased,
                   topology_name(h->topology, f.first->proc), f.first->device.v);
     } else {
         check_say(ret, check_verdict(f.acks + f.presses, 0),
@@ -266,7 +281,8 @@ struct hashed {
 
 static int by_index(const void *a, const void *b)
 {
-    const struct hashed *x = a, *y = b;
+    const struct hashed *x = a;
+    const struct hashed *y = b;
     return (x->index > y->index) - (x->index < y->index);
 }
 
@@ -283,14 +299,20 @@ void check_reg_4(const struct history *h, struct check_result *ret)
                                        .incarnation = e->incarnation.v};
         }
     }
-    uint64_t compared = 0, different = 0;
+
+    uint64_t compared = 0;
+    uint64_t different = 0;
     int64_t where = 0;
     if (n > 0) {
         qsort(all, n, sizeof all[0], by_index);
     }
-    /* Each is compared with the first word about its index; a node also with its earlier life. */
+
+    /* Compare each hash with the first one of its index. Two incarnations of one node count as two
+     * replicas. */
     for (size_t i = 1, first = 0; i < n; i++) {
-        first = all[i].index == all[first].index ? first : i;
+        if (all[i].index != all[first].index) {
+            first = i;
+        }
         if (i != first &&
             (all[i].node != all[first].node || all[i].incarnation != all[first].incarnation)) {
             compared++;
@@ -301,11 +323,13 @@ void check_reg_4(const struct history *h, struct check_result *ret)
         }
     }
     free(all);
+
     if (different > 0) {
         check_say(ret, VERDICT_FAIL, "%llu of %llu hashes differ, for example at index %lld",
                   (unsigned long long)different, (unsigned long long)compared, (long long)where);
         return;
     }
+
     check_say(ret, check_verdict(compared, 0), "%llu hashes compared between replicas, all equal",
               (unsigned long long)compared);
 }

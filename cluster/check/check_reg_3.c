@@ -9,8 +9,8 @@ struct findings {
     struct operation example;
 };
 
-/* A device that nobody looked up has no order that could be wrong but that of its own epochs, which
- * REG-1 and REG-2 judge; it is judged here as well, and not counted. */
+/* Search each device's operations for a linearization. A device without lookups is checked too, but
+ * not counted: it can only violate the order of its epochs, which REG-1 and REG-2 judge. */
 static void judge_devices(const struct history *h, struct operations *l, struct linear *search,
                           struct linear_op *ops, struct findings *f)
 {
@@ -20,25 +20,31 @@ static void judge_devices(const struct history *h, struct operations *l, struct 
         size_t where = 0;
         for (end = first; end < l->n && l->all[end].device == l->all[first].device; end++) {
             ops[end - first] = l->all[end].op;
-            lookups += l->all[end].op.kind == LINEAR_LOOKUP ? 1 : 0;
+            lookups += l->all[end].op.kind == LINEAR_LOOKUP;
         }
+
         struct device_info info;
         bool route_point =
             topology_device(h->topology, (struct device_id){l->all[first].device}, &info) &&
             info.kind == DEVICE_KIND_ROUTE_POINT;
         enum linear_verdict verdict = linear_check(search, ops, end - first, route_point, &where);
-        f->devices += lookups > 0 ? 1 : 0;
-        f->lookups += lookups;
-        f->registrations += lookups > 0 ? end - first - lookups : 0;
-        f->beyond += verdict == LINEAR_BEYOND ? 1 : 0;
+
+        if (lookups > 0) {
+            f->devices++;
+            f->lookups += lookups;
+            f->registrations += end - first - lookups;
+        }
+        f->beyond += verdict == LINEAR_BEYOND;
         if (verdict == LINEAR_NO) {
-            f->example = f->wrong++ == 0 ? l->all[first + where] : f->example;
+            if (f->wrong == 0) {
+                f->example = l->all[first + where];
+            }
+            f->wrong++;
         }
     }
 }
 
-/* Who would have looked devices up. */
-static const char *who_did_not(const struct topology *t)
+static const char *why_no_lookups(const struct topology *t)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_RECORDER) {
@@ -48,13 +54,14 @@ static const char *who_did_not(const struct topology *t)
     return "lookups need a recorder, and the topology has none";
 }
 
-static void say(const struct history *h, const struct operations *l, const struct findings *f,
-                struct check_result *ret)
+static void report(const struct history *h, const struct operations *l, const struct findings *f,
+                   struct check_result *ret)
 {
     uint64_t nodes = 0;
     for (uint16_t v = 1; v <= PROCS_MAX; v++) {
-        nodes += l->through[v] > 0 ? 1 : 0;
+        nodes += l->through[v] > 0;
     }
+
     if (f->wrong > 0) {
         const struct linear_op *op = &f->example.op;
         check_say(ret, VERDICT_FAIL,
@@ -66,7 +73,7 @@ static void say(const struct history *h, const struct operations *l, const struc
                   op->epoch, (double)(op->answer - h->begin_us) / 1e6);
     } else if (f->lookups == 0) {
         check_say(ret, VERDICT_INCONCLUSIVE, "there were no linearizable lookups: %s",
-                  who_did_not(h->topology));
+                  why_no_lookups(h->topology));
     } else if (f->beyond > 0) {
         check_say(
             ret, VERDICT_INCONCLUSIVE,
@@ -90,12 +97,14 @@ void check_reg_3(const struct history *h, struct check_result *ret)
     if (operations_find(h, &l) == ERR_OK) {
         ops = calloc(l.n + 1, sizeof ops[0]);
     }
+
     if (search == NULL || ops == NULL) {
         check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
     } else {
         judge_devices(h, &l, search, ops, &f);
-        say(h, &l, &f, ret);
+        report(h, &l, &f, ret);
     }
+
     linear_free(&search);
     free(ops);
     operations_free(&l);

@@ -1,8 +1,10 @@
 #include "cluster/check/device_history.h"
 
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 
-/* One span after the other, by how long each will be; all are empty then. */
+/* Place the spans back to back by their counted lengths, then empty them so they can be filled. */
 static void lay_out(struct history_span *spans, uint32_t devices_n)
 {
     uint32_t first = 0;
@@ -28,13 +30,18 @@ static void add_move(struct history *h, const struct event *e)
     struct history_span *span = &h->moves_of[e->device.v];
     struct history_move *move = &h->moves[span->first + span->n++];
     bool lost = e->kind == EVENT_DEVICE_LOST;
-    const struct proc_id nowhere = {0};
-    uint32_t newest = span->n > 1 ? move[-1].newest : 0;
-    *move = (struct history_move){.at = e->at.us,
-                                  .node = lost ? nowhere : e->peer,
-                                  .epoch = e->epoch,
-                                  .in_call = lost && e->value != 0,
-                                  .newest = !lost && e->epoch > newest ? e->epoch : newest};
+
+    *move = (struct history_move){.at = e->at.us, .epoch = e->epoch};
+    if (span->n > 1) {
+        move->newest = move[-1].newest;
+    }
+
+    if (lost) {
+        move->in_call = e->value != 0;
+    } else {
+        move->node = e->peer;
+        move->newest = max(move->newest, e->epoch);
+    }
 }
 
 static enum err find_moves(struct history *h)
@@ -46,10 +53,12 @@ static enum err find_moves(struct history *h)
             total++;
         }
     }
+
     h->moves = calloc(total + 1, sizeof h->moves[0]);
     if (h->moves == NULL) {
         return ERR_MEMORY;
     }
+
     lay_out(h->moves_of, h->devices_n);
     for (size_t i = 0; i < h->events_n; i++) {
         if (is_move(h, &h->events[i])) {
@@ -64,20 +73,25 @@ static bool is_owner_change(const struct history *h, const struct event *e)
     return e->kind == EVENT_OWNER_CHANGED && is_known(h, e->device);
 }
 
-/* A node that catches up tells old owners late. */
+/* Epochs decide, not the order of events: a node that catches up logs old owners late. */
 static void add_owned(struct history *h, size_t event)
 {
     const struct event *e = &h->events[event];
     struct history_span *span = &h->owned_of[e->device.v];
     struct history_owned *owned = &h->owned[span->first + span->n++];
+
     *owned = span->n > 1 ? owned[-1] : (struct history_owned){0};
     owned->event = (uint32_t)event;
     if (e->epoch >= owned->epoch) {
         owned->owner = e->peer;
         owned->epoch = e->epoch;
     }
-    uint32_t *newest = proc_id_some(e->peer) ? &owned->given : &owned->taken;
-    *newest = e->epoch > *newest ? e->epoch : *newest;
+
+    if (proc_id_some(e->peer)) {
+        owned->given = max(owned->given, e->epoch);
+    } else {
+        owned->taken = max(owned->taken, e->epoch);
+    }
 }
 
 static enum err find_owners(struct history *h)
@@ -89,10 +103,12 @@ static enum err find_owners(struct history *h)
             total++;
         }
     }
+
     h->owned = calloc(total + 1, sizeof h->owned[0]);
     if (h->owned == NULL) {
         return ERR_MEMORY;
     }
+
     lay_out(h->owned_of, h->devices_n);
     for (size_t i = 0; i < h->events_n; i++) {
         if (is_owner_change(h, &h->events[i])) {
@@ -102,30 +118,32 @@ static enum err find_owners(struct history *h)
     return ERR_OK;
 }
 
-/* Legs come in the order of their ends; they are wanted by device and begin. */
-struct begun {
+/* A sort key: the call log has legs in the order of their ends, but lookups go by start. */
+struct leg_start {
     int64_t at;
     uint32_t leg;
 };
 
 static int by_begin(const void *a, const void *b)
 {
-    const struct begun *x = a, *y = b;
+    const struct leg_start *x = a;
+    const struct leg_start *y = b;
     if (x->at != y->at) {
         return x->at < y->at ? -1 : 1;
     }
     return (x->leg > y->leg) - (x->leg < y->leg);
 }
 
-/* The legs of one device, which are in order: until when it is busy from each of them on. */
+/* For each leg of one device, in order of start: until when the device stays busy. */
 static void find_busy(struct history *h, const struct history_span *span)
 {
     struct history_busy *busy = &h->busy[span->first];
     for (uint32_t i = 0; i < span->n; i++) {
         const struct history_leg *leg = &h->legs[h->leg_index[span->first + i]];
         int64_t end = leg->open ? HISTORY_FOREVER : leg->end_us;
-        busy[i].latest = i > 0 && busy[i - 1].latest > end ? busy[i - 1].latest : end;
+        busy[i].latest = i > 0 ? max(busy[i - 1].latest, end) : end;
     }
+
     for (uint32_t i = span->n; i > 0; i--) {
         bool goes_on =
             i < span->n && h->legs[h->leg_index[span->first + i]].begin_us <= busy[i - 1].latest;
@@ -135,25 +153,28 @@ static void find_busy(struct history *h, const struct history_span *span)
 
 static enum err find_legs(struct history *h)
 {
-    struct begun *all = calloc(h->legs_n + 1, sizeof all[0]);
+    struct leg_start *all = calloc(h->legs_n + 1, sizeof all[0]);
     h->leg_index = calloc(h->legs_n + 1, sizeof h->leg_index[0]);
     h->busy = calloc(h->legs_n + 1, sizeof h->busy[0]);
     if (all == NULL || h->leg_index == NULL || h->busy == NULL) {
         free(all);
         return ERR_MEMORY;
     }
+
     for (size_t i = 0; i < h->legs_n; i++) {
         if (is_known(h, h->legs[i].device)) {
             h->legs_of[h->legs[i].device.v].n++;
         }
     }
+
     lay_out(h->legs_of, h->devices_n);
     for (size_t i = 0; i < h->legs_n; i++) {
         if (is_known(h, h->legs[i].device)) {
             struct history_span *span = &h->legs_of[h->legs[i].device.v];
-            all[span->first + span->n++] = (struct begun){h->legs[i].begin_us, (uint32_t)i};
+            all[span->first + span->n++] = (struct leg_start){h->legs[i].begin_us, (uint32_t)i};
         }
     }
+
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         const struct history_span *span = &h->legs_of[d];
         if (span->n > 1) {
@@ -164,6 +185,7 @@ static enum err find_legs(struct history *h)
         }
         find_busy(h, span);
     }
+
     free(all);
     return ERR_OK;
 }
@@ -173,9 +195,13 @@ enum err device_history_find(struct history *h)
     h->moves_of = calloc(h->devices_n + 1, sizeof h->moves_of[0]);
     h->legs_of = calloc(h->devices_n + 1, sizeof h->legs_of[0]);
     h->owned_of = calloc(h->devices_n + 1, sizeof h->owned_of[0]);
-    bool ready = h->moves_of != NULL && h->legs_of != NULL && h->owned_of != NULL &&
-                 find_moves(h) == ERR_OK && find_legs(h) == ERR_OK && find_owners(h) == ERR_OK;
-    return ready ? ERR_OK : ERR_MEMORY;
+    if (h->moves_of == NULL || h->legs_of == NULL || h->owned_of == NULL) {
+        return ERR_MEMORY;
+    }
+
+    TRY(find_moves(h));
+    TRY(find_legs(h));
+    return find_owners(h);
 }
 
 const struct event *history_owner_change(const struct history *h, struct device_id device,
@@ -189,7 +215,8 @@ const struct event *history_owner_change(const struct history *h, struct device_
 
 uint32_t history_owner_since(const struct history *h, struct device_id device, int64_t at)
 {
-    uint32_t low = 0, high = is_known(h, device) ? h->owned_of[device.v].n : 0;
+    uint32_t low = 0;
+    uint32_t high = is_known(h, device) ? h->owned_of[device.v].n : 0;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         if (history_owner_change(h, device, middle)->at.us < at) {
@@ -216,7 +243,8 @@ struct proc_id history_owner(const struct history *h, struct device_id device, i
 
 uint32_t history_moves(const struct history *h, struct device_id device, int64_t at)
 {
-    uint32_t low = 0, high = is_known(h, device) ? h->moves_of[device.v].n : 0;
+    uint32_t low = 0;
+    uint32_t high = is_known(h, device) ? h->moves_of[device.v].n : 0;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         if (h->moves[h->moves_of[device.v].first + middle].at <= at) {
@@ -250,17 +278,20 @@ const struct history_move *history_rehomed(const struct history *h, struct devic
 bool history_astray(const struct history *h, struct device_id device, int64_t at)
 {
     const struct history_owned *owned = history_owned(h, device, at);
-    uint32_t known = 0;
+    uint32_t known = 0; /* the epoch of the last registration that the device saw acknowledged */
+
     for (uint32_t i = history_moves(h, device, at); i > 0 && known == 0; i--) {
         const struct history_move *move = &h->moves[h->moves_of[device.v].first + i - 1];
         known = proc_id_some(move->node) ? move->epoch : 0;
     }
+
     return owned != NULL && owned->given > known;
 }
 
 uint32_t history_legs(const struct history *h, struct device_id device, int64_t at)
 {
-    uint32_t low = 0, high = is_known(h, device) ? h->legs_of[device.v].n : 0;
+    uint32_t low = 0;
+    uint32_t high = is_known(h, device) ? h->legs_of[device.v].n : 0;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         if (h->legs[h->leg_index[h->legs_of[device.v].first + middle]].begin_us <= at) {
@@ -276,7 +307,7 @@ int64_t history_busy_until(const struct history *h, struct device_id device, int
 {
     uint32_t n = history_legs(h, device, at);
     int64_t until = n > 0 ? h->busy[h->legs_of[device.v].first + n - 1].until : at;
-    return until > at ? until : at;
+    return max(until, at);
 }
 
 bool history_had_leg(const struct history *h, struct device_id device, int64_t from, int64_t until)

@@ -1,6 +1,8 @@
 #include "cluster/check/expect_parts.h"
 
-/* So long after a commit that failed a store tries again. */
+#include "node/base/minmax.h"
+
+/* A store retries a failed commit after this time. */
 #define RETRY_US INT64_C(1000000)
 
 int64_t expect_wrapup_most(const struct history *h)
@@ -26,7 +28,7 @@ static bool never_offered(enum reason reason)
            reason == REASON_DROPPED_IN_SETUP || reason == REASON_SHUTDOWN;
 }
 
-/* Whether the CallManager of a node was dead, and did not only hang. */
+/* Whether the node's CallManager was dead at `at`; a hang does not count. */
 static bool is_dead(const struct history *h, struct proc_id node, int64_t at)
 {
     for (HISTORY_OUTAGES(i, h, at, at)) {
@@ -39,7 +41,7 @@ static bool is_dead(const struct history *h, struct proc_id node, int64_t at)
     return false;
 }
 
-/* Whether another node than `owner` knew that it holds the route point within from..until. */
+/* Whether a node other than `owner` applied, within from..until, that it owns the route point. */
 static bool is_taken_over(const struct history *h, struct device_id point, struct proc_id owner,
                           int64_t from, int64_t until)
 {
@@ -53,11 +55,11 @@ static bool is_taken_over(const struct history *h, struct device_id point, struc
     return false;
 }
 
-/* The node that held the route point was dead when the call came, and nobody took the point before
- * it ended: without a quorum nobody can. Who is turned away there by a node that hangs was not
- * offered either; who gives up is told to it when it wakes up. */
-static bool is_unheld(const struct history *h, struct device_id point,
-                      const struct history_leg *leg)
+/* Whether the route point's owner was dead when the call came, and no node took over before the
+ * call ended, as happens without a quorum. A hung owner counts only if the call was refused; if the
+ * caller gives up instead, the owner sees the call when it resumes. */
+static bool had_no_owner(const struct history *h, struct device_id point,
+                         const struct history_leg *leg)
 {
     struct proc_id owner = history_owner(h, point, leg->begin_us);
     bool dead = leg->reason == REASON_NO_CONTROLLER
@@ -67,10 +69,10 @@ static bool is_unheld(const struct history *h, struct device_id point,
            !is_taken_over(h, point, owner, leg->begin_us, leg->end_us);
 }
 
-/* The controller gave a call at a route point to an agent (none: to any) until `by`. His phone may
- * not have heard of it, and may never: the call is his all the same. */
-static bool was_given(const struct history *h, const struct history_leg *leg, struct agent_id agent,
-                      int64_t by)
+/* Whether the controller routed the call to `agent` (none: to any agent) by time `by`. The call
+ * then belongs to the agent, even if the phone never rings. */
+static bool was_routed(const struct history *h, const struct history_leg *leg,
+                       struct agent_id agent, int64_t by)
 {
     struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
     for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us)); i < row.n; i++) {
@@ -97,10 +99,11 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
                               .end_us = leg->end_us,
                               .went_on = leg->answer_us != 0,
                               .never_offered =
-                                  never_offered(leg->reason) || is_unheld(h, point, leg)};
+                                  never_offered(leg->reason) || had_no_owner(h, point, leg)};
     if (leg->answer_us != 0) {
         what.end_us = leg->answer_us;
     }
+
     struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct history_leg *other = &h->legs[row.at[i]];
@@ -109,15 +112,19 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
         /* A phone whose node hung, or was cut off, may ring for a caller who is gone. */
         if (rang && other->begin_us <= leg->end_us) {
             what.went_on = true;
-            what.end_us = other->begin_us < what.end_us ? other->begin_us : what.end_us;
+            what.end_us = min(what.end_us, other->begin_us);
         }
-        what.rang_late = what.rang_late || (rang && other->begin_us > leg->end_us);
-        what.crossed = what.crossed || (what.rang_late && rang &&
-                                        other->begin_us <= leg->end_us + EXPECT_SLACK_US &&
-                                        was_given(h, leg, other->agent, leg->end_us));
+        if (rang && other->begin_us > leg->end_us) {
+            what.rang_late = true;
+        }
+        if (rang && what.rang_late && other->begin_us <= leg->end_us + EXPECT_SLACK_US &&
+            was_routed(h, leg, other->agent, leg->end_us)) {
+            what.crossed = true;
+        }
     }
+
     what.sent_on =
-        !what.went_on && !what.rang_late && was_given(h, leg, (struct agent_id){0}, h->end_us);
+        !what.went_on && !what.rang_late && was_routed(h, leg, (struct agent_id){0}, h->end_us);
     return what;
 }
 
@@ -132,9 +139,9 @@ static bool near_callmanager_fault(const struct history *h, int64_t from, int64_
     return false;
 }
 
-/* The other party hung up a moment before a CallManager failed: the PG may have heard of it, and
- * the phone not, which kept its half of the call. Answers when; 0: nobody did. */
-static int64_t hung_up_unheard(const struct history *h, const struct expect_leg *what)
+/* When the other party hung up just before a CallManager failed; 0 if it did not. The PG may have
+ * received that hang-up although the phone did not, and so preserved its leg. */
+static int64_t missed_hangup_us(const struct history *h, const struct expect_leg *what)
 {
     struct key_index_row row = key_index_of(&h->index.legs_by_call, what->leg->call.v);
     for (uint32_t i = 0; i < row.n && what->leg->preserved && !what->at_point; i++) {
@@ -148,7 +155,7 @@ static int64_t hung_up_unheard(const struct history *h, const struct expect_leg 
     return 0;
 }
 
-/* Whether the end of the leg may leave something else than a whole row. */
+/* Whether the end of the leg may leave a partial row or none, instead of a whole row. */
 static bool end_is_open(const struct history *h, const struct expect_leg *what)
 {
     if (what->at_point) {
@@ -159,33 +166,39 @@ static bool end_is_open(const struct history *h, const struct expect_leg *what)
            near_callmanager_fault(h, what->end_us - EXPECT_DROP_US, what->end_us + EXPECT_SLACK_US);
 }
 
-/* The CallManager of the caller, whose call it is, failed while he was there: 1. Or it hung: 2; it
- * finds his key when it wakes up, offers the call again, and finds then that it was given up. */
+/* How many partial rows the failure of the caller's own CallManager may leave at the route point: 1
+ * if it died, 2 if it hung. A hung one processes the queued dial key when it resumes, offers the
+ * call again, and only then finds it abandoned. */
 static uint32_t lost_its_call(const struct history *h, const struct expect_leg *what)
 {
     struct proc_id home = history_server(h, what->leg->device, what->begin_us);
     uint32_t cuts = 0;
+
     for (HISTORY_OUTAGES(i, h, what->begin_us, what->end_us + EXPECT_SLACK_US)) {
         const struct history_outage *o = &h->outages[i];
         bool hung = history_hangs(o);
         bool there = hung ? o->until >= what->begin_us : o->from >= what->begin_us;
         if (expect_course_callmanager(h, o) && proc_id_eq(o->proc, home) && there &&
             o->from <= what->end_us + EXPECT_SLACK_US) {
-            cuts = hung ? 2 : cuts == 0 ? 1 : cuts;
+            cuts = max(cuts, hung ? 2U : 1U);
         }
     }
     return cuts;
 }
 
-/* How often a caller who waits at the route point may be cut there when the CallManager of the call
- * dies: the PG learns of it by the end of the call there, or by the node's. He may have given up
- * before he noticed; nobody heard of that any more. */
+/* How many extra partial rows a call that waits at a route point may leave when its CallManager
+ * fails. The PG learns of the failure from the end of the call there, or from the loss of the node.
+ * The caller may have hung up before noticing, which then reaches nobody. */
 static uint32_t cuts_at_point(const struct history *h, const struct expect_leg *what)
 {
-    bool late = what->leg->reason == REASON_DROPPED_IN_SETUP &&
-                near_callmanager_fault(h, what->begin_us, what->end_us + EXPECT_SLACK_US);
+    if (!what->at_point) {
+        return 0;
+    }
+
+    bool dropped = what->leg->reason == REASON_DROPPED_IN_SETUP &&
+                   near_callmanager_fault(h, what->begin_us, what->end_us + EXPECT_SLACK_US);
     uint32_t lost = lost_its_call(h, what);
-    return !what->at_point ? 0 : lost == 0 && late ? 1 : lost;
+    return lost == 0 && dropped ? 1 : lost;
 }
 
 int64_t expect_news_us(const struct history *h)
@@ -194,8 +207,8 @@ int64_t expect_news_us(const struct history *h)
     return t->jtapi_heartbeat.us * t->cti_misses + EXPECT_SLACK_US;
 }
 
-/* Whether a side of the pair was silent at `at`: a dead one that lost its power says no more than
- * one that hangs. An agent's desktop may have been with that one. */
+/* Whether a side of the pair was silent at `at`: it hung, or lost power and so closed no
+ * connection. An agent's desktop may have been connected to that side. */
 static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
 {
     for (HISTORY_OUTAGES(i, h, at, at)) {
@@ -210,12 +223,15 @@ static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
     return false;
 }
 
-/* The agent was still in wrap-up when the last side that knew of the call died. Nobody ends a
- * wrap-up whose desktop waits for another side, until it has noticed that this one is silent. */
+/* Whether the agent may still have been in wrap-up when the last side that knew of the call died.
+ * Wrap-up lasts longer if the desktop first has to detect that its side is silent. */
 static bool wrapup_unwritten(const struct history *h, const struct expect_leg *what)
 {
     int64_t wrapup = what->end_us + expect_wrapup_most(h);
-    wrapup += side_silent(h, what->pair, what->end_us) ? expect_news_us(h) : 0;
+    if (side_silent(h, what->pair, what->end_us)) {
+        wrapup += expect_news_us(h);
+    }
+
     struct history_span span = history_windows(h, what->pair, what->end_us, wrapup);
     for (uint32_t i = span.first; i < span.first + span.n; i++) {
         const struct history_window *w = &h->windows[i];
@@ -226,8 +242,8 @@ static bool wrapup_unwritten(const struct history *h, const struct expect_leg *w
     return false;
 }
 
-/* A row that was due in from..until waited for the disk of its side, and that one died before it
- * was stored: with room again it tries a second later. */
+/* Whether a row due in from..until may have waited for a side's faulty disk, and that side died
+ * before storing it. After the disk is healed, the store needs up to RETRY_US more. */
 static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_t until)
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
@@ -238,6 +254,7 @@ static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_
             disk->until < from) {
             continue;
         }
+
         int64_t stored = disk->until == HISTORY_FOREVER ? disk->until : disk->until + RETRY_US;
         for (HISTORY_OUTAGES(k, h, from, stored)) {
             const struct history_outage *o = &h->outages[k];
@@ -250,41 +267,52 @@ static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_
     return false;
 }
 
-/* The same outcomes, and those with one row less. */
+/* The outcomes of `set`, plus each of them with one row fewer. */
 static uint64_t without_one(uint64_t set)
 {
     uint64_t less = set;
     for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX; p++) {
         for (uint32_t w = 0; w <= EXPECT_WHOLES_MAX; w++) {
-            bool in = (set & EXPECT_BIT(p, w)) != 0;
-            less |= in && p > 0 ? EXPECT_BIT(p - 1, w) : 0;
-            less |= in && w > 0 ? EXPECT_BIT(p, w - 1) : 0;
+            if ((set & EXPECT_BIT(p, w)) == 0) {
+                continue;
+            }
+
+            if (p > 0) {
+                less |= EXPECT_BIT(p - 1, w);
+            }
+            if (w > 0) {
+                less |= EXPECT_BIT(p, w - 1);
+            }
         }
     }
     return less;
 }
 
-/* Where no row is whole, one that is cut more. */
+/* The outcomes of `set` that have no whole row, each with one more partial row. */
 static uint64_t with_one(uint64_t set)
 {
     uint64_t more = 0;
     for (uint32_t p = 0; p < EXPECT_PARTIALS_MAX; p++) {
-        more |= (set & EXPECT_BIT(p, 0)) != 0 ? EXPECT_BIT(p + 1, 0) : 0;
+        if ((set & EXPECT_BIT(p, 0)) != 0) {
+            more |= EXPECT_BIT(p + 1, 0);
+        }
     }
     return more;
 }
 
-/* The same outcomes, but the last row was not written. */
+/* The outcomes of `set` that have one whole row, each without that row. */
 static uint64_t without_whole(uint64_t set)
 {
     uint64_t without = 0;
     for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX; p++) {
-        without |= (set & EXPECT_BIT(p, 1)) != 0 ? EXPECT_BIT(p, 0) : 0;
+        if ((set & EXPECT_BIT(p, 1)) != 0) {
+            without |= EXPECT_BIT(p, 0);
+        }
     }
     return without;
 }
 
-/* Somebody paused in the time of the leg. */
+/* Whether the effects of any process's pause overlap the leg. */
 static bool paused(const struct history *h, const struct expect_leg *what)
 {
     for (HISTORY_OUTAGES(i, h, what->begin_us - expect_news_us(h),
@@ -298,8 +326,8 @@ static bool paused(const struct history *h, const struct expect_leg *what)
     return false;
 }
 
-/* When something that happened at `at` may have come for the pair: then, on the other side of a
- * boundary that is near, or within a window that begins near it and is shorter than that. */
+/* The times at which a PG pair may have seen something that happened at `at`: `at` itself, `at`
+ * plus or minus the slack, and just inside each window that begins within the slack. */
 struct moments {
     int64_t at;
     struct history_span near; /* windows */
@@ -311,7 +339,7 @@ static struct moments moments_at(const struct history *h, uint32_t pair, int64_t
     struct moments m = {.at = at};
     m.near = history_windows(h, pair, at - EXPECT_SLACK_US, at + EXPECT_SLACK_US);
     if (m.near.n > 0 && h->windows[m.near.first].from < at - EXPECT_SLACK_US) {
-        m.near.first++; /* it only ends there */
+        m.near.first++; /* this window began earlier, and only ends within the slack */
         m.near.n--;
     }
     m.n = 3 + m.near.n;
@@ -320,51 +348,70 @@ static struct moments moments_at(const struct history *h, uint32_t pair, int64_t
 
 static int64_t moment(const struct history *h, const struct moments *m, uint32_t nth)
 {
-    return nth == 0   ? m->at
-           : nth == 1 ? m->at - EXPECT_SLACK_US
-           : nth == 2 ? m->at + EXPECT_SLACK_US
-                      : h->windows[m->near.first + nth - 3].from + 1;
+    switch (nth) {
+    case 0:
+        return m->at;
+    case 1:
+        return m->at - EXPECT_SLACK_US;
+    case 2:
+        return m->at + EXPECT_SLACK_US;
+    default:
+        return h->windows[m->near.first + nth - 3].from + 1;
+    }
+}
+
+/* The outcomes of every variant, for every time at which the PG may have seen the leg begin and
+ * end. */
+static uint64_t follow_variants(const struct history *h, const struct expect_leg *what)
+{
+    const struct moments begins = moments_at(h, what->pair, what->begin_us);
+    const struct moments ends = moments_at(h, what->pair, what->end_us);
+    bool open_end = end_is_open(h, what);
+    unsigned deliveries = paused(h, what) ? EXPECT_TOLDS : 1;
+
+    /* The digits of `k` select three flags, a delivery, a begin and an end. */
+    uint64_t set = 0;
+    for (unsigned k = 0; k < 8 * deliveries * begins.n * ends.n; k++) {
+        struct expect_variant v = {.early = (k & 1) != 0,
+                                   .missing = (k & 2) != 0,
+                                   .no_whole = (k & 4) != 0 && open_end,
+                                   .told = (enum expect_told)(k / 8 % deliveries)};
+        int64_t begin = moment(h, &begins, k / (8 * deliveries) % begins.n);
+        int64_t end = moment(h, &ends, k / (8 * deliveries * begins.n));
+        set |= expect_course_follow(h, what, begin, max(end, begin + 1), v);
+    }
+    return set;
 }
 
 uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact)
 {
     const struct expect_variant plain = {.early = false};
-    const struct moments begins = moments_at(h, what->pair, what->begin_us);
-    const struct moments ends = moments_at(h, what->pair, what->end_us);
-    bool open_end = end_is_open(h, what);
-    uint64_t set = 0;
     *ret_exact = expect_course_follow(h, what, what->begin_us, what->end_us, plain);
-    unsigned tolds = paused(h, what) ? EXPECT_TOLDS : 1;
-    for (unsigned k = 0; k < 8 * tolds * begins.n * ends.n; k++) {
-        struct expect_variant v = {.early = (k & 1) != 0,
-                                   .missing = (k & 2) != 0,
-                                   .no_whole = (k & 4) != 0 && open_end,
-                                   .told = (enum expect_told)(k / 8 % tolds)};
-        int64_t begin = moment(h, &begins, k / (8 * tolds) % begins.n);
-        int64_t end = moment(h, &ends, k / (8 * tolds * begins.n));
-        set |= expect_course_follow(h, what, begin, end > begin ? end : begin + 1, v);
-    }
-    int64_t unheard = hung_up_unheard(h, what);
+
+    uint64_t set = follow_variants(h, what);
+    int64_t unheard = missed_hangup_us(h, what);
     if (unheard != 0) {
         set |= expect_course_follow(h, what, what->begin_us, unheard, plain);
     }
     if (wrapup_unwritten(h, what)) {
         set |= without_whole(set);
     }
-    if (what->crossed) { /* he hung up while he was on his way to the agent, whose row it is */
+    if (what->crossed) { /* the caller hung up after being routed, so the row is the agent's */
         set |= without_whole(set);
     }
-    struct expect_felt felt = expect_felt_by(h, what);
-    if (felt.unheard) { /* all of it is told after the silence, and cut by what followed from that
-                         */
+
+    struct expect_felt effects = expect_felt_by(h, what);
+    if (effects.unheard) {
+        /* The whole leg is reported after the silence, and the silence's effects may cut it. */
         set |= EXPECT_BIT(1, 0);
     }
-    if (felt.overlap || felt.silence) {
-        set |= expect_felt_mixed(h, what, &felt);
+    if (effects.overlap || effects.silence) {
+        set |= expect_felt_mixed(h, what, &effects);
     }
-    if (felt.faults > 0 && what->end_us - what->begin_us < EXPECT_SLACK_US) {
-        set |= EXPECT_BIT(0, false); /* it was over before its begin was told */
+    if (effects.faults > 0 && what->end_us - what->begin_us < EXPECT_SLACK_US) {
+        set |= EXPECT_BIT(0, false); /* the leg ended before its begin was reported */
     }
+
     int64_t due = what->end_us + expect_wrapup_most(h) + EXPECT_SLACK_US;
     if (unsaved(h, what->pair, what->end_us - EXPECT_SLACK_US, due)) {
         set = without_one(set);

@@ -1,16 +1,16 @@
 /* expect: how many records a leg must leave, from the fleet's log and the fault times alone.
  *
- * A leg is in view of its PG pair while a side is active and its phone is served. Each time that it
- * falls out of view it leaves a partial row; a whole one when it ends in view:
+ * A leg is in view of its PG pair while a side is active and its phone is served. It leaves a
+ * partial row each time that it falls out of view, and a whole row if it ends in view:
  *
  *   begin ── in view ── end                                                    one whole row
  *   begin ── in view ── no side active ── end                                  one partial row
  *   begin ── in view ── no side active ── in view again ── end    a partial and a whole one
  *   no side active ── begin ── end                                                 none
  *
- * Where the consequences of faults overlap, or the network delayed messages, that much precision
- * would be a guess; then each fault and each switch may explain one partial row, and the end one
- * whole row, or one of each side that acted then.
+ * Where the effects of faults overlap, or the network delayed messages, the order is unknown. Then
+ * each fault and each PG switch may explain one partial row, and the end of the leg one whole row,
+ * or two if both sides were active.
  *
  * A call at a route point is in view there until it goes on to an agent, and leaves no row then. */
 #ifndef CLUSTER_CHECK_EXPECT_H
@@ -22,8 +22,8 @@
 #define EXPECT_SLACK_US     INT64_C(700000)
 #define EXPECT_PARTIALS_MAX 20
 #define EXPECT_WHOLES_MAX   2
-/* A set of outcomes: a bit for each pair of partial rows and whole ones. More partial ones than
- * EXPECT_PARTIALS_MAX count as that maximum. */
+/* A set of outcomes has a bit for each combination of a number of partial rows and of whole rows.
+ * More than EXPECT_PARTIALS_MAX partial rows count as that maximum. */
 #define EXPECT_BIT(partial, whole)                                                        \
     (UINT64_C(1) << ((EXPECT_WHOLES_MAX + 1) * ((uint32_t)(partial) < EXPECT_PARTIALS_MAX \
                                                     ? (uint32_t)(partial)                 \
@@ -36,12 +36,12 @@ struct expect_leg {
     uint32_t pair;
     struct device_id device; /* the phone, or the route point */
     bool at_point;
-    int64_t begin_us, end_us; /* of the time there */
+    int64_t begin_us, end_us; /* of the leg's time at `device` */
     bool went_on;             /* from the route point to an agent */
-    bool rang_late;           /* at an agent's phone, when the caller had left */
-    bool crossed;             /* as above, just after the controller routed it to that agent */
-    bool sent_on;             /* the controller gave it to an agent, whose phone never rang */
-    bool never_offered;       /* it ended for a reason that keeps calls from a route point */
+    bool rang_late;           /* an agent's phone rang after the caller had left */
+    bool crossed;             /* rang_late, just after the controller routed the call there */
+    bool sent_on;             /* the controller routed it to an agent whose phone never rang */
+    bool never_offered;       /* it ended before it could reach the route point */
 };
 
 /* The longest time for which a leg continues at its agent after the parties hung up. */

@@ -1,13 +1,16 @@
 #include "cluster/check/expect_parts.h"
 
-/* Whether a phone lost its CallManager by this outage before `end`; one that only hung may not have
- * noticed. */
+#include "node/base/minmax.h"
+
+/* Whether this outage cost the phone its CallManager before `end`. If the CallManager only hung,
+ * the phone may not have noticed. */
 static bool lost_by(const struct history *h, struct device_id device,
                     const struct history_outage *o, int64_t end)
 {
     if (!history_hangs(o)) {
         return true;
     }
+
     const struct history_span *span = &h->moves_of[device.v];
     int64_t last = o->until == HISTORY_FOREVER ? o->until : o->until + EXPECT_DROP_US;
     for (uint32_t i = history_moves(h, device, o->from - 1); i < span->n; i++) {
@@ -28,9 +31,9 @@ bool expect_course_callmanager(const struct history *h, const struct history_out
            history_kind(h, o->proc) == PROC_NODE;
 }
 
-/* When the leg's phone lost its CallManager, within its time; FOREVER: it did not. A CallManager
- * that hung and woke up before it was lost to the phone may have told of an end in between
- * (`woke`): that was the first thing it heard. */
+/* When the leg's phone lost its CallManager within begin..end; FOREVER if it did not. With `woke`,
+ * a hang counts only if the phone detected it before `end`: otherwise the CallManager may have
+ * resumed and reported the leg's end first. */
 static int64_t cut_of_phone(const struct history *h, const struct expect_leg *what, int64_t begin,
                             int64_t end, bool woke)
 {
@@ -60,37 +63,40 @@ static bool point_taken(const struct history *h, struct device_id point, int64_t
     return false;
 }
 
-/* Rows that the failures of the route point's node left, within from..until in view. One that hung
- * for a moment keeps it; and one that lost it may, when it wakes up (`woke`), send the call on or
- * hear that the caller left, before it hears of that. */
+/* The partial rows left by failures of the route point's node while the call was in view
+ * (from..until). A node that hangs briefly keeps the route point. With `woke`, a node that lost it
+ * resumes and routes the call, or sees the hang-up, before it learns of the loss. */
 static uint32_t cuts_of_point(const struct history *h, const struct expect_leg *what, int64_t from,
                               int64_t until, bool woke)
 {
-    uint32_t n = 0;
     if (!what->at_point) {
         return 0;
     }
+
+    uint32_t n = 0;
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
         if (o->from <= from || o->from >= until || !expect_course_callmanager(h, o)) {
             continue;
         }
+
         bool hung = history_hangs(o);
         bool first = what->went_on ? o->until <= what->end_us : what->end_us <= o->until;
         if ((hung && woke && first) ||
             !proc_id_eq(history_owner(h, what->device, o->from - 1), o->proc)) {
             continue;
         }
+
         int64_t known = o->until == HISTORY_FOREVER
                             ? h->end_us
                             : o->until + h->topology->timers.node_down_after.us;
-        n += !hung || point_taken(h, what->device, o->from, known) ? 1 : 0;
+        n += !hung || point_taken(h, what->device, o->from, known);
     }
     return n;
 }
 
-/* What cut the phone took the CTI Manager of the active side, too, and that side died before it
- * wrote anything. */
+/* Whether the failure that cut the phone off at `cut` also took the active side's CTI Manager, and
+ * that side died before writing its rows. */
 static bool cut_unwritten(const struct history *h, const struct expect_leg *what, int64_t cut)
 {
     struct history_span span =
@@ -104,29 +110,31 @@ static bool cut_unwritten(const struct history *h, const struct expect_leg *what
     return false;
 }
 
-/* One course of events, as a bit. */
 uint64_t expect_course_follow(const struct history *h, const struct expect_leg *what, int64_t begin,
                               int64_t end, struct expect_variant v)
 {
     uint32_t partial = 0;
     int64_t cut = what->at_point ? HISTORY_FOREVER
                                  : cut_of_phone(h, what, begin, end, v.told == EXPECT_TOLD_ALL);
-    int64_t last = cut < end ? cut : end;
-    int64_t in_view = begin; /* since when */
+    int64_t last = min(cut, end);
+    int64_t in_view = begin; /* since when the leg is in view */
+
     struct history_span span = history_windows(h, what->pair, begin, last);
     for (uint32_t i = span.first; i < span.first + span.n; i++) {
         const struct history_window *w = &h->windows[i];
         int64_t from = v.told != EXPECT_TOLD_NOTHING ? w->told_until : w->from;
         int64_t until = v.early ? w->seen_from : w->until;
-        bool ended_in_pile = w->from < last && last <= w->told_until && begin < w->told_until;
-        if (v.told == EXPECT_TOLD_BEGIN && ended_in_pile) {
+        bool ended_while_queued = w->from < last && last <= w->told_until && begin < w->told_until;
+
+        if (v.told == EXPECT_TOLD_BEGIN && ended_while_queued) {
             return EXPECT_BIT(partial + 1, false);
         }
         if (in_view >= until || last <= from) {
             continue;
         }
+
         if (in_view < from) {
-            partial += w->unwritten && v.missing ? 0 : 1;
+            partial += !(w->unwritten && v.missing);
             partial += cuts_of_point(h, what, in_view, from, v.told == EXPECT_TOLD_ALL);
         }
         if (last <= until) {
@@ -134,15 +142,15 @@ uint64_t expect_course_follow(const struct history *h, const struct expect_leg *
         }
         in_view = until;
     }
+
     partial += cuts_of_point(h, what, in_view, last, v.told == EXPECT_TOLD_ALL);
     bool whole = cut >= end && !what->went_on;
     bool is_cut = cut < end && !(v.missing && cut_unwritten(h, what, cut));
-    partial += is_cut || (whole && v.no_whole && !what->at_point) ? 1 : 0;
+    partial += is_cut || (whole && v.no_whole && !what->at_point);
     whole = whole && !v.no_whole;
-    return EXPECT_BIT(partial < EXPECT_PARTIALS_MAX ? partial : EXPECT_PARTIALS_MAX, whole);
+    return EXPECT_BIT(partial, whole);
 }
 
-/* The leg was ended by a failure. */
 bool expect_course_dropped(const struct expect_leg *what)
 {
     enum reason reason = what->leg->reason;

@@ -5,6 +5,8 @@
 #include "cluster/check/standstill.h"
 #include "cluster/check/windows.h"
 
+#include "node/base/minmax.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -30,7 +32,7 @@ bool history_parts(const struct history_outage *outage)
     return outage->degraded && meets != FAULT_MEETS_DISK && meets != FAULT_MEETS_CLOCK;
 }
 
-static void forget(struct history *h)
+static void clear_derived(struct history *h)
 {
     h->moves = NULL;
     h->moves_of = NULL;
@@ -49,29 +51,36 @@ static void forget(struct history *h)
 
 static enum err find_all(struct history *h)
 {
-    enum err err = history_index_make(h);
-    err = err == ERR_OK ? device_history_find(h) : err;
-    err = err == ERR_OK ? outages_find(h) : err;
-    err = err == ERR_OK ? history_index_outages(h) : err;
-    err = err == ERR_OK ? windows_find(h) : err;
-    return err == ERR_OK ? standstill_find(h) : err;
+    TRY(history_index_make(h));
+    TRY(device_history_find(h));
+    TRY(outages_find(h));
+    TRY(history_index_outages(h));
+    TRY(windows_find(h));
+    return standstill_find(h);
 }
 
 enum err history_prepare(struct history *h)
 {
     ASSERT(h->topology != NULL);
+
     h->devices_n = topology_devices(h->topology);
-    h->begin_us = h->events_n > 0 ? h->events[0].at.us : 0;
-    h->end_us = h->events_n > 0 ? h->events[h->events_n - 1].at.us : 0;
-    h->end_us = h->events_n > 0 && h->asked_us > h->end_us ? h->asked_us : h->end_us;
+    h->begin_us = 0;
+    h->end_us = 0;
+    if (h->events_n > 0) {
+        h->begin_us = h->events[0].at.us;
+        h->end_us = max(h->events[h->events_n - 1].at.us, h->asked_us);
+    }
+
     h->outages_n = 0;
     h->windows_n = 0;
     h->both_n = 0;
-    forget(h);
+    clear_derived(h);
+
     enum err err = find_all(h);
     if (err != ERR_OK) {
         history_free(h);
     }
+
     return err;
 }
 
@@ -89,12 +98,14 @@ void history_free(struct history *h)
     free(h->both);
     free(h->standstills);
     history_index_free(&h->index);
-    forget(h);
+
+    clear_derived(h);
 }
 
 size_t history_from(const struct history *h, int64_t at)
 {
-    size_t low = 0, high = h->events_n;
+    size_t low = 0;
+    size_t high = h->events_n;
     while (low < high) {
         size_t middle = low + (high - low) / 2;
         if (h->events[middle].at.us < at) {
@@ -103,6 +114,7 @@ size_t history_from(const struct history *h, int64_t at)
             high = middle;
         }
     }
+
     return low;
 }
 
@@ -126,10 +138,10 @@ int64_t history_calm_since(const struct history *h)
             continue;
         }
         int64_t at = o->until != HISTORY_FOREVER ? o->until : o->from;
-        last = at > last ? at : last;
+        last = max(last, at);
     }
-    int64_t shaken = standstill_shook(h);
-    return shaken > last ? shaken : last;
+
+    return max(last, standstill_shook(h));
 }
 
 bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at)
@@ -164,8 +176,8 @@ bool history_mute(const struct history *h, struct proc_id node, int64_t from, in
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        bool speaks = o->service == SERVICE_CTIMANAGER || (o->degraded && !history_parts(o));
-        if (o->from <= until && from < o->until && !speaks && is_about(o, node)) {
+        bool still_sends = o->service == SERVICE_CTIMANAGER || (o->degraded && !history_parts(o));
+        if (o->from <= until && from < o->until && !still_sends && is_about(o, node)) {
             return true;
         }
     }
@@ -187,25 +199,33 @@ struct members history_members(const struct history *h, int64_t at)
     const size_t place = history_from(h, at + 1);
     const struct event *newest = NULL;
     for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
-        const struct event *e = history_kind(h, node) == PROC_NODE
-                                    ? history_last(h, EVENT_RAFT_MEMBERS, node, place)
-                                    : NULL;
-        newest = e != NULL && (newest == NULL || e->epoch > newest->epoch) ? e : newest;
+        if (history_kind(h, node) != PROC_NODE) {
+            continue;
+        }
+
+        const struct event *e = history_last(h, EVENT_RAFT_MEMBERS, node, place);
+        if (e != NULL && (newest == NULL || e->epoch > newest->epoch)) {
+            newest = e;
+        }
     }
+
     return newest != NULL ? members_in(newest) : members_first(h->topology);
 }
 
-/* While the members change, the old and the new voters may both be needed. */
+/* Every configuration in the period needs a majority: during a membership change, both the old and
+ * the new voters may be needed. */
 bool history_majority(const struct history *h, int64_t from, int64_t until)
 {
     const int64_t before = from - h->topology->timers.live_bound.us;
     const size_t place = history_from(h, before);
     uint64_t sound = 0;
+
     for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
-        sound |=
-            (uint64_t)(history_kind(h, node) == PROC_NODE && history_sound(h, node, from, until))
-            << node.v;
+        if (history_kind(h, node) == PROC_NODE && history_sound(h, node, from, until)) {
+            sound |= UINT64_C(1) << node.v;
+        }
     }
+
     for (struct proc_id node = {1}; sound >> node.v != 0; node.v++) {
         for (const struct event *e = history_next(h, EVENT_RAFT_MEMBERS, node, place);
              e != NULL && e->at.us <= until;
@@ -215,6 +235,7 @@ bool history_majority(const struct history *h, int64_t from, int64_t until)
             }
         }
     }
+
     return members_majority(history_members(h, before), sound);
 }
 
@@ -222,8 +243,11 @@ bool history_quorum(const struct history *h, int64_t at)
 {
     uint64_t running = 0;
     for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
-        running |= (uint64_t)history_up(h, node, SERVICE_NONE, at) << node.v;
+        if (history_up(h, node, SERVICE_NONE, at)) {
+            running |= UINT64_C(1) << node.v;
+        }
     }
+
     return members_majority(history_members(h, at), running);
 }
 

@@ -10,25 +10,27 @@ static uint64_t device_of(const void *events, size_t i)
     return ((const struct event *)events)[i].device.v;
 }
 
-static uint64_t told_key(enum event_kind kind, struct proc_id who)
+static uint64_t proc_key(enum event_kind kind, struct proc_id who)
 {
     return (uint64_t)kind << 32 | who.v;
 }
 
-static uint64_t who_of(const void *events, size_t i)
+/* Grants and NODE_DOWN are indexed under the process that they are about, other events under their
+ * source. */
+static uint64_t proc_key_of(const void *events, size_t i)
 {
     const struct event *e = &((const struct event *)events)[i];
     bool about = e->kind == EVENT_PG_GRANTED || e->kind == EVENT_NODE_DOWN;
-    return told_key(e->kind, about ? e->peer : e->proc);
+    return proc_key(e->kind, about ? e->peer : e->proc);
 }
 
 static uint64_t value_of(const void *events, size_t i)
 {
     const struct event *e = &((const struct event *)events)[i];
-    bool counts = e->kind == EVENT_AGENT_STATE || e->kind == EVENT_AGENT_AFTER ||
-                  e->kind == EVENT_AGENT_LOGOUT || e->kind == EVENT_ROUTED ||
-                  e->kind == EVENT_TCD_WRITTEN || e->kind == EVENT_TCD_STORED;
-    return counts ? (uint64_t)e->value : 0;
+    bool is_indexed = e->kind == EVENT_AGENT_STATE || e->kind == EVENT_AGENT_AFTER ||
+                      e->kind == EVENT_AGENT_LOGOUT || e->kind == EVENT_ROUTED ||
+                      e->kind == EVENT_TCD_WRITTEN || e->kind == EVENT_TCD_STORED;
+    return is_indexed ? (uint64_t)e->value : 0;
 }
 
 static uint64_t call_of_leg(const void *legs, size_t i)
@@ -47,18 +49,18 @@ enum err history_index_make(struct history *h)
         const void *list;
         size_t n;
         key_index_key *key;
-        struct key_index *places;
+        struct key_index *index;
     } all[] = {{h->events, h->events_n, call_of, &h->index.by_call},
                {h->events, h->events_n, device_of, &h->index.by_device},
-               {h->events, h->events_n, who_of, &h->index.by_who},
+               {h->events, h->events_n, proc_key_of, &h->index.by_who},
                {h->events, h->events_n, value_of, &h->index.by_value},
                {h->legs, h->legs_n, call_of_leg, &h->index.legs_by_call},
                {h->legs, h->legs_n, origin_of_leg, &h->index.legs_by_origin}};
-    enum err err = ERR_OK;
-    for (size_t i = 0; i < sizeof all / sizeof all[0] && err == ERR_OK; i++) {
-        err = key_index_make(all[i].list, all[i].n, all[i].key, all[i].places);
+
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        TRY(key_index_make(all[i].list, all[i].n, all[i].key, all[i].index));
     }
-    return err;
+    return ERR_OK;
 }
 
 static uint32_t first_fault(const struct history *h, bool outside)
@@ -77,6 +79,7 @@ enum err history_index_outages(struct history *h)
     for (uint32_t i = 0; i < h->outages_n && err == ERR_OK; i++) {
         intervals_set(&h->index.outages_last, i, h->outages[i].until);
     }
+
     h->index.first_fault = first_fault(h, false);
     if (h->index.first_fault == h->outages_n) {
         h->index.first_fault = first_fault(h, true);
@@ -97,7 +100,7 @@ void history_index_free(struct history_index *index)
 
 struct key_index_row history_told(const struct history *h, enum event_kind kind, struct proc_id who)
 {
-    return key_index_of(&h->index.by_who, told_key(kind, who));
+    return key_index_of(&h->index.by_who, proc_key(kind, who));
 }
 
 const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id who,
@@ -105,7 +108,7 @@ const struct event *history_next(const struct history *h, enum event_kind kind, 
 {
     struct key_index_row row = history_told(h, kind, who);
     for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
-        if (who_of(h->events, row.at[i]) == told_key(kind, who)) {
+        if (proc_key_of(h->events, row.at[i]) == proc_key(kind, who)) {
             return &h->events[row.at[i]];
         }
     }
@@ -117,7 +120,7 @@ const struct event *history_last(const struct history *h, enum event_kind kind, 
 {
     struct key_index_row row = history_told(h, kind, who);
     for (uint32_t i = key_index_before(row, place); i > 0; i--) {
-        if (who_of(h->events, row.at[i - 1]) == told_key(kind, who)) {
+        if (proc_key_of(h->events, row.at[i - 1]) == proc_key(kind, who)) {
             return &h->events[row.at[i - 1]];
         }
     }
@@ -130,18 +133,20 @@ const struct history_leg *history_leg(const struct history *h, struct device_id 
     const struct key_index_row rows[] = {key_index_of(&h->index.legs_by_call, call.v),
                                          key_index_of(&h->index.legs_by_origin, call.v)};
     const struct history_leg *found = NULL;
+
     for (size_t k = 0; k < sizeof rows / sizeof rows[0]; k++) {
         for (uint32_t i = 0; i < rows[k].n; i++) {
             const struct history_leg *leg = &h->legs[rows[k].at[i]];
-            bool is = device_id_eq(leg->device, device) &&
-                      (call_id_eq(leg->call, call) || call_id_eq(leg->moved_from, call));
+            bool matches = device_id_eq(leg->device, device) &&
+                           (call_id_eq(leg->call, call) || call_id_eq(leg->moved_from, call));
             bool up =
                 at == HISTORY_FOREVER || (leg->begin_us <= at && (leg->open || leg->end_us >= at));
-            if (is && up && (found == NULL || leg->begin_us < found->begin_us)) {
+            if (matches && up && (found == NULL || leg->begin_us < found->begin_us)) {
                 found = leg;
             }
         }
     }
+
     return found;
 }
 
@@ -162,12 +167,14 @@ static const struct history_pair *pair_of(const struct history *h, uint32_t pair
     return &none;
 }
 
-/* Both lists: none begins before the one before it is over. */
+/* A binary search works here and in history_both because the periods of a pair do not overlap. */
 struct history_span history_windows(const struct history *h, uint32_t pair, int64_t from,
                                     int64_t until)
 {
     struct history_span all = pair_of(h, pair)->windows;
-    uint32_t low = all.first, high = all.first + all.n, end = high;
+    uint32_t low = all.first;
+    uint32_t high = all.first + all.n;
+    uint32_t end = high;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         if (h->windows[middle].until < from) {
@@ -176,6 +183,7 @@ struct history_span history_windows(const struct history *h, uint32_t pair, int6
             high = middle;
         }
     }
+
     struct history_span found = {.first = low};
     while (low + found.n < end && h->windows[low + found.n].from <= until) {
         found.n++;
@@ -186,7 +194,9 @@ struct history_span history_windows(const struct history *h, uint32_t pair, int6
 struct history_span history_both(const struct history *h, uint32_t pair, int64_t from)
 {
     struct history_span all = pair_of(h, pair)->both;
-    uint32_t low = all.first, high = all.first + all.n, end = high;
+    uint32_t low = all.first;
+    uint32_t high = all.first + all.n;
+    uint32_t end = high;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2;
         if (h->both[middle].until < from) {
@@ -195,5 +205,6 @@ struct history_span history_both(const struct history *h, uint32_t pair, int64_t
             high = middle;
         }
     }
+
     return (struct history_span){low, end - low};
 }

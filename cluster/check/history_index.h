@@ -23,9 +23,9 @@ struct history_pair {
 
 struct history_index {
     struct key_index by_call, by_device; /* events */
-    struct key_index by_who;             /* events: history_told */
-    struct key_index by_value; /* events about an agent or a record, by what `value` says */
-    struct key_index legs_by_call, legs_by_origin; /* moved_from */
+    struct key_index by_who;             /* events, by kind and process: see history_told */
+    struct key_index by_value;           /* events about an agent or a record, by their `value` */
+    struct key_index legs_by_call, legs_by_origin; /* legs, by `call` and by `moved_from` */
     struct intervals outages_last;
     uint32_t first_fault; /* history_first */
     uint32_t pairs_n;
@@ -38,20 +38,20 @@ MUST_CHECK enum err history_index_make(struct history *h);
 MUST_CHECK enum err history_index_outages(struct history *h);
 void history_index_free(struct history_index *index);
 
-/* The index row with the events of a kind by `who` (for grants and dead nodes: about `who`). The
- * row may hold other events too. */
+/* The index row with the events of a kind that `who` logged (for PG_GRANTED and NODE_DOWN: that are
+ * about `who`). The row may hold other events too. */
 struct key_index_row history_told(const struct history *h, enum event_kind kind,
                                   struct proc_id who);
-/* The first event of that kind, by or about `who`, at or after a position among all events; or
+/* The first event of that kind, by or about `who`, at or after index `place` of h->events; or
  * NULL. */
 const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id who,
                                  size_t place);
-/* As history_next, but the last event before a place, or NULL. */
+/* As history_next, but the last such event before index `place`. */
 const struct event *history_last(const struct history *h, enum event_kind kind, struct proc_id who,
                                  size_t place);
 
-/* The first leg of a device in a call, or that came from it, that was up at `at` (HISTORY_FOREVER:
- * at any time), or NULL. */
+/* The device's first leg that is in `call` or was moved from it, and that was up at `at`
+ * (HISTORY_FOREVER: at any time); or NULL. */
 const struct history_leg *history_leg(const struct history *h, struct device_id device,
                                       struct call_id call, int64_t at);
 

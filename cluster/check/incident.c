@@ -2,6 +2,9 @@
 
 #include "cluster/check/promise.h"
 
+#include "node/base/minmax.h"
+
+/* Failures this close to the first one belong to the same fault. */
 #define AT_ONCE_US INT64_C(2000000)
 
 const struct history_outage *incident_fault(const struct history *h, struct check_result *ret)
@@ -13,7 +16,7 @@ const struct history_outage *incident_fault(const struct history *h, struct chec
     return fault;
 }
 
-/* Whether an outage is part of the fault. */
+/* Whether an outage is part of the fault under test. */
 static bool is_of_fault(const struct history *h, const struct history_outage *o)
 {
     const struct history_outage *fault = history_fault(h);
@@ -45,7 +48,9 @@ int64_t incident_made(const struct history *h)
     int64_t made = history_fault(h)->from;
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        made = is_of_fault(h, o) && o->from > made ? o->from : made;
+        if (is_of_fault(h, o)) {
+            made = max(made, o->from);
+        }
     }
     return made;
 }
@@ -69,22 +74,29 @@ const struct history_outage *incident_dead_callmanager(const struct history *h,
             return &h->outages[i];
         }
     }
+
     check_say(ret, VERDICT_INCONCLUSIVE, "no subscriber failed");
     return NULL;
 }
 
-/* The side of a pair that was the last to be active before `at`; none: none was. */
+/* The side of a pair that last became active before `at`; none if neither did. */
 static struct proc_id active_at(const struct history *h, uint32_t pair, int64_t at)
 {
     const struct event *last = NULL;
     size_t place = history_from(h, at);
+
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         const struct topology_proc *p = &h->topology->procs[v - 1];
-        const struct event *e = p->kind == PROC_PG && p->pair == pair
-                                    ? history_last(h, EVENT_PG_ACTIVE, (struct proc_id){v}, place)
-                                    : NULL;
-        last = e != NULL && (last == NULL || e > last) ? e : last;
+        if (p->kind != PROC_PG || p->pair != pair) {
+            continue;
+        }
+
+        const struct event *e = history_last(h, EVENT_PG_ACTIVE, (struct proc_id){v}, place);
+        if (e != NULL && (last == NULL || e > last)) {
+            last = e;
+        }
     }
+
     return last != NULL ? last->proc : (struct proc_id){0};
 }
 
@@ -100,7 +112,7 @@ static struct incident_sides sides_of(const struct history *h, uint32_t pair, in
     return sides;
 }
 
-/* Whether the fault took a process, or a service of it. */
+/* Whether the fault took down the process or one of its services. */
 static bool hits(const struct history *h, struct proc_id proc)
 {
     for (uint32_t i = 0; i < h->outages_n; i++) {
@@ -112,24 +124,27 @@ static bool hits(const struct history *h, struct proc_id proc)
     return false;
 }
 
-/* A CTI Manager without the CallManager beside it closes its providers: any service will do. */
+/* Any service of the node counts: a CTI Manager also closes its providers when it loses the
+ * CallManager on its node. */
 static bool hits_ctimanager(const struct history *h, struct proc_id side)
 {
     const struct topology_proc *p = topology_proc_of(h->topology, side);
     return p != NULL && hits(h, p->ctimanager_node);
 }
 
-/* The pair whose active side the fault took its life or its CTI Manager; false: there is none, and
- * the sides are those of the first pair with an active one. */
+/* Find the pair whose active side, or that side's CTI Manager, the fault took down. If there is
+ * none, return false and the sides of the first pair that had an active side. */
 static bool find_hit(const struct history *h, struct incident_sides *ret_sides)
 {
     const struct history_outage *fault = history_fault(h);
     *ret_sides = (struct incident_sides){0};
+
     for (uint32_t i = 0; fault != NULL && i < h->topology->procs_n; i++) {
         const struct topology_proc *p = &h->topology->procs[i];
         if (p->kind != PROC_PG) {
             continue;
         }
+
         struct incident_sides sides = sides_of(h, p->pair, fault->from);
         bool hit = proc_id_some(sides.before) &&
                    (hits(h, sides.before) || hits_ctimanager(h, sides.before));
@@ -140,6 +155,7 @@ static bool find_hit(const struct history *h, struct incident_sides *ret_sides)
             return true;
         }
     }
+
     return false;
 }
 
@@ -155,6 +171,7 @@ bool incident_stuck(const struct history *h, struct check_result *ret)
     if (!find_hit(h, &sides) || incident_switches(h, &sides)) {
         return false;
     }
+
     check_say(ret, VERDICT_DOES_NOT_APPLY,
               "neither side of the PG can take control until something returns");
     return true;
@@ -173,8 +190,8 @@ bool incident_must_switch(const struct history *h, struct check_result *ret,
 
 bool incident_callmanager_lost(const struct history *h)
 {
-    struct check_result unsaid;
-    return incident_dead_callmanager(h, &unsaid) != NULL;
+    struct check_result unused;
+    return incident_dead_callmanager(h, &unused) != NULL;
 }
 
 bool incident_pg_died(const struct history *h)
@@ -191,18 +208,23 @@ bool incident_pg_lost_ctimanager(const struct history *h)
 
 int64_t incident_returned(const struct history *h, struct check_result *ret)
 {
-    int64_t back = -1;
     if (incident_fault(h, ret) == NULL) {
-        return back;
+        return -1;
     }
+
+    int64_t back = -1;
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (is_of_fault(h, o) && (o->degraded || o->until == HISTORY_FOREVER)) {
+        if (!is_of_fault(h, o)) {
+            continue;
+        }
+
+        if (o->degraded || o->until == HISTORY_FOREVER) {
             check_say(ret, VERDICT_INCONCLUSIVE, "%s did not return",
                       topology_name(h->topology, o->proc));
             return -1;
         }
-        back = is_of_fault(h, o) && o->until > back ? o->until : back;
+        back = max(back, o->until);
     }
     return back;
 }

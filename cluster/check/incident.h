@@ -14,16 +14,17 @@ struct incident_sides {
     struct proc_id before, other;
 };
 
-/* The first fault; NULL if there was none, which the result then states. */
+/* The first fault. If there was none, returns NULL and sets the result to inconclusive. */
 const struct history_outage *incident_fault(const struct history *h, struct check_result *ret);
-/* The first fault if it took down a CallManager; else NULL, which the result then states. */
+/* The outage by which the first fault took down a CallManager. If it took down none, returns NULL
+ * and sets the result to inconclusive. */
 const struct history_outage *incident_dead_callmanager(const struct history *h,
                                                        struct check_result *ret);
 /* Whether the fault took down this node's CallManager. */
 bool incident_took(const struct history *h, struct proc_id node);
-/* When the last part of the fault was made. There must be a fault. */
+/* When the last failure of the fault was injected. There must be a fault. */
 int64_t incident_made(const struct history *h);
-/* When a different fault takes down another CallManager; FOREVER: never. */
+/* When a later fault takes down a CallManager; HISTORY_FOREVER if none does. */
 int64_t incident_next(const struct history *h);
 /* Whether, by the topology, the fault takes down an active PG side or its CTI Manager, so that the
  * other side must take over. If so, the sides are that pair's; otherwise those of the first pair
@@ -32,13 +33,12 @@ bool incident_switches(const struct history *h, struct incident_sides *ret_sides
 /* Whether the fault disabled both sides of a pair. The result then states that the promise does not
  * apply. */
 bool incident_stuck(const struct history *h, struct check_result *ret);
-/* As incident_switches; if false, the result states it. */
+/* As incident_switches; if false, it also sets the result to inconclusive. */
 bool incident_must_switch(const struct history *h, struct check_result *ret,
                           struct incident_sides *ret_sides);
-/* When everything that failed ran again, which is a little after the heal. -1, stated in the
- * result: never, or it was only degraded. */
+/* When everything that failed was running again, which is a little after the heal. Returns -1 and
+ * sets the result to inconclusive if something never returned or was only degraded. */
 int64_t incident_returned(const struct history *h, struct check_result *ret);
-/* Whether a device is a phone. */
 bool incident_is_phone(const struct history *h, struct device_id device);
 
 #endif

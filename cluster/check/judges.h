@@ -4,7 +4,7 @@
 
 #include "cluster/check/check.h"
 
-/* An acknowledged registration is in every later state of the registry until it is replaced. */
+/* An acknowledged registration stays in the registry until it is replaced. */
 check_judge check_reg_1;
 /* Nothing is done under an older epoch once the newer one is committed, and a node without a lease
  * accepts no new work. */
@@ -21,16 +21,17 @@ check_judge check_home_2;
 
 /* The media of an established call has no gap longer than check_call_pause_max (500 ms in lab). */
 check_judge check_call_1;
-/* As check_call_1, for callers that report the longest gap. Machine standstills are subtracted. */
+/* The measurements behind check_call_1, over all answered legs. Machine standstills are subtracted
+ * from the gaps. */
 struct check_talks {
     uint64_t judged, bad;
     int64_t longest_us;
     const struct history_leg *worst; /* NULL: there was no gap at all */
-    int64_t still_us;                /* the most that was taken off a gap */
+    int64_t still_us;                /* the longest standstill subtracted from a gap */
 };
 struct check_talks check_call_talks(const struct history *h);
-/* The longest pause of a leg's media, in us; 0 if it is long and came after the other party had
- * hung up. */
+/* The longest pause of a leg's media, in us; 0 if the other party had a reason to send nothing,
+ * such as having hung up. */
 int64_t check_call_pause(const struct history *h, const struct history_leg *leg);
 /* The longest allowed pause, in us: ten media intervals, which is half a second in lab and srnd. */
 int64_t check_call_pause_max(const struct history *h);
@@ -50,23 +51,26 @@ check_judge check_pg_2;
 /* A controller side serves alone only while its own paths give it the device majority. */
 check_judge check_mds_1;
 
-/* The ledger is clean. */
+/* The ledger (ledger.h) has no lost, duplicate or unexplained record. */
 check_judge check_tcd_1;
 /* A row stays as it was stored. */
 check_judge check_tcd_2;
-/* The loggers of both controller sides hold the same rows, once they have met. */
+/* The loggers of both controller sides hold the same rows, once they have synchronized. */
 check_judge check_tcd_3;
 
-/* No call goes to an agent whose phone is out of service, and every 50003 has a cause. */
+/* No call goes to an agent whose phone is out of service, and every logout with reason code 50003
+ * (phone lost) has a cause. */
 check_judge check_agent_1;
-/* One leader a term, and only the leader serves. */
+
+/* Each term has at most one leader, and only the leader serves. */
 check_judge check_raft_1;
 /* A node's term never decreases, even across a restart; its applied index does so only at a
  * restart. */
 check_judge check_raft_2;
 /* A new leader serves only once it has every entry that any node applied before. */
 check_judge check_raft_3;
-/* A process ends only when told to. */
+
+/* No process exits unless it is stopped or killed on purpose. */
 check_judge check_proc_1;
 /* The cluster is healthy again within the bound. */
 check_judge check_live_1;

@@ -3,6 +3,8 @@
 #include "cluster/check/match.h"
 #include "cluster/check/stored.h"
 
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,10 +19,13 @@ const char *ledger_class_text(enum ledger_class class)
 
 static enum ledger_class class_of(uint32_t partial, uint32_t whole)
 {
-    return partial + whole == 0   ? LEDGER_UNSEEN
-           : partial + whole >= 2 ? LEDGER_SPLIT
-           : partial == 1         ? LEDGER_TRUNCATED
-                                  : LEDGER_OK;
+    if (partial + whole == 0) {
+        return LEDGER_UNSEEN;
+    }
+    if (partial + whole >= 2) {
+        return LEDGER_SPLIT;
+    }
+    return partial == 1 ? LEDGER_TRUNCATED : LEDGER_OK;
 }
 
 static uint32_t classes_of(uint64_t outcomes)
@@ -28,13 +33,16 @@ static uint32_t classes_of(uint64_t outcomes)
     uint32_t classes = 0;
     for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX; p++) {
         for (uint32_t w = 0; w <= EXPECT_WHOLES_MAX; w++) {
-            classes |= (outcomes & EXPECT_BIT(p, w)) != 0 ? BIT(class_of(p, w)) : 0;
+            if ((outcomes & EXPECT_BIT(p, w)) != 0) {
+                classes |= BIT(class_of(p, w));
+            }
         }
     }
     return classes;
 }
 
-/* Before the first activation nobody was there to write. */
+/* Whether the leg overlaps a time without an active PG side that no fault caused, such as the start
+ * of the cluster. No side could write its row then. */
 static bool before_the_start(const struct history *h, const struct history_leg *leg, uint32_t pair)
 {
     int64_t end = leg->open ? HISTORY_FOREVER : leg->end_us;
@@ -48,7 +56,7 @@ static bool before_the_start(const struct history *h, const struct history_leg *
     return false;
 }
 
-static void enter_one(const struct history *h, struct ledger *l, uint32_t index,
+static void add_entry(const struct history *h, struct ledger *l, uint32_t index,
                       const struct expect_leg *what)
 {
     struct ledger_entry *entry = &l->entries[l->entries_n++];
@@ -58,6 +66,7 @@ static void enter_one(const struct history *h, struct ledger *l, uint32_t index,
                                    .none_due = what->went_on || what->rang_late || what->sent_on ||
                                                what->never_offered,
                                    .found = LEDGER_LEFT_OUT};
+
     entry->outcomes = expect_rows(h, what, &exact);
     entry->allowed = classes_of(entry->outcomes);
     for (uint32_t c = 0; c < LEDGER_CLASSES; c++) {
@@ -65,24 +74,28 @@ static void enter_one(const struct history *h, struct ledger *l, uint32_t index,
             entry->predicted = (enum ledger_class)c;
         }
     }
+
     if (what->leg->open || before_the_start(h, what->leg, what->pair)) {
         entry->predicted = LEDGER_LEFT_OUT;
     }
 }
 
-static void enter(const struct history *h, struct ledger *l, uint32_t index)
+/* Add the entries of a leg: one if it is at an agent's phone, and one if it dialled a route
+ * point. */
+static void add_entries(const struct history *h, struct ledger *l, uint32_t index)
 {
     const struct history_leg *leg = &h->legs[index];
     struct agent_info info;
     if (topology_agent_by_device(h->topology, leg->device, &info)) {
         struct expect_leg what = expect_at_phone(leg, info.pair);
-        enter_one(h, l, index, &what);
+        add_entry(h, l, index, &what);
     }
+
     for (uint32_t i = 0; i < h->topology->dialled_n && !leg->incoming; i++) {
         if (strcmp(h->topology->dialled[i].number, leg->to) == 0) {
             struct expect_leg what = expect_at_point(h, leg, h->topology->dialled[i].pair,
                                                      topology_route_point(h->topology, i));
-            enter_one(h, l, index, &what);
+            add_entry(h, l, index, &what);
             return;
         }
     }
@@ -90,25 +103,28 @@ static void enter(const struct history *h, struct ledger *l, uint32_t index)
 
 static enum ledger_class classify(const struct ledger_entry *entry)
 {
-    bool many = entry->partials_n > EXPECT_PARTIALS_MAX;
-    uint32_t partial = many ? EXPECT_PARTIALS_MAX : entry->partials_n;
+    uint32_t partial = min(entry->partials_n, (uint32_t)EXPECT_PARTIALS_MAX);
     uint32_t whole = entry->rows_n - entry->partials_n;
-    uint32_t least = UINT32_MAX, most = 0;
+    uint32_t least = UINT32_MAX;
+    uint32_t most = 0;
+
     for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX; p++) {
         for (uint32_t w = 0; w <= EXPECT_WHOLES_MAX; w++) {
             if ((entry->outcomes & EXPECT_BIT(p, w)) == 0) {
                 continue;
             }
-            least = p + w < least ? p + w : least;
-            most = p + w > most ? p + w : most;
+            least = min(least, p + w);
+            most = max(most, p + w);
             if (p == partial && w == whole) {
                 return p + w == 0 && entry->none_due ? LEDGER_LEFT_OUT : class_of(p, w);
             }
         }
     }
-    return partial + whole < least  ? LEDGER_LOST
-           : partial + whole > most ? LEDGER_DUPLICATE
-                                    : LEDGER_UNEXPLAINED;
+
+    if (partial + whole < least) {
+        return LEDGER_LOST;
+    }
+    return partial + whole > most ? LEDGER_DUPLICATE : LEDGER_UNEXPLAINED;
 }
 
 bool ledger_may_come(const struct history *h, int64_t after_us, int64_t within_us)
@@ -116,33 +132,34 @@ bool ledger_may_come(const struct history *h, int64_t after_us, int64_t within_u
     return after_us > h->delivered_us && after_us > h->end_us - within_us;
 }
 
-/* How long after the end of a leg the fleet may still wait with its line. */
-static int64_t log_by(const struct history *h)
+/* How long after the end of a leg the fleet may take to write the leg to its call log. */
+static int64_t log_delay_us(const struct history *h)
 {
     return LEDGER_LOG_US + 2 * h->topology->traffic.wrapup_mean.us;
 }
 
-/* Its rows, or the lines of the other legs of its call, may still be on their way. An agent wraps
- * up when the last call at the phone is over: one that consults, long after the caller hung up. */
-static bool too_young(const struct history *h, const struct ledger_entry *entry)
+/* Whether the entry's rows, or the log lines of the other legs of its call, may still be pending.
+ * Wrap-up begins when the phone's last call ends, which after a consultation may be long after the
+ * caller hung up. */
+static bool too_recent(const struct history *h, const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
     int64_t rows = expect_wrapup_most(h) + LEDGER_DELIVERY_US;
     int64_t ended =
         entry->at_route_point ? leg->end_us : history_busy_until(h, leg->device, leg->end_us);
-    return ledger_may_come(h, ended, rows > log_by(h) ? rows : log_by(h));
+    return ledger_may_come(h, ended, max(rows, log_delay_us(h)));
 }
 
-/* What the events say of the leg that a row is about. */
-struct told {
-    int64_t first; /* event of the call; FOREVER: none */
-    int64_t end;   /* 0: the fleet saw no such leg; FOREVER: it goes on */
+/* The times of a row's leg, taken from the events. */
+struct leg_times {
+    int64_t first; /* the first event of the call; FOREVER: none */
+    int64_t end;   /* 0: the fleet saw no such leg; FOREVER: the leg is still up */
 };
 
-static struct told told_of(const struct history *h, const struct history_row *row)
+static struct leg_times leg_times_of(const struct history *h, const struct history_row *row)
 {
-    struct device_id device = {0}; /* the phone of the row, or who dialled the route point */
-    struct told told = {HISTORY_FOREVER, 0};
+    struct device_id device = {0}; /* the row's phone, or the device that dialled the route point */
+    struct leg_times leg_times = {HISTORY_FOREVER, 0};
     struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
     for (uint32_t i = 0; i < events.n; i++) {
         const struct event *e = &h->events[events.at[i]];
@@ -150,11 +167,13 @@ static struct told told_of(const struct history *h, const struct history_row *ro
         if (!call_id_eq(e->call, row->call)) {
             continue;
         }
-        told.first = e->at.us < told.first ? e->at.us : told.first;
+
+        leg_times.first = min(leg_times.first, e->at.us);
         if (history_kind(h, e->proc) != PROC_FLEET ||
             !topology_device(h->topology, e->device, &info)) {
             continue;
         }
+
         bool dials = !agent_id_some(row->agent) && e->kind == EVENT_CALL_BEGIN &&
                      strcmp(e->text, row->instrument) == 0;
         if (dials || strcmp(info.number, row->instrument) == 0) {
@@ -163,24 +182,25 @@ static struct told told_of(const struct history *h, const struct history_row *ro
         if (!device_id_some(device) || !device_id_eq(e->device, device)) {
             continue;
         }
+
         if (e->kind == EVENT_CALL_END) {
-            told.end = e->at.us;
+            leg_times.end = e->at.us;
         } else if (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE) {
-            told.end = HISTORY_FOREVER;
+            leg_times.end = HISTORY_FOREVER;
         }
     }
-    return told;
+    return leg_times;
 }
 
-/* Something was wrong around a fleet or a node in from..until: what one said did not reach the
- * other, or too late. */
-static bool apart(const struct history *h, int64_t from, int64_t until)
+/* Whether an outage of a fleet or a node may have dropped or delayed their messages in
+ * from..until. */
+static bool messages_disrupted(const struct history *h, int64_t from, int64_t until)
 {
     for (HISTORY_OUTAGES(i, h, from - expect_news_us(h), until)) {
         const struct history_outage *o = &h->outages[i];
-        int64_t felt = o->until == HISTORY_FOREVER ? o->until : o->until + expect_news_us(h);
+        int64_t effects_end = o->until == HISTORY_FOREVER ? o->until : o->until + expect_news_us(h);
         enum proc_kind kind = history_kind(h, o->proc);
-        if ((kind == PROC_FLEET || kind == PROC_NODE) && o->from < until && from < felt &&
+        if ((kind == PROC_FLEET || kind == PROC_NODE) && o->from < until && from < effects_end &&
             fault_row(o->fault)->meets != FAULT_MEETS_CLOCK) {
             return true;
         }
@@ -188,26 +208,28 @@ static bool apart(const struct history *h, int64_t from, int64_t until)
     return false;
 }
 
-/* A row without a line in the fleet's log has its reason: the fleet saw the leg begin, and has not
- * written yet, because it goes on or is held back for its last media and its wrap-up data; or the
- * leg never reached the phone, which was cut off from the call's CallManager, or does not know that
- * it was registered there. */
+/* Whether there is a reason why a row has no line in the fleet's call log. Either the fleet has not
+ * written the line yet, because the leg is still up or awaits its last media and wrap-up data. Or
+ * the leg never reached the phone, which was cut off from the call's CallManager or did not know
+ * that it was registered there. */
 static bool unlogged(const struct history *h, const struct history_row *row)
 {
-    struct told told = told_of(h, row);
+    struct leg_times leg_times = leg_times_of(h, row);
     if (match_astray(h, row)) {
         return true;
     }
-    if (told.end == 0) {
+
+    if (leg_times.end == 0) {
         struct device_id phone = topology_number(h->topology, row->instrument);
         bool astray = agent_id_some(row->agent) && history_astray(h, phone, row->at_us);
-        return told.first != HISTORY_FOREVER && (apart(h, told.first, row->at_us) || astray);
+        return leg_times.first != HISTORY_FOREVER &&
+               (messages_disrupted(h, leg_times.first, row->at_us) || astray);
     }
-    return ledger_may_come(h, told.end, log_by(h));
+    return ledger_may_come(h, leg_times.end, log_delay_us(h));
 }
 
-/* What was injected explains that no PG side heard of a leg: they changed while it was there or its
- * row was due; news of it was held back then; or the CallManager of its phone or route point died
+/* Whether an injected fault explains why no PG side saw a leg: a PG switch between its start and
+ * the time its row was due, delayed messages in that time, or the death of its device's CallManager
  * as it began. */
 static bool explains_unseen(const struct history *h, const struct ledger_entry *entry)
 {
@@ -217,6 +239,7 @@ static bool explains_unseen(const struct history *h, const struct ledger_entry *
     struct proc_id owner = history_owner(h, device, leg->begin_us);
     int64_t since = leg->begin_us - expect_news_us(h);
     int64_t due = leg->end_us + expect_wrapup_most(h) + expect_news_us(h);
+
     for (uint32_t p = 0; p < h->index.pairs_n; p++) {
         struct history_span span = history_windows(h, h->index.pairs[p].pair, since, due);
         for (uint32_t i = span.first; i < span.first + span.n; i++) {
@@ -225,6 +248,7 @@ static bool explains_unseen(const struct history *h, const struct ledger_entry *
             }
         }
     }
+
     for (HISTORY_OUTAGES(i, h, since, due)) {
         const struct history_outage *o = &h->outages[i];
         bool dies = proc_id_eq(o->proc, owner) && o->service != SERVICE_CTIMANAGER &&
@@ -238,7 +262,7 @@ static bool explains_unseen(const struct history *h, const struct ledger_entry *
     return false;
 }
 
-/* A row of it was stored, and is not there any more. */
+/* Whether a row of the entry was stored and is now missing from the database. */
 static bool is_gone(const struct history *h, const struct stored *stored,
                     const struct ledger_entry *entry)
 {
@@ -260,31 +284,42 @@ static void judge(const struct history *h, const struct stored *stored, struct l
             entry->found = LEDGER_LOST;
         }
         bool bad = entry->found >= LEDGER_LOST;
-        if (entry->predicted == LEDGER_LEFT_OUT || (bad && too_young(h, entry))) {
+        if (entry->predicted == LEDGER_LEFT_OUT || (bad && too_recent(h, entry))) {
             entry->found = LEDGER_LEFT_OUT;
         }
     } else if (unlogged(h, &h->rows[entry->rows[0]])) {
         entry->found = LEDGER_LEFT_OUT;
     }
-    l->uncounted += entry->found < LEDGER_LOST && entry->partials_n >= EXPECT_PARTIALS_MAX ? 1 : 0;
+
+    l->uncounted += entry->found < LEDGER_LOST && entry->partials_n >= EXPECT_PARTIALS_MAX;
     l->by_class[entry->found]++;
-    l->calls += entry->found != LEDGER_LEFT_OUT ? 1 : 0;
+    l->calls += entry->found != LEDGER_LEFT_OUT;
 }
 
 static const char *why_inconclusive(const struct history *h)
 {
     for (uint32_t i = 0; i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        bool paused = o->outside && history_hangs(o); /* it went on, and missed nothing */
+        bool paused =
+            o->outside && history_hangs(o); /* a paused fleet resumes and misses nothing */
         if (history_kind(h, o->proc) == PROC_FLEET && o->injected && !o->degraded && !paused) {
             return "the fleet was killed, and it is the only witness";
         }
     }
-    return h->lines_gone > 0 ? "lines of the call log of a fleet are missing"
-           : h->gaps > 0     ? "events are missing"
-           : !h->rows_known  ? "the record database was not read"
-           : h->legs_n == 0  ? "the fleet logged no leg"
-                             : NULL;
+
+    if (h->lines_gone > 0) {
+        return "lines of the call log of a fleet are missing";
+    }
+    if (h->gaps > 0) {
+        return "events are missing";
+    }
+    if (!h->rows_known) {
+        return "the record database was not read";
+    }
+    if (h->legs_n == 0) {
+        return "the fleet logged no leg";
+    }
+    return NULL;
 }
 
 enum err ledger_make(const struct history *h, struct ledger *ret_ledger)
@@ -292,14 +327,16 @@ enum err ledger_make(const struct history *h, struct ledger *ret_ledger)
     struct ledger *l = ret_ledger;
     *l = (struct ledger){.why_not = why_inconclusive(h)};
     l->conclusive = l->why_not == NULL;
+
     l->entries = calloc(2 * h->legs_n + h->rows_n + 1, sizeof l->entries[0]);
     struct stored stored;
     if (l->entries == NULL || stored_find(h, &stored) != ERR_OK) {
         ledger_free(l);
         return ERR_MEMORY;
     }
+
     for (size_t i = 0; i < h->legs_n; i++) {
-        enter(h, l, (uint32_t)i);
+        add_entries(h, l, (uint32_t)i);
     }
     if (h->rows_known) {
         if (match_rows(h, l) != ERR_OK) {
@@ -312,6 +349,7 @@ enum err ledger_make(const struct history *h, struct ledger *ret_ledger)
         }
     }
     stored_free(&stored);
+
     const uint64_t *n = l->by_class;
     if (l->uncounted > 0 && n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0) {
         l->conclusive = false;

@@ -1,4 +1,4 @@
-/* ledger: every leg that the fleet saw against every record that was written.
+/* ledger: reconciles every leg that the fleet saw with every call record that was written.
  *
  * The rows expected of a leg are worked out from the fleet's log and the fault times (expect.h)
  * before the rows are looked at. Then the rows are matched by call and phone, and each leg is
@@ -6,9 +6,9 @@
  *
  *   ok         one row
  *   truncated  in progress when its PG or its phone lost the CallManager: one row, partial
- *   split      outlived a PG switch and was seen again: a partial row for each, and one more; or
- *              ended in view of both sides, of which one did not know that it was replaced
- *   unseen     began and ended while no PG side was active, or all that knew of it died: no row
+ *   split      outlived PG switches: a partial row for each switch, and one more row; or ended
+ *              while both sides were active, because one did not know that it was replaced
+ *   unseen     began and ended with no PG side active, or every side that saw it died: no row
  *   lost       fewer rows than required, or none, and nothing explains why it was unseen
  *   duplicate  more rows than allowed
  *   unexplained  rows of the wrong kind, or of no leg */
@@ -38,7 +38,7 @@ enum ledger_class {
 struct ledger_entry {
     uint32_t leg;        /* index into legs; UINT32_MAX: a row without a leg */
     bool at_route_point; /* the caller's part of the call, at the route point */
-    bool none_due;       /* it went on to an agent, who has the row, or never arrived */
+    bool none_due;       /* no row is due: the call went on to an agent, or never arrived */
     uint64_t outcomes;   /* allowed outcomes: bits of expect.h */
     uint32_t allowed;    /* the same as classes: bits 1 << class */
     enum ledger_class predicted, found;
@@ -49,19 +49,19 @@ struct ledger_entry {
 struct ledger {
     uint64_t calls; /* judged legs */
     uint64_t by_class[LEDGER_CLASSES];
-    uint64_t uncounted; /* legs with EXPECT_PARTIALS_MAX cut records or more, whatever is due */
+    uint64_t uncounted; /* legs with EXPECT_PARTIALS_MAX or more partial rows: too many to judge */
     bool conclusive;
     const char *why_not; /* NULL if conclusive */
     struct ledger_entry *entries;
     size_t entries_n;
-    uint32_t *rows; /* those of the entries, one after the other */
+    uint32_t *rows; /* the storage of all entries' `rows` */
 };
 
 /* Whether an effect due within `within_us` of `after_us` may still be pending when the run ends. */
 bool ledger_may_come(const struct history *h, int64_t after_us, int64_t within_us);
 const char *ledger_class_text(enum ledger_class class);
-/* Errors ERR_MEMORY; nothing is kept then. Free with ledger_free. A verdict needs one: check_run
- * keeps it in the history for the judges. */
+/* Errors ERR_MEMORY; nothing stays allocated then. Free with ledger_free. check_run makes one
+ * ledger and passes it to the judges as h->ledger. */
 MUST_CHECK enum err ledger_make(const struct history *h, struct ledger *ret_ledger);
 void ledger_free(struct ledger *ledger);
 

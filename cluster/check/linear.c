@@ -1,20 +1,22 @@
 #include "cluster/check/linear.h"
 
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 #include <string.h>
 
 #define SLOTS       (2 * LINEAR_ROWS_MAX) /* of the hash table; power of two */
-#define PLACE_BITS  13                    /* hold 1 + a place in `at` */
+#define PLACE_BITS  13                    /* low bits of a slot: 1 + an index into `at` */
 #define PLACE_MASK  ((1u << PLACE_BITS) - 1)
 #define CLEARED_MAX (UINT32_MAX >> PLACE_BITS)
 #define BIT(i)      (UINT64_C(1) << (i))
-#define SOMEBODY    UINT16_MAX /* a node that nobody was told of */
+#define SOMEBODY    UINT16_MAX /* an owner that no answer revealed */
 
 _Static_assert(LINEAR_ROWS_MAX <= PLACE_MASK, "a place fits");
 
-/* One row that is possible, and which of the open operations have made it so. */
+/* A possible state of the device's row, and the pending operations that it already includes. */
 struct row {
-    uint64_t done; /* by place in `open` */
+    uint64_t done; /* a bit for each slot of linear.open */
     uint64_t counter;
     uint32_t epoch;
     uint16_t owner;
@@ -22,16 +24,16 @@ struct row {
     bool known;
 };
 
-/* Different rows in the order in which they were found. */
+/* A hash set of rows that keeps the order of insertion. */
 struct rows {
     uint32_t n;
-    uint32_t cleared;     /* how often; what is from before that is free */
-    uint32_t slot[SLOTS]; /* `cleared`, then 1 + place in `at` */
+    uint32_t cleared;     /* the generation: a slot from an earlier one is free */
+    uint32_t slot[SLOTS]; /* high bits: the generation; low bits: 1 + an index into `at` */
     struct row at[LINEAR_ROWS_MAX];
 };
 
-/* A call or an answer. */
-struct run_time {
+/* The moment of an operation's call, or of its answer. */
+struct moment {
     int64_t at;
     bool answer;
     size_t op;
@@ -43,8 +45,8 @@ struct linear {
     struct rows *now, *next, *looked_at;
     struct rows storage[3];
     bool used[LINEAR_PENDING_MAX];
-    size_t open[LINEAR_PENDING_MAX]; /* operations */
-    struct run_time *moments;
+    size_t open[LINEAR_PENDING_MAX]; /* the pending operations, as indices into `ops` */
+    struct moment *moments;
     size_t moments_max;
 };
 
@@ -72,7 +74,7 @@ static bool same(const struct row *a, const struct row *b)
            a->owner == b->owner && a->state == b->state && a->known == b->known;
 }
 
-/* false: full. */
+/* Add the row unless it is in the set already. Returns false if the set is full. */
 static bool rows_add(struct rows *r, const struct row *row)
 {
     uint32_t slot = hash_of(row) & (SLOTS - 1);
@@ -81,6 +83,7 @@ static bool rows_add(struct rows *r, const struct row *row)
             return true;
         }
     }
+
     if (r->n == LINEAR_ROWS_MAX) {
         return false;
     }
@@ -94,7 +97,7 @@ static bool answered(const struct linear_op *op)
     return op->answer != LINEAR_NEVER;
 }
 
-/* The rules: what the row is after the operation; false: it is not possible here. */
+/* The sequential model: apply `op` to a row. Returns false if the operation is impossible there. */
 static bool step(const struct row *from, const struct linear_op *op, struct row *ret)
 {
     *ret = *from;
@@ -107,9 +110,11 @@ static bool step(const struct row *from, const struct linear_op *op, struct row 
         ret->known = true;
         return fits || !from->known;
     }
+
     if (from->known ? op->counter <= from->counter : !answered(op)) {
         return false;
     }
+
     ret->epoch = from->known ? from->epoch + 1 : op->epoch;
     ret->owner = op->node.v;
     ret->state = DEVICE_STATE_REGISTERED;
@@ -118,8 +123,8 @@ static bool step(const struct row *from, const struct linear_op *op, struct row 
     return !answered(op) || ret->epoch == op->epoch;
 }
 
-/* What the row may do by itself, in so far as it leads to the answer of `op`: n = 0, 1; false:
- * there is no such change. */
+/* Apply spontaneous change `n` (0: the owner changes; 1: the device is in a preserved call), chosen
+ * so that it can lead to the answer of `op`. Returns false if the row allows no such change. */
 static bool change(const struct linear *l, const struct row *from, const struct linear_op *op,
                    int n, struct row *ret)
 {
@@ -127,6 +132,7 @@ static bool change(const struct linear *l, const struct row *from, const struct 
     if (!from->known) {
         return false;
     }
+
     if (n == 0 && from->owner != 0) {
         ret->owner = 0;
         ret->state = DEVICE_STATE_UNREGISTERED;
@@ -134,7 +140,8 @@ static bool change(const struct linear *l, const struct row *from, const struct 
         return true;
     }
     if (n == 0 && l->route_point) {
-        /* Where it is found, or wherever it was before it was lost again. */
+        /* The route point opens at the node that `op` found, or at an unknown node if it was lost
+         * again. */
         ret->owner = proc_id_some(op->node) ? op->node.v : SOMEBODY;
         ret->state = DEVICE_STATE_REGISTERED;
         ret->epoch++;
@@ -147,15 +154,16 @@ static bool change(const struct linear *l, const struct row *from, const struct 
     return false;
 }
 
-/* Epochs only rise: from here the answer of `op` cannot come any more. */
+/* Whether the row is already past the epoch in the answer of `op`. Epochs only rise. */
 static bool hopeless(const struct row *row, const struct linear_op *op)
 {
     return row->known &&
            (op->kind == LINEAR_REGISTER ? row->epoch >= op->epoch : row->epoch > op->epoch);
 }
 
-/* Every row that can be reached from row `at` of `looked_at` by one step. false: too many. */
-static bool go_on(struct linear *l, uint32_t at, uint32_t target)
+/* Add every row that one step leads to from row `at` of `looked_at`. Returns false if there are too
+ * many. */
+static bool expand(struct linear *l, uint32_t at, uint32_t target)
 {
     const struct linear_op *wanted = &l->ops[l->open[target]];
     const struct row from = l->looked_at->at[at];
@@ -163,6 +171,7 @@ static bool go_on(struct linear *l, uint32_t at, uint32_t target)
     if (hopeless(&from, wanted)) {
         return true;
     }
+
     for (uint32_t i = 0; i < LINEAR_PENDING_MAX; i++) {
         if (!l->used[i] || (from.done & BIT(i)) != 0 || !step(&from, &l->ops[l->open[i]], &to)) {
             continue;
@@ -172,6 +181,7 @@ static bool go_on(struct linear *l, uint32_t at, uint32_t target)
             return false;
         }
     }
+
     for (int n = 0; n < 2; n++) {
         if (change(l, &from, wanted, n, &to) && !rows_add(l->looked_at, &to)) {
             return false;
@@ -180,18 +190,19 @@ static bool go_on(struct linear *l, uint32_t at, uint32_t target)
     return true;
 }
 
-static void turn(struct linear *l)
+static void swap_sets(struct linear *l)
 {
     struct rows *was = l->now;
     l->now = l->next;
     l->next = was;
 }
 
-/* The operation in place `target` was answered: keep the rows in which it has happened. */
-static enum linear_verdict demand(struct linear *l, uint32_t target)
+/* The operation in slot `target` was answered: keep only the rows in which it has taken effect. */
+static enum linear_verdict on_answer(struct linear *l, uint32_t target)
 {
     rows_clear(l->next);
     rows_clear(l->looked_at);
+
     for (uint32_t i = 0; i < l->now->n; i++) {
         struct row row = l->now->at[i];
         struct rows *to = (row.done & BIT(target)) != 0 ? l->next : l->looked_at;
@@ -200,26 +211,30 @@ static enum linear_verdict demand(struct linear *l, uint32_t target)
             return LINEAR_BEYOND;
         }
     }
+
     for (uint32_t i = 0; i < l->looked_at->n; i++) {
-        if (!go_on(l, i, target)) {
+        if (!expand(l, i, target)) {
             return LINEAR_BEYOND;
         }
     }
+
     l->used[target] = false;
-    turn(l);
+    swap_sets(l);
     return l->now->n > 0 ? LINEAR_YES : LINEAR_NO;
 }
 
-/* Forget open operations that will never be answered and have no effect any more, in whichever
- * row: the device has registered with a greater counter since. */
-static void forget(struct linear *l)
+/* Drop the unanswered operations that can no longer take effect in any row, because the device has
+ * since registered with a greater counter. */
+static void drop_obsolete(struct linear *l)
 {
-    uint64_t least = UINT64_MAX, gone = 0;
+    uint64_t least = UINT64_MAX;
+    uint64_t gone = 0;
     for (uint32_t i = 0; i < l->now->n; i++) {
         const struct row *row = &l->now->at[i];
         uint64_t counter = row->known ? row->counter : 0;
-        least = counter < least ? counter : least;
+        least = min(least, counter);
     }
+
     for (uint32_t i = 0; i < LINEAR_PENDING_MAX; i++) {
         if (l->used[i] && !answered(&l->ops[l->open[i]]) && l->ops[l->open[i]].counter <= least) {
             l->used[i] = false;
@@ -229,17 +244,18 @@ static void forget(struct linear *l)
     if (gone == 0) {
         return;
     }
+
     rows_clear(l->next);
     for (uint32_t i = 0; i < l->now->n; i++) {
         struct row row = l->now->at[i];
         row.done &= ~gone;
         bool added = rows_add(l->next, &row);
-        ASSERT(added); /* there are not more than before */
+        ASSERT(added); /* the set can only shrink */
     }
-    turn(l);
+    swap_sets(l);
 }
 
-static bool begin(struct linear *l, size_t op)
+static bool on_call(struct linear *l, size_t op)
 {
     for (uint32_t i = 0; i < LINEAR_PENDING_MAX; i++) {
         if (!l->used[i]) {
@@ -261,10 +277,11 @@ static uint32_t place_of(const struct linear *l, size_t op)
     UNREACHABLE("an answer comes after its call");
 }
 
-/* At one moment calls come first: nobody knows better. */
+/* At equal times calls sort before answers, so that the operations count as concurrent. */
 static int by_time(const void *a, const void *b)
 {
-    const struct run_time *x = a, *y = b;
+    const struct moment *x = a;
+    const struct moment *y = b;
     if (x->at != y->at) {
         return x->at < y->at ? -1 : 1;
     }
@@ -274,8 +291,8 @@ static int by_time(const void *a, const void *b)
     return (x->op > y->op) - (x->op < y->op);
 }
 
-/* false: no memory. */
-static bool line_up(struct linear *l, size_t n, size_t *ret_moments)
+/* Sort all calls and answers by time into l->moments. Returns false if out of memory. */
+static bool sort_moments(struct linear *l, size_t n, size_t *ret_moments)
 {
     if (l->moments_max < 2 * n) {
         free(l->moments);
@@ -286,14 +303,16 @@ static bool line_up(struct linear *l, size_t n, size_t *ret_moments)
         }
         l->moments_max = 2 * n;
     }
+
     size_t m = 0;
     for (size_t i = 0; i < n; i++) {
         ASSERT(l->ops[i].call <= l->ops[i].answer);
-        l->moments[m++] = (struct run_time){l->ops[i].call, false, i};
+        l->moments[m++] = (struct moment){l->ops[i].call, false, i};
         if (answered(&l->ops[i])) {
-            l->moments[m++] = (struct run_time){l->ops[i].answer, true, i};
+            l->moments[m++] = (struct moment){l->ops[i].answer, true, i};
         }
     }
+
     if (m > 0) {
         qsort(l->moments, m, sizeof l->moments[0], by_time);
     }
@@ -306,29 +325,32 @@ enum linear_verdict linear_check(struct linear *l, const struct linear_op *ops, 
 {
     const struct row unknown = {0};
     size_t moments = 0;
+
     l->ops = ops;
     l->route_point = route_point;
     memset(l->used, 0, sizeof l->used);
     rows_clear(l->now);
     bool added = rows_add(l->now, &unknown);
     ASSERT(added);
-    if (!line_up(l, n, &moments)) {
+
+    if (!sort_moments(l, n, &moments)) {
         return LINEAR_BEYOND;
     }
     for (size_t i = 0; i < moments; i++) {
-        const struct run_time *m = &l->moments[i];
+        const struct moment *m = &l->moments[i];
         if (!m->answer) {
-            if (!begin(l, m->op)) {
+            if (!on_call(l, m->op)) {
                 return LINEAR_BEYOND;
             }
             continue;
         }
-        enum linear_verdict verdict = demand(l, place_of(l, m->op));
+
+        enum linear_verdict verdict = on_answer(l, place_of(l, m->op));
         if (verdict != LINEAR_YES) {
             *ret_where = m->op;
             return verdict;
         }
-        forget(l);
+        drop_obsolete(l);
     }
     return LINEAR_YES;
 }

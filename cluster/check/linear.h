@@ -1,5 +1,5 @@
-/* linear: did the operations on one device's row of the registry happen one after the other, each
- * at some moment between its call and its answer?
+/* linear: checks that the operations on one device's row of the registry are linearizable: each
+ * takes effect at one moment between its call and its answer.
  *
  * Linearizability is local (Herlihy and Wing, 1990, theorem 1), so each device is judged alone. The
  * search goes through the calls and answers in the order of time and keeps every row that is still
@@ -29,8 +29,8 @@ struct linear_op {
     enum linear_kind kind;
     int64_t call, answer;    /* LINEAR_NEVER: no answer */
     struct proc_id node;     /* REGISTER: where; LOOKUP: the owner that was found */
-    uint32_t epoch;          /* what the answer said */
-    uint64_t counter;        /* REGISTER: the device's; refused unless greater than the last */
+    uint32_t epoch;          /* from the answer */
+    uint64_t counter;        /* REGISTER: the device's counter, which must rise */
     enum device_state state; /* LOOKUP */
 };
 

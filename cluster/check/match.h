@@ -1,4 +1,4 @@
-/* match: matches rows to legs. */
+/* match: assigns call records (rows) to the legs that the fleets logged. */
 #ifndef CLUSTER_CHECK_MATCH_H
 #define CLUSTER_CHECK_MATCH_H
 
@@ -7,8 +7,8 @@
 /* Give each row to the leg that it fits best, by call and phone, else by phone and time; and make
  * an entry for each row that fits none. Errors   ERR_MEMORY */
 MUST_CHECK enum err match_rows(const struct history *h, struct ledger *l);
-/* Whether the call was offered at the phone's node in the registry without the phone knowing: none
- * of its legs matches the row's time, to the second. */
+/* Whether the row is of an offer that never reached the phone (history_astray): the phone had no
+ * leg during the row's duration, which is exact to the second. */
 bool match_astray(const struct history *h, const struct history_row *row);
 
 #endif

@@ -1,11 +1,13 @@
 #include "cluster/check/operations.h"
 
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 
 /* Two quartz clocks drift apart by at most one part in this many (200 ppm). */
 #define DRIFT_PARTS 5000
 
-/* A question of which the answers are still to come; a client has one number only once. */
+/* A LOOKUP_ASKED event. Process, incarnation and number identify it. */
 struct question {
     uint16_t proc;
     uint64_t incarnation;
@@ -15,7 +17,8 @@ struct question {
 
 static int by_device(const void *a, const void *b)
 {
-    const struct operation *x = a, *y = b;
+    const struct operation *x = a;
+    const struct operation *y = b;
     if (x->device != y->device) {
         return x->device < y->device ? -1 : 1;
     }
@@ -30,7 +33,8 @@ static int by_device(const void *a, const void *b)
 
 static int by_question(const void *a, const void *b)
 {
-    const struct question *x = a, *y = b;
+    const struct question *x = a;
+    const struct question *y = b;
     if (x->proc != y->proc) {
         return x->proc < y->proc ? -1 : 1;
     }
@@ -44,12 +48,13 @@ static const struct question *question_of(const struct operations *l, const stru
 {
     const struct question wanted = {
         .proc = e->proc.v, .incarnation = e->incarnation.v, .number = e->value};
-    return l->questions_n == 0 ? NULL
-                               : bsearch(&wanted, l->questions, l->questions_n,
-                                         sizeof l->questions[0], by_question);
+    if (l->questions_n == 0) {
+        return NULL;
+    }
+    return bsearch(&wanted, l->questions, l->questions_n, sizeof l->questions[0], by_question);
 }
 
-static bool is_deed(const struct history *h, const struct event *e)
+static bool is_operation(const struct history *h, const struct event *e)
 {
     return (e->kind == EVENT_REGISTER_SENT || e->kind == EVENT_REGISTERED ||
             e->kind == EVENT_REGISTER_ACKED || e->kind == EVENT_LOOKED_UP ||
@@ -77,10 +82,9 @@ static int64_t latest_us(const struct history *h, const struct event *e)
     return e->at.us + uncertainty_us(h, e);
 }
 
-/* The answer came with the word of the CallManager or of the device, whichever was first: the
- * registry has it by then. A registration without answer may have happened; one that was asked for
- * once, of a node that had no quorum then, has not. */
-static void enter(const struct history *h, struct operations *l, size_t i)
+/* Add event `i` as a partial operation, which merge() completes. The acknowledgement of either the
+ * CallManager or the device is a registration's answer: the registry has committed it by then. */
+static void add_event(const struct history *h, struct operations *l, size_t i)
 {
     const struct event *e = &h->events[i];
     struct operation *operation = &l->all[l->n++];
@@ -92,11 +96,12 @@ static void enter(const struct history *h, struct operations *l, size_t i)
                              .node = e->peer,
                              .epoch = e->epoch,
                              .counter = (uint64_t)e->value};
+
     if (e->kind == EVENT_REGISTER_SENT) {
         op->call = earliest_us(h, e);
         operation->sent = 1;
     } else if (e->kind == EVENT_REGISTER_REFUSED) {
-        operation->nothing = true;
+        operation->refused = true;
     } else if (e->kind == EVENT_REGISTERED) {
         op->answer = latest_us(h, e);
     } else if (e->kind == EVENT_REGISTER_ACKED) {
@@ -114,19 +119,22 @@ static void enter(const struct history *h, struct operations *l, size_t i)
     }
 }
 
-/* false: no memory. */
+/* Returns false if out of memory. */
 static bool collect(const struct history *h, struct operations *l)
 {
-    size_t operations = 0, questions = 0;
+    size_t operations = 0;
+    size_t questions = 0;
     for (size_t i = 0; i < h->events_n; i++) {
-        questions += h->events[i].kind == EVENT_LOOKUP_ASKED ? 1 : 0;
-        operations += is_deed(h, &h->events[i]) ? 1 : 0;
+        questions += h->events[i].kind == EVENT_LOOKUP_ASKED;
+        operations += is_operation(h, &h->events[i]);
     }
+
     l->all = calloc(operations + 1, sizeof l->all[0]);
     l->questions = calloc(questions + 1, sizeof l->questions[0]);
     if (l->all == NULL || l->questions == NULL) {
         return false;
     }
+
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_LOOKUP_ASKED) {
@@ -137,9 +145,10 @@ static bool collect(const struct history *h, struct operations *l)
     if (l->questions_n > 0) {
         qsort(l->questions, l->questions_n, sizeof l->questions[0], by_question);
     }
+
     for (size_t i = 0; i < h->events_n; i++) {
-        if (is_deed(h, &h->events[i])) {
-            enter(h, l, i);
+        if (is_operation(h, &h->events[i])) {
+            add_event(h, l, i);
         }
     }
     if (l->n > 0) {
@@ -148,7 +157,7 @@ static bool collect(const struct history *h, struct operations *l)
     return true;
 }
 
-/* The words about one registration become one operation: its call, its first answer. */
+/* Merge the events of each registration into one operation, with its call and its first answer. */
 static void merge(struct operations *l)
 {
     size_t n = 0;
@@ -162,19 +171,23 @@ static void merge(struct operations *l)
             l->all[n++] = *d;
             continue;
         }
+
         last->sent += d->sent;
-        last->nothing = last->nothing || d->nothing;
-        last->op.call = d->op.call > last->op.call ? d->op.call : last->op.call;
+        last->refused = last->refused || d->refused;
+        last->op.call = max(last->op.call, d->op.call);
         if (d->op.answer < last->op.answer) {
             last->op.answer = d->op.answer;
             last->op.epoch = d->op.epoch;
         }
     }
+
+    /* A registration without an answer may have happened. Drop only one that was sent once and
+     * refused for lack of a quorum. */
     l->n = 0;
     for (size_t i = 0; i < n; i++) {
         struct linear_op *op = &l->all[i].op;
-        op->call = op->call > op->answer ? op->answer : op->call;
-        if (!l->all[i].nothing || l->all[i].sent > 1 || op->answer != LINEAR_NEVER) {
+        op->call = min(op->call, op->answer);
+        if (!l->all[i].refused || l->all[i].sent > 1 || op->answer != LINEAR_NEVER) {
             l->all[l->n++] = l->all[i];
         }
     }

@@ -9,9 +9,9 @@
 /* An operation, and the keys that identify its answer. */
 struct operation {
     uint32_t device;
-    size_t at;     /* event of its call, or of its answer if the call was not recorded */
-    uint32_t sent; /* how often it was asked for */
-    bool nothing;  /* one answer was that it never reached the registry */
+    size_t at;     /* index of its call's event, or of its answer's if no call was recorded */
+    uint32_t sent; /* how often the request was sent */
+    bool refused;  /* a node refused it for lack of a quorum */
     struct linear_op op;
 };
 
@@ -23,7 +23,7 @@ struct operations {
     uint64_t through[PROCS_MAX + 1]; /* lookups through each node */
 };
 
-/* Device after device.  Errors ERR_MEMORY; the caller frees it even on failure. */
+/* The operations come grouped by device. Errors ERR_MEMORY; the caller frees `ret` even then. */
 MUST_CHECK enum err operations_find(const struct history *h, struct operations *ret);
 void operations_free(struct operations *l);
 

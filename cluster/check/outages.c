@@ -6,12 +6,12 @@
 
 struct finder {
     struct history *h;
-    uint32_t *open; /* places of the outages that go on, as they were found */
+    uint32_t *open; /* indices of the outages that have not ended, in the order found */
     uint32_t open_n;
-    int64_t back[PROCS_MAX + 1]; /* when a process was there again, last */
+    int64_t back[PROCS_MAX + 1]; /* by process: when its last outage ended */
 };
 
-/* Faults that end by themselves being undone, without a new start. */
+/* Whether the outage ends with the heal itself, without a restart. */
 static bool comes_back_by_heal(const struct history_outage *o)
 {
     return o->degraded || history_hangs(o);
@@ -29,7 +29,7 @@ static struct history_outage *open_outage(const struct finder *f, struct proc_id
     return NULL;
 }
 
-/* A place among the others in the order of their begin. */
+/* Insert an open outage, keeping h->outages sorted by start. */
 static struct history_outage *add(struct finder *f, int64_t from)
 {
     struct history *h = f->h;
@@ -37,9 +37,14 @@ static struct history_outage *add(struct finder *f, int64_t from)
     for (; at > 0 && h->outages[at - 1].from > from; at--) {
         h->outages[at] = h->outages[at - 1];
     }
+
+    /* The outages from `at` on have moved up by one. */
     for (uint32_t i = 0; i < f->open_n && at + 1 < h->outages_n; i++) {
-        f->open[i] += f->open[i] >= at ? 1 : 0;
+        if (f->open[i] >= at) {
+            f->open[i]++;
+        }
     }
+
     f->open[f->open_n++] = at;
     return &h->outages[at];
 }
@@ -50,12 +55,15 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
     bool network = fault_spares(event_fault(e));
     struct history_outage *known = network ? NULL : open_outage(f, proc, service);
     if (known != NULL) {
+        /* A second fault replaces the first, as when a hung process is killed. Any other event is
+         * the process's own report of the known fault. */
         if (e->kind == EVENT_FAULT) {
-            known->fault = event_fault(e); /* what hung was killed then */
+            known->fault = event_fault(e);
             memcpy(known->what, e->text, sizeof known->what);
         }
-        return; /* or its own last word about a fault that is known */
+        return;
     }
+
     struct history_outage *o = add(f, e->at.us);
     *o = (struct history_outage){.proc = proc,
                                  .service = service,
@@ -68,7 +76,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
     memcpy(o->what, e->text, sizeof o->what);
 }
 
-/* End the nth of those that go on. */
+/* End the nth open outage. */
 static void end_outage(struct finder *f, uint32_t nth, int64_t at)
 {
     struct history_outage *o = &f->h->outages[f->open[nth]];
@@ -76,12 +84,13 @@ static void end_outage(struct finder *f, uint32_t nth, int64_t at)
     if (!o->degraded && o->proc.v <= PROCS_MAX) {
         f->back[o->proc.v] = at;
     }
+
     f->open_n--;
     memmove(&f->open[nth], &f->open[nth + 1], (f->open_n - nth) * sizeof f->open[0]);
 }
 
-/* The open outage that began by the very fault that ends, if there is one: of two faults that
- * overlap the end of one is not the end of the other. */
+/* End the open outage that the healed fault began; false if there is none. When two faults overlap,
+ * healing one must not end the other. */
 static bool end_same(struct finder *f, const struct event *e)
 {
     for (uint32_t i = 0; i < f->open_n; i++) {
@@ -95,6 +104,19 @@ static bool end_same(struct finder *f, const struct event *e)
     return false;
 }
 
+static bool is_ended_by(const struct history_outage *o, const struct event *e, enum service service,
+                        bool heal)
+{
+    bool same_service = service == SERVICE_NONE || o->service == service;
+    if (!heal) {
+        return !o->degraded && same_service;
+    }
+
+    /* Healing a process does not end a fault of its network, nor the other way round. */
+    return comes_back_by_heal(o) && o->degraded == fault_spares(event_fault(e)) &&
+           (o->degraded || same_service);
+}
+
 static void end_outages(struct finder *f, const struct event *e, struct proc_id proc,
                         enum service service, bool heal)
 {
@@ -103,18 +125,14 @@ static void end_outages(struct finder *f, const struct event *e, struct proc_id 
         if (!proc_id_eq(o->proc, proc) || o->from > e->at.us) {
             continue;
         }
-        /* A process that is well again says nothing of its network, nor the other way round. */
-        bool fits = heal ? comes_back_by_heal(o) && o->degraded == fault_spares(event_fault(e)) &&
-                               (service == SERVICE_NONE || o->degraded || o->service == service)
-                         : !o->degraded && (o->service == service || service == SERVICE_NONE);
-        if (fits) {
+        if (is_ended_by(o, e, service, heal)) {
             end_outage(f, i - 1, e->at.us);
         }
     }
 }
 
-/* A process that begins a new life, and nobody said that the last one ended: it crashed after its
- * last word, when its connections were lost. */
+/* A process that starts a new incarnation with no outage on record has crashed. Date the crash to
+ * the first LINK_DOWN of a peer (`noticed`), or else to the process's last event. */
 static void note_crash(struct finder *f, const struct event *start, const struct event *last,
                        const struct event *noticed)
 {
@@ -122,12 +140,14 @@ static void note_crash(struct finder *f, const struct event *start, const struct
         f->back[start->proc.v] >= last->at.us) {
         return;
     }
+
     for (uint32_t i = 0; i < f->open_n; i++) {
         const struct history_outage *o = &f->h->outages[f->open[i]];
         if (proc_id_eq(o->proc, start->proc) && !o->degraded) {
             return;
         }
     }
+
     struct event crash = noticed != NULL ? *noticed : *last;
     snprintf(crash.text, sizeof crash.text, "crash");
     begin_outage(f, &crash, start->proc, SERVICE_NONE, false);
@@ -137,18 +157,23 @@ static void read_events(struct finder *f)
 {
     const struct history *h = f->h;
     const struct event *last[PROCS_MAX + 1] = {NULL};
-    const struct event *noticed[PROCS_MAX + 1] = {NULL}; /* that it is away, since its last word */
+    /* By process: the first LINK_DOWN about it since its last event. */
+    const struct event *noticed[PROCS_MAX + 1] = {NULL};
     bool had_lease[PROCS_MAX + 1] = {false};
+
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_PROCESS_START && e->proc.v <= PROCS_MAX) {
             note_crash(f, e, last[e->proc.v], noticed[e->proc.v]);
         }
-        last[e->proc.v <= PROCS_MAX ? e->proc.v : 0] = e;
-        noticed[e->proc.v <= PROCS_MAX ? e->proc.v : 0] = NULL;
+
+        const size_t source = e->proc.v <= PROCS_MAX ? e->proc.v : 0;
+        last[source] = e;
+        noticed[source] = NULL;
         if (e->kind == EVENT_LINK_DOWN && e->peer.v <= PROCS_MAX && noticed[e->peer.v] == NULL) {
             noticed[e->peer.v] = e;
         }
+
         if (e->kind == EVENT_FAULT) {
             begin_outage(f, e, e->peer, fault_service(e->text), true);
         } else if (e->kind == EVENT_HEAL) {
@@ -156,8 +181,9 @@ static void read_events(struct finder *f)
                 end_outages(f, e, e->peer, fault_service(e->text), true);
             }
         } else if (e->kind == EVENT_SERVICE_CRASH || e->kind == EVENT_SERVICE_STOP) {
-            /* Somebody ordered the removal of a node that served. A node that was removed in an
-             * earlier life also starts its services until it is dismissed, but gets no lease. */
+            /* The removal of a serving node counts as injected. A node that was removed in an
+             * earlier incarnation also starts and then stops its services, but never gets a
+             * lease. */
             const bool served = e->proc.v <= PROCS_MAX && had_lease[e->proc.v];
             begin_outage(f, e, e->proc, fault_service(e->text),
                          e->reason == REASON_NOT_MEMBER && e->value != 0 && served);
@@ -176,21 +202,24 @@ static void read_events(struct finder *f)
 enum err outages_find(struct history *h)
 {
     struct finder f = {.h = h};
-    size_t most = 0; /* an event begins one */
+    size_t most = 0; /* each of these events begins at most one outage */
     for (size_t i = 0; i < h->events_n; i++) {
         enum event_kind kind = h->events[i].kind;
         most += kind == EVENT_FAULT || kind == EVENT_SERVICE_CRASH || kind == EVENT_SERVICE_STOP ||
                 kind == EVENT_PROCESS_STOP || kind == EVENT_PROCESS_START;
     }
+
     for (uint16_t v = 0; v <= PROCS_MAX; v++) {
         f.back[v] = INT64_MIN;
     }
+
     h->outages = calloc(most + 1, sizeof h->outages[0]);
     f.open = calloc(most + 1, sizeof f.open[0]);
     bool ready = h->outages != NULL && f.open != NULL;
     if (ready) {
         read_events(&f);
     }
+
     free(f.open);
     return ready ? ERR_OK : ERR_MEMORY;
 }

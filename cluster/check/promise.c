@@ -43,13 +43,14 @@ const struct promise_condition *promise_condition(const char *word)
     return NULL;
 }
 
-/* "99.5%"; more than none, and not more than all. */
+/* Parse a percentage such as "99.5%", which must be above 0 and at most 100. */
 static bool read_share(const char *text, uint32_t *ret)
 {
     char number[PROMISE_BOUND_LEN];
     size_t length = strcspn(text, "%");
     memcpy(number, text, length);
     number[length] = '\0';
+
     return strcmp(text + length, "%") == 0 && number_read_rate(number, ret) && *ret > 0 &&
            *ret <= PROMISE_ALL;
 }
@@ -58,11 +59,14 @@ bool promise_bounds(const struct promise *promise, struct check_result *ret_resu
 {
     struct duration time = {0};
     uint32_t share = 0;
-    bool timed = promise->at_most[0] == '\0' ||
-                 (!number_is_whole(promise->at_most) && /* 500 what? */
-                  number_read_duration(promise->at_most, &time) && time.us > 0);
-    bool shared = promise->at_least[0] == '\0' || read_share(promise->at_least, &share);
-    ret_result->at_most_us = timed ? time.us : 0;
-    ret_result->at_least = shared ? share : 0;
-    return timed && shared;
+
+    /* A time needs its unit: a bare number is refused. */
+    bool time_valid = promise->at_most[0] == '\0' ||
+                      (!number_is_whole(promise->at_most) &&
+                       number_read_duration(promise->at_most, &time) && time.us > 0);
+    bool share_valid = promise->at_least[0] == '\0' || read_share(promise->at_least, &share);
+
+    ret_result->at_most_us = time_valid ? time.us : 0;
+    ret_result->at_least = share_valid ? share : 0;
+    return time_valid && share_valid;
 }

@@ -1,8 +1,8 @@
 /* promise: the expected outcomes of a scenario, their judges, and the conditions under which they
  * apply.
  *
- * Scenario files name judges and conditions by these words, and `rehome explain` knows them. An
- * invariant judges a promise, too, by its id. */
+ * Scenario files name judges and conditions by the words in these lists, and `rehome explain`
+ * describes them. A promise may also name an invariant as its judge, by its id. */
 #ifndef CLUSTER_CHECK_PROMISE_H
 #define CLUSTER_CHECK_PROMISE_H
 
@@ -16,18 +16,18 @@
 struct promise {
     char id[CHECK_ID_LEN];
     char judge[PROMISE_WORD_LEN]; /* a word of the list below, or the id of an invariant */
-    bool must;                    /* without it the run is inconclusive */
+    bool must;                    /* if its result is inconclusive, so is the run */
     char text[CHECK_TITLE_LEN];
-    /* "": not specified. */
+    /* The remaining fields are optional; "": not specified. */
     char when[PROMISE_WORD_LEN];
-    char at_most[PROMISE_BOUND_LEN];  /* "200ms": instead of the time that the judge allows */
-    char at_least[PROMISE_BOUND_LEN]; /* "99%": instead of all */
+    char at_most[PROMISE_BOUND_LEN];  /* "200ms": replaces the judge's time limit */
+    char at_least[PROMISE_BOUND_LEN]; /* "99%": replaces 100% as the share that must succeed */
 };
 
 /* The bounds that a judge accepts: a time limit, a minimum share, or both. */
 enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_BOTH = 3 };
 
-/* X(word, function, bounds, what it judges). "In time" is as the timers of the topology have it. */
+/* X(word, function, bounds, what it judges). "In time" means within the topology's timers. */
 #define PROMISE_JUDGE_MAP(X)                                                                       \
     /* phones and gateways */                                                                      \
     X(idle_phones_rehome, promise_home_phones, BOTH,                                               \
@@ -224,7 +224,7 @@ enum promise_bound { PROMISE_NONE, PROMISE_TIME = 1, PROMISE_SHARE = 2, PROMISE_
 PROMISE_JUDGE_MAP(PROMISE_JUDGE)
 #undef PROMISE_JUDGE
 
-/* X(word, function, when it holds); something failed. */
+/* X(word, function, when it holds). A condition is evaluated only for a run that has a fault. */
 #define PROMISE_CONDITION_MAP(X)                                                    \
     X(callmanager_lost, incident_callmanager_lost, "the fault takes a CallManager") \
     X(pg_lost, incident_pg_died, "the fault takes the active PG side")              \
@@ -255,7 +255,7 @@ const struct promise_condition *promise_conditions(size_t *ret_n);
 /* NULL: there is none of that name. */
 const struct promise_judge *promise_judge(const char *word);
 const struct promise_condition *promise_condition(const char *word);
-/* Read the bounds for the judge; false: one of them is invalid, and is left out. */
+/* Parse the promise's bounds into the result. Returns false if a bound is invalid; it is left 0. */
 bool promise_bounds(const struct promise *promise, struct check_result *ret_result);
 
 #endif

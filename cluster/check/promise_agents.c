@@ -1,13 +1,15 @@
 #include "cluster/check/incident.h"
 #include "cluster/check/promise.h"
 
+#include "node/base/minmax.h"
+
 #include <string.h>
 
-#define NEWS_US   INT64_C(1500000)
-#define REST_US   INT64_C(5000000)
-#define NO_ANSWER "32767"
+#define NEWS_US   INT64_C(1500000) /* for the loss of a phone to reach the router */
+#define REST_US   INT64_C(5000000) /* an agent who is not ready for this long is on a break */
+#define NO_ANSWER "32767"          /* the reason code for ring-no-answer */
 
-/* Whether the agent was at work shortly before the fault, and with which phone. */
+/* Whether the agent was logged in just before `at`. */
 static bool was_logged_in(const struct history *h, const struct agent_info *info, int64_t at)
 {
     bool in = false;
@@ -23,6 +25,7 @@ static bool was_logged_in(const struct history *h, const struct agent_info *info
     return in;
 }
 
+/* Whether the agent was logged out for a lost phone at or after `from`, and when. */
 static bool was_logged_out(const struct history *h, const struct agent_info *info, int64_t from,
                            int64_t *ret_at)
 {
@@ -38,9 +41,10 @@ static bool was_logged_out(const struct history *h, const struct agent_info *inf
     return false;
 }
 
-/* The same, by what happened at `from`: an agent whose phone goes home, from another node to the
- * first of its group, is logged out for that, too. */
-static bool was_put_out(const struct history *h, const struct agent_info *info, int64_t from)
+/* Whether the fault at `from` logged the agent out. A logout does not count if the phone fell back
+ * to the first member of its group before it, because a fallback also logs the agent out. */
+static bool logged_out_by_fault(const struct history *h, const struct agent_info *info,
+                                int64_t from)
 {
     struct device_info phone;
     int64_t at = 0;
@@ -48,6 +52,7 @@ static bool was_put_out(const struct history *h, const struct agent_info *info, 
         !topology_device_place(h->topology, info->device, &phone)) {
         return false;
     }
+
     struct proc_id home = h->topology->groups[phone.group].members[0];
     const struct history_span *span = &h->moves_of[info->device.v];
     for (uint32_t i = 1; i < span->n; i++) {
@@ -61,32 +66,33 @@ static bool was_put_out(const struct history *h, const struct agent_info *info, 
     return true;
 }
 
-/* Calls for the agent while its phone was lost, the way of the news left out. */
+/* The calls routed to the agent while the phone was lost, once the router could know of the
+ * loss. */
 static uint64_t calls_meanwhile(const struct history *h, const struct agent_info *info, int64_t t0)
 {
     const struct history_move *move = history_rehomed(h, info->device, t0);
     int64_t until = move != NULL ? move->at : HISTORY_FOREVER;
     uint64_t n = 0;
+
     struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         n += e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && e->value == info->id.v &&
-                     e->at.us > t0 + NEWS_US && e->at.us < until
-                 ? 1
-                 : 0;
+             e->at.us > t0 + NEWS_US && e->at.us < until;
     }
     return n;
 }
 
-/* One whose phone had gone home by the registry, and had not heard of it yet, is logged out for
- * that, maybe before the failure. */
 void promise_agents_out(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_dead_callmanager(h, ret);
-    uint64_t due = 0, out = 0, calls = 0;
     if (fault == NULL) {
         return;
     }
+
+    uint64_t due = 0;
+    uint64_t out = 0;
+    uint64_t calls = 0;
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
         int64_t at = 0;
@@ -95,18 +101,22 @@ void promise_agents_out(const struct history *h, struct check_result *ret)
             !was_logged_in(h, &info, fault->from)) {
             continue;
         }
+
+        /* If the registry had already moved the phone home, that move may have logged the agent out
+         * shortly before the fault. */
         bool moved = !incident_took(h, history_owner(h, info.device, fault->from - 1));
         int64_t since = moved ? fault->from - NEWS_US : fault->from;
         due++;
-        out += was_logged_out(h, &info, since, &at) ? 1 : 0;
+        out += was_logged_out(h, &info, since, &at);
         calls += calls_meanwhile(h, &info, fault->from);
     }
+
     check_say(ret, check_verdict(out, due - out + calls),
               "%llu of %llu agents logged out with 50003, %llu calls for them meanwhile",
               (unsigned long long)out, (unsigned long long)due, (unsigned long long)calls);
 }
 
-/* Within `bound` of the logout. */
+/* Whether the agent logged in again within `bound` of the logout at `from`. */
 static bool at_work_again(const struct history *h, const struct agent_info *info, int64_t from,
                           int64_t bound)
 {
@@ -124,26 +134,32 @@ static bool at_work_again(const struct history *h, const struct agent_info *info
 void promise_agents_back(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_dead_callmanager(h, ret);
-    uint64_t due = 0, back = 0, early = 0;
     if (fault == NULL) {
         return;
     }
+
+    uint64_t due = 0;
+    uint64_t back = 0;
+    uint64_t early = 0;
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
         int64_t at = 0;
         if (!topology_agent(h->topology, i, &info) || !was_logged_out(h, &info, fault->from, &at)) {
             continue;
         }
+
         const struct history_move *move = history_rehomed(h, info.device, fault->from);
-        int64_t able = move == NULL ? HISTORY_FOREVER : move->at > at ? move->at : at;
+        int64_t able = move == NULL ? HISTORY_FOREVER : max(move->at, at);
         bool again = at_work_again(h, &info, at, check_at_most(ret, HISTORY_FOREVER));
         if (!again && able > h->end_us - h->topology->timers.live_bound.us) {
-            early++; /* the phone came back too late to ask for more */
+            early++; /* the phone returned too late to require a login */
             continue;
         }
+
         due++;
-        back += again ? 1 : 0;
+        back += again;
     }
+
     check_say(ret, check_share(ret, back > early ? back : 0, due - back),
               "%llu of %llu logged in again, %llu have time left", (unsigned long long)back,
               (unsigned long long)due, (unsigned long long)early);
@@ -152,10 +168,12 @@ void promise_agents_back(const struct history *h, struct check_result *ret)
 void promise_agents_others(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_dead_callmanager(h, ret);
-    uint64_t due = 0, out = 0;
     if (fault == NULL) {
         return;
     }
+
+    uint64_t due = 0;
+    uint64_t out = 0;
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
         if (!topology_agent(h->topology, i, &info) ||
@@ -163,9 +181,11 @@ void promise_agents_others(const struct history *h, struct check_result *ret)
             !was_logged_in(h, &info, fault->from)) {
             continue;
         }
+
         due++;
-        out += was_put_out(h, &info, fault->from) ? 1 : 0;
+        out += logged_out_by_fault(h, &info, fault->from);
     }
+
     check_say(ret, check_share(ret, due - out, out),
               "%llu of %llu agents of other subscribers stayed logged in",
               (unsigned long long)(due - out), (unsigned long long)due);
@@ -174,24 +194,27 @@ void promise_agents_others(const struct history *h, struct check_result *ret)
 void promise_agents_none_out(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_fault(h, ret);
-    uint64_t due = 0, out = 0;
     if (fault == NULL) {
         return;
     }
+
+    uint64_t due = 0;
+    uint64_t out = 0;
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
         if (topology_agent(h->topology, i, &info) && was_logged_in(h, &info, fault->from)) {
             due++;
-            out += was_put_out(h, &info, fault->from) ? 1 : 0;
+            out += logged_out_by_fault(h, &info, fault->from);
         }
     }
+
     check_say(ret, check_share(ret, due - out, out), "%llu of %llu agents logged out with 50003",
               (unsigned long long)out, (unsigned long long)due);
 }
 
-/* What an agent was at the fault, and what it is after a call: what it was last of the two when it
- * had none, or asked for in the call. */
-struct standing {
+/* An agent's state at the fault. `idle` is the state to return to after a call: the last of ready
+ * and not ready that the agent had, or asked for during the call. */
+struct agent_snapshot {
     enum agent_state state, idle;
     int64_t since;
 };
@@ -201,9 +224,9 @@ static bool is_idle(enum agent_state state)
     return state == AGENT_STATE_READY || state == AGENT_STATE_NOT_READY;
 }
 
-static struct standing standing_at(const struct history *h, struct agent_id agent, int64_t at)
+static struct agent_snapshot snapshot_at(const struct history *h, struct agent_id agent, int64_t at)
 {
-    struct standing s = {.state = AGENT_STATE_LOGGED_OFF, .idle = AGENT_STATE_NOT_READY};
+    struct agent_snapshot s = {.state = AGENT_STATE_LOGGED_OFF, .idle = AGENT_STATE_NOT_READY};
     struct key_index_row row = key_index_of(&h->index.by_value, agent.v);
     for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < at; i++) {
         const struct event *e = &h->events[row.at[i]];
@@ -213,8 +236,11 @@ static struct standing standing_at(const struct history *h, struct agent_id agen
         if (e->kind != EVENT_AGENT_STATE || e->value != agent.v) {
             continue;
         }
+
         s.state = (enum agent_state)e->value2;
-        s.idle = is_idle(s.state) ? s.state : s.idle;
+        if (is_idle(s.state)) {
+            s.idle = s.state;
+        }
         s.since = e->at.us;
     }
     return s;
@@ -227,9 +253,9 @@ static bool is_about(const struct event *e, struct agent_id agent, int64_t t0)
     return e->kind == EVENT_AGENT_STATE && e->value == agent.v && e->at.us >= t0;
 }
 
-/* No call is routed to an agent who rests, and he does not become available. (A colleague may
- * still call him.) */
-static enum kept rests_on(const struct history *h, struct agent_id agent, int64_t t0)
+/* Whether an agent on a break stayed on it: no call was routed to the agent, who did not become
+ * ready and was not logged off. A colleague's direct call is allowed. */
+static enum kept stays_on_break(const struct history *h, struct agent_id agent, int64_t t0)
 {
     struct key_index_row row = key_index_of(&h->index.by_value, agent.v);
     for (uint32_t i = 0; i < row.n; i++) {
@@ -246,10 +272,10 @@ static enum kept rests_on(const struct history *h, struct agent_id agent, int64_
     return KEPT_YES;
 }
 
-/* Whether the agent is, after the fault, what it was: told by its next state, if it was idle, and
- * by its next idle state, if it was not. */
-static enum kept goes_on(const struct history *h, struct agent_id agent, const struct standing *s,
-                         int64_t t0)
+/* Whether the agent kept the state from before the fault. For a ready agent the next state decides;
+ * for a busy one, the next idle state. */
+static enum kept keeps_state(const struct history *h, struct agent_id agent,
+                             const struct agent_snapshot *s, int64_t t0)
 {
     enum agent_state idle = s->idle;
     struct key_index_row row = key_index_of(&h->index.by_value, agent.v);
@@ -262,54 +288,65 @@ static enum kept goes_on(const struct history *h, struct agent_id agent, const s
         if (!is_about(e, agent, t0)) {
             continue;
         }
+
         if (state == AGENT_STATE_LOGGED_OFF) {
             return KEPT_NO;
         }
         if (s->state == AGENT_STATE_READY) {
             return state == AGENT_STATE_NOT_READY ? KEPT_NO : KEPT_YES;
         }
-        if (is_idle(state)) { /* one who did not answer is not ready by his own doing */
-            bool same = state == idle;
-            return strcmp(e->text, NO_ANSWER) == 0 ? KEPT_UNKNOWN : same ? KEPT_YES : KEPT_NO;
+        if (is_idle(state)) {
+            /* Ring-no-answer makes an agent not ready, whatever the fault did. */
+            if (strcmp(e->text, NO_ANSWER) == 0) {
+                return KEPT_UNKNOWN;
+            }
+            return state == idle ? KEPT_YES : KEPT_NO;
         }
     }
     return KEPT_UNKNOWN;
 }
 
-/* An agent rests who has been not ready for longer than one who is about to go ready. */
-static enum kept kept(const struct history *h, struct agent_id agent, const struct standing *s,
-                      int64_t t0)
+/* An agent who became not ready within the last REST_US may be about to go ready, and is not
+ * judged. */
+static enum kept kept(const struct history *h, struct agent_id agent,
+                      const struct agent_snapshot *s, int64_t t0)
 {
     if (s->state == AGENT_STATE_LOGGED_OFF) {
         return KEPT_UNKNOWN;
     }
     if (s->state == AGENT_STATE_NOT_READY) {
-        return s->since < t0 - REST_US ? rests_on(h, agent, t0) : KEPT_UNKNOWN;
+        return s->since < t0 - REST_US ? stays_on_break(h, agent, t0) : KEPT_UNKNOWN;
     }
-    return goes_on(h, agent, s, t0);
+    return keeps_state(h, agent, s, t0);
 }
 
-/* Without one who was available and one who rested it was not tried. */
+/* A pass needs at least one agent who was ready and one on a break. */
 void promise_agents_states(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_fault(h, ret);
-    uint64_t ready = 0, resting = 0, busy = 0, other = 0;
     if (fault == NULL) {
         return;
     }
+
+    uint64_t ready = 0;
+    uint64_t resting = 0;
+    uint64_t busy = 0;
+    uint64_t other = 0;
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
         if (!topology_agent(h->topology, i, &info)) {
             continue;
         }
-        struct standing s = standing_at(h, info.id, fault->from);
-        enum kept is = kept(h, info.id, &s, fault->from);
-        bool yes = is == KEPT_YES;
-        other += is == KEPT_NO ? 1 : 0;
-        ready += yes && s.state == AGENT_STATE_READY ? 1 : 0;
-        resting += yes && s.state == AGENT_STATE_NOT_READY ? 1 : 0;
-        busy += yes && !is_idle(s.state) ? 1 : 0;
+
+        struct agent_snapshot s = snapshot_at(h, info.id, fault->from);
+        enum kept outcome = kept(h, info.id, &s, fault->from);
+        bool yes = outcome == KEPT_YES;
+        other += outcome == KEPT_NO;
+        ready += yes && s.state == AGENT_STATE_READY;
+        resting += yes && s.state == AGENT_STATE_NOT_READY;
+        busy += yes && !is_idle(s.state);
     }
+
     bool tried = ready != 0 && resting != 0;
     check_say(ret, check_verdict(tried ? ready + resting + busy : 0, other),
               "%llu available agents stayed so, %llu not ready, %llu returned to their state after "

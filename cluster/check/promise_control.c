@@ -1,16 +1,18 @@
 #include "cluster/check/incident.h"
 #include "cluster/check/promise.h"
 
+#include "node/base/minmax.h"
+
 #define MS       1000
 #define GAPS_MAX 16
-/* What was routed before is told so long at most. */
+/* A route that was decided before control was lost is logged at most this much later. */
 #define NEWS_US INT64_C(500000)
 
-/* A time without control, and what ended it. */
+/* A period in which neither side of a pair could act, and what ended it. */
 struct gap {
     uint32_t pair;
     int64_t from, until;
-    bool by_side; /* a PG side returned, and not a CTI Manager */
+    bool by_side; /* a PG side returned, rather than a CTI Manager */
 };
 
 static bool can_act(const struct history *h, uint16_t v, int64_t at)
@@ -32,7 +34,7 @@ static bool is_lost(const struct history *h, uint32_t pair, int64_t at)
     return true;
 }
 
-/* The first return after which the pair can act again. */
+/* End the gap at the first end of an outage after which a side of the pair can act. */
 static void end_gap(const struct history *h, struct gap *g)
 {
     g->until = HISTORY_FOREVER;
@@ -45,7 +47,8 @@ static void end_gap(const struct history *h, struct gap *g)
     }
 }
 
-/* How many there are; none is said, and too many are. */
+/* Find the gaps and return their number. If there are none or too many, returns 0 and sets the
+ * result to inconclusive. */
 static uint32_t find_gaps(const struct history *h, struct check_result *ret,
                           struct gap gaps[GAPS_MAX])
 {
@@ -63,11 +66,13 @@ static uint32_t find_gaps(const struct history *h, struct check_result *ret,
                               "more than %d times without control: too many to judge", GAPS_MAX);
                     return 0;
                 }
+
                 gaps[n] = (struct gap){.pair = p->pair, .from = o->from};
                 end_gap(h, &gaps[n++]);
             }
         }
     }
+
     if (n == 0) {
         check_say(ret, VERDICT_INCONCLUSIVE, "some side was able to take control at all times");
     }
@@ -92,7 +97,9 @@ void promise_control_none(const struct history *h, struct check_result *ret)
 {
     struct gap gaps[GAPS_MAX];
     uint32_t n = find_gaps(h, ret, gaps);
-    uint64_t active = 0, routed = 0;
+
+    uint64_t active = 0;
+    uint64_t routed = 0;
     int64_t without = 0;
     for (uint32_t g = 0; g < n; g++) {
         for (size_t i = 0; i < h->events_n; i++) {
@@ -102,8 +109,11 @@ void promise_control_none(const struct history *h, struct check_result *ret)
             routed +=
                 within && is_routed_by(h, e, gaps[g].pair) && e->at.us > gaps[g].from + NEWS_US;
         }
-        without += gaps[g].until == HISTORY_FOREVER ? 0 : gaps[g].until - gaps[g].from;
+        if (gaps[g].until != HISTORY_FOREVER) {
+            without += gaps[g].until - gaps[g].from;
+        }
     }
+
     if (n > 0) {
         check_say(ret, check_verdict(1, active + routed),
                   "%u times without control, %lld ms; meanwhile a side was active %llu times, and "
@@ -113,7 +123,7 @@ void promise_control_none(const struct history *h, struct check_result *ret)
     }
 }
 
-/* When a side of the pair is active after the gap; FOREVER: none is. */
+/* When a side of the pair first became active after the gap; FOREVER if none did. */
 static int64_t active_after(const struct history *h, const struct gap *g)
 {
     for (size_t i = 0; i < h->events_n; i++) {
@@ -129,18 +139,24 @@ void promise_control_back(const struct history *h, struct check_result *ret)
 {
     struct gap gaps[GAPS_MAX];
     uint32_t n = find_gaps(h, ret, gaps);
-    uint64_t by_side = 0, by_cti = 0, late = 0;
-    int64_t slowest = 0, bound = check_at_most(ret, h->topology->timers.live_bound.us);
+
+    uint64_t by_side = 0;
+    uint64_t by_cti = 0;
+    uint64_t late = 0;
+    int64_t slowest = 0;
+    int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
     for (uint32_t g = 0; g < n; g++) {
         int64_t active = active_after(h, &gaps[g]);
         if (active == HISTORY_FOREVER || active - gaps[g].until > bound) {
             late++;
             continue;
         }
-        by_side += gaps[g].by_side ? 1 : 0;
-        by_cti += gaps[g].by_side ? 0 : 1;
-        slowest = active - gaps[g].until > slowest ? active - gaps[g].until : slowest;
+
+        by_side += gaps[g].by_side;
+        by_cti += !gaps[g].by_side;
+        slowest = max(slowest, active - gaps[g].until);
     }
+
     if (n > 0) {
         check_say(ret, check_verdict(by_side > 0 && by_cti > 0, late),
                   "control came back %llu times with a PG side and %llu times with a CTI Manager, "
@@ -153,7 +169,8 @@ void promise_control_back(const struct history *h, struct check_result *ret)
 void promise_control_routed(const struct history *h, struct check_result *ret)
 {
     struct gap gaps[GAPS_MAX];
-    uint32_t n = find_gaps(h, ret, gaps), routed = 0;
+    uint32_t n = find_gaps(h, ret, gaps);
+    uint32_t routed = 0;
     for (uint32_t g = 0; g < n; g++) {
         int64_t active = active_after(h, &gaps[g]);
         int64_t until = g + 1 < n ? gaps[g + 1].from : HISTORY_FOREVER;
@@ -163,8 +180,9 @@ void promise_control_routed(const struct history *h, struct check_result *ret)
             any = any || (e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL &&
                           e->at.us >= active && e->at.us < until);
         }
-        routed += any ? 1 : 0;
+        routed += any;
     }
+
     if (n > 0) {
         check_say(ret, check_verdict(routed, n - routed),
                   "calls were routed after %u of %u times without control", routed, n);

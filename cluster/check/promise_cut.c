@@ -3,6 +3,8 @@
 #include "cluster/check/promise.h"
 #include "cluster/check/promise_pg.h"
 
+#include "node/base/minmax.h"
+
 #include <string.h>
 
 #define MS              1000
@@ -13,18 +15,20 @@ struct span {
     int64_t from, until;
 };
 
-/* What was cut around the side that was active at first. */
+/* The network cuts around the PG side that was active at the first fault. */
 struct cuts {
     struct incident_sides sides;
     uint32_t all_n, private_n;
     struct span all[CUTS_MAX], private[CUTS_MAX];
 };
 
-/* false: none was, or too many, and that is said. */
+/* Find the cuts. If there are none or too many, returns false and sets the result to
+ * inconclusive. */
 static bool find(const struct history *h, struct check_result *ret, struct cuts *ret_cuts)
 {
     *ret_cuts = (struct cuts){.all_n = 0};
     (void)incident_switches(h, &ret_cuts->sides);
+
     for (uint32_t i = history_first(h); i < h->outages_n && proc_id_some(ret_cuts->sides.before);
          i++) {
         const struct history_outage *o = &h->outages[i];
@@ -36,6 +40,7 @@ static bool find(const struct history *h, struct check_result *ret, struct cuts 
             ret_cuts->private_n = 0;
             return false;
         }
+
         if (about) {
             ret_cuts->all[ret_cuts->all_n++] = (struct span){o->from, o->until};
         }
@@ -43,6 +48,7 @@ static bool find(const struct history *h, struct check_result *ret, struct cuts 
             ret_cuts->private[ret_cuts->private_n++] = (struct span){o->from, o->until};
         }
     }
+
     if (ret_cuts->all_n == 0) {
         check_say(ret, VERDICT_INCONCLUSIVE, "no network was cut around an active PG side");
     }
@@ -71,7 +77,7 @@ static const struct event *first(const struct history *h, enum event_kind kind, 
     return NULL;
 }
 
-/* How long after the cut the side missed its peer; FOREVER: it did not. */
+/* How long after the cut the side lost its private link; FOREVER if it did not. */
 static int64_t missed(const struct history *h, struct proc_id side, const struct span *cut)
 {
     for (size_t i = 0; i < h->events_n; i++) {
@@ -90,19 +96,25 @@ void promise_cut_noticed(const struct history *h, struct check_result *ret)
     const struct topology_timers *t = &h->topology->timers;
     int64_t bound = check_at_most(ret, t->private_heartbeat.us * ((int64_t)t->private_misses + 1) +
                                            NOTICE_SLACK_US);
-    int64_t slowest = 0;
-    uint64_t good = 0, late = 0;
     if (!find_private(h, ret, &c)) {
         return;
     }
+
+    int64_t slowest = 0;
+    uint64_t good = 0;
+    uint64_t late = 0;
     for (uint32_t i = 0; i < c.private_n; i++) {
         int64_t a = missed(h, c.sides.before, &c.private[i]);
         int64_t b = missed(h, c.sides.other, &c.private[i]);
-        int64_t both = a > b ? a : b;
-        good += both <= bound ? 1 : 0;
-        late += both <= bound ? 0 : 1;
-        slowest = both != HISTORY_FOREVER && both > slowest ? both : slowest;
+        int64_t both = max(a, b);
+
+        good += both <= bound;
+        late += both > bound;
+        if (both != HISTORY_FOREVER) {
+            slowest = max(slowest, both);
+        }
     }
+
     check_say(ret, check_verdict(good, late),
               "%u cuts of the private network, noticed by both sides after %lld ms at most; the "
               "bound is %lld ms, %llu times it was exceeded",
@@ -116,6 +128,7 @@ void promise_cut_keeps(const struct history *h, struct check_result *ret)
     if (!find_private(h, ret, &c)) {
         return;
     }
+
     const struct span *cut = &c.private[0];
     bool gave_up = first(h, EVENT_PG_STANDBY, c.sides.before, cut) != NULL;
     bool taken = first(h, EVENT_PG_ACTIVE, c.sides.other, cut) != NULL;
@@ -124,7 +137,7 @@ void promise_cut_keeps(const struct history *h, struct check_result *ret)
               topology_name(h->topology, c.sides.other), taken ? "was, too" : "was not");
 }
 
-/* The other side took over during this cut, in time and with all monitors. */
+/* Judge whether the other side took over during this cut, in time and with all monitors. */
 static void judge_change(const struct history *h, const struct cuts *c, const struct span *cut,
                          struct check_result *ret)
 {
@@ -135,6 +148,7 @@ static void judge_change(const struct history *h, const struct cuts *c, const st
                   topology_name(h->topology, c->sides.other));
         return;
     }
+
     bool in_time = up->at.us - cut->from <= check_at_most(ret, h->topology->timers.live_bound.us);
     bool all = up->value2 >= 0 && (uint64_t)up->value2 >= due;
     check_say(ret, in_time && all ? VERDICT_PASS : VERDICT_FAIL,
@@ -165,6 +179,7 @@ void promise_cut_lets_go(const struct history *h, struct check_result *ret)
     if (!find(h, ret, &c)) {
         return;
     }
+
     const struct span *cut = &c.all[c.all_n - 1];
     const struct event *down = first(h, EVENT_PG_STANDBY, c.sides.before, cut);
     bool in_time = down != NULL &&
@@ -180,22 +195,26 @@ void promise_cut_one(const struct history *h, struct check_result *ret)
     if (!find(h, ret, &c)) {
         return;
     }
+
     uint32_t pair = h->topology->procs[c.sides.before.v - 1].pair;
     int64_t newest = 0;
-    uint64_t grants = 0, old = 0;
+    uint64_t grants = 0;
+    uint64_t old = 0;
     struct check_result one = {.verdict = VERDICT_INCONCLUSIVE};
     check_pg_1(h, &one);
+
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         const struct topology_proc *p =
             e->kind == EVENT_PG_GRANTED ? topology_proc_of(h->topology, e->peer) : NULL;
         if (p != NULL && p->pair == pair) {
             grants++;
-            old += e->value < newest ? 1 : 0;
-            newest = e->value > newest ? e->value : newest;
+            old += e->value < newest;
+            newest = max(newest, e->value);
         }
     }
-    check_say(ret, check_verdict(grants, old + (one.verdict == VERDICT_FAIL ? 1 : 0)),
+
+    check_say(ret, check_verdict(grants, old + (one.verdict == VERDICT_FAIL)),
               "%llu grants, the last epoch %lld, %llu under an older one than before; %s",
               (unsigned long long)grants, (long long)newest, (unsigned long long)old, one.observed);
 }
@@ -203,10 +222,12 @@ void promise_cut_one(const struct history *h, struct check_result *ret)
 void promise_cut_routed(const struct history *h, struct check_result *ret)
 {
     struct cuts c;
-    uint64_t with = 0, calls = 0;
     if (!find(h, ret, &c)) {
         return;
     }
+
+    uint64_t with = 0;
+    uint64_t calls = 0;
     for (uint32_t k = 0; k < c.all_n; k++) {
         uint64_t routed = 0;
         for (size_t i = 0; i < h->events_n; i++) {
@@ -214,39 +235,44 @@ void promise_cut_routed(const struct history *h, struct check_result *ret)
             routed += e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL &&
                       e->at.us >= c.all[k].from && e->at.us < c.all[k].until;
         }
-        with += routed > 0 ? 1 : 0;
+        with += routed > 0;
         calls += routed;
     }
+
     check_say(ret, check_verdict(with, c.all_n - with),
               "%llu calls were routed meanwhile; in %llu of %u cuts some were",
               (unsigned long long)calls, (unsigned long long)with, c.all_n);
 }
 
-/* When the last cut was healed; FOREVER: it was not, and that is said. */
+/* When the last cut was healed. If one never was, returns FOREVER and sets the result to
+ * inconclusive. */
 static int64_t healed(const struct cuts *c, struct check_result *ret)
 {
     int64_t last = 0;
     for (uint32_t i = 0; i < c->all_n; i++) {
-        last = c->all[i].until > last ? c->all[i].until : last;
+        last = max(last, c->all[i].until);
     }
+
     if (last == HISTORY_FOREVER) {
         check_say(ret, VERDICT_INCONCLUSIVE, "the network was not healed");
     }
     return last;
 }
 
-/* It may have the state before the network is whole: the private one may have been all the time. */
+/* The sync may come before the heal, because the private network may never have been cut. */
 void promise_cut_stands_by(const struct history *h, struct check_result *ret)
 {
     struct cuts c;
     if (!find(h, ret, &c)) {
         return;
     }
+
     struct span since = {healed(&c, ret), HISTORY_FOREVER};
     struct span all = {c.all[0].from, HISTORY_FOREVER};
     if (since.from == HISTORY_FOREVER) {
         return;
     }
+
     const struct event *down = first(h, EVENT_PG_STANDBY, c.sides.before, &all);
     struct span after = {down != NULL ? down->at.us : HISTORY_FOREVER, HISTORY_FOREVER};
     bool synced = first(h, EVENT_PG_SYNCED, c.sides.before, &after) != NULL;
@@ -260,22 +286,24 @@ void promise_cut_stands_by(const struct history *h, struct check_result *ret)
 void promise_cut_stays(const struct history *h, struct check_result *ret)
 {
     struct cuts c;
-    struct proc_id active = {0};
-    uint64_t changes = 0;
     if (!find(h, ret, &c)) {
         return;
     }
+
+    struct proc_id active = {0};
+    uint64_t changes = 0;
     int64_t since = healed(&c, ret);
     for (size_t i = 0; i < h->events_n && since != HISTORY_FOREVER; i++) {
         const struct event *e = &h->events[i];
         bool of_pair = proc_id_eq(e->proc, c.sides.before) || proc_id_eq(e->proc, c.sides.other);
         if (e->kind == EVENT_PG_ACTIVE && of_pair) {
-            changes += e->at.us >= since && !proc_id_eq(e->proc, active) ? 1 : 0;
+            changes += e->at.us >= since && !proc_id_eq(e->proc, active);
             active = e->proc;
         }
     }
+
     if (since != HISTORY_FOREVER) {
-        check_say(ret, check_verdict(proc_id_some(active) ? 1 : 0, changes),
+        check_say(ret, check_verdict(proc_id_some(active), changes),
                   "%s is active; %llu changes since the network healed",
                   topology_name(h->topology, active), (unsigned long long)changes);
     }

@@ -2,13 +2,15 @@
 #include "cluster/check/promise.h"
 #include "cluster/check/promise_icm.h"
 
+#include "node/base/minmax.h"
+
 #include <string.h>
 
 #define MS 1000
-/* What a side that is told to stop has begun; how long a caller's leg may take to begin and end. */
+/* Slack for work that a stopping side had already begun, and for a leg's setup and teardown. */
 #define NEWS_US INT64_C(500000)
 
-/* The time without a controller that serves. */
+/* The period in which no controller side served. */
 struct gap {
     int64_t from, until;
 };
@@ -23,13 +25,14 @@ static bool serves(const struct event *e)
     return e->value == MDS_STATE_ISOLATED_ENABLED || e->value == MDS_STATE_PAIRED_ENABLED;
 }
 
-/* From the fault that took the last side to the first one that serves again. false: some side
- * lived, or none came back, and that is said. */
+/* Find the period from the fault that took down the last side until a side serves again. Returns
+ * false and sets the result if a side stayed up (inconclusive) or none served again (fail). */
 static bool find(const struct history *h, struct check_result *ret, struct gap *ret_gap)
 {
     if (incident_fault(h, ret) == NULL) {
         return false;
     }
+
     *ret_gap = (struct gap){incident_made(h), HISTORY_FOREVER};
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         if (is_icm(h, (struct proc_id){v}) &&
@@ -38,11 +41,15 @@ static bool find(const struct history *h, struct check_result *ret, struct gap *
             return false;
         }
     }
+
     for (size_t i = 0; i < h->events_n && ret_gap->until == HISTORY_FOREVER; i++) {
         const struct event *e = &h->events[i];
         bool again = e->kind == EVENT_MDS_STATE && e->at.us > ret_gap->from + NEWS_US;
-        ret_gap->until = again && serves(e) ? e->at.us : HISTORY_FOREVER;
+        if (again && serves(e)) {
+            ret_gap->until = e->at.us;
+        }
     }
+
     if (ret_gap->until == HISTORY_FOREVER) {
         check_say(ret, VERDICT_FAIL, "no side of the controller served again");
     }
@@ -57,16 +64,19 @@ static bool within(const struct gap *g, int64_t at)
 void promise_gone_none_routed(const struct history *h, struct check_result *ret)
 {
     struct gap g;
-    uint64_t asked = 0, routed = 0;
     if (!find(h, ret, &g)) {
         return;
     }
+
+    uint64_t asked = 0;
+    uint64_t routed = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        asked += e->kind == EVENT_ROUTE_REQUESTED && within(&g, e->at.us) ? 1 : 0;
-        bool news = e->at.us > g.from + NEWS_US; /* not what was on its way */
-        routed += e->kind == EVENT_ROUTED && news && within(&g, e->at.us) ? 1 : 0;
+        asked += e->kind == EVENT_ROUTE_REQUESTED && within(&g, e->at.us);
+        bool is_new = e->at.us > g.from + NEWS_US; /* not a route that was already in flight */
+        routed += e->kind == EVENT_ROUTED && is_new && within(&g, e->at.us);
     }
+
     check_say(ret, check_verdict(asked, routed),
               "%lld ms without a controller; %llu calls came to a dialled number, %llu were routed",
               (long long)((g.until - g.from) / MS), (unsigned long long)asked,
@@ -83,7 +93,8 @@ static bool is_dialled(const struct history *h, const struct history_leg *leg)
     return false;
 }
 
-/* A caller whom nobody had answered when the leg ended. */
+/* Whether the leg is of an outside caller to a dialled number, and ended unanswered within the
+ * gap. */
 static bool waited(const struct history *h, const struct history_leg *leg, const struct gap *g)
 {
     struct device_info info;
@@ -94,23 +105,28 @@ static bool waited(const struct history *h, const struct history_leg *leg, const
 void promise_gone_wait(const struct history *h, struct check_result *ret)
 {
     struct gap g;
-    uint64_t gave_up = 0, in_time = 0, early = 0;
-    int64_t due = h->topology->timers.route_timeout.us;
     if (!find(h, ret, &g)) {
         return;
     }
+
+    uint64_t gave_up = 0;
+    uint64_t in_time = 0;
+    uint64_t early = 0;
+    int64_t due = h->topology->timers.route_timeout.us;
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
         if (!waited(h, leg, &g)) {
             continue;
         }
-        bool by_himself = leg->reason == REASON_HUNG_UP || leg->reason == REASON_ABANDONED;
+
+        bool hung_up = leg->reason == REASON_HUNG_UP || leg->reason == REASON_ABANDONED;
         bool timed_out =
             leg->reason == REASON_NO_CONTROLLER && leg->end_us - leg->begin_us >= due - NEWS_US;
-        gave_up += by_himself ? 1 : 0;
-        in_time += timed_out ? 1 : 0;
-        early += by_himself || timed_out ? 0 : 1;
+        gave_up += hung_up;
+        in_time += timed_out;
+        early += !hung_up && !timed_out;
     }
+
     check_say(
         ret, check_verdict(gave_up + in_time, early),
         "%llu callers gave up, %llu were told after %lld ms that there is no controller, %llu "
@@ -122,18 +138,21 @@ void promise_gone_wait(const struct history *h, struct check_result *ret)
 void promise_gone_outbox(const struct history *h, struct check_result *ret)
 {
     struct gap g;
-    uint64_t delivered = 0, missing = 0;
     if (!find(h, ret, &g)) {
         return;
     }
+
+    uint64_t delivered = 0;
+    uint64_t missing = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_TCD_WRITTEN && within(&g, e->at.us)) {
             bool stored = promise_icm_stored(h, e->value);
-            delivered += stored ? 1 : 0;
-            missing += stored ? 0 : 1;
+            delivered += stored;
+            missing += !stored;
         }
     }
+
     check_say(ret, check_share(ret, delivered, missing),
               "%llu of %llu records that were written meanwhile are stored",
               (unsigned long long)delivered, (unsigned long long)(delivered + missing));
@@ -142,10 +161,14 @@ void promise_gone_outbox(const struct history *h, struct check_result *ret)
 void promise_gone_pair(const struct history *h, struct check_result *ret)
 {
     struct gap g;
-    uint64_t sides = 0, orders = 0, paired = 0, complete = 0;
     if (!find(h, ret, &g)) {
         return;
     }
+
+    uint64_t sides = 0;
+    uint64_t enabled = 0;
+    uint64_t paired = 0;
+    uint64_t complete = 0;
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         int64_t state = -1;
         bool recovered = false;
@@ -157,37 +180,45 @@ void promise_gone_pair(const struct history *h, struct check_result *ret)
             }
             recovered = recovered || (e->proc.v == v && e->kind == EVENT_RECOVERED);
         }
-        sides += is_icm(h, (struct proc_id){v}) ? 1 : 0;
-        orders += state == MDS_STATE_PAIRED_ENABLED ? 1 : 0;
-        paired += state == MDS_STATE_PAIRED_ENABLED || state == MDS_STATE_PAIRED_DISABLED ? 1 : 0;
-        complete += recovered ? 1 : 0;
+
+        sides += is_icm(h, (struct proc_id){v});
+        enabled += state == MDS_STATE_PAIRED_ENABLED;
+        paired += state == MDS_STATE_PAIRED_ENABLED || state == MDS_STATE_PAIRED_DISABLED;
+        complete += recovered;
     }
-    bool good = orders == 1 && paired == sides && complete == sides;
+
+    bool good = enabled == 1 && paired == sides && complete == sides;
     check_say(ret, good ? VERDICT_PASS : VERDICT_FAIL,
               "%llu of %llu sides are paired, %llu of them order, %llu loggers asked the other one",
-              (unsigned long long)paired, (unsigned long long)sides, (unsigned long long)orders,
+              (unsigned long long)paired, (unsigned long long)sides, (unsigned long long)enabled,
               (unsigned long long)complete);
 }
 
 void promise_gone_routed(const struct history *h, struct check_result *ret)
 {
     struct gap g;
-    uint64_t answered = 0, over = 0, late = 0;
-    int64_t longest = 0, bound = check_at_most(ret, h->topology->timers.live_bound.us);
     if (!find(h, ret, &g)) {
         return;
     }
+
+    uint64_t answered = 0;
+    uint64_t over = 0;
+    uint64_t late = 0;
+    int64_t longest = 0;
+    int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind != EVENT_ROUTE_REQUESTED || !within(&g, e->at.us)) {
             continue;
         }
+
         int64_t at = promise_icm_answered(h, i, g.until + bound - e->at.us);
-        over += at >= 0 && at < g.until ? 1 : 0;
-        answered += at >= g.until ? 1 : 0;
-        late += at < 0 ? 1 : 0;
-        longest = at - g.until > longest ? at - g.until : longest;
+        over += at >= 0 && at < g.until;
+        answered += at >= g.until;
+        late += at < 0;
+        longest = max(longest, at - g.until);
     }
+
     check_say(ret, check_share(ret, answered, late),
               "%llu callers still waited and were answered, the last one %lld ms after a side "
               "served; %llu had gone, %llu were not answered in time",

@@ -2,12 +2,15 @@
 #include "cluster/check/promise.h"
 #include "cluster/check/timings.h"
 
+#include "node/base/minmax.h"
+
 #define MS 1000
 
-/* A gateway moves at once: not after a timeout, and not one by one. */
+/* The time limit for gateways, which fail over together and without waiting for a timeout. */
 #define AT_ONCE_US INT64_C(3000000)
 
-/* Whose home was a dead node, of one kind of device. */
+/* Whether device `d` is of this kind and was registered at a CallManager that the fault took
+ * down. */
 static bool was_home(const struct history *h, const struct history_outage *fault, uint32_t d,
                      enum device_kind kind, struct device_info *ret_info)
 {
@@ -16,7 +19,7 @@ static bool was_home(const struct history *h, const struct history_outage *fault
            incident_took(h, history_server(h, (struct device_id){d}, fault->from));
 }
 
-/* When the device first registered there; FOREVER: never. */
+/* When the device first registered at `node`, at or after `from`; FOREVER if it never did. */
 static int64_t arrived(const struct history *h, uint32_t d, struct proc_id node, int64_t from)
 {
     const struct history_span *span = &h->moves_of[d];
@@ -33,12 +36,16 @@ static void judge_moved(const struct history *h, struct check_result *ret, enum 
                         const char *what, int64_t usual)
 {
     const struct history_outage *fault = incident_dead_callmanager(h, ret);
-    int64_t bound = check_at_most(ret, usual);
     if (fault == NULL) {
         return;
     }
-    uint64_t there_then = 0, idle = 0, moved = 0;
-    int64_t slowest = 0, made = incident_made(h);
+
+    int64_t bound = check_at_most(ret, usual);
+    uint64_t there_then = 0;
+    uint64_t idle = 0;
+    uint64_t moved = 0;
+    int64_t slowest = 0;
+    int64_t made = incident_made(h);
     struct proc_id target = {0};
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct device_info info;
@@ -46,22 +53,26 @@ static void judge_moved(const struct history *h, struct check_result *ret, enum 
         if (!was_home(h, fault, d, kind, &info)) {
             continue;
         }
+
         there_then++;
-        if ((kind == DEVICE_KIND_PHONE && history_busy_until(h, id, fault->from) != fault->from)) {
+        if (kind == DEVICE_KIND_PHONE && history_busy_until(h, id, fault->from) != fault->from) {
             continue;
         }
+
         idle++;
         target = history_first_living(h, info.group, made);
         int64_t there = arrived(h, d, target, fault->from);
-        moved += there <= made + bound ? 1 : 0;
+        moved += there <= made + bound;
         if (there != HISTORY_FOREVER && there - fault->from > slowest) {
-            slowest = there - fault->from; /* in time or not */
+            slowest = there - fault->from; /* late arrivals count, too */
         }
     }
+
     if (there_then == 0) {
         check_say(ret, VERDICT_DOES_NOT_APPLY, "the CallManager that failed had no %s", what);
         return;
     }
+
     check_say(ret, check_share(ret, moved, idle - moved), "%llu of %llu %s on %s after %lld ms",
               (unsigned long long)moved, (unsigned long long)idle, what,
               topology_name(h->topology, target), (long long)(slowest / MS));
@@ -76,9 +87,12 @@ void promise_home_gateways(const struct history *h, struct check_result *ret)
 {
     int64_t bound = h->topology->timers.home_bound.us;
     const struct history_outage *fault = history_fault(h);
-    bool silent = fault != NULL && history_silences(fault); /* it misses keepalives first */
-    judge_moved(h, ret, DEVICE_KIND_GATEWAY, "gateways",
-                bound < AT_ONCE_US || silent ? bound : AT_ONCE_US);
+
+    /* A silent CallManager is detected only by missed keepalives, which takes the usual bound. */
+    if (fault == NULL || !history_silences(fault)) {
+        bound = min(bound, AT_ONCE_US);
+    }
+    judge_moved(h, ret, DEVICE_KIND_GATEWAY, "gateways", bound);
 }
 
 void promise_home_none_lost(const struct history *h, struct check_result *ret)
@@ -91,6 +105,7 @@ void promise_home_none_lost(const struct history *h, struct check_result *ret)
         check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
         return;
     }
+
     check_say(ret, check_share(ret, t.moved + t.kept_in_call, t.lost),
               "%llu devices moved, %llu kept their call, %llu lost", (unsigned long long)t.moved,
               (unsigned long long)t.kept_in_call, (unsigned long long)t.lost);
@@ -102,6 +117,7 @@ void promise_home_publisher(const struct history *h, struct check_result *ret)
     if (fault == NULL) {
         return;
     }
+
     struct proc_id pub = topology_publisher(h->topology);
     for (uint32_t i = 0; i < h->topology->groups_n; i++) {
         for (uint32_t m = 0; m < h->topology->groups[i].members_n; m++) {
@@ -112,21 +128,24 @@ void promise_home_publisher(const struct history *h, struct check_result *ret)
             }
         }
     }
-    uint64_t there = 0, all = 0;
+
+    uint64_t there = 0;
+    uint64_t all = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_REGISTERED && e->at.us >= fault->from) {
             all++;
-            there += proc_id_eq(e->peer, pub) ? 1 : 0;
+            there += proc_id_eq(e->peer, pub);
         }
     }
+
     check_say(ret, check_verdict(all, there), "%llu of %llu registrations at %s",
               (unsigned long long)there, (unsigned long long)all, topology_name(h->topology, pub));
 }
 
-/* From the fault on the device did nothing but go home, on its way from before: gateways that found
- * a backup first when the cluster started drain, and go one by one. (To an earlier member of their
- * group, if the first one is dead.) */
+/* Whether every move of the device in t0..until was to an earlier member of its group. Such a
+ * fallback may date from before the fault: gateways that registered at a backup when the cluster
+ * started drain and go home one by one. */
 static bool only_went_home(const struct history *h, uint32_t d, int64_t t0, int64_t until)
 {
     const struct history_span *span = &h->moves_of[d];
@@ -134,6 +153,7 @@ static bool only_went_home(const struct history *h, uint32_t d, int64_t t0, int6
     if (!topology_device(h->topology, (struct device_id){d}, &info)) {
         return false;
     }
+
     struct proc_id at = history_server(h, (struct device_id){d}, t0);
     for (uint32_t i = 0; i < span->n; i++) {
         const struct history_move *move = &h->moves[span->first + i];
@@ -149,23 +169,27 @@ static bool only_went_home(const struct history *h, uint32_t d, int64_t t0, int6
     return true;
 }
 
-/* From the fault to the end, or to the next one; whoever has been there before. */
+/* Judges the devices that were registered at the fault, until the next fault or the end of the
+ * run. */
 void promise_home_unmoved(const struct history *h, struct check_result *ret)
 {
     const struct history_outage *fault = incident_fault(h, ret);
-    uint64_t stayed = 0, moved = 0;
-    int64_t next = incident_next(h);
     if (fault == NULL) {
         return;
     }
+
+    uint64_t stayed = 0;
+    uint64_t moved = 0;
+    int64_t next = incident_next(h);
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct proc_id home = history_server(h, (struct device_id){d}, fault->from);
         if (proc_id_some(home) && !incident_took(h, home)) {
             bool still = only_went_home(h, d, fault->from, next);
-            stayed += still ? 1 : 0;
-            moved += still ? 0 : 1;
+            stayed += still;
+            moved += !still;
         }
     }
+
     check_say(ret, check_share(ret, stayed, moved),
               "%llu of %llu phones and gateways stayed with their CallManager",
               (unsigned long long)stayed, (unsigned long long)(stayed + moved));

@@ -14,9 +14,12 @@ void promise_pg_lost(const struct history *h, struct check_result *ret)
     if (!incident_must_switch(h, ret, &sides)) {
         return;
     }
-    int64_t t0 = history_fault(h)->from, down = -1;
+
+    int64_t t0 = history_fault(h)->from;
+    int64_t down = -1;
     struct proc_id own = h->topology->procs[sides.before.v - 1].ctimanager_node;
     uint64_t foreign = 0;
+
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (!proc_id_eq(e->proc, sides.before)) {
@@ -27,15 +30,17 @@ void promise_pg_lost(const struct history *h, struct check_result *ret)
         }
         bool opened = e->kind == EVENT_PROVIDER_UP ||
                       (e->kind == EVENT_LINK_UP && strcmp(e->text, "jtapi") == 0);
-        foreign += opened && !proc_id_eq(e->peer, own) ? 1 : 0;
+        foreign += opened && !proc_id_eq(e->peer, own);
     }
+
     if (down < 0) {
         check_say(ret, VERDICT_FAIL, "%s never reported that it lost its provider",
                   topology_name(h->topology, sides.before));
         return;
     }
+
     bool late = down > check_at_most(ret, HISTORY_FOREVER);
-    check_say(ret, check_verdict(1, foreign + (late ? 1 : 0)),
+    check_say(ret, check_verdict(1, foreign + late),
               "%s lost its provider after %lld ms; connections to another CTI Manager: %llu",
               topology_name(h->topology, sides.before), (long long)(down / MS),
               (unsigned long long)foreign);
@@ -45,11 +50,11 @@ uint64_t promise_pg_monitors(const struct history *h, uint32_t pair)
 {
     uint64_t n = 0;
     for (uint32_t i = 0; i < h->topology->dialled_n; i++) {
-        n += h->topology->dialled[i].pair == pair ? 1 : 0;
+        n += h->topology->dialled[i].pair == pair;
     }
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
-        n += topology_agent(h->topology, i, &info) && info.pair == pair ? 1 : 0;
+        n += topology_agent(h->topology, i, &info) && info.pair == pair;
     }
     return n;
 }
@@ -60,8 +65,10 @@ void promise_pg_taken(const struct history *h, struct check_result *ret)
     if (!incident_must_switch(h, ret, &sides)) {
         return;
     }
+
     int64_t t0 = history_fault(h)->from;
     uint64_t due = promise_pg_monitors(h, h->topology->procs[sides.other.v - 1].pair);
+
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_PG_ACTIVE && proc_id_eq(e->proc, sides.other) && e->at.us >= t0) {
@@ -74,6 +81,7 @@ void promise_pg_taken(const struct history *h, struct check_result *ret)
             return;
         }
     }
+
     check_say(ret, VERDICT_FAIL, "%s never became active", topology_name(h->topology, sides.other));
 }
 
@@ -84,9 +92,11 @@ void promise_pg_noticed(const struct history *h, struct check_result *ret)
     if (!incident_must_switch(h, ret, &sides)) {
         return;
     }
+
     int64_t t0 = history_fault(h)->from;
     int64_t bound = check_at_most(ret, t->private_heartbeat.us * ((int64_t)t->private_misses + 1) +
                                            NOTICE_SLACK_US);
+
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_LINK_DOWN && e->at.us >= t0 && proc_id_eq(e->proc, sides.other) &&
@@ -99,11 +109,12 @@ void promise_pg_noticed(const struct history *h, struct check_result *ret)
             return;
         }
     }
+
     check_say(ret, VERDICT_FAIL, "%s never missed %s", topology_name(h->topology, sides.other),
               topology_name(h->topology, sides.before));
 }
 
-/* A side that nothing happened to says nothing of itself. */
+/* An undisturbed side logs no change of state, so this looks for the absence of such events. */
 static void keeps_control(const struct history *h, const struct incident_sides *sides,
                           struct check_result *ret)
 {
@@ -114,8 +125,9 @@ static void keeps_control(const struct history *h, const struct incident_sides *
         bool gave_up = (e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROVIDER_DOWN) &&
                        proc_id_eq(e->proc, sides->before);
         bool other = e->kind == EVENT_PG_ACTIVE && proc_id_eq(e->proc, sides->other);
-        changes += e->at.us >= history_fault(h)->from && (gave_up || other) ? 1 : 0;
+        changes += e->at.us >= history_fault(h)->from && (gave_up || other);
     }
+
     check_say(ret, check_verdict(1, changes),
               "its CTI Manager is up: %s stays active; %llu times it, or its provider, did not",
               topology_name(h->topology, sides->before), (unsigned long long)changes);
@@ -148,8 +160,12 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
         check_say(ret, VERDICT_INCONCLUSIVE, "no PG side was active, or nothing failed");
         return;
     }
-    int64_t t0 = history_fault(h)->from, active = switches ? -1 : t0, first = -1;
-    uint64_t routed = 0, asked = 0;
+
+    int64_t t0 = history_fault(h)->from;
+    int64_t active = switches ? -1 : t0;
+    int64_t first = -1;
+    uint64_t routed = 0;
+    uint64_t asked = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->at.us < t0) {
@@ -160,19 +176,22 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
         } else if (active >= 0 && e->kind == EVENT_ROUTE_REQUESTED && proc_id_eq(e->proc, side)) {
             asked++;
         } else if (active >= 0 && e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL) {
-            first = first < 0 ? e->at.us - active : first;
+            if (first < 0) {
+                first = e->at.us - active;
+            }
             routed++;
         }
     }
+
     bool late = first > check_at_most(ret, HISTORY_FOREVER);
-    uint64_t bad = late || (asked > 0 && routed == 0) ? 1 : 0;
+    bool bad = late || (asked > 0 && routed == 0);
     check_say(ret, check_verdict(routed, bad),
               "%llu calls routed by %s, the first %lld ms after %s", (unsigned long long)routed,
               topology_name(h->topology, side), (long long)(first / MS),
               switches ? "it was active" : "the failure");
 }
 
-/* What a side that came back has of a standby. */
+/* What a side logged since the fault that shows whether it is a standby. */
 struct standby {
     uint64_t providers, states, activations;
 };
@@ -180,14 +199,12 @@ struct standby {
 void promise_pg_stands_by(const struct history *h, struct check_result *ret)
 {
     struct incident_sides sides;
-    struct standby is = {0};
-    if (!incident_must_switch(h, ret, &sides)) {
+    if (!incident_must_switch(h, ret, &sides) || incident_returned(h, ret) < 0) {
         return;
     }
+
+    struct standby seen = {0};
     int64_t taken = HISTORY_FOREVER;
-    if (incident_returned(h, ret) < 0) {
-        return;
-    }
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_PG_ACTIVE && proc_id_eq(e->proc, sides.other) &&
@@ -197,37 +214,41 @@ void promise_pg_stands_by(const struct history *h, struct check_result *ret)
         if (!proc_id_eq(e->proc, sides.before)) {
             continue;
         }
-        is.providers += e->kind == EVENT_PROVIDER_UP && e->at.us >= history_fault(h)->from;
-        is.states += e->kind == EVENT_PG_SYNCED && proc_id_eq(e->peer, sides.other) &&
-                     e->at.us >= history_fault(h)->from;
-        is.activations += e->kind == EVENT_PG_ACTIVE && e->at.us >= history_fault(h)->from;
+
+        seen.providers += e->kind == EVENT_PROVIDER_UP && e->at.us >= history_fault(h)->from;
+        seen.states += e->kind == EVENT_PG_SYNCED && proc_id_eq(e->peer, sides.other) &&
+                       e->at.us >= history_fault(h)->from;
+        seen.activations += e->kind == EVENT_PG_ACTIVE && e->at.us >= history_fault(h)->from;
     }
-    bool stands = is.providers > 0 && is.states > 0 && taken != HISTORY_FOREVER;
+
+    bool stands_by = seen.providers > 0 && seen.states > 0 && taken != HISTORY_FOREVER;
     check_say(
-        ret, check_verdict(stands, is.activations + (stands ? 0 : 1)),
+        ret, check_verdict(stands_by, seen.activations + !stands_by),
         "%s opened %llu providers since the failure, was given the state of %s %llu times, and "
         "was active %llu times",
-        topology_name(h->topology, sides.before), (unsigned long long)is.providers,
-        topology_name(h->topology, sides.other), (unsigned long long)is.states,
-        (unsigned long long)is.activations);
+        topology_name(h->topology, sides.before), (unsigned long long)seen.providers,
+        topology_name(h->topology, sides.other), (unsigned long long)seen.states,
+        (unsigned long long)seen.activations);
 }
 
 void promise_pg_stays(const struct history *h, struct check_result *ret)
 {
     int64_t back = incident_returned(h, ret);
-    struct proc_id active = {0};
-    uint64_t changes = 0;
     if (back < 0 || incident_stuck(h, ret)) {
         return;
     }
+
+    struct proc_id active = {0};
+    uint64_t changes = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_PG_ACTIVE) {
-            changes += e->at.us >= back && !proc_id_eq(e->proc, active) ? 1 : 0;
+            changes += e->at.us >= back && !proc_id_eq(e->proc, active);
             active = e->proc;
         }
     }
-    check_say(ret, check_verdict(proc_id_some(active) ? 1 : 0, changes),
+
+    check_say(ret, check_verdict(proc_id_some(active), changes),
               "%s is active; %llu changes since the return", topology_name(h->topology, active),
               (unsigned long long)changes);
 }

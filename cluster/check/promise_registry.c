@@ -1,17 +1,20 @@
 #include "cluster/check/incident.h"
 #include "cluster/check/promise.h"
 
+#include "node/base/minmax.h"
+
 #include <string.h>
 
 #define MS 1000
-/* What was committed or let in before is told so long at most. */
+/* What was committed or admitted before the fault is logged at most this much later. */
 #define NEWS_US INT64_C(500000)
 
 struct span {
     int64_t from, until;
 };
 
-/* While the publisher is away; false: it was not, and that is said. */
+/* Find the period in which the publisher was down. If it never was, returns false and sets the
+ * result to inconclusive. */
 static bool publisher_away(const struct history *h, struct check_result *ret, struct span *ret_span)
 {
     struct proc_id publisher = topology_publisher(h->topology);
@@ -22,12 +25,13 @@ static bool publisher_away(const struct history *h, struct check_result *ret, st
             return true;
         }
     }
+
     check_say(ret, VERDICT_INCONCLUSIVE, "the publisher was never away");
     return false;
 }
 
-/* While no majority runs: from when the last node fell that mattered; false: there was always one,
- * and that is said. */
+/* Find the first period in which no majority of the voters ran. If there is none, returns false and
+ * sets the result to inconclusive. */
 static bool without_quorum(const struct history *h, struct check_result *ret, struct span *ret_span)
 {
     struct span span = {HISTORY_FOREVER, HISTORY_FOREVER};
@@ -37,12 +41,14 @@ static bool without_quorum(const struct history *h, struct check_result *ret, st
             span.from = o->from;
         }
     }
+
     for (uint32_t i = history_first(h); i < h->outages_n && span.from != HISTORY_FOREVER; i++) {
         const struct history_outage *o = &h->outages[i];
         if (o->until > span.from && o->until < span.until && history_quorum(h, o->until)) {
             span.until = o->until;
         }
     }
+
     *ret_span = span;
     if (span.from == HISTORY_FOREVER) {
         check_say(ret, VERDICT_INCONCLUSIVE, "a majority of the nodes ran all the time");
@@ -62,7 +68,8 @@ static uint64_t count(const struct history *h, const struct span *span, enum eve
     return n;
 }
 
-/* Writes that were taken or refused: of user data, whose key is a number, or of configuration. */
+/* Count the writes that were accepted or refused (`kind`): of user data, whose key is a phone
+ * number, or else of configuration. */
 static uint64_t count_writes(const struct history *h, const struct span *span, enum event_kind kind,
                              bool user)
 {
@@ -75,13 +82,14 @@ static uint64_t count_writes(const struct history *h, const struct span *span, e
             length >= sizeof number) {
             continue;
         }
+
         memcpy(number, e->text, length);
         n += device_id_some(topology_number(h->topology, number)) == user;
     }
     return n;
 }
 
-/* Who led at `at`; none: nobody, or it is not known. */
+/* The Raft leader at `at`; none if there was none, or no event shows it. */
 static struct proc_id leader_at(const struct history *h, int64_t at)
 {
     struct proc_id leader = {0};
@@ -112,16 +120,20 @@ void promise_registry_leader(const struct history *h, struct check_result *ret)
     if (fault == NULL) {
         return;
     }
+
     struct proc_id leader = leader_at(h, fault->from);
     const struct event *next = first_serving(h, fault->from);
+
     if (!proc_id_some(leader)) {
         check_say(ret, VERDICT_INCONCLUSIVE, "there was no leader before the fault");
     } else if (history_up(h, leader, SERVICE_NONE, fault->from)) {
-        bool replaced = next != NULL && next->at.us < incident_next(h);
-        check_say(ret, check_verdict(1, replaced ? 1 : 0), "%s led, and %s %s",
-                  topology_name(h->topology, leader),
-                  replaced ? topology_name(h->topology, next->proc) : "leads",
-                  replaced ? "took its place although it is up" : "on");
+        if (next != NULL && next->at.us < incident_next(h)) {
+            check_say(ret, VERDICT_FAIL, "%s led, and %s took its place although it is up",
+                      topology_name(h->topology, leader), topology_name(h->topology, next->proc));
+        } else {
+            check_say(ret, VERDICT_PASS, "%s led, and leads on",
+                      topology_name(h->topology, leader));
+        }
     } else if (next == NULL) {
         check_say(ret, VERDICT_FAIL, "%s led, and no node succeeded it",
                   topology_name(h->topology, leader));
@@ -148,6 +160,7 @@ void promise_registry_registers(const struct history *h, struct check_result *re
     if (!publisher_away(h, ret, &away)) {
         return;
     }
+
     uint64_t acked = count(h, &away, EVENT_REGISTER_ACKED, REASON_NONE);
     uint64_t refused = count(h, &away, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
     check_say(ret, check_verdict(acked, refused),
@@ -161,6 +174,7 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
     if (!publisher_away(h, ret, &away)) {
         return;
     }
+
     struct span late = {away.from + NEWS_US, away.until};
     uint64_t refused = count_writes(h, &away, EVENT_WRITE_REFUSED, false);
     uint64_t written = count_writes(h, &late, EVENT_CONFIG_WRITTEN, false);
@@ -175,6 +189,7 @@ void promise_registry_user_data(const struct history *h, struct check_result *re
     if (!publisher_away(h, ret, &away)) {
         return;
     }
+
     uint64_t refused = count_writes(h, &away, EVENT_WRITE_REFUSED, true);
     uint64_t written = count_writes(h, &away, EVENT_CONFIG_WRITTEN, true);
     check_say(ret, check_verdict(written, refused),
@@ -182,7 +197,7 @@ void promise_registry_user_data(const struct history *h, struct check_result *re
               (unsigned long long)written, (unsigned long long)refused);
 }
 
-/* When the last node that lives lost its lease; FOREVER: some node never did. */
+/* When the last running node lost its lease; FOREVER if some node never did. */
 static int64_t leases_lost(const struct history *h, const struct span *span)
 {
     int64_t last = span->from;
@@ -193,6 +208,7 @@ static int64_t leases_lost(const struct history *h, const struct span *span)
             !history_up(h, node, SERVICE_NONE, span->from)) {
             continue;
         }
+
         for (size_t i = 0; i < h->events_n && lost == HISTORY_FOREVER; i++) {
             const struct event *e = &h->events[i];
             if (e->kind == EVENT_LEASE_LOST && proc_id_eq(e->proc, node) &&
@@ -200,7 +216,7 @@ static int64_t leases_lost(const struct history *h, const struct span *span)
                 lost = e->at.us;
             }
         }
-        last = lost > last ? lost : last;
+        last = max(last, lost);
     }
     return last;
 }
@@ -211,17 +227,21 @@ void promise_registry_no_leader(const struct history *h, struct check_result *re
     if (!without_quorum(h, ret, &span)) {
         return;
     }
+
     int64_t lost = leases_lost(h, &span);
-    /* A leader may count a word that the dead node had sent; to stand for election takes longer. */
+
+    /* A candidate may still win with a vote that the dead node had sent, so skip one election
+     * timeout. */
     struct span after = {span.from + h->topology->timers.raft_election.us, span.until};
     uint64_t serving = count(h, &after, EVENT_RAFT_SERVING, REASON_NONE);
     if (lost == HISTORY_FOREVER) {
         check_say(ret, VERDICT_FAIL, "a running node never lost its lease");
         return;
     }
+
     int64_t bound = check_at_most(ret, h->topology->timers.home_bound.us);
     bool late = lost - span.from > bound;
-    check_say(ret, check_verdict(1, serving + (late ? 1 : 0)),
+    check_say(ret, check_verdict(1, serving + late),
               "no lease is left after %lld ms (bound %lld ms); %llu times a node served as leader",
               (long long)((lost - span.from) / MS), (long long)(bound / MS),
               (unsigned long long)serving);
@@ -233,6 +253,7 @@ void promise_registry_none_registers(const struct history *h, struct check_resul
     if (!without_quorum(h, ret, &span)) {
         return;
     }
+
     struct span late = {span.from + NEWS_US, span.until};
     uint64_t refused = count(h, &span, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
     uint64_t acked = count(h, &late, EVENT_REGISTER_ACKED, REASON_NONE);
@@ -247,6 +268,7 @@ void promise_registry_user_data_refused(const struct history *h, struct check_re
     if (!without_quorum(h, ret, &span)) {
         return;
     }
+
     struct span late = {span.from + NEWS_US, span.until};
     uint64_t refused = count_writes(h, &span, EVENT_WRITE_REFUSED, true);
     uint64_t written = count_writes(h, &late, EVENT_CONFIG_WRITTEN, true);
@@ -255,25 +277,29 @@ void promise_registry_user_data_refused(const struct history *h, struct check_re
               (unsigned long long)written);
 }
 
-/* Who dials when no node has a lease is refused, and nobody gets through. */
+/* Once no node has a lease, dialling must be refused and no new call may connect. */
 void promise_registry_no_new_call(const struct history *h, struct check_result *ret)
 {
     struct span span;
     if (!without_quorum(h, ret, &span)) {
         return;
     }
+
     int64_t lost = leases_lost(h, &span);
-    uint64_t refused = 0, connected = 0;
+    uint64_t refused = 0;
+    uint64_t connected = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         refused += e->kind == EVENT_KEY_REFUSED && e->value == KEY_DIAL &&
                    e->reason == REASON_NO_QUORUM && e->at.us >= span.from && e->at.us < span.until;
     }
+
     for (size_t i = 0; i < h->legs_n && lost != HISTORY_FOREVER; i++) {
         const struct history_leg *leg = &h->legs[i];
         connected +=
             leg->begin_us > lost + NEWS_US && leg->answer_us != 0 && leg->answer_us < span.until;
     }
+
     check_say(ret, check_verdict(refused, connected),
               "%llu new calls refused with NO_QUORUM, %llu connected", (unsigned long long)refused,
               (unsigned long long)connected);
@@ -285,17 +311,19 @@ void promise_registry_again(const struct history *h, struct check_result *ret)
     if (!without_quorum(h, ret, &span)) {
         return;
     }
+
     const struct event *serving = first_serving(h, span.until);
     if (span.until == HISTORY_FOREVER || serving == NULL) {
         check_say(ret, VERDICT_FAIL, "no node has served as leader since");
         return;
     }
+
     struct span after = {span.until, HISTORY_FOREVER};
     int64_t took = serving->at.us - span.until;
     uint64_t acked = count(h, &after, EVENT_REGISTER_ACKED, REASON_NONE);
     int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
     bool late = took > bound;
-    check_say(ret, check_verdict(acked, late ? 1 : 0),
+    check_say(ret, check_verdict(acked, late),
               "%s serves %lld ms after the return (bound %lld ms); %llu registrations since",
               topology_name(h->topology, serving->proc), (long long)(took / MS),
               (long long)(bound / MS), (unsigned long long)acked);

@@ -11,14 +11,17 @@ static int64_t returned(const struct history *h, struct check_result *ret)
     return incident_dead_callmanager(h, ret) != NULL ? incident_returned(h, ret) : -1;
 }
 
-/* Who is not at home is due, or has time left. */
+/* `due` devices had to be at home by the end, and `home` of them were; `early` ones still had
+ * time. */
 struct homes {
     uint64_t due, home, early;
     int64_t slowest;
 };
 
-/* Devices of one kind that lived elsewhere when the node returned and belong there. */
-static struct homes look(const struct history *h, int64_t back, enum device_kind kind, bool busy)
+/* Count the idle or the busy devices of one kind whose home CallManager failed and returned at
+ * `back`. */
+static struct homes count_homes(const struct history *h, int64_t back, enum device_kind kind,
+                                bool busy)
 {
     const struct topology_timers *t = &h->topology->timers;
     struct homes all = {0};
@@ -32,19 +35,23 @@ static struct homes look(const struct history *h, int64_t back, enum device_kind
         if (!incident_took(h, home)) {
             continue;
         }
-        /* Busy means: when its turn came, about one watch after the return. */
+
+        /* A device is busy if it has a call when its fallback is due, one fallback_watch after the
+         * return. */
         int64_t turn = back + t->fallback_watch.us;
         int64_t until = history_busy_until(h, id, turn);
         if ((until > turn) != busy) {
             continue;
         }
+
         if (!proc_id_eq(history_server(h, id, h->end_us), home)) {
             bool late = until != HISTORY_FOREVER &&
                         until + t->fallback_watch.us + 2 * t->home_bound.us <= h->end_us;
-            all.due += late ? 1 : 0;
-            all.early += late ? 0 : 1;
+            all.due += late;
+            all.early += !late;
             continue;
         }
+
         all.due++;
         all.home++;
         const struct history_move *move = history_rehomed(h, id, back);
@@ -55,7 +62,7 @@ static struct homes look(const struct history *h, int64_t back, enum device_kind
     return all;
 }
 
-/* While more have time left than are at home nothing is shown. */
+/* Inconclusive unless more devices are at home than still have time. */
 static enum verdict verdict_of(const struct check_result *ret, const struct homes *all)
 {
     return check_share(ret, all->home > all->early ? all->home : 0, all->due - all->home);
@@ -65,7 +72,7 @@ void promise_return_idle(const struct history *h, struct check_result *ret)
 {
     int64_t back = returned(h, ret);
     if (back >= 0) {
-        struct homes all = look(h, back, DEVICE_KIND_PHONE, false);
+        struct homes all = count_homes(h, back, DEVICE_KIND_PHONE, false);
         check_say(ret, verdict_of(ret, &all),
                   "%llu of %llu idle phones at home again, the last after %lld ms; %llu have time "
                   "left",
@@ -78,7 +85,7 @@ void promise_return_busy(const struct history *h, struct check_result *ret)
 {
     int64_t back = returned(h, ret);
     if (back >= 0) {
-        struct homes all = look(h, back, DEVICE_KIND_PHONE, true);
+        struct homes all = count_homes(h, back, DEVICE_KIND_PHONE, true);
         check_say(ret, verdict_of(ret, &all),
                   "%llu of %llu phones that were busy went home after their call; %llu have time "
                   "left",
@@ -87,7 +94,8 @@ void promise_return_busy(const struct history *h, struct check_result *ret)
     }
 }
 
-/* A gateway that was let go by its owner: until it is seen elsewhere, or stays after all. */
+/* A gateway's drain: from its release by its owner until it registers elsewhere or stays after
+ * all. */
 struct drain {
     uint32_t device;
     uint16_t owner;
@@ -101,26 +109,30 @@ static bool ends_drain(const struct event *e)
            e->kind == EVENT_DEVICE_LOST || e->kind == EVENT_FALLBACK_ENDED;
 }
 
-/* From the fault on: one that goes home by stages may have been let go for the first before the end
- * of it. NULL: out of memory. */
+/* The drains since the start of the fault, not only since its end: a gateway that goes home in
+ * stages may begin its first drain before the heal. NULL: out of memory. */
 static struct drain *find_drains(const struct history *h, uint32_t *ret_n)
 {
     size_t since = history_from(h, history_fault(h)->from);
-    uint32_t n = 0, most = 0;
+    uint32_t n = 0;
+    uint32_t most = 0;
     for (size_t i = since; i < h->events_n; i++) {
-        most += h->events[i].kind == EVENT_DRAIN ? 1 : 0;
+        most += h->events[i].kind == EVENT_DRAIN;
     }
+
     struct drain *drains = calloc(most + 1, sizeof drains[0]);
     for (size_t i = since; i < h->events_n && drains != NULL; i++) {
         const struct event *e = &h->events[i];
         if (e->kind != EVENT_DRAIN) {
             continue;
         }
+
         struct drain *d = &drains[n++];
         *d = (struct drain){.device = e->device.v,
                             .owner = history_server(h, e->device, e->at.us).v,
                             .from = e->at.us,
                             .until = HISTORY_FOREVER};
+
         struct key_index_row row = key_index_of(&h->index.by_device, e->device.v);
         for (uint32_t k = key_index_before(row, i + 1); k < row.n && d->until == HISTORY_FOREVER;
              k++) {
@@ -131,11 +143,12 @@ static struct drain *find_drains(const struct history *h, uint32_t *ret_n)
             }
         }
     }
+
     *ret_n = n;
     return drains;
 }
 
-/* Pairs of gateways of one owner that were on their way at the same time. */
+/* The number of pairs of gateways that one owner drained at the same time. */
 static uint64_t together(const struct drain *drains, uint32_t n)
 {
     uint64_t pairs = 0;
@@ -147,7 +160,7 @@ static uint64_t together(const struct drain *drains, uint32_t n)
     return pairs;
 }
 
-static bool was_let_go(const struct drain *drains, uint32_t n, uint32_t device, int64_t at)
+static bool was_drained(const struct drain *drains, uint32_t n, uint32_t device, int64_t at)
 {
     for (uint32_t i = 0; i < n; i++) {
         if (drains[i].device == device && drains[i].from <= at && !drains[i].stayed) {
@@ -157,14 +170,15 @@ static bool was_let_go(const struct drain *drains, uint32_t n, uint32_t device, 
     return false;
 }
 
-/* Under traffic a gateway is never idle before it drains, so each one counts that is at home in the
- * end, and each one that is not although it had the time. */
+/* Under traffic a gateway is never idle before it drains, so idle and busy gateways are judged
+ * together: each must be at home in the end, if it had the time. */
 void promise_return_gateways(const struct history *h, struct check_result *ret)
 {
     int64_t back = returned(h, ret);
     if (back < 0) {
         return;
     }
+
     const struct topology_timers *t = &h->topology->timers;
     uint32_t drains_n = 0;
     struct drain *drains = find_drains(h, &drains_n);
@@ -172,7 +186,11 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
         check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
         return;
     }
-    uint64_t home = 0, away = 0, cut = 0, pairs = together(drains, drains_n);
+
+    uint64_t home = 0;
+    uint64_t away = 0;
+    uint64_t cut = 0;
+    uint64_t pairs = together(drains, drains_n);
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct device_info info;
         struct device_id id = {d};
@@ -183,6 +201,7 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
         if (!incident_took(h, own)) {
             continue;
         }
+
         int64_t until = history_busy_until(h, id, back + t->fallback_watch.us);
         if (proc_id_eq(history_server(h, id, h->end_us), own)) {
             home++;
@@ -190,13 +209,13 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
                    until + t->fallback_watch.us + 2 * t->home_bound.us <= h->end_us) {
             away++;
         }
+
         const struct history_move *move = history_rehomed(h, id, back);
-        /* It travelled with a call, or without having been let go. */
+        /* A gateway must not move with a call, or without a drain. */
         cut += move != NULL && (history_busy_until(h, id, move->at) != move->at ||
-                                !was_let_go(drains, drains_n, d, move->at))
-                   ? 1
-                   : 0;
+                                !was_drained(drains, drains_n, d, move->at));
     }
+
     free(drains);
     check_say(ret, check_verdict(home, away + cut + pairs),
               "%llu of %llu gateways went home, %llu of them without draining; %u were let go, "
@@ -205,41 +224,48 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
               drains_n, (unsigned long long)pairs);
 }
 
-/* The hash that a node told of an index; false: it told none. */
-static bool told(const struct history *h, struct proc_id node, int64_t index, int64_t *ret_hash)
+/* The state hash that a node logged for a log index; false if it logged none. */
+static bool hash_at(const struct history *h, struct proc_id node, int64_t index, int64_t *ret_hash)
 {
     const struct event *e = history_last(h, EVENT_STATE_HASH, node, h->events_n);
     while (e != NULL && e->value != index) {
         e = history_last(h, EVENT_STATE_HASH, node, (size_t)(e - h->events));
     }
+
     *ret_hash = e != NULL ? e->value2 : 0;
     return e != NULL;
 }
 
-/* Hashes are told now and then, so the nodes are compared at the last index of which all told. */
+/* Nodes log their hash only now and then, so compare them at the last index that all have
+ * logged. */
 void promise_return_hash(const struct history *h, struct check_result *ret)
 {
     int64_t back = incident_returned(h, ret);
     if (back < 0) {
         return;
     }
+
     struct proc_id back_again = history_fault(h)->proc;
     bool is_node = history_kind(h, back_again) == PROC_NODE;
     for (size_t i = h->events_n; i > 0 && h->events[i - 1].at.us >= back; i--) {
         const struct event *e = &h->events[i - 1];
-        uint64_t nodes = 0, known = 0, same = 0;
+        uint64_t nodes = 0;
+        uint64_t known = 0;
+        uint64_t same = 0;
         if (e->kind != EVENT_STATE_HASH || (is_node && !proc_id_eq(e->proc, back_again))) {
             continue;
         }
+
         for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
             int64_t hash = 0;
             if (members_of(history_members(h, e->at.us), (struct proc_id){v}) != MEMBERSHIP_SPARE) {
-                bool has = told(h, (struct proc_id){v}, e->value, &hash);
+                bool has = hash_at(h, (struct proc_id){v}, e->value, &hash);
                 nodes++;
-                known += has ? 1 : 0;
-                same += has && hash == e->value2 ? 1 : 0;
+                known += has;
+                same += has && hash == e->value2;
             }
         }
+
         if (known == nodes) {
             check_say(ret, check_verdict(same, nodes - same),
                       "%llu of %llu nodes with the same hash at index %lld",
@@ -247,5 +273,6 @@ void promise_return_hash(const struct history *h, struct check_result *ret)
             return;
         }
     }
+
     check_say(ret, VERDICT_INCONCLUSIVE, "no index has a hash from every node since the return");
 }

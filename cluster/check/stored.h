@@ -1,17 +1,17 @@
-/* stored: the rows that the loggers say they stored, against the rows in their databases. A row
- * that was stored and is gone is lost, however recent it is. */
+/* stored: compares the rows that the loggers logged as stored with the rows in their databases. A
+ * row that was stored and is missing is lost, however recent it is. */
 #ifndef CLUSTER_CHECK_STORED_H
 #define CLUSTER_CHECK_STORED_H
 
 #include "cluster/check/history.h"
 
 struct stored_row {
-    const struct event *said;      /* EVENT_TCD_STORED */
+    const struct event *event;     /* EVENT_TCD_STORED */
     const struct history_row *row; /* NULL: it is gone */
 };
 
 struct stored {
-    struct stored_row *rows; /* those that are gone first, call after call */
+    struct stored_row *rows; /* missing rows first, then by call */
     size_t rows_n, gone_n;
     uint64_t twice; /* RecoveryKeys that a logger gave to two rows */
 };

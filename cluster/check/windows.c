@@ -1,41 +1,44 @@
 #include "cluster/check/windows.h"
 
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 #include <string.h>
 
-/* A side that wakes up knows within this time whether it is what it was. */
+/* A side that resumes from a pause learns within this time whether it is still active. */
 #define AWAKE_US INT64_C(2000000)
 
-/* What is known of one pair while its events pass by. */
-struct watch {
+/* The state of one PG pair during the scan of the events. */
+struct pair_scan {
     struct history *h;
     uint32_t pair;
     struct proc_id active;    /* the side that was active last */
     struct proc_id granted;   /* the side that takes over, while a window is open */
-    struct history_window *w; /* the open one, or NULL */
-    bool paused;              /* it was opened by a fault that the side may survive */
-    struct proc_id by;        /* whom that fault met: the side, or its CTI Manager's node */
-    int64_t by_us;            /* when */
+    struct history_window *w; /* the open window, or NULL */
+    bool paused;              /* the window was opened by a fault that the side may survive */
+    struct proc_id by;        /* the target of that fault: the side, or its CTI Manager's node */
+    int64_t by_us;            /* the start of that fault */
     int64_t healed_us;        /* the end of that fault, or FOREVER */
     int64_t first_us;         /* when the first fault was injected, or FOREVER */
-    bool unsure;              /* the side slept for so long that it only acts when it is granted */
-    int64_t acts_under[PROCS_MAX + 1]; /* the epoch in which a side says that it acts; 0: none */
-    struct proc_id beside; /* who was active when `active` was granted its old epoch again */
+    bool unsure;              /* the side was paused so long that it needs a new grant to act */
+    int64_t acts_under[PROCS_MAX + 1]; /* by side: the epoch in which it is active; 0: none */
+    struct proc_id beside; /* the active side when `active` was granted its old epoch again */
 };
 
-static bool of_pair(const struct watch *k, struct proc_id proc)
+static bool of_pair(const struct pair_scan *scan, struct proc_id proc)
 {
-    const struct topology_proc *p = topology_proc_of(k->h->topology, proc);
-    return p != NULL && p->kind == PROC_PG && p->pair == k->pair;
+    const struct topology_proc *p = topology_proc_of(scan->h->topology, proc);
+    return p != NULL && p->kind == PROC_PG && p->pair == scan->pair;
 }
 
-/* Whether this event takes a side its view of the calls. */
-static bool blinds(const struct watch *k, struct proc_id side, const struct event *e)
+/* Whether this event costs `side` its view of the calls. */
+static bool blinds(const struct pair_scan *scan, struct proc_id side, const struct event *e)
 {
-    const struct topology_proc *p = topology_proc_of(k->h->topology, side);
+    const struct topology_proc *p = topology_proc_of(scan->h->topology, side);
     if (p == NULL) {
         return false;
     }
+
     bool its_node = proc_id_eq(e->peer, p->ctimanager_node);
     if (e->kind == EVENT_FAULT) {
         return (proc_id_eq(e->peer, side) || its_node) && !fault_spares(event_fault(e));
@@ -50,193 +53,213 @@ static bool blinds(const struct watch *k, struct proc_id side, const struct even
     return false;
 }
 
-static void met_by(struct watch *k, const struct event *e)
+static void note_cause(struct pair_scan *scan, const struct event *e)
 {
-    k->by = e->peer;
-    k->by_us = e->at.us;
-    k->paused = e->kind == EVENT_FAULT && fault_survived(event_fault(e));
-    k->healed_us = HISTORY_FOREVER;
+    scan->by = e->peer;
+    scan->by_us = e->at.us;
+    scan->paused = e->kind == EVENT_FAULT && fault_survived(event_fault(e));
+    scan->healed_us = HISTORY_FOREVER;
 }
 
-static void open_window(struct watch *k, struct proc_id before, const struct event *e)
+static void open_window(struct pair_scan *scan, struct proc_id before, const struct event *e)
 {
-    struct history *h = k->h;
-    k->w = &h->windows[h->windows_n++];
-    *k->w = (struct history_window){.pair = k->pair,
-                                    .before = before,
-                                    .from = e->at.us,
-                                    .told_until = e->at.us,
-                                    .until = HISTORY_FOREVER,
-                                    .seen_from = HISTORY_FOREVER};
-    k->w->injected = k->first_us <= e->at.us;
-    k->granted = (struct proc_id){0};
-    k->unsure = false;
-    met_by(k, e);
+    struct history *h = scan->h;
+    scan->w = &h->windows[h->windows_n++];
+    *scan->w = (struct history_window){.pair = scan->pair,
+                                       .before = before,
+                                       .from = e->at.us,
+                                       .told_until = e->at.us,
+                                       .until = HISTORY_FOREVER,
+                                       .seen_from = HISTORY_FOREVER};
+    scan->w->injected = scan->first_us <= e->at.us;
+
+    scan->granted = (struct proc_id){0};
+    scan->unsure = false;
+    note_cause(scan, e);
 }
 
-static void close_window(struct watch *k, struct proc_id after, int64_t at)
+static void close_window(struct pair_scan *scan, struct proc_id after, int64_t at)
 {
-    k->w->until = at;
-    k->w->after = after;
-    if (k->w->seen_from == HISTORY_FOREVER) {
-        k->w->seen_from = at;
+    scan->w->until = at;
+    scan->w->after = after;
+    if (scan->w->seen_from == HISTORY_FOREVER) {
+        scan->w->seen_from = at;
     }
-    k->w = NULL;
+    scan->w = NULL;
 }
 
-/* The side went on after a pause as if nothing had been. */
-static void forget_window(struct watch *k)
+/* Drop the open window: the side resumed after a pause and stayed active. */
+static void drop_window(struct pair_scan *scan)
 {
-    ASSERT(k->w == &k->h->windows[k->h->windows_n - 1]);
-    k->h->windows_n--;
-    k->w = NULL;
+    ASSERT(scan->w == &scan->h->windows[scan->h->windows_n - 1]);
+    scan->h->windows_n--;
+    scan->w = NULL;
 }
 
-/* So long its peer may have missed a side that sleeps: what it hears then it holds back until the
- * controller has granted it anew, and forgets if that never happens. */
+/* After a pause this long, a side's peer may have declared it dead. The side then buffers its input
+ * until the controller grants it again, and discards the input otherwise. */
 static int64_t sleep_max_us(const struct history *h)
 {
     const struct topology_timers *t = &h->topology->timers;
     return t->private_heartbeat.us * (t->private_misses - 1);
 }
 
-static void wake(struct watch *k, const struct event *e)
+static void wake(struct pair_scan *scan, const struct event *e)
 {
     bool itself =
-        proc_id_eq(k->by, k->active) && fault_row(event_fault(e))->life == FAULT_LIFE_SLEEPS;
-    k->healed_us = e->at.us;
-    k->unsure = k->unsure || (itself && e->at.us - k->by_us >= sleep_max_us(k->h));
+        proc_id_eq(scan->by, scan->active) && fault_row(event_fault(e))->life == FAULT_LIFE_SLEEPS;
+
+    scan->healed_us = e->at.us;
+    if (itself && e->at.us - scan->by_us >= sleep_max_us(scan->h)) {
+        scan->unsure = true;
+    }
 }
 
-/* The side hangs or is cut off, or was: does it come to an end by that? */
-static void while_paused(struct watch *k, const struct event *e)
+/* Handle an event while the active side is or was paused or cut off, and may still resume. */
+static void while_paused(struct pair_scan *scan, const struct event *e)
 {
-    bool healed = k->healed_us != HISTORY_FOREVER;
-    bool late = healed && e->at.us - k->healed_us > AWAKE_US && !k->unsure; /* another cause */
-    if (e->kind == EVENT_HEAL && fault_survived(event_fault(e)) && proc_id_eq(e->peer, k->by)) {
-        wake(k, e);
-    } else if (e->kind == EVENT_PG_GRANTED && proc_id_eq(e->peer, k->active)) {
+    bool healed = scan->healed_us != HISTORY_FOREVER;
+    /* An event this long after the heal has another cause than the pause. */
+    bool late = healed && e->at.us - scan->healed_us > AWAKE_US && !scan->unsure;
+
+    if (e->kind == EVENT_HEAL && fault_survived(event_fault(e)) && proc_id_eq(e->peer, scan->by)) {
+        wake(scan, e);
+    } else if (e->kind == EVENT_PG_GRANTED && proc_id_eq(e->peer, scan->active)) {
         if (healed) {
-            forget_window(k); /* the controller said so */
+            drop_window(scan); /* the controller confirmed the side */
         }
-    } else if (blinds(k, k->active, e)) {
-        if (late || (healed && e->kind == EVENT_FAULT && !k->unsure)) {
-            forget_window(k);
-            open_window(k, k->active, e);
+    } else if (blinds(scan, scan->active, e)) {
+        if (late || (healed && e->kind == EVENT_FAULT && !scan->unsure)) {
+            drop_window(scan);
+            open_window(scan, scan->active, e);
         } else {
-            k->w->told_until = healed && !k->unsure ? e->at.us : k->w->from;
-            met_by(k, e);
+            scan->w->told_until = healed && !scan->unsure ? e->at.us : scan->w->from;
+            note_cause(scan, e);
         }
-    } else if (e->kind == EVENT_PG_GRANTED && of_pair(k, e->peer)) {
+    } else if (e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer)) {
         if (late) {
-            forget_window(k);
-            open_window(k, k->active, e);
-        } else if (healed && !k->unsure) {
-            k->w->told_until = e->at.us;
+            drop_window(scan);
+            open_window(scan, scan->active, e);
+        } else if (healed && !scan->unsure) {
+            scan->w->told_until = e->at.us;
         }
-        k->paused = false;
+        scan->paused = false;
     }
 }
 
-static void while_open(struct watch *k, const struct event *e)
+static void while_open(struct pair_scan *scan, const struct event *e)
 {
-    if (e->kind == EVENT_PG_GRANTED && of_pair(k, e->peer) && !proc_id_eq(e->peer, k->granted)) {
-        k->w->seen_from = e->at.us;
-        k->granted = e->peer;
-    } else if (blinds(k, k->granted, e) &&
+    if (e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer) &&
+        !proc_id_eq(e->peer, scan->granted)) {
+        scan->w->seen_from = e->at.us;
+        scan->granted = e->peer;
+    } else if (blinds(scan, scan->granted, e) &&
                !(e->kind == EVENT_FAULT && fault_survived(event_fault(e)))) {
-        /* It had begun to look, and sees no more before it was active; it may not know yet. */
-        struct proc_id side = k->granted;
-        close_window(k, side, e->at.us);
-        open_window(k, side, e);
+        /* The granted side lost its view before it became active, and may not have detected that
+         * yet. */
+        struct proc_id side = scan->granted;
+        close_window(scan, side, e->at.us);
+        open_window(scan, side, e);
     }
 }
 
-/* The process that acts no more after this event; none: none. */
-static struct proc_id lets_go(const struct event *e)
+/* The process that stops acting with this event, or none. */
+static struct proc_id stops_acting(const struct event *e)
 {
-    bool ended = e->kind == EVENT_FAULT && fault_row(event_fault(e))->life == FAULT_LIFE_ENDS;
-    bool told = e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROVIDER_DOWN ||
-                e->kind == EVENT_PROCESS_STOP;
-    return ended ? e->peer : told ? e->proc : (struct proc_id){0};
-}
-
-/* Which side says that it acts, and under which epoch. */
-static void note_acting(struct watch *k, const struct event *e)
-{
-    struct proc_id gone = lets_go(e);
-    if (e->kind == EVENT_PG_ACTIVE && of_pair(k, e->proc)) {
-        k->acts_under[e->proc.v] = e->value;
-    } else if (of_pair(k, gone)) {
-        k->acts_under[gone.v] = 0;
-    } else if (e->kind == EVENT_PROCESS_START && of_pair(k, e->proc)) {
-        k->acts_under[e->proc.v] = 0;
+    if (e->kind == EVENT_FAULT && fault_row(event_fault(e))->life == FAULT_LIFE_ENDS) {
+        return e->peer;
     }
-}
-
-/* The side that acts from now on: one that becomes active, or one that never ceased to be and is
- * granted its epoch again, by a controller that does not know that it was replaced; none: none. */
-static struct proc_id begins_to_act(const struct watch *k, const struct event *e)
-{
-    if (e->kind == EVENT_PG_ACTIVE && of_pair(k, e->proc)) {
+    if (e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROVIDER_DOWN ||
+        e->kind == EVENT_PROCESS_STOP) {
         return e->proc;
     }
-    bool again = e->kind == EVENT_PG_GRANTED && of_pair(k, e->peer) && e->value != 0 &&
-                 !proc_id_eq(e->peer, k->active) && k->acts_under[e->peer.v] == e->value;
+    return (struct proc_id){0};
+}
+
+/* Track which sides consider themselves active, and under which epoch. */
+static void note_acting(struct pair_scan *scan, const struct event *e)
+{
+    struct proc_id gone = stops_acting(e);
+    if (e->kind == EVENT_PG_ACTIVE && of_pair(scan, e->proc)) {
+        scan->acts_under[e->proc.v] = e->value;
+    } else if (of_pair(scan, gone)) {
+        scan->acts_under[gone.v] = 0;
+    } else if (e->kind == EVENT_PROCESS_START && of_pair(scan, e->proc)) {
+        scan->acts_under[e->proc.v] = 0;
+    }
+}
+
+/* The side that is active from this event on, or none. Either it logs PG_ACTIVE, or it never stood
+ * down and is granted its old epoch by a controller that does not know it was replaced. */
+static struct proc_id begins_to_act(const struct pair_scan *scan, const struct event *e)
+{
+    if (e->kind == EVENT_PG_ACTIVE && of_pair(scan, e->proc)) {
+        return e->proc;
+    }
+
+    bool again = e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer) && e->value != 0 &&
+                 !proc_id_eq(e->peer, scan->active) && scan->acts_under[e->peer.v] == e->value;
     return again ? e->peer : (struct proc_id){0};
 }
 
-/* The side that was granted its old epoch again hears of its successor, which never ceased to act.
- */
-static bool lets_successor(struct watch *k, const struct event *e)
+/* Whether the side that was granted its old epoch again now yields to its successor. The successor
+ * never stopped acting, so no window opens. */
+static bool yields_to_successor(struct pair_scan *scan, const struct event *e)
 {
-    bool told = e->kind == EVENT_PG_STANDBY && proc_id_eq(e->proc, k->active);
-    if (!told || k->acts_under[k->beside.v] == 0) {
+    bool stands_down = e->kind == EVENT_PG_STANDBY && proc_id_eq(e->proc, scan->active);
+    if (!stands_down || scan->acts_under[scan->beside.v] == 0) {
         return false;
     }
-    k->active = k->beside;
-    k->beside.v = 0;
+
+    scan->active = scan->beside;
+    scan->beside.v = 0;
     return true;
 }
 
 static void pair_windows(struct history *h, uint32_t pair)
 {
-    struct watch k = {.h = h, .pair = pair, .first_us = HISTORY_FOREVER};
+    struct pair_scan scan = {.h = h, .pair = pair, .first_us = HISTORY_FOREVER};
     const struct event start = {.at = {h->begin_us}};
-    for (uint32_t i = 0; i < h->outages_n && k.first_us == HISTORY_FOREVER; i++) {
-        k.first_us = h->outages[i].injected ? h->outages[i].from : k.first_us;
-    }
-    open_window(&k, k.active, &start);
-    k.w->injected = false; /* the start of the cluster is no fault */
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        struct proc_id acts = begins_to_act(&k, e);
-        note_acting(&k, e);
-        if (proc_id_some(acts)) {
-            bool again = e->kind == EVENT_PG_GRANTED && k.w == NULL;
-            k.beside = again ? k.active : (struct proc_id){0};
-            k.active = acts;
-            if (k.w != NULL) {
-                close_window(&k, acts, e->at.us);
-            }
-        } else if (k.w != NULL) {
-            if (k.paused) {
-                while_paused(&k, e);
-            }
-            if (k.w != NULL && !k.paused) {
-                while_open(&k, e);
-            }
-        } else if (blinds(&k, k.active, e) && !lets_successor(&k, e)) {
-            open_window(&k, k.active, e);
+    for (uint32_t i = 0; i < h->outages_n && scan.first_us == HISTORY_FOREVER; i++) {
+        if (h->outages[i].injected) {
+            scan.first_us = h->outages[i].from;
         }
     }
-    if (k.w != NULL && k.paused && k.healed_us != HISTORY_FOREVER) {
-        forget_window(&k);
+
+    open_window(&scan, scan.active, &start);
+    scan.w->injected = false; /* the start of the cluster is no fault */
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        struct proc_id acts = begins_to_act(&scan, e);
+        note_acting(&scan, e);
+
+        if (proc_id_some(acts)) {
+            bool again = e->kind == EVENT_PG_GRANTED && scan.w == NULL;
+            scan.beside = again ? scan.active : (struct proc_id){0};
+            scan.active = acts;
+            if (scan.w != NULL) {
+                close_window(&scan, acts, e->at.us);
+            }
+        } else if (scan.w != NULL) {
+            if (scan.paused) {
+                while_paused(&scan, e);
+            }
+            if (scan.w != NULL && !scan.paused) {
+                while_open(&scan, e);
+            }
+        } else if (blinds(&scan, scan.active, e) && !yields_to_successor(&scan, e)) {
+            open_window(&scan, scan.active, e);
+        }
+    }
+
+    if (scan.w != NULL && scan.paused && scan.healed_us != HISTORY_FOREVER) {
+        drop_window(&scan);
     }
 }
 
-/* Whether a process ends at some time in from..until, or has ended: by a crash, or (`polite`) by
- * being told to. One that hangs is still there. */
+/* Whether the process was dead at some time in from..until. An orderly stop counts only if `polite`
+ * is set; a hang never counts. */
 static bool gone(const struct history *h, struct proc_id proc, bool polite, int64_t from,
                  int64_t until)
 {
@@ -251,12 +274,13 @@ static bool gone(const struct history *h, struct proc_id proc, bool polite, int6
     return false;
 }
 
-/* Whether a standby slept at some time in from..until, or before, for so long that it does not
- * trust what it held, and has not got it again by `from`. */
+/* Whether a standby was paused, between its last sync before `from` and `until`, for so long that
+ * it distrusts its state. */
 static bool slept(const struct history *h, struct proc_id side, int64_t from, int64_t until)
 {
     const struct event *synced = history_last(h, EVENT_PG_SYNCED, side, history_from(h, from + 1));
     int64_t since = synced != NULL ? synced->at.us + 1 : h->begin_us;
+
     for (HISTORY_OUTAGES(i, h, since, until)) {
         const struct history_outage *o = &h->outages[i];
         bool long_one = o->until == HISTORY_FOREVER || o->until - o->from >= sleep_max_us(h);
@@ -279,6 +303,7 @@ static bool synced(const struct history *h, struct proc_id side, int64_t at)
         (standby != NULL && standby > synced)) {
         return false;
     }
+
     struct key_index_row row = history_told(h, EVENT_LINK_DOWN, side);
     for (uint32_t i = key_index_before(row, (size_t)(synced - h->events)); i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
@@ -293,7 +318,8 @@ static bool synced(const struct history *h, struct proc_id side, int64_t at)
     return true;
 }
 
-/* One that was replaced while it hung wakes up unsure, and acts no more. */
+/* Whether the process is paused at `at`. A side that is replaced while paused does not act again
+ * after it resumes. */
 static bool hangs(const struct history *h, struct proc_id proc, int64_t at)
 {
     for (HISTORY_OUTAGES(i, h, at, at)) {
@@ -313,25 +339,30 @@ static void add_both(struct history *h, uint32_t pair, int64_t from, int64_t unt
 
 static void find_both(struct history *h, uint32_t pair)
 {
-    struct proc_id holder = {0}, former = {0};
-    int64_t since = 0; /* the former one was replaced */
+    struct proc_id holder = {0};
+    struct proc_id former = {0};
+    int64_t since = 0; /* when `former` was replaced */
+
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         const struct topology_proc *p =
             e->kind == EVENT_PG_GRANTED ? topology_proc_of(h->topology, e->peer) : NULL;
         if (p != NULL && p->pair == pair) {
             if (proc_id_some(former) && proc_id_eq(e->peer, former)) {
-                add_both(h, pair, since, e->at.us); /* it was the next one to be granted */
+                add_both(h, pair, since, e->at.us); /* `former` is the holder again */
                 former.v = 0;
             }
-            /* Else the former one, if there is one, still has not heard of it. */
+            /* If `former` is still set, it has not learned of its replacement; keep it. */
             if (!proc_id_some(former) && proc_id_some(holder) && !proc_id_eq(e->peer, holder)) {
-                former = hangs(h, holder, e->at.us) ? former : holder;
+                if (!hangs(h, holder, e->at.us)) {
+                    former = holder;
+                }
                 since = e->at.us;
             }
             holder = e->peer;
         }
-        struct proc_id gone = lets_go(e);
+
+        struct proc_id gone = stops_acting(e);
         if (proc_id_some(former) && proc_id_eq(gone, former)) {
             add_both(h, pair, since, e->at.us);
             former = (struct proc_id){0};
@@ -339,6 +370,7 @@ static void find_both(struct history *h, uint32_t pair)
             holder = (struct proc_id){0};
         }
     }
+
     if (proc_id_some(former)) {
         add_both(h, pair, since, HISTORY_FOREVER);
     }
@@ -355,29 +387,32 @@ static struct proc_id other_side(const struct history *h, struct proc_id side, u
     return (struct proc_id){0};
 }
 
-/* When the side itself let go of what it had in view, and wrote it; FOREVER: never. */
+/* When the old side went to standby, which writes the rows of its calls; FOREVER if it never
+ * did. */
 static int64_t wrote_at(const struct history *h, const struct history_window *w)
 {
     const struct event *e = history_next(h, EVENT_PG_STANDBY, w->before, history_from(h, w->from));
     return e != NULL ? e->at.us : HISTORY_FOREVER;
 }
 
-/* The side died before it had written. The other one writes when it is granted: until then it must
- * live, and know. */
+/* Whether the old side died before writing its rows, and the other side could not write them
+ * either. The other side writes them when granted, if it stays alive and synced until then. */
 static bool is_unwritten(const struct history *h, const struct history_window *w)
 {
     struct proc_id other = other_side(h, w->before, w->pair);
     const struct event *taken = history_next(h, EVENT_PG_GRANTED, other, history_from(h, w->from));
-    int64_t granted = taken != NULL ? taken->at.us : w->seen_from, wrote = wrote_at(h, w);
-    int64_t by = granted < wrote ? granted : wrote;
-    return proc_id_some(w->before) &&
-           gone(h, w->before, false, w->from, by > w->from ? by : w->from + 1) &&
-           (!proc_id_some(other) || gone(h, other, true, w->from, granted) ||
-            slept(h, other, w->from, granted) || !synced(h, other, w->from));
+    int64_t granted = taken != NULL ? taken->at.us : w->seen_from;
+    int64_t by = min(granted, wrote_at(h, w));
+
+    if (!proc_id_some(w->before) || !gone(h, w->before, false, w->from, max(by, w->from + 1))) {
+        return false;
+    }
+    return !proc_id_some(other) || gone(h, other, true, w->from, granted) ||
+           slept(h, other, w->from, granted) || !synced(h, other, w->from);
 }
 
-/* Room for as many as one pair more can have: one at the start, and one by each event that takes a
- * side its view, or grants another one. */
+/* Grow both lists by the most that one more pair can need: one period for the start, and one for
+ * each event that can blind a side or grant one. */
 static enum err make_room(struct history *h)
 {
     size_t most = 1;
@@ -387,12 +422,20 @@ static enum err make_room(struct history *h)
                 kind == EVENT_PROCESS_STOP || kind == EVENT_SERVICE_CRASH ||
                 kind == EVENT_SERVICE_STOP || kind == EVENT_PG_GRANTED;
     }
+
     struct history_window *windows =
         realloc(h->windows, (h->windows_n + most) * sizeof h->windows[0]);
-    h->windows = windows != NULL ? windows : h->windows;
+    if (windows == NULL) {
+        return ERR_MEMORY;
+    }
+    h->windows = windows;
+
     struct history_both *both = realloc(h->both, (h->both_n + most) * sizeof h->both[0]);
-    h->both = both != NULL ? both : h->both;
-    return windows != NULL && both != NULL ? ERR_OK : ERR_MEMORY;
+    if (both == NULL) {
+        return ERR_MEMORY;
+    }
+    h->both = both;
+    return ERR_OK;
 }
 
 enum err windows_find(struct history *h)
@@ -400,9 +443,8 @@ enum err windows_find(struct history *h)
     for (uint32_t i = 0; i < h->topology->procs_n; i++) {
         const struct topology_proc *p = &h->topology->procs[i];
         if (p->kind == PROC_PG && p->side != SIDE_B) {
-            if (make_room(h) != ERR_OK) {
-                return ERR_MEMORY;
-            }
+            TRY(make_room(h));
+
             struct history_pair *pair = &h->index.pairs[h->index.pairs_n++];
             *pair = (struct history_pair){
                 .pair = p->pair, .windows.first = h->windows_n, .both.first = h->both_n};
@@ -412,6 +454,7 @@ enum err windows_find(struct history *h)
             pair->both.n = h->both_n - pair->both.first;
         }
     }
+
     for (uint32_t i = 0; i < h->windows_n; i++) {
         h->windows[i].unwritten = is_unwritten(h, &h->windows[i]);
     }
