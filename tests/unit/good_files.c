@@ -35,6 +35,7 @@ void good_files_remove(const char *dir)
         printf("kept: %s\n", dir);
         return;
     }
+
     int left = nftw(dir, remove_one, 16, FTW_DEPTH | FTW_PHYS);
     ASSERT(left == 0);
 }
@@ -44,6 +45,7 @@ static void folder_of(const char *dir, const char *proc, char ret_path[GOOD_PATH
     snprintf(ret_path, GOOD_PATH, "%.300s/proc", dir);
     int made = mkdir(ret_path, 0700);
     ASSERT(made == 0 || errno == EEXIST);
+
     snprintf(ret_path, GOOD_PATH, "%.300s/proc/%s", dir, proc);
     made = mkdir(ret_path, 0700);
     ASSERT(made == 0 || errno == EEXIST);
@@ -59,6 +61,7 @@ static void write_event(FILE *f, const struct event *e)
             line_stamp(e->wall_us, stamp), (long long)e->at.us, (unsigned long long)e->hlc.v,
             topology_name(&good_topology, e->proc), (unsigned long long)e->incarnation.v,
             (unsigned long long)e->seq, event_word(e->kind));
+
     if (proc_id_some(e->peer)) {
         fprintf(f, ",\"peer\":\"%s\"", topology_name(&good_topology, e->peer));
     }
@@ -71,14 +74,16 @@ static void write_event(FILE *f, const struct event *e)
     if (e->reason != REASON_NONE) {
         fprintf(f, ",\"reason\":\"%s\"", reason_text(e->reason));
     }
+
     fprintf(f, ",\"epoch\":%u,\"value\":%lld,\"value2\":%lld,\"text\":\"%s\"}\n", e->epoch,
             (long long)e->value, (long long)e->value2, e->text);
 }
 
-/* Number the events of each process, as its spine would have. */
+/* Number the events of each process, as the process itself would have. */
 static void number_events(void)
 {
-    uint64_t seq[PROCS_MAX + 2] = {0}, life[PROCS_MAX + 2] = {0};
+    uint64_t seq[PROCS_MAX + 2] = {0};
+    uint64_t life[PROCS_MAX + 2] = {0};
     for (size_t i = 0; i < good.events_n; i++) {
         struct event *e = &good_events[i];
         seq[e->proc.v] = life[e->proc.v] == e->incarnation.v ? seq[e->proc.v] + 1 : 1;
@@ -124,6 +129,7 @@ void good_files_write(const char *dir, int64_t from_us, int64_t until_us)
         if (topology_proc_of(&good_topology, proc) == NULL && v <= PROCS_MAX) {
             continue;
         }
+
         FILE *f = append(dir, v <= PROCS_MAX ? topology_name(&good_topology, proc) : "operator",
                          "events.jsonl");
         for (size_t i = 0; i < good.events_n; i++) {
@@ -134,6 +140,7 @@ void good_files_write(const char *dir, int64_t from_us, int64_t until_us)
         }
         fclose(f);
     }
+
     FILE *f = append(dir, "fleet", "calls.log");
     for (size_t i = 0; i < good.legs_n; i++) {
         if (good_legs[i].end_us >= from_us && good_legs[i].end_us < until_us) {
@@ -149,7 +156,7 @@ static void run_sql(sqlite3 *db, const char *sql)
     ASSERT(result == SQLITE_OK);
 }
 
-/* What the logger would have traced of the row of this RecoveryKey. */
+/* Put the checksum into the TCD_STORED events of this RecoveryKey, as the logger would have. */
 static void trace_sum(int64_t recovery_key, uint64_t sum)
 {
     for (size_t i = 0; i < good.events_n; i++) {
@@ -165,6 +172,7 @@ static void sum_rows(sqlite3 *db)
     sqlite3_stmt *s = NULL;
     int err = sqlite3_prepare_v2(db, "SELECT * FROM Termination_Call_Detail", -1, &s, NULL);
     ASSERT(err == SQLITE_OK);
+
     while (sqlite3_step(s) == SQLITE_ROW) {
         uint64_t sum = CHECKSUM_BEGIN;
         for (int i = 0; i < sqlite3_column_count(s) - 1; i++) {
@@ -177,6 +185,7 @@ static void sum_rows(sqlite3 *db)
         }
         trace_sum(sqlite3_column_int64(s, 0), sum);
     }
+
     sqlite3_finalize(s);
 }
 
@@ -188,6 +197,7 @@ void good_files_database(const char *dir)
     snprintf(file, sizeof file, "%s/icm.db", path);
     int opened = sqlite3_open(file, &db);
     ASSERT(opened == SQLITE_OK);
+
     run_sql(db,
             "CREATE TABLE Termination_Call_Detail(RecoveryKey REAL, DateTime TEXT, PeripheralID "
             "INTEGER, ICRCallKey INTEGER, Leg INTEGER, Segment INTEGER, RouterCallKeyDay "
@@ -195,6 +205,7 @@ void good_files_database(const char *dir)
             "INTEGER, CallReferenceID TEXT, AgentPeripheralNumber TEXT, InstrumentPortNumber "
             "TEXT, DigitsDialed TEXT, Duration INTEGER, WrapupData TEXT, Partial TEXT, "
             "FailCause TEXT, RowChecksum INTEGER)");
+
     for (size_t i = 0; i < good.rows_n; i++) {
         const struct history_row *r = &good_rows[i];
         snprintf(
@@ -208,6 +219,7 @@ void good_files_database(const char *dir)
             r->fail_cause);
         run_sql(db, sql);
     }
+
     sum_rows(db);
     sqlite3_close(db);
 }
@@ -220,6 +232,7 @@ void good_files_amend(const char *dir)
     snprintf(file, sizeof file, "%s/icm.db", path);
     int opened = sqlite3_open(file, &db);
     ASSERT(opened == SQLITE_OK);
+
     run_sql(db, "UPDATE Termination_Call_Detail SET WrapupData = WrapupData || 'x'");
     sqlite3_close(db);
 }

@@ -6,17 +6,17 @@
 
 #define GOOD_PATH 512
 
-/* A new folder below the temporary one; good_files_remove takes it away again, unless
- * REHOME_TEST_KEEP is set: then its name is printed. */
+/* Create a temporary folder. good_files_remove deletes it, or prints its name if REHOME_TEST_KEEP
+ * is set. */
 void good_files_folder(char ret_dir[GOOD_PATH]);
 void good_files_remove(const char *dir);
-/* Write the run (after good_run_finish) below `dir`. Events up to `until_us` only; files that exist
- * are appended to, from `from_us` on. */
+/* Append the events and legs of from_us..until_us to the files below `dir`. Call good_run_finish
+ * first. */
 void good_files_write(const char *dir, int64_t from_us, int64_t until_us);
-/* The rows; the events that trace them get their checksums, so this comes before good_files_write.
- */
+/* Write the rows to icm.db. This also puts their checksums into the TCD_STORED events, so call it
+ * before good_files_write. */
 void good_files_database(const char *dir);
-/* Amend every row of it, as nobody may. */
+/* Change every row in icm.db, which violates TCD-2. */
 void good_files_amend(const char *dir);
 
 #endif

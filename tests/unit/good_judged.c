@@ -1,4 +1,4 @@
-/* What good_run.h offers to tests of judges: by the promises of the scenario's own file. */
+/* The functions of good_run.h that judge the run, by the promises in its scenario file. */
 #include "cluster/check/promise.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "tests/unit/good_run.h"
@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* What the scenario of the run promises, by its file; 0: it has none. */
+/* Load the promises of the run's scenario and return their number; 0 if it has no scenario. */
 static size_t load_promises(const struct promise **ret)
 {
     static struct scenario *scenario;
@@ -16,11 +16,13 @@ static size_t load_promises(const struct promise **ret)
     if (good_scenario == NULL) {
         return 0;
     }
+
     if (scenario == NULL || strcmp(scenario->name, good_scenario) != 0) {
         scenario_file_free(&scenario);
         snprintf(path, sizeof path, "deploy/scenarios/%s.yaml", good_scenario);
         assert_int_equal(scenario_file_load(path, stderr, &scenario), ERR_OK);
     }
+
     *ret = scenario->promises;
     return scenario->promises_count;
 }
@@ -32,9 +34,9 @@ size_t good_run_results(struct check_result results[CHECK_RESULTS_MAX], enum ver
     return check_run(&good, promises, n, results, ret_whole);
 }
 
-/* Whoever measures a time can be held to a shorter one; but those two pass, too, when nobody has to
- * take over. */
-static void fails_at_once(const struct promise *promise)
+/* Assert that a judge with a time limit fails under a limit of 1 us. pg_as_wired and new_leader are
+ * exempt: they also pass when nothing has to take over. */
+static void assert_limit_is_used(const struct promise *promise)
 {
     static struct check_result results[CHECK_RESULTS_MAX];
     enum verdict whole;
@@ -44,6 +46,7 @@ static void fails_at_once(const struct promise *promise)
         strcmp(p.judge, "pg_as_wired") == 0 || strcmp(p.judge, "new_leader") == 0) {
         return;
     }
+
     snprintf(p.at_most, sizeof p.at_most, "0.001ms");
     size_t n = check_run(&good, &p, 1, results, &whole);
     if (results[n - 1].verdict != VERDICT_FAIL) {
@@ -58,15 +61,17 @@ const struct check_result *good_run_judged(const char *id)
     const struct promise *promises = NULL;
     size_t promises_n = load_promises(&promises);
     size_t n = check_run(&good, promises, promises_n, results, &whole);
+
     for (size_t i = 0; i < n; i++) {
         if (strcmp(results[i].id, id) == 0) {
             assert_true(results[i].verdict != VERDICT_FAIL || whole == VERDICT_FAIL);
             if (results[i].verdict == VERDICT_PASS && i >= n - promises_n) {
-                fails_at_once(&promises[i - (n - promises_n)]);
+                assert_limit_is_used(&promises[i - (n - promises_n)]);
             }
             return &results[i];
         }
     }
+
     fail_msg("no check is called %s", id);
     return NULL;
 }
@@ -77,6 +82,7 @@ void good_run_keeps_promises(void)
     size_t n = load_promises(&promises);
     assert_true(n > 0);
     good_run_finish();
+
     for (size_t i = 0; i < n; i++) {
         const struct check_result *r = good_run_judged(promises[i].id);
         if (r->verdict != VERDICT_PASS) {
@@ -86,7 +92,7 @@ void good_run_keeps_promises(void)
     history_free(&good);
 }
 
-/* The next number in a sentence, whose end *at moves to; false: there are no more. */
+/* Parse the next number in a sentence and advance *at past it; false if there is none. */
 static bool next_number(const char **at, long long *ret)
 {
     *at += strcspn(*at, "0123456789");
@@ -97,7 +103,8 @@ static bool next_number(const char **at, long long *ret)
     return found;
 }
 
-static size_t words_in(const char *sentence)
+/* A checksum of the sentence without its digits. */
+static size_t words_checksum(const char *sentence)
 {
     size_t n = 0;
     for (; *sentence != '\0'; sentence++) {
@@ -106,7 +113,7 @@ static size_t words_in(const char *sentence)
     return n;
 }
 
-/* "17 of 18" */
+/* Whether the sentence has an "N of M" with N below M, such as "17 of 18". */
 static bool lacks_some(const char *sentence)
 {
     for (const char *of = sentence; (of = strstr(of, " of ")) != NULL; of++) {
@@ -121,23 +128,28 @@ static bool lacks_some(const char *sentence)
     return false;
 }
 
-/* A check that fails says what is wrong: in words that it does not have for a good run, by a number
- * that is 0 there, or as some of many that should be all. */
-static void says_what(const char *id, const char *observed)
+/* Assert that the sentence of a failed check shows what is wrong, compared with that of the good
+ * run: by other words, by a number that is 0 there, or by an "N of M" with N below M. */
+static void assert_explains(const char *id, const char *observed)
 {
     char bad[CHECK_OBSERVED_LEN];
     long long here = 0, there = 0;
     snprintf(bad, sizeof bad, "%s", observed);
+
     good_run_make();
     good_run_finish();
-    const struct check_result *well = good_run_judged(id);
-    bool told = well->verdict != VERDICT_PASS || words_in(well->observed) != words_in(bad) ||
-                (lacks_some(bad) && !lacks_some(well->observed));
-    const char *one = bad, *other = well->observed;
-    while (!told && next_number(&one, &here) && next_number(&other, &there)) {
-        told = here > 0 && there == 0;
+    const struct check_result *passed = good_run_judged(id);
+
+    bool explained = passed->verdict != VERDICT_PASS ||
+                     words_checksum(passed->observed) != words_checksum(bad) ||
+                     (lacks_some(bad) && !lacks_some(passed->observed));
+    const char *one = bad;
+    const char *other = passed->observed;
+    while (!explained && next_number(&one, &here) && next_number(&other, &there)) {
+        explained = here > 0 && there == 0;
     }
-    if (!told) {
+
+    if (!explained) {
         fail_msg("%s fails and does not say why: %s", id, bad);
     }
     history_free(&good);
@@ -150,8 +162,10 @@ void good_run_caught(const char *id)
     if (result->verdict != VERDICT_FAIL) {
         fail_msg("%s: %s: %s", id, check_verdict_text(result->verdict), result->observed);
     }
+
     history_free(&good);
+
     if (good_scenario != NULL && strcmp(good_scenario, "subscriber-fails") == 0) {
-        says_what(id, result->observed);
+        assert_explains(id, result->observed);
     }
 }

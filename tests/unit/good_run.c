@@ -13,7 +13,7 @@ struct history_row good_rows[64];
 struct history good;
 const char *good_scenario;
 
-static void name(char *to, const char *text)
+static void set_name(char *to, const char *text)
 {
     snprintf(to, NAME_LEN, "%s", text);
 }
@@ -22,7 +22,7 @@ static void add_proc(uint32_t i, const char *text, enum proc_kind kind, enum sid
                      struct proc_id node)
 {
     struct topology_proc *p = &good_topology.procs[i];
-    name(p->name, text);
+    set_name(p->set_name, text);
     p->kind = kind;
     p->side = side;
     p->pair = kind == PROC_PG ? 5000 : 0;
@@ -38,7 +38,8 @@ static void make_topology(void)
     memset(t, 0, sizeof *t);
     enum err err = topology_profile("lab", &t->timers);
     ASSERT(err == ERR_OK);
-    name(t->name, "good");
+
+    set_name(t->set_name, "good");
     t->procs_n = 8;
     add_proc(0, "pub", PROC_NODE, SIDE_NONE, (struct proc_id){0});
     add_proc(1, "sub1", PROC_NODE, SIDE_NONE, (struct proc_id){0});
@@ -48,20 +49,22 @@ static void make_topology(void)
     add_proc(5, "icma", PROC_ICM, SIDE_A, (struct proc_id){0});
     add_proc(6, "fleet", PROC_FLEET, SIDE_NONE, (struct proc_id){0});
     add_proc(7, "recorder", PROC_RECORDER, SIDE_NONE, (struct proc_id){0});
+
     t->groups_n = 1;
-    t->groups[0] =
-        (struct topology_group){.name = "all", .members_n = 2, .members = {GOOD_SUB1, GOOD_SUB2}};
+    t->groups[0] = (struct topology_group){
+        .set_name = "all", .members_n = 2, .members = {GOOD_SUB1, GOOD_SUB2}};
     t->phones_n = 1;
     t->phones[0] =
         (struct topology_phones){.first = 1001, .count = GOOD_PHONES, .fleet = GOOD_FLEET};
     t->gateways_n = GOOD_GATEWAYS;
     for (uint32_t i = 0; i < GOOD_GATEWAYS; i++) {
-        snprintf(t->gateways[i].name, NAME_LEN, "gw%u", i + 1);
+        snprintf(t->gateways[i].set_name, NAME_LEN, "gw%u", i + 1);
         t->gateways[i].channels = 30;
         t->gateways[i].fleet = GOOD_FLEET;
     }
+
     t->skills_n = 1;
-    t->skills[0] = (struct topology_skill){.name = "sales", .number = 7001};
+    t->skills[0] = (struct topology_skill){.set_name = "sales", .number = 7001};
     t->dialled_n = 1;
     t->dialled[0] = (struct topology_dialled){.number = "80001", .pair = 5000};
     t->agents_n = 1;
@@ -74,6 +77,7 @@ struct event *good_run_event(enum event_kind kind, struct proc_id proc, int64_t 
 {
     ASSERT(good.events_n < GOOD_MAX);
     struct event *e = &good_events[good.events_n++];
+
     memset(e, 0, sizeof *e);
     e->kind = kind;
     e->proc = proc;
@@ -105,7 +109,7 @@ static void registration(enum event_kind kind, struct proc_id proc, struct proc_
     e->value = epoch; /* the counter */
 }
 
-/* Committed on the three nodes, without the dead one. */
+/* Every running node logs that `node` owns the device; sub1 does not while it is down. */
 static void owns(uint32_t device, struct proc_id node, uint32_t epoch, int64_t at, int64_t index)
 {
     for (uint16_t v = 1; v <= 3; v++) {
@@ -121,7 +125,6 @@ static void owns(uint32_t device, struct proc_id node, uint32_t epoch, int64_t a
     }
 }
 
-/* Asked for, committed, acknowledged, and known to the device. */
 void good_run_registers(uint32_t device, struct proc_id node, uint32_t epoch, int64_t at,
                         int64_t index)
 {
@@ -138,6 +141,7 @@ static void looks_up(struct proc_id through, struct proc_id owner, uint32_t epoc
     struct event *asked = good_run_event(EVENT_LOOKUP_ASKED, GOOD_RECORDER, at - 1 * GOOD_MS);
     asked->peer = through;
     asked->value = ++number;
+
     for (uint32_t d = 2; d <= 4; d++) {
         struct event *e = good_run_event(EVENT_LOOKED_UP, GOOD_RECORDER, at);
         e->device.v = d;
@@ -164,6 +168,7 @@ static void leads(struct proc_id node, int64_t term, int64_t at, int64_t applied
     struct event *e = good_run_event(EVENT_RAFT_STATE, node, at);
     e->value = RAFT_STATE_LEADER;
     e->value2 = term;
+
     struct event *serves = good_run_event(EVENT_RAFT_SERVING, node, at + 1 * GOOD_MS);
     serves->value = applied;
     serves->value2 = term;
@@ -175,9 +180,11 @@ void good_run_activates(struct proc_id side, struct proc_id node, int64_t epoch,
     struct event *granted = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, at - 1 * GOOD_MS);
     granted->peer = side;
     granted->value = epoch;
+
     struct event *e = good_run_event(EVENT_PG_ACTIVE, side, at);
     e->value = epoch;
     e->value2 = 11;
+
     struct event *applied = good_run_event(EVENT_CTI_APPLIED, side, at + 100 * GOOD_MS);
     applied->value = 40;
     applied->value2 = 100 + epoch;
@@ -211,7 +218,6 @@ void good_run_routed(uint32_t agent, struct proc_id side, uint64_t call, int64_t
     e->call.v = call;
 }
 
-/* An agent's leg; its caller's leg at the gateway is the next one. */
 struct history_leg *good_run_talk(uint32_t agent, uint64_t call, int64_t begin, int64_t end)
 {
     struct history_leg *leg = &good_legs[good.legs_n];
@@ -226,9 +232,11 @@ struct history_leg *good_run_talk(uint32_t agent, uint64_t call, int64_t begin, 
                                 .reason = REASON_HUNG_UP,
                                 .received = 100,
                                 .gap_us = 60 * GOOD_MS};
+
     snprintf(leg->number, sizeof leg->number, "%u", agent - 4000);
     memcpy(leg->to, leg->number, sizeof leg->to);
     snprintf(leg->from, sizeof leg->from, "0301234567");
+
     leg[1] = *leg;
     leg[1].device.v = GOOD_GATEWAY;
     leg[1].agent.v = 0;
@@ -256,6 +264,7 @@ struct history_row *good_run_row(const struct history_leg *leg, int64_t key, int
     memcpy(row->instrument, leg->number, sizeof row->instrument);
     snprintf(row->digits, sizeof row->digits, "80001");
     snprintf(row->hash, sizeof row->hash, "%016llx", (unsigned long long)key);
+
     struct event *e = good_run_event(EVENT_TCD_STORED, GOOD_ICMA, at + 5 * GOOD_MS);
     e->call = leg->call;
     e->device = leg->device;
@@ -267,7 +276,8 @@ struct history_row *good_run_row(const struct history_leg *leg, int64_t key, int
 
 static void make_calls(void)
 {
-    /* 5001 talks while sub1 dies: kept, cut in the record, wrap-up afterwards for nothing. */
+    /* 5001 talks while sub1 dies: the call is preserved, its record is partial, and the wrap-up
+     * data entered afterwards is not recorded. */
     struct history_leg *kept = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 28000 * GOOD_MS);
     kept->preserved = true;
     kept[1].preserved = true;
@@ -276,22 +286,28 @@ static void make_calls(void)
     cut->partial = true;
     cut->disposition = 27;
     snprintf(cut->fail_cause, sizeof cut->fail_cause, "provider_lost");
+
     struct event *preserved =
         good_run_event(EVENT_CALL_PRESERVED, GOOD_FLEET, GOOD_FAULT + 6 * GOOD_MS);
     preserved->device = kept->device;
     preserved->call = kept->call;
+
     struct event *refused =
         good_run_event(EVENT_KEY_REFUSED, GOOD_FLEET, GOOD_FAULT + 2000 * GOOD_MS);
     refused->device = kept->device;
     refused->call = kept->call;
     refused->value = KEY_HOLD;
     refused->reason = REASON_PRESERVED;
+
     struct event *over = good_run_event(EVENT_CALL_END, GOOD_FLEET, kept->end_us);
     over->device = kept->device;
     over->call = kept->call;
-    /* 5002 was done before, 5003 rings at the fault, 5004 works for the new side. */
+
+    /* 5002's call ends before the fault, 5003's phone rings at the fault, and 5004 gets a call
+     * through the new PG side. */
     struct history_leg *done = good_run_talk(5002, 0x102, 5000 * GOOD_MS, 12000 * GOOD_MS);
     good_run_row(done, 2, 13000 * GOOD_MS);
+
     struct history_leg *rings =
         good_run_talk(5003, 0x103, GOOD_FAULT - 1000 * GOOD_MS, GOOD_FAULT + 10 * GOOD_MS);
     rings->answer_us = 0;
@@ -301,13 +317,16 @@ static void make_calls(void)
     struct history_row *dropped = good_run_row(rings, 3, GOOD_FAULT + 200 * GOOD_MS);
     dropped->partial = true;
     dropped->disposition = 27;
+
     good_run_routed(5002, GOOD_PGA, 0x102, 4900 * GOOD_MS);
     struct history_leg *new_side = good_run_talk(5004, 0x104, 25000 * GOOD_MS, 31000 * GOOD_MS);
     good_run_row(new_side, 4, 32000 * GOOD_MS);
     good_run_routed(5004, GOOD_PGB, 0x104, 24900 * GOOD_MS);
-    /* One that nobody saw: between the fault and the new side. */
+
+    /* A call that no PG side sees: it lies between the fault and the takeover. */
     good_run_talk(5005, 0x105, GOOD_FAULT + 150 * GOOD_MS, GOOD_FAULT + 1600 * GOOD_MS);
-    /* Busy when sub1 returns. */
+
+    /* 5006 is in a call when sub1 returns. */
     struct history_leg *busy = good_run_talk(5006, 0x106, 36000 * GOOD_MS, 42000 * GOOD_MS);
     good_run_row(busy, 6, 43000 * GOOD_MS);
 }
@@ -329,8 +348,8 @@ static void drains(uint32_t gateway, int64_t at)
     e->epoch = 2;
 }
 
-/* Where everyone registers: at the start, after the fault, after the return. The index rises with
- * time: the busy ones come last. */
+/* All registrations: at the start, after the fault, and after sub1 returns. The log index must rise
+ * with time, so the busy devices come last. */
 static void make_moves(void)
 {
     const uint32_t last = GOOD_PHONES + GOOD_GATEWAYS;
@@ -340,6 +359,7 @@ static void make_moves(void)
     }
     owns(GOOD_ROUTE_POINT, GOOD_SUB1, 1, 1100 * GOOD_MS, ++index);
     good_run_hashes(2000 * GOOD_MS, index, true);
+
     for (uint32_t d = 1; d <= last; d++) {
         lose(d, d == 1);
     }
@@ -349,13 +369,15 @@ static void make_moves(void)
     owns(GOOD_ROUTE_POINT, GOOD_SUB2, 3, GOOD_FAULT + 1000 * GOOD_MS, ++index);
     good_run_registers(1, GOOD_SUB2, 2, 28100 * GOOD_MS, ++index);
     good_run_hashes(30000 * GOOD_MS, index, false);
+
     for (uint32_t d = 1; d <= last; d++) {
         if (d != 6 && d != GOOD_GATEWAY) {
             good_run_registers(d, GOOD_SUB1, 3, GOOD_RETURN + 3200 * GOOD_MS + 11 * d * GOOD_MS,
                                ++index);
         }
     }
-    /* The second gateway goes home long before the first is let go. */
+
+    /* The second gateway goes home long before the first one is drained. */
     drains(GOOD_GATEWAY + 1, GOOD_RETURN + 3100 * GOOD_MS);
     drains(GOOD_GATEWAY, 42100 * GOOD_MS);
     good_run_registers(6, GOOD_SUB1, 3, 42200 * GOOD_MS, ++index);
@@ -369,17 +391,20 @@ void good_run_begin(const char *scenario)
     make_topology();
     memset(&good, 0, sizeof good);
     good_scenario = scenario;
+
     good.topology = &good_topology;
     good.events = good_events;
     good.legs = good_legs;
     good.rows = good_rows;
     good.rows_known = true;
+
     for (size_t i = 0; i < sizeof starters / sizeof starters[0]; i++) {
         good_run_event(EVENT_PROCESS_START, (struct proc_id){starters[i]}, 0);
     }
     for (uint16_t v = 1; v <= 3; v++) {
         good_run_event(EVENT_LEASE_GOT, (struct proc_id){v}, 600 * GOOD_MS);
     }
+
     leads(GOOD_SUB1, 2, 500 * GOOD_MS, 2);
     good_run_activates(GOOD_PGA, GOOD_SUB1, 1, 1500 * GOOD_MS);
     good_run_agents(GOOD_PGA, AGENT_STATE_READY, 5001, 5010, 2000 * GOOD_MS);
@@ -389,18 +414,23 @@ void good_run_make(void)
 {
     good_run_begin("subscriber-fails");
     good_run_event(EVENT_LEASE_GOT, GOOD_SUB1, GOOD_RETURN + 100 * GOOD_MS);
+
     looks_up(GOOD_PUB, GOOD_SUB1, 1, 10000 * GOOD_MS);
     looks_up(GOOD_SUB2, GOOD_SUB1, 1, GOOD_FAULT - 1 * GOOD_MS);
     looks_up(GOOD_SUB2, GOOD_SUB2, 2, GOOD_FAULT + 500 * GOOD_MS);
     looks_up(GOOD_SUB1, GOOD_SUB1, 3, 60000 * GOOD_MS);
+
     make_moves();
     make_calls();
+
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", GOOD_FAULT);
     struct event *down = good_run_event(EVENT_PROVIDER_DOWN, GOOD_PGA, GOOD_FAULT + 8 * GOOD_MS);
     down->peer = GOOD_SUB1;
     down->reason = REASON_PROVIDER_LOST;
+
     leads(GOOD_SUB2, 3, GOOD_FAULT + 95 * GOOD_MS, 40);
     good_run_activates(GOOD_PGB, GOOD_SUB2, 2, GOOD_FAULT + 1900 * GOOD_MS);
+
     for (uint32_t agent = 5001; agent <= 5010; agent++) {
         struct event *out =
             good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, GOOD_FAULT + 1950 * GOOD_MS);
@@ -409,6 +439,7 @@ void good_run_make(void)
     }
     good_run_agents(GOOD_PGB, AGENT_STATE_READY, 5002, 5010, GOOD_FAULT + 3000 * GOOD_MS);
     good_run_agents(GOOD_PGB, AGENT_STATE_READY, 5001, 5001, 29000 * GOOD_MS);
+
     struct event *heal = good_run_event(EVENT_HEAL, GOOD_GUEST, GOOD_RETURN);
     heal->peer = GOOD_SUB1;
     good_run_event(EVENT_PROCESS_START, GOOD_SUB1, GOOD_RETURN + 50 * GOOD_MS);
@@ -417,7 +448,8 @@ void good_run_make(void)
 
 static int by_time(const void *a, const void *b)
 {
-    const struct event *x = a, *y = b;
+    const struct event *x = a;
+    const struct event *y = b;
     if (x->at.us != y->at.us) {
         return x->at.us < y->at.us ? -1 : 1;
     }
@@ -428,8 +460,9 @@ void good_run_finish(void)
 {
     qsort(good_events, good.events_n, sizeof good_events[0], by_time);
     for (size_t i = 0; i < good.events_n; i++) {
-        event_complete(&good_events[i]); /* as who loads a run does */
+        event_complete(&good_events[i]); /* as the loader of a run does */
     }
+
     enum err err = history_prepare(&good);
     ASSERT(err == ERR_OK);
 }

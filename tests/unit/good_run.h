@@ -1,4 +1,4 @@
-/* good_run: a small run of scenario 1 in which everything goes as it should, for tests to spoil.
+/* good_run: a small run of the scenario subscriber-fails that passes every judge. Tests spoil it.
  *
  * pub, sub1, sub2, pga (sub1), pgb (sub2), icma, fleet; phones 1001..1020 and two gateways, home on
  * sub1; agents 5001..5010 on 1001..1010; 80001 is their dialled number. sub1 dies at GOOD_FAULT and
@@ -21,7 +21,7 @@
 
 #define GOOD_PHONES      20
 #define GOOD_GATEWAYS    2
-#define GOOD_GATEWAY     (GOOD_PHONES + 1) /* the first one's device */
+#define GOOD_GATEWAY     (GOOD_PHONES + 1) /* the first gateway's device id */
 #define GOOD_ROUTE_POINT (GOOD_PHONES + GOOD_GATEWAYS + 1)
 #define GOOD_MS          INT64_C(1000)
 #define GOOD_FAULT       (20000 * GOOD_MS)
@@ -30,10 +30,10 @@
 #define GOOD_WALL        INT64_C(1764000000000000) /* wall clock at 0 */
 #define GOOD_MAX         4096
 
-/* The leg in progress at the fault, and one that was over before; places in good_legs. */
+/* Indices into good_legs: the leg that is up at the fault, and one that ended before it. */
 #define GOOD_LEG_KEPT 0
 #define GOOD_LEG_DONE 2
-/* Their rows. */
+/* The indices of those legs' rows in good_rows. */
 #define GOOD_ROW_KEPT 0
 #define GOOD_ROW_DONE 1
 
@@ -42,45 +42,46 @@ extern struct event good_events[GOOD_MAX];
 extern struct history_leg good_legs[64];
 extern struct history_row good_rows[64];
 extern struct history good;
-extern const char *good_scenario; /* that it is judged by */
+extern const char *good_scenario; /* the scenario whose promises judge the run */
 
-/* Make the run anew. Change events, legs and rows (and the counts in `good`) then, and finish. */
+/* Build the run from scratch. A test then changes events, legs and rows (and the counts in `good`),
+ * and calls good_run_finish. */
 void good_run_make(void);
-/* The same until the agents are ready, without any registration and call: for runs of other
- * scenarios. */
+/* Build only the start of the run, until the agents are ready, without registrations or calls: the
+ * base for runs of other scenarios. */
 void good_run_begin(const char *scenario);
-/* One event more, to be filled in. */
+/* Append an event; the caller fills in the other fields. */
 struct event *good_run_event(enum event_kind kind, struct proc_id proc, int64_t at_us);
-/* A side is granted an epoch, and active a moment later, at `at_us`. */
+/* A PG side opens its provider, is granted `epoch`, and becomes active at `at_us`. */
 void good_run_activates(struct proc_id side, struct proc_id node, int64_t epoch, int64_t at_us);
-/* A fault or its end, as the command tells it. */
+/* A fault or its heal, as the rehome command logs it. */
 void good_run_fault(enum event_kind kind, struct proc_id proc, const char *what, int64_t at_us);
 /* The first event of a kind by `proc` (none: by anybody) at or after `at_us`, or NULL. */
 struct event *good_run_find(enum event_kind kind, struct proc_id proc, int64_t at_us);
-/* Asked for, committed, acknowledged, and known to the device. */
+/* A complete registration: sent, committed, acknowledged, and received by the device. */
 void good_run_registers(uint32_t device, struct proc_id node, uint32_t epoch, int64_t at,
                         int64_t index);
-/* All nodes, or all but sub1, tell their hash at an index. */
+/* All nodes, or all but sub1, log their state hash at an index. */
 void good_run_hashes(int64_t at, int64_t index, bool all);
-/* A side tells a state of agents first..last. */
+/* A PG side logs a state for the agents first..last. */
 void good_run_agents(struct proc_id side, enum agent_state to, uint32_t first, uint32_t last,
                      int64_t at);
 void good_run_routed(uint32_t agent, struct proc_id side, uint64_t call, int64_t at);
-/* An agent's leg; its caller's leg at the gateway is the next one. */
+/* Add an answered call: the agent's leg, which is returned, and next to it the caller's leg at the
+ * gateway. */
 struct history_leg *good_run_talk(uint32_t agent, uint64_t call, int64_t begin, int64_t end);
-/* A whole row of a leg, and that it was stored. */
+/* Add a whole row for a leg, and its TCD_STORED event. */
 struct history_row *good_run_row(const struct history_leg *leg, int64_t key, int64_t at);
-/* Sort and prepare. Ends the test process if that fails. */
+/* Sort the events and call history_prepare. Aborts if that fails. */
 void good_run_finish(void);
 
-/* All checks of the run, which is finished: the invariants, and what its scenario promises. */
+/* Judge the finished run by the invariants and by its scenario's promises. */
 size_t good_run_results(struct check_result results[CHECK_RESULTS_MAX], enum verdict *ret_whole);
-/* Finish the run; all promises of its scenario are kept, or the test fails. The history is freed.
- */
+/* Finish the run, assert that every promise of its scenario passes, and free the history. */
 void good_run_keeps_promises(void);
-/* What the check of that name says of the run, which is finished; the last answer is kept. */
+/* Judge the finished run and return the result with this id. It is valid until the next call. */
 const struct check_result *good_run_judged(const char *id);
-/* Finish the run; the check of that name fails it, or the test does. The history is freed. */
+/* Finish the run, assert that the check with this id fails, and free the history. */
 void good_run_caught(const char *id);
 
 #endif

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Everybody is at home, and stays there. */
+/* All devices register at sub1 and stay there. */
 static void make_homes(void)
 {
     int64_t index = 10;
@@ -21,17 +21,21 @@ static void make_calls(void)
     struct history_row *cut = good_run_row(kept, 1, GOOD_TAKEN + 1 * GOOD_MS);
     cut->partial = true;
     cut->talk_s = 5;
+
     struct history_row *second = good_run_row(kept, 5, 29000 * GOOD_MS);
     second->day = 0;
     second->router_key = 0;
     snprintf(second->wrapup, sizeof second->wrapup, "sale");
+
     struct event *hold = good_run_event(EVENT_CALL_STATE, GOOD_FLEET, GOOD_FAULT + 300 * GOOD_MS);
     hold->device = kept->device;
     hold->call = kept->call;
     hold->value = LEG_HOLDING;
+
     struct history_leg *wrapped = good_run_talk(5003, 0x103, 12000 * GOOD_MS, 19500 * GOOD_MS);
     struct history_row *unfinished = good_run_row(wrapped, 3, GOOD_TAKEN + 1 * GOOD_MS);
     good_run_event(EVENT_TCD_WRITTEN, GOOD_PGB, GOOD_TAKEN + 1 * GOOD_MS)->value = unfinished->key;
+
     struct history_leg *later = good_run_talk(5004, 0x104, 25000 * GOOD_MS, 31000 * GOOD_MS);
     good_run_row(later, 4, 32000 * GOOD_MS);
     good_run_routed(5004, GOOD_PGB, 0x104, 24900 * GOOD_MS);
@@ -51,9 +55,11 @@ static void make_agents(void)
 static void pg_dies(void)
 {
     good_run_fault(EVENT_FAULT, GOOD_PGA, "crash", GOOD_FAULT);
+
     struct event *missed = good_run_event(EVENT_LINK_DOWN, GOOD_PGB, GOOD_FAULT + 500 * GOOD_MS);
     missed->peer = GOOD_PGA;
     snprintf(missed->text, sizeof missed->text, "private");
+
     good_run_fault(EVENT_HEAL, GOOD_PGA, "crash", GOOD_RETURN);
     good_run_event(EVENT_PROCESS_START, GOOD_PGA, GOOD_RETURN + 50 * GOOD_MS);
 }
@@ -63,10 +69,12 @@ static void ctimanager_dies(void)
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash ctimanager", GOOD_FAULT);
     struct event *crash = good_run_event(EVENT_SERVICE_CRASH, GOOD_SUB1, GOOD_FAULT + GOOD_MS);
     snprintf(crash->text, sizeof crash->text, "ctimanager");
+
     struct event *down = good_run_event(EVENT_PROVIDER_DOWN, GOOD_PGA, GOOD_FAULT + 8 * GOOD_MS);
     down->peer = GOOD_SUB1;
     down->reason = REASON_PROVIDER_LOST;
     good_run_event(EVENT_PG_STANDBY, GOOD_PGA, GOOD_FAULT + 8 * GOOD_MS);
+
     struct event *start = good_run_event(EVENT_SERVICE_START, GOOD_SUB1, GOOD_RETURN);
     snprintf(start->text, sizeof start->text, "ctimanager");
     good_run_fault(EVENT_HEAL, GOOD_SUB1, "crash ctimanager", GOOD_RETURN + GOOD_MS);
@@ -86,11 +94,13 @@ void good_switch_make(const char *scenario)
     make_homes();
     make_calls();
     make_agents();
+
     if (strcmp(scenario, "pg-side-fails") == 0) {
         pg_dies();
     } else {
         ctimanager_dies();
     }
+
     good_run_activates(GOOD_PGB, GOOD_SUB2, 2, GOOD_TAKEN);
     good_run_event(EVENT_PROVIDER_UP, GOOD_PGA, GOOD_RETURN + 200 * GOOD_MS)->peer = GOOD_SUB1;
     synced(GOOD_PGA, GOOD_PGB, GOOD_RETURN + 300 * GOOD_MS);
@@ -190,8 +200,9 @@ void good_switch_nobody_rests(void)
 {
     for (size_t i = 0; i < good.events_n; i++) {
         struct event *e = &good_events[i];
-        bool rests = e->kind == EVENT_AGENT_STATE && e->value2 == AGENT_STATE_NOT_READY;
-        e->value2 = rests ? AGENT_STATE_READY : e->value2;
+        if (e->kind == EVENT_AGENT_STATE && e->value2 == AGENT_STATE_NOT_READY) {
+            e->value2 = AGENT_STATE_READY;
+        }
     }
 }
 
@@ -200,7 +211,8 @@ void good_switch_wrong_after_call(void)
     good_run_find(EVENT_AGENT_STATE, GOOD_PGB, 28900 * GOOD_MS)->value2 = AGENT_STATE_NOT_READY;
 }
 
-/* He asks for it in his call, at `at`, and gets it or not. */
+/* Agent 5001 asks during the call, at `at`, to be not ready after it. `gets_it`: the PG
+ * complies. */
 void good_switch_asks_for_rest(int64_t at, bool gets_it)
 {
     struct event *e = good_run_event(EVENT_AGENT_AFTER, at < GOOD_FAULT ? GOOD_PGA : GOOD_PGB, at);

@@ -1,27 +1,27 @@
-/* good_switch: a small run of scenario 2 or 4 in which everything goes as it should, for tests to
- * spoil: only the control of the PG moves, at GOOD_FAULT, from side A to side B.
+/* good_switch: a small run of pg-side-fails or ctimanager-fails that passes every judge, for tests
+ * to spoil. Only control of the PG moves, at GOOD_FAULT, from side A to side B.
  *
- * The cluster is that of good_run.h. 5001 talks at the fault, 5003 is in wrap-up, 5009 and 5010
- * rest; 5004 works for the new side. */
+ * The cluster is that of good_run.h. At the fault 5001 talks, 5003 is in wrap-up, and 5009 and 5010
+ * are on a break; 5004 later gets a call through the new side. */
 #ifndef TESTS_UNIT_GOOD_SWITCH_H
 #define TESTS_UNIT_GOOD_SWITCH_H
 
 #include "tests/unit/good_run.h"
 
-/* When side B is active. */
+/* When side B becomes active. */
 #define GOOD_TAKEN (GOOD_FAULT + 900 * GOOD_MS)
 
-/* Places in good_rows: the two of 5001, and that of 5003. */
+/* Indices into good_rows: the two rows of agent 5001, and the row of 5003. */
 #define GOOD_ROW_CUT     0
 #define GOOD_ROW_SECOND  1
 #define GOOD_ROW_WRAPPED 2
 
 /* "pg-side-fails" or "ctimanager-fails". */
 void good_switch_make(const char *scenario);
-/* Every sentence of the scenario passes. */
+/* Build the run and assert that every promise of the scenario passes. */
 void good_switch_passes(const char *scenario);
 
-/* Ways to spoil it, each against a sentence that both scenarios have. */
+/* Ways to spoil the run; each violates a promise that both scenarios make. */
 void good_switch_too_few_monitors(void);
 void good_switch_phone_moves(void);
 void good_switch_media_pauses(void);

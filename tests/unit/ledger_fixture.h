@@ -11,13 +11,13 @@
 
 static struct ledger ledger;
 
-static inline void made(void)
+static inline void reconcile(void)
 {
     good_run_finish();
     assert_int_equal(ledger_make(&good, &ledger), ERR_OK);
 }
 
-static inline void freed(void)
+static inline void release(void)
 {
     ledger_free(&ledger);
     history_free(&good);
@@ -34,7 +34,8 @@ static inline const struct ledger_entry *entry_of(uint32_t leg)
     return NULL;
 }
 
-/* A second fault: pgb, active since the first one, is gone or hangs at T, and pga has its state. */
+/* A second fault at T: pgb, active since the first fault, dies or hangs. pga is its synced
+ * standby. */
 #define T ((int64_t)50000 * GOOD_MS)
 
 static inline void second_fault(const char *what)
@@ -50,7 +51,7 @@ static inline void switched(void)
     good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
 }
 
-/* A leg at the phone of agent 5007; times from T, in ms. */
+/* Add a leg at the phone of agent 5007; the times are in ms from T. */
 static inline uint32_t leg_at(int64_t begin_ms, int64_t end_ms)
 {
     uint32_t at = (uint32_t)good.legs_n++;
@@ -67,7 +68,7 @@ static inline uint32_t leg_at(int64_t begin_ms, int64_t end_ms)
     return at;
 }
 
-/* Its caller, who waits at the route point until the agent's phone rings (0: never). */
+/* Add the caller's leg of that call, which dials the route point; the times are in ms from T. */
 static inline uint32_t caller_at(int64_t begin_ms, int64_t end_ms, bool answered)
 {
     uint32_t at = (uint32_t)good.legs_n++;
@@ -81,7 +82,7 @@ static inline uint32_t caller_at(int64_t begin_ms, int64_t end_ms, bool answered
     return at;
 }
 
-/* A row of that call: of the agent's phone, or of the route point. */
+/* Add a row of that call: of the route point if `point`, else of the agent's phone. */
 static inline void row_at(bool point, bool partial, int64_t at_ms)
 {
     struct history_row *row = &good_rows[good.rows_n];
@@ -99,9 +100,9 @@ static inline void row_at(bool point, bool partial, int64_t at_ms)
 
 static inline enum ledger_class found_at(uint32_t leg)
 {
-    made();
+    reconcile();
     enum ledger_class found = entry_of(leg)->found;
-    freed();
+    release();
     return found;
 }
 

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The registration of a device under an epoch, as the device knows it. */
+/* The device's REGISTERED event under an epoch. */
 static struct event *registered(uint32_t device, uint32_t epoch)
 {
     for (size_t i = 0; i < good.events_n; i++) {
@@ -145,7 +145,7 @@ void spoil_a_gateway_that_travels_with_a_call(void)
 
 void spoil_two_gateways_that_drain_at_once(void)
 {
-    /* The first is let go while the second is on its way. */
+    /* The first gateway's drain begins while the second gateway is still draining. */
     const struct event *second = NULL;
     struct event *first = NULL;
     for (size_t i = 0; i < good.events_n; i++) {
@@ -155,6 +155,7 @@ void spoil_two_gateways_that_drain_at_once(void)
             second = &good_events[i];
         }
     }
+
     assert_non_null(first);
     assert_non_null(second);
     first->at.us = second->at.us + 1;

@@ -1,5 +1,5 @@
-/* spoil: ways to spoil the good run of scenario 1 (good_run.h), each against a sentence that
- * scenarios 1 and 3 share. */
+/* spoil: ways to spoil the good run (good_run.h). Each violates a promise that scenarios 1 and 3
+ * share. */
 #ifndef TESTS_UNIT_SPOIL_H
 #define TESTS_UNIT_SPOIL_H
 

@@ -48,6 +48,7 @@ static void test_check__an_empty_run_is_inconclusive_in_every_check(void **state
     good.events_n = 0;
     good.legs_n = 0;
     good.rows_n = 0;
+
     good_run_finish();
     results_n = good_run_results(results, &whole);
     for (size_t i = 0; i < results_n; i++) {
@@ -61,7 +62,7 @@ static void test_check__an_empty_run_is_inconclusive_in_every_check(void **state
     history_free(&good);
 }
 
-static void test_check__a_torn_record_proves_no_innocence(void **state)
+static void test_check__an_incomplete_recording_is_inconclusive(void **state)
 {
     (void)state;
     good_run_make();
@@ -73,7 +74,7 @@ static void test_check__a_torn_record_proves_no_innocence(void **state)
     history_free(&good);
 }
 
-static void test_check__lost_lines_of_the_call_log_are_no_lost_records(void **state)
+static void test_check__missing_call_log_lines_make_tcd_1_inconclusive(void **state)
 {
     (void)state;
     good_run_make();
@@ -101,12 +102,13 @@ static void test_check__call_1_forgives_silence_after_the_other_party_hung_up(vo
     good_legs[GOOD_LEG_KEPT + 1].gap_us = 2050 * GOOD_MS;
     good_legs[GOOD_LEG_KEPT + 1].end_us += 2000 * GOOD_MS;
     good_legs[GOOD_LEG_KEPT + 1].reason = REASON_MEDIA_LOST;
+
     good_run_finish();
     assert_int_equal(good_run_judged("CALL-1")->verdict, VERDICT_PASS);
     history_free(&good);
 }
 
-/* His CallManager died before it heard of the answer, so he was never connected. */
+/* The caller's CallManager died before it learned of the answer, so the caller never sent media. */
 static void test_check__call_1_forgives_a_caller_who_was_never_connected(void **state)
 {
     (void)state;
@@ -117,7 +119,10 @@ static void test_check__call_1_forgives_a_caller_who_was_never_connected(void **
         kept->gap_us = 2000 * GOOD_MS;
         kept->received = 0;
         kept->end_us = other->end_us;
-        other->answer_us = answered == 1 ? other->answer_us : 0;
+        if (answered == 0) {
+            other->answer_us = 0;
+        }
+
         good_run_finish();
         assert_int_equal(good_run_judged("CALL-1")->verdict,
                          answered == 1 ? VERDICT_FAIL : VERDICT_PASS);
@@ -125,20 +130,22 @@ static void test_check__call_1_forgives_a_caller_who_was_never_connected(void **
     }
 }
 
-/* Its CallManager died with the conference half made: the third party never came over. */
-static void test_check__call_1_forgives_the_silence_of_a_third_who_never_came(void **state)
+/* The CallManager died in the middle of a conference, so the third party never joined the call. */
+static void test_check__call_1_allows_silence_after_an_unfinished_conference(void **state)
 {
     (void)state;
     for (unsigned came = 0; came <= 1; came++) {
         good_run_make();
         struct history_leg *talk = &good_legs[GOOD_LEG_DONE];
         talk->gap_us = 900 * GOOD_MS;
+
         struct history_leg *back = &good_legs[good.legs_n++];
         *back = *talk;
         back->call.v = 0x777;
         back->reason = REASON_CONFERENCED;
         back->gap_us = 0;
         back->end_us = talk->end_us - 1000 * GOOD_MS;
+
         struct history_leg *third = &good_legs[good.legs_n++];
         *third = *back;
         third->device.v = 18;
@@ -146,6 +153,7 @@ static void test_check__call_1_forgives_the_silence_of_a_third_who_never_came(vo
         third->moved_from = came == 1 ? back->call : (struct call_id){0};
         third->reason = REASON_HUNG_UP;
         third->end_us = talk->end_us;
+
         good_run_finish();
         assert_int_equal(good_run_judged("CALL-1")->verdict,
                          came == 1 ? VERDICT_FAIL : VERDICT_PASS);
@@ -153,8 +161,9 @@ static void test_check__call_1_forgives_the_silence_of_a_third_who_never_came(vo
     }
 }
 
-/* It sent the caller to somebody else, and its CallManager died before it could tell it. */
-static void test_check__call_1_forgives_the_silence_of_who_was_sent_away(void **state)
+/* The leg transferred the caller away, and its CallManager died before it could stop the leg's
+ * media. Only the case SENT has all of that. */
+static void test_check__call_1_allows_silence_after_an_unfinished_transfer(void **state)
 {
     (void)state;
     enum { NO_KEY, OTHER_KEY, KEY_LATER, BACK, RETRIEVED, SENT, CASES };
@@ -165,15 +174,18 @@ static void test_check__call_1_forgives_the_silence_of_who_was_sent_away(void **
         assert_true(call_id_eq(talk->call, other->call));
         int64_t stopped = talk->end_us - 2000 * GOOD_MS;
         talk->gap_us = 2000 * GOOD_MS;
+
         struct event *key = good_run_event(EVENT_KEY_TAKEN, GOOD_SUB1,
                                            stopped + (c == KEY_LATER ? 100 : -100) * GOOD_MS);
         key->device = talk->device;
         key->call = talk->call;
-        key->call.v += c == NO_KEY ? 1 : 0;
+        key->call.v += c == NO_KEY;
         key->value = c == OTHER_KEY ? KEY_ANSWER : KEY_TRANSFER_BLIND;
+
         struct event *end = good_run_event(EVENT_MEDIA_END, GOOD_FLEET, stopped);
         end->device = other->device;
         end->call = talk->call;
+
         if (c == RETRIEVED) {
             struct event *again =
                 good_run_event(EVENT_KEY_TAKEN, GOOD_SUB1, stopped + 200 * GOOD_MS);
@@ -187,6 +199,7 @@ static void test_check__call_1_forgives_the_silence_of_who_was_sent_away(void **
             begin->call = talk->call;
             begin->value = talk->device.v;
         }
+
         good_run_finish();
         assert_int_equal(good_run_judged("CALL-1")->verdict,
                          c == SENT ? VERDICT_PASS : VERDICT_FAIL);
@@ -194,7 +207,7 @@ static void test_check__call_1_forgives_the_silence_of_who_was_sent_away(void **
     }
 }
 
-static void test_check__call_1_needs_no_line_of_the_one_who_hung_up(void **state)
+static void test_check__call_1_sees_a_hang_up_that_is_not_in_the_call_log_yet(void **state)
 {
     (void)state;
     good_run_make();
@@ -211,7 +224,7 @@ static void test_check__call_1_needs_no_line_of_the_one_who_hung_up(void **state
     history_free(&good);
 }
 
-static void test_check__call_2_catches_a_feature_that_worked(void **state)
+static void test_check__call_2_catches_a_hold_in_a_preserved_call(void **state)
 {
     (void)state;
     good_run_make();
@@ -219,6 +232,7 @@ static void test_check__call_2_catches_a_feature_that_worked(void **state)
     e->device = good_legs[GOOD_LEG_KEPT].device;
     e->call = good_legs[GOOD_LEG_KEPT].call;
     e->value = LEG_HOLDING;
+
     good_run_caught("CALL-2");
 }
 
@@ -229,10 +243,11 @@ static void test_check__cti_1_catches_an_event_that_is_applied_twice(void **stat
     struct event *e = good_run_event(EVENT_CTI_APPLIED, GOOD_PGB, 60000 * GOOD_MS);
     e->value = 40;
     e->value2 = 102;
+
     good_run_caught("CTI-1");
 }
 
-static void test_check__cti_1_catches_a_gap_that_is_passed_over(void **state)
+static void test_check__cti_1_catches_events_applied_past_a_sequence_gap(void **state)
 {
     (void)state;
     good_run_make();
@@ -242,6 +257,7 @@ static void test_check__cti_1_catches_a_gap_that_is_passed_over(void **state)
     struct event *e = good_run_event(EVENT_CTI_APPLIED, GOOD_PGB, 60001 * GOOD_MS);
     e->value = 43;
     e->value2 = 102;
+
     good_run_caught("CTI-1");
 }
 
@@ -277,6 +293,7 @@ static void test_check__agt_1_catches_a_call_for_an_agent_without_a_phone(void *
     e->value = 5001;
     e->value2 = ROUTE_LABEL;
     e->device.v = 1;
+
     good_run_caught("AGT-1");
 }
 
@@ -287,11 +304,12 @@ static void test_check__agt_1_catches_a_logout_without_cause(void **state)
     struct event *e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
     e->value = 5003;
     e->value2 = 50003;
+
     good_run_caught("AGT-1");
 }
 
-/* Nobody could log the agent out as long as there was no active side. */
-static void test_check__agt_1_knows_what_happened_while_no_side_was_active(void **state)
+/* No logout is possible while no PG side is active, so its cause may lie before that period. */
+static void test_check__agt_1_allows_a_logout_delayed_while_no_pg_side_was_active(void **state)
 {
     (void)state;
     good_run_make();
@@ -303,6 +321,7 @@ static void test_check__agt_1_knows_what_happened_while_no_side_was_active(void 
     e->value = 5003;
     e->value2 = 50003;
     good_run_activates(GOOD_PGB, GOOD_SUB2, 3, 65500 * GOOD_MS);
+
     good_run_finish();
     const struct check_result *r = good_run_judged("AGT-1");
     if (r->verdict != VERDICT_PASS) {
@@ -311,12 +330,12 @@ static void test_check__agt_1_knows_what_happened_while_no_side_was_active(void 
     history_free(&good);
 }
 
-/* 5003's phone moved long before; a side that took over late finds a newer epoch than the login's.
- */
-static void test_check__agt_1_takes_the_registrys_word_for_a_cause(void **state)
+/* The registry changed the owner of 5003's phone long before the logout. That is a cause only if
+ * its epoch is newer than the login's. */
+static void test_check__agt_1_accepts_an_owner_change_as_the_cause_of_a_logout(void **state)
 {
     (void)state;
-    for (uint32_t taken = 0; taken < 2; taken++) { /* or taken before the login */
+    for (uint32_t taken = 0; taken < 2; taken++) { /* 0: the change precedes the login */
         good_run_make();
         struct event *out = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
         out->value = 5003;
@@ -335,9 +354,9 @@ static void test_check__agt_1_takes_the_registrys_word_for_a_cause(void **state)
     }
 }
 
-/* 5003's phone is lost, and a request that it had given up long before arrives: for all that the
- * router can know it is registered. */
-static void test_check__agt_1_knows_a_request_that_came_too_late(void **state)
+/* 5003's phone is lost, but a request that it had long given up arrives. The registry then lists
+ * the phone as registered, and the router cannot know better. */
+static void test_check__agt_1_allows_a_call_to_a_lost_phone_listed_as_registered(void **state)
 {
     (void)state;
     for (uint32_t late = 0; late < 2; late++) {
@@ -350,6 +369,7 @@ static void test_check__agt_1_knows_a_request_that_came_too_late(void **state)
         e->peer = late == 1 ? GOOD_SUB1 : (struct proc_id){0};
         e->epoch = 9;
         good_run_routed(5003, GOOD_PGB, 0x555, 64000 * GOOD_MS);
+
         good_run_finish();
         assert_int_equal(good_run_judged("AGT-1")->verdict,
                          late == 1 ? VERDICT_PASS : VERDICT_FAIL);
@@ -357,12 +377,11 @@ static void test_check__agt_1_knows_a_request_that_came_too_late(void **state)
     }
 }
 
-/* The registry at pgb's CTI Manager had not heard of the registration under which 5003 logged in.
- */
-static void test_check__agt_1_knows_a_cti_manager_whose_registry_is_behind(void **state)
+/* The node of pgb's CTI Manager had not applied the registration under which 5003 logged in. */
+static void test_check__agt_1_allows_a_logout_caused_by_a_lagging_replica(void **state)
 {
     (void)state;
-    static const int64_t ms[] = {40000, 40000, 64999}; /* not at all, long ago, just now */
+    static const int64_t ms[] = {40000, 40000, 64999}; /* applied: not at all, long ago, just now */
     for (uint32_t heard = 0; heard < 3; heard++) {
         good_run_make();
         struct event *out = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
@@ -372,6 +391,7 @@ static void test_check__agt_1_knows_a_cti_manager_whose_registry_is_behind(void 
         struct event *e = good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB2, ms[heard] * GOOD_MS);
         e->device.v = 3;
         e->epoch = heard == 0 ? 6 : 7;
+
         good_run_finish();
         assert_int_equal(good_run_judged("AGT-1")->verdict,
                          heard == 1 ? VERDICT_FAIL : VERDICT_PASS);
@@ -379,7 +399,7 @@ static void test_check__agt_1_knows_a_cti_manager_whose_registry_is_behind(void 
     }
 }
 
-static void test_check__agt_1_takes_a_newer_epoch_for_a_cause(void **state)
+static void test_check__agt_1_accepts_a_move_since_the_login_as_a_logout_cause(void **state)
 {
     (void)state;
     good_run_make();
@@ -387,14 +407,17 @@ static void test_check__agt_1_takes_a_newer_epoch_for_a_cause(void **state)
     e->value = 5003;
     e->value2 = 50003;
     e->epoch = 1;
+
     good_run_finish();
     assert_int_equal(good_run_judged("AGT-1")->verdict, VERDICT_PASS);
     history_free(&good);
+
     good_run_make();
     e = good_run_event(EVENT_AGENT_LOGOUT, GOOD_PGB, 65000 * GOOD_MS);
     e->value = 5003;
     e->value2 = 50003;
     e->epoch = 3;
+
     good_run_caught("AGT-1");
 }
 
@@ -405,6 +428,7 @@ static void test_check__raft_1_catches_two_leaders_in_a_term(void **state)
     struct event *e = good_run_event(EVENT_RAFT_STATE, GOOD_PUB, 60000 * GOOD_MS);
     e->value = RAFT_STATE_LEADER;
     e->value2 = 3;
+
     good_run_caught("RAFT-1");
 }
 
@@ -423,10 +447,11 @@ static void test_check__raft_2_catches_a_term_that_goes_back_over_a_restart(void
     struct event *e = good_run_event(EVENT_RAFT_STATE, GOOD_SUB1, GOOD_RETURN + 60 * GOOD_MS);
     e->value = RAFT_STATE_FOLLOWER;
     e->value2 = 1;
+
     good_run_caught("RAFT-2");
 }
 
-static void test_check__raft_2_catches_a_node_that_applies_backwards(void **state)
+static void test_check__raft_2_catches_an_applied_index_that_decreases(void **state)
 {
     (void)state;
     good_run_make();
@@ -434,13 +459,14 @@ static void test_check__raft_2_catches_a_node_that_applies_backwards(void **stat
     good_run_caught("RAFT-2");
 }
 
-static void test_check__raft_2_allows_to_apply_anew_after_a_restart(void **state)
+static void test_check__raft_2_allows_replaying_the_log_after_a_restart(void **state)
 {
     (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_STATE_HASH, GOOD_SUB1, GOOD_RETURN + 60 * GOOD_MS);
     e->value = 8;
     e->value2 = 8 * 7919;
+
     good_run_finish();
     assert_int_equal(good_run_judged("RAFT-2")->verdict, VERDICT_PASS);
     history_free(&good);
@@ -454,8 +480,8 @@ static void test_check__raft_3_catches_a_leader_that_lacks_an_entry(void **state
     good_run_caught("RAFT-3");
 }
 
-/* A leader that was stopped comes to serve in its own term, when the next one has committed more.
- */
+/* A paused leader resumes and serves in its own term after the next leader has committed more. It
+ * lacks `lacks` entries from before the next term. */
 static void leader_wakes(int64_t lacks)
 {
     good_run_make();
@@ -471,18 +497,19 @@ static void leader_wakes(int64_t lacks)
     e->value2 = leads->value2 - 1;
 }
 
-static void test_check__raft_3_lets_a_leader_wake_after_the_next_one(void **state)
+static void test_check__raft_3_allows_a_paused_leader_to_miss_later_terms(void **state)
 {
     (void)state;
     leader_wakes(0);
     good_run_finish();
     assert_int_equal(good_run_judged("RAFT-3")->verdict, VERDICT_PASS);
     history_free(&good);
+
     leader_wakes(10);
     good_run_caught("RAFT-3");
 }
 
-static void test_check__raft_3_says_so_if_no_leader_could_lack_anything(void **state)
+static void test_check__raft_3_is_inconclusive_without_a_change_of_leader(void **state)
 {
     (void)state;
     good_run_make();
@@ -514,9 +541,9 @@ static void test_check__timings_count_from_the_fault(void **state)
     history_free(&good);
 }
 
-/* A second node fails later: an idle phone has no CallManager for a while, and the leader is
- * another one; a third leader takes over from one that is well. */
-static void test_check__steady_counts_what_broke_later(void **state)
+/* A second node fails later. Case 0: an idle phone loses its CallManager for a while. Case 1: the
+ * failed node was the leader. Case 2: a healthy leader is replaced, which does not count. */
+static void test_check__the_time_to_steady_state_includes_later_failures(void **state)
 {
     (void)state;
     struct timings t;
@@ -531,18 +558,23 @@ static void test_check__steady_counts_what_broke_later(void **state)
             good_run_event(EVENT_RAFT_SERVING, first, 50000 * GOOD_MS)->value = 1;
             good_run_event(EVENT_RAFT_SERVING, GOOD_SUB1, 62000 * GOOD_MS)->value = 1;
         }
+
         good_run_finish();
         assert_int_equal(timings_find(&good, &t), ERR_OK);
-        int64_t later = c == 0 ? good_run_find(EVENT_REGISTERED, GOOD_FLEET, 61000 * GOOD_MS)->at.us
-                        : c == 1 ? 62000 * GOOD_MS
-                                 : GOOD_FAULT + 1900 * GOOD_MS;
+
+        int64_t later = GOOD_FAULT + 1900 * GOOD_MS;
+        if (c == 0) {
+            later = good_run_find(EVENT_REGISTERED, GOOD_FLEET, 61000 * GOOD_MS)->at.us;
+        } else if (c == 1) {
+            later = 62000 * GOOD_MS;
+        }
         assert_int_equal(t.steady, later - GOOD_FAULT);
         history_free(&good);
     }
 }
 
-/* A phone that is served by nobody to the end, or a leader that is gone. */
-static void test_check__what_never_came_back_is_never_steady(void **state)
+/* Case 0: a phone has no CallManager at the end. Case 1: the leader died and has no successor. */
+static void test_check__a_run_that_never_recovers_has_no_time_to_steady_state(void **state)
 {
     (void)state;
     struct timings t;
@@ -554,6 +586,7 @@ static void test_check__what_never_came_back_is_never_steady(void **state)
         } else {
             good_run_event(EVENT_RAFT_SERVING, GOOD_PUB, 50000 * GOOD_MS)->value = 1;
         }
+
         good_run_finish();
         assert_int_equal(timings_find(&good, &t), ERR_OK);
         assert_int_equal(t.steady, TIMINGS_NONE);
@@ -561,9 +594,10 @@ static void test_check__what_never_came_back_is_never_steady(void **state)
     }
 }
 
-/* 1010, in another call, is joined to a leg and never told, as the CallManager dies; or it is told;
- * or nothing had failed yet, nor did in the time of the leg, or for seconds. */
-static void test_check__who_was_joined_and_never_told_makes_no_pause(void **state)
+/* A leg is connected to phone 1010, whose CallManager dies before 1010 starts its media (UNTOLD).
+ * The gap counts if 1010 did start (TOLD), if the leg ended before any fault (ALL_WELL), or if it
+ * was connected seconds before the fault (TOO_EARLY). */
+static void test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died(void **state)
 {
     (void)state;
     enum { UNTOLD, TOLD, ALL_WELL, TOO_EARLY };
@@ -579,6 +613,7 @@ static void test_check__who_was_joined_and_never_told_makes_no_pause(void **stat
             begin->value = end == 0 ? 10 : leg->device.v;
         }
         leg->gap_us = what == UNTOLD || what == TOLD ? 2000 * GOOD_MS : leg->end_us - at;
+
         good_run_finish();
         assert_int_equal(good_run_judged("CALL-1")->verdict,
                          what == UNTOLD ? VERDICT_PASS : VERDICT_FAIL);
@@ -586,11 +621,11 @@ static void test_check__who_was_joined_and_never_told_makes_no_pause(void **stat
     }
 }
 
-/* Sentences are written for many. */
-static void test_check__one_of_something_is_no_plural(void **state)
+/* Judges write their sentences in the plural, and check_say corrects them. */
+static void test_check__a_noun_after_a_count_of_one_is_made_singular(void **state)
 {
     (void)state;
-    static const char *const said[][2] = {
+    static const char *const sentences[][2] = {
         {"1 terms with a leader, one each", "1 term with a leader, one each"},
         {"1 calls were routed", "1 call was routed"},
         {"1 entries are left, 1 rows have none", "1 entry is left, 1 row has none"},
@@ -598,50 +633,50 @@ static void test_check__one_of_something_is_no_plural(void **state)
          "11 calls, 21 rows, 1 of 1 agent after 1 ms"},
         {"0.1 calls; 1 status", "0.1 calls; 1 status"},
     };
-    for (size_t i = 0; i < sizeof said / sizeof said[0]; i++) {
+    for (size_t i = 0; i < sizeof sentences / sizeof sentences[0]; i++) {
         struct check_result r = {.id = "X"};
-        check_say(&r, VERDICT_PASS, "%s", said[i][0]);
-        assert_string_equal(r.observed, said[i][1]);
+        check_say(&r, VERDICT_PASS, "%s", sentences[i][0]);
+        assert_string_equal(r.observed, sentences[i][1]);
     }
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_check__one_of_something_is_no_plural),
+    cmocka_unit_test(test_check__a_noun_after_a_count_of_one_is_made_singular),
     cmocka_unit_test(test_check__a_good_run_passes_every_check),
     cmocka_unit_test(test_check__an_empty_run_is_inconclusive_in_every_check),
-    cmocka_unit_test(test_check__a_torn_record_proves_no_innocence),
-    cmocka_unit_test(test_check__lost_lines_of_the_call_log_are_no_lost_records),
+    cmocka_unit_test(test_check__an_incomplete_recording_is_inconclusive),
+    cmocka_unit_test(test_check__missing_call_log_lines_make_tcd_1_inconclusive),
     cmocka_unit_test(test_check__call_1_catches_a_gap),
     cmocka_unit_test(test_check__call_1_forgives_silence_after_the_other_party_hung_up),
     cmocka_unit_test(test_check__call_1_forgives_a_caller_who_was_never_connected),
-    cmocka_unit_test(test_check__call_1_forgives_the_silence_of_a_third_who_never_came),
-    cmocka_unit_test(test_check__call_1_forgives_the_silence_of_who_was_sent_away),
-    cmocka_unit_test(test_check__call_1_needs_no_line_of_the_one_who_hung_up),
-    cmocka_unit_test(test_check__call_2_catches_a_feature_that_worked),
+    cmocka_unit_test(test_check__call_1_allows_silence_after_an_unfinished_conference),
+    cmocka_unit_test(test_check__call_1_allows_silence_after_an_unfinished_transfer),
+    cmocka_unit_test(test_check__call_1_sees_a_hang_up_that_is_not_in_the_call_log_yet),
+    cmocka_unit_test(test_check__call_2_catches_a_hold_in_a_preserved_call),
     cmocka_unit_test(test_check__cti_1_catches_an_event_that_is_applied_twice),
-    cmocka_unit_test(test_check__cti_1_catches_a_gap_that_is_passed_over),
+    cmocka_unit_test(test_check__cti_1_catches_events_applied_past_a_sequence_gap),
     cmocka_unit_test(test_check__cti_2_catches_a_foreign_cti_manager),
     cmocka_unit_test(test_check__tcd_1_catches_a_lost_row),
     cmocka_unit_test(test_check__tcd_2_catches_an_amended_row),
     cmocka_unit_test(test_check__agt_1_catches_a_call_for_an_agent_without_a_phone),
     cmocka_unit_test(test_check__agt_1_catches_a_logout_without_cause),
-    cmocka_unit_test(test_check__agt_1_knows_what_happened_while_no_side_was_active),
-    cmocka_unit_test(test_check__agt_1_takes_the_registrys_word_for_a_cause),
-    cmocka_unit_test(test_check__agt_1_knows_a_request_that_came_too_late),
-    cmocka_unit_test(test_check__agt_1_knows_a_cti_manager_whose_registry_is_behind),
-    cmocka_unit_test(test_check__agt_1_takes_a_newer_epoch_for_a_cause),
+    cmocka_unit_test(test_check__agt_1_allows_a_logout_delayed_while_no_pg_side_was_active),
+    cmocka_unit_test(test_check__agt_1_accepts_an_owner_change_as_the_cause_of_a_logout),
+    cmocka_unit_test(test_check__agt_1_allows_a_call_to_a_lost_phone_listed_as_registered),
+    cmocka_unit_test(test_check__agt_1_allows_a_logout_caused_by_a_lagging_replica),
+    cmocka_unit_test(test_check__agt_1_accepts_a_move_since_the_login_as_a_logout_cause),
     cmocka_unit_test(test_check__raft_1_catches_two_leaders_in_a_term),
     cmocka_unit_test(test_check__raft_1_catches_a_node_that_serves_without_leading),
     cmocka_unit_test(test_check__raft_2_catches_a_term_that_goes_back_over_a_restart),
-    cmocka_unit_test(test_check__raft_2_catches_a_node_that_applies_backwards),
-    cmocka_unit_test(test_check__raft_2_allows_to_apply_anew_after_a_restart),
+    cmocka_unit_test(test_check__raft_2_catches_an_applied_index_that_decreases),
+    cmocka_unit_test(test_check__raft_2_allows_replaying_the_log_after_a_restart),
     cmocka_unit_test(test_check__raft_3_catches_a_leader_that_lacks_an_entry),
-    cmocka_unit_test(test_check__raft_3_lets_a_leader_wake_after_the_next_one),
-    cmocka_unit_test(test_check__raft_3_says_so_if_no_leader_could_lack_anything),
+    cmocka_unit_test(test_check__raft_3_allows_a_paused_leader_to_miss_later_terms),
+    cmocka_unit_test(test_check__raft_3_is_inconclusive_without_a_change_of_leader),
     cmocka_unit_test(test_check__timings_count_from_the_fault),
-    cmocka_unit_test(test_check__steady_counts_what_broke_later),
-    cmocka_unit_test(test_check__what_never_came_back_is_never_steady),
-    cmocka_unit_test(test_check__who_was_joined_and_never_told_makes_no_pause),
+    cmocka_unit_test(test_check__the_time_to_steady_state_includes_later_failures),
+    cmocka_unit_test(test_check__a_run_that_never_recovers_has_no_time_to_steady_state),
+    cmocka_unit_test(test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died),
 };
 
 UNIT_MAIN(tests);

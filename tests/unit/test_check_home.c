@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-static void test_check_home__home_1_catches_a_phone_that_stays_away(void **state)
+static void test_check_home__home_1_catches_a_phone_that_fails_over_too_late(void **state)
 {
     (void)state;
     good_run_make();
@@ -15,11 +15,12 @@ static void test_check_home__home_1_catches_a_phone_that_stays_away(void **state
             good_events[i].at.us = GOOD_FAULT + 9000 * GOOD_MS;
         }
     }
+
     good_run_caught("HOME-1");
 }
 
-/* Nobody may take it without a majority. */
-static void test_check_home__home_1_allows_to_wait_for_a_majority(void **state)
+/* Without a majority no node may accept the phone's registration. */
+static void test_check_home__home_1_lets_a_phone_wait_for_a_majority(void **state)
 {
     (void)state;
     good_run_make();
@@ -31,6 +32,7 @@ static void test_check_home__home_1_allows_to_wait_for_a_majority(void **state)
     }
     good_run_fault(EVENT_FAULT, GOOD_PUB, "unplug", GOOD_FAULT + 50 * GOOD_MS);
     good_run_fault(EVENT_HEAL, GOOD_PUB, "unplug", GOOD_FAULT + 8900 * GOOD_MS);
+
     good_run_finish();
     const struct check_result *r = good_run_judged("HOME-1");
     if (r->verdict != VERDICT_PASS) {
@@ -39,8 +41,8 @@ static void test_check_home__home_1_allows_to_wait_for_a_majority(void **state)
     history_free(&good);
 }
 
-/* It slept too short for its phones to notice, and died a moment later: two outages, two answers.
- */
+/* sub1 hangs too briefly for its phones to notice, and dies a moment later. Each outage is judged
+ * alone. */
 static void test_check_home__home_1_keeps_two_outages_apart(void **state)
 {
     (void)state;
@@ -55,9 +57,9 @@ static void test_check_home__home_1_keeps_two_outages_apart(void **state)
     history_free(&good);
 }
 
-/* Its node was back before the phone heard that it had been taken from it, and had given it a call,
- * which is preserved; or it was idle when it heard that. */
-static void test_check_home__home_1_lets_a_phone_end_the_call_in_which_it_hears_of_it(void **state)
+/* The phone detects the loss of its node late. If it is in a call by then, it may finish the call
+ * first; if it is idle, it must move within the bound. */
+static void test_check_home__home_1_lets_a_phone_finish_its_call_after_a_late_loss(void **state)
 {
     (void)state;
     for (unsigned busy = 0; busy <= 1; busy++) {
@@ -72,6 +74,7 @@ static void test_check_home__home_1_lets_a_phone_end_the_call_in_which_it_hears_
         }
         int64_t begin = GOOD_FAULT + (busy == 1 ? 1000 : 3000) * GOOD_MS;
         good_run_talk(5009, 0x709, begin, GOOD_FAULT + 8900 * GOOD_MS)->preserved = true;
+
         good_run_finish();
         assert_int_equal(good_run_judged("HOME-1")->verdict,
                          busy == 1 ? VERDICT_PASS : VERDICT_FAIL);
@@ -79,6 +82,7 @@ static void test_check_home__home_1_lets_a_phone_end_the_call_in_which_it_hears_
     }
 }
 
+/* Remove the device's fallback to sub1. */
 static void stays_away(uint32_t device)
 {
     for (size_t i = 0; i < good.events_n; i++) {
@@ -97,10 +101,9 @@ static void test_check_home__home_1_catches_a_phone_that_never_goes_home(void **
     good_run_caught("HOME-1");
 }
 
-/* Gateways go home one after the other, each when its calls have ended, of whatever group. */
-/* The last fault was no node's, and the run ends before anybody would have to be at home: all are,
- * or one is on its way, and nothing can be said. */
-static void test_check_home__home_1_counts_who_is_at_home_early(void **state)
+/* The last fault is not a node's, and the run ends before the devices have to be at home. It passes
+ * if all are at home, and is inconclusive if one is not. */
+static void test_check_home__home_1_passes_before_the_bound_if_all_devices_are_home(void **state)
 {
     (void)state;
     for (unsigned away = 0; away < 2; away++) {
@@ -112,6 +115,7 @@ static void test_check_home__home_1_counts_who_is_at_home_early(void **state)
         good_run_find(EVENT_HEAL, GOOD_GUEST, 0)->kind = EVENT_LINK_UP;
         good_run_fault(EVENT_FAULT, GOOD_ICMA, "partition", GOOD_END - 2000 * GOOD_MS);
         good_run_fault(EVENT_HEAL, GOOD_ICMA, "partition", GOOD_END - 1000 * GOOD_MS);
+
         good_run_finish();
         assert_int_equal(good_run_judged("HOME-1")->verdict,
                          away == 1 ? VERDICT_INCONCLUSIVE : VERDICT_PASS);
@@ -119,7 +123,8 @@ static void test_check_home__home_1_counts_who_is_at_home_early(void **state)
     }
 }
 
-static void test_check_home__home_1_lets_a_gateway_wait_for_one_that_drains(void **state)
+/* Gateways go home one at a time, each after its calls have ended, whatever their group. */
+static void test_check_home__home_1_lets_a_gateway_wait_while_another_drains(void **state)
 {
     (void)state;
     for (int busy = 0; busy < 3; busy++) {
@@ -137,6 +142,7 @@ static void test_check_home__home_1_lets_a_gateway_wait_for_one_that_drains(void
                                                             .answer_us = GOOD_RETURN - GOOD_MS,
                                                             .end_us = GOOD_END - GOOD_MS};
         }
+
         good_run_finish();
         const struct check_result *r = good_run_judged("HOME-1");
         if (r->verdict != (busy != 0 ? VERDICT_PASS : VERDICT_FAIL)) {
@@ -146,8 +152,8 @@ static void test_check_home__home_1_lets_a_gateway_wait_for_one_that_drains(void
     }
 }
 
-/* One that waits for its turn takes calls; when it is let go it waits for them. */
-static void test_check_home__home_1_lets_a_gateway_wait_for_one_that_took_a_call(void **state)
+/* A gateway accepts calls while it waits for its turn, and its drain then waits for them. */
+static void test_check_home__home_1_lets_a_gateway_wait_for_a_call_at_another_gateway(void **state)
 {
     (void)state;
     for (int drains = 0; drains < 2; drains++) {
@@ -159,9 +165,11 @@ static void test_check_home__home_1_lets_a_gateway_wait_for_one_that_took_a_call
                                                         .answer_us = GOOD_RETURN + 3100 * GOOD_MS,
                                                         .end_us = GOOD_END - GOOD_MS};
         for (size_t i = 0; i < good.events_n && drains == 0; i++) {
-            bool drain = good_events[i].kind == EVENT_DRAIN;
-            good_events[i].kind = drain ? EVENT_LINK_UP : good_events[i].kind;
+            if (good_events[i].kind == EVENT_DRAIN) {
+                good_events[i].kind = EVENT_LINK_UP;
+            }
         }
+
         good_run_finish();
         const struct check_result *r = good_run_judged("HOME-1");
         if (r->verdict != (drains == 1 ? VERDICT_PASS : VERDICT_FAIL)) {
@@ -179,11 +187,12 @@ static void test_check_home__home_2_catches_a_move_without_cause(void **state)
     e->device.v = 3;
     e->peer = GOOD_SUB2;
     e->epoch = 4;
+
     good_run_caught("HOME-2");
 }
 
-/* Nobody missed it for so short a time. */
-static void test_check_home__live_1_lets_an_active_side_survive_that_it_was_unplugged(void **state)
+/* The side is unplugged too briefly for any peer to detect it. */
+static void test_check_home__live_1_lets_a_briefly_unplugged_pg_side_stay_active(void **state)
 {
     (void)state;
     good_run_make();
@@ -205,9 +214,9 @@ static void test_check_home__live_1_catches_a_cluster_without_an_active_side(voi
     good_run_caught("LIVE-1");
 }
 
-/* Both sides hang in turn, and a controller that missed the switch grants the first one its old
- * epoch again: that one acts, and says nothing new. */
-static void test_check_home__live_1_knows_a_side_that_is_granted_its_old_epoch_again(void **state)
+/* Both sides hang in turn, and a controller that missed the switch grants the first side its old
+ * epoch again. That side is then active without logging PG_ACTIVE again. */
+static void test_check_home__live_1_counts_a_side_regranted_its_old_epoch_as_active(void **state)
 {
     (void)state;
     const int64_t t = 50000 * GOOD_MS;
@@ -225,6 +234,7 @@ static void test_check_home__live_1_knows_a_side_that_is_granted_its_old_epoch_a
             e->value = epoch;
         }
         good_run_event(EVENT_PG_STANDBY, GOOD_PGA, t + 6000 * GOOD_MS);
+
         good_run_finish();
         assert_int_equal(good_run_judged("LIVE-1")->verdict,
                          granted == 1 ? VERDICT_PASS : VERDICT_FAIL);
@@ -232,9 +242,9 @@ static void test_check_home__live_1_knows_a_side_that_is_granted_its_old_epoch_a
     }
 }
 
-/* That one hears a moment later that it was replaced: its successor acted all the time, or did not.
- */
-static void test_check_home__live_1_knows_the_successor_of_a_side_that_lets_go(void **state)
+/* The side that was granted its old epoch again stands down a moment later. The pair still has an
+ * active side only if the successor never stood down. */
+static void test_check_home__live_1_counts_the_successor_of_a_stale_side_as_active(void **state)
 {
     (void)state;
     const int64_t t = 50000 * GOOD_MS;
@@ -251,6 +261,7 @@ static void test_check_home__live_1_knows_the_successor_of_a_side_that_lets_go(v
             good_run_event(EVENT_PG_STANDBY, GOOD_PGA, t + 2120 * GOOD_MS);
         }
         good_run_event(EVENT_PG_STANDBY, GOOD_PGB, t + 2150 * GOOD_MS);
+
         good_run_finish();
         assert_int_equal(good_run_judged("LIVE-1")->verdict,
                          acts == 1 ? VERDICT_PASS : VERDICT_FAIL);
@@ -258,7 +269,7 @@ static void test_check_home__live_1_knows_the_successor_of_a_side_that_lets_go(v
     }
 }
 
-static void test_check_home__the_end_of_one_fault_is_not_the_end_of_another(void **state)
+static void test_check_home__healing_one_fault_does_not_end_an_overlapping_outage(void **state)
 {
     (void)state;
     good_run_make();
@@ -268,13 +279,15 @@ static void test_check_home__the_end_of_one_fault_is_not_the_end_of_another(void
     good_run_fault(EVENT_HEAL, GOOD_SUB2, "partition", 43000 * GOOD_MS);
     good_run_fault(EVENT_HEAL, GOOD_SUB2, "slow", 44000 * GOOD_MS);
     good_run_fault(EVENT_HEAL, GOOD_SUB2, "partition", 45000 * GOOD_MS);
-    /* A service that is well again while the network is not. */
+
+    /* A service is healed while its node's network is still cut. */
     good_run_fault(EVENT_FAULT, GOOD_PUB, "stop ctimanager", 39000 * GOOD_MS);
     good_run_fault(EVENT_FAULT, GOOD_PUB, "partition", 40000 * GOOD_MS);
     struct event *started = good_run_event(EVENT_SERVICE_START, GOOD_PUB, 40900 * GOOD_MS);
     snprintf(started->text, sizeof started->text, "ctimanager");
     good_run_fault(EVENT_HEAL, GOOD_PUB, "stop ctimanager", 41000 * GOOD_MS);
     good_run_fault(EVENT_HEAL, GOOD_PUB, "partition", 45000 * GOOD_MS);
+
     good_run_finish();
     assert_int_equal(history_calm_since(&good), 45000 * GOOD_MS);
     assert_true(history_disturbed(&good, GOOD_SUB2, 44500 * GOOD_MS, 44600 * GOOD_MS));
@@ -284,7 +297,7 @@ static void test_check_home__the_end_of_one_fault_is_not_the_end_of_another(void
     history_free(&good);
 }
 
-static void test_check_home__live_1_catches_a_dialled_number_that_nobody_holds(void **state)
+static void test_check_home__live_1_catches_a_route_point_without_an_owner(void **state)
 {
     (void)state;
     good_run_make();
@@ -294,21 +307,24 @@ static void test_check_home__live_1_catches_a_dialled_number_that_nobody_holds(v
             e->peer.v = 0;
         }
     }
+
     good_run_caught("LIVE-1");
 }
 
-static void test_check_home__live_1_catches_a_phone_that_nobody_serves_in_the_end(void **state)
+static void test_check_home__live_1_catches_a_phone_that_is_unregistered_at_the_end(void **state)
 {
     (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 60000 * GOOD_MS);
     e->device.v = 3;
     e->peer = GOOD_SUB1;
+
     good_run_caught("LIVE-1");
 }
 
-/* sub1 hears late that it was elected once, and of the leader of a newer term a moment later. */
-static void test_check_home__live_1_knows_the_leader_by_its_term(void **state)
+/* sub1 learns late that it won an old term, and a moment later follows the leader of a newer
+ * term. */
+static void test_check_home__live_1_takes_the_leader_from_the_highest_term(void **state)
 {
     (void)state;
     good_run_make();
@@ -318,6 +334,7 @@ static void test_check_home__live_1_knows_the_leader_by_its_term(void **state)
         e->value = i == 0 ? RAFT_STATE_LEADER : RAFT_STATE_FOLLOWER;
         e->value2 = i == 0 ? 2 : 3;
     }
+
     good_run_finish();
     const struct check_result *r = good_run_judged("LIVE-1");
     if (r->verdict != VERDICT_PASS) {
@@ -333,10 +350,11 @@ static void test_check_home__live_1_catches_a_cluster_without_a_leader(void **st
     struct event *e = good_run_event(EVENT_RAFT_STATE, GOOD_SUB2, 44000 * GOOD_MS);
     e->value = RAFT_STATE_FOLLOWER;
     e->value2 = 3;
+
     good_run_caught("LIVE-1");
 }
 
-static void test_check_home__live_1_says_so_if_the_run_ended_before_the_bound(void **state)
+static void test_check_home__live_1_is_inconclusive_if_the_run_ends_before_the_bound(void **state)
 {
     (void)state;
     good_run_make();
@@ -346,12 +364,13 @@ static void test_check_home__live_1_says_so_if_the_run_ended_before_the_bound(vo
     struct event *fault = good_run_event(EVENT_FAULT, GOOD_GUEST, 66000 * GOOD_MS);
     fault->peer = GOOD_PUB;
     snprintf(fault->text, sizeof fault->text, "crash");
+
     good_run_finish();
     assert_int_equal(good_run_judged("LIVE-1")->verdict, VERDICT_INCONCLUSIVE);
     history_free(&good);
 }
 
-static void test_check_home__home_1_leaves_out_devices_whose_way_was_barred_too(void **state)
+static void test_check_home__home_1_exempts_devices_whose_backup_node_is_cut_off(void **state)
 {
     (void)state;
     good_run_make();
@@ -367,13 +386,14 @@ static void test_check_home__home_1_leaves_out_devices_whose_way_was_barred_too(
     struct event *heal = good_run_event(EVENT_HEAL, GOOD_GUEST, GOOD_FAULT + 8000 * GOOD_MS);
     heal->peer = GOOD_SUB2;
     snprintf(heal->text, sizeof heal->text, "partition sub2");
+
     good_run_finish();
     assert_int_equal(good_run_judged("HOME-1")->verdict, VERDICT_PASS);
     history_free(&good);
 }
 
-/* Its service manager started it again, and nobody had said that it died. */
-static void test_check_home__home_2_sees_a_crash_that_nobody_announced(void **state)
+/* sub1 restarts with a new incarnation, and no event recorded its crash. */
+static void test_check_home__home_2_infers_a_crash_from_a_new_incarnation(void **state)
 {
     (void)state;
     for (unsigned crashed = 0; crashed < 2; crashed++) {
@@ -382,6 +402,7 @@ static void test_check_home__home_2_sees_a_crash_that_nobody_announced(void **st
         good_run_find(EVENT_HEAL, GOOD_GUEST, 0)->kind = EVENT_LINK_UP;
         struct event *start = good_run_find(EVENT_PROCESS_START, GOOD_SUB1, GOOD_RETURN);
         start->incarnation.v = crashed == 1 ? 2 : 1;
+
         good_run_finish();
         assert_int_equal(good_run_judged("HOME-2")->verdict,
                          crashed == 1 ? VERDICT_PASS : VERDICT_FAIL);
@@ -399,14 +420,15 @@ static void test_check_home__home_2_catches_a_move_long_after_the_fault_was_over
     e->device.v = 3;
     e->peer = GOOD_SUB2;
     e->epoch = 4;
+
     good_run_caught("HOME-2");
 }
 
-/* The registry took the phone from its node long before that one hears of it. */
-static void test_check_home__home_2_takes_the_registrys_word_for_a_cause(void **state)
+/* The registry took the phone from its node long before that node learned of it. */
+static void test_check_home__home_2_accepts_a_release_by_the_registry_as_a_cause(void **state)
 {
     (void)state;
-    for (unsigned before = 0; before <= 1; before++) { /* or before it lived there */
+    for (unsigned before = 0; before <= 1; before++) { /* 1: before the phone registered there */
         good_run_make();
         struct event *taken = good_run_event(EVENT_OWNER_CHANGED, GOOD_PUB, 55000 * GOOD_MS);
         taken->device.v = 3;
@@ -415,6 +437,7 @@ static void test_check_home__home_2_takes_the_registrys_word_for_a_cause(void **
         e->device.v = 3;
         e->peer = GOOD_SUB2;
         e->epoch = 9;
+
         good_run_finish();
         assert_int_equal(good_run_judged("HOME-2")->verdict,
                          before == 1 ? VERDICT_FAIL : VERDICT_PASS);
@@ -422,7 +445,7 @@ static void test_check_home__home_2_takes_the_registrys_word_for_a_cause(void **
     }
 }
 
-static void test_check_home__home_2_catches_a_phone_that_does_not_wait_for_the_watch(void **state)
+static void test_check_home__home_2_catches_a_fallback_before_the_watch_time_is_over(void **state)
 {
     (void)state;
     good_run_make();
@@ -432,34 +455,35 @@ static void test_check_home__home_2_catches_a_phone_that_does_not_wait_for_the_w
             good_events[i].at.us = GOOD_RETURN + 1000 * GOOD_MS;
         }
     }
+
     good_run_caught("HOME-2");
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_check_home__home_1_catches_a_phone_that_stays_away),
-    cmocka_unit_test(test_check_home__home_1_allows_to_wait_for_a_majority),
+    cmocka_unit_test(test_check_home__home_1_catches_a_phone_that_fails_over_too_late),
+    cmocka_unit_test(test_check_home__home_1_lets_a_phone_wait_for_a_majority),
     cmocka_unit_test(test_check_home__home_1_keeps_two_outages_apart),
-    cmocka_unit_test(test_check_home__home_1_lets_a_phone_end_the_call_in_which_it_hears_of_it),
+    cmocka_unit_test(test_check_home__home_1_lets_a_phone_finish_its_call_after_a_late_loss),
     cmocka_unit_test(test_check_home__home_1_catches_a_phone_that_never_goes_home),
-    cmocka_unit_test(test_check_home__home_1_counts_who_is_at_home_early),
-    cmocka_unit_test(test_check_home__home_1_lets_a_gateway_wait_for_one_that_drains),
-    cmocka_unit_test(test_check_home__home_1_lets_a_gateway_wait_for_one_that_took_a_call),
+    cmocka_unit_test(test_check_home__home_1_passes_before_the_bound_if_all_devices_are_home),
+    cmocka_unit_test(test_check_home__home_1_lets_a_gateway_wait_while_another_drains),
+    cmocka_unit_test(test_check_home__home_1_lets_a_gateway_wait_for_a_call_at_another_gateway),
     cmocka_unit_test(test_check_home__home_2_catches_a_move_without_cause),
-    cmocka_unit_test(test_check_home__live_1_lets_an_active_side_survive_that_it_was_unplugged),
+    cmocka_unit_test(test_check_home__live_1_lets_a_briefly_unplugged_pg_side_stay_active),
     cmocka_unit_test(test_check_home__live_1_catches_a_cluster_without_an_active_side),
-    cmocka_unit_test(test_check_home__live_1_knows_a_side_that_is_granted_its_old_epoch_again),
-    cmocka_unit_test(test_check_home__live_1_knows_the_successor_of_a_side_that_lets_go),
-    cmocka_unit_test(test_check_home__the_end_of_one_fault_is_not_the_end_of_another),
-    cmocka_unit_test(test_check_home__live_1_catches_a_dialled_number_that_nobody_holds),
-    cmocka_unit_test(test_check_home__live_1_catches_a_phone_that_nobody_serves_in_the_end),
-    cmocka_unit_test(test_check_home__live_1_knows_the_leader_by_its_term),
+    cmocka_unit_test(test_check_home__live_1_counts_a_side_regranted_its_old_epoch_as_active),
+    cmocka_unit_test(test_check_home__live_1_counts_the_successor_of_a_stale_side_as_active),
+    cmocka_unit_test(test_check_home__healing_one_fault_does_not_end_an_overlapping_outage),
+    cmocka_unit_test(test_check_home__live_1_catches_a_route_point_without_an_owner),
+    cmocka_unit_test(test_check_home__live_1_catches_a_phone_that_is_unregistered_at_the_end),
+    cmocka_unit_test(test_check_home__live_1_takes_the_leader_from_the_highest_term),
     cmocka_unit_test(test_check_home__live_1_catches_a_cluster_without_a_leader),
-    cmocka_unit_test(test_check_home__live_1_says_so_if_the_run_ended_before_the_bound),
-    cmocka_unit_test(test_check_home__home_1_leaves_out_devices_whose_way_was_barred_too),
-    cmocka_unit_test(test_check_home__home_2_sees_a_crash_that_nobody_announced),
+    cmocka_unit_test(test_check_home__live_1_is_inconclusive_if_the_run_ends_before_the_bound),
+    cmocka_unit_test(test_check_home__home_1_exempts_devices_whose_backup_node_is_cut_off),
+    cmocka_unit_test(test_check_home__home_2_infers_a_crash_from_a_new_incarnation),
     cmocka_unit_test(test_check_home__home_2_catches_a_move_long_after_the_fault_was_over),
-    cmocka_unit_test(test_check_home__home_2_takes_the_registrys_word_for_a_cause),
-    cmocka_unit_test(test_check_home__home_2_catches_a_phone_that_does_not_wait_for_the_watch),
+    cmocka_unit_test(test_check_home__home_2_accepts_a_release_by_the_registry_as_a_cause),
+    cmocka_unit_test(test_check_home__home_2_catches_a_fallback_before_the_watch_time_is_over),
 };
 
 UNIT_MAIN(tests);

@@ -13,7 +13,8 @@ static void path(enum event_kind kind, struct proc_id side, struct proc_id pg, i
     snprintf(e->text, sizeof e->text, "controller");
 }
 
-/* The side serves alone with both PG sides, and then loses its path from pga. */
+/* The controller side serves alone with paths from both PG sides, and then loses the one from
+ * pga. */
 static void loses_pga(struct proc_id side)
 {
     good_icm_begin("controller-fails");
@@ -56,7 +57,7 @@ static void test_check_mds__a_side_that_goes_on_without_the_majority_is_caught(v
     good_run_caught("MDS-1");
 }
 
-static void test_check_mds__half_is_enough_for_side_a_only(void **state)
+static void test_check_mds__half_of_the_pg_sides_is_a_majority_for_side_a(void **state)
 {
     (void)state;
     loses_pga(GOOD_ICMA);
@@ -69,7 +70,7 @@ static void test_check_mds__half_is_enough_for_side_a_only(void **state)
     good_run_caught("MDS-1");
 }
 
-static void test_check_mds__by_policy_one_side_counts_for_its_pair(void **state)
+static void test_check_mds__with_pg_counts_once_one_path_counts_for_the_pair(void **state)
 {
     (void)state;
     loses_pga(GOOD_ICMB);
@@ -88,7 +89,7 @@ static void test_check_mds__a_side_that_is_paused_before_it_can_stop_passes(void
     expect(VERDICT_PASS);
 }
 
-static void test_check_mds__a_torn_recording_convicts_nobody(void **state)
+static void test_check_mds__a_violation_in_an_incomplete_recording_is_inconclusive(void **state)
 {
     (void)state;
     loses_pga(GOOD_ICMB);
@@ -105,7 +106,7 @@ static void test_check_mds__an_empty_run_is_inconclusive(void **state)
     expect(VERDICT_INCONCLUSIVE);
 }
 
-static void test_check_mds__it_does_not_apply_to_one_side(void **state)
+static void test_check_mds__mds_1_does_not_apply_to_a_simplex_controller(void **state)
 {
     (void)state;
     good_run_make();
@@ -115,12 +116,12 @@ static void test_check_mds__it_does_not_apply_to_one_side(void **state)
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check_mds__a_side_that_stops_when_it_loses_the_majority_passes),
     cmocka_unit_test(test_check_mds__a_side_that_goes_on_without_the_majority_is_caught),
-    cmocka_unit_test(test_check_mds__half_is_enough_for_side_a_only),
-    cmocka_unit_test(test_check_mds__by_policy_one_side_counts_for_its_pair),
+    cmocka_unit_test(test_check_mds__half_of_the_pg_sides_is_a_majority_for_side_a),
+    cmocka_unit_test(test_check_mds__with_pg_counts_once_one_path_counts_for_the_pair),
     cmocka_unit_test(test_check_mds__a_side_that_is_paused_before_it_can_stop_passes),
-    cmocka_unit_test(test_check_mds__a_torn_recording_convicts_nobody),
+    cmocka_unit_test(test_check_mds__a_violation_in_an_incomplete_recording_is_inconclusive),
     cmocka_unit_test(test_check_mds__an_empty_run_is_inconclusive),
-    cmocka_unit_test(test_check_mds__it_does_not_apply_to_one_side),
+    cmocka_unit_test(test_check_mds__mds_1_does_not_apply_to_a_simplex_controller),
 };
 
 UNIT_MAIN(tests);

@@ -13,6 +13,7 @@ static void test_check_pg__pg_1_catches_two_sides_under_one_epoch(void **state)
     struct event *e = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 60000 * GOOD_MS);
     e->peer = GOOD_PGA;
     e->value = 2;
+
     good_run_caught("PG-1");
 }
 
@@ -23,11 +24,13 @@ static void test_check_pg__pg_2_catches_a_fail_back(void **state)
     struct event *e = good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 60000 * GOOD_MS);
     e->value = 3;
     e->value2 = 11;
+
     good_run_caught("PG-2");
 }
 
-/* Only as long as it has no controller that side may let go because of that, or be replaced. */
-static void test_check_pg__pg_2_knows_a_side_without_a_controller(void **state)
+/* A side may stand down or be replaced for lack of a controller only while its link is still
+ * down. */
+static void test_check_pg__pg_2_allows_a_switch_while_the_controller_link_is_down(void **state)
 {
     (void)state;
     for (unsigned c = 0; c < 4; c++) {
@@ -39,6 +42,7 @@ static void test_check_pg__pg_2_knows_a_side_without_a_controller(void **state)
             link->peer = GOOD_ICMA;
             snprintf(link->text, sizeof link->text, "controller");
         }
+
         if ((c & 2) != 0) {
             struct event *granted = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 59000 * GOOD_MS);
             granted->peer = GOOD_PGA;
@@ -47,6 +51,7 @@ static void test_check_pg__pg_2_knows_a_side_without_a_controller(void **state)
             struct event *standby = good_run_event(EVENT_PG_STANDBY, GOOD_PGB, 59000 * GOOD_MS);
             standby->reason = REASON_NO_CONTROLLER;
         }
+
         struct event *e = good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 60000 * GOOD_MS);
         e->value = 3;
         e->value2 = 11;
@@ -56,8 +61,8 @@ static void test_check_pg__pg_2_knows_a_side_without_a_controller(void **state)
     }
 }
 
-/* It has lost one side of a duplexed controller, or both, when the other PG side is granted. */
-static void test_check_pg__pg_2_knows_two_controllers(void **state)
+/* pgb has lost its link to one controller side, or to both, when pga is granted. */
+static void test_check_pg__pg_2_requires_the_loss_of_both_controller_links(void **state)
 {
     (void)state;
     for (unsigned both = 0; both < 2; both++) {
@@ -65,26 +70,29 @@ static void test_check_pg__pg_2_knows_two_controllers(void **state)
         struct topology_proc *icmb = &good_topology.procs[good_topology.procs_n++];
         *icmb = good_topology.procs[GOOD_ICMA.v - 1];
         snprintf(icmb->name, sizeof icmb->name, "icmb");
+
         for (unsigned which = 0; which <= both; which++) {
             struct event *link = good_run_event(EVENT_LINK_DOWN, GOOD_PGB, 58000 * GOOD_MS);
             link->peer.v = which == 0 ? (uint16_t)good_topology.procs_n : GOOD_ICMA.v;
             snprintf(link->text, sizeof link->text, "controller");
         }
+
         struct event *granted = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 59000 * GOOD_MS);
         granted->peer = GOOD_PGA;
         granted->value = 3;
         struct event *e = good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 60000 * GOOD_MS);
         e->value = 3;
         e->value2 = 11;
+
         good_run_finish();
         assert_int_equal(good_run_judged("PG-2")->verdict, both == 1 ? VERDICT_PASS : VERDICT_FAIL);
         history_free(&good);
     }
 }
 
-/* The path, which was gone from 58.0 s to 58.5 s, was back when the grant, which is on disk at
- * 59.0 s, was decided, or was not yet, or was not gone yet. */
-static void test_check_pg__pg_2_asks_when_a_grant_was_decided(void **state)
+/* pgb's path to the controller is down from 58.0 s to 58.5 s, and the grant to pga is on disk at
+ * 59.0 s. The grant is justified only if it was decided while the path was down at either end. */
+static void test_check_pg__pg_2_judges_a_grant_by_the_time_of_its_decision(void **state)
 {
     (void)state;
     static const struct {
@@ -107,6 +115,7 @@ static void test_check_pg__pg_2_asks_when_a_grant_was_decided(void **state)
                 snprintf(link->text, sizeof link->text, "controller");
             }
         }
+
         struct event *granted = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 59000 * GOOD_MS);
         granted->peer = GOOD_PGA;
         granted->value = 3;
@@ -114,15 +123,16 @@ static void test_check_pg__pg_2_asks_when_a_grant_was_decided(void **state)
         struct event *e = good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 60000 * GOOD_MS);
         e->value = 3;
         e->value2 = 11;
+
         good_run_finish();
         assert_int_equal(good_run_judged("PG-2")->verdict, cases[i].verdict);
         history_free(&good);
     }
 }
 
-/* It died before it had told what it stored, and grants the side that acts another epoch when it is
- * back; or it does so without having been away, or having been only cut off. */
-static void test_check_pg__pg_2_knows_a_controller_with_an_untold_grant(void **state)
+/* The controller stored a grant and died before sending it, so after its restart it grants the
+ * active side a new epoch. A controller that stayed up, or was only cut off, has no such reason. */
+static void test_check_pg__pg_2_allows_a_switch_after_a_controller_restart(void **state)
 {
     (void)state;
     enum { STAYED, CUT_OFF, DIED };
@@ -134,12 +144,14 @@ static void test_check_pg__pg_2_knows_a_controller_with_an_untold_grant(void **s
         } else if (what == CUT_OFF) {
             good_run_fault(EVENT_FAULT, GOOD_ICMA, "unplug", 55000 * GOOD_MS);
         }
+
         for (unsigned to = 0; to < 2; to++) {
             struct event *granted =
                 good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, (59000 + to) * GOOD_MS);
             granted->peer = to == 0 ? GOOD_PGB : GOOD_PGA;
             granted->value = 4 + to;
         }
+
         struct event *e = good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 60000 * GOOD_MS);
         e->value = 5;
         e->value2 = 11;
@@ -150,21 +162,24 @@ static void test_check_pg__pg_2_knows_a_controller_with_an_untold_grant(void **s
     }
 }
 
-/* The controller says that it weighed the sides. They had lost each other, or one of them the
- * other, or neither; or it says nothing. */
-static void test_check_pg__pg_2_knows_a_pair_that_was_weighed(void **state)
+/* A grant by weight is justified only if both PG sides had lost the private link, and the grant
+ * gives that reason. */
+static void test_check_pg__pg_2_allows_a_switch_by_weight_without_a_private_link(void **state)
 {
     (void)state;
     enum { WEIGHED, ONE_END, TOGETHER, SILENT };
     for (unsigned what = WEIGHED; what <= SILENT; what++) {
         good_run_make();
-        unsigned ends = what == TOGETHER ? 0 : what == ONE_END ? 1 : 2;
+        static const unsigned ends_down[] = {
+            [WEIGHED] = 2, [ONE_END] = 1, [TOGETHER] = 0, [SILENT] = 2};
+        unsigned ends = ends_down[what];
         for (unsigned end = 0; end < ends; end++) {
             struct event *link =
                 good_run_event(EVENT_LINK_DOWN, end == 0 ? GOOD_PGA : GOOD_PGB, 57000 * GOOD_MS);
             link->peer = end == 0 ? GOOD_PGB : GOOD_PGA;
             snprintf(link->text, sizeof link->text, "private");
         }
+
         struct event *granted = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 59000 * GOOD_MS);
         granted->peer = GOOD_PGA;
         granted->value = 3;
@@ -172,6 +187,7 @@ static void test_check_pg__pg_2_knows_a_pair_that_was_weighed(void **state)
         struct event *e = good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 60000 * GOOD_MS);
         e->value = 3;
         e->value2 = 11;
+
         good_run_finish();
         assert_int_equal(good_run_judged("PG-2")->verdict,
                          what == WEIGHED ? VERDICT_PASS : VERDICT_FAIL);
@@ -179,10 +195,10 @@ static void test_check_pg__pg_2_knows_a_pair_that_was_weighed(void **state)
     }
 }
 
-/* It was granted, cut off, and replaced; it is ready afterwards, before it hears of that, and lets
- * go then. Or it was not cut off, or long ago; or it goes on; or the epoch is old only for the
- * second grant of the one that acts. */
-static void test_check_pg__pg_2_knows_a_side_that_did_not_hear_that_it_was_replaced(void **state)
+/* pga is granted, cut off and replaced. It becomes active before it learns of that, and then stands
+ * down. PG-2 accepts this, also if pgb was granted twice meanwhile; but not if pga was never cut
+ * off, was cut off long ago, or stays active. */
+static void test_check_pg__pg_2_allows_a_cut_off_side_a_brief_stale_activation(void **state)
 {
     (void)state;
     enum { CUT_OFF, GRANTED_TWICE, NOT_CUT, LONG_AGO, GOES_ON, CASES };
@@ -196,13 +212,15 @@ static void test_check_pg__pg_2_knows_a_side_that_did_not_hear_that_it_was_repla
         if (what == GRANTED_TWICE) {
             good_run_activates(GOOD_PGB, GOOD_SUB2, 4, 50000 * GOOD_MS);
         }
+
         struct event *late = good_run_event(EVENT_PG_ACTIVE, GOOD_PGA, 55000 * GOOD_MS);
         late->at.us = healed + 1000 * GOOD_MS + (what == LONG_AGO ? 15000 * GOOD_MS : 0);
-        late->value = what == GRANTED_TWICE ? 3 : 1; /* the other one acts under 2 or 4 */
+        late->value = what == GRANTED_TWICE ? 3 : 1; /* pgb is active under epoch 4 or 2 */
         late->value2 = 11;
         if (what != GOES_ON) {
             good_run_event(EVENT_PG_STANDBY, GOOD_PGA, late->at.us + 100 * GOOD_MS);
         }
+
         good_run_finish();
         bool knows = what == CUT_OFF || what == GRANTED_TWICE;
         const struct check_result *r = good_run_judged("PG-2");
@@ -213,9 +231,9 @@ static void test_check_pg__pg_2_knows_a_side_that_did_not_hear_that_it_was_repla
     }
 }
 
-/* The one that acts stands still, and the controller side that granted it with it: the other
- * controller side has never heard of that epoch, and grants the other PG side an older one. */
-static void test_check_pg__pg_2_knows_a_controller_that_missed_an_epoch(void **state)
+/* The active PG side hangs together with the controller side that granted it. The other controller
+ * side never saw that epoch, and grants the other PG side an older one. */
+static void test_check_pg__pg_2_allows_an_older_epoch_if_the_active_side_hangs(void **state)
 {
     (void)state;
     for (unsigned hangs = 0; hangs < 2; hangs++) {
@@ -225,6 +243,7 @@ static void test_check_pg__pg_2_knows_a_controller_that_missed_an_epoch(void **s
             good_run_fault(EVENT_FAULT, GOOD_PGB, "hang", 55000 * GOOD_MS);
         }
         good_run_activates(GOOD_PGA, GOOD_SUB1, 3, 60000 * GOOD_MS);
+
         good_run_finish();
         assert_int_equal(good_run_judged("PG-2")->verdict,
                          hangs == 1 ? VERDICT_PASS : VERDICT_FAIL);
@@ -235,13 +254,13 @@ static void test_check_pg__pg_2_knows_a_controller_that_missed_an_epoch(void **s
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check_pg__pg_1_catches_two_sides_under_one_epoch),
     cmocka_unit_test(test_check_pg__pg_2_catches_a_fail_back),
-    cmocka_unit_test(test_check_pg__pg_2_knows_a_side_without_a_controller),
-    cmocka_unit_test(test_check_pg__pg_2_knows_two_controllers),
-    cmocka_unit_test(test_check_pg__pg_2_asks_when_a_grant_was_decided),
-    cmocka_unit_test(test_check_pg__pg_2_knows_a_controller_with_an_untold_grant),
-    cmocka_unit_test(test_check_pg__pg_2_knows_a_pair_that_was_weighed),
-    cmocka_unit_test(test_check_pg__pg_2_knows_a_side_that_did_not_hear_that_it_was_replaced),
-    cmocka_unit_test(test_check_pg__pg_2_knows_a_controller_that_missed_an_epoch),
+    cmocka_unit_test(test_check_pg__pg_2_allows_a_switch_while_the_controller_link_is_down),
+    cmocka_unit_test(test_check_pg__pg_2_requires_the_loss_of_both_controller_links),
+    cmocka_unit_test(test_check_pg__pg_2_judges_a_grant_by_the_time_of_its_decision),
+    cmocka_unit_test(test_check_pg__pg_2_allows_a_switch_after_a_controller_restart),
+    cmocka_unit_test(test_check_pg__pg_2_allows_a_switch_by_weight_without_a_private_link),
+    cmocka_unit_test(test_check_pg__pg_2_allows_a_cut_off_side_a_brief_stale_activation),
+    cmocka_unit_test(test_check_pg__pg_2_allows_an_older_epoch_if_the_active_side_hangs),
 };
 
 UNIT_MAIN(tests);

@@ -13,6 +13,7 @@ static void test_check_registry__reg_1_catches_an_acknowledgement_without_a_comm
     e->device.v = 3;
     e->peer = GOOD_SUB1;
     e->epoch = 4;
+
     good_run_caught("REG-1");
 }
 
@@ -26,10 +27,12 @@ static void test_check_registry__reg_1_catches_an_acknowledgement_before_the_com
             good_events[i].at.us += 3 * GOOD_MS;
         }
     }
+
     good_run_caught("REG-1");
 }
 
-/* What sub1 wrote of its first registrations is gone, the others applied them a heartbeat later. */
+/* sub1's events about its first registrations are lost, and the other nodes applied them a
+ * heartbeat later. `how` is sub1's fault. */
 static void late_without_sub1(const char *how)
 {
     good_run_make();
@@ -46,18 +49,19 @@ static void late_without_sub1(const char *how)
     }
 }
 
-static void test_check_registry__reg_1_knows_that_words_are_gone_with_the_power(void **state)
+static void test_check_registry__reg_1_allows_for_events_lost_in_a_power_failure(void **state)
 {
     (void)state;
     late_without_sub1("power");
     good_run_finish();
     assert_int_equal(good_run_judged("REG-1")->verdict, VERDICT_PASS);
     history_free(&good);
+
     late_without_sub1("crash");
     good_run_caught("REG-1");
 }
 
-static void test_check_registry__reg_1_catches_a_registry_that_goes_back(void **state)
+static void test_check_registry__reg_1_catches_an_epoch_that_falls_in_the_registry(void **state)
 {
     (void)state;
     good_run_make();
@@ -66,6 +70,7 @@ static void test_check_registry__reg_1_catches_a_registry_that_goes_back(void **
     e->peer = GOOD_SUB2;
     e->epoch = 2;
     e->value = 100000;
+
     good_run_caught("S1-ACKNOWLEDGED");
 }
 
@@ -83,6 +88,7 @@ static void test_check_registry__reg_1_allows_two_changes_in_one_entry(void **st
             e->value = 100000;
         }
     }
+
     good_run_finish();
     assert_int_equal(good_run_judged("REG-1")->verdict, VERDICT_PASS);
     history_free(&good);
@@ -95,6 +101,7 @@ static void test_check_registry__reg_2_catches_an_old_epoch(void **state)
     struct event *e = good_run_event(EVENT_REGISTER_ACKED, GOOD_SUB2, 60000 * GOOD_MS);
     e->device.v = 3;
     e->epoch = 2;
+
     good_run_caught("REG-2");
 }
 
@@ -106,7 +113,7 @@ static void test_check_registry__reg_2_catches_new_work_without_a_lease(void **s
     good_run_caught("REG-2");
 }
 
-static void test_check_registry__reg_2_allows_to_finish_what_was_begun_with_a_lease(void **state)
+static void test_check_registry__reg_2_allows_finishing_work_begun_under_a_lease(void **state)
 {
     (void)state;
     good_run_make();
@@ -115,7 +122,8 @@ static void test_check_registry__reg_2_allows_to_finish_what_was_begun_with_a_le
     assert_int_equal(sent->device.v, acked->device.v);
     assert_true(sent->at.us + 1 < acked->at.us);
     int64_t at = sent->at.us + 1;
-    /* Without a lease only until the next one asks. */
+
+    /* Remove the later acknowledgements, which would be new work without a lease. */
     for (size_t i = 0; i < good.events_n; i++) {
         if (good_events[i].kind == EVENT_REGISTER_ACKED && good_events[i].at.us > at &&
             good_events[i].device.v != acked->device.v) {
@@ -123,13 +131,15 @@ static void test_check_registry__reg_2_allows_to_finish_what_was_begun_with_a_le
         }
     }
     good_run_event(EVENT_LEASE_LOST, GOOD_SUB2, at);
+
     good_run_finish();
     assert_int_equal(good_run_judged("REG-2")->verdict, VERDICT_PASS);
     history_free(&good);
 }
 
-/* The answer to an earlier question of a device that has asked again since. */
-static void test_check_registry__reg_2_allows_to_answer_what_was_asked_with_a_lease(void **state)
+/* The node acknowledges a request from before it lost its lease, although the device has retried
+ * since. */
+static void test_check_registry__reg_2_matches_an_ack_to_its_request_by_counter(void **state)
 {
     (void)state;
     good_run_make();
@@ -146,6 +156,7 @@ static void test_check_registry__reg_2_allows_to_answer_what_was_asked_with_a_le
     again->device = first.device;
     again->peer = GOOD_SUB2;
     again->value = first.value + 1;
+
     good_run_finish();
     assert_int_equal(good_run_judged("REG-2")->verdict, VERDICT_PASS);
     history_free(&good);
@@ -196,10 +207,11 @@ static void test_check_registry__reg_3_catches_a_stale_lookup(void **state)
     struct event *e = good_run_find(EVENT_LOOKED_UP, GOOD_RECORDER, GOOD_FAULT);
     e->peer = GOOD_SUB1;
     e->epoch = 1;
+
     good_run_caught("REG-3");
 }
 
-static void test_check_registry__reg_3_catches_a_lookup_that_sees_what_nobody_wrote(void **state)
+static void test_check_registry__reg_3_catches_a_lookup_of_an_owner_never_written(void **state)
 {
     (void)state;
     good_run_make();
@@ -207,7 +219,7 @@ static void test_check_registry__reg_3_catches_a_lookup_that_sees_what_nobody_wr
     good_run_caught("REG-3");
 }
 
-static void test_check_registry__reg_3_forgives_a_lookup_during_the_registration(void **state)
+static void test_check_registry__reg_3_allows_an_old_owner_in_a_concurrent_lookup(void **state)
 {
     (void)state;
     good_run_make();
@@ -215,12 +227,13 @@ static void test_check_registry__reg_3_forgives_a_lookup_during_the_registration
     e->peer = GOOD_SUB1;
     e->epoch = 1;
     good_run_find(EVENT_LOOKUP_ASKED, GOOD_RECORDER, GOOD_FAULT)->at.us = GOOD_FAULT;
+
     good_run_finish();
     assert_int_equal(good_run_judged("REG-3")->verdict, VERDICT_PASS);
     history_free(&good);
 }
 
-/* The lookup of the stale test, on a recorder whose clock is known only to `error_us`. */
+/* The verdict on a stale lookup by a recorder whose clock is known only to within `error_us`. */
 static enum verdict stale_lookup_with_clock_error(int64_t error_us)
 {
     good_run_make();
@@ -228,6 +241,7 @@ static enum verdict stale_lookup_with_clock_error(int64_t error_us)
     e->peer = GOOD_SUB1;
     e->epoch = 1;
     good.clock_error_us[e->proc.v] = error_us;
+
     good_run_finish();
 
     const enum verdict verdict = good_run_judged("REG-3")->verdict;
@@ -245,9 +259,10 @@ static void test_check_registry__reg_3_orders_operations_only_beyond_the_clock_e
     assert_int_equal(stale_lookup_with_clock_error(GOOD_MS), VERDICT_FAIL);
 }
 
-/* A phone asks again and again of nodes that have no quorum: none of that can have happened. What
- * was proposed may have, and is too much to look at. */
-static void test_check_registry__reg_3_forgets_what_never_reached_the_registry(void **state)
+/* A phone retries 70 times. Case 0: each request is refused for lack of a quorum, so it had no
+ * effect. A request that was rolled back (1) or sent twice (2) may have had one, and 70 of those
+ * exceed the search's limit. */
+static void test_check_registry__reg_3_ignores_requests_refused_without_a_quorum(void **state)
 {
     (void)state;
     for (unsigned c = 0; c < 3; c++) {
@@ -255,17 +270,21 @@ static void test_check_registry__reg_3_forgets_what_never_reached_the_registry(v
         uint32_t device = good_run_find(EVENT_LOOKED_UP, GOOD_RECORDER, GOOD_FAULT)->device.v;
         for (int64_t i = 0; i < 70; i++) {
             int64_t at = GOOD_FAULT + (200 + i) * GOOD_MS;
-            for (unsigned word = 0; word < (c == 2 ? 3 : 2); word++) { /* asked once, or twice */
-                bool answer = word == 0;
+            /* The refusal, and the request once or twice. */
+            for (unsigned nth = 0; nth < (c == 2 ? 3 : 2); nth++) {
+                bool answer = nth == 0;
                 struct event *e =
                     good_run_event(answer ? EVENT_REGISTER_REFUSED : EVENT_REGISTER_SENT,
                                    GOOD_FLEET, answer ? at + GOOD_MS / 2 : at);
                 e->device.v = device;
                 e->peer = GOOD_PUB;
                 e->value = 5000 + i;
-                e->reason = !answer ? REASON_NONE : c == 1 ? REASON_ROLLED_BACK : REASON_NO_QUORUM;
+                if (answer) {
+                    e->reason = c == 1 ? REASON_ROLLED_BACK : REASON_NO_QUORUM;
+                }
             }
         }
+
         good_run_finish();
         assert_int_equal(good_run_judged("REG-3")->verdict,
                          c == 0 ? VERDICT_PASS : VERDICT_INCONCLUSIVE);
@@ -273,7 +292,7 @@ static void test_check_registry__reg_3_forgets_what_never_reached_the_registry(v
     }
 }
 
-static void test_check_registry__reg_3_says_so_if_nobody_looked(void **state)
+static void test_check_registry__reg_3_is_inconclusive_without_lookups(void **state)
 {
     (void)state;
     good_run_make();
@@ -282,17 +301,19 @@ static void test_check_registry__reg_3_says_so_if_nobody_looked(void **state)
             good_events[i].kind = EVENT_LINK_UP;
         }
     }
+
     good_run_finish();
     const struct check_result *r = good_run_judged("REG-3");
     assert_int_equal(r->verdict, VERDICT_INCONCLUSIVE);
     assert_non_null(strstr(r->observed, "no linearizable lookups"));
     assert_non_null(strstr(r->observed, "the recorder makes them in scenarios"));
+
     good_topology.procs_n--;
     assert_non_null(strstr(good_run_judged("REG-3")->observed, "the topology has none"));
     history_free(&good);
 }
 
-static void test_check_registry__reg_4_catches_another_hash(void **state)
+static void test_check_registry__reg_4_catches_replicas_with_different_hashes(void **state)
 {
     (void)state;
     good_run_make();
@@ -300,7 +321,7 @@ static void test_check_registry__reg_4_catches_another_hash(void **state)
     good_run_caught("REG-4");
 }
 
-static void test_check_registry__reg_4_catches_a_node_that_remembers_otherwise(void **state)
+static void test_check_registry__reg_4_catches_a_hash_that_differs_after_a_restart(void **state)
 {
     (void)state;
     good_run_make();
@@ -309,30 +330,31 @@ static void test_check_registry__reg_4_catches_a_node_that_remembers_otherwise(v
     e->value = before->value;
     e->value2 = before->value2 + 1;
     e->incarnation.v = 2;
+
     good_run_caught("REG-4");
 }
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check_registry__reg_1_catches_an_acknowledgement_without_a_commit),
     cmocka_unit_test(test_check_registry__reg_1_catches_an_acknowledgement_before_the_commit),
-    cmocka_unit_test(test_check_registry__reg_1_knows_that_words_are_gone_with_the_power),
-    cmocka_unit_test(test_check_registry__reg_1_catches_a_registry_that_goes_back),
+    cmocka_unit_test(test_check_registry__reg_1_allows_for_events_lost_in_a_power_failure),
+    cmocka_unit_test(test_check_registry__reg_1_catches_an_epoch_that_falls_in_the_registry),
     cmocka_unit_test(test_check_registry__reg_1_allows_two_changes_in_one_entry),
     cmocka_unit_test(test_check_registry__reg_2_catches_an_old_epoch),
     cmocka_unit_test(test_check_registry__reg_2_catches_new_work_without_a_lease),
-    cmocka_unit_test(test_check_registry__reg_2_allows_to_finish_what_was_begun_with_a_lease),
-    cmocka_unit_test(test_check_registry__reg_2_allows_to_answer_what_was_asked_with_a_lease),
+    cmocka_unit_test(test_check_registry__reg_2_allows_finishing_work_begun_under_a_lease),
+    cmocka_unit_test(test_check_registry__reg_2_matches_an_ack_to_its_request_by_counter),
     cmocka_unit_test(test_check_registry__reg_2_catches_a_key_under_an_old_epoch),
     cmocka_unit_test(test_check_registry__reg_2_catches_a_new_call_without_a_lease),
     cmocka_unit_test(test_check_registry__reg_2_lets_calls_end_without_a_lease),
     cmocka_unit_test(test_check_registry__reg_3_catches_a_stale_lookup),
-    cmocka_unit_test(test_check_registry__reg_3_catches_a_lookup_that_sees_what_nobody_wrote),
-    cmocka_unit_test(test_check_registry__reg_3_forgives_a_lookup_during_the_registration),
+    cmocka_unit_test(test_check_registry__reg_3_catches_a_lookup_of_an_owner_never_written),
+    cmocka_unit_test(test_check_registry__reg_3_allows_an_old_owner_in_a_concurrent_lookup),
     cmocka_unit_test(test_check_registry__reg_3_orders_operations_only_beyond_the_clock_error),
-    cmocka_unit_test(test_check_registry__reg_3_forgets_what_never_reached_the_registry),
-    cmocka_unit_test(test_check_registry__reg_3_says_so_if_nobody_looked),
-    cmocka_unit_test(test_check_registry__reg_4_catches_another_hash),
-    cmocka_unit_test(test_check_registry__reg_4_catches_a_node_that_remembers_otherwise),
+    cmocka_unit_test(test_check_registry__reg_3_ignores_requests_refused_without_a_quorum),
+    cmocka_unit_test(test_check_registry__reg_3_is_inconclusive_without_lookups),
+    cmocka_unit_test(test_check_registry__reg_4_catches_replicas_with_different_hashes),
+    cmocka_unit_test(test_check_registry__reg_4_catches_a_hash_that_differs_after_a_restart),
 };
 
 UNIT_MAIN(tests);

@@ -5,7 +5,7 @@
 
 #define SWITCHES 200
 
-static void test_history__every_change_of_the_active_side_is_known(void **state)
+static void test_history__each_of_200_pg_switches_has_its_window(void **state)
 {
     (void)state;
     switches_make(SWITCHES);
@@ -21,7 +21,7 @@ static void test_history__every_change_of_the_active_side_is_known(void **state)
     history_free(&good);
 }
 
-static void test_history__every_fault_is_known(void **state)
+static void test_history__each_of_1800_faults_has_its_outage(void **state)
 {
     (void)state;
     const uint32_t faults = 1800;
@@ -30,6 +30,7 @@ static void test_history__every_fault_is_known(void **state)
         good_run_fault(EVENT_FAULT, GOOD_SUB1, "disk_full", SWITCHES_AT(i));
         good_run_fault(EVENT_HEAL, GOOD_SUB1, "disk_full", SWITCHES_AT(i) + 1000 * GOOD_MS);
     }
+
     good_run_finish();
     assert_int_equal(good.outages_n, faults);
     assert_int_equal(good.outages[faults - 1].from, SWITCHES_AT(faults - 1));
@@ -38,8 +39,8 @@ static void test_history__every_fault_is_known(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_history__every_change_of_the_active_side_is_known),
-    cmocka_unit_test(test_history__every_fault_is_known),
+    cmocka_unit_test(test_history__each_of_200_pg_switches_has_its_window),
+    cmocka_unit_test(test_history__each_of_1800_faults_has_its_outage),
 };
 
 UNIT_MAIN(tests);

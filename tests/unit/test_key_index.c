@@ -10,21 +10,22 @@ static uint64_t key_of(const void *list, size_t i)
     return ((const uint64_t *)list)[i];
 }
 
-/* Against a look at everything. */
-static void test_key_index__a_row_has_all_of_a_key_in_order(void **state)
+/* Compares the index with a linear scan of random lists. */
+static void test_key_index__a_row_lists_every_item_of_a_key_in_order(void **state)
 {
     (void)state;
     struct rand_state rand = {.v = 18};
     uint64_t list[N];
     for (unsigned round = 0; round < 20; round++) {
-        struct key_index places;
+        struct key_index index;
         uint64_t keys = 1 + rand_below(&rand, N);
         for (size_t i = 0; i < N; i++) {
             list[i] = rand_below(&rand, keys);
         }
-        assert_int_equal(key_index_make(list, N, key_of, &places), ERR_OK);
+
+        assert_int_equal(key_index_make(list, N, key_of, &index), ERR_OK);
         for (uint64_t key = 1; key <= keys; key++) {
-            struct key_index_row row = key_index_of(&places, key);
+            struct key_index_row row = key_index_of(&index, key);
             uint32_t k = 0;
             for (size_t i = 0; i < N; i++) {
                 assert_int_equal(key_index_before(row, i), k);
@@ -35,22 +36,23 @@ static void test_key_index__a_row_has_all_of_a_key_in_order(void **state)
             }
             assert_int_equal(k, row.n);
         }
-        assert_int_equal(key_index_of(&places, 0).n, 0);
-        key_index_free(&places);
+
+        assert_int_equal(key_index_of(&index, 0).n, 0);
+        key_index_free(&index);
     }
 }
 
 static void test_key_index__an_empty_list_has_no_rows(void **state)
 {
     (void)state;
-    struct key_index places;
-    assert_int_equal(key_index_make(NULL, 0, key_of, &places), ERR_OK);
-    assert_int_equal(key_index_of(&places, 7).n, 0);
-    key_index_free(&places);
+    struct key_index index;
+    assert_int_equal(key_index_make(NULL, 0, key_of, &index), ERR_OK);
+    assert_int_equal(key_index_of(&index, 7).n, 0);
+    key_index_free(&index);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_key_index__a_row_has_all_of_a_key_in_order),
+    cmocka_unit_test(test_key_index__a_row_lists_every_item_of_a_key_in_order),
     cmocka_unit_test(test_key_index__an_empty_list_has_no_rows),
 };
 

@@ -1,10 +1,10 @@
 #include "tests/unit/ledger_fixture.h"
 
-static void test_ledger__a_good_run_has_every_class_in_its_place(void **state)
+static void test_ledger__each_leg_of_a_good_run_gets_its_expected_class(void **state)
 {
     (void)state;
     good_run_make();
-    made();
+    reconcile();
     assert_true(ledger.conclusive);
     assert_int_equal(entry_of(GOOD_LEG_KEPT)->found, LEDGER_TRUNCATED);
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_OK);
@@ -13,7 +13,7 @@ static void test_ledger__a_good_run_has_every_class_in_its_place(void **state)
     assert_int_equal(ledger.by_class[LEDGER_UNSEEN], 1);
     assert_int_equal(ledger.by_class[LEDGER_LOST], 0);
     assert_int_equal(ledger.by_class[LEDGER_UNEXPLAINED], 0);
-    freed();
+    release();
 }
 
 static void test_ledger__a_missing_row_is_lost(void **state)
@@ -21,9 +21,9 @@ static void test_ledger__a_missing_row_is_lost(void **state)
     (void)state;
     good_run_make();
     good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
-    made();
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LOST);
-    freed();
+    release();
 }
 
 static void test_ledger__a_row_missing_after_the_failure_is_lost(void **state)
@@ -31,9 +31,9 @@ static void test_ledger__a_row_missing_after_the_failure_is_lost(void **state)
     (void)state;
     good_run_make();
     good_rows[GOOD_ROW_KEPT] = good_rows[--good.rows_n];
-    made();
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_KEPT)->found, LEDGER_LOST);
-    freed();
+    release();
 }
 
 static void test_ledger__a_second_row_of_a_whole_leg_is_a_duplicate(void **state)
@@ -42,12 +42,12 @@ static void test_ledger__a_second_row_of_a_whole_leg_is_a_duplicate(void **state
     good_run_make();
     good_rows[good.rows_n] = good_rows[GOOD_ROW_DONE];
     good_rows[good.rows_n++].key++;
-    made();
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_DUPLICATE);
-    freed();
+    release();
 }
 
-static void test_ledger__a_row_of_nobody_is_unexplained(void **state)
+static void test_ledger__a_row_that_matches_no_leg_is_unexplained(void **state)
 {
     (void)state;
     good_run_make();
@@ -55,9 +55,10 @@ static void test_ledger__a_row_of_nobody_is_unexplained(void **state)
     *row = good_rows[GOOD_ROW_DONE];
     row->call.v = 0xdead;
     snprintf(row->instrument, sizeof row->instrument, "1019");
-    made();
+
+    reconcile();
     assert_int_equal(ledger.by_class[LEDGER_UNEXPLAINED], 1);
-    freed();
+    release();
 }
 
 static void test_ledger__a_cut_row_far_from_any_failure_is_unexplained(void **state)
@@ -65,16 +66,16 @@ static void test_ledger__a_cut_row_far_from_any_failure_is_unexplained(void **st
     (void)state;
     good_run_make();
     good_rows[GOOD_ROW_DONE].partial = true;
-    made();
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_UNEXPLAINED);
-    freed();
+    release();
 }
 
-static void test_ledger__a_leg_that_is_seen_again_is_split(void **state)
+static void test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split(void **state)
 {
     (void)state;
     good_run_make();
-    /* The phone lives on sub2, so only the PG lost its view. */
+    /* The phone is registered at sub2, so only the PG loses its view of the call. */
     for (size_t i = 0; i < good.events_n; i++) {
         struct event *e = &good_events[i];
         if (e->kind == EVENT_REGISTERED && e->device.v == 1 && e->epoch == 1) {
@@ -84,25 +85,29 @@ static void test_ledger__a_leg_that_is_seen_again_is_split(void **state)
             e->kind = EVENT_LINK_UP;
         }
     }
+
     struct history_row *row = &good_rows[good.rows_n++];
     *row = good_rows[GOOD_ROW_KEPT];
     row->key = 77 << 16 | 1;
     row->partial = false;
     row->at_us = 29000 * GOOD_MS;
-    made();
+
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_KEPT)->predicted, LEDGER_SPLIT);
     assert_int_equal(entry_of(GOOD_LEG_KEPT)->found, LEDGER_SPLIT);
-    freed();
+    release();
 }
 
-static void test_ledger__near_the_monitors_either_class_is_right(void **state)
+static void test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_row(void **state)
 {
     (void)state;
     good_run_make();
-    /* Began after the fault and ended while the new side took its monitors: 1005 was early. */
+    /* The call at 1005 began after the fault, and ended while the new side opened its monitors. Its
+     * phone was monitored early, so the call has a row. */
     struct event *granted = good_run_find(EVENT_PG_GRANTED, GOOD_ICMA, GOOD_FAULT);
     assert_non_null(granted);
     granted->at.us = GOOD_FAULT + 200 * GOOD_MS;
+
     struct history_row *row = &good_rows[good.rows_n++];
     *row = good_rows[GOOD_ROW_DONE];
     row->key = 55 << 16;
@@ -110,11 +115,12 @@ static void test_ledger__near_the_monitors_either_class_is_right(void **state)
     row->call.v = 0x105;
     row->at_us = GOOD_FAULT + 2000 * GOOD_MS;
     snprintf(row->instrument, sizeof row->instrument, "1005");
-    made();
+
+    reconcile();
     assert_int_equal(ledger.by_class[LEDGER_UNSEEN], 0);
     assert_int_equal(ledger.by_class[LEDGER_OK], 4);
     assert_int_equal(ledger.by_class[LEDGER_UNEXPLAINED], 0);
-    freed();
+    release();
 }
 
 static void test_ledger__the_second_row_of_a_split_leg_must_not_be_missing(void **state)
@@ -130,9 +136,10 @@ static void test_ledger__the_second_row_of_a_split_leg_must_not_be_missing(void 
             e->kind = EVENT_LINK_UP;
         }
     }
-    made();
+
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_KEPT)->found, LEDGER_LOST);
-    freed();
+    release();
 }
 
 static void test_ledger__a_call_abandoned_in_the_queue_needs_its_row(void **state)
@@ -146,20 +153,23 @@ static void test_ledger__a_call_abandoned_in_the_queue_needs_its_row(void **stat
                                 .end_us = 11000 * GOOD_MS,
                                 .reason = REASON_ABANDONED};
     snprintf(leg->to, sizeof leg->to, "80001");
-    made();
+
+    reconcile();
     assert_int_equal(ledger.by_class[LEDGER_LOST], 1);
-    freed();
+    release();
+
     good_run_make();
     good_legs[good.legs_n++] = *leg;
     good_rows[good.rows_n++] = (struct history_row){
         .call = {0x900}, .key = 99 << 16, .at_us = 11000 * GOOD_MS, .disposition = 2};
-    made();
+
+    reconcile();
     assert_int_equal(ledger.by_class[LEDGER_LOST], 0);
     assert_int_equal(ledger.by_class[LEDGER_OK], 4);
-    freed();
+    release();
 }
 
-/* The row of a leg that was over before the fault never came to the logger. */
+/* Remove the row of the leg that ended before the fault, as if it never reached the logger. */
 static void never_came(void)
 {
     const struct history_row *row = &good_rows[GOOD_ROW_DONE];
@@ -178,9 +188,9 @@ static void test_ledger__a_leg_in_flight_is_left_out(void **state)
     good_run_make();
     good_legs[GOOD_LEG_DONE].open = true;
     never_came();
-    made();
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LEFT_OUT);
-    freed();
+    release();
 }
 
 static void ended_a_second_before_the_end(void)
@@ -195,42 +205,42 @@ static void test_ledger__a_row_that_may_still_be_on_its_way_is_left_out(void **s
     (void)state;
     ended_a_second_before_the_end();
     never_came();
-    made();
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LEFT_OUT);
-    freed();
+    release();
 }
 
-static void test_ledger__a_row_that_was_stored_and_is_gone_is_lost_however_young(void **state)
+static void test_ledger__a_stored_row_that_is_missing_is_lost_even_if_recent(void **state)
 {
     (void)state;
     ended_a_second_before_the_end();
     good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
-    made();
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LOST);
     assert_int_equal(ledger.by_class[LEDGER_LOST], 1);
-    freed();
+    release();
 }
 
-static void test_ledger__nothing_is_on_its_way_when_all_is_delivered(void **state)
+static void test_ledger__a_recent_missing_row_is_lost_once_all_records_are_delivered(void **state)
 {
     (void)state;
     ended_a_second_before_the_end();
     never_came();
     good.delivered_us = GOOD_END - 500 * GOOD_MS;
-    made();
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LOST);
-    freed();
+    release();
 }
 
-static void test_ledger__a_leg_grows_old_while_nothing_happens(void **state)
+static void test_ledger__idle_time_before_the_verdict_counts_towards_a_rows_deadline(void **state)
 {
     (void)state;
     ended_a_second_before_the_end();
     never_came();
     good.asked_us = GOOD_END + 60000 * GOOD_MS;
-    made();
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_LOST);
-    freed();
+    release();
 }
 
 static void test_ledger__a_transferred_leg_is_found_by_phone_and_time(void **state)
@@ -238,26 +248,28 @@ static void test_ledger__a_transferred_leg_is_found_by_phone_and_time(void **sta
     (void)state;
     good_run_make();
     good_rows[GOOD_ROW_DONE].call.v = 0x777;
-    made();
+    reconcile();
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_OK);
-    freed();
+    release();
 }
 
-static void test_ledger__a_killed_fleet_makes_it_inconclusive(void **state)
+static void test_ledger__a_killed_fleet_makes_the_ledger_inconclusive(void **state)
 {
     (void)state;
     good_run_make();
     struct event *e = good_run_event(EVENT_FAULT, GOOD_GUEST, 50000 * GOOD_MS);
     e->peer = GOOD_FLEET;
     snprintf(e->text, sizeof e->text, "crash");
-    made();
+
+    reconcile();
     assert_false(ledger.conclusive);
-    freed();
+    release();
 }
 
 static void test_ledger__a_caller_cut_in_the_queue_and_answered_later_has_one_row(void **state)
 {
     (void)state;
+    static const enum ledger_class by_rows[] = {LEDGER_LOST, LEDGER_TRUNCATED, LEDGER_DUPLICATE};
     for (unsigned rows = 0; rows <= 2; rows++) {
         switched();
         uint32_t caller = caller_at(-3000, 9000, true);
@@ -266,20 +278,18 @@ static void test_ledger__a_caller_cut_in_the_queue_and_answered_later_has_one_ro
         for (unsigned i = 0; i < rows; i++) {
             row_at(true, i == 0, 500);
         }
-        assert_int_equal(found_at(caller), rows == 0   ? LEDGER_LOST
-                                           : rows == 1 ? LEDGER_TRUNCATED
-                                                       : LEDGER_DUPLICATE);
+
+        assert_int_equal(found_at(caller), by_rows[rows]);
     }
 }
 
-/* The controller gives him to an agent, and he hangs up at that moment: the agent's phone rings for
- * nobody, and has the row of the call, alone or beside the one of the route point. */
-static void test_ledger__a_caller_who_leaves_as_he_is_given_to_an_agent_may_have_his_row(
-    void **state)
+/* The caller hangs up just as the controller routes the call. The agent's phone still rings and
+ * gets a row, so the route point's row is optional. */
+static void test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_row(void **state)
 {
     (void)state;
     static const struct {
-        uint32_t given; /* to this agent */
+        uint32_t given; /* the agent that the call is routed to; 0: it is queued */
         int64_t rings_ms;
         unsigned rows;
         enum ledger_class found;
@@ -290,6 +300,7 @@ static void test_ledger__a_caller_who_leaves_as_he_is_given_to_an_agent_may_have
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         good_run_make();
+
         uint32_t caller = caller_at(-15000, -10000, false);
         struct event *routed = good_run_event(EVENT_ROUTED, GOOD_ICMA, T - 10001 * GOOD_MS);
         routed->call.v = 0x700;
@@ -300,23 +311,25 @@ static void test_ledger__a_caller_who_leaves_as_he_is_given_to_an_agent_may_have
         for (unsigned row = 0; row < cases[i].rows; row++) {
             row_at(true, false, -10000);
         }
+
         assert_int_equal(found_at(caller), cases[i].found);
     }
 }
 
-static void test_ledger__a_caller_is_judged_when_the_agents_line_must_be_there(void **state)
+static void test_ledger__a_caller_is_judged_only_after_the_call_log_delay(void **state)
 {
     (void)state;
     switched();
     int64_t end_ms = (GOOD_END - T) / GOOD_MS;
     uint32_t caller = caller_at(-3000, end_ms - 5000, false);
     assert_int_equal(found_at(caller), LEDGER_LEFT_OUT);
+
     switched();
     caller = caller_at(-3000, end_ms - 8000, false);
     assert_int_equal(found_at(caller), LEDGER_LOST);
 }
 
-static void test_ledger__a_caller_who_talks_is_not_cut_at_the_route_point(void **state)
+static void test_ledger__a_call_answered_before_the_switch_has_no_route_point_row(void **state)
 {
     (void)state;
     switched();
@@ -324,13 +337,16 @@ static void test_ledger__a_caller_who_talks_is_not_cut_at_the_route_point(void *
     leg_at(-6000, 9000);
     row_at(false, true, 500);
     row_at(false, false, 9500);
+
     assert_int_equal(found_at(caller), LEDGER_LEFT_OUT);
+
     switched();
     caller = caller_at(-9000, 9000, true);
     leg_at(-6000, 9000);
     row_at(false, true, 500);
     row_at(false, false, 9500);
     row_at(true, true, 500);
+
     assert_int_equal(found_at(caller), LEDGER_DUPLICATE);
 }
 
@@ -341,34 +357,38 @@ static void test_ledger__a_caller_cut_in_the_queue_who_gives_up_later_has_two_ro
     uint32_t caller = caller_at(-3000, 9000, false);
     row_at(true, true, 500);
     assert_int_equal(found_at(caller), LEDGER_LOST);
+
     switched();
     caller = caller_at(-3000, 9000, false);
     row_at(true, true, 500);
     row_at(true, false, 9000);
+
     assert_int_equal(found_at(caller), LEDGER_SPLIT);
 }
 
-static void test_ledger__each_switch_that_a_leg_outlives_is_one_row_more(void **state)
+static void test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_partial_row(void **state)
 {
     (void)state;
+    static const enum ledger_class by_partials[] = {
+        [1] = LEDGER_LOST, [2] = LEDGER_SPLIT, [3] = LEDGER_DUPLICATE};
     for (unsigned partial = 1; partial <= 3; partial++) {
         switched();
         good_run_event(EVENT_PROCESS_START, GOOD_PGB, T + 1500 * GOOD_MS);
         good_run_event(EVENT_PG_SYNCED, GOOD_PGB, T + 2000 * GOOD_MS)->peer = GOOD_PGA;
         good_run_fault(EVENT_FAULT, GOOD_PGA, "crash", T + 4000 * GOOD_MS);
         good_run_activates(GOOD_PGB, GOOD_SUB2, 4, T + 5000 * GOOD_MS);
+
         uint32_t leg = leg_at(-3000, 9000);
         for (unsigned i = 0; i < partial; i++) {
             row_at(false, true, 990 + 4000 * i);
         }
         row_at(false, false, 10000);
-        assert_int_equal(found_at(leg), partial == 1   ? LEDGER_LOST
-                                        : partial == 2 ? LEDGER_SPLIT
-                                                       : LEDGER_DUPLICATE);
+
+        assert_int_equal(found_at(leg), by_partials[partial]);
     }
 }
 
-static void test_ledger__what_only_dead_sides_knew_is_unseen(void **state)
+static void test_ledger__a_leg_known_only_to_dead_pg_sides_is_unseen(void **state)
 {
     (void)state;
     enum {
@@ -380,6 +400,7 @@ static void test_ledger__what_only_dead_sides_knew_is_unseen(void **state)
         PEER_GOT_IT_AGAIN,
         CASES
     };
+
     for (unsigned c = 0; c < CASES; c++) {
         second_fault(c == KILLED_WHEN_HUNG ? "hang" : "crash");
         if (c == KILLED_WHEN_HUNG) {
@@ -395,12 +416,14 @@ static void test_ledger__what_only_dead_sides_knew_is_unseen(void **state)
             good_run_fault(EVENT_FAULT, GOOD_PGA, "hang", T - 9000 * GOOD_MS);
             good_run_fault(EVENT_HEAL, GOOD_PGA, "hang", T - 8000 * GOOD_MS);
         }
+
         if (c == PEER_GOT_IT_AGAIN) {
             good_run_event(EVENT_PG_SYNCED, GOOD_PGA, T - 7900 * GOOD_MS)->peer = GOOD_PGB;
         }
         good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 4000 * GOOD_MS);
         uint32_t leg = leg_at(-3000, 2000);
         bool known = c == PEER_KNEW || c == PEER_GOT_IT_AGAIN;
+
         assert_int_equal(found_at(leg), known ? LEDGER_LOST : LEDGER_UNSEEN);
     }
 }
@@ -412,11 +435,12 @@ static void test_ledger__a_leg_in_wrapup_is_whole_although_its_side_is_lost(void
         switched();
         uint32_t leg = leg_at(-9000, -1200);
         row_at(false, partial == 1, 500);
+
         assert_int_equal(found_at(leg), partial == 1 ? LEDGER_UNEXPLAINED : LEDGER_OK);
     }
 }
 
-static void test_ledger__a_row_waits_for_the_line_of_a_leg_that_the_fleet_saw(void **state)
+static void test_ledger__a_row_is_left_out_while_its_call_log_line_is_pending(void **state)
 {
     (void)state;
     enum { IN_FLIGHT, JUST_OVER, LONG_OVER, NEVER_SEEN, CASES };
@@ -436,13 +460,14 @@ static void test_ledger__a_row_waits_for_the_line_of_a_leg_that_the_fleet_saw(vo
             over->device.v = 7;
             over->call.v = 0x700;
         }
+
         assert_int_equal(found_at(UINT32_MAX), classes[c]);
     }
 }
 
-/* A network that is cut does to each party something else: how often the leg was cut is open, but
- * not that it has one end, and that somebody had it in view. */
-static void test_ledger__a_cut_network_leaves_the_number_of_cut_rows_open(void **state)
+/* A partition affects each party differently, so the leg may or may not have a partial row. It must
+ * still have some row, and at most one whole row. */
+static void test_ledger__a_partition_makes_a_partial_row_optional(void **state)
 {
     (void)state;
     static const struct {
@@ -453,6 +478,7 @@ static void test_ledger__a_cut_network_leaves_the_number_of_cut_rows_open(void *
     for (size_t c = 0; c < sizeof cases / sizeof cases[0]; c++) {
         second_fault("partition");
         good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 4000 * GOOD_MS);
+
         uint32_t leg = leg_at(-3000, 9000);
         for (unsigned i = 0; i < cases[c].partial + cases[c].whole; i++) {
             row_at(false, i < cases[c].partial, 9500 + 500 * (int64_t)i);
@@ -461,9 +487,9 @@ static void test_ledger__a_cut_network_leaves_the_number_of_cut_rows_open(void *
     }
 }
 
-/* pgb is cut off and does not hear that pga has the pair: both see the end of the leg, until it
- * lets go, or is granted the pair itself. Had it let go before, or been replaced while it hung, it
- * would not have acted then. */
+/* pgb is cut off and does not learn that pga took over. Both sides see the leg end, if that is
+ * before pgb stands down or is granted again. A side that stood down earlier, or was replaced while
+ * it hung, writes no row. */
 static void test_ledger__an_end_that_both_sides_saw_is_two_whole_rows(void **state)
 {
     (void)state;
@@ -483,16 +509,18 @@ static void test_ledger__an_end_that_both_sides_saw_is_two_whole_rows(void **sta
         int64_t lets_go = T + (c == LET_GO_BEFORE ? 900 : 6000) * GOOD_MS;
         good_run_event(EVENT_PG_STANDBY, GOOD_PGB, lets_go);
         good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
+
         uint32_t leg = leg_at(-3000, 3000);
         row_at(false, false, 3500);
         row_at(false, false, 6000);
         bool saw = c == UNHEARD || c == GRANTED_AGAIN;
+
         assert_int_equal(found_at(leg), saw ? LEDGER_SPLIT : LEDGER_UNEXPLAINED);
     }
 }
 
-/* pga, which has the pair meanwhile, dies and is granted it anew: pgb still has not heard of it. */
-static void test_ledger__a_side_that_heard_of_no_successor_acts_beside_each_of_them(void **state)
+/* pga, which took over, dies and is granted again. pgb has still not learned of either grant. */
+static void test_ledger__a_cut_off_pg_side_writes_rows_beside_each_successor(void **state)
 {
     (void)state;
     second_fault("partition");
@@ -502,15 +530,16 @@ static void test_ledger__a_side_that_heard_of_no_successor_acts_beside_each_of_t
     good_run_event(EVENT_PROCESS_START, GOOD_PGA, T + 2500 * GOOD_MS);
     good_run_activates(GOOD_PGA, GOOD_SUB1, 4, T + 3000 * GOOD_MS);
     good_run_event(EVENT_PG_STANDBY, GOOD_PGB, T + 8500 * GOOD_MS);
+
     uint32_t leg = leg_at(4000, 6000);
     row_at(false, false, 6500);
     row_at(false, false, 6600);
     assert_int_equal(found_at(leg), LEDGER_SPLIT);
 }
 
-/* The caller was cut off, and heard of the end when both sides had long written it; or he was not,
- * and it was then. */
-static void test_ledger__an_end_that_both_saw_may_be_heard_later(void **state)
+/* A cut-off phone logs the end of its leg late, so the real end may lie in the time when both sides
+ * were active. Without the cut, it cannot. */
+static void test_ledger__a_cut_off_phone_may_log_late_an_end_that_both_sides_saw(void **state)
 {
     (void)state;
     for (unsigned cut_off = 0; cut_off < 2; cut_off++) {
@@ -522,6 +551,7 @@ static void test_ledger__an_end_that_both_saw_may_be_heard_later(void **state)
         good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 8000 * GOOD_MS);
         good_run_event(EVENT_PG_STANDBY, GOOD_PGB, T + 6000 * GOOD_MS);
         good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
+
         uint32_t leg = leg_at(3000, 9000);
         row_at(false, false, 4000);
         row_at(false, false, 4100);
@@ -529,29 +559,32 @@ static void test_ledger__an_end_that_both_saw_may_be_heard_later(void **state)
     }
 }
 
-/* It was joined to another call while the network kept news back: one end, and another begin. */
-static void test_ledger__a_join_that_was_missed_is_two_whole_rows(void **state)
+/* The leg moved to another call during a partition. The PG sees one call end and another begin. */
+static void test_ledger__a_call_move_that_the_pg_missed_leaves_two_whole_rows(void **state)
 {
     (void)state;
     for (unsigned c = 0; c < 4; c++) {
-        bool joined = (c & 1) != 0, cut = (c & 2) != 0;
+        bool joined = (c & 1) != 0;
+        bool cut = (c & 2) != 0;
         good_run_make();
         if (cut) {
             good_run_fault(EVENT_FAULT, GOOD_SUB1, "partition", T - 1000 * GOOD_MS);
             good_run_fault(EVENT_HEAL, GOOD_SUB1, "partition", T);
         }
+
         uint32_t leg = leg_at(-3000, 3000);
         good_legs[leg].moved_from.v = joined ? 0x701 : 0;
         row_at(false, false, 200);
         row_at(false, false, 3500);
         good_rows[good.rows_n - 2].call.v = joined ? 0x701 : 0x700;
+
         enum ledger_class found = found_at(leg);
         assert_true(joined && cut ? found == LEDGER_SPLIT : found > LEDGER_UNSEEN);
     }
 }
 
-/* The CallManager of the call was cut off from the phone: it never rang, but the PG had it. */
-static void test_ledger__a_leg_that_never_reached_its_phone_needs_a_reason(void **state)
+/* The call's CallManager was cut off from the phone, so the PG saw a leg that never rang. */
+static void test_ledger__a_row_of_a_leg_that_never_rang_needs_a_fault_to_explain_it(void **state)
 {
     (void)state;
     for (unsigned cut = 0; cut <= 1; cut++) {
@@ -562,75 +595,81 @@ static void test_ledger__a_leg_that_never_reached_its_phone_needs_a_reason(void 
         }
         good_run_event(EVENT_ROUTED, GOOD_PGB, T)->call.v = 0x700;
         row_at(false, true, 1000);
+
         assert_int_equal(found_at(UINT32_MAX), cut == 1 ? LEDGER_LEFT_OUT : LEDGER_UNEXPLAINED);
     }
 }
 
-/* It was transferred away, and back to the same agent: the first row is not the second leg's. */
-static void test_ledger__a_call_that_comes_back_has_a_row_for_each_leg(void **state)
+/* The call is transferred away and back to the same agent. The first leg's late row must not go to
+ * the second leg. */
+static void test_ledger__a_call_transferred_back_has_a_row_for_each_leg(void **state)
 {
     (void)state;
     good_run_make();
-    uint32_t first = leg_at(0, 2000), second = leg_at(4500, 9500);
+    uint32_t first = leg_at(0, 2000);
+    uint32_t second = leg_at(4500, 9500);
     row_at(false, false, 5900);
     row_at(false, false, 13000);
-    made();
+
+    reconcile();
     assert_int_equal(entry_of(first)->found, LEDGER_OK);
     assert_int_equal(entry_of(second)->found, LEDGER_OK);
-    freed();
+    release();
 }
 
-/* The same, and the agent was in wrap-up of the first one when the PG lost its provider: both rows
- * are written then, near the end of the first leg and far from that of the second. */
-static void test_ledger__a_cut_row_is_of_the_leg_that_went_on_then(void **state)
+/* A call comes back to an agent who is still in wrap-up of its first leg when the PG switches. Two
+ * rows are written then, both nearer to the end of the first leg than of the second. */
+static void test_ledger__a_partial_row_goes_to_the_leg_that_was_up_at_its_time(void **state)
 {
     (void)state;
     switched();
-    uint32_t first = leg_at(-4000, -1200), second = leg_at(-900, 9000);
+    uint32_t first = leg_at(-4000, -1200);
+    uint32_t second = leg_at(-900, 9000);
     row_at(false, false, 10);
     row_at(false, true, 11);
     row_at(false, false, 9500);
-    made();
+
+    reconcile();
     assert_int_equal(entry_of(first)->found, LEDGER_OK);
     assert_int_equal(entry_of(second)->found, LEDGER_SPLIT);
-    freed();
+    release();
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ledger__a_cut_network_leaves_the_number_of_cut_rows_open),
+    cmocka_unit_test(test_ledger__a_partition_makes_a_partial_row_optional),
     cmocka_unit_test(test_ledger__an_end_that_both_sides_saw_is_two_whole_rows),
-    cmocka_unit_test(test_ledger__a_side_that_heard_of_no_successor_acts_beside_each_of_them),
-    cmocka_unit_test(test_ledger__an_end_that_both_saw_may_be_heard_later),
-    cmocka_unit_test(test_ledger__a_join_that_was_missed_is_two_whole_rows),
-    cmocka_unit_test(test_ledger__a_leg_that_never_reached_its_phone_needs_a_reason),
-    cmocka_unit_test(test_ledger__a_call_that_comes_back_has_a_row_for_each_leg),
-    cmocka_unit_test(test_ledger__a_cut_row_is_of_the_leg_that_went_on_then),
-    cmocka_unit_test(test_ledger__a_good_run_has_every_class_in_its_place),
+    cmocka_unit_test(test_ledger__a_cut_off_pg_side_writes_rows_beside_each_successor),
+    cmocka_unit_test(test_ledger__a_cut_off_phone_may_log_late_an_end_that_both_sides_saw),
+    cmocka_unit_test(test_ledger__a_call_move_that_the_pg_missed_leaves_two_whole_rows),
+    cmocka_unit_test(test_ledger__a_row_of_a_leg_that_never_rang_needs_a_fault_to_explain_it),
+    cmocka_unit_test(test_ledger__a_call_transferred_back_has_a_row_for_each_leg),
+    cmocka_unit_test(test_ledger__a_partial_row_goes_to_the_leg_that_was_up_at_its_time),
+    cmocka_unit_test(test_ledger__each_leg_of_a_good_run_gets_its_expected_class),
     cmocka_unit_test(test_ledger__a_missing_row_is_lost),
     cmocka_unit_test(test_ledger__a_row_missing_after_the_failure_is_lost),
     cmocka_unit_test(test_ledger__a_second_row_of_a_whole_leg_is_a_duplicate),
-    cmocka_unit_test(test_ledger__a_row_of_nobody_is_unexplained),
+    cmocka_unit_test(test_ledger__a_row_that_matches_no_leg_is_unexplained),
     cmocka_unit_test(test_ledger__a_cut_row_far_from_any_failure_is_unexplained),
-    cmocka_unit_test(test_ledger__a_leg_that_is_seen_again_is_split),
-    cmocka_unit_test(test_ledger__near_the_monitors_either_class_is_right),
+    cmocka_unit_test(test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split),
+    cmocka_unit_test(test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_row),
     cmocka_unit_test(test_ledger__the_second_row_of_a_split_leg_must_not_be_missing),
     cmocka_unit_test(test_ledger__a_call_abandoned_in_the_queue_needs_its_row),
     cmocka_unit_test(test_ledger__a_leg_in_flight_is_left_out),
     cmocka_unit_test(test_ledger__a_row_that_may_still_be_on_its_way_is_left_out),
-    cmocka_unit_test(test_ledger__a_row_that_was_stored_and_is_gone_is_lost_however_young),
-    cmocka_unit_test(test_ledger__nothing_is_on_its_way_when_all_is_delivered),
-    cmocka_unit_test(test_ledger__a_leg_grows_old_while_nothing_happens),
+    cmocka_unit_test(test_ledger__a_stored_row_that_is_missing_is_lost_even_if_recent),
+    cmocka_unit_test(test_ledger__a_recent_missing_row_is_lost_once_all_records_are_delivered),
+    cmocka_unit_test(test_ledger__idle_time_before_the_verdict_counts_towards_a_rows_deadline),
     cmocka_unit_test(test_ledger__a_transferred_leg_is_found_by_phone_and_time),
-    cmocka_unit_test(test_ledger__a_killed_fleet_makes_it_inconclusive),
+    cmocka_unit_test(test_ledger__a_killed_fleet_makes_the_ledger_inconclusive),
     cmocka_unit_test(test_ledger__a_caller_cut_in_the_queue_and_answered_later_has_one_row),
-    cmocka_unit_test(test_ledger__a_caller_who_leaves_as_he_is_given_to_an_agent_may_have_his_row),
-    cmocka_unit_test(test_ledger__a_caller_is_judged_when_the_agents_line_must_be_there),
-    cmocka_unit_test(test_ledger__a_caller_who_talks_is_not_cut_at_the_route_point),
+    cmocka_unit_test(test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_row),
+    cmocka_unit_test(test_ledger__a_caller_is_judged_only_after_the_call_log_delay),
+    cmocka_unit_test(test_ledger__a_call_answered_before_the_switch_has_no_route_point_row),
     cmocka_unit_test(test_ledger__a_caller_cut_in_the_queue_who_gives_up_later_has_two_rows),
-    cmocka_unit_test(test_ledger__each_switch_that_a_leg_outlives_is_one_row_more),
-    cmocka_unit_test(test_ledger__what_only_dead_sides_knew_is_unseen),
+    cmocka_unit_test(test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_partial_row),
+    cmocka_unit_test(test_ledger__a_leg_known_only_to_dead_pg_sides_is_unseen),
     cmocka_unit_test(test_ledger__a_leg_in_wrapup_is_whole_although_its_side_is_lost),
-    cmocka_unit_test(test_ledger__a_row_waits_for_the_line_of_a_leg_that_the_fleet_saw),
+    cmocka_unit_test(test_ledger__a_row_is_left_out_while_its_call_log_line_is_pending),
 };
 
 UNIT_MAIN(tests);

@@ -1,5 +1,6 @@
 #include "cluster/check/linear.h"
 
+#include "node/base/minmax.h"
 #include "node/base/rand.h"
 #include "tests/unit/unit.h"
 
@@ -48,7 +49,7 @@ static enum linear_verdict judged(bool route_point)
     return verdict;
 }
 
-static void test_linear__one_after_the_other_is_fine(void **state)
+static void test_linear__a_sequential_history_is_linearizable(void **state)
 {
     (void)state;
     begin();
@@ -56,10 +57,11 @@ static void test_linear__one_after_the_other_is_fine(void **state)
     finds(SUB1, 1, 20, 30);
     registers(SUB2, 3, 40, 50);
     finds(SUB2, 3, 60, 70);
+
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
-static void test_linear__nothing_is_fine(void **state)
+static void test_linear__an_empty_history_is_linearizable(void **state)
 {
     (void)state;
     begin();
@@ -73,11 +75,12 @@ static void test_linear__a_stale_lookup_is_caught(void **state)
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 2, 20, 30);
     finds(SUB1, 1, 31, 40);
+
     assert_int_equal(judged(false), LINEAR_NO);
     assert_int_equal(where, 2);
 }
 
-static void test_linear__while_it_registers_both_rows_may_be_found(void **state)
+static void test_linear__lookups_during_a_registration_may_see_the_old_or_new_row(void **state)
 {
     (void)state;
     begin();
@@ -85,10 +88,11 @@ static void test_linear__while_it_registers_both_rows_may_be_found(void **state)
     registers(SUB2, 2, 20, 60);
     finds(SUB1, 1, 25, 30);
     finds(SUB2, 2, 35, 40);
+
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
-static void test_linear__two_lookups_must_not_go_back(void **state)
+static void test_linear__a_lookup_may_not_see_an_older_row_than_an_earlier_lookup(void **state)
 {
     (void)state;
     begin();
@@ -96,6 +100,7 @@ static void test_linear__two_lookups_must_not_go_back(void **state)
     registers(SUB2, 2, 20, 60);
     finds(SUB2, 2, 25, 30);
     finds(SUB1, 1, 35, 40);
+
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
@@ -106,10 +111,11 @@ static void test_linear__an_acknowledged_registration_that_is_undone_is_caught(v
     registers(SUB1, 1, 0, 10);
     registers(SUB2, 2, 20, 30);
     finds(SUB1, 2, 40, 50);
+
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__an_owner_from_nowhere_is_caught(void **state)
+static void test_linear__an_owner_without_a_registration_is_caught(void **state)
 {
     (void)state;
     begin();
@@ -135,6 +141,7 @@ static void test_linear__an_unanswered_registration_may_have_happened_late(void 
     registers(SUB2, 0, 20, LINEAR_NEVER);
     finds(SUB1, 1, 30, 40);
     finds(SUB2, 2, 50, 60);
+
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
@@ -146,6 +153,7 @@ static void test_linear__an_unanswered_registration_may_never_have_happened(void
     registers(SUB2, 0, 20, LINEAR_NEVER);
     registers(SUB1, 3, 30, 40);
     finds(SUB1, 3, 50, 60);
+
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
@@ -157,6 +165,7 @@ static void test_linear__an_unanswered_registration_happens_once(void **state)
     registers(SUB2, 0, 20, LINEAR_NEVER);
     finds(SUB2, 2, 30, 40);
     finds(SUB2, 4, 50, 60);
+
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
@@ -168,10 +177,11 @@ static void test_linear__an_older_counter_has_no_effect(void **state)
     registers(SUB2, 0, 20, LINEAR_NEVER);
     registers(SUB1, 2, 30, 40);
     finds(SUB2, 3, 50, 60);
+
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__what_the_registry_does_by_itself_is_allowed(void **state)
+static void test_linear__a_release_and_a_preserved_call_need_no_operation(void **state)
 {
     (void)state;
     begin();
@@ -179,6 +189,7 @@ static void test_linear__what_the_registry_does_by_itself_is_allowed(void **stat
     finds(NOONE, 2, 20, 30);
     finds(NOONE, 2, 40, 50)->state = DEVICE_STATE_IN_CALL;
     registers(SUB2, 3, 60, 70);
+
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
@@ -189,6 +200,7 @@ static void test_linear__a_preserved_call_does_not_end_without_a_registration(vo
     registers(SUB1, 1, 0, 10);
     finds(NOONE, 2, 20, 30)->state = DEVICE_STATE_IN_CALL;
     finds(NOONE, 2, 40, 50);
+
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
@@ -202,21 +214,22 @@ static void test_linear__only_a_route_point_moves_without_a_registration(void **
     assert_int_equal(judged(true), LINEAR_YES);
 }
 
-static void test_linear__a_route_point_may_be_opened_and_lost_unseen(void **state)
+static void test_linear__a_route_point_may_be_opened_and_lost_between_lookups(void **state)
 {
     (void)state;
     begin();
     finds(SUB1, 1, 0, 10);
     finds(NOONE, 4, 20, 30);
-    finds(NOONE, 2, 40, 50); /* but never goes back */
+    finds(NOONE, 2, 40, 50); /* the epoch must not fall */
     assert_int_equal(judged(true), LINEAR_NO);
     assert_int_equal(where, 2);
     ops_n--;
+
     assert_int_equal(judged(true), LINEAR_YES);
     assert_int_equal(judged(false), LINEAR_NO);
 }
 
-static void test_linear__too_many_open_questions_are_said(void **state)
+static void test_linear__too_many_pending_operations_exceed_the_search(void **state)
 {
     (void)state;
     begin();
@@ -225,10 +238,11 @@ static void test_linear__too_many_open_questions_are_said(void **state)
         registers(SUB2, 0, 20 + i, LINEAR_NEVER);
     }
     finds(SUB1, 1, 200, 210);
+
     assert_int_equal(judged(false), LINEAR_BEYOND);
 }
 
-static void test_linear__many_retries_are_forgotten_when_one_comes_through(void **state)
+static void test_linear__unanswered_retries_are_dropped_once_a_later_one_succeeds(void **state)
 {
     (void)state;
     begin();
@@ -239,10 +253,11 @@ static void test_linear__many_retries_are_forgotten_when_one_comes_through(void 
         registers(SUB1, (uint32_t)round + 1, round * 100 + 40, round * 100 + 50);
         finds(SUB1, (uint32_t)round + 1, round * 100 + 60, round * 100 + 70);
     }
+
     assert_int_equal(judged(false), LINEAR_YES);
 }
 
-/* ---- Against every order there is ---- */
+/* -- Comparison with a brute-force search. -- */
 
 struct truth {
     bool known;
@@ -252,7 +267,8 @@ struct truth {
     uint64_t counter;
 };
 
-/* What the row may do by itself between two operations, tried in all ways, a few times. */
+/* Whether the operations in the bit set `left` have a valid order from row `t`. Up to `by_itself`
+ * spontaneous changes of the row may come first. */
 static bool any_order(uint32_t left, struct truth t, int by_itself)
 {
     bool all = true;
@@ -260,17 +276,20 @@ static bool any_order(uint32_t left, struct truth t, int by_itself)
     for (size_t i = 0; i < ops_n; i++) {
         if ((left & (1u << i)) != 0) {
             all = all && ops[i].answer == LINEAR_NEVER;
-            first_answer = ops[i].answer < first_answer ? ops[i].answer : first_answer;
+            first_answer = min(first_answer, ops[i].answer);
         }
     }
+
     if (all) {
         return true;
     }
+
     for (size_t i = 0; i < ops_n; i++) {
         const struct linear_op *op = &ops[i];
         if ((left & (1u << i)) == 0 || op->call > first_answer) {
             continue;
         }
+
         struct truth to;
         if (op->kind == LINEAR_LOOKUP) {
             to = (struct truth){true, op->epoch, op->node.v, (int)op->state, t.counter};
@@ -288,10 +307,12 @@ static bool any_order(uint32_t left, struct truth t, int by_itself)
                 continue;
             }
         }
+
         if (any_order(left & ~(1u << i), to, 3)) {
             return true;
         }
     }
+
     struct truth alone = t;
     if (by_itself > 0 && t.known && t.owner != 0) {
         alone.owner = 0;
@@ -306,26 +327,31 @@ static bool any_order(uint32_t left, struct truth t, int by_itself)
     return false;
 }
 
-/* Random small histories, most of them nearly right, judged by the search and by trying out. */
+/* Random small histories, most of them nearly valid, judged by linear_check and by brute force. */
 static void test_linear__agrees_with_trying_every_order(void **state)
 {
     (void)state;
     struct rand_state r = {20250101};
-    uint32_t yes = 0, no = 0;
-    struct linear *search = linear_new(); /* one for all of them, as in a run */
+    uint32_t yes = 0;
+    uint32_t no = 0;
+    struct linear *search = linear_new(); /* reused for all histories, as in a run */
     assert_non_null(search);
+
     for (int round = 0; round < 30000; round++) {
         uint32_t epoch = 1;
         uint16_t owner = 2;
         begin();
         size_t n = 2 + rand_below(&r, 5);
+
         for (size_t i = 0; i < n; i++) {
             int64_t at = (int64_t)i * 10;
-            int64_t call = at - rand_between(&r, 0, 25), answer = at + rand_between(&r, 0, 25);
+            int64_t call = at - rand_between(&r, 0, 25);
+            int64_t answer = at + rand_between(&r, 0, 25);
             if (rand_below(&r, 4) == 0) {
-                epoch += owner != 0 ? 1 : 0;
+                epoch += owner != 0;
                 owner = 0;
             }
+
             if (rand_below(&r, 2) == 0) {
                 bool silent = rand_below(&r, 4) == 0;
                 owner = (uint16_t)(2 + rand_below(&r, 2));
@@ -333,47 +359,50 @@ static void test_linear__agrees_with_trying_every_order(void **state)
                 registers((struct proc_id){owner}, silent ? 0 : epoch, call,
                           silent ? LINEAR_NEVER : answer);
                 if (silent && rand_below(&r, 2) == 0) {
-                    epoch--; /* it came to nothing; who was the owner is lost, too */
+                    epoch--; /* the request had no effect, but `owner` is not restored */
                 }
             } else {
                 finds((struct proc_id){owner}, epoch, call, answer);
             }
+
             if (rand_below(&r, 8) == 0) {
                 ops[ops_n - 1].epoch += 1;
             }
         }
+
         bool expected = any_order((1u << ops_n) - 1, (struct truth){0}, 0);
         bool found = linear_check(search, ops, ops_n, false, &where) == LINEAR_YES;
         if (expected != found) {
             fail_msg("round %d: tried out %d, searched %d", round, expected, found);
         }
-        yes += expected ? 1 : 0;
-        no += expected ? 0 : 1;
+        yes += expected;
+        no += !expected;
     }
+
     linear_free(&search);
     assert_true(yes > 2000);
     assert_true(no > 2000);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_linear__one_after_the_other_is_fine),
-    cmocka_unit_test(test_linear__nothing_is_fine),
+    cmocka_unit_test(test_linear__a_sequential_history_is_linearizable),
+    cmocka_unit_test(test_linear__an_empty_history_is_linearizable),
     cmocka_unit_test(test_linear__a_stale_lookup_is_caught),
-    cmocka_unit_test(test_linear__while_it_registers_both_rows_may_be_found),
-    cmocka_unit_test(test_linear__two_lookups_must_not_go_back),
+    cmocka_unit_test(test_linear__lookups_during_a_registration_may_see_the_old_or_new_row),
+    cmocka_unit_test(test_linear__a_lookup_may_not_see_an_older_row_than_an_earlier_lookup),
     cmocka_unit_test(test_linear__an_acknowledged_registration_that_is_undone_is_caught),
-    cmocka_unit_test(test_linear__an_owner_from_nowhere_is_caught),
+    cmocka_unit_test(test_linear__an_owner_without_a_registration_is_caught),
     cmocka_unit_test(test_linear__an_epoch_given_twice_is_caught),
     cmocka_unit_test(test_linear__an_unanswered_registration_may_have_happened_late),
     cmocka_unit_test(test_linear__an_unanswered_registration_may_never_have_happened),
     cmocka_unit_test(test_linear__an_unanswered_registration_happens_once),
     cmocka_unit_test(test_linear__an_older_counter_has_no_effect),
-    cmocka_unit_test(test_linear__what_the_registry_does_by_itself_is_allowed),
+    cmocka_unit_test(test_linear__a_release_and_a_preserved_call_need_no_operation),
     cmocka_unit_test(test_linear__a_preserved_call_does_not_end_without_a_registration),
     cmocka_unit_test(test_linear__only_a_route_point_moves_without_a_registration),
-    cmocka_unit_test(test_linear__a_route_point_may_be_opened_and_lost_unseen),
-    cmocka_unit_test(test_linear__too_many_open_questions_are_said),
-    cmocka_unit_test(test_linear__many_retries_are_forgotten_when_one_comes_through),
+    cmocka_unit_test(test_linear__a_route_point_may_be_opened_and_lost_between_lookups),
+    cmocka_unit_test(test_linear__too_many_pending_operations_exceed_the_search),
+    cmocka_unit_test(test_linear__unanswered_retries_are_dropped_once_a_later_one_succeeds),
     cmocka_unit_test(test_linear__agrees_with_trying_every_order),
 };
 

@@ -28,18 +28,18 @@ static void must_keep_something(const struct scenario *s)
 {
     uint32_t musts = 0;
     for (uint32_t i = 0; i < s->promises_count; i++) {
-        musts += s->promises[i].must ? 1 : 0;
+        musts += s->promises[i].must;
     }
     assert_true(musts > 0);
 }
 
-static void test_promise__every_delivered_scenario_has_some_that_must_be_kept(void **state)
+static void test_promise__every_shipped_scenario_has_a_required_promise(void **state)
 {
     (void)state;
     each_file(must_keep_something);
 }
 
-static bool asked[256];
+static bool used[256];
 
 static void mark_judges(const struct scenario *s)
 {
@@ -47,25 +47,26 @@ static void mark_judges(const struct scenario *s)
     const struct promise_judge *judges = promise_judges(&n);
     for (uint32_t i = 0; i < s->promises_count; i++) {
         const struct promise_judge *judge = promise_judge(s->promises[i].judge);
-        asked[judge != NULL ? (size_t)(judge - judges) : n] = true;
+        used[judge != NULL ? (size_t)(judge - judges) : n] = true;
     }
 }
 
-static void test_promise__every_judge_is_asked_by_some_delivered_scenario(void **state)
+static void test_promise__every_judge_is_used_by_a_shipped_scenario(void **state)
 {
     (void)state;
     size_t n = 0;
     const struct promise_judge *judges = promise_judges(&n);
-    assert_true(n > 0 && n < sizeof asked);
+    assert_true(n > 0 && n < sizeof used);
     each_file(mark_judges);
     for (size_t i = 0; i < n; i++) {
-        if (!asked[i]) {
+        if (!used[i]) {
             fail_msg("nobody asks %s", judges[i].word);
         }
     }
 }
 
-/* A file with these promises; what is complained about, which the caller frees. */
+/* Parse a scenario file with these promises, and return the error messages. The caller frees
+ * them. */
 static char *complaints_about(const char *promises)
 {
     static const char head[] =
@@ -77,29 +78,32 @@ static char *complaints_about(const char *promises)
         "finally: [{step: heal, within: 5s, text: it is back}]\n"
         "promises:\n";
     char text[2048];
-    char *said = NULL;
+    char *messages = NULL;
     size_t length = 0;
     struct scenario *s = NULL;
+
     snprintf(text, sizeof text, "%s%s", head, promises);
-    FILE *complaints = open_memstream(&said, &length);
+    FILE *complaints = open_memstream(&messages, &length);
     assert_non_null(complaints);
     enum err err = scenario_file_parse("mine.yaml", text, complaints, &s);
     scenario_file_free(&s);
     fclose(complaints);
+
     assert_int_equal(err == ERR_OK, length == 0);
-    return said;
+    return messages;
 }
 
 static void expect_complaint(const char *promises, const char *place, const char *what)
 {
-    char *said = complaints_about(promises);
-    if (strstr(said, place) != said || strstr(said, what) == NULL) {
-        fail_msg("%s", said);
+    char *messages = complaints_about(promises);
+    if (strstr(messages, place) != messages || strstr(messages, what) == NULL) {
+        fail_msg("%s", messages);
     }
-    free(said);
+    free(messages);
 }
 
-static void test_promise__a_judge_that_there_is_not_is_refused_with_place_and_nearest(void **state)
+static void test_promise__an_unknown_judge_is_refused_with_its_position_and_a_suggestion(
+    void **state)
 {
     (void)state;
     expect_complaint("  - {id: A, judge: idle_phone_rehome, text: a}\n",
@@ -110,7 +114,7 @@ static void test_promise__a_judge_that_there_is_not_is_refused_with_place_and_ne
                      "mine.yaml:13:20: ", "did you mean 'TCD-1'?");
 }
 
-static void test_promise__an_id_is_one_name_in_a_verdict(void **state)
+static void test_promise__a_malformed_or_duplicate_id_is_refused(void **state)
 {
     (void)state;
     expect_complaint("  - {id: my phones, judge: TCD-1, text: a}\n",
@@ -121,7 +125,7 @@ static void test_promise__an_id_is_one_name_in_a_verdict(void **state)
                      "mine.yaml:14:10: ", "there are two promises 'A'");
 }
 
-static void test_promise__a_condition_that_there_is_not_is_refused(void **state)
+static void test_promise__an_unknown_condition_is_refused(void **state)
 {
     (void)state;
     expect_complaint("  - {id: A, judge: pg_switches, text: a, when: pg_lost_ctimanger}\n",
@@ -141,6 +145,7 @@ static void test_promise__a_bound_that_the_judge_cannot_use_is_refused(void **st
                      "mine.yaml:13:54: ", "the judge no_device_lost has no at_most");
     expect_complaint("  - {id: A, judge: TCD-1, text: a, at_least: 99%}\n",
                      "mine.yaml:13:46: ", "the judge TCD-1 has no at_least");
+
     const char *const none[] = {"0%", "100.1%", "99", "%", "99%%"};
     for (size_t i = 0; i < sizeof none / sizeof none[0]; i++) {
         char promise[128];
@@ -152,7 +157,7 @@ static void test_promise__a_bound_that_the_judge_cannot_use_is_refused(void **st
 
 static struct check_result results[CHECK_RESULTS_MAX];
 
-/* The last result of a run that promises this alone. */
+/* Judge the run with only this promise, and return the promise's result. */
 static const struct check_result *judged_by(const struct promise *promise, enum verdict *ret_whole)
 {
     size_t n = check_run(&good, promise, 1, results, ret_whole);
@@ -169,7 +174,7 @@ static const struct check_result *judged(const char *judge, bool must, enum verd
     return &results[n - 1];
 }
 
-static void test_promise__one_that_names_an_invariant_has_its_answer(void **state)
+static void test_promise__a_promise_that_names_an_invariant_copies_its_result(void **state)
 {
     (void)state;
     enum verdict whole;
@@ -188,7 +193,7 @@ static void test_promise__one_that_names_an_invariant_has_its_answer(void **stat
     history_free(&good);
 }
 
-/* The last phone on its way, and what is wanted of all. */
+/* The verdict of idle_phones_rehome under these bounds. */
 static enum verdict with_one_late(const char *at_most, const char *at_least)
 {
     enum verdict whole;
@@ -198,22 +203,32 @@ static enum verdict with_one_late(const char *at_most, const char *at_least)
     return judged_by(&p, &whole)->verdict;
 }
 
-static void test_promise__a_bound_of_ones_own_is_what_counts(void **state)
+static void test_promise__at_most_and_at_least_replace_the_judges_defaults(void **state)
 {
     (void)state;
-    int64_t latest = 0, before = 0;
+    int64_t latest = 0;
+    int64_t before = 0;
     char between[PROMISE_BOUND_LEN];
     good_run_make();
+
     good_run_finish();
+
     for (uint32_t d = 1; d <= GOOD_PHONES; d++) {
         const struct history_move *move = history_rehomed(&good, (struct device_id){d}, GOOD_FAULT);
         bool idle = history_busy_until(&good, (struct device_id){d}, GOOD_FAULT) == GOOD_FAULT;
         int64_t took = idle && move != NULL ? move->at - GOOD_FAULT : 0;
-        before = took > latest ? latest : took > before ? took : before;
-        latest = took > latest ? took : latest;
+        if (took > latest) {
+            before = latest;
+            latest = took;
+        } else if (took > before) {
+            before = took;
+        }
     }
+
     assert_true(before > 0 && before < latest);
+    /* A limit that only the slowest phone misses. */
     snprintf(between, sizeof between, "%dms", (int)((before + latest) / 2 / GOOD_MS));
+
     assert_int_equal(with_one_late("", ""), VERDICT_PASS);
     assert_int_equal(with_one_late(between, ""), VERDICT_FAIL);
     assert_int_equal(with_one_late(between, "99%"), VERDICT_FAIL);
@@ -221,7 +236,7 @@ static void test_promise__a_bound_of_ones_own_is_what_counts(void **state)
     history_free(&good);
 }
 
-static void test_promise__what_was_wanted_stands_beside_what_was_seen(void **state)
+static void test_promise__the_bounds_are_appended_to_the_observation(void **state)
 {
     (void)state;
     enum verdict whole;
@@ -237,8 +252,8 @@ static void test_promise__what_was_wanted_stands_beside_what_was_seen(void **sta
     history_free(&good);
 }
 
-/* The active side is on sub1, which dies, and does not lead. */
-static void test_promise__one_whose_condition_does_not_hold_spoils_nothing(void **state)
+/* The fault takes down sub1, and with it the active side's CTI Manager, but not the side itself. */
+static void test_promise__a_promise_whose_condition_is_false_does_not_apply(void **state)
 {
     (void)state;
     enum verdict whole;
@@ -248,6 +263,7 @@ static void test_promise__one_whose_condition_does_not_hold_spoils_nothing(void 
     snprintf(p.when, sizeof p.when, "pg_lost_ctimanager");
     assert_int_equal(judged_by(&p, &whole)->verdict, VERDICT_INCONCLUSIVE);
     assert_int_equal(whole, VERDICT_INCONCLUSIVE);
+
     snprintf(p.when, sizeof p.when, "pg_lost");
     const struct check_result *r = judged_by(&p, &whole);
     assert_int_equal(r->verdict, VERDICT_DOES_NOT_APPLY);
@@ -265,6 +281,7 @@ static void test_promise__each_condition_holds_for_its_fault_only(void **state)
     assert_true(incident_pg_lost_ctimanager(&good));
     assert_false(incident_pg_died(&good));
     history_free(&good);
+
     good_run_begin("pg-side-fails");
     good_run_fault(EVENT_FAULT, GOOD_PGA, "crash", GOOD_FAULT);
     good_run_finish();
@@ -274,7 +291,7 @@ static void test_promise__each_condition_holds_for_its_fault_only(void **state)
     history_free(&good);
 }
 
-static void test_promise__one_whose_judge_is_of_a_later_version_is_not_judged(void **state)
+static void test_promise__a_promise_with_an_unknown_judge_is_inconclusive(void **state)
 {
     (void)state;
     enum verdict whole;
@@ -288,18 +305,18 @@ static void test_promise__one_whose_judge_is_of_a_later_version_is_not_judged(vo
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise__every_delivered_scenario_has_some_that_must_be_kept),
-    cmocka_unit_test(test_promise__every_judge_is_asked_by_some_delivered_scenario),
-    cmocka_unit_test(test_promise__a_judge_that_there_is_not_is_refused_with_place_and_nearest),
-    cmocka_unit_test(test_promise__an_id_is_one_name_in_a_verdict),
-    cmocka_unit_test(test_promise__a_condition_that_there_is_not_is_refused),
+    cmocka_unit_test(test_promise__every_shipped_scenario_has_a_required_promise),
+    cmocka_unit_test(test_promise__every_judge_is_used_by_a_shipped_scenario),
+    cmocka_unit_test(test_promise__an_unknown_judge_is_refused_with_its_position_and_a_suggestion),
+    cmocka_unit_test(test_promise__a_malformed_or_duplicate_id_is_refused),
+    cmocka_unit_test(test_promise__an_unknown_condition_is_refused),
     cmocka_unit_test(test_promise__a_bound_that_the_judge_cannot_use_is_refused),
-    cmocka_unit_test(test_promise__a_bound_of_ones_own_is_what_counts),
-    cmocka_unit_test(test_promise__what_was_wanted_stands_beside_what_was_seen),
-    cmocka_unit_test(test_promise__one_whose_condition_does_not_hold_spoils_nothing),
+    cmocka_unit_test(test_promise__at_most_and_at_least_replace_the_judges_defaults),
+    cmocka_unit_test(test_promise__the_bounds_are_appended_to_the_observation),
+    cmocka_unit_test(test_promise__a_promise_whose_condition_is_false_does_not_apply),
     cmocka_unit_test(test_promise__each_condition_holds_for_its_fault_only),
-    cmocka_unit_test(test_promise__one_that_names_an_invariant_has_its_answer),
-    cmocka_unit_test(test_promise__one_whose_judge_is_of_a_later_version_is_not_judged),
+    cmocka_unit_test(test_promise__a_promise_that_names_an_invariant_copies_its_result),
+    cmocka_unit_test(test_promise__a_promise_with_an_unknown_judge_is_inconclusive),
 };
 
 UNIT_MAIN(tests);

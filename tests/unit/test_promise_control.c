@@ -4,11 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Two times without control: pgb ends the first, the CTI Manager of sub2 the second. */
+/* Two periods without control: pgb's return ends the first, that of sub2's CTI Manager the
+ * second. */
 #define FIRST_END  (GOOD_FAULT + 5000 * GOOD_MS)
 #define SECOND     (GOOD_FAULT + 15000 * GOOD_MS)
 #define SECOND_END (GOOD_FAULT + 20000 * GOOD_MS)
-#define ACTIVE_US  (3000 * GOOD_MS) /* after each end */
+#define ACTIVE_US  (3000 * GOOD_MS) /* from each return until a side is active */
 
 static void ctimanager(enum event_kind kind, struct proc_id node, int64_t at)
 {
@@ -31,6 +32,7 @@ static void make(void)
     good_run_activates(GOOD_PGB, GOOD_SUB2, 2, FIRST_END + ACTIVE_US);
     good_run_routed(5001, GOOD_PGB, 0x101, FIRST_END + ACTIVE_US + 500 * GOOD_MS);
     ctimanager(EVENT_SERVICE_START, GOOD_SUB1, FIRST_END + 5000 * GOOD_MS);
+
     lose(GOOD_PGA, GOOD_SUB2, SECOND);
     ctimanager(EVENT_SERVICE_START, GOOD_SUB2, SECOND_END);
     good_run_activates(GOOD_PGB, GOOD_SUB2, 3, SECOND_END + ACTIVE_US);
@@ -54,7 +56,7 @@ static void test_promise_control__a_good_run_passes(void **state)
     history_free(&good);
 }
 
-static void test_promise_control__a_side_that_is_active_meanwhile_is_caught(void **state)
+static void test_promise_control__an_active_side_during_the_gap_is_caught(void **state)
 {
     (void)state;
     make();
@@ -62,7 +64,7 @@ static void test_promise_control__a_side_that_is_active_meanwhile_is_caught(void
     good_run_caught("S5-NO-CONTROL");
 }
 
-static void test_promise_control__a_call_that_is_routed_meanwhile_is_caught(void **state)
+static void test_promise_control__a_call_routed_during_the_gap_is_caught(void **state)
 {
     (void)state;
     make();
@@ -70,7 +72,7 @@ static void test_promise_control__a_call_that_is_routed_meanwhile_is_caught(void
     good_run_caught("S5-NO-CONTROL");
 }
 
-static void test_promise_control__a_side_that_is_late_is_caught(void **state)
+static void test_promise_control__a_late_activation_after_the_gap_is_caught(void **state)
 {
     (void)state;
     make();
@@ -78,21 +80,23 @@ static void test_promise_control__a_side_that_is_late_is_caught(void **state)
     good_run_caught("S5-BACK");
 }
 
-static void test_promise_control__one_way_back_is_not_enough(void **state)
+static void test_promise_control__a_pass_needs_the_return_of_a_pg_and_of_a_cti_manager(void **state)
 {
     (void)state;
     make();
     for (size_t i = 0; i < good.events_n; i++) {
-        bool second = good_events[i].at.us >= SECOND && good_events[i].kind == EVENT_FAULT;
-        good_events[i].kind = second ? EVENT_LINK_UP : good_events[i].kind;
+        if (good_events[i].at.us >= SECOND && good_events[i].kind == EVENT_FAULT) {
+            good_events[i].kind = EVENT_LINK_UP;
+        }
     }
     good_run_find(EVENT_SERVICE_CRASH, GOOD_SUB2, SECOND)->kind = EVENT_LINK_UP;
+
     good_run_finish();
     assert_int_equal(good_run_judged("S5-BACK")->verdict, VERDICT_INCONCLUSIVE);
     history_free(&good);
 }
 
-static void test_promise_control__no_call_afterwards_is_caught(void **state)
+static void test_promise_control__no_routed_call_after_a_gap_is_caught(void **state)
 {
     (void)state;
     make();
@@ -100,7 +104,7 @@ static void test_promise_control__no_call_afterwards_is_caught(void **state)
     good_run_caught("S5-ROUTED");
 }
 
-static void test_promise_control__more_gaps_than_can_be_compared_are_not_judged(void **state)
+static void test_promise_control__more_than_16_gaps_are_inconclusive(void **state)
 {
     (void)state;
     good_run_begin("no-control");
@@ -111,6 +115,7 @@ static void test_promise_control__more_gaps_than_can_be_compared_are_not_judged(
         good_run_event(EVENT_PROCESS_START, GOOD_PGA, at + 1000 * GOOD_MS);
         good_run_event(EVENT_PROCESS_START, GOOD_PGB, at + 1010 * GOOD_MS);
     }
+
     good_run_finish();
     const struct check_result *r = good_run_judged("S5-NO-CONTROL");
     assert_int_equal(r->verdict, VERDICT_INCONCLUSIVE);
@@ -119,13 +124,13 @@ static void test_promise_control__more_gaps_than_can_be_compared_are_not_judged(
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise_control__more_gaps_than_can_be_compared_are_not_judged),
+    cmocka_unit_test(test_promise_control__more_than_16_gaps_are_inconclusive),
     cmocka_unit_test(test_promise_control__a_good_run_passes),
-    cmocka_unit_test(test_promise_control__a_side_that_is_active_meanwhile_is_caught),
-    cmocka_unit_test(test_promise_control__a_call_that_is_routed_meanwhile_is_caught),
-    cmocka_unit_test(test_promise_control__a_side_that_is_late_is_caught),
-    cmocka_unit_test(test_promise_control__one_way_back_is_not_enough),
-    cmocka_unit_test(test_promise_control__no_call_afterwards_is_caught),
+    cmocka_unit_test(test_promise_control__an_active_side_during_the_gap_is_caught),
+    cmocka_unit_test(test_promise_control__a_call_routed_during_the_gap_is_caught),
+    cmocka_unit_test(test_promise_control__a_late_activation_after_the_gap_is_caught),
+    cmocka_unit_test(test_promise_control__a_pass_needs_the_return_of_a_pg_and_of_a_cti_manager),
+    cmocka_unit_test(test_promise_control__no_routed_call_after_a_gap_is_caught),
 };
 
 UNIT_MAIN(tests);

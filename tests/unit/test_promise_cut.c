@@ -30,7 +30,8 @@ static void cut_private(int64_t from, int64_t until)
     cut(EVENT_HEAL, "partition private", until);
 }
 
-/* The first time side A goes on, the second time side B takes over. */
+/* Two cuts of the private network: side A stays active in the first, side B takes over in the
+ * second. */
 static void make(void)
 {
     good_run_begin("private-cut");
@@ -63,7 +64,7 @@ static void test_promise_cut__a_good_run_passes(void **state)
     all_pass(ids, sizeof ids / sizeof ids[0]);
 }
 
-static void test_promise_cut__a_side_that_misses_nothing_is_caught(void **state)
+static void test_promise_cut__a_side_that_does_not_detect_the_cut_is_caught(void **state)
 {
     (void)state;
     make();
@@ -71,7 +72,7 @@ static void test_promise_cut__a_side_that_misses_nothing_is_caught(void **state)
     good_run_caught("S9-NOTICED");
 }
 
-static void test_promise_cut__a_change_among_equals_is_caught(void **state)
+static void test_promise_cut__a_switch_between_sides_of_equal_weight_is_caught(void **state)
 {
     (void)state;
     make();
@@ -79,7 +80,7 @@ static void test_promise_cut__a_change_among_equals_is_caught(void **state)
     good_run_caught("S9-KEEPS");
 }
 
-static void test_promise_cut__a_heavier_side_that_waits_is_caught(void **state)
+static void test_promise_cut__a_heavier_side_that_does_not_take_over_is_caught(void **state)
 {
     (void)state;
     make();
@@ -87,13 +88,14 @@ static void test_promise_cut__a_heavier_side_that_waits_is_caught(void **state)
     good_run_caught("S9-HEAVIER");
 }
 
-static void test_promise_cut__an_older_epoch_is_caught(void **state)
+static void test_promise_cut__a_grant_under_an_older_epoch_is_caught(void **state)
 {
     (void)state;
     make();
     struct event *e = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, SECOND + 4000 * GOOD_MS);
     e->peer = GOOD_PGA;
     e->value = 1;
+
     good_run_caught("S9-ONE-ACTIVE");
 }
 
@@ -113,7 +115,7 @@ static void test_promise_cut__a_cut_without_calls_is_caught(void **state)
     good_run_caught("S9-ROUTED");
 }
 
-static void test_promise_cut__a_side_without_the_state_is_caught(void **state)
+static void test_promise_cut__a_standby_that_never_syncs_is_caught(void **state)
 {
     (void)state;
     make();
@@ -140,7 +142,7 @@ static void make_visible(void)
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
 }
 
-static void test_promise_cut__a_good_change_passes(void **state)
+static void test_promise_cut__a_takeover_after_a_visible_network_cut_passes(void **state)
 {
     static const char *const ids[] = {"S10-LETS-GO", "S10-TAKEN", "S10-ONE-ACTIVE"};
     (void)state;
@@ -148,7 +150,7 @@ static void test_promise_cut__a_good_change_passes(void **state)
     all_pass(ids, sizeof ids / sizeof ids[0]);
 }
 
-static void test_promise_cut__a_side_that_does_not_let_go_is_caught(void **state)
+static void test_promise_cut__a_cut_off_side_that_stays_active_is_caught(void **state)
 {
     (void)state;
     make_visible();
@@ -156,7 +158,7 @@ static void test_promise_cut__a_side_that_does_not_let_go_is_caught(void **state
     good_run_caught("S10-LETS-GO");
 }
 
-static void test_promise_cut__a_side_that_is_active_too_early_is_caught(void **state)
+static void test_promise_cut__a_side_active_without_all_monitors_is_caught(void **state)
 {
     (void)state;
     make_visible();
@@ -164,7 +166,7 @@ static void test_promise_cut__a_side_that_is_active_too_early_is_caught(void **s
     good_run_caught("S10-TAKEN");
 }
 
-static void test_promise_cut__more_cuts_than_can_be_compared_are_not_judged(void **state)
+static void test_promise_cut__more_than_32_cuts_are_inconclusive(void **state)
 {
     (void)state;
     good_run_begin("private-cut");
@@ -172,6 +174,7 @@ static void test_promise_cut__more_cuts_than_can_be_compared_are_not_judged(void
         cut(EVENT_FAULT, "partition private", GOOD_FAULT + i * 1000 * GOOD_MS);
         cut(EVENT_HEAL, "partition private", GOOD_FAULT + (i * 1000 + 500) * GOOD_MS);
     }
+
     good_run_finish();
     const struct check_result *r = good_run_judged("S9-NOTICED");
     assert_int_equal(r->verdict, VERDICT_INCONCLUSIVE);
@@ -180,19 +183,19 @@ static void test_promise_cut__more_cuts_than_can_be_compared_are_not_judged(void
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise_cut__more_cuts_than_can_be_compared_are_not_judged),
+    cmocka_unit_test(test_promise_cut__more_than_32_cuts_are_inconclusive),
     cmocka_unit_test(test_promise_cut__a_good_run_passes),
-    cmocka_unit_test(test_promise_cut__a_side_that_misses_nothing_is_caught),
-    cmocka_unit_test(test_promise_cut__a_change_among_equals_is_caught),
-    cmocka_unit_test(test_promise_cut__a_heavier_side_that_waits_is_caught),
-    cmocka_unit_test(test_promise_cut__an_older_epoch_is_caught),
+    cmocka_unit_test(test_promise_cut__a_side_that_does_not_detect_the_cut_is_caught),
+    cmocka_unit_test(test_promise_cut__a_switch_between_sides_of_equal_weight_is_caught),
+    cmocka_unit_test(test_promise_cut__a_heavier_side_that_does_not_take_over_is_caught),
+    cmocka_unit_test(test_promise_cut__a_grant_under_an_older_epoch_is_caught),
     cmocka_unit_test(test_promise_cut__two_sides_of_one_epoch_are_caught),
     cmocka_unit_test(test_promise_cut__a_cut_without_calls_is_caught),
-    cmocka_unit_test(test_promise_cut__a_side_without_the_state_is_caught),
+    cmocka_unit_test(test_promise_cut__a_standby_that_never_syncs_is_caught),
     cmocka_unit_test(test_promise_cut__a_pg_that_fails_back_is_caught),
-    cmocka_unit_test(test_promise_cut__a_good_change_passes),
-    cmocka_unit_test(test_promise_cut__a_side_that_does_not_let_go_is_caught),
-    cmocka_unit_test(test_promise_cut__a_side_that_is_active_too_early_is_caught),
+    cmocka_unit_test(test_promise_cut__a_takeover_after_a_visible_network_cut_passes),
+    cmocka_unit_test(test_promise_cut__a_cut_off_side_that_stays_active_is_caught),
+    cmocka_unit_test(test_promise_cut__a_side_active_without_all_monitors_is_caught),
 };
 
 UNIT_MAIN(tests);

@@ -13,7 +13,7 @@ static void cut(enum event_kind kind, int64_t at)
     good_run_fault(kind, GOOD_SUB1, "partition", at);
 }
 
-/* Side A lets go at the first cut; side B is active from then on. */
+/* Side A stands down at the first cut; side B is active from then on. */
 static void make(void)
 {
     good_run_begin("link-flaps");
@@ -25,6 +25,7 @@ static void make(void)
         snprintf(e->text, sizeof e->text, "jtapi");
         cut(EVENT_HEAL, at + 1000 * GOOD_MS);
     }
+
     good_run_event(EVENT_PG_STANDBY, GOOD_PGA, GOOD_FAULT + 250 * GOOD_MS);
     good_run_activates(GOOD_PGB, GOOD_SUB2, 2, GOOD_FAULT + 500 * GOOD_MS);
     good_run_event(EVENT_PG_SYNCED, GOOD_PGA, GOOD_FAULT + 510 * GOOD_MS)->peer = GOOD_PGB;
@@ -48,20 +49,22 @@ static void test_promise_flap__a_good_run_passes(void **state)
     history_free(&good);
 }
 
-static void test_promise_flap__one_cut_is_no_flapping(void **state)
+static void test_promise_flap__a_single_cut_is_inconclusive(void **state)
 {
     (void)state;
     make();
     for (size_t i = 0; i < good.events_n; i++) {
-        bool later = good_events[i].kind == EVENT_FAULT && good_events[i].at.us > GOOD_FAULT;
-        good_events[i].kind = later ? EVENT_LINK_UP : good_events[i].kind;
+        if (good_events[i].kind == EVENT_FAULT && good_events[i].at.us > GOOD_FAULT) {
+            good_events[i].kind = EVENT_LINK_UP;
+        }
     }
+
     good_run_finish();
     assert_int_equal(good_run_judged("S16-MOVES")->verdict, VERDICT_INCONCLUSIVE);
     history_free(&good);
 }
 
-static void test_promise_flap__cuts_that_nobody_notices_are_caught(void **state)
+static void test_promise_flap__a_side_that_detects_under_half_of_the_cuts_is_caught(void **state)
 {
     (void)state;
     make();
@@ -71,7 +74,7 @@ static void test_promise_flap__cuts_that_nobody_notices_are_caught(void **state)
     good_run_caught("S16-FLAPS");
 }
 
-static void test_promise_flap__a_pair_that_follows_each_time_is_caught(void **state)
+static void test_promise_flap__a_pair_that_switches_at_every_flap_is_caught(void **state)
 {
     (void)state;
     make();
@@ -88,7 +91,7 @@ static void test_promise_flap__a_side_without_all_monitors_is_caught(void **stat
     good_run_caught("S16-TAKEN");
 }
 
-static void test_promise_flap__a_side_that_waits_for_the_end_is_caught(void **state)
+static void test_promise_flap__a_takeover_only_after_the_last_flap_is_caught(void **state)
 {
     (void)state;
     make();
@@ -96,7 +99,7 @@ static void test_promise_flap__a_side_that_waits_for_the_end_is_caught(void **st
     good_run_caught("S16-TAKEN");
 }
 
-static void test_promise_flap__no_call_afterwards_is_caught(void **state)
+static void test_promise_flap__no_routed_call_after_the_last_flap_is_caught(void **state)
 {
     (void)state;
     make();
@@ -114,12 +117,12 @@ static void test_promise_flap__a_side_that_fails_back_afterwards_is_caught(void 
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_flap__a_good_run_passes),
-    cmocka_unit_test(test_promise_flap__one_cut_is_no_flapping),
-    cmocka_unit_test(test_promise_flap__cuts_that_nobody_notices_are_caught),
-    cmocka_unit_test(test_promise_flap__a_pair_that_follows_each_time_is_caught),
+    cmocka_unit_test(test_promise_flap__a_single_cut_is_inconclusive),
+    cmocka_unit_test(test_promise_flap__a_side_that_detects_under_half_of_the_cuts_is_caught),
+    cmocka_unit_test(test_promise_flap__a_pair_that_switches_at_every_flap_is_caught),
     cmocka_unit_test(test_promise_flap__a_side_without_all_monitors_is_caught),
-    cmocka_unit_test(test_promise_flap__a_side_that_waits_for_the_end_is_caught),
-    cmocka_unit_test(test_promise_flap__no_call_afterwards_is_caught),
+    cmocka_unit_test(test_promise_flap__a_takeover_only_after_the_last_flap_is_caught),
+    cmocka_unit_test(test_promise_flap__no_routed_call_after_the_last_flap_is_caught),
     cmocka_unit_test(test_promise_flap__a_side_that_fails_back_afterwards_is_caught),
 };
 

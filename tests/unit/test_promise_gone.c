@@ -3,19 +3,19 @@
 
 #include <stdio.h>
 
-/* Of the callers who come meanwhile one is told that there is no controller, the other one still
- * waits when it is back. */
-#define CALL_TOLD  0x111
-#define CALL_WAITS 0x112
-#define TOLD_BEGIN (GOOD_FAULT + 1000 * GOOD_MS)
-#define SERVES     (GOOD_RETURN + 300 * GOOD_MS)
+/* Two callers come while the controller is down. One is refused after the route timeout, and the
+ * other still waits when the controller returns. */
+#define CALL_REFUSED  0x111
+#define CALL_WAITS    0x112
+#define REFUSED_BEGIN (GOOD_FAULT + 1000 * GOOD_MS)
+#define SERVES        (GOOD_RETURN + 300 * GOOD_MS)
 
-static void asks(uint64_t call, int64_t at)
+static void requests_route(uint64_t call, int64_t at)
 {
     good_run_event(EVENT_ROUTE_REQUESTED, GOOD_PGA, at)->call.v = call;
 }
 
-/* The caller's leg of one whom nobody routed. */
+/* Add the gateway leg of a caller who was never routed. */
 static struct history_leg *caller(uint64_t call, int64_t begin, int64_t end)
 {
     struct history_leg *leg = &good_legs[good.legs_n++];
@@ -29,7 +29,7 @@ static struct history_leg *caller(uint64_t call, int64_t begin, int64_t end)
     return leg;
 }
 
-/* A record that is written without a controller, and delivered to the one that is back. */
+/* Add a record that is written while the controller is down, and stored after its return. */
 static void record(void)
 {
     struct history_leg *leg = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 22000 * GOOD_MS);
@@ -42,10 +42,13 @@ static struct history_leg *make(void)
     good_icm_begin("controller-gone");
     good_run_fault(EVENT_FAULT, GOOD_ICMA, "crash", GOOD_FAULT);
     good_run_fault(EVENT_FAULT, GOOD_ICMB, "crash", GOOD_FAULT + 20 * GOOD_MS);
+
     record();
-    asks(CALL_TOLD, TOLD_BEGIN);
-    struct history_leg *told = caller(CALL_TOLD, TOLD_BEGIN, TOLD_BEGIN + 5000 * GOOD_MS);
-    asks(CALL_WAITS, GOOD_RETURN - 1000 * GOOD_MS);
+    requests_route(CALL_REFUSED, REFUSED_BEGIN);
+    struct history_leg *refused =
+        caller(CALL_REFUSED, REFUSED_BEGIN, REFUSED_BEGIN + 5000 * GOOD_MS);
+    requests_route(CALL_WAITS, GOOD_RETURN - 1000 * GOOD_MS);
+
     good_run_event(EVENT_PROCESS_START, GOOD_ICMA, GOOD_RETURN);
     good_run_event(EVENT_PROCESS_START, GOOD_ICMB, GOOD_RETURN + 100 * GOOD_MS);
     good_icm_becomes(GOOD_ICMA, MDS_STATE_PAIRED_ENABLED, SERVES);
@@ -54,7 +57,7 @@ static struct history_leg *make(void)
     good_icm_recovers(GOOD_ICMB, GOOD_ICMA, 0, SERVES + 20 * GOOD_MS);
     good_run_routed(5002, GOOD_PGA, CALL_WAITS, SERVES + 50 * GOOD_MS);
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
-    return told;
+    return refused;
 }
 
 static void test_promise_gone__a_good_run_passes(void **state)
@@ -66,7 +69,7 @@ static void test_promise_gone__a_good_run_passes(void **state)
     good_icm_all_pass(ids, sizeof ids / sizeof ids[0]);
 }
 
-static void test_promise_gone__a_call_that_is_routed_meanwhile_is_caught(void **state)
+static void test_promise_gone__a_call_routed_without_a_controller_is_caught(void **state)
 {
     (void)state;
     make();
@@ -74,7 +77,7 @@ static void test_promise_gone__a_call_that_is_routed_meanwhile_is_caught(void **
     good_run_caught("S14-NO-ROUTE");
 }
 
-static void test_promise_gone__no_return_is_caught(void **state)
+static void test_promise_gone__a_controller_that_never_serves_again_is_caught(void **state)
 {
     (void)state;
     make();
@@ -82,14 +85,16 @@ static void test_promise_gone__no_return_is_caught(void **state)
     good_run_caught("S14-NO-ROUTE");
 }
 
-static void test_promise_gone__a_side_that_lives_is_no_such_run(void **state)
+static void test_promise_gone__a_run_with_a_surviving_side_is_inconclusive(void **state)
 {
     (void)state;
     make();
     for (size_t i = 0; i < good.events_n; i++) {
-        bool of_b = good_events[i].kind == EVENT_FAULT && good_events[i].peer.v == GOOD_ICMB.v;
-        good_events[i].kind = of_b ? EVENT_LINK_UP : good_events[i].kind;
+        if (good_events[i].kind == EVENT_FAULT && good_events[i].peer.v == GOOD_ICMB.v) {
+            good_events[i].kind = EVENT_LINK_UP;
+        }
     }
+
     good_run_finish();
     assert_int_equal(good_run_judged("S14-NO-ROUTE")->verdict, VERDICT_INCONCLUSIVE);
     history_free(&good);
@@ -98,7 +103,7 @@ static void test_promise_gone__a_side_that_lives_is_no_such_run(void **state)
 static void test_promise_gone__a_caller_who_is_turned_away_early_is_caught(void **state)
 {
     (void)state;
-    make()->end_us = TOLD_BEGIN + 2000 * GOOD_MS;
+    make()->end_us = REFUSED_BEGIN + 2000 * GOOD_MS;
     good_run_caught("S14-WAIT");
 }
 
@@ -118,7 +123,7 @@ static void test_promise_gone__a_record_that_is_not_delivered_is_caught(void **s
     good_run_caught("S14-OUTBOX");
 }
 
-static void test_promise_gone__a_side_that_stays_alone_is_caught(void **state)
+static void test_promise_gone__a_side_that_does_not_pair_again_is_caught(void **state)
 {
     (void)state;
     make();
@@ -126,7 +131,7 @@ static void test_promise_gone__a_side_that_stays_alone_is_caught(void **state)
     good_run_caught("S14-PAIR");
 }
 
-static void test_promise_gone__a_logger_that_asks_nobody_is_caught(void **state)
+static void test_promise_gone__a_logger_that_does_not_recover_rows_is_caught(void **state)
 {
     (void)state;
     make();
@@ -134,7 +139,7 @@ static void test_promise_gone__a_logger_that_asks_nobody_is_caught(void **state)
     good_run_caught("S14-PAIR");
 }
 
-static void test_promise_gone__a_caller_who_is_forgotten_is_caught(void **state)
+static void test_promise_gone__a_waiting_caller_who_is_routed_too_late_is_caught(void **state)
 {
     (void)state;
     make();
@@ -144,15 +149,15 @@ static void test_promise_gone__a_caller_who_is_forgotten_is_caught(void **state)
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_gone__a_good_run_passes),
-    cmocka_unit_test(test_promise_gone__a_call_that_is_routed_meanwhile_is_caught),
-    cmocka_unit_test(test_promise_gone__no_return_is_caught),
-    cmocka_unit_test(test_promise_gone__a_side_that_lives_is_no_such_run),
+    cmocka_unit_test(test_promise_gone__a_call_routed_without_a_controller_is_caught),
+    cmocka_unit_test(test_promise_gone__a_controller_that_never_serves_again_is_caught),
+    cmocka_unit_test(test_promise_gone__a_run_with_a_surviving_side_is_inconclusive),
     cmocka_unit_test(test_promise_gone__a_caller_who_is_turned_away_early_is_caught),
     cmocka_unit_test(test_promise_gone__a_caller_who_is_dropped_is_caught),
     cmocka_unit_test(test_promise_gone__a_record_that_is_not_delivered_is_caught),
-    cmocka_unit_test(test_promise_gone__a_side_that_stays_alone_is_caught),
-    cmocka_unit_test(test_promise_gone__a_logger_that_asks_nobody_is_caught),
-    cmocka_unit_test(test_promise_gone__a_caller_who_is_forgotten_is_caught),
+    cmocka_unit_test(test_promise_gone__a_side_that_does_not_pair_again_is_caught),
+    cmocka_unit_test(test_promise_gone__a_logger_that_does_not_recover_rows_is_caught),
+    cmocka_unit_test(test_promise_gone__a_waiting_caller_who_is_routed_too_late_is_caught),
 };
 
 UNIT_MAIN(tests);

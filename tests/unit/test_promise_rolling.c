@@ -21,7 +21,8 @@ static void make(void)
         good_run_event(EVENT_PROCESS_START, order[i], goes_at(i) + AWAY);
         good_run_routed(5001, GOOD_PGB, 0x101, goes_at(i) + 4000 * GOOD_MS);
     }
-    /* sub1 takes the CTI Manager of side A with it, pgb itself. */
+
+    /* Side A loses its CTI Manager with sub1's restart; side B stands down at its own. */
     good_run_event(EVENT_PG_STANDBY, GOOD_PGA, goes_at(2) + 10 * GOOD_MS);
     good_run_activates(GOOD_PGB, GOOD_SUB2, 2, goes_at(2) + 1500 * GOOD_MS);
     good_run_event(EVENT_PG_STANDBY, GOOD_PGB, goes_at(4) + 10 * GOOD_MS);
@@ -44,7 +45,7 @@ static void test_promise_rolling__a_good_run_passes(void **state)
     history_free(&good);
 }
 
-static void test_promise_rolling__one_that_is_left_out_is_caught(void **state)
+static void test_promise_rolling__a_process_that_is_not_restarted_is_caught(void **state)
 {
     (void)state;
     make();
@@ -53,7 +54,7 @@ static void test_promise_rolling__one_that_is_left_out_is_caught(void **state)
     good_run_caught("S12-ALL");
 }
 
-static void test_promise_rolling__two_at_once_are_caught(void **state)
+static void test_promise_rolling__overlapping_restarts_are_caught(void **state)
 {
     (void)state;
     make();
@@ -79,8 +80,8 @@ static void test_promise_rolling__a_pair_that_stays_passive_is_caught(void **sta
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_rolling__a_good_run_passes),
-    cmocka_unit_test(test_promise_rolling__one_that_is_left_out_is_caught),
-    cmocka_unit_test(test_promise_rolling__two_at_once_are_caught),
+    cmocka_unit_test(test_promise_rolling__a_process_that_is_not_restarted_is_caught),
+    cmocka_unit_test(test_promise_rolling__overlapping_restarts_are_caught),
     cmocka_unit_test(test_promise_rolling__a_restart_without_calls_after_it_is_caught),
     cmocka_unit_test(test_promise_rolling__a_pair_that_stays_passive_is_caught),
 };

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The first time no PG side reaches icma, the second time all reach both. */
+/* During the first cut no PG side reaches icma; during the second, all reach both sides. */
 #define FIRST      (GOOD_FAULT + 3000 * GOOD_MS)
 #define FIRST_END  (GOOD_FAULT + 8000 * GOOD_MS)
 #define SECOND     (GOOD_FAULT + 15000 * GOOD_MS)
@@ -34,6 +34,7 @@ static void cut(int64_t from, int64_t until, struct proc_id alone, struct proc_i
     good_icm_becomes(leaves, MDS_STATE_ISOLATED_DISABLED, from + 490 * GOOD_MS);
     good_icm_becomes(alone, MDS_STATE_ISOLATED_ENABLED, from + 510 * GOOD_MS);
     good_run_routed(5001, GOOD_PGA, 0x101, from + 1000 * GOOD_MS);
+
     good_run_fault(EVENT_HEAL, GOOD_ICMA, "partition private", until);
     good_run_fault(EVENT_HEAL, GOOD_ICMB, "partition private", until);
     good_icm_becomes(alone, MDS_STATE_PAIRED_ENABLED, until + 300 * GOOD_MS);
@@ -47,12 +48,15 @@ static void make(void)
     good_icm_begin("controller-split");
     links(EVENT_LINK_UP, GOOD_ICMA, 500 * GOOD_MS);
     links(EVENT_LINK_UP, GOOD_ICMB, 500 * GOOD_MS);
+
     no_path(EVENT_FAULT, GOOD_FAULT);
     links(EVENT_LINK_DOWN, GOOD_ICMA, GOOD_FAULT + 1000 * GOOD_MS);
     cut(FIRST, FIRST_END, GOOD_ICMB, GOOD_ICMA);
     no_path(EVENT_HEAL, FIRST_END + 1000 * GOOD_MS);
     links(EVENT_LINK_UP, GOOD_ICMA, FIRST_END + 1500 * GOOD_MS);
+
     cut(SECOND, SECOND_END, GOOD_ICMA, GOOD_ICMB);
+
     struct history_leg *leg = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 22000 * GOOD_MS);
     good_icm_row(leg, 1, FIRST + 700 * GOOD_MS);
     good_run_event(EVENT_TCD_WRITTEN, GOOD_PGA, FIRST)->value = good_rows[0].key;
@@ -73,7 +77,7 @@ static void test_promise_split__a_side_without_the_majority_that_serves_is_caugh
     (void)state;
     make();
     good_run_find(EVENT_LINK_DOWN, GOOD_PGB, GOOD_FAULT)->kind = EVENT_LINK_UP;
-    good_run_caught("S15-ALONE"); /* one of two PG sides reaches icma: icma has to go on */
+    good_run_caught("S15-ALONE"); /* one of two PG sides reaches icma, so icma must serve */
 }
 
 static void test_promise_split__a_side_that_takes_over_late_is_caught(void **state)
@@ -84,7 +88,7 @@ static void test_promise_split__a_side_that_takes_over_late_is_caught(void **sta
     good_run_caught("S15-ALONE");
 }
 
-static void test_promise_split__a_side_that_does_not_leave_is_caught(void **state)
+static void test_promise_split__a_minority_side_that_does_not_stop_is_caught(void **state)
 {
     (void)state;
     make();
@@ -100,7 +104,7 @@ static void test_promise_split__two_sides_that_serve_alone_are_caught(void **sta
     good_run_caught("S15-ONE");
 }
 
-static void test_promise_split__a_pg_side_that_gives_up_is_caught(void **state)
+static void test_promise_split__a_pg_side_that_goes_to_standby_is_caught(void **state)
 {
     (void)state;
     make();
@@ -108,7 +112,7 @@ static void test_promise_split__a_pg_side_that_gives_up_is_caught(void **state)
     good_run_caught("S15-PG");
 }
 
-static void test_promise_split__a_caller_who_waits_longer_is_caught(void **state)
+static void test_promise_split__a_route_that_is_answered_too_late_is_caught(void **state)
 {
     (void)state;
     make();
@@ -124,7 +128,7 @@ static void test_promise_split__a_record_that_is_lost_is_caught(void **state)
     good_run_caught("S15-RECORDS");
 }
 
-static void test_promise_split__a_side_without_the_state_is_caught(void **state)
+static void test_promise_split__a_side_that_does_not_rejoin_the_pair_is_caught(void **state)
 {
     (void)state;
     make();
@@ -132,7 +136,7 @@ static void test_promise_split__a_side_without_the_state_is_caught(void **state)
     good_run_caught("S15-RETURN");
 }
 
-static void test_promise_split__a_logger_without_the_rows_is_caught(void **state)
+static void test_promise_split__a_logger_that_does_not_recover_rows_is_caught(void **state)
 {
     (void)state;
     make();
@@ -140,7 +144,7 @@ static void test_promise_split__a_logger_without_the_rows_is_caught(void **state
     good_run_caught("S15-RETURN");
 }
 
-static void test_promise_split__more_cuts_than_can_be_compared_are_not_judged(void **state)
+static void test_promise_split__more_than_8_cuts_are_inconclusive(void **state)
 {
     (void)state;
     make();
@@ -148,6 +152,7 @@ static void test_promise_split__more_cuts_than_can_be_compared_are_not_judged(vo
         int64_t at = SECOND_END + i * 2000 * GOOD_MS;
         cut(at, at + 1000 * GOOD_MS, GOOD_ICMA, GOOD_ICMB);
     }
+
     good_run_finish();
     const struct check_result *r = good_run_judged("S15-ALONE");
     assert_int_equal(r->verdict, VERDICT_INCONCLUSIVE);
@@ -156,17 +161,17 @@ static void test_promise_split__more_cuts_than_can_be_compared_are_not_judged(vo
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_promise_split__more_cuts_than_can_be_compared_are_not_judged),
+    cmocka_unit_test(test_promise_split__more_than_8_cuts_are_inconclusive),
     cmocka_unit_test(test_promise_split__a_good_run_passes),
     cmocka_unit_test(test_promise_split__a_side_without_the_majority_that_serves_is_caught),
     cmocka_unit_test(test_promise_split__a_side_that_takes_over_late_is_caught),
-    cmocka_unit_test(test_promise_split__a_side_that_does_not_leave_is_caught),
+    cmocka_unit_test(test_promise_split__a_minority_side_that_does_not_stop_is_caught),
     cmocka_unit_test(test_promise_split__two_sides_that_serve_alone_are_caught),
-    cmocka_unit_test(test_promise_split__a_pg_side_that_gives_up_is_caught),
-    cmocka_unit_test(test_promise_split__a_caller_who_waits_longer_is_caught),
+    cmocka_unit_test(test_promise_split__a_pg_side_that_goes_to_standby_is_caught),
+    cmocka_unit_test(test_promise_split__a_route_that_is_answered_too_late_is_caught),
     cmocka_unit_test(test_promise_split__a_record_that_is_lost_is_caught),
-    cmocka_unit_test(test_promise_split__a_side_without_the_state_is_caught),
-    cmocka_unit_test(test_promise_split__a_logger_without_the_rows_is_caught),
+    cmocka_unit_test(test_promise_split__a_side_that_does_not_rejoin_the_pair_is_caught),
+    cmocka_unit_test(test_promise_split__a_logger_that_does_not_recover_rows_is_caught),
 };
 
 UNIT_MAIN(tests);
