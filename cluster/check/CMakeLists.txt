@@ -18,8 +18,8 @@ rehome_library(check FLOOR 4
         operations.c
         effects.c
         expect.c
-        expect_course.c
-        expect_felt.c
+        expect_sequence.c
+        expect_faults.c
         history.c
         history_index.c
         history_row.c

@@ -122,6 +122,11 @@ enum verdict check_verdict(uint64_t good, uint64_t bad)
     return good > 0 ? VERDICT_PASS : VERDICT_INCONCLUSIVE;
 }
 
+enum verdict check_pass_if(bool ok)
+{
+    return ok ? VERDICT_PASS : VERDICT_FAIL;
+}
+
 enum verdict check_share(const struct check_result *result, uint64_t good, uint64_t bad)
 {
     bool enough = result->at_least > 0 && good > 0 &&

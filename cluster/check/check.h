@@ -1,7 +1,8 @@
 /* check: the list of the judges, and the result that a judge returns.
  *
  * A judge reads a prepared history and returns pass, fail, or inconclusive (it saw nothing that it
- * could judge), with one sentence on what it observed. No judge includes the code that it judges. */
+ * could judge), with one sentence on what it observed. No judge includes the code that it
+ * judges. */
 #ifndef CLUSTER_CHECK_CHECK_H
 #define CLUSTER_CHECK_CHECK_H
 
@@ -57,6 +58,8 @@ __attribute__((format(printf, 3, 4))) void check_say(struct check_result *result
                                                      enum verdict verdict, const char *format, ...);
 /* fail if `bad`, pass if `good`, else inconclusive. */
 enum verdict check_verdict(uint64_t good, uint64_t bad);
+/* pass if `ok`, else fail. */
+enum verdict check_pass_if(bool ok);
 /* As check_verdict, but tolerates the share of bad cases that the promise allows. */
 enum verdict check_share(const struct check_result *result, uint64_t good, uint64_t bad);
 /* The promise's time limit, or `usual_us` if it sets none. */

@@ -3,7 +3,7 @@
 #include "node/base/minmax.h"
 
 /* How long the loss of a phone may take to reach the router, through registry, CTI and PG. */
-#define NEWS_US INT64_C(1500000)
+#define DELAY_US INT64_C(1500000)
 /* A logout follows its cause within this time. */
 #define CAUSE_US INT64_C(15000000)
 
@@ -13,15 +13,15 @@
 static bool long_lost(const struct history *h, struct device_id device, int64_t at)
 {
     uint32_t n = history_moves(h, device, at);
-    const struct history_move *last = n > 0 ? &h->moves[h->moves_of[device.v].first + n - 1] : NULL;
+    const struct history_move *last = history_last_move(h, device, at);
 
     /* Consecutive losses are failed retries; go back to the first. */
     for (; n > 1 && !proc_id_some(last->node) && !proc_id_some(last[-1].node); n--) {
         last--;
     }
 
-    return last != NULL && !proc_id_some(last->node) && at - last->at > NEWS_US &&
-           history_majority(h, last->at, at) && !history_astray(h, device, at);
+    return last != NULL && !proc_id_some(last->node) && at - last->at > DELAY_US &&
+           history_majority(h, last->at, at) && !history_missed_ack(h, device, at);
 }
 
 /* The earliest time of a cause for a logout that `side` makes at `at`. Time in which the pair had
@@ -39,7 +39,7 @@ static int64_t cause_since(const struct history *h, struct proc_id side, int64_t
      * and begins the next. */
     for (uint32_t i = span.first + span.n; i > span.first; i--) {
         const struct history_window *w = &h->windows[i - 1];
-        if (w->until != HISTORY_FOREVER && w->until + NEWS_US < since) {
+        if (w->until != HISTORY_FOREVER && w->until + DELAY_US < since) {
             break;
         }
         since = min(since, w->from);
@@ -71,7 +71,7 @@ static bool node_lagged(const struct history *h, struct proc_id side, struct dev
     for (uint32_t i = history_owner_since(h, device, at + 1); i > 0; i--) {
         const struct event *e = history_owner_change(h, device, i - 1);
         if (proc_id_eq(e->proc, p->ctimanager_node)) {
-            return e->epoch < epoch || (e->epoch == epoch && at - e->at.us <= NEWS_US);
+            return e->epoch < epoch || (e->epoch == epoch && at - e->at.us <= DELAY_US);
         }
     }
     return false;
@@ -82,8 +82,8 @@ static bool node_lagged(const struct history *h, struct proc_id side, struct dev
 static bool was_affected(const struct history *h, struct device_id device, uint32_t epoch,
                          int64_t since, int64_t at)
 {
-    uint32_t n = history_moves(h, device, at + NEWS_US);
-    const struct history_move *last = n > 0 ? &h->moves[h->moves_of[device.v].first + n - 1] : NULL;
+    uint32_t n = history_moves(h, device, at + DELAY_US);
+    const struct history_move *last = history_last_move(h, device, at + DELAY_US);
     if (last != NULL && ((n > 1 && last->at >= since) || (epoch != 0 && last->newest > epoch))) {
         return true;
     }

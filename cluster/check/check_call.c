@@ -153,8 +153,9 @@ static int64_t silence_of_joined(const struct history *h, const struct history_l
         if (begin->kind == EVENT_MEDIA_BEGIN && call_id_eq(begin->call, leg->call) &&
             device_id_eq(begin->device, leg->device) &&
             !began_media(h, joined, leg->device, leg->begin_us, leg->end_us) &&
-            history_mute(h, history_server(h, joined, begin->at.us),
-                         begin->at.us - expect_news_us(h), begin->at.us + expect_news_us(h))) {
+            history_may_be_silent(h, history_server(h, joined, begin->at.us),
+                                  begin->at.us - expect_detection_us(h),
+                                  begin->at.us + expect_detection_us(h))) {
             return leg->end_us - begin->at.us;
         }
     }

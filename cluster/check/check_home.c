@@ -161,7 +161,7 @@ static int64_t drained_at(const struct history *h, struct device_id device, uint
 
     size_t place = history_from(h, at);
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
-        struct key_index_row row = history_told(h, EVENT_DRAIN, (struct proc_id){v});
+        struct key_index_row row = history_events(h, EVENT_DRAIN, (struct proc_id){v});
         for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
             const struct event *e = &h->events[row.at[i]];
             if (e->kind == EVENT_DRAIN && e->proc.v == v &&
@@ -252,7 +252,8 @@ void check_home_1(const struct history *h, struct check_result *ret)
             o->service != SERVICE_CTIMANAGER) {
             count_failovers(h, o, &moved);
             const char *name = topology_name(h->topology, o->proc);
-            from = from[0] == '\0' || from == name ? name : "several nodes";
+            bool only_node = from[0] == '\0' || from == name;
+            from = only_node ? name : "several nodes";
         }
     }
 
@@ -346,7 +347,7 @@ static bool too_early(const struct history *h, struct proc_id home, int64_t move
         return true;
     }
 
-    struct key_index_row row = history_told(h, EVENT_SERVICE_START, home);
+    struct key_index_row row = history_events(h, EVENT_SERVICE_START, home);
     for (uint32_t i = key_index_before(row, from); i < row.n && &h->events[row.at[i]] < end; i++) {
         const struct event *e = &h->events[row.at[i]];
         if (e->kind == EVENT_SERVICE_START && proc_id_eq(e->proc, home) &&

@@ -60,10 +60,11 @@ void check_raft_1(const struct history *h, struct check_result *ret)
         qsort(all, n, sizeof all[0], by_term);
     }
 
-    uint64_t terms = n > 0 ? 1 : 0;
-    for (size_t i = 1; i < n; i++) {
-        terms += all[i].term != all[i - 1].term;
-        if (all[i].term == all[i - 1].term && all[i].node != all[i - 1].node) {
+    uint64_t terms = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (i == 0 || all[i].term != all[i - 1].term) {
+            terms++;
+        } else if (all[i].node != all[i - 1].node) {
             twice++;
             where = all[i].term;
         }

@@ -109,7 +109,7 @@ struct compared {
 static void compare_key(const struct history *h, const struct history_row *const *rows, size_t n,
                         struct compared *c)
 {
-    bool recent = ledger_may_come(h, rows[0]->at_us, LEDGER_DELIVERY_US);
+    bool recent = ledger_may_be_pending(h, rows[0]->at_us, LEDGER_DELIVERY_US);
     bool alike = n == loggers_of(h);
     for (size_t i = 1; i < n; i++) {
         if (history_row_sum(rows[i]) != history_row_sum(rows[0])) {

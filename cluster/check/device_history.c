@@ -231,7 +231,7 @@ uint32_t history_owner_since(const struct history *h, struct device_id device, i
 const struct history_owned *history_owned(const struct history *h, struct device_id device,
                                           int64_t at)
 {
-    uint32_t n = history_owner_since(h, device, at < INT64_MAX ? at + 1 : at);
+    uint32_t n = history_owner_since(h, device, history_plus(at, 1));
     return n > 0 ? &h->owned[h->owned_of[device.v].first + n - 1] : NULL;
 }
 
@@ -256,10 +256,17 @@ uint32_t history_moves(const struct history *h, struct device_id device, int64_t
     return low;
 }
 
-struct proc_id history_server(const struct history *h, struct device_id device, int64_t at)
+const struct history_move *history_last_move(const struct history *h, struct device_id device,
+                                             int64_t at)
 {
     uint32_t n = history_moves(h, device, at);
-    return n > 0 ? h->moves[h->moves_of[device.v].first + n - 1].node : (struct proc_id){0};
+    return n > 0 ? &h->moves[h->moves_of[device.v].first + n - 1] : NULL;
+}
+
+struct proc_id history_server(const struct history *h, struct device_id device, int64_t at)
+{
+    const struct history_move *last = history_last_move(h, device, at);
+    return last != NULL ? last->node : (struct proc_id){0};
 }
 
 const struct history_move *history_rehomed(const struct history *h, struct device_id device,
@@ -275,7 +282,7 @@ const struct history_move *history_rehomed(const struct history *h, struct devic
     return NULL;
 }
 
-bool history_astray(const struct history *h, struct device_id device, int64_t at)
+bool history_missed_ack(const struct history *h, struct device_id device, int64_t at)
 {
     const struct history_owned *owned = history_owned(h, device, at);
     uint32_t known = 0; /* the epoch of the last registration that the device saw acknowledged */

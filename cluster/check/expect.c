@@ -5,9 +5,22 @@
 /* A store retries a failed commit after this time. */
 #define RETRY_US INT64_C(1000000)
 
-int64_t expect_wrapup_most(const struct history *h)
+int64_t expect_wrapup_max_us(const struct history *h)
 {
     return h->topology->timers.mesh_heartbeat.us + h->topology->traffic.wrapup_mean.us * 3 / 2;
+}
+
+bool expect_takes_callmanager(const struct history *h, const struct history_outage *o)
+{
+    return !o->degraded && o->service != SERVICE_CTIMANAGER &&
+           history_kind(h, o->proc) == PROC_NODE;
+}
+
+bool expect_was_dropped(const struct expect_leg *what)
+{
+    enum reason reason = what->leg->reason;
+    return reason == REASON_DROPPED_IN_SETUP || reason == REASON_NODE_LOST ||
+           reason == REASON_SERVICE_LOST || reason == REASON_OUT_OF_SERVICE;
 }
 
 struct expect_leg expect_at_phone(const struct history_leg *leg, uint32_t pair)
@@ -33,7 +46,7 @@ static bool is_dead(const struct history *h, struct proc_id node, int64_t at)
 {
     for (HISTORY_OUTAGES(i, h, at, at)) {
         const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, node) && expect_course_callmanager(h, o) && !history_hangs(o) &&
+        if (proc_id_eq(o->proc, node) && expect_takes_callmanager(h, o) && !history_hangs(o) &&
             o->from <= at && at < o->until) {
             return true;
         }
@@ -132,7 +145,7 @@ static bool near_callmanager_fault(const struct history *h, int64_t from, int64_
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        if (expect_course_callmanager(h, o) && o->from >= from && o->from <= until) {
+        if (expect_takes_callmanager(h, o) && o->from >= from && o->from <= until) {
             return true;
         }
     }
@@ -162,7 +175,7 @@ static bool end_is_open(const struct history *h, const struct expect_leg *what)
         return what->never_offered ||
                near_callmanager_fault(h, what->begin_us, what->end_us + EXPECT_SLACK_US);
     }
-    return expect_course_dropped(what) &&
+    return expect_was_dropped(what) &&
            near_callmanager_fault(h, what->end_us - EXPECT_DROP_US, what->end_us + EXPECT_SLACK_US);
 }
 
@@ -178,7 +191,7 @@ static uint32_t lost_its_call(const struct history *h, const struct expect_leg *
         const struct history_outage *o = &h->outages[i];
         bool hung = history_hangs(o);
         bool there = hung ? o->until >= what->begin_us : o->from >= what->begin_us;
-        if (expect_course_callmanager(h, o) && proc_id_eq(o->proc, home) && there &&
+        if (expect_takes_callmanager(h, o) && proc_id_eq(o->proc, home) && there &&
             o->from <= what->end_us + EXPECT_SLACK_US) {
             cuts = max(cuts, hung ? 2U : 1U);
         }
@@ -201,7 +214,7 @@ static uint32_t cuts_at_point(const struct history *h, const struct expect_leg *
     return lost == 0 && dropped ? 1 : lost;
 }
 
-int64_t expect_news_us(const struct history *h)
+int64_t expect_detection_us(const struct history *h)
 {
     const struct topology_timers *t = &h->topology->timers;
     return t->jtapi_heartbeat.us * t->cti_misses + EXPECT_SLACK_US;
@@ -227,9 +240,9 @@ static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
  * Wrap-up lasts longer if the desktop first has to detect that its side is silent. */
 static bool wrapup_unwritten(const struct history *h, const struct expect_leg *what)
 {
-    int64_t wrapup = what->end_us + expect_wrapup_most(h);
+    int64_t wrapup = what->end_us + expect_wrapup_max_us(h);
     if (side_silent(h, what->pair, what->end_us)) {
-        wrapup += expect_news_us(h);
+        wrapup += expect_detection_us(h);
     }
 
     struct history_span span = history_windows(h, what->pair, what->end_us, wrapup);
@@ -255,7 +268,7 @@ static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_
             continue;
         }
 
-        int64_t stored = disk->until == HISTORY_FOREVER ? disk->until : disk->until + RETRY_US;
+        int64_t stored = history_plus(disk->until, RETRY_US);
         for (HISTORY_OUTAGES(k, h, from, stored)) {
             const struct history_outage *o = &h->outages[k];
             if (proc_id_eq(o->proc, disk->proc) && !o->degraded && !history_hangs(o) &&
@@ -315,11 +328,11 @@ static uint64_t without_whole(uint64_t set)
 /* Whether the effects of any process's pause overlap the leg. */
 static bool paused(const struct history *h, const struct expect_leg *what)
 {
-    for (HISTORY_OUTAGES(i, h, what->begin_us - expect_news_us(h),
+    for (HISTORY_OUTAGES(i, h, what->begin_us - expect_detection_us(h),
                          what->end_us + EXPECT_SLACK_US)) {
         const struct history_outage *o = &h->outages[i];
         if (history_hangs(o) && o->from <= what->end_us + EXPECT_SLACK_US &&
-            what->begin_us <= expect_felt_until(h, o)) {
+            what->begin_us <= expect_faults_until(h, o)) {
             return true;
         }
     }
@@ -367,7 +380,7 @@ static uint64_t follow_variants(const struct history *h, const struct expect_leg
     const struct moments begins = moments_at(h, what->pair, what->begin_us);
     const struct moments ends = moments_at(h, what->pair, what->end_us);
     bool open_end = end_is_open(h, what);
-    unsigned deliveries = paused(h, what) ? EXPECT_TOLDS : 1;
+    unsigned deliveries = paused(h, what) ? EXPECT_DELIVERED_COUNT : 1;
 
     /* The digits of `k` select three flags, a delivery, a begin and an end. */
     uint64_t set = 0;
@@ -375,10 +388,10 @@ static uint64_t follow_variants(const struct history *h, const struct expect_leg
         struct expect_variant v = {.early = (k & 1) != 0,
                                    .missing = (k & 2) != 0,
                                    .no_whole = (k & 4) != 0 && open_end,
-                                   .told = (enum expect_told)(k / 8 % deliveries)};
+                                   .delivered = (enum expect_delivered)(k / 8 % deliveries)};
         int64_t begin = moment(h, &begins, k / (8 * deliveries) % begins.n);
         int64_t end = moment(h, &ends, k / (8 * deliveries * begins.n));
-        set |= expect_course_follow(h, what, begin, max(end, begin + 1), v);
+        set |= expect_sequence_outcome(h, what, begin, max(end, begin + 1), v);
     }
     return set;
 }
@@ -386,12 +399,12 @@ static uint64_t follow_variants(const struct history *h, const struct expect_leg
 uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact)
 {
     const struct expect_variant plain = {.early = false};
-    *ret_exact = expect_course_follow(h, what, what->begin_us, what->end_us, plain);
+    *ret_exact = expect_sequence_outcome(h, what, what->begin_us, what->end_us, plain);
 
     uint64_t set = follow_variants(h, what);
     int64_t unheard = missed_hangup_us(h, what);
     if (unheard != 0) {
-        set |= expect_course_follow(h, what, what->begin_us, unheard, plain);
+        set |= expect_sequence_outcome(h, what, what->begin_us, unheard, plain);
     }
     if (wrapup_unwritten(h, what)) {
         set |= without_whole(set);
@@ -400,19 +413,19 @@ uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uin
         set |= without_whole(set);
     }
 
-    struct expect_felt effects = expect_felt_by(h, what);
+    struct expect_faults effects = expect_faults_of(h, what);
     if (effects.unheard) {
         /* The whole leg is reported after the silence, and the silence's effects may cut it. */
         set |= EXPECT_BIT(1, 0);
     }
     if (effects.overlap || effects.silence) {
-        set |= expect_felt_mixed(h, what, &effects);
+        set |= expect_faults_outcomes(h, what, &effects);
     }
     if (effects.faults > 0 && what->end_us - what->begin_us < EXPECT_SLACK_US) {
         set |= EXPECT_BIT(0, false); /* the leg ended before its begin was reported */
     }
 
-    int64_t due = what->end_us + expect_wrapup_most(h) + EXPECT_SLACK_US;
+    int64_t due = what->end_us + expect_wrapup_max_us(h) + EXPECT_SLACK_US;
     if (unsaved(h, what->pair, what->end_us - EXPECT_SLACK_US, due)) {
         set = without_one(set);
     }

@@ -45,9 +45,9 @@ struct expect_leg {
 };
 
 /* The longest time for which a leg continues at its agent after the parties hung up. */
-int64_t expect_wrapup_most(const struct history *h);
+int64_t expect_wrapup_max_us(const struct history *h);
 /* How long a party may act on stale state before it notices that its peer is silent. */
-int64_t expect_news_us(const struct history *h);
+int64_t expect_detection_us(const struct history *h);
 /* A leg of a phone that a PG pair watches. */
 struct expect_leg expect_at_phone(const struct history_leg *leg, uint32_t pair);
 /* A leg at a gateway, or at any phone, that dialled a route point of a pair. */

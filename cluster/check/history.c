@@ -26,7 +26,7 @@ bool history_silences(const struct history_outage *outage)
     return outage->degraded || history_hangs(outage);
 }
 
-bool history_parts(const struct history_outage *outage)
+bool history_hits_network(const struct history_outage *outage)
 {
     enum fault_meets meets = fault_row(outage->fault)->meets;
     return outage->degraded && meets != FAULT_MEETS_DISK && meets != FAULT_MEETS_CLOCK;
@@ -118,14 +118,14 @@ size_t history_from(const struct history *h, int64_t at)
     return low;
 }
 
-uint32_t history_first(const struct history *h)
+uint32_t history_fault_index(const struct history *h)
 {
     return h->index.first_fault;
 }
 
 const struct history_outage *history_fault(const struct history *h)
 {
-    uint32_t first = history_first(h);
+    uint32_t first = history_fault_index(h);
     return first < h->outages_n ? &h->outages[first] : NULL;
 }
 
@@ -172,11 +172,13 @@ bool history_disturbed(const struct history *h, struct proc_id proc, int64_t fro
     return false;
 }
 
-bool history_mute(const struct history *h, struct proc_id node, int64_t from, int64_t until)
+bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t from,
+                           int64_t until)
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        bool still_sends = o->service == SERVICE_CTIMANAGER || (o->degraded && !history_parts(o));
+        bool still_sends =
+            o->service == SERVICE_CTIMANAGER || (o->degraded && !history_hits_network(o));
         if (o->from <= until && from < o->until && !still_sends && is_about(o, node)) {
             return true;
         }

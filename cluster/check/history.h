@@ -19,6 +19,12 @@
 #define HISTORY_FOREVER INT64_MAX
 #define HISTORY_OUTSIDE (-1) /* event.value of a fault or heal that the command did not inject */
 
+/* `at` plus `us`; HISTORY_FOREVER stays as it is. */
+static inline int64_t history_plus(int64_t at, int64_t us)
+{
+    return at == HISTORY_FOREVER ? at : at + us;
+}
+
 /* One line of the fleet's calls.log. */
 struct history_leg {
     struct device_id device;
@@ -90,7 +96,7 @@ struct history_window {
     int64_t seen_from;
     /* If the old side, or its CTI Manager's node, resumed from a pause before the side gave up
      * control: until when the side may have received queued events. Otherwise `from`. */
-    int64_t told_until;
+    int64_t queued_until;
     bool injected;
     bool unwritten; /* the side died with no synced standby, so its calls have no rows */
 };
@@ -184,8 +190,8 @@ void history_free(struct history *h);
 size_t history_from(const struct history *h, int64_t at);
 /* The index in `outages` of the fault under test: the first one injected since rehearsed_us;
  * outages_n if none. An external fault counts only if there is no other. */
-uint32_t history_first(const struct history *h);
-/* The outage that history_first selects, or NULL. Timings count from its `from`. */
+uint32_t history_fault_index(const struct history *h);
+/* The outage that history_fault_index selects, or NULL. Timings count from its `from`. */
 const struct history_outage *history_fault(const struct history *h);
 /* When the last fault began or ended; begin_us if there was none. A long standstill of the machine
  * counts as a fault. */
@@ -198,7 +204,8 @@ bool history_up(const struct history *h, struct proc_id proc, enum service servi
 bool history_disturbed(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
 /* Whether the CallManager of `node` may have been silent within from..until: dead, stopped, or cut
  * off. */
-bool history_mute(const struct history *h, struct proc_id node, int64_t from, int64_t until);
+bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t from,
+                           int64_t until);
 /* Whether the process was free of faults in from..until, and had had time to recover from earlier
  * faults. */
 bool history_sound(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
@@ -223,6 +230,9 @@ const struct history_owned *history_owned(const struct history *h, struct device
                                           int64_t at);
 /* The number of the device's moves up to `at`; the loss of its CallManager is a move, too. */
 uint32_t history_moves(const struct history *h, struct device_id device, int64_t at);
+/* The last of those moves, or NULL. */
+const struct history_move *history_last_move(const struct history *h, struct device_id device,
+                                             int64_t at);
 /* The device's owner at `at` according to the registry, which knows before the device does; none:
  * the device was lost or never had an owner. */
 struct proc_id history_owner(const struct history *h, struct device_id device, int64_t at);
@@ -231,7 +241,7 @@ const struct history_move *history_rehomed(const struct history *h, struct devic
                                            int64_t at);
 /* Whether at `at` the registry had assigned the device to a node, but the device never received the
  * acknowledgement. Calls offered through that node never ring. */
-bool history_astray(const struct history *h, struct device_id device, int64_t at);
+bool history_missed_ack(const struct history *h, struct device_id device, int64_t at);
 
 /* The end of the legs that the device has at `at` (HISTORY_FOREVER: open); `at` if it is idle. */
 int64_t history_busy_until(const struct history *h, struct device_id device, int64_t at);
@@ -248,7 +258,7 @@ bool history_hangs(const struct history_outage *outage);
 /* Whether the outage may have delayed messages of processes that kept running. */
 bool history_silences(const struct history_outage *outage);
 /* Whether the outage cuts or slows a network, rather than affecting a disk or clock. */
-bool history_parts(const struct history_outage *outage);
+bool history_hits_network(const struct history_outage *outage);
 enum proc_kind history_kind(const struct history *h, struct proc_id proc);
 
 #endif

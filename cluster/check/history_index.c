@@ -10,9 +10,9 @@ static uint64_t device_of(const void *events, size_t i)
     return ((const struct event *)events)[i].device.v;
 }
 
-static uint64_t proc_key(enum event_kind kind, struct proc_id who)
+static uint64_t proc_key(enum event_kind kind, struct proc_id proc)
 {
-    return (uint64_t)kind << 32 | who.v;
+    return (uint64_t)kind << 32 | proc.v;
 }
 
 /* Grants and NODE_DOWN are indexed under the process that they are about, other events under their
@@ -52,7 +52,7 @@ enum err history_index_make(struct history *h)
         struct key_index *index;
     } all[] = {{h->events, h->events_n, call_of, &h->index.by_call},
                {h->events, h->events_n, device_of, &h->index.by_device},
-               {h->events, h->events_n, proc_key_of, &h->index.by_who},
+               {h->events, h->events_n, proc_key_of, &h->index.by_proc},
                {h->events, h->events_n, value_of, &h->index.by_value},
                {h->legs, h->legs_n, call_of_leg, &h->index.legs_by_call},
                {h->legs, h->legs_n, origin_of_leg, &h->index.legs_by_origin}};
@@ -92,35 +92,36 @@ void history_index_free(struct history_index *index)
     intervals_free(&index->outages_last);
     key_index_free(&index->by_call);
     key_index_free(&index->by_device);
-    key_index_free(&index->by_who);
+    key_index_free(&index->by_proc);
     key_index_free(&index->by_value);
     key_index_free(&index->legs_by_call);
     key_index_free(&index->legs_by_origin);
 }
 
-struct key_index_row history_told(const struct history *h, enum event_kind kind, struct proc_id who)
+struct key_index_row history_events(const struct history *h, enum event_kind kind,
+                                    struct proc_id proc)
 {
-    return key_index_of(&h->index.by_who, proc_key(kind, who));
+    return key_index_of(&h->index.by_proc, proc_key(kind, proc));
 }
 
-const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id who,
+const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id proc,
                                  size_t place)
 {
-    struct key_index_row row = history_told(h, kind, who);
+    struct key_index_row row = history_events(h, kind, proc);
     for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
-        if (proc_key_of(h->events, row.at[i]) == proc_key(kind, who)) {
+        if (proc_key_of(h->events, row.at[i]) == proc_key(kind, proc)) {
             return &h->events[row.at[i]];
         }
     }
     return NULL;
 }
 
-const struct event *history_last(const struct history *h, enum event_kind kind, struct proc_id who,
+const struct event *history_last(const struct history *h, enum event_kind kind, struct proc_id proc,
                                  size_t place)
 {
-    struct key_index_row row = history_told(h, kind, who);
+    struct key_index_row row = history_events(h, kind, proc);
     for (uint32_t i = key_index_before(row, place); i > 0; i--) {
-        if (proc_key_of(h->events, row.at[i - 1]) == proc_key(kind, who)) {
+        if (proc_key_of(h->events, row.at[i - 1]) == proc_key(kind, proc)) {
             return &h->events[row.at[i - 1]];
         }
     }

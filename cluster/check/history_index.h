@@ -23,11 +23,11 @@ struct history_pair {
 
 struct history_index {
     struct key_index by_call, by_device; /* events */
-    struct key_index by_who;             /* events, by kind and process: see history_told */
+    struct key_index by_proc;            /* events, by kind and process: see history_events */
     struct key_index by_value;           /* events about an agent or a record, by their `value` */
     struct key_index legs_by_call, legs_by_origin; /* legs, by `call` and by `moved_from` */
     struct intervals outages_last;
-    uint32_t first_fault; /* history_first */
+    uint32_t first_fault; /* history_fault_index */
     uint32_t pairs_n;
     struct history_pair pairs[PROCS_MAX];
 };
@@ -38,16 +38,16 @@ MUST_CHECK enum err history_index_make(struct history *h);
 MUST_CHECK enum err history_index_outages(struct history *h);
 void history_index_free(struct history_index *index);
 
-/* The index row with the events of a kind that `who` logged (for PG_GRANTED and NODE_DOWN: that are
- * about `who`). The row may hold other events too. */
-struct key_index_row history_told(const struct history *h, enum event_kind kind,
-                                  struct proc_id who);
-/* The first event of that kind, by or about `who`, at or after index `place` of h->events; or
+/* The index row with the events of a kind that `proc` logged (for PG_GRANTED and NODE_DOWN: that
+ * are about `proc`). The row may hold other events too. */
+struct key_index_row history_events(const struct history *h, enum event_kind kind,
+                                    struct proc_id proc);
+/* The first event of that kind, by or about `proc`, at or after index `place` of h->events; or
  * NULL. */
-const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id who,
+const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id proc,
                                  size_t place);
 /* As history_next, but the last such event before index `place`. */
-const struct event *history_last(const struct history *h, enum event_kind kind, struct proc_id who,
+const struct event *history_last(const struct history *h, enum event_kind kind, struct proc_id proc,
                                  size_t place);
 
 /* The device's first leg that is in `call` or was moved from it, and that was up at `at`

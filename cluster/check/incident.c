@@ -29,9 +29,9 @@ static bool takes_callmanager(const struct history *h, const struct history_outa
            o->service != SERVICE_CTIMANAGER && !o->degraded;
 }
 
-bool incident_took(const struct history *h, struct proc_id node)
+bool incident_took_callmanager(const struct history *h, struct proc_id node)
 {
-    for (uint32_t i = history_first(h); i < h->outages_n; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (o->from - history_fault(h)->from > AT_ONCE_US) {
             return false;
@@ -43,7 +43,7 @@ bool incident_took(const struct history *h, struct proc_id node)
     return false;
 }
 
-int64_t incident_made(const struct history *h)
+int64_t incident_injected_us(const struct history *h)
 {
     int64_t made = history_fault(h)->from;
     for (uint32_t i = 0; i < h->outages_n; i++) {
@@ -57,7 +57,7 @@ int64_t incident_made(const struct history *h)
 
 int64_t incident_next(const struct history *h)
 {
-    for (uint32_t i = history_first(h); i < h->outages_n; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (!is_of_fault(h, o) && takes_callmanager(h, o)) {
             return o->from;
@@ -165,7 +165,7 @@ bool incident_switches(const struct history *h, struct incident_sides *ret_sides
            !hits_ctimanager(h, ret_sides->other);
 }
 
-bool incident_stuck(const struct history *h, struct check_result *ret)
+bool incident_both_sides_down(const struct history *h, struct check_result *ret)
 {
     struct incident_sides sides;
     if (!find_hit(h, &sides) || incident_switches(h, &sides)) {

@@ -21,9 +21,9 @@ const struct history_outage *incident_fault(const struct history *h, struct chec
 const struct history_outage *incident_dead_callmanager(const struct history *h,
                                                        struct check_result *ret);
 /* Whether the fault took down this node's CallManager. */
-bool incident_took(const struct history *h, struct proc_id node);
+bool incident_took_callmanager(const struct history *h, struct proc_id node);
 /* When the last failure of the fault was injected. There must be a fault. */
-int64_t incident_made(const struct history *h);
+int64_t incident_injected_us(const struct history *h);
 /* When a later fault takes down a CallManager; HISTORY_FOREVER if none does. */
 int64_t incident_next(const struct history *h);
 /* Whether, by the topology, the fault takes down an active PG side or its CTI Manager, so that the
@@ -32,7 +32,7 @@ int64_t incident_next(const struct history *h);
 bool incident_switches(const struct history *h, struct incident_sides *ret_sides);
 /* Whether the fault disabled both sides of a pair. The result then states that the promise does not
  * apply. */
-bool incident_stuck(const struct history *h, struct check_result *ret);
+bool incident_both_sides_down(const struct history *h, struct check_result *ret);
 /* As incident_switches; if false, it also sets the result to inconclusive. */
 bool incident_must_switch(const struct history *h, struct check_result *ret,
                           struct incident_sides *ret_sides);

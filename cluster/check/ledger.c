@@ -127,7 +127,7 @@ static enum ledger_class classify(const struct ledger_entry *entry)
     return partial + whole > most ? LEDGER_DUPLICATE : LEDGER_UNEXPLAINED;
 }
 
-bool ledger_may_come(const struct history *h, int64_t after_us, int64_t within_us)
+bool ledger_may_be_pending(const struct history *h, int64_t after_us, int64_t within_us)
 {
     return after_us > h->delivered_us && after_us > h->end_us - within_us;
 }
@@ -144,10 +144,10 @@ static int64_t log_delay_us(const struct history *h)
 static bool too_recent(const struct history *h, const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
-    int64_t rows = expect_wrapup_most(h) + LEDGER_DELIVERY_US;
+    int64_t rows = expect_wrapup_max_us(h) + LEDGER_DELIVERY_US;
     int64_t ended =
         entry->at_route_point ? leg->end_us : history_busy_until(h, leg->device, leg->end_us);
-    return ledger_may_come(h, ended, max(rows, log_delay_us(h)));
+    return ledger_may_be_pending(h, ended, max(rows, log_delay_us(h)));
 }
 
 /* The times of a row's leg, taken from the events. */
@@ -196,9 +196,9 @@ static struct leg_times leg_times_of(const struct history *h, const struct histo
  * from..until. */
 static bool messages_disrupted(const struct history *h, int64_t from, int64_t until)
 {
-    for (HISTORY_OUTAGES(i, h, from - expect_news_us(h), until)) {
+    for (HISTORY_OUTAGES(i, h, from - expect_detection_us(h), until)) {
         const struct history_outage *o = &h->outages[i];
-        int64_t effects_end = o->until == HISTORY_FOREVER ? o->until : o->until + expect_news_us(h);
+        int64_t effects_end = history_plus(o->until, expect_detection_us(h));
         enum proc_kind kind = history_kind(h, o->proc);
         if ((kind == PROC_FLEET || kind == PROC_NODE) && o->from < until && from < effects_end &&
             fault_row(o->fault)->meets != FAULT_MEETS_CLOCK) {
@@ -215,17 +215,24 @@ static bool messages_disrupted(const struct history *h, int64_t from, int64_t un
 static bool unlogged(const struct history *h, const struct history_row *row)
 {
     struct leg_times leg_times = leg_times_of(h, row);
-    if (match_astray(h, row)) {
+    if (match_never_rang(h, row)) {
         return true;
     }
 
     if (leg_times.end == 0) {
         struct device_id phone = topology_number(h->topology, row->instrument);
-        bool astray = agent_id_some(row->agent) && history_astray(h, phone, row->at_us);
+        bool missed_ack = agent_id_some(row->agent) && history_missed_ack(h, phone, row->at_us);
         return leg_times.first != HISTORY_FOREVER &&
-               (messages_disrupted(h, leg_times.first, row->at_us) || astray);
+               (messages_disrupted(h, leg_times.first, row->at_us) || missed_ack);
     }
-    return ledger_may_come(h, leg_times.end, log_delay_us(h));
+    return ledger_may_be_pending(h, leg_times.end, log_delay_us(h));
+}
+
+/* The entry's phone, or its route point. */
+static struct device_id device_of(const struct history *h, const struct ledger_entry *entry)
+{
+    const struct history_leg *leg = &h->legs[entry->leg];
+    return entry->at_route_point ? topology_number(h->topology, leg->to) : leg->device;
 }
 
 /* Whether an injected fault explains why no PG side saw a leg: a PG switch between its start and
@@ -234,11 +241,10 @@ static bool unlogged(const struct history *h, const struct history_row *row)
 static bool explains_unseen(const struct history *h, const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
-    struct device_id device =
-        entry->at_route_point ? topology_number(h->topology, leg->to) : leg->device;
+    struct device_id device = device_of(h, entry);
     struct proc_id owner = history_owner(h, device, leg->begin_us);
-    int64_t since = leg->begin_us - expect_news_us(h);
-    int64_t due = leg->end_us + expect_wrapup_most(h) + expect_news_us(h);
+    int64_t since = leg->begin_us - expect_detection_us(h);
+    int64_t due = leg->end_us + expect_wrapup_max_us(h) + expect_detection_us(h);
 
     for (uint32_t p = 0; p < h->index.pairs_n; p++) {
         struct history_span span = history_windows(h, h->index.pairs[p].pair, since, due);
@@ -267,8 +273,7 @@ static bool is_gone(const struct history *h, const struct stored *stored,
                     const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
-    struct device_id device =
-        entry->at_route_point ? topology_number(h->topology, leg->to) : leg->device;
+    struct device_id device = device_of(h, entry);
     return stored->gone_n > 0 &&
            (stored_lost(stored, leg->call, device) || stored_lost(stored, leg->moved_from, device));
 }

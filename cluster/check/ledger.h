@@ -58,7 +58,7 @@ struct ledger {
 };
 
 /* Whether an effect due within `within_us` of `after_us` may still be pending when the run ends. */
-bool ledger_may_come(const struct history *h, int64_t after_us, int64_t within_us);
+bool ledger_may_be_pending(const struct history *h, int64_t after_us, int64_t within_us);
 const char *ledger_class_text(enum ledger_class class);
 /* Errors ERR_MEMORY; nothing stays allocated then. Free with ledger_free. check_run makes one
  * ledger and passes it to the judges as h->ledger. */

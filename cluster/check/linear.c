@@ -111,7 +111,9 @@ static bool step(const struct row *from, const struct linear_op *op, struct row 
         return fits || !from->known;
     }
 
-    if (from->known ? op->counter <= from->counter : !answered(op)) {
+    /* The counter must rise. From an unknown row only an answer can reveal the epoch. */
+    bool possible = from->known ? op->counter > from->counter : answered(op);
+    if (!possible) {
         return false;
     }
 
@@ -176,8 +178,14 @@ static bool expand(struct linear *l, uint32_t at, uint32_t target)
         if (!l->used[i] || (from.done & BIT(i)) != 0 || !step(&from, &l->ops[l->open[i]], &to)) {
             continue;
         }
-        to.done = i == target ? from.done : from.done | BIT(i);
-        if (!rows_add(i == target ? l->next : l->looked_at, &to)) {
+
+        /* Once the target has taken effect the row is final; any other row is expanded further. */
+        struct rows *set = l->next;
+        if (i != target) {
+            to.done |= BIT(i);
+            set = l->looked_at;
+        }
+        if (!rows_add(set, &to)) {
             return false;
         }
     }

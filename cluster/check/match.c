@@ -13,7 +13,7 @@ enum fit { FIT_NONE, FIT_PHONE_AND_TIME, FIT_CALL_AND_PHONE };
  * the leg's end, and extends the deadline. */
 static int64_t written_by(const struct history *h, const struct history_leg *leg)
 {
-    int64_t most = expect_wrapup_most(h) + LEDGER_DELIVERY_US;
+    int64_t most = expect_wrapup_max_us(h) + LEDGER_DELIVERY_US;
     int64_t by = leg->end_us + most;
 
     for (HISTORY_OUTAGES(i, h, leg->end_us, by)) {
@@ -21,9 +21,7 @@ static int64_t written_by(const struct history *h, const struct history_leg *leg
         enum proc_kind kind = history_kind(h, o->proc);
         if (o->from < by && o->until > leg->end_us && (kind == PROC_FLEET || kind == PROC_NODE) &&
             history_silences(o)) {
-            bool ends = o->until != HISTORY_FOREVER;
-            int64_t after = ends ? o->until + expect_news_us(h) + most : o->until;
-            by = max(by, after);
+            by = max(by, history_plus(o->until, expect_detection_us(h) + most));
         }
     }
     return by;
@@ -67,12 +65,12 @@ static int64_t distance(const struct history_leg *leg, const struct history_row 
     return row->partial && within ? 0 : llabs(leg->end_us - row->at_us);
 }
 
-bool match_astray(const struct history *h, const struct history_row *row)
+bool match_never_rang(const struct history *h, const struct history_row *row)
 {
     struct device_id phone = topology_number(h->topology, row->instrument);
     int64_t begin = row->at_us - ((int64_t)row->duration_s + 1) * 1000000;
     return !history_had_leg(h, phone, begin, row->at_us) && agent_id_some(row->agent) &&
-           history_astray(h, phone, row->at_us);
+           history_missed_ack(h, phone, row->at_us);
 }
 
 /* The state of matching rows to legs. */
@@ -179,7 +177,7 @@ static void find_legs(struct match *m, enum fit least)
 
         struct ledger_entry *entry = best(m, row, least);
         /* A further row may be of an offer that never reached the phone, and so has no leg. */
-        if (entry != NULL && !(entry->rows_n > 0 && match_astray(m->h, row))) {
+        if (entry != NULL && !(entry->rows_n > 0 && match_never_rang(m->h, row))) {
             take(m, entry, i);
         }
     }

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#define NEWS_US   INT64_C(1500000) /* for the loss of a phone to reach the router */
+#define DELAY_US  INT64_C(1500000) /* for the loss of a phone to reach the router */
 #define REST_US   INT64_C(5000000) /* an agent who is not ready for this long is on a break */
 #define NO_ANSWER "32767"          /* the reason code for ring-no-answer */
 
@@ -59,7 +59,7 @@ static bool logged_out_by_fault(const struct history *h, const struct agent_info
         const struct history_move *move = &h->moves[span->first + i];
         struct proc_id before = h->moves[span->first + i - 1].node;
         if (proc_id_eq(move->node, home) && proc_id_some(before) && !proc_id_eq(before, home) &&
-            move->at >= from - NEWS_US && move->at <= at) {
+            move->at >= from - DELAY_US && move->at <= at) {
             return false;
         }
     }
@@ -78,7 +78,7 @@ static uint64_t calls_meanwhile(const struct history *h, const struct agent_info
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         n += e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && e->value == info->id.v &&
-             e->at.us > t0 + NEWS_US && e->at.us < until;
+             e->at.us > t0 + DELAY_US && e->at.us < until;
     }
     return n;
 }
@@ -97,15 +97,15 @@ void promise_agents_out(const struct history *h, struct check_result *ret)
         struct agent_info info;
         int64_t at = 0;
         if (!topology_agent(h->topology, i, &info) ||
-            !incident_took(h, history_server(h, info.device, fault->from)) ||
+            !incident_took_callmanager(h, history_server(h, info.device, fault->from)) ||
             !was_logged_in(h, &info, fault->from)) {
             continue;
         }
 
         /* If the registry had already moved the phone home, that move may have logged the agent out
          * shortly before the fault. */
-        bool moved = !incident_took(h, history_owner(h, info.device, fault->from - 1));
-        int64_t since = moved ? fault->from - NEWS_US : fault->from;
+        bool moved = !incident_took_callmanager(h, history_owner(h, info.device, fault->from - 1));
+        int64_t since = moved ? fault->from - DELAY_US : fault->from;
         due++;
         out += was_logged_out(h, &info, since, &at);
         calls += calls_meanwhile(h, &info, fault->from);
@@ -177,7 +177,7 @@ void promise_agents_others(const struct history *h, struct check_result *ret)
     for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
         struct agent_info info;
         if (!topology_agent(h->topology, i, &info) ||
-            incident_took(h, history_server(h, info.device, fault->from)) ||
+            incident_took_callmanager(h, history_server(h, info.device, fault->from)) ||
             !was_logged_in(h, &info, fault->from)) {
             continue;
         }

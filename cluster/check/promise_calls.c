@@ -12,14 +12,14 @@
  * private heartbeats: five seconds with the timers of lab and srnd. */
 #define RECORD_HEARTBEATS 10
 #define RECORD_US         INT64_C(4000000)
-#define NEWS_US           INT64_C(300000) /* for a message that is in flight at the fault to arrive */
+#define DELAY_US          INT64_C(300000) /* for a message in flight at the fault to arrive */
 
 /* Whether the leg was up at the fault, on a device whose CallManager the fault took down. */
 static bool in_progress(const struct history *h, const struct history_outage *fault,
                         const struct history_leg *leg)
 {
     return leg->begin_us < fault->from && (leg->open || leg->end_us > fault->from) &&
-           incident_took(h, history_server(h, leg->device, fault->from));
+           incident_took_callmanager(h, history_server(h, leg->device, fault->from));
 }
 
 void promise_calls_stay(const struct history *h, struct check_result *ret)
@@ -154,12 +154,12 @@ void promise_calls_setup(const struct history *h, struct check_result *ret)
     uint64_t other = 0;
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
-        if (!in_progress(h, fault, leg) || leg->begin_us > fault->from - NEWS_US) {
+        if (!in_progress(h, fault, leg) || leg->begin_us > fault->from - DELAY_US) {
             continue;
         }
 
         bool setup = leg->answer_us == 0 || leg->answer_us > fault->from;
-        if (leg->answer_us > fault->from && leg->answer_us < fault->from + NEWS_US) {
+        if (leg->answer_us > fault->from && leg->answer_us < fault->from + DELAY_US) {
             continue; /* connected by the node's last message, so no longer in setup */
         }
         if (!setup && leg->reason != REASON_DROPPED_IN_SETUP) {
@@ -204,7 +204,7 @@ static bool is_cut_leg(const struct history *h, const struct history_outage *fau
     return leg->begin_us < fault->from - EXPECT_SLACK_US &&
            leg->end_us > fault->from + EXPECT_SLACK_US &&
            ((incident_switches(h, &sides) && is_of_pair(h, leg, sides.before)) ||
-            incident_took(h, history_server(h, leg->device, fault->from)));
+            incident_took_callmanager(h, history_server(h, leg->device, fault->from)));
 }
 
 /* Whether the entry is a judged leg of an agent who may have been in wrap-up when the PG
@@ -220,7 +220,7 @@ static bool is_in_wrapup(const struct history *h, const struct history_outage *f
     const struct history_leg *leg = &h->legs[entry->leg];
     return incident_switches(h, &sides) && is_of_pair(h, leg, sides.before) &&
            leg->answer_us != 0 && leg->end_us < fault->from &&
-           leg->end_us > fault->from - expect_wrapup_most(h);
+           leg->end_us > fault->from - expect_wrapup_max_us(h);
 }
 
 static const struct history_row *cut_row(const struct history *h, const struct ledger_entry *entry)
@@ -427,7 +427,7 @@ static bool was_connected(const struct history_outage *fault, const struct histo
 static bool is_struck(const struct history *h, const struct history_outage *fault,
                       struct device_id device)
 {
-    return incident_took(h, history_server(h, device, fault->from));
+    return incident_took_callmanager(h, history_server(h, device, fault->from));
 }
 
 /* Whether the fault took down the CallManager of a party of the call, or the one that owns the
@@ -442,14 +442,14 @@ static bool has_struck_party(const struct history *h, const struct history_outag
             return true;
         }
     }
-    return incident_took(h, call_id_owner(call));
+    return incident_took_callmanager(h, call_id_owner(call));
 }
 
 /* Whether the leg was transferred or conferenced right after the fault, before it was detected. */
 static bool moves_on(const struct history_outage *fault, const struct history_leg *leg)
 {
     return (leg->reason == REASON_TRANSFERRED || leg->reason == REASON_CONFERENCED) &&
-           leg->end_us > fault->from && leg->end_us < fault->from + NEWS_US;
+           leg->end_us > fault->from && leg->end_us < fault->from + DELAY_US;
 }
 
 /* Whether the fault may end the call: it is has_struck_party, or was being transferred, or one of
@@ -509,7 +509,7 @@ static bool sent_nowhere(const struct history *h, const struct history_leg *leg)
     for (uint32_t i = 0; i < legs.n && leg->reason == REASON_UNREGISTERED; i++) {
         const struct history_leg *other = &h->legs[legs.at[i]];
         if (call_id_eq(other->call, leg->call) && other->reason == REASON_TRANSFERRED &&
-            other->end_us <= leg->end_us && other->end_us > leg->end_us - NEWS_US &&
+            other->end_us <= leg->end_us && other->end_us > leg->end_us - DELAY_US &&
             some_callmanager_is_dead(h, leg->end_us)) {
             return true;
         }

@@ -6,7 +6,7 @@
 #define MS       1000
 #define GAPS_MAX 16
 /* A route that was decided before control was lost is logged at most this much later. */
-#define NEWS_US INT64_C(500000)
+#define DELAY_US INT64_C(500000)
 
 /* A period in which neither side of a pair could act, and what ended it. */
 struct gap {
@@ -53,7 +53,7 @@ static uint32_t find_gaps(const struct history *h, struct check_result *ret,
                           struct gap gaps[GAPS_MAX])
 {
     uint32_t n = 0;
-    for (uint32_t i = history_first(h); i < h->outages_n; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
             const struct topology_proc *p = &h->topology->procs[v - 1];
@@ -107,7 +107,7 @@ void promise_control_none(const struct history *h, struct check_result *ret)
             bool within = e->at.us > gaps[g].from && e->at.us < gaps[g].until;
             active += within && e->kind == EVENT_PG_ACTIVE && of_pair(h, e->proc, gaps[g].pair);
             routed +=
-                within && is_routed_by(h, e, gaps[g].pair) && e->at.us > gaps[g].from + NEWS_US;
+                within && is_routed_by(h, e, gaps[g].pair) && e->at.us > gaps[g].from + DELAY_US;
         }
         if (gaps[g].until != HISTORY_FOREVER) {
             without += gaps[g].until - gaps[g].from;

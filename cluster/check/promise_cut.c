@@ -29,8 +29,8 @@ static bool find(const struct history *h, struct check_result *ret, struct cuts 
     *ret_cuts = (struct cuts){.all_n = 0};
     (void)incident_switches(h, &ret_cuts->sides);
 
-    for (uint32_t i = history_first(h); i < h->outages_n && proc_id_some(ret_cuts->sides.before);
-         i++) {
+    for (uint32_t i = history_fault_index(h);
+         i < h->outages_n && proc_id_some(ret_cuts->sides.before); i++) {
         const struct history_outage *o = &h->outages[i];
         bool about = o->degraded && proc_id_eq(o->proc, ret_cuts->sides.before) &&
                      fault_row(o->fault)->meets == FAULT_MEETS_PARTS;
@@ -151,7 +151,7 @@ static void judge_change(const struct history *h, const struct cuts *c, const st
 
     bool in_time = up->at.us - cut->from <= check_at_most(ret, h->topology->timers.live_bound.us);
     bool all = up->value2 >= 0 && (uint64_t)up->value2 >= due;
-    check_say(ret, in_time && all ? VERDICT_PASS : VERDICT_FAIL,
+    check_say(ret, check_pass_if(in_time && all),
               "%s active %lld ms after the cut, with %lld of %llu monitors, under epoch %lld",
               topology_name(h->topology, c->sides.other), (long long)((up->at.us - cut->from) / MS),
               (long long)up->value2, (unsigned long long)due, (long long)up->value);
@@ -184,7 +184,7 @@ void promise_cut_lets_go(const struct history *h, struct check_result *ret)
     const struct event *down = first(h, EVENT_PG_STANDBY, c.sides.before, cut);
     bool in_time = down != NULL &&
                    down->at.us - cut->from <= check_at_most(ret, h->topology->timers.live_bound.us);
-    check_say(ret, in_time ? VERDICT_PASS : VERDICT_FAIL, "%s let go after %lld ms",
+    check_say(ret, check_pass_if(in_time), "%s let go after %lld ms",
               topology_name(h->topology, c.sides.before),
               down != NULL ? (long long)((down->at.us - cut->from) / MS) : -1LL);
 }

@@ -35,8 +35,8 @@ static bool find(const struct history *h, struct check_result *ret, struct flaps
     *ret_flaps = (struct flaps){.from = HISTORY_FOREVER};
     (void)incident_switches(h, &ret_flaps->sides);
 
-    for (uint32_t i = history_first(h); i < h->outages_n && proc_id_some(ret_flaps->sides.before);
-         i++) {
+    for (uint32_t i = history_fault_index(h);
+         i < h->outages_n && proc_id_some(ret_flaps->sides.before); i++) {
         const struct history_outage *o = &h->outages[i];
         if (!o->degraded || !proc_id_eq(o->proc, ret_flaps->sides.before)) {
             continue;
@@ -98,7 +98,7 @@ void promise_flap_taken(const struct history *h, struct check_result *ret)
             bool in_time =
                 e->at.us - f.from <= check_at_most(ret, h->topology->timers.live_bound.us);
             bool all = e->value2 >= 0 && (uint64_t)e->value2 >= due;
-            check_say(ret, in_time && all ? VERDICT_PASS : VERDICT_FAIL,
+            check_say(ret, check_pass_if(in_time && all),
                       "%s active %lld ms after the first cut, with %lld of %llu monitors",
                       topology_name(h->topology, f.sides.other),
                       (long long)((e->at.us - f.from) / MS), (long long)e->value2,
@@ -127,7 +127,7 @@ void promise_flap_routed(const struct history *h, struct check_result *ret)
         after += routed && e->at.us >= f.until;
     }
 
-    check_say(ret, after > 0 ? VERDICT_PASS : VERDICT_FAIL,
+    check_say(ret, check_pass_if(after > 0),
               "%llu calls were routed while the link came and went, %llu afterwards",
               (unsigned long long)meanwhile, (unsigned long long)after);
 }

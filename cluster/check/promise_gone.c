@@ -8,7 +8,7 @@
 
 #define MS 1000
 /* Slack for work that a stopping side had already begun, and for a leg's setup and teardown. */
-#define NEWS_US INT64_C(500000)
+#define DELAY_US INT64_C(500000)
 
 /* The period in which no controller side served. */
 struct gap {
@@ -33,7 +33,7 @@ static bool find(const struct history *h, struct check_result *ret, struct gap *
         return false;
     }
 
-    *ret_gap = (struct gap){incident_made(h), HISTORY_FOREVER};
+    *ret_gap = (struct gap){incident_injected_us(h), HISTORY_FOREVER};
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         if (is_icm(h, (struct proc_id){v}) &&
             history_up(h, (struct proc_id){v}, SERVICE_NONE, ret_gap->from)) {
@@ -44,7 +44,7 @@ static bool find(const struct history *h, struct check_result *ret, struct gap *
 
     for (size_t i = 0; i < h->events_n && ret_gap->until == HISTORY_FOREVER; i++) {
         const struct event *e = &h->events[i];
-        bool again = e->kind == EVENT_MDS_STATE && e->at.us > ret_gap->from + NEWS_US;
+        bool again = e->kind == EVENT_MDS_STATE && e->at.us > ret_gap->from + DELAY_US;
         if (again && serves(e)) {
             ret_gap->until = e->at.us;
         }
@@ -73,7 +73,7 @@ void promise_gone_none_routed(const struct history *h, struct check_result *ret)
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         asked += e->kind == EVENT_ROUTE_REQUESTED && within(&g, e->at.us);
-        bool is_new = e->at.us > g.from + NEWS_US; /* not a route that was already in flight */
+        bool is_new = e->at.us > g.from + DELAY_US; /* not a route that was already in flight */
         routed += e->kind == EVENT_ROUTED && is_new && within(&g, e->at.us);
     }
 
@@ -121,7 +121,7 @@ void promise_gone_wait(const struct history *h, struct check_result *ret)
 
         bool hung_up = leg->reason == REASON_HUNG_UP || leg->reason == REASON_ABANDONED;
         bool timed_out =
-            leg->reason == REASON_NO_CONTROLLER && leg->end_us - leg->begin_us >= due - NEWS_US;
+            leg->reason == REASON_NO_CONTROLLER && leg->end_us - leg->begin_us >= due - DELAY_US;
         gave_up += hung_up;
         in_time += timed_out;
         early += !hung_up && !timed_out;
@@ -188,7 +188,7 @@ void promise_gone_pair(const struct history *h, struct check_result *ret)
     }
 
     bool good = enabled == 1 && paired == sides && complete == sides;
-    check_say(ret, good ? VERDICT_PASS : VERDICT_FAIL,
+    check_say(ret, check_pass_if(good),
               "%llu of %llu sides are paired, %llu of them order, %llu loggers asked the other one",
               (unsigned long long)paired, (unsigned long long)sides, (unsigned long long)enabled,
               (unsigned long long)complete);

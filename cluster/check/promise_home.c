@@ -16,7 +16,7 @@ static bool was_home(const struct history *h, const struct history_outage *fault
 {
     return topology_device(h->topology, (struct device_id){d}, ret_info) &&
            ret_info->kind == kind &&
-           incident_took(h, history_server(h, (struct device_id){d}, fault->from));
+           incident_took_callmanager(h, history_server(h, (struct device_id){d}, fault->from));
 }
 
 /* When the device first registered at `node`, at or after `from`; FOREVER if it never did. */
@@ -45,7 +45,7 @@ static void judge_moved(const struct history *h, struct check_result *ret, enum 
     uint64_t idle = 0;
     uint64_t moved = 0;
     int64_t slowest = 0;
-    int64_t made = incident_made(h);
+    int64_t made = incident_injected_us(h);
     struct proc_id target = {0};
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct device_info info;
@@ -183,7 +183,7 @@ void promise_home_unmoved(const struct history *h, struct check_result *ret)
     int64_t next = incident_next(h);
     for (uint32_t d = 1; d <= h->devices_n; d++) {
         struct proc_id home = history_server(h, (struct device_id){d}, fault->from);
-        if (proc_id_some(home) && !incident_took(h, home)) {
+        if (proc_id_some(home) && !incident_took_callmanager(h, home)) {
             bool still = only_went_home(h, d, fault->from, next);
             stayed += still;
             moved += !still;

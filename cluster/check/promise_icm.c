@@ -17,7 +17,7 @@ static const struct history_outage *lost_side(const struct history *h, struct ch
 {
     const struct history_outage *fault = NULL;
     *ret_other = (struct proc_id){0};
-    for (uint32_t i = history_first(h); i < h->outages_n && fault == NULL; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n && fault == NULL; i++) {
         const struct history_outage *o = &h->outages[i];
         if (o->injected && history_kind(h, o->proc) == PROC_ICM) {
             fault = o;
@@ -210,7 +210,6 @@ void promise_icm_returns(const struct history *h, struct check_result *ret)
     }
 
     bool recovered = paired && rows >= 0;
-    check_say(ret, recovered ? VERDICT_PASS : VERDICT_FAIL,
-              "%s was %sgiven the state, and its logger %lld rows",
+    check_say(ret, check_pass_if(recovered), "%s was %sgiven the state, and its logger %lld rows",
               topology_name(h->topology, fault->proc), paired ? "" : "not ", (long long)rows);
 }

@@ -74,7 +74,7 @@ void promise_pg_taken(const struct history *h, struct check_result *ret)
         if (e->kind == EVENT_PG_ACTIVE && proc_id_eq(e->proc, sides.other) && e->at.us >= t0) {
             bool all = e->value2 >= 0 && (uint64_t)e->value2 >= due;
             bool in_time = e->at.us - t0 <= check_at_most(ret, HISTORY_FOREVER);
-            check_say(ret, all && in_time ? VERDICT_PASS : VERDICT_FAIL,
+            check_say(ret, check_pass_if(all && in_time),
                       "%s active after %lld ms, with %lld of %llu monitors confirmed",
                       topology_name(h->topology, sides.other), (long long)((e->at.us - t0) / MS),
                       (long long)e->value2, (unsigned long long)due);
@@ -101,7 +101,7 @@ void promise_pg_noticed(const struct history *h, struct check_result *ret)
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_LINK_DOWN && e->at.us >= t0 && proc_id_eq(e->proc, sides.other) &&
             proc_id_eq(e->peer, sides.before) && strcmp(e->text, "private") == 0) {
-            check_say(ret, e->at.us - t0 <= bound ? VERDICT_PASS : VERDICT_FAIL,
+            check_say(ret, check_pass_if(e->at.us - t0 <= bound),
                       "%s missed %s after %lld ms; the bound is %lld ms",
                       topology_name(h->topology, sides.other),
                       topology_name(h->topology, sides.before), (long long)((e->at.us - t0) / MS),
@@ -136,7 +136,7 @@ static void keeps_control(const struct history *h, const struct incident_sides *
 void promise_pg_as_due(const struct history *h, struct check_result *ret)
 {
     struct incident_sides sides;
-    if (incident_stuck(h, ret)) {
+    if (incident_both_sides_down(h, ret)) {
         return;
     }
     if (incident_switches(h, &sides)) {
@@ -153,7 +153,7 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
     struct incident_sides sides;
     bool switches = incident_switches(h, &sides);
     struct proc_id side = switches ? sides.other : sides.before;
-    if (incident_stuck(h, ret)) {
+    if (incident_both_sides_down(h, ret)) {
         return;
     }
     if (!proc_id_some(side)) {
@@ -234,7 +234,7 @@ void promise_pg_stands_by(const struct history *h, struct check_result *ret)
 void promise_pg_stays(const struct history *h, struct check_result *ret)
 {
     int64_t back = incident_returned(h, ret);
-    if (back < 0 || incident_stuck(h, ret)) {
+    if (back < 0 || incident_both_sides_down(h, ret)) {
         return;
     }
 

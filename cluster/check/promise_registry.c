@@ -7,7 +7,7 @@
 
 #define MS 1000
 /* What was committed or admitted before the fault is logged at most this much later. */
-#define NEWS_US INT64_C(500000)
+#define DELAY_US INT64_C(500000)
 
 struct span {
     int64_t from, until;
@@ -18,7 +18,7 @@ struct span {
 static bool publisher_away(const struct history *h, struct check_result *ret, struct span *ret_span)
 {
     struct proc_id publisher = topology_publisher(h->topology);
-    for (uint32_t i = history_first(h); i < h->outages_n; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (o->injected && proc_id_eq(o->proc, publisher) && o->service == SERVICE_NONE) {
             *ret_span = (struct span){o->from, o->until};
@@ -35,14 +35,15 @@ static bool publisher_away(const struct history *h, struct check_result *ret, st
 static bool without_quorum(const struct history *h, struct check_result *ret, struct span *ret_span)
 {
     struct span span = {HISTORY_FOREVER, HISTORY_FOREVER};
-    for (uint32_t i = history_first(h); i < h->outages_n; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (o->from < span.from && !history_quorum(h, o->from)) {
             span.from = o->from;
         }
     }
 
-    for (uint32_t i = history_first(h); i < h->outages_n && span.from != HISTORY_FOREVER; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n && span.from != HISTORY_FOREVER;
+         i++) {
         const struct history_outage *o = &h->outages[i];
         if (o->until > span.from && o->until < span.until && history_quorum(h, o->until)) {
             span.until = o->until;
@@ -140,7 +141,7 @@ void promise_registry_leader(const struct history *h, struct check_result *ret)
     } else {
         int64_t took = next->at.us - fault->from;
         int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
-        check_say(ret, took <= bound ? VERDICT_PASS : VERDICT_FAIL,
+        check_say(ret, check_pass_if(took <= bound),
                   "%s led; %s serves after %lld ms (bound %lld ms)",
                   topology_name(h->topology, leader), topology_name(h->topology, next->proc),
                   (long long)(took / MS), (long long)(bound / MS));
@@ -175,7 +176,7 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
         return;
     }
 
-    struct span late = {away.from + NEWS_US, away.until};
+    struct span late = {away.from + DELAY_US, away.until};
     uint64_t refused = count_writes(h, &away, EVENT_WRITE_REFUSED, false);
     uint64_t written = count_writes(h, &late, EVENT_CONFIG_WRITTEN, false);
     check_say(ret, check_verdict(refused, written),
@@ -254,7 +255,7 @@ void promise_registry_none_registers(const struct history *h, struct check_resul
         return;
     }
 
-    struct span late = {span.from + NEWS_US, span.until};
+    struct span late = {span.from + DELAY_US, span.until};
     uint64_t refused = count(h, &span, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
     uint64_t acked = count(h, &late, EVENT_REGISTER_ACKED, REASON_NONE);
     check_say(ret, check_verdict(refused, acked),
@@ -269,7 +270,7 @@ void promise_registry_user_data_refused(const struct history *h, struct check_re
         return;
     }
 
-    struct span late = {span.from + NEWS_US, span.until};
+    struct span late = {span.from + DELAY_US, span.until};
     uint64_t refused = count_writes(h, &span, EVENT_WRITE_REFUSED, true);
     uint64_t written = count_writes(h, &late, EVENT_CONFIG_WRITTEN, true);
     check_say(ret, check_verdict(refused, written),
@@ -297,7 +298,7 @@ void promise_registry_no_new_call(const struct history *h, struct check_result *
     for (size_t i = 0; i < h->legs_n && lost != HISTORY_FOREVER; i++) {
         const struct history_leg *leg = &h->legs[i];
         connected +=
-            leg->begin_us > lost + NEWS_US && leg->answer_us != 0 && leg->answer_us < span.until;
+            leg->begin_us > lost + DELAY_US && leg->answer_us != 0 && leg->answer_us < span.until;
     }
 
     check_say(ret, check_verdict(refused, connected),

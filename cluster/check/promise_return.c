@@ -32,7 +32,7 @@ static struct homes count_homes(const struct history *h, int64_t back, enum devi
             continue;
         }
         struct proc_id home = h->topology->groups[info.group].members[0];
-        if (!incident_took(h, home)) {
+        if (!incident_took_callmanager(h, home)) {
             continue;
         }
 
@@ -198,7 +198,7 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
             continue;
         }
         struct proc_id own = h->topology->groups[info.group].members[0];
-        if (!incident_took(h, own)) {
+        if (!incident_took_callmanager(h, own)) {
             continue;
         }
 

@@ -14,7 +14,7 @@ static bool is_restart(const struct history_outage *o)
 
 static bool restarted(const struct history *h, struct proc_id proc)
 {
-    for (uint32_t i = history_first(h); i < h->outages_n; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (is_restart(o) && proc_id_eq(o->proc, proc) && o->until != HISTORY_FOREVER) {
             return true;
@@ -40,8 +40,9 @@ void promise_rolling_all(const struct history *h, struct check_result *ret)
         }
     }
 
-    for (uint32_t i = history_first(h); i < h->outages_n; i++) {
-        for (uint32_t k = history_first(h); k < h->outages_n && is_restart(&h->outages[i]); k++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
+        for (uint32_t k = history_fault_index(h); k < h->outages_n && is_restart(&h->outages[i]);
+             k++) {
             const struct history_outage *a = &h->outages[i];
             const struct history_outage *b = &h->outages[k];
             together += is_restart(b) && a->from < b->from && b->from < a->until;
@@ -57,7 +58,7 @@ void promise_rolling_all(const struct history *h, struct check_result *ret)
 static int64_t next_restart(const struct history *h, int64_t at)
 {
     int64_t next = HISTORY_FOREVER;
-    for (uint32_t i = history_first(h); i < h->outages_n; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (is_restart(o) && o->from > at) {
             next = min(next, o->from);
@@ -70,7 +71,7 @@ void promise_rolling_routed(const struct history *h, struct check_result *ret)
 {
     uint64_t with = 0;
     uint64_t without = 0;
-    for (uint32_t i = history_first(h); i < h->outages_n; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (!is_restart(o)) {
             continue;

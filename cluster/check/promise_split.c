@@ -71,7 +71,7 @@ static uint32_t find(const struct history *h, struct check_result *ret, struct s
 {
     uint32_t n = 0;
     struct proc_id a = icm_side(h, SIDE_A);
-    for (uint32_t i = history_first(h); i < h->outages_n; i++) {
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
         const struct history_outage *o = &h->outages[i];
         if (o->degraded && proc_id_eq(o->proc, a) && o->fault == FAULT_PRIVATE) {
             if (n == CUTS_MAX) {
@@ -198,7 +198,7 @@ void promise_split_records(const struct history *h, struct check_result *ret)
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_TCD_WRITTEN && e->at.us >= history_fault(h)->from &&
-            !ledger_may_come(h, e->at.us, LEDGER_DELIVERY_US)) {
+            !ledger_may_be_pending(h, e->at.us, LEDGER_DELIVERY_US)) {
             bool there = promise_icm_stored(h, e->value);
             stored += there;
             missing += !there;

@@ -68,7 +68,7 @@ static void open_window(struct pair_scan *scan, struct proc_id before, const str
     *scan->w = (struct history_window){.pair = scan->pair,
                                        .before = before,
                                        .from = e->at.us,
-                                       .told_until = e->at.us,
+                                       .queued_until = e->at.us,
                                        .until = HISTORY_FOREVER,
                                        .seen_from = HISTORY_FOREVER};
     scan->w->injected = scan->first_us <= e->at.us;
@@ -133,7 +133,7 @@ static void while_paused(struct pair_scan *scan, const struct event *e)
             drop_window(scan);
             open_window(scan, scan->active, e);
         } else {
-            scan->w->told_until = healed && !scan->unsure ? e->at.us : scan->w->from;
+            scan->w->queued_until = healed && !scan->unsure ? e->at.us : scan->w->from;
             note_cause(scan, e);
         }
     } else if (e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer)) {
@@ -141,7 +141,7 @@ static void while_paused(struct pair_scan *scan, const struct event *e)
             drop_window(scan);
             open_window(scan, scan->active, e);
         } else if (healed && !scan->unsure) {
-            scan->w->told_until = e->at.us;
+            scan->w->queued_until = e->at.us;
         }
         scan->paused = false;
     }
@@ -304,7 +304,7 @@ static bool synced(const struct history *h, struct proc_id side, int64_t at)
         return false;
     }
 
-    struct key_index_row row = history_told(h, EVENT_LINK_DOWN, side);
+    struct key_index_row row = history_events(h, EVENT_LINK_DOWN, side);
     for (uint32_t i = key_index_before(row, (size_t)(synced - h->events)); i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
         if (e->at.us > at) {

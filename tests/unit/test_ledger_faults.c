@@ -207,7 +207,8 @@ static void test_ledger_faults__a_row_delayed_by_a_partition_still_matches_its_l
     good_run_make();
     good_run_fault(EVENT_FAULT, GOOD_SUB2, "partition", T);
     good_run_fault(EVENT_HEAL, GOOD_SUB2, "partition", T + 5000 * GOOD_MS);
-    int64_t after = expect_wrapup_most(&good) + LEDGER_DELIVERY_US + expect_news_us(&good) / 2;
+    int64_t after =
+        expect_wrapup_max_us(&good) + LEDGER_DELIVERY_US + expect_detection_us(&good) / 2;
 
     uint32_t leg = leg_at(-1000, 3000);
     row_at(false, false, 5000 + after / GOOD_MS);
@@ -220,12 +221,12 @@ static void test_ledger_faults__a_row_delayed_by_a_partition_still_matches_its_l
 static void test_ledger_faults__an_offer_that_never_reached_the_phone_is_no_duplicate(void **state)
 {
     (void)state;
-    for (unsigned astray = 0; astray <= 1; astray++) {
+    for (unsigned missed_ack = 0; missed_ack <= 1; missed_ack++) {
         good_run_make();
         uint32_t leg = leg_at(-3000, 1000);
         row_at(false, false, 1500);
         good_rows[good.rows_n - 1].duration_s = 4;
-        if (astray == 1) {
+        if (missed_ack == 1) {
             struct event *e = good_run_event(EVENT_OWNER_CHANGED, GOOD_PUB, T + 1600 * GOOD_MS);
             e->device.v = 7;
             e->peer = GOOD_SUB1;
@@ -236,7 +237,7 @@ static void test_ledger_faults__an_offer_that_never_reached_the_phone_is_no_dupl
         good_rows[good.rows_n - 1].disposition = 19;
 
         reconcile();
-        assert_int_equal(entry_of(leg)->found, astray == 1 ? LEDGER_OK : LEDGER_DUPLICATE);
+        assert_int_equal(entry_of(leg)->found, missed_ack == 1 ? LEDGER_OK : LEDGER_DUPLICATE);
         assert_int_equal(ledger.by_class[LEDGER_UNEXPLAINED], 0);
         release();
     }

@@ -12,7 +12,7 @@ static bool lost_by(const struct history *h, struct device_id device,
     }
 
     const struct history_span *span = &h->moves_of[device.v];
-    int64_t last = o->until == HISTORY_FOREVER ? o->until : o->until + EXPECT_DROP_US;
+    int64_t last = history_plus(o->until, EXPECT_DROP_US);
     for (uint32_t i = history_moves(h, device, o->from - 1); i < span->n; i++) {
         const struct history_move *move = &h->moves[span->first + i];
         if (move->at >= end || move->at > last) {
@@ -25,12 +25,6 @@ static bool lost_by(const struct history *h, struct device_id device,
     return false;
 }
 
-bool expect_course_callmanager(const struct history *h, const struct history_outage *o)
-{
-    return !o->degraded && o->service != SERVICE_CTIMANAGER &&
-           history_kind(h, o->proc) == PROC_NODE;
-}
-
 /* When the leg's phone lost its CallManager within begin..end; FOREVER if it did not. With `woke`,
  * a hang counts only if the phone detected it before `end`: otherwise the CallManager may have
  * resumed and reported the leg's end first. */
@@ -40,8 +34,8 @@ static int64_t cut_of_phone(const struct history *h, const struct expect_leg *wh
     int64_t first = HISTORY_FOREVER;
     for (HISTORY_OUTAGES(i, h, begin, end)) {
         const struct history_outage *o = &h->outages[i];
-        if (expect_course_callmanager(h, o) && begin < o->from && o->from < end &&
-            o->from < first && proc_id_eq(history_server(h, what->device, o->from), o->proc) &&
+        if (expect_takes_callmanager(h, o) && begin < o->from && o->from < end && o->from < first &&
+            proc_id_eq(history_server(h, what->device, o->from), o->proc) &&
             lost_by(h, what->device, o, woke ? end : HISTORY_FOREVER)) {
             first = o->from;
         }
@@ -76,7 +70,7 @@ static uint32_t cuts_of_point(const struct history *h, const struct expect_leg *
     uint32_t n = 0;
     for (HISTORY_OUTAGES(i, h, from, until)) {
         const struct history_outage *o = &h->outages[i];
-        if (o->from <= from || o->from >= until || !expect_course_callmanager(h, o)) {
+        if (o->from <= from || o->from >= until || !expect_takes_callmanager(h, o)) {
             continue;
         }
 
@@ -110,23 +104,25 @@ static bool cut_unwritten(const struct history *h, const struct expect_leg *what
     return false;
 }
 
-uint64_t expect_course_follow(const struct history *h, const struct expect_leg *what, int64_t begin,
-                              int64_t end, struct expect_variant v)
+uint64_t expect_sequence_outcome(const struct history *h, const struct expect_leg *what,
+                                 int64_t begin, int64_t end, struct expect_variant v)
 {
     uint32_t partial = 0;
-    int64_t cut = what->at_point ? HISTORY_FOREVER
-                                 : cut_of_phone(h, what, begin, end, v.told == EXPECT_TOLD_ALL);
+    int64_t cut = what->at_point
+                      ? HISTORY_FOREVER
+                      : cut_of_phone(h, what, begin, end, v.delivered == EXPECT_DELIVERED_ALL);
     int64_t last = min(cut, end);
     int64_t in_view = begin; /* since when the leg is in view */
 
     struct history_span span = history_windows(h, what->pair, begin, last);
     for (uint32_t i = span.first; i < span.first + span.n; i++) {
         const struct history_window *w = &h->windows[i];
-        int64_t from = v.told != EXPECT_TOLD_NOTHING ? w->told_until : w->from;
+        int64_t from = v.delivered != EXPECT_DELIVERED_NOTHING ? w->queued_until : w->from;
         int64_t until = v.early ? w->seen_from : w->until;
-        bool ended_while_queued = w->from < last && last <= w->told_until && begin < w->told_until;
+        bool ended_while_queued =
+            w->from < last && last <= w->queued_until && begin < w->queued_until;
 
-        if (v.told == EXPECT_TOLD_BEGIN && ended_while_queued) {
+        if (v.delivered == EXPECT_DELIVERED_BEGIN && ended_while_queued) {
             return EXPECT_BIT(partial + 1, false);
         }
         if (in_view >= until || last <= from) {
@@ -135,7 +131,7 @@ uint64_t expect_course_follow(const struct history *h, const struct expect_leg *
 
         if (in_view < from) {
             partial += !(w->unwritten && v.missing);
-            partial += cuts_of_point(h, what, in_view, from, v.told == EXPECT_TOLD_ALL);
+            partial += cuts_of_point(h, what, in_view, from, v.delivered == EXPECT_DELIVERED_ALL);
         }
         if (last <= until) {
             return EXPECT_BIT(partial, false);
@@ -143,17 +139,10 @@ uint64_t expect_course_follow(const struct history *h, const struct expect_leg *
         in_view = until;
     }
 
-    partial += cuts_of_point(h, what, in_view, last, v.told == EXPECT_TOLD_ALL);
+    partial += cuts_of_point(h, what, in_view, last, v.delivered == EXPECT_DELIVERED_ALL);
     bool whole = cut >= end && !what->went_on;
     bool is_cut = cut < end && !(v.missing && cut_unwritten(h, what, cut));
     partial += is_cut || (whole && v.no_whole && !what->at_point);
     whole = whole && !v.no_whole;
     return EXPECT_BIT(partial, whole);
-}
-
-bool expect_course_dropped(const struct expect_leg *what)
-{
-    enum reason reason = what->leg->reason;
-    return reason == REASON_DROPPED_IN_SETUP || reason == REASON_NODE_LOST ||
-           reason == REASON_SERVICE_LOST || reason == REASON_OUT_OF_SERVICE;
 }

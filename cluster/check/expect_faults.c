@@ -14,10 +14,10 @@ static bool is_duplicate(const struct history *h, uint32_t index)
     return false;
 }
 
-int64_t expect_felt_until(const struct history *h, const struct history_outage *o)
+int64_t expect_faults_until(const struct history *h, const struct history_outage *o)
 {
     int64_t last = history_silences(o) ? o->until : o->from;
-    return last == HISTORY_FOREVER ? last : last + expect_news_us(h);
+    return history_plus(last, expect_detection_us(h));
 }
 
 /* When the phone lost its CallManager, so that no PG saw the call any more; else the leg's end. */
@@ -38,17 +38,17 @@ static int64_t watched_until(const struct history *h, const struct expect_leg *w
     return what->end_us;
 }
 
-struct expect_felt expect_felt_by(const struct history *h, const struct expect_leg *what)
+struct expect_faults expect_faults_of(const struct history *h, const struct expect_leg *what)
 {
-    struct expect_felt effects = {0};
+    struct expect_faults effects = {0};
     int64_t watched = watched_until(h, what);
-    int64_t wrapup = expect_wrapup_most(h) + EXPECT_SLACK_US;
+    int64_t wrapup = expect_wrapup_max_us(h) + EXPECT_SLACK_US;
     int64_t over = what->end_us + wrapup; /* until when the PG may still see the leg end */
     int64_t busy = 0; /* until when the faults so far have effects; outages are sorted by start */
 
-    for (HISTORY_OUTAGES(i, h, what->begin_us - expect_news_us(h), over)) {
+    for (HISTORY_OUTAGES(i, h, what->begin_us - expect_detection_us(h), over)) {
         const struct history_outage *o = &h->outages[i];
-        int64_t until = expect_felt_until(h, o);
+        int64_t until = expect_faults_until(h, o);
         if (over <= o->from || until <= what->begin_us ||
             fault_row(o->fault)->meets == FAULT_MEETS_CLOCK || is_duplicate(h, i)) {
             continue;
@@ -65,17 +65,17 @@ struct expect_felt expect_felt_by(const struct history *h, const struct expect_l
 
         /* Silence delays the report of the leg's end. So does a pause that outlasts the leg. */
         if (silent || (quiet && o->until > what->end_us)) {
-            int64_t reported = until == HISTORY_FOREVER ? until : until + wrapup;
+            int64_t reported = history_plus(until, wrapup);
             over = max(over, reported);
         }
         busy = max(busy, until);
     }
 
     struct history_span span =
-        history_windows(h, what->pair, what->begin_us - expect_news_us(h), over);
+        history_windows(h, what->pair, what->begin_us - expect_detection_us(h), over);
     for (uint32_t i = span.first; i < span.first + span.n; i++) {
         const struct history_window *w = &h->windows[i];
-        int64_t until = w->until == HISTORY_FOREVER ? w->until : w->until + expect_news_us(h);
+        int64_t until = history_plus(w->until, expect_detection_us(h));
         bool inside = w->from < over && what->begin_us < until;
         effects.switches += inside;
     }
@@ -111,7 +111,8 @@ static uint32_t taken_at_point(const struct history *h, const struct expect_leg 
 {
     struct proc_id home = history_server(h, what->leg->device, what->begin_us);
     int64_t down = 0;
-    uint32_t n = 0, epoch = 0; /* every node logs each change; count it once */
+    uint32_t n = 0;
+    uint32_t epoch = 0; /* every node logs each change; count it once */
 
     for (size_t i = history_from(h, what->begin_us);
          i < h->events_n && what->at_point && h->events[i].at.us < what->end_us; i++) {
@@ -144,15 +145,15 @@ static uint32_t taken_at_point(const struct history *h, const struct expect_leg 
  *   any epoch. So an end that both sides saw leaves two whole rows.
  * - A leg that moved to another call also leaves two, if the PG missed the move and finds one call
  *   gone and the other new. */
-uint64_t expect_felt_mixed(const struct history *h, const struct expect_leg *what,
-                           const struct expect_felt *effects)
+uint64_t expect_faults_outcomes(const struct history *h, const struct expect_leg *what,
+                                const struct expect_faults *effects)
 {
     bool none = effects->unheard || effects->switches > 0 || what->went_on || what->rang_late ||
                 what->never_offered || what->sent_on;
     uint64_t set = none ? EXPECT_BIT(0, false) : 0;
 
     uint32_t most = effects->faults + effects->switches;
-    uint32_t taken = expect_course_dropped(what) ? taken_at_point(h, what) : 0;
+    uint32_t taken = expect_was_dropped(what) ? taken_at_point(h, what) : 0;
     if (taken > 0 && most < taken + effects->switches + 1) {
         most = taken + effects->switches + 1;
     }
