@@ -22,7 +22,7 @@ static void add_proc(uint32_t i, const char *text, enum proc_kind kind, enum sid
                      struct proc_id node)
 {
     struct topology_proc *p = &good_topology.procs[i];
-    set_name(p->set_name, text);
+    set_name(p->name, text);
     p->kind = kind;
     p->side = side;
     p->pair = kind == PROC_PG ? 5000 : 0;
@@ -39,7 +39,7 @@ static void make_topology(void)
     enum err err = topology_profile("lab", &t->timers);
     ASSERT(err == ERR_OK);
 
-    set_name(t->set_name, "good");
+    set_name(t->name, "good");
     t->procs_n = 8;
     add_proc(0, "pub", PROC_NODE, SIDE_NONE, (struct proc_id){0});
     add_proc(1, "sub1", PROC_NODE, SIDE_NONE, (struct proc_id){0});
@@ -51,20 +51,20 @@ static void make_topology(void)
     add_proc(7, "recorder", PROC_RECORDER, SIDE_NONE, (struct proc_id){0});
 
     t->groups_n = 1;
-    t->groups[0] = (struct topology_group){
-        .set_name = "all", .members_n = 2, .members = {GOOD_SUB1, GOOD_SUB2}};
+    t->groups[0] =
+        (struct topology_group){.name = "all", .members_n = 2, .members = {GOOD_SUB1, GOOD_SUB2}};
     t->phones_n = 1;
     t->phones[0] =
         (struct topology_phones){.first = 1001, .count = GOOD_PHONES, .fleet = GOOD_FLEET};
     t->gateways_n = GOOD_GATEWAYS;
     for (uint32_t i = 0; i < GOOD_GATEWAYS; i++) {
-        snprintf(t->gateways[i].set_name, NAME_LEN, "gw%u", i + 1);
+        snprintf(t->gateways[i].name, NAME_LEN, "gw%u", i + 1);
         t->gateways[i].channels = 30;
         t->gateways[i].fleet = GOOD_FLEET;
     }
 
     t->skills_n = 1;
-    t->skills[0] = (struct topology_skill){.set_name = "sales", .number = 7001};
+    t->skills[0] = (struct topology_skill){.name = "sales", .number = 7001};
     t->dialled_n = 1;
     t->dialled[0] = (struct topology_dialled){.number = "80001", .pair = 5000};
     t->agents_n = 1;
