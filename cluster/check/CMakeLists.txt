@@ -41,6 +41,7 @@ rehome_library(check FLOOR 4
         promise_gone.c
         promise_home.c
         promise_icm.c
+        promise_period.c
         promise_pg.c
         promise_raft.c
         promise_registry.c

@@ -1,5 +1,6 @@
 #include "cluster/check/incident.h"
 #include "cluster/check/promise.h"
+#include "cluster/check/promise_period.h"
 
 #include "node/base/minmax.h"
 
@@ -172,15 +173,11 @@ void promise_control_routed(const struct history *h, struct check_result *ret)
     uint32_t n = find_gaps(h, ret, gaps);
     uint32_t routed = 0;
     for (uint32_t g = 0; g < n; g++) {
-        int64_t active = active_after(h, &gaps[g]);
-        int64_t until = g + 1 < n ? gaps[g + 1].from : HISTORY_FOREVER;
-        bool any = false;
-        for (size_t i = 0; i < h->events_n && active != HISTORY_FOREVER; i++) {
-            const struct event *e = &h->events[i];
-            any = any || (e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL &&
-                          e->at.us >= active && e->at.us < until);
+        struct promise_period after = promise_period_since(active_after(h, &gaps[g]));
+        if (g + 1 < n) {
+            after.until = gaps[g + 1].from;
         }
-        routed += any;
+        routed += promise_period_routed(h, after) > 0;
     }
 
     if (n > 0) {

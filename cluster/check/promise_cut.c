@@ -1,25 +1,19 @@
 #include "cluster/check/incident.h"
 #include "cluster/check/judges.h"
 #include "cluster/check/promise.h"
-#include "cluster/check/promise_pg.h"
+#include "cluster/check/promise_period.h"
 
 #include "node/base/minmax.h"
-
-#include <string.h>
 
 #define MS              1000
 #define CUTS_MAX        32
 #define NOTICE_SLACK_US INT64_C(700000)
 
-struct span {
-    int64_t from, until;
-};
-
 /* The network cuts around the PG side that was active at the first fault. */
 struct cuts {
     struct incident_sides sides;
     uint32_t all_n, private_n;
-    struct span all[CUTS_MAX], private[CUTS_MAX];
+    struct promise_period all[CUTS_MAX], private[CUTS_MAX];
 };
 
 /* Find the cuts. If there are none or too many, returns false and sets the result to
@@ -42,10 +36,10 @@ static bool find(const struct history *h, struct check_result *ret, struct cuts 
         }
 
         if (about) {
-            ret_cuts->all[ret_cuts->all_n++] = (struct span){o->from, o->until};
+            ret_cuts->all[ret_cuts->all_n++] = (struct promise_period){o->from, o->until};
         }
         if (about && o->fault == FAULT_PRIVATE) {
-            ret_cuts->private[ret_cuts->private_n++] = (struct span){o->from, o->until};
+            ret_cuts->private[ret_cuts->private_n++] = (struct promise_period){o->from, o->until};
         }
     }
 
@@ -63,31 +57,11 @@ static bool find_private(const struct history *h, struct check_result *ret, stru
     return ret_cuts->private_n > 0;
 }
 
-/* The first event of a kind by `proc` within a span, or NULL. */
-static const struct event *first(const struct history *h, enum event_kind kind, struct proc_id proc,
-                                 const struct span *span)
-{
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (e->kind == kind && proc_id_eq(e->proc, proc) && e->at.us >= span->from &&
-            e->at.us < span->until) {
-            return e;
-        }
-    }
-    return NULL;
-}
-
 /* How long after the cut the side lost its private link; FOREVER if it did not. */
-static int64_t missed(const struct history *h, struct proc_id side, const struct span *cut)
+static int64_t missed(const struct history *h, struct proc_id side, const struct promise_period cut)
 {
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (e->kind == EVENT_LINK_DOWN && proc_id_eq(e->proc, side) &&
-            strcmp(e->text, "private") == 0 && e->at.us >= cut->from && e->at.us < cut->until) {
-            return e->at.us - cut->from;
-        }
-    }
-    return HISTORY_FOREVER;
+    const struct event *down = promise_period_link_down(h, cut, side, "private");
+    return down != NULL ? down->at.us - cut.from : HISTORY_FOREVER;
 }
 
 void promise_cut_noticed(const struct history *h, struct check_result *ret)
@@ -104,8 +78,8 @@ void promise_cut_noticed(const struct history *h, struct check_result *ret)
     uint64_t good = 0;
     uint64_t late = 0;
     for (uint32_t i = 0; i < c.private_n; i++) {
-        int64_t a = missed(h, c.sides.before, &c.private[i]);
-        int64_t b = missed(h, c.sides.other, &c.private[i]);
+        int64_t a = missed(h, c.sides.before, c.private[i]);
+        int64_t b = missed(h, c.sides.other, c.private[i]);
         int64_t both = max(a, b);
 
         good += both <= bound;
@@ -129,39 +103,37 @@ void promise_cut_keeps(const struct history *h, struct check_result *ret)
         return;
     }
 
-    const struct span *cut = &c.private[0];
-    bool gave_up = first(h, EVENT_PG_STANDBY, c.sides.before, cut) != NULL;
-    bool taken = first(h, EVENT_PG_ACTIVE, c.sides.other, cut) != NULL;
+    const struct promise_period cut = c.private[0];
+    bool gave_up = promise_period_first(h, cut, EVENT_PG_STANDBY, c.sides.before) != NULL;
+    bool taken = promise_period_first(h, cut, EVENT_PG_ACTIVE, c.sides.other) != NULL;
     check_say(ret, check_verdict(1, gave_up || taken), "%s %s active, %s %s",
               topology_name(h->topology, c.sides.before), gave_up ? "was no longer" : "stayed",
               topology_name(h->topology, c.sides.other), taken ? "was, too" : "was not");
 }
 
 /* Judge whether the other side took over during this cut, in time and with all monitors. */
-static void judge_change(const struct history *h, const struct cuts *c, const struct span *cut,
-                         struct check_result *ret)
+static void judge_change(const struct history *h, const struct cuts *c,
+                         const struct promise_period cut, struct check_result *ret)
 {
-    const struct event *up = first(h, EVENT_PG_ACTIVE, c->sides.other, cut);
-    uint64_t due = promise_pg_monitors(h, h->topology->procs[c->sides.other.v - 1].pair);
-    if (up == NULL) {
-        check_say(ret, VERDICT_FAIL, "%s was not active meanwhile",
-                  topology_name(h->topology, c->sides.other));
+    const char *name = topology_name(h->topology, c->sides.other);
+    int64_t limit = check_at_most(ret, h->topology->timers.live_bound.us);
+    struct promise_takeover t = promise_period_takeover(h, cut, c->sides.other, limit);
+    if (t.active == NULL) {
+        check_say(ret, t.verdict, "%s was not active meanwhile", name);
         return;
     }
 
-    bool in_time = up->at.us - cut->from <= check_at_most(ret, h->topology->timers.live_bound.us);
-    bool all = up->value2 >= 0 && (uint64_t)up->value2 >= due;
-    check_say(ret, check_pass_if(in_time && all),
-              "%s active %lld ms after the cut, with %lld of %llu monitors, under epoch %lld",
-              topology_name(h->topology, c->sides.other), (long long)((up->at.us - cut->from) / MS),
-              (long long)up->value2, (unsigned long long)due, (long long)up->value);
+    check_say(ret, t.verdict,
+              "%s active %lld ms after the cut, with %lld of %llu monitors, under epoch %lld", name,
+              (long long)(t.took_us / MS), (long long)t.active->value2,
+              (unsigned long long)t.monitors_due, (long long)t.active->value);
 }
 
 void promise_cut_heavier(const struct history *h, struct check_result *ret)
 {
     struct cuts c;
     if (find_private(h, ret, &c)) {
-        judge_change(h, &c, &c.private[c.private_n - 1], ret);
+        judge_change(h, &c, c.private[c.private_n - 1], ret);
     }
 }
 
@@ -169,7 +141,7 @@ void promise_cut_taken(const struct history *h, struct check_result *ret)
 {
     struct cuts c;
     if (find(h, ret, &c)) {
-        judge_change(h, &c, &c.all[0], ret);
+        judge_change(h, &c, c.all[0], ret);
     }
 }
 
@@ -180,13 +152,13 @@ void promise_cut_lets_go(const struct history *h, struct check_result *ret)
         return;
     }
 
-    const struct span *cut = &c.all[c.all_n - 1];
-    const struct event *down = first(h, EVENT_PG_STANDBY, c.sides.before, cut);
+    const struct promise_period cut = c.all[c.all_n - 1];
+    const struct event *down = promise_period_first(h, cut, EVENT_PG_STANDBY, c.sides.before);
     bool in_time = down != NULL &&
-                   down->at.us - cut->from <= check_at_most(ret, h->topology->timers.live_bound.us);
+                   down->at.us - cut.from <= check_at_most(ret, h->topology->timers.live_bound.us);
     check_say(ret, check_pass_if(in_time), "%s let go after %lld ms",
               topology_name(h->topology, c.sides.before),
-              down != NULL ? (long long)((down->at.us - cut->from) / MS) : -1LL);
+              down != NULL ? (long long)((down->at.us - cut.from) / MS) : -1LL);
 }
 
 void promise_cut_one(const struct history *h, struct check_result *ret)
@@ -229,12 +201,7 @@ void promise_cut_routed(const struct history *h, struct check_result *ret)
     uint64_t with = 0;
     uint64_t calls = 0;
     for (uint32_t k = 0; k < c.all_n; k++) {
-        uint64_t routed = 0;
-        for (size_t i = 0; i < h->events_n; i++) {
-            const struct event *e = &h->events[i];
-            routed += e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL &&
-                      e->at.us >= c.all[k].from && e->at.us < c.all[k].until;
-        }
+        uint64_t routed = promise_period_routed(h, c.all[k]);
         with += routed > 0;
         calls += routed;
     }
@@ -267,16 +234,17 @@ void promise_cut_stands_by(const struct history *h, struct check_result *ret)
         return;
     }
 
-    struct span since = {healed(&c, ret), HISTORY_FOREVER};
-    struct span all = {c.all[0].from, HISTORY_FOREVER};
+    struct promise_period since = promise_period_since(healed(&c, ret));
+    struct promise_period all = promise_period_since(c.all[0].from);
     if (since.from == HISTORY_FOREVER) {
         return;
     }
 
-    const struct event *down = first(h, EVENT_PG_STANDBY, c.sides.before, &all);
-    struct span after = {down != NULL ? down->at.us : HISTORY_FOREVER, HISTORY_FOREVER};
-    bool synced = first(h, EVENT_PG_SYNCED, c.sides.before, &after) != NULL;
-    bool active = first(h, EVENT_PG_ACTIVE, c.sides.before, &since) != NULL;
+    const struct event *down = promise_period_first(h, all, EVENT_PG_STANDBY, c.sides.before);
+    struct promise_period after =
+        promise_period_since(down != NULL ? down->at.us : HISTORY_FOREVER);
+    bool synced = promise_period_first(h, after, EVENT_PG_SYNCED, c.sides.before) != NULL;
+    bool active = promise_period_first(h, since, EVENT_PG_ACTIVE, c.sides.before) != NULL;
     check_say(ret, check_verdict(synced, !synced || active),
               "%s was %s the state of %s; since the network healed it was %s",
               topology_name(h->topology, c.sides.before), synced ? "given" : "never given",

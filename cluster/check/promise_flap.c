@@ -1,10 +1,8 @@
 #include "cluster/check/incident.h"
 #include "cluster/check/promise.h"
-#include "cluster/check/promise_pg.h"
+#include "cluster/check/promise_period.h"
 
 #include "node/base/minmax.h"
-
-#include <string.h>
 
 #define MS        1000
 #define MOVES_MAX 2
@@ -15,19 +13,6 @@ struct flaps {
     uint32_t n, noticed;
     int64_t from, until; /* the start of the first cut, and the end of the last */
 };
-
-/* Whether the side lost its link to its CTI Manager within the time. */
-static bool lost(const struct history *h, struct proc_id side, int64_t from, int64_t until)
-{
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (e->kind == EVENT_LINK_DOWN && proc_id_eq(e->proc, side) && e->at.us >= from &&
-            e->at.us < until && strcmp(e->text, "jtapi") == 0) {
-            return true;
-        }
-    }
-    return false;
-}
 
 /* Find the cuts. If there are fewer than two, returns false and sets the result to inconclusive. */
 static bool find(const struct history *h, struct check_result *ret, struct flaps *ret_flaps)
@@ -42,8 +27,9 @@ static bool find(const struct history *h, struct check_result *ret, struct flaps
             continue;
         }
 
+        struct promise_period cut = {o->from, o->until};
         ret_flaps->n++;
-        ret_flaps->noticed += lost(h, o->proc, o->from, o->until);
+        ret_flaps->noticed += promise_period_link_down(h, cut, o->proc, "jtapi") != NULL;
         ret_flaps->from = min(ret_flaps->from, o->from);
         ret_flaps->until = max(ret_flaps->until, o->until);
     }
@@ -90,25 +76,18 @@ void promise_flap_taken(const struct history *h, struct check_result *ret)
         return;
     }
 
-    uint64_t due = promise_pg_monitors(h, h->topology->procs[f.sides.other.v - 1].pair);
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (e->kind == EVENT_PG_ACTIVE && proc_id_eq(e->proc, f.sides.other) &&
-            e->at.us >= f.from) {
-            bool in_time =
-                e->at.us - f.from <= check_at_most(ret, h->topology->timers.live_bound.us);
-            bool all = e->value2 >= 0 && (uint64_t)e->value2 >= due;
-            check_say(ret, check_pass_if(in_time && all),
-                      "%s active %lld ms after the first cut, with %lld of %llu monitors",
-                      topology_name(h->topology, f.sides.other),
-                      (long long)((e->at.us - f.from) / MS), (long long)e->value2,
-                      (unsigned long long)due);
-            return;
-        }
+    const char *name = topology_name(h->topology, f.sides.other);
+    int64_t limit = check_at_most(ret, h->topology->timers.live_bound.us);
+    struct promise_takeover t =
+        promise_period_takeover(h, promise_period_since(f.from), f.sides.other, limit);
+    if (t.active == NULL) {
+        check_say(ret, t.verdict, "%s never became active", name);
+        return;
     }
 
-    check_say(ret, VERDICT_FAIL, "%s never became active",
-              topology_name(h->topology, f.sides.other));
+    check_say(ret, t.verdict, "%s active %lld ms after the first cut, with %lld of %llu monitors",
+              name, (long long)(t.took_us / MS), (long long)t.active->value2,
+              (unsigned long long)t.monitors_due);
 }
 
 void promise_flap_routed(const struct history *h, struct check_result *ret)
@@ -118,15 +97,8 @@ void promise_flap_routed(const struct history *h, struct check_result *ret)
         return;
     }
 
-    uint64_t meanwhile = 0;
-    uint64_t after = 0;
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        bool routed = e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && e->at.us >= f.from;
-        meanwhile += routed && e->at.us < f.until;
-        after += routed && e->at.us >= f.until;
-    }
-
+    uint64_t meanwhile = promise_period_routed(h, (struct promise_period){f.from, f.until});
+    uint64_t after = promise_period_routed(h, promise_period_since(f.until));
     check_say(ret, check_pass_if(after > 0),
               "%llu calls were routed while the link came and went, %llu afterwards",
               (unsigned long long)meanwhile, (unsigned long long)after);

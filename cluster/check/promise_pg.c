@@ -1,7 +1,7 @@
-#include "cluster/check/promise_pg.h"
-
+/* Promises about which side of a PG pair loses, takes or keeps control. */
 #include "cluster/check/incident.h"
 #include "cluster/check/promise.h"
+#include "cluster/check/promise_period.h"
 
 #include <string.h>
 
@@ -46,19 +46,6 @@ void promise_pg_lost(const struct history *h, struct check_result *ret)
               (unsigned long long)foreign);
 }
 
-uint64_t promise_pg_monitors(const struct history *h, uint32_t pair)
-{
-    uint64_t n = 0;
-    for (uint32_t i = 0; i < h->topology->dialled_n; i++) {
-        n += h->topology->dialled[i].pair == pair;
-    }
-    for (uint32_t i = 0; i < topology_agents_total(h->topology); i++) {
-        struct agent_info info;
-        n += topology_agent(h->topology, i, &info) && info.pair == pair;
-    }
-    return n;
-}
-
 void promise_pg_taken(const struct history *h, struct check_result *ret)
 {
     struct incident_sides sides;
@@ -66,23 +53,18 @@ void promise_pg_taken(const struct history *h, struct check_result *ret)
         return;
     }
 
-    int64_t t0 = history_fault(h)->from;
-    uint64_t due = promise_pg_monitors(h, h->topology->procs[sides.other.v - 1].pair);
-
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (e->kind == EVENT_PG_ACTIVE && proc_id_eq(e->proc, sides.other) && e->at.us >= t0) {
-            bool all = e->value2 >= 0 && (uint64_t)e->value2 >= due;
-            bool in_time = e->at.us - t0 <= check_at_most(ret, HISTORY_FOREVER);
-            check_say(ret, check_pass_if(all && in_time),
-                      "%s active after %lld ms, with %lld of %llu monitors confirmed",
-                      topology_name(h->topology, sides.other), (long long)((e->at.us - t0) / MS),
-                      (long long)e->value2, (unsigned long long)due);
-            return;
-        }
+    const char *name = topology_name(h->topology, sides.other);
+    struct promise_period period = promise_period_since(history_fault(h)->from);
+    struct promise_takeover t =
+        promise_period_takeover(h, period, sides.other, check_at_most(ret, HISTORY_FOREVER));
+    if (t.active == NULL) {
+        check_say(ret, t.verdict, "%s never became active", name);
+        return;
     }
 
-    check_say(ret, VERDICT_FAIL, "%s never became active", topology_name(h->topology, sides.other));
+    check_say(ret, t.verdict, "%s active after %lld ms, with %lld of %llu monitors confirmed", name,
+              (long long)(t.took_us / MS), (long long)t.active->value2,
+              (unsigned long long)t.monitors_due);
 }
 
 void promise_pg_noticed(const struct history *h, struct check_result *ret)

@@ -1,5 +1,6 @@
 #include "cluster/check/incident.h"
 #include "cluster/check/promise.h"
+#include "cluster/check/promise_period.h"
 
 #include "node/base/minmax.h"
 
@@ -77,13 +78,8 @@ void promise_rolling_routed(const struct history *h, struct check_result *ret)
             continue;
         }
 
-        int64_t until = next_restart(h, o->from);
-        bool any = false;
-        for (size_t k = 0; k < h->events_n && !any; k++) {
-            const struct event *e = &h->events[k];
-            any = e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && e->at.us >= o->until &&
-                  (until == HISTORY_FOREVER || e->at.us < until + LOG_DELAY_US);
-        }
+        int64_t until = history_plus(next_restart(h, o->from), LOG_DELAY_US);
+        bool any = promise_period_routed(h, (struct promise_period){o->until, until}) > 0;
         with += any;
         without += !any;
     }
