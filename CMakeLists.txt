@@ -37,6 +37,7 @@ add_subdirectory(node/process)
 add_subdirectory(node/runtime)
 add_subdirectory(cluster/fault)
 add_subdirectory(cluster/check)
+add_subdirectory(cluster/figures)
 add_subdirectory(cluster/sim)
 add_subdirectory(cluster/recording)
 # Floor 6: the live page.

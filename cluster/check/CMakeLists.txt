@@ -1,7 +1,5 @@
 rehome_library(check FLOOR 4
     SOURCES
-        agents_out.c
-        callers_out.c
         check.c
         check_agent.c
         check_call.c
@@ -16,7 +14,6 @@ rehome_library(check FLOOR 4
         check_reg_3.c
         check_tcd.c
         operations.c
-        effects.c
         expect.c
         expect_sequence.c
         expect_faults.c
@@ -29,7 +26,6 @@ rehome_library(check FLOOR 4
         linear.c
         match.c
         outages.c
-        phones_out.c
         key_index.c
         promise.c
         incident.c
@@ -50,7 +46,6 @@ rehome_library(check FLOOR 4
         promise_split.c
         standstill.c
         stored.c
-        timings.c
         windows.c
     USES base proto)
 
@@ -92,4 +87,3 @@ judge_test(promise_rolling)
 judge_test(promise_split good_icm.c)
 judge_test(standstill)
 judge_test(stored good_icm.c)
-rehome_test(effects USES check SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/good_run.c)

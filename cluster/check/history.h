@@ -17,7 +17,6 @@
 #include <stddef.h>
 
 #define HISTORY_FOREVER INT64_MAX
-#define HISTORY_OUTSIDE (-1) /* event.value of a fault or heal that the command did not inject */
 
 /* `at` plus `us`; HISTORY_FOREVER stays as it is. */
 static inline int64_t history_plus(int64_t at, int64_t us)

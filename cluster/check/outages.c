@@ -72,7 +72,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
                                  .degraded = network,
                                  .injected = injected,
                                  .fault = event_fault(e),
-                                 .outside = injected && e->value == HISTORY_OUTSIDE};
+                                 .outside = injected && e->value == FAULT_TOLD_OUTSIDE};
     memcpy(o->what, e->text, sizeof o->what);
 }
 

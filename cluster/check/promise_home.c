@@ -1,6 +1,5 @@
 #include "cluster/check/incident.h"
 #include "cluster/check/promise.h"
-#include "cluster/check/timings.h"
 
 #include "node/base/minmax.h"
 
@@ -8,6 +7,7 @@
 
 /* The time limit for gateways, which fail over together and without waiting for a timeout. */
 #define AT_ONCE_US INT64_C(3000000)
+#define NOTICED_US INT64_C(10000000)
 
 /* Whether device `d` is of this kind and was registered at a CallManager that the fault took
  * down. */
@@ -95,20 +95,58 @@ void promise_home_gateways(const struct history *h, struct check_result *ret)
     judge_moved(h, ret, DEVICE_KIND_GATEWAY, "gateways", bound);
 }
 
+/* What became of the phones and gateways of a CallManager that failed. */
+struct fates {
+    uint64_t moved, kept_in_call, lost;
+};
+
+/* Whether the device lost its CallManager in a call, soon enough to have lost it by the fault. */
+static bool kept_call(const struct history *h, struct device_id id, int64_t fault_at)
+{
+    const struct history_span *span = &h->moves_of[id.v];
+    for (uint32_t i = 0; i < span->n; i++) {
+        const struct history_move *m = &h->moves[span->first + i];
+        if (m->in_call && m->at >= fault_at && m->at < fault_at + NOTICED_US) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_fate(const struct history *h, const struct history_outage *fault,
+                     struct device_id id, struct fates *fates)
+{
+    const bool rehomed = history_rehomed(h, id, fault->from) != NULL;
+
+    if (kept_call(h, id, fault->from)) {
+        const int64_t idle_since = history_busy_until(h, id, fault->from);
+        fates->kept_in_call++;
+        fates->lost += !rehomed && idle_since < h->end_us - h->topology->timers.home_bound.us;
+    } else if (rehomed) {
+        fates->moved++;
+    } else if (fault->until == HISTORY_FOREVER || !proc_id_some(history_server(h, id, h->end_us))) {
+        fates->lost++; /* else the fault was over before the device noticed it */
+    }
+}
+
 void promise_home_none_lost(const struct history *h, struct check_result *ret)
 {
-    struct timings t;
-    if (incident_dead_callmanager(h, ret) == NULL) {
-        return;
-    }
-    if (timings_find(h, &t) != ERR_OK) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
+    const struct history_outage *fault = incident_dead_callmanager(h, ret);
+    if (fault == NULL) {
         return;
     }
 
-    check_say(ret, check_share(ret, t.moved + t.kept_in_call, t.lost),
-              "%llu devices moved, %llu kept their call, %llu lost", (unsigned long long)t.moved,
-              (unsigned long long)t.kept_in_call, (unsigned long long)t.lost);
+    struct fates fates = {0};
+    for (struct device_id id = {1}; id.v <= h->devices_n; id.v++) {
+        if (proc_id_eq(history_server(h, id, fault->from), fault->proc)) {
+            add_fate(h, fault, id, &fates);
+        }
+    }
+
+    check_say(ret, check_share(ret, fates.moved + fates.kept_in_call, fates.lost),
+              "%llu devices moved, %llu kept their call, %llu lost",
+              (unsigned long long)fates.moved, (unsigned long long)fates.kept_in_call,
+              (unsigned long long)fates.lost);
 }
 
 void promise_home_publisher(const struct history *h, struct check_result *ret)

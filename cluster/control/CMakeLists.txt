@@ -15,7 +15,7 @@ room(scenario campaign.c campaign_sum.c chaos_draw.c judge.c junit.c nemesis.c o
     scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_shrink.c scenario_sim.c scenario_step.c
     scenario_write.c sim_run.c sim_seed.c sim_shrink.c fault_lines.c topology_new.c topology_text.c)
 room(bench bench.c bench_load.c bench_machine.c bench_site.c)
-room(impact account.c assumptions.c card.c confirm.c call_outcomes.c figures.c findings.c gauge.c impact_files.c impact_json.c
+room(impact account.c assumptions.c card.c confirm.c call_outcomes.c figures.c findings.c impact_files.c impact_json.c
     impact_page.c impact_style.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c study.c wiring_svg.c)
 room(command aftermath.c command_bench.c command_chaos.c command_check.c command_degrade.c command_drive.c command_events.c
     command_explain.c command_faults.c command_impact.c command_kill.c command_look.c command_open.c
@@ -25,8 +25,18 @@ room(command aftermath.c command_bench.c command_chaos.c command_check.c command
 
 rehome_program(rehome
     SOURCES ${terminal} ${place} ${cluster} ${look} ${scenario} ${bench} ${impact} ${command}
-    USES base proto runtime runtime_topology check recording live sim fault
+    USES base proto runtime runtime_topology check figures recording live sim fault
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
+
+# The command once more, with probe calls in every simulation (tests/truth). Only its test builds it.
+add_executable(rehome-probed EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/truth/probe_calls.c)
+rehome_compile(rehome-probed 7)
+target_link_libraries(rehome-probed PRIVATE $<TARGET_OBJECTS:rehome_program_rehome>
+    $<TARGET_PROPERTY:rehome_program_rehome,LINK_LIBRARIES>)
+add_dependencies(rehome-probed rehome_program_rehome)
+foreach(function new run break mend history)
+    target_link_options(rehome-probed PRIVATE LINKER:--wrap=sim_world_${function})
+endforeach()
 
 rehome_test(loopback USES base proto SOURCES place/loopback.c)
 rehome_test(explain USES fault recording runtime runtime_topology PACKAGES sqlite3 cyaml yaml

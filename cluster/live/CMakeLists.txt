@@ -9,10 +9,10 @@ const size_t api_script_size = sizeof api_script;
 ")
 
 rehome_library(live FLOOR 6
-    SOURCES api.c board.c timeline.c frame_json.c access.c http.c jobs.c live.c metrics.c news.c raft_words.c settings.c run_list.c playback.c
+    SOURCES api.c dashboard.c timeline.c frame_json.c access.c http.c jobs.c live.c metrics.c news.c raft_words.c settings.c run_list.c playback.c
         ${script_source}
-    USES base check database recording runtime runtime_topology
+    USES base check database figures recording runtime runtime_topology
     PACKAGES jansson microhttpd sqlite3 uv)
 
-rehome_test(board USES live)
+rehome_test(dashboard USES live)
 rehome_test(playback USES live)

@@ -81,7 +81,7 @@ static void write_style(FILE *f, const struct call *c)
 
 static void write_metrics(FILE *f, const struct call *c)
 {
-    metrics_write(f, c->playback->head.board, c->playback->head.at_us);
+    metrics_write(f, &c->playback->head.dashboard->site, c->playback->head.at_us);
 }
 
 /* -- JSON. -- */
@@ -130,7 +130,7 @@ static void answer_site(const struct call *c)
 static json_t *frame_of(const struct api *api, const struct playback *t,
                         const struct playback_cursor *at)
 {
-    json_t *frame = frame_json_board(at->board, at->at_us);
+    json_t *frame = frame_json_dashboard(at->dashboard, at->at_us);
     json_object_update_new(frame,
                            json_pack("{s:i, s:I, s:I, s:I, s:I, s:s?}", "schema", 1, "begin_us",
                                      (json_int_t)t->config.from_us, "read_us",

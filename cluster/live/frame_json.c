@@ -1,5 +1,6 @@
 #include "cluster/live/frame_json.h"
 
+#include "cluster/figures/fault_words.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/wiring.h"
 
@@ -8,7 +9,7 @@
 static json_t *names_of(const struct topology *t, uint64_t set)
 {
     json_t *names = json_array();
-    DESIGN_EACH (id, set) {
+    PROC_SET_EACH (id, set) {
         json_array_append_new(names, json_string(topology_name(t, id)));
     }
     return names;
@@ -20,7 +21,7 @@ static json_t *wiring_of(const struct topology *t)
     json_t *boxes = json_array(), *wires = json_array();
     uint64_t servers = 0;
     for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
-        servers |= topology_proc_of(t, id)->kind <= PROC_ICM ? design_bit(id) : 0;
+        servers |= topology_proc_of(t, id)->kind <= PROC_ICM ? proc_set_of(id) : 0;
     }
     wiring_lay_out(t, servers, (struct wiring_size){116, 66, 46, 40}, &w);
     for (const struct wiring_box *b = w.boxes; b < w.boxes + WIRING_BOXES_MAX; b++) {
@@ -70,42 +71,43 @@ static json_t *index_of(int64_t index)
     return index >= 0 ? json_integer(index) : json_null();
 }
 
-static json_t *process_of(const struct board *b, struct proc_id id)
+static json_t *process_of(const struct site_state *s, struct proc_id id)
 {
-    const struct board_proc *p = &b->procs[id.v];
+    const struct site_proc *p = &s->procs[id.v];
     json_t *registered = json_object();
-    for (uint32_t g = 0; id.v <= NODES_MAX && g < b->topology->groups_n; g++) {
-        if (b->registered_us[id.v][g] != 0) {
-            json_object_set_new(registered, b->topology->groups[g].name,
-                                json_integer(b->registered_us[id.v][g]));
+    for (uint32_t g = 0; id.v <= NODES_MAX && g < s->topology->groups_n; g++) {
+        if (s->registered_us[id.v][g] != 0) {
+            json_object_set_new(registered, s->topology->groups[g].name,
+                                json_integer(s->registered_us[id.v][g]));
         }
     }
-    json_t *raft = topology_proc_of(b->topology, id)->kind != PROC_NODE
-                       ? NULL
-                       : json_pack("{s:s, s:I, s:s, s:s, s:o, s:o, s:I, s:I}", "state",
-                                   raft_standing_text((enum raft_standing)b->raft.state[id.v]),
-                                   "term", (json_int_t)b->raft.term[id.v], "member",
-                                   membership_text(members_of(b->members, id)), "served",
-                                   progress_text(p->progress), "stored", index_of(p->stored),
-                                   "committed", index_of(p->committed), "applied",
-                                   (json_int_t)p->applied, "snapshot", (json_int_t)p->snapshot);
+    json_t *raft =
+        topology_proc_of(s->topology, id)->kind != PROC_NODE
+            ? NULL
+            : json_pack("{s:s, s:I, s:s, s:s, s:o, s:o, s:I, s:I}", "state",
+                        raft_standing_text(p->raft.state), "term", (json_int_t)p->raft.term,
+                        "member", membership_text(members_of(s->members, id)), "served",
+                        progress_text(p->raft.progress), "stored", index_of(p->raft.stored),
+                        "committed", index_of(p->raft.committed), "applied",
+                        (json_int_t)p->raft.applied, "snapshot", (json_int_t)p->raft.snapshot);
     return json_pack("{s:s, s:s, s:I, s:s, s:b, s:i, s:i, s:I, s:o, s:o*}", "name",
-                     topology_name(b->topology, id), "standing", board_word(p->standing),
-                     "since_us", (json_int_t)p->since_us, "why", board_why(b, id), "serves",
-                     board_serves(b, id), "phones", (int)p->phones, "gateways", (int)p->gateways,
-                     "call_us", (json_int_t)p->call_us, "registered_us", registered, "raft", raft);
+                     topology_name(s->topology, id), "standing", site_procs_word(p->status),
+                     "since_us", (json_int_t)p->since_us, "why", site_procs_why(s, id), "serves",
+                     site_procs_serves(s, id), "phones", (int)p->phones, "gateways",
+                     (int)p->gateways, "call_us", (json_int_t)p->call_us, "registered_us",
+                     registered, "raft", raft);
 }
 
-static json_t *phones_of(const struct board *b)
+static json_t *phones_of(const struct site_state *s)
 {
-    char *cells = malloc(b->phones_n + 1);
+    char *cells = malloc(s->count[SITE_PHONES] + 1);
     ASSERT(cells != NULL);
-    for (uint32_t i = 0; i < b->phones_n; i++) {
-        const struct board_device *d = &b->devices[i + 1];
-        const bool served = board_serves(b, (struct proc_id){d->node});
-        cells[i] = (d->talks ? "!ABCDEFGHI" : ".abcdefghi")[served ? d->node : 0];
+    for (uint32_t i = 0; i < s->count[SITE_PHONES]; i++) {
+        const struct site_device *d = &s->devices[i + 1];
+        const char *letters = d->talks ? "!ABCDEFGHI" : ".abcdefghi";
+        cells[i] = letters[d->works ? d->node.v : 0];
     }
-    json_t *text = json_stringn_nocheck(cells, b->phones_n);
+    json_t *text = json_stringn_nocheck(cells, s->count[SITE_PHONES]);
     free(cells);
     return text;
 }
@@ -123,35 +125,36 @@ static json_t *news_of(const struct news *all)
     return items;
 }
 
-json_t *frame_json_fault(const struct topology *t, const struct board_fault *f)
+json_t *frame_json_fault(const struct topology *t, const struct site_fault *f)
 {
-    char text[NEWS_TEXT_LEN];
-    news_fault(t, f->kind, f->detail, f->parts, text);
+    char text[FAULT_WORDS_LEN];
+    fault_words_clause(t, f, text);
     return json_pack("{s:s, s:o, s:o, s:I, s:[oo]}", "kind", fault_word(f->kind), "detail",
                      json_text_of(f->detail), "text", json_text_of(text), "from_us",
                      (json_int_t)f->from_us, "sides", names_of(t, f->parts[0]),
                      names_of(t, f->parts[1]));
 }
 
-json_t *frame_json_board(const struct board *b, int64_t at_us)
+json_t *frame_json_dashboard(const struct dashboard *d, int64_t at_us)
 {
-    const struct topology *t = b->topology;
+    const struct site_state *s = &d->site;
+    const struct topology *t = s->topology;
     json_t *procs = json_array(), *faults = json_array(), *terms = json_array();
     for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
-        json_array_append_new(procs, process_of(b, id));
+        json_array_append_new(procs, process_of(s, id));
     }
-    for (uint32_t i = 0; i < b->faults_n; i++) {
-        json_array_append_new(faults, frame_json_fault(t, &b->faults[i]));
+    for (uint32_t i = 0; i < s->faults_n; i++) {
+        json_array_append_new(faults, frame_json_fault(t, &s->faults[i]));
     }
-    for (const struct board_term *one = b->terms; one < b->terms + b->terms_n; one++) {
+    for (const struct site_term *one = s->terms; one < s->terms + s->terms_n; one++) {
         json_array_append_new(terms, json_pack("{s:I, s:I, s:s}", "term", (json_int_t)one->term,
                                                "at_us", (json_int_t)one->at_us, "leader",
                                                topology_name(t, one->leader)));
     }
     return json_pack(
         "{s:I, s:I, s:I, s:I, s:i, s:i, s:o, s:o, s:o, s:o, s:o, s:o}", "at_us", (json_int_t)at_us,
-        "wall_us", (json_int_t)(at_us + b->wall_offset_us), "events", (json_int_t)b->total.events,
-        "events_missing", (json_int_t)b->total.missing, "faults_left_out", (int)b->faults_more,
-        "agents", (int)b->agents, "processes", procs, "phones", phones_of(b), "faults", faults,
-        "terms", terms, "news", news_of(&b->news), "raft_news", news_of(&b->raft_news));
+        "wall_us", (json_int_t)(at_us + s->wall_offset_us), "events", (json_int_t)s->total.events,
+        "events_missing", (json_int_t)s->total.missing, "faults_left_out", (int)s->faults_more,
+        "agents", (int)s->logged_in, "processes", procs, "phones", phones_of(s), "faults", faults,
+        "terms", terms, "news", news_of(&d->news), "raft_news", news_of(&d->raft_news));
 }

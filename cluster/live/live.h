@@ -1,6 +1,6 @@
 /* live: the server of the live page (docs/live.md).
  *
- *     event files --> run file --> playback --> board --> api --> http --> web/
+ *     event files --> run file --> playback --> dashboard --> api --> http --> web/
  *          ^                                               |
  *          +---------------- processes <-- rehome <-- jobs + */
 #ifndef CLUSTER_LIVE_LIVE_H

@@ -15,63 +15,62 @@ static void write_head(FILE *f, const struct metric *m)
 }
 
 /* false: there is no nth metric. */
-static bool of_process(const struct board *b, struct proc_id id, int64_t at_us, size_t nth,
+static bool of_process(const struct site_state *s, struct proc_id id, int64_t at_us, size_t nth,
                        struct metric *ret)
 {
-    const struct board_proc *p = &b->procs[id.v];
-    const bool up = p->standing >= BOARD_IMPAIRED;
+    const struct site_proc *p = &s->procs[id.v];
+    const bool up = p->status >= SITE_IMPAIRED;
     const struct metric all[] = {
         {"process_up", "Whether the process runs and is heard by its peers.", up, PROC_NONE},
         {"process_standing_seconds", "Time since the process last changed its role or state.",
          p->since_us > 0 ? (double)(at_us - p->since_us) / 1e6 : 0, PROC_NONE},
-        {"node_phones", "Phones that the node serves.", board_serves(b, id) ? p->phones : 0,
-         PROC_NODE},
-        {"raft_leader", "Whether the node leads.", up && b->raft.state[id.v] == RAFT_STATE_LEADER,
+        {"node_phones", "Phones that the node serves.", p->phones_served, PROC_NODE},
+        {"raft_leader", "Whether the node leads.", up && p->raft.state == RAFT_STATE_LEADER,
          PROC_NODE},
         {"raft_member", "Whether the node is a voter or a standby, and so gets the log.",
-         members_of(b->members, id) != MEMBERSHIP_SPARE, PROC_NODE},
-        {"raft_term", "The node's term.", (double)b->raft.term[id.v], PROC_NODE},
+         members_of(s->members, id) != MEMBERSHIP_SPARE, PROC_NODE},
+        {"raft_term", "The node's term.", (double)p->raft.term, PROC_NODE},
         {"raft_commit_index", "The last entry that the node knows to be committed.",
-         p->committed > 0 ? (double)p->committed : 0, PROC_NODE},
-        {"raft_applied_index", "The last entry that the node has applied.", (double)p->applied,
+         p->raft.committed > 0 ? (double)p->raft.committed : 0, PROC_NODE},
+        {"raft_applied_index", "The last entry that the node has applied.", (double)p->raft.applied,
          PROC_NODE},
-        {"pg_active", "Whether the PG side is active.", p->standing == BOARD_ACTIVE, PROC_PG}};
+        {"pg_active", "Whether the PG side is active.", p->status == SITE_ACTIVE, PROC_PG}};
     if (nth < sizeof all / sizeof all[0]) {
         *ret = all[nth];
     }
     return nth < sizeof all / sizeof all[0];
 }
 
-void metrics_write(FILE *f, const struct board *b, int64_t at_us)
+void metrics_write(FILE *f, const struct site_state *s, int64_t at_us)
 {
-    const struct topology *t = b->topology;
+    const struct topology *t = s->topology;
     const struct metric whole[] = {
-        {"phones", "Phones of the topology.", b->phones_n, PROC_NONE},
+        {"phones", "Phones of the topology.", s->count[SITE_PHONES], PROC_NONE},
         {"agents", "Agents of the topology.", topology_agents_total(t), PROC_NONE},
-        {"agents_logged_in", "Agents who are logged in.", b->agents, PROC_NONE},
-        {"faults_active", "Faults that have not been undone.", b->faults_n, PROC_NONE},
+        {"agents_logged_in", "Agents who are logged in.", s->logged_in, PROC_NONE},
+        {"faults_active", "Faults that have not been undone.", s->faults_n, PROC_NONE},
         {"events_missing", "Events that a process numbered and the recording lacks.",
-         (double)b->total.missing, PROC_NONE},
-        {"events_total", "Recorded events.", (double)b->total.events, PROC_NONE},
-        {"faults_total", "Faults that were made.", (double)b->total.faults, PROC_NONE},
-        {"raft_elections_total", "Elections that were won.", (double)b->total.elections, PROC_NONE},
+         (double)s->total.missing, PROC_NONE},
+        {"events_total", "Recorded events.", (double)s->total.events, PROC_NONE},
+        {"faults_total", "Faults that were made.", (double)s->total.faults, PROC_NONE},
+        {"raft_elections_total", "Elections that were won.", (double)s->total.elections, PROC_NONE},
         {"pg_switches_total", "Times that a PG side took over from its partner.",
-         (double)b->total.switches, PROC_NONE},
+         (double)s->total.switches, PROC_NONE},
         {"registrations_total", "Registrations of phones and gateways.",
-         (double)b->total.registrations, PROC_NONE},
-        {"calls_total", "Calls that were begun.", (double)b->total.calls, PROC_NONE},
-        {"calls_routed_total", "Calls that an agent was reserved for.", (double)b->total.routed,
+         (double)s->total.registrations, PROC_NONE},
+        {"calls_total", "Calls that were begun.", (double)s->total.calls, PROC_NONE},
+        {"calls_routed_total", "Calls that an agent was reserved for.", (double)s->total.reserved,
          PROC_NONE},
-        {"call_records_total", "Call records that PG sides wrote.", (double)b->total.records,
+        {"call_records_total", "Call records that PG sides wrote.", (double)s->total.records,
          PROC_NONE}};
     for (size_t i = 0; i < sizeof whole / sizeof whole[0]; i++) {
         write_head(f, &whole[i]);
         fprintf(f, "rehome_%s %.15g\n", whole[i].name, whole[i].value);
     }
     struct metric m;
-    for (size_t nth = 0; of_process(b, (struct proc_id){1}, at_us, nth, &m); nth++) {
+    for (size_t nth = 0; of_process(s, (struct proc_id){1}, at_us, nth, &m); nth++) {
         write_head(f, &m);
-        for (struct proc_id id = {1}; id.v <= t->procs_n && of_process(b, id, at_us, nth, &m);
+        for (struct proc_id id = {1}; id.v <= t->procs_n && of_process(s, id, at_us, nth, &m);
              id.v++) {
             if (m.of == PROC_NONE || m.of == topology_proc_of(t, id)->kind) {
                 /* The name of a process is a host name, so it needs no escapes. */

@@ -1,15 +1,13 @@
 #include "cluster/live/news.h"
 
-#include "cluster/check/effects.h"
-#include "cluster/recording/design.h"
+#include "cluster/figures/fault_words.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-#define WAVE_US  4000000 /* a longer pause begins a new wave */
-#define FAULT_US 20000   /* within which everybody is told of one fault */
-#define LATE_US  200000  /* of a loop: less is not news */
+#define WAVE_US 4000000 /* a longer pause begins a new wave */
+#define LATE_US 200000  /* of a loop: less is not news */
 
 __attribute__((format(printf, 2, 0))) static void write_list(char ret[NEWS_TEXT_LEN],
                                                              const char *format, va_list args)
@@ -80,42 +78,21 @@ static void count(struct news *all, const struct event *e, enum news_tone tone, 
                item->count == 1 ? "" : "s", what, whom);
 }
 
-void news_fault(const struct topology *t, enum fault_kind kind, const char *detail,
-                const uint64_t parts[2], char ret[NEWS_TEXT_LEN])
+void news_fault(struct news *all, const struct site_state *site, const struct event *e)
 {
-    const struct fault_row *row = fault_row(kind);
-    char whom[EFFECTS_WHOM_LEN];
-    effects_whom(t, parts, whom);
-    if (row->meets == FAULT_MEETS_SERVICE) {
-        write_text(ret, "the %s of %s was %s", service_meaning(fault_service(detail)), whom,
-                   row->done);
-    } else if (row->meets == FAULT_MEETS_PARTS) {
-        const char *slash = strstr(whom, " / "), *other = slash != NULL ? slash + 3 : "rest";
-        write_text(ret, "%.*s was cut off from %s%s%s", (int)strcspn(whom, " "), whom,
-                   strcmp(other, "rest") == 0 ? "the rest" : other,
-                   kind == FAULT_PRIVATE ? " on the private network" : "",
-                   strstr(detail, "one-way") != NULL ? ", one way" : "");
-    } else if (kind == FAULT_POWER || kind == FAULT_HANG) {
-        write_text(ret, "%s %s", whom, kind == FAULT_POWER ? "lost its power" : "was made to hang");
-    } else if (row->meets == FAULT_MEETS_PROCESS || row->meets == FAULT_MEETS_MEMBERS) {
-        write_text(ret, "%s was %s", whom, row->done);
-    } else {
-        write_text(ret, "%s got the fault '%s'", whom, detail);
+    const struct site_fault *f = &site->last_fault;
+    char words[FAULT_WORDS_TARGET_LEN];
+    if (f->number == 0) {
+        return;
     }
-}
 
-static void take_fault(struct news *all, const struct topology *t, const struct event *e)
-{
-    const enum fault_kind kind = event_fault(e);
-    char whom[EFFECTS_WHOM_LEN];
-    struct news_item *item =
-        wave(all, e, e->kind == EVENT_FAULT ? NEWS_FAULT : NEWS_GOOD,
-             (uint64_t)kind << 8 | (fault_has_parts(kind) ? 0 : e->peer.v), FAULT_US);
-    item->parts[e->value == FAULT_TOLD_OTHER] |= design_bit(e->peer);
+    /* A fault between two parts has one event for each process, and is one item. */
     if (e->kind == EVENT_FAULT) {
-        news_fault(t, kind, e->text, item->parts, item->text);
+        write_text(wave(all, e, NEWS_FAULT, f->number, WAVE_US)->text, "%s",
+                   fault_words_clause(site->topology, f, words));
     } else {
-        write_text(item->text, "the fault at %s was undone", effects_whom(t, item->parts, whom));
+        news_add(all, e, NEWS_GOOD, "the fault at %s was undone",
+                 fault_words_target(site->topology, f->parts, words));
     }
 }
 
@@ -137,8 +114,9 @@ static void take_device(struct news *all, const struct topology *t, const struct
               peer);
     } else if (e->kind == EVENT_DEVICE_LOST) {
         count(all, e, NEWS_BAD, noun,
-              e->value != 0 ? "kept talking without " : "lost the connection to ", peer);
-    } else if (e->kind == EVENT_AGENT_LOGOUT && e->value2 == LOGOUT_PHONE_LOST) {
+              event_device_lost_in_call(e) ? "kept talking without " : "lost the connection to ",
+              peer);
+    } else if (e->kind == EVENT_AGENT_LOGOUT && event_agent_logout_code(e) == LOGOUT_PHONE_LOST) {
         count(all, e, NEWS_BAD, "agent", "got logged out when the phone left its server", "");
     }
 }
@@ -150,10 +128,16 @@ void news_login(struct news *all, const struct event *e)
 
 #define TELL(tone, ...) news_add(all, e, NEWS_##tone, __VA_ARGS__)
 
+static const char *mds_words(enum mds_state state)
+{
+    if (state == MDS_STATE_PAIRED_ENABLED || state == MDS_STATE_PAIRED_DISABLED) {
+        return "serves together with its partner";
+    }
+    return state == MDS_STATE_ISOLATED_ENABLED ? "serves alone" : "is alone, and does not serve";
+}
+
 static void take_centre(struct news *all, const struct event *e, const char *who, const char *peer)
 {
-    const bool paired =
-        e->value == MDS_STATE_PAIRED_ENABLED || e->value == MDS_STATE_PAIRED_DISABLED;
     switch ((int)e->kind) {
     case EVENT_PROVIDER_UP:
         TELL(PLAIN, "%s is connected to its CTI Manager on %s", who, peer);
@@ -175,10 +159,7 @@ static void take_centre(struct news *all, const struct event *e, const char *who
         TELL(BAD, "%s missed events of its CTI Manager", who);
         break;
     case EVENT_MDS_STATE:
-        TELL(PLAIN, "%s %s", who,
-             paired                                   ? "serves together with its partner"
-             : e->value == MDS_STATE_ISOLATED_ENABLED ? "serves alone"
-                                                      : "is alone, and does not serve");
+        TELL(PLAIN, "%s %s", who, mds_words(event_mds_state_state(e)));
         break;
     case EVENT_CONFIG_WRITTEN:
         TELL(PLAIN, "%s stored the setting %s", who, e->text);
@@ -196,23 +177,22 @@ void news_take(struct news *all, const struct topology *t, const struct event *e
     const char *who = topology_name(t, e->proc), *peer = topology_name(t, e->peer);
     if (device_id_some(e->device)) {
         take_device(all, t, e);
-    } else if (e->kind == EVENT_FAULT || e->kind == EVENT_HEAL) {
-        take_fault(all, t, e);
     } else if (e->kind == EVENT_PROCESS_START) {
         struct news_item *item = wave(all, e, NEWS_PLAIN, 0, WAVE_US);
         char names[DESIGN_NAMES_LEN];
-        item->parts[0] |= design_bit(e->proc);
-        write_text(item->text, "%s started", design_names(t, item->parts[0], " and ", names));
+        item->started |= proc_set_of(e->proc);
+        write_text(item->text, "%s started", design_names(t, item->started, " and ", names));
     } else if (e->kind == EVENT_PROCESS_STOP) {
         TELL(BAD, "%s shut down%s%s", who, e->text[0] != '\0' ? ": " : "", e->text);
-    } else if (e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER) {
-        TELL(GOOD, "%s was elected Raft leader (term %lld)", who, (long long)e->value2);
+    } else if (e->kind == EVENT_RAFT_STATE && event_raft_state_state(e) == RAFT_STATE_LEADER) {
+        TELL(GOOD, "%s was elected Raft leader (term %lld)", who,
+             (long long)event_raft_state_term(e));
     } else if (e->kind == EVENT_LEASE_LOST) {
         TELL(BAD, "%s lost its lease, and accepts no new calls", who);
     } else if (e->kind == EVENT_LEASE_GOT) {
         TELL(PLAIN, "%s accepts phones and calls", who);
-    } else if (e->kind == EVENT_LOOP_LATE && e->value >= LATE_US) {
-        TELL(PLAIN, "%s stood still for %.1f s", who, (double)e->value / 1e6);
+    } else if (e->kind == EVENT_LOOP_LATE && event_loop_late_late(e) >= LATE_US) {
+        TELL(PLAIN, "%s stood still for %.1f s", who, (double)event_loop_late_late(e) / 1e6);
     } else {
         take_centre(all, e, who, peer);
     }

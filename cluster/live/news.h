@@ -3,8 +3,7 @@
 #ifndef CLUSTER_LIVE_NEWS_H
 #define CLUSTER_LIVE_NEWS_H
 
-#include "node/base/event.h"
-#include "node/base/topology.h"
+#include "cluster/figures/site_state.h"
 
 #define NEWS_MAX      48  /* the oldest is dropped */
 #define NEWS_TEXT_LEN 160 /* a longer text ends in "..." */
@@ -16,7 +15,7 @@ struct news_item {
     enum news_tone tone;
     uint64_t key; /* of its wave; 0: it stands alone */
     uint64_t count;
-    uint64_t parts[2]; /* of a fault */
+    uint64_t started; /* the processes of a wave of starts */
     char text[NEWS_TEXT_LEN];
 };
 
@@ -26,15 +25,14 @@ struct news {
     uint32_t n;
 };
 
-/* Any event, also one that is a little late. */
+/* Any event of a process, also one that is a little late. */
 void news_take(struct news *all, const struct topology *t, const struct event *e);
 /* An item in the caller's own words. */
 __attribute__((format(printf, 4, 5))) void news_add(struct news *all, const struct event *e,
                                                     enum news_tone tone, const char *format, ...);
-/* "sub1 was killed"; `parts` and `detail` are as the events of the fault tell them. */
-void news_fault(const struct topology *t, enum fault_kind kind, const char *detail,
-                const uint64_t parts[2], char ret[NEWS_TEXT_LEN]);
-/* Only the board knows that this change of an agent's state is a login. */
+/* A fault or a heal, which the state has just taken. */
+void news_fault(struct news *all, const struct site_state *site, const struct event *e);
+/* Only the reducer knows that this change of an agent's state is a login. */
 void news_login(struct news *all, const struct event *e);
 
 #endif

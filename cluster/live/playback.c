@@ -50,9 +50,13 @@ int64_t playback_ask(struct runfile *file, const char *sql, int64_t value)
 static void copy(const struct playback *t, struct playback_cursor *to,
                  const struct playback_cursor *from)
 {
-    struct board *board = to->board != NULL ? to->board : board_new(t->config.topology);
-    memcpy(board, from->board, board_size(t->config.topology));
-    *to = (struct playback_cursor){board, from->at_us, from->id, from->late_id};
+    struct dashboard *dashboard = to->dashboard;
+    if (dashboard == NULL) {
+        dashboard = dashboard_new(t->config.topology);
+    }
+
+    dashboard_copy(dashboard, from->dashboard);
+    *to = (struct playback_cursor){dashboard, from->at_us, from->id, from->late_id};
 }
 
 static void leave_checkpoint(struct playback *t)
@@ -71,10 +75,10 @@ void playback_init(struct playback *t, const struct playback_config *config)
 {
     *t = (struct playback){
         .config = *config,
-        .head = {board_new(config->topology), config->from_us - 1, config->after_id, 0},
+        .head = {dashboard_new(config->topology), config->from_us - 1, config->after_id, 0},
         .end_us = config->from_us,
         .timeline = timeline_new(),
-        .checkpoints_max = 2 + config->memory / board_size(config->topology),
+        .checkpoints_max = 2 + config->memory / dashboard_size(config->topology),
         .every = PLAYBACK_SLICE};
     t->checkpoints = calloc(t->checkpoints_max, sizeof *t->checkpoints);
     ASSERT(t->checkpoints != NULL);
@@ -84,18 +88,18 @@ void playback_init(struct playback *t, const struct playback_config *config)
 void playback_deinit(struct playback *t)
 {
     for (size_t i = 0; i < t->checkpoints_max; i++) {
-        free(t->checkpoints[i].board);
+        dashboard_free(&t->checkpoints[i].dashboard);
     }
     free(t->checkpoints);
-    free(t->head.board);
-    free(t->view.board);
+    dashboard_free(&t->head.dashboard);
+    dashboard_free(&t->view.dashboard);
     timeline_free(&t->timeline);
 }
 
 struct move {
     struct playback_cursor *cursor;
     struct playback *playback;
-    uint64_t most; /* events on its board, after which it stops at the end of a microsecond */
+    uint64_t most; /* events on its dashboard, after which it stops at the end of a microsecond */
     bool stopped;
 };
 
@@ -112,14 +116,14 @@ static bool take(void *context, int64_t id, const struct event *e)
 {
     struct move *m = context;
     struct playback_cursor *c = m->cursor;
-    m->stopped = e->at.us > c->at_us && c->board->total.events >= m->most;
+    m->stopped = e->at.us > c->at_us && c->dashboard->site.total.events >= m->most;
     if (m->stopped) {
         return false;
     }
     c->at_us = e->at.us > c->at_us ? e->at.us : c->at_us;
-    board_take(c->board, e);
+    dashboard_take(c->dashboard, e);
     if (c == &m->playback->head) {
-        timeline_note(m->playback->timeline, c->board, e);
+        timeline_note(m->playback->timeline, &c->dashboard->site, e);
         note_late(m->playback, id, e->at.us);
     }
     return true;
@@ -151,12 +155,12 @@ enum err playback_read(struct playback *t, int64_t end_us)
 {
     const int64_t last = playback_ask(t->config.file, "SELECT max(id) FROM event", 0);
     const int64_t id = last > t->head.id ? last : t->head.id;
-    const uint64_t *events = &t->head.board->total.events;
+    const uint64_t *events = &t->head.dashboard->site.total.events;
     t->end_us = end_us;
     const enum err err =
         advance((struct move){.cursor = &t->head, .playback = t, .most = *events + PLAYBACK_SLICE},
                 id, id, end_us);
-    if (*events >= t->checkpoints[t->checkpoints_n - 1].board->total.events + t->every) {
+    if (*events >= t->checkpoints[t->checkpoints_n - 1].dashboard->site.total.events + t->every) {
         leave_checkpoint(t);
     }
     return err;
@@ -173,7 +177,7 @@ enum err playback_wind(struct playback *t, int64_t at_us, const struct playback_
     while (k + 1 < t->checkpoints_n && t->checkpoints[k + 1].at_us <= at_us) {
         k++;
     }
-    if (t->view.board == NULL || t->view.at_us > at_us ||
+    if (t->view.dashboard == NULL || t->view.at_us > at_us ||
         t->view.at_us <= t->checkpoints[k].at_us) {
         copy(t, &t->view, &t->checkpoints[k]);
     }

@@ -1,11 +1,12 @@
 /* playback: a run file that can be wound to any moment, also while it grows.
  *
- * The head reads it once, in the order of time, and leaves checkpoints of its board. A moment costs
- * the events since the checkpoint before it. When the checkpoints fill their memory, every second
- * one is dropped. */
+ * The head reads it once, in the order of time, and leaves checkpoints of its dashboard. A moment
+ * costs the events since the checkpoint before it. When the checkpoints fill their memory, every
+ * second one is dropped. */
 #ifndef CLUSTER_LIVE_PLAYBACK_H
 #define CLUSTER_LIVE_PLAYBACK_H
 
+#include "cluster/live/dashboard.h"
 #include "cluster/live/timeline.h"
 #include "cluster/recording/runfile.h"
 
@@ -22,7 +23,7 @@ struct playback_config {
 };
 
 struct playback_cursor {
-    struct board *board; /* holds the rows up to `id` that happened until `at_us` */
+    struct dashboard *dashboard; /* holds the rows up to `id` that happened until `at_us` */
     int64_t at_us, id;
     int64_t late_id; /* the last row of its time that was written after `id` */
 };
@@ -43,8 +44,8 @@ void playback_deinit(struct playback *t);
 /* Move the head towards that time, by one slice. This function and the next two return the errors
  * of the database. */
 MUST_CHECK enum err playback_read(struct playback *t, int64_t end_us);
-/* The board at a moment, or at the nearest one that the head has passed; valid until the next call.
- */
+/* The dashboard at a moment, or at the nearest one that the head has passed; valid until the next
+ * call. */
 MUST_CHECK enum err playback_wind(struct playback *t, int64_t at_us,
                                   const struct playback_cursor **ret_cursor);
 /* The events in the order of their numbers in the file, until `each` returns false. */

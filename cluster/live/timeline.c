@@ -13,15 +13,10 @@ struct moment {
     uint8_t standings[PROCS_MAX];
 };
 
-struct band {
-    struct board_fault fault;
-    int64_t until_us; /* 0: it lasts */
-};
-
 struct timeline {
     struct moment *moments;
-    struct band *bands; /* by the number of the fault, from 1 */
-    size_t moments_n, moments_cap, bands_n;
+    struct site_fault *faults; /* by the number of the fault, from 1 */
+    size_t moments_n, moments_cap, faults_n;
     uint64_t version;
 };
 
@@ -35,7 +30,7 @@ struct timeline *timeline_new(void)
 void timeline_free(struct timeline **timeline)
 {
     free((*timeline)->moments);
-    free((*timeline)->bands);
+    free((*timeline)->faults);
     free(*timeline);
     *timeline = NULL;
 }
@@ -45,31 +40,29 @@ uint64_t timeline_version(const struct timeline *c)
     return c->version;
 }
 
-static void note_faults(struct timeline *c, const struct board *b, int64_t at_us)
+static void note_fault(struct timeline *c, const struct site_fault *f)
 {
-    c->bands = realloc(c->bands, (b->total.faults + 1) * sizeof *c->bands);
-    ASSERT(c->bands != NULL);
-    for (size_t i = 0; i < c->bands_n; i++) {
-        c->bands[i].until_us = c->bands[i].until_us == 0 ? at_us : c->bands[i].until_us;
+    if (f->number > c->faults_n) {
+        c->faults_n = f->number;
+        c->faults = realloc(c->faults, c->faults_n * sizeof *c->faults);
+        ASSERT(c->faults != NULL);
     }
-    c->bands_n = b->total.faults;
-    for (uint32_t i = 0; i < b->faults_n; i++) {
-        c->bands[b->faults[i].number - 1] = (struct band){.fault = b->faults[i]};
-    }
+
+    c->faults[f->number - 1] = *f;
     c->version++;
 }
 
-void timeline_note(struct timeline *c, const struct board *b, const struct event *e)
+void timeline_note(struct timeline *c, const struct site_state *s, const struct event *e)
 {
     struct moment now = {.at_us = e->at.us}, none = {0};
     struct moment *last = c->moments_n > 0 ? &c->moments[c->moments_n - 1] : &none;
-    if (e->kind == EVENT_FAULT || e->kind == EVENT_HEAL) {
-        note_faults(c, b, e->at.us);
+    if (s->last_fault.number != 0) {
+        note_fault(c, &s->last_fault);
     }
-    for (struct proc_id id = {1}; id.v <= b->topology->procs_n; id.v++) {
-        now.standings[id.v - 1] = (uint8_t)b->procs[id.v].standing;
-        if (id.v <= NODES_MAX && board_serves(b, id)) {
-            now.phones[id.v - 1] = (uint16_t)b->procs[id.v].phones;
+    for (struct proc_id id = {1}; id.v <= s->topology->procs_n; id.v++) {
+        now.standings[id.v - 1] = (uint8_t)s->procs[id.v].status;
+        if (id.v <= NODES_MAX) {
+            now.phones[id.v - 1] = (uint16_t)s->procs[id.v].phones_served;
         }
     }
     const bool stands = memcmp(now.standings, last->standings, sizeof now.standings) == 0;
@@ -94,7 +87,7 @@ static uint32_t health_of(const struct moment *m)
 {
     uint32_t health = 0;
     for (int i = 0; i < PROCS_MAX; i++) {
-        health += (m->standings[i] >= BOARD_UP) + (i < NODES_MAX ? m->phones[i] : 0u);
+        health += (m->standings[i] >= SITE_UP) + (i < NODES_MAX ? m->phones[i] : 0u);
     }
     return health;
 }
@@ -104,7 +97,7 @@ static void add_moment(json_t *moments, const struct topology *t, const struct m
     json_t *phones = json_array(), *standings = json_array();
     for (uint32_t i = 0; i < t->procs_n; i++) {
         json_array_append_new(standings,
-                              json_string(board_word((enum board_standing)m->standings[i])));
+                              json_string(site_procs_word((enum site_status)m->standings[i])));
         if (t->procs[i].kind == PROC_NODE) {
             json_array_append_new(phones, json_integer(m->phones[i]));
         }
@@ -133,11 +126,12 @@ json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_
             add_moment(moments, t, &c->moments[i]);
         }
     }
-    for (i = 0; i < c->bands_n; i++) {
-        json_t *fault = frame_json_fault(t, &c->bands[i].fault);
+    for (i = 0; i < c->faults_n; i++) {
+        json_t *fault = frame_json_fault(t, &c->faults[i]);
         json_object_set_new(fault, "until_us",
-                            c->bands[i].until_us != 0 ? json_integer(c->bands[i].until_us)
-                                                      : json_null());
+                            c->faults[i].until_us != SITE_NEVER
+                                ? json_integer(c->faults[i].until_us)
+                                : json_null());
         json_array_append_new(faults, fault);
     }
     return json_pack("{s:o, s:o}", "moments", moments, "faults", faults);

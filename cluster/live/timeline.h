@@ -3,7 +3,7 @@
 #ifndef CLUSTER_LIVE_TIMELINE_H
 #define CLUSTER_LIVE_TIMELINE_H
 
-#include "cluster/live/board.h"
+#include "cluster/figures/site_procs.h"
 
 #include <jansson.h>
 
@@ -14,7 +14,7 @@ struct timeline;
 struct timeline *timeline_new(void);
 void timeline_free(struct timeline **timeline);
 /* After each event. */
-void timeline_note(struct timeline *c, const struct board *b, const struct event *e);
+void timeline_note(struct timeline *c, const struct site_state *s, const struct event *e);
 /* A number that rises with every change. */
 uint64_t timeline_version(const struct timeline *c);
 /* All faults; the rest within from..until. */

@@ -26,7 +26,6 @@ rehome_library(recording FLOOR 5
         against.c
         bands.c
         chart.c
-        design.c
         jepsen.c
         json_text.c
         judged.c
@@ -42,7 +41,7 @@ rehome_library(recording FLOOR 5
         recording.c
         replay.c
         replay_legs.c
-        replay_lives.c
+        run_figures.c
         replay_registry.c
         report.c
         report_faults.c
@@ -52,7 +51,7 @@ rehome_library(recording FLOOR 5
         summary.c
         wiring.c
         ${glossary_source}
-    USES base proto database check
+    USES base proto database check figures
     PACKAGES sqlite3 jansson)
 
 set(good_run ${PROJECT_SOURCE_DIR}/tests/unit/good_run.c ${PROJECT_SOURCE_DIR}/tests/unit/good_files.c)

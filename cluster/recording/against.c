@@ -60,12 +60,13 @@ static void figures(FILE *f, const struct judged *a, const struct judged *b)
     time_row(f, "all have", x->last_rehome, y->last_rehome);
     time_row(f, "the other PG side has control", x->pg_active, y->pg_active);
     time_row(f, "phones, leader and PG are in place", x->steady, y->steady);
-    time_row(f, "no caller reached an agent, at most", a->callers_out.longest,
-             b->callers_out.longest);
-    time_row(f, "an agent was out, at most", a->agents_out.longest, b->agents_out.longest);
+    time_row(f, "the longest outage of a phone or gateway", x->phones_out, y->phones_out);
+    time_row(f, "the longest outage of an agent", x->agents_out, y->agents_out);
+    time_row(f, "the longest pause in which no caller reached an agent", x->callers_out,
+             y->callers_out);
     count_row(f, "phones and gateways moved", x->moved, y->moved);
-    count_row(f, "parties were cut off while a call was set up", x->dropped_in_setup,
-              y->dropped_in_setup);
+    count_row(f, "parties were cut off while a call was set up", a->figures.dropped_in_setup,
+              b->figures.dropped_in_setup);
     count_row(f, "call records were cut short", a->ledger.by_class[LEDGER_TRUNCATED],
               b->ledger.by_class[LEDGER_TRUNCATED]);
     fputs("</tbody></table></div></section>", f);
@@ -78,8 +79,8 @@ static void overlay(FILE *f, const struct judged *const runs[2], const char *tit
     const struct plot_span s = {-after_us / 16, after_us};
     fprintf(
         f,
-        "<section><h2>%s</h2><p class=lead>Phones and gateways that have a server, agents who are "
-        "logged in, and parties in calls.</p>"
+        "<section><h2>%s</h2><p class=lead>Phones and gateways in service, agents in service, and "
+        "parties in calls.</p>"
         "<div class=scroll><svg viewBox=\"0 0 %d %d\" role=img aria-label=\"both runs over time\">",
         title, PLOT_WIDTH, PLOT_LEVELS * CURVE + 26);
     plot_axis(f, s, 0, PLOT_LEVELS * CURVE, 0);
@@ -90,7 +91,7 @@ static void overlay(FILE *f, const struct judged *const runs[2], const char *tit
         const int top = level * CURVE + 14, y = top + CURVE - 22;
         for (int i = 0; i < 2; i++) {
             const int64_t at = runs[i]->timings.fault_at;
-            plot_count(&runs[i]->run.history, (enum plot_level)level,
+            plot_count(&runs[i]->run.history, &runs[i]->figures, (enum plot_level)level,
                        (struct plot_span){at + s.from, at + s.until}, &c[i]);
         }
         c[0].most = c[1].most = c[0].most > c[1].most ? c[0].most : c[1].most;

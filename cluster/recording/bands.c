@@ -1,5 +1,6 @@
 #include "cluster/recording/bands.h"
 
+#include "cluster/figures/fault_words.h"
 #include "cluster/recording/page.h"
 
 #include <string.h>
@@ -47,14 +48,14 @@ static void bar(FILE *f, struct plot_span s, struct plot_span time, int y, const
 
 static bool is_about(const struct effect *e, uint16_t v)
 {
-    return (effects_core(e->parts[0], e->parts[1]) >> v & 1) != 0;
+    return (fault_words_core(e->fault.parts[0], e->fault.parts[1]) >> v & 1) != 0;
 }
 
 static bool has_lane(const struct judged *j, uint16_t v)
 {
     bool met = false;
-    for (uint32_t i = 0; i < j->effects.n && !met; i++) {
-        met = is_about(&j->effects.at[i], v);
+    for (uint32_t i = 0; i < j->figures.effects.ordered_n && !met; i++) {
+        met = is_about(&j->figures.effects.at[i], v);
     }
     return met;
 }
@@ -64,11 +65,11 @@ static void faults_of(FILE *f, const struct judged *j, struct plot_span s, uint1
 {
     const struct topology *t = j->run.history.topology;
     plot_label(f, y + LANE - 5, t->procs[v - 1].name);
-    for (uint32_t i = 0; i < j->effects.n; i++) {
-        const struct effect *e = &j->effects.at[i];
-        const struct plot_span time = {e->timings.fault_at, e->until};
-        const char *colour = families[fault_row(e->kind)->meets].colour;
-        char whom[EFFECTS_WHOM_LEN];
+    for (uint32_t i = 0; i < j->figures.effects.ordered_n; i++) {
+        const struct effect *e = &j->figures.effects.at[i];
+        const struct plot_span time = {e->timings.fault_at, e->fault.until_us};
+        const char *colour = families[fault_row(e->fault.kind)->meets].colour;
+        char whom[FAULT_WORDS_TARGET_LEN];
         if (!is_about(e, v) || time.until < s.from || time.from > s.until) {
             continue;
         }
@@ -77,18 +78,19 @@ static void faults_of(FILE *f, const struct judged *j, struct plot_span s, uint1
             "<rect class=shade x=%d y=%d width=%d height=%d fill=\"%s\"/><a href=#fault-%u><title>",
             plot_x(s, time.from), y, plot_x(s, time.until) - plot_x(s, time.from), bottom - y,
             colour, i + 1);
-        page_say(f, "%u. %s: %s", i + 1, effects_whom(t, e->parts, whom), e->what);
+        page_say(f, "%u. %s: %s", i + 1, fault_words_target(t, e->fault.parts, whom),
+                 e->fault.detail);
         fputs("</title>", f);
-        bar(f, s, time, y, colour, fault_word(e->kind));
+        bar(f, s, time, y, colour, fault_word(e->fault.kind));
         fputs("</a>", f);
     }
 }
 
-static void curve(FILE *f, const struct history *h, struct plot_span s, enum plot_level level,
-                  int y, const char *name)
+static void curve(FILE *f, const struct judged *j, struct plot_span s, enum plot_level level, int y,
+                  const char *name)
 {
     struct plot_curve c;
-    plot_count(h, level, s, &c);
+    plot_count(&j->run.history, &j->figures, level, s, &c);
     plot_draw(f, &c, y + CURVE - 6, y + 4, "stroke:var(--ink)");
     plot_label(f, y + CURVE / 2, name);
     fprintf(f, "<text x=%d y=%d text-anchor=end>0–%lld</text>", PLOT_LEFT - 8, y + CURVE / 2 + 14,
@@ -149,8 +151,8 @@ void bands_draw(FILE *f, const struct judged *j, struct plot_span s)
             top += LANE;
         }
     }
-    curve(f, h, s, PLOT_TALKS, y, "in calls");
-    curve(f, h, s, PLOT_AGENTS, y + CURVE, "agents");
+    curve(f, j, s, PLOT_TALKS, y, "in calls");
+    curve(f, j, s, PLOT_AGENTS, y + CURVE, "agents");
     y += 2 * CURVE;
     holders(f, j, s, EVENT_RAFT_SERVING, 0, y);
     for (uint32_t i = 0; i < h->index.pairs_n; i++) {

@@ -48,38 +48,26 @@ void chart_legend(FILE *f, const struct judged *j)
             fputs("</span>", f);
         }
     }
-    fputs("<span><i style=\"background:var(--none)\"></i>not registered</span>"
+    fputs("<span><i style=\"background:var(--none)\"></i>out of service</span>"
           "<span><i "
           "style=\"background:var(--fail);opacity:.55;height:6px;vertical-align:2px\"></i>no "
           "active PG side</span></div>",
           f);
 }
 
-/* Where every device is at the end of each bucket: counts[node * (BUCKETS + 1) + bucket]. */
-static uint32_t count_homes(const struct history *h, struct plot_span s, uint32_t *counts)
+/* How many devices each node serves at the end of each bucket: counts[node * (BUCKETS + 1) +
+ * bucket]. Returns the number of all devices. */
+static uint32_t count_homes(const struct run_figures *figures, struct plot_span s, uint32_t *counts)
 {
-    uint32_t total = 0;
-    for (uint32_t d = 1; d <= h->devices_n; d++) {
-        struct device_info info;
-        if (!topology_device(h->topology, (struct device_id){d}, &info) ||
-            info.kind == DEVICE_KIND_ROUTE_POINT) {
-            continue;
-        }
-        total++;
-        const struct history_span *moves = &h->moves_of[d];
-        uint32_t next = 0;
-        struct proc_id node = {0};
-        for (uint32_t b = 0; b <= BUCKETS; b++) {
-            int64_t at = s.from + (s.until - s.from) * (int64_t)b / BUCKETS;
-            while (next < moves->n && h->moves[moves->first + next].at <= at) {
-                node = h->moves[moves->first + next++].node;
-            }
-            if (node.v <= PROCS_MAX) {
-                counts[(size_t)node.v * (BUCKETS + 1) + b]++;
-            }
+    for (int b = 0; b <= BUCKETS; b++) {
+        const struct run_sample sample = run_figures_at(figures, plot_time(s, b));
+        for (int v = 0; v <= NODES_MAX; v++) {
+            counts[v * (BUCKETS + 1) + b] = sample.served[v];
         }
     }
-    return total;
+
+    const struct site_state *site = &figures->effects.state;
+    return site->count[SITE_PHONES] + site->count[SITE_GATEWAYS];
 }
 
 /* One layer of the stack as a path of steps; `base` is what lies below and grows by it. */
@@ -273,7 +261,7 @@ void chart_stack(FILE *f, const struct judged *j, struct plot_span s)
     uint32_t *base = calloc(BUCKETS + 1, sizeof base[0]);
     ASSERT(counts != NULL);
     ASSERT(base != NULL);
-    uint32_t total = count_homes(h, s, counts);
+    uint32_t total = count_homes(&j->figures, s, counts);
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         if (h->topology->procs[v - 1].kind == PROC_NODE) {
             layer(f, &counts[(size_t)v * (BUCKETS + 1)], base, total,
@@ -296,8 +284,8 @@ void chart_phones(FILE *f, const struct judged *j, int64_t from, int64_t until)
     find_labels(h, s, labels);
     int above = labels->lanes > 1 ? (labels->lanes - 1) * LANE : 0;
     fprintf(f,
-            "<div class=scroll><svg viewBox=\"0 %d %d %d\" role=img aria-label=\"registered "
-            "devices per node over time\">",
+            "<div class=scroll><svg viewBox=\"0 %d %d %d\" role=img aria-label=\"devices "
+            "in service per node over time\">",
             -above, PLOT_WIDTH, above + TOP + HEIGHT + 26);
     chart_stack(f, j, s);
     plot_axis(f, s, zero_of(j), TOP + HEIGHT, TOP);

@@ -1,5 +1,6 @@
 #include "cluster/recording/judged.h"
 
+#include "cluster/figures/fault_words.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/line.h"
 #include "cluster/recording/summary.h"
@@ -106,17 +107,9 @@ enum err judged_make(struct runfile *runfile, const struct topology *topology, j
     const char *site = runfile_meta(runfile, "site", value);
     snprintf(j->site, sizeof j->site, "%.31s", site[0] != '\0' ? site : topology->name);
     j->seed = strtoull(runfile_meta(runfile, "seed", value), NULL, 10);
-    j->agents_out = agents_out_find(&j->run.history);
-    err = callers_out_find(&j->run.history, &j->callers_out);
-    if (err == ERR_OK) {
-        err = timings_find(&j->run.history, &j->timings);
-    }
-    if (err == ERR_OK) {
-        err = effects_find(&j->run.history, &j->effects);
-    }
-    if (err == ERR_OK) {
-        err = ledger_make(&j->run.history, &j->ledger);
-    }
+
+    run_figures_find(&j->run.history, &j->figures);
+    err = ledger_make(&j->run.history, &j->ledger);
     if (err != ERR_OK) {
         judged_free(j);
         return err;
@@ -126,9 +119,8 @@ enum err judged_make(struct runfile *runfile, const struct topology *topology, j
     json_t *steps = runfile_steps(runfile);
     j->chaos = json_is_integer(json_object_get(steps, "left_out"));
     j->left_out = (size_t)json_integer_value(json_object_get(steps, "left_out"));
-    if (j->chaos) {
-        effects_worst(&j->effects, &j->timings);
-    }
+    j->timings =
+        j->chaos ? effects_worst(&j->figures.effects) : effects_from_first(&j->figures.effects);
     add_bounds(j, json_object_get(steps, "at_most"));
     add_steps(j, steps);
     json_decref(steps);
@@ -137,7 +129,7 @@ enum err judged_make(struct runfile *runfile, const struct topology *topology, j
 
 void judged_free(struct judged *judged)
 {
-    effects_deinit(&judged->effects);
+    run_figures_free(&judged->figures);
     ledger_free(&judged->ledger);
     load_free(&judged->run);
 }
@@ -217,44 +209,70 @@ static json_t *checks_json(const struct judged *j)
     return list;
 }
 
+static json_t *fault_json(const struct judged *j, const struct effect *e)
+{
+    const struct site_fault *f = &e->fault;
+    const int64_t first_us = j->figures.effects.at[0].fault.from_us;
+    const int64_t lasted_us = f->until_us != SITE_NEVER ? f->until_us - f->from_us : TIMINGS_NONE;
+    char target[FAULT_WORDS_TARGET_LEN];
+
+    return json_pack("{s:s, s:o, s:s, s:o, s:o, s:o, s:I, s:i, s:i}", "fault", fault_word(f->kind),
+                     "how", json_text_of(f->detail), "target",
+                     fault_words_target(j->run.history.topology, f->parts, target), "at_ms",
+                     milliseconds(f->from_us - first_us), "for_ms", milliseconds(lasted_us),
+                     "timings", timings_json(&e->timings), "moved", (json_int_t)e->timings.moved,
+                     "agents_out", (int)e->logged_out, "records_cut", (int)e->records_cut);
+}
+
 static json_t *faults_json(const struct judged *j)
 {
     json_t *list = json_array();
-    for (uint32_t i = 0; i < j->effects.n; i++) {
-        const struct effect *e = &j->effects.at[i];
-        const int64_t at = e->timings.fault_at;
-        char whom[EFFECTS_WHOM_LEN];
-        json_array_append_new(
-            list,
-            json_pack("{s:s, s:o, s:s, s:o, s:o, s:o, s:I, s:i, s:i}", "fault", fault_word(e->kind),
-                      "how", json_text_of(e->what), "target",
-                      effects_whom(j->run.history.topology, e->parts, whom), "at_ms",
-                      milliseconds(at - j->effects.at[0].timings.fault_at), "for_ms",
-                      milliseconds(e->until != HISTORY_FOREVER ? e->until - at : TIMINGS_NONE),
-                      "timings", timings_json(&e->timings), "moved", (json_int_t)e->timings.moved,
-                      "agents_out", (int)e->agents_out, "records_cut", (int)e->records_cut));
+    for (uint32_t i = 0; i < j->figures.effects.ordered_n; i++) {
+        json_array_append_new(list, fault_json(j, &j->figures.effects.at[i]));
     }
     return list;
 }
 
-json_t *judged_json(const struct judged *j, const char *run, const char *report)
+static json_t *devices_json(const struct judged *j)
 {
     const struct timings *t = &j->timings;
+    const struct effects_outages *out = &j->figures.effects.devices;
+    return json_pack("{s:I, s:I, s:I, s:i, s:i}", "moved", (json_int_t)t->moved, "kept_in_call",
+                     (json_int_t)t->kept_in_call, "lost", (json_int_t)t->lost, "out_of_service",
+                     (int)out->hit, "still_out", (int)out->stranded);
+}
+
+static json_t *agents_json(const struct effects *all)
+{
+    return json_pack("{s:i, s:o, s:o, s:i, s:i}", "logged_out", (int)all->logouts.hit,
+                     "longest_out_ms", milliseconds(all->logouts.longest_us), "together_out_ms",
+                     milliseconds(all->logouts.total_us), "out_of_service", (int)all->agents.hit,
+                     "still_out", (int)all->agents.stranded);
+}
+
+static json_t *calls_json(const struct run_figures *f)
+{
+    return json_pack("{s:I, s:I, s:o}", "preserved", (json_int_t)f->preserved, "dropped_in_setup",
+                     (json_int_t)f->dropped_in_setup, "media_gap_max_ms",
+                     milliseconds(f->media_gap_us));
+}
+
+json_t *judged_json(const struct judged *j, const char *run, const char *report)
+{
     char summary[SUMMARY_LEN];
-    json_t *o = json_pack(
-        "{s:i, s:o, s:I, s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:{s:I, s:I, s:I}, s:{s:I, s:I, s:I}, "
-        "s:{s:I, s:I, s:I}, s:o}",
-        "schema", 1, "scenario", json_text_of(j->scenario), "seed", (json_int_t)j->seed, "site",
-        json_text_of(j->site), "verdict", check_verdict_text(j->verdict), "run", json_text_of(run),
-        "report", json_text_of(report), "summary", json_text_of(summary_of(j, summary)), "checks",
-        checks_json(j), "timings", timings_json(t), "devices", "moved", (json_int_t)t->moved,
-        "kept_in_call", (json_int_t)t->kept_in_call, "lost", (json_int_t)t->lost, "agents",
-        "logged_out", (json_int_t)j->agents_out.agents, "longest_out_ms",
-        (json_int_t)(j->agents_out.longest / 1000), "together_out_ms",
-        (json_int_t)(j->agents_out.together / 1000), "calls", "preserved", (json_int_t)t->preserved,
-        "dropped_in_setup", (json_int_t)t->dropped_in_setup, "media_gap_max_ms",
-        (json_int_t)(t->gap_max / 1000), "ledger", judged_ledger(&j->run, &j->ledger));
+    json_t *o = json_pack("{s:i, s:o, s:I, s:o, s:s, s:o, s:o, s:o}", "schema", 1, "scenario",
+                          json_text_of(j->scenario), "seed", (json_int_t)j->seed, "site",
+                          json_text_of(j->site), "verdict", check_verdict_text(j->verdict), "run",
+                          json_text_of(run), "report", json_text_of(report), "summary",
+                          json_text_of(summary_of(j, summary)));
     ASSERT(o != NULL);
+
+    json_object_set_new(o, "checks", checks_json(j));
+    json_object_set_new(o, "timings", timings_json(&j->timings));
+    json_object_set_new(o, "devices", devices_json(j));
+    json_object_set_new(o, "agents", agents_json(&j->figures.effects));
+    json_object_set_new(o, "calls", calls_json(&j->figures));
+    json_object_set_new(o, "ledger", judged_ledger(&j->run, &j->ledger));
     json_object_set_new(o, "faults", faults_json(j));
     json_object_set_new(o, "faults_left_out", json_integer((json_int_t)j->left_out));
     return o;

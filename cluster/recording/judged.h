@@ -2,13 +2,10 @@
 #ifndef CLUSTER_RECORDING_JUDGED_H
 #define CLUSTER_RECORDING_JUDGED_H
 
-#include "cluster/check/agents_out.h"
-#include "cluster/check/callers_out.h"
 #include "cluster/check/check.h"
-#include "cluster/check/effects.h"
 #include "cluster/check/ledger.h"
-#include "cluster/check/timings.h"
 #include "cluster/recording/load.h"
+#include "cluster/recording/run_figures.h"
 
 #include <jansson.h>
 
@@ -22,9 +19,7 @@ struct judged {
     bool chaos;      /* it played a list of faults: its timings are the worst of all */
     size_t left_out; /* of that list */
     struct timings timings;
-    struct effects effects;
-    struct agents_out agents_out;
-    struct callers_out callers_out;
+    struct run_figures figures;
     struct ledger ledger;
 };
 

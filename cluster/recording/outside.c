@@ -35,7 +35,7 @@ static void add(struct look *l, enum event_kind kind, uint16_t proc, enum fault_
                         .proc = {PROCS_MAX + 1},
                         .incarnation = {1},
                         .peer = {proc},
-                        .value = HISTORY_OUTSIDE,
+                        .value = FAULT_TOLD_OUTSIDE,
                         .value2 = fault};
     fault_text(fault, SERVICE_NONE, e->text, sizeof e->text);
 }

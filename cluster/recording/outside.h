@@ -10,7 +10,7 @@
 #define OUTSIDE_BOOT "boot"
 
 /* Infer unlogged faults and their ends from the events (in time order). Returns them as new events
- * (value: HISTORY_OUTSIDE), which the caller frees. `away`: the processes (1 << proc.v) whose
+ * (value: FAULT_TOLD_OUTSIDE), which the caller frees. `away`: the processes (1 << proc.v) whose
  * machines did not answer at the end.
  * Errors   ERR_MEMORY */
 MUST_CHECK enum err outside_find(const struct topology *topology, const struct event *events,

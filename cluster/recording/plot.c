@@ -68,66 +68,63 @@ void plot_label(FILE *f, int y, const char *text)
     fputs("</text>", f);
 }
 
-/* -- Curves: first what changes in each column, then the sums. -- */
+/* -- Curves. -- */
 
-static void change(struct plot_curve *c, struct plot_span s, int64_t at, int by)
+int64_t plot_time(struct plot_span s, int column)
 {
-    c->of[plot_x(s, at) - PLOT_LEFT] += at <= s.until ? by : 0;
+    return s.from + (s.until - s.from) * column / PLOT_COLUMNS;
 }
 
-static void count_phones(const struct history *h, struct plot_span s, struct plot_curve *c)
+static void count_service(const struct run_figures *figures, enum plot_level level,
+                          struct plot_span s, struct plot_curve *c)
 {
-    for (uint32_t d = 1; d <= h->devices_n; d++) {
-        bool served = false;
-        for (uint32_t i = 0; i < h->moves_of[d].n; i++) {
-            const struct history_move *move = &h->moves[h->moves_of[d].first + i];
-            change(c, s, move->at, proc_id_some(move->node) - served);
-            served = proc_id_some(move->node);
+    for (int x = 0; x <= PLOT_COLUMNS; x++) {
+        const struct run_sample sample = run_figures_at(figures, plot_time(s, x));
+        if (level == PLOT_AGENTS) {
+            c->of[x] = sample.agents;
+            continue;
+        }
+
+        for (int v = 1; v <= NODES_MAX; v++) {
+            c->of[x] += sample.served[v];
         }
     }
 }
 
-static void count_agents(const struct history *h, struct plot_span s, struct plot_curve *c)
-{
-    struct agent_info info;
-    for (uint32_t i = 0; topology_agent(h->topology, i, &info); i++) {
-        struct key_index_row row = key_index_of(&h->index.by_value, info.id.v);
-        bool was = false;
-        for (uint32_t k = 0; k < row.n; k++) {
-            const struct event *e = &h->events[row.at[k]];
-            if (e->value == info.id.v &&
-                (e->kind == EVENT_AGENT_STATE || e->kind == EVENT_AGENT_LOGOUT)) {
-                bool is = e->kind == EVENT_AGENT_STATE && e->value2 != AGENT_STATE_LOGGED_OFF;
-                change(c, s, e->at.us, is - was);
-                was = is;
-            }
-        }
-    }
-}
-
+/* First the change in each column, then the running sum. */
 static void count_talks(const struct history *h, struct plot_span s, struct plot_curve *c)
 {
-    for (size_t i = 0; i < h->legs_n; i++) {
-        const struct history_leg *leg = &h->legs[i];
-        if (leg->answer_us != 0) {
-            change(c, s, leg->answer_us, 1);
-            change(c, s, leg->open ? HISTORY_FOREVER : leg->end_us, -1);
+    for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
+        if (leg->answer_us == 0 || leg->answer_us > s.until) {
+            continue;
         }
+
+        c->of[plot_x(s, leg->answer_us) - PLOT_LEFT]++;
+        if (!leg->open && leg->end_us <= s.until) {
+            c->of[plot_x(s, leg->end_us) - PLOT_LEFT]--;
+        }
+    }
+
+    for (int x = 1; x <= PLOT_COLUMNS; x++) {
+        c->of[x] += c->of[x - 1];
     }
 }
 
-void plot_count(const struct history *h, enum plot_level level, struct plot_span s,
-                struct plot_curve *ret)
+void plot_count(const struct history *h, const struct run_figures *figures, enum plot_level level,
+                struct plot_span s, struct plot_curve *ret)
 {
     *ret = (struct plot_curve){.most = 1,
                                .first = plot_x(s, h->begin_us) - PLOT_LEFT,
                                .last = plot_x(s, h->end_us) - PLOT_LEFT};
-    (level == PLOT_PHONES   ? count_phones
-     : level == PLOT_AGENTS ? count_agents
-                            : count_talks)(h, s, ret);
+
+    if (level == PLOT_TALKS) {
+        count_talks(h, s, ret);
+    } else {
+        count_service(figures, level, s, ret);
+    }
+
     for (int x = 0; x <= PLOT_COLUMNS; x++) {
-        ret->of[x] += x > 0 ? ret->of[x - 1] : 0;
-        ret->most = ret->of[x] > ret->most ? ret->of[x] : ret->most;
+        ret->most = max(ret->most, ret->of[x]);
     }
 }
 

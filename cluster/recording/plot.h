@@ -2,7 +2,7 @@
 #ifndef CLUSTER_RECORDING_PLOT_H
 #define CLUSTER_RECORDING_PLOT_H
 
-#include "cluster/check/history.h"
+#include "cluster/recording/run_figures.h"
 
 #include <stdio.h>
 
@@ -25,13 +25,15 @@ struct plot_curve {
 };
 
 int plot_x(struct plot_span s, int64_t at);
+/* The moment that a column shows. */
+int64_t plot_time(struct plot_span s, int column);
 /* At the height `y`, with lines up to `top`; its times count from `zero`. */
 void plot_axis(FILE *f, struct plot_span s, int64_t zero, int y, int top);
 /* A word left of the drawing, squeezed if it is long. */
 void plot_label(FILE *f, int y, const char *text);
-/* Phones and gateways with a server, agents who are logged in, or parties who talk. */
-void plot_count(const struct history *h, enum plot_level level, struct plot_span s,
-                struct plot_curve *ret);
+/* Phones and gateways in service, agents in service, or parties who talk. */
+void plot_count(const struct history *h, const struct run_figures *figures, enum plot_level level,
+                struct plot_span s, struct plot_curve *ret);
 /* Between `y`, for none, and `top`, for the curve's `most`; `style` is CSS. */
 void plot_draw(FILE *f, const struct plot_curve *curve, int y, int top, const char *style);
 

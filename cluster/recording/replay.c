@@ -1,50 +1,30 @@
 #include "cluster/recording/replay.h"
 
+#include "cluster/figures/site_state.h"
 #include "cluster/recording/replay_legs.h"
-#include "cluster/recording/replay_lives.h"
 #include "cluster/recording/replay_registry.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-struct agent {
-    struct agent_info info;
-    enum agent_state state;
-    uint32_t reason_code;
-    int64_t since_us; /* 0: nothing was told yet */
-};
 
 struct replay {
     const struct history *history;
     const struct topology *topology;
     const struct wall *wall;
     struct replay_registry registry;
-    struct agent *agents;
-    uint32_t agents_n;
     /* The moment. */
     int64_t at_us;
     size_t next; /* event to be taken */
-    struct scene scene;
-    struct replay_lives lives;
+    struct site_state site;
     struct replay_legs legs;
+    struct scene scene;
 };
-
-static enum err find_agents(struct replay *r)
-{
-    r->agents_n = topology_agents_total(r->topology);
-    r->agents = calloc((size_t)r->agents_n + 1, sizeof r->agents[0]);
-    return r->agents != NULL ? ERR_OK : ERR_MEMORY;
-}
 
 static void rewind_to_begin(struct replay *r)
 {
     r->next = 0;
-    replay_lives_init(&r->lives, r->history);
-    for (uint32_t i = 0; i < r->agents_n; i++) {
-        r->agents[i] = (struct agent){.state = AGENT_STATE_LOGGED_OFF};
-        bool known = topology_agent(r->topology, i, &r->agents[i].info);
-        ASSERT(known);
-    }
+    site_state_deinit(&r->site);
+    site_state_init(&r->site, r->topology);
     replay_legs_clear(&r->legs);
 }
 
@@ -61,9 +41,6 @@ enum err replay_new(const struct history *history, const struct wall *wall,
     r->at_us = INT64_MIN;
     replay_legs_init(&r->legs, history);
     enum err err = replay_registry_init(&r->registry, history);
-    if (err == ERR_OK) {
-        err = find_agents(r);
-    }
     if (err != ERR_OK) {
         replay_free(&r);
         return err;
@@ -81,53 +58,14 @@ void replay_free(struct replay **replay)
     }
     replay_legs_deinit(&r->legs);
     replay_registry_deinit(&r->registry);
-    free(r->agents);
+    site_state_deinit(&r->site);
     free(r);
     *replay = NULL;
 }
 
-int64_t replay_end(const struct history *h)
-{
-    int64_t end = h->end_us;
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *stop = &h->events[i];
-        if (stop->kind != EVENT_PROCESS_STOP ||
-            !history_up(h, stop->proc, SERVICE_NONE, stop->at.us - 1)) {
-            continue; /* or a fault took it before */
-        }
-        bool for_good = true;
-        for (HISTORY_OUTAGES(k, h, stop->at.us, stop->at.us)) {
-            const struct history_outage *o = &h->outages[k];
-            bool this_one = proc_id_eq(o->proc, stop->proc) && o->service == SERVICE_NONE &&
-                            o->from <= stop->at.us && o->until > stop->at.us;
-            for_good = for_good && (!this_one || (!o->injected && o->until == HISTORY_FOREVER));
-        }
-        if (for_good && stop->at.us - 1 < end) {
-            end = stop->at.us - 1;
-        }
-    }
-    return end > h->begin_us ? end : h->end_us;
-}
-
-/* -- Events. -- */
-
-static void take_agent(struct replay *r, const struct event *e)
-{
-    for (uint32_t i = 0; e->kind == EVENT_AGENT_STATE && i < r->agents_n; i++) {
-        struct agent *a = &r->agents[i];
-        if (a->info.id.v == (uint32_t)e->value) {
-            a->state = (enum agent_state)e->value2;
-            a->reason_code = (uint32_t)strtoul(e->text, NULL, 10);
-            a->since_us = e->at.us;
-            return;
-        }
-    }
-}
-
 static enum err take(struct replay *r, const struct event *e)
 {
-    replay_lives_take(&r->lives, e);
-    take_agent(r, e);
+    site_state_take(&r->site, e);
     if (e->kind == EVENT_PROCESS_START && history_kind(r->history, e->proc) == PROC_FLEET) {
         replay_legs_lost(&r->legs, e->proc);
     }
@@ -138,21 +76,24 @@ static enum err take(struct replay *r, const struct event *e)
 
 static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op_node_status *n)
 {
-    const struct replay_life *life = &r->lives.of[proc.v - 1];
-    n->raft = life->raft;
-    n->term = life->term;
-    n->commit = n->applied = n->last = life->applied;
-    n->snapshot = life->snapshot;
-    n->voters = life->members.voters;
-    n->standbys = life->members.standbys;
-    n->hash = life->hash_index == life->applied ? life->hash : 0;
-    n->callmanager = life->services[SERVICE_CALLMANAGER];
-    n->ctimanager = life->services[SERVICE_CTIMANAGER];
+    const struct site_raft *raft = &r->site.procs[proc.v].raft;
+    const struct site_life *life = &r->site.procs[proc.v].life;
+
+    n->raft = raft->state;
+    n->term = (uint64_t)raft->term;
+    n->commit = n->applied = n->last = (uint64_t)raft->applied;
+    n->snapshot = (uint64_t)raft->snapshot;
+    n->voters = raft->members.voters;
+    n->standbys = raft->members.standbys;
+    n->hash = raft->hash_index == raft->applied ? (uint64_t)raft->hash : 0;
+    n->callmanager = life->callmanager;
+    n->ctimanager = life->ctimanager;
     n->lease = life->lease;
+
     n->devices = topology_devices(r->topology);
     for (uint32_t v = 1; v <= n->devices; v++) {
         const struct replay_change *c =
-            replay_registry_at(&r->registry, (struct device_id){v}, life->applied);
+            replay_registry_at(&r->registry, (struct device_id){v}, n->applied);
         struct device_info info;
         if (c == NULL || c->state != DEVICE_STATE_REGISTERED ||
             !topology_device(r->topology, c->device, &info)) {
@@ -166,38 +107,53 @@ static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op
     }
 }
 
+static bool is_linked(const struct site_life *life, uint64_t peers)
+{
+    PROC_SET_EACH (peer, peers) {
+        if (life->links[peer.v] > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void fill_pg(const struct replay *r, struct proc_id proc, struct msg_op_pg_status *g)
 {
     const struct topology *t = r->topology;
-    const struct replay_life *life = &r->lives.of[proc.v - 1];
+    const struct site_life *life = &r->site.procs[proc.v].life;
     const uint32_t pair = t->procs[proc.v - 1].pair;
+
     g->active = life->active;
-    g->epoch = replay_lives_epoch(&r->lives, proc);
+    g->epoch = r->site.procs[proc.v].pg_epoch;
     g->provider_up = life->provider;
-    g->controller_up = life->controllers != 0;
-    g->peer_up = life->peer;
+    g->controller_up = is_linked(life, design_kind(t, PROC_ICM));
+    g->peer_up = is_linked(life, design_pair(t, pair));
     g->monitors = life->monitors;
+
     for (uint32_t i = 0; i < t->dialled_n; i++) {
-        g->monitors_wanted += t->dialled[i].pair == pair ? 1 : 0;
+        g->monitors_wanted += t->dialled[i].pair == pair;
     }
-    for (uint32_t i = 0; i < r->agents_n; i++) {
-        const struct agent *a = &r->agents[i];
-        if (a->info.pair == pair) {
+
+    struct agent_info info;
+    for (uint32_t i = 0; topology_agent(t, i, &info); i++) {
+        const enum agent_state state = r->site.devices[info.device.v].agent.state;
+        if (info.pair == pair) {
             g->monitors_wanted++;
-            g->agents_logged_in += a->state != AGENT_STATE_LOGGED_OFF ? 1 : 0;
-            g->agents_ready += a->state == AGENT_STATE_READY ? 1 : 0;
+            g->agents_logged_in += state != AGENT_STATE_LOGGED_OFF;
+            g->agents_ready += state == AGENT_STATE_READY;
         }
     }
 }
 
 static void fill_icm(const struct replay *r, struct proc_id proc, struct msg_op_icm_status *m)
 {
-    m->state = r->lives.of[proc.v - 1].mds;
-    m->active_pg = r->lives.granted;
-    m->epoch = proc_id_some(r->lives.granted) ? replay_lives_epoch(&r->lives, m->active_pg) : 0;
-    m->tcd_rows = r->lives.tcd_rows[proc.v - 1];
+    const struct site_proc *p = &r->site.procs[proc.v];
+    m->state = p->life.mds;
+    m->active_pg = r->site.granted;
+    m->epoch = r->site.procs[r->site.granted.v].pg_epoch;
+    m->tcd_rows = p->tcd_rows;
     m->queued = replay_legs_queued(&r->legs);
-    m->routed = r->lives.routed[proc.v - 1];
+    m->routed = p->routed;
 }
 
 /* Desktops are open while their pair has an active side. */
@@ -208,31 +164,60 @@ static bool has_desktop(const struct replay *r, uint32_t pair)
 
 static void fill_fleet(struct replay *r, struct proc_id proc, struct msg_op_fleet_status *f)
 {
-    for (uint32_t v = 1; v <= r->history->devices_n; v++) {
-        struct device_info info;
-        const struct device_id device = {v};
-        if (!topology_device(r->topology, device, &info) || !proc_id_eq(info.fleet, proc)) {
+    for (uint32_t v = 1; v <= r->site.devices_n; v++) {
+        const struct site_device *d = &r->site.devices[v];
+        if (!proc_id_eq(d->fleet, proc)) {
             continue;
         }
-        bool served = proc_id_some(history_server(r->history, device, r->at_us));
-        bool phone = info.kind == DEVICE_KIND_PHONE;
-        f->phones += phone ? 1 : 0;
-        f->phones_registered += phone && served ? 1 : 0;
-        f->gateways += phone ? 0 : 1;
-        f->gateways_registered += !phone && served ? 1 : 0;
-    }
-    for (uint32_t i = 0; i < r->agents_n; i++) {
-        const struct agent *a = &r->agents[i];
-        struct device_info info;
-        if (!topology_device(r->topology, a->info.device, &info) || !proc_id_eq(info.fleet, proc)) {
-            continue;
+
+        if (d->kind == SITE_PHONES) {
+            f->phones++;
+            f->phones_registered += proc_id_some(d->node);
+        } else {
+            f->gateways++;
+            f->gateways_registered += proc_id_some(d->node);
         }
-        bool open = has_desktop(r, a->info.pair);
-        f->agents++;
-        f->agents_logged_in += open && a->state != AGENT_STATE_LOGGED_OFF ? 1 : 0;
-        f->agents_ready += open && a->state == AGENT_STATE_READY ? 1 : 0;
+
+        if (d->agent.pg != 0) {
+            const bool open = has_desktop(r, r->topology->procs[d->agent.pg - 1].pair);
+            f->agents++;
+            f->agents_logged_in += open && d->agent.state != AGENT_STATE_LOGGED_OFF;
+            f->agents_ready += open && d->agent.state == AGENT_STATE_READY;
+        }
     }
+
     replay_legs_count(&r->legs, proc, f);
+}
+
+/* Whether the process logs nothing more in its present life. */
+static bool stays_silent(const struct replay *r, struct proc_id proc)
+{
+    const struct history *h = r->history;
+    for (size_t i = r->next; i < h->events_n; i++) {
+        if (proc_id_eq(h->events[i].proc, proc)) {
+            return h->events[i].kind == EVENT_PROCESS_START;
+        }
+    }
+    return true;
+}
+
+/* A recording can tell what the reducer cannot know yet: whether a process that has lost all its
+ * links is dead. */
+static enum scene_state state_of(const struct replay *r, struct proc_id proc)
+{
+    const struct site_proc *p = &r->site.procs[proc.v];
+    if (p->status == SITE_HUNG) {
+        return SCENE_HUNG;
+    }
+
+    bool died = p->life.abandoned;
+    for (uint32_t i = 0; i < r->site.faults_n; i++) {
+        const struct site_fault *f = &r->site.faults[i];
+        died = died && !proc_set_has(f->parts[0] | f->parts[1], proc);
+    }
+
+    died = died && stays_silent(r, proc);
+    return p->life.runs && !died ? SCENE_UP : SCENE_DOWN;
 }
 
 static void fill(struct replay *r, struct proc_id proc)
@@ -289,8 +274,8 @@ enum err replay_to(struct replay *r, int64_t at_us, struct scene *ret_scene)
         .recorded = true, .at_us = at_us, .wall_us = at_us + wall_offset(r->wall, at_us)};
     for (uint16_t v = 1; v <= r->topology->procs_n; v++) {
         struct scene_proc *p = &r->scene.procs[v - 1];
-        p->state = replay_lives_state(&r->lives, (struct proc_id){v}, at_us);
-        p->pid = p->state == SCENE_DOWN ? 0 : r->lives.of[v - 1].pid;
+        p->state = state_of(r, (struct proc_id){v});
+        p->pid = p->state == SCENE_DOWN ? 0 : r->site.procs[v].life.pid;
     }
     /* Fleets last: whether a desktop is open is seen at the sides of its PG. */
     for (int fleets = 0; fleets <= 1; fleets++) {
@@ -322,7 +307,7 @@ enum err replay_devices(const struct replay *r, struct proc_id node,
     if (!node_is_up(r, node)) {
         return ERR_STATE;
     }
-    const uint64_t index = r->lives.of[node.v - 1].applied;
+    const uint64_t index = (uint64_t)r->site.procs[node.v].raft.applied;
     const uint32_t n = topology_devices(r->topology);
     struct msg_op_device *rows = calloc((size_t)n + 1, sizeof rows[0]);
     if (rows == NULL) {
@@ -381,25 +366,29 @@ enum err replay_calls(struct replay *r, struct msg_op_call **ret_rows, uint32_t 
 
 enum err replay_agents(const struct replay *r, struct msg_op_agent **ret_rows, uint32_t *ret_n)
 {
-    struct msg_op_agent *rows = calloc((size_t)r->agents_n + 1, sizeof rows[0]);
-    uint32_t n = 0;
+    struct msg_op_agent *rows = calloc((size_t)r->site.count[SITE_AGENTS] + 1, sizeof rows[0]);
     if (rows == NULL) {
         return ERR_MEMORY;
     }
-    for (uint32_t i = 0; i < r->agents_n; i++) {
-        const struct agent *a = &r->agents[i];
-        if (!has_desktop(r, a->info.pair)) {
+
+    uint32_t n = 0;
+    struct agent_info info;
+    for (uint32_t i = 0; topology_agent(r->topology, i, &info); i++) {
+        const struct site_device *phone = &r->site.devices[info.device.v];
+        const struct site_agent *a = &phone->agent;
+        if (!has_desktop(r, info.pair)) {
             continue;
         }
-        struct proc_id home = history_server(r->history, a->info.device, r->at_us);
-        rows[n++] = (struct msg_op_agent){.agent = a->info.id,
+
+        rows[n++] = (struct msg_op_agent){.agent = info.id,
                                           .state = a->state,
-                                          .device = a->info.device,
-                                          .skill = r->topology->skills[a->info.skill].number,
+                                          .device = info.device,
+                                          .skill = r->topology->skills[info.skill].number,
                                           .for_us = a->since_us != 0 ? r->at_us - a->since_us : 0,
                                           .reason_code = a->reason_code,
-                                          .in_service = proc_id_some(home)};
+                                          .in_service = proc_id_some(phone->node)};
     }
+
     *ret_rows = rows;
     *ret_n = n;
     return ERR_OK;

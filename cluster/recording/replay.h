@@ -22,10 +22,6 @@ MUST_CHECK enum err replay_new(const struct history *history, const struct wall 
                                struct replay **ret_replay);
 void replay_free(struct replay **replay);
 
-/* The last moment at which the run was still whole: before its processes were stopped gracefully
- * for good; the end of the recording if none was. */
-int64_t replay_end(const struct history *history);
-
 /* Go to a moment; the sums of *ret_scene are made.
  * Errors   ERR_MEMORY */
 MUST_CHECK enum err replay_to(struct replay *replay, int64_t at_us, struct scene *ret_scene);

@@ -1,5 +1,7 @@
 #include "cluster/recording/replay_legs.h"
 
+#include "node/base/event_values.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -101,7 +103,7 @@ static enum err begin(struct replay_legs *l, const struct event *e, enum leg sta
     struct replay_leg *leg = &l->legs[l->legs_n++];
     *leg = (struct replay_leg){.device = e->device,
                                .call = e->call,
-                               .incoming = e->value == 2,
+                               .incoming = state == LEG_RINGING,
                                .state = state,
                                .begin_us = e->at.us};
     const struct history_leg *known = history_leg(l->history, e->device, e->call, e->at.us);
@@ -124,7 +126,7 @@ static enum err begin(struct replay_legs *l, const struct event *e, enum leg sta
 static struct replay_leg *moved(struct replay_legs *l, const struct event *e)
 {
     const struct history_leg *known = history_leg(l->history, e->device, e->call, e->at.us);
-    struct call_id old = {(uint64_t)e->value2};
+    struct call_id old = event_call_state_left(e);
     if (!call_id_some(old) && known != NULL && call_id_eq(known->call, e->call)) {
         old = known->moved_from;
     }
@@ -141,9 +143,9 @@ static enum err change(struct replay_legs *l, const struct event *e)
         }
     }
     if (leg == NULL) {
-        return begin(l, e, (enum leg)e->value);
+        return begin(l, e, event_call_state_leg(e));
     }
-    leg->state = (enum leg)e->value;
+    leg->state = event_call_state_leg(e);
     return ERR_OK;
 }
 
@@ -162,7 +164,7 @@ static void end(struct replay_legs *l, const struct event *e)
 static void hear(struct replay_legs *l, const struct event *e)
 {
     struct replay_leg *leg = find(l, e->device, e->call);
-    struct device_id other = {(uint32_t)e->value};
+    struct device_id other = event_media_begin_with(e);
     if (leg != NULL) {
         leg->other = other;
     } else {
@@ -173,7 +175,7 @@ static void hear(struct replay_legs *l, const struct event *e)
 static enum err route(struct replay_legs *l, const struct event *e)
 {
     struct replay_route *r = route_of(l, e->call);
-    enum route answer = e->kind == EVENT_ROUTE_REQUESTED ? ROUTE_NONE : (enum route)e->value2;
+    enum route answer = e->kind == EVENT_ROUTE_REQUESTED ? ROUTE_NONE : event_routed_how(e);
     if (r == NULL) {
         enum err err = grow((void **)&l->routes, &l->routes_cap, l->routes_n, sizeof l->routes[0]);
         if (err != ERR_OK) {
@@ -196,7 +198,7 @@ enum err replay_legs_take(struct replay_legs *l, const struct event *e)
     }
     switch ((int)e->kind) {
     case EVENT_CALL_BEGIN:
-        return begin(l, e, e->value == 2 ? LEG_RINGING : LEG_DIALING);
+        return begin(l, e, event_call_begin_how(e) == CALL_RANG ? LEG_RINGING : LEG_DIALING);
     case EVENT_CALL_STATE:
         return change(l, e);
     case EVENT_MEDIA_BEGIN:

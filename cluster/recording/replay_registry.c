@@ -1,5 +1,7 @@
 #include "cluster/recording/replay_registry.h"
 
+#include "node/base/event_values.h"
+
 #include <stdlib.h>
 
 static int by_index(const void *a, const void *b)
@@ -37,12 +39,13 @@ enum err replay_registry_init(struct replay_registry *r, const struct history *h
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_OWNER_CHANGED && e->device.v >= 1 && e->device.v <= h->devices_n) {
-            r->changes[n++] = (struct replay_change){.device = e->device,
-                                                     .index = (uint64_t)e->value,
-                                                     .epoch = e->epoch,
-                                                     .state = (enum device_state)e->value2,
-                                                     .node = e->peer,
-                                                     .at_us = e->at.us};
+            r->changes[n++] =
+                (struct replay_change){.device = e->device,
+                                       .index = (uint64_t)event_owner_changed_index(e),
+                                       .epoch = e->epoch,
+                                       .state = event_owner_changed_state(e),
+                                       .node = e->peer,
+                                       .at_us = e->at.us};
         }
     }
     if (n > 1) {

@@ -92,19 +92,22 @@ static void card_number(FILE *f, uint64_t value, const char *what)
     card(f, text, what);
 }
 
+/* Over all faults, as the summary. */
 static void cards(FILE *f, const struct judged *j)
 {
     char text[PAGE_TIME_LEN];
-    const struct timings *t = &j->timings;
+    const struct timings t = effects_worst(&j->figures.effects);
+
     fputs("<div class=cards>", f);
-    card(f, page_time(j->callers_out.longest, text), "no caller reached an agent, at most");
-    card(f, page_time(t->p99, text), "until 99 of 100 idle phones had a server");
-    card_number(f, t->moved, "phones and gateways moved");
-    card_number(f, t->lost, "found no server");
-    card(f, page_time(j->agents_out.longest, text), "an agent was out, at most");
-    card_number(f, t->preserved, "parties talked on without a CallManager");
-    card_number(f, t->dropped_in_setup, "parties were cut off while a call was set up");
-    card(f, page_time(t->gap_max, text), "the longest silence in a call");
+    card(f, page_time(t.callers_out, text),
+         "the longest pause in which no caller reached an agent");
+    card(f, page_time(t.phones_out, text), "the longest outage of a phone or gateway");
+    card(f, page_time(t.agents_out, text), "the longest outage of an agent");
+    card_number(f, t.moved, "moves of idle phones and gateways");
+    card_number(f, t.lost, "found no server");
+    card_number(f, j->figures.preserved, "parties kept their call without a CallManager");
+    card_number(f, j->figures.dropped_in_setup, "parties were cut off while a call was set up");
+    card(f, page_time(j->figures.media_gap_us, text), "the longest silence in a call");
     fputs("</div>", f);
 }
 
@@ -112,9 +115,9 @@ static void timeline(FILE *f, const struct judged *j)
 {
     const struct history *h = &j->run.history;
     const struct timings *t = &j->timings;
-    fputs("<section><h2>Which nodes served the phones</h2><p class=lead>Registered phones and "
-          "gateways per "
-          "node, as the devices themselves knew it.</p>",
+    fputs("<section><h2>Which nodes served the phones</h2><p class=lead>Phones and gateways in "
+          "service at each node. A device is out of service from the failure on, however late it "
+          "notices.</p>",
           f);
     chart_legend(f, j);
     chart_phones(f, j, h->begin_us, h->end_us);
@@ -313,12 +316,12 @@ static void calls(FILE *f, const struct judged *j)
     const struct history *h = &j->run.history;
     uint64_t shown = 0;
     fputs("<section class=long><h2>Calls that the fault touched</h2><p class=lead>", f);
-    page_say(f, "%llu %s media, %llu %s being set up.", (unsigned long long)j->timings.preserved,
-             plural_of(j->timings.preserved, "leg kept its", "legs kept their"),
-             (unsigned long long)j->timings.dropped_in_setup,
-             plural_of(j->timings.dropped_in_setup, "was dropped while it was",
+    page_say(f, "%llu %s media, %llu %s being set up.", (unsigned long long)j->figures.preserved,
+             plural_of(j->figures.preserved, "leg kept its", "legs kept their"),
+             (unsigned long long)j->figures.dropped_in_setup,
+             plural_of(j->figures.dropped_in_setup, "was dropped while it was",
                        "were dropped while they were"));
-    if (j->timings.preserved + j->timings.dropped_in_setup == 0) {
+    if (j->figures.preserved + j->figures.dropped_in_setup == 0) {
         fputs("</p></section>", f);
         return;
     }
@@ -482,7 +485,7 @@ enum err report_write(const struct judged *j, const char *path)
     }
     head(f, j);
     banner(f, j);
-    const bool chaos = j->chaos && j->effects.n > 0;
+    const bool chaos = j->chaos && j->figures.effects.ordered_n > 0;
     if (chaos) {
         report_faults_course(f, j);
     } else {
@@ -490,7 +493,7 @@ enum err report_write(const struct judged *j, const char *path)
         timeline(f, j);
     }
     cards(f, j);
-    if (chaos || j->effects.n > 1) {
+    if (chaos || j->figures.effects.ordered_n > 1) {
         report_faults_table(f, j);
     }
     checks(f, j);

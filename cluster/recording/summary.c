@@ -1,6 +1,6 @@
 #include "cluster/recording/summary.h"
 
-#include "cluster/check/phones_out.h"
+#include "cluster/figures/fault_words.h"
 #include "cluster/recording/page.h"
 #include "node/base/plural.h"
 
@@ -8,141 +8,265 @@
 #include <stdio.h>
 
 struct summary {
+    const struct effects *effects;
     char *text;
     size_t n;
+    bool cause_named; /* one fault is behind every outage, and the first sentence names it */
 };
 
-__attribute__((format(printf, 2, 3))) static void say(struct summary *s, const char *format, ...)
+__attribute__((format(printf, 2, 3))) static void add(struct summary *s, const char *format, ...)
 {
     va_list args;
     va_start(args, format);
-    int more = vsnprintf(s->text + s->n, SUMMARY_LEN - s->n, format, args);
+    const int more = vsnprintf(s->text + s->n, SUMMARY_LEN - s->n, format, args);
     va_end(args);
-    s->n += more > 0 ? (size_t)more : 0;
-    s->n = s->n < SUMMARY_LEN ? s->n : SUMMARY_LEN - 1;
+
+    s->n = min(s->n + (size_t)max(more, 0), (size_t)SUMMARY_LEN - 1);
 }
 
-/* Every fault that was made, once, however many processes it touched. */
-static void say_faults(struct summary *s, const struct judged *j)
+static void add_clause(struct summary *s, const struct effect *e)
 {
-    const struct history *h = &j->run.history;
-    const struct history_outage *first = history_fault(h);
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < h->outages_n; i++) {
-        const struct history_outage *o = &h->outages[i];
-        n += o->injected && o->from >= first->from && (i == 0 || h->outages[i - 1].from != o->from);
-    }
-    const struct fault_row *row = fault_row(first->fault);
-    const char *name = topology_name(h->topology, first->proc);
-    if (n > 1) {
-        say(s, "%u faults, the first: ", n);
-    }
-    if (row->meets == FAULT_MEETS_PARTS) {
-        say(s, n > 1 ? "a network was cut. " : "A network was cut. ");
-    } else if (row->meets == FAULT_MEETS_NETWORK) {
-        say(s, n > 1 ? "a network was slowed. " : "A network was slowed. ");
-    } else if (row->meets == FAULT_MEETS_PROCESS) {
-        say(s, "%s was %s. ", name, row->done);
-    } else if (row->meets == FAULT_MEETS_SERVICE) {
-        say(s, "%s %s of %s was %s. ", n > 1 ? "the" : "The",
-            first->service == SERVICE_CTIMANAGER ? "CTI Manager" : "CallManager", name, row->done);
-    } else {
-        say(s, "%s: %s. ", name, first->what);
-    }
+    char clause[FAULT_WORDS_LEN];
+    add(s, "%s", fault_words_clause(s->effects->state.topology, &e->fault, clause));
 }
 
-static void say_chaos(struct summary *s, const struct judged *j)
+/* -- The faults. -- */
+
+/* The fault behind the longest outage of every kind; NULL if they differ, or there was none. */
+static const struct effect *common_cause(const struct effects *all)
 {
-    uint32_t seen = 0, kinds = 0;
-    for (uint32_t i = 0; i < j->effects.n; i++) {
-        kinds += (seen >> j->effects.at[i].kind & 1) == 0;
-        seen |= 1u << j->effects.at[i].kind;
+    const struct effects_outages *kinds[] = {&all->devices, &all->agents, &all->callers};
+    const struct effects_outages *first = NULL;
+
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        if (kinds[i]->longest_us == 0) {
+            continue;
+        }
+        if (first == NULL) {
+            first = kinds[i];
+        } else if (kinds[i]->cause != first->cause) {
+            return NULL;
+        }
     }
-    say(s, "%u %s of %u %s", j->effects.n, plural_of(j->effects.n, "fault", "faults"), kinds,
-        plural_of(kinds, "kind", "kinds"));
+    return first != NULL ? effects_numbered(all, first->cause) : NULL;
+}
+
+static void add_only_fault(struct summary *s)
+{
+    const size_t start = s->n;
+    add_clause(s, &s->effects->at[0]);
+
+    /* The name of a process keeps its spelling. */
+    if (strncmp(s->text + start, "the ", strlen("the ")) == 0) {
+        s->text[start] = 'T';
+    }
+    s->cause_named = common_cause(s->effects) != NULL;
+}
+
+static void add_fault_count(struct summary *s, const struct judged *j)
+{
+    const struct effects *all = s->effects;
+    const uint32_t unordered = all->n - all->ordered_n;
+
+    uint64_t kinds = 0;
+    for (uint32_t i = 0; i < all->ordered_n; i++) {
+        kinds |= UINT64_C(1) << all->at[i].fault.kind;
+    }
+
+    if (all->ordered_n > 0) {
+        add(s, "%u %s of %u %s%s", all->ordered_n, plural_of(all->ordered_n, "fault", "faults"),
+            members_count(kinds), plural_of(members_count(kinds), "kind", "kinds"),
+            unordered > 0 ? ", and " : "");
+    }
+    if (unordered > 0) {
+        add(s, "%u %s that nobody ordered", unordered, plural_of(unordered, "failure", "failures"));
+    }
     if (j->left_out > 0) {
-        say(s, "; %zu more found no target", j->left_out);
+        add(s, "; %zu more found no target", j->left_out);
     }
-    say(s, ". ");
 }
 
-static void say_phones(struct summary *s, const struct history *h)
+static void add_faults(struct summary *s, const struct judged *j)
 {
-    char time[PAGE_TIME_LEN];
-    const struct phones_out out = phones_out_find(h);
-    if (out.lost == 0) {
-        say(s, "No phone lost its server. ");
+    if (s->effects->n == 1 && j->left_out == 0) {
+        add_only_fault(s);
+        add(s, ". ");
         return;
     }
-    say(s, "%u %s server, and had none for %s at most", out.lost,
-        plural_of(out.lost, "phone lost its", "phones and gateways lost their"),
-        page_time(out.longest, time));
-    if (out.talked > 0) {
-        say(s, "; %u talked on, and followed after the call", out.talked);
-    }
-    say(s, ". ");
-    if (out.never > 0) {
-        say(s, "%u still had none at the end. ", out.never);
-    }
-}
 
-static void say_agents(struct summary *s, const struct judged *j)
-{
-    char time[PAGE_TIME_LEN];
-    const struct agents_out *out = &j->agents_out;
-    if (out->agents > 0) {
-        say(s, "%u %s logged out, for %s at most. ", out->agents,
-            plural_of(out->agents, "agent was", "agents were"), page_time(out->longest, time));
-    } else if (topology_agents_total(j->run.history.topology) > 0) {
-        say(s, "No agent was logged out. ");
+    add_fault_count(s, j);
+    add(s, ". ");
+
+    const struct effect *worst = common_cause(s->effects);
+    if (worst != NULL) {
+        add(s, "The worst: ");
+        add_clause(s, worst);
+        add(s, ". ");
+        s->cause_named = true;
     }
 }
 
-/* So much longer than usual is an outage, and no queue. */
-#define OUT_US INT64_C(100000)
-
-static void say_callers(struct summary *s, const struct judged *j)
+static void add_cause(struct summary *s, const struct effects_outages *outages)
 {
-    char time[PAGE_TIME_LEN];
-    const struct callers_out *out = &j->callers_out;
-    if (topology_agents_total(j->run.history.topology) == 0) {
+    if (s->cause_named || outages->longest_us == 0) {
         return;
     }
-    if (out->longest > out->usual + OUT_US) {
-        say(s, "For %s no caller reached an agent. ", page_time(out->longest, time));
+
+    const struct effect *cause = effects_numbered(s->effects, outages->cause);
+    if (cause == NULL) {
+        add(s, " (no fault explains it)");
+        return;
+    }
+
+    add(s, " (");
+    add_clause(s, cause);
+    add(s, ")");
+}
+
+/* -- The outages. -- */
+
+/* Up to the end of the clause; the caller ends the sentence. */
+static void add_outages(struct summary *s, const struct effects_outages *outages, const char *who)
+{
+    char time[PAGE_TIME_LEN];
+    add(s, "%u %s %s out of service", outages->hit, who, plural_of(outages->hit, "was", "were"));
+
+    if (outages->longest_us > 0) {
+        add(s, " for %s%s", outages->hit > 1 ? "up to " : "", page_time(outages->longest_us, time));
     } else {
-        say(s, "Callers reached agents all the time. ");
+        add(s, " only during a call");
+    }
+    add_cause(s, outages);
+}
+
+static void end_outages(struct summary *s, const struct effects_outages *outages)
+{
+    if (outages->stranded > 0) {
+        add(s, "; %u %s still out at the end", outages->stranded,
+            plural_of(outages->stranded, "was", "were"));
+    }
+    add(s, ". ");
+}
+
+static void add_devices(struct summary *s)
+{
+    const struct effects *all = s->effects;
+    if (all->devices.hit == 0) {
+        add(s, "No phone was out of service. ");
+        return;
+    }
+
+    const char *who = plural_of(all->devices.hit, "phone", "phones");
+    if (all->gateways_hit == all->devices.hit) {
+        who = plural_of(all->devices.hit, "gateway", "gateways");
+    } else if (all->gateways_hit > 0) {
+        who = "phones and gateways";
+    }
+    add_outages(s, &all->devices, who);
+
+    if (all->kept_calls > 0) {
+        add(s, "; %u kept %s call", all->kept_calls, plural_of(all->kept_calls, "its", "their"));
+    }
+    end_outages(s, &all->devices);
+}
+
+static void add_agents(struct summary *s)
+{
+    const struct effects *all = s->effects;
+    if (all->agents.hit == 0) {
+        add(s, "No agent was out of service. ");
+        return;
+    }
+
+    add_outages(s, &all->agents, plural_of(all->agents.hit, "agent", "agents"));
+    if (all->logouts.hit > 0) {
+        add(s, "; %u %s logged out", all->logouts.hit, plural_of(all->logouts.hit, "was", "were"));
+    } else {
+        add(s, "; none was logged out");
+    }
+    end_outages(s, &all->agents);
+}
+
+static void add_pauses(struct summary *s)
+{
+    const struct effects_outages *pauses = &s->effects->callers;
+    char time[PAGE_TIME_LEN];
+
+    add(s, "For %s no caller reached an agent", page_time(pauses->longest_us, time));
+    add_cause(s, pauses);
+
+    if (pauses->hit > 1) {
+        add(s, "; %u such pauses took %s in all", pauses->hit, page_time(pauses->total_us, time));
+    }
+    add(s, pauses->stranded > 0 ? "; none could at the end. " : ". ");
+}
+
+static void add_callers(struct summary *s)
+{
+    const struct effects *all = s->effects;
+    if (all->callers.hit > 0) {
+        add_pauses(s);
+    } else if (all->reached > 0) {
+        add(s, "Callers kept reaching agents. ");
+    } else {
+        add(s, "No call was routed to an agent after the first fault. ");
+    }
+
+    /* Callers of the other numbers got through, so the pauses do not show this. */
+    if (all->numbers.longest_us > all->callers.longest_us + ROUTING_PAUSE_SETUP_US) {
+        s->cause_named = s->cause_named && all->numbers.cause == common_cause(all)->fault.number;
+        add_outages(s, &all->numbers,
+                    plural_of(all->numbers.hit, "dialled number", "dialled numbers"));
+        end_outages(s, &all->numbers);
     }
 }
 
-static void say_records(struct summary *s, const struct ledger *l)
+static void add_records(struct summary *s, const struct ledger *l)
 {
-    uint64_t wrong =
+    const uint64_t wrong =
         l->by_class[LEDGER_LOST] + l->by_class[LEDGER_DUPLICATE] + l->by_class[LEDGER_UNEXPLAINED];
-    if (l->conclusive && l->calls > 0 && wrong == 0) {
-        say(s, "No call record is missing or duplicated.");
-    } else if (l->conclusive && wrong > 0) {
-        say(s, "%llu call %s missing, duplicated or wrong.", (unsigned long long)wrong,
+    const uint64_t unseen = l->by_class[LEDGER_UNSEEN];
+    if (!l->conclusive || l->calls + wrong == 0) {
+        return;
+    }
+
+    if (wrong > 0) {
+        add(s, "%llu call %s missing, duplicated or wrong.", (unsigned long long)wrong,
             plural_of(wrong, "record is", "records are"));
+    } else if (unseen > 0) {
+        add(s,
+            "%llu %s that no PG saw %s no record; no other call record is missing or duplicated.",
+            (unsigned long long)unseen, plural_of(unseen, "leg", "legs"),
+            plural_of(unseen, "has", "have"));
+    } else {
+        add(s, "No call record is missing or duplicated.");
     }
 }
 
 const char *summary_of(const struct judged *j, char ret[SUMMARY_LEN])
 {
-    struct summary s = {.text = ret};
+    const struct history *h = &j->run.history;
+    struct summary s = {.effects = &j->figures.effects, .text = ret};
     ret[0] = '\0';
-    if (j->run.history.gaps > 0 || j->run.history.lines_gone > 0) {
-        say(&s, "The recording is incomplete, so this run cannot rule out a violation. ");
+
+    if (h->gaps > 0 || h->lines_gone > 0) {
+        add(&s, "The recording is incomplete, so this run cannot rule out a violation. ");
     }
-    if (j->timings.fault_at == TIMINGS_NONE) {
-        say(&s, "Nothing was broken. ");
+
+    if (s.effects->n == 0) {
+        add(&s, "Nothing was broken. ");
     } else {
-        (j->chaos ? say_chaos : say_faults)(&s, j);
-        say_phones(&s, &j->run.history);
-        say_agents(&s, j);
-        say_callers(&s, j);
+        add_faults(&s, j);
+        add_devices(&s);
+        if (topology_agents_total(h->topology) > 0) {
+            add_agents(&s);
+        }
+        if (design_routes(h->topology)) {
+            add_callers(&s);
+        }
     }
-    say_records(&s, &j->ledger);
+    add_records(&s, &j->ledger);
+
     while (s.n > 0 && ret[s.n - 1] == ' ') {
         ret[--s.n] = '\0';
     }

@@ -33,10 +33,10 @@ static void add_group(struct wiring *w, struct column *columns, const struct top
     snprintf(b->note, sizeof b->note, "%u phone%s", design_phones(t, g),
              design_phones(t, g) == 1 ? "" : "s");
     for (uint32_t i = 0; i < t->phones_n; i++) {
-        b->procs |= t->phones[i].group == g ? design_bit(t->phones[i].fleet) : 0;
+        b->procs |= t->phones[i].group == g ? proc_set_of(t->phones[i].fleet) : 0;
     }
     for (uint32_t i = 0; i < t->gateways_n; i++) {
-        b->procs |= t->gateways[i].group == g ? design_bit(t->gateways[i].fleet) : 0;
+        b->procs |= t->gateways[i].group == g ? proc_set_of(t->gateways[i].fleet) : 0;
     }
     add(columns, b);
 }
@@ -50,7 +50,7 @@ static void add_server(struct wiring *w, struct column *columns, const struct to
                                             : "subscriber";
     struct wiring_box *b = &w->boxes[id.v];
     if (b->name == NULL) {
-        *b = (struct wiring_box){.name = p->name, .column = (int)p->kind, .procs = design_bit(id)};
+        *b = (struct wiring_box){.name = p->name, .column = (int)p->kind, .procs = proc_set_of(id)};
         snprintf(b->note, sizeof b->note, "%s", p->place[0] != '\0' ? p->place : role);
         add(columns, b);
     }
@@ -119,9 +119,9 @@ void wiring_lay_out(const struct topology *t, uint64_t servers, struct wiring_si
     for (uint32_t g = 0; g < t->groups_n; g++) {
         add_group(w, columns, t, g);
     }
-    DESIGN_EACH (id, servers) {
-        DESIGN_EACH (beside, topology_proc_of(t, id)->kind == PROC_PG ? design_sides(t, id)
-                                                                      : design_bit(id)) {
+    PROC_SET_EACH (id, servers) {
+        PROC_SET_EACH (beside, topology_proc_of(t, id)->kind == PROC_PG ? design_sides(t, id)
+                                                                        : proc_set_of(id)) {
             add_server(w, columns, t, beside);
         }
     }
@@ -133,8 +133,8 @@ void wiring_lay_out(const struct topology *t, uint64_t servers, struct wiring_si
                  proc_id_eq(node, design_home(t, g)) ? "home" : "backup");
         }
     }
-    DESIGN_EACH (from, servers) {
-        DESIGN_EACH (to, servers) {
+    PROC_SET_EACH (from, servers) {
+        PROC_SET_EACH (to, servers) {
             wire_two(w, t, from, to);
         }
     }

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_RECORDING_WIRING_H
 #define CLUSTER_RECORDING_WIRING_H
 
-#include "cluster/recording/design.h"
+#include "node/base/design.h"
 
 #define WIRING_BOXES_MAX (PROCS_MAX + 1 + GROUPS_MAX)
 #define WIRING_WIRES_MAX \

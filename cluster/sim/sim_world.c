@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_world.h"
 
+#include "cluster/sim/sim_fault_ids.h"
 #include "cluster/sim/sim_members.h"
 #include "cluster/sim/sim_merge.h"
 #include "cluster/sim/sim_probe.h"
@@ -38,6 +39,7 @@ struct sim_world {
     const struct sim_plan *plan;
     struct injected *injected; /* by index in the plan */
     uint64_t fired[FAULT_COUNT];
+    struct sim_fault_ids fault_ids;
     uint64_t guest_seq, orders; /* the operator's last event number and command id */
     struct sim_probe probe;
     struct sim_members members;
@@ -267,10 +269,11 @@ static bool in_group(const struct sim_fault *f, uint16_t v)
 }
 
 static void trace_fault(struct sim_world *w, enum event_kind kind, const struct sim_fault *f,
-                        struct proc_id at)
+                        uint32_t id, struct proc_id at)
 {
     struct event e = {.kind = kind,
                       .peer = at,
+                      .epoch = id,
                       .value = in_group(f, at.v) ? FAULT_TOLD_TARGET : FAULT_TOLD_OTHER,
                       .value2 = f->kind};
     fault_text(f->kind, f->service, e.text, sizeof e.text);
@@ -306,9 +309,12 @@ static bool is_disturbed(const struct sim_world *w, const struct sim_fault *f, u
 
 static void trace_around(struct sim_world *w, enum event_kind kind, const struct sim_fault *f)
 {
+    const uint32_t id = kind == EVENT_FAULT ? sim_fault_ids_open(&w->fault_ids, f)
+                                            : sim_fault_ids_close(&w->fault_ids, f);
+
     for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
         if (exists(w, v) && is_disturbed(w, f, v)) {
-            trace_fault(w, kind, f, (struct proc_id){v});
+            trace_fault(w, kind, f, id, (struct proc_id){v});
         }
     }
 }
@@ -490,7 +496,7 @@ static void kill_by_kernel(struct sim_world *w, const struct sim_fault *f)
 {
     trace_guest(w, &(struct event){.kind = EVENT_FAULT,
                                    .peer = f->target,
-                                   .value = HISTORY_OUTSIDE,
+                                   .value = FAULT_TOLD_OUTSIDE,
                                    .value2 = FAULT_CRASH,
                                    .text = "crash"});
     end_process(w, f);

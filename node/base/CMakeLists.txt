@@ -7,6 +7,7 @@ rehome_library(base FLOOR 0
         checksum.c
         alarm.c
         config.c
+        design.c
         err.c
         event.c
         fault.c

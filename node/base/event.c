@@ -1,5 +1,7 @@
 #include "node/base/event.h"
 
+#include "node/base/err.h"
+
 #include <string.h>
 
 #define WORD(name, word, text)        [EVENT_##name] = #word,
@@ -9,20 +11,37 @@ static const char *const words[EVENT_COUNT] = {[EVENT_NONE] = "none", EVENT_MAP(
 static const char *const explanations[EVENT_COUNT] = {[EVENT_NONE] = "nothing",
                                                       EVENT_MAP(EXPLANATION)};
 
-static bool is_fault(const struct event *e)
+bool event_is_fault(const struct event *e)
 {
     return e->kind == EVENT_FAULT || e->kind == EVENT_HEAL;
 }
 
 enum fault_kind event_fault(const struct event *e)
 {
-    bool known = is_fault(e) && e->value2 > FAULT_NONE && e->value2 < FAULT_COUNT;
+    bool known = event_is_fault(e) && e->value2 > FAULT_NONE && e->value2 < FAULT_COUNT;
     return known ? (enum fault_kind)e->value2 : FAULT_NONE;
+}
+
+uint32_t event_fault_id(const struct event *e)
+{
+    ASSERT(event_is_fault(e));
+    return e->epoch;
+}
+
+int event_fault_part(const struct event *e)
+{
+    ASSERT(event_is_fault(e));
+    return e->value == FAULT_TOLD_OTHER ? 1 : 0;
+}
+
+bool event_fault_is_outside(const struct event *e)
+{
+    return event_is_fault(e) && e->value == FAULT_TOLD_OUTSIDE;
 }
 
 void event_complete(struct event *e)
 {
-    if (is_fault(e) && e->value2 == FAULT_NONE) {
+    if (event_is_fault(e) && e->value2 == FAULT_NONE) {
         e->value2 = fault_told(e->text);
     }
 }

@@ -2,7 +2,7 @@
  *
  * Every process traces these; the run file holds them; the judges see nothing else. A kind uses the
  * fields that its row names, the others are zero and are not written. Media are intervals here,
- * never packets. */
+ * never packets. event_values.h gives `value` and `value2` their names and types. */
 #ifndef NODE_BASE_EVENT_H
 #define NODE_BASE_EVENT_H
 
@@ -19,8 +19,10 @@
     X(PROCESS_START, process_start,                                                                \
       "a process started; value: its pid; value2: which clock at_us is of, a new one each boot")   \
     X(PROCESS_STOP, process_stop, "a process stops cleanly; text: why, if it stopped itself")      \
-    X(FAULT, fault, "a fault was injected; text: what; value2: its number; peer: at whom")         \
-    X(HEAL, heal, "a fault was undone; text: what; value2: its number; peer: at whom")             \
+    X(FAULT, fault,                                                                                \
+      "a fault was injected; text: what; epoch: its id; value2: its kind; peer: at whom")          \
+    X(HEAL, heal,                                                                                  \
+      "a fault was undone; text: what; epoch: its id; value2: its kind; peer: at whom")            \
     X(LINK_UP, link_up, "a session with peer is up; text: the link")                               \
     X(LINK_DOWN, link_down,                                                                        \
       "a session with peer is down; text: the link; reason: why; value: for how many us peer was " \
@@ -132,11 +134,15 @@
       "the members by this node's log; value: voters; value2: standbys; bit n is the nth node; "   \
       "epoch: index of the entry")                                                                 \
     X(RAFT_LOG, raft_log,                                                                          \
-      "the position of a node's log; value: stored; value2: committed; text: applied")
+      "the position of a node's log; value: stored; value2: committed; text: applied")             \
+    X(DESKTOP_OPEN, desktop_open, "the PG side peer has accepted an agent's desktop; value: agent")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };
 #undef EVENT_ENUM
+
+/* How a leg began. */
+enum call_origin { CALL_DIALLED = 1, CALL_RANG, CALL_AT_ROUTE_POINT };
 
 struct event {
     enum event_kind kind;
@@ -156,8 +162,17 @@ struct event {
     char text[EVENT_TEXT_LEN];
 };
 
+/* Whether it is a fault or a heal. */
+bool event_is_fault(const struct event *e);
 /* The fault that the event injects or heals; FAULT_NONE for any other event. */
 enum fault_kind event_fault(const struct event *e);
+/* The id that all events of one fault share, its heals too. It is 0 in runs of the first two
+ * releases, and for a fault that nobody ordered. */
+uint32_t event_fault_id(const struct event *e);
+/* The part of the fault that `peer` is in: 0 for its target or first part, 1 for the other. */
+int event_fault_part(const struct event *e);
+/* Whether the fault was inferred from its effects, because nobody ordered it. */
+bool event_fault_is_outside(const struct event *e);
 /* Complete an event read from a file: older versions gave a fault as text only, so this fills in
  * its number. */
 void event_complete(struct event *e);

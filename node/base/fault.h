@@ -25,8 +25,9 @@ enum fault_meets {
 
 /* The `value` of a fault's events. A fault between two parts has an event for every process in
  * either part. */
-#define FAULT_TOLD_TARGET 1 /* the process is the target, or is in the first part */
-#define FAULT_TOLD_OTHER  2 /* the process is in the second part */
+#define FAULT_TOLD_TARGET  1    /* the process is the target, or is in the first part */
+#define FAULT_TOLD_OTHER   2    /* the process is in the second part */
+#define FAULT_TOLD_OUTSIDE (-1) /* the target of a fault that nobody ordered */
 
 /* The effect on the target, which decides how the fault is undone. */
 enum fault_life {

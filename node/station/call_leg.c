@@ -62,7 +62,7 @@ static void trace_begin(struct call_leg *leg, struct station_env *env, struct de
                       .device = device,
                       .call = leg->call,
                       .peer = leg->server,
-                      .value = leg->incoming ? 2 : 1};
+                      .value = leg->incoming ? CALL_RANG : CALL_DIALLED};
     strcpy(e.text, leg->incoming ? leg->from : leg->to);
     station_env_trace(env, &e);
 }

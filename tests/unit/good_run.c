@@ -439,11 +439,73 @@ void good_run_make(void)
     }
     good_run_agents(GOOD_PGB, AGENT_STATE_READY, 5002, 5010, GOOD_FAULT + 3000 * GOOD_MS);
     good_run_agents(GOOD_PGB, AGENT_STATE_READY, 5001, 5001, 29000 * GOOD_MS);
-
-    struct event *heal = good_run_event(EVENT_HEAL, GOOD_GUEST, GOOD_RETURN);
-    heal->peer = GOOD_SUB1;
+    good_run_fault(EVENT_HEAL, GOOD_SUB1, "crash", GOOD_RETURN);
     good_run_event(EVENT_PROCESS_START, GOOD_SUB1, GOOD_RETURN + 50 * GOOD_MS);
     good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
+}
+
+static void start_services(struct proc_id node, int64_t at)
+{
+    snprintf(good_run_event(EVENT_SERVICE_START, node, at)->text, EVENT_TEXT_LEN, "callmanager");
+    snprintf(good_run_event(EVENT_SERVICE_START, node, at)->text, EVENT_TEXT_LEN, "ctimanager");
+}
+
+static void link_up(struct proc_id a, struct proc_id b)
+{
+    good_run_event(EVENT_LINK_UP, a, 600 * GOOD_MS)->peer = b;
+    good_run_event(EVENT_LINK_UP, b, 600 * GOOD_MS)->peer = a;
+}
+
+static void leg_event(const struct history_leg *leg, enum event_kind kind, int64_t value,
+                      int64_t at)
+{
+    struct event *e = good_run_event(kind, GOOD_FLEET, at);
+    e->device = leg->device;
+    e->call = leg->call;
+    e->value = value;
+}
+
+void good_run_add_details(void)
+{
+    for (struct event *e = good_events; e < good_events + good.events_n; e++) {
+        if (e->kind == EVENT_AGENT_STATE) {
+            e->device.v = (uint32_t)e->value - 5000;
+        } else if (e->kind == EVENT_REGISTER_SENT && e->at.us > GOOD_RETURN) {
+            good_run_event(EVENT_FALLBACK, GOOD_FLEET, e->at.us)->device = e->device;
+        }
+    }
+
+    for (uint16_t v = GOOD_PUB.v; v <= GOOD_SUB2.v; v++) {
+        start_services((struct proc_id){v}, 400 * GOOD_MS);
+    }
+    start_services(GOOD_SUB1, GOOD_RETURN + 60 * GOOD_MS);
+
+    link_up(GOOD_PGA, GOOD_PGB);
+    link_up(GOOD_PGA, GOOD_ICMA);
+    link_up(GOOD_PGB, GOOD_ICMA);
+    good_run_event(EVENT_PROVIDER_UP, GOOD_PGB, 700 * GOOD_MS)->peer = GOOD_SUB2;
+    good_run_event(EVENT_PG_STANDBY, GOOD_PGA, GOOD_FAULT + 8 * GOOD_MS);
+}
+
+void good_run_add_calls(void)
+{
+    for (const struct history_leg *leg = good_legs; leg < good_legs + good.legs_n; leg++) {
+        leg_event(leg, EVENT_CALL_BEGIN, leg->incoming ? CALL_RANG : CALL_DIALLED, leg->begin_us);
+        if (leg->answer_us != 0) {
+            leg_event(leg, EVENT_CALL_STATE, LEG_CONNECTED, leg->answer_us);
+        }
+        if (leg != &good_legs[GOOD_LEG_KEPT]) { /* that one has its end already */
+            leg_event(leg, EVENT_CALL_END, 0, leg->end_us);
+        }
+    }
+    good_run_routed(5006, GOOD_PGB, 0x106, 35950 * GOOD_MS);
+
+    for (uint32_t agent = 5001; agent <= 5010; agent++) {
+        struct event *e = good_run_event(EVENT_AGENT_STATE, GOOD_PGB, GOOD_FAULT + 1850 * GOOD_MS);
+        e->device.v = agent - 5000;
+        e->value = agent;
+        snprintf(e->text, sizeof e->text, "%u", LOGOUT_PHONE_LOST);
+    }
 }
 
 static int by_time(const void *a, const void *b)

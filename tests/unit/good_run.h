@@ -50,6 +50,11 @@ void good_run_make(void);
 /* Build only the start of the run, until the agents are ready, without registrations or calls: the
  * base for runs of other scenarios. */
 void good_run_begin(const char *scenario);
+/* Add what the reducer (cluster/figures) reads, and no judge does: services, links, and the phone
+ * of each agent's event. Call it after good_run_make. */
+void good_run_add_details(void);
+/* Likewise the events of the legs, and the states of the agents who are logged out. */
+void good_run_add_calls(void);
 /* Append an event; the caller fills in the other fields. */
 struct event *good_run_event(enum event_kind kind, struct proc_id proc, int64_t at_us);
 /* A PG side opens its provider, is granted `epoch`, and becomes active at `at_us`. */

@@ -1,6 +1,5 @@
 #include "cluster/check/check.h"
 
-#include "cluster/check/timings.h"
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"
 
@@ -519,81 +518,6 @@ static void test_check__raft_3_is_inconclusive_without_a_change_of_leader(void *
     history_free(&good);
 }
 
-static void test_check__timings_count_from_the_fault(void **state)
-{
-    (void)state;
-    struct timings t;
-    good_run_make();
-    good_run_finish();
-    assert_int_equal(timings_find(&good, &t), ERR_OK);
-    assert_int_equal(t.fault_at, GOOD_FAULT);
-    assert_int_equal(t.detect, 5 * GOOD_MS + 1);
-    assert_int_equal(t.elect, 95 * GOOD_MS);
-    assert_int_equal(t.first_rehome, 136 * GOOD_MS);
-    assert_int_equal(t.last_rehome, 276 * GOOD_MS);
-    assert_true(t.p50 > t.first_rehome && t.p50 < t.p99 && t.p99 <= t.last_rehome);
-    assert_int_equal(t.pg_active, 1900 * GOOD_MS);
-    assert_int_equal(t.steady, 1900 * GOOD_MS);
-    assert_int_equal(t.moved, GOOD_PHONES + GOOD_GATEWAYS - 1);
-    assert_int_equal(t.kept_in_call, 1);
-    assert_int_equal(t.lost, 0);
-    assert_int_equal(t.dropped_in_setup, 2);
-    history_free(&good);
-}
-
-/* A second node fails later. Case 0: an idle phone loses its CallManager for a while. Case 1: the
- * failed node was the leader. Case 2: a healthy leader is replaced, which does not count. */
-static void test_check__the_time_to_steady_state_includes_later_failures(void **state)
-{
-    (void)state;
-    struct timings t;
-    for (unsigned c = 0; c < 3; c++) {
-        good_run_make();
-        good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", 60000 * GOOD_MS);
-        if (c == 0) {
-            good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 60010 * GOOD_MS)->device.v = 3;
-            good_run_registers(3, GOOD_SUB2, 9, 61000 * GOOD_MS, 900);
-        } else {
-            struct proc_id first = c == 1 ? GOOD_PUB : GOOD_SUB2;
-            good_run_event(EVENT_RAFT_SERVING, first, 50000 * GOOD_MS)->value = 1;
-            good_run_event(EVENT_RAFT_SERVING, GOOD_SUB1, 62000 * GOOD_MS)->value = 1;
-        }
-
-        good_run_finish();
-        assert_int_equal(timings_find(&good, &t), ERR_OK);
-
-        int64_t later = GOOD_FAULT + 1900 * GOOD_MS;
-        if (c == 0) {
-            later = good_run_find(EVENT_REGISTERED, GOOD_FLEET, 61000 * GOOD_MS)->at.us;
-        } else if (c == 1) {
-            later = 62000 * GOOD_MS;
-        }
-        assert_int_equal(t.steady, later - GOOD_FAULT);
-        history_free(&good);
-    }
-}
-
-/* Case 0: a phone has no CallManager at the end. Case 1: the leader died and has no successor. */
-static void test_check__a_run_that_never_recovers_has_no_time_to_steady_state(void **state)
-{
-    (void)state;
-    struct timings t;
-    for (unsigned c = 0; c < 2; c++) {
-        good_run_make();
-        good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", 60000 * GOOD_MS);
-        if (c == 0) {
-            good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 60010 * GOOD_MS)->device.v = 3;
-        } else {
-            good_run_event(EVENT_RAFT_SERVING, GOOD_PUB, 50000 * GOOD_MS)->value = 1;
-        }
-
-        good_run_finish();
-        assert_int_equal(timings_find(&good, &t), ERR_OK);
-        assert_int_equal(t.steady, TIMINGS_NONE);
-        history_free(&good);
-    }
-}
-
 /* A leg is connected to phone 1010, whose CallManager dies before 1010 starts its media (UNTOLD).
  * The gap counts if 1010 did start (TOLD), if the leg ended before any fault (ALL_WELL), or if it
  * was connected seconds before the fault (TOO_EARLY). */
@@ -673,9 +597,6 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_check__raft_3_catches_a_leader_that_lacks_an_entry),
     cmocka_unit_test(test_check__raft_3_allows_a_paused_leader_to_miss_later_terms),
     cmocka_unit_test(test_check__raft_3_is_inconclusive_without_a_change_of_leader),
-    cmocka_unit_test(test_check__timings_count_from_the_fault),
-    cmocka_unit_test(test_check__the_time_to_steady_state_includes_later_failures),
-    cmocka_unit_test(test_check__a_run_that_never_recovers_has_no_time_to_steady_state),
     cmocka_unit_test(test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died),
 };
 

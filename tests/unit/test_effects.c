@@ -1,14 +1,38 @@
-#include "cluster/check/effects.h"
-#include "tests/unit/good_run.h"
+#include "cluster/figures/effects.h"
 
+#include "cluster/figures/fault_words.h"
+#include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"
 
+#define LATER (50000 * GOOD_MS) /* everything is at home again */
+
 static struct effects all;
+
+static int set_up(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_run_add_details();
+    good_run_add_calls();
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    effects_deinit(&all);
+    history_free(&good);
+    return 0;
+}
 
 static void find(void)
 {
     good_run_finish();
-    assert_int_equal(effects_find(&good, &all), ERR_OK);
+    effects_init(&all, &good_topology, 0);
+    for (size_t i = 0; i < good.events_n; i++) {
+        effects_take(&all, &good_events[i]);
+    }
+    effects_finish(&all, good.end_us);
 }
 
 static void cut_off(enum event_kind kind, struct proc_id who, int64_t at)
@@ -19,31 +43,88 @@ static void cut_off(enum event_kind kind, struct proc_id who, int64_t at)
     }
 }
 
-static void test_effects__one_fault_did_what_the_timings_of_its_run_say(void **state)
+static void lose_idle_phone(uint32_t device, int64_t at)
 {
-    (void)state;
-    struct timings run;
-    good_run_make();
-    find();
-    assert_int_equal(timings_find(&good, &run), ERR_OK);
-    assert_int_equal(all.n, 1);
-    const struct timings *t = &all.at[0].timings;
-    assert_true(run.moved > 0);
-    assert_int_equal(t->moved, run.moved);
-    assert_int_equal(t->detect, run.detect);
-    assert_int_equal(t->p50, run.p50);
-    assert_int_equal(t->last_rehome, run.last_rehome);
-    assert_int_equal(t->pg_active, run.pg_active);
+    struct event *lost = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, at);
+    lost->device.v = device;
+    lost->peer = GOOD_SUB1;
 }
 
-static void test_effects__a_newer_fault_beside_it_gets_no_blame(void **state)
+static void elect(struct proc_id node, int64_t at)
+{
+    good_run_event(EVENT_RAFT_STATE, node, at)->value = RAFT_STATE_LEADER;
+}
+
+static void test_effects__timings_count_from_the_fault(void **state)
 {
     (void)state;
-    good_run_make();
+    find();
+
+    const struct timings t = effects_from_first(&all);
+    assert_int_equal(t.fault_at, GOOD_FAULT);
+    assert_int_equal(t.detect, 5 * GOOD_MS + 1);
+    assert_int_equal(t.elect, 95 * GOOD_MS);
+    assert_int_equal(t.first_rehome, 136 * GOOD_MS);
+    assert_int_equal(t.p50, 206 * GOOD_MS);
+    assert_int_equal(t.p99, 276 * GOOD_MS);
+    assert_int_equal(t.last_rehome, 276 * GOOD_MS);
+    assert_int_equal(t.pg_active, 1900 * GOOD_MS);
+    assert_int_equal(t.steady, 1900 * GOOD_MS);
+    assert_int_equal(t.moved, GOOD_PHONES + GOOD_GATEWAYS - 1);
+    assert_int_equal(t.kept_in_call, 1);
+    assert_int_equal(t.lost, 0);
+}
+
+static void test_effects__the_time_of_a_kept_call_is_no_outage(void **state)
+{
+    (void)state;
+    find();
+
+    /* Phone 1 talks for eight seconds after the fault, and registers 102 ms after its call. */
+    assert_int_equal(all.devices.hit, GOOD_PHONES + GOOD_GATEWAYS);
+    assert_int_equal(all.kept_calls, 1);
+    assert_int_equal(all.devices.longest_us, 276 * GOOD_MS);
+    assert_int_equal(all.logouts.hit, 10);
+
+    /* Agents 5001 and 5005 count from the end of their calls. */
+    assert_int_equal(all.logouts.total_us, (8 * 3000 + 1000 + 1400) * GOOD_MS);
+}
+
+static void test_effects__phones_are_out_while_their_server_hangs_unnoticed(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", LATER);
+    good_run_fault(EVENT_HEAL, GOOD_SUB1, "hang", LATER + 900 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[1].timings.moved, 0);
+    assert_int_equal(all.at[1].timings.phones_out, 900 * GOOD_MS);
+    assert_int_equal(all.at[1].timings.steady, 900 * GOOD_MS);
+    assert_int_equal(all.devices.cause, all.at[1].fault.number);
+}
+
+static void test_effects__phones_and_callers_are_out_while_the_server_has_no_lease(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", LATER);
+    good_run_fault(EVENT_FAULT, GOOD_PGA, "disk_slow 10ms", LATER + 1);
+    good_run_event(EVENT_LEASE_LOST, GOOD_SUB1, LATER + 400 * GOOD_MS);
+    good_run_event(EVENT_LEASE_GOT, GOOD_SUB1, LATER + 6400 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.devices.longest_us, 6000 * GOOD_MS);
+    assert_int_equal(all.devices.cause, all.at[1].fault.number);
+    assert_int_equal(all.callers.longest_us, 6000 * GOOD_MS);
+}
+
+static void test_effects__a_newer_fault_elsewhere_gets_no_blame(void **state)
+{
+    (void)state;
     cut_off(EVENT_FAULT, GOOD_ICMA, GOOD_FAULT + 1);
     good_run_fault(EVENT_FAULT, GOOD_PGA, "disk_slow 10ms", GOOD_FAULT + 2);
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "clock +3s", GOOD_FAULT + 3);
     find();
+
     assert_int_equal(all.n, 4);
     assert_true(all.at[0].timings.moved > 0);
     assert_true(all.at[0].timings.pg_active > 0);
@@ -52,42 +133,114 @@ static void test_effects__a_newer_fault_beside_it_gets_no_blame(void **state)
     }
 }
 
-static void test_effects__of_two_cuts_each_has_its_own_end(void **state)
+static void test_effects__an_earlier_harmless_fault_gets_no_blame(void **state)
 {
     (void)state;
-    char whom[EFFECTS_WHOM_LEN];
-    good_run_make();
-    cut_off(EVENT_FAULT, GOOD_PUB, 50000 * GOOD_MS);
-    cut_off(EVENT_FAULT, GOOD_ICMA, 51000 * GOOD_MS);
-    cut_off(EVENT_HEAL, GOOD_ICMA, 52000 * GOOD_MS);
-    cut_off(EVENT_HEAL, GOOD_PUB, 53000 * GOOD_MS);
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", GOOD_FAULT - 2000 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_PUB, "hang", GOOD_FAULT - 1000 * GOOD_MS);
     find();
-    assert_string_equal(effects_whom(&good_topology, all.at[1].parts, whom), "pub / rest");
-    assert_int_equal(all.at[1].until, 53000 * GOOD_MS);
-    assert_int_equal(all.at[2].until, 52000 * GOOD_MS);
+
+    assert_int_equal(all.at[0].timings.phones_out, 0);
+    assert_int_equal(all.devices.cause, all.at[1].fault.number);
+    assert_int_equal(all.agents.cause, all.at[1].fault.number);
+    assert_int_equal(all.callers.cause, all.at[1].fault.number);
+}
+
+static void test_effects__each_of_two_cuts_without_ids_has_its_own_end(void **state)
+{
+    (void)state;
+    cut_off(EVENT_FAULT, GOOD_PUB, LATER);
+    cut_off(EVENT_FAULT, GOOD_ICMA, LATER + 1000 * GOOD_MS);
+    cut_off(EVENT_HEAL, GOOD_ICMA, LATER + 2000 * GOOD_MS);
+    cut_off(EVENT_HEAL, GOOD_PUB, LATER + 3000 * GOOD_MS);
+    find();
+
+    char target[FAULT_WORDS_TARGET_LEN];
+    assert_string_equal(fault_words_target(&good_topology, all.at[1].fault.parts, target),
+                        "pub / rest");
+    assert_int_equal(all.at[1].fault.until_us, LATER + 3000 * GOOD_MS);
+    assert_int_equal(all.at[2].fault.until_us, LATER + 2000 * GOOD_MS);
+}
+
+static void test_effects__steady_includes_a_phone_that_a_later_fault_moved(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_SUB1, "slow 80ms", LATER);
+    lose_idle_phone(3, LATER + 10 * GOOD_MS);
+    good_run_registers(3, GOOD_SUB2, 9, LATER + 1000 * GOOD_MS, 900);
+    find();
+
+    assert_int_equal(effects_from_first(&all).steady, LATER + 1002 * GOOD_MS - GOOD_FAULT);
+    assert_int_equal(effects_worst(&all).steady, 1900 * GOOD_MS);
+}
+
+static void test_effects__steady_includes_a_later_election_only_if_a_fault_caused_it(void **state)
+{
+    (void)state;
+    elect(GOOD_PUB, LATER);
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", LATER + 1000 * GOOD_MS);
+    elect(GOOD_SUB1, LATER + 1200 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_PUB, "crash", LATER + 2000 * GOOD_MS);
+    elect(GOOD_SUB2, LATER + 9000 * GOOD_MS);
+    find();
+
+    assert_int_equal(effects_from_first(&all).steady, LATER + 1200 * GOOD_MS - GOOD_FAULT);
 }
 
 static void test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady(void **state)
 {
     (void)state;
-    struct timings worst = timings_none();
-    good_run_make();
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", GOOD_END - 2);
-    struct event *lost = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, GOOD_END - 1);
-    lost->device.v = 1;
-    lost->peer = GOOD_SUB1;
+    lose_idle_phone(1, GOOD_END - 1);
     find();
-    effects_worst(&all, &worst);
+
+    const struct timings worst = effects_worst(&all);
     assert_int_equal(worst.lost, 1);
     assert_true(worst.steady == TIMINGS_NONE);
+    assert_true(effects_from_first(&all).steady == TIMINGS_NONE);
     assert_int_equal(worst.pg_active, all.at[0].timings.pg_active);
+    assert_int_equal(all.devices.stranded, GOOD_PHONES + GOOD_GATEWAYS);
 }
 
+static void test_effects__a_leader_without_a_successor_leaves_the_run_unsteady(void **state)
+{
+    (void)state;
+    elect(GOOD_PUB, LATER);
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", LATER + 1000 * GOOD_MS);
+    find();
+
+    assert_true(effects_from_first(&all).steady == TIMINGS_NONE);
+}
+
+static void test_effects__a_standstill_of_the_recorder_is_no_fault(void **state)
+{
+    (void)state;
+    good_run_fault(EVENT_FAULT, GOOD_RECORDER, "hang", LATER);
+    good_events[good.events_n - 1].value = FAULT_TOLD_OUTSIDE;
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", GOOD_FAULT - 1000 * GOOD_MS);
+    good_events[good.events_n - 1].value = FAULT_TOLD_OUTSIDE;
+    find();
+
+    assert_int_equal(all.n, 2);
+    assert_int_equal(all.ordered_n, 1);
+    assert_int_equal(effects_from_first(&all).fault_at, GOOD_FAULT);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_effects__one_fault_did_what_the_timings_of_its_run_say),
-    cmocka_unit_test(test_effects__a_newer_fault_beside_it_gets_no_blame),
-    cmocka_unit_test(test_effects__of_two_cuts_each_has_its_own_end),
-    cmocka_unit_test(test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady),
+    TEST(test_effects__timings_count_from_the_fault),
+    TEST(test_effects__the_time_of_a_kept_call_is_no_outage),
+    TEST(test_effects__phones_are_out_while_their_server_hangs_unnoticed),
+    TEST(test_effects__phones_and_callers_are_out_while_the_server_has_no_lease),
+    TEST(test_effects__a_newer_fault_elsewhere_gets_no_blame),
+    TEST(test_effects__an_earlier_harmless_fault_gets_no_blame),
+    TEST(test_effects__each_of_two_cuts_without_ids_has_its_own_end),
+    TEST(test_effects__steady_includes_a_phone_that_a_later_fault_moved),
+    TEST(test_effects__steady_includes_a_later_election_only_if_a_fault_caused_it),
+    TEST(test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady),
+    TEST(test_effects__a_leader_without_a_successor_leaves_the_run_unsteady),
+    TEST(test_effects__a_standstill_of_the_recorder_is_no_fault),
 };
 
 UNIT_MAIN(tests);

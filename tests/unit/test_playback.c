@@ -19,7 +19,7 @@ static void expect(struct playback *t, int64_t at_us, uint32_t written)
     }
     assert_int_equal(playback_wind(t, at_us, &c), ERR_OK);
     assert_int_equal(c->at_us, at_us);
-    assert_int_equal(c->board->total.events, due);
+    assert_int_equal(c->dashboard->site.total.events, due);
 }
 
 /* Events share microseconds, come early, late and very late; the checkpoints are thinned out twice.
@@ -33,7 +33,7 @@ static void test_playback__every_moment_has_each_event_until_then_once(void **st
     small_topology(&topology);
     assert_int_equal(runfile_open(":memory:", &topology, &file), ERR_OK);
     playback_init(
-        &t, &(struct playback_config){file, &topology, FROM_US, 0, 2 * board_size(&topology)});
+        &t, &(struct playback_config){file, &topology, FROM_US, 0, 2 * dashboard_size(&topology)});
     int64_t shown_us = FROM_US;
     for (uint32_t i = 0; i < EVENTS; i++) {
         const int64_t now_us = FROM_US + i / 3;

@@ -1,5 +1,6 @@
 #include "cluster/recording/replay.h"
 
+#include "cluster/recording/run_figures.h"
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"
 
@@ -21,32 +22,12 @@ static void text(struct event *e, const char *word)
     snprintf(e->text, sizeof e->text, "%s", word);
 }
 
-static void node_starts(struct proc_id node, int64_t at)
-{
-    text(good_run_event(EVENT_SERVICE_START, node, at), "callmanager");
-    text(good_run_event(EVENT_SERVICE_START, node, at), "ctimanager");
-    good_run_event(EVENT_LEASE_GOT, node, at);
-}
-
-static void links(struct proc_id side, struct proc_id peer)
-{
-    good_run_event(EVENT_LINK_UP, side, 600 * GOOD_MS)->peer = peer;
-    good_run_event(EVENT_LINK_UP, side, 600 * GOOD_MS)->peer = GOOD_ICMA;
-}
-
 /* The good run, with what a scene needs and no judge asks for. */
 static int whole_run(void **state)
 {
     (void)state;
     good_run_make();
-    node_starts(GOOD_PUB, 400 * GOOD_MS);
-    node_starts(GOOD_SUB1, 400 * GOOD_MS);
-    node_starts(GOOD_SUB2, 400 * GOOD_MS);
-    node_starts(GOOD_SUB1, GOOD_RETURN + 60 * GOOD_MS);
-    links(GOOD_PGA, GOOD_PGB);
-    links(GOOD_PGB, GOOD_PGA);
-    good_run_event(EVENT_PROVIDER_UP, GOOD_PGB, 700 * GOOD_MS)->peer = GOOD_SUB2;
-    good_run_event(EVENT_PG_STANDBY, GOOD_PGA, GOOD_FAULT + 8 * GOOD_MS);
+    good_run_add_details();
     good_run_event(EVENT_PROCESS_START, (struct proc_id){8}, 0)->value = 4711;
     return 0;
 }
@@ -202,6 +183,7 @@ static void test_replay__a_process_that_fell_silent_is_down(void **state)
 {
     (void)state;
     good_run_event(EVENT_LINK_DOWN, GOOD_PGA, 50000 * GOOD_MS)->peer = GOOD_PGB;
+    good_run_event(EVENT_LINK_DOWN, GOOD_ICMA, 50000 * GOOD_MS)->peer = GOOD_PGB;
     struct event *again = good_run_event(EVENT_PROCESS_START, GOOD_PGB, 55000 * GOOD_MS);
     again->incarnation.v = 2;
     look(49000 * GOOD_MS);
@@ -227,7 +209,7 @@ static void test_replay__a_hung_process_is_hung_until_it_is_healed(void **state)
     struct event *hang = good_run_event(EVENT_FAULT, GOOD_GUEST, 50000 * GOOD_MS);
     hang->peer = GOOD_SUB2;
     text(hang, "hang");
-    good_run_event(EVENT_HEAL, GOOD_GUEST, 52000 * GOOD_MS)->peer = GOOD_SUB2;
+    good_run_fault(EVENT_HEAL, GOOD_SUB2, "hang", 52000 * GOOD_MS);
     look(51000 * GOOD_MS);
     assert_int_equal(proc(GOOD_SUB2)->state, SCENE_HUNG);
     assert_int_equal(scene.nodes_up, 2);
@@ -389,7 +371,7 @@ static void test_replay__the_end_is_before_the_processes_are_stopped(void **stat
     (void)state;
     good_run_event(EVENT_PROCESS_STOP, GOOD_FLEET, GOOD_END - 1000 * GOOD_MS);
     good_run_finish();
-    assert_int_equal(replay_end(&good), GOOD_END - 1000 * GOOD_MS - 1);
+    assert_int_equal(run_figures_end(&good), GOOD_END - 1000 * GOOD_MS - 1);
 }
 
 static void test_replay__a_stop_that_is_a_fault_does_not_end_the_run(void **state)
@@ -403,7 +385,7 @@ static void test_replay__a_stop_that_is_a_fault_does_not_end_the_run(void **stat
     good_run_event(EVENT_PROCESS_STOP, GOOD_ICMA, 61000 * GOOD_MS);
     good_run_event(EVENT_PROCESS_START, GOOD_ICMA, 62000 * GOOD_MS);
     good_run_finish();
-    assert_int_equal(replay_end(&good), GOOD_END);
+    assert_int_equal(run_figures_end(&good), GOOD_END);
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, whole_run, forget)

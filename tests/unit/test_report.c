@@ -246,14 +246,18 @@ static void test_report__it_says_in_sentences_what_the_run_showed(void **state)
 {
     (void)state;
     good_run_make();
+    good_run_add_details();
+    good_run_add_calls();
     judged_run();
-    assert_non_null(strstr(summary(), "sub1 was killed. "));
-    assert_non_null(
-        strstr(summary(), " lost their server, and had none for 276 ms at most; 1 talked on"));
-    assert_non_null(strstr(summary(), "10 agents were logged out, for 3.00 s at most. "));
-    assert_non_null(strstr(summary(), "For 4.90 s no caller reached an agent. "));
-    assert_non_null(strstr(summary(), "No call record is missing or duplicated."));
+
+    assert_string_equal(summary(),
+                        "sub1 was killed. 22 phones and gateways were out of service for up to 276 "
+                        "ms; 1 kept its call. 10 agents were out of service for up to 3.00 s; 10 "
+                        "were logged out. For 5.00 s no caller reached an agent. 1 leg that no PG "
+                        "saw has no record; no other call record is missing or duplicated.");
+    assert_int_equal(number("timings", "phones_out_ms"), 276);
     assert_int_equal(number("agents", "longest_out_ms"), 3000);
+
     char *text = read_report();
     assert_non_null(strstr(text, summary()));
     freed();

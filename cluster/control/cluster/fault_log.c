@@ -105,6 +105,7 @@ static void put_one(const struct cluster *c, FILE *out, enum event_kind kind, co
                       .incarnation.v = clock != 0 ? (uint64_t)clock : 1,
                       .seq = seq,
                       .peer = peer,
+                      .epoch = f->id,
                       .value =
                           (f->cut.to >> peer.v & 1) != 0 ? FAULT_TOLD_OTHER : FAULT_TOLD_TARGET,
                       .value2 = f->kind};

@@ -9,7 +9,7 @@
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/live/live.h"
-#include "cluster/recording/design.h"
+#include "node/base/design.h"
 
 #include <fcntl.h>
 #include <spawn.h>
@@ -83,10 +83,10 @@ static bool recorder_serves(const struct cluster *c, struct settings *ret)
 {
     struct proc_pid pid;
     return address_of(c, ret) &&
-           proc_read(
-               c,
-               topology_name(&c->topology, design_first(design_kind(&c->topology, PROC_RECORDER))),
-               &pid) == PROC_STATE_ALIVE;
+           proc_read(c,
+                     topology_name(&c->topology,
+                                   proc_set_first(design_kind(&c->topology, PROC_RECORDER))),
+                     &pid) == PROC_STATE_ALIVE;
 }
 
 static bool has_same_life(const struct cluster *c)

@@ -24,15 +24,15 @@ static uint32_t speed_m = 1000; /* thousandths */
 struct watching {
     struct view *s;
     struct watch_screen picture;
-    struct board *board;
+    struct dashboard *dashboard;
     struct browse browse;
     struct frame frame;
 };
 
 static void forget(struct watching *w)
 {
-    free(w->board);
-    w->browse.board = w->board = board_new(w->picture.topology);
+    dashboard_free(&w->dashboard);
+    w->browse.dashboard = w->dashboard = dashboard_new(w->picture.topology);
 }
 
 /* One that the lists do not take. */
@@ -66,7 +66,7 @@ static void each_event(void *context, const struct event *e, const char *line)
     /* Not those of an earlier life of the cluster, where this clock can tell. */
     const int64_t since_us = e->at.us - w->s->cluster.began_us;
     if (backend_of(&w->s->cluster)->away || (since_us >= 0 && e->at.us <= tick_now_us())) {
-        board_take(w->board, e);
+        dashboard_take(w->dashboard, e);
     }
 }
 
@@ -107,7 +107,7 @@ static void take_events(struct watching *w, int64_t from_us, int64_t to_us)
     }
     for (size_t i = 0; i < h->events_n && h->events[i].at.us <= to_us; i++) {
         if (h->events[i].at.us > from_us) {
-            board_take(w->board, &h->events[i]);
+            dashboard_take(w->dashboard, &h->events[i]);
         }
     }
 }

@@ -34,7 +34,7 @@ static bool takes_silently(const struct telling *t, enum proc_kind kind)
     return t->loss->silent && (t->loss->procs & design_kind(t->site, kind)) != 0;
 }
 
-static int64_t recovered(const struct telling *t, enum gauge_kind kind)
+static int64_t recovered(const struct telling *t, enum site_kind kind)
 {
     return t->of[figures_like(FIGURE_PHONES_HIT, kind)] -
            t->of[figures_like(FIGURE_PHONES_STRANDED, kind)];
@@ -49,7 +49,7 @@ static struct phrase spread(const struct telling *t, enum figure figure)
 }
 
 /* Those of a kind that come back by themselves. */
-static void tell_pause(struct telling *t, enum gauge_kind kind, const char *noun, const char *verb)
+static void tell_pause(struct telling *t, enum site_kind kind, const char *noun, const char *verb)
 {
     const enum figure max = figures_like(FIGURE_PHONES_MAX, kind);
     const int64_t median = t->of[figures_like(FIGURE_PHONES_P50, kind)];
@@ -103,17 +103,17 @@ static void tell_arrivals(struct telling *t, struct proc_id node)
 
 static void tell_phones(struct telling *t)
 {
-    DESIGN_EACH (id, design_kind(t->site, PROC_NODE)) {
+    PROC_SET_EACH (id, design_kind(t->site, PROC_NODE)) {
         if (t->row->typical->arrived[id.v] > 0) {
             tell_arrivals(t, id);
         }
     }
-    if (recovered(t, GAUGE_PHONES) > 0) {
-        tell_pause(t, GAUGE_PHONES, "phone", "call");
+    if (recovered(t, SITE_PHONES) > 0) {
+        tell_pause(t, SITE_PHONES, "phone", "call");
     }
     tell_stranded(t);
-    rests_on(t, recovered(t, GAUGE_PHONES) > 0 && t->loss->silent, ASSUMPTIONS_KEEPALIVE);
-    rests_on(t, recovered(t, GAUGE_PHONES) > 0, ASSUMPTIONS_REGISTRATIONS);
+    rests_on(t, recovered(t, SITE_PHONES) > 0 && t->loss->silent, ASSUMPTIONS_KEEPALIVE);
+    rests_on(t, recovered(t, SITE_PHONES) > 0, ASSUMPTIONS_REGISTRATIONS);
 }
 
 static void tell_calls(struct telling *t)
@@ -153,7 +153,7 @@ static void tell_gateways(struct telling *t, int64_t gap)
     }
     if (t->of[FIGURE_GATEWAYS_MAX] > gap + gap / 10) {
         fprintf(t->f, "Calls through %s fail for up to %s. ",
-                phrase_share(recovered(t, GAUGE_GATEWAYS), all, "gateway").text,
+                phrase_share(recovered(t, SITE_GATEWAYS), all, "gateway").text,
                 TIME(t, GATEWAYS_MAX));
         rests_on(t, t->loss->silent, ASSUMPTIONS_KEEPALIVE);
     }
@@ -206,9 +206,9 @@ static void tell_control(struct telling *t)
 
 static void tell_agents(struct telling *t)
 {
-    if (recovered(t, GAUGE_AGENTS) > 0) {
+    if (recovered(t, SITE_AGENTS) > 0) {
         const bool desktops = takes_silently(t, PROC_PG) && t->row->typical->took_over != 0;
-        tell_pause(t, GAUGE_AGENTS, "agent", "work");
+        tell_pause(t, SITE_AGENTS, "agent", "work");
         const bool routes = t->of[FIGURE_ROUTING_GAP] != FIGURES_NEVER;
         if (desktops && routes && t->of[FIGURE_AGENTS_MAX] > 2 * t->of[FIGURE_CONTROL_GAP]) {
             fputs("Their desktops notice the loss last. Ready agents still take one call by phone; "
@@ -223,7 +223,7 @@ static void tell_agents(struct telling *t)
     }
     if (t->of[FIGURE_LOGGED_OUT] > 0) {
         fprintf(t->f, "The PG logs out %s. ", COUNT(t, LOGGED_OUT, "agent"));
-    } else if (recovered(t, GAUGE_AGENTS) > 0) {
+    } else if (recovered(t, SITE_AGENTS) > 0) {
         fputs("No agent is logged out. ", t->f);
     }
 }
@@ -256,7 +256,7 @@ static void tell_records(struct telling *t)
 
 static void tell_refused(struct telling *t)
 {
-    if (design_has(loss_takes(t->loss, SERVICE_NONE), topology_publisher(t->site))) {
+    if (proc_set_has(loss_takes(t->loss, SERVICE_NONE), topology_publisher(t->site))) {
         fputs("Changes to the configuration, which need the publisher. ", t->f);
     }
     if (t->of[FIGURE_PHONES_HIT] > 0) {
@@ -283,8 +283,7 @@ static void tell_repair(struct telling *t)
                  ASSUMPTIONS_HOLD_DOWN);
         rests_on(t, blind, ASSUMPTIONS_PHONE_MONITORS);
     }
-    if (recovered(t, GAUGE_PHONES) + recovered(t, GAUGE_GATEWAYS) > 0 &&
-        ends(t, FIGURE_BACK_HOME)) {
+    if (recovered(t, SITE_PHONES) + recovered(t, SITE_GATEWAYS) > 0 && ends(t, FIGURE_BACK_HOME)) {
         fprintf(t->f, "Devices fall back when idle; all are home after %s%s. ", TIME(t, BACK_HOME),
                 spread(t, FIGURE_BACK_HOME).text);
         rests_on(t, true, ASSUMPTIONS_FALLBACK);
@@ -336,7 +335,7 @@ static void tell_further(struct telling *t)
 
 static void tell_island(struct telling *t)
 {
-    const char *place = topology_proc_of(t->site, design_first(t->loss->procs))->place;
+    const char *place = topology_proc_of(t->site, proc_set_first(t->loss->procs))->place;
     fprintf(t->f,
             "In the model, nodes that are cut off refuse new calls. Unified CM goes on as an "
             "island instead: devices in %s stay with a CallManager of their group there. "

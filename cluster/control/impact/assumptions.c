@@ -1,5 +1,6 @@
 #include "cluster/control/impact/assumptions.h"
 
+#include "cluster/figures/routing_pause.h"
 #include "node/base/members.h"
 
 #include <string.h>
@@ -81,7 +82,7 @@ json_t *assumptions_list(const struct study *s)
     const struct topology_traffic *r = &t->traffic;
     const bool routes = design_routes(t);
     bool places = false, capacities = false;
-    DESIGN_EACH (id, design_servers(t)) {
+    PROC_SET_EACH (id, design_servers(t)) {
         places = places || design_place(t, id) != 0;
         capacities = capacities || topology_proc_of(t, id)->capacity > 0;
     }
@@ -105,7 +106,7 @@ json_t *assumptions_list(const struct study *s)
                          : "Customers call",
                      phrase_number((int64_t)r->agent_calls_mps * 18 / 5).text,
                      phrase_time(duration_to_ms(r->talk_mean)).text,
-                     phrase_time(play_usual_gap_us(t) / 1000).text)
+                     phrase_time(routing_pause_usual_us(t) / 1000).text)
                .text);
     assume(all, routes,
            "Side A of each PG is active before the loss. With side B active, the two sides and "

@@ -98,13 +98,13 @@ static void draw_bars(FILE *f, const uint8_t *percent, bool inverse, const char 
     fputs(begun ? "'/>" : "", f);
 }
 
-static void draw_lane(FILE *f, const struct figures *run, const char *label, enum gauge_kind kind)
+static void draw_lane(FILE *f, const struct figures *run, const char *label, enum site_kind kind)
 {
     fprintf(f, "<b>%s</b>", label);
     for (int part = 0; part < 2; part++) {
         const struct figures_course *course = part == 0 ? &run->lost : &run->back;
         fprintf(f, "<svg viewBox='0 0 %d 10' preserveAspectRatio=none>", FIGURES_POINTS);
-        if (kind == GAUGE_PHONES) {
+        if (kind == SITE_PHONES) {
             draw_bars(f, course->away, false, "away");
         }
         draw_bars(f, course->works[kind], true, "out");
@@ -116,11 +116,11 @@ static void draw_timeline(FILE *f, const struct topology *t, const struct figure
 {
     fputs("<div class=timeline role=img aria-label=Timeline>", f);
     if (design_routes(t)) {
-        draw_lane(f, run, "Routing", GAUGE_NUMBERS);
+        draw_lane(f, run, "Routing", SITE_NUMBERS);
     }
-    draw_lane(f, run, "Phones", GAUGE_PHONES);
+    draw_lane(f, run, "Phones", SITE_PHONES);
     if (t->agents_n > 0) {
-        draw_lane(f, run, "Agents", GAUGE_AGENTS);
+        draw_lane(f, run, "Agents", SITE_AGENTS);
     }
     fprintf(f, "<b></b><p>loss<i>%s</i><i>%s</i><p>repair<i>+%s</i></div>",
             phrase_time(run->lost.length_us / 2000).text,

@@ -6,6 +6,7 @@
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/scenario_run.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/figures/routing_pause.h"
 #include "cluster/recording/json_text.h"
 
 #include <stdlib.h>
@@ -45,14 +46,14 @@ int confirm_possible(const struct confirm *c, const struct workdir *h, const str
 static void hear(void *context, const struct event *e, const char *line)
 {
     (void)line;
-    gauge_take(context, e);
+    play_take(context, e);
 }
 
 static int64_t pass(void *context, int64_t us)
 {
     (void)context;
     tick_sleep_ms((uint32_t)((us + 999) / 1000));
-    tail_read(live.tail, hear, &live.play.gauge);
+    tail_read(live.tail, hear, &live.play);
     return tick_now_us();
 }
 
@@ -82,7 +83,7 @@ static int64_t cut_off(const struct loss *loss)
 static int64_t lose(const struct loss *loss)
 {
     int64_t at_us = 0;
-    DESIGN_EACH (id, loss->procs) {
+    PROC_SET_EACH (id, loss->procs) {
         const bool hangs = loss->silent || loss_pauses(loss, &live.cluster.topology, id);
         const enum fault_kind kind = hangs ? FAULT_HANG : FAULT_CRASH;
         const int64_t made_us = make(break_process(&live.cluster, id, loss->service, kind)).at_us;
@@ -101,12 +102,12 @@ static int64_t repair(const struct loss *loss)
         }
         return at_us;
     }
-    DESIGN_EACH (id, loss->silent ? loss->procs : 0) {
+    PROC_SET_EACH (id, loss->silent ? loss->procs : 0) {
         if (!loss_pauses(loss, &live.cluster.topology, id)) {
             (void)make(break_process(&live.cluster, id, SERVICE_NONE, FAULT_CRASH));
         }
     }
-    DESIGN_EACH (id, loss->procs) {
+    PROC_SET_EACH (id, loss->procs) {
         outcome_need(break_start(live.desk, &live.cluster, id, loss->service));
     }
     return at_us;
@@ -127,7 +128,7 @@ static void take_down(void)
     if (live.tail != NULL) {
         tail_free(&live.tail);
         operator_close(&live.desk);
-        gauge_deinit(&live.play.gauge);
+        site_state_deinit(&live.play.site);
         tick_forget_interrupt();
         err_ignore(cluster_run_down(&live.cluster, true) == OUTCOME_DONE ? ERR_OK : ERR_IO,
                    "it was said");
@@ -161,7 +162,7 @@ void confirm_play(struct confirm *c, const struct workdir *h, const char *path)
     live.quiet = c->quiet;
     live.tail = tail_new(&live.cluster, 0);
     live.play = (struct play){.pass = pass, .set = set};
-    gauge_init(&live.play.gauge, &live.cluster.topology);
+    site_state_init(&live.play.site, &live.cluster.topology);
     (void)atexit(take_down);
     outcome_need(operator_open(&live.cluster, &live.desk));
     const char *why = play_warm(&live.play, 1);
@@ -191,7 +192,7 @@ static int64_t allowance(const struct topology *t, const struct study_row *row, 
     if (figures_is_time(figure)) {
         const bool by_calls = figure == FIGURE_ROUTING_GAP || figure == FIGURE_BACK_ROUTING_GAP;
         return MACHINE_MS + row->max[figure] / TIME_PART +
-               (by_calls ? play_usual_gap_us(t) / 1000 : 0);
+               (by_calls ? routing_pause_usual_us(t) / 1000 : 0);
     }
     while (root * root < row->max[figure]) {
         root++;

@@ -1,4 +1,4 @@
-/* confirm: one loss on real processes, in a cluster of its own, read by the same gauge. */
+/* confirm: one loss on real processes, in a cluster of its own, measured in the same way. */
 #ifndef CLUSTER_CONTROL_IMPACT_CONFIRM_H
 #define CLUSTER_CONTROL_IMPACT_CONFIRM_H
 

@@ -3,9 +3,11 @@
 #include "cluster/check/ledger.h"
 #include "cluster/control/impact/call_outcomes.h"
 #include "cluster/control/terminal/memory.h"
-#include "node/base/members.h"
-
-#define READS_PER_KEEPALIVE 300 /* how finely times are told: 0.1 s in srnd */
+#include "cluster/figures/downtime.h"
+#include "cluster/figures/routing_pause.h"
+#include "cluster/figures/site_procs.h"
+#include "cluster/figures/site_service.h"
+#include "node/base/percentile.h"
 
 #define KEY(name, key) [FIGURE_##name] = #key,
 static const char *const keys[] = {FIGURES_MAP(KEY)};
@@ -20,91 +22,51 @@ bool figures_is_time(enum figure figure)
     return strstr(keys[figure], "_ms") != NULL;
 }
 
-enum figure figures_like(enum figure of_phones, enum gauge_kind kind)
+enum figure figures_like(enum figure of_phones, enum site_kind kind)
 {
     return (enum figure)(of_phones + kind * FIGURE_GATEWAYS_HIT);
 }
 
-/* One phone, gateway, agent or number in one part of the run. */
-struct item {
-    int64_t free_us; /* the end of the call that it had at the loss: its time counts from then */
-    int64_t out_us;
+/* One phone, gateway, agent or dialled number in one part of the run. */
+struct user {
+    struct downtime downtime;
+    int64_t out_us; /* all its outages together */
     bool hit;
+    bool logged_in, logged_out; /* of an agent: now; at some time */
 };
 
-/* The history is read once more, part by part. */
-struct reading {
-    const struct history *h;
-    struct gauge gauge;
-    size_t next; /* event */
-    int64_t usual_gap_us, longest_gap_us;
-    uint32_t pairs; /* that had an active side before the loss */
-    /* Of the part. */
+/* One part of the run: without what was lost, or after the repair. */
+struct part {
     int64_t from_us;
-    struct item *items[GAUGE_KINDS];
-    bool *logged_out; /* by device */
-    uint32_t logouts;
-    bool closed; /* no number worked at some time since a customer last got through */
-    int64_t gap_us, uncontrolled_us, broken_us, away_us;
-    int64_t paused_until_us; /* the end of the last routing pause; 0: there was none */
+    int64_t sampled_us; /* the end of the time that the next four and `course` cover */
+    int64_t uncontrolled_us, broken_us, away_us;
     bool was_whole;
+    int64_t paused_us;
+    int64_t paused_until_us; /* the end of the last routing pause; 0: there was none */
+    uint32_t logouts;
     struct figures_course course;
 };
 
-static void raise_to(int64_t *most, int64_t value)
+/* The history goes through the reducer once more, part by part. */
+struct reading {
+    const struct history *h;
+    const struct loss *loss;
+    size_t next; /* event */
+    struct site_state site;
+    struct routing_pause routing;
+    uint32_t pairs;                /* that had an active side before the loss */
+    struct user *devices, *agents; /* both by device.v */
+    struct part part;
+};
+
+static struct user *user_of(const struct reading *r, enum site_kind kind, struct device_id id)
 {
-    *most = value > *most ? value : *most;
+    return kind == SITE_AGENTS ? &r->agents[id.v] : &r->devices[id.v];
 }
 
-static size_t point_at(const struct reading *r, int64_t at_us)
+static size_t point_at(const struct part *part, int64_t at_us)
 {
-    return (size_t)((at_us - r->from_us) * FIGURES_POINTS / (r->course.length_us + 1));
-}
-
-/* Fewer agents, numbers or gateways take fewer calls. */
-static int64_t usual_gap_us(const struct reading *r)
-{
-    const struct gauge *g = &r->gauge;
-    int64_t us = r->usual_gap_us * (1 + g->out[GAUGE_NUMBERS]);
-    for (int kind = GAUGE_GATEWAYS; kind <= GAUGE_AGENTS; kind++) {
-        us = g->out[kind] < g->total[kind] ? us * g->total[kind] / (g->total[kind] - g->out[kind])
-                                           : us;
-    }
-    return us;
-}
-
-/* A pause between two customers counts if the site was closed in it, or if traffic cannot explain
- * it. */
-static bool note_gap(struct reading *r, int64_t from_us, int64_t until_us)
-{
-    raise_to(&from_us, r->from_us);
-    const bool counts = until_us > from_us && (r->closed || until_us - from_us > usual_gap_us(r));
-    if (counts) {
-        r->gap_us += until_us - from_us;
-        r->paused_until_us = until_us;
-        raise_to(&r->longest_gap_us, until_us - from_us);
-        memset(&r->course.works[GAUGE_NUMBERS][point_at(r, from_us)], 0,
-               point_at(r, until_us) - point_at(r, from_us) + 1);
-    }
-    r->closed = false;
-    return counts;
-}
-
-static void take_until(struct reading *r, int64_t until_us)
-{
-    for (; r->next < r->h->events_n && r->h->events[r->next].at.us <= until_us; r->next++) {
-        const struct event *e = &r->h->events[r->next];
-        const int64_t reached_us = r->gauge.reached_us;
-        const bool was_in = r->gauge.devices[e->device.v].logged_in;
-        gauge_take(&r->gauge, e);
-        if (r->gauge.reached_us != reached_us) {
-            (void)note_gap(r, reached_us, e->at.us);
-        }
-        if (was_in && !r->gauge.devices[e->device.v].logged_in && !r->logged_out[e->device.v]) {
-            r->logged_out[e->device.v] = true;
-            r->logouts++;
-        }
-    }
+    return (size_t)((at_us - part->from_us) * FIGURES_POINTS / (part->course.length_us + 1));
 }
 
 static uint8_t percent(uint32_t part, uint32_t whole)
@@ -112,66 +74,106 @@ static uint8_t percent(uint32_t part, uint32_t whole)
     return (uint8_t)(whole > 0 ? 100 * part / whole : 100);
 }
 
-/* What the gauge read last was so from..until. */
-static void note_span(struct reading *r, int64_t from_us, int64_t until_us, bool whole)
+/* The present state has lasted until then. */
+static void sample_until(struct reading *r, int64_t until_us)
 {
-    const struct gauge *g = &r->gauge;
-    for (int kind = 0; kind < GAUGE_KINDS; kind++) {
-        const uint8_t works = percent(g->total[kind] - g->out[kind], g->total[kind]);
-        for (uint32_t i = 0; i < g->total[kind] && g->out[kind] > 0; i++) {
-            struct item *it = &r->items[kind][i];
-            const int64_t since_us = it->free_us > from_us ? it->free_us : from_us;
-            it->hit = it->hit || !g->works[kind][i];
-            it->out_us += !g->works[kind][i] && until_us > since_us ? until_us - since_us : 0;
-        }
-        for (size_t i = point_at(r, from_us); i <= point_at(r, until_us); i++) {
-            uint8_t *least = &r->course.works[kind][i];
-            *least = works < *least ? works : *least;
-            r->course.away[i] = percent(g->away, g->total[GAUGE_PHONES] + g->total[GAUGE_GATEWAYS]);
-        }
+    const struct site_state *s = &r->site;
+    struct part *part = &r->part;
+    if (until_us <= part->sampled_us) {
+        return;
     }
-    r->was_whole = r->was_whole || whole;
-    r->broken_us = r->was_whole ? r->broken_us : until_us - r->from_us;
-    r->away_us = g->away > 0 ? until_us - r->from_us : r->away_us;
-    r->uncontrolled_us += members_count(g->control) < r->pairs ? until_us - from_us : 0;
+
+    for (size_t i = point_at(part, part->sampled_us); i <= point_at(part, until_us); i++) {
+        for (int kind = 0; kind < SITE_KINDS; kind++) {
+            const uint8_t works = percent(s->count[kind] - s->out[kind], s->count[kind]);
+            part->course.works[kind][i] = (uint8_t)min(part->course.works[kind][i], works);
+        }
+        part->course.away[i] = percent(s->away, s->count[SITE_PHONES] + s->count[SITE_GATEWAYS]);
+    }
+
+    part->was_whole = part->was_whole || site_service_is_whole(s);
+    if (!part->was_whole) {
+        part->broken_us = until_us - part->from_us;
+    }
+    if (s->away > 0) {
+        part->away_us = until_us - part->from_us;
+    }
+    if (members_count(s->control) < r->pairs) {
+        part->uncontrolled_us += until_us - part->sampled_us;
+    }
+    part->sampled_us = until_us;
 }
 
-static void begin_part(struct reading *r, int64_t from_us, int64_t until_us)
+static void add_pause(struct part *part, struct routing_span pause)
 {
-    const struct gauge *g = &r->gauge;
-    r->from_us = from_us;
-    r->logouts = 0;
-    r->paused_until_us = 0;
-    r->closed = r->was_whole = false;
-    r->gap_us = r->uncontrolled_us = r->broken_us = r->away_us = 0;
-    r->course.length_us = until_us - from_us;
-    memset(r->course.works, 100, sizeof r->course.works);
-    memset(r->logged_out, 0, r->h->devices_n + 1);
-    for (enum gauge_kind kind = 0; kind < GAUGE_KINDS; kind++) {
-        const bool talks = g->loss != NULL && (kind == GAUGE_PHONES || kind == GAUGE_AGENTS);
-        for (uint32_t i = 0; i < g->total[kind]; i++) {
-            r->items[kind][i] = (struct item){
-                .free_us = talks ? history_busy_until(r->h, gauge_device(g, kind, i), from_us) : 0};
-        }
+    const int64_t from_us = max(pause.from_us, part->from_us);
+    if (pause.until_us <= from_us) {
+        return;
+    }
+
+    part->paused_us += pause.until_us - from_us;
+    part->paused_until_us = pause.until_us;
+    memset(&part->course.works[SITE_NUMBERS][point_at(part, from_us)], 0,
+           point_at(part, pause.until_us) - point_at(part, from_us) + 1);
+}
+
+static void review_user(struct reading *r, enum site_kind kind, struct device_id id, int64_t at_us)
+{
+    const struct site_state *s = &r->site;
+    struct user *user = user_of(r, kind, id);
+
+    user->hit = user->hit || !site_service_works(s, kind, id);
+    user->out_us += downtime_set(&user->downtime, site_service_is_missed(s, kind, id), at_us);
+
+    const bool logged_in =
+        kind == SITE_AGENTS && s->devices[id.v].agent.state != AGENT_STATE_LOGGED_OFF;
+    if (user->logged_in && !logged_in && !user->logged_out) {
+        user->logged_out = true;
+        r->part.logouts++;
+    }
+    user->logged_in = logged_in;
+}
+
+static void review_device(struct reading *r, struct device_id id, int64_t at_us)
+{
+    review_user(r, r->site.devices[id.v].kind, id, at_us);
+    if (site_service_is(&r->site, SITE_AGENTS, id)) {
+        review_user(r, SITE_AGENTS, id, at_us);
     }
 }
 
+/* From `from_us` up to, but without, `until_us`. */
 static void read_part(struct reading *r, int64_t from_us, int64_t until_us)
 {
-    struct gauge *g = &r->gauge;
-    const int64_t step_us = g->topology->timers.phone_keepalive.us / READS_PER_KEEPALIVE;
-    begin_part(r, from_us, until_us);
-    for (int64_t at_us = from_us; at_us < until_us;) {
-        const int64_t read_us = at_us;
-        const bool whole = gauge_read(g);
-        while (!g->stale && at_us < until_us) {
-            r->closed = r->closed || g->out[GAUGE_NUMBERS] == g->total[GAUGE_NUMBERS];
-            at_us = at_us + step_us < until_us ? at_us + step_us : until_us;
-            take_until(r, at_us);
-        }
-        note_span(r, read_us, at_us, whole);
+    struct site_state *s = &r->site;
+    struct part *part = &r->part;
+
+    *part = (struct part){.from_us = from_us, .sampled_us = from_us};
+    part->course.length_us = until_us - from_us;
+    memset(part->course.works, 100, sizeof part->course.works);
+
+    memset(r->devices, 0, (s->devices_n + 1) * sizeof *r->devices);
+    memset(r->agents, 0, (s->devices_n + 1) * sizeof *r->agents);
+    for (struct device_id id = {1}; id.v <= s->devices_n; id.v++) {
+        review_device(r, id, from_us);
     }
-    (void)gauge_read(g);
+
+    for (; r->next < r->h->events_n && r->h->events[r->next].at.us < until_us; r->next++) {
+        const struct event *e = &r->h->events[r->next];
+        if (!play_counts(r->loss, e)) {
+            continue;
+        }
+
+        sample_until(r, e->at.us);
+        site_state_take(s, e);
+        add_pause(part, routing_pause_take(&r->routing, s, e));
+        for (uint32_t i = 0; i < s->changed_n; i++) {
+            review_device(r, s->changed[i], e->at.us);
+        }
+    }
+
+    sample_until(r, until_us);
+    add_pause(part, routing_pause_open(&r->routing, s, until_us));
 }
 
 static int64_t ms_of(int64_t us, bool ended)
@@ -179,94 +181,100 @@ static int64_t ms_of(int64_t us, bool ended)
     return ended ? us / 1000 : FIGURES_NEVER;
 }
 
-/* With the pause that is open at the end of the part. A site that runs on a remnant is slow, and
- * not closed: somebody got through since the last change. */
-static int64_t routing_gap(struct reading *r)
+/* A site that runs on a remnant is slow, but not closed, if a caller got through since its last
+ * change. */
+static int64_t routing_gap(const struct reading *r)
 {
-    const struct gauge *g = &r->gauge;
-    if (g->total[GAUGE_NUMBERS] == 0) {
-        return 0;
-    }
-    const bool flows =
-        g->out[GAUGE_NUMBERS] < g->total[GAUGE_NUMBERS] && g->reached_us > g->changed_us;
-    const bool stopped = !flows && note_gap(r, g->reached_us, r->from_us + r->course.length_us);
-    return ms_of(r->gap_us, !stopped);
-}
+    const struct site_state *s = &r->site;
+    const int64_t end_us = r->part.from_us + r->part.course.length_us;
+    const struct routing_span open = routing_pause_open(&r->routing, s, end_us);
 
-static int by_time(const void *a, const void *b)
-{
-    const struct item *x = a, *y = b;
-    return (x->out_us > y->out_us) - (x->out_us < y->out_us);
+    const bool stuck = open.from_us < open.until_us && s->reached_us <= s->moved_us;
+    return ms_of(r->part.paused_us, !site_service_is_closed(s) && !stuck);
 }
 
 /* The five figures of a kind, in the places of those of phones. */
-static void sum_up(struct reading *r, enum gauge_kind kind, int64_t *ret)
+static void sum_up(const struct reading *r, enum site_kind kind, int64_t *ret)
 {
-    struct item *items = r->items[kind];
+    const struct site_state *s = &r->site;
+    int64_t *times = memory_new(s->count[kind] + 1, sizeof *times);
     size_t n = 0;
-    for (uint32_t i = 0; i < r->gauge.total[kind]; i++) {
-        if (items[i].hit && r->gauge.works[kind][i]) {
-            items[n++] = items[i];
+
+    for (struct device_id id = {1}; id.v <= s->devices_n; id.v++) {
+        const struct user *user = user_of(r, kind, id);
+        if (site_service_is(s, kind, id) && user->hit && site_service_works(s, kind, id)) {
+            times[n++] = user->out_us;
         }
     }
-    qsort(items, n, sizeof items[0], by_time);
-    ret[FIGURE_PHONES_STRANDED] = r->gauge.out[kind];
-    ret[FIGURE_PHONES_HIT] = (int64_t)n + r->gauge.out[kind];
-    ret[FIGURE_PHONES_P50] = n > 0 ? items[(n - 1) / 2].out_us / 1000 : 0;
-    ret[FIGURE_PHONES_P99] = n > 0 ? items[(n * 99 - 1) / 100].out_us / 1000 : 0;
-    ret[FIGURE_PHONES_MAX] = n > 0 ? items[n - 1].out_us / 1000 : 0;
+    percentile_sort(times, n);
+
+    ret[FIGURE_PHONES_STRANDED] = s->out[kind];
+    ret[FIGURE_PHONES_HIT] = (int64_t)n + s->out[kind];
+    ret[FIGURE_PHONES_P50] = n > 0 ? percentile_of(times, n, 50) / 1000 : 0;
+    ret[FIGURE_PHONES_P99] = n > 0 ? percentile_of(times, n, 99) / 1000 : 0;
+    ret[FIGURE_PHONES_MAX] = n > 0 ? percentile_of(times, n, 100) / 1000 : 0;
+    free(times);
 }
 
-static void read_loss(struct reading *r, const struct play *p, const struct loss *loss,
-                      struct figures *ret)
+/* Where the phones are when the site has settled without what it lost. */
+static void count_arrivals(const struct reading *r, int64_t lost_us, struct figures *ret)
 {
-    struct gauge *g = &r->gauge;
-    const uint64_t control = g->control;
-    r->pairs = members_count(control);
-    gauge_lose(g, loss, p->lost_us);
-    read_part(r, p->lost_us, p->back_us);
-    for (struct device_id id = {1}; id.v <= g->total[GAUGE_PHONES]; id.v++) {
-        const struct proc_id node = g->devices[id.v].node;
-        struct device_info info;
-        if (g->works[GAUGE_PHONES][id.v - 1] && topology_device_place(g->topology, id, &info)) {
-            const bool moved = !proc_id_eq(node, history_server(r->h, id, p->lost_us));
-            ret->carried[node.v]++;
-            ret->arrived[node.v] += moved;
-            ret->groups[node.v] |= (uint32_t)moved << info.group;
+    for (struct device_id id = {1}; id.v <= r->site.count[SITE_PHONES]; id.v++) {
+        const struct site_device *d = &r->site.devices[id.v];
+        if (!d->works) {
+            continue;
+        }
+
+        ret->carried[d->node.v]++;
+        if (!proc_id_eq(d->node, history_server(r->h, id, lost_us))) {
+            ret->arrived[d->node.v]++;
+            ret->groups[d->node.v] |= 1u << d->group;
         }
     }
-    for (enum gauge_kind kind = 0; kind < GAUGE_KINDS; kind++) {
+}
+
+static void read_loss(struct reading *r, const struct play *p, struct figures *ret)
+{
+    const struct site_state *s = &r->site;
+    const uint64_t control = s->control;
+    r->pairs = members_count(control);
+    read_part(r, p->lost_us, p->back_us);
+
+    count_arrivals(r, p->lost_us, ret);
+    for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
         sum_up(r, kind, &ret->of[figures_like(FIGURE_PHONES_HIT, kind)]);
     }
     ret->of[FIGURE_ROUTING_GAP] = routing_gap(r);
-    ret->of[FIGURE_CONTROL_GAP] = ms_of(r->uncontrolled_us, members_count(g->control) >= r->pairs);
-    ret->of[FIGURE_LOGGED_OUT] = r->logouts;
-    ret->took_over = g->control & ~control;
-    ret->disabled = g->disabled & ~loss_takes(loss, SERVICE_NONE);
-    const uint64_t serving = design_kind(g->topology, PROC_ICM) & ~g->disabled;
-    const uint64_t inside = serving & loss_takes(loss, SERVICE_NONE);
-    ret->split_brain = loss->kind == LOSS_WAN && inside != 0 && inside != serving;
-    ret->lost = r->course;
+    ret->of[FIGURE_CONTROL_GAP] =
+        ms_of(r->part.uncontrolled_us, members_count(s->control) >= r->pairs);
+    ret->of[FIGURE_LOGGED_OUT] = r->part.logouts;
+    ret->took_over = s->control & ~control;
+    ret->lost = r->part.course;
+
+    const uint64_t taken = loss_takes(r->loss, SERVICE_NONE);
+    const uint64_t serving = design_kind(s->topology, PROC_ICM) & ~site_procs_disabled(s);
+    ret->disabled = site_procs_disabled(s) & ~taken;
+    ret->split_brain =
+        r->loss->kind == LOSS_WAN && (serving & taken) != 0 && (serving & ~taken) != 0;
 }
 
 static void read_return(struct reading *r, const struct play *p, struct figures *ret)
 {
-    struct gauge *g = &r->gauge;
-    int64_t agents[FIGURE_GATEWAYS_HIT];
-    /* Agents who all came back at once are all busy at once. */
-    r->usual_gap_us += ret->of[FIGURE_AGENTS_HIT] > 0 ? play_call_us(g->topology) : 0;
-    gauge_lose(g, NULL, p->back_us);
+    const struct site_state *s = &r->site;
     read_part(r, p->back_us, p->end_us);
-    sum_up(r, GAUGE_AGENTS, agents);
-    ret->of[FIGURE_BACK_WORKS] = ms_of(r->broken_us, gauge_read(g));
-    ret->of[FIGURE_BACK_HOME] = ms_of(r->away_us, g->away == 0);
+
+    int64_t agents[FIGURE_GATEWAYS_HIT];
+    sum_up(r, SITE_AGENTS, agents);
+
+    ret->of[FIGURE_BACK_WORKS] = ms_of(r->part.broken_us, site_service_is_whole(s));
+    ret->of[FIGURE_BACK_HOME] = ms_of(r->part.away_us, s->away == 0);
     ret->of[FIGURE_BACK_ROUTING_GAP] = routing_gap(r);
-    ret->of[FIGURE_BACK_LOGGED_OUT] = r->logouts;
+    ret->of[FIGURE_BACK_LOGGED_OUT] = r->part.logouts;
     ret->of[FIGURE_BACK_AGENTS_MAX] = agents[FIGURE_PHONES_MAX];
-    ret->of[FIGURE_LEFT_AWAY] = g->away;
-    ret->of[FIGURE_LEFT_AGENTS] = g->out[GAUGE_AGENTS];
-    ret->stays_active = g->control & ret->took_over;
-    ret->back = r->course;
+    ret->of[FIGURE_LEFT_AWAY] = s->away;
+    ret->of[FIGURE_LEFT_AGENTS] = s->out[SITE_AGENTS];
+    ret->stays_active = s->control & ret->took_over;
+    ret->back = r->part.course;
 }
 
 /* Those of the start, when no PG side was active yet, are not the loss's; those of the end are not
@@ -292,29 +300,25 @@ static void count_records(const struct history *h, const struct play *p, int64_t
 void figures_find(const struct history *h, const struct play *p, const struct loss *loss,
                   struct figures *ret)
 {
-    struct reading r = {.h = h, .logged_out = memory_new(h->devices_n + 1, sizeof(bool))};
+    struct reading r = {.h = h,
+                        .loss = loss,
+                        .devices = memory_new(h->devices_n + 1, sizeof(struct user)),
+                        .agents = memory_new(h->devices_n + 1, sizeof(struct user))};
+    site_state_init(&r.site, h->topology);
     *ret = (struct figures){.restless = p->restless};
-    gauge_init(&r.gauge, h->topology);
-    for (int kind = 0; kind < GAUGE_KINDS; kind++) {
-        r.items[kind] = memory_new(r.gauge.total[kind] + 1, sizeof(struct item));
-    }
-    begin_part(&r, p->warm_us, p->lost_us);
-    take_until(&r, p->lost_us - 1);
-    (void)gauge_read(&r.gauge);
-    r.usual_gap_us = play_usual_gap_us(h->topology);
-    raise_to(&r.usual_gap_us, 2 * r.longest_gap_us);
-    read_loss(&r, p, loss, ret);
-    if (ret->of[FIGURE_ROUTING_GAP] == FIGURES_NEVER) {
-        r.paused_until_us = INT64_MAX;
-    }
-    call_outcomes_count(h, loss, p->lost_us, r.paused_until_us, ret->of);
+
+    read_part(&r, h->begin_us, p->lost_us);
+    read_loss(&r, p, ret);
+
+    const bool stopped = ret->of[FIGURE_ROUTING_GAP] == FIGURES_NEVER;
+    call_outcomes_count(h, loss, p->lost_us, stopped ? INT64_MAX : r.part.paused_until_us, ret->of);
+
     if (p->end_us > p->back_us) {
         read_return(&r, p, ret);
         count_records(h, p, ret->of);
     }
-    for (int kind = 0; kind < GAUGE_KINDS; kind++) {
-        free(r.items[kind]);
-    }
-    free(r.logged_out);
-    gauge_deinit(&r.gauge);
+
+    free(r.devices);
+    free(r.agents);
+    site_state_deinit(&r.site);
 }

@@ -8,7 +8,7 @@
 #define FIGURES_NEVER  INT64_MAX /* of a time: it had not ended when the site had settled */
 #define FIGURES_POINTS 60
 
-/* X(NAME, key). The five of each kind of the gauge come first, in its order: how many did not work,
+/* X(NAME, key). The five of each site_kind come first, in its order: how many did not work,
  * how many of those stayed so, and the times of the others. */
 #define FIGURES_OF(X, KIND, kind)       \
     X(KIND##_HIT, kind##_hit)           \
@@ -43,7 +43,7 @@ enum figure { FIGURES_MAP(FIGURES_ENUM) FIGURE_COUNT };
 /* One part of the run in equal slices: the least that worked in each, in percent. */
 struct figures_course {
     int64_t length_us;
-    uint8_t works[GAUGE_KINDS][FIGURES_POINTS];
+    uint8_t works[SITE_KINDS][FIGURES_POINTS];
     uint8_t away[FIGURES_POINTS]; /* the most phones that were not at home */
 };
 
@@ -61,8 +61,8 @@ struct figures {
 
 const char *figures_key(enum figure figure);
 bool figures_is_time(enum figure figure);
-/* The same figure of another kind: figures_like(FIGURE_PHONES_MAX, GAUGE_AGENTS). */
-enum figure figures_like(enum figure of_phones, enum gauge_kind kind);
+/* The same figure of another kind: figures_like(FIGURE_PHONES_MAX, SITE_AGENTS). */
+enum figure figures_like(enum figure of_phones, enum site_kind kind);
 
 /* `h` is the prepared history of what `p` played. */
 void figures_find(const struct history *h, const struct play *p, const struct loss *loss,

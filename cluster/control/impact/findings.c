@@ -57,7 +57,7 @@ static const struct study_row *fatal(const struct search *s, uint64_t some, uint
 
 static const char *place_of(const struct search *s, const struct study_row *row)
 {
-    return topology_proc_of(&s->study->site, design_first(row->loss.procs))->place;
+    return topology_proc_of(&s->study->site, proc_set_first(row->loss.procs))->place;
 }
 
 /* -- The flaws. -- */
@@ -67,7 +67,7 @@ static bool has_devices(const struct topology *t, uint32_t group, uint64_t lost)
 {
     struct device_info info;
     for (struct device_id id = {1}; topology_device_place(t, id, &info); id.v++) {
-        if (info.group == group && !design_has(lost, info.fleet)) {
+        if (info.group == group && !proc_set_has(lost, info.fleet)) {
             return true;
         }
     }
@@ -94,7 +94,7 @@ static void find_group(const struct search *s, uint32_t group)
 static void find_sides(const struct search *s, uint64_t sides)
 {
     const struct topology *t = &s->study->site;
-    const struct proc_id first = design_first(sides), second = design_next(sides, first);
+    const struct proc_id first = proc_set_first(sides), second = proc_set_next(sides, first);
     const bool pg = topology_proc_of(t, first)->kind == PROC_PG;
     const char *what = pg ? "Peripheral Gateway" : "central controller";
     const struct study_row *row = fatal(s, sides, sides, true);
@@ -117,17 +117,17 @@ static uint64_t needs_of(const struct topology *t, struct proc_id side)
 {
     const struct proc_id node = topology_proc_of(t, side)->ctimanager_node;
     const struct topology_proc *p = topology_proc_of(t, node);
-    return p->spare || !p->callmanager ? design_servers(t) : design_bit(side) | design_bit(node);
+    return p->spare || !p->callmanager ? design_servers(t) : proc_set_of(side) | proc_set_of(node);
 }
 
 static void find_wiring(const struct search *s, uint64_t sides)
 {
     const struct topology *t = &s->study->site, *mended = &s->all->mended;
-    const struct proc_id a = design_first(sides), b = design_next(sides, a);
+    const struct proc_id a = proc_set_first(sides), b = proc_set_next(sides, a);
     const struct study_row *row = fatal(s, needs_of(t, a), needs_of(t, b), false);
-    const struct proc_id idle = design_has(needs_of(t, a), b)   ? a
-                                : design_has(needs_of(t, b), a) ? b
-                                                                : (struct proc_id){0};
+    const struct proc_id idle = proc_set_has(needs_of(t, a), b)   ? a
+                                : proc_set_has(needs_of(t, b), a) ? b
+                                                                  : (struct proc_id){0};
     struct finding *f = NULL;
     if (row != NULL && proc_id_some(idle)) {
         f = add(s, "ctimanager_out_of_service", row,
@@ -181,9 +181,9 @@ static void find_flaws(const struct search *s)
     for (uint32_t group = 0; group < t->groups_n; group++) {
         find_group(s, group);
     }
-    DESIGN_EACH (id, design_kind(t, PROC_PG) | design_kind(t, PROC_ICM)) {
+    PROC_SET_EACH (id, design_kind(t, PROC_PG) | design_kind(t, PROC_ICM)) {
         const uint64_t sides = design_sides(t, id);
-        if (proc_id_eq(design_first(sides), id)) {
+        if (proc_id_eq(proc_set_first(sides), id)) {
             find_sides(s, sides);
         } else if (topology_proc_of(t, id)->kind == PROC_PG) {
             find_wiring(s, sides);
@@ -266,7 +266,7 @@ static const struct study_row *heaviest(const struct study *study, const char *n
 static void find_reliefs(const struct search *s)
 {
     const struct topology *t = &s->study->site;
-    DESIGN_EACH (id, design_kind(t, PROC_NODE)) {
+    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
         uint32_t phones = topology_proc_of(t, id)->capacity;
         if (phones > 0 && heaviest(s->study, topology_name(t, id), &phones) != NULL) {
             s->reliefs[id.v].site = &s->all->mended;
@@ -373,7 +373,7 @@ int findings_find(const struct study *study, const struct study_work *work, stru
     if (ret->n > 0) {
         qsort(ret->at, ret->n, sizeof ret->at[0], worst_first);
     }
-    DESIGN_EACH (id, design_kind(&ret->mended, PROC_NODE)) {
+    PROC_SET_EACH (id, design_kind(&ret->mended, PROC_NODE)) {
         find_capacity(&s, id);
     }
     return OUTCOME_DONE;

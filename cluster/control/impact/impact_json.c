@@ -36,7 +36,7 @@ static json_t *loss_json(const struct study *s, const struct study_row *row)
                             json_pack("{s:o, s:o, s:o}", "median", value_of(row->median[f]), "min",
                                       value_of(row->min[f]), "max", value_of(row->max[f])));
     }
-    DESIGN_EACH (id, design_kind(&s->site, PROC_NODE)) {
+    PROC_SET_EACH (id, design_kind(&s->site, PROC_NODE)) {
         if (row->typical->arrived[id.v] > 0) {
             json_object_set_new(moves, topology_name(&s->site, id),
                                 json_integer(row->typical->arrived[id.v]));

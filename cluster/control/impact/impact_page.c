@@ -42,7 +42,7 @@ static uint64_t critical(const struct study *s)
 static int64_t longest_ms(const struct study_row *row)
 {
     int64_t ms = row->median[FIGURE_ROUTING_GAP];
-    for (enum gauge_kind kind = 0; kind < GAUGE_KINDS; kind++) {
+    for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
         const int64_t worst = row->median[figures_like(FIGURE_PHONES_MAX, kind)];
         ms = worst > ms ? worst : ms;
     }
@@ -184,8 +184,8 @@ static void write_figures(FILE *f, const struct study_row *row)
         return;
     }
     write_cell(f, "No routing", phrase_routing(row));
-    write_cell(f, "Phones out", phrase_out(row, GAUGE_PHONES));
-    write_cell(f, "Agents out", phrase_out(row, GAUGE_AGENTS));
+    write_cell(f, "Phones out", phrase_out(row, SITE_PHONES));
+    write_cell(f, "Agents out", phrase_out(row, SITE_AGENTS));
     write_cell(f, "Calls dropped", phrase_number(row->median[FIGURE_CALLS_DROPPED]));
     write_cell(f, "Records missing", phrase_number(row->median[FIGURE_RECORDS_MISSING]));
 }
@@ -264,10 +264,10 @@ static void write_pairs(FILE *f, const struct study *s)
     }
     fprintf(f, "%s</p><div class=scroll><table class='pairs%s'>",
             many ? "" : " A time is the longest interruption.", many ? " many" : "");
-    DESIGN_EACH (id, servers & (servers - 1)) {
+    PROC_SET_EACH (id, servers & (servers - 1)) {
         element(f, "<tr><th>", topology_name(&s->site, id), "");
-        DESIGN_EACH (earlier, servers & (design_bit(id) - 1)) {
-            const struct study_row *row = study_of(s, design_bit(id) | design_bit(earlier));
+        PROC_SET_EACH (earlier, servers & (proc_set_of(id) - 1)) {
+            const struct study_row *row = study_of(s, proc_set_of(id) | proc_set_of(earlier));
             fprintf(f, "<td class=e%d>%s", (int)row->effect,
                     many                            ? ""
                     : row->effect == STUDY_RECOVERS ? phrase_time(longest_ms(row)).text
@@ -275,9 +275,9 @@ static void write_pairs(FILE *f, const struct study *s)
         }
     }
     fputs("<tfoot><tr><th>", f);
-    DESIGN_EACH (id, servers) {
+    PROC_SET_EACH (id, servers) {
         element(f, "<th>",
-                proc_id_some(design_next(servers, id)) ? topology_name(&s->site, id) : "", "");
+                proc_id_some(proc_set_next(servers, id)) ? topology_name(&s->site, id) : "", "");
     }
     fputs("</table></div></section>\n", f);
 }

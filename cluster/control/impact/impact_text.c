@@ -28,8 +28,8 @@ static void add_row(struct table *t, const struct study_row *row)
     table_cell(t, "%s", row->loss.id);
     table_cell(t, "%s", study_effect_text(row->effect));
     table_cell(t, "%s", phrase_routing(row).text);
-    table_cell(t, "%s", phrase_out(row, GAUGE_PHONES).text);
-    table_cell(t, "%s", phrase_out(row, GAUGE_AGENTS).text);
+    table_cell(t, "%s", phrase_out(row, SITE_PHONES).text);
+    table_cell(t, "%s", phrase_out(row, SITE_AGENTS).text);
     table_number(t, row->median[FIGURE_CALLS_DROPPED] > 0,
                  (uint64_t)row->median[FIGURE_CALLS_DROPPED]);
 }
@@ -61,8 +61,8 @@ static bool is_island(const struct study *s, const struct study_row *row)
 static bool is_fatal_pair(const struct study *s, const struct study_row *row)
 {
     bool worse = row->loss.kind == LOSS_PAIR && row->seeds > 0;
-    DESIGN_EACH (id, row->loss.procs) {
-        worse = worse && study_harm(row) > study_harm(study_of(s, design_bit(id)));
+    PROC_SET_EACH (id, row->loss.procs) {
+        worse = worse && study_harm(row) > study_harm(study_of(s, proc_set_of(id)));
     }
     return worse;
 }

@@ -26,12 +26,12 @@ bool loss_is_cut(const struct loss *loss)
 bool loss_group_is_in(const struct topology *t, uint32_t group, uint64_t fleets)
 {
     for (uint32_t i = 0; i < t->phones_n; i++) {
-        if (t->phones[i].group == group && design_has(fleets, t->phones[i].fleet)) {
+        if (t->phones[i].group == group && proc_set_has(fleets, t->phones[i].fleet)) {
             return true;
         }
     }
     for (uint32_t i = 0; i < t->gateways_n; i++) {
-        if (t->gateways[i].group == group && design_has(fleets, t->gateways[i].fleet)) {
+        if (t->gateways[i].group == group && proc_set_has(fleets, t->gateways[i].fleet)) {
             return true;
         }
     }
@@ -47,22 +47,22 @@ uint64_t loss_takes(const struct loss *loss, enum service service)
 
 bool loss_pauses(const struct loss *loss, const struct topology *t, struct proc_id id)
 {
-    return loss->kind == LOSS_PLACE && design_has(loss->procs & design_kind(t, PROC_FLEET), id);
+    return loss->kind == LOSS_PLACE && proc_set_has(loss->procs & design_kind(t, PROC_FLEET), id);
 }
 
 void loss_parts(const struct loss *loss, const struct topology *t, uint64_t *ret_from,
                 uint64_t *ret_to)
 {
     const uint64_t all = (UINT64_C(2) << t->procs_n) - 2;
-    *ret_from = loss->kind == LOSS_PRIVATE ? design_bit(design_first(loss->procs)) : loss->procs;
+    *ret_from = loss->kind == LOSS_PRIVATE ? proc_set_of(proc_set_first(loss->procs)) : loss->procs;
     *ret_to = (loss->kind == LOSS_PRIVATE ? loss->procs : all) & ~*ret_from;
 }
 
 static void name(struct loss *l, const struct topology *t)
 {
-    const struct proc_id first = design_first(l->procs);
+    const struct proc_id first = proc_set_first(l->procs);
     const struct topology_proc *p = topology_proc_of(t, first);
-    const char *other = topology_name(t, design_next(l->procs, first));
+    const char *other = topology_name(t, proc_set_next(l->procs, first));
     switch (l->kind) {
     case LOSS_SERVER:
         snprintf(l->id, sizeof l->id, "%s", p->name);
@@ -106,12 +106,12 @@ static void add(struct loss_list *all, enum loss_kind kind, uint64_t procs, enum
 
 static void add_networks(struct loss_list *all, const struct topology *t)
 {
-    DESIGN_EACH (id, design_servers(t)) {
-        add(all, LOSS_NETWORK, design_bit(id), SERVICE_NONE);
+    PROC_SET_EACH (id, design_servers(t)) {
+        add(all, LOSS_NETWORK, proc_set_of(id), SERVICE_NONE);
     }
-    DESIGN_EACH (id, design_kind(t, PROC_PG) | design_kind(t, PROC_ICM)) {
+    PROC_SET_EACH (id, design_kind(t, PROC_PG) | design_kind(t, PROC_ICM)) {
         const uint64_t sides = design_sides(t, id);
-        if (members_count(sides) == 2 && proc_id_eq(design_first(sides), id)) {
+        if (members_count(sides) == 2 && proc_id_eq(proc_set_first(sides), id)) {
             add(all, LOSS_PRIVATE, sides, SERVICE_NONE);
         }
     }
@@ -123,10 +123,10 @@ static void add_places(struct loss_list *all, const struct topology *t, enum los
 {
     const uint64_t servers = design_servers(t);
     const uint64_t placed = servers | design_kind(t, PROC_FLEET);
-    DESIGN_EACH (id, placed) {
+    PROC_SET_EACH (id, placed) {
         const uint64_t there = design_place(t, id) & placed;
         const uint64_t needed = kind == LOSS_PLACE ? there : ~there;
-        if (proc_id_eq(design_first(there), id) && (servers & needed) != 0) {
+        if (proc_id_eq(proc_set_first(there), id) && (servers & needed) != 0) {
             add(all, kind, there, SERVICE_NONE);
         }
     }
@@ -140,7 +140,7 @@ static void count_devices(struct loss *l, const struct topology *t)
 
     struct device_info device;
     for (struct device_id id = {1}; topology_device_place(t, id, &device); id.v++) {
-        if (design_has(l->procs, device.fleet)) {
+        if (proc_set_has(l->procs, device.fleet)) {
             l->phones += device.kind == DEVICE_KIND_PHONE;
             l->gateways += device.kind == DEVICE_KIND_GATEWAY;
         }
@@ -149,7 +149,7 @@ static void count_devices(struct loss *l, const struct topology *t)
     struct agent_info agent;
     for (uint32_t i = 0; topology_agent(t, i, &agent); i++) {
         l->agents +=
-            topology_device_place(t, agent.device, &device) && design_has(l->procs, device.fleet);
+            topology_device_place(t, agent.device, &device) && proc_set_has(l->procs, device.fleet);
     }
 }
 
@@ -173,8 +173,8 @@ static void join_ends(struct loss *one, struct loss *other, const struct topolog
     }
 
     snprintf(one->title, sizeof one->title, "the link between %s and %s",
-             topology_proc_of(t, design_first(one->procs))->place,
-             topology_proc_of(t, design_first(other->procs))->place);
+             topology_proc_of(t, proc_set_first(one->procs))->place,
+             topology_proc_of(t, proc_set_first(other->procs))->place);
     memcpy(other->title, one->title, sizeof other->title);
 
     one->alias = one->island && !other->island;
@@ -185,23 +185,23 @@ struct loss_list loss_list(const struct topology *t, bool crash)
 {
     struct loss_list all = {0};
     const uint64_t servers = design_servers(t);
-    DESIGN_EACH (id, servers) {
-        add(&all, LOSS_SERVER, design_bit(id), SERVICE_NONE);
+    PROC_SET_EACH (id, servers) {
+        add(&all, LOSS_SERVER, proc_set_of(id), SERVICE_NONE);
     }
-    DESIGN_EACH (id, servers) {
+    PROC_SET_EACH (id, servers) {
         if (topology_proc_of(t, id)->callmanager) {
-            add(&all, LOSS_SERVICE, design_bit(id), SERVICE_CALLMANAGER);
+            add(&all, LOSS_SERVICE, proc_set_of(id), SERVICE_CALLMANAGER);
         }
         if (topology_proc_of(t, id)->ctimanager) {
-            add(&all, LOSS_SERVICE, design_bit(id), SERVICE_CTIMANAGER);
+            add(&all, LOSS_SERVICE, proc_set_of(id), SERVICE_CTIMANAGER);
         }
     }
     add_networks(&all, t);
     add_places(&all, t, LOSS_PLACE);
     add_places(&all, t, LOSS_WAN);
-    DESIGN_EACH (id, servers) {
-        DESIGN_EACH (later, servers & ~(2 * design_bit(id) - 1)) {
-            add(&all, LOSS_PAIR, design_bit(id) | design_bit(later), SERVICE_NONE);
+    PROC_SET_EACH (id, servers) {
+        PROC_SET_EACH (later, servers & ~(2 * proc_set_of(id) - 1)) {
+            add(&all, LOSS_PAIR, proc_set_of(id) | proc_set_of(later), SERVICE_NONE);
         }
     }
     for (uint32_t i = 0; i < all.n; i++) {

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_IMPACT_LOSS_H
 #define CLUSTER_CONTROL_IMPACT_LOSS_H
 
-#include "cluster/recording/design.h"
+#include "node/base/design.h"
 
 #define LOSS_ID_LEN    (2 * NAME_LEN)
 #define LOSS_TITLE_LEN (4 * NAME_LEN)

@@ -20,7 +20,7 @@ static int64_t pass(void *context, int64_t us)
     const struct sim_history *recording = sim_world_recording(m->world);
     sim_world_run(m->world, sim_world_now(m->world) + us);
     for (; m->heard < recording->events_n; m->heard++) {
-        gauge_take(&m->play.gauge, &recording->events[m->heard]);
+        play_take(&m->play, &recording->events[m->heard]);
     }
     return sim_world_now(m->world);
 }
@@ -38,9 +38,9 @@ static int64_t set(void *context, const struct loss *loss, bool on)
     uint64_t targets = loss->procs;
     if (loss_is_cut(loss)) {
         loss_parts(loss, &m->topology, &fault.group, &fault.others);
-        targets = design_bit(design_first(targets));
+        targets = proc_set_of(proc_set_first(targets));
     }
-    DESIGN_EACH (id, targets) {
+    PROC_SET_EACH (id, targets) {
         struct sim_fault own = fault;
         own.target = id;
         if (loss_pauses(loss, &m->topology, id)) {
@@ -89,14 +89,14 @@ const char *model_new(const struct topology *site, uint64_t seed, struct model *
                                                         .delay_min = {DELAY_MIN_US},
                                                         .delay_max = {DELAY_MAX_US}});
     m->play = (struct play){.context = m, .pass = pass, .set = set};
-    gauge_init(&m->play.gauge, t);
+    site_state_init(&m->play.site, t);
     start(m);
     return play_warm(&m->play, seed);
 }
 
 void model_free(struct model **model)
 {
-    gauge_deinit(&(*model)->play.gauge);
+    site_state_deinit(&(*model)->play.site);
     sim_world_free(&(*model)->world);
     free(*model);
     *model = NULL;
@@ -107,7 +107,7 @@ void model_lose(struct model *m, const struct loss *loss, bool and_back, struct 
     struct history h;
     struct history_row *rows = NULL;
     play_loss(&m->play, loss, and_back);
-    DESIGN_EACH (id, loss->procs) {
+    PROC_SET_EACH (id, loss->procs) {
         /* A fleet has to run to write its call log. */
         if (!and_back && loss_pauses(loss, &m->topology, id)) {
             sim_world_mend(m->world, &(struct sim_fault){.kind = FAULT_HANG, .target = id});

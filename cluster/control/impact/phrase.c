@@ -3,7 +3,7 @@
 #include "cluster/control/terminal/text.h"
 #include "node/base/members.h"
 
-static const char *const nouns[GAUGE_KINDS] = {"phone", "gateway", "agent", "dialled number"};
+static const char *const nouns[SITE_KINDS] = {"phone", "gateway", "agent", "dialled number"};
 
 struct phrase phrase_of(const char *format, ...)
 {
@@ -79,7 +79,7 @@ static struct phrase lasting_harm(const int64_t *of)
     const bool stops = of[FIGURE_ROUTING_GAP] == FIGURES_NEVER;
     const bool by_hand = of[FIGURE_LEFT_AGENTS] > 0 && of[FIGURE_PHONES_STRANDED] == 0;
     struct phrase p = phrase_of("%s", stops ? "stops all routing" : "");
-    for (enum gauge_kind kind = 0; kind < (stops ? GAUGE_GATEWAYS : GAUGE_KINDS); kind++) {
+    for (enum site_kind kind = 0; kind < (stops ? SITE_GATEWAYS : SITE_KINDS); kind++) {
         const int64_t n = of[figures_like(FIGURE_PHONES_STRANDED, kind)];
         if (n > 0) {
             p = phrase_of("%s%sleaves %s out of service", p.text, stops ? " and " : "",
@@ -102,7 +102,7 @@ struct phrase phrase_harm(const struct study_row *row)
     if (of[FIGURE_ROUTING_GAP] > 0 && 2 * of[FIGURE_ROUTING_GAP] > of[FIGURE_PHONES_MAX]) {
         return phrase_of("pauses routing for %s", phrase_time(of[FIGURE_ROUTING_GAP]).text);
     }
-    for (enum gauge_kind kind = 0; kind < GAUGE_KINDS; kind++) {
+    for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
         const int64_t n = of[figures_like(FIGURE_PHONES_HIT, kind)];
         if (n > 0) {
             return phrase_of("interrupts %s for up to %s", phrase_count(n, nouns[kind]).text,
@@ -114,7 +114,7 @@ struct phrase phrase_harm(const struct study_row *row)
                                : "affects only calls in progress");
 }
 
-struct phrase phrase_out(const struct study_row *row, enum gauge_kind kind)
+struct phrase phrase_out(const struct study_row *row, enum site_kind kind)
 {
     const int64_t *of = &row->median[figures_like(FIGURE_PHONES_HIT, kind)];
     return of[FIGURE_PHONES_STRANDED] > 0

@@ -29,7 +29,7 @@ struct phrase phrase_range(const struct study_row *row, enum figure figure);
 /* What follows "The loss of sub1": "stops all routing until the repair". */
 struct phrase phrase_harm(const struct study_row *row);
 /* "1,000 for 99 s", "500 stay out"; "-" */
-struct phrase phrase_out(const struct study_row *row, enum gauge_kind kind);
+struct phrase phrase_out(const struct study_row *row, enum site_kind kind);
 /* "106 s", "stops", "part 16 s"; "-" */
 struct phrase phrase_routing(const struct study_row *row);
 /* "outage", "106 s pause, 500 phones out"; of NULL, that the site has no such loss. */

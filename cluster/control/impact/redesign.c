@@ -23,7 +23,7 @@
 
 static struct topology_proc *touch(struct redesign *r, struct proc_id id)
 {
-    r->procs |= design_bit(id);
+    r->procs |= proc_set_of(id);
     return &r->site->procs[id.v - 1];
 }
 
@@ -34,7 +34,7 @@ static void place_apart(const struct topology *t, struct proc_id from, char ret[
     const char *other = own[0] == '\0'                            ? ""
                         : name_is_same_host(own, "a second site") ? "a third site"
                                                                   : "a second site";
-    DESIGN_EACH (id, own[0] != '\0' ? design_servers(t) & ~design_place(t, from) : 0) {
+    PROC_SET_EACH (id, own[0] != '\0' ? design_servers(t) & ~design_place(t, from) : 0) {
         if (topology_proc_of(t, id)->place[0] != '\0') {
             other = topology_proc_of(t, id)->place;
             break;
@@ -81,17 +81,17 @@ static struct proc_id add_twin(struct redesign *r, struct proc_id of, const char
 static uint64_t two_callmanagers(struct redesign *r, struct proc_id node)
 {
     uint64_t set = 0;
-    DESIGN_EACH (id, design_kind(r->site, PROC_NODE)) {
-        set |= topology_proc_of(r->site, id)->callmanager ? design_bit(id) : 0;
+    PROC_SET_EACH (id, design_kind(r->site, PROC_NODE)) {
+        set |= topology_proc_of(r->site, id)->callmanager ? proc_set_of(id) : 0;
     }
-    return members_count(set) > 1 ? set : set | design_bit(add_twin(r, node, "backup-sub"));
+    return members_count(set) > 1 ? set : set | proc_set_of(add_twin(r, node, "backup-sub"));
 }
 
 static uint32_t cost_of(const struct topology *t, struct proc_id node)
 {
     uint32_t cost = topology_proc_of(t, node)->publisher ? COST_PUBLISHER : 0;
     for (uint32_t g = 0; g < t->groups_n; g++) {
-        cost += design_has(design_members(t, g), node) ? design_phones(t, g) : 0;
+        cost += proc_set_has(design_members(t, g), node) ? design_phones(t, g) : 0;
     }
     return cost;
 }
@@ -122,25 +122,25 @@ void redesign_backup(struct redesign *r, uint32_t group)
     struct topology *t = r->site;
     struct topology_group *g = &t->groups[group];
     const struct proc_id home = design_home(t, group);
-    const uint64_t others = two_callmanagers(r, home) & ~design_bit(home),
+    const uint64_t others = two_callmanagers(r, home) & ~proc_set_of(home),
                    members = design_members(t, group);
     struct proc_id best = {0};
     uint32_t least = UINT32_MAX;
-    DESIGN_EACH (id, others) {
+    PROC_SET_EACH (id, others) {
         const uint32_t cost = cost_of(t, id) + (is_too_small(t, id, group) ? COST_TOO_SMALL : 0) +
-                              (design_has(design_place(t, home), id) ? COST_TOGETHER : 0) +
-                              (design_has(members, id) ? 0 : COST_CHANGE);
+                              (proc_set_has(design_place(t, home), id) ? COST_TOGETHER : 0) +
+                              (proc_set_has(members, id) ? 0 : COST_CHANGE);
         best = cost < least ? id : best;
         least = cost < least ? cost : least;
     }
-    if (proc_id_some(best) && !design_has(members, best)) {
+    if (proc_id_some(best) && !proc_set_has(members, best)) {
         g->members_n += g->members_n < GROUP_MEMBERS_MAX;
         g->members[0] = proc_id_eq(g->members[g->members_n - 1], home) ? home : g->members[0];
         g->members[g->members_n - 1] = best;
         r->groups |= 1u << group;
         SAY(r, "Make %s a backup in group '%s'.", topology_name(t, best), g->name);
     }
-    if (design_has(design_place(t, home), best)) {
+    if (proc_set_has(design_place(t, home), best)) {
         redesign_move(r, best);
     }
 }
@@ -151,7 +151,7 @@ static uint32_t cost_of_wire(const struct topology *t, struct proc_id side, stru
     return proc_id_eq(p->ctimanager_node, node)
                ? 0
                : COST_CHANGE + cost_of(t, node) + (p->side == SIDE_A) +
-                     (design_has(design_place(t, side), node) ? 0 : COST_FAR);
+                     (proc_set_has(design_place(t, side), node) ? 0 : COST_FAR);
 }
 
 static void wire(struct redesign *r, struct proc_id side, struct proc_id node)
@@ -169,14 +169,14 @@ static void wire(struct redesign *r, struct proc_id side, struct proc_id node)
 void redesign_wiring(struct redesign *r, uint64_t sides)
 {
     const struct topology *t = r->site;
-    const struct proc_id a = design_first(sides), b = design_next(sides, a);
+    const struct proc_id a = proc_set_first(sides), b = proc_set_next(sides, a);
     const uint64_t nodes = two_callmanagers(r, design_home(t, 0));
     struct proc_id best[2] = {{0}, {0}};
     uint32_t least = UINT32_MAX;
-    DESIGN_EACH (of_a, nodes) {
-        DESIGN_EACH (of_b, nodes & ~design_bit(of_a)) {
-            const bool together = proc_id_some(design_together(t, design_bit(a) | design_bit(of_a),
-                                                               design_bit(b) | design_bit(of_b)));
+    PROC_SET_EACH (of_a, nodes) {
+        PROC_SET_EACH (of_b, nodes & ~proc_set_of(of_a)) {
+            const bool together = proc_id_some(design_together(
+                t, proc_set_of(a) | proc_set_of(of_a), proc_set_of(b) | proc_set_of(of_b)));
             const uint32_t cost = cost_of_wire(t, a, of_a) + cost_of_wire(t, b, of_b) +
                                   (together ? COST_TOGETHER : 0);
             if (cost < least) {
@@ -209,7 +209,7 @@ void redesign_partner(struct redesign *r, struct proc_id side)
         touch(r, twin)->side = is_a ? SIDE_B : SIDE_A;
     }
     if (proc_id_some(twin) && p->kind == PROC_PG) {
-        redesign_wiring(r, design_bit(side) | design_bit(twin));
+        redesign_wiring(r, proc_set_of(side) | proc_set_of(twin));
     }
 }
 
@@ -218,7 +218,7 @@ static struct proc_id fleet_apart(struct redesign *r, struct proc_id from)
 {
     char place[NAME_LEN];
     place_apart(r->site, from, place);
-    DESIGN_EACH (id, design_kind(r->site, PROC_FLEET)) {
+    PROC_SET_EACH (id, design_kind(r->site, PROC_FLEET)) {
         if (strcmp(topology_proc_of(r->site, id)->place, place) == 0) {
             return id;
         }
@@ -255,7 +255,7 @@ static struct proc_id survivor(const struct topology *t, uint32_t group, const s
 {
     const uint64_t left = design_members(t, group) & ~loss_takes(loss, SERVICE_CALLMANAGER);
     for (uint32_t i = 0; i < t->groups[group].members_n; i++) {
-        if (design_has(left, t->groups[group].members[i])) {
+        if (proc_set_has(left, t->groups[group].members[i])) {
             return t->groups[group].members[i];
         }
     }
@@ -270,7 +270,7 @@ static uint64_t excess(const struct topology *t, struct loss_list losses, struct
     for (const struct loss *l = losses.at; l < losses.at + losses.n && capacity > 0; l++) {
         uint32_t load = 0;
         for (const struct topology_phones *p = t->phones; p < t->phones + t->phones_n; p++) {
-            if (!design_has(l->procs, p->fleet) && proc_id_eq(survivor(t, p->group, l), node)) {
+            if (!proc_set_has(l->procs, p->fleet) && proc_id_eq(survivor(t, p->group, l), node)) {
                 load += p->count;
             }
         }
@@ -322,14 +322,14 @@ static bool exchange_helps(struct topology *t, struct loss_list losses, struct e
 {
     const uint64_t members = design_members(t, x.group);
     uint64_t before[PROCS_MAX + 1] = {0};
-    DESIGN_EACH (id, design_kind(t, PROC_NODE)) {
+    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
         before[id.v] = excess(t, losses, id);
     }
 
     exchange_make(t, x);
     bool helps = excess(t, losses, x.node) < before[x.node.v] &&
                  !weakens(t, losses, x.group, members, design_members(t, x.group));
-    DESIGN_EACH (id, design_kind(t, PROC_NODE)) {
+    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
         helps = helps && excess(t, losses, id) <= before[id.v];
     }
     exchange_make(t, x);
@@ -343,13 +343,13 @@ static struct exchange exchange_find(struct topology *t, struct loss_list losses
     struct exchange best = {0};
     uint32_t least = UINT32_MAX;
     for (uint32_t group = 0; group < t->groups_n; group++) {
-        if (!design_has(design_members(t, group), node)) {
+        if (!proc_set_has(design_members(t, group), node)) {
             continue;
         }
 
         /* A new first member moves phones at once; a new backup moves none. */
         const uint32_t moves = proc_id_eq(design_home(t, group), node) ? COST_FAR : 0;
-        DESIGN_EACH (other, design_kind(t, PROC_NODE) & ~design_bit(node)) {
+        PROC_SET_EACH (other, design_kind(t, PROC_NODE) & ~proc_set_of(node)) {
             const struct exchange x = {group, node, other};
             const uint32_t cost = moves + cost_of(t, other);
             if (topology_proc_of(t, other)->callmanager && cost < least &&
@@ -367,7 +367,7 @@ static void exchange_say(struct redesign *r, struct exchange x)
     const struct topology *t = r->site;
     const char *group = t->groups[x.group].name;
     const char *node = topology_name(t, x.node), *other = topology_name(t, x.other);
-    if (design_has(design_members(t, x.group), x.other)) {
+    if (proc_set_has(design_members(t, x.group), x.other)) {
         SAY(r, "In group '%s', swap %s and %s.", group, node, other);
     } else {
         SAY(r, "In group '%s', replace %s with %s.", group, node, other);
@@ -426,7 +426,7 @@ char *redesign_lines(const struct redesign *r)
     for (enum proc_kind kind = PROC_NODE; kind <= PROC_FLEET; kind++) {
         const uint64_t set = r->procs & design_kind(t, kind);
         fputs(set != 0 ? lists[kind] : "", f);
-        DESIGN_EACH (id, set) {
+        PROC_SET_EACH (id, set) {
             topology_text_proc(f, t, topology_proc_of(t, id));
         }
     }

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CONTROL_IMPACT_REDESIGN_H
 #define CLUSTER_CONTROL_IMPACT_REDESIGN_H
 
-#include "cluster/recording/design.h"
+#include "node/base/design.h"
 
 #define REDESIGN_TEXT_LEN 512 /* four sentences with three names each */
 

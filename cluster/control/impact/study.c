@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/figures/routing_pause.h"
 
 #define RUN_LIMIT_S  3600
 #define BUSY_PERCENT 70 /* of the agents, where traffic is assumed */
@@ -35,7 +36,7 @@ struct study *study_new(const struct topology *site, bool crash)
     s->traffic_assumed = design_routes(site) && traffic->agent_calls_mps == 0;
     if (s->traffic_assumed) {
         const int64_t busy = (int64_t)topology_agents_total(site) * BUSY_PERCENT * 10000000;
-        traffic->agent_calls_mps = (uint32_t)(1 + busy / (play_call_us(site) + 1000));
+        traffic->agent_calls_mps = (uint32_t)(1 + busy / (routing_pause_call_us(site) + 1000));
     }
     s->rows = memory_new(losses.n, sizeof *s->rows);
     for (; s->rows_n < losses.n; s->rows_n++) {
@@ -50,7 +51,7 @@ struct study *study_new(const struct topology *site, bool crash)
 static int64_t sum_of_kinds(const int64_t *of, enum figure of_phones)
 {
     int64_t sum = 0;
-    for (enum gauge_kind kind = 0; kind < GAUGE_KINDS; kind++) {
+    for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
         sum += of[figures_like(of_phones, kind)];
     }
     return sum;
@@ -334,12 +335,12 @@ static int64_t lasting(const struct study_row *row, enum figure figure)
 uint64_t study_further(const struct study *s, const struct study_row *row, enum figure figure)
 {
     uint64_t set = 0;
-    DESIGN_EACH (id, row->loss.kind == LOSS_SERVER ? design_servers(&s->site) : 0) {
-        const struct study_row *both = study_of(s, row->loss.procs | design_bit(id));
-        const struct study_row *alone = study_of(s, design_bit(id));
+    PROC_SET_EACH (id, row->loss.kind == LOSS_SERVER ? design_servers(&s->site) : 0) {
+        const struct study_row *both = study_of(s, row->loss.procs | proc_set_of(id));
+        const struct study_row *alone = study_of(s, proc_set_of(id));
         if (both != NULL && alone != NULL && lasting(both, figure) > lasting(row, figure) &&
             lasting(both, figure) > lasting(alone, figure)) {
-            set |= design_bit(id);
+            set |= proc_set_of(id);
         }
     }
     return set;

@@ -72,7 +72,7 @@ void wiring_svg_draw(FILE *f, const struct topology *t, uint64_t weak)
         }
     }
     fputs("</g>", f);
-    DESIGN_EACH (id, weak) {
+    PROC_SET_EACH (id, weak) {
         mark(f, &l.boxes[id.v], "critical");
     }
     fputs("</svg>", f);
@@ -85,10 +85,10 @@ void wiring_svg_draw_loss(FILE *f, const struct topology *t, const struct loss *
     begin(f, &l, phrase_of("The site without %s", loss->title).text);
     fputs("<use href='#wiring'/>", f);
     if (loss->kind == LOSS_PRIVATE) {
-        const struct wiring_box *b = &l.boxes[design_first(loss->procs).v];
+        const struct wiring_box *b = &l.boxes[proc_set_first(loss->procs).v];
         draw_badge(f, b->x + b->width / 2, b->y + (BOX + DOWN) / 2, "cut");
     }
-    DESIGN_EACH (id, loss_takes(loss, loss->service) & design_servers(t)) {
+    PROC_SET_EACH (id, loss_takes(loss, loss->service) & design_servers(t)) {
         mark(f, &l.boxes[id.v],
              loss_is_cut(loss)                      ? "cut off"
              : loss->service == SERVICE_NONE        ? "lost"

@@ -56,32 +56,31 @@ static void add_news(struct browse *b, const struct news *all, const char *name_
 
 static void list_events(struct browse *b)
 {
-    add_news(b, &b->board->news, NULL);
+    add_news(b, &b->dashboard->news, NULL);
 }
 
 static void list_raft(struct browse *b)
 {
-    add_news(b, &b->board->raft_news, NULL);
+    add_news(b, &b->dashboard->raft_news, NULL);
 }
 
 static void list_process(struct browse *b)
 {
-    add_news(b, &b->board->news,
-             topology_name(b->board->topology, (struct proc_id){(uint16_t)b->subject}));
+    add_news(b, &b->dashboard->news,
+             topology_name(b->dashboard->site.topology, (struct proc_id){(uint16_t)b->subject}));
 }
 
 static void list_processes(struct browse *b)
 {
     char stamp[TICK_STAMP_LEN];
-    for (struct proc_id id = {1}; id.v <= b->board->topology->procs_n; id.v++) {
-        const struct board_proc *p = &b->board->procs[id.v];
-        const char *why = board_why(b->board, id);
-        add(b, p->standing < BOARD_SPARE ? FRAME_BAD : FRAME_PLAIN, id.v,
-            "%-12s %-11s since %.8s%s%s", topology_name(b->board->topology, id),
-            board_word(p->standing),
-            p->standing == BOARD_ABSENT
+    for (struct proc_id id = {1}; id.v <= b->dashboard->site.topology->procs_n; id.v++) {
+        const struct site_proc *p = &b->dashboard->site.procs[id.v];
+        const char *why = site_procs_why(&b->dashboard->site, id);
+        add(b, p->status < SITE_SPARE ? FRAME_BAD : FRAME_PLAIN, id.v, "%-12s %-11s since %.8s%s%s",
+            topology_name(b->dashboard->site.topology, id), site_procs_word(p->status),
+            p->status == SITE_ABSENT
                 ? "ever"
-                : tick_stamp(p->since_us + b->board->wall_offset_us, stamp) + TIME_AT,
+                : tick_stamp(p->since_us + b->dashboard->site.wall_offset_us, stamp) + TIME_AT,
             why[0] != '\0' ? ": " : "", why);
     }
 }
@@ -91,7 +90,8 @@ static void list_calls(struct browse *b)
     uint32_t n = 0;
     struct msg_op_call *legs = look_calls(b->s, &n);
     for (uint32_t i = 0; i < n; i++) {
-        const struct device_info device = look_device(b->board->topology, legs[i].device, "-");
+        const struct device_info device =
+            look_device(b->dashboard->site.topology, legs[i].device, "-");
         add(b, legs[i].preserved ? FRAME_BAD : FRAME_PLAIN, legs[i].call.v,
             "%-8s %s calls %s: %s, %lld s%s",
             device.number[0] != '\0' ? device.number : device.name, legs[i].from, legs[i].to,

@@ -6,7 +6,7 @@
 #include "cluster/control/look/look.h"
 #include "cluster/control/look/story.h"
 #include "cluster/control/terminal/frame.h"
-#include "cluster/live/board.h"
+#include "cluster/live/dashboard.h"
 
 enum browse_view {
     BROWSE_OVERVIEW,
@@ -29,7 +29,7 @@ struct browse_line {
 /* All zero at first, except for the first two fields. */
 struct browse {
     struct view *s;
-    const struct board *board;
+    const struct dashboard *dashboard;
     enum browse_view view;
     uint64_t subject;
     struct story *story; /* of that call */

@@ -2,6 +2,7 @@
 
 #include "cluster/control/look/run_time.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/recording/run_figures.h"
 #include "node/base/nearest.h"
 #include "node/runtime/topology_file.h"
 
@@ -134,7 +135,7 @@ static int read_run(struct recorded_run *p)
     memory_need(replay_new(h, &p->load.wall, &p->replay) == ERR_OK);
     p->begin_us = h->begin_us;
     p->last_us = h->end_us;
-    p->end_us = replay_end(h);
+    p->end_us = run_figures_end(h);
     p->fault = history_fault(h);
     return OUTCOME_DONE;
 }

@@ -6,6 +6,7 @@
 #include "cluster/control/place/workdir.h"
 #include "cluster/recording/load.h"
 #include "cluster/recording/replay.h"
+#include "cluster/recording/run_figures.h"
 
 struct recorded_run {
     char path[WORKDIR_PATH_MAX]; /* of the run file */
@@ -14,7 +15,7 @@ struct recorded_run {
     struct runfile *file;
     struct load load;
     struct replay *replay;
-    int64_t begin_us, end_us, last_us;  /* last: of the recording; end: as replay_end has it */
+    int64_t begin_us, end_us, last_us;  /* last: of the recording; end: as run_figures_end has it */
     const struct history_outage *fault; /* the first one; NULL: none */
 };
 

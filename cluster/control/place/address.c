@@ -2,7 +2,7 @@
 
 #include "cluster/control/place/backend.h"
 #include "cluster/control/place/machines.h"
-#include "cluster/recording/design.h"
+#include "node/base/design.h"
 #include "node/base/number.h"
 
 #include <arpa/inet.h>

@@ -3,8 +3,8 @@
 #include "cluster/control/place/clocks.h"
 #include "cluster/control/place/machines.h"
 #include "cluster/control/place/proc_remote.h"
-#include "cluster/recording/design.h"
 #include "cluster/recording/runfile.h"
+#include "node/base/design.h"
 #include "node/runtime/call_log.h"
 #include "node/runtime/spine.h"
 
@@ -200,7 +200,7 @@ static void fetch_lines(struct fetch *f, const char *name, uint64_t procs)
     while (procs != 0 && f->code == OUTCOME_DONE) {
         uint32_t n = 0;
         for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
-            if (design_has(procs, id)) {
+            if (proc_set_has(procs, id)) {
                 asked[n] = read_cursor(f->c, topology_name(t, id), name).there;
                 jobs[n] = lines_job(f, id, name, asked[n]);
                 n++;
@@ -214,7 +214,7 @@ static void fetch_lines(struct fetch *f, const char *name, uint64_t procs)
             report_unreachable(f, job);
             if (job->err == ERR_OK &&
                 store_answer(f, topology_name(t, job->to), name, &job->output, asked[i])) {
-                procs |= design_bit(job->to);
+                procs |= proc_set_of(job->to);
             }
             shell_output_free(&job->output);
         }
@@ -312,7 +312,7 @@ int fetch_events_of(const struct cluster *c, struct proc_id id)
 {
     struct fetch f = {.c = c};
     if (machines_layout(c, &f.layout)) {
-        fetch_lines(&f, SPINE_FILE, design_bit(id));
+        fetch_lines(&f, SPINE_FILE, proc_set_of(id));
     }
     return f.code;
 }

@@ -2,8 +2,8 @@
 #ifndef CLUSTER_CONTROL_SCENARIO_FAULT_LINES_H
 #define CLUSTER_CONTROL_SCENARIO_FAULT_LINES_H
 
-#include "cluster/check/effects.h"
 #include "cluster/control/scenario/scenario_step.h"
+#include "cluster/figures/effects.h"
 
 struct fault_lines {
     const struct scenario_step_stage *stage;
@@ -11,7 +11,7 @@ struct fault_lines {
     uint32_t told;
 };
 
-/* By the stage's newest scene. On a quiet stage it does nothing. */
+/* Reads the events since the cluster's start. On a quiet stage it does nothing. */
 void fault_lines_init(struct fault_lines *t, const struct scenario_step_stage *stage);
 void fault_lines_tell(struct fault_lines *t, int64_t now_us);
 /* Print the remaining lines as far as they are known, and free the state. */

@@ -6,6 +6,7 @@
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_write.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/figures/fault_words.h"
 
 #include <string.h>
 
@@ -31,7 +32,7 @@ static int64_t now_us(const struct nemesis *n)
 static uint64_t core_of(const struct scenario_fault *f)
 {
     return proc_id_some(f->target) ? UINT64_C(1) << f->target.v
-                                   : effects_core(f->cut.from, f->cut.to);
+                                   : fault_words_core(f->cut.from, f->cut.to);
 }
 
 /* The voters that cannot be counted on while it lasts. */
@@ -42,7 +43,7 @@ static uint64_t silenced_by(const struct scenario_fault *f, uint64_t voters)
     }
     return f->cut.net == CUT_PRIVATE || (f->cut.to & voters) == 0
                ? 0
-               : effects_core(f->cut.from & voters, f->cut.to & voters);
+               : fault_words_core(f->cut.from & voters, f->cut.to & voters);
 }
 
 /* A node that is back counts when it has a lease again. */
@@ -123,12 +124,12 @@ static void note_played(struct nemesis *n, const struct scenario_entry *e,
 {
     const struct topology *t = &n->st->cluster->topology;
     struct scenario_entry *played = &n->st->played[n->st->played_n++];
-    char parts[EFFECTS_WHOM_LEN];
+    char parts[FAULT_WORDS_TARGET_LEN];
     *played = *e;
     scenario_entries_time(at_us > n->began_us ? at_us - n->began_us : 0, played->at);
     if (proc_id_some(f->target)) {
         snprintf(played->target, sizeof played->target, "%s", topology_name(t, f->target));
-    } else if (strlen(effects_whom(t, (const uint64_t[]){f->cut.from, f->cut.to}, parts)) <
+    } else if (strlen(fault_words_target(t, (const uint64_t[]){f->cut.from, f->cut.to}, parts)) <
                sizeof played->sides) {
         memcpy(played->sides, parts, strlen(parts) + 1);
     }

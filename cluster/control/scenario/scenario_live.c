@@ -54,7 +54,9 @@ static int undo(void *context, const struct scenario_fault *f)
 static void hear(void *context, tail_event *each, void *each_context)
 {
     struct scenario_live *live = context;
-    live->tail = live->tail != NULL ? live->tail : tail_new(live->cluster, tick_now_us());
+    if (live->tail == NULL) {
+        live->tail = tail_new(live->cluster, live->cluster->began_us);
+    }
     tail_read(live->tail, each, each_context);
 }
 

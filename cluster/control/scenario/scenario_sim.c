@@ -186,7 +186,7 @@ static void hear(void *context, tail_event *each, void *each_context)
 {
     struct stage *s = context;
     const struct sim_history *r = sim_world_recording(s->world);
-    for (s->heard = s->heard > 0 ? s->heard : r->events_n; s->heard < r->events_n; s->heard++) {
+    for (; s->heard < r->events_n; s->heard++) {
         each(each_context, &r->events[s->heard], "");
     }
 }

@@ -33,7 +33,7 @@ struct scenario_step_ways {
     /* As break_make and break_undo. */
     int (*make)(void *context, struct scenario_fault *fault, int64_t *ret_t0_us);
     int (*undo)(void *context, const struct scenario_fault *fault);
-    /* The events since the previous call; none on the first. */
+    /* The events since the previous call; on the first, all since the cluster started. */
     void (*hear)(void *context, tail_event *each, void *each_context);
     bool writes; /* events are written below the cluster's folder while they happen */
 };

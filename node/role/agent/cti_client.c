@@ -183,6 +183,11 @@ static void on_opened(struct agent *a, struct agent_hall *hall, struct instant n
         return;
     }
 
+    world_trace(hall->world, &(struct event){.kind = EVENT_DESKTOP_OPEN,
+                                             .peer = a->sides[a->side],
+                                             .device = a->device,
+                                             .value = a->id.v});
+
     a->desk = AGENT_DESK_OPEN;
     a->asked = false;
     a->desktop_at = INSTANT_NEVER;

@@ -1,32 +1,17 @@
-/* design: questions about a site that its file alone answers. Sets of processes are bits:
- * 1 << proc.v. */
-#ifndef CLUSTER_RECORDING_DESIGN_H
-#define CLUSTER_RECORDING_DESIGN_H
+/* design: questions about a site that its file alone answers. Each uint64_t is a proc_set. */
+#ifndef NODE_BASE_DESIGN_H
+#define NODE_BASE_DESIGN_H
 
-#include "node/base/topology.h"
+#include "node/base/proc_set.h"
 
 #define DESIGN_NAMES_LEN (PROCS_MAX * (NAME_LEN + 2) + 8)
-
-static inline uint64_t design_bit(struct proc_id id)
-{
-    return proc_id_some(id) ? UINT64_C(1) << id.v : 0;
-}
-
-static inline bool design_has(uint64_t set, struct proc_id id)
-{
-    return (set & design_bit(id)) != 0;
-}
-
-/* The first of a set; none if it is empty. */
-struct proc_id design_first(uint64_t set);
-struct proc_id design_next(uint64_t set, struct proc_id after);
-#define DESIGN_EACH(id, set) \
-    for (struct proc_id id = design_first(set); proc_id_some(id); (id) = design_next(set, id))
 
 /* The processes of a kind that take part: no spare, no witness. */
 uint64_t design_kind(const struct topology *t, enum proc_kind kind);
 /* Nodes, PG sides and controller sides. */
 uint64_t design_servers(const struct topology *t);
+/* The sides of the PG pair with that PeripheralID. */
+uint64_t design_pair(const struct topology *t, uint32_t pair);
 /* The sides of the PG pair, or of the controller, that `side` belongs to. */
 uint64_t design_sides(const struct topology *t, struct proc_id side);
 /* All processes in the place of `id`; none if the file does not name it. */

@@ -1,29 +1,16 @@
-#include "cluster/recording/design.h"
+#include "node/base/design.h"
 
 #include <stdio.h>
 #include <string.h>
-
-struct proc_id design_next(uint64_t set, struct proc_id after)
-{
-    for (uint16_t v = (uint16_t)(after.v + 1); set >> v != 0; v++) {
-        if ((set >> v & 1) != 0) {
-            return (struct proc_id){v};
-        }
-    }
-    return (struct proc_id){0};
-}
-
-struct proc_id design_first(uint64_t set)
-{
-    return design_next(set, (struct proc_id){0});
-}
 
 uint64_t design_kind(const struct topology *t, enum proc_kind kind)
 {
     uint64_t set = 0;
     for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
-        const struct topology_proc *p = topology_proc_of(t, id);
-        set |= p->kind == kind && !p->spare && !p->witness ? design_bit(id) : 0;
+        const struct topology_proc *p = &t->procs[id.v - 1];
+        if (p->kind == kind && !p->spare && !p->witness) {
+            set |= proc_set_of(id);
+        }
     }
     return set;
 }
@@ -33,29 +20,47 @@ uint64_t design_servers(const struct topology *t)
     return design_kind(t, PROC_NODE) | design_kind(t, PROC_PG) | design_kind(t, PROC_ICM);
 }
 
+static uint64_t sides_of(const struct topology *t, enum proc_kind kind, uint32_t pair)
+{
+    uint64_t set = 0;
+    PROC_SET_EACH (id, design_kind(t, kind)) {
+        if (topology_proc_of(t, id)->pair == pair) {
+            set |= proc_set_of(id);
+        }
+    }
+    return set;
+}
+
+uint64_t design_pair(const struct topology *t, uint32_t pair)
+{
+    return sides_of(t, PROC_PG, pair);
+}
+
 uint64_t design_sides(const struct topology *t, struct proc_id side)
 {
     const struct topology_proc *own = topology_proc_of(t, side);
-    uint64_t set = 0;
-    DESIGN_EACH (id, design_kind(t, own->kind)) {
-        set |= topology_proc_of(t, id)->pair == own->pair ? design_bit(id) : 0;
-    }
-    return set;
+    return sides_of(t, own->kind, own->pair);
 }
 
 uint64_t design_place(const struct topology *t, struct proc_id id)
 {
     const char *place = topology_proc_of(t, id)->place;
+    if (place[0] == '\0') {
+        return 0;
+    }
+
     uint64_t set = 0;
-    for (struct proc_id other = {1}; other.v <= t->procs_n && place[0] != '\0'; other.v++) {
-        set |= strcmp(topology_proc_of(t, other)->place, place) == 0 ? design_bit(other) : 0;
+    PROC_SET_EACH (other, proc_set_all(t)) {
+        if (strcmp(topology_proc_of(t, other)->place, place) == 0) {
+            set |= proc_set_of(other);
+        }
     }
     return set;
 }
 
 struct proc_id design_together(const struct topology *t, uint64_t some, uint64_t others)
 {
-    DESIGN_EACH (id, some) {
+    PROC_SET_EACH (id, some) {
         if ((design_place(t, id) & others) != 0) {
             return id;
         }
@@ -76,7 +81,7 @@ uint64_t design_members(const struct topology *t, uint32_t group)
 {
     uint64_t set = 0;
     for (uint32_t i = 0; i < t->groups[group].members_n; i++) {
-        set |= design_bit(t->groups[group].members[i]);
+        set |= proc_set_of(t->groups[group].members[i]);
     }
     return set & design_kind(t, PROC_NODE);
 }
@@ -88,7 +93,7 @@ uint64_t design_used(const struct topology *t)
         set |= design_members(t, i);
     }
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        set |= design_bit(t->procs[i].ctimanager_node);
+        set |= proc_set_of(t->procs[i].ctimanager_node);
     }
     return set;
 }
@@ -97,7 +102,9 @@ uint32_t design_phones(const struct topology *t, uint32_t group)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < t->phones_n; i++) {
-        n += t->phones[i].group == group ? t->phones[i].count : 0;
+        if (t->phones[i].group == group) {
+            n += t->phones[i].count;
+        }
     }
     return n;
 }
@@ -111,13 +118,11 @@ const char *design_names(const struct topology *t, uint64_t set, const char *las
                          char ret[DESIGN_NAMES_LEN])
 {
     ret[0] = '\0';
-    DESIGN_EACH (id, set) {
-        const bool last = !proc_id_some(design_next(set, id));
+    PROC_SET_EACH (id, set) {
+        const bool last = !proc_id_some(proc_set_next(set, id));
+        const char *separator = last ? last_word : ", ";
         const size_t n = strlen(ret);
-        snprintf(ret + n, DESIGN_NAMES_LEN - n, "%s%s",
-                 ret[0] == '\0' ? ""
-                 : last         ? last_word
-                                : ", ",
+        snprintf(ret + n, DESIGN_NAMES_LEN - n, "%s%s", n > 0 ? separator : "",
                  topology_name(t, id));
     }
     return ret;

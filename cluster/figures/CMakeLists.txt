@@ -1,0 +1,17 @@
+rehome_library(figures FLOOR 4
+    SOURCES
+        effects.c
+        effects_cause.c
+        effects_outages.c
+        fault_words.c
+        routing_pause.c
+        site_devices.c
+        site_faults.c
+        site_procs.c
+        site_service.c
+        site_state.c
+        timings.c
+    USES base)
+
+rehome_test(site_state USES figures)
+rehome_test(effects USES figures check SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/good_run.c)

@@ -1,0 +1,356 @@
+#include "cluster/figures/effects.h"
+
+#include "cluster/figures/effects_cause.h"
+#include "cluster/figures/effects_outages.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+void effects_init(struct effects *all, const struct topology *topology, int64_t from_us)
+{
+    memset(all, 0, sizeof *all);
+    all->from_us = from_us;
+    site_state_init(&all->state, topology);
+
+    all->by_device = calloc(all->state.devices_n + 1, sizeof *all->by_device);
+    ASSERT(all->by_device != NULL);
+}
+
+void effects_deinit(struct effects *all)
+{
+    for (uint32_t i = 0; i < all->n; i++) {
+        free(all->at[i].rehomed);
+    }
+    free(all->at);
+    free(all->by_device);
+    site_state_deinit(&all->state);
+
+    all->at = NULL;
+    all->by_device = NULL;
+    all->n = 0;
+}
+
+/* Make room for one more item after `n`. The capacity is the next power of two. */
+static void *grown(void *items, size_t n, size_t size)
+{
+    if ((n & (n - 1)) != 0) {
+        return items;
+    }
+
+    void *more = realloc(items, max(2 * n, (size_t)1) * size);
+    ASSERT(more != NULL);
+    return more;
+}
+
+const struct effect *effects_numbered(const struct effects *all, uint64_t number)
+{
+    for (uint32_t i = all->n; i > 0; i--) {
+        if (all->at[i - 1].fault.number == number) {
+            return &all->at[i - 1];
+        }
+    }
+    return NULL;
+}
+
+bool effects_is_over(const struct effects *all, const struct effect *one, int64_t now_us)
+{
+    return !effects_cause_is_recent(all, one, now_us) && one->timings.moved == one->timings.idle;
+}
+
+/* -- Faults. -- */
+
+/* A death or a standstill that follows from an ordered fault is no fault of its own. Neither is one
+ * of the recorder, which no user depends on. */
+static bool is_own_fault(const struct site_state *s, const struct site_fault *f)
+{
+    if (!f->outside) {
+        return true;
+    }
+
+    uint64_t excused = design_kind(s->topology, PROC_RECORDER);
+    for (const struct site_fault *other = s->faults; other < s->faults + s->faults_n; other++) {
+        if (!other->outside && !fault_has_parts(other->kind)) {
+            excused |= other->parts[0];
+        }
+    }
+    return (f->parts[0] & excused) == 0;
+}
+
+static void take_fault(struct effects *all, int64_t at_us)
+{
+    const struct site_fault *f = &all->state.last_fault;
+    const struct effect *listed = effects_numbered(all, f->number);
+
+    if (listed != NULL) {
+        all->at[listed - all->at].fault = *f;
+    } else if (f->until_us == SITE_NEVER && f->from_us >= all->from_us &&
+               is_own_fault(&all->state, f)) {
+        all->at = grown(all->at, all->n, sizeof *all->at);
+        all->at[all->n++] = (struct effect){.fault = *f, .timings = timings_begin(f->from_us)};
+    }
+
+    while (all->over < all->n && !effects_cause_is_recent(all, &all->at[all->over], at_us)) {
+        all->over++;
+    }
+}
+
+/* -- The stages of a failover. -- */
+
+/* A process that is cut off loses all its peers, so the fault may also be at the one that logs. */
+static uint32_t take_detection(struct effects *all, struct proc_id lost, const struct event *e)
+{
+    if (proc_set_of(lost) == 0) {
+        return 0;
+    }
+
+    const uint32_t cause =
+        effects_cause_of(all, proc_set_of(lost) | proc_set_of(e->proc), e->at.us);
+    struct effect *f = effects_cause_effect(all, cause);
+    if (f != NULL) {
+        timings_first(&f->timings, &f->timings.detect, e->at.us);
+    }
+    return cause;
+}
+
+static void take_raft_state(struct effects *all, const struct event *e)
+{
+    if (event_raft_state_state(e) == RAFT_STATE_CANDIDATE) {
+        (void)take_detection(all, all->leader, e);
+    }
+    if (event_raft_state_state(e) != RAFT_STATE_LEADER) {
+        return;
+    }
+
+    uint32_t cause = effects_cause_of(all, proc_set_of(all->leader), e->at.us);
+    if (cause == 0) { /* the leader stepped down because it lost its majority */
+        cause = effects_cause_of(all, all->state.members.voters, e->at.us);
+    }
+
+    struct effect *f = effects_cause_effect(all, cause);
+    if (f != NULL) {
+        timings_unsteady(&f->timings, e->at.us);
+        if (!proc_id_eq(all->leader, e->proc)) {
+            timings_first(&f->timings, &f->timings.elect, e->at.us);
+        }
+    }
+    all->leader = e->proc;
+}
+
+static void take_active(struct effects *all, const struct event *e)
+{
+    const struct proc_id pg = proc_set_first(design_sides(all->state.topology, e->proc));
+    const struct proc_id before = all->active[pg.v];
+    all->active[pg.v] = e->proc;
+
+    uint32_t cause = effects_cause_at_pg(all, before, e->at.us);
+    if (cause == 0) { /* a side also needs a controller */
+        cause = effects_cause_of(all, UINT64_MAX, e->at.us);
+    }
+
+    struct effect *f = effects_cause_effect(all, cause);
+    if (f != NULL) {
+        timings_unsteady(&f->timings, e->at.us);
+        if (!proc_id_eq(before, e->proc)) {
+            timings_first(&f->timings, &f->timings.pg_active, e->at.us);
+        }
+    }
+}
+
+static void take_loss(struct effects *all, struct effects_device *d, const struct event *e)
+{
+    const bool in_call = event_device_lost_in_call(e);
+    d->lost_by = take_detection(all, e->peer, e);
+
+    /* A device may notice long after the fault that put it out of service. */
+    if (!d->own.worked && d->own.cause != 0) {
+        d->lost_by = d->own.cause;
+    }
+    if (in_call && all->n > 0 && !d->kept_call) {
+        d->kept_call = true;
+        all->kept_calls++;
+    }
+
+    struct effect *f = effects_cause_effect(all, d->lost_by);
+    d->waits = f != NULL && !in_call;
+    if (f != NULL) {
+        f->timings.idle += !in_call;
+        f->timings.kept_in_call += in_call;
+    }
+}
+
+static void take_registration(struct effects *all, struct effects_device *d, const struct event *e)
+{
+    d->node = e->peer;
+    if (!d->waits) {
+        return;
+    }
+    d->waits = false;
+
+    struct effect *f = effects_cause_effect(all, d->lost_by);
+    f->rehomed = grown(f->rehomed, f->timings.moved, sizeof *f->rehomed);
+    f->rehomed[f->timings.moved++] = max(e->at.us - f->fault.from_us, f->timings.last_rehome);
+    timings_rehomed(&f->timings, f->rehomed);
+    timings_unsteady(&f->timings, e->at.us);
+}
+
+/* The standby side of a pair logs the same records as the active one. */
+static void take_record(struct effects *all, const struct event *e)
+{
+    if (event_tcd_written_partial(e)) {
+        struct effect *f = effects_cause_effect(all, effects_cause_of_record(all, e));
+        if (f != NULL) {
+            f->records_cut++;
+        }
+    }
+}
+
+static void take_stage(struct effects *all, const struct event *e)
+{
+    struct effects_device *d = &all->by_device[e->device.v];
+
+    switch ((int)e->kind) {
+    case EVENT_LINK_DOWN:
+    case EVENT_PROVIDER_DOWN:
+    case EVENT_NODE_DOWN:
+        (void)take_detection(all, e->peer, e);
+        break;
+    case EVENT_LEASE_LOST:
+        (void)take_detection(all, all->leader, e);
+        break;
+    case EVENT_RAFT_STATE:
+        take_raft_state(all, e);
+        break;
+    case EVENT_PG_ACTIVE:
+        take_active(all, e);
+        break;
+    case EVENT_DEVICE_LOST:
+        take_loss(all, d, e);
+        break;
+    case EVENT_REGISTERED:
+        take_registration(all, d, e);
+        break;
+    case EVENT_FALLBACK:
+        d->home_at = e->at.us;
+        break;
+    case EVENT_TCD_WRITTEN:
+        take_record(all, e);
+        break;
+    default:
+        break;
+    }
+}
+
+void effects_take(struct effects *all, const struct event *e)
+{
+    site_state_take(&all->state, e);
+    if (e->device.v > all->state.devices_n) {
+        return;
+    }
+
+    if (all->state.last_fault.number != 0) {
+        take_fault(all, e->at.us);
+    }
+    if (topology_proc_of(all->state.topology, e->proc) != NULL) {
+        take_stage(all, e);
+    }
+    effects_outages_take(all, e);
+}
+
+/* -- The end. -- */
+
+static void mark_unsteady(struct effects *all, uint32_t cause)
+{
+    if (cause != 0) {
+        all->at[cause - 1].timings.steady = TIMINGS_NONE;
+    }
+}
+
+/* The faults after which a device, the leader or a PG pair never came back. */
+static void mark_never_steady(struct effects *all, int64_t end_us)
+{
+    const struct site_state *s = &all->state;
+
+    for (uint32_t i = 0; i < all->n; i++) {
+        if (all->at[i].timings.lost > 0) {
+            mark_unsteady(all, i + 1);
+        }
+    }
+
+    if (proc_id_some(all->leader) && s->procs[all->leader.v].status <= SITE_HUNG) {
+        mark_unsteady(all, effects_cause_of(all, proc_set_of(all->leader), end_us));
+    }
+
+    PROC_SET_EACH (pg, design_kind(s->topology, PROC_PG)) {
+        if (proc_id_some(all->active[pg.v]) && (design_sides(s->topology, pg) & s->control) == 0) {
+            mark_unsteady(all, effects_cause_at_pg(all, all->active[pg.v], end_us));
+        }
+    }
+}
+
+static int ordered_first(const void *a, const void *b)
+{
+    const struct site_fault *x = &((const struct effect *)a)->fault;
+    const struct site_fault *y = &((const struct effect *)b)->fault;
+    if (x->outside != y->outside) {
+        return x->outside ? 1 : -1;
+    }
+    return x->number < y->number ? -1 : 1;
+}
+
+void effects_finish(struct effects *all, int64_t end_us)
+{
+    effects_outages_finish(all, end_us);
+    mark_never_steady(all, end_us);
+
+    if (all->n > 1) {
+        qsort(all->at, all->n, sizeof *all->at, ordered_first);
+    }
+    while (all->ordered_n < all->n && !all->at[all->ordered_n].fault.outside) {
+        all->ordered_n++;
+    }
+}
+
+/* -- The timings of a run. -- */
+
+/* An outage that no fault explains counts for the run, too. */
+static void set_outages(const struct effects *all, struct timings *t)
+{
+    t->phones_out = all->devices.longest_us;
+    t->agents_out = all->agents.longest_us;
+    t->callers_out = all->callers.longest_us;
+}
+
+struct timings effects_from_first(const struct effects *all)
+{
+    if (all->n == 0) {
+        return timings_none();
+    }
+
+    struct timings t = all->at[0].timings;
+    if (t.steady != TIMINGS_NONE) {
+        t.steady = max(t.steady, t.detect);
+    }
+    for (const struct effect *f = all->at + 1; f < all->at + all->n; f++) {
+        if (f->fault.from_us >= t.fault_at) {
+            timings_add_later(&t, &f->timings);
+        }
+    }
+
+    set_outages(all, &t);
+    return t;
+}
+
+struct timings effects_worst(const struct effects *all)
+{
+    if (all->n == 0) {
+        return timings_none();
+    }
+
+    struct timings t = timings_begin(all->at[0].fault.from_us);
+    for (uint32_t i = 0; i < max(all->ordered_n, 1u); i++) {
+        timings_add_worst(&t, &all->at[i].timings);
+    }
+
+    set_outages(all, &t);
+    return t;
+}

@@ -1,0 +1,26 @@
+/* effects_cause: which of several overlapping faults an effect is charged to.
+ *
+ * No process knows why it lost a peer. The cause is taken to be the likeliest fault that hit one of
+ * the processes concerned, and was active then or just before. Each function returns an index into
+ * `all->at`, from 1, or 0 if no fault fits. */
+#ifndef CLUSTER_FIGURES_EFFECTS_CAUSE_H
+#define CLUSTER_FIGURES_EFFECTS_CAUSE_H
+
+#include "cluster/figures/effects.h"
+
+/* NULL for the cause 0. */
+struct effect *effects_cause_effect(const struct effects *all, uint32_t cause);
+/* Whether the fault can still have an effect: a silent peer is given up only a while later. */
+bool effects_cause_is_recent(const struct effects *all, const struct effect *f, int64_t at_us);
+
+/* Of the loss of one of these processes. */
+uint32_t effects_cause_of(const struct effects *all, uint64_t lost, int64_t at_us);
+/* Of a PG pair's loss of control. */
+uint32_t effects_cause_at_pg(const struct effects *all, struct proc_id side, int64_t at_us);
+/* Of the present outage of a device, or of its agent. */
+uint32_t effects_cause_of_outage(const struct effects *all, enum site_kind kind,
+                                 struct device_id id, int64_t at_us);
+/* Of a call record that was cut short. */
+uint32_t effects_cause_of_record(const struct effects *all, const struct event *e);
+
+#endif

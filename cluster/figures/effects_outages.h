@@ -1,0 +1,12 @@
+/* effects_outages: the part of the effects that times each outage, and charges it to a fault. */
+#ifndef CLUSTER_FIGURES_EFFECTS_OUTAGES_H
+#define CLUSTER_FIGURES_EFFECTS_OUTAGES_H
+
+#include "cluster/figures/effects.h"
+
+/* After the state has taken the event, and its fault is listed. */
+void effects_outages_take(struct effects *all, const struct event *e);
+/* Count the outages that are still open at the end of the run. */
+void effects_outages_finish(struct effects *all, int64_t end_us);
+
+#endif

@@ -1,0 +1,118 @@
+#include "cluster/figures/routing_pause.h"
+
+#include "cluster/figures/site_service.h"
+#include "node/base/minmax.h"
+
+#define BUSY_TIMES 8 /* when all agents are busy: the longest wait for one, in mean waits */
+
+int64_t routing_pause_call_us(const struct topology *t)
+{
+    return t->traffic.ring_mean.us + t->traffic.talk_mean.us + t->traffic.wrapup_mean.us;
+}
+
+static uint32_t channels_of(const struct topology *t)
+{
+    uint32_t channels = 0;
+    for (uint32_t i = 0; i < t->gateways_n; i++) {
+        channels += t->gateways[i].channels;
+    }
+    return channels;
+}
+
+static int64_t busy_wait_us(const struct topology *t, uint32_t agents)
+{
+    return BUSY_TIMES * routing_pause_call_us(t) / max(min(channels_of(t), agents), 1u);
+}
+
+int64_t routing_pause_usual_us(const struct topology *t)
+{
+    if (!design_routes(t) || t->traffic.agent_calls_mps == 0) {
+        return 0;
+    }
+
+    const int64_t longest_lull_us = 2 * INT64_C(1000000000) / t->traffic.agent_calls_mps;
+    return ROUTING_PAUSE_SETUP_US + max(longest_lull_us, busy_wait_us(t, topology_agents_total(t)));
+}
+
+/* How long callers may wait before that counts as a pause. */
+static int64_t tolerance_us(const struct routing_pause *p, const struct site_state *s)
+{
+    if (!p->queued) {
+        return ROUTING_PAUSE_SETUP_US;
+    }
+
+    const uint32_t working = s->count[SITE_AGENTS] - s->out[SITE_AGENTS];
+    return ROUTING_PAUSE_SETUP_US + busy_wait_us(s->topology, working);
+}
+
+static struct routing_span span_until(const struct routing_pause *p, const struct site_state *s,
+                                      int64_t until_us)
+{
+    struct routing_span span = {until_us, until_us};
+
+    if (p->closed) {
+        span.from_us = min(span.from_us, p->closed_us);
+    }
+    if (p->tried && (p->closed || until_us - p->tried_us > tolerance_us(p, s))) {
+        span.from_us = min(span.from_us, p->tried_us);
+    }
+    return span;
+}
+
+/* Whether the event shows a caller from outside who has not been answered. */
+static bool is_attempt(const struct site_state *s, const struct event *e)
+{
+    if (e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_DIALLED) {
+        return e->device.v <= s->devices_n && s->devices[e->device.v].kind == SITE_GATEWAYS;
+    }
+    return e->kind == EVENT_ROUTED && event_routed_how(e) != ROUTE_LABEL;
+}
+
+static void note_attempts(struct routing_pause *p, const struct site_state *s,
+                          const struct event *e)
+{
+    if (is_attempt(s, e)) {
+        if (!p->tried) {
+            p->tried = true;
+            p->tried_us = e->at.us;
+        }
+        p->failed_us = e->at.us;
+    }
+
+    if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_QUEUED) {
+        p->queued = true;
+    } else if (e->kind == EVENT_CALL_END && e->reason == REASON_ABANDONED) {
+        p->failed_us = e->at.us;
+    }
+}
+
+struct routing_span routing_pause_take(struct routing_pause *p, const struct site_state *s,
+                                       const struct event *e)
+{
+    const bool closed = site_service_is_closed(s);
+    const bool reached = s->total.reached != p->reached;
+    const bool reopened = p->closed && !closed;
+
+    struct routing_span ended = {e->at.us, e->at.us};
+    if (reached || (reopened && !p->tried)) {
+        ended = span_until(p, s, e->at.us);
+        *p = (struct routing_pause){.reached = s->total.reached};
+    }
+
+    note_attempts(p, s, e);
+    if (closed) {
+        if (!p->closed) {
+            p->closed = true;
+            p->closed_us = e->at.us;
+        }
+        p->failed_us = e->at.us;
+    }
+    return ended;
+}
+
+struct routing_span routing_pause_open(const struct routing_pause *p, const struct site_state *s,
+                                       int64_t now_us)
+{
+    /* When the traffic is off, no further call ends the pause, so it ends with its last caller. */
+    return span_until(p, s, site_service_is_closed(s) ? now_us : p->failed_us);
+}

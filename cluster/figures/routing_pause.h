@@ -1,0 +1,39 @@
+/* routing_pause: the times in which callers could not reach any agent.
+ *
+ * A pause begins when the last dialled number goes out of service, or with the first caller who
+ * does not get through. It ends when a routed call rings at an agent's phone, or when a number is
+ * back in service and no caller has tried meanwhile. So no call reaches an agent inside a pause. A
+ * wait for busy agents is a pause only if it is longer than the site's traffic explains. */
+#ifndef CLUSTER_FIGURES_ROUTING_PAUSE_H
+#define CLUSTER_FIGURES_ROUTING_PAUSE_H
+
+#include "cluster/figures/site_state.h"
+
+/* The longest time from dialling to ringing that needs no explanation. */
+#define ROUTING_PAUSE_SETUP_US 300000
+
+struct routing_span {
+    int64_t from_us, until_us; /* equal: there is no pause */
+};
+
+/* All zero at first. The times are since a caller last reached an agent. */
+struct routing_pause {
+    bool tried, queued, closed;
+    int64_t tried_us, closed_us; /* the first attempt; the first moment without a number */
+    int64_t failed_us;           /* the last sign that callers did not get through */
+    uint64_t reached;
+};
+
+/* After the state has taken the event. Returns the pause that ends with it. */
+struct routing_span routing_pause_take(struct routing_pause *p, const struct site_state *s,
+                                       const struct event *e);
+/* The pause that has not ended by `now_us`, as far as it is certain. */
+struct routing_span routing_pause_open(const struct routing_pause *p, const struct site_state *s,
+                                       int64_t now_us);
+
+/* How long one call keeps an agent, on average. */
+int64_t routing_pause_call_us(const struct topology *t);
+/* The longest time between two routed calls that this site's traffic explains. */
+int64_t routing_pause_usual_us(const struct topology *t);
+
+#endif

@@ -1,0 +1,290 @@
+#include "cluster/figures/site_service.h"
+
+#include "cluster/figures/site_procs.h"
+
+bool site_service_is(const struct site_state *s, enum site_kind kind, struct device_id id)
+{
+    const struct site_device *d = &s->devices[id.v];
+    if (kind == SITE_AGENTS) {
+        return d->agent.pg != 0;
+    }
+    return d->kind == kind && s->count[kind] > 0;
+}
+
+bool site_service_works(const struct site_state *s, enum site_kind kind, struct device_id id)
+{
+    const struct site_device *d = &s->devices[id.v];
+    return kind == SITE_AGENTS ? d->agent.works : d->works;
+}
+
+bool site_service_is_missed(const struct site_state *s, enum site_kind kind, struct device_id id)
+{
+    const struct site_device *d = &s->devices[id.v];
+    const bool talks = d->kind == SITE_PHONES && d->talks;
+    const bool off_duty = kind == SITE_AGENTS && d->agent.off_duty;
+    return !site_service_works(s, kind, id) && !talks && !off_duty;
+}
+
+bool site_service_is_closed(const struct site_state *s)
+{
+    return s->count[SITE_NUMBERS] > 0 && s->out[SITE_NUMBERS] == s->count[SITE_NUMBERS];
+}
+
+bool site_service_is_whole(const struct site_state *s)
+{
+    for (int kind = 0; kind < SITE_KINDS; kind++) {
+        if (s->out[kind] > 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* -- The definitions. -- */
+
+/* A phone or gateway is registered with a node that runs, hears it and accepts its calls. A planned
+ * return home is no outage, although the old node lets go of the device a moment early. */
+static bool device_works(const struct site_state *s, const struct site_device *d)
+{
+    const bool known = !d->disowned || d->leaves;
+    return known && proc_set_has(s->procs[d->fleet.v].servers, d->node);
+}
+
+/* The side of the pair that controls the phones of `node`; none if no side does. */
+static struct proc_id controlling_side(const struct site_state *s, struct proc_id pg,
+                                       struct proc_id node)
+{
+    const uint32_t pair = topology_proc_of(s->topology, pg)->pair;
+    struct proc_id found = {0};
+
+    PROC_SET_EACH (id, s->control) {
+        const struct topology_proc *side = topology_proc_of(s->topology, id);
+        const bool sees_node = proc_set_has(s->procs[side->ctimanager_node.v].reaches, node);
+
+        /* While both sides believe to be active, the controller follows the later one. */
+        if (side->pair == pair && sees_node &&
+            (!proc_id_some(found) || s->procs[id.v].was_active)) {
+            found = id;
+        }
+    }
+    return found;
+}
+
+/* The PG side through which an agent gets calls: it is logged in at a phone in service, which that
+ * side controls. None if it gets no calls. */
+static struct proc_id side_of_agent(const struct site_state *s, const struct site_device *d)
+{
+    if (!d->works || d->agent.state == AGENT_STATE_LOGGED_OFF) {
+        return (struct proc_id){0};
+    }
+    return controlling_side(s, (struct proc_id){d->agent.pg}, d->node);
+}
+
+/* An agent is in service if it gets calls, and its desktop is open at the same side. */
+static bool agent_works(const struct site_state *s, const struct site_device *d,
+                        struct proc_id side)
+{
+    const bool open = proc_id_eq(d->agent.desktop, side) || !s->logs_desktops;
+    return open && proc_set_has(s->procs[side.v].reaches, d->fleet);
+}
+
+/* A number whose skill group never had an agent loses nothing while other agents get calls. */
+static bool has_agents(const struct site_state *s, struct proc_id pg, uint32_t skill)
+{
+    if (s->staff[pg.v][skill] > 0) {
+        return s->routable[pg.v][skill] > 0;
+    }
+
+    for (uint32_t other = 0; other < s->topology->skills_n; other++) {
+        if (s->routable[pg.v][other] > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A call to a dialled number can get from a gateway at one of the nodes `trunks` to its route
+ * point, be routed by a PG side and a controller side, and find an agent who gets calls. */
+static bool number_works(const struct site_state *s, uint32_t dialled, uint64_t trunks,
+                         uint64_t routers)
+{
+    const struct topology *t = s->topology;
+    const struct site_device *point = &s->devices[topology_route_point(t, dialled).v];
+    if (point->disowned || !site_procs_serves(s, point->node) ||
+        (s->procs[point->node.v].reaches & trunks) == 0) {
+        return false;
+    }
+
+    const struct proc_id pg = proc_set_first(design_pair(t, t->dialled[dialled].pair));
+    const struct proc_id side = controlling_side(s, pg, point->node);
+    return (s->procs[side.v].reaches & routers) != 0 &&
+           has_agents(s, pg, t->dialled[dialled].skill);
+}
+
+/* -- Keeping them up to date. -- */
+
+static void list_as_changed(struct site_state *s, struct device_id id)
+{
+    if (!s->devices[id.v].listed) {
+        s->devices[id.v].listed = true;
+        s->changed[s->changed_n++] = id;
+    }
+}
+
+static void set_works(struct site_state *s, struct site_device *d, bool works)
+{
+    struct site_proc *node = &s->procs[d->node.v];
+    uint32_t *served = d->kind == SITE_PHONES ? &node->phones_served : &node->gateways_served;
+
+    d->works = works;
+    if (works) {
+        s->out[d->kind]--;
+        *served += d->kind != SITE_NUMBERS;
+    } else {
+        s->out[d->kind]++;
+        *served -= d->kind != SITE_NUMBERS;
+    }
+}
+
+void site_service_withdraw(struct site_state *s, struct site_device *d)
+{
+    if (d->works) {
+        set_works(s, d, false);
+        list_as_changed(s, (struct device_id){(uint32_t)(d - s->devices)});
+    }
+}
+
+/* Returns whether the agent's service has changed. */
+static bool update_agent(struct site_state *s, struct site_device *d)
+{
+    struct site_agent *a = &d->agent;
+    const struct proc_id side = side_of_agent(s, d);
+
+    if (a->routable != proc_id_some(side)) {
+        uint16_t *routable = &s->routable[a->pg][a->skill];
+        a->routable = !a->routable;
+        *routable = (uint16_t)(a->routable ? *routable + 1 : *routable - 1);
+        s->numbers_stale = s->numbers_stale || *routable <= 1;
+    }
+
+    if (a->works == agent_works(s, d, side)) {
+        return false;
+    }
+    a->works = !a->works;
+    s->out[SITE_AGENTS] = a->works ? s->out[SITE_AGENTS] - 1 : s->out[SITE_AGENTS] + 1;
+    return true;
+}
+
+/* Returns whether the service of the device or of its agent has changed. */
+static bool update(struct site_state *s, struct site_device *d, int64_t at_us)
+{
+    bool changed = false;
+
+    if (d->kind != SITE_NUMBERS && d->works != device_works(s, d)) {
+        set_works(s, d, !d->works);
+        s->numbers_stale = s->numbers_stale || d->kind == SITE_GATEWAYS;
+        changed = true;
+    }
+    if (d->agent.pg != 0 && update_agent(s, d)) {
+        changed = true;
+    }
+
+    if (changed) {
+        s->moved_us = at_us;
+    }
+    return changed;
+}
+
+void site_service_review(struct site_state *s, struct device_id id, int64_t at_us)
+{
+    (void)update(s, &s->devices[id.v], at_us);
+    list_as_changed(s, id);
+}
+
+/* Returns whether any fleet's servers have changed. */
+static bool review_servers(struct site_state *s)
+{
+    uint64_t serving = 0;
+    PROC_SET_EACH (id, proc_set_all(s->topology)) {
+        if (site_procs_serves(s, id)) {
+            serving |= proc_set_of(id);
+        }
+    }
+
+    bool changed = false;
+    PROC_SET_EACH (id, design_kind(s->topology, PROC_FLEET)) {
+        struct site_proc *fleet = &s->procs[id.v];
+        changed = changed || fleet->servers != (serving & fleet->reaches);
+        fleet->servers = serving & fleet->reaches;
+    }
+    return changed;
+}
+
+static bool has_control(const struct site_state *s, struct proc_id side)
+{
+    const struct site_proc *p = &s->procs[side.v];
+    const struct proc_id node = topology_proc_of(s->topology, side)->ctimanager_node;
+    const struct site_life *manager = &s->procs[node.v].life;
+
+    /* A CTI Manager needs the CallManager of its own node. */
+    return p->life.active && p->life.provider && proc_set_has(p->reaches, node) &&
+           manager->ctimanager && manager->callmanager;
+}
+
+static void review_control(struct site_state *s)
+{
+    s->control = 0;
+    PROC_SET_EACH (side, design_kind(s->topology, PROC_PG)) {
+        if (has_control(s, side)) {
+            s->control |= proc_set_of(side);
+        }
+    }
+}
+
+void site_service_review_all(struct site_state *s, int64_t at_us)
+{
+    const bool servers_changed = review_servers(s);
+    review_control(s);
+
+    for (struct device_id id = {1}; id.v <= s->devices_n; id.v++) {
+        struct site_device *d = &s->devices[id.v];
+        if ((servers_changed || d->agent.pg != 0) && update(s, d, at_us)) {
+            list_as_changed(s, id);
+        }
+    }
+    s->numbers_stale = true;
+}
+
+/* The nodes with a gateway that takes new calls. */
+static uint64_t trunk_nodes(const struct site_state *s)
+{
+    uint64_t nodes = 0;
+    for (uint32_t i = 0; i < s->topology->gateways_n; i++) {
+        const struct site_device *gateway = &s->devices[topology_gateway(s->topology, i).v];
+        if (gateway->works && !gateway->leaves) {
+            nodes |= proc_set_of(gateway->node);
+        }
+    }
+    return nodes;
+}
+
+void site_service_review_numbers(struct site_state *s, int64_t at_us)
+{
+    if (!s->numbers_stale) {
+        return;
+    }
+    s->numbers_stale = false;
+
+    const uint64_t trunks = trunk_nodes(s);
+    const uint64_t routers = design_kind(s->topology, PROC_ICM) & ~site_procs_disabled(s);
+
+    for (uint32_t i = 0; i < s->count[SITE_NUMBERS]; i++) {
+        const struct device_id id = topology_route_point(s->topology, i);
+        struct site_device *point = &s->devices[id.v];
+        if (point->works != number_works(s, i, trunks, routers)) {
+            set_works(s, point, !point->works);
+            list_as_changed(s, id);
+            s->moved_us = at_us;
+        }
+    }
+}

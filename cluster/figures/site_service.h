@@ -1,0 +1,32 @@
+/* site_service: the one definition of "in service", for phones, gateways, agents and dialled
+ * numbers. It follows from the rest of the state, so an outage begins with its cause, however late
+ * the device notices. docs/glossary.md has the same definitions in words. */
+#ifndef CLUSTER_FIGURES_SITE_SERVICE_H
+#define CLUSTER_FIGURES_SITE_SERVICE_H
+
+#include "cluster/figures/site_state.h"
+
+/* Whether the device, or with SITE_AGENTS the agent at that phone, is of that kind. */
+bool site_service_is(const struct site_state *s, enum site_kind kind, struct device_id id);
+/* Whether it is in service. */
+bool site_service_works(const struct site_state *s, enum site_kind kind, struct device_id id);
+/* Whether it is out of service, and misses that: the time of a conversation counts for neither its
+ * phone nor its agent. */
+bool site_service_is_missed(const struct site_state *s, enum site_kind kind, struct device_id id);
+/* Whether no dialled number is in service. False for a site without any. */
+bool site_service_is_closed(const struct site_state *s);
+/* Whether everything is in service. */
+bool site_service_is_whole(const struct site_state *s);
+
+/* For the other parts of the reducer. */
+
+/* Take a phone or gateway out of its node's count, before it changes its node. */
+void site_service_withdraw(struct site_state *s, struct site_device *d);
+/* After a change of one device or its agent. */
+void site_service_review(struct site_state *s, struct device_id id, int64_t at_us);
+/* After a change of processes or faults. */
+void site_service_review_all(struct site_state *s, int64_t at_us);
+/* After every event. */
+void site_service_review_numbers(struct site_state *s, int64_t at_us);
+
+#endif

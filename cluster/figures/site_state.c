@@ -1,0 +1,110 @@
+#include "cluster/figures/site_state.h"
+
+#include "cluster/figures/site_devices.h"
+#include "cluster/figures/site_faults.h"
+#include "cluster/figures/site_procs.h"
+#include "cluster/figures/site_service.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+void site_state_init(struct site_state *s, const struct topology *t)
+{
+    memset(s, 0, sizeof *s);
+    s->topology = t;
+    s->members = members_first(t);
+
+    s->devices_n = topology_devices(t);
+    s->devices = calloc(s->devices_n + 1, sizeof *s->devices);
+    s->changed = calloc(s->devices_n + 1, sizeof *s->changed);
+    ASSERT(s->devices != NULL && s->changed != NULL);
+
+    for (int v = 1; v <= PROCS_MAX; v++) {
+        s->procs[v].raft.stored = -1;
+        s->procs[v].raft.committed = -1;
+    }
+    site_devices_init(s);
+}
+
+void site_state_deinit(struct site_state *s)
+{
+    free(s->devices);
+    free(s->changed);
+    s->devices = NULL;
+    s->changed = NULL;
+}
+
+void site_state_copy(struct site_state *to, const struct site_state *from)
+{
+    ASSERT(to->topology == from->topology);
+    struct site_device *devices = to->devices;
+    struct device_id *changed = to->changed;
+
+    *to = *from;
+    to->devices = memcpy(devices, from->devices, (from->devices_n + 1) * sizeof *devices);
+    to->changed = memcpy(changed, from->changed, from->changed_n * sizeof *changed);
+}
+
+size_t site_state_size(const struct topology *t)
+{
+    const size_t per_device = sizeof(struct site_device) + sizeof(struct device_id);
+    return sizeof(struct site_state) + (topology_devices(t) + 1) * per_device;
+}
+
+/* Each process numbers its events, so a gap in the numbers is a missing event. A late event fills
+ * one gap again. */
+static void count_event(struct site_state *s, const struct event *e)
+{
+    struct site_proc *p = &s->procs[e->proc.v];
+    if (!incarnation_eq(p->incarnation, e->incarnation)) {
+        p->incarnation = e->incarnation;
+        p->seq = e->seq - 1;
+    }
+
+    if (e->seq > p->seq) {
+        s->total.missing += e->seq - p->seq - 1;
+        p->seq = e->seq;
+    } else if (s->total.missing > 0) {
+        s->total.missing--;
+    }
+}
+
+static void forget_last_event(struct site_state *s)
+{
+    for (uint32_t i = 0; i < s->changed_n; i++) {
+        s->devices[s->changed[i].v].listed = false;
+    }
+    s->changed_n = 0;
+    s->last_fault.number = 0;
+}
+
+void site_state_take(struct site_state *s, const struct event *e)
+{
+    forget_last_event(s);
+    s->total.events++;
+
+    const bool is_fault = event_is_fault(e);
+    const struct topology_proc *subject =
+        topology_proc_of(s->topology, is_fault ? e->peer : e->proc);
+    if (subject == NULL || e->peer.v > PROCS_MAX + 1 || e->device.v > s->devices_n) {
+        return;
+    }
+    if (s->wall_offset_us == 0 || subject->kind == PROC_FLEET) {
+        s->wall_offset_us = e->wall_us - e->at.us;
+    }
+
+    bool procs_changed = true;
+    if (is_fault) {
+        site_faults_take(s, e);
+    } else {
+        count_event(s, e);
+        site_devices_take(s, e);
+        procs_changed = site_procs_take(s, e);
+    }
+
+    if (procs_changed) {
+        site_procs_review(s, e->at.us);
+        site_service_review_all(s, e->at.us);
+    }
+    site_service_review_numbers(s, e->at.us);
+}

@@ -1,0 +1,127 @@
+#include "cluster/recording/run_figures.h"
+
+#include "cluster/check/judges.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define GRAIN_US 1000
+
+/* Whether the process was asked to stop, not by a fault, and never started again. */
+static bool is_shutdown(const struct history *h, const struct event *stop)
+{
+    const bool stopped_itself = stop->text[0] != '\0';
+    if (stopped_itself || !history_up(h, stop->proc, SERVICE_NONE, stop->at.us - 1)) {
+        return false;
+    }
+
+    for (HISTORY_OUTAGES(k, h, stop->at.us, stop->at.us)) {
+        const struct history_outage *o = &h->outages[k];
+        const bool this_one = proc_id_eq(o->proc, stop->proc) && o->service == SERVICE_NONE &&
+                              o->from <= stop->at.us && o->until > stop->at.us;
+        if (this_one && (o->injected || o->until != HISTORY_FOREVER)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+int64_t run_figures_end(const struct history *h)
+{
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_PROCESS_STOP && is_shutdown(h, e)) {
+            return e->at.us - 1 > h->begin_us ? e->at.us - 1 : h->end_us;
+        }
+    }
+    return h->end_us;
+}
+
+static struct run_sample sample_of(const struct site_state *s, int64_t at_us)
+{
+    struct run_sample sample = {.at_us = at_us};
+    sample.agents = (uint16_t)(s->count[SITE_AGENTS] - s->out[SITE_AGENTS]);
+    sample.served[0] = (uint16_t)(s->out[SITE_PHONES] + s->out[SITE_GATEWAYS]);
+
+    for (int v = 1; v <= NODES_MAX; v++) {
+        sample.served[v] = (uint16_t)(s->procs[v].phones_served + s->procs[v].gateways_served);
+    }
+    return sample;
+}
+
+static void add_sample(struct run_figures *f, size_t *capacity, int64_t at_us)
+{
+    struct run_sample now = sample_of(&f->effects.state, at_us);
+
+    if (f->samples_n > 0) {
+        struct run_sample *last = &f->samples[f->samples_n - 1];
+        if (now.agents == last->agents &&
+            memcmp(now.served, last->served, sizeof now.served) == 0) {
+            return;
+        }
+        if (at_us - last->at_us < GRAIN_US) {
+            now.at_us = last->at_us;
+            *last = now;
+            return;
+        }
+    }
+
+    if (f->samples_n == *capacity) {
+        *capacity = 2 * *capacity + 256;
+        f->samples = realloc(f->samples, *capacity * sizeof now);
+        ASSERT(f->samples != NULL);
+    }
+    f->samples[f->samples_n++] = now;
+}
+
+static void count_legs(const struct history *h, struct run_figures *f)
+{
+    for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
+        if (leg->open || leg->end_us >= h->rehearsed_us) {
+            f->preserved += leg->preserved;
+            f->dropped_in_setup += leg->reason == REASON_DROPPED_IN_SETUP;
+        }
+    }
+    f->media_gap_us = check_call_talks(h).longest_us;
+}
+
+void run_figures_find(const struct history *h, struct run_figures *ret)
+{
+    memset(ret, 0, sizeof *ret);
+    ret->end_us = run_figures_end(h);
+    effects_init(&ret->effects, h->topology, h->rehearsed_us);
+
+    size_t capacity = 0;
+    add_sample(ret, &capacity, h->begin_us);
+    for (size_t i = 0; i < h->events_n && h->events[i].at.us <= ret->end_us; i++) {
+        effects_take(&ret->effects, &h->events[i]);
+        if (ret->effects.state.changed_n > 0) {
+            add_sample(ret, &capacity, h->events[i].at.us);
+        }
+    }
+
+    effects_finish(&ret->effects, ret->end_us);
+    count_legs(h, ret);
+}
+
+void run_figures_free(struct run_figures *f)
+{
+    effects_deinit(&f->effects);
+    free(f->samples);
+    f->samples = NULL;
+}
+
+struct run_sample run_figures_at(const struct run_figures *f, int64_t at_us)
+{
+    size_t low = 0;
+    size_t high = f->samples_n;
+
+    while (high - low > 1) {
+        const size_t middle = low + (high - low) / 2;
+        if (f->samples[middle].at_us <= at_us) {
+            low = middle;
+        } else {
+            high = middle;
+        }
+    }
+    return f->samples[low];
+}

@@ -1,0 +1,36 @@
+/* run_figures: all figures of a recorded run, from one pass of the reducer over its events and one
+ * over the fleet's call log. The summary, the JSON, the tiles and the charts only print them. */
+#ifndef CLUSTER_RECORDING_RUN_FIGURES_H
+#define CLUSTER_RECORDING_RUN_FIGURES_H
+
+#include "cluster/check/history.h"
+#include "cluster/figures/effects.h"
+
+/* What was in service from one moment until the next sample. */
+struct run_sample {
+    int64_t at_us;
+    uint16_t served[NODES_MAX + 1]; /* phones and gateways, by node; at 0 those out of service */
+    uint16_t agents;
+};
+
+struct run_figures {
+    int64_t end_us; /* as run_figures_end */
+    struct effects effects;
+    struct run_sample *samples; /* one for each millisecond with a change */
+    size_t samples_n;
+    uint64_t preserved, dropped_in_setup; /* legs */
+    int64_t media_gap_us;                 /* the longest pause of an established call's media */
+};
+
+/* The last moment at which the run was still whole: before its processes were shut down for good;
+ * the end of the recording if none was. */
+int64_t run_figures_end(const struct history *h);
+
+/* The history is prepared, and its topology is borrowed. */
+void run_figures_find(const struct history *h, struct run_figures *ret);
+/* All zero is fine. */
+void run_figures_free(struct run_figures *f);
+/* The sample in force at that time; before the first one, nothing is in service. */
+struct run_sample run_figures_at(const struct run_figures *f, int64_t at_us);
+
+#endif

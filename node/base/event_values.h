@@ -1,0 +1,153 @@
+/* event_values: the name and type of each value of each kind of event, and an accessor for it.
+ *
+ * Files store two untyped numbers, `value` and `value2`. A reader calls the accessor instead, which
+ * asserts the kind: event_raft_state_term(e). An enum may be out of range if the file is
+ * damaged. */
+#ifndef NODE_BASE_EVENT_VALUES_H
+#define NODE_BASE_EVENT_VALUES_H
+
+#include "node/base/err.h"
+#include "node/base/event.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* X(KIND, kind, member, name, FORM) */
+#define EVENT_VALUE_MAP(X)                                       \
+    X(PROCESS_START, process_start, value, pid, NUMBER)          \
+    X(PROCESS_START, process_start, value2, clock, HEX)          \
+    X(LINK_DOWN, link_down, value, silent, TIME)                 \
+    X(SERVICE_START, service_start, value, incarnation, NUMBER)  \
+    X(MESSAGE_REJECTED, message_rejected, value, times, NUMBER)  \
+    X(MDS_STATE, mds_state, value, state, MDS_STATE)             \
+    X(RECOVERED, recovered, value, rows, NUMBER)                 \
+    X(RAFT_STATE, raft_state, value, state, RAFT_STATE)          \
+    X(RAFT_STATE, raft_state, value2, term, NUMBER)              \
+    X(RAFT_SERVING, raft_serving, value, applied, NUMBER)        \
+    X(RAFT_SERVING, raft_serving, value2, term, NUMBER)          \
+    X(RAFT_SNAPSHOT, raft_snapshot, value, index, NUMBER)        \
+    X(RAFT_ASK, raft_ask, value, last_index, NUMBER)             \
+    X(RAFT_ASK, raft_ask, value2, term, NUMBER)                  \
+    X(RAFT_VOTE, raft_vote, value, ballot, BALLOT)               \
+    X(RAFT_VOTE, raft_vote, value2, term, NUMBER)                \
+    X(RAFT_PROGRESS, raft_progress, value, served, PROGRESS)     \
+    X(RAFT_PROGRESS, raft_progress, value2, unconfirmed, NUMBER) \
+    X(RAFT_CAUGHT_UP, raft_caught_up, value, entries, NUMBER)    \
+    X(RAFT_CAUGHT_UP, raft_caught_up, value2, took, TIME)        \
+    X(RAFT_TRUNCATED, raft_truncated, value, index, NUMBER)      \
+    X(RAFT_TRUNCATED, raft_truncated, value2, entries, NUMBER)   \
+    X(RAFT_MEMBERS, raft_members, value, voters, NODES)          \
+    X(RAFT_MEMBERS, raft_members, value2, standbys, NODES)       \
+    X(RAFT_LOG, raft_log, value, stored, NUMBER)                 \
+    X(RAFT_LOG, raft_log, value2, committed, NUMBER)             \
+    X(STATE_HASH, state_hash, value, index, NUMBER)              \
+    X(STATE_HASH, state_hash, value2, hash, HEX)                 \
+    X(NODE_DOWN, node_down, value, incarnation, NUMBER)          \
+    X(REGISTER_SENT, register_sent, value, counter, NUMBER)      \
+    X(REGISTERED, registered, value, counter, NUMBER)            \
+    X(REGISTER_ACKED, register_acked, value, counter, NUMBER)    \
+    X(OWNER_CHANGED, owner_changed, value, index, NUMBER)        \
+    X(OWNER_CHANGED, owner_changed, value2, state, DEVICE_STATE) \
+    X(LOOKUP_ASKED, lookup_asked, value, question, NUMBER)       \
+    X(LOOKED_UP, looked_up, value, question, NUMBER)             \
+    X(LOOKED_UP, looked_up, value2, state, DEVICE_STATE)         \
+    X(DEVICE_LOST, device_lost, value, in_call, FLAG)            \
+    X(CALL_BEGIN, call_begin, value, how, ORIGIN)                \
+    X(CALL_STATE, call_state, value, leg, LEG)                   \
+    X(CALL_STATE, call_state, value2, left, CALL)                \
+    X(CALL_END, call_end, value, talked, TIME)                   \
+    X(KEY_REFUSED, key_refused, value, key, KEY)                 \
+    X(KEY_TAKEN, key_taken, value, key, KEY)                     \
+    X(MEDIA_BEGIN, media_begin, value, with, DEVICE)             \
+    X(MEDIA_END, media_end, value, datagrams, NUMBER)            \
+    X(MEDIA_END, media_end, value2, longest_gap, TIME)           \
+    X(CTI_APPLIED, cti_applied, value, up_to, NUMBER)            \
+    X(CTI_APPLIED, cti_applied, value2, provider, NUMBER)        \
+    X(CTI_GAP, cti_gap, value, expected, NUMBER)                 \
+    X(CTI_GAP, cti_gap, value2, got, NUMBER)                     \
+    X(MONITORS, monitors, value, confirmed, NUMBER)              \
+    X(MONITORS, monitors, value2, wanted, NUMBER)                \
+    X(PG_ACTIVE, pg_active, value, pg_epoch, NUMBER)             \
+    X(PG_ACTIVE, pg_active, value2, monitors, NUMBER)            \
+    X(PG_GRANTED, pg_granted, value, pg_epoch, NUMBER)           \
+    X(PG_GRANTED, pg_granted, value2, took, TIME)                \
+    X(PG_REFUSED, pg_refused, value, pg_epoch, NUMBER)           \
+    X(PG_SYNCED, pg_synced, value, inputs, NUMBER)               \
+    X(AGENT_STATE, agent_state, value, agent, AGENT)             \
+    X(AGENT_STATE, agent_state, value2, state, AGENT_STATE)      \
+    X(AGENT_AFTER, agent_after, value, agent, AGENT)             \
+    X(AGENT_AFTER, agent_after, value2, state, AGENT_STATE)      \
+    X(AGENT_LOGOUT, agent_logout, value, agent, AGENT)           \
+    X(AGENT_LOGOUT, agent_logout, value2, code, NUMBER)          \
+    X(DESKTOP_OPEN, desktop_open, value, agent, AGENT)           \
+    X(ROUTED, routed, value, agent, AGENT)                       \
+    X(ROUTED, routed, value2, how, ROUTE)                        \
+    X(TCD_WRITTEN, tcd_written, value, key, HEX)                 \
+    X(TCD_WRITTEN, tcd_written, value2, disposition, NUMBER)     \
+    X(TCD_STORED, tcd_stored, value, key, HEX)                   \
+    X(TCD_STORED, tcd_stored, value2, recovery_key, NUMBER)      \
+    X(TCD_DUPLICATE, tcd_duplicate, value, key, HEX)             \
+    X(WRAPUP_ENTERED, wrapup_entered, value, agent, AGENT)       \
+    X(LOOP_LATE, loop_late, value, late, TIME)                   \
+    X(LOOP_LATE, loop_late, value2, stood_still, TIME)           \
+    X(MEDIA_DROPPED, media_dropped, value, datagrams, NUMBER)    \
+    X(MEDIA_DROPPED, media_dropped, value2, talks, NUMBER)       \
+    X(CLOCK_STEPPED, clock_stepped, value, by, TIME)
+
+/* Each form passes its C type, and the conversion of the stored number `v`, to `F`. */
+/* clang-format off */
+#define EVENT_FORM_NUMBER(F, ...)       F(int64_t, v, __VA_ARGS__)
+#define EVENT_FORM_HEX(F, ...)          F(int64_t, v, __VA_ARGS__)
+#define EVENT_FORM_TIME(F, ...)         F(int64_t, v, __VA_ARGS__) /* microseconds */
+#define EVENT_FORM_FLAG(F, ...)         F(bool, v != 0, __VA_ARGS__)
+#define EVENT_FORM_NODES(F, ...)        F(uint64_t, (uint64_t)v, __VA_ARGS__) /* a proc_set */
+#define EVENT_FORM_AGENT(F, ...)        F(struct agent_id, {(uint32_t)v}, __VA_ARGS__)
+#define EVENT_FORM_CALL(F, ...)         F(struct call_id, {(uint64_t)v}, __VA_ARGS__)
+#define EVENT_FORM_DEVICE(F, ...)       F(struct device_id, {(uint32_t)v}, __VA_ARGS__)
+#define EVENT_FORM_ENUM(F, name, ...)   F(enum name, (enum name)v, __VA_ARGS__)
+#define EVENT_FORM_AGENT_STATE(F, ...)  EVENT_FORM_ENUM(F, agent_state, __VA_ARGS__)
+#define EVENT_FORM_BALLOT(F, ...)       EVENT_FORM_ENUM(F, ballot, __VA_ARGS__)
+#define EVENT_FORM_DEVICE_STATE(F, ...) EVENT_FORM_ENUM(F, device_state, __VA_ARGS__)
+#define EVENT_FORM_KEY(F, ...)          EVENT_FORM_ENUM(F, key, __VA_ARGS__)
+#define EVENT_FORM_LEG(F, ...)          EVENT_FORM_ENUM(F, leg, __VA_ARGS__)
+#define EVENT_FORM_MDS_STATE(F, ...)    EVENT_FORM_ENUM(F, mds_state, __VA_ARGS__)
+#define EVENT_FORM_ORIGIN(F, ...)       EVENT_FORM_ENUM(F, call_origin, __VA_ARGS__)
+#define EVENT_FORM_PROGRESS(F, ...)     EVENT_FORM_ENUM(F, progress, __VA_ARGS__)
+#define EVENT_FORM_RAFT_STATE(F, ...)   EVENT_FORM_ENUM(F, raft_standing, __VA_ARGS__)
+#define EVENT_FORM_ROUTE(F, ...)        EVENT_FORM_ENUM(F, route, __VA_ARGS__)
+/* clang-format on */
+
+#define EVENT_ACCESSOR(type, conversion, function, event_kind, member) \
+    static inline type function(const struct event *e)                 \
+    {                                                                  \
+        ASSERT(e->kind == (event_kind));                               \
+        const int64_t v = e->member;                                   \
+        const type typed = conversion;                                 \
+        return typed;                                                  \
+    }
+#define EVENT_VALUE(KIND, kind, member, name, FORM) \
+    EVENT_FORM_##FORM(EVENT_ACCESSOR, event_##kind##_##name, EVENT_##KIND, member)
+
+EVENT_VALUE_MAP(EVENT_VALUE)
+
+/* These kinds have a third value, which files store in `text`. */
+
+static inline int64_t event_raft_log_applied(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_RAFT_LOG);
+    return strtoll(e->text, NULL, 10);
+}
+
+static inline uint32_t event_agent_state_code(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_AGENT_STATE);
+    return (uint32_t)strtoul(e->text, NULL, 10);
+}
+
+static inline bool event_tcd_written_partial(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_TCD_WRITTEN);
+    return strcmp(e->text, "partial") == 0;
+}
+
+#endif

@@ -1,0 +1,32 @@
+/* percentile: the one definition of p50, p99 and their like, by nearest rank. */
+#ifndef NODE_BASE_PERCENTILE_H
+#define NODE_BASE_PERCENTILE_H
+
+#include "node/base/err.h"
+
+#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
+
+static inline int percentile_compare(const void *a, const void *b)
+{
+    const int64_t x = *(const int64_t *)a;
+    const int64_t y = *(const int64_t *)b;
+    return (x > y) - (x < y);
+}
+
+static inline void percentile_sort(int64_t *values, size_t n)
+{
+    if (n > 1) {
+        qsort(values, n, sizeof values[0], percentile_compare);
+    }
+}
+
+/* The smallest of the sorted values that `percent` of all do not exceed. */
+static inline int64_t percentile_of(const int64_t *sorted, size_t n, unsigned percent)
+{
+    ASSERT(n > 0 && percent >= 1 && percent <= 100);
+    return sorted[(n * percent - 1) / 100];
+}
+
+#endif
