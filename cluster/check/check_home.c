@@ -265,7 +265,7 @@ void check_home_1(const struct history *h, struct check_result *ret)
     char example[CHECK_OBSERVED_LEN / 4] = "";
     if (moved.expected > 0) {
         snprintf(left, sizeof left,
-                 "%llu of %llu devices of %s registered elsewhere%s, the slowest after %lld ms",
+                 "%llu of %llu devices of %s moved%s, within %lld ms of the fault or their call",
                  (unsigned long long)moved.moved, (unsigned long long)moved.expected, from,
                  bad > 0 ? " in time" : "", (long long)(moved.slowest / MS));
     } else {
