@@ -124,7 +124,10 @@ shows() { shown | grep -- "$1"; }
     press $'c/connected\n'
     eventually 20 shows "^> .*connected"
     press $'\n'
-    drawn " dials "
+    drawn "This call, until"
+    # The view shows the end of the story, and that of a call which lived through a fault is longer than the screen.
+    press $'/dials\n'
+    drawn "[0-9] [^ ]* dials "
     press q
     wait "$watching"
 }
