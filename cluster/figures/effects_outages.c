@@ -162,7 +162,7 @@ static void take_routing(struct effects *all, const struct event *e)
 
     if (!all->routing.closed) {
         all->routing_cause = 0;
-    } else if (!was_closed) {
+    } else if (!was_closed || ended.from_us < ended.until_us) {
         all->routing_cause = effects_cause_of_outage(all, SITE_NUMBERS, e->device, e->at.us);
     }
 }

@@ -24,14 +24,20 @@ static int64_t busy_wait_us(const struct topology *t, uint32_t agents)
     return BUSY_TIMES * routing_pause_call_us(t) / max(min(channels_of(t), agents), 1u);
 }
 
+/* The longest time between two callers. */
+static int64_t lull_us(const struct topology *t)
+{
+    const uint32_t rate = t->traffic.agent_calls_mps;
+    return rate > 0 ? 2 * INT64_C(1000000000) / rate : 0;
+}
+
 int64_t routing_pause_usual_us(const struct topology *t)
 {
     if (!design_routes(t) || t->traffic.agent_calls_mps == 0) {
         return 0;
     }
 
-    const int64_t longest_lull_us = 2 * INT64_C(1000000000) / t->traffic.agent_calls_mps;
-    return ROUTING_PAUSE_SETUP_US + max(longest_lull_us, busy_wait_us(t, topology_agents_total(t)));
+    return ROUTING_PAUSE_SETUP_US + max(lull_us(t), busy_wait_us(t, topology_agents_total(t)));
 }
 
 /* How long callers may wait before that counts as a pause. */
@@ -86,27 +92,50 @@ static void note_attempts(struct routing_pause *p, const struct site_state *s,
     }
 }
 
+/* Whether the pause was over when the numbers came back: nobody has tried since for longer than
+ * callers stay away, or the first who did got through at once. */
+static bool ended_at_reopening(const struct routing_pause *p, const struct site_state *s,
+                               bool reached, int64_t now_us)
+{
+    if (!p->reopened) {
+        return false;
+    }
+    if (!p->tried) {
+        return !reached && now_us - p->reopened_us > lull_us(s->topology);
+    }
+    return reached && p->tried_us > p->reopened_us &&
+           now_us - p->tried_us <= ROUTING_PAUSE_SETUP_US;
+}
+
+static void note_service(struct routing_pause *p, const struct site_state *s, int64_t now_us)
+{
+    if (site_service_is_closed(s)) {
+        if (!p->closed) {
+            p->closed = true;
+            p->closed_us = now_us;
+        }
+        p->reopened = false;
+    } else if (p->closed && !p->reopened) {
+        p->reopened = true;
+        p->reopened_us = now_us;
+        p->failed_us = now_us;
+    }
+}
+
 struct routing_span routing_pause_take(struct routing_pause *p, const struct site_state *s,
                                        const struct event *e)
 {
-    const bool closed = site_service_is_closed(s);
     const bool reached = s->total.reached != p->reached;
-    const bool reopened = p->closed && !closed;
+    const bool was_over = ended_at_reopening(p, s, reached, e->at.us);
 
     struct routing_span ended = {e->at.us, e->at.us};
-    if (reached || (reopened && !p->tried)) {
-        ended = span_until(p, s, e->at.us);
+    if (reached || was_over) {
+        ended = span_until(p, s, was_over ? p->reopened_us : e->at.us);
         *p = (struct routing_pause){.reached = s->total.reached};
     }
 
     note_attempts(p, s, e);
-    if (closed) {
-        if (!p->closed) {
-            p->closed = true;
-            p->closed_us = e->at.us;
-        }
-        p->failed_us = e->at.us;
-    }
+    note_service(p, s, e->at.us);
     return ended;
 }
 

@@ -2,7 +2,7 @@
  *
  * A pause begins when the last dialled number goes out of service, or with the first caller who
  * does not get through. It ends when a routed call rings at an agent's phone, or when a number is
- * back in service and no caller has tried meanwhile. So no call reaches an agent inside a pause. A
+ * back in service if no caller was kept waiting. So no call reaches an agent inside a pause. A
  * wait for busy agents is a pause only if it is longer than the site's traffic explains. */
 #ifndef CLUSTER_FIGURES_ROUTING_PAUSE_H
 #define CLUSTER_FIGURES_ROUTING_PAUSE_H
@@ -18,8 +18,9 @@ struct routing_span {
 
 /* All zero at first. The times are since a caller last reached an agent. */
 struct routing_pause {
-    bool tried, queued, closed;
+    bool tried, queued, closed, reopened;
     int64_t tried_us, closed_us; /* the first attempt; the first moment without a number */
+    int64_t reopened_us;         /* since when a number has been in service again */
     int64_t failed_us;           /* the last sign that callers did not get through */
     uint64_t reached;
 };

@@ -259,6 +259,8 @@ def of_impact(run, loss):
     if figures["agents_stranded"] == 0:
         yield from check_agent_time(run, figures["agents_max_ms"] / 1000, figures["phones_hit"])
 
+    yield from check_card(run, loss, figures)
+
     last_pause = run.pauses()[-1]
     if figures["routing_gap_ms"] is None:
         yield from within("the time since the last routed call", length(last_pause), LULL, float("inf"))
@@ -270,3 +272,42 @@ def of_impact(run, loss):
 def agents_may_wait(kind, figures):
     """A desktop does not show that its PG side has lost control, but the end of routing does."""
     return AGENTS if kind == "agent" and figures["routing_gap_ms"] is None else 0
+
+
+# The sentences of a card that have a figure, and the keys of their numbers.
+CARD_SENTENCES = (
+    (r"pauses routing for ([\d.]+ m?s)", ["routing_gap_ms"]),
+    (r"No new call reaches an agent for ([\d.]+ m?s)", ["routing_gap_ms"]),
+    (r"dialled numbers reach no agent for up to ([\d.]+ m?s)", ["numbers_max_ms"]),
+    (r"(\d+) phones cannot call for up to ([\d.]+ m?s)", ["phones_hit", "phones_max_ms"]),
+    (r"(\d+) phones and (\d+) gateways have no CallManager until", ["phones_stranded", "gateways_stranded"]),
+    (r"leaves (\d+) phones out of service", ["phones_stranded"]),
+    (r"(\d+) agents cannot work for up to ([\d.]+ m?s); half of them are back within ([\d.]+ m?s)",
+     ["agents_hit", "agents_max_ms", "agents_p50_ms"]),
+    (r"(\d+) agents cannot work until", ["agents_stranded"]),
+    (r"The PG logs out (\d+) agents\.", ["agents_logged_out"]),
+    (r"All go on \((\d+)\)", ["calls_go_on"]),
+    (r"Undisturbed: (\d+)\. Voice only.*: (\d+)\. Dropped .*: (\d+)", ["calls_go_on", "calls_preserved", "calls_dropped"]),
+)
+
+
+def check_card(run, loss, figures):
+    """The card repeats the figures, which are checked above. It rounds times to 0.1 s, and from 10 s on to 1 s."""
+    card = " ".join([loss["summary"]] + [part["text"] for part in loss["account"] if part["topic"] != "After the repair"])
+    for pattern, keys in CARD_SENTENCES:
+        match = re.search(pattern, card)
+        for text, key in zip(match.groups() if match else (), keys):
+            if key.endswith("_ms"):
+                time = figures[key] / 1000
+                rounding = 0.051 if time < 10 else 0.51
+                yield from within(f"{key} on the card", seconds(text), time - rounding, time + rounding)
+            else:
+                yield from within(f"{key} on the card", int(text), figures[key], figures[key])
+
+    if "no measurable effect" in card and run.hit("phone") + run.hit("agent"):
+        yield "the loss is said to have no effect, but probes failed"
+    if ("stops all routing" in card) != (figures["routing_gap_ms"] is None):
+        yield "the card and routing_gap_ms disagree on whether routing stops"
+
+    calls = len({leg.call for leg in run.legs if leg.begin <= run.begin < leg.end})
+    yield from within("the calls in progress", sum(figures[f"calls_{fate}"] for fate in ("go_on", "preserved", "dropped")), calls, calls)
