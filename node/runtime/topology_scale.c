@@ -29,6 +29,18 @@ static void share(uint32_t total, uint32_t n, const uint32_t *old, uint32_t *ret
     }
 }
 
+/* The new number of a phone, if each range `i` moves to `firsts[i]`. */
+static uint64_t moved_phone(const struct raw_topology *raw, const uint64_t *firsts, uint64_t number)
+{
+    for (uint32_t i = 0; i < raw->phones_count; i++) {
+        const struct raw_phones *p = &raw->phones[i];
+        if (number >= p->first && number - p->first < p->count) {
+            return firsts[i] + (number - p->first);
+        }
+    }
+    return number;
+}
+
 static enum err scale_phones(struct raw_topology *raw, uint32_t total, FILE *complaints)
 {
     uint32_t old[RANGES_MAX];
@@ -48,20 +60,22 @@ static enum err scale_phones(struct raw_topology *raw, uint32_t total, FILE *com
     }
     share(total, raw->phones_count, old, now);
 
+    /* A range that grows pushes the next one up. */
+    uint64_t firsts[RANGES_MAX];
     uint64_t next = 0;
     for (uint32_t i = 0; i < raw->phones_count; i++) {
-        struct raw_phones *p = &raw->phones[i];
-        uint64_t first = max(p->first, next);
-        for (uint32_t k = 0; k < raw->agents_count; k++) {
-            struct raw_agents *a = &raw->agents[k];
-            if (a->phone >= p->first && a->phone - p->first < old[i] && first != p->first) {
-                a->phone += first - p->first;
-            }
-        }
+        firsts[i] = max(raw->phones[i].first, next);
+        next = firsts[i] + now[i];
+    }
 
-        p->first = first;
-        p->count = now[i];
-        next = first + now[i];
+    /* The agents move first, while the ranges still have their old numbers. */
+    for (uint32_t i = 0; i < raw->agents_count; i++) {
+        raw->agents[i].phone = moved_phone(raw, firsts, raw->agents[i].phone);
+    }
+
+    for (uint32_t i = 0; i < raw->phones_count; i++) {
+        raw->phones[i].first = firsts[i];
+        raw->phones[i].count = now[i];
     }
     return ERR_OK;
 }

@@ -1,5 +1,6 @@
 #include "node/runtime/topology_file.h"
 
+#include "node/runtime/topology_scale.h"
 #include "tests/unit/unit.h"
 
 #include <dirent.h>
@@ -355,6 +356,28 @@ static void test_topology_file__scaling_phones_down_drops_the_agents_without_one
     assert_int_equal(topology_agents_total(&topology), 40);
 }
 
+static void test_topology_file__agents_stay_on_their_phone_range_when_it_moves(void **state)
+{
+    (void)state;
+    struct raw_phones phones[] = {
+        {.first = 1001, .count = 10}, {.first = 1011, .count = 10}, {.first = 1021, .count = 10}};
+    struct raw_agents agents[] = {{.first = 5001, .count = 5, .phone = 1001},
+                                  {.first = 5011, .count = 5, .phone = 1013},
+                                  {.first = 5021, .count = 5, .phone = 1021}};
+    struct raw_topology raw = {
+        .phones = phones, .phones_count = 3, .agents = agents, .agents_count = 3};
+    const struct topology_change change = {.phones = 60, .phones_set = true};
+
+    /* The second range moves to the numbers that the third one had. */
+    assert_int_equal(topology_scale_apply(&raw, &change, stderr), ERR_OK);
+
+    assert_int_equal(phones[1].first, 1021);
+    assert_int_equal(phones[2].first, 1041);
+    assert_int_equal(agents[0].phone, 1001);
+    assert_int_equal(agents[1].phone, 1023);
+    assert_int_equal(agents[2].phone, 1041);
+}
+
 static void test_topology_file__too_many_agents_are_refused(void **state)
 {
     (void)state;
@@ -452,6 +475,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_topology_file__a_missing_file_is_an_io_error),
     cmocka_unit_test(test_topology_file__options_change_phones_agents_calls_and_profile),
     cmocka_unit_test(test_topology_file__scaling_phones_down_drops_the_agents_without_one),
+    cmocka_unit_test(test_topology_file__agents_stay_on_their_phone_range_when_it_moves),
     cmocka_unit_test(test_topology_file__too_many_agents_are_refused),
     cmocka_unit_test(test_topology_file__the_effective_file_loads_as_the_same_topology),
     cmocka_unit_test(test_topology_file__recovery_bounds_grow_with_size_and_monitor_rates),
