@@ -23,7 +23,6 @@ struct call_log {
     int file;
     bool torn;     /* the last write left a part of a line */
     uint64_t lost; /* lines dropped after a failed write */
-    uint64_t held; /* lines in the buffer */
     uint64_t seq;
     size_t used;
     char buffer[BUFFER_BYTES];
@@ -171,7 +170,19 @@ void call_log_write(void *log, const struct leg_entry *entry)
 
     l->used += n;
     l->buffer[l->used++] = '\n';
-    l->held++;
+}
+
+/* Empty the buffer, of which only the first `done` bytes reached the file. */
+static void drop_unwritten(struct call_log *log, size_t done)
+{
+    /* A newline at `done` ends text that is already in the file, so it marks no lost entry. */
+    for (size_t i = done + 1; i < log->used; i++) {
+        log->lost += log->buffer[i] == '\n';
+    }
+
+    /* The buffer begins with a newline only if the file was already torn. */
+    log->torn = done > 0 ? log->buffer[done - 1] != '\n' : log->buffer[0] == '\n';
+    log->used = 0;
 }
 
 enum err call_log_flush(struct call_log *log)
@@ -184,16 +195,12 @@ enum err call_log_flush(struct call_log *log)
         }
 
         if (n <= 0) {
-            log->lost += log->held;
-            log->torn = true;
-            log->held = 0;
-            log->used = 0;
+            drop_unwritten(log, done);
             return ERR_IO;
         }
         done += (size_t)n;
     }
 
-    log->held = 0;
     log->used = 0;
     return ERR_OK;
 }

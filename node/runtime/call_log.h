@@ -24,7 +24,7 @@ void call_log_clock(struct call_log *log, struct instant now, int64_t wall_us);
 void call_log_free(struct call_log **log);
 /* Add a line. `log` is a struct call_log: the signature is that of fleet_set_log. */
 void call_log_write(void *log, const struct leg_entry *entry);
-/* Errors   ERR_IO  not written; the lines are dropped and counted */
+/* Errors   ERR_IO  not all was written; the remaining lines are dropped and counted */
 MUST_CHECK enum err call_log_flush(struct call_log *log);
 uint64_t call_log_lost(const struct call_log *log);
 

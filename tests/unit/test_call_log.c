@@ -4,9 +4,11 @@
 #include "tests/unit/unit.h"
 
 #include <jansson.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -202,6 +204,72 @@ static void test_call_log__lines_lost_to_a_full_disk_are_counted(void **state)
     call_log_free(&log);
 }
 
+/* Log `lines` entries, and flush them to a disk that has room for only `room` more bytes. */
+static void write_to_full_disk(struct call_log *log, unsigned lines, off_t room)
+{
+    struct stat file;
+    struct rlimit usual;
+    assert_int_equal(stat(path, &file), 0);
+    assert_int_equal(getrlimit(RLIMIT_FSIZE, &usual), 0);
+    const struct rlimit full = {(rlim_t)(file.st_size + room), usual.rlim_max};
+
+    for (unsigned i = 0; i < lines; i++) {
+        call_log_write(log, &record);
+    }
+
+    signal(SIGXFSZ, SIG_IGN);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &full), 0);
+    enum err err = call_log_flush(log);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &usual), 0);
+    assert_int_equal(err, ERR_IO);
+}
+
+static json_int_t seq_of_line(size_t nth)
+{
+    json_t *o = line_of_file(nth);
+    assert_non_null(o);
+    json_int_t seq = json_integer_value(json_object_get(o, "seq"));
+    json_decref(o);
+    return seq;
+}
+
+static void test_call_log__a_flush_that_writes_nothing_leaves_no_empty_line(void **state)
+{
+    (void)state;
+    struct call_log *log = NULL;
+    assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
+
+    write_to_full_disk(log, 1, 0);
+    call_log_write(log, &record);
+    call_log_free(&log);
+
+    assert_int_equal(seq_of_line(0), 2);
+}
+
+static void test_call_log__a_partial_flush_loses_only_the_unwritten_entries(void **state)
+{
+    (void)state;
+    struct call_log *log = NULL;
+    struct stat one_line;
+    assert_int_equal(call_log_new(dir, &topology, (struct incarnation){3}, &log), ERR_OK);
+    call_log_write(log, &record);
+    assert_int_equal(call_log_flush(log), ERR_OK);
+    assert_int_equal(stat(path, &one_line), 0);
+
+    /* Entry 2 fits, 3 is torn, and 4 is not written. */
+    write_to_full_disk(log, 3, one_line.st_size + 10);
+    assert_int_equal(call_log_lost(log), 2);
+
+    /* Neither entry 5 nor the newline that ends the torn line is written. */
+    write_to_full_disk(log, 1, 0);
+    assert_int_equal(call_log_lost(log), 3);
+
+    call_log_write(log, &record);
+    call_log_free(&log);
+    assert_int_equal(seq_of_line(1), 2);
+    assert_int_equal(seq_of_line(3), 6);
+}
+
 #define WITH_FOLDER(test) cmocka_unit_test_setup_teardown(test, make_folder, remove_folder)
 static const struct CMUnitTest tests[] = {
     WITH_FOLDER(test_call_log__a_leg_is_one_line_with_all_its_fields),
@@ -211,6 +279,8 @@ static const struct CMUnitTest tests[] = {
     WITH_FOLDER(test_call_log__more_lines_than_the_buffer_holds_are_all_written),
     WITH_FOLDER(test_call_log__a_missing_folder_is_an_error),
     WITH_FOLDER(test_call_log__lines_lost_to_a_full_disk_are_counted),
+    WITH_FOLDER(test_call_log__a_flush_that_writes_nothing_leaves_no_empty_line),
+    WITH_FOLDER(test_call_log__a_partial_flush_loses_only_the_unwritten_entries),
 };
 
 UNIT_MAIN(tests);
