@@ -29,7 +29,7 @@ struct spine {
     struct zwatch *watch;
     unsigned subscribers;
     bool broken; /* the last write failed, and that is already logged */
-    uint64_t lost, waiting, refused;
+    uint64_t refused;
     size_t used;
     char buffer[BUFFER_BYTES];
 };
@@ -306,7 +306,6 @@ void spine_write(struct spine *s, const struct event *event)
     char *line = s->buffer + s->used;
     size_t len = spine_format(s->topology, event, line);
     s->used += len;
-    s->waiting++;
 
     if (s->subscribers > 0) {
         zwatch_used(s->watch);
@@ -323,28 +322,21 @@ void spine_flush(struct spine *s)
 
     ssize_t n = write(s->fd, s->buffer, s->used);
     bool failed = n != (ssize_t)s->used;
-    if (failed) {
-        s->lost += s->waiting;
-        if (!s->broken) {
-            log_line(LOG_ERROR, "event=spine_write_failed errno=%d carry_on=\"without events\"",
-                     n < 0 ? errno : 0);
-        }
+    if (failed && !s->broken) {
+        log_line(LOG_ERROR, "event=spine_write_failed errno=%d carry_on=\"without events\"",
+                 n < 0 ? errno : 0);
     }
 
+    /* The buffer begins with a newline only if the file already ended within a line. */
+    bool torn = n > 0 ? s->buffer[n - 1] != '\n' : s->buffer[0] == '\n';
     s->broken = failed;
     s->used = 0;
-    s->waiting = 0;
-    if (n > 0 && failed) {
-        s->buffer[s->used++] = '\n'; /* terminate the partly written line */
+    if (torn) {
+        s->buffer[s->used++] = '\n';
     }
 }
 
 uint64_t spine_refused(const struct spine *s)
 {
     return s->refused;
-}
-
-uint64_t spine_lost(const struct spine *s)
-{
-    return s->lost;
 }

@@ -28,8 +28,6 @@ void spine_free(struct spine **spine);
 /* The caller fills in all fields, including `seq`. */
 void spine_write(struct spine *spine, const struct event *event);
 void spine_flush(struct spine *spine);
-/* Lines that could not be written. */
-uint64_t spine_lost(const struct spine *spine);
 /* The number of diallers refused at the tap for lack of a known key. */
 uint64_t spine_refused(const struct spine *spine);
 

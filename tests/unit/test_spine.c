@@ -7,6 +7,8 @@
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
 
+#include <signal.h>
+#include <sys/resource.h>
 #include <zmq.h>
 
 static struct topology topology;
@@ -163,6 +165,32 @@ static void test_spine__an_event_after_a_torn_line_starts_on_a_new_line(void **s
     spine_free(&spine);
 }
 
+static void test_spine__the_first_event_after_a_full_disk_starts_on_a_new_line(void **state)
+{
+    (void)state;
+    char last[SPINE_LINE_MAX];
+    struct spine *spine = NULL;
+    struct event e = full();
+    struct rlimit usual;
+    assert_int_equal(getrlimit(RLIMIT_FSIZE, &usual), 0);
+    assert_int_equal(spine_new(dir, &topology, NULL, NULL, &spine), ERR_OK);
+
+    /* The first flush writes ten bytes, and the second none. */
+    signal(SIGXFSZ, SIG_IGN);
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){10, usual.rlim_max}), 0);
+    for (unsigned i = 0; i < 2; i++) {
+        spine_write(spine, &e);
+        spine_flush(spine);
+    }
+    assert_int_equal(setrlimit(RLIMIT_FSIZE, &usual), 0);
+
+    spine_write(spine, &e);
+    spine_free(&spine);
+
+    assert_int_equal(lines(last, sizeof last), 2);
+    assert_int_equal(line_event(&topology, last, strlen(last), &(struct event){0}), ERR_OK);
+}
+
 static void test_spine__more_than_the_buffer_holds_is_written(void **state)
 {
     (void)state;
@@ -242,6 +270,7 @@ static const struct CMUnitTest tests[] = {
     SPINE_TEST(test_spine__a_line_is_read_back),
     SPINE_TEST(test_spine__invalid_utf8_becomes_question_marks),
     SPINE_TEST(test_spine__an_event_after_a_torn_line_starts_on_a_new_line),
+    SPINE_TEST(test_spine__the_first_event_after_a_full_disk_starts_on_a_new_line),
     SPINE_TEST(test_spine__more_than_the_buffer_holds_is_written),
     SPINE_TEST(test_spine__a_subscriber_of_the_tap_receives_the_event_lines),
 };
