@@ -198,10 +198,14 @@ static enum err decode_utf16(struct yaml_file *f)
         return ERR_OK;
     }
 
-    iconv_t converter = iconv_open("UTF-8", "UTF-16");
     size_t room = f->length / 2 * 3;
     char *text = malloc(room + 1);
-    if (converter == (iconv_t)-1 || text == NULL) {
+    if (text == NULL) {
+        return ERR_MEMORY;
+    }
+
+    iconv_t converter = iconv_open("UTF-8", "UTF-16");
+    if (converter == (iconv_t)-1) {
         free(text);
         return ERR_MEMORY;
     }
