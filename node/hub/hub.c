@@ -229,12 +229,15 @@ static void deliver(struct peer *p, const struct codec_frame *frame)
     struct codec_batch batch = {frame->batch, frame->batch + frame->batch_len};
     const uint8_t *item = NULL;
     size_t len = 0;
-    enum err err = ERR_OK;
 
     for (unsigned i = 0; i < CODEC_ITEMS_MAX && !p->dead; i++) {
-        err = codec_batch_next(&batch, &item, &len);
+        enum err err = codec_batch_next(&batch, &item, &len);
+        if (err == ERR_UNKNOWN) {
+            return; /* the end of the batch */
+        }
         if (err != ERR_OK) {
-            break;
+            rejected(hub, p->link, p->proc, err);
+            return;
         }
 
         err = codec_unpack(p->link, frame->newer, item, len, &hub->message);
@@ -243,10 +246,6 @@ static void deliver(struct peer *p, const struct codec_frame *frame)
             continue;
         }
         e->message(e->context, p->link, p->proc, &hub->message);
-    }
-
-    if (err != ERR_OK && err != ERR_UNKNOWN) {
-        rejected(hub, p->link, p->proc, err);
     }
 }
 

@@ -7,7 +7,7 @@ static struct topology topology;
 static struct hlc hlc;
 static struct instant now;
 static struct codec_frame answer;
-static unsigned ups;
+static unsigned ups, rejections;
 
 static struct instant read_clock(void *context)
 {
@@ -43,13 +43,22 @@ static void on_up(void *context, enum link link, struct proc_id peer)
     ups += link == LINK_OPERATOR && peer.v > PROCS_MAX;
 }
 
-static void receive_frame(struct hub *hub, enum codec_frame_kind kind)
+static void on_rejected(void *context, enum link link, struct proc_id peer, enum err why)
 {
-    const struct codec_frame frame = {.kind = kind,
-                                      .incarnation = {1},
-                                      .session = 7,
-                                      .peer_session = answer.session,
-                                      .topology = topology.hash};
+    (void)context;
+    (void)link;
+    (void)peer;
+    (void)why;
+    rejections++;
+}
+
+static void receive_frame(struct hub *hub, struct codec_frame frame)
+{
+    frame.incarnation.v = 1;
+    frame.session = 7;
+    frame.peer_session = answer.session;
+    frame.topology = topology.hash;
+
     hub_accepted_frame(hub, LINK_OPERATOR, hub_guest(hub, "first"), "first", &frame);
     hub_turn(hub, now);
 }
@@ -66,11 +75,11 @@ static struct hub *greeted(int64_t ms)
         .incarnation = {1},
         .hlc = &hlc,
         .ground = {.now = read_clock, .wall_ms = read_wall, .listen = on_listen, .send = on_send},
-        .events.up = on_up});
+        .events = {.up = on_up, .rejected = on_rejected}});
     assert_int_equal(hub_listen(hub, LINK_OPERATOR, true), ERR_OK);
 
     answer = (struct codec_frame){0};
-    receive_frame(hub, CODEC_FRAME_HELLO);
+    receive_frame(hub, (struct codec_frame){.kind = CODEC_FRAME_HELLO});
 
     now = instant_add(now, duration_ms(ms));
     hub_turn(hub, now);
@@ -81,7 +90,7 @@ static void test_hub__an_operator_on_a_slow_machine_gets_a_session(void **state)
 {
     (void)state;
     struct hub *hub = greeted(3000);
-    receive_frame(hub, CODEC_FRAME_HEARTBEAT);
+    receive_frame(hub, (struct codec_frame){.kind = CODEC_FRAME_HEARTBEAT});
     assert_int_equal(ups, 1);
     hub_free(&hub);
 }
@@ -94,9 +103,32 @@ static void test_hub__an_operator_that_never_confirms_the_session_loses_its_slot
     hub_free(&hub);
 }
 
+static void test_hub__each_bad_item_of_a_full_batch_is_rejected_once(void **state)
+{
+    (void)state;
+    static const uint8_t bad_item[] = {0x0a, 1, 0xff}; /* tag, length, and a truncated varint */
+    uint8_t batch[CODEC_ITEMS_MAX * sizeof bad_item];
+    for (size_t i = 0; i < sizeof batch; i++) {
+        batch[i] = bad_item[i % sizeof bad_item];
+    }
+    struct hub *hub = greeted(0);
+
+    receive_frame(
+        hub, (struct codec_frame){
+                 .kind = CODEC_FRAME_DATA, .seq = 1, .batch = batch, .batch_len = sizeof batch});
+    assert_int_equal(rejections, CODEC_ITEMS_MAX);
+
+    /* A batch that ends within its first item is rejected once, too. */
+    receive_frame(hub, (struct codec_frame){
+                           .kind = CODEC_FRAME_DATA, .seq = 2, .batch = batch, .batch_len = 2});
+    assert_int_equal(rejections, CODEC_ITEMS_MAX + 1);
+    hub_free(&hub);
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_hub__an_operator_on_a_slow_machine_gets_a_session),
     cmocka_unit_test(test_hub__an_operator_that_never_confirms_the_session_loses_its_slot),
+    cmocka_unit_test(test_hub__each_bad_item_of_a_full_batch_is_rejected_once),
 };
 
 UNIT_MAIN(tests);
