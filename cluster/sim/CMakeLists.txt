@@ -36,6 +36,7 @@ rehome_test(replica_seam USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/un
 rehome_test(replica_members USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)
 rehome_test(replica_votes USES sim replica SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)
 rehome_test(sim_disk USES sim)
+rehome_test(sim_life USES sim SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/fake_world.c)
 rehome_test(sim_message USES sim)
 
 rehome_bench(sim_raft USES sim replica PACKAGES cmocka SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/sim_cluster.c)

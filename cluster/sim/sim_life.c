@@ -18,6 +18,7 @@ struct sim_life {
     struct pg_process *pg;
     struct icm_process *icm;
     struct fleet *fleet;
+    size_t fleet_bytes; /* the struct and the tables that follow it */
     bool stopped;
 };
 
@@ -92,8 +93,9 @@ struct sim_life *sim_life_new(const struct sim_life_config *c)
         l->process = icm_process_entries(l->icm);
         break;
     case PROC_FLEET:
-        l->fleet = fleet_init(map_zeroed(fleet_size(c->topology, c->self)), c->topology, c->self,
-                              c->incarnation, c->world);
+        l->fleet_bytes = fleet_size(c->topology, c->self);
+        l->fleet =
+            fleet_init(map_zeroed(l->fleet_bytes), c->topology, c->self, c->incarnation, c->world);
         fleet_set_log(l->fleet, c->context, c->log_leg);
         l->process = fleet_entries(l->fleet);
         break;
@@ -150,7 +152,7 @@ void sim_life_free(struct sim_life **life)
         unmap(l->pg, sizeof *l->pg);
     }
     unmap(l->icm, sizeof *l->icm);
-    unmap(l->fleet, sizeof *l->fleet);
+    unmap(l->fleet, l->fleet_bytes);
 
     free(l);
     *life = NULL;
