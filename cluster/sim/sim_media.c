@@ -101,8 +101,8 @@ static void close_interval(struct sim_media *m, struct flow *f)
 
     int64_t n = (now - f->hearing_since) / interval_of(m) + 1;
     int64_t lost = n * f->loss_ppm / 1000000;
-    int64_t gap = interval_of(m) * (1 + longest_loss(m, f->loss_ppm, n)) +
-                  rand_between(&m->rand, 0, JITTER_US_MAX);
+    int64_t gap = interval_of(m) * (1 + longest_loss(m, f->loss_ppm, n));
+    gap += rand_between(&m->rand, 0, JITTER_US_MAX);
     f->received += (uint64_t)(n - lost);
     if (n > 1) {
         f->gap_us = max(f->gap_us, gap);

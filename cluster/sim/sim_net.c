@@ -540,8 +540,8 @@ static void on_try(void *self, void *data, uint64_t number)
         return;
     }
 
-    int64_t trip =
-        delay_of(net, path_of(net, c, DIALLER)) + delay_of(net, path_of(net, c, LISTENER));
+    int64_t trip = delay_of(net, path_of(net, c, DIALLER));
+    trip += delay_of(net, path_of(net, c, LISTENER));
     if (!e->up || !e->listens[c->link]) {
         sim_heap_push(net->config.heap, now_of(net) + trip, on_refused, net, c, number);
     } else if (e->paused) {

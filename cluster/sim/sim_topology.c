@@ -197,18 +197,17 @@ void sim_topology_draw(struct rand_state *rand, const char *profile, struct sim_
         phones = (uint32_t)rand_between(rand, SIM_TOPOLOGY_PHONES_MIN, 60);
     }
 
-    *ret = (struct sim_topology_size){
-        .nodes = (uint32_t)rand_between(rand, SIM_TOPOLOGY_NODES_MIN, SIM_TOPOLOGY_NODES_MAX),
-        .pairs = (uint32_t)rand_between(rand, 1, 2),
-        .fleets = rand_below(rand, 3) == 0 ? 2 : 1,
-        .groups = (uint32_t)rand_between(rand, 1, 3),
-        .phones = phones,
-        .agents = (uint32_t)rand_between(rand, 2, phones / 2),
-        .gateways = (uint32_t)rand_between(rand, 1, 4),
-        .controllers = 1,
-        .traffic_seed = rand_next(rand)};
+    *ret = (struct sim_topology_size){.phones = phones, .controllers = 1};
     snprintf(ret->profile, sizeof ret->profile, "%s", profile);
 
+    /* One draw in each statement: C leaves the order within an initializer open. */
+    ret->nodes = (uint32_t)rand_between(rand, SIM_TOPOLOGY_NODES_MIN, SIM_TOPOLOGY_NODES_MAX);
+    ret->pairs = (uint32_t)rand_between(rand, 1, 2);
+    ret->fleets = rand_below(rand, 3) == 0 ? 2 : 1;
+    ret->groups = (uint32_t)rand_between(rand, 1, 3);
+    ret->agents = (uint32_t)rand_between(rand, 2, phones / 2);
+    ret->gateways = (uint32_t)rand_between(rand, 1, 4);
+    ret->traffic_seed = rand_next(rand);
     ret->agent_calls_mps = (uint32_t)rand_between(rand, 100, 100 + ret->agents * 80);
     ret->phone_calls_mps = (uint32_t)rand_between(rand, 0, phones * 30);
 }
