@@ -288,9 +288,10 @@ void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool
     }
 
     m->callmanager_up = up;
-    reach_changed(m, now);
 
     if (up) {
+        reach_changed(m, now);
+
         struct msg out;
         out.kind = MSG_SDL_SUBSCRIBE;
         out.correlation = 0;
@@ -304,6 +305,8 @@ void ctimanager_local_callmanager(struct ctimanager *m, struct instant now, bool
         }
         m->requests_at = INSTANT_NEVER;
         m->ahead_n = 0;
+
+        /* No recount is needed: a PG side whose provider is out of service has the weight 0. */
         reach_forget(m);
     }
 
