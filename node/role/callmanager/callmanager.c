@@ -30,7 +30,6 @@ static void clear_state(struct callmanager *cm)
 
     memset(cm->devices, 0, (cm->devices_n + 1) * sizeof cm->devices[0]);
     memset(cm->moves, 0, sizeof cm->moves);
-    memset(cm->station_up, 0, sizeof cm->station_up);
     memset(cm->mesh, 0, sizeof cm->mesh);
 
     cm->proposed_n = cm->queue_first = cm->queue_last = 0;
@@ -134,8 +133,6 @@ void callmanager_link_up(struct callmanager *cm, struct instant now, enum link l
 
     if (link == LINK_SDL) {
         mesh_link_up(cm, peer);
-    } else if (link == LINK_STATION && peer.v <= PROCS_MAX) {
-        cm->station_up[peer.v] = true;
     }
 }
 
@@ -150,7 +147,6 @@ void callmanager_link_down(struct callmanager *cm, struct instant now, enum link
     if (link == LINK_SDL) {
         mesh_link_down(cm, peer);
     } else if (link == LINK_STATION && peer.v <= PROCS_MAX) {
-        cm->station_up[peer.v] = false;
         device_link_down(cm, peer);
     }
 }

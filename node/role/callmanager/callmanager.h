@@ -57,7 +57,6 @@ struct callmanager {
     uint32_t devices_n;
     uint32_t moves_n; /* high-water mark of `moves` */
     struct device_move moves[DEVICE_MOVES_MAX];
-    bool station_up[PROCS_MAX + 1];
     uint32_t proposed_n;              /* registrations without a result yet */
     uint32_t queue_first, queue_last; /* devices whose registration waits to be proposed; 0: none */
     struct instant next_turn;         /* rate limit: the next free registration time */
