@@ -72,16 +72,6 @@ static void send_leg_state(struct proc_id from, struct device_id device,
     deliver(LINK_STATION, from, MSG_STATION_CALL);
 }
 
-static bool busy(struct device_id device)
-{
-    for (uint32_t i = 0; i < LEGS_MAX; i++) {
-        if (c.calls[i].id != 0 && device_id_eq(c.calls[i].to, device)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void dial(struct proc_id node, const struct fake_sent *s)
 {
     struct fake_call *call = NULL;
@@ -100,11 +90,8 @@ static void dial(struct proc_id node, const struct fake_sent *s)
     *call = (struct fake_call){
         .id = ++c.next_call, .from = s->dial.device, .to = to, .line = s->dial.line};
     struct fake_call copy = *call;
-    bool free_line = !busy(to) || call->to.v == 0;
     struct phone *p = fleet_phone(c.fleet, to);
-    if (p == NULL || !phone_idle(p) || !free_line) {
-        free_line = p != NULL && phone_idle(p);
-    }
+    bool free_line = p != NULL && phone_idle(p);
 
     send_leg_state(node, copy.from, &copy, LEG_DIALING, (struct device_id){0}, REASON_NONE);
     if (!free_line) {
