@@ -1,6 +1,7 @@
 #include "cluster/fault/network.h"
 
 #include "cluster/fault/network_list.h"
+#include "node/base/checksum.h"
 #include "node/base/minmax.h"
 
 #include <errno.h>
@@ -24,10 +25,8 @@ void network_of(const char *name, const char *folder, const struct topology *top
     *ret = (struct network){.topology = topology};
 
     char *real = realpath(folder, NULL);
-    uint64_t h = 0xcbf29ce484222325u; /* FNV-1a */
-    for (const char *p = real != NULL ? real : folder; *p != '\0'; p++) {
-        h = (h ^ (unsigned char)*p) * 0x100000001b3u;
-    }
+    const char *path = real != NULL ? real : folder;
+    uint64_t h = checksum_fnv1a(CHECKSUM_BEGIN, path, strlen(path));
     free(real);
 
     snprintf(ret->prefix, sizeof ret->prefix, "rehome-%.*s-%012" PRIx64 "-", NAME_LEN, name,

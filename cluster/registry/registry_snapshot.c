@@ -1,6 +1,7 @@
 #include "cluster/registry/registry_snapshot.h"
 
 #include "cluster/registry/registry_row.h"
+#include "node/base/checksum.h"
 #include "proto/codec.h"
 
 #include <stdio.h>
@@ -20,11 +21,7 @@ static const uint8_t magic[8] = {'R', 'H', 'R', 'E', 'G', '0', '0', '1'};
 /* FNV-1a. It detects accidental damage, not tampering. */
 static uint64_t checksum(const uint8_t *bytes, size_t len)
 {
-    uint64_t h = 0xcbf29ce484222325u;
-    for (size_t i = 0; i < len; i++) {
-        h = (h ^ bytes[i]) * 0x100000001b3u;
-    }
-    return h;
+    return checksum_fnv1a(CHECKSUM_BEGIN, bytes, len);
 }
 
 static void put64(uint8_t *at, uint64_t v)

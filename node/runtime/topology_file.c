@@ -1,5 +1,6 @@
 #include "node/runtime/topology_file.h"
 
+#include "node/base/checksum.h"
 #include "node/base/members.h"
 #include "node/base/number.h"
 #include "node/runtime/topology_check.h"
@@ -11,16 +12,6 @@
 #include <string.h>
 
 static const char *const profile_words[] = {"lab", "srnd", "slow"};
-
-/* FNV-1a; any change of the text changes it. */
-static uint64_t hash_of(const char *text, size_t length)
-{
-    uint64_t h = 0xcbf29ce484222325u;
-    for (size_t i = 0; i < length; i++) {
-        h = (h ^ (unsigned char)text[i]) * 0x100000001b3u;
-    }
-    return h;
-}
 
 static struct topology_proc *add_proc(struct topology *t, enum proc_kind kind, const char *name,
                                       uint32_t host, const char *place_or_null)
@@ -230,7 +221,7 @@ static enum err build(struct yaml_file *f, struct raw_topology *raw, struct topo
 
     memset(ret, 0, sizeof *ret);
     snprintf(ret->name, sizeof ret->name, "%s", raw->name);
-    ret->hash = hash_of(text, length);
+    ret->hash = checksum_fnv1a(CHECKSUM_BEGIN, text, length);
     enum err err = topology_profile(profile_words[raw->profile], &ret->timers);
     ASSERT(err == ERR_OK);
 

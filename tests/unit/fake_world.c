@@ -1,14 +1,13 @@
 #include "tests/unit/fake_world.h"
 
+#include "node/base/checksum.h"
+
 #include <stdio.h>
 #include <string.h>
 
 static void digest(struct fake_world *w, const void *bytes, size_t n)
 {
-    const unsigned char *p = bytes;
-    for (size_t i = 0; i < n; i++) {
-        w->digest = (w->digest ^ p[i]) * 1099511628211u;
-    }
+    w->digest = checksum_fnv1a(w->digest, bytes, n);
 }
 
 static void fake_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
@@ -74,7 +73,7 @@ static void fake_media(void *context, const struct media_order *order)
 void fake_world_init(struct fake_world *w)
 {
     memset(w, 0, sizeof *w);
-    w->digest = 14695981039346656037u;
+    w->digest = CHECKSUM_BEGIN;
     w->world = (struct world){.context = w,
                               .send = fake_send,
                               .listen = fake_listen,

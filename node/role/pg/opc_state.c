@@ -1,25 +1,22 @@
 #include "node/role/pg/opc_parts.h"
 
+#include "node/base/checksum.h"
+
 #include <string.h>
 
-#define FNV_BASIS UINT64_C(0xcbf29ce484222325)
-#define FNV_PRIME UINT64_C(0x100000001b3)
-
+/* The lowest byte comes first, so that the hash is the same on every machine. */
 static uint64_t mix(uint64_t hash, uint64_t value)
 {
-    for (int i = 0; i < 8; i++) {
-        hash = (hash ^ (value & 0xff)) * FNV_PRIME;
-        value >>= 8;
+    uint8_t bytes[8];
+    for (unsigned i = 0; i < sizeof bytes; i++) {
+        bytes[i] = (uint8_t)(value >> (8 * i));
     }
-    return hash;
+    return checksum_fnv1a(hash, bytes, sizeof bytes);
 }
 
 static uint64_t mix_text(uint64_t hash, const char *text)
 {
-    for (; *text != '\0'; text++) {
-        hash = (hash ^ (uint8_t)*text) * FNV_PRIME;
-    }
-    return (hash ^ 0xff) * FNV_PRIME;
+    return checksum_bytes(hash, text, strlen(text));
 }
 
 /* Hash every field of a message, in wire order. */
@@ -37,14 +34,14 @@ static uint64_t mix_text(uint64_t hash, const char *text)
 
 static uint64_t hash_agent(const struct msg_private_agent *m)
 {
-    uint64_t hash = FNV_BASIS;
+    uint64_t hash = CHECKSUM_BEGIN;
     FIELDS_PRIVATE_AGENT(MIX)
     return hash;
 }
 
 static uint64_t hash_leg(const struct msg_private_leg *m)
 {
-    uint64_t hash = FNV_BASIS;
+    uint64_t hash = CHECKSUM_BEGIN;
     FIELDS_PRIVATE_LEG(MIX)
     return hash;
 }
