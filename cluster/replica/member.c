@@ -165,7 +165,6 @@ static void report_lease_change(struct member *m, struct instant now)
     m->leased = held;
     world_trace(m->config.world,
                 &(struct event){.kind = held ? EVENT_LEASE_GOT : EVENT_LEASE_LOST});
-    m->config.hooks.lease(m->config.hooks.context, now, held);
 }
 
 /* Followers are granted their leases. The leader derives its own from the last time at which a

@@ -35,8 +35,6 @@ struct member_hooks {
      * NO_QUORUM. */
     void (*read)(void *context, struct instant now, uint64_t tag, enum reason reason,
                  uint64_t index);
-    /* The lease was gained or lost. */
-    void (*lease)(void *context, struct instant now, bool held);
 };
 
 struct member_config {

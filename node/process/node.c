@@ -186,14 +186,6 @@ static void on_read(void *context, struct instant now, uint64_t tag, enum reason
     node_op_read(context, tag, reason, index);
 }
 
-static void on_lease(void *context, struct instant now, bool held)
-{
-    /* Nothing to do: the member traces the change, and the CallManager checks the lease on use. */
-    (void)context;
-    (void)now;
-    (void)held;
-}
-
 /* Trace the registry's hash once nothing was applied for a while, so that the judge of REG-4 can
  * compare the replicas even in a quiet cluster. */
 static void trace_hash(struct node *n)
@@ -397,7 +389,7 @@ enum err node_init(struct node *n, const struct node_config *config)
                               .registry = &n->registry,
                               .io = config->io,
                               .peers_n = config->peers_n,
-                              .hooks = {n, on_result, on_changed, on_read, on_lease}};
+                              .hooks = {n, on_result, on_changed, on_read}};
     memcpy(m.peers, config->peers, sizeof m.peers);
 
     const struct ctimanager_raft cti = {n, ctimanager_propose};

@@ -94,12 +94,6 @@ static void on_read(void *context, struct instant now, uint64_t tag, enum reason
     node->read_index = index;
 }
 
-static void on_lease(void *context, struct instant now, bool held)
-{
-    struct cluster_node *node = context;
-    assert_int_equal(member_has_lease(node->member, now), held);
-}
-
 static void on_peer_lost(void *context, struct proc_id peer)
 {
     struct cluster_node *node = context;
@@ -231,7 +225,7 @@ void cluster_start(struct cluster *c, uint32_t n)
                                    .registry = node->registry,
                                    .io = raft_disk_io(node->disk),
                                    .peers_n = c->n,
-                                   .hooks = {node, on_result, on_changed, on_read, on_lease}};
+                                   .hooks = {node, on_result, on_changed, on_read}};
     for (uint32_t i = 0; i < c->n; i++) {
         config.peers[i].id.v = (uint16_t)(i + 1);
         cluster_address(i, config.peers[i].address);
