@@ -5,13 +5,15 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The top four bits of a proposal's tag identify its proposer, so that on_result can route the
- * result. The proposer's own tag must fit in the other 60; the CallManager's uses all of them. */
+/* The top bits of a proposal's tag identify its proposer, so that on_result can route the result.
+ * The bits below hold the proposer's own tag; the CallManager's is the widest. */
 enum tag_owner { TAG_CALLMANAGER = 1, TAG_CTIMANAGER, TAG_OPERATOR };
 
-#define TAG_SHIFT      60
+#define TAG_SHIFT      CALLMANAGER_TAG_BITS
 #define TAG_MASK       ((1ull << TAG_SHIFT) - 1)
 #define POLLS_IN_A_ROW 4
+
+_Static_assert(TAG_OPERATOR <= UINT64_MAX >> TAG_SHIFT, "every proposer fits above its tag");
 
 static enum err propose(struct node *n, enum tag_owner owner, const struct msg_command *command,
                         uint64_t tag)

@@ -27,11 +27,14 @@
 #include "node/role/callmanager/route.h"
 #include "proto/world.h"
 
+/* The width of a proposal's tag. The process may use the bits above it to route the result. */
+#define CALLMANAGER_TAG_BITS 60
+
 /* The CallManager's interface to Raft. */
 struct callmanager_raft {
     void *context;
-    /* Propose a registry command. callmanager_result is called once with this tag (below 2^60),
-     * after the local replica has applied the command; never from inside this call.
+    /* Propose a registry command. callmanager_result is called once with this tag, after the local
+     * replica has applied the command; never from inside this call.
      * Errors   ERR_FULL: too many proposals are pending; nothing has changed */
     enum err (*propose)(void *context, struct instant now, const struct msg_command *command,
                         uint64_t tag);
