@@ -3,13 +3,26 @@
 
 #include <stdlib.h>
 
-#define PHONES 10000
+#define PHONES        10000
+#define DOWN_AFTER_MS INT64_C(600)
+#define PATIENCE_MS   50000 /* for an event that must come, however slow the machine is */
 
 static struct cluster *serving(void)
 {
     struct cluster *c = cluster_new(3, PHONES);
     cluster_start_all(c);
     assert_true(cluster_until(c, cluster_services_up, 5000));
+    return c;
+}
+
+/* A cluster in which no node is declared down and no command times out, even on a starved machine.
+ * Its leader may still change. */
+static struct cluster *serving_patiently(void)
+{
+    struct cluster *c = cluster_new(3, PHONES);
+    c->topology.timers.node_down_after = duration_ms(PATIENCE_MS);
+    cluster_start_all(c);
+    assert_true(cluster_until(c, cluster_services_up, PATIENCE_MS));
     return c;
 }
 
@@ -34,7 +47,7 @@ static void register_all(struct cluster *c, uint32_t node, uint64_t counter)
         cluster_register(c, node, d, counter, d);
     }
 
-    assert_true(cluster_until(c, answered, 20000));
+    assert_true(cluster_until(c, answered, PATIENCE_MS));
     print_message("%d registrations at a %s: %d ms\n", PHONES,
                   node == cluster_leader(c) ? "leader" : "follower",
                   (int)duration_to_ms(instant_since(cluster_now(), begin)));
@@ -43,7 +56,7 @@ static void register_all(struct cluster *c, uint32_t node, uint64_t counter)
 static void test_member__a_flood_of_registrations_is_answered_once_each(void **state)
 {
     (void)state;
-    struct cluster *c = serving();
+    struct cluster *c = serving_patiently();
     uint32_t leader = cluster_leader(c);
     uint32_t other = (leader + 1) % 3;
 
@@ -60,7 +73,7 @@ static void test_member__a_flood_of_registrations_is_answered_once_each(void **s
 
     assert_false(c->nodes[leader].early);
     assert_false(c->nodes[other].early);
-    assert_true(cluster_until(c, cluster_agrees, 1000));
+    assert_true(cluster_until(c, cluster_agrees, PATIENCE_MS));
     cluster_free(c);
 }
 
@@ -177,25 +190,58 @@ static bool node_is_down(struct cluster *c)
     return leader < c->n && !registry_node(c->nodes[leader].registry, down_node)->up;
 }
 
+/* How long the leader has hesitated to propose NODE_DOWN. It is counted in the leader's ticks, so
+ * a stall of the machine adds nothing. A new term or a new lease restarts the count. */
+static struct {
+    uint64_t term;
+    uint32_t leases;
+    struct instant next_tick;
+    int64_t ms;
+} hesitation;
+
+static bool node_is_down_without_hesitation(struct cluster *c)
+{
+    if (!cluster_has_leader(c)) {
+        return false;
+    }
+
+    const struct cluster_node *leader = &c->nodes[cluster_leader(c)];
+    const struct member *m = leader->member;
+    uint64_t term = replica_term(&m->replica);
+    uint32_t leases = leader->events[EVENT_LEASE_GOT];
+    bool ticked = m->renew_at.us != hesitation.next_tick.us;
+
+    if (term != hesitation.term || leases != hesitation.leases || !m->leased) {
+        hesitation.ms = 0;
+    } else if (ticked && !m->peers[down_node.v - 1].down_proposed) {
+        hesitation.ms += duration_to_ms(c->topology.timers.lease_renew);
+    }
+    hesitation.term = term;
+    hesitation.leases = leases;
+    hesitation.next_tick = m->renew_at;
+
+    assert_true(hesitation.ms < 2 * DOWN_AFTER_MS);
+    return node_is_down(c);
+}
+
 static void test_member__a_silent_node_is_declared_down(void **state)
 {
     (void)state;
-    struct cluster *c = serving();
+    struct cluster *c = serving_patiently();
     uint32_t victim = (cluster_leader(c) + 1) % 3;
 
+    /* The registration is a sign of life, so the silence begins after `alive`. */
+    struct instant alive = cluster_now();
     at_node = victim;
     wanted = c->nodes[victim].results_n + 1;
     cluster_register(c, victim, 5, 1, 1);
-    assert_true(cluster_until(c, answered, 2000));
+    assert_true(cluster_until(c, answered, PATIENCE_MS));
 
     cluster_kill(c, victim);
-    struct instant killed = cluster_now();
+    c->topology.timers.node_down_after = duration_ms(DOWN_AFTER_MS);
     down_node = c->nodes[victim].id;
-    assert_true(cluster_until(c, node_is_down, 3000));
-
-    int64_t ms = duration_to_ms(instant_since(cluster_now(), killed));
-    assert_true(ms >= 500);
-    assert_true(ms < 1200);
+    assert_true(cluster_until(c, node_is_down_without_hesitation, PATIENCE_MS));
+    assert_true(duration_to_ms(instant_since(cluster_now(), alive)) >= DOWN_AFTER_MS);
 
     const struct registry *r = c->nodes[cluster_leader(c)].registry;
     assert_int_equal(registry_owner(r, (struct device_id){5}).v, 0);
