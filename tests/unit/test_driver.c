@@ -3,6 +3,7 @@
 #include "node/runtime/driver.h"
 
 #include "cluster/recording/line.h"
+#include "node/base/minmax.h"
 #include "node/runtime/link.h"
 #include "node/runtime/log.h"
 #include "node/runtime/spine.h"
@@ -10,11 +11,14 @@
 #include "tests/unit/unit.h"
 
 #include <signal.h>
+#include <stdatomic.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <zmq.h>
 
 #define LINK_TESTED LINK_SDL
+#define PATIENCE_MS 25000 /* for an event that must come, however slow the machine is */
 
 /* The test role. Every millisecond it sends `burst` numbered sdl_snapshot messages to its peer, and
  * it checks the numbers of those that it receives. It traces its counts as events, in `value`. */
@@ -34,6 +38,7 @@ struct role {
 
 static struct topology topology;
 static char dir[64], keys_dir[80], block[32];
+static atomic_bool *stop_all; /* shared with the forks, which stop when it is set */
 
 static void note(struct role *r, const char *text, int64_t value)
 {
@@ -125,7 +130,7 @@ static void role_tick(void *self, struct instant now)
     }
 
     r->due = instant_add(now, duration_ms(1));
-    if (instant_reached(now, r->end)) {
+    if (instant_reached(now, r->end) || *stop_all) {
         driver_stop(r->driver);
     }
 }
@@ -233,7 +238,8 @@ static unsigned events_of(unsigned self, enum event_kind kind, const char *text,
         return 0; /* the process has not started yet */
     }
 
-    while (fgets(line, sizeof line, file) != NULL) {
+    /* A running process may not have finished its last line. */
+    while (fgets(line, sizeof line, file) != NULL && strchr(line, '\n') != NULL) {
         struct event e;
         assert_int_equal(line_event(&topology, line, strlen(line), &e), ERR_OK);
         if (e.kind == kind && (text == NULL || strcmp(e.text, text) == 0)) {
@@ -246,13 +252,28 @@ static unsigned events_of(unsigned self, enum event_kind kind, const char *text,
     return n;
 }
 
-/* Wait until the process has had `n` sessions, for at most 5 s. */
+/* Wait until the process has had `n` sessions, for at most PATIENCE_MS. */
 static void await_sessions(unsigned self, unsigned n)
 {
     int64_t sum = 0;
-    for (unsigned i = 0; i < 500 && events_of(self, EVENT_LINK_UP, "sdl", &sum) < n; i++) {
+    for (unsigned ms = 0; ms < PATIENCE_MS && events_of(self, EVENT_LINK_UP, "sdl", &sum) < n;
+         ms += 10) {
         usleep(10000);
     }
+}
+
+/* Wait until all sessions of the process have ended. Returns their number; 0 after PATIENCE_MS. */
+static unsigned await_no_session(unsigned self)
+{
+    int64_t sum = 0;
+    for (unsigned ms = 0; ms < PATIENCE_MS; ms += 10) {
+        unsigned ended = events_of(self, EVENT_LINK_DOWN, "sdl", &sum);
+        if (events_of(self, EVENT_LINK_UP, "sdl", &sum) == ended) {
+            return ended;
+        }
+        usleep(10000);
+    }
+    return 0;
 }
 
 static int set_up(void **state)
@@ -264,12 +285,17 @@ static int set_up(void **state)
     small_block(block, sizeof block);
     snprintf(keys_dir, sizeof keys_dir, "%s", dir);
     assert_int_equal(curve_keys_make(dir, &topology), ERR_OK);
+
+    stop_all =
+        mmap(NULL, sizeof *stop_all, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    assert_true(stop_all != MAP_FAILED);
     return 0;
 }
 
 static int tear_down(void **state)
 {
     (void)state;
+    assert_int_equal(munmap(stop_all, sizeof *stop_all), 0);
     small_remove(dir);
     return 0;
 }
@@ -330,21 +356,38 @@ static void test_driver__a_frozen_peer_times_out_and_reconnects_after_it_resumes
 {
     (void)state;
     int64_t sum = 0;
-    pid_t a = spawn(2, 3, 6000, 5);
-    pid_t b = spawn(3, 2, 6000, 5);
+    pid_t a = spawn(2, 3, 2 * PATIENCE_MS, 5);
+    pid_t b = spawn(3, 2, 2 * PATIENCE_MS, 5);
     await_sessions(2, 1);
     await_sessions(3, 1);
 
     kill(b, SIGSTOP);
+    assert_int_equal(waitpid(b, NULL, WUNTRACED), b);
+    struct instant frozen = loop_now();
     usleep(2000000);
+    unsigned ended = await_no_session(2);
+    struct duration freeze = instant_since(loop_now(), frozen);
     kill(b, SIGCONT);
 
+    await_sessions(2, ended + 1);
+    usleep(2000000); /* the new session must outlast the timeout */
+    *stop_all = true;
     assert_int_equal(finish(a), 0);
     assert_int_equal(finish(b), 0);
 
-    assert_int_equal(events_of(2, EVENT_LINK_UP, "sdl", &sum), 2);
-    assert_true(events_of(3, EVENT_LOOP_LATE, NULL, &sum) >= 1);
-    assert_true(sum > 1500000);
+    int64_t a_late_us = 0;
+    int64_t b_late_us = 0;
+    events_of(2, EVENT_LOOP_LATE, NULL, &a_late_us);
+    events_of(3, EVENT_LOOP_LATE, NULL, &b_late_us);
+    assert_true(b_late_us > 1500000);
+
+    /* There are exactly two sessions, unless the machine stalled the processes, too. A session
+     * times out after a second; allow one more for each half second of such stalls. */
+    int64_t stalled_us = a_late_us + max(b_late_us - freeze.us, 0);
+    unsigned sessions = events_of(2, EVENT_LINK_UP, "sdl", &sum);
+    assert_true(ended >= 1);
+    assert_true(sessions > ended);
+    assert_true(sessions <= 2 + stalled_us / 500000);
     assert_int_equal(events_of(2, EVENT_CONFIG_WRITTEN, "wrong", &sum), 0);
 }
 
