@@ -336,10 +336,11 @@ void member_tick(struct member *m, struct instant now)
 {
     struct duration period = m->config.topology->timers.lease_renew;
     if (instant_reached(now, m->renew_at)) {
-        /* If our own loop was stalled, that time does not count as silence of the peers. */
+        /* If our own loop was stalled, that time does not count as silence of the peers. A peer
+         * may have been heard since the stall, so no sign of life moves beyond `now`. */
         struct duration late = instant_since(now, m->renew_at);
         for (uint32_t i = 0; i < PROCS_MAX && late.us > period.us; i++) {
-            m->peers[i].counted.us += late.us;
+            m->peers[i].counted = instant_min(instant_add(m->peers[i].counted, late), now);
         }
 
         m->renew_at = instant_add(now, period);

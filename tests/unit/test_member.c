@@ -249,6 +249,22 @@ static void test_member__a_silent_node_is_declared_down(void **state)
     cluster_free(c);
 }
 
+/* After a stall, the messages that waited may be handled before the late tick. */
+static void test_member__a_stall_does_not_date_a_sign_of_life_in_the_future(void **state)
+{
+    (void)state;
+    struct cluster *c = serving_patiently();
+    struct member *m = c->nodes[cluster_leader(c)].member;
+    struct proc_id peer = c->nodes[(cluster_leader(c) + 1) % 3].id;
+    struct instant resumed = instant_add(cluster_now(), duration_ms(10000));
+
+    member_link_up(m, resumed, peer);
+    member_tick(m, resumed);
+
+    assert_int_equal(m->peers[peer.v - 1].counted.us, resumed.us);
+    cluster_free(c);
+}
+
 static void cut_off(struct cluster *c, uint32_t victim, bool cut)
 {
     for (uint32_t i = 0; i < c->n; i++) {
@@ -413,6 +429,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_member__a_flood_survives_the_death_of_the_leader),
     cmocka_unit_test(test_member__without_a_majority_no_node_has_a_lease),
     cmocka_unit_test(test_member__a_silent_node_is_declared_down),
+    cmocka_unit_test(test_member__a_stall_does_not_date_a_sign_of_life_in_the_future),
     cmocka_unit_test(test_member__an_unreachable_leader_hands_over),
     cmocka_unit_test(test_member__stale_renewals_do_not_extend_the_leaders_lease),
     cmocka_unit_test(test_member__a_node_that_was_cut_off_announces_itself_again),
