@@ -492,8 +492,11 @@ static void test_driver__confirmed_records_are_restored_after_a_kill(void **stat
     (void)state;
     int64_t stored = 0;
     int64_t restored = 0;
-    pid_t pid = spawn(4, 5, 10000, 0);
-    usleep(700000);
+    pid_t pid = spawn(4, 5, 2 * PATIENCE_MS, 0);
+    for (unsigned ms = 0; ms < PATIENCE_MS && stored <= 50; ms += 100) {
+        usleep(100000);
+        events_of(4, EVENT_TCD_WRITTEN, "stored", &stored);
+    }
     kill(pid, SIGKILL);
     finish(pid);
     events_of(4, EVENT_TCD_WRITTEN, "stored", &stored);
