@@ -87,11 +87,7 @@ void site_devices_lose(struct site_state *s, struct proc_id id)
             d->disowned = true;
         }
     }
-
-    /* The next review must visit these devices even if the process comes back at once. */
-    PROC_SET_EACH (fleet, design_kind(s->topology, PROC_FLEET)) {
-        s->procs[fleet.v].servers = UINT64_MAX;
-    }
+    s->devices_stale = true;
 }
 
 void site_devices_close_desktops(struct site_state *s, struct proc_id side, uint64_t fleets)

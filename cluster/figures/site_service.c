@@ -243,12 +243,13 @@ static void review_control(struct site_state *s)
 
 void site_service_review_all(struct site_state *s, int64_t at_us)
 {
-    const bool servers_changed = review_servers(s);
+    const bool all_devices = review_servers(s) || s->devices_stale;
+    s->devices_stale = false;
     review_control(s);
 
     for (struct device_id id = {1}; id.v <= s->devices_n; id.v++) {
         struct site_device *d = &s->devices[id.v];
-        if ((servers_changed || d->agent.pg != 0) && update(s, d, at_us)) {
+        if ((all_devices || d->agent.pg != 0) && update(s, d, at_us)) {
             list_as_changed(s, id);
         }
     }

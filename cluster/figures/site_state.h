@@ -148,6 +148,7 @@ struct site_state {
     bool logs_desktops;                           /* the first two releases did not */
     uint32_t logged_in;                           /* agents */
     uint32_t away, preserved; /* phones and gateways: not at their first choice; `preserved` */
+    bool devices_stale;       /* a process has ended, and its devices are not yet marked as out */
     bool numbers_stale;       /* something changed that the dialled numbers depend on */
 
     int64_t moved_us;   /* when a device, an agent or a PG side last changed its role or place */
