@@ -34,8 +34,8 @@ void judged_free(struct judged *judged);
 /* The JSON `ledger` of a run, a new reference; with `wrong`, one object for each leg that it cannot
  * account for. */
 json_t *judged_ledger(const struct load *run, const struct ledger *ledger);
-/* The object of `rehome scenario run --json` (docs/ci.md), a new reference; `run` and `report` are
- * paths. */
+/* The object of `rehome scenario run --json` (docs/chaos.md), a new reference; `run` and `report`
+ * are paths. */
 json_t *judged_json(const struct judged *judged, const char *run, const char *report);
 
 #endif

@@ -53,15 +53,23 @@ page() {
 }
 
 # bats test_tags=long
-@test "the page about networks" {
+@test "the page about faults" {
     unshare --net true 2>/dev/null || skip "network namespaces are for root"
-    page docs/networks.md
+    page docs/faults.md
 }
 
 # bats test_tags=long
 @test "the page about chaos" {
     unshare --net true 2>/dev/null && [ -w /dev/fuse ] || skip "network namespaces and disks are for root"
     page docs/chaos.md
+}
+
+@test "the commands in the sentences about faults and chaos exist" {
+    # The transcripts of these pages need root and run in the long tests above. The copies have none.
+    for name in faults chaos; do
+        sed -E 's/^```(console|sh)$/```text/' "docs/$name.md" >"$BATS_TEST_TMPDIR/$name.md"
+    done
+    page "$BATS_TEST_TMPDIR/faults.md" "$BATS_TEST_TMPDIR/chaos.md"
 }
 
 # bats test_tags=long
@@ -75,7 +83,7 @@ page() {
 }
 
 @test "every other page" {
-    others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' ! -name tutorial.md ! -name networks.md ! -name chaos.md ! -name replication.md \
+    others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' ! -name tutorial.md ! -name faults.md ! -name chaos.md ! -name replication.md \
         ! -name impact.md | sort)
     [ "$(wc -l <<<"$others")" -ge 20 ]
     # shellcheck disable=SC2086

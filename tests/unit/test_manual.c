@@ -215,7 +215,7 @@ static void test_manual__every_fault_and_exit_code_is_on_its_page(void **state)
     (void)state;
     check_part("docs/faults.md", "faults",
                "| fault | says | needs | what happens |\n|---|---|---|---|\n", put_faults);
-    check_part("docs/ci.md", "codes", "| code | meaning |\n|---|---|\n", put_codes);
+    check_part("docs/chaos.md", "codes", "| code | meaning |\n|---|---|\n", put_codes);
 }
 
 static const struct CMUnitTest tests[] = {

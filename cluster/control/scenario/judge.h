@@ -17,7 +17,7 @@ MUST_CHECK int judge_ledger(const struct cluster *c, int64_t until_us, json_t **
 
 /* Copy what a cluster has recorded until a moment into the folder of a run, judge it by the
  * invariants and the scenario, and write verdict.json and report.html there. The verdict is as in
- * docs/ci.md. */
+ * docs/chaos.md. */
 MUST_CHECK int judge_recording(const struct cluster *c, const char *run_folder,
                                const struct runfile_rehearsal *rehearsal, int64_t until_us,
                                json_t **ret_verdict);
