@@ -11,7 +11,8 @@
  *
  * Keys: an ICRCallKey is (epoch << 20) + a count, so that no two activations of a pair, and no side
  * that lost its memory, ever give the same key twice (TCD-1). A key has 32 bits, so this holds only
- * below epoch 4096, and for fewer than 2^20 calls in an activation (docs/records.md, "Keys").
+ * below epoch 4096, and for fewer than 2^20 calls in an activation (docs/protocol/call-records.md,
+ * "Keys").
  *
  * Source: docs/protocol/private.md, docs/protocol/desktop.md, docs/protocol/call-records.md. */
 #ifndef NODE_ROLE_PG_OPC_H
