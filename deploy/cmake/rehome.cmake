@@ -4,6 +4,7 @@
 #   rehome_program(NAME SOURCES a.c … [USES name …] [PACKAGES name …] [DESTINATION dir])
 #   rehome_bench(NAME [USES name …] [PACKAGES name …] [SOURCES more.c …])
 #   rehome_test(MODULE [USES name …] [PACKAGES name …] [SOURCES more.c …] [TIMEOUT seconds])
+#   rehome_embed(OUT_VARIABLE symbol file)
 #
 # USES names libraries of ours by the NAME they were declared with, PACKAGES those of packages.cmake.
 # The CMake target behind NAME is rehome_NAME, which callers need not use.
@@ -127,6 +128,24 @@ function(rehome_generated target)
     rehome_compile(${target}_pb 1 GENERATED)
     target_link_libraries(${target}_pb PUBLIC PkgConfig::protobuf-c)
     target_link_libraries(${target} PUBLIC ${target}_pb)
+endfunction()
+
+# Embed a file in a program: sets `out_variable` to a generated source, for SOURCES. That source defines
+# `const char symbol[]`, the file's bytes and a NUL, and `const size_t symbol_size`, which does not count the NUL.
+function(rehome_embed out_variable symbol file)
+    cmake_path(ABSOLUTE_PATH file)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
+    file(READ ${file} bytes HEX)
+    # Character constants, because C11 guarantees only 4095 bytes for a string literal.
+    string(REGEX REPLACE "(..)" "'\\\\x\\1'," bytes "${bytes}")
+
+    set(source ${CMAKE_CURRENT_BINARY_DIR}/${symbol}.c)
+    file(CONFIGURE OUTPUT ${source} @ONLY CONTENT [[
+#include <stddef.h>
+const char @symbol@[] = {@bytes@ 0};
+const size_t @symbol@_size = sizeof @symbol@ - 1;
+]])
+    set(${out_variable} ${source} PARENT_SCOPE)
 endfunction()
 
 function(rehome_library name)
