@@ -1,4 +1,4 @@
-# The words of docs/glossary.md for glossary.h: a row of its tables is "| word, word | meaning |".
+# Generate glossary.c from docs/glossary.md, whose table rows are "| word, word | meaning |".
 set(glossary ${PROJECT_SOURCE_DIR}/docs/glossary.md)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${glossary})
 file(STRINGS ${glossary} rows ENCODING UTF-8 REGEX "^\\| [^-].* \\| .* \\|$")
@@ -20,6 +20,9 @@ file(CONFIGURE OUTPUT ${glossary_source} @ONLY CONTENT "#include \"cluster/recor
 const struct glossary_row glossary_rows[] = {
 ${glossary_rows}    {NULL, NULL}};
 ")
+
+rehome_embed(style_source page_style_css page_style.css)
+rehome_embed(fragments_source page_fragments_html page_fragments.html)
 
 rehome_library(recording FLOOR 5
     SOURCES
@@ -50,7 +53,9 @@ rehome_library(recording FLOOR 5
         scene.c
         summary.c
         wiring.c
+        ${fragments_source}
         ${glossary_source}
+        ${style_source}
     USES base proto database check figures
     PACKAGES sqlite3 jansson)
 

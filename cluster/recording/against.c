@@ -4,18 +4,20 @@
 #include "cluster/recording/page_style.h"
 #include "cluster/recording/plot.h"
 #include "cluster/recording/summary.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
 
-#define CURVE    110             /* its height */
-#define CLOSE_US INT64_C(200000) /* the least that the close-up shows */
+#define CURVE_HEIGHT    110
+#define CLOSE_UP_MIN_US INT64_C(200000)
 
 static const char *const strokes[2] = {"stroke:var(--n0)", "stroke:var(--n3);stroke-dasharray:5 2"};
 
-static void introduce(FILE *f, const struct judged *j, const char *name, int which)
+static void write_summary(FILE *f, const struct judged *j, const char *name, int which)
 {
     char summary[SUMMARY_LEN];
     const char *verdict = check_verdict_text(j->verdict);
+
     fprintf(f, "<section><h2><span style=\"color:var(--n%d)\">%s</span> ", which == 0 ? 0 : 3,
             which == 0 ? "A ───" : "B ╌╌╌");
     page_text(f, name);
@@ -24,35 +26,39 @@ static void introduce(FILE *f, const struct judged *j, const char *name, int whi
     fputs("</section>", f);
 }
 
+static const char *sign_of(int64_t difference)
+{
+    if (difference == 0) {
+        return "";
+    }
+    return difference > 0 ? "+" : "−";
+}
+
 static void time_row(FILE *f, const char *what, int64_t a, int64_t b)
 {
-    char one[PAGE_TIME_LEN], other[PAGE_TIME_LEN], more[PAGE_TIME_LEN];
+    char a_text[PAGE_TIME_LEN], b_text[PAGE_TIME_LEN], difference_text[PAGE_TIME_LEN];
     const bool both = a != TIMINGS_NONE && b != TIMINGS_NONE;
-    const int64_t by = (a / 1000 - b / 1000) * 1000;
+    /* Truncate to milliseconds first, so that the difference matches the two values shown. */
+    const int64_t difference = (a / 1000 - b / 1000) * 1000;
+
     fprintf(f, "<tr><td>%s<td class=n>%s<td class=n>%s<td class=n>%s%s</tr>", what,
-            page_time(a, one), page_time(b, other),
-            !both || by == 0 ? ""
-            : by > 0         ? "+"
-                             : "−",
-            page_time(both ? llabs(by) : TIMINGS_NONE, more));
+            page_time(a, a_text), page_time(b, b_text), both ? sign_of(difference) : "",
+            page_time(both ? llabs(difference) : TIMINGS_NONE, difference_text));
 }
 
 static void count_row(FILE *f, const char *what, uint64_t a, uint64_t b)
 {
+    const int64_t difference = (int64_t)a - (int64_t)b;
     fprintf(f, "<tr><td>%s<td class=n>%llu<td class=n>%llu<td class=n>%s%lld</tr>", what,
-            (unsigned long long)a, (unsigned long long)b,
-            a == b  ? ""
-            : a > b ? "+"
-                    : "−",
-            llabs((long long)a - (long long)b));
+            (unsigned long long)a, (unsigned long long)b, sign_of(difference), llabs(difference));
 }
 
 static void figures(FILE *f, const struct judged *a, const struct judged *b)
 {
-    const struct timings *x = &a->timings, *y = &b->timings;
-    fputs("<section><h2>Side by side</h2><div class=scroll><table><thead><tr><th><th class=n>A<th "
-          "class=n>B<th class=n>A − B</tr></thead><tbody>",
-          f);
+    const struct timings *x = &a->timings;
+    const struct timings *y = &b->timings;
+    page_fragment(f, "against-table");
+
     time_row(f, "the failure is noticed", x->detect, y->detect);
     time_row(f, "the registry has a new leader", x->elect, y->elect);
     time_row(f, "half of the idle phones have another server", x->p50, y->p50);
@@ -64,11 +70,13 @@ static void figures(FILE *f, const struct judged *a, const struct judged *b)
     time_row(f, "the longest outage of an agent", x->agents_out, y->agents_out);
     time_row(f, "the longest pause in which no caller reached an agent", x->callers_out,
              y->callers_out);
+
     count_row(f, "phones and gateways moved", x->moved, y->moved);
     count_row(f, "parties were cut off while a call was set up", a->figures.dropped_in_setup,
               b->figures.dropped_in_setup);
     count_row(f, "call records were cut short", a->ledger.by_class[LEDGER_TRUNCATED],
               b->ledger.by_class[LEDGER_TRUNCATED]);
+
     fputs("</tbody></table></div></section>", f);
 }
 
@@ -77,51 +85,60 @@ static void overlay(FILE *f, const struct judged *const runs[2], const char *tit
 {
     static const char *const names[PLOT_LEVELS] = {"phones", "agents", "in calls"};
     const struct plot_span s = {-after_us / 16, after_us};
+
+    fprintf(f, "<section><h2>%s</h2>", title);
+    page_fragment(f, "against-lead");
     fprintf(
         f,
-        "<section><h2>%s</h2><p class=lead>Phones and gateways in service, agents in service, and "
-        "parties in calls.</p>"
         "<div class=scroll><svg viewBox=\"0 0 %d %d\" role=img aria-label=\"both runs over time\">",
-        title, PLOT_WIDTH, PLOT_LEVELS * CURVE + 26);
-    plot_axis(f, s, 0, PLOT_LEVELS * CURVE, 0);
+        PLOT_WIDTH, PLOT_LEVELS * CURVE_HEIGHT + 26);
+    plot_axis(f, s, 0, PLOT_LEVELS * CURVE_HEIGHT, 0);
     fprintf(f, "<line class=mark x1=%d x2=%d y1=0 y2=%d />", plot_x(s, 0), plot_x(s, 0),
-            PLOT_LEVELS * CURVE);
+            PLOT_LEVELS * CURVE_HEIGHT);
+
     for (int level = 0; level < PLOT_LEVELS; level++) {
         struct plot_curve c[2];
-        const int top = level * CURVE + 14, y = top + CURVE - 22;
+        const int top = level * CURVE_HEIGHT + 14;
+        const int y = top + CURVE_HEIGHT - 22;
+
         for (int i = 0; i < 2; i++) {
             const int64_t at = runs[i]->timings.fault_at;
             plot_count(&runs[i]->run.history, &runs[i]->figures, (enum plot_level)level,
                        (struct plot_span){at + s.from, at + s.until}, &c[i]);
         }
-        c[0].most = c[1].most = c[0].most > c[1].most ? c[0].most : c[1].most;
+
+        /* Draw both curves on the same scale. */
+        c[0].most = c[1].most = max(c[0].most, c[1].most);
         plot_draw(f, &c[0], y, top, strokes[0]);
         plot_draw(f, &c[1], y, top, strokes[1]);
+
         plot_label(f, (top + y) / 2 + 4, names[level]);
         fprintf(
             f,
             "<text x=%d y=%d text-anchor=end>%lld</text><text x=%d y=%d text-anchor=end>0</text>",
             PLOT_LEFT - 8, top + 4, (long long)c[0].most, PLOT_LEFT - 8, y + 4);
     }
+
     fputs("</svg></div></section>", f);
 }
 
 void against_write(FILE *f, const struct judged *const runs[2], const char *const names[2])
 {
-    int64_t steady = CLOSE_US, whole = CLOSE_US;
-    fputs("<!doctype html><html lang=en><head><meta charset=utf-8><meta name=viewport "
-          "content=\"width=device-width,initial-scale=1\"><title>",
-          f);
+    page_fragment(f, "head");
     page_say(f, "%s against %s", names[0], names[1]);
     fputs("</title>", f);
     page_style_write(f);
     fputs("</head><body><main><h1>Two runs, aligned on the fault</h1>", f);
+
+    int64_t steady = CLOSE_UP_MIN_US;
+    int64_t whole = CLOSE_UP_MIN_US;
     for (int i = 0; i < 2; i++) {
         const int64_t length = runs[i]->run.history.end_us - runs[i]->timings.fault_at;
-        introduce(f, runs[i], names[i], i);
-        steady = runs[i]->timings.steady > steady ? runs[i]->timings.steady : steady;
-        whole = length > whole ? length : whole;
+        write_summary(f, runs[i], names[i], i);
+        steady = max(steady, runs[i]->timings.steady);
+        whole = max(whole, length);
     }
+
     overlay(f, runs, "The failover", 2 * steady);
     figures(f, runs[0], runs[1]);
     overlay(f, runs, "To the end", whole);

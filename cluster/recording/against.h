@@ -1,4 +1,4 @@
-/* against: two runs on one page, laid over each other at their first fault. */
+/* against: a page that compares two runs, aligned on their first fault. */
 #ifndef CLUSTER_RECORDING_AGAINST_H
 #define CLUSTER_RECORDING_AGAINST_H
 

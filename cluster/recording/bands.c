@@ -2,11 +2,13 @@
 
 #include "cluster/figures/fault_words.h"
 #include "cluster/recording/page.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <string.h>
 
-#define LANE  17 /* its height */
-#define CURVE 46
+#define LANE_HEIGHT  17
+#define CURVE_HEIGHT 46
 
 static const struct {
     const char *name, *colour;
@@ -29,56 +31,62 @@ void bands_legend(FILE *f)
     fputs("</div>", f);
 }
 
-/* A bar in the lane at `y`, with its word if that fits. */
+/* Draw a bar in the lane at `y`, with its label if the label fits. */
 static void bar(FILE *f, struct plot_span s, struct plot_span time, int y, const char *colour,
-                const char *word)
+                const char *label)
 {
-    const int x = plot_x(s, time.from), width = plot_x(s, time.until) - x;
+    const int x = plot_x(s, time.from);
+    const int width = plot_x(s, time.until) - x;
     if (time.until < s.from || time.from > s.until) {
         return;
     }
-    fprintf(f, "<rect x=%d y=%d width=%d height=%d rx=2 fill=\"%s\"/>", x, y, width < 2 ? 2 : width,
-            LANE - 2, colour);
-    if ((int)strlen(word) * (PLOT_LETTER - 1) + 4 < width) {
-        fprintf(f, "<text class=on x=%d y=%d>", x + 3, y + LANE - 6);
-        page_text(f, word);
+
+    fprintf(f, "<rect x=%d y=%d width=%d height=%d rx=2 fill=\"%s\"/>", x, y, max(width, 2),
+            LANE_HEIGHT - 2, colour);
+    if ((int)strlen(label) * (PLOT_LETTER - 1) + 4 < width) {
+        fprintf(f, "<text class=on x=%d y=%d>", x + 3, y + LANE_HEIGHT - 6);
+        page_text(f, label);
         fputs("</text>", f);
     }
 }
 
-static bool is_about(const struct effect *e, uint16_t v)
+static bool targets(const struct effect *e, uint16_t v)
 {
-    return (fault_words_core(e->fault.parts[0], e->fault.parts[1]) >> v & 1) != 0;
+    return proc_set_has(fault_words_core(e->fault.parts[0], e->fault.parts[1]),
+                        (struct proc_id){v});
 }
 
 static bool has_lane(const struct judged *j, uint16_t v)
 {
-    bool met = false;
-    for (uint32_t i = 0; i < j->figures.effects.ordered_n && !met; i++) {
-        met = is_about(&j->figures.effects.at[i], v);
+    for (uint32_t i = 0; i < j->figures.effects.ordered_n; i++) {
+        if (targets(&j->figures.effects.at[i], v)) {
+            return true;
+        }
     }
-    return met;
+    return false;
 }
 
-static void faults_of(FILE *f, const struct judged *j, struct plot_span s, uint16_t v, int y,
-                      int bottom)
+static void draw_fault_lane(FILE *f, const struct judged *j, struct plot_span s, uint16_t v, int y,
+                            int bottom)
 {
     const struct topology *t = j->run.history.topology;
-    plot_label(f, y + LANE - 5, t->procs[v - 1].name);
+    plot_label(f, y + LANE_HEIGHT - 5, t->procs[v - 1].name);
+
     for (uint32_t i = 0; i < j->figures.effects.ordered_n; i++) {
         const struct effect *e = &j->figures.effects.at[i];
         const struct plot_span time = {e->timings.fault_at, e->fault.until_us};
         const char *colour = families[fault_row(e->fault.kind)->meets].colour;
-        char whom[FAULT_WORDS_TARGET_LEN];
-        if (!is_about(e, v) || time.until < s.from || time.from > s.until) {
+        char target[FAULT_WORDS_TARGET_LEN];
+        if (!targets(e, v) || time.until < s.from || time.from > s.until) {
             continue;
         }
+
         fprintf(
             f,
             "<rect class=shade x=%d y=%d width=%d height=%d fill=\"%s\"/><a href=#fault-%u><title>",
             plot_x(s, time.from), y, plot_x(s, time.until) - plot_x(s, time.from), bottom - y,
             colour, i + 1);
-        page_say(f, "%u. %s: %s", i + 1, fault_words_target(t, e->fault.parts, whom),
+        page_say(f, "%u. %s: %s", i + 1, fault_words_target(t, e->fault.parts, target),
                  e->fault.detail);
         fputs("</title>", f);
         bar(f, s, time, y, colour, fault_word(e->fault.kind));
@@ -91,53 +99,72 @@ static void curve(FILE *f, const struct judged *j, struct plot_span s, enum plot
 {
     struct plot_curve c;
     plot_count(&j->run.history, &j->figures, level, s, &c);
-    plot_draw(f, &c, y + CURVE - 6, y + 4, "stroke:var(--ink)");
-    plot_label(f, y + CURVE / 2, name);
-    fprintf(f, "<text x=%d y=%d text-anchor=end>0–%lld</text>", PLOT_LEFT - 8, y + CURVE / 2 + 14,
-            (long long)c.most);
+
+    plot_draw(f, &c, y + CURVE_HEIGHT - 6, y + 4, "stroke:var(--ink)");
+    plot_label(f, y + CURVE_HEIGHT / 2, name);
+    fprintf(f, "<text x=%d y=%d text-anchor=end>0–%lld</text>", PLOT_LEFT - 8,
+            y + CURVE_HEIGHT / 2 + 14, (long long)c.most);
 }
 
-/* Who had the part from each event of a kind to the next, which has a stroke. `pair`: of a PG. */
-static void holders(FILE *f, const struct judged *j, struct plot_span s, enum event_kind kind,
-                    uint32_t pair, int y)
+/* Draw the bar of the process that took a role with event `e`, and a stroke at the takeover. */
+static void draw_role_bar(FILE *f, const struct judged *j, struct plot_span s,
+                          const struct event *e, int64_t until_us, int y)
+{
+    const struct topology_proc *p = topology_proc_of(j->run.history.topology, e->proc);
+    const char *colour = chart_colour(j, e->proc);
+    if (e->kind == EVENT_PG_ACTIVE) {
+        colour = p->side == SIDE_A ? "#44546a" : "#7d8ba1";
+    }
+
+    bar(f, s, (struct plot_span){e->at.us, until_us}, y, colour, p->name);
+    bar(f, s, (struct plot_span){e->at.us, e->at.us}, y, "var(--ink)", "");
+}
+
+/* Draw which node was the leader (RAFT_SERVING), or which side of PG `pair` was active (PG_ACTIVE).
+ * A process holds the role from its event to the next event of that kind. */
+static void draw_role_lane(FILE *f, const struct judged *j, struct plot_span s,
+                           enum event_kind kind, uint32_t pair, int y)
 {
     const struct history *h = &j->run.history;
     const struct event *last = NULL;
-    for (size_t i = 0; i <= h->events_n; i++) {
-        const struct event *e = i < h->events_n ? &h->events[i] : NULL;
-        const struct topology_proc *p =
-            e != NULL && e->kind == kind ? topology_proc_of(h->topology, e->proc) : NULL;
-        if (e != NULL && (p == NULL || (kind == EVENT_PG_ACTIVE && p->pair != pair))) {
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        const struct topology_proc *p = topology_proc_of(h->topology, e->proc);
+        if (e->kind != kind || p == NULL || (kind == EVENT_PG_ACTIVE && p->pair != pair)) {
             continue;
         }
+
         if (last != NULL) {
-            p = topology_proc_of(h->topology, last->proc);
-            const char *colour = kind != EVENT_PG_ACTIVE ? chart_colour(j, last->proc)
-                                 : p->side == SIDE_A     ? "#44546a"
-                                                         : "#7d8ba1";
-            bar(f, s, (struct plot_span){last->at.us, e != NULL ? e->at.us : h->end_us}, y, colour,
-                p->name);
-            bar(f, s, (struct plot_span){last->at.us, last->at.us}, y, "var(--ink)", "");
+            draw_role_bar(f, j, s, last, e->at.us, y);
         }
         last = e;
     }
+    if (last != NULL) {
+        draw_role_bar(f, j, s, last, h->end_us, y);
+    }
+
+    /* Paint over the periods in which the pair had no active side. */
     for (uint32_t i = 0; i < h->windows_n && kind == EVENT_PG_ACTIVE; i++) {
         if (h->windows[i].pair == pair) {
             bar(f, s, (struct plot_span){h->windows[i].from, h->windows[i].until}, y, "var(--none)",
                 "");
         }
     }
-    plot_label(f, y + LANE - 5, kind == EVENT_PG_ACTIVE ? "PG side" : "leader");
+
+    plot_label(f, y + LANE_HEIGHT - 5, kind == EVENT_PG_ACTIVE ? "PG side" : "leader");
 }
 
 void bands_draw(FILE *f, const struct judged *j, struct plot_span s)
 {
     const struct history *h = &j->run.history;
-    int top = CHART_TOP - 8, y = CHART_TOP + CHART_HEIGHT + 8;
-    const int bottom = y + 2 * CURVE + LANE * (1 + (int)h->index.pairs_n);
+    int top = CHART_TOP - 8;
+    int y = CHART_TOP + CHART_HEIGHT + 8;
+    const int bottom = y + 2 * CURVE_HEIGHT + LANE_HEIGHT * (1 + (int)h->index.pairs_n);
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
-        top -= has_lane(j, v) ? LANE : 0;
+        if (has_lane(j, v)) {
+            top -= LANE_HEIGHT;
+        }
     }
+
     fprintf(f,
             "<div class=scroll><svg class=bands viewBox=\"0 %d %d %d\" role=img "
             "aria-label=\"faults and what they did, over time\">",
@@ -145,18 +172,23 @@ void bands_draw(FILE *f, const struct judged *j, struct plot_span s)
     plot_axis(f, s, j->timings.fault_at, bottom, top);
     chart_stack(f, j, s);
     plot_label(f, CHART_TOP + CHART_HEIGHT / 2, "phones");
+
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         if (has_lane(j, v)) {
-            faults_of(f, j, s, v, top, bottom);
-            top += LANE;
+            draw_fault_lane(f, j, s, v, top, bottom);
+            top += LANE_HEIGHT;
         }
     }
+
     curve(f, j, s, PLOT_TALKS, y, "in calls");
-    curve(f, j, s, PLOT_AGENTS, y + CURVE, "agents");
-    y += 2 * CURVE;
-    holders(f, j, s, EVENT_RAFT_SERVING, 0, y);
+    curve(f, j, s, PLOT_AGENTS, y + CURVE_HEIGHT, "agents");
+    y += 2 * CURVE_HEIGHT;
+
+    draw_role_lane(f, j, s, EVENT_RAFT_SERVING, 0, y);
     for (uint32_t i = 0; i < h->index.pairs_n; i++) {
-        holders(f, j, s, EVENT_PG_ACTIVE, h->index.pairs[i].pair, y += LANE);
+        y += LANE_HEIGHT;
+        draw_role_lane(f, j, s, EVENT_PG_ACTIVE, h->index.pairs[i].pair, y);
     }
+
     fputs("</svg></div>", f);
 }

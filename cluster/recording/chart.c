@@ -1,6 +1,7 @@
 #include "cluster/recording/chart.h"
 
 #include "cluster/recording/page.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,21 +11,21 @@
 #define BUCKETS PLOT_COLUMNS
 #define COLOURS 5
 
-#define LANES      4
-#define LANE       14 /* the height of one */
-#define LABELS_MAX 256
-#define COLUMN     8 /* in which faults share a line when there are many */
+#define LANES       4
+#define LANE_HEIGHT 14
+#define LABELS_MAX  256
+#define COLUMN      8 /* with many faults, those within this many pixels share a line */
 
-static int64_t zero_of(const struct judged *j)
+static int64_t time_origin(const struct judged *j)
 {
     return j->timings.fault_at != TIMINGS_NONE ? j->timings.fault_at : j->run.history.begin_us;
 }
 
-static uint32_t node_place(const struct judged *j, struct proc_id node)
+static uint32_t node_index(const struct judged *j, struct proc_id node)
 {
     uint32_t place = 0;
     for (uint16_t v = 1; v < node.v && v <= j->run.history.topology->procs_n; v++) {
-        place += j->run.history.topology->procs[v - 1].kind == PROC_NODE ? 1 : 0;
+        place += j->run.history.topology->procs[v - 1].kind == PROC_NODE;
     }
     return place;
 }
@@ -33,13 +34,14 @@ const char *chart_colour(const struct judged *j, struct proc_id node)
 {
     static const char *const colours[COLOURS] = {"var(--n4)", "var(--n0)", "var(--n1)", "var(--n2)",
                                                  "var(--n3)"};
-    return colours[node_place(j, node) % COLOURS];
+    return colours[node_index(j, node) % COLOURS];
 }
 
 void chart_legend(FILE *f, const struct judged *j)
 {
     const struct topology *t = j->run.history.topology;
     fputs("<div class=legend>", f);
+
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         if (t->procs[v - 1].kind == PROC_NODE) {
             fprintf(f, "<span><i style=\"background:%s\"></i>",
@@ -48,11 +50,8 @@ void chart_legend(FILE *f, const struct judged *j)
             fputs("</span>", f);
         }
     }
-    fputs("<span><i style=\"background:var(--none)\"></i>out of service</span>"
-          "<span><i "
-          "style=\"background:var(--fail);opacity:.55;height:6px;vertical-align:2px\"></i>no "
-          "active PG side</span></div>",
-          f);
+
+    page_fragment(f, "legend-end");
 }
 
 /* How many devices each node serves at the end of each bucket: counts[node * (BUCKETS + 1) +
@@ -70,7 +69,8 @@ static uint32_t count_homes(const struct run_figures *figures, struct plot_span 
     return site->count[SITE_PHONES] + site->count[SITE_GATEWAYS];
 }
 
-/* One layer of the stack as a path of steps; `base` is what lies below and grows by it. */
+/* Draw one layer of the stack as a stepped path, and add it to `base`, the sum of the layers
+ * below. */
 static void layer(FILE *f, const uint32_t *counts, uint32_t *base, uint32_t total,
                   const char *colour)
 {
@@ -81,7 +81,9 @@ static void layer(FILE *f, const uint32_t *counts, uint32_t *base, uint32_t tota
     if (!any || total == 0) {
         return;
     }
+
     fprintf(f, "<path fill=\"%s\" d=\"", colour);
+    /* The upper edge, from left to right. */
     for (int b = 0; b <= BUCKETS; b++) {
         uint32_t top = base[b] + counts[b];
         unsigned long long y = TOP + HEIGHT - (unsigned long long)top * HEIGHT / total;
@@ -91,6 +93,8 @@ static void layer(FILE *f, const uint32_t *counts, uint32_t *base, uint32_t tota
             fprintf(f, "H%dV%llu", PLOT_LEFT + b, y);
         }
     }
+
+    /* The lower edge, back from right to left. */
     for (int b = BUCKETS; b >= 0; b--) {
         if (b == BUCKETS || b == 0 || base[b] != base[b + 1]) {
             unsigned long long y = TOP + HEIGHT - (unsigned long long)base[b] * HEIGHT / total;
@@ -98,19 +102,21 @@ static void layer(FILE *f, const uint32_t *counts, uint32_t *base, uint32_t tota
         }
     }
     fprintf(f, "H%dZ\"/>", PLOT_LEFT);
+
     for (int b = 0; b <= BUCKETS; b++) {
         base[b] += counts[b];
     }
 }
 
-/* -- What happened, above the plot: labels in as many lanes as they need, so that none lies on
- * another. What finds no room keeps its line, which tells it when pointed at. -- */
+/* -- Labels of faults and heals above the plot, in lanes so that they do not overlap. A label that
+ * finds no room keeps its vertical line, which shows the text as a tooltip. -- */
 
 struct label {
-    int x, from, until; /* of its line; of its text */
-    int lane;           /* from the bottom; LANES: there is no room */
+    int x;           /* the position of the vertical line */
+    int from, until; /* the left and right edge of the text */
+    int lane;        /* counted from the bottom; LANES: there is no room */
     bool fault;
-    uint32_t more; /* that share its line, besides the one that it names */
+    uint32_t more; /* how many other labels share this line */
     char text[NAME_LEN + EVENT_TEXT_LEN + 8];
 };
 
@@ -130,10 +136,13 @@ static void add_label(struct labels *l, struct label *label)
         struct label *other = &l->all[i];
         bool same = strcmp(other->text, label->text) == 0;
         if (other->x == label->x && (same || l->column > 1) && other->fault == label->fault) {
-            other->more += l->column > 1 ? 1 : 0;
+            if (l->column > 1) {
+                other->more++;
+            }
             return;
         }
     }
+
     ASSERT(l->n < LABELS_MAX);
     l->all[l->n++] = *label;
 }
@@ -144,6 +153,7 @@ static void add_labels(const struct history *h, struct plot_span s, const struct
     const char *name = topology_name(h->topology, o->proc);
     const char *what = o->what[0] != '\0' ? o->what : "fault";
     struct label label = {.x = plot_x(s, o->from), .lane = LANES, .fault = true};
+
     if (o->from >= s.from && o->from <= s.until) {
         snprintf(label.text, sizeof label.text, "%s%s%s", name, name[0] != '\0' ? ": " : "", what);
         add_label(l, &label);
@@ -155,18 +165,23 @@ static void add_labels(const struct history *h, struct plot_span s, const struct
     }
 }
 
-/* Faults first. From the right, so that the line of who has to go higher passes the others on their
- * left. */
-static int by_right_of_place(const void *a, const void *b)
+/* Faults are placed before heals, and from right to left: the line of a label in a higher lane then
+ * passes to the left of the texts below it. */
+static int by_placement_order(const void *a, const void *b)
 {
-    const struct label *x = a, *y = b;
+    const struct label *x = a;
+    const struct label *y = b;
     if (x->fault != y->fault) {
         return x->fault ? -1 : 1;
     }
-    return x->x != y->x ? (x->x < y->x) - (x->x > y->x) : strcmp(y->text, x->text);
+    if (x->x != y->x) {
+        return x->x > y->x ? -1 : 1;
+    }
+    return strcmp(y->text, x->text);
 }
 
-/* In its lane; and no line of a higher one goes through a text. */
+/* Whether `label` fits in `lane`: it overlaps no label placed before it, and no line crosses a
+ * text. */
 static bool is_free(const struct labels *l, const struct label *label, int lane)
 {
     for (const struct label *other = l->all; other < label; other++) {
@@ -183,7 +198,8 @@ static bool is_free(const struct labels *l, const struct label *label, int lane)
     return true;
 }
 
-/* The first fault always has a lane: the highest is for it alone. */
+/* Collect the labels and assign their lanes. The highest lane is reserved for the first fault, so
+ * that its label is always shown. */
 static void find_labels(const struct history *h, struct plot_span s, struct labels *l)
 {
     l->column = 2 * h->outages_n > LABELS_MAX ? COLUMN : 1;
@@ -192,28 +208,35 @@ static void find_labels(const struct history *h, struct plot_span s, struct labe
             add_labels(h, s, &h->outages[i], l);
         }
     }
-    qsort(l->all, l->n, sizeof l->all[0], by_right_of_place);
+    qsort(l->all, l->n, sizeof l->all[0], by_placement_order);
+
     for (uint32_t i = 0; i < l->n; i++) {
         struct label *label = &l->all[i];
-        int width = ((int)strlen(label->text) + 1) * PLOT_LETTER, lane = 0;
+        int width = ((int)strlen(label->text) + 1) * PLOT_LETTER;
         bool first = label->fault && (i + 1 == l->n || !l->all[i + 1].fault);
         int room = first ? LANES : LANES - 1;
         label->from = label->x + width <= PLOT_WIDTH ? label->x : label->x - width;
         label->until = label->from + width;
+
+        int lane = 0;
         while (lane < room && !is_free(l, label, lane)) {
             lane++;
         }
-        lane = first && lane == room ? LANES - 1 : lane;
+        if (first && lane == room) {
+            lane = LANES - 1;
+        }
+
         if (lane < room) {
             label->lane = lane;
-            l->lanes = lane >= l->lanes ? lane + 1 : l->lanes;
+            l->lanes = max(l->lanes, lane + 1);
         }
     }
 }
 
 static void draw_label(FILE *f, const struct label *l)
 {
-    int y = 14 - l->lane * LANE;
+    int y = 14 - l->lane * LANE_HEIGHT;
+
     fprintf(f, "<line class=%s x1=%d x2=%d y1=%d y2=%d><title>", l->fault ? "mark" : "heal", l->x,
             l->x, l->lane < LANES ? y + 6 : TOP - 6, TOP + HEIGHT);
     page_text(f, l->text);
@@ -221,9 +244,11 @@ static void draw_label(FILE *f, const struct label *l)
         fprintf(f, " and %u more", l->more);
     }
     fputs("</title></line>", f);
+
     if (l->lane == LANES) {
         return;
     }
+
     bool left = l->from < l->x;
     fprintf(f, "<text%s x=%d y=%d%s>", l->fault ? " class=fault" : "", left ? l->x - 2 : l->x + 2,
             y, left ? " text-anchor=end" : "");
@@ -231,24 +256,28 @@ static void draw_label(FILE *f, const struct label *l)
     fputs("</text>", f);
 }
 
-/* The times without an active PG side; faults, and their ends. */
+/* Draw the periods without an active PG side, and the labels of faults and heals. */
 static void marks(FILE *f, const struct history *h, struct plot_span s, const struct labels *labels)
 {
-    int drawn = 0; /* up to where */
+    int drawn = 0; /* the right edge of the last bar; bars hidden by it are skipped */
     for (uint32_t i = 0; i < h->windows_n; i++) {
         const struct history_window *w = &h->windows[i];
-        drawn = i > 0 && w->pair != h->windows[i - 1].pair ? 0 : drawn;
+        if (i > 0 && w->pair != h->windows[i - 1].pair) {
+            drawn = 0;
+        }
+
         if (w->injected && w->from < s.until && w->until > s.from) {
             int x = plot_x(s, w->from);
             int width = plot_x(s, w->until) - x;
             if (x + width < drawn) {
                 continue;
             }
-            drawn = x + (width < 2 ? 2 : width);
+            drawn = x + max(width, 2);
             fprintf(f, "<rect x=%d y=%d width=%d height=6 fill=\"var(--fail)\" opacity=.55 />", x,
-                    TOP - 7, width < 2 ? 2 : width);
+                    TOP - 7, max(width, 2));
         }
     }
+
     for (uint32_t i = 0; i < labels->n; i++) {
         draw_label(f, &labels->all[i]);
     }
@@ -261,6 +290,7 @@ void chart_stack(FILE *f, const struct judged *j, struct plot_span s)
     uint32_t *base = calloc(BUCKETS + 1, sizeof base[0]);
     ASSERT(counts != NULL);
     ASSERT(base != NULL);
+
     uint32_t total = count_homes(&j->figures, s, counts);
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         if (h->topology->procs[v - 1].kind == PROC_NODE) {
@@ -269,8 +299,10 @@ void chart_stack(FILE *f, const struct judged *j, struct plot_span s)
         }
     }
     layer(f, counts, base, total, "var(--none)");
+
     fprintf(f, "<text x=%d y=%d text-anchor=end>%u</text>", PLOT_LEFT - 8, TOP + 4, total);
     fprintf(f, "<text x=%d y=%d text-anchor=end>0</text>", PLOT_LEFT - 8, TOP + HEIGHT + 4);
+
     free(counts);
     free(base);
 }
@@ -282,15 +314,17 @@ void chart_phones(FILE *f, const struct judged *j, int64_t from, int64_t until)
     struct labels *labels = calloc(1, sizeof *labels);
     ASSERT(labels != NULL);
     find_labels(h, s, labels);
-    int above = labels->lanes > 1 ? (labels->lanes - 1) * LANE : 0;
+    int above = max(labels->lanes - 1, 0) * LANE_HEIGHT;
+
     fprintf(f,
             "<div class=scroll><svg viewBox=\"0 %d %d %d\" role=img aria-label=\"devices "
             "in service per node over time\">",
             -above, PLOT_WIDTH, above + TOP + HEIGHT + 26);
     chart_stack(f, j, s);
-    plot_axis(f, s, zero_of(j), TOP + HEIGHT, TOP);
+    plot_axis(f, s, time_origin(j), TOP + HEIGHT, TOP);
     marks(f, h, s, labels);
     fputs("</svg></div>", f);
+
     free(labels);
 }
 
@@ -306,23 +340,30 @@ static void draw_percent(FILE *f, const char *name, int64_t part, int64_t whole)
     fprintf(f, "%s:%d.%d%%", name, (int)(permille / 10), (int)(permille % 10));
 }
 
-/* One line of a grid: what, its bar, when it was done. */
+/* Write one row of the grid: the phase, its bar, and the time at which it ended. */
 static void draw_bar(FILE *f, int64_t longest, const struct bar *bar)
 {
     char time[PAGE_TIME_LEN];
     bool done = bar->until != TIMINGS_NONE;
     int64_t from = bar->from != TIMINGS_NONE && bar->from < bar->until ? bar->from : 0;
+
     fputs("<dt>", f);
     page_text(f, bar->what);
     fputs("<dd class=track>", f);
+
     if (done) {
         fputs("<i style=\"", f);
         draw_percent(f, "left", from, longest);
         draw_percent(f, ";width", bar->until - from, longest);
         fprintf(f, ";background:%s\"></i>", bar->colour);
     }
-    fprintf(f, "<dd class=%s>", done ? "done" : "never");
-    page_text(f, done ? page_time(bar->until, time) : "none");
+
+    if (done) {
+        fputs("<dd class=done>", f);
+        page_text(f, page_time(bar->until, time));
+    } else {
+        fputs("<dd class=never>none", f);
+    }
 }
 
 void chart_anatomy(FILE *f, const struct judged *j)
@@ -339,13 +380,15 @@ void chart_anatomy(FILE *f, const struct judged *j)
         {"callers reach agents again", t->pg_active, t->routed, "var(--bar)"},
     };
     const size_t n = sizeof bars / sizeof bars[0];
-    int64_t longest = 1000;
     if (t->fault_at == TIMINGS_NONE) {
         return;
     }
+
+    int64_t longest = 1000;
     for (size_t i = 0; i < n; i++) {
-        longest = bars[i].until > longest ? bars[i].until : longest;
+        longest = max(longest, bars[i].until);
     }
+
     fputs("<dl class=anatomy>", f);
     for (size_t i = 0; i < n; i++) {
         draw_bar(f, longest, &bars[i]);
@@ -353,49 +396,69 @@ void chart_anatomy(FILE *f, const struct judged *j)
     fputs("</dl>", f);
 }
 
+/* Draw the outages of process `v` over its bar. An outage of a service covers the lower half. */
+static void draw_outages(FILE *f, const struct history *h, struct plot_span s, uint16_t v, int top)
+{
+    /* The right edge of the last outage drawn; outages hidden by it are skipped. */
+    int process_drawn = 0;
+    int service_drawn = 0;
+
+    for (uint32_t i = 0; i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        bool of_service = o->service != SERVICE_NONE;
+        int *drawn = of_service ? &service_drawn : &process_drawn;
+        int x = plot_x(s, o->from);
+        int width = plot_x(s, o->until) - x;
+        /* Every process stops at the end of the run; that is no outage. */
+        bool at_end = x == PLOT_LEFT + PLOT_COLUMNS;
+        if (o->proc.v != v || at_end || x + width < *drawn) {
+            continue;
+        }
+        *drawn = x + max(width, 3);
+
+        /* The process exited without a fault: erase the rest of its bar. */
+        if (!o->injected && o->until == HISTORY_FOREVER) {
+            fprintf(f, "<rect x=%d y=%d width=%d height=15 fill=\"var(--card)\"/>", x, top,
+                    width + 1);
+            continue;
+        }
+
+        fprintf(f,
+                "<rect x=%d y=%d width=%d height=%d fill=\"var(--fail-bg)\" "
+                "stroke=\"var(--fail)\"/>",
+                x, of_service ? top + 7 : top, max(width, 3), of_service ? 7 : 14);
+        fprintf(f, "<text class=fault x=%d y=%d>", x + 6, top + 11);
+        if (width > 60) {
+            page_text(f, o->what);
+        }
+        fputs("</text>", f);
+    }
+}
+
 void chart_processes(FILE *f, const struct judged *j)
 {
     const struct history *h = &j->run.history;
     struct plot_span s = {h->begin_us, h->end_us};
-    int rows = (int)h->topology->procs_n, y = 0;
+    int rows = (int)h->topology->procs_n;
+
     fprintf(
         f,
         "<div class=scroll><svg viewBox=\"0 0 %d %d\" role=img aria-label=\"processes over time\">",
         PLOT_WIDTH, rows * 24 + TOP + 26);
-    plot_axis(f, s, zero_of(j), TOP + rows * 24, TOP);
-    for (uint16_t v = 1; v <= h->topology->procs_n; v++, y++) {
-        int top = TOP + y * 24 + 5;
+    plot_axis(f, s, time_origin(j), TOP + rows * 24, TOP);
+
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        int top = TOP + (v - 1) * 24 + 5;
         bool node = h->topology->procs[v - 1].kind == PROC_NODE;
+
         fprintf(f, "<text class=ink x=%d y=%d text-anchor=end>", PLOT_LEFT - 8, top + 11);
         page_text(f, h->topology->procs[v - 1].name);
         fprintf(f, "</text><rect x=%d y=%d width=%d height=14 rx=3 opacity=.75 fill=\"%s\"/>",
                 PLOT_LEFT, top, PLOT_COLUMNS,
                 node ? chart_colour(j, (struct proc_id){v}) : "var(--n4)");
-        int drawn[2] = {0, 0}; /* up to where, for the process and for its services */
-        for (uint32_t i = 0; i < h->outages_n; i++) {
-            const struct history_outage *o = &h->outages[i];
-            bool part = o->service != SERVICE_NONE;
-            int x = plot_x(s, o->from);
-            int width = plot_x(s, o->until) - x;
-            /* Everybody stops when the run is over. */
-            if (o->proc.v != v || x == PLOT_LEFT + PLOT_COLUMNS ||
-                x + width < drawn[part ? 1 : 0]) {
-                continue;
-            }
-            drawn[part ? 1 : 0] = x + (width < 3 ? 3 : width);
-            if (!o->injected && o->until == HISTORY_FOREVER) { /* it ended, and did not fail */
-                fprintf(f, "<rect x=%d y=%d width=%d height=15 fill=\"var(--card)\"/>", x, top,
-                        width + 1);
-                continue;
-            }
-            fprintf(f,
-                    "<rect x=%d y=%d width=%d height=%d fill=\"var(--fail-bg)\" "
-                    "stroke=\"var(--fail)\"/>",
-                    x, part ? top + 7 : top, width < 3 ? 3 : width, part ? 7 : 14);
-            fprintf(f, "<text class=fault x=%d y=%d>", x + 6, top + 11);
-            page_text(f, width > 60 ? o->what : "");
-            fputs("</text>", f);
-        }
+
+        draw_outages(f, h, s, v, top);
     }
+
     fputs("</svg></div>", f);
 }

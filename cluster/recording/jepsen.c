@@ -1,6 +1,7 @@
 #include "cluster/recording/jepsen.h"
 
 #include "cluster/check/operations.h"
+#include "node/base/event_values.h"
 
 #include <stdlib.h>
 
@@ -12,36 +13,44 @@ struct step {
 
 struct line {
     int64_t at;
-    bool answers;
+    bool is_return;
     struct step *of;
 };
 
-struct sheet {
+struct export
+{
     struct step *operations;
     struct line *lines;
     size_t n;
 };
 
-static void add(struct sheet *s, uint32_t device, const struct linear_op *op)
+static void add(struct export *s, uint32_t device, const struct linear_op *op)
 {
     struct step *o = &s->operations[s->n];
     *o = (struct step){.device = {device}, .op = *op};
+
     s->lines[2 * s->n] = (struct line){op->call, false, o};
-    s->lines[2 * s->n++ + 1] = (struct line){op->answer, true, o};
+    s->lines[2 * s->n + 1] = (struct line){op->answer, true, o};
+    s->n++;
 }
 
-/* The registry is a client, too: it takes devices from their nodes, and opens route points. That
- * happened between the first word of the change before, and the first word of this one. */
-static void add_own(struct sheet *s, const struct history *h, uint32_t device)
+/* Add the writes that the registry makes itself: it releases devices from their nodes, and opens
+ * route points. Each lies between the first event of the previous change and its own first
+ * event. */
+static void add_registry_writes(struct export *s, const struct history *h, uint32_t device)
 {
     struct device_info info = {0};
-    const struct event *e = NULL, *before = NULL;
+    const struct event *e = NULL;
+    const struct event *before = NULL;
     (void)topology_device(h->topology, (struct device_id){device}, &info);
+
     for (uint32_t i = 0; (e = history_owner_change(h, (struct device_id){device}, i)) != NULL;
          i++) {
-        if (before != NULL && e->value <= before->value && e->epoch <= before->epoch) {
-            continue; /* another node tells the same */
+        if (before != NULL && event_owner_changed_index(e) <= event_owner_changed_index(before) &&
+            e->epoch <= before->epoch) {
+            continue; /* the same change, logged by another node */
         }
+
         if (!proc_id_some(e->peer) || info.kind == DEVICE_KIND_ROUTE_POINT) {
             add(s, device,
                 &(struct linear_op){.kind = LINEAR_REGISTER,
@@ -54,28 +63,39 @@ static void add_own(struct sheet *s, const struct history *h, uint32_t device)
     }
 }
 
-/* At one moment calls come first: what cannot be told apart is concurrent. */
+/* At equal times invocations sort before returns, so that the operations count as concurrent. */
 static int by_time(const void *a, const void *b)
 {
-    const struct line *x = a, *y = b;
-    return x->at != y->at             ? (x->at > y->at) - (x->at < y->at)
-           : x->answers != y->answers ? x->answers - y->answers
-                                      : (x->of > y->of) - (x->of < y->of);
+    const struct line *x = a;
+    const struct line *y = b;
+    if (x->at != y->at) {
+        return x->at < y->at ? -1 : 1;
+    }
+    if (x->is_return != y->is_return) {
+        return x->is_return ? 1 : -1;
+    }
+    return (x->of > y->of) - (x->of < y->of);
 }
 
-/* Names are of letters, digits and a few signs (node/base/name.h). */
+static const char *type_of(const struct line *l)
+{
+    if (!l->is_return) {
+        return "invoke";
+    }
+    return l->at == LINEAR_NEVER ? "info" : "ok";
+}
+
+/* Names need no escaping: node/base/name.h allows only letters, digits and a few signs. */
 static void write_line(FILE *f, const struct history *h, const struct line *l)
 {
     const struct linear_op *op = &l->of->op;
-    const bool unknown = l->at == LINEAR_NEVER;
     struct device_info info = {0};
     (void)topology_device(h->topology, l->of->device, &info);
-    fprintf(f, "{:process %u, :type :%s, :f :%s, :key \"%s\", :value ", l->of->client,
-            !l->answers ? "invoke"
-            : unknown   ? "info"
-                        : "ok",
+
+    fprintf(f, "{:process %u, :type :%s, :f :%s, :key \"%s\", :value ", l->of->client, type_of(l),
             op->kind == LINEAR_LOOKUP ? "get" : "put", info.name);
-    if (op->kind == LINEAR_LOOKUP && !l->answers) {
+
+    if (op->kind == LINEAR_LOOKUP && !l->is_return) {
         fputs("nil}\n", f);
     } else {
         fprintf(f, "\"%s\"}\n", proc_id_some(op->node) ? topology_name(h->topology, op->node) : "");
@@ -84,7 +104,7 @@ static void write_line(FILE *f, const struct history *h, const struct line *l)
 
 /* A register of Knossos starts as nil, and a key of Porcupine as "". A completed write of "" before
  * all other lines gives each key the same start in both. */
-static void write_starts(FILE *f, const struct history *h, const struct sheet *s, bool *started)
+static void write_starts(FILE *f, const struct history *h, const struct export *s, bool *started)
 {
     for (size_t i = 0; i < s->n; i++) {
         const struct device_id device = s->operations[i].device;
@@ -94,21 +114,25 @@ static void write_starts(FILE *f, const struct history *h, const struct sheet *s
         started[device.v] = true;
 
         struct step start = {.device = device, .op = {.kind = LINEAR_REGISTER}};
-        write_line(f, h, &(struct line){.answers = false, .of = &start});
-        write_line(f, h, &(struct line){.answers = true, .of = &start});
+        write_line(f, h, &(struct line){.is_return = false, .of = &start});
+        write_line(f, h, &(struct line){.is_return = true, .of = &start});
     }
 }
 
-/* A client has one operation at a time, so there are as many as were ever open at once. */
-static void write_all(FILE *f, const struct history *h, struct sheet *s, uint32_t *idle)
+/* A Jepsen client has one operation open at a time. Reuse an idle client, or else add a new one. */
+static void write_all(FILE *f, const struct history *h, struct export *s, uint32_t *idle)
 {
-    uint32_t clients = 0, idle_n = 0;
+    uint32_t clients = 0;
+    uint32_t idle_n = 0;
     qsort(s->lines, 2 * s->n, sizeof s->lines[0], by_time);
+
     for (const struct line *l = s->lines; l < s->lines + 2 * s->n; l++) {
-        if (l->answers) {
+        if (l->is_return) {
             idle[idle_n++] = l->of->client;
+        } else if (idle_n > 0) {
+            l->of->client = idle[--idle_n];
         } else {
-            l->of->client = idle_n > 0 ? idle[--idle_n] : clients++;
+            l->of->client = clients++;
         }
         write_line(f, h, l);
     }
@@ -117,26 +141,32 @@ static void write_all(FILE *f, const struct history *h, struct sheet *s, uint32_
 enum err jepsen_write(FILE *f, const struct history *h)
 {
     struct operations operations;
-    const size_t most = h->events_n + 1; /* each operation has an event of its own */
-    struct sheet s = {calloc(most, sizeof s.operations[0]), calloc(2 * most, sizeof s.lines[0]), 0};
-    uint32_t *idle = calloc(most, sizeof *idle);
+    const size_t capacity = h->events_n + 1; /* each operation has an event of its own */
+    struct export s = {calloc(capacity, sizeof s.operations[0]),
+                       calloc(2 * capacity, sizeof s.lines[0]), 0};
+    uint32_t *idle = calloc(capacity, sizeof *idle);
     bool *started = calloc((size_t)h->devices_n + 1, sizeof *started);
     bool ready = operations_find(h, &operations) == ERR_OK && s.operations != NULL &&
                  s.lines != NULL && idle != NULL && started != NULL;
+
     if (ready) {
         for (size_t i = 0; i < operations.n; i++) {
             add(&s, operations.all[i].device, &operations.all[i].op);
         }
         for (uint32_t device = 1; device <= h->devices_n; device++) {
-            add_own(&s, h, device);
+            add_registry_writes(&s, h, device);
         }
         write_starts(f, h, &s, started);
         write_all(f, h, &s, idle);
     }
+
     operations_free(&operations);
     free(s.operations);
     free(s.lines);
     free(idle);
     free(started);
-    return ready ? ERR_OK : ERR_MEMORY;
+    if (!ready) {
+        return ERR_MEMORY;
+    }
+    return ERR_OK;
 }

@@ -10,11 +10,13 @@ json_t *json_text_of(const char *bytes)
     if (bytes == NULL) {
         return json_null();
     }
+
     size_t size = strlen(bytes) * UTF8_FIT_FACTOR + 1;
     char *text = malloc(size);
     if (text == NULL) {
         abort();
     }
+
     json_t *string = json_string(utf8_fit(bytes, text, size));
     free(text);
     if (string == NULL) {

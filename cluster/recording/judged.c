@@ -9,11 +9,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WRONG_MAX 50 /* legs that are named one by one */
+#define WRONG_MAX 50 /* the JSON lists at most this many wrong legs */
 
 static json_t *milliseconds(int64_t us)
 {
-    return us == TIMINGS_NONE ? json_null() : json_integer(us / 1000);
+    if (us == TIMINGS_NONE) {
+        return json_null();
+    }
+    return json_integer(us / 1000);
 }
 
 static json_t *timings_json(const struct timings *t)
@@ -31,25 +34,29 @@ static void judge(struct judged *j, struct runfile *runfile, judged_older *older
     if (!runfile_promises(runfile, promises, &n) && older != NULL) {
         n = older(j->scenario, promises);
     }
+
     j->results_n = check_run(&j->run.history, promises, n, j->results, &j->verdict);
 }
 
-/* Steps that did not come in time fail the run; one that had to be there before anything was broken
- * leaves nothing to judge. */
+/* A scenario step that timed out fails the run. If it timed out before the first fault
+ * (`unjudged`), the run is inconclusive instead. */
 static void add_steps(struct judged *j, const json_t *steps)
 {
     json_t *step = NULL;
     bool unjudged = json_is_true(json_object_get(steps, "unjudged"));
     json_t *missed = json_object_get(steps, "missed");
     size_t i = 0;
+
     for (size_t k = 0; k < j->results_n && json_array_size(missed) > 0; k++) {
         j->results[k].decides = j->results[k].decides && !unjudged && j->verdict == VERDICT_FAIL;
     }
+
     json_array_foreach(missed, i, step)
     {
         if (j->results_n == CHECK_RESULTS_MAX) {
             break;
         }
+
         struct check_result *r = &j->results[j->results_n++];
         *r = (struct check_result){.id = CHECK_STEP, .verdict = VERDICT_FAIL, .decides = true};
         snprintf(r->title, sizeof r->title, "%s",
@@ -60,32 +67,42 @@ static void add_steps(struct judged *j, const json_t *steps)
     }
 }
 
-/* What did not happen took no time, but a cluster that is never steady takes too long. */
+/* Check the timings against the scenario's `at_most` bounds. A timing that is absent passes, except
+ * `steady_ms`: a cluster that never became steady after a fault fails. */
 static void add_bounds(struct judged *j, json_t *bounds)
 {
-    json_t *timings = timings_json(&j->timings), *bound = NULL;
+    json_t *timings = timings_json(&j->timings);
+    json_t *bound = NULL;
     const char *key = NULL;
+
     json_object_foreach(bounds, key, bound)
     {
         if (j->results_n == CHECK_RESULTS_MAX) {
             break;
         }
+
         const json_t *took = json_object_get(timings, key);
-        const long long ms = json_integer_value(took), most = json_integer_value(bound);
+        const long long ms = json_integer_value(took);
+        const long long limit_ms = json_integer_value(bound);
         struct check_result *r = &j->results[j->results_n++];
         *r = (struct check_result){.id = CHECK_AT_MOST};
-        snprintf(r->title, sizeof r->title, "%s is %lld at most", key, most);
+        snprintf(r->title, sizeof r->title, "%s is %lld at most", key, limit_ms);
+
         if (json_is_integer(took)) {
-            check_say(r, ms <= most ? VERDICT_PASS : VERDICT_FAIL, "%s is %lld, and may be %lld",
-                      key, ms, most);
+            check_say(r, ms <= limit_ms ? VERDICT_PASS : VERDICT_FAIL,
+                      "%s is %lld, and may be %lld", key, ms, limit_ms);
         } else {
             bool never = strcmp(key, "steady_ms") == 0 && j->timings.fault_at != TIMINGS_NONE;
             check_say(r, never ? VERDICT_FAIL : VERDICT_DOES_NOT_APPLY, "%s: that did not happen",
                       key);
         }
+
         r->decides = r->verdict == VERDICT_FAIL;
-        j->verdict = r->decides ? VERDICT_FAIL : j->verdict;
+        if (r->decides) {
+            j->verdict = VERDICT_FAIL;
+        }
     }
+
     for (size_t i = 0; i < j->results_n; i++) {
         j->results[i].decides = j->results[i].decides && j->results[i].verdict == j->verdict;
     }
@@ -98,10 +115,8 @@ enum err judged_make(struct runfile *runfile, const struct topology *topology, j
     struct judged *j = ret_judged;
     char value[RUNFILE_META_LEN];
     memset(j, 0, sizeof *j);
-    enum err err = load_run(runfile, topology, &j->run);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(load_run(runfile, topology, &j->run));
+
     snprintf(j->scenario, sizeof j->scenario, "%.63s", runfile_meta(runfile, "scenario", value));
     snprintf(j->title, sizeof j->title, "%.127s", runfile_meta(runfile, "title", value));
     const char *site = runfile_meta(runfile, "site", value);
@@ -109,18 +124,21 @@ enum err judged_make(struct runfile *runfile, const struct topology *topology, j
     j->seed = strtoull(runfile_meta(runfile, "seed", value), NULL, 10);
 
     run_figures_find(&j->run.history, &j->figures);
-    err = ledger_make(&j->run.history, &j->ledger);
+    enum err err = ledger_make(&j->run.history, &j->ledger);
     if (err != ERR_OK) {
         judged_free(j);
         return err;
     }
+
     j->run.history.ledger = &j->ledger;
     judge(j, runfile, older);
+
     json_t *steps = runfile_steps(runfile);
     j->chaos = json_is_integer(json_object_get(steps, "left_out"));
     j->left_out = (size_t)json_integer_value(json_object_get(steps, "left_out"));
     j->timings =
         j->chaos ? effects_worst(&j->figures.effects) : effects_from_first(&j->figures.effects);
+
     add_bounds(j, json_object_get(steps, "at_most"));
     add_steps(j, steps);
     json_decref(steps);
@@ -144,20 +162,32 @@ static void set_time(json_t *o, const char *key, const struct load *run, int64_t
 static json_t *wrong_json(const struct load *run, const struct ledger_entry *e)
 {
     const struct history *h = &run->history;
-    const struct history_leg *leg = e->leg != UINT32_MAX ? &h->legs[e->leg] : NULL;
-    const struct history_row *row = leg == NULL ? &h->rows[e->rows[0]] : NULL;
+    const struct history_leg *leg = NULL;
+    const char *number = NULL;
+    struct call_id id;
+    if (e->leg != UINT32_MAX) {
+        leg = &h->legs[e->leg];
+        number = e->at_route_point ? leg->to : leg->number;
+        id = leg->call;
+    } else {
+        number = h->rows[e->rows[0]].instrument;
+        id = h->rows[e->rows[0]].call;
+    }
+
     char call[24];
-    snprintf(call, sizeof call, "%016llx",
-             (unsigned long long)(leg != NULL ? leg->call.v : row->call.v));
-    const char *number = leg == NULL ? row->instrument : e->at_route_point ? leg->to : leg->number;
+    snprintf(call, sizeof call, "%016llx", (unsigned long long)id.v);
+
     json_t *o = json_pack("{s:s, s:o, s:s}", "class", ledger_class_text(e->found), "number",
                           json_text_of(number), "call", call);
-    json_t *expected = json_array();
-    json_t *rows = json_array();
+
     if (leg != NULL) {
         set_time(o, "begin", run, leg->begin_us);
         set_time(o, "end", run, leg->end_us);
     }
+
+    json_t *expected = json_array();
+    json_t *rows = json_array();
+
     for (unsigned c = 0; c < LEDGER_LEFT_OUT; c++) {
         if ((e->allowed & 1u << c) != 0) {
             json_array_append_new(expected, json_string(ledger_class_text((enum ledger_class)c)));
@@ -178,6 +208,7 @@ json_t *judged_ledger(const struct load *run, const struct ledger *l)
         json_object_set_new(o, ledger_class_text((enum ledger_class)c),
                             json_integer((json_int_t)l->by_class[c]));
     }
+
     json_t *wrong = json_array();
     for (size_t i = 0; i < l->entries_n && json_array_size(wrong) < WRONG_MAX; i++) {
         const struct ledger_entry *e = &l->entries[i];
@@ -185,6 +216,7 @@ json_t *judged_ledger(const struct load *run, const struct ledger *l)
             json_array_append_new(wrong, wrong_json(run, e));
         }
     }
+
     json_object_set_new(o, "wrong", wrong);
     json_object_set_new(o, "inconclusive", l->conclusive ? json_null() : json_text_of(l->why_not));
     return o;

@@ -1,4 +1,4 @@
-/* judged: a recorded run with its verdict: what the report shows and the command says in JSON. */
+/* judged: a recorded run with its verdict: the data behind the report and the JSON output. */
 #ifndef CLUSTER_RECORDING_JUDGED_H
 #define CLUSTER_RECORDING_JUDGED_H
 
@@ -16,14 +16,14 @@ struct judged {
     enum verdict verdict;
     size_t results_n;
     struct check_result results[CHECK_RESULTS_MAX];
-    bool chaos;      /* it played a list of faults: its timings are the worst of all */
-    size_t left_out; /* of that list */
+    bool chaos;      /* the run played a list of faults; `timings` are the worst of all */
+    size_t left_out; /* how many faults of that list were skipped */
     struct timings timings;
     struct run_figures figures;
     struct ledger ledger;
 };
 
-/* What a scenario promises, for runs of a release that did not store the promises with the run. */
+/* Looks up the promises of a scenario, for runs of a release that did not store them in the run. */
 typedef size_t judged_older(const char *scenario, struct promise ret[PROMISES_MAX]);
 
 /* Load and judge; scenario, promises and seed come from the run file's meta. `older` may be NULL:
@@ -31,8 +31,8 @@ typedef size_t judged_older(const char *scenario, struct promise ret[PROMISES_MA
 MUST_CHECK enum err judged_make(struct runfile *runfile, const struct topology *topology,
                                 judged_older *older, struct judged *ret_judged);
 void judged_free(struct judged *judged);
-/* The JSON `ledger` of a run, a new reference; with `wrong`, one object for each leg that it cannot
- * account for. */
+/* The JSON `ledger` of a run, a new reference. Its key `wrong` lists the legs that the ledger
+ * cannot account for. */
 json_t *judged_ledger(const struct load *run, const struct ledger *ledger);
 /* The object of `rehome scenario run --json` (docs/chaos.md), a new reference; `run` and `report`
  * are paths. */

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <time.h>
 
-#define TIME_US_MAX (INT64_C(1) << 53) /* 285 years, also of the wall */
+#define TIME_US_MAX (INT64_C(1) << 53) /* 285 years; the limit for wall-clock times too */
 
 static const char *word(const json_t *o, const char *key)
 {
@@ -20,19 +20,24 @@ static int64_t number(const json_t *o, const char *key)
     return json_integer_value(json_object_get(o, key));
 }
 
-/* A time that a clock can have shown. */
+/* Whether the value is in the range of a real clock. */
 static bool is_time(int64_t us)
 {
     return us >= 0 && us <= TIME_US_MAX;
 }
 
-/* Digits where `form` has a 0, a T or a blank where it has a T, and itself otherwise. */
+/* Whether `text` begins with the pattern `form`, in which 0 matches a digit and T matches a T or a
+ * space. */
 static bool has_form(const char *text, const char *form)
 {
     for (; *form != '\0'; form++, text++) {
-        bool fits = *form == '0'   ? *text >= '0' && *text <= '9'
-                    : *form == 'T' ? *text == 'T' || *text == ' '
-                                   : *text == *form;
+        bool fits = *text == *form;
+        if (*form == '0') {
+            fits = *text >= '0' && *text <= '9';
+        } else if (*form == 'T') {
+            fits = *text == 'T' || *text == ' ';
+        }
+
         if (!fits) {
             return false;
         }
@@ -48,31 +53,37 @@ enum err line_wall(const char *text, int64_t *ret_wall_us)
                                         &tm.tm_mday, &tm.tm_hour, &tm.tm_min, &tm.tm_sec) != 6) {
         return ERR_INVALID;
     }
+
     tm.tm_year -= 1900;
     tm.tm_mon -= 1;
     struct tm real = tm;
-    int64_t seconds = timegm(&real); /* makes a date of the calendar from any numbers */
+    /* timegm normalizes a date such as 31 February, so a changed field means invalid input. */
+    int64_t seconds = timegm(&real);
     if (tm.tm_year < 0 || real.tm_mon != tm.tm_mon || real.tm_mday != tm.tm_mday ||
         real.tm_hour != tm.tm_hour || real.tm_min != tm.tm_min || real.tm_sec != tm.tm_sec) {
         return ERR_INVALID;
     }
-    int64_t us = 0, unit = 100000;
+
+    int64_t us = 0;
+    int64_t unit = 100000;
     const char *rest = text + sizeof form - 1;
     if (*rest == '.') {
         for (const char *c = rest + 1; *c >= '0' && *c <= '9'; c++, unit /= 10) {
             us += (*c - '0') * unit;
         }
     }
+
     *ret_wall_us = seconds * 1000000 + us;
     return ERR_OK;
 }
 
 const char *line_stamp(int64_t wall_us, char ret_text[LINE_STAMP_LEN])
 {
-    int64_t us = (wall_us % 1000000 + 1000000) % 1000000; /* also before 1970 */
+    int64_t us = (wall_us % 1000000 + 1000000) % 1000000; /* not negative, even before 1970 */
     time_t seconds = (time_t)((wall_us - us) / 1000000);
     struct tm tm;
     gmtime_r(&seconds, &tm);
+
     size_t n = strftime(ret_text, LINE_STAMP_LEN, "%Y-%m-%dT%H:%M:%S", &tm);
     snprintf(ret_text + n, LINE_STAMP_LEN - n, ".%06" PRId64 "Z", us);
     return ret_text;
@@ -81,14 +92,18 @@ const char *line_stamp(int64_t wall_us, char ret_text[LINE_STAMP_LEN])
 struct device_id line_device(const struct topology *topology, const char *name)
 {
     struct device_info info;
-    /* A phone's name holds its number: no search through thousands. */
+    /* A phone's name contains its id, which avoids a search through thousands of devices. */
     if (strncmp(name, "SEP", 3) == 0) {
         struct device_id id = {(uint32_t)strtoul(name + 3, NULL, 10)};
         if (topology_device(topology, id, &info) && strcmp(info.name, name) == 0) {
             return id;
         }
     }
-    return name[0] != '\0' ? topology_device_named(topology, name) : (struct device_id){0};
+
+    if (name[0] == '\0') {
+        return (struct device_id){0};
+    }
+    return topology_device_named(topology, name);
 }
 
 struct proc_id line_proc(const struct topology *topology, const char *name)
@@ -115,15 +130,20 @@ static enum err event_of(const struct topology *topology, const json_t *o, struc
     if (!json_is_integer(json_object_get(o, "at_us"))) {
         return ERR_INVALID;
     }
+
     e->at.us = number(o, "at_us");
 #define NUMBER(column, member, type, always) e->member = (type)number(o, #column);
 
 #define WORD(column, member, noun) LINE_READ_##noun(topology, word(o, #column), e->member);
     EVENT_COLUMNS(NUMBER, WORD)
+
     if (e->kind == EVENT_NONE || !proc_id_some(e->proc)) {
         return ERR_UNKNOWN;
     }
-    return is_time(e->at.us) ? line_wall(word(o, "at"), &e->wall_us) : ERR_INVALID;
+    if (!is_time(e->at.us)) {
+        return ERR_INVALID;
+    }
+    return line_wall(word(o, "at"), &e->wall_us);
 }
 
 enum err line_event(const struct topology *topology, const char *text, size_t n,
@@ -135,6 +155,7 @@ enum err line_event(const struct topology *topology, const char *text, size_t n,
         json_decref(o);
         return ERR_TRUNCATED;
     }
+
     enum err err = event_of(topology, o, &e);
     json_decref(o);
     if (err == ERR_OK) {
@@ -153,6 +174,7 @@ static enum err leg_of(const struct topology *topology, const json_t *o, struct 
     if (!json_is_integer(json_object_get(o, "begin_us"))) {
         return ERR_INVALID;
     }
+
     leg->agent.v = (uint32_t)number(o, "agent");
     leg->call.v = strtoull(word(o, "call"), NULL, 16);
     leg->moved_from.v = strtoull(word(o, "moved_from"), NULL, 16);
@@ -164,20 +186,24 @@ static enum err leg_of(const struct topology *topology, const json_t *o, struct 
     snprintf(leg->from, sizeof leg->from, "%s", word(o, "from"));
     snprintf(leg->to, sizeof leg->to, "%s", word(o, "to"));
     snprintf(leg->wrapup, sizeof leg->wrapup, "%s", word(o, "wrapup"));
+
     leg->life.v = (uint64_t)number(o, "incarnation");
     leg->seq = (uint64_t)number(o, "seq");
-    err_ignore(line_wall(word(o, "begin"), &leg->wall_us), "0 then: its clock is taken for known");
+    err_ignore(line_wall(word(o, "begin"), &leg->wall_us),
+               "wall_us stays 0, and the times of the leg are not shifted");
     leg->begin_us = number(o, "begin_us");
     leg->answer_us = number(o, "answer_us");
     leg->end_us = number(o, "end_us");
     leg->held_us = number(o, "held_us");
     leg->reason = line_reason(word(o, "reason"));
+
     leg->received = (uint64_t)number(media, "received");
     int64_t gap_ms = number(media, "gap_ms");
     if (!is_time(leg->begin_us) || !is_time(leg->answer_us) || !is_time(leg->end_us) ||
         !is_time(leg->held_us) || !is_time(gap_ms) || gap_ms > TIME_US_MAX / 1000) {
         return ERR_INVALID;
     }
+
     leg->gap_us = gap_ms * 1000;
     return ERR_OK;
 }
@@ -191,6 +217,7 @@ enum err line_leg(const struct topology *topology, const char *text, size_t n,
         json_decref(o);
         return ERR_TRUNCATED;
     }
+
     enum err err = leg_of(topology, o, &leg);
     json_decref(o);
     if (err == ERR_OK) {

@@ -22,12 +22,12 @@ MUST_CHECK enum err line_wall(const char *text, int64_t *ret_wall_us);
 /* "2026-11-23T20:15:00.123456Z" */
 #define LINE_STAMP_LEN 40
 const char *line_stamp(int64_t wall_us, char ret_text[LINE_STAMP_LEN]);
-/* Also for what the run file holds. */
+/* Look up a name; the loader of run files uses these too. */
 struct device_id line_device(const struct topology *topology, const char *name);
 struct proc_id line_proc(const struct topology *topology, const char *name);
 enum reason line_reason(const char *word);
 
-/* Reads a word of EVENT_COLUMNS into the member `to`. */
+/* Parse a text column of EVENT_COLUMNS into the member `to`. */
 #define LINE_READ_proc(t, word, to)   ((to) = line_proc(t, word))
 #define LINE_READ_kind(t, word, to)   ((to) = event_named(word))
 #define LINE_READ_device(t, word, to) ((to) = line_device(t, word))

@@ -1,8 +1,11 @@
 #include "cluster/recording/lives.h"
 
+#include "node/base/event_values.h"
+
 #include <stdlib.h>
 
-/* Clocks of one machine agree to this; machines that booted at different times do not. */
+/* Wall-clock offsets that differ by less than this are taken to be of the same boot of one
+ * machine. */
 #define SAME_CLOCK_US INT64_C(5000000)
 
 static bool is_guest(struct proc_id proc)
@@ -15,16 +18,20 @@ static bool same_life(const struct event *a, const struct event *b)
     return proc_id_eq(a->proc, b->proc) && incarnation_eq(a->incarnation, b->incarnation);
 }
 
-/* Before there were numbers, an operator's events were all of incarnation 1. */
+/* The clock number that the event reports, or 0. An operator's events carry it as their
+ * incarnation; in older recordings that is always 1. */
 static int64_t clock_of(const struct event *e)
 {
     if (is_guest(e->proc)) {
         return e->incarnation.v > 1 ? (int64_t)e->incarnation.v : 0;
     }
-    return e->kind == EVENT_PROCESS_START ? e->value2 : 0;
+    if (e->kind != EVENT_PROCESS_START) {
+        return 0;
+    }
+    return event_process_start_clock(e);
 }
 
-static void list(struct lives *l, const struct event *events, size_t n)
+static void collect_lives(struct lives *l, const struct event *events, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
         const struct event *e = &events[i];
@@ -32,22 +39,27 @@ static void list(struct lives *l, const struct event *events, size_t n)
             l->at[l->n++] = (struct life){
                 .proc = e->proc, .incarnation = e->incarnation, .offset_us = e->wall_us - e->at.us};
         }
+
         struct life *life = &l->at[l->n - 1];
-        life->clock = life->clock != 0 ? life->clock : clock_of(e);
+        if (life->clock == 0) {
+            life->clock = clock_of(e);
+        }
     }
 }
 
 static int by_life(const void *a, const void *b)
 {
-    const struct life *x = a, *y = b;
+    const struct life *x = a;
+    const struct life *y = b;
     if (x->proc.v != y->proc.v) {
         return x->proc.v < y->proc.v ? -1 : 1;
     }
     return (x->incarnation.v > y->incarnation.v) - (x->incarnation.v < y->incarnation.v);
 }
 
-/* Whose clocks are those of the run: the first life of a fleet of which nothing else is known. */
-static const struct life *reference(const struct lives *l, const struct topology *t)
+/* The life that supplies the run's clock if none was recorded: the first of a fleet, or else the
+ * first of all. */
+static const struct life *reference_life(const struct lives *l, const struct topology *t)
 {
     for (size_t i = 0; i < l->n; i++) {
         const struct topology_proc *p = topology_proc_of(t, l->at[i].proc);
@@ -64,10 +76,10 @@ static int64_t shift_by(const struct lives *l, int64_t offset_us)
     return llabs(apart_us) > SAME_CLOCK_US ? apart_us : 0;
 }
 
-/* Another clock than that of the run is an earlier one of this machine, if it is the operator's, or
- * if the process has a later life on that of the run; else it is of a machine whose clock nobody
- * measured. */
-static void place(struct lives *l)
+/* A life on another clock than the run's predates the run if it is an operator's, or if the same
+ * process has a later life on the run's clock. Otherwise it ran on a machine whose clock was not
+ * measured, and is shifted by its wall clock. */
+static void compute_shifts(struct lives *l)
 {
     for (size_t i = l->n; i > 0; i--) {
         struct life *life = &l->at[i - 1];
@@ -77,6 +89,7 @@ static void place(struct lives *l)
         if (known && life->clock == l->clock.number) {
             continue;
         }
+
         life->before =
             known && (is_guest(life->proc) ||
                       (next != NULL && (next->before || next->clock == l->clock.number)));
@@ -90,20 +103,28 @@ enum err lives_find(struct lives *l, const struct topology *topology, struct liv
     *l = (struct lives){.clock = clock};
     size_t lives = n > 0 ? 1 : 0;
     for (size_t i = 1; i < n; i++) {
-        lives += same_life(&events[i - 1], &events[i]) ? 0 : 1;
+        lives += !same_life(&events[i - 1], &events[i]);
     }
+
     l->at = calloc(lives + 1, sizeof l->at[0]);
     if (l->at == NULL) {
         return ERR_MEMORY;
     }
-    list(l, events, n);
-    const struct life *first = clock.offset_us == 0 ? reference(l, topology) : NULL;
-    l->clock.offset_us = first != NULL ? first->offset_us : clock.offset_us;
-    place(l);
+
+    collect_lives(l, events, n);
+    const struct life *first = clock.offset_us == 0 ? reference_life(l, topology) : NULL;
+    if (first != NULL) {
+        l->clock.offset_us = first->offset_us;
+    }
+    compute_shifts(l);
+
     for (size_t i = 0, life = 0; i < n; i++) {
-        life += i > 0 && !same_life(&events[i - 1], &events[i]) ? 1 : 0;
+        if (i > 0 && !same_life(&events[i - 1], &events[i])) {
+            life++;
+        }
         events[i].at.us = lives_moment(l, &l->at[life], 0, events[i].at.us);
     }
+
     if (l->n > 0) {
         qsort(l->at, l->n, sizeof l->at[0], by_life);
     }
@@ -120,7 +141,10 @@ const struct life *lives_of(const struct lives *l, struct proc_id proc,
                             struct incarnation incarnation)
 {
     const struct life wanted = {.proc = proc, .incarnation = incarnation};
-    return l->n > 0 ? bsearch(&wanted, l->at, l->n, sizeof l->at[0], by_life) : NULL;
+    if (l->n == 0) {
+        return NULL;
+    }
+    return bsearch(&wanted, l->at, l->n, sizeof l->at[0], by_life);
 }
 
 int64_t lives_moment(const struct lives *l, const struct life *life, int64_t offset_us,

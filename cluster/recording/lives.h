@@ -1,9 +1,9 @@
-/* lives: the events of a run on one clock.
+/* lives: converts the events of a run to one clock. A life is one incarnation of a process.
  *
- * A monotonic clock begins anew with each boot of a machine, and has a number: a process reports
- * its clock's number when it starts, an operator with each event. An event older than the clock by
- * which the run was limited belongs to an earlier life of the cluster. Recordings made before
- * clocks had numbers are aligned by their wall clocks. */
+ * The monotonic clock restarts with each boot of a machine, so each boot's clock has a number. A
+ * process logs that number when it starts, and an operator with each event. The run's own clock is
+ * the one that timed its start and end; events of an earlier boot predate the run. Recordings
+ * without clock numbers are aligned by their wall clocks. */
 #ifndef CLUSTER_RECORDING_LIVES_H
 #define CLUSTER_RECORDING_LIVES_H
 
@@ -11,10 +11,10 @@
 
 #define LIVES_BEFORE (INT64_MIN / 4) /* the time given to events that predate the run's clock */
 
-/* The clock by which a run was limited. */
+/* The clock that timed the start and the end of a run. */
 struct lives_clock {
-    int64_t number;    /* 0: it had none */
-    int64_t offset_us; /* the wall clock minus it; 0: not recorded */
+    int64_t number;    /* 0: not recorded */
+    int64_t offset_us; /* wall clock minus monotonic clock; 0: not recorded */
 };
 
 struct life {
@@ -23,7 +23,7 @@ struct life {
     int64_t clock;     /* 0: not reported */
     int64_t offset_us; /* the wall clock minus the monotonic one, at its first event */
     int64_t shift_us;  /* add to its times to get the run's clock */
-    bool before;
+    bool before;       /* this life ran in an earlier boot than the run */
 };
 
 struct lives {
@@ -37,7 +37,7 @@ struct lives {
 MUST_CHECK enum err lives_find(struct lives *lives, const struct topology *topology,
                                struct lives_clock clock, struct event *events, size_t n);
 void lives_free(struct lives *lives);
-/* NULL: it left no event. */
+/* NULL if that life logged no event. */
 const struct life *lives_of(const struct lives *lives, struct proc_id proc,
                             struct incarnation incarnation);
 /* Convert a time in a life to the run's clock. For an unknown life (NULL), the given offset between

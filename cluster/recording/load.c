@@ -4,6 +4,8 @@
 #include "cluster/recording/outside.h"
 
 #include "node/base/checksum.h"
+#include "node/base/event_values.h"
+#include "node/base/minmax.h"
 #include "node/database/database.h"
 
 #include <inttypes.h>
@@ -21,13 +23,15 @@ static const char *text_of(sqlite3_stmt *s, int column)
     return text != NULL ? (const char *)text : "";
 }
 
-/* Why a statement could not be prepared; that there is no such table makes it another kind of file.
- */
-static enum err why(sqlite3 *db)
+/* The error of a failed prepare. A missing table (SQLITE_ERROR) means that this is no run file. */
+static enum err prepare_error(sqlite3 *db)
 {
     int code = sqlite3_errcode(db);
     enum err err = code == SQLITE_ERROR ? ERR_CORRUPT : database_err(code);
-    return err != ERR_OK ? err : ERR_IO;
+    if (err != ERR_OK) {
+        return err;
+    }
+    return ERR_IO;
 }
 
 static int64_t count(sqlite3 *db, const char *sql)
@@ -61,19 +65,25 @@ static enum err read_events(sqlite3 *db, const struct topology *t, struct load *
                                     "SELECT " EVENT_COLUMN_NAMES
                                     " FROM event ORDER BY process, incarnation, seq",
                                     -1, &s, NULL) != SQLITE_OK) {
-        return why(db);
+        return prepare_error(db);
     }
+
     l->events = calloc((size_t)n + 1, sizeof l->events[0]);
-    enum err err = l->events != NULL ? ERR_OK : ERR_MEMORY;
+    if (l->events == NULL) {
+        sqlite3_finalize(s);
+        return ERR_MEMORY;
+    }
+
     size_t k = 0;
     int rc = SQLITE_ROW;
-    while (err == ERR_OK && k < (size_t)n && (rc = sqlite3_step(s)) == SQLITE_ROW) {
+    while (k < (size_t)n && (rc = sqlite3_step(s)) == SQLITE_ROW) {
         load_event(t, s, &l->events[k++]);
     }
     sqlite3_finalize(s);
+
     l->history.events = l->events;
     l->history.events_n = k;
-    return err == ERR_OK ? database_err(rc) : err;
+    return database_err(rc);
 }
 
 static bool same_life(const struct event *a, const struct event *b)
@@ -81,33 +91,37 @@ static bool same_life(const struct event *a, const struct event *b)
     return proc_id_eq(a->proc, b->proc) && incarnation_eq(a->incarnation, b->incarnation);
 }
 
-/* Holes in the numbers of one life of a process, since a moment. A guest's are of several hands. */
+/* Count the gaps in the sequence numbers of each incarnation since `from_us`. Guests are skipped:
+ * several operators share that id. */
 static uint32_t find_gaps(const struct load *l, int64_t from_us)
 {
     uint32_t gaps = 0;
     for (size_t i = 1; i < l->history.events_n; i++) {
-        const struct event *a = &l->events[i - 1], *b = &l->events[i];
+        const struct event *a = &l->events[i - 1];
+        const struct event *b = &l->events[i];
         bool hole = same_life(a, b) && b->proc.v <= PROCS_MAX && b->seq > a->seq + 1;
-        gaps += hole && b->at.us >= from_us ? 1 : 0;
+        gaps += hole && b->at.us >= from_us;
     }
     return gaps;
 }
 
-/* What the wall clock showed, by the events of one fleet, or of whoever there is. */
+/* Map the run's clock to the wall clock, from the events of one fleet; from all events if no fleet
+ * logged any. */
 static void find_wall(struct load *l)
 {
     const struct history *h = &l->history;
-    struct proc_id who = {0};
+    struct proc_id source = {0};
     for (size_t i = 0; i < h->events_n; i++) {
         const struct topology_proc *p = topology_proc_of(h->topology, l->events[i].proc);
         if (p != NULL && p->kind == PROC_FLEET && l->events[i].at.us > LIVES_BEFORE) {
-            who = l->events[i].proc;
+            source = l->events[i].proc;
             break;
         }
     }
+
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &l->events[i];
-        if (e->at.us > LIVES_BEFORE && (!proc_id_some(who) || proc_id_eq(e->proc, who))) {
+        if (e->at.us > LIVES_BEFORE && (!proc_id_some(source) || proc_id_eq(e->proc, source))) {
             (void)wall_note(&l->wall, e->at.us, e->wall_us);
         }
     }
@@ -115,13 +129,16 @@ static void find_wall(struct load *l)
 
 static int by_time(const void *a, const void *b)
 {
-    const struct event *x = a, *y = b;
+    const struct event *x = a;
+    const struct event *y = b;
     if (x->at.us != y->at.us) {
         return x->at.us < y->at.us ? -1 : 1;
     }
-    bool x_guest = x->proc.v > PROCS_MAX, y_guest = y->proc.v > PROCS_MAX;
+
+    bool x_guest = x->proc.v > PROCS_MAX;
+    bool y_guest = y->proc.v > PROCS_MAX;
     if (x_guest != y_guest) {
-        return x_guest ? -1 : 1; /* what an operator did comes before what followed from it */
+        return x_guest ? -1 : 1; /* an operator's action sorts before its effects */
     }
     if (x->proc.v != y->proc.v) {
         return x->proc.v < y->proc.v ? -1 : 1;
@@ -159,21 +176,24 @@ static void read_leg(const struct topology *t, sqlite3_stmt *s, struct history_l
     leg->wall_us = sqlite3_column_int64(s, 21);
 }
 
-/* On the clock of the run, like the events of the fleet that saw it. */
+/* Convert the times of a leg to the run's clock, as for the events of the fleet that logged it. */
 static void date_leg(const struct load *l, struct history_leg *leg)
 {
     struct device_info info = {.fleet = {0}};
     (void)topology_device(l->history.topology, leg->device, &info);
     const struct life *life = lives_of(&l->lives, info.fleet, leg->life);
     if (leg->wall_us == 0) {
-        return; /* from before there were lives in the call log */
+        return; /* an old call log or a simulation: no wall clock to convert by */
     }
+
     int64_t offset_us = leg->wall_us - leg->begin_us;
     int64_t begin_us = lives_moment(&l->lives, life, offset_us, leg->begin_us);
     int64_t shift_us = begin_us - leg->begin_us;
     leg->begin_us = begin_us;
     leg->end_us += shift_us;
-    leg->answer_us += leg->answer_us != 0 ? shift_us : 0;
+    if (leg->answer_us != 0) {
+        leg->answer_us += shift_us;
+    }
 }
 
 #define LEG_COLUMNS                                                                        \
@@ -184,35 +204,45 @@ static void date_leg(const struct load *l, struct history_leg *leg)
 static enum err read_legs(sqlite3 *db, const struct topology *t, struct load *l)
 {
     int64_t n = count(db, "SELECT count(*) FROM leg");
-    bool lines = count(db, "SELECT count(*) FROM leg_line") >= 0; /* not of an old version */
-    sqlite3_stmt *s = NULL;
-    if (n < 0 || sqlite3_prepare_v2(db,
-                                    lines ? LEG_COLUMNS
-                                        "incarnation, seq, wall_us"
-                                        " FROM leg LEFT JOIN leg_line ON leg = id ORDER BY id"
-                                          : LEG_COLUMNS "0, 0, 0 FROM leg ORDER BY id",
-                                    -1, &s, NULL) != SQLITE_OK) {
-        return why(db);
+    bool has_leg_line = count(db, "SELECT count(*) FROM leg_line") >= 0; /* old files lack it */
+    const char *sql = LEG_COLUMNS "0, 0, 0 FROM leg ORDER BY id";
+    if (has_leg_line) {
+        sql = LEG_COLUMNS
+            "incarnation, seq, wall_us FROM leg LEFT JOIN leg_line ON leg = id ORDER BY id";
     }
+
+    sqlite3_stmt *s = NULL;
+    if (n < 0 || sqlite3_prepare_v2(db, sql, -1, &s, NULL) != SQLITE_OK) {
+
+        return prepare_error(db);
+    }
+
     l->legs = calloc((size_t)n + 1, sizeof l->legs[0]);
-    enum err err = l->legs != NULL ? ERR_OK : ERR_MEMORY;
+    if (l->legs == NULL) {
+        sqlite3_finalize(s);
+        return ERR_MEMORY;
+    }
+
     size_t k = 0;
     int rc = SQLITE_ROW;
-    while (err == ERR_OK && k < (size_t)n && (rc = sqlite3_step(s)) == SQLITE_ROW) {
+    while (k < (size_t)n && (rc = sqlite3_step(s)) == SQLITE_ROW) {
         read_leg(t, s, &l->legs[k]);
         date_leg(l, &l->legs[k++]);
     }
     sqlite3_finalize(s);
+
     l->history.legs = l->legs;
     l->history.legs_n = k;
-    return err == ERR_OK ? database_err(rc) : err;
+    return database_err(rc);
 }
 
-/* Lines are numbered in each life of a fleet, in the order of the file. */
+/* Count the lines missing from the call logs. Each incarnation of a fleet numbers its lines
+ * consecutively. */
 static uint32_t find_lines_gone(const struct load *l, int64_t from_us)
 {
     const struct history *h = &l->history;
-    uint64_t last[PROCS_MAX + 1] = {0}, life[PROCS_MAX + 1] = {0};
+    uint64_t last[PROCS_MAX + 1] = {0};
+    uint64_t life[PROCS_MAX + 1] = {0};
     uint64_t gone = 0;
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
@@ -220,16 +250,19 @@ static uint32_t find_lines_gone(const struct load *l, int64_t from_us)
         if (leg->seq == 0 || !topology_device(h->topology, leg->device, &info)) {
             continue;
         }
+
         uint16_t fleet = info.fleet.v;
         uint64_t before = life[fleet] == leg->life.v ? last[fleet] : 0;
-        gone += leg->seq > before + 1 && leg->end_us >= from_us ? leg->seq - before - 1 : 0;
+        if (leg->seq > before + 1 && leg->end_us >= from_us) {
+            gone += leg->seq - before - 1;
+        }
         life[fleet] = leg->life.v;
         last[fleet] = leg->seq;
     }
-    return gone < UINT32_MAX ? (uint32_t)gone : UINT32_MAX;
+    return (uint32_t)min(gone, (uint64_t)UINT32_MAX);
 }
 
-/* -- Rows, by the names of their columns, whichever of them the database has. -- */
+/* -- Call records. Columns are read by name, because a database may lack some. -- */
 
 static int column(sqlite3_stmt *s, const char *name)
 {
@@ -244,36 +277,44 @@ static int column(sqlite3_stmt *s, const char *name)
 static int64_t number(sqlite3_stmt *s, const char *name)
 {
     int i = column(s, name);
-    return i >= 0 ? sqlite3_column_int64(s, i) : 0;
+    if (i < 0) {
+        return 0;
+    }
+    return sqlite3_column_int64(s, i);
 }
 
 static const char *text(sqlite3_stmt *s, const char *name)
 {
     int i = column(s, name);
-    return i >= 0 ? text_of(s, i) : "";
+    if (i < 0) {
+        return "";
+    }
+    return text_of(s, i);
 }
 
-static bool yes(const char *word)
+static bool is_true(const char *word)
 {
     return word[0] == 'Y' || word[0] == 'y' || word[0] == '1' || word[0] == 't';
 }
 
 static int64_t row_time(sqlite3_stmt *s)
 {
-    int exact = column(s, "WallUs"); /* DateTime has the schema's precision only */
+    int exact = column(s, "WallUs"); /* more precise than DateTime */
     if (exact >= 0 && sqlite3_column_int64(s, exact) > 0) {
         return sqlite3_column_int64(s, exact);
     }
+
     int i = column(s, "DateTime");
     int64_t wall_us = 0;
     if (i >= 0 && sqlite3_column_type(s, i) == SQLITE_INTEGER) {
         return sqlite3_column_int64(s, i);
     }
-    err_ignore(line_wall(i >= 0 ? text_of(s, i) : "", &wall_us), "0 then: far from every leg");
+
+    err_ignore(line_wall(text(s, "DateTime"), &wall_us), "time 0 matches no leg");
     return wall_us;
 }
 
-/* The checksum of what the row holds now, made anew over all columns before RowChecksum. */
+/* Recompute the checksum of the stored row, over all columns before RowChecksum. */
 static void sum_row(sqlite3_stmt *s, char *hash, size_t cap)
 {
     int columns = column(s, "RowChecksum");
@@ -289,6 +330,7 @@ static void sum_row(sqlite3_stmt *s, char *hash, size_t cap)
                 checksum_bytes(sum, sqlite3_column_blob(s, i), (size_t)sqlite3_column_bytes(s, i));
         }
     }
+
     if (columns > 0) {
         snprintf(hash, cap, "%016" PRIx64, sum);
     }
@@ -301,7 +343,7 @@ static void read_row(sqlite3_stmt *s, struct history_row *row)
     int64_t leg = number(s, column(s, "LegNumber") >= 0 ? "LegNumber" : "Leg");
     row->segment = (uint32_t)number(s, "Segment");
     row->key = tcd_key(number(s, "ICRCallKey"), leg, row->segment);
-    row->at_us = row_time(s); /* of the wall, until date_rows */
+    row->at_us = row_time(s); /* wall clock; date_rows converts it */
     row->pair = (uint32_t)number(s, "PeripheralID");
     row->day = (uint32_t)number(s, "RouterCallKeyDay");
     row->router_key = (uint32_t)number(s, "RouterCallKey");
@@ -316,29 +358,34 @@ static void read_row(sqlite3_stmt *s, struct history_row *row)
     row->duration_s = (uint32_t)number(s, "Duration");
     row->talk_s = (uint32_t)number(s, "TalkTime");
     row->work_s = (uint32_t)number(s, "WorkTime");
-    row->partial = yes(text(s, "Partial"));
+    row->partial = is_true(text(s, "Partial"));
     snprintf(row->fail_cause, sizeof row->fail_cause, "%s", text(s, "FailCause"));
 }
 
 static int by_key(const void *a, const void *b)
 {
-    const struct event *x = *(struct event *const *)a, *y = *(struct event *const *)b;
-    return (x->value > y->value) - (x->value < y->value);
+    const int64_t x = event_tcd_written_key(*(struct event *const *)a);
+    const int64_t y = event_tcd_written_key(*(struct event *const *)b);
+    return (x > y) - (x < y);
 }
 
-/* The word of the PG side that a row was written, by its key and its wall clock; NULL: there is
- * none. Both sides may have written it. */
-static const struct event *written(const struct load *l, const struct event *const *all, size_t n,
-                                   const struct history_row *row)
+/* Find the TCD_WRITTEN event of a row in `all`, which is sorted by key; NULL if there is none. Both
+ * PG sides may have written the row, so take the event nearest in wall-clock time. */
+static const struct event *find_written_event(const struct load *l, const struct event *const *all,
+                                              size_t n, const struct history_row *row)
 {
-    const struct event wanted = {.value = row->key};
+    const struct event wanted = {.kind = EVENT_TCD_WRITTEN, .value = row->key};
     const struct event *key = &wanted;
     const struct event *const *found = bsearch(&key, all, n, sizeof all[0], by_key);
-    const struct event *best = NULL;
-    while (found != NULL && found > all && found[-1]->value == row->key) {
+    if (found == NULL) {
+        return NULL;
+    }
+    while (found > all && event_tcd_written_key(found[-1]) == row->key) {
         found--;
     }
-    for (; found != NULL && found < all + n && (*found)->value == row->key; found++) {
+
+    const struct event *best = NULL;
+    for (; found < all + n && event_tcd_written_key(*found) == row->key; found++) {
         const struct topology_proc *p = topology_proc_of(l->history.topology, (*found)->proc);
         if (p != NULL && p->pair == row->pair &&
             (best == NULL ||
@@ -349,8 +396,24 @@ static const struct event *written(const struct load *l, const struct event *con
     return best;
 }
 
-/* Rows have the date of the wall clock where they were written. The event that tells of it has that
- * of the clock of the run, too. */
+/* Convert the wall-clock time of a row to the run's clock. The row's TCD_WRITTEN event has a time
+ * on both clocks, so it gives the best conversion; it may be NULL. */
+static int64_t row_moment(const struct load *l, const struct history_row *row,
+                          const struct event *e)
+{
+    struct proc_id writer = e != NULL ? e->proc : row->logger;
+    const char *name = proc_id_some(writer) ? topology_name(l->history.topology, writer) : "";
+    int64_t wall_us = row->at_us + run_clock_wall_shift(&l->clocks, name);
+
+    if (e != NULL) {
+        return e->at.us == LIVES_BEFORE ? LIVES_BEFORE : e->at.us + wall_us - e->wall_us;
+    }
+    if (l->limited) {
+        return wall_moment(&l->wall, wall_us);
+    }
+    return wall_us - l->lives.clock.offset_us;
+}
+
 static enum err date_rows(struct load *l)
 {
     struct history *h = &l->history;
@@ -359,6 +422,7 @@ static enum err date_rows(struct load *l)
     if (all == NULL) {
         return ERR_MEMORY;
     }
+
     for (size_t i = 0; i < h->events_n && l->limited; i++) {
         if (l->events[i].kind == EVENT_TCD_WRITTEN) {
             all[n++] = &l->events[i];
@@ -367,22 +431,18 @@ static enum err date_rows(struct load *l)
     if (n > 0) {
         qsort(all, n, sizeof *all, by_key);
     }
+
     for (size_t i = 0; i < h->rows_n; i++) {
         struct history_row *row = &l->rows[i];
-        const struct event *e = n > 0 ? written(l, all, n, row) : NULL;
-        struct proc_id by = e != NULL ? e->proc : row->logger;
-        const char *name = proc_id_some(by) ? topology_name(h->topology, by) : "";
-        int64_t wall_us = row->at_us + run_clock_wall_shift(&l->clocks, name);
-        row->at_us = e != NULL && e->at.us == LIVES_BEFORE ? LIVES_BEFORE
-                     : e != NULL                           ? e->at.us + wall_us - e->wall_us
-                     : l->limited                          ? wall_moment(&l->wall, wall_us)
-                                                           : wall_us - l->lives.clock.offset_us;
+        const struct event *e = find_written_event(l, all, n, row);
+        row->at_us = row_moment(l, row, e);
     }
+
     free(all);
     return ERR_OK;
 }
 
-/* How many loggers were there: each has records of its own. */
+/* Count the controller sides that ran; each has a logger with its own call records. */
 static int64_t loggers(const struct load *l)
 {
     bool seen[PROCS_MAX + 1] = {false};
@@ -398,23 +458,27 @@ static int64_t loggers(const struct load *l)
     return n;
 }
 
-/* `copied`: of how many loggers the records were copied; the verdict on records needs all. */
+/* `copied` is the number of loggers whose records were copied. The records are judged only if none
+ * is missing. */
 static enum err read_rows(sqlite3 *db, struct load *l, int64_t copied)
 {
     int64_t n = count(db, "SELECT count(*) FROM tcd");
     sqlite3_stmt *s = NULL;
-    l->rows = calloc(n > 0 ? (size_t)n : 1, sizeof l->rows[0]);
+    l->rows = calloc((size_t)max(n, INT64_C(1)), sizeof l->rows[0]);
     if (l->rows == NULL) {
         return ERR_MEMORY;
     }
+
     l->history.rows = l->rows;
     l->history.rows_known = n >= 0 && copied >= loggers(l);
     if (n < 0) {
-        return ERR_OK; /* no database was copied: the ledger says so */
+        return ERR_OK; /* no database was copied; the ledger reports that */
     }
+
     if (sqlite3_prepare_v2(db, "SELECT * FROM tcd", -1, &s, NULL) != SQLITE_OK) {
-        return why(db);
+        return prepare_error(db);
     }
+
     int rc = SQLITE_ROW;
     while (l->history.rows_n < (size_t)n && (rc = sqlite3_step(s)) == SQLITE_ROW) {
         struct history_row *row = &l->rows[l->history.rows_n++];
@@ -422,20 +486,23 @@ static enum err read_rows(sqlite3 *db, struct load *l, int64_t copied)
         row->logger = topology_proc_named(l->history.topology, text(s, "Logger"));
     }
     sqlite3_finalize(s);
-    enum err err = database_err(rc);
-    err = err == ERR_OK ? date_rows(l) : err;
-    return err == ERR_OK ? history_row_mark_copies(l->rows, l->history.rows_n) : err;
+
+    TRY(database_err(rc));
+    TRY(date_rows(l));
+    return history_row_mark_copies(l->rows, l->history.rows_n);
 }
 
-/* Leave only the rows of from_us..until_us; the others go behind them. */
+/* Keep only the rows of from_us..until_us in `rows_n`; move the others behind them. */
 static enum err keep_rows(struct load *l, int64_t from_us, int64_t until_us)
 {
     struct history *h = &l->history;
-    size_t kept = 0, n = 0;
+    size_t kept = 0;
+    size_t n = 0;
     struct history_row *others = calloc(h->rows_n + 1, sizeof others[0]);
     if (others == NULL) {
         return ERR_MEMORY;
     }
+
     for (size_t i = 0; i < h->rows_n; i++) {
         if (l->rows[i].at_us >= from_us && l->rows[i].at_us <= until_us) {
             l->rows[kept++] = l->rows[i];
@@ -443,14 +510,15 @@ static enum err keep_rows(struct load *l, int64_t from_us, int64_t until_us)
             others[n++] = l->rows[i];
         }
     }
+
     memcpy(l->rows + kept, others, n * sizeof others[0]);
     free(others);
-    h->rows_all_n = h->rows_all_n > h->rows_n ? h->rows_all_n : h->rows_n;
+    h->rows_all_n = max(h->rows_all_n, h->rows_n);
     h->rows_n = kept;
     return ERR_OK;
 }
 
-/* Prepare the history of the first so many events and legs again. */
+/* Rebuild the history from the first `events_n` events and `legs_n` legs. */
 static enum err prepare_again(struct load *l, size_t events_n, size_t legs_n)
 {
     struct history *h = &l->history;
@@ -473,7 +541,8 @@ static enum err prepare_again(struct load *l, size_t events_n, size_t legs_n)
     return history_prepare(h);
 }
 
-/* A leg that began and has no line in the call log yet: it is up, or its line is held back. */
+/* Make a leg from its CALL_BEGIN event, for a leg that is not in the call log yet: it is still up,
+ * or its line is not flushed. */
 static void open_leg(const struct topology *t, const struct event *begin, struct history_leg *ret)
 {
     struct device_info info = {0};
@@ -482,25 +551,29 @@ static void open_leg(const struct topology *t, const struct event *begin, struct
                                 .call = begin->call,
                                 .begin_us = begin->at.us,
                                 .end_us = begin->at.us,
-                                .incoming = begin->value != 1,
+                                .incoming = event_call_begin_how(begin) != CALL_DIALLED,
                                 .open = true};
     snprintf(ret->number, sizeof ret->number, "%s", known ? info.number : "");
 }
 
-/* The run ended before the fleet had written all its lines: the spine knows who was in a call. */
+/* Add the legs that began, according to the events, but were not in the call log when the run
+ * ended. */
 static enum err add_open_legs(struct load *l, const struct topology *t)
 {
     struct history *h = &l->history;
-    size_t n = h->legs_n, begins = 0;
+    size_t n = h->legs_n;
+    size_t begins = 0;
     for (size_t i = 0; i < h->events_n; i++) {
-        begins += h->events[i].kind == EVENT_CALL_BEGIN ? 1 : 0;
+        begins += h->events[i].kind == EVENT_CALL_BEGIN;
     }
+
     struct history_leg *legs = realloc(l->legs, (n + begins + 1) * sizeof legs[0]);
     if (legs == NULL) {
         return ERR_MEMORY;
     }
     l->legs = legs;
     h->legs = legs;
+
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_CALL_BEGIN && e->device.v > 0 && e->device.v <= h->devices_n &&
@@ -508,6 +581,7 @@ static enum err add_open_legs(struct load *l, const struct topology *t)
             open_leg(t, e, &legs[n++]);
         }
     }
+
     return prepare_again(l, h->events_n, n);
 }
 
@@ -522,7 +596,10 @@ static int64_t limit_of(struct runfile *runfile, const char *key, int64_t none)
 {
     char text[RUNFILE_META_LEN];
     const char *at_us = runfile_meta(runfile, key, text);
-    return at_us[0] != '\0' ? strtoll(at_us, NULL, 10) : none;
+    if (at_us[0] == '\0') {
+        return none;
+    }
+    return strtoll(at_us, NULL, 10);
 }
 
 void load_limits(struct runfile *runfile, int64_t *ret_from_us, int64_t *ret_until_us)
@@ -541,89 +618,99 @@ enum err load_end_at(struct runfile *runfile, int64_t until_us)
     return limit_set(runfile, META_UNTIL, until_us);
 }
 
-/* Without what was before a moment. Events are in the order of time. */
+/* Drop the events, legs and rows before `from_us`. The events must be sorted by time. */
 static enum err drop_before(struct load *l, int64_t from_us)
 {
     struct history *h = &l->history;
-    size_t before = 0, legs_n = 0;
+    size_t before = 0;
     while (before < h->events_n && l->events[before].at.us < from_us) {
         before++;
     }
     h->events_n -= before;
     memmove(l->events, l->events + before, h->events_n * sizeof l->events[0]);
+
+    size_t legs_n = 0;
     for (size_t i = 0; i < h->legs_n; i++) {
         if (l->legs[i].begin_us >= from_us) {
             l->legs[legs_n++] = l->legs[i];
         }
     }
     h->legs_n = legs_n;
+
     return keep_rows(l, from_us, INT64_MAX);
 }
 
-/* Whoever judges sees what somebody else broke as what it is. */
+/* Add fault events for failures that rehome did not inject, so that the judges treat them as
+ * faults. */
 static enum err add_outside(struct load *l)
 {
     struct history *h = &l->history;
     struct event *more = NULL;
     size_t n = 0;
     enum err err = outside_find(h->topology, l->events, h->events_n, l->clocks.away, &more, &n);
-    struct event *all =
-        err == ERR_OK ? realloc(l->events, (h->events_n + n + 1) * sizeof all[0]) : NULL;
-    if (all != NULL) {
-        memcpy(all + h->events_n, more, n * sizeof all[0]);
-        l->events = all;
-        h->events = all;
-        h->events_n += n;
-        qsort(all, h->events_n, sizeof all[0], by_time);
+    struct event *all = NULL;
+    if (err == ERR_OK) {
+        all = realloc(l->events, (h->events_n + n + 1) * sizeof all[0]);
     }
+    if (all == NULL) {
+        free(more);
+        return ERR_MEMORY;
+    }
+
+    memcpy(all + h->events_n, more, n * sizeof all[0]);
     free(more);
-    return all != NULL ? ERR_OK : ERR_MEMORY;
+    l->events = all;
+    h->events = all;
+    h->events_n += n;
+    qsort(all, h->events_n, sizeof all[0], by_time);
+    return ERR_OK;
+}
+
+static enum err read_run(struct runfile *runfile, const struct topology *topology, struct load *l)
+{
+    sqlite3 *db = runfile_db(runfile);
+    const int64_t from_us = limit_of(runfile, META_FROM, INT64_MIN);
+
+    TRY(read_events(db, topology, l));
+    TRY(lives_find(&l->lives, topology, l->clocks.here, l->events, l->history.events_n));
+    l->history.gaps = find_gaps(l, from_us);
+
+    qsort(l->events, l->history.events_n, sizeof l->events[0], by_time);
+    if (l->clocks.n > 0 && outside_date_power_cuts(l->events, l->history.events_n)) {
+        qsort(l->events, l->history.events_n, sizeof l->events[0], by_time);
+    }
+    find_wall(l);
+
+    TRY(read_legs(db, topology, l));
+    TRY(read_rows(db, l, limit_of(runfile, RUNFILE_META_LOGGERS, INT64_MAX)));
+    l->history.rehearsed_us = limit_of(runfile, RUNFILE_META_REHEARSED, 0);
+    l->history.delivered_us = limit_of(runfile, RUNFILE_META_DELIVERED, 0);
+    l->history.lines_gone = find_lines_gone(l, from_us);
+
+    TRY(drop_before(l, max(from_us, LIVES_BEFORE + 1)));
+    TRY(add_outside(l));
+    TRY(history_prepare(&l->history));
+
+    const int64_t until_us = limit_of(runfile, META_UNTIL, INT64_MAX);
+    if (until_us < INT64_MAX) {
+        TRY(load_cut(l, until_us));
+        TRY(add_open_legs(l, topology));
+    }
+    return ERR_OK;
 }
 
 enum err load_run(struct runfile *runfile, const struct topology *topology, struct load *ret_load)
 {
     struct load *l = ret_load;
-    sqlite3 *db = runfile_db(runfile);
     *l = (struct load){.history = {.topology = topology}};
+
     run_clock_read(runfile, &l->clocks);
     for (uint32_t i = 0; i < topology->procs_n; i++) {
         l->history.clock_error_us[i + 1] = run_clock_error(&l->clocks, topology->procs[i].name);
     }
-    const int64_t from_us = limit_of(runfile, META_FROM, INT64_MIN);
     l->limited = l->clocks.here.offset_us != 0;
-    enum err err = read_events(db, topology, l);
-    if (err == ERR_OK) {
-        err = lives_find(&l->lives, topology, l->clocks.here, l->events, l->history.events_n);
-    }
-    if (err == ERR_OK) {
-        l->history.gaps = find_gaps(l, from_us);
-        qsort(l->events, l->history.events_n, sizeof l->events[0], by_time);
-        if (l->clocks.n > 0 && outside_date_power_cuts(l->events, l->history.events_n)) {
-            qsort(l->events, l->history.events_n, sizeof l->events[0], by_time);
-        }
-        find_wall(l);
-        err = read_legs(db, topology, l);
-    }
-    if (err == ERR_OK) {
-        err = read_rows(db, l, limit_of(runfile, RUNFILE_META_LOGGERS, INT64_MAX));
-    }
-    if (err == ERR_OK) {
-        l->history.rehearsed_us = limit_of(runfile, RUNFILE_META_REHEARSED, 0);
-        l->history.delivered_us = limit_of(runfile, RUNFILE_META_DELIVERED, 0);
-        l->history.lines_gone = find_lines_gone(l, from_us);
-        err = drop_before(l, from_us > LIVES_BEFORE ? from_us : LIVES_BEFORE + 1);
-    }
-    if (err == ERR_OK) {
-        err = add_outside(l);
-    }
-    if (err == ERR_OK) {
-        err = history_prepare(&l->history);
-    }
-    int64_t until_us = limit_of(runfile, META_UNTIL, INT64_MAX);
-    if (err == ERR_OK && until_us < INT64_MAX) {
-        err = load_cut(l, until_us);
-        err = err == ERR_OK ? add_open_legs(l, topology) : err;
-    }
+
+    enum err err = read_run(runfile, topology, l);
     if (err != ERR_OK) {
         load_free(l);
     }
@@ -637,20 +724,25 @@ enum err load_cut(struct load *l, int64_t at_us)
     while (h->events_n > 0 && l->events[h->events_n - 1].at.us > at_us) {
         h->events_n--;
     }
+
     for (size_t i = 0; i < h->legs_n; i++) {
         if (l->legs[i].begin_us <= at_us) {
             struct history_leg *leg = &l->legs[legs_n++];
             *leg = l->legs[i];
             if (leg->end_us > at_us) {
                 leg->open = true;
-                leg->gap_us = 0; /* nobody knew it then */
+                leg->gap_us = 0; /* the media gap is known only when the leg ends */
             }
         }
     }
+
     h->asked_us = at_us;
-    h->delivered_us = h->delivered_us <= at_us ? h->delivered_us : 0;
-    enum err err = keep_rows(l, INT64_MIN, at_us);
-    return err == ERR_OK ? prepare_again(l, h->events_n, legs_n) : err;
+    if (h->delivered_us > at_us) {
+        h->delivered_us = 0;
+    }
+
+    TRY(keep_rows(l, INT64_MIN, at_us));
+    return prepare_again(l, h->events_n, legs_n);
 }
 
 void load_free(struct load *load)

@@ -10,10 +10,10 @@ struct load {
     struct event *events;
     struct history_leg *legs;
     struct history_row *rows;
-    struct wall wall;         /* what the wall clock showed */
-    struct run_clocks clocks; /* of the machines that it is from */
+    struct wall wall;         /* maps the run's clock to the wall clock */
+    struct run_clocks clocks; /* of the machines that the run was recorded on */
     struct lives lives;
-    bool limited; /* by a clock that is recorded with it */
+    bool limited; /* the run file records the clock that timed its start and end */
 };
 
 /* Errors   ERR_IO, ERR_MEMORY; nothing is kept then. */

@@ -1,8 +1,13 @@
 #include "cluster/recording/page.h"
 
+#include "node/base/err.h"
+
 #include <stdarg.h>
 #include <stdbool.h>
 #include <string.h>
+
+/* page_fragments.html, embedded by the build. */
+extern const char page_fragments_html[];
 
 /* U+FFFE and U+FFFF are valid UTF-8, but XML forbids them. */
 static bool is_noncharacter(const char *c)
@@ -43,6 +48,24 @@ void page_text(FILE *f, const char *text)
     }
 }
 
+void page_fragment(FILE *f, const char *name)
+{
+    char marker[64];
+    snprintf(marker, sizeof marker, "<!-- %s -->\n", name);
+    const char *found = strstr(page_fragments_html, marker);
+    ASSERT(found != NULL);
+
+    for (const char *c = found + strlen(marker); *c != '\0'; c++) {
+        if (*c != '\n') {
+            fputc(*c, f);
+        } else if (c[1] == '\n' || c[1] == '\0') {
+            return;
+        } else if (c[-1] != '>' || c[1] != '<') {
+            fputc(' ', f);
+        }
+    }
+}
+
 void page_say(FILE *f, const char *format, ...)
 {
     char text[1024];
@@ -50,6 +73,7 @@ void page_say(FILE *f, const char *format, ...)
     va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
+
     page_text(f, text);
 }
 

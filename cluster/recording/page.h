@@ -1,4 +1,4 @@
-/* page: HTML into a file: text that cannot become markup, and numbers in one form. */
+/* page: writes HTML to a file: escaped text, fixed fragments and formatted durations. */
 #ifndef CLUSTER_RECORDING_PAGE_H
 #define CLUSTER_RECORDING_PAGE_H
 
@@ -9,9 +9,11 @@
 
 /* Text with & < > " ' escaped; control characters below 0x20 are left out. */
 void page_text(FILE *f, const char *text);
-/* printf, then escaped. */
+/* Write the fragment of page_fragments.html that has this name; it must exist. */
+void page_fragment(FILE *f, const char *name);
+/* Like printf, with the result escaped as by page_text. */
 __attribute__((format(printf, 2, 3))) void page_say(FILE *f, const char *format, ...);
-/* "412 ms", "1.90 s", "2 min 05 s"; "–" for a negative one. */
+/* Format a duration: "412 ms", "1.90 s", "2 min 05 s"; "–" if it is negative. */
 const char *page_time(int64_t us, char ret_text[PAGE_TIME_LEN]);
 
 #endif

@@ -27,11 +27,16 @@ static int64_t tick_step(int64_t range)
     }
 }
 
-/* The label of a moment: seconds after the fault, or after the beginning. */
+/* Write the label of a tick, with the precision that `step` needs. */
 static void time_label(FILE *f, int64_t us, int64_t step)
 {
-    long long whole = (long long)(us / 1000000), part = llabs((long long)(us % 1000000));
-    const char *sign = us > 0 ? "+" : us < 0 ? "−" : "";
+    long long whole = (long long)(us / 1000000);
+    long long part = llabs((long long)(us % 1000000));
+    const char *sign = "";
+    if (us != 0) {
+        sign = us > 0 ? "+" : "−";
+    }
+
     if (step >= 1000000) {
         fprintf(f, "%s%lld s", sign, llabs(whole));
     } else if (step >= 100000) {
@@ -45,7 +50,9 @@ void plot_axis(FILE *f, struct plot_span s, int64_t zero, int y, int top)
 {
     int64_t step = tick_step(s.until - s.from);
     int64_t first = s.from - zero;
+    /* Round up to a multiple of the step. */
     first = first >= 0 ? (first + step - 1) / step * step : -(-first / step) * step;
+
     for (int64_t t = first; zero + t <= s.until; t += step) {
         int x = plot_x(s, zero + t);
         fprintf(f, "<line class=grid x1=%d x2=%d y1=%d y2=%d />", x, x, top, y);
@@ -54,6 +61,7 @@ void plot_axis(FILE *f, struct plot_span s, int64_t zero, int y, int top)
         time_label(f, t, step);
         fputs("</text>", f);
     }
+
     fprintf(f, "<line class=axis x1=%d x2=%d y1=%d y2=%d />", PLOT_LEFT, PLOT_LEFT + PLOT_COLUMNS,
             y, y);
 }
@@ -133,8 +141,12 @@ void plot_draw(FILE *f, const struct plot_curve *curve, int y, int top, const ch
     fprintf(f, "<path style=\"fill:none;stroke-width:1.5;%s\" d=\"", style);
     for (int x = curve->first; x <= curve->last; x++) {
         if (x == curve->first || x == curve->last || curve->of[x] != curve->of[x - 1]) {
-            fprintf(f, x == curve->first ? "M%d %d" : "H%dV%d", PLOT_LEFT + x,
-                    y - (int)(curve->of[x] * (y - top) / curve->most));
+            const int height = (int)(curve->of[x] * (y - top) / curve->most);
+            if (x == curve->first) {
+                fprintf(f, "M%d %d", PLOT_LEFT + x, y - height);
+            } else {
+                fprintf(f, "H%dV%d", PLOT_LEFT + x, y - height);
+            }
         }
     }
     fputs("\"/>", f);

@@ -1,4 +1,4 @@
-/* plot: what all drawings over time share: where a moment is, the axis, and curves. */
+/* plot: the parts that all time charts share: x coordinates, the axis and curves. */
 #ifndef CLUSTER_RECORDING_PLOT_H
 #define CLUSTER_RECORDING_PLOT_H
 
@@ -27,14 +27,14 @@ struct plot_curve {
 int plot_x(struct plot_span s, int64_t at);
 /* The moment that a column shows. */
 int64_t plot_time(struct plot_span s, int column);
-/* At the height `y`, with lines up to `top`; its times count from `zero`. */
+/* Draw the axis at height `y`, with grid lines up to `top`. Its times count from `zero`. */
 void plot_axis(FILE *f, struct plot_span s, int64_t zero, int y, int top);
-/* A word left of the drawing, squeezed if it is long. */
+/* Write a label left of the chart; a long one is squeezed. */
 void plot_label(FILE *f, int y, const char *text);
 /* Phones and gateways in service, agents in service, or parties who talk. */
 void plot_count(const struct history *h, const struct run_figures *figures, enum plot_level level,
                 struct plot_span s, struct plot_curve *ret);
-/* Between `y`, for none, and `top`, for the curve's `most`; `style` is CSS. */
+/* Draw the curve with 0 at height `y` and its maximum at `top`; `style` is CSS. */
 void plot_draw(FILE *f, const struct plot_curve *curve, int y, int top, const char *style);
 
 #endif

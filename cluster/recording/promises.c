@@ -40,10 +40,12 @@ static void read_word(const json_t *object, const char *key, char *ret, size_t s
 
 bool promises_read(const char *text, struct promise ret_promises[PROMISES_MAX], size_t *ret_n)
 {
-    size_t i = 0, n = 0;
+    size_t i = 0;
+    size_t n = 0;
     json_t *promise = NULL;
     json_t *list = json_loads(text, 0, NULL);
     bool good = json_is_array(list);
+
     json_array_foreach(list, i, promise)
     {
         if (n < PROMISES_MAX) {
@@ -57,6 +59,7 @@ bool promises_read(const char *text, struct promise ret_promises[PROMISES_MAX], 
             read_word(promise, "at_least", p->at_least, sizeof p->at_least);
         }
     }
+
     json_decref(list);
     *ret_n = n;
     return good;

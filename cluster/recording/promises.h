@@ -1,4 +1,4 @@
-/* promises: what a scenario promises, as JSON: that text is kept with its runs. */
+/* promises: the promises of a scenario as JSON, the form in which a run file stores them. */
 #ifndef CLUSTER_RECORDING_PROMISES_H
 #define CLUSTER_RECORDING_PROMISES_H
 

@@ -12,15 +12,30 @@
 static enum err path_in(const char *dir, const char *name, char ret_path[PATH_LEN])
 {
     int n = snprintf(ret_path, PATH_LEN, "%s/%s", dir, name);
-    return n > 0 && n < PATH_LEN ? ERR_OK : ERR_IO;
+    if (n <= 0 || n >= PATH_LEN) {
+        return ERR_IO;
+    }
+    return ERR_OK;
 }
 
 static enum err open_run(const char *run_dir, const struct topology *topology,
                          struct runfile **ret_runfile)
 {
     char path[PATH_LEN];
-    enum err err = path_in(run_dir, RUNFILE_NAME, path);
-    return err == ERR_OK ? runfile_open(path, topology, ret_runfile) : err;
+    TRY(path_in(run_dir, RUNFILE_NAME, path));
+    return runfile_open(path, topology, ret_runfile);
+}
+
+static enum err collect(struct runfile *r, const char *cluster_dir,
+                        const struct runfile_rehearsal *rehearsal)
+{
+    char file[PATH_LEN];
+    TRY(path_in(cluster_dir, "topology.yaml", file));
+    err_ignore(runfile_topology_keep(r, file), "readers fall back on the file beside the run file");
+
+    TRY(runfile_follow(r, cluster_dir, NULL));
+    TRY(runfile_records(r, cluster_dir));
+    return runfile_rehearsal_keep(r, rehearsal);
 }
 
 enum err recording_collect(const char *run_dir, const char *cluster_dir,
@@ -28,21 +43,9 @@ enum err recording_collect(const char *run_dir, const char *cluster_dir,
                            const struct runfile_rehearsal *rehearsal)
 {
     struct runfile *r = NULL;
-    char file[PATH_LEN];
-    enum err err = open_run(run_dir, topology, &r);
-    if (err == ERR_OK) {
-        err = path_in(cluster_dir, "topology.yaml", file);
-    }
-    if (err == ERR_OK) {
-        err_ignore(runfile_topology_keep(r, file), "then the one beside the run file is taken");
-        err = runfile_follow(r, cluster_dir, NULL);
-    }
-    if (err == ERR_OK) {
-        err = runfile_records(r, cluster_dir);
-    }
-    if (err == ERR_OK) {
-        err = runfile_rehearsal_keep(r, rehearsal);
-    }
+    TRY(open_run(run_dir, topology, &r));
+
+    enum err err = collect(r, cluster_dir, rehearsal);
     runfile_free(&r);
     return err;
 }
@@ -51,10 +54,9 @@ enum err recording_limit(const char *run_dir, const struct topology *topology, i
                          int64_t until_us)
 {
     struct runfile *r = NULL;
-    enum err err = open_run(run_dir, topology, &r);
-    if (err == ERR_OK) {
-        err = load_begin_at(r, from_us);
-    }
+    TRY(open_run(run_dir, topology, &r));
+
+    enum err err = load_begin_at(r, from_us);
     if (err == ERR_OK) {
         err = load_end_at(r, until_us);
     }
@@ -62,26 +64,24 @@ enum err recording_limit(const char *run_dir, const struct topology *topology, i
     return err;
 }
 
-static enum err write_out(const struct judged *j, const char *run_dir, const char *elsewhere,
+static enum err write_out(const struct judged *j, const char *run_dir, const char *report_or_null,
                           json_t **ret_json)
 {
-    char beside[PATH_LEN], verdict[PATH_LEN];
-    const char *report = elsewhere != NULL ? elsewhere : beside;
-    enum err err = path_in(run_dir, RECORDING_REPORT, beside);
-    if (err == ERR_OK) {
-        err = path_in(run_dir, RECORDING_VERDICT, verdict);
+    char default_report[PATH_LEN], verdict[PATH_LEN];
+    const char *report = report_or_null != NULL ? report_or_null : default_report;
+    TRY(path_in(run_dir, RECORDING_REPORT, default_report));
+    TRY(path_in(run_dir, RECORDING_VERDICT, verdict));
+
+    if (report[0] != '\0') {
+        TRY(report_write(j, report));
     }
-    if (err == ERR_OK && report[0] != '\0') {
-        err = report_write(j, report);
-    }
-    if (err != ERR_OK) {
-        return err;
-    }
+
     json_t *o = judged_json(j, run_dir, report);
-    if (elsewhere == NULL && json_dump_file(o, verdict, JSON_INDENT(1)) != 0) {
+    if (report_or_null == NULL && json_dump_file(o, verdict, JSON_INDENT(1)) != 0) {
         json_decref(o);
         return ERR_IO;
     }
+
     if (ret_json != NULL) {
         *ret_json = o;
     } else {
@@ -95,9 +95,10 @@ enum err recording_open(const char *run_dir, const struct topology *topology, ju
 {
     struct runfile *r = NULL;
     char path[PATH_LEN];
-    enum err err = path_in(run_dir, RUNFILE_NAME, path);
-    err = err == ERR_OK ? runfile_look(path, &r) : err;
-    err = err == ERR_OK ? judged_make(r, topology, older, ret) : err;
+    TRY(path_in(run_dir, RUNFILE_NAME, path));
+    TRY(runfile_look(path, &r));
+
+    enum err err = judged_make(r, topology, older, ret);
     runfile_free(&r);
     return err;
 }
@@ -106,7 +107,11 @@ enum err recording_judge(const char *run_dir, const struct topology *topology, j
                          const char *report, enum verdict *ret_verdict, json_t **ret_json)
 {
     struct judged *j = calloc(1, sizeof *j);
-    enum err err = j == NULL ? ERR_MEMORY : recording_open(run_dir, topology, older, j);
+    if (j == NULL) {
+        return ERR_MEMORY;
+    }
+
+    enum err err = recording_open(run_dir, topology, older, j);
     if (err == ERR_OK) {
         err = write_out(j, run_dir, report, ret_json);
         if (err == ERR_OK) {

@@ -14,9 +14,9 @@
 #define RECORDING_REPORT  "report.html"
 #define RECORDING_VERDICT "verdict.json"
 
-/* Merge what the processes wrote below `cluster_dir` into RUN_DIR/run.db (both folders exist). Call
- * repeatedly while the cluster runs, and once after the end. What was rehearsed is kept with it.
- * Errors   ERR_IO, ERR_VERSION */
+/* Merge what the processes wrote below `cluster_dir` into RUN_DIR/run.db (both folders exist), and
+ * store `rehearsal` there. Call it repeatedly while the cluster runs, and once after the end.
+ * Errors: ERR_IO, ERR_VERSION. */
 MUST_CHECK enum err recording_collect(const char *run_dir, const char *cluster_dir,
                                       const struct topology *topology,
                                       const struct runfile_rehearsal *rehearsal);

@@ -3,6 +3,7 @@
 #include "cluster/figures/site_state.h"
 #include "cluster/recording/replay_legs.h"
 #include "cluster/recording/replay_registry.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,9 +13,9 @@ struct replay {
     const struct topology *topology;
     const struct wall *wall;
     struct replay_registry registry;
-    /* The moment. */
+    /* The state at the current moment. */
     int64_t at_us;
-    size_t next; /* event to be taken */
+    size_t next; /* the index of the next event to apply */
     struct site_state site;
     struct replay_legs legs;
     struct scene scene;
@@ -35,16 +36,19 @@ enum err replay_new(const struct history *history, const struct wall *wall,
     if (r == NULL) {
         return ERR_MEMORY;
     }
+
     r->history = history;
     r->topology = history->topology;
     r->wall = wall;
     r->at_us = INT64_MIN;
     replay_legs_init(&r->legs, history);
+
     enum err err = replay_registry_init(&r->registry, history);
     if (err != ERR_OK) {
         replay_free(&r);
         return err;
     }
+
     rewind_to_begin(r);
     *ret_replay = r;
     return ERR_OK;
@@ -56,6 +60,7 @@ void replay_free(struct replay **replay)
     if (r == NULL) {
         return;
     }
+
     replay_legs_deinit(&r->legs);
     replay_registry_deinit(&r->registry);
     site_state_deinit(&r->site);
@@ -63,7 +68,7 @@ void replay_free(struct replay **replay)
     *replay = NULL;
 }
 
-static enum err take(struct replay *r, const struct event *e)
+static enum err apply_event(struct replay *r, const struct event *e)
 {
     site_state_take(&r->site, e);
     if (e->kind == EVENT_PROCESS_START && history_kind(r->history, e->proc) == PROC_FLEET) {
@@ -99,11 +104,14 @@ static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op
             !topology_device(r->topology, c->device, &info)) {
             continue;
         }
+
         n->registered++;
         bool served = n->callmanager && proc_id_eq(c->node, proc);
-        n->phones += served && info.kind == DEVICE_KIND_PHONE ? 1 : 0;
-        n->gateways += served && info.kind == DEVICE_KIND_GATEWAY ? 1 : 0;
-        n->route_points += served && info.kind == DEVICE_KIND_ROUTE_POINT ? 1 : 0;
+        if (served) {
+            n->phones += info.kind == DEVICE_KIND_PHONE;
+            n->gateways += info.kind == DEVICE_KIND_GATEWAY;
+            n->route_points += info.kind == DEVICE_KIND_ROUTE_POINT;
+        }
     }
 }
 
@@ -201,8 +209,8 @@ static bool stays_silent(const struct replay *r, struct proc_id proc)
     return true;
 }
 
-/* A recording can tell what the reducer cannot know yet: whether a process that has lost all its
- * links is dead. */
+/* A process that has lost all its links may be dead or only cut off. Unlike the reducer, a replay
+ * can look ahead: the process is dead if no fault targets it and it logs nothing more. */
 static enum scene_state state_of(const struct replay *r, struct proc_id proc)
 {
     const struct site_proc *p = &r->site.procs[proc.v];
@@ -243,16 +251,16 @@ static void fill(struct replay *r, struct proc_id proc)
     UNREACHABLE("every kind is listed");
 }
 
-/* What one node has applied is committed. */
+/* An entry that any node has applied is committed, so raise the leader's commit index to it. */
 static void raise_commit(struct scene *s, uint32_t procs_n)
 {
-    uint64_t most = 0;
+    uint64_t highest = 0;
     for (uint32_t i = 0; i < procs_n; i++) {
-        most = s->procs[i].node.applied > most ? s->procs[i].node.applied : most;
+        highest = max(highest, s->procs[i].node.applied);
     }
     for (uint32_t i = 0; i < procs_n; i++) {
         if (s->procs[i].node.raft == RAFT_STATE_LEADER) {
-            s->procs[i].node.commit = most;
+            s->procs[i].node.commit = highest;
         }
     }
 }
@@ -264,12 +272,11 @@ enum err replay_to(struct replay *r, int64_t at_us, struct scene *ret_scene)
         rewind_to_begin(r);
     }
     r->at_us = at_us;
+
     for (; r->next < h->events_n && h->events[r->next].at.us <= at_us; r->next++) {
-        enum err err = take(r, &h->events[r->next]);
-        if (err != ERR_OK) {
-            return err;
-        }
+        TRY(apply_event(r, &h->events[r->next]));
     }
+
     r->scene = (struct scene){
         .recorded = true, .at_us = at_us, .wall_us = at_us + wall_offset(r->wall, at_us)};
     for (uint16_t v = 1; v <= r->topology->procs_n; v++) {
@@ -277,7 +284,8 @@ enum err replay_to(struct replay *r, int64_t at_us, struct scene *ret_scene)
         p->state = state_of(r, (struct proc_id){v});
         p->pid = p->state == SCENE_DOWN ? 0 : r->site.procs[v].life.pid;
     }
-    /* Fleets last: whether a desktop is open is seen at the sides of its PG. */
+
+    /* Fill the fleets in a second pass: their agent counts depend on which PG sides are active. */
     for (int fleets = 0; fleets <= 1; fleets++) {
         for (uint16_t v = 1; v <= r->topology->procs_n; v++) {
             bool fleet = r->topology->procs[v - 1].kind == PROC_FLEET;
@@ -286,6 +294,7 @@ enum err replay_to(struct replay *r, int64_t at_us, struct scene *ret_scene)
             }
         }
     }
+
     raise_commit(&r->scene, r->topology->procs_n);
     scene_sum_up(r->topology, &r->scene);
     *ret_scene = r->scene;
@@ -307,12 +316,14 @@ enum err replay_devices(const struct replay *r, struct proc_id node,
     if (!node_is_up(r, node)) {
         return ERR_STATE;
     }
+
     const uint64_t index = (uint64_t)r->site.procs[node.v].raft.applied;
     const uint32_t n = topology_devices(r->topology);
     struct msg_op_device *rows = calloc((size_t)n + 1, sizeof rows[0]);
     if (rows == NULL) {
         return ERR_MEMORY;
     }
+
     for (uint32_t v = 1; v <= n; v++) {
         const struct replay_change *c =
             replay_registry_at(&r->registry, (struct device_id){v}, index);
@@ -328,6 +339,7 @@ enum err replay_devices(const struct replay *r, struct proc_id node,
             row->since_us = c->at_us;
         }
     }
+
     *ret_rows = rows;
     *ret_n = n;
     *ret_index = index;
@@ -343,12 +355,14 @@ enum err replay_calls(struct replay *r, struct msg_op_call **ret_rows, uint32_t 
     if (rows == NULL) {
         return ERR_MEMORY;
     }
+
     for (size_t i = 0; i < legs_n; i++) {
         struct device_info info;
         if (!topology_device(r->topology, legs[i].device, &info) ||
             r->scene.procs[info.fleet.v - 1].state != SCENE_UP) {
             continue;
         }
+
         rows[n] = (struct msg_op_call){.call = legs[i].call,
                                        .device = legs[i].device,
                                        .other = legs[i].other,
@@ -359,6 +373,7 @@ enum err replay_calls(struct replay *r, struct msg_op_call **ret_rows, uint32_t 
         memcpy(rows[n].to, legs[i].to, sizeof rows[n].to);
         n++;
     }
+
     *ret_rows = rows;
     *ret_n = n;
     return ERR_OK;
@@ -396,26 +411,28 @@ enum err replay_agents(const struct replay *r, struct msg_op_agent **ret_rows, u
 
 enum err replay_homes(struct replay *r, const struct scene *scene, struct scene_homes *ret_homes)
 {
-    struct msg_op_device *rows = NULL;
-    uint32_t n = 0;
-    uint64_t index = 0;
     scene_no_homes(r->topology, ret_homes);
     struct proc_id node = scene_node(scene, r->topology);
     if (!proc_id_some(node)) {
         return ERR_OK;
     }
-    enum err err = replay_devices(r, node, &rows, &n, &index);
+
+    struct msg_op_device *rows = NULL;
+    uint32_t n = 0;
+    uint64_t index = 0;
+    TRY(replay_devices(r, node, &rows, &n, &index));
+
     bool *busy = calloc(DEVICES_MAX + 1, sizeof *busy);
-    if (err == ERR_OK && busy == NULL) {
-        err = ERR_MEMORY;
+    if (busy == NULL) {
+        free(rows);
+        return ERR_MEMORY;
     }
-    if (err == ERR_OK) {
-        for (size_t i = 0; i < r->legs.legs_n; i++) {
-            busy[r->legs.legs[i].device.v] = true;
-        }
-        scene_count_homes(scene, r->topology, rows, n, index, busy, ret_homes);
+    for (size_t i = 0; i < r->legs.legs_n; i++) {
+        busy[r->legs.legs[i].device.v] = true;
     }
+
+    scene_count_homes(scene, r->topology, rows, n, index, busy, ret_homes);
     free(busy);
     free(rows);
-    return err;
+    return ERR_OK;
 }

@@ -22,8 +22,7 @@ MUST_CHECK enum err replay_new(const struct history *history, const struct wall 
                                struct replay **ret_replay);
 void replay_free(struct replay **replay);
 
-/* Go to a moment; the sums of *ret_scene are made.
- * Errors   ERR_MEMORY */
+/* Go to a moment, and fill *ret_scene, including its totals. Errors: ERR_MEMORY. */
 MUST_CHECK enum err replay_to(struct replay *replay, int64_t at_us, struct scene *ret_scene);
 /* The lists at the moment of the last replay_to. Rows are the caller's, in the order of the live
  * lists; `since_us` and `for_us` are on the history's clock.
@@ -33,10 +32,11 @@ MUST_CHECK enum err replay_devices(const struct replay *replay, struct proc_id n
                                    uint64_t *ret_index);
 MUST_CHECK enum err replay_calls(struct replay *replay, struct msg_op_call **ret_rows,
                                  uint32_t *ret_n);
-/* Of the pairs that have an active side. */
+/* Lists only the agents of PG pairs that have an active side. */
 MUST_CHECK enum err replay_agents(const struct replay *replay, struct msg_op_agent **ret_rows,
                                   uint32_t *ret_n);
-/* Where the devices are, as scene_node of *scene has it; as scene_no_homes if there is none. */
+/* Count the devices by location, from the registry of scene_node(); as scene_no_homes if no node is
+ * up. */
 MUST_CHECK enum err replay_homes(struct replay *replay, const struct scene *scene,
                                  struct scene_homes *ret_homes);
 

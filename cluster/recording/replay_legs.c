@@ -30,11 +30,13 @@ static enum err grow(void **rows, size_t *cap, size_t n, size_t size)
     if (n < *cap) {
         return ERR_OK;
     }
+
     size_t more = *cap == 0 ? 64 : *cap * 2;
     void *grown = realloc(*rows, more * size);
     if (grown == NULL) {
         return ERR_MEMORY;
     }
+
     *rows = grown;
     *cap = more;
     return ERR_OK;
@@ -70,8 +72,8 @@ static bool rings(const struct replay_legs *l, struct call_id call)
     return false;
 }
 
-/* What the caller of a call hears that nobody has answered. */
-static enum leg unanswered(struct replay_legs *l, struct call_id call)
+/* The state of the caller's leg in a call that is not answered yet. */
+static enum leg caller_state(struct replay_legs *l, struct call_id call)
 {
     const struct replay_route *r = route_of(l, call);
     if (rings(l, call) || (r != NULL && r->answer == ROUTE_LABEL)) {
@@ -82,7 +84,7 @@ static enum leg unanswered(struct replay_legs *l, struct call_id call)
 
 static void refresh_callers(struct replay_legs *l, struct call_id call)
 {
-    enum leg state = unanswered(l, call);
+    enum leg state = caller_state(l, call);
     for (size_t i = 0; i < l->legs_n; i++) {
         struct replay_leg *leg = &l->legs[i];
         bool waits =
@@ -96,16 +98,18 @@ static void refresh_callers(struct replay_legs *l, struct call_id call)
 static enum err begin(struct replay_legs *l, const struct event *e, enum leg state)
 {
     struct device_info info;
-    enum err err = grow((void **)&l->legs, &l->legs_cap, l->legs_n, sizeof l->legs[0]);
-    if (err != ERR_OK || !topology_device(l->history->topology, e->device, &info)) {
-        return err;
+    TRY(grow((void **)&l->legs, &l->legs_cap, l->legs_n, sizeof l->legs[0]));
+    if (!topology_device(l->history->topology, e->device, &info)) {
+        return ERR_OK;
     }
+
     struct replay_leg *leg = &l->legs[l->legs_n++];
     *leg = (struct replay_leg){.device = e->device,
                                .call = e->call,
                                .incoming = state == LEG_RINGING,
                                .state = state,
                                .begin_us = e->at.us};
+
     const struct history_leg *known = history_leg(l->history, e->device, e->call, e->at.us);
     if (known != NULL) {
         leg->begin_us = known->begin_us;
@@ -113,35 +117,40 @@ static enum err begin(struct replay_legs *l, const struct event *e, enum leg sta
         memcpy(leg->to, known->to, sizeof leg->to);
     } else {
         char *own = leg->incoming ? leg->to : leg->from;
-        char *told = leg->incoming ? leg->from : leg->to;
+        char *remote = leg->incoming ? leg->from : leg->to;
         memcpy(own, info.number, sizeof leg->to);
-        snprintf(told, sizeof leg->to, "%.*s", (int)sizeof leg->to - 1, e->text);
+        snprintf(remote, sizeof leg->to, "%.*s", (int)sizeof leg->to - 1, e->text);
     }
+
     refresh_callers(l, e->call);
     return ERR_OK;
 }
 
-/* The leg that goes on in the call of `e`: the event names the call that it leaves; records of
- * older versions leave it to the fleet's log. */
-static struct replay_leg *moved(struct replay_legs *l, const struct event *e)
+/* Find the leg that moves into the call of `e`. The event names the call that the leg leaves; in
+ * recordings of older versions only the call log does. */
+static struct replay_leg *find_moved_leg(struct replay_legs *l, const struct event *e)
 {
     const struct history_leg *known = history_leg(l->history, e->device, e->call, e->at.us);
     struct call_id old = event_call_state_left(e);
     if (!call_id_some(old) && known != NULL && call_id_eq(known->call, e->call)) {
         old = known->moved_from;
     }
-    return call_id_some(old) ? find(l, e->device, old) : NULL;
+    if (!call_id_some(old)) {
+        return NULL;
+    }
+    return find(l, e->device, old);
 }
 
 static enum err change(struct replay_legs *l, const struct event *e)
 {
     struct replay_leg *leg = find(l, e->device, e->call);
-    if (leg == NULL && (leg = moved(l, e)) != NULL) {
+    if (leg == NULL && (leg = find_moved_leg(l, e)) != NULL) {
         leg->call = e->call;
         if (device_id_eq(l->media.device, e->device) && call_id_eq(l->media.call, e->call)) {
             leg->other = l->media.other;
         }
     }
+
     if (leg == NULL) {
         return begin(l, e, event_call_state_leg(e));
     }
@@ -161,7 +170,7 @@ static void end(struct replay_legs *l, const struct event *e)
     }
 }
 
-static void hear(struct replay_legs *l, const struct event *e)
+static void begin_media(struct replay_legs *l, const struct event *e)
 {
     struct replay_leg *leg = find(l, e->device, e->call);
     struct device_id other = event_media_begin_with(e);
@@ -177,12 +186,10 @@ static enum err route(struct replay_legs *l, const struct event *e)
     struct replay_route *r = route_of(l, e->call);
     enum route answer = e->kind == EVENT_ROUTE_REQUESTED ? ROUTE_NONE : event_routed_how(e);
     if (r == NULL) {
-        enum err err = grow((void **)&l->routes, &l->routes_cap, l->routes_n, sizeof l->routes[0]);
-        if (err != ERR_OK) {
-            return err;
-        }
+        TRY(grow((void **)&l->routes, &l->routes_cap, l->routes_n, sizeof l->routes[0]));
         r = &l->routes[l->routes_n++];
     }
+
     *r = (struct replay_route){.call = e->call, .answer = answer};
     refresh_callers(l, e->call);
     return ERR_OK;
@@ -196,13 +203,14 @@ enum err replay_legs_take(struct replay_legs *l, const struct event *e)
     if (history_kind(l->history, e->proc) != PROC_FLEET || !device_id_some(e->device)) {
         return ERR_OK;
     }
+
     switch ((int)e->kind) {
     case EVENT_CALL_BEGIN:
         return begin(l, e, event_call_begin_how(e) == CALL_RANG ? LEG_RINGING : LEG_DIALING);
     case EVENT_CALL_STATE:
         return change(l, e);
     case EVENT_MEDIA_BEGIN:
-        hear(l, e);
+        begin_media(l, e);
         return ERR_OK;
     case EVENT_CALL_PRESERVED: {
         struct replay_leg *leg = find(l, e->device, e->call);
@@ -238,7 +246,7 @@ void replay_legs_lost(struct replay_legs *l, struct proc_id fleet)
     l->legs_n = kept;
 }
 
-/* An answer may come after the caller has left. */
+/* A routing answer may arrive after the caller has hung up. */
 static bool has_caller(const struct replay_legs *l, struct call_id call)
 {
     for (size_t i = 0; i < l->legs_n; i++) {
@@ -254,7 +262,7 @@ uint32_t replay_legs_queued(const struct replay_legs *l)
     uint32_t n = 0;
     for (size_t i = 0; i < l->routes_n; i++) {
         const struct replay_route *r = &l->routes[i];
-        n += r->answer == ROUTE_QUEUED && has_caller(l, r->call) ? 1 : 0;
+        n += r->answer == ROUTE_QUEUED && has_caller(l, r->call);
     }
     return n;
 }
@@ -291,6 +299,7 @@ void replay_legs_count(struct replay_legs *l, struct proc_id fleet,
     if (l->legs_n > 1) {
         qsort(l->legs, l->legs_n, sizeof l->legs[0], by_call);
     }
+
     for (size_t i = 0; i < l->legs_n;) {
         bool any = false;
         bool preserved = false;
@@ -303,9 +312,12 @@ void replay_legs_count(struct replay_legs *l, struct proc_id fleet,
                 flowing = flowing && device_id_some(l->legs[k].other);
             }
         }
-        ret_status->calls += any ? 1 : 0;
-        ret_status->preserved += any && preserved ? 1 : 0;
-        ret_status->media_flowing += any && flowing ? 1 : 0;
+
+        if (any) {
+            ret_status->calls++;
+            ret_status->preserved += preserved;
+            ret_status->media_flowing += flowing;
+        }
         i = k;
     }
 }

@@ -1,10 +1,10 @@
-/* replay_legs: the legs of calls that are up, as the events of the fleets tell them.
+/* replay_legs: the call legs that are up, rebuilt from the events of the fleets.
  *
  *   call_begin -> DIALING | RINGING -> call_state: CONNECTED, HOLDING, HELD -> call_end
  *
- * A leg that has not been answered yet tells only that it began. Whether its caller hears ringing
- * or waits in a queue follows from what was routed, and from the leg that rings at the other end.
- * Where an event has only one of `from` and `to`, they come from the fleet's own log. */
+ * An unanswered leg logs only its beginning. Whether its caller hears ringback or waits in a queue
+ * is derived from the routing events, and from a leg that rings at the other end. An event has only
+ * one of `from` and `to`, so both come from the fleet's call log where possible. */
 #ifndef CLUSTER_RECORDING_REPLAY_LEGS_H
 #define CLUSTER_RECORDING_REPLAY_LEGS_H
 
@@ -31,8 +31,8 @@ struct replay_legs {
     struct replay_leg *legs;
     struct replay_route *routes;
     size_t legs_n, legs_cap, routes_n, routes_cap;
-    /* Media of a leg that goes on in another call begins just before the leg is told to be there.
-     */
+    /* When a leg moves to another call, its MEDIA_BEGIN precedes its CALL_STATE; it is kept here
+     * until then. */
     struct replay_leg media;
 };
 
@@ -42,9 +42,9 @@ void replay_legs_clear(struct replay_legs *l);
 /* Any event, in order; those that are not about legs and routes are ignored.
  * Errors   ERR_MEMORY */
 MUST_CHECK enum err replay_legs_take(struct replay_legs *l, const struct event *e);
-/* The devices of a fleet have no legs any more. */
+/* Drop all legs of the fleet's devices. */
 void replay_legs_lost(struct replay_legs *l, struct proc_id fleet);
-/* Callers whose last answer was that they have to wait. */
+/* Count the callers whose last routing answer was QUEUED. */
 uint32_t replay_legs_queued(const struct replay_legs *l);
 /* The legs, sorted by device and then by start; valid until the next event is taken. */
 const struct replay_leg *replay_legs_sorted(struct replay_legs *l, size_t *ret_n);

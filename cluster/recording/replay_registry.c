@@ -28,13 +28,15 @@ enum err replay_registry_init(struct replay_registry *r, const struct history *h
     size_t n = 0;
     *r = (struct replay_registry){0};
     for (size_t i = 0; i < h->events_n; i++) {
-        n += h->events[i].kind == EVENT_OWNER_CHANGED ? 1 : 0;
+        n += h->events[i].kind == EVENT_OWNER_CHANGED;
     }
+
     r->changes = calloc(n + 1, sizeof r->changes[0]);
     r->changes_of = calloc(h->devices_n + 1, sizeof r->changes_of[0]);
     if (r->changes == NULL || r->changes_of == NULL) {
         return ERR_MEMORY;
     }
+
     n = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
@@ -48,12 +50,16 @@ enum err replay_registry_init(struct replay_registry *r, const struct history *h
                                        .at_us = e->at.us};
         }
     }
+
     if (n > 1) {
         qsort(r->changes, n, sizeof r->changes[0], by_index);
     }
+
     for (size_t i = 0; i < n; i++) {
         struct history_span *span = &r->changes_of[r->changes[i].device.v];
-        span->first = span->n == 0 ? (uint32_t)i : span->first;
+        if (span->n == 0) {
+            span->first = (uint32_t)i;
+        }
         span->n++;
     }
     return ERR_OK;
@@ -69,6 +75,8 @@ const struct replay_change *replay_registry_at(const struct replay_registry *r,
         if (c->index > index) {
             break;
         }
+
+        /* Every node logs the same change; keep the earliest copy. */
         if (found == NULL || c->index != found->index || c->epoch != found->epoch ||
             c->state != found->state) {
             found = c;

@@ -6,9 +6,9 @@
 
 #include <stdio.h>
 
-/* The whole run, its stretches if it is long, and the worst moment close up. */
+/* Chart the whole run, its parts if it has many faults, and the worst fault close up. */
 void report_faults_course(FILE *f, const struct judged *judged);
-/* Every fault with what it did. */
+/* Write a table of all faults and their effects. */
 void report_faults_table(FILE *f, const struct judged *judged);
 
 #endif

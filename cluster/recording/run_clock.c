@@ -1,5 +1,7 @@
 #include "cluster/recording/run_clock.h"
 
+#include "node/base/minmax.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -23,6 +25,7 @@ enum err run_clock_keep(const char *run_dir, const struct topology *topology,
     if (snprintf(path, sizeof path, "%s/" RUNFILE_NAME, run_dir) >= PATH_LEN) {
         return ERR_IO;
     }
+
     enum err err = runfile_open(path, topology, &r);
     if (err == ERR_OK && clocks->here.offset_us != 0) {
         snprintf(text, sizeof text, "%" PRId64 " %" PRId64, clocks->here.number,
@@ -33,12 +36,14 @@ enum err run_clock_keep(const char *run_dir, const struct topology *topology,
         snprintf(text, sizeof text, "%" PRIx64, clocks->away);
         err = runfile_meta_set(r, AWAY, text);
     }
+
     for (uint32_t i = 0; i < clocks->n && err == ERR_OK; i++) {
         const struct run_clock *c = &clocks->at[i];
         snprintf(text, sizeof text, "%s %" PRId64 " %" PRId64 " %" PRId64 " %u", c->name,
                  c->shift_us, c->wall_shift_us, c->known_to_us, c->samples);
         err = runfile_meta_set(r, key_of(i, key), text);
     }
+
     runfile_free(&r);
     return err;
 }
@@ -54,6 +59,7 @@ void run_clock_read(struct runfile *runfile, struct run_clocks *ret)
     if (sscanf(runfile_meta(runfile, AWAY, text), "%" SCNx64, &ret->away) != 1) {
         ret->away = 0;
     }
+
     for (uint32_t i = 0; i < RUN_CLOCKS_MAX; i++) {
         struct run_clock c = {.samples = 0};
         _Static_assert(NAME_LEN == 32, "the width above");
@@ -70,7 +76,9 @@ int64_t run_clock_wall_shift(const struct run_clocks *clocks, const char *name)
 {
     int64_t shift_us = 0;
     for (uint32_t i = 0; i < clocks->n; i++) {
-        shift_us = strcmp(clocks->at[i].name, name) == 0 ? clocks->at[i].wall_shift_us : shift_us;
+        if (strcmp(clocks->at[i].name, name) == 0) {
+            shift_us = clocks->at[i].wall_shift_us;
+        }
     }
     return shift_us;
 }
@@ -81,8 +89,8 @@ int64_t run_clock_error(const struct run_clocks *clocks, const char *name)
     for (uint32_t i = 0; i < clocks->n; i++) {
         /* An offset below its uncertainty is not applied, which doubles the possible error. */
         const int64_t doubled_us = 2 * clocks->at[i].known_to_us;
-        if (strcmp(clocks->at[i].name, name) == 0 && doubled_us > error_us) {
-            error_us = doubled_us;
+        if (strcmp(clocks->at[i].name, name) == 0) {
+            error_us = max(error_us, doubled_us);
         }
     }
     return error_us;

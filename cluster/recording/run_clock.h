@@ -1,6 +1,6 @@
-/* run_clock: what a run file says of the clocks of the machines that the recording is from. Events
- * and legs were brought to one clock before they were recorded; call records keep the stamps of the
- * machine that wrote them, under their checksum, and are brought to it when they are read. */
+/* run_clock: the clock offsets of the machines of a recording, as its run file stores them. Events
+ * and legs are converted to one clock before they are recorded. Call records are under a checksum,
+ * so they keep the writer's timestamps and are converted when they are read. */
 #ifndef CLUSTER_RECORDING_RUN_CLOCK_H
 #define CLUSTER_RECORDING_RUN_CLOCK_H
 
@@ -25,7 +25,7 @@ struct run_clocks {
     struct run_clock at[RUN_CLOCKS_MAX];
 };
 
-/* Keep them with RUN_DIR/run.db.  Errors  ERR_IO, ERR_VERSION */
+/* Store the clocks in RUN_DIR/run.db. Errors: ERR_IO, ERR_VERSION. */
 MUST_CHECK enum err run_clock_keep(const char *run_dir, const struct topology *topology,
                                    const struct run_clocks *clocks);
 void run_clock_read(struct runfile *runfile, struct run_clocks *ret);

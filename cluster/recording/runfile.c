@@ -26,7 +26,7 @@ struct runfile {
     const struct topology *topology;
     sqlite3 *db;
     sqlite3_stmt *add_event, *add_leg, *add_line;
-    uint64_t strange;
+    uint64_t unparsed;
 };
 
 #define INTEGER(column, ...) ", " #column " INTEGER"
@@ -47,11 +47,19 @@ static const char schema[] =
     "CREATE TABLE IF NOT EXISTS leg_line("
     " leg INTEGER PRIMARY KEY, incarnation INTEGER, seq INTEGER, wall_us INTEGER);";
 
-/* Why the last thing that was asked of SQLite failed; ERR_IO: it was not SQLite that failed. */
-static enum err why(struct runfile *r)
+static const char *or_empty(const char *text)
+{
+    return text != NULL ? text : "";
+}
+
+/* The error of the last SQLite call; ERR_IO if the failure was not SQLite's. */
+static enum err last_error(struct runfile *r)
 {
     enum err err = database_err(sqlite3_errcode(r->db));
-    return err != ERR_OK ? err : ERR_IO;
+    if (err != ERR_OK) {
+        return err;
+    }
+    return ERR_IO;
 }
 
 static enum err run_sql(sqlite3 *db, const char *sql)
@@ -59,7 +67,7 @@ static enum err run_sql(sqlite3 *db, const char *sql)
     return database_err(sqlite3_exec(db, sql, NULL, NULL, NULL));
 }
 
-/* 0: a new file, which names none. */
+/* The version is 0 in a new file. */
 static enum err version_of(struct runfile *r, int *ret_version)
 {
     sqlite3_stmt *s = NULL;
@@ -69,43 +77,37 @@ static enum err version_of(struct runfile *r, int *ret_version)
         *ret_version = sqlite3_column_int(s, 0);
     }
     sqlite3_finalize(s);
-    return rc == SQLITE_ROW ? ERR_OK : database_err(rc);
+    if (rc != SQLITE_ROW) {
+        return database_err(rc);
+    }
+    return ERR_OK;
 }
 
 static enum err check_version(struct runfile *r)
 {
     int version = 0;
-    enum err err = version_of(r, &version);
-    if (err == ERR_OK && version == 0) {
+    TRY(version_of(r, &version));
+
+    if (version == 0) {
         char sql[64];
         snprintf(sql, sizeof sql, "PRAGMA user_version = %d", VERSION);
         return run_sql(r->db, sql);
     }
-    return err != ERR_OK || version == VERSION ? err : ERR_VERSION;
+    if (version != VERSION) {
+        return ERR_VERSION;
+    }
+    return ERR_OK;
 }
 
-enum err runfile_open(const char *path, const struct topology *topology,
-                      struct runfile **ret_runfile)
+static enum err open_for_writing(struct runfile *r, const char *path)
 {
-    struct runfile *r = calloc(1, sizeof *r);
-    ASSERT(r != NULL);
-    r->topology = topology;
-    enum err err = database_err(sqlite3_open(path, &r->db));
-    if (err != ERR_OK) {
-        goto fail;
-    }
+    TRY(database_err(sqlite3_open(path, &r->db)));
     sqlite3_busy_timeout(r->db, 5000);
-    err = check_version(r);
-    if (err != ERR_OK) {
-        goto fail;
-    }
-    err = run_sql(r->db, "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;");
-    if (err == ERR_OK) {
-        err = run_sql(r->db, schema);
-    }
-    if (err != ERR_OK) {
-        goto fail;
-    }
+
+    TRY(check_version(r));
+    TRY(run_sql(r->db, "PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL;"));
+    TRY(run_sql(r->db, schema));
+
     if (sqlite3_prepare_v2(r->db,
                            "INSERT INTO event(" EVENT_COLUMN_NAMES
                            ") VALUES(?, ?" EVENT_COLUMNS(MARK, MARK) ")",
@@ -118,41 +120,62 @@ enum err runfile_open(const char *path, const struct topology *topology,
                            -1, &r->add_leg, NULL) != SQLITE_OK ||
         sqlite3_prepare_v2(r->db, "INSERT INTO leg_line VALUES(last_insert_rowid(),?,?,?)", -1,
                            &r->add_line, NULL) != SQLITE_OK) {
-        err = why(r);
-        goto fail;
+        return last_error(r);
     }
-    *ret_runfile = r;
     return ERR_OK;
-fail:
-    runfile_free(&r);
-    return err;
 }
 
-/* Ways to read a file that SQLite writes beside, or would like to. */
-#define UNWRITTEN "?immutable=1"   /* without a log beside it nobody writes it */
-#define ALONE     "?vfs=unix-none" /* and EXCLUSIVE: the log is read, no index of it is made */
+enum err runfile_open(const char *path, const struct topology *topology,
+                      struct runfile **ret_runfile)
+{
+    struct runfile *r = calloc(1, sizeof *r);
+    ASSERT(r != NULL);
+    r->topology = topology;
 
-/* Open it in one of these ways; NULL: as SQLite does by itself. */
-static enum err look(struct runfile *r, const char *path, const char *way)
+    enum err err = open_for_writing(r, path);
+    if (err != ERR_OK) {
+        runfile_free(&r);
+        return err;
+    }
+
+    *ret_runfile = r;
+    return ERR_OK;
+}
+
+/* URI parameters that keep SQLite from creating files beside the database. The first is safe if
+ * there is no WAL, because then there is no writer. The second, with an EXCLUSIVE lock, reads the
+ * WAL without a shared-memory index. */
+#define URI_IMMUTABLE "?immutable=1"
+#define URI_NO_LOCKS  "?vfs=unix-none"
+
+/* Open the database with one of these parameters, or with SQLite's defaults for NULL. */
+static enum err open_read_only(struct runfile *r, const char *path, const char *parameters)
 {
     char name[3 * PATH_LEN + 32];
     size_t n = (size_t)snprintf(name, sizeof name, "file:");
-    for (; *path != '\0' && n + 4 < sizeof name - sizeof ALONE; path++) {
-        bool plain = *path != '%' && *path != '?' && *path != '#'; /* they mean something there */
+    for (; *path != '\0' && n + 4 < sizeof name - sizeof URI_NO_LOCKS; path++) {
+        bool plain = *path != '%' && *path != '?' && *path != '#'; /* special in a URI */
         n += (size_t)snprintf(name + n, sizeof name - n, plain ? "%c" : "%%%02x",
                               (unsigned)(unsigned char)*path);
     }
-    snprintf(name + n, sizeof name - n, "%s", way != NULL ? way : "");
-    int version = 0;
+    snprintf(name + n, sizeof name - n, "%s", or_empty(parameters));
+
     sqlite3_close(r->db);
-    enum err err =
-        database_err(sqlite3_open_v2(name, &r->db, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL));
-    if (err == ERR_OK) {
-        sqlite3_busy_timeout(r->db, 5000);
-        err = way != NULL ? run_sql(r->db, "PRAGMA locking_mode = EXCLUSIVE") : ERR_OK;
+    TRY(database_err(sqlite3_open_v2(name, &r->db, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL)));
+    sqlite3_busy_timeout(r->db, 5000);
+    if (parameters != NULL) {
+        TRY(run_sql(r->db, "PRAGMA locking_mode = EXCLUSIVE"));
     }
-    err = err == ERR_OK ? version_of(r, &version) : err;
-    return err != ERR_OK || version == VERSION ? err : version <= 0 ? ERR_CORRUPT : ERR_VERSION;
+
+    int version = 0;
+    TRY(version_of(r, &version));
+    if (version <= 0) {
+        return ERR_CORRUPT;
+    }
+    if (version != VERSION) {
+        return ERR_VERSION;
+    }
+    return ERR_OK;
 }
 
 enum err runfile_look(const char *path, struct runfile **ret_runfile)
@@ -162,18 +185,21 @@ enum err runfile_look(const char *path, struct runfile **ret_runfile)
     if (strlen(path) >= PATH_LEN || stat(path, &st) != 0 || !S_ISREG(st.st_mode)) {
         return ERR_IO;
     }
+
     struct runfile *r = calloc(1, sizeof *r);
     ASSERT(r != NULL);
+
     snprintf(log, sizeof log, "%s-wal", path);
     bool written = stat(log, &st) == 0 && st.st_size > 0;
-    enum err err = look(r, path, written ? NULL : UNWRITTEN);
+    enum err err = open_read_only(r, path, written ? NULL : URI_IMMUTABLE);
     if (err == ERR_IO && written) {
-        err = look(r, path, ALONE); /* where nothing can be written */
+        err = open_read_only(r, path, URI_NO_LOCKS); /* the folder may be read-only */
     }
     if (err != ERR_OK) {
         runfile_free(&r);
         return err;
     }
+
     *ret_runfile = r;
     return ERR_OK;
 }
@@ -184,6 +210,7 @@ void runfile_free(struct runfile **runfile)
     if (r == NULL) {
         return;
     }
+
     sqlite3_finalize(r->add_event);
     sqlite3_finalize(r->add_leg);
     sqlite3_finalize(r->add_line);
@@ -192,7 +219,7 @@ void runfile_free(struct runfile **runfile)
     *runfile = NULL;
 }
 
-/* -- One line into its table. -- */
+/* -- Inserting events and legs. -- */
 
 static void bind_text(sqlite3_stmt *s, int n, const char *text)
 {
@@ -247,6 +274,7 @@ static bool add_leg(struct runfile *r, const struct history_leg *leg)
     bind_text(s, 5, leg->incoming ? "in" : "out");
     bind_text(s, 6, leg->from);
     bind_text(s, 7, leg->to);
+
     sqlite3_bind_int64(s, 8, leg->begin_us);
     sqlite3_bind_int64(s, 9, leg->answer_us);
     sqlite3_bind_int64(s, 10, leg->end_us);
@@ -259,11 +287,13 @@ static bool add_leg(struct runfile *r, const struct history_leg *leg)
     sqlite3_bind_int64(s, 17, (int64_t)leg->received);
     sqlite3_bind_int64(s, 18, leg->gap_us);
     bind_call(s, 19, leg->moved_from);
+
     if (!step(s)) {
         return false;
     }
+
     if (leg->wall_us == 0) {
-        return true; /* of the simulation, which has no lines */
+        return true; /* a simulated leg has no line in a call log */
     }
     sqlite3_bind_int64(r->add_line, 1, (int64_t)leg->life.v);
     sqlite3_bind_int64(r->add_line, 2, (int64_t)leg->seq);
@@ -273,12 +303,18 @@ static bool add_leg(struct runfile *r, const struct history_leg *leg)
 
 enum err runfile_event(struct runfile *r, const struct event *event)
 {
-    return add_event(r, event) ? ERR_OK : why(r);
+    if (!add_event(r, event)) {
+        return last_error(r);
+    }
+    return ERR_OK;
 }
 
 enum err runfile_leg(struct runfile *r, const struct history_leg *leg)
 {
-    return add_leg(r, leg) ? ERR_OK : why(r);
+    if (!add_leg(r, leg)) {
+        return last_error(r);
+    }
+    return ERR_OK;
 }
 
 static bool add_line(struct runfile *r, bool is_event, const char *text, size_t n)
@@ -286,15 +322,18 @@ static bool add_line(struct runfile *r, bool is_event, const char *text, size_t 
     struct event event;
     struct history_leg leg;
     if (n == 0) {
-        return true; /* what ends a half line */
+        return true; /* a writer adds a newline after a write that may have been torn */
     }
-    enum err err =
-        is_event ? line_event(r->topology, text, n, &event) : line_leg(r->topology, text, n, &leg);
-    if (err != ERR_OK) {
-        r->strange++; /* half a line that a crash left: its number is missing, and that shows */
-        return true;
+
+    if (is_event && line_event(r->topology, text, n, &event) == ERR_OK) {
+        return add_event(r, &event);
     }
-    return is_event ? add_event(r, &event) : add_leg(r, &leg);
+    if (!is_event && line_leg(r->topology, text, n, &leg) == ERR_OK) {
+        return add_leg(r, &leg);
+    }
+
+    r->unparsed++; /* a line torn by a crash; it shows as a gap in the sequence numbers */
+    return true;
 }
 
 /* -- Following a file. -- */
@@ -306,7 +345,9 @@ static int64_t offset_of(struct runfile *r, const char *path)
     if (sqlite3_prepare_v2(r->db, "SELECT offset FROM source WHERE path = ?", -1, &s, NULL) ==
         SQLITE_OK) {
         sqlite3_bind_text(s, 1, path, -1, SQLITE_STATIC);
-        offset = sqlite3_step(s) == SQLITE_ROW ? sqlite3_column_int64(s, 0) : 0;
+        if (sqlite3_step(s) == SQLITE_ROW) {
+            offset = sqlite3_column_int64(s, 0);
+        }
     }
     sqlite3_finalize(s);
     return offset;
@@ -326,7 +367,7 @@ static bool set_offset(struct runfile *r, const char *path, int64_t offset)
     return done;
 }
 
-/* Take the whole lines of a chunk; answers the bytes that were used up. */
+/* Insert the complete lines of a chunk. Returns the number of bytes consumed. */
 static size_t take_lines(struct runfile *r, bool is_event, const char *text, size_t n,
                          uint64_t *lines, bool *good)
 {
@@ -336,36 +377,58 @@ static size_t take_lines(struct runfile *r, bool is_event, const char *text, siz
         if (end == NULL) {
             break;
         }
+
         size_t length = (size_t)(end - (text + begin));
         *good = add_line(r, is_event, text + begin, length);
-        *lines += length > 0 ? 1 : 0;
+        *lines += length > 0;
         begin += length + 1;
     }
     return begin;
 }
 
-static enum err read_on(struct runfile *r, int fd, const char *path, bool is_event, uint64_t *lines)
+static enum err read_new_lines(struct runfile *r, int fd, const char *path, bool is_event,
+                               uint64_t *lines)
 {
     char *chunk = malloc(CHUNK_BYTES);
     int64_t offset = offset_of(r, path);
     struct stat st;
     bool good = chunk != NULL && fstat(fd, &st) == 0;
     if (good && st.st_size < offset) {
-        offset = 0; /* another file under the old name */
+        offset = 0; /* the file was replaced by a shorter one */
     }
+
     while (good) {
         ssize_t n = pread(fd, chunk, CHUNK_BYTES, offset);
-        good = n >= 0;
-        size_t used = n > 0 ? take_lines(r, is_event, chunk, (size_t)n, lines, &good) : 0;
+        if (n <= 0) {
+            good = n == 0;
+            break;
+        }
+
+        size_t used = take_lines(r, is_event, chunk, (size_t)n, lines, &good);
         offset += (int64_t)used;
         if (used == 0) {
-            break; /* the rest is not a line yet */
+            break; /* the last line is not complete yet */
         }
     }
+
     good = good && set_offset(r, path, offset);
-    enum err err = good ? ERR_OK : why(r);
+    enum err err = good ? ERR_OK : last_error(r);
     free(chunk);
     return err;
+}
+
+/* The lines and the new offset are committed together, so no line is ever inserted twice. */
+static enum err read_in_transaction(struct runfile *r, int fd, const char *path, bool is_event,
+                                    uint64_t *lines)
+{
+    TRY(run_sql(r->db, "BEGIN IMMEDIATE"));
+
+    enum err err = read_new_lines(r, fd, path, is_event, lines);
+    enum err end = run_sql(r->db, err == ERR_OK ? "COMMIT" : "ROLLBACK");
+    if (err != ERR_OK) {
+        return err;
+    }
+    return end;
 }
 
 static enum err follow_file(struct runfile *r, const char *path, const char *name, uint64_t *lines)
@@ -374,16 +437,18 @@ static enum err follow_file(struct runfile *r, const char *path, const char *nam
     if (!is_event && strcmp(name, "calls.log") != 0) {
         return ERR_OK;
     }
+
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
-        return errno == ENOENT ? ERR_OK : ERR_IO;
+        if (errno == ENOENT) {
+            return ERR_OK;
+        }
+        return ERR_IO;
     }
-    const bool changed = lseek(fd, 0, SEEK_END) != offset_of(r, path);
-    enum err err = changed ? run_sql(r->db, "BEGIN IMMEDIATE") : ERR_OK;
-    if (changed && err == ERR_OK) {
-        err = read_on(r, fd, path, is_event, lines);
-        enum err end = run_sql(r->db, err == ERR_OK ? "COMMIT" : "ROLLBACK");
-        err = err != ERR_OK ? err : end;
+
+    enum err err = ERR_OK;
+    if (lseek(fd, 0, SEEK_END) != offset_of(r, path)) {
+        err = read_in_transaction(r, fd, path, is_event, lines);
     }
     close(fd);
     return err;
@@ -396,17 +461,22 @@ static enum err walk(struct runfile *r, const char *dir, int depth,
     DIR *d = opendir(dir);
     enum err err = ERR_OK;
     if (d == NULL) {
-        return errno == ENOENT ? ERR_OK : ERR_IO;
+        if (errno == ENOENT) {
+            return ERR_OK;
+        }
+        return ERR_IO;
     }
+
     for (struct dirent *e; err == ERR_OK && (e = readdir(d)) != NULL;) {
         char path[PATH_LEN];
         struct stat st = {.st_mode = (mode_t)DTTOIF(e->d_type)};
-        /* The log of a node is many files, and none of ours. */
+        /* Skip a node's Raft log: it has many files, and no events. */
         if (e->d_name[0] == '.' || (depth > 1 && strcmp(e->d_name, "raft") == 0) ||
             snprintf(path, sizeof path, "%s/%s", dir, e->d_name) >= (int)sizeof path ||
             (e->d_type == DT_UNKNOWN && lstat(path, &st) != 0)) {
             continue;
         }
+
         if (S_ISDIR(st.st_mode) && depth < DEPTH_MAX) {
             err = walk(r, path, depth + 1, found, lines);
         } else if (S_ISREG(st.st_mode)) {
@@ -420,10 +490,15 @@ static enum err walk(struct runfile *r, const char *dir, int depth,
 enum err runfile_follow(struct runfile *r, const char *dir, uint64_t *ret_lines)
 {
     uint64_t lines = 0;
-    /* One file has one name, however the folder was named: else it would be read twice. */
+    /* Offsets are stored by path. Resolve it, or a file reached by two paths would be read
+     * twice. */
     char *whole = realpath(dir, NULL);
-    enum err err = whole != NULL ? walk(r, whole, 0, follow_file, &lines) : ERR_IO;
+    enum err err = ERR_IO;
+    if (whole != NULL) {
+        err = walk(r, whole, 0, follow_file, &lines);
+    }
     free(whole);
+
     if (ret_lines != NULL) {
         *ret_lines = lines;
     }
@@ -432,7 +507,7 @@ enum err runfile_follow(struct runfile *r, const char *dir, uint64_t *ret_lines)
 
 /* -- Call records. -- */
 
-/* The name of the folder that a file is in; "" if it is no name of a process. */
+/* The name of the folder that holds the file; "" if it cannot be the name of a process. */
 static void folder_of(const char *path, char ret_name[NAME_LEN])
 {
     const char *end = strrchr(path, '/');
@@ -441,9 +516,12 @@ static void folder_of(const char *path, char ret_name[NAME_LEN])
         begin--;
     }
     size_t len = begin != NULL ? (size_t)(end - begin) : 0;
-    bool name = len > 0 && len < NAME_LEN && memchr(begin, '\'', len) == NULL;
-    memcpy(ret_name, name ? begin : "", name ? len : 0);
-    ret_name[name ? len : 0] = '\0';
+
+    ret_name[0] = '\0';
+    if (len > 0 && len < NAME_LEN && memchr(begin, '\'', len) == NULL) {
+        memcpy(ret_name, begin, len);
+        ret_name[len] = '\0';
+    }
 }
 
 static enum err copy_records(struct runfile *r, const char *path, const char *name, uint64_t *lines)
@@ -453,9 +531,10 @@ static enum err copy_records(struct runfile *r, const char *path, const char *na
     if (strcmp(name, "icm.db") != 0 || access(late, F_OK) == 0) {
         return ERR_OK;
     }
+
     sqlite3_stmt *s = NULL;
     if (sqlite3_prepare_v2(r->db, "ATTACH ? AS icm", -1, &s, NULL) != SQLITE_OK) {
-        return why(r);
+        return last_error(r);
     }
     sqlite3_bind_text(s, 1, path, -1, SQLITE_STATIC);
     enum err err = database_err(sqlite3_step(s));
@@ -463,26 +542,31 @@ static enum err copy_records(struct runfile *r, const char *path, const char *na
     if (err != ERR_OK) {
         return err;
     }
-    /* The second controller side's rows are added to the first's: whose they are is the last
-     * column, the name of the folder. */
+
+    /* The rows of both controller sides go into one table. An added column, Logger, holds the name
+     * of the side's folder. */
     char sql[256], logger[NAME_LEN];
     folder_of(path, logger);
     snprintf(sql, sizeof sql, "%s SELECT *, '%s' AS Logger FROM icm.Termination_Call_Detail",
              *lines == 0 ? "CREATE TABLE tcd AS" : "INSERT INTO tcd", logger);
     err = run_sql(r->db, sql);
     enum err detached = run_sql(r->db, "DETACH icm");
-    *lines += err == ERR_OK ? 1 : 0;
-    return err != ERR_OK ? err : detached;
+    *lines += err == ERR_OK;
+    if (err != ERR_OK) {
+        return err;
+    }
+    return detached;
 }
 
 enum err runfile_records(struct runfile *r, const char *dir)
 {
     uint64_t databases = 0;
     char n[32];
-    enum err err = run_sql(r->db, "DROP TABLE IF EXISTS tcd");
-    err = err == ERR_OK ? walk(r, dir, 0, copy_records, &databases) : err;
+    TRY(run_sql(r->db, "DROP TABLE IF EXISTS tcd"));
+    TRY(walk(r, dir, 0, copy_records, &databases));
+
     snprintf(n, sizeof n, "%llu", (unsigned long long)databases);
-    return err == ERR_OK ? runfile_meta_set(r, RUNFILE_META_LOGGERS, n) : err;
+    return runfile_meta_set(r, RUNFILE_META_LOGGERS, n);
 }
 
 enum err runfile_meta_set(struct runfile *r, const char *key, const char *value)
@@ -495,7 +579,7 @@ enum err runfile_meta_set(struct runfile *r, const char *key, const char *value)
         sqlite3_bind_text(s, 2, value, -1, SQLITE_STATIC);
         done = sqlite3_step(s) == SQLITE_DONE;
     }
-    enum err err = done ? ERR_OK : why(r);
+    enum err err = done ? ERR_OK : last_error(r);
     sqlite3_finalize(s);
     return err;
 }
@@ -511,7 +595,7 @@ static enum err keep_promises(struct runfile *r, const struct promise *promises,
 static enum err keep_steps(struct runfile *r, const json_t *steps_or_null)
 {
     char *text = steps_or_null != NULL ? json_dumps(steps_or_null, JSON_COMPACT) : NULL;
-    enum err err = runfile_meta_set(r, STEPS, text != NULL ? text : "");
+    enum err err = runfile_meta_set(r, STEPS, or_empty(text));
     free(text);
     return err;
 }
@@ -522,26 +606,15 @@ enum err runfile_rehearsal_keep(struct runfile *r, const struct runfile_rehearsa
     snprintf(seed, sizeof seed, "%llu", (unsigned long long)what->seed);
     snprintf(from, sizeof from, "%lld", (long long)what->from_us);
     snprintf(delivered, sizeof delivered, "%lld", (long long)what->delivered_us);
-    enum err err = runfile_meta_set(r, RUNFILE_META_REHEARSED, from);
-    if (err == ERR_OK) {
-        err = runfile_meta_set(r, RUNFILE_META_DELIVERED, delivered);
-    }
-    if (err == ERR_OK) {
-        err = runfile_meta_set(r, "scenario", what->scenario != NULL ? what->scenario : "");
-    }
-    if (err == ERR_OK) {
-        err = runfile_meta_set(r, "title", what->title != NULL ? what->title : "");
-    }
-    if (err == ERR_OK) {
-        err = runfile_meta_set(r, "site", what->site != NULL ? what->site : "");
-    }
-    if (err == ERR_OK) {
-        err = keep_promises(r, what->promises, what->promises_n);
-    }
-    if (err == ERR_OK) {
-        err = keep_steps(r, what->steps);
-    }
-    return err == ERR_OK ? runfile_meta_set(r, "seed", seed) : err;
+
+    TRY(runfile_meta_set(r, RUNFILE_META_REHEARSED, from));
+    TRY(runfile_meta_set(r, RUNFILE_META_DELIVERED, delivered));
+    TRY(runfile_meta_set(r, "scenario", or_empty(what->scenario)));
+    TRY(runfile_meta_set(r, "title", or_empty(what->title)));
+    TRY(runfile_meta_set(r, "site", or_empty(what->site)));
+    TRY(keep_promises(r, what->promises, what->promises_n));
+    TRY(keep_steps(r, what->steps));
+    return runfile_meta_set(r, "seed", seed);
 }
 
 /* A copy of the value; NULL: there is none. */
@@ -563,7 +636,7 @@ static char *meta_value(struct runfile *r, const char *key)
 const char *runfile_meta(struct runfile *r, const char *key, char ret_value[RUNFILE_META_LEN])
 {
     char *value = meta_value(r, key);
-    snprintf(ret_value, RUNFILE_META_LEN, "%s", value != NULL ? value : "");
+    snprintf(ret_value, RUNFILE_META_LEN, "%s", or_empty(value));
     free(value);
     return ret_value;
 }
@@ -575,14 +648,20 @@ enum err runfile_topology_keep(struct runfile *r, const char *path)
         free(kept);
         return ERR_OK;
     }
+
     FILE *f = fopen(path, "re");
-    char *text = calloc(1, TEXT_MAX + 1);
-    size_t n = f != NULL && text != NULL ? fread(text, 1, TEXT_MAX, f) : 0;
-    enum err err = n > 0 && !ferror(f) ? runfile_meta_set(r, TOPOLOGY, text) : ERR_IO;
-    free(text);
-    if (f != NULL) {
-        fclose(f);
+    if (f == NULL) {
+        return ERR_IO;
     }
+
+    enum err err = ERR_IO;
+    char *text = calloc(1, TEXT_MAX + 1);
+    if (text != NULL && fread(text, 1, TEXT_MAX, f) > 0 && !ferror(f)) {
+        err = runfile_meta_set(r, TOPOLOGY, text);
+    }
+
+    free(text);
+    fclose(f);
     return err;
 }
 
@@ -602,14 +681,17 @@ bool runfile_promises(struct runfile *r, struct promise ret_promises[PROMISES_MA
 json_t *runfile_steps(struct runfile *r)
 {
     char *text = meta_value(r, STEPS);
-    json_t *steps = text != NULL && text[0] != '\0' ? json_loads(text, 0, NULL) : NULL;
+    json_t *steps = NULL;
+    if (text != NULL && text[0] != '\0') {
+        steps = json_loads(text, 0, NULL);
+    }
     free(text);
     return steps;
 }
 
 uint64_t runfile_strange(const struct runfile *r)
 {
-    return r->strange;
+    return r->unparsed;
 }
 
 sqlite3 *runfile_db(struct runfile *r)

@@ -2,7 +2,7 @@
  *
  *   table event    every line of every events.jsonl
  *   table leg      every line of every calls.log
- *   table leg_line where it stood: the fleet's life, its number, the wall clock at its begin
+ *   table leg_line for each leg: the fleet's incarnation, the line number, the wall clock
  *   table tcd      Termination_Call_Detail as it stands at the end
  *   table source   how far each file was read
  *   table meta     key, value: scenario, seed, topology (the text of the effective
@@ -58,8 +58,9 @@ MUST_CHECK enum err runfile_records(struct runfile *runfile, const char *dir);
  * checked). */
 struct runfile_rehearsal {
     const char *scenario, *title;
-    /* How the steps went; NULL: all came. {"unjudged": bool, "missed": [{"title", "observed"}]},
-     * with "left_out": n if it played a list of faults, and "at_most": {key of timings: ms}. */
+    /* The outcome of the steps; NULL: all completed. {"unjudged": bool, "missed": [{"title",
+     * "observed"}]}, with "left_out": n if the run played a list of faults, and "at_most": {key of
+     * timings: ms}. */
     const json_t *steps;
     const char *site; /* NULL: the topology's name */
     const struct promise *promises;
@@ -74,13 +75,13 @@ MUST_CHECK enum err runfile_meta_set(struct runfile *runfile, const char *key, c
 /* "" if there is no such key. */
 const char *runfile_meta(struct runfile *runfile, const char *key,
                          char ret_value[RUNFILE_META_LEN]);
-/* Keep the text of a topology file with the run, unless it has one already: a later reader needs
- * nothing else. ERR_IO: the file, or the run file. */
+/* Store the text of a topology file in the run file, unless it has one already, so that a reader
+ * needs no other file. ERR_IO: either file failed. */
 MUST_CHECK enum err runfile_topology_keep(struct runfile *runfile, const char *path);
 /* The topology of the run, as the text of its file, which the caller frees; NULL: not recorded. */
 char *runfile_topology(struct runfile *runfile);
-/* What the scenario of the run promises. false: it was recorded by a release that did not keep it.
- */
+/* Read the promises of the run's scenario. false: the release that recorded it did not store
+ * them. */
 bool runfile_promises(struct runfile *runfile, struct promise ret_promises[PROMISES_MAX],
                       size_t *ret_n);
 /* How the steps went (runfile_rehearsal: steps), as a new reference; NULL if all completed or none

@@ -7,7 +7,7 @@
 
 #define PATH_LEN 4096
 
-/* The columns that a reader knows; RowChecksum is over those before it (history_row_sum). */
+/* The columns that the loader reads. RowChecksum covers the columns before it (history_row_sum). */
 static const char table[] =
     "CREATE TABLE tcd (RecoveryKey INTEGER, PeripheralID INTEGER, RouterCallKeyDay INTEGER,"
     " RouterCallKey INTEGER, PeripheralCallType INTEGER, CallDisposition INTEGER,"
@@ -26,8 +26,7 @@ static void put_int(struct row *r, int64_t v)
     sqlite3_bind_int64(r->statement, ++r->column, v);
 }
 
-/* Zero is nothing. */
-static void put_some(struct row *r, int64_t v)
+static void put_int_or_null(struct row *r, int64_t v)
 {
     if (v != 0) {
         put_int(r, v);
@@ -49,18 +48,20 @@ static bool put_row(sqlite3_stmt *statement, const struct topology *t, const str
                     int64_t wall_us)
 {
     struct row r = {.statement = statement};
-    char call[20] = "", agent[16] = "";
+    char call[20] = "";
+    char agent[16] = "";
     if (call_id_some(h->call)) {
         snprintf(call, sizeof call, "%016" PRIx64, h->call.v);
     }
     if (agent_id_some(h->agent)) {
         snprintf(agent, sizeof agent, "%u", h->agent.v);
     }
+
     put_int(&r, h->recovery_key);
     put_int(&r, h->pair);
-    put_some(&r, h->day);
-    put_some(&r, h->router_key);
-    put_some(&r, h->call_type);
+    put_int_or_null(&r, h->day);
+    put_int_or_null(&r, h->router_key);
+    put_int_or_null(&r, h->call_type);
     put_int(&r, h->disposition);
     put_text(&r, h->digits);
     put_int(&r, h->duration_s);
@@ -75,9 +76,11 @@ static bool put_row(sqlite3_stmt *statement, const struct topology *t, const str
     put_int(&r, h->segment);
     put_text(&r, h->partial ? "Y" : "N");
     put_text(&r, h->fail_cause);
+
     put_int(&r, (int64_t)history_row_sum(h));
     put_int(&r, h->at_us + wall_us);
     put_text(&r, proc_id_some(h->logger) ? topology_name(t, h->logger) : "");
+
     ASSERT(r.column == sqlite3_bind_parameter_count(statement));
     bool done = sqlite3_step(statement) == SQLITE_DONE;
     sqlite3_reset(statement);
@@ -91,6 +94,7 @@ static bool put_rows(sqlite3 *db, const struct history *h, int64_t wall_us)
                 sqlite3_prepare_v2(
                     db, "INSERT INTO tcd VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?,?)", -1,
                     &statement, NULL) == SQLITE_OK;
+
     for (size_t i = 0; good && i < h->rows_n; i++) {
         good = put_row(statement, h->topology, &h->rows[i], wall_us);
     }
@@ -98,7 +102,7 @@ static bool put_rows(sqlite3 *db, const struct history *h, int64_t wall_us)
     return good;
 }
 
-/* All clocks are one in a history: so are the walls that are written. */
+/* A history has a single clock, so one offset gives the wall-clock time of every event. */
 static bool put_events(struct runfile *r, const struct history *h, int64_t wall_us)
 {
     bool good = true;
@@ -127,14 +131,16 @@ enum err save_history(const char *run_dir, const struct history *h, const struct
     if (n < 0 || n >= PATH_LEN) {
         return ERR_IO;
     }
-    enum err err = runfile_open(path, h->topology, &r);
-    if (err != ERR_OK) {
-        return err;
-    }
+
+    TRY(runfile_open(path, h->topology, &r));
+
     sqlite3 *db = runfile_db(r);
     bool good = sqlite3_exec(db, "BEGIN IMMEDIATE", NULL, NULL, NULL) == SQLITE_OK &&
                 put_events(r, h, run->wall_us) && put_rows(db, h, run->wall_us) &&
                 put_meta(r, run) && sqlite3_exec(db, "COMMIT", NULL, NULL, NULL) == SQLITE_OK;
     runfile_free(&r);
-    return good ? ERR_OK : ERR_IO;
+    if (!good) {
+        return ERR_IO;
+    }
+    return ERR_OK;
 }

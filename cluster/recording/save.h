@@ -1,4 +1,5 @@
-/* save: a history that is in memory becomes a run file: a simulated run opens like a real run. */
+/* save: writes a history from memory to a run file, so that a simulated run opens like a real
+ * one. */
 #ifndef CLUSTER_RECORDING_SAVE_H
 #define CLUSTER_RECORDING_SAVE_H
 
@@ -11,8 +12,8 @@ struct save_run {
     int64_t wall_us; /* the wall clock at 0 of the history's clock */
 };
 
-/* Write events, legs and rows into RUN_DIR/run.db, which must not exist yet.
- * Errors   ERR_IO  the file cannot be written; what is there of it is of no use */
+/* Write events, legs and rows into RUN_DIR/run.db, which must not exist yet. ERR_IO: the file
+ * cannot be written, and is left incomplete. */
 MUST_CHECK enum err save_history(const char *run_dir, const struct history *history,
                                  const struct save_run *run);
 

@@ -1,5 +1,7 @@
 #include "cluster/recording/scene.h"
 
+#include "node/base/proc_set.h"
+
 #include <stdarg.h>
 #include <stdio.h>
 
@@ -16,6 +18,7 @@ static void find_leader(const struct topology *t, struct scene *s)
 {
     s->leader.v = 0;
     s->term = s->commit = 0;
+
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         const struct scene_proc *p = &s->procs[v - 1];
         if (t->procs[v - 1].kind == PROC_NODE && p->state == SCENE_UP &&
@@ -36,17 +39,26 @@ void scene_lose(const struct topology *t, struct scene *s, struct proc_id node)
     }
 }
 
-/* By the leader; without one, by the node with the longest log. */
+/* The Raft membership according to the leader; without a leader, to the node with the longest
+ * log. */
 static struct members find_members(const struct topology *t, const struct scene *s)
 {
-    const struct msg_op_node_status *best =
-        proc_id_some(s->leader) ? &s->procs[s->leader.v - 1].node : NULL;
-    for (uint32_t i = 0; i < t->procs_n && !proc_id_some(s->leader); i++) {
-        const struct msg_op_node_status *n = &s->procs[i].node;
-        best = n->voters != 0 && (best == NULL || n->last > best->last) ? n : best;
+    const struct msg_op_node_status *best = NULL;
+    if (proc_id_some(s->leader)) {
+        best = &s->procs[s->leader.v - 1].node;
+    } else {
+        for (uint32_t i = 0; i < t->procs_n; i++) {
+            const struct msg_op_node_status *n = &s->procs[i].node;
+            if (n->voters != 0 && (best == NULL || n->last > best->last)) {
+                best = n;
+            }
+        }
     }
-    return best != NULL && best->voters != 0 ? (struct members){best->voters, best->standbys}
-                                             : members_first(t);
+
+    if (best == NULL || best->voters == 0) {
+        return members_first(t);
+    }
+    return (struct members){best->voters, best->standbys};
 }
 
 bool scene_spare(const struct scene *s, const struct topology *t, struct proc_id id)
@@ -59,13 +71,15 @@ void scene_sum_up(const struct topology *t, struct scene *s)
 {
     find_leader(t, s);
     s->members = find_members(t, s);
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &s->procs[i];
         bool up = p->state == SCENE_UP;
         s->any_answered = s->any_answered || (up && t->procs[i].kind != PROC_RECORDER);
-        if ((s->members.voters >> (i + 1) & 1) != 0) {
+
+        if (proc_set_has(s->members.voters, (struct proc_id){(uint16_t)(i + 1)})) {
             s->nodes++;
-            s->nodes_up += up ? 1 : 0;
+            s->nodes_up += up;
         } else if (t->procs[i].kind == PROC_FLEET && up) {
             s->phones += p->fleet.phones;
             s->gateways += p->fleet.gateways;
@@ -86,6 +100,7 @@ struct proc_id scene_node(const struct scene *s, const struct topology *t)
     if (proc_id_some(s->leader)) {
         return s->leader;
     }
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_NODE && s->procs[i].state == SCENE_UP &&
             !scene_spare(s, t, (struct proc_id){(uint16_t)(i + 1)})) {
@@ -148,12 +163,14 @@ void scene_count_homes(const struct scene *s, const struct topology *t,
 {
     scene_no_homes(t, ret);
     ret->index = index;
+
     for (uint32_t i = 0; i < n; i++) {
         struct device_info info;
         if (!topology_device_place(t, rows[i].device, &info) ||
             info.kind == DEVICE_KIND_ROUTE_POINT) {
             continue;
         }
+
         bool served = rows[i].state == DEVICE_STATE_REGISTERED && proc_id_some(rows[i].node);
         bool home = served && proc_id_eq(first_living(s, t, info.group), rows[i].node);
         if (served) {
@@ -161,15 +178,18 @@ void scene_count_homes(const struct scene *s, const struct topology *t,
             if (rows[i].node.v <= PROCS_MAX) {
                 ret->by_node[rows[i].node.v - 1]++;
             }
-            ret->gateways_away += !home && info.kind == DEVICE_KIND_GATEWAY ? 1 : 0;
+            ret->gateways_away += !home && info.kind == DEVICE_KIND_GATEWAY;
         } else if (rows[i].state == DEVICE_STATE_IN_CALL) {
             ret->in_call++;
         }
-        ret->at_home += home ? 1 : 0;
-        bool away_busy = !home && is_busy(busy, rows[i].device);
-        ret->away_busy += away_busy ? 1 : 0;
-        ret->phones_away_busy += away_busy && info.kind == DEVICE_KIND_PHONE ? 1 : 0;
+
+        ret->at_home += home;
+        if (!home && is_busy(busy, rows[i].device)) {
+            ret->away_busy++;
+            ret->phones_away_busy += info.kind == DEVICE_KIND_PHONE;
+        }
     }
+
     ret->unregistered = ret->total - ret->registered - ret->in_call;
 }
 
@@ -193,8 +213,8 @@ static bool has_no_control(const struct scene *s, const struct topology *t)
     return false;
 }
 
-/* All that are not up are named; but the recorder and a dead spare, whom the cluster does not need.
- */
+/* List in `why` all processes that are not up, except the recorder and a dead spare node: the
+ * cluster needs neither. */
 static bool processes_healthy(const struct scene *s, const struct topology *t, char *why)
 {
     size_t n = 0;
@@ -206,6 +226,7 @@ static bool processes_healthy(const struct scene *s, const struct topology *t, c
                                   t->procs[i].name, scene_state_word(s->procs[i].state));
         }
     }
+
     if (n > 0 && n < SCENE_WHY_LEN && has_no_control(s, t)) {
         snprintf(why + n, SCENE_WHY_LEN - n,
                  "; no PG side is active, so no caller reaches an agent");
@@ -221,6 +242,7 @@ static bool nodes_healthy(const struct scene *s, const struct topology *t, char 
         if (p->kind != PROC_NODE || scene_spare(s, t, (struct proc_id){(uint16_t)(i + 1)})) {
             continue;
         }
+
         if (p->callmanager && !n->callmanager) {
             return not_healthy(why, "the CallManager of %s is down", p->name);
         }
@@ -231,7 +253,11 @@ static bool nodes_healthy(const struct scene *s, const struct topology *t, char 
             return not_healthy(why, "%s has no lease", p->name);
         }
     }
-    return proc_id_some(s->leader) ? true : not_healthy(why, "there is no Raft leader");
+
+    if (!proc_id_some(s->leader)) {
+        return not_healthy(why, "there is no Raft leader");
+    }
+    return true;
 }
 
 static bool pgs_healthy(const struct scene *s, const struct topology *t, char *why)
@@ -242,6 +268,7 @@ static bool pgs_healthy(const struct scene *s, const struct topology *t, char *w
         if (p->kind != PROC_PG) {
             continue;
         }
+
         if (!g->controller_up) {
             return not_healthy(why, "%s has no path to the central controller", p->name);
         }
@@ -259,7 +286,7 @@ static bool pgs_healthy(const struct scene *s, const struct topology *t, char *w
     return true;
 }
 
-/* Two controller sides are to serve as a pair; one alone has nobody to be a pair with. */
+/* Duplex controller sides must be paired. A simplex controller has no MDS state. */
 static bool controllers_healthy(const struct scene *s, const struct topology *t, char *why)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
@@ -280,11 +307,13 @@ bool scene_healthy(const struct scene *s, const struct topology *t, const struct
         !pgs_healthy(s, t, ret_why) || !controllers_healthy(s, t, ret_why)) {
         return false;
     }
+
     uint32_t away = homes->total - homes->at_home;
     if (away > homes->away_busy) {
         return not_healthy(ret_why, "%u idle phones and gateways of %u are away from home",
                            away - homes->away_busy, homes->total);
     }
+
     uint32_t agents = topology_agents_total(t);
     if (s->agents_logged_in < agents) {
         return not_healthy(ret_why, "%u of %u agents are logged in", s->agents_logged_in, agents);

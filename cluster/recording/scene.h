@@ -1,4 +1,4 @@
-/* scene: a cluster at one moment: what its processes are, and where the devices are.
+/* scene: a cluster at one moment: the state of its processes, and where the devices are.
  *
  *   running cluster --asked by survey.h------+
  *                                            +--> scene --> tables, JSON, live view
@@ -37,7 +37,7 @@ struct scene {
     uint64_t term;
     uint64_t commit; /* the leader's */
     struct members members;
-    uint32_t nodes, nodes_up; /* that vote */
+    uint32_t nodes, nodes_up; /* voters only */
     /* Sums over fleets. */
     uint32_t phones, gateways, phones_registered, gateways_registered;
     uint32_t calls, preserved, media_flowing;
@@ -73,7 +73,7 @@ struct proc_id scene_active(const struct scene *s, const struct topology *t, uin
 bool scene_serves(const struct scene *s, const struct topology *t, struct proc_id node);
 /* A node that is not a member. */
 bool scene_spare(const struct scene *s, const struct topology *t, struct proc_id id);
-/* Entries that a node is behind the leader. */
+/* How many log entries the node is behind the leader. */
 uint64_t scene_trails(const struct scene *s, struct proc_id node);
 
 /* Mark the devices' locations as unknown. */

@@ -11,24 +11,24 @@
 
 struct wiring_size {
     int width, height; /* of a box; a long name makes its column wider */
-    int across, down;  /* between two */
+    int across, down;  /* the horizontal and vertical gap between boxes */
 };
 
 struct wiring_box {
     const char *name; /* NULL: there is no such box */
-    const char *head; /* of its column, at the first box; else NULL */
+    const char *head; /* the column heading, in the first box of a column; else NULL */
     char note[NAME_LEN];
-    uint64_t procs; /* the server; of a group, the fleets of its devices */
+    uint64_t procs; /* the server itself; for a group, the fleets that run its devices */
     int column, nth;
     int x, y, width; /* y is its middle */
 };
 
 struct wiring_wire {
     const struct wiring_box *from, *to;
-    /* "home", "backup", "cti", "controller", "private"; between nodes "mesh", or "far" if others
-     * stand between */
+    /* "home", "backup", "cti", "controller", "private"; between nodes "mesh", or "far" if the boxes
+     * are not adjacent */
     const char *kind;
-    char path[64]; /* as SVG has it */
+    char path[64]; /* SVG path data */
 };
 
 struct wiring {
@@ -39,7 +39,7 @@ struct wiring {
     int width, height;
 };
 
-/* With these servers. */
+/* Lay out all phone groups and the processes in the set `servers`. */
 void wiring_lay_out(const struct topology *t, uint64_t servers, struct wiring_size size,
                     struct wiring *ret);
 
