@@ -6,8 +6,8 @@
 #define DIGITS "0123456789"
 #define PLAIN  "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_:-" DIGITS
 
-/* WORD stands for a name or a number, SIDES for those of a cut, TIME for one of the wall, RUN for a
- * recorded run. */
+/* In a pattern, WORD matches a name or a number, SIDES the sides of a partition, TIME a wall-clock
+ * time, and RUN the name of a recorded run. */
 static const struct access_command commands[] = {
     {"kill WORD --how WORD --no-wait", ACCESS_BREAK, true},
     {"kill WORD --service WORD --no-wait", ACCESS_BREAK, true},
@@ -34,7 +34,7 @@ static bool made_of(const char *text, const char *characters)
     return text[0] != '\0' && text[0] != '-' && text[strspn(text, characters)] == '\0';
 }
 
-/* The name of a run begins with its date, and may go on with any name of a cluster. */
+/* The name of a run begins with its date; the rest may be any cluster name. */
 bool access_is_run(const char *name)
 {
     return strspn(name, DIGITS) > 0 && strchr(name, '/') == NULL && strlen(name) <= NAME_MAX;
@@ -47,11 +47,19 @@ static bool is(const char *text, size_t length, const char *word)
 
 static bool fits(const char *part, size_t length, const char *word)
 {
-    return is(part, length, "WORD")    ? made_of(word, PLAIN)
-           : is(part, length, "SIDES") ? made_of(word, PLAIN " ,/")
-           : is(part, length, "TIME")  ? made_of(word, PLAIN ".")
-           : is(part, length, "RUN")   ? access_is_run(word)
-                                       : is(part, length, word);
+    if (is(part, length, "WORD")) {
+        return made_of(word, PLAIN);
+    }
+    if (is(part, length, "SIDES")) {
+        return made_of(word, PLAIN " ,/");
+    }
+    if (is(part, length, "TIME")) {
+        return made_of(word, PLAIN ".");
+    }
+    if (is(part, length, "RUN")) {
+        return access_is_run(word);
+    }
+    return is(part, length, word);
 }
 
 static bool matches(const char *pattern, const json_t *words)
@@ -63,7 +71,11 @@ static bool matches(const char *pattern, const json_t *words)
         if (word == NULL || !fits(pattern, length, word)) {
             return false;
         }
-        pattern += length + (pattern[length] == ' ');
+
+        pattern += length;
+        if (*pattern == ' ') {
+            pattern++;
+        }
     }
     return n == json_array_size(words);
 }
@@ -78,7 +90,7 @@ const struct access_command *access_command(const json_t *words)
     return NULL;
 }
 
-/* In a time that does not tell how much of it is right. */
+/* Compare in constant time, so that the duration does not reveal how much of the token matches. */
 static bool has_token(const struct settings *s, const char *token)
 {
     unsigned differs = token == NULL || strlen(token) != SETTINGS_TOKEN_LEN - 1;
@@ -89,7 +101,7 @@ static bool has_token(const struct settings *s, const char *token)
     return differs == 0;
 }
 
-/* Any other name may be one that a stranger's DNS points at the loopback. */
+/* Any other Host may be an attacker's domain that resolves to the loopback (DNS rebinding). */
 static bool names_loopback(const struct settings *s, const char *host)
 {
     const size_t length = strcspn(host, ":");
@@ -99,24 +111,29 @@ static bool names_loopback(const struct settings *s, const char *host)
 
 static bool is_foreign(const struct access_visitor *v)
 {
-    const char *after_scheme = v->origin != NULL ? strstr(v->origin, "://") : NULL;
-    return (v->origin != NULL &&
-            (after_scheme == NULL || v->host == NULL || strcmp(after_scheme + 3, v->host) != 0)) ||
-           (v->fetch_site != NULL && strcmp(v->fetch_site, "same-origin") != 0 &&
-            strcmp(v->fetch_site, "none") != 0);
+    if (v->origin != NULL) {
+        const char *after_scheme = strstr(v->origin, "://");
+        if (after_scheme == NULL || v->host == NULL || strcmp(after_scheme + 3, v->host) != 0) {
+            return true;
+        }
+    }
+
+    return v->fetch_site != NULL && strcmp(v->fetch_site, "same-origin") != 0 &&
+           strcmp(v->fetch_site, "none") != 0;
 }
 
 struct access_answer access_admit(const struct settings *s, const struct access_visitor *v,
                                   enum access_need need)
 {
-    const bool near = settings_is_loopback(s) && v->host != NULL && names_loopback(s, v->host);
+    const bool local = settings_is_loopback(s) && v->host != NULL && names_loopback(s, v->host);
+
     if (need != ACCESS_NOTHING && is_foreign(v)) {
         return (struct access_answer){403, "requests from other origins are refused"};
     }
     if (need == ACCESS_BREAK && s->read_only) {
         return (struct access_answer){403, "this page was started with --read-only"};
     }
-    if ((need == ACCESS_BREAK || (need == ACCESS_READ && !near)) && !has_token(s, v->token)) {
+    if ((need == ACCESS_BREAK || (need == ACCESS_READ && !local)) && !has_token(s, v->token)) {
         return (struct access_answer){
             401, "this needs the page's token; `rehome open` has the address with it"};
     }

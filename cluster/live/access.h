@@ -1,6 +1,4 @@
-/* access: which requests are let in (SECURITY.md), and which commands a page may run. It does no
- * I/O.
- */
+/* access: which requests are admitted (SECURITY.md), and which commands a page may run. No I/O. */
 #ifndef CLUSTER_LIVE_ACCESS_H
 #define CLUSTER_LIVE_ACCESS_H
 
@@ -18,7 +16,7 @@ struct access_visitor {
 enum access_need { ACCESS_NOTHING, ACCESS_READ, ACCESS_BREAK };
 
 struct access_answer {
-    unsigned status; /* of HTTP; 0: admitted */
+    unsigned status; /* the HTTP status of the refusal; 0: admitted */
     const char *why;
 };
 
@@ -28,7 +26,7 @@ struct access_answer access_admit(const struct settings *s, const struct access_
 struct access_command {
     const char *pattern;
     enum access_need need;
-    bool of_cluster;
+    bool of_cluster; /* the command needs the running cluster */
 };
 
 /* The command that an array of words names; NULL: a page may not run it. */

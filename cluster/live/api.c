@@ -12,7 +12,7 @@
 #include <string.h>
 
 #define BEARER      "Bearer "
-#define PIECE_BYTES 65536 /* of a stream of events */
+#define PIECE_BYTES 65536 /* the size of one chunk of an event stream */
 #define BEHIND_US   1000000
 #define NO_CLUSTER  "this page has no running cluster; after `rehome up`, run `rehome open` again"
 
@@ -32,15 +32,21 @@ static bool admit(const struct call *c, enum access_need need)
     return answer.status == 0;
 }
 
-/* Leaves `*value` alone if there is no text; refuses the request if that is no number. */
+/* Parse a number into `*value`, which stays unchanged if `text` is NULL. If the text is no number,
+ * refuse the request and return false. */
 static bool read_number(const struct call *c, const char *text, int64_t *value)
 {
+    if (text == NULL) {
+        return true;
+    }
+
     uint64_t read = 0;
-    if (text != NULL && !number_read(text, INT64_MAX / 2, &read)) {
+    if (!number_read(text, INT64_MAX / 2, &read)) {
         http_refuse(c->request, 400, "times and numbers of events are whole numbers, not below 0");
         return false;
     }
-    *value = text != NULL ? (int64_t)read : *value;
+
+    *value = (int64_t)read;
     return true;
 }
 
@@ -49,22 +55,13 @@ static bool read_number(const struct call *c, const char *text, int64_t *value)
 static void write_page(FILE *f, const struct call *c)
 {
     (void)c;
-    fputs("<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport "
-          "content='width=device-width,initial-scale=1'>"
-          "<title>rehome</title><link rel=icon href=icon.svg><link rel=stylesheet "
-          "href=style.css><script src=live.js defer></script>"
-          "<body><noscript>The live page needs JavaScript. <code>rehome watch</code> shows the "
-          "cluster in a terminal.</noscript>",
-          f);
+    fputs(api_page, f);
 }
 
 static void write_icon(FILE *f, const struct call *c)
 {
     (void)c;
-    fputs("<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'><path fill='#0f9c8a' d='M0 "
-          "0h7v7H0zM9 0h7v7H9zM0 9h7v7H0z'/>"
-          "<circle cx='12.5' cy='12.5' r='3.5' fill='#8456c8'/></svg>",
-          f);
+    fputs(api_icon, f);
 }
 
 static void write_script(FILE *f, const struct call *c)
@@ -88,10 +85,13 @@ static void write_metrics(FILE *f, const struct call *c)
 
 static const char *why_stale(const struct api *api)
 {
-    return api->trouble != ERR_OK ? err_text(api->trouble)
-           : api->playback != NULL && api->playback->end_us - api->playback->head.at_us > BEHIND_US
-               ? "the recording is still being read"
-               : NULL;
+    if (api->trouble != ERR_OK) {
+        return err_text(api->trouble);
+    }
+    if (api->playback != NULL && api->playback->end_us - api->playback->head.at_us > BEHIND_US) {
+        return "the recording is still being read";
+    }
+    return NULL;
 }
 
 static void answer_health(const struct call *c)
@@ -117,6 +117,7 @@ static void answer_site(const struct call *c)
 {
     char text[RUNFILE_META_LEN];
     json_t *site = frame_json_site(c->playback->config.topology);
+
     json_object_set_new(
         site, "rehearsed_us",
         json_integer(strtoll(runfile_meta(c->playback->config.file, RUNFILE_META_REHEARSED, text),
@@ -124,6 +125,7 @@ static void answer_site(const struct call *c)
     if (runfile_meta(c->playback->config.file, "site", text)[0] != '\0') {
         json_object_set_new(site, "name", json_text_of(text));
     }
+
     http_json(c->request, 200, site);
 }
 
@@ -147,6 +149,7 @@ static void answer_frame(const struct call *c)
     if (!read_number(c, http_query(c->request, "at_us"), &at_us)) {
         return;
     }
+
     const enum err err = playback_wind(c->playback, at_us, &cursor);
     if (err == ERR_OK) {
         http_json(c->request, 200, frame_of(c->api, c->playback, cursor));
@@ -249,6 +252,7 @@ static void answer_events(const struct call *c)
         !read_number(c, http_header(c->request, "Last-Event-ID"), &after)) {
         return;
     }
+
     if (after > playback_ask(c->playback->config.file, "SELECT max(id) FROM event", 0)) {
         http_refuse(c->request, 410, "this recording has no such event; begin again with after=0");
     } else {
@@ -256,16 +260,16 @@ static void answer_events(const struct call *c)
     }
 }
 
-/* -- Addresses. -- */
+/* -- Routes. -- */
 
 enum subject { OF_NOTHING, OF_CLUSTER, OF_CURRENT_CLUSTER, OF_CLUSTER_OR_RUN };
 
-static const struct address {
+static const struct endpoint {
     const char *method, *path;
     enum access_need need;
     enum subject subject;
     void (*answer)(const struct call *c);
-    void (*write)(FILE *f, const struct call *c); /* else */
+    void (*write)(FILE *f, const struct call *c); /* writes the body if `answer` is NULL */
     const char *type;
 } routes[] = {
     {"GET", "/", ACCESS_NOTHING, OF_NOTHING, NULL, write_page, "text/html; charset=utf-8"},
@@ -286,17 +290,21 @@ static const struct address {
     {"POST", "/api/v1/commands", ACCESS_READ, OF_NOTHING, answer_command, NULL, NULL},
 };
 
+/* Select the playback that the request is about. If there is none, refuse the request and return
+ * false. */
 static bool find_subject(struct call *c, enum subject subject)
 {
     const char *run = http_query(c->request, "run");
     c->playback = c->api->playback;
-    const enum err err = run != NULL && subject == OF_CLUSTER_OR_RUN
-                             ? run_list_playback(&c->api->run_list, run, &c->playback)
-                             : ERR_OK;
-    if (err != ERR_OK) {
-        http_refuse(c->request, err == ERR_UNKNOWN ? 404 : 500,
-                    err == ERR_UNKNOWN ? "there is no such run"
-                                       : "this run cannot be read; `rehome check RUN` says why");
+    enum err err = ERR_OK;
+    if (run != NULL && subject == OF_CLUSTER_OR_RUN) {
+        err = run_list_playback(&c->api->run_list, run, &c->playback);
+    }
+
+    if (err == ERR_UNKNOWN) {
+        http_refuse(c->request, 404, "there is no such run");
+    } else if (err != ERR_OK) {
+        http_refuse(c->request, 500, "this run cannot be read; `rehome check RUN` says why");
     } else if (run != NULL && subject != OF_CLUSTER_OR_RUN) {
         http_refuse(c->request, 400,
                     "only the running cluster has this; for a run, use `rehome events --run`");
@@ -310,25 +318,31 @@ static bool find_subject(struct call *c, enum subject subject)
     return false;
 }
 
-static void answer_text(const struct call *c, const struct address *route)
+static void answer_text(const struct call *c, const struct endpoint *route)
 {
     char *text = NULL;
     size_t length = 0;
     FILE *f = open_memstream(&text, &length);
     ASSERT(f != NULL);
+
     route->write(f, c);
     fclose(f);
+
     http_answer(c->request, 200, route->type, text, length);
     free(text);
 }
 
-/* Links and EventSource cannot send a header, so a GET may have it in its query. */
+/* Links and EventSource cannot send a header, so a GET may have the token in its query. */
 static const char *token_of(const struct http_request *r, const char *method)
 {
     const char *header = http_header(r, "Authorization");
-    return header != NULL && strncmp(header, BEARER, strlen(BEARER)) == 0 ? header + strlen(BEARER)
-           : strcmp(method, "GET") == 0                                   ? http_query(r, "token")
-                                                                          : NULL;
+    if (header != NULL && strncmp(header, BEARER, strlen(BEARER)) == 0) {
+        return header + strlen(BEARER);
+    }
+    if (strcmp(method, "GET") != 0) {
+        return NULL;
+    }
+    return http_query(r, "token");
 }
 
 void api_answer(void *context, struct http_request *r, const char *method, const char *path)
@@ -338,10 +352,13 @@ void api_answer(void *context, struct http_request *r, const char *method, const
                      {http_header(r, "Host"), http_header(r, "Origin"),
                       http_header(r, "Sec-Fetch-Site"), token_of(r, method)},
                      NULL};
-    const struct address *route = routes, *end = routes + sizeof routes / sizeof routes[0];
+
+    const struct endpoint *route = routes;
+    const struct endpoint *end = routes + sizeof routes / sizeof routes[0];
     while (route < end && strcmp(route->path, path) != 0) {
         route++;
     }
+
     if (route == end) {
         http_refuse(r, 404, "there is no such address; docs/live.md lists them");
     } else if (strcmp(strcmp(method, "HEAD") == 0 ? "GET" : method, route->method) != 0) {

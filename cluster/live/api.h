@@ -1,4 +1,4 @@
-/* api: what each address of the live page answers. */
+/* api: the HTTP routes of the live page. */
 #ifndef CLUSTER_LIVE_API_H
 #define CLUSTER_LIVE_API_H
 
@@ -8,16 +8,16 @@
 struct api {
     const struct settings *settings;
     struct playback *playback; /* of the cluster; NULL: there is none */
-    enum err trouble;          /* of the last try to follow it */
+    enum err trouble;          /* the result of the last attempt to read its events */
     struct run_list run_list;
     struct jobs jobs;
 };
 
-/* With the api as its context. */
+/* The context is a `struct api`. */
 http_handler api_answer;
 
-/* live.js, which the build turns into an array. */
-extern const unsigned char api_script[];
+/* live.js, index.html and icon.svg, embedded by the build. */
+extern const char api_script[], api_page[], api_icon[];
 extern const size_t api_script_size;
 
 #endif

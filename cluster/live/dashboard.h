@@ -19,7 +19,7 @@ struct dashboard *dashboard_new(const struct topology *t);
 void dashboard_free(struct dashboard **d);
 /* Both must have the same topology. */
 void dashboard_copy(struct dashboard *to, const struct dashboard *from);
-/* The bytes that one takes. */
+/* The memory that one dashboard takes, in bytes. */
 size_t dashboard_size(const struct topology *t);
 void dashboard_take(struct dashboard *d, const struct event *e);
 

@@ -18,12 +18,15 @@ static json_t *names_of(const struct topology *t, uint64_t set)
 static json_t *wiring_of(const struct topology *t)
 {
     struct wiring w;
-    json_t *boxes = json_array(), *wires = json_array();
     uint64_t servers = 0;
     for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
-        servers |= topology_proc_of(t, id)->kind <= PROC_ICM ? proc_set_of(id) : 0;
+        if (topology_proc_of(t, id)->kind <= PROC_ICM) {
+            servers |= proc_set_of(id);
+        }
     }
     wiring_lay_out(t, servers, (struct wiring_size){116, 66, 46, 40}, &w);
+
+    json_t *boxes = json_array();
     for (const struct wiring_box *b = w.boxes; b < w.boxes + WIRING_BOXES_MAX; b++) {
         if (b->name != NULL) {
             json_array_append_new(boxes,
@@ -33,12 +36,15 @@ static json_t *wiring_of(const struct topology *t)
                                             "y", b->y, "width", b->width, "height", w.size.height));
         }
     }
+
+    json_t *wires = json_array();
     for (const struct wiring_wire *one = w.wires; one < w.wires + w.wires_n; one++) {
         json_array_append_new(wires,
                               json_pack("{s:s, s:s, s:o, s:o, s:s}", "kind", one->kind, "path",
                                         one->path, "box", json_text_of(one->from->name), "from",
                                         names_of(t, one->from->procs), "to", one->to->name));
     }
+
     return json_pack("{s:i, s:i, s:o, s:o}", "width", w.width, "height", w.height, "boxes", boxes,
                      "wires", wires);
 }
@@ -46,7 +52,9 @@ static json_t *wiring_of(const struct topology *t)
 json_t *frame_json_site(const struct topology *t)
 {
     static const char *const kinds[] = {"", "node", "pg", "controller", "fleet", "recorder"};
-    json_t *procs = json_array(), *phones = json_array();
+    json_t *procs = json_array();
+    json_t *phones = json_array();
+
     for (const struct topology_proc *p = t->procs; p < t->procs + t->procs_n; p++) {
         json_array_append_new(
             procs,
@@ -55,12 +63,14 @@ json_t *frame_json_site(const struct topology *t)
                       "ctimanager", p->ctimanager, "pair", (int)p->pair, "wired_to",
                       p->kind == PROC_PG ? topology_name(t, p->ctimanager_node) : NULL));
     }
+
     for (const struct topology_phones *r = t->phones; r < t->phones + t->phones_n; r++) {
         json_array_append_new(phones, json_pack("{s:I, s:i, s:o, s:i}", "first",
                                                 (json_int_t)r->first, "count", (int)r->count,
                                                 "group", json_text_of(t->groups[r->group].name),
                                                 "home", design_home(t, r->group).v - 1));
     }
+
     return json_pack("{s:o, s:s, s:i, s:o, s:o, s:o}", "name", json_text_of(t->name), "profile",
                      t->timers.profile, "agents", (int)topology_agents_total(t), "processes", procs,
                      "phones", phones, "wiring", wiring_of(t));
@@ -68,7 +78,10 @@ json_t *frame_json_site(const struct topology *t)
 
 static json_t *index_of(int64_t index)
 {
-    return index >= 0 ? json_integer(index) : json_null();
+    if (index >= 0) {
+        return json_integer(index);
+    }
+    return json_null();
 }
 
 static json_t *process_of(const struct site_state *s, struct proc_id id)
@@ -81,15 +94,17 @@ static json_t *process_of(const struct site_state *s, struct proc_id id)
                                 json_integer(s->registered_us[id.v][g]));
         }
     }
-    json_t *raft =
-        topology_proc_of(s->topology, id)->kind != PROC_NODE
-            ? NULL
-            : json_pack("{s:s, s:I, s:s, s:s, s:o, s:o, s:I, s:I}", "state",
-                        raft_standing_text(p->raft.state), "term", (json_int_t)p->raft.term,
-                        "member", membership_text(members_of(s->members, id)), "served",
-                        progress_text(p->raft.progress), "stored", index_of(p->raft.stored),
-                        "committed", index_of(p->raft.committed), "applied",
-                        (json_int_t)p->raft.applied, "snapshot", (json_int_t)p->raft.snapshot);
+
+    json_t *raft = NULL;
+    if (topology_proc_of(s->topology, id)->kind == PROC_NODE) {
+        raft = json_pack("{s:s, s:I, s:s, s:s, s:o, s:o, s:I, s:I}", "state",
+                         raft_standing_text(p->raft.state), "term", (json_int_t)p->raft.term,
+                         "member", membership_text(members_of(s->members, id)), "served",
+                         progress_text(p->raft.progress), "stored", index_of(p->raft.stored),
+                         "committed", index_of(p->raft.committed), "applied",
+                         (json_int_t)p->raft.applied, "snapshot", (json_int_t)p->raft.snapshot);
+    }
+
     return json_pack("{s:s, s:s, s:I, s:s, s:b, s:i, s:i, s:I, s:o, s:o*}", "name",
                      topology_name(s->topology, id), "standing", site_procs_word(p->status),
                      "since_us", (json_int_t)p->since_us, "why", site_procs_why(s, id), "serves",
@@ -98,15 +113,19 @@ static json_t *process_of(const struct site_state *s, struct proc_id id)
                      registered, "raft", raft);
 }
 
+/* One character per phone: the letter of its node, in upper case during a call. A phone that is out
+ * of service is ".", or "!" during a call. */
 static json_t *phones_of(const struct site_state *s)
 {
     char *cells = malloc(s->count[SITE_PHONES] + 1);
     ASSERT(cells != NULL);
+
     for (uint32_t i = 0; i < s->count[SITE_PHONES]; i++) {
         const struct site_device *d = &s->devices[i + 1];
         const char *letters = d->talks ? "!ABCDEFGHI" : ".abcdefghi";
         cells[i] = letters[d->works ? d->node.v : 0];
     }
+
     json_t *text = json_stringn_nocheck(cells, s->count[SITE_PHONES]);
     free(cells);
     return text;
@@ -139,7 +158,10 @@ json_t *frame_json_dashboard(const struct dashboard *d, int64_t at_us)
 {
     const struct site_state *s = &d->site;
     const struct topology *t = s->topology;
-    json_t *procs = json_array(), *faults = json_array(), *terms = json_array();
+    json_t *procs = json_array();
+    json_t *faults = json_array();
+    json_t *terms = json_array();
+
     for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
         json_array_append_new(procs, process_of(s, id));
     }
@@ -151,6 +173,7 @@ json_t *frame_json_dashboard(const struct dashboard *d, int64_t at_us)
                                                "at_us", (json_int_t)one->at_us, "leader",
                                                topology_name(t, one->leader)));
     }
+
     return json_pack(
         "{s:I, s:I, s:I, s:I, s:i, s:i, s:o, s:o, s:o, s:o, s:o, s:o}", "at_us", (json_int_t)at_us,
         "wall_us", (json_int_t)(at_us + s->wall_offset_us), "events", (json_int_t)s->total.events,

@@ -2,6 +2,7 @@
 
 #include "cluster/recording/json_text.h"
 #include "node/base/err.h"
+#include "node/base/minmax.h"
 
 #include <fcntl.h>
 #include <microhttpd.h>
@@ -12,7 +13,7 @@
 
 #define IDLE_S      20u
 #define BLOCK_BYTES 16384
-#define QUIET_MS    2000 /* then a stream gets a comment, to find a reader who has gone */
+#define QUIET_MS    2000 /* an idle stream then gets a comment, to detect a closed connection */
 
 #define FORBID "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
 
@@ -26,10 +27,10 @@ struct http_request {
     struct MHD_Connection *connection;
     char body[HTTP_BODY_MAX + 1];
     size_t body_n;
-    bool handled, waits;
+    bool handled, suspended;
     unsigned status;
     struct MHD_Response *response;
-    /* Of a stream. */
+    /* Only for a stream. */
     http_source *source;
     int64_t position;
     char *text;
@@ -54,9 +55,10 @@ static void on_timer(uv_timer_t *timer)
     struct http *h = timer->data;
     MHD_UNSIGNED_LONG_LONG ms = 0;
     (void)MHD_run(h->daemon);
+
     if (MHD_get_timeout(h->daemon, &ms) == MHD_YES) {
-        uv_timer_start(timer, on_timer, ms > 0 ? ms : 1,
-                       0); /* at 0, libuv would run nothing else */
+        /* At least 1 ms: with a timeout of 0, libuv would run nothing but this timer. */
+        uv_timer_start(timer, on_timer, max(ms, 1ULL), 0);
     }
 }
 
@@ -68,16 +70,16 @@ static void on_poll(uv_poll_t *poll, int status, int events)
     on_timer(&h->timer);
 }
 
-static void wait_for_news(struct http_request *r)
+static void suspend(struct http_request *r)
 {
-    r->waits = true;
+    r->suspended = true;
     MHD_suspend_connection(r->connection);
 }
 
 static void resume(struct http_request *r)
 {
-    if (r->waits) {
-        r->waits = false;
+    if (r->suspended) {
+        r->suspended = false;
         MHD_resume_connection(r->connection);
         uv_timer_start(&r->http->timer, on_timer, 0, 0);
     }
@@ -85,24 +87,28 @@ static void resume(struct http_request *r)
 
 /* -- Requests. -- */
 
+/* libmicrohttpd calls this once for the headers, once for each piece of the body, once at the end
+ * of the request, and again after each resume. */
 static enum MHD_Result on_request(void *context, struct MHD_Connection *connection,
                                   const char *path, const char *method, const char *version,
                                   const char *data, size_t *data_n, void **state)
 {
     struct http_request *r = *state;
     (void)version;
+
     if (r == NULL) {
         *state = r = calloc(1, sizeof *r);
         ASSERT(r != NULL);
         r->http = context;
         r->connection = connection;
+
         const char *length = http_header(r, "Content-Length");
         if (length == NULL || strtoull(length, NULL, 10) <= HTTP_BODY_MAX) {
             return MHD_YES;
         }
         http_refuse(r, MHD_HTTP_CONTENT_TOO_LARGE, "the request is too long");
     } else if (*data_n > HTTP_BODY_MAX - r->body_n) {
-        return MHD_NO; /* it named no length */
+        return MHD_NO; /* a body without Content-Length has grown too long */
     } else if (*data_n > 0) {
         memcpy(r->body + r->body_n, data, *data_n);
         r->body_n += *data_n;
@@ -112,8 +118,9 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
         r->handled = true;
         r->http->handler(r->http->context, r, method, path);
     }
+
     if (r->response == NULL) {
-        wait_for_news(r);
+        suspend(r);
         return MHD_YES;
     }
     return MHD_queue_response(connection, r->status, r->response);
@@ -129,9 +136,13 @@ static void on_end(void *context, struct MHD_Connection *connection, void **stat
     if (r == NULL) {
         return;
     }
+
     for (int i = 0; i < HTTP_STREAMS_MAX; i++) {
-        h->streams[i] = h->streams[i] == r ? NULL : h->streams[i];
+        if (h->streams[i] == r) {
+            h->streams[i] = NULL;
+        }
     }
+
     MHD_destroy_response(r->response);
     free(r->text);
     free(r);
@@ -165,9 +176,11 @@ static void respond(struct http_request *r, unsigned status, const char *type, c
                                       {"Referrer-Policy", "same-origin"},
                                       {"Cache-Control", "no-store"}};
     ASSERT(response != NULL && r->response == NULL);
+
     for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++) {
         (void)MHD_add_response_header(response, headers[i][0], headers[i][1]);
     }
+
     r->status = status;
     r->response = response;
     resume(r);
@@ -201,38 +214,49 @@ void http_refuse(struct http_request *r, unsigned status, const char *why)
 bool http_report(struct http_request *r, const char *path)
 {
     struct stat st;
-    const int fd =
-        stat(path, &st) == 0 && S_ISREG(st.st_mode) ? open(path, O_RDONLY | O_CLOEXEC) : -1;
-    if (fd >= 0) {
-        respond(r, MHD_HTTP_OK, "text/html; charset=utf-8", REPORT_POLICY,
-                MHD_create_response_from_fd((size_t)st.st_size, fd));
+    if (stat(path, &st) != 0 || !S_ISREG(st.st_mode)) {
+        return false;
     }
-    return fd >= 0;
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) {
+        return false;
+    }
+
+    respond(r, MHD_HTTP_OK, "text/html; charset=utf-8", REPORT_POLICY,
+            MHD_create_response_from_fd((size_t)st.st_size, fd));
+    return true;
 }
 
-/* A slow reader is given nothing new until it has taken the last piece. */
-static ssize_t on_room(void *context, uint64_t offset, char *buffer, size_t room)
+/* The source is polled only when the previous chunk has been sent, so a slow client causes no
+ * backlog. */
+static ssize_t on_stream_read(void *context, uint64_t offset, char *buffer, size_t room)
 {
     struct http_request *r = context;
     const uint64_t now_ms = uv_now(r->http->timer.loop);
     (void)offset;
+
     if (r->sent == r->length) {
         free(r->text);
         r->sent = 0;
         FILE *out = open_memstream(&r->text, &r->length);
         ASSERT(out != NULL);
+
         const bool goes_on = r->source(r->http->context, &r->position, out);
-        fputs(now_ms - r->wrote_ms > QUIET_MS ? ":\n\n" : "", out);
+        if (now_ms - r->wrote_ms > QUIET_MS) {
+            fputs(":\n\n", out);
+        }
         if (fclose(out) != 0 || !goes_on) {
             return MHD_CONTENT_READER_END_WITH_ERROR;
         }
     }
-    const size_t n = r->length - r->sent < room ? r->length - r->sent : room;
+
+    const size_t n = min(r->length - r->sent, room);
     memcpy(buffer, r->text + r->sent, n);
     r->sent += n;
-    r->wrote_ms = n > 0 ? now_ms : r->wrote_ms;
-    if (n == 0) {
-        wait_for_news(r);
+    if (n > 0) {
+        r->wrote_ms = now_ms;
+    } else {
+        suspend(r);
     }
     return (ssize_t)n;
 }
@@ -244,9 +268,9 @@ void http_stream(struct http_request *r, http_source *source, int64_t position)
     for (int i = 0; i < HTTP_STREAMS_MAX; i++) {
         if (r->http->streams[i] == NULL) {
             r->http->streams[i] = r;
-            respond(
-                r, MHD_HTTP_OK, "text/event-stream", PAGE_POLICY,
-                MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, BLOCK_BYTES, on_room, r, NULL));
+            respond(r, MHD_HTTP_OK, "text/event-stream", PAGE_POLICY,
+                    MHD_create_response_from_callback(MHD_SIZE_UNKNOWN, BLOCK_BYTES, on_stream_read,
+                                                      r, NULL));
             return;
         }
     }
@@ -268,8 +292,8 @@ unsigned http_wake(struct http *h)
         }
     }
 
-    /* At its limit of connections libmicrohttpd stops listening, and only a later run of it listens
-     * again. If all connections end in one run, no socket and no timeout is left to cause one. */
+    /* At its connection limit libmicrohttpd stops listening, until a later MHD_run. If all
+     * connections close in one MHD_run, no socket or timeout is left to trigger that call. */
     uv_timer_start(&h->timer, on_timer, 0, 0);
     return n;
 }
@@ -290,10 +314,12 @@ struct http *http_new(uv_loop_t *loop, int socket, http_handler *handler, void *
         free(h);
         return NULL;
     }
+
     uv_timer_init(loop, &h->timer);
     uv_poll_init(loop, &h->poll,
                  MHD_get_daemon_info(h->daemon, MHD_DAEMON_INFO_EPOLL_FD)->epoll_fd);
     h->timer.data = h->poll.data = h;
+
     uv_poll_start(&h->poll, UV_READABLE, on_poll);
     uv_timer_start(&h->timer, on_timer, 0, 0);
     return h;
@@ -310,7 +336,7 @@ static void on_closed(uv_handle_t *handle)
 void http_free(struct http **http)
 {
     struct http *h = *http;
-    (void)http_wake(h); /* the library stops only when nobody waits */
+    (void)http_wake(h); /* MHD_stop_daemon requires that no connection is suspended */
     uv_close((uv_handle_t *)&h->poll, on_closed);
     uv_close((uv_handle_t *)&h->timer, on_closed);
     MHD_stop_daemon(h->daemon);

@@ -1,5 +1,6 @@
-/* http: libmicrohttpd in a libuv loop. An answer is a text, now or later, or a stream of
- * server-sent events. Every answer forbids the browser all that the page does not need. */
+/* http: libmicrohttpd in a libuv loop. A response is a text, sent at once or later, or a stream of
+ * server-sent events. Every response has a Content-Security-Policy that allows only what the page
+ * needs. */
 #ifndef CLUSTER_LIVE_HTTP_H
 #define CLUSTER_LIVE_HTTP_H
 
@@ -18,10 +19,11 @@ struct http_request;
 /* Called once for each whole request. Until it is answered, the request waits. */
 typedef void http_handler(void *context, struct http_request *r, const char *method,
                           const char *path);
-/* Write what is new since `*position`, if anything, and move that on. false ends the stream. */
+/* Write what is new since `*position`, if anything, and advance the position. false ends the
+ * stream. */
 typedef bool http_source(void *context, int64_t *position, FILE *out);
 
-/* Takes the socket, which listens. NULL: the library failed. */
+/* Takes ownership of the listening socket. NULL: the library failed. */
 struct http *http_new(uv_loop_t *loop, int socket, http_handler *handler, void *context);
 /* Call once all requests have been answered. The memory is freed in the next turn of the loop. */
 void http_free(struct http **http);
@@ -36,11 +38,11 @@ void http_answer(struct http_request *r, unsigned status, const char *type, cons
 /* Takes the object, and adds "schema". */
 void http_json(struct http_request *r, unsigned status, json_t *object);
 void http_refuse(struct http_request *r, unsigned status, const char *why);
-/* A report, in a sandbox: it has styles of its own, and no script. false: the file cannot be read.
- */
+/* Send a report file, sandboxed: inline styles are allowed, scripts are not. false: the file cannot
+ * be read. */
 bool http_report(struct http_request *r, const char *path);
 void http_stream(struct http_request *r, http_source *source, int64_t position);
-/* Ask the sources of all streams again; returns how many there are. */
+/* Poll the sources of all streams again. Returns the number of streams. */
 unsigned http_wake(struct http *h);
 
 #endif

@@ -7,14 +7,14 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#define BY_SIGNAL 128
-#define SAID_LEN  4096
+#define BY_SIGNAL  128
+#define STDERR_LEN 4096
 
 struct job {
     uv_process_t process;
-    struct job **place;
+    struct job **slot;
     struct http_request *request;
-    int out, err; /* files in memory */
+    int out, err; /* memfds for stdout and stderr */
 };
 
 static void on_closed(uv_handle_t *handle)
@@ -22,9 +22,9 @@ static void on_closed(uv_handle_t *handle)
     free(handle->data);
 }
 
-static void let_go(struct job *j)
+static void release(struct job *j)
 {
-    *j->place = NULL;
+    *j->slot = NULL;
     close(j->out);
     close(j->err);
     uv_close((uv_handle_t *)&j->process, on_closed);
@@ -34,8 +34,11 @@ static json_t *output_of(int fd, size_t size)
 {
     char *text = malloc(size + 1);
     ASSERT(text != NULL);
-    json_t *json =
-        pread(fd, text, size, 0) == (ssize_t)size ? json_loadb(text, size, 0, NULL) : NULL;
+
+    json_t *json = NULL;
+    if (pread(fd, text, size, 0) == (ssize_t)size) {
+        json = json_loadb(text, size, 0, NULL);
+    }
     free(text);
     return json;
 }
@@ -43,19 +46,21 @@ static json_t *output_of(int fd, size_t size)
 static void on_ended(uv_process_t *process, int64_t code, int signal)
 {
     struct job *j = process->data;
-    char said[SAID_LEN];
+    char errors[STDERR_LEN];
     const off_t size = lseek(j->out, 0, SEEK_END);
-    const ssize_t n = pread(j->err, said, sizeof said - 1, 0);
-    said[n > 0 ? n : 0] = '\0';
+    const ssize_t n = pread(j->err, errors, sizeof errors - 1, 0);
+    errors[n > 0 ? n : 0] = '\0';
+
     if (size < 0 || size > JOBS_OUTPUT_MAX) {
         http_refuse(j->request, 502, "the answer is too long for the page; use the command");
     } else {
         http_json(j->request, 200,
                   json_pack("{s:i, s:o?, s:o}", "exit",
                             signal != 0 ? BY_SIGNAL + signal : (int)code, "output",
-                            output_of(j->out, (size_t)size), "said", json_text_of(said)));
+                            output_of(j->out, (size_t)size), "said", json_text_of(errors)));
     }
-    let_go(j);
+
+    release(j);
 }
 
 static int spawn(const struct jobs *all, struct job *j, bool of_cluster, const json_t *words)
@@ -65,12 +70,14 @@ static int spawn(const struct jobs *all, struct job *j, bool of_cluster, const j
     char *argv[1 + ACCESS_WORDS_MAX + sizeof last / sizeof last[0]] = {strdup("rehome")};
     size_t n = 1;
     ASSERT(json_array_size(words) <= ACCESS_WORDS_MAX);
+
     for (size_t i = 0; i < json_array_size(words); i++) {
         argv[n++] = strdup(json_string_value(json_array_get(words, i)));
     }
     for (size_t i = 0; last[i] != NULL; i++) {
         argv[n++] = strdup(last[i]);
     }
+
     uv_stdio_container_t files[] = {{.flags = UV_IGNORE},
                                     {.flags = UV_INHERIT_FD, .data.fd = j->out},
                                     {.flags = UV_INHERIT_FD, .data.fd = j->err}};
@@ -81,6 +88,7 @@ static int spawn(const struct jobs *all, struct job *j, bool of_cluster, const j
                                           .stdio_count = 3,
                                           .stdio = files};
     const int rc = uv_spawn(all->loop, &j->process, &options);
+
     while (n > 0) {
         free(argv[--n]);
     }
@@ -90,26 +98,29 @@ static int spawn(const struct jobs *all, struct job *j, bool of_cluster, const j
 void jobs_run(struct jobs *all, struct http_request *r, const struct access_command *command,
               const json_t *words)
 {
-    struct job **place = &all->at[command->need == ACCESS_BREAK ? 0 : JOBS_MAX / 2];
-    while (place < all->at + JOBS_MAX && *place != NULL) {
-        place++;
+    /* Read-only commands may use only the second half of the slots. */
+    struct job **slot = &all->at[command->need == ACCESS_BREAK ? 0 : JOBS_MAX / 2];
+    while (slot < all->at + JOBS_MAX && *slot != NULL) {
+        slot++;
     }
-    if (place == all->at + JOBS_MAX) {
+    if (slot == all->at + JOBS_MAX) {
         http_refuse(r, 503, "too many commands are running; try again");
         return;
     }
-    struct job *j = *place = calloc(1, sizeof *j);
+
+    struct job *j = *slot = calloc(1, sizeof *j);
     ASSERT(j != NULL);
     *j = (struct job){.process.data = j,
-                      .place = place,
+                      .slot = slot,
                       .request = r,
                       .out = memfd_create("out", MFD_CLOEXEC),
                       .err = memfd_create("err", MFD_CLOEXEC)};
+
     if (spawn(all, j, command->of_cluster, words) != 0) {
         http_refuse(
             r, 500,
             "the program rehome cannot be started; if it was moved, start the cluster again");
-        let_go(j);
+        release(j);
     }
 }
 
@@ -119,7 +130,7 @@ void jobs_end(struct jobs *all)
         if (all->at[i] != NULL) {
             uv_process_kill(&all->at[i]->process, SIGTERM);
             http_refuse(all->at[i]->request, 503, "the server of the page is stopping");
-            let_go(all->at[i]);
+            release(all->at[i]);
         }
     }
 }

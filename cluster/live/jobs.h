@@ -1,5 +1,6 @@
-/* jobs: the page acts by running `rehome`, so it can do nothing that the command could not, and the
- * judges hear of its faults. The response contains the exit code, the JSON and the complaint. */
+/* jobs: the page acts by running `rehome`, so it can do nothing that the command cannot, and its
+ * faults are recorded for the judges. The response contains the exit code, the JSON output and
+ * stderr. */
 #ifndef CLUSTER_LIVE_JOBS_H
 #define CLUSTER_LIVE_JOBS_H
 

@@ -1,13 +1,14 @@
 #include "cluster/live/live.h"
 
 #include "cluster/live/api.h"
+#include "node/base/minmax.h"
 #include "node/runtime/loop.h"
 
 #include <stdlib.h>
 
 #define WATCHED_MS 40
 #define IDLE_MS    250
-#define META_LIFE  "life" /* when the cluster was started last, and the last row before that */
+#define META_LIFE  "life" /* the cluster's last start time, and the last event id before it */
 
 struct live {
     struct live_config config;
@@ -19,17 +20,17 @@ struct live {
     unsigned streams;
 };
 
-/* The page of a cluster on other machines trails the clock, so that it takes the events of all
- * machines in their true order. */
+/* For a cluster on other machines the page lags behind the clock, so that it applies the events of
+ * all machines in their true order. */
 static int64_t present_us(const struct live *l)
 {
     if (l->config.fetched_until_us == NULL) {
         return loop_now().us;
     }
 
-    /* It always advances, because a stream sends a frame only then. */
+    /* The time must always advance, because a stream sends a frame only when it does. */
     const int64_t fetched_us = l->config.fetched_until_us(l->streams > 0);
-    return fetched_us > l->playback.end_us ? fetched_us : l->playback.end_us + 1;
+    return max(fetched_us, l->playback.end_us + 1);
 }
 
 static void on_timer(uv_timer_t *timer)
@@ -38,29 +39,38 @@ static void on_timer(uv_timer_t *timer)
     struct playback *playback = l->api.playback;
     const bool due = uv_now(timer->loop) - l->followed_ms >= WATCHED_MS;
     bool more = run_list_read(&l->api.run_list);
+
     if (playback != NULL) {
-        const int64_t end_us = due ? present_us(l) : playback->end_us;
-        const enum err followed =
-            due ? runfile_follow(l->config.file, l->config.folder, NULL) : l->api.trouble;
+        int64_t end_us = playback->end_us;
+        enum err followed = l->api.trouble;
+        if (due) {
+            end_us = present_us(l);
+            followed = runfile_follow(l->config.file, l->config.folder, NULL);
+        }
+
         const enum err read = playback_read(playback, end_us);
         l->api.trouble = followed != ERR_OK ? followed : read;
         more = more || (read == ERR_OK && playback->head.at_us < end_us);
     }
+
     if (due) {
         l->followed_ms = uv_now(timer->loop);
         l->streams = http_wake(l->http);
     }
-    uv_timer_start(timer, on_timer, more ? 1 : l->streams > 0 ? WATCHED_MS : IDLE_MS, 0);
+
+    const uint64_t pause_ms = l->streams > 0 ? WATCHED_MS : IDLE_MS;
+    uv_timer_start(timer, on_timer, more ? 1 : pause_ms, 0);
 }
 
-/* Times alone do not tell the lives of a cluster apart: each boot of the machine begins them anew.
- */
+/* The id of the last event from before the cluster's start at `began_us`, stored on first use.
+ * Timestamps cannot separate the starts, because the monotonic clock restarts at each boot. */
 static int64_t last_row_before(struct runfile *file, int64_t began_us)
 {
     char text[RUNFILE_META_LEN], *rest = NULL;
     if (strtoll(runfile_meta(file, META_LIFE, text), &rest, 10) == began_us) {
         return strtoll(rest, NULL, 10);
     }
+
     const int64_t id = playback_ask(file, "SELECT max(id) FROM event", 0);
     snprintf(text, sizeof text, "%lld %lld", (long long)began_us, (long long)id);
     err_ignore(runfile_meta_set(file, META_LIFE, text), "then no row can be added, either");
@@ -71,12 +81,9 @@ enum err live_begin_life(const char *path, const struct topology *topology, cons
                          int64_t began_us)
 {
     struct runfile *file = NULL;
-    enum err err = runfile_open(path, topology, &file);
-    if (err != ERR_OK) {
-        return err;
-    }
+    TRY(runfile_open(path, topology, &file));
 
-    err = runfile_follow(file, folder, NULL);
+    enum err err = runfile_follow(file, folder, NULL);
     (void)last_row_before(file, began_us);
     runfile_free(&file);
     return err;
@@ -91,13 +98,15 @@ struct live *live_new(const struct live_config *config)
     l->api = (struct api){.settings = s,
                           .run_list.workdir = s->workdir,
                           .jobs = {.loop = config->loop, .settings = s}};
-    l->http = setenv("REHOME_HOME", s->workdir, 1) == 0
-                  ? http_new(config->loop, config->socket, api_answer, &l->api)
-                  : NULL;
+
+    if (setenv("REHOME_HOME", s->workdir, 1) == 0) {
+        l->http = http_new(config->loop, config->socket, api_answer, &l->api);
+    }
     if (l->http == NULL) {
         free(l);
         return NULL;
     }
+
     if (config->file != NULL) {
         playback_init(&l->playback,
                       &(struct playback_config){config->file, config->topology, s->began_us,
@@ -106,6 +115,7 @@ struct live *live_new(const struct live_config *config)
         l->api.playback = &l->playback;
         l->playback.end_us = present_us(l);
     }
+
     uv_timer_init(config->loop, &l->timer);
     l->timer.data = l;
     uv_timer_start(&l->timer, on_timer, 0, 0);
@@ -123,6 +133,7 @@ void live_free(struct live **live)
     if (l == NULL) {
         return;
     }
+
     jobs_end(&l->api.jobs);
     http_free(&l->http);
     run_list_deinit(&l->api.run_list);

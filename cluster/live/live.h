@@ -13,13 +13,13 @@
 
 struct live_config {
     uv_loop_t *loop;
-    int socket; /* listens; taken */
+    int socket; /* a listening socket; live_new takes ownership */
     struct settings settings;
-    /* Of the cluster, all borrowed; NULL: there are only recorded runs. The file has not been
-     * followed in this life yet, except by a server. */
+    /* These three describe the running cluster and are borrowed; NULL: there are only recorded
+     * runs. Since the cluster's last start, only a page server may have added events to `file`. */
     const struct topology *topology;
     struct runfile *file;
-    const char *folder; /* of its processes */
+    const char *folder; /* holds the files of the cluster's processes */
     /* For files that are fetched from other machines: the time up to which they are complete.
      * `watched`: a page is open. NULL: the processes write the files themselves. */
     int64_t (*fetched_until_us)(bool watched);
@@ -27,9 +27,9 @@ struct live_config {
 
 struct live;
 
-/* Follow the files in `folder` into the run file at `path`, and mark all that they hold as older
- * than the life that begins at `began_us`. Call it before that life's first event is written.
- * Errors as runfile_open and runfile_follow. */
+/* Read the files in `folder` into the run file at `path`, and mark all their events as older than
+ * the cluster start at `began_us`. Call it before that start writes its first event. Errors as
+ * runfile_open and runfile_follow. */
 MUST_CHECK enum err live_begin_life(const char *path, const struct topology *topology,
                                     const char *folder, int64_t began_us);
 

@@ -1,5 +1,7 @@
 #include "cluster/live/metrics.h"
 
+#include "node/base/minmax.h"
+
 #include <string.h>
 
 struct metric {
@@ -14,7 +16,7 @@ static void write_head(FILE *f, const struct metric *m)
             strstr(m->name, "_total") != NULL ? "counter" : "gauge");
 }
 
-/* false: there is no nth metric. */
+/* Fill in the nth metric of a process; false if there are fewer metrics. */
 static bool of_process(const struct site_state *s, struct proc_id id, int64_t at_us, size_t nth,
                        struct metric *ret)
 {
@@ -31,14 +33,16 @@ static bool of_process(const struct site_state *s, struct proc_id id, int64_t at
          members_of(s->members, id) != MEMBERSHIP_SPARE, PROC_NODE},
         {"raft_term", "The node's term.", (double)p->raft.term, PROC_NODE},
         {"raft_commit_index", "The last entry that the node knows to be committed.",
-         p->raft.committed > 0 ? (double)p->raft.committed : 0, PROC_NODE},
+         (double)max(p->raft.committed, INT64_C(0)), PROC_NODE},
         {"raft_applied_index", "The last entry that the node has applied.", (double)p->raft.applied,
          PROC_NODE},
         {"pg_active", "Whether the PG side is active.", p->status == SITE_ACTIVE, PROC_PG}};
-    if (nth < sizeof all / sizeof all[0]) {
-        *ret = all[nth];
+
+    if (nth >= sizeof all / sizeof all[0]) {
+        return false;
     }
-    return nth < sizeof all / sizeof all[0];
+    *ret = all[nth];
+    return true;
 }
 
 void metrics_write(FILE *f, const struct site_state *s, int64_t at_us)
@@ -63,10 +67,12 @@ void metrics_write(FILE *f, const struct site_state *s, int64_t at_us)
          PROC_NONE},
         {"call_records_total", "Call records that PG sides wrote.", (double)s->total.records,
          PROC_NONE}};
+
     for (size_t i = 0; i < sizeof whole / sizeof whole[0]; i++) {
         write_head(f, &whole[i]);
         fprintf(f, "rehome_%s %.15g\n", whole[i].name, whole[i].value);
     }
+
     struct metric m;
     for (size_t nth = 0; of_process(s, (struct proc_id){1}, at_us, nth, &m); nth++) {
         write_head(f, &m);

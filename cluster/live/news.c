@@ -1,13 +1,14 @@
 #include "cluster/live/news.h"
 
 #include "cluster/figures/fault_words.h"
+#include "node/base/plural.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
-#define WAVE_US 4000000 /* a longer pause begins a new wave */
-#define LATE_US 200000  /* of a loop: less is not news */
+#define WAVE_US 4000000 /* events further apart than this are not merged into one item */
+#define LATE_US 200000  /* a shorter stall of an event loop is not shown */
 
 __attribute__((format(printf, 2, 0))) static void write_list(char ret[NEWS_TEXT_LEN],
                                                              const char *format, va_list args)
@@ -31,6 +32,7 @@ static struct news_item *insert(struct news *all, const struct event *e, enum ne
     if (all->n == NEWS_MAX) {
         memmove(all->items, all->items + 1, --all->n * sizeof all->items[0]);
     }
+
     struct news_item *item = &all->items[all->n++];
     for (; item > all->items && item[-1].at_us > e->at.us; item--) {
         *item = item[-1];
@@ -48,7 +50,8 @@ void news_add(struct news *all, const struct event *e, enum news_tone tone, cons
     va_end(args);
 }
 
-/* The item of the wave that the event belongs to, which counts it. A new fault ends all waves. */
+/* Count the event in the item of its wave (a burst of like events), and return that item. A new
+ * fault ends all waves. */
 static struct news_item *wave(struct news *all, const struct event *e, enum news_tone tone,
                               uint64_t which, int64_t within_us)
 {
@@ -61,7 +64,10 @@ static struct news_item *wave(struct news *all, const struct event *e, enum news
             break;
         }
     }
-    item = item != NULL ? item : insert(all, e, tone);
+    if (item == NULL) {
+        item = insert(all, e, tone);
+    }
+
     item->key = key;
     item->last_us = e->at.us;
     item->count++;
@@ -69,13 +75,13 @@ static struct news_item *wave(struct news *all, const struct event *e, enum news
 }
 
 static void count(struct news *all, const struct event *e, enum news_tone tone, const char *noun,
-                  const char *what, const char *whom)
+                  const char *what, const char *object)
 {
     struct news_item *item =
         wave(all, e, tone, (uint64_t)e->peer.v << 16 | (uint64_t)noun[0] << 8 | (uint64_t)what[0],
              WAVE_US);
     write_text(item->text, "%llu %s%s %s%s", (unsigned long long)item->count, noun,
-               item->count == 1 ? "" : "s", what, whom);
+               plural_of(item->count, "", "s"), what, object);
 }
 
 void news_fault(struct news *all, const struct site_state *site, const struct event *e)
@@ -103,15 +109,16 @@ static void take_device(struct news *all, const struct topology *t, const struct
         (void)topology_device_place(t, e->device, &info);
     }
     const char *noun =
-                   info.kind == DEVICE_KIND_GATEWAY ? "voice gateway" : device_kind_text(info.kind),
-               *peer = topology_name(t, e->peer);
+        info.kind == DEVICE_KIND_GATEWAY ? "voice gateway" : device_kind_text(info.kind);
+    const char *peer = topology_name(t, e->peer);
+
     if (e->kind == EVENT_REGISTERED) {
         const bool home = proc_id_eq(e->peer, design_home(t, info.group));
-        count(all, e, NEWS_GOOD, noun,
-              e->epoch <= 1 ? "registered with "
-              : home        ? "came home to "
-                            : "moved to the backup ",
-              peer);
+        const char *what = "registered with ";
+        if (e->epoch > 1) {
+            what = home ? "came home to " : "moved to the backup ";
+        }
+        count(all, e, NEWS_GOOD, noun, what, peer);
     } else if (e->kind == EVENT_DEVICE_LOST) {
         count(all, e, NEWS_BAD, noun,
               event_device_lost_in_call(e) ? "kept talking without " : "lost the connection to ",
@@ -126,7 +133,7 @@ void news_login(struct news *all, const struct event *e)
     count(all, e, NEWS_GOOD, "agent", "logged in", "");
 }
 
-#define TELL(tone, ...) news_add(all, e, NEWS_##tone, __VA_ARGS__)
+#define ADD(tone, ...) news_add(all, e, NEWS_##tone, __VA_ARGS__)
 
 static const char *mds_words(enum mds_state state)
 {
@@ -136,36 +143,36 @@ static const char *mds_words(enum mds_state state)
     return state == MDS_STATE_ISOLATED_ENABLED ? "serves alone" : "is alone, and does not serve";
 }
 
-static void take_centre(struct news *all, const struct event *e, const char *who, const char *peer)
+static void take_centre(struct news *all, const struct event *e, const char *name, const char *peer)
 {
     switch ((int)e->kind) {
     case EVENT_PROVIDER_UP:
-        TELL(PLAIN, "%s is connected to its CTI Manager on %s", who, peer);
+        ADD(PLAIN, "%s is connected to its CTI Manager on %s", name, peer);
         break;
     case EVENT_PROVIDER_DOWN:
-        TELL(BAD, "%s lost its CTI Manager on %s", who, peer);
+        ADD(BAD, "%s lost its CTI Manager on %s", name, peer);
         break;
     case EVENT_PG_ACTIVE:
-        TELL(GOOD, "%s is now the active PG side, and routes calls", who);
+        ADD(GOOD, "%s is now the active PG side, and routes calls", name);
         break;
     case EVENT_PG_STANDBY:
-        TELL(BAD, "%s is no longer the active PG side", who);
+        ADD(BAD, "%s is no longer the active PG side", name);
         break;
     case EVENT_PG_REFUSED:
         write_text(wave(all, e, NEWS_BAD, e->peer.v, WAVE_US)->text,
                    "the controller refused %s as the active side", peer);
         break;
     case EVENT_CTI_GAP:
-        TELL(BAD, "%s missed events of its CTI Manager", who);
+        ADD(BAD, "%s missed events of its CTI Manager", name);
         break;
     case EVENT_MDS_STATE:
-        TELL(PLAIN, "%s %s", who, mds_words(event_mds_state_state(e)));
+        ADD(PLAIN, "%s %s", name, mds_words(event_mds_state_state(e)));
         break;
     case EVENT_CONFIG_WRITTEN:
-        TELL(PLAIN, "%s stored the setting %s", who, e->text);
+        ADD(PLAIN, "%s stored the setting %s", name, e->text);
         break;
     case EVENT_WRITE_REFUSED:
-        TELL(BAD, "%s refused the setting %s: %s", who, e->text, reason_meaning(e->reason));
+        ADD(BAD, "%s refused the setting %s: %s", name, e->text, reason_meaning(e->reason));
         break;
     default:
         break;
@@ -174,7 +181,9 @@ static void take_centre(struct news *all, const struct event *e, const char *who
 
 void news_take(struct news *all, const struct topology *t, const struct event *e)
 {
-    const char *who = topology_name(t, e->proc), *peer = topology_name(t, e->peer);
+    const char *name = topology_name(t, e->proc);
+    const char *peer = topology_name(t, e->peer);
+
     if (device_id_some(e->device)) {
         take_device(all, t, e);
     } else if (e->kind == EVENT_PROCESS_START) {
@@ -183,17 +192,17 @@ void news_take(struct news *all, const struct topology *t, const struct event *e
         item->started |= proc_set_of(e->proc);
         write_text(item->text, "%s started", design_names(t, item->started, " and ", names));
     } else if (e->kind == EVENT_PROCESS_STOP) {
-        TELL(BAD, "%s shut down%s%s", who, e->text[0] != '\0' ? ": " : "", e->text);
+        ADD(BAD, "%s shut down%s%s", name, e->text[0] != '\0' ? ": " : "", e->text);
     } else if (e->kind == EVENT_RAFT_STATE && event_raft_state_state(e) == RAFT_STATE_LEADER) {
-        TELL(GOOD, "%s was elected Raft leader (term %lld)", who,
-             (long long)event_raft_state_term(e));
+        ADD(GOOD, "%s was elected Raft leader (term %lld)", name,
+            (long long)event_raft_state_term(e));
     } else if (e->kind == EVENT_LEASE_LOST) {
-        TELL(BAD, "%s lost its lease, and accepts no new calls", who);
+        ADD(BAD, "%s lost its lease, and accepts no new calls", name);
     } else if (e->kind == EVENT_LEASE_GOT) {
-        TELL(PLAIN, "%s accepts phones and calls", who);
+        ADD(PLAIN, "%s accepts phones and calls", name);
     } else if (e->kind == EVENT_LOOP_LATE && event_loop_late_late(e) >= LATE_US) {
-        TELL(PLAIN, "%s stood still for %.1f s", who, (double)event_loop_late_late(e) / 1e6);
+        ADD(PLAIN, "%s stood still for %.1f s", name, (double)event_loop_late_late(e) / 1e6);
     } else {
-        take_centre(all, e, who, peer);
+        take_centre(all, e, name, peer);
     }
 }

@@ -13,7 +13,7 @@ enum news_tone { NEWS_PLAIN, NEWS_FAULT, NEWS_BAD, NEWS_GOOD };
 struct news_item {
     int64_t at_us, last_us, wall_us;
     enum news_tone tone;
-    uint64_t key; /* of its wave; 0: it stands alone */
+    uint64_t key; /* identifies the wave (a burst of like events); 0: a single event */
     uint64_t count;
     uint64_t started; /* the processes of a wave of starts */
     char text[NEWS_TEXT_LEN];
@@ -25,14 +25,15 @@ struct news {
     uint32_t n;
 };
 
-/* Any event of a process, also one that is a little late. */
+/* Take any event of a process; it may be slightly out of time order. */
 void news_take(struct news *all, const struct topology *t, const struct event *e);
-/* An item in the caller's own words. */
+/* Add an item with the caller's text. */
 __attribute__((format(printf, 4, 5))) void news_add(struct news *all, const struct event *e,
                                                     enum news_tone tone, const char *format, ...);
-/* A fault or a heal, which the state has just taken. */
+/* Add a fault or a heal; `site` must have just taken the same event. */
 void news_fault(struct news *all, const struct site_state *site, const struct event *e);
-/* Only the reducer knows that this change of an agent's state is a login. */
+/* Count a login. The caller detects it, because the event alone does not show the previous
+ * state. */
 void news_login(struct news *all, const struct event *e);
 
 #endif

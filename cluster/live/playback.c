@@ -2,6 +2,7 @@
 
 #include "cluster/recording/load.h"
 #include "node/base/event_columns.h"
+#include "node/base/minmax.h"
 #include "node/database/database.h"
 
 #include <stdlib.h>
@@ -11,7 +12,7 @@
     "SELECT " EVENT_COLUMN_NAMES ", id FROM event " how \
     " WHERE id > ?1 AND id <= ?2 AND at_us > ?3 AND at_us <= ?4 ORDER BY " order
 
-/* Rows after `ids[0]` up to `ids[1]`, and likewise in time. */
+/* Selects the rows with ids[0] < id <= ids[1] and times[0] < at_us <= times[1]. */
 struct query {
     const char *sql;
     int64_t ids[2], times[2];
@@ -23,16 +24,23 @@ static enum err run(const struct playback *t, const struct query *q)
 {
     sqlite3_stmt *s = NULL;
     struct event e;
+    const int64_t bounds[] = {q->ids[0], q->ids[1], q->times[0], q->times[1]};
+
     int rc = sqlite3_prepare_v2(runfile_db(t->config.file), q->sql, -1, &s, NULL);
     for (int i = 0; i < 4 && rc == SQLITE_OK; i++) {
-        rc = sqlite3_bind_int64(s, i + 1, i < 2 ? q->ids[i] : q->times[i - 2]);
+        rc = sqlite3_bind_int64(s, i + 1, bounds[i]);
     }
+
     for (bool more = rc == SQLITE_OK; more && (rc = sqlite3_step(s)) == SQLITE_ROW;) {
         load_event(t->config.topology, s, &e);
         more = q->each(q->context, sqlite3_column_int64(s, sqlite3_column_count(s) - 1), &e);
     }
+
     sqlite3_finalize(s);
-    return rc == SQLITE_ROW ? ERR_OK : database_err(rc);
+    if (rc != SQLITE_ROW) {
+        return database_err(rc);
+    }
+    return ERR_OK;
 }
 
 int64_t playback_ask(struct runfile *file, const char *sql, int64_t value)
@@ -41,7 +49,9 @@ int64_t playback_ask(struct runfile *file, const char *sql, int64_t value)
     int64_t answer = 0;
     if (sqlite3_prepare_v2(runfile_db(file), sql, -1, &s, NULL) == SQLITE_OK) {
         sqlite3_bind_int64(s, 1, value);
-        answer = sqlite3_step(s) == SQLITE_ROW ? sqlite3_column_int64(s, 0) : 0;
+        if (sqlite3_step(s) == SQLITE_ROW) {
+            answer = sqlite3_column_int64(s, 0);
+        }
     }
     sqlite3_finalize(s);
     return answer;
@@ -59,8 +69,9 @@ static void copy(const struct playback *t, struct playback_cursor *to,
     *to = (struct playback_cursor){dashboard, from->at_us, from->id, from->late_id};
 }
 
-static void leave_checkpoint(struct playback *t)
+static void save_checkpoint(struct playback *t)
 {
+    /* When the table is full, keep every second checkpoint and double their distance. */
     if (t->checkpoints_n == t->checkpoints_max) {
         t->checkpoints_n /= 2;
         t->every *= 2;
@@ -68,6 +79,7 @@ static void leave_checkpoint(struct playback *t)
             copy(t, &t->checkpoints[i], &t->checkpoints[2 * i]);
         }
     }
+
     copy(t, &t->checkpoints[t->checkpoints_n++], &t->head);
 }
 
@@ -80,9 +92,10 @@ void playback_init(struct playback *t, const struct playback_config *config)
         .timeline = timeline_new(),
         .checkpoints_max = 2 + config->memory / dashboard_size(config->topology),
         .every = PLAYBACK_SLICE};
+
     t->checkpoints = calloc(t->checkpoints_max, sizeof *t->checkpoints);
     ASSERT(t->checkpoints != NULL);
-    leave_checkpoint(t);
+    save_checkpoint(t);
 }
 
 void playback_deinit(struct playback *t)
@@ -99,28 +112,34 @@ void playback_deinit(struct playback *t)
 struct move {
     struct playback_cursor *cursor;
     struct playback *playback;
-    uint64_t most; /* events on its dashboard, after which it stops at the end of a microsecond */
+    /* Stop at the next new timestamp once the dashboard has this many events. */
+    uint64_t events_max;
     bool stopped;
 };
 
+/* Note a late row in every checkpoint and view that has already passed its time. */
 static void note_late(struct playback *t, int64_t id, int64_t at_us)
 {
     for (struct playback_cursor *c = &t->checkpoints[t->checkpoints_n - 1]; c->at_us >= at_us;
          c--) {
-        c->late_id = id > c->late_id ? id : c->late_id;
+        c->late_id = max(c->late_id, id);
     }
-    t->view.late_id = t->view.at_us >= at_us && id > t->view.late_id ? id : t->view.late_id;
+
+    if (t->view.at_us >= at_us) {
+        t->view.late_id = max(t->view.late_id, id);
+    }
 }
 
 static bool take(void *context, int64_t id, const struct event *e)
 {
     struct move *m = context;
     struct playback_cursor *c = m->cursor;
-    m->stopped = e->at.us > c->at_us && c->dashboard->site.total.events >= m->most;
+    m->stopped = e->at.us > c->at_us && c->dashboard->site.total.events >= m->events_max;
     if (m->stopped) {
         return false;
     }
-    c->at_us = e->at.us > c->at_us ? e->at.us : c->at_us;
+
+    c->at_us = max(c->at_us, e->at.us);
     dashboard_take(c->dashboard, e);
     if (c == &m->playback->head) {
         timeline_note(m->playback->timeline, &c->dashboard->site, e);
@@ -129,7 +148,8 @@ static bool take(void *context, int64_t id, const struct event *e)
     return true;
 }
 
-/* First the rows up to `late_id` that were written after the cursor had passed their time. */
+/* Move the cursor to `to_us`, over the rows up to `id`. First apply the late rows up to `late_id`:
+ * those written after the cursor had passed their time. */
 static enum err advance(struct move m, int64_t late_id, int64_t id, int64_t to_us)
 {
     const struct playback *t = m.playback;
@@ -144,36 +164,49 @@ static enum err advance(struct move m, int64_t late_id, int64_t id, int64_t to_u
                                {c->at_us, to_us},
                                take,
                                &m};
-    enum err err = c->at_us >= t->config.from_us ? run(t, &late) : ERR_OK;
+
+    enum err err = ERR_OK;
+    if (c->at_us >= t->config.from_us) {
+        err = run(t, &late);
+    }
     c->id = id;
-    err = err == ERR_OK ? run(t, &next) : err;
-    c->at_us = err == ERR_OK && !m.stopped ? to_us : c->at_us;
-    return err;
+    TRY(err);
+
+    TRY(run(t, &next));
+    if (!m.stopped) {
+        c->at_us = to_us;
+    }
+    return ERR_OK;
 }
 
 enum err playback_read(struct playback *t, int64_t end_us)
 {
     const int64_t last = playback_ask(t->config.file, "SELECT max(id) FROM event", 0);
-    const int64_t id = last > t->head.id ? last : t->head.id;
+    const int64_t id = max(last, t->head.id);
     const uint64_t *events = &t->head.dashboard->site.total.events;
+
     t->end_us = end_us;
-    const enum err err =
-        advance((struct move){.cursor = &t->head, .playback = t, .most = *events + PLAYBACK_SLICE},
-                id, id, end_us);
+    const enum err err = advance(
+        (struct move){.cursor = &t->head, .playback = t, .events_max = *events + PLAYBACK_SLICE},
+        id, id, end_us);
+
     if (*events >= t->checkpoints[t->checkpoints_n - 1].dashboard->site.total.events + t->every) {
-        leave_checkpoint(t);
+        save_checkpoint(t);
     }
     return err;
 }
 
 enum err playback_wind(struct playback *t, int64_t at_us, const struct playback_cursor **ret_cursor)
 {
-    size_t k = 0;
-    at_us = at_us > t->config.from_us ? at_us : t->config.from_us;
-    *ret_cursor = at_us >= t->head.at_us ? &t->head : &t->view;
-    if (*ret_cursor == &t->head) {
+    at_us = max(at_us, t->config.from_us);
+    if (at_us >= t->head.at_us) {
+        *ret_cursor = &t->head;
         return ERR_OK;
     }
+    *ret_cursor = &t->view;
+
+    /* Start at the last checkpoint up to that time, unless the view is nearer. */
+    size_t k = 0;
     while (k + 1 < t->checkpoints_n && t->checkpoints[k + 1].at_us <= at_us) {
         k++;
     }
@@ -181,14 +214,15 @@ enum err playback_wind(struct playback *t, int64_t at_us, const struct playback_
         t->view.at_us <= t->checkpoints[k].at_us) {
         copy(t, &t->view, &t->checkpoints[k]);
     }
-    return advance((struct move){.cursor = &t->view, .playback = t, .most = UINT64_MAX},
+
+    return advance((struct move){.cursor = &t->view, .playback = t, .events_max = UINT64_MAX},
                    t->view.late_id, t->head.id, at_us);
 }
 
 enum err playback_events(const struct playback *t, int64_t after_id, playback_each *each,
                          void *context)
 {
-    after_id = after_id > t->config.after_id ? after_id : t->config.after_id;
+    after_id = max(after_id, t->config.after_id);
     return run(t, &(struct query){ROWS("NOT INDEXED", "id"),
                                   {after_id, INT64_MAX},
                                   {t->config.from_us - 1, INT64_MAX},

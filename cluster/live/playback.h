@@ -1,8 +1,8 @@
-/* playback: a run file that can be wound to any moment, also while it grows.
+/* playback: seeks to any moment of a run file, even while the file grows.
  *
- * The head reads it once, in the order of time, and leaves checkpoints of its dashboard. A moment
- * costs the events since the checkpoint before it. When the checkpoints fill their memory, every
- * second one is dropped. */
+ * The head cursor reads the file once, in time order, and saves checkpoints of its dashboard. A
+ * seek replays the events since the nearest earlier checkpoint. When the checkpoints fill their
+ * memory, every second one is dropped. */
 #ifndef CLUSTER_LIVE_PLAYBACK_H
 #define CLUSTER_LIVE_PLAYBACK_H
 
@@ -11,27 +11,27 @@
 #include "cluster/recording/runfile.h"
 
 #define PLAYBACK_MEMORY (24u << 20)
-#define PLAYBACK_SLICE \
-    4096 /* events that the head reads at a time, and between the first checkpoints */
+/* The events that the head reads at a time, and the initial distance between checkpoints. */
+#define PLAYBACK_SLICE 4096
 
 struct playback_config {
-    struct runfile *file; /* borrowed, as is the next */
+    struct runfile *file; /* borrowed, like the topology */
     const struct topology *topology;
-    int64_t from_us;  /* earlier events are of an earlier life of the cluster, */
-    int64_t after_id; /* as are the rows up to this one */
+    int64_t from_us;  /* earlier events belong to an earlier start of the cluster */
+    int64_t after_id; /* rows up to this id belong to an earlier start too */
     size_t memory;    /* for checkpoints */
 };
 
 struct playback_cursor {
     struct dashboard *dashboard; /* holds the rows up to `id` that happened until `at_us` */
     int64_t at_us, id;
-    int64_t late_id; /* the last row of its time that was written after `id` */
+    int64_t late_id; /* the last row that is dated up to `at_us` but was written after `id` */
 };
 
 struct playback {
     struct playback_config config;
     struct playback_cursor head;
-    int64_t end_us; /* where the head is to go */
+    int64_t end_us; /* the time up to which the head reads */
     struct timeline *timeline;
     /* The remaining fields are private. */
     struct playback_cursor view, *checkpoints;
@@ -44,7 +44,7 @@ void playback_deinit(struct playback *t);
 /* Move the head towards that time, by one slice. This function and the next two return the errors
  * of the database. */
 MUST_CHECK enum err playback_read(struct playback *t, int64_t end_us);
-/* The dashboard at a moment, or at the nearest one that the head has passed; valid until the next
+/* The dashboard at a moment, clamped to the range that the head has read; valid until the next
  * call. */
 MUST_CHECK enum err playback_wind(struct playback *t, int64_t at_us,
                                   const struct playback_cursor **ret_cursor);

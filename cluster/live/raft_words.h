@@ -12,7 +12,7 @@ struct raft_words {
     int64_t state[PROCS_MAX + 2], term[PROCS_MAX + 2];
 };
 
-/* Takes every event of the nodes, in order. false: this one is not part of the story. */
+/* Pass every event of the nodes, in order. false: this event has no sentence. */
 bool raft_words_say(struct raft_words *w, const struct topology *t, const struct event *e,
                     char ret[RAFT_WORDS_LEN]);
 

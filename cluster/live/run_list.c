@@ -4,6 +4,7 @@
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/load.h"
 #include "cluster/recording/recording.h"
+#include "node/base/minmax.h"
 #include "node/runtime/topology_file.h"
 
 #include <dirent.h>
@@ -11,7 +12,8 @@
 #include <string.h>
 #include <unistd.h>
 
-/* A run ends before its fleets are stopped for the verdict. */
+/* The end of a run: just before the shutdown of its processes in the last second, or else its last
+ * event. */
 #define END_SQL                                                                                \
     "SELECT coalesce(min(CASE kind WHEN 'process_stop' THEN at_us - 1 END), max(at_us)) FROM " \
     "event WHERE at_us BETWEEN ?1 - 1000000 AND ?1"
@@ -31,12 +33,16 @@ static void add_run(const struct run_list *s, const char *name, json_t *runs)
 {
     static const char *const keys[] = {"scenario", "site", "verdict", "summary", "timings"};
     char path[PATH_MAX];
-    json_t *verdict =
-        run_list_path(s, name, RECORDING_VERDICT, path) ? json_load_file(path, 0, NULL) : NULL;
+    json_t *verdict = NULL;
+    if (run_list_path(s, name, RECORDING_VERDICT, path)) {
+        verdict = json_load_file(path, 0, NULL);
+    }
+
     json_t *run = json_pack("{s:o}", "run", json_text_of(name));
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         json_object_set(run, keys[i], json_object_get(verdict, keys[i]));
     }
+
     json_array_append_new(runs, run);
     json_decref(verdict);
 }
@@ -46,6 +52,7 @@ json_t *run_list_list(const struct run_list *s)
     char path[PATH_MAX];
     struct dirent **entries = NULL;
     json_t *runs = json_array();
+
     snprintf(path, sizeof path, "%s/runs", s->workdir);
     const int n = scandir(path, &entries, is_run, alphasort);
     for (int i = n - 1; i >= 0; i--) {
@@ -54,8 +61,9 @@ json_t *run_list_list(const struct run_list *s)
         }
         free(entries[i]);
     }
+
     free(entries);
-    return json_pack("{s:i, s:o}", "total", n > 0 ? n : 0, "runs", runs);
+    return json_pack("{s:i, s:o}", "total", max(n, 0), "runs", runs);
 }
 
 static void close_run(struct run_list_run **run)
@@ -79,50 +87,64 @@ static enum err open_run(const char *path, struct run_list_run *run)
 {
     struct playback_config config = {.topology = &run->topology, .memory = PLAYBACK_MEMORY};
     int64_t until_us = 0;
-    enum err err = runfile_look(path, &config.file);
-    char *text = err == ERR_OK ? runfile_topology(config.file) : NULL;
-    err = text != NULL    ? topology_file_parse(path, text, NULL, &run->topology)
-          : err != ERR_OK ? err
-                          : ERR_CORRUPT;
+    TRY(runfile_look(path, &config.file));
+
+    enum err err = ERR_CORRUPT;
+    char *text = runfile_topology(config.file);
+    if (text != NULL) {
+        err = topology_file_parse(path, text, NULL, &run->topology);
+    }
     free(text);
     if (err != ERR_OK) {
         runfile_free(&config.file);
         return err;
     }
+
     load_limits(config.file, &config.from_us, &until_us);
     config.from_us =
         playback_ask(config.file, "SELECT min(at_us) FROM event WHERE at_us >= ?1", config.from_us);
     until_us =
         playback_ask(config.file, "SELECT max(at_us) FROM event WHERE at_us <= ?1", until_us);
+
     playback_init(&run->playback, &config);
     run->err = playback_read(&run->playback, playback_ask(config.file, END_SQL, until_us));
     return ERR_OK;
 }
 
-enum err run_list_playback(struct run_list *s, const char *name, struct playback **ret_tape)
+enum err run_list_playback(struct run_list *s, const char *name, struct playback **ret_playback)
 {
     char path[PATH_MAX];
-    struct run_list_run **oldest = s->open, *run = NULL;
+    struct run_list_run **oldest = s->open; /* a free slot, or the least recently used one */
+    struct run_list_run *run = NULL;
     for (struct run_list_run **at = s->open; at < s->open + RUN_LIST_OPEN_MAX; at++) {
-        run = *at != NULL && strcmp((*at)->name, name) == 0 ? *at : run;
-        oldest = *oldest != NULL && (*at == NULL || (*at)->used < (*oldest)->used) ? at : oldest;
+        if (*at != NULL && strcmp((*at)->name, name) == 0) {
+            run = *at;
+        }
+        if (*oldest != NULL && (*at == NULL || (*at)->used < (*oldest)->used)) {
+            oldest = at;
+        }
     }
+
     if (run == NULL) {
+        if (!run_list_path(s, name, RUNFILE_NAME, path) || access(path, F_OK) != 0) {
+            return ERR_UNKNOWN;
+        }
+
         run = calloc(1, sizeof *run);
         ASSERT(run != NULL);
-        const enum err err = run_list_path(s, name, RUNFILE_NAME, path) && access(path, F_OK) == 0
-                                 ? open_run(path, run)
-                                 : ERR_UNKNOWN;
+        const enum err err = open_run(path, run);
         if (err != ERR_OK) {
             free(run);
             return err;
         }
+
         snprintf(run->name, sizeof run->name, "%s", name);
         close_run(oldest);
         *oldest = run;
     }
+
     run->used = ++s->uses;
-    *ret_tape = &run->playback;
+    *ret_playback = &run->playback;
     return run->err;
 }
 

@@ -8,14 +8,14 @@
 #include <limits.h>
 
 #define RUN_LIST_OPEN_MAX 3   /* the least recently used is closed */
-#define RUN_LIST_LIST_MAX 200 /* the newest; the list says how many there are */
+#define RUN_LIST_LIST_MAX 200 /* only the newest runs are listed, with the total number */
 
 struct run_list_run {
     char name[NAME_MAX + 1];
     struct topology topology;
     struct playback playback;
     uint64_t used;
-    enum err err; /* that stopped its head */
+    enum err err; /* the error that stopped the playback */
 };
 
 struct run_list {
@@ -30,8 +30,8 @@ json_t *run_list_list(const struct run_list *s);
 bool run_list_path(const struct run_list *s, const char *run, const char *file, char ret[PATH_MAX]);
 /* Valid until the next call. Errors as runfile_look, and ERR_UNKNOWN. */
 MUST_CHECK enum err run_list_playback(struct run_list *s, const char *run,
-                                      struct playback **ret_tape);
-/* Move each head on by a slice; returns whether one has further to go. */
+                                      struct playback **ret_playback);
+/* Read one more slice of each open run. Returns whether any had more to read. */
 bool run_list_read(struct run_list *s);
 
 #endif

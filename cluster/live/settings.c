@@ -17,6 +17,7 @@ bool settings_read(const char *path, struct settings *ret)
                              .power = json_is_true(json_object_get(root, "power")),
                              .machines = json_is_true(json_object_get(root, "machines")),
                              .began_us = json_integer_value(json_object_get(root, "began_us"))};
+
     READ_TEXT(address);
     READ_TEXT(published);
     READ_TEXT(power_hints);
@@ -24,6 +25,7 @@ bool settings_read(const char *path, struct settings *ret)
     READ_TEXT(workdir);
     READ_TEXT(command);
     READ_TEXT(cluster);
+
     json_decref(root);
     return strlen(ret->token) == SETTINGS_TOKEN_LEN - 1;
 }
@@ -53,7 +55,8 @@ bool settings_is_loopback(const struct settings *s)
 
 json_t *settings_power_hints(const struct settings *s)
 {
-    char text[SETTINGS_HINTS_LEN], *rest = NULL;
+    char text[SETTINGS_HINTS_LEN];
+    char *rest = NULL;
     json_t *hints = json_object();
     memcpy(text, s->power_hints, sizeof text);
 

@@ -18,16 +18,16 @@ struct settings {
     char address[16]; /* IPv4 */
     int port;
     bool any_port;                     /* use any free port if `port` is taken */
-    char published[SETTINGS_HOST_LEN]; /* "HOST:PORT" that is forwarded to it; empty: none */
+    char published[SETTINGS_HOST_LEN]; /* the "HOST:PORT" that is forwarded to the page, or empty */
     char token[SETTINGS_TOKEN_LEN];
     bool read_only;
     bool cuts, power; /* the backend can cut networks, and power */
     bool machines;    /* the processes run on other machines */
     /* Lines "PROCESS COMMAND": what a person types to switch the machine of that process on. */
     char power_hints[SETTINGS_HINTS_LEN];
-    char workdir[SETTINGS_PATH_LEN],
-        command[SETTINGS_PATH_LEN]; /* $REHOME_HOME; the program `rehome` */
-    char cluster[NAME_LEN];         /* empty: there are only recorded runs */
+    char workdir[SETTINGS_PATH_LEN]; /* $REHOME_HOME */
+    char command[SETTINGS_PATH_LEN]; /* the path of the program `rehome` */
+    char cluster[NAME_LEN];          /* empty: there are only recorded runs */
     int64_t began_us;
 };
 

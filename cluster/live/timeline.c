@@ -1,16 +1,17 @@
 #include "cluster/live/timeline.h"
 
 #include "cluster/live/frame_json.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define GRAIN_US 5000 /* phones that move within it make one moment */
+#define GRAIN_US 5000 /* phone moves within this time are merged into one moment */
 
 struct moment {
     int64_t at_us;
     uint16_t phones[NODES_MAX];
-    uint8_t standings[PROCS_MAX];
+    uint8_t statuses[PROCS_MAX];
 };
 
 struct timeline {
@@ -54,27 +55,33 @@ static void note_fault(struct timeline *c, const struct site_fault *f)
 
 void timeline_note(struct timeline *c, const struct site_state *s, const struct event *e)
 {
-    struct moment now = {.at_us = e->at.us}, none = {0};
+    struct moment now = {.at_us = e->at.us};
+    struct moment none = {0};
     struct moment *last = c->moments_n > 0 ? &c->moments[c->moments_n - 1] : &none;
+
     if (s->last_fault.number != 0) {
         note_fault(c, &s->last_fault);
     }
+
     for (struct proc_id id = {1}; id.v <= s->topology->procs_n; id.v++) {
-        now.standings[id.v - 1] = (uint8_t)s->procs[id.v].status;
+        now.statuses[id.v - 1] = (uint8_t)s->procs[id.v].status;
         if (id.v <= NODES_MAX) {
             now.phones[id.v - 1] = (uint16_t)s->procs[id.v].phones_served;
         }
     }
-    const bool stands = memcmp(now.standings, last->standings, sizeof now.standings) == 0;
-    if (stands && memcmp(now.phones, last->phones, sizeof now.phones) == 0) {
+
+    const bool same_statuses = memcmp(now.statuses, last->statuses, sizeof now.statuses) == 0;
+    if (same_statuses && memcmp(now.phones, last->phones, sizeof now.phones) == 0) {
         return;
     }
+
     c->version++;
-    if (stands && now.at_us - last->at_us < GRAIN_US) {
+    if (same_statuses && now.at_us - last->at_us < GRAIN_US) {
         memcpy(last->phones, now.phones, sizeof now.phones);
         return;
     }
-    now.at_us = now.at_us > last->at_us ? now.at_us : last->at_us;
+
+    now.at_us = max(now.at_us, last->at_us);
     if (c->moments_n == c->moments_cap) {
         c->moments_cap = 2 * c->moments_cap + 256;
         c->moments = realloc(c->moments, c->moments_cap * sizeof now);
@@ -83,49 +90,62 @@ void timeline_note(struct timeline *c, const struct site_state *s, const struct 
     c->moments[c->moments_n++] = now;
 }
 
+/* A score that ranks moments: the processes that are up, plus the phones in service. */
 static uint32_t health_of(const struct moment *m)
 {
     uint32_t health = 0;
     for (int i = 0; i < PROCS_MAX; i++) {
-        health += (m->standings[i] >= SITE_UP) + (i < NODES_MAX ? m->phones[i] : 0u);
+        health += m->statuses[i] >= SITE_UP;
+        if (i < NODES_MAX) {
+            health += m->phones[i];
+        }
     }
     return health;
 }
 
 static void add_moment(json_t *moments, const struct topology *t, const struct moment *m)
 {
-    json_t *phones = json_array(), *standings = json_array();
+    json_t *phones = json_array();
+    json_t *statuses = json_array();
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        json_array_append_new(standings,
-                              json_string(site_procs_word((enum site_status)m->standings[i])));
+        json_array_append_new(statuses,
+                              json_string(site_procs_word((enum site_status)m->statuses[i])));
         if (t->procs[i].kind == PROC_NODE) {
             json_array_append_new(phones, json_integer(m->phones[i]));
         }
     }
+
     json_array_append_new(moments, json_pack("{s:I, s:o, s:o}", "at_us", (json_int_t)m->at_us,
-                                             "phones", phones, "standings", standings));
+                                             "phones", phones, "standings", statuses));
 }
 
 json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t from_us,
                       int64_t until_us)
 {
-    json_t *moments = json_array(), *faults = json_array();
+    json_t *moments = json_array();
+    json_t *faults = json_array();
+
     size_t i = 0;
     while (i + 1 < c->moments_n && c->moments[i + 1].at_us <= from_us) {
         i++;
     }
+
     for (; i < c->moments_n && c->moments[i].at_us <= until_us; i++) {
         const struct moment *worst = &c->moments[i];
         const int64_t end_us = worst->at_us + (until_us - from_us) / TIMELINE_SLICES;
         while (i + 1 < c->moments_n && c->moments[i + 1].at_us < end_us) {
             i++;
-            worst = health_of(&c->moments[i]) < health_of(worst) ? &c->moments[i] : worst;
+            if (health_of(&c->moments[i]) < health_of(worst)) {
+                worst = &c->moments[i];
+            }
         }
+
         add_moment(moments, t, worst);
         if (worst != &c->moments[i]) {
             add_moment(moments, t, &c->moments[i]);
         }
     }
+
     for (i = 0; i < c->faults_n; i++) {
         json_t *fault = frame_json_fault(t, &c->faults[i]);
         json_object_set_new(fault, "until_us",
@@ -134,5 +154,6 @@ json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_
                                 : json_null());
         json_array_append_new(faults, fault);
     }
+
     return json_pack("{s:o, s:o}", "moments", moments, "faults", faults);
 }

@@ -1,10 +1,10 @@
-// A button that runs a command, with a second one that copies it; and the notice of how it went.
+// A button that runs a command, a button that copies the command, and the notice of its result.
 import { signal } from "@preact/signals";
 import { reason, rehome, session } from "./api";
 import { link, route } from "./route";
 
 const notice = signal<{ text: string; tone: string; run?: string } | null>(null);
-/** Rises when a command has ended. */
+/** Counts the commands that have ended. */
 export const commandsDone = signal(0);
 
 const typed = (words: string[]) =>
@@ -27,7 +27,7 @@ async function run(words: string[]) {
 }
 
 async function copy(words: string[]) {
-  // Only a page on the loopback has a clipboard.
+  // The clipboard API needs a secure context, which over HTTP means localhost.
   const copied = await navigator.clipboard?.writeText(typed(words)).then(
     () => true,
     () => false,

@@ -155,7 +155,7 @@ function Records({
   );
 }
 
-/** The list stands still while time runs, so that it can be read and clicked. */
+/** The list is not refreshed during playback, so that it can be read and clicked. */
 export function Calls({ playback, frame }: Scene & { playback: Playback }) {
   const [round, setRound] = useState(0);
   const runs = playback.playing.value || (playback.at.value === null && !playback.run);

@@ -1,4 +1,5 @@
-// The fleet: one cell a phone. A cell that changes its node flares up, so that a move of 50 ms can be seen.
+// The fleet, one cell per phone. A cell flashes when its node changes, so that a move of 50 ms is
+// visible.
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { inCall, nodeOf } from "./phones";
 import type { Scene, Site } from "./types";

@@ -1,4 +1,4 @@
-// A run along its time axis: who served the phones, a lane a process, and the faults as bands over both.
+// A run over time: the phones per node, one lane per process, and the faults as bands over both.
 import { scaleLinear, scaleUtc } from "d3-scale";
 import { area, curveStepAfter } from "d3-shape";
 import { useMemo } from "preact/hooks";
@@ -33,7 +33,8 @@ function Plot({ site, course, from, until, end, lanes }: PlotProps) {
   const x = (us: number) => scale(Math.min(us, end));
   const place = (a: number, b: number) => ({ left: `${x(a) / 10}%`, width: `${(x(b) - x(a)) / 10}%` });
   const total = Math.max(1, sum(site.phones.map((range) => range.count)));
-  const starts = course.moments[0]?.standings.includes("absent"); // no phone is lost before one has had a server
+  // In a cluster that is starting, phones that never registered do not count as lost.
+  const starts = course.moments[0]?.standings.includes("absent");
   const first = starts ? course.moments.findIndex((m) => sum(m.phones) > 0) : 0;
   const last = course.moments.at(-1);
   const moments = last ? [...course.moments.slice(first), { ...last, at_us: FAR }] : [];

@@ -1,4 +1,5 @@
-// The first view: the state in one sentence, who is active since when and why, the wiring, the phones, the story.
+// The first view: a one-sentence summary, the active processes, the wiring, the phones and the
+// latest events.
 import { signal } from "@preact/signals";
 import { Action, whyNot } from "./Action";
 import { powerHint } from "./api";

@@ -1,4 +1,5 @@
-// Who is wired to whom, and what flows. The server lays the picture out, as it does for the impact page.
+// The connections between processes, and their traffic. The server computes the layout, as for the
+// impact page.
 import type { Census } from "./phones";
 import type { Box, Fault, Scene, Wire } from "./types";
 import { colourOf, count, isGone, toneOf } from "./words";
@@ -32,7 +33,7 @@ function Link({ wire, frame, census }: Props & { wire: Wire }) {
   const back = frame.faults.some((f) => blocks(f, wire, [wire.to], wire.from));
   if (!to || (wire.kind === "far" && !forth && !back)) return null;
   if (forth || back) {
-    // Of a link that is cut one way, the half of the end that is still heard remains.
+    // For a one-way cut, draw only the half of the wire at the end whose packets still arrive.
     return (
       <g class={`cut ${forth && back ? "" : "one-way"}`}>
         <title>{forth && back ? "cut" : `cut one way: ${forth ? wire.to : wire.box} hears nothing`}</title>

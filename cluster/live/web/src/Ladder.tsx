@@ -1,4 +1,4 @@
-// One call over all processes: a rung for each step, from the process of the step before.
+// The ladder diagram of one call: each step is an arrow from the process of the previous step.
 import { rehome, useAnswer } from "./api";
 import type { Playback } from "./playback";
 import type { Frame } from "./types";

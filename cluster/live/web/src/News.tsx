@@ -1,4 +1,5 @@
-// What happened, in order. What follows a fault is timed from it; a click winds there.
+// The latest events, in order. An event after a fault is timed from that fault; a click seeks to
+// the event.
 import { SECOND } from "./playback";
 import type { Frame, NewsItem } from "./types";
 import { clock, duration } from "./words";

@@ -1,4 +1,4 @@
-// The one time bar under every view, and its keys.
+// The time bar that all views share, and its keyboard shortcuts.
 import { Chart } from "./Chart";
 import { type Playback, SECOND } from "./playback";
 import type { Scene } from "./types";
@@ -26,7 +26,7 @@ function step(playback: Playback, direction: number) {
   playback.pauseAt(playback.now + (direction * (until - from)) / 100);
 }
 
-/** By the key: how the help names it, what it does, and the action. */
+/** For each key: its name in the help, its description, and its action. */
 export const TIME_KEYS: Record<string, [string, string, (playback: Playback) => void]> = {
   " ": ["Space", "pause or play", (playback) => playback.toggle()],
   ArrowLeft: ["←", "a step back", (playback) => step(playback, -1)],

@@ -13,7 +13,7 @@ export function powerHint(name: string): string | undefined {
   return Object.hasOwn(hints, name) ? hints[name] : undefined;
 }
 
-/** What to say when the server does not answer. */
+/** The message to show when the server does not answer. */
 export function away(): string {
   const silent = "The server of this page does not answer.";
   if (!session.peek()?.machines) return `${silent} If the recorder was killed, run \`rehome start recorder\`.`;
@@ -23,10 +23,11 @@ export function away(): string {
   return `${silent}${power} While the cluster is up, \`rehome open\` starts the server and prints its address.`;
 }
 
-/** For links and streams, which cannot send a header. */
+/** A URL with the token in its query, for links and streams, which cannot send a header. */
 export const address = (path: string, values: object = {}) => `api/v1/${path}?${query({ ...values, token })}`;
 
-/** EventSource hides the answer of the server, so this asks once more. Empty if the server does not refuse. */
+/** Why the server refused a stream; empty if it does not. EventSource hides the response, so fetch
+ * it again. */
 export async function refusalOf(stream: string): Promise<string> {
   try {
     const response = await fetch(stream);
@@ -49,7 +50,7 @@ export async function get<T>(path: string, values: object = {}, init: RequestIni
   return body;
 }
 
-/** Runs `rehome WORDS --json`. A verdict that is not a pass is an answer, too. */
+/** Runs `rehome WORDS --json`. A failed or inconclusive verdict is a result, not an error. */
 export async function rehome<T>(...words: string[]): Promise<T> {
   const done = await get<{ exit: number; output: T; said: string }>(
     "commands",
@@ -62,7 +63,7 @@ export async function rehome<T>(...words: string[]): Promise<T> {
 
 export const reason = (error: unknown) => (error instanceof Error ? error.message : `${error}`);
 
-/** Asks again when the key changes, once it has rested for `restMs`. */
+/** Calls `ask` again when `key` has changed and then stayed the same for `restMs`. */
 export function useAnswer<T>(key: string, ask: () => Promise<T>, restMs = 0): { value?: T; error?: string } {
   const [answer, setAnswer] = useState<{ value?: T; error?: string }>({});
   useEffect(() => {

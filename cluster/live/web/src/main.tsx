@@ -1,4 +1,4 @@
-// The frame of the page: the views, the keys, and what is wrong with the recording.
+// The page layout: the views, the keyboard shortcuts, and warnings about the recording.
 import { render } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
 import { Notice } from "./Action";

@@ -1,4 +1,4 @@
-// The string of phones in a frame, read.
+// Decodes the `phones` string of a frame.
 import type { Scene } from "./types";
 
 /** The index of a phone's node; -1: it has none. */
@@ -6,11 +6,11 @@ export const nodeOf = (code: number) => (code < 65 ? -1 : (code & 31) - 1);
 export const inCall = (code: number) => code === 33 || (code >= 65 && code < 97);
 
 export interface Census {
-  idle: number; // without a server
-  talking: number; // likewise
+  idle: number; // idle phones without a server
+  talking: number; // phones in a call without a server
   /** By node: the phones that it serves as their backup. */
   guests: Map<number, number>;
-  /** By group, and then by node. */
+  /** The number of phones, by group and then by node. */
   groups: Map<string, number[]>;
 }
 

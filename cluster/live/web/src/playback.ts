@@ -32,7 +32,7 @@ export class Playback {
     const left = this.at.value === null ? Math.max(begin_us, end_us - span) : this.left.value;
     return [left, left + span];
   });
-  /** The fault that a run is about. */
+  /** The first fault since the scenario began. */
   readonly fault = computed(() =>
     this.course.value.faults.find((f) => f.from_us >= (this.site.value?.rehearsed_us ?? 0)),
   );
@@ -97,7 +97,7 @@ export class Playback {
     });
   }
 
-  /** From just before a fault, at a speed at which the eye can follow. */
+  /** Plays from just before a fault, slowly enough to watch. */
   replay(fault: Fault) {
     const sudden = ["crash", "stop", "service_crash", "service_stop"].includes(fault.kind);
     const lab = this.site.peek()?.profile === "lab";
@@ -108,7 +108,7 @@ export class Playback {
     this.playing.value = true;
   }
 
-  /** Keeps one answer current: one request at a time, and only when the key has changed. */
+  /** Keeps `into` up to date: one request at a time, and only when the key has changed. */
   private async keep<T>(name: string, key: unknown, restMs: number, ask: () => Promise<T>, into: { value: T }) {
     const last = this.asked.get(name);
     if (last && (last.key === key || performance.now() < last.notBefore)) return;
@@ -128,7 +128,7 @@ export class Playback {
     if (at_us !== null) this.keep("wound", at_us, 0, () => get<Frame>("frame", { run: this.run, at_us }), this.wound);
   }
 
-  /** A hidden tab lets go of its stream, because a browser has only six connections to a server. */
+  /** A hidden tab closes its stream, because a browser allows only six connections to a server. */
   private listen(now: number) {
     const silent = now - this.heard > 4 * RETRY_MS;
     if (document.hidden || silent) {
@@ -142,7 +142,7 @@ export class Playback {
     const stream = new EventSource(address("frames"));
     this.stream = stream;
     this.stream.onerror = async () => {
-      // A browser gives a stream up after an answer that is no stream, and retries after a lost connection.
+      // EventSource closes after an HTTP error, but retries after a lost connection.
       const answered = stream.readyState === EventSource.CLOSED;
       const refusal = answered ? await refusalOf(stream.url) : "";
       if (answered && !refusal) return;
@@ -152,7 +152,8 @@ export class Playback {
     };
     this.stream.onmessage = (message) => {
       const frame: Frame = JSON.parse(message.data);
-      if (frame.begin_us !== (this.head.peek() ?? frame).begin_us) return location.reload(); // another cluster
+      // The cluster was restarted.
+      if (frame.begin_us !== (this.head.peek() ?? frame).begin_us) return location.reload();
       this.heard = performance.now();
       this.trouble.value = "";
       this.refusal.value = "";

@@ -1,4 +1,4 @@
-// Where the user is. It lives in the fragment of the address, so links and the back button work.
+// The current view. It is kept in the URL fragment, so links and the back button work.
 import { signal } from "@preact/signals";
 
 export interface Route {

@@ -103,7 +103,8 @@ export interface Frame {
   faults_left_out: number;
   agents: number;
   processes: Process[];
-  /** A character a phone: a to i for its node, a dot for none; a capital or ! while it is in a call. */
+  /** One character per phone: a to i for its node, or a dot for none; a capital or ! during a
+   * call. */
   phones: string;
   faults: Fault[];
   terms: { term: number; at_us: number; leader: string }[];

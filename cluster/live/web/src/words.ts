@@ -1,4 +1,4 @@
-// Numbers, times and states for people.
+// Formats numbers, times and states for display.
 import type { Frame } from "./types";
 
 export const number = (n: number) => n.toLocaleString("en");
@@ -20,7 +20,7 @@ export function clock(frame: Frame, at_us: number, digits = 0): string {
 
 export const isGone = (standing: string) => ["down", "hung", "unreachable"].includes(standing);
 
-/** The class that colours a standing. */
+/** The CSS class that colours the status of a process. */
 export function toneOf(standing: string): string {
   if (isGone(standing)) return "fail";
   if (standing === "impaired" || standing === "candidate") return "inconclusive";
