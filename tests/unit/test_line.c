@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-static void test_line__a_time_comes_back_as_it_was_written(void **state)
+static void test_line__a_timestamp_survives_formatting_and_parsing(void **state)
 {
     (void)state;
     static const int64_t times[] = {-1,
@@ -18,6 +18,7 @@ static void test_line__a_time_comes_back_as_it_was_written(void **state)
                                     GOOD_WALL,
                                     GOOD_WALL + 123456,
                                     INT64_C(253402300799999999)};
+
     for (size_t i = 0; i < sizeof times / sizeof times[0]; i++) {
         char stamp[LINE_STAMP_LEN];
         int64_t us = -1;
@@ -26,7 +27,7 @@ static void test_line__a_time_comes_back_as_it_was_written(void **state)
     }
 }
 
-static void test_line__what_no_calendar_has_is_no_time(void **state)
+static void test_line__a_malformed_or_impossible_date_is_refused(void **state)
 {
     (void)state;
     static const char *const bad[] = {"",
@@ -41,6 +42,7 @@ static void test_line__what_no_calendar_has_is_no_time(void **state)
                                       "  26-11-02T03:00:21Z",
                                       "-026-11-02T03:00:21Z",
                                       "2026-11-23_20:15:00Z"};
+
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         int64_t us = 7;
         assert_int_equal(line_wall(bad[i], &us), ERR_INVALID);
@@ -58,15 +60,17 @@ static enum err event(const char *at_us, struct event *ret)
     return line_event(&good_topology, text, (size_t)n, ret);
 }
 
-static void test_line__an_event_has_a_time_that_a_clock_can_show(void **state)
+static void test_line__an_event_with_an_invalid_at_us_is_refused(void **state)
 {
     (void)state;
     static const char *const bad[] = {
         "-1", "9007199254740993", "9223372036854775807", "\"1\"", "1.5", "null"};
     struct event e = {0};
     good_run_make();
+
     assert_int_equal(event("12", &e), ERR_OK);
     assert_int_equal(e.at.us, 12);
+
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         assert_int_equal(event(bad[i], &e), ERR_INVALID);
     }
@@ -83,23 +87,25 @@ static enum err leg(const char *gap_ms, struct history_leg *ret)
     return line_leg(&good_topology, text, (size_t)n, ret);
 }
 
-static void test_line__a_pause_longer_than_any_run_is_refused(void **state)
+static void test_line__a_media_gap_out_of_range_is_refused(void **state)
 {
     (void)state;
     struct history_leg l = {0};
     good_run_make();
+
     assert_int_equal(leg("20", &l), ERR_OK);
     assert_int_equal(l.gap_us, 20000);
+
     assert_int_equal(leg("9223372036854775807", &l), ERR_INVALID);
     assert_int_equal(leg("-1", &l), ERR_INVALID);
     assert_int_equal(l.gap_us, 20000);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_line__a_time_comes_back_as_it_was_written),
-    cmocka_unit_test(test_line__what_no_calendar_has_is_no_time),
-    cmocka_unit_test(test_line__an_event_has_a_time_that_a_clock_can_show),
-    cmocka_unit_test(test_line__a_pause_longer_than_any_run_is_refused),
+    cmocka_unit_test(test_line__a_timestamp_survives_formatting_and_parsing),
+    cmocka_unit_test(test_line__a_malformed_or_impossible_date_is_refused),
+    cmocka_unit_test(test_line__an_event_with_an_invalid_at_us_is_refused),
+    cmocka_unit_test(test_line__a_media_gap_out_of_range_is_refused),
 };
 
 UNIT_MAIN(tests);

@@ -12,7 +12,7 @@ static struct lives lives;
 static struct event events[8];
 static size_t n;
 
-/* One event of a life: times in seconds, the wall's from WALL. */
+/* Add the first event of an incarnation. Times are in seconds; `wall_s` counts from WALL. */
 static void add(struct proc_id proc, uint64_t incarnation, int64_t clock, int64_t at_s,
                 int64_t wall_s)
 {
@@ -25,7 +25,7 @@ static void add(struct proc_id proc, uint64_t incarnation, int64_t clock, int64_
                         .value2 = clock};
 }
 
-static void found(int64_t clock, int64_t offset_us)
+static void align_clocks(int64_t clock, int64_t offset_us)
 {
     const struct lives_clock limit = {clock, offset_us};
     assert_int_equal(lives_find(&lives, &good_topology, limit, events, n), ERR_OK);
@@ -46,14 +46,16 @@ static int tear_down(void **state)
     return 0;
 }
 
-static void test_lives__what_was_before_a_boot_is_of_an_earlier_life(void **state)
+static void test_lives__events_of_an_earlier_boot_predate_the_run(void **state)
 {
     (void)state;
     add(GOOD_FLEET, 1, 11, 500000, 0);
     add(GOOD_FLEET, 2, 22, 60, 120); /* the machine booted a minute before */
     add(GOOD_GUEST, 11, 0, 500010, 10);
     add(GOOD_GUEST, 22, 0, 70, 130);
-    found(22, WALL + 60 * S);
+
+    align_clocks(22, WALL + 60 * S);
+
     assert_int_equal(events[0].at.us, LIVES_BEFORE);
     assert_int_equal(events[1].at.us, 60 * S);
     assert_int_equal(events[2].at.us, LIVES_BEFORE);
@@ -63,39 +65,45 @@ static void test_lives__what_was_before_a_boot_is_of_an_earlier_life(void **stat
     assert_null(lives_of(&lives, GOOD_FLEET, (struct incarnation){3}));
 }
 
-static void test_lives__a_step_of_the_wall_clock_makes_no_other_clock(void **state)
+static void test_lives__a_wall_clock_step_does_not_shift_event_times(void **state)
 {
     (void)state;
     add(GOOD_FLEET, 1, 22, 60, 60);
     add(GOOD_PGA, 1, 22, 60, 60);
-    add(GOOD_PGA, 2, 22, 90, 120);   /* after a step of half a minute */
-    add(GOOD_PGA, 3, 22, 100, -500); /* and one back */
-    found(22, WALL);
+    add(GOOD_PGA, 2, 22, 90, 120);   /* the wall clock stepped 30 s forward */
+    add(GOOD_PGA, 3, 22, 100, -500); /* and then backward */
+
+    align_clocks(22, WALL);
+
     static const int64_t at_s[] = {60, 60, 90, 100};
     for (size_t i = 0; i < n; i++) {
         assert_int_equal(events[i].at.us, at_s[i] * S);
     }
 }
 
-static void test_lives__a_machine_that_nobody_measured_is_placed_by_its_wall_clock(void **state)
+static void test_lives__an_unmeasured_machine_is_aligned_by_its_wall_clock(void **state)
 {
     (void)state;
     add(GOOD_FLEET, 1, 22, 60, 60);
     add(GOOD_PUB, 1, 33, 7000, 61);
-    found(22, WALL);
+
+    align_clocks(22, WALL);
+
     assert_int_equal(events[1].at.us, 61 * S);
     const struct life *pub = lives_of(&lives, GOOD_PUB, (struct incarnation){1});
     assert_int_equal(lives_moment(&lives, pub, 0, 7010 * S), 71 * S);
     assert_int_equal(lives_moment(&lives, NULL, WALL - 40 * S, 100 * S), 60 * S);
 }
 
-static void test_lives__records_without_numbers_are_brought_together_by_the_wall(void **state)
+static void test_lives__events_without_clock_numbers_are_aligned_by_wall_clock(void **state)
 {
     (void)state;
     add(GOOD_FLEET, 1, 0, 60, 60);
     add(GOOD_PUB, 1, 0, 7000, 61);
-    add(GOOD_SUB1, 1, 0, 63, 66); /* 3 s are no other clock */
-    found(0, 0);
+    add(GOOD_SUB1, 1, 0, 63, 66); /* an offset of 3 s still counts as the same clock */
+
+    align_clocks(0, 0);
+
     assert_int_equal(events[0].at.us, 60 * S);
     assert_int_equal(events[1].at.us, 61 * S);
     assert_int_equal(events[2].at.us, 63 * S);
@@ -104,10 +112,10 @@ static void test_lives__records_without_numbers_are_brought_together_by_the_wall
 #define LIVES_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
-    LIVES_TEST(test_lives__what_was_before_a_boot_is_of_an_earlier_life),
-    LIVES_TEST(test_lives__a_step_of_the_wall_clock_makes_no_other_clock),
-    LIVES_TEST(test_lives__a_machine_that_nobody_measured_is_placed_by_its_wall_clock),
-    LIVES_TEST(test_lives__records_without_numbers_are_brought_together_by_the_wall),
+    LIVES_TEST(test_lives__events_of_an_earlier_boot_predate_the_run),
+    LIVES_TEST(test_lives__a_wall_clock_step_does_not_shift_event_times),
+    LIVES_TEST(test_lives__an_unmeasured_machine_is_aligned_by_its_wall_clock),
+    LIVES_TEST(test_lives__events_without_clock_numbers_are_aligned_by_wall_clock),
 };
 
 UNIT_MAIN(tests);

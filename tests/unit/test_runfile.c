@@ -13,29 +13,29 @@ static char dir[GOOD_PATH];
 static struct runfile *run;
 static struct load loaded;
 
-static void opened(void)
+static void open_run(void)
 {
     char path[GOOD_PATH + 16];
     snprintf(path, sizeof path, "%s/run.db", dir);
     assert_int_equal(runfile_open(path, &good_topology, &run), ERR_OK);
 }
 
-static void made(void)
+static void set_up(void)
 {
     good_run_make();
     good_run_finish();
     good_files_folder(dir);
-    opened();
+    open_run();
 }
 
-static void freed(void)
+static void tear_down(void)
 {
     runfile_free(&run);
     history_free(&good);
     good_files_remove(dir);
 }
 
-static uint64_t followed(void)
+static uint64_t follow(void)
 {
     uint64_t lines = 0;
     assert_int_equal(runfile_follow(run, dir, &lines), ERR_OK);
@@ -52,28 +52,33 @@ static void append(const char *name, const char *text)
     fclose(f);
 }
 
-static void test_runfile__what_was_written_is_loaded_in_merged_order(void **state)
+static void test_runfile__events_of_all_processes_are_loaded_in_time_order(void **state)
 {
     (void)state;
-    made();
+    set_up();
     good_files_database(dir);
     good_files_write(dir, 0, INT64_MAX);
-    assert_int_equal(followed(), good.events_n + good.legs_n);
+
+    assert_int_equal(follow(), good.events_n + good.legs_n);
     assert_int_equal(runfile_records(run, dir), ERR_OK);
     assert_int_equal(load_run(run, &good_topology, &loaded), ERR_OK);
+
     const struct history *h = &loaded.history;
     assert_int_equal(h->events_n, good.events_n);
     assert_int_equal(h->legs_n, good.legs_n);
     assert_int_equal(h->rows_n, good.rows_n);
     assert_true(h->rows_known);
     assert_int_equal(h->gaps, 0);
+
     for (size_t i = 1; i < h->events_n; i++) {
         assert_true(h->events[i - 1].at.us <= h->events[i].at.us);
     }
+
     const struct history_outage *fault = history_fault(h);
     assert_non_null(fault);
     assert_int_equal(fault->from, GOOD_FAULT);
     assert_string_equal(fault->what, "crash");
+
     for (size_t i = 0; i < h->rows_n; i++) {
         assert_int_equal(h->rows[i].key, good_rows[i].key);
         assert_int_equal(h->rows[i].at_us, good_rows[i].at_us);
@@ -82,90 +87,104 @@ static void test_runfile__what_was_written_is_loaded_in_merged_order(void **stat
         assert_string_equal(h->rows[i].instrument, good_rows[i].instrument);
         assert_int_equal(strlen(h->rows[i].hash), 16);
     }
+
     load_free(&loaded);
-    freed();
+    tear_down();
 }
 
 static void test_runfile__an_amended_row_has_another_checksum(void **state)
 {
     (void)state;
     char before[EVENT_TEXT_LEN];
-    made();
+    set_up();
     good_files_database(dir);
     good_files_write(dir, 0, INT64_MAX);
-    assert_true(followed() > 0);
+
+    assert_true(follow() > 0);
     assert_int_equal(runfile_records(run, dir), ERR_OK);
     assert_int_equal(load_run(run, &good_topology, &loaded), ERR_OK);
     assert_true(loaded.history.rows_n > 0);
     memcpy(before, loaded.history.rows[0].hash, sizeof before);
     load_free(&loaded);
+
     good_files_amend(dir);
     assert_int_equal(runfile_records(run, dir), ERR_OK);
     assert_int_equal(load_run(run, &good_topology, &loaded), ERR_OK);
     assert_string_not_equal(loaded.history.rows[0].hash, before);
+
     load_free(&loaded);
-    freed();
+    tear_down();
 }
 
-static void test_runfile__a_second_look_reads_only_what_is_new(void **state)
+static void test_runfile__a_second_follow_reads_only_new_lines(void **state)
 {
     (void)state;
-    made();
+    set_up();
     good_files_write(dir, 0, GOOD_FAULT);
-    uint64_t first = followed();
+
+    uint64_t first = follow();
     assert_true(first > 0);
-    assert_int_equal(followed(), 0);
+    assert_int_equal(follow(), 0);
+
     good_files_write(dir, GOOD_FAULT, INT64_MAX);
-    /* The follower may have died in between. */
+    /* Reopen the file, as a reader does after a crash. */
     runfile_free(&run);
-    opened();
-    assert_int_equal(first + followed(), good.events_n + good.legs_n);
-    freed();
+    open_run();
+    assert_int_equal(first + follow(), good.events_n + good.legs_n);
+
+    tear_down();
 }
 
-static void test_runfile__half_a_line_is_read_when_it_is_whole(void **state)
+static void test_runfile__a_partial_line_is_read_once_it_is_complete(void **state)
 {
     (void)state;
-    made();
+    set_up();
     good_files_write(dir, 0, GOOD_FAULT);
-    err_ignore(followed() > 0 ? ERR_OK : ERR_STATE, "only what follows counts here");
+    err_ignore(follow() > 0 ? ERR_OK : ERR_STATE, "only what follows counts here");
+
     append("pub/events.jsonl",
            "{\"at\":\"2026-01-01T00:00:00.000001Z\",\"at_us\":5,\"hlc\":1,\"process\":\"pub\",");
-    assert_int_equal(followed(), 0);
+    assert_int_equal(follow(), 0);
+
     append("pub/events.jsonl", "\"incarnation\":1,\"seq\":99,\"kind\":\"lease_got\"}\n");
-    assert_int_equal(followed(), 1);
+    assert_int_equal(follow(), 1);
     assert_int_equal(runfile_strange(run), 0);
-    freed();
+
+    tear_down();
 }
 
-static void test_runfile__half_a_line_that_a_crash_left_is_counted_and_passed_over(void **state)
+static void test_runfile__a_line_torn_by_a_crash_is_counted_and_skipped(void **state)
 {
     (void)state;
-    made();
+    set_up();
     good_files_write(dir, 0, GOOD_FAULT);
-    err_ignore(followed() > 0 ? ERR_OK : ERR_STATE, "only what follows counts here");
+    err_ignore(follow() > 0 ? ERR_OK : ERR_STATE, "only what follows counts here");
     append("pub/events.jsonl",
            "{\"at\":\"2026-01-01T00:00:0\n{\"at\":\"2026-01-01T00:00:00.000001Z\","
            "\"at_us\":5,\"process\":\"pub\",\"incarnation\":2,\"seq\":1,"
            "\"kind\":\"process_start\"}\n");
-    assert_int_equal(followed(), 2);
+
+    assert_int_equal(follow(), 2);
     assert_int_equal(runfile_strange(run), 1);
-    freed();
+
+    tear_down();
 }
 
-static void test_runfile__a_missing_number_is_a_gap(void **state)
+static void test_runfile__a_missing_sequence_number_counts_as_a_gap(void **state)
 {
     (void)state;
-    made();
+    set_up();
     good_files_write(dir, 0, GOOD_FAULT);
     append("pub/events.jsonl",
            "{\"at\":\"2026-01-01T00:00:00.000001Z\",\"at_us\":5,\"process\":\"pub\","
            "\"incarnation\":1,\"seq\":100000,\"kind\":\"lease_got\"}\n");
-    assert_true(followed() > 0);
+
+    assert_true(follow() > 0);
     assert_int_equal(load_run(run, &good_topology, &loaded), ERR_OK);
     assert_int_equal(loaded.history.gaps, 1);
+
     load_free(&loaded);
-    freed();
+    tear_down();
 }
 
 static void test_runfile__missing_lines_of_a_call_log_are_counted(void **state)
@@ -175,9 +194,10 @@ static void test_runfile__missing_lines_of_a_call_log_are_counted(void **state)
         "{\"incarnation\":%d,\"seq\":%d,\"device\":\"SEP000000001001\",\"begin_us\":5,"
         "\"begin\":\"2026-01-01T00:00:00.000005Z\"}\n";
     static const int lines[][2] = {{1, 1}, {1, 2}, {1, 5}, {2, 1}, {3, 3}};
-    made();
+    set_up();
     struct device_info first;
     assert_true(topology_device(&good_topology, (struct device_id){1}, &first));
+
     good_files_write(dir, 0, GOOD_FAULT);
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
         char line[256];
@@ -187,33 +207,38 @@ static void test_runfile__missing_lines_of_a_call_log_are_counted(void **state)
         memcpy(name, first.name, strlen(first.name));
         append("fleet/calls.log", line);
     }
-    assert_true(followed() > 0);
+
+    assert_true(follow() > 0);
     assert_int_equal(load_run(run, &good_topology, &loaded), ERR_OK);
     assert_int_equal(loaded.history.lines_gone, 4);
+
     load_free(&loaded);
-    freed();
+    tear_down();
 }
 
 static void test_runfile__without_a_record_database_the_rows_are_not_known(void **state)
 {
     (void)state;
-    made();
+    set_up();
     good_files_write(dir, 0, INT64_MAX);
-    assert_true(followed() > 0);
+
+    assert_true(follow() > 0);
     assert_int_equal(load_run(run, &good_topology, &loaded), ERR_OK);
     assert_false(loaded.history.rows_known);
+
     load_free(&loaded);
-    freed();
+    tear_down();
 }
 
-static void test_runfile__records_that_are_older_than_the_events_are_not_known(void **state)
+static void test_runfile__a_record_database_marked_late_is_not_copied(void **state)
 {
     (void)state;
     char late[GOOD_PATH + 64];
-    made();
+    set_up();
     good_files_database(dir);
     good_files_write(dir, 0, INT64_MAX);
-    assert_true(followed() > 0);
+    assert_true(follow() > 0);
+
     snprintf(late, sizeof late, "%s/proc/icma/icm.db" RUNFILE_LATE, dir);
     for (int i = 0; i < 2; i++) {
         assert_int_equal(runfile_records(run, dir), ERR_OK);
@@ -222,36 +247,41 @@ static void test_runfile__records_that_are_older_than_the_events_are_not_known(v
         load_free(&loaded);
         append("icma/icm.db" RUNFILE_LATE, "");
     }
+
     assert_int_equal(access(late, F_OK), 0);
-    freed();
+    tear_down();
 }
 
-static void test_runfile__a_machine_with_another_clock_is_brought_to_the_fleets(void **state)
+static void test_runfile__times_of_another_machine_are_converted_to_the_fleet_clock(void **state)
 {
     (void)state;
-    made();
+    set_up();
     for (size_t i = 0; i < good.events_n; i++) {
         if (proc_id_eq(good_events[i].proc, GOOD_PUB)) {
             good_events[i].at.us += INT64_C(3600000000);
         }
     }
+
     good_files_write(dir, 0, INT64_MAX);
-    assert_true(followed() > 0);
+    assert_true(follow() > 0);
     assert_int_equal(load_run(run, &good_topology, &loaded), ERR_OK);
     assert_true(loaded.history.end_us < INT64_C(3600000000));
+
     load_free(&loaded);
-    freed();
+    tear_down();
 }
 
-static void test_runfile__meta_is_kept(void **state)
+static void test_runfile__a_meta_value_is_stored_and_read_back(void **state)
 {
     (void)state;
     char value[RUNFILE_META_LEN];
-    made();
+    set_up();
+
     assert_string_equal(runfile_meta(run, "scenario", value), "");
     assert_int_equal(runfile_meta_set(run, "scenario", "subscriber-fails"), ERR_OK);
     assert_string_equal(runfile_meta(run, "scenario", value), "subscriber-fails");
-    freed();
+
+    tear_down();
 }
 
 static void test_runfile__a_file_that_is_no_database_is_refused(void **state)
@@ -259,15 +289,17 @@ static void test_runfile__a_file_that_is_no_database_is_refused(void **state)
     (void)state;
     char path[GOOD_PATH + 16];
     struct runfile *other = NULL;
-    made();
+    set_up();
     snprintf(path, sizeof path, "%s/other", dir);
     FILE *f = fopen(path, "w");
     assert_non_null(f);
     fputs("this is no database, and long enough to be looked at as one", f);
     fclose(f);
+
     assert_int_equal(runfile_open(path, &good_topology, &other), ERR_CORRUPT);
     assert_null(other);
-    freed();
+
+    tear_down();
 }
 
 static void write_file(const char *path, const char *text)
@@ -282,31 +314,36 @@ static void test_runfile__the_topology_is_kept_with_the_run(void **state)
 {
     (void)state;
     char path[GOOD_PATH + 32];
-    made();
+    set_up();
     snprintf(path, sizeof path, "%s/topology.yaml", dir);
+
     assert_null(runfile_topology(run));
     assert_int_equal(runfile_topology_keep(run, path), ERR_IO);
+
     write_file(path, "name: first\n");
     assert_int_equal(runfile_topology_keep(run, path), ERR_OK);
-    /* A run has one topology: what the file becomes later is another run's. */
+
+    /* A run has one topology: a later change of the file is ignored. */
     write_file(path, "name: second\n");
     assert_int_equal(runfile_topology_keep(run, path), ERR_OK);
     char *text = runfile_topology(run);
     assert_string_equal(text, "name: first\n");
     free(text);
-    freed();
+
+    tear_down();
 }
 
-static void test_runfile__a_look_changes_nothing(void **state)
+static void test_runfile__a_read_only_open_changes_and_creates_no_file(void **state)
 {
     (void)state;
     char path[GOOD_PATH + 32];
     struct runfile *look = NULL;
-    made();
+    set_up();
     good_files_write(dir, 0, INT64_MAX);
-    uint64_t lines = followed();
+    uint64_t lines = follow();
     snprintf(path, sizeof path, "%s/run.db", dir);
-    /* While it is written, and afterwards. */
+
+    /* First while a writer has the file open, then after it has closed it. */
     for (int i = 0; i < 2; i++) {
         assert_int_equal(runfile_look(path, &look), ERR_OK);
         assert_int_equal(load_run(look, &good_topology, &loaded), ERR_OK);
@@ -316,49 +353,54 @@ static void test_runfile__a_look_changes_nothing(void **state)
         runfile_free(&look);
         runfile_free(&run);
     }
+
     snprintf(path, sizeof path, "%s/run.db-shm", dir);
     assert_int_not_equal(access(path, F_OK), 0);
-    freed();
+    tear_down();
 }
 
-static void test_runfile__a_look_at_something_else_says_what_it_is_not(void **state)
+static void test_runfile__a_read_only_open_of_a_bad_file_returns_the_matching_error(void **state)
 {
     (void)state;
     char path[GOOD_PATH + 32];
     struct runfile *look = NULL;
     sqlite3 *db = NULL;
-    made();
+    set_up();
+
     assert_int_equal(runfile_look(dir, &look), ERR_IO);
     snprintf(path, sizeof path, "%s/nothing", dir);
     assert_int_equal(runfile_look(path, &look), ERR_IO);
+
     snprintf(path, sizeof path, "%s/other?#%%", dir);
     write_file(path, "this is no database, and long enough to be looked at as one");
     assert_int_equal(runfile_look(path, &look), ERR_CORRUPT);
     write_file(path, "");
     assert_int_equal(runfile_look(path, &look), ERR_CORRUPT);
+
     assert_int_equal(sqlite3_open(path, &db), SQLITE_OK);
     assert_int_equal(sqlite3_exec(db, "PRAGMA user_version = 99", NULL, NULL, NULL), SQLITE_OK);
     sqlite3_close(db);
     assert_int_equal(runfile_look(path, &look), ERR_VERSION);
     assert_null(look);
-    freed();
+
+    tear_down();
 }
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_runfile__the_topology_is_kept_with_the_run),
-    cmocka_unit_test(test_runfile__a_look_changes_nothing),
-    cmocka_unit_test(test_runfile__a_look_at_something_else_says_what_it_is_not),
-    cmocka_unit_test(test_runfile__what_was_written_is_loaded_in_merged_order),
+    cmocka_unit_test(test_runfile__a_read_only_open_changes_and_creates_no_file),
+    cmocka_unit_test(test_runfile__a_read_only_open_of_a_bad_file_returns_the_matching_error),
+    cmocka_unit_test(test_runfile__events_of_all_processes_are_loaded_in_time_order),
     cmocka_unit_test(test_runfile__an_amended_row_has_another_checksum),
-    cmocka_unit_test(test_runfile__a_second_look_reads_only_what_is_new),
-    cmocka_unit_test(test_runfile__half_a_line_is_read_when_it_is_whole),
-    cmocka_unit_test(test_runfile__half_a_line_that_a_crash_left_is_counted_and_passed_over),
-    cmocka_unit_test(test_runfile__a_missing_number_is_a_gap),
+    cmocka_unit_test(test_runfile__a_second_follow_reads_only_new_lines),
+    cmocka_unit_test(test_runfile__a_partial_line_is_read_once_it_is_complete),
+    cmocka_unit_test(test_runfile__a_line_torn_by_a_crash_is_counted_and_skipped),
+    cmocka_unit_test(test_runfile__a_missing_sequence_number_counts_as_a_gap),
     cmocka_unit_test(test_runfile__missing_lines_of_a_call_log_are_counted),
     cmocka_unit_test(test_runfile__without_a_record_database_the_rows_are_not_known),
-    cmocka_unit_test(test_runfile__records_that_are_older_than_the_events_are_not_known),
-    cmocka_unit_test(test_runfile__a_machine_with_another_clock_is_brought_to_the_fleets),
-    cmocka_unit_test(test_runfile__meta_is_kept),
+    cmocka_unit_test(test_runfile__a_record_database_marked_late_is_not_copied),
+    cmocka_unit_test(test_runfile__times_of_another_machine_are_converted_to_the_fleet_clock),
+    cmocka_unit_test(test_runfile__a_meta_value_is_stored_and_read_back),
     cmocka_unit_test(test_runfile__a_file_that_is_no_database_is_refused),
 };
 

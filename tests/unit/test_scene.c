@@ -16,13 +16,14 @@ static struct scene_proc *proc(const char *name)
     return &scene.procs[topology_proc_named(&topology, name).v - 1];
 }
 
-/* The small cluster as it should be. */
+/* Set up a healthy scene of the small topology. */
 static int healthy_cluster(void **state)
 {
     (void)state;
     memset(&scene, 0, sizeof scene);
     memset(&homes, 0, sizeof homes);
     assert_int_equal(topology_file_load("deploy/topologies/small.yaml", stderr, &topology), ERR_OK);
+
     for (uint32_t i = 0; i < topology.procs_n; i++) {
         scene.procs[i].state = SCENE_UP;
         scene.procs[i].node.callmanager = topology.procs[i].callmanager;
@@ -31,6 +32,7 @@ static int healthy_cluster(void **state)
         scene.procs[i].pg.provider_up = true;
         scene.procs[i].pg.controller_up = true;
     }
+
     scene.members = members_first(&topology);
     scene.leader = topology_proc_named(&topology, "sub1");
     proc("pga")->pg.active = true;
@@ -45,7 +47,7 @@ static bool healthy(void)
     return scene_healthy(&scene, &topology, &homes, why);
 }
 
-static void test_scene__a_cluster_as_it_should_be_is_healthy(void **state)
+static void test_scene__a_cluster_without_faults_is_healthy(void **state)
 {
     (void)state;
     assert_true(healthy());
@@ -60,7 +62,7 @@ static void test_scene__a_dead_node_is_named(void **state)
     assert_string_equal(why, "sub2 is down");
 }
 
-static void test_scene__a_recorder_is_not_needed(void **state)
+static void test_scene__a_cluster_is_healthy_without_its_recorder(void **state)
 {
     (void)state;
     proc("recorder")->state = SCENE_DOWN;
@@ -75,7 +77,7 @@ static void test_scene__a_crashed_service_is_named(void **state)
     assert_string_equal(why, "the CallManager of sub1 is down");
 }
 
-static void test_scene__all_that_are_not_up_are_named(void **state)
+static void test_scene__every_process_that_is_not_up_is_named(void **state)
 {
     (void)state;
     proc("sub2")->state = SCENE_HUNG;
@@ -109,7 +111,7 @@ static void test_scene__missing_monitors_are_not_healthy(void **state)
     assert_string_equal(why, "pga has 23 of 24 monitors");
 }
 
-static void test_scene__devices_away_from_home_must_be_busy(void **state)
+static void test_scene__only_devices_in_a_call_may_be_on_a_backup_node(void **state)
 {
     (void)state;
     homes.at_home = 60;
@@ -127,15 +129,16 @@ static void test_scene__agents_must_be_logged_in(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test_setup(test_scene__a_cluster_as_it_should_be_is_healthy, healthy_cluster),
+    cmocka_unit_test_setup(test_scene__a_cluster_without_faults_is_healthy, healthy_cluster),
     cmocka_unit_test_setup(test_scene__a_dead_node_is_named, healthy_cluster),
-    cmocka_unit_test_setup(test_scene__a_recorder_is_not_needed, healthy_cluster),
+    cmocka_unit_test_setup(test_scene__a_cluster_is_healthy_without_its_recorder, healthy_cluster),
     cmocka_unit_test_setup(test_scene__a_crashed_service_is_named, healthy_cluster),
-    cmocka_unit_test_setup(test_scene__all_that_are_not_up_are_named, healthy_cluster),
+    cmocka_unit_test_setup(test_scene__every_process_that_is_not_up_is_named, healthy_cluster),
     cmocka_unit_test_setup(test_scene__no_leader_is_not_healthy, healthy_cluster),
     cmocka_unit_test_setup(test_scene__two_standby_sides_are_not_healthy, healthy_cluster),
     cmocka_unit_test_setup(test_scene__missing_monitors_are_not_healthy, healthy_cluster),
-    cmocka_unit_test_setup(test_scene__devices_away_from_home_must_be_busy, healthy_cluster),
+    cmocka_unit_test_setup(test_scene__only_devices_in_a_call_may_be_on_a_backup_node,
+                           healthy_cluster),
     cmocka_unit_test_setup(test_scene__agents_must_be_logged_in, healthy_cluster),
 };
 
