@@ -97,20 +97,27 @@ static const char *why_stale(const struct api *api)
 static void answer_health(const struct call *c)
 {
     const char *why = why_stale(c->api);
-    http_json(c->request, why == NULL ? 200 : 503,
-              json_pack("{s:s}", "status", why == NULL ? "ok" : why));
+    if (why == NULL) {
+        http_json(c->request, 200, json_pack("{s:s}", "status", "ok"));
+    } else {
+        http_json(c->request, 503, json_pack("{s:s}", "status", why));
+    }
 }
 
 static void answer_session(const struct call *c)
 {
     const struct settings *s = c->api->settings;
+    const char *cluster = NULL;
+    const char *cannot_break = NO_CLUSTER;
+    if (c->api->playback != NULL) {
+        cluster = s->cluster;
+        cannot_break = access_admit(s, &c->visitor, ACCESS_BREAK).why;
+    }
+
     http_json(c->request, 200,
-              json_pack("{s:o, s:b, s:b, s:b, s:o, s:s?}", "cluster",
-                        json_text_of(c->api->playback != NULL ? s->cluster : NULL), "cuts", s->cuts,
-                        "power", s->power, "machines", s->machines, "power_hints",
-                        settings_power_hints(s), "cannot_break",
-                        c->api->playback != NULL ? access_admit(s, &c->visitor, ACCESS_BREAK).why
-                                                 : NO_CLUSTER));
+              json_pack("{s:o, s:b, s:b, s:b, s:o, s:s?}", "cluster", json_text_of(cluster), "cuts",
+                        s->cuts, "power", s->power, "machines", s->machines, "power_hints",
+                        settings_power_hints(s), "cannot_break", cannot_break));
 }
 
 static void answer_site(const struct call *c)

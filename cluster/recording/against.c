@@ -15,11 +15,13 @@ static const char *const strokes[2] = {"stroke:var(--n0)", "stroke:var(--n3);str
 
 static void write_summary(FILE *f, const struct judged *j, const char *name, int which)
 {
+    static const int colours[2] = {0, 3};
+    static const char *const keys[2] = {"A ───", "B ╌╌╌"};
     char summary[SUMMARY_LEN];
     const char *verdict = check_verdict_text(j->verdict);
 
-    fprintf(f, "<section><h2><span style=\"color:var(--n%d)\">%s</span> ", which == 0 ? 0 : 3,
-            which == 0 ? "A ───" : "B ╌╌╌");
+    fprintf(f, "<section><h2><span style=\"color:var(--n%d)\">%s</span> ", colours[which],
+            keys[which]);
     page_text(f, name);
     fprintf(f, " <span class=\"pill %s\">%s</span></h2>", verdict, verdict);
     page_say(f, "%s: %s", j->site, summary_of(j, summary));
@@ -37,13 +39,17 @@ static const char *sign_of(int64_t difference)
 static void time_row(FILE *f, const char *what, int64_t a, int64_t b)
 {
     char a_text[PAGE_TIME_LEN], b_text[PAGE_TIME_LEN], difference_text[PAGE_TIME_LEN];
-    const bool both = a != TIMINGS_NONE && b != TIMINGS_NONE;
-    /* Truncate to milliseconds first, so that the difference matches the two values shown. */
-    const int64_t difference = (a / 1000 - b / 1000) * 1000;
+    const char *sign = "";
+    int64_t amount = TIMINGS_NONE;
+    if (a != TIMINGS_NONE && b != TIMINGS_NONE) {
+        /* Truncate to milliseconds first, so that the difference matches the two values shown. */
+        const int64_t difference = (a / 1000 - b / 1000) * 1000;
+        sign = sign_of(difference);
+        amount = llabs(difference);
+    }
 
     fprintf(f, "<tr><td>%s<td class=n>%s<td class=n>%s<td class=n>%s%s</tr>", what,
-            page_time(a, a_text), page_time(b, b_text), both ? sign_of(difference) : "",
-            page_time(both ? llabs(difference) : TIMINGS_NONE, difference_text));
+            page_time(a, a_text), page_time(b, b_text), sign, page_time(amount, difference_text));
 }
 
 static void count_row(FILE *f, const char *what, uint64_t a, uint64_t b)

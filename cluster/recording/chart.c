@@ -98,7 +98,7 @@ static void layer(FILE *f, const uint32_t *counts, uint32_t *base, uint32_t tota
     for (int b = BUCKETS; b >= 0; b--) {
         if (b == BUCKETS || b == 0 || base[b] != base[b + 1]) {
             unsigned long long y = TOP + HEIGHT - (unsigned long long)base[b] * HEIGHT / total;
-            fprintf(f, "H%dV%llu", b == BUCKETS ? PLOT_LEFT + b : PLOT_LEFT + b + 1, y);
+            fprintf(f, "H%dV%llu", PLOT_LEFT + min(b + 1, BUCKETS), y);
         }
     }
     fprintf(f, "H%dZ\"/>", PLOT_LEFT);
@@ -185,12 +185,17 @@ static int by_placement_order(const void *a, const void *b)
 static bool is_free(const struct labels *l, const struct label *label, int lane)
 {
     for (const struct label *other = l->all; other < label; other++) {
-        int upper = other->lane > lane ? other->x : label->x;
-        const struct label *lower = other->lane > lane ? label : other;
+        const struct label *upper = label;
+        const struct label *lower = other;
+        if (other->lane > lane) {
+            upper = other;
+            lower = label;
+        }
+
         bool beside =
             other->lane == lane && label->from < other->until && other->from < label->until;
-        bool through = other->lane < LANES && other->lane != lane && lower->from < upper &&
-                       upper < lower->until;
+        bool through = other->lane < LANES && other->lane != lane && lower->from < upper->x &&
+                       upper->x < lower->until;
         if (beside || through) {
             return false;
         }
@@ -249,9 +254,12 @@ static void draw_label(FILE *f, const struct label *l)
         return;
     }
 
-    bool left = l->from < l->x;
-    fprintf(f, "<text%s x=%d y=%d%s>", l->fault ? " class=fault" : "", left ? l->x - 2 : l->x + 2,
-            y, left ? " text-anchor=end" : "");
+    const char *class = l->fault ? " class=fault" : "";
+    if (l->from < l->x) {
+        fprintf(f, "<text%s x=%d y=%d text-anchor=end>", class, l->x - 2, y);
+    } else {
+        fprintf(f, "<text%s x=%d y=%d>", class, l->x + 2, y);
+    }
     page_text(f, l->text);
     fputs("</text>", f);
 }
@@ -423,10 +431,11 @@ static void draw_outages(FILE *f, const struct history *h, struct plot_span s, u
             continue;
         }
 
+        const int height = of_service ? 7 : 14;
         fprintf(f,
                 "<rect x=%d y=%d width=%d height=%d fill=\"var(--fail-bg)\" "
                 "stroke=\"var(--fail)\"/>",
-                x, of_service ? top + 7 : top, max(width, 3), of_service ? 7 : 14);
+                x, top + 14 - height, max(width, 3), height);
         fprintf(f, "<text class=fault x=%d y=%d>", x + 6, top + 11);
         if (width > 60) {
             page_text(f, o->what);

@@ -136,8 +136,11 @@ enum err judged_make(struct runfile *runfile, const struct topology *topology, j
     json_t *steps = runfile_steps(runfile);
     j->chaos = json_is_integer(json_object_get(steps, "left_out"));
     j->left_out = (size_t)json_integer_value(json_object_get(steps, "left_out"));
-    j->timings =
-        j->chaos ? effects_worst(&j->figures.effects) : effects_from_first(&j->figures.effects);
+    if (j->chaos) {
+        j->timings = effects_worst(&j->figures.effects);
+    } else {
+        j->timings = effects_from_first(&j->figures.effects);
+    }
 
     add_bounds(j, json_object_get(steps, "at_most"));
     add_steps(j, steps);

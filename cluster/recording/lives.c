@@ -101,9 +101,9 @@ enum err lives_find(struct lives *l, const struct topology *topology, struct liv
                     struct event *events, size_t n)
 {
     *l = (struct lives){.clock = clock};
-    size_t lives = n > 0 ? 1 : 0;
-    for (size_t i = 1; i < n; i++) {
-        lives += !same_life(&events[i - 1], &events[i]);
+    size_t lives = 0;
+    for (size_t i = 0; i < n; i++) {
+        lives += i == 0 || !same_life(&events[i - 1], &events[i]);
     }
 
     l->at = calloc(lives + 1, sizeof l->at[0]);
@@ -112,8 +112,8 @@ enum err lives_find(struct lives *l, const struct topology *topology, struct liv
     }
 
     collect_lives(l, events, n);
-    const struct life *first = clock.offset_us == 0 ? reference_life(l, topology) : NULL;
-    if (first != NULL) {
+    const struct life *first = reference_life(l, topology);
+    if (clock.offset_us == 0 && first != NULL) {
         l->clock.offset_us = first->offset_us;
     }
     compute_shifts(l);

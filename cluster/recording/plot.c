@@ -10,8 +10,10 @@ int plot_x(struct plot_span s, int64_t at)
     if (at <= s.from || s.until <= s.from) {
         return PLOT_LEFT;
     }
-    return at >= s.until ? PLOT_LEFT + PLOT_COLUMNS
-                         : PLOT_LEFT + (int)((at - s.from) * PLOT_COLUMNS / (s.until - s.from));
+    if (at >= s.until) {
+        return PLOT_LEFT + PLOT_COLUMNS;
+    }
+    return PLOT_LEFT + (int)((at - s.from) * PLOT_COLUMNS / (s.until - s.from));
 }
 
 /* A step of 1, 2 or 5 times a power of ten that makes at most eleven ticks. */

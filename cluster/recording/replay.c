@@ -90,7 +90,9 @@ static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op
     n->snapshot = (uint64_t)raft->snapshot;
     n->voters = raft->members.voters;
     n->standbys = raft->members.standbys;
-    n->hash = raft->hash_index == raft->applied ? (uint64_t)raft->hash : 0;
+    if (raft->hash_index == raft->applied) {
+        n->hash = (uint64_t)raft->hash;
+    }
     n->callmanager = life->callmanager;
     n->ctimanager = life->ctimanager;
     n->lease = life->lease;
@@ -282,7 +284,9 @@ enum err replay_to(struct replay *r, int64_t at_us, struct scene *ret_scene)
     for (uint16_t v = 1; v <= r->topology->procs_n; v++) {
         struct scene_proc *p = &r->scene.procs[v - 1];
         p->state = state_of(r, (struct proc_id){v});
-        p->pid = p->state == SCENE_DOWN ? 0 : r->site.procs[v].life.pid;
+        if (p->state != SCENE_DOWN) {
+            p->pid = r->site.procs[v].life.pid;
+        }
     }
 
     /* Fill the fleets in a second pass: their agent counts depend on which PG sides are active. */

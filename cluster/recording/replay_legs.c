@@ -184,13 +184,16 @@ static void begin_media(struct replay_legs *l, const struct event *e)
 static enum err route(struct replay_legs *l, const struct event *e)
 {
     struct replay_route *r = route_of(l, e->call);
-    enum route answer = e->kind == EVENT_ROUTE_REQUESTED ? ROUTE_NONE : event_routed_how(e);
+
     if (r == NULL) {
         TRY(grow((void **)&l->routes, &l->routes_cap, l->routes_n, sizeof l->routes[0]));
         r = &l->routes[l->routes_n++];
     }
 
-    *r = (struct replay_route){.call = e->call, .answer = answer};
+    *r = (struct replay_route){.call = e->call, .answer = ROUTE_NONE};
+    if (e->kind == EVENT_ROUTED) {
+        r->answer = event_routed_how(e);
+    }
     refresh_callers(l, e->call);
     return ERR_OK;
 }

@@ -10,6 +10,7 @@
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define LEGS_MAX   200 /* rows in each table of legs */
@@ -440,7 +441,7 @@ static void moments(FILE *f, const struct judged *j)
 
         bool before = e->at.us < zero;
         fprintf(f, "<tr><td class=n>%s%s<td class=id>", before ? "−" : "+",
-                page_time(before ? zero - e->at.us : e->at.us - zero, at));
+                page_time(llabs(e->at.us - zero), at));
         page_text(f, e->proc.v > PROCS_MAX ? "operator" : topology_name(h->topology, e->proc));
         fputs("<td>", f);
         moment_text(f, h->topology, e);

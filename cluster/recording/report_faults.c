@@ -37,10 +37,14 @@ static void close_up(FILE *f, const struct judged *j)
     const int64_t until = min(t->fault_at + took * 3 / 2, h->end_us);
 
     fputs("<section><h2>The worst moment, close up</h2><p class=lead>", f);
-    page_say(f, "Fault %td, %s: %s. Phones, leader and PG were %s%s.",
-             e - j->figures.effects.at + 1, fault_words_target(h->topology, e->fault.parts, target),
-             e->fault.detail, recovered ? "in place again after " : "never all in place again",
-             recovered ? page_time(t->steady, time) : "");
+    page_say(f, "Fault %td, %s: %s. ", e - j->figures.effects.at + 1,
+             fault_words_target(h->topology, e->fault.parts, target), e->fault.detail);
+    if (recovered) {
+        page_say(f, "Phones, leader and PG were in place again after %s.",
+                 page_time(t->steady, time));
+    } else {
+        page_text(f, "Phones, leader and PG were never all in place again.");
+    }
     fputs("</p>", f);
 
     bands_draw(f, j, (struct plot_span){t->fault_at - took / 4, until});

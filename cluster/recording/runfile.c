@@ -155,8 +155,11 @@ static enum err open_read_only(struct runfile *r, const char *path, const char *
     size_t n = (size_t)snprintf(name, sizeof name, "file:");
     for (; *path != '\0' && n + 4 < sizeof name - sizeof URI_NO_LOCKS; path++) {
         bool plain = *path != '%' && *path != '?' && *path != '#'; /* special in a URI */
-        n += (size_t)snprintf(name + n, sizeof name - n, plain ? "%c" : "%%%02x",
-                              (unsigned)(unsigned char)*path);
+        if (plain) {
+            name[n++] = *path;
+        } else {
+            n += (size_t)snprintf(name + n, sizeof name - n, "%%%02x", (unsigned)*path);
+        }
     }
     snprintf(name + n, sizeof name - n, "%s", or_empty(parameters));
 
@@ -594,7 +597,11 @@ static enum err keep_promises(struct runfile *r, const struct promise *promises,
 
 static enum err keep_steps(struct runfile *r, const json_t *steps_or_null)
 {
-    char *text = steps_or_null != NULL ? json_dumps(steps_or_null, JSON_COMPACT) : NULL;
+    char *text = NULL;
+    if (steps_or_null != NULL) {
+        text = json_dumps(steps_or_null, JSON_COMPACT);
+    }
+
     enum err err = runfile_meta_set(r, STEPS, or_empty(text));
     free(text);
     return err;
