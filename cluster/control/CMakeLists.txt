@@ -15,8 +15,13 @@ room(scenario campaign.c campaign_sum.c chaos_draw.c judge.c junit.c nemesis.c o
     scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_shrink.c scenario_sim.c scenario_step.c
     scenario_write.c sim_run.c sim_seed.c sim_shrink.c fault_lines.c topology_new.c topology_text.c)
 room(bench bench.c bench_load.c bench_machine.c bench_site.c)
-room(impact account.c assumptions.c card.c confirm.c call_outcomes.c figures.c findings.c impact_files.c impact_json.c
-    impact_page.c impact_style.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c study.c wiring_svg.c)
+room(impact assumptions.c card.c confirm.c call_outcomes.c description.c figures.c findings.c impact_files.c
+    impact_json.c impact_page.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c study.c wiring_svg.c)
+foreach(file impact_prose.html impact_summary.css impact_cards.css impact_media.css)
+    string(MAKE_C_IDENTIFIER ${file} symbol)
+    rehome_embed(embedded ${symbol} impact/${file})
+    list(APPEND impact ${embedded})
+endforeach()
 room(command aftermath.c command_bench.c command_chaos.c command_check.c command_degrade.c command_drive.c command_events.c
     command_explain.c command_faults.c command_impact.c command_kill.c command_look.c command_open.c
     command_partition.c command_raft.c

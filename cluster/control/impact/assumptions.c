@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-static struct phrase beats(struct duration every, uint32_t misses)
+static struct phrase heartbeats(struct duration every, uint32_t misses)
 {
     return phrase_of("%u × %s", misses, phrase_time(duration_to_ms(every)).text);
 }
@@ -18,23 +18,23 @@ static struct phrase rate(uint32_t per_s)
 static struct assumptions in_profile(const struct topology_timers *t, enum assumptions_timer timer)
 {
     const struct assumptions all[ASSUMPTIONS_TIMERS] = {
-        {"phone keepalive", beats(t->phone_keepalive, t->phone_misses), "Cisco default",
+        {"phone keepalive", heartbeats(t->phone_keepalive, t->phone_misses), "Cisco default",
          "Station Keepalive of Unified CM. Field tests often see phones move after the first miss, "
          "in 30 to 35 s."},
         {"registrations", rate(t->registrations_per_s), "design guide",
          "Cisco IP Telephony SRND, for one CallManager. The model lets a first burst through at "
          "once."},
-        {"JTAPI heartbeat", beats(t->jtapi_heartbeat, t->cti_misses), "assumed",
+        {"JTAPI heartbeat", heartbeats(t->jtapi_heartbeat, t->cti_misses), "assumed",
          "The JTAPI Developers Guide describes it. The number of misses is our choice."},
         {"route point monitors", rate(t->point_monitors_per_s), "design guide",
          "Unified CCE 7.5 SRND, page 3-26."},
         {"phone monitors", rate(t->phone_monitors_per_s), "assumed",
          "Chosen to fit Finesse 12.0, which recovers 2,000 agents in 120 to 150 s."},
-        {"private heartbeat", beats(t->private_heartbeat, t->private_misses), "design guide",
+        {"private heartbeat", heartbeats(t->private_heartbeat, t->private_misses), "design guide",
          "Unified CCE 7.5 SRND, page 12-6."},
-        {"visible heartbeat", beats(t->mesh_heartbeat, t->mesh_misses), "design guide",
+        {"visible heartbeat", heartbeats(t->mesh_heartbeat, t->mesh_misses), "design guide",
          "Unified CCE 7.5 SRND, page 12-6, between PG and router."},
-        {"desktop heartbeat", beats(t->desktop_heartbeat, t->cti_misses), "assumed",
+        {"desktop heartbeat", heartbeats(t->desktop_heartbeat, t->cti_misses), "assumed",
          "A CTI client chooses its own; Finesse uses 3 × 5 s."},
         {"fall-back watch", phrase_time(duration_to_ms(t->fallback_watch)), "assumed",
          "Borrowed from the Connection Monitor Duration of Unified CM."},
@@ -48,12 +48,14 @@ struct assumptions assumptions_of(const struct topology *t, enum assumptions_tim
 {
     struct topology_timers field;
     err_ignore(topology_profile("srnd", &field), "it is built in");
-    struct assumptions b = in_profile(&t->timers, timer);
-    if (strcmp(b.value.text, in_profile(&field, timer).value.text) != 0) {
-        b.source = "set here";
-        b.reference = "This value comes from the profile or the site's file, not from the field.";
+
+    struct assumptions assumption = in_profile(&t->timers, timer);
+    if (strcmp(assumption.value.text, in_profile(&field, timer).value.text) != 0) {
+        assumption.source = "set here";
+        assumption.reference =
+            "This value comes from the profile or the site's file, not from the field.";
     }
-    return b;
+    return assumption;
 }
 
 static void assume(json_t *all, bool matters, const char *sentence)
@@ -86,6 +88,7 @@ json_t *assumptions_list(const struct study *s)
         places = places || design_place(t, id) != 0;
         capacities = capacities || topology_proc_of(t, id)->capacity > 0;
     }
+
     json_t *all = json_array();
     assume(all, true,
            "The figures come from a model of Unified CM and Unified CCE that follows Cisco's "
@@ -98,6 +101,7 @@ json_t *assumptions_list(const struct study *s)
     assume(all, true,
            "Nothing restarts by itself. The repair comes when the site has settled; a real node "
            "manager restarts a crashed service sooner.");
+
     assume(all, routes,
            phrase_of("%s %s times an hour and talk for %s on average. Routing pauses below %s can "
                      "hide in this traffic.",
@@ -108,6 +112,7 @@ json_t *assumptions_list(const struct study *s)
                      phrase_time(duration_to_ms(r->talk_mean)).text,
                      phrase_time(routing_pause_usual_us(t) / 1000).text)
                .text);
+
     assume(all, routes,
            "Side A of each PG is active before the loss. With side B active, the two sides and "
            "their CTI Managers swap roles.");
@@ -116,6 +121,7 @@ json_t *assumptions_list(const struct study *s)
            "by hand.");
     assume(all, routes && t->policies.login == LOGIN_MANUAL,
            "Agents log in again by hand, and the model does not guess how soon.");
+
     assume(all, places,
            "A lost place takes its phones and gateways with it. The link to a place carries its "
            "visible and its private network. Devices without a place are outside of every place.");
@@ -125,6 +131,7 @@ json_t *assumptions_list(const struct study *s)
            capacities ? "The load of a node is compared with its capacity, but the model's nodes "
                         "accept every phone."
                       : "The file names no capacities, so every node is taken to carry any load.");
+
     assume(all, true,
            "The time that a phone or an agent loses counts from the end of the call that it had at "
            "the loss.");

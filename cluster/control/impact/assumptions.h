@@ -1,5 +1,5 @@
-/* assumptions: what the figures rest on: the timers, with their sources (docs/calibration.md), and
- * the assumptions that matter for a site. */
+/* assumptions: what the figures depend on: the timers, with their sources (docs/calibration.md),
+ * and the assumptions that apply to a site. */
 #ifndef CLUSTER_CONTROL_IMPACT_ASSUMPTIONS_H
 #define CLUSTER_CONTROL_IMPACT_ASSUMPTIONS_H
 
@@ -24,12 +24,12 @@ enum assumptions_timer {
 struct assumptions {
     const char *name;
     struct phrase value;
-    const char *source; /* in a word or two */
+    const char *source; /* short: "Cisco default", "design guide", "assumed" or "set here" */
     const char *reference;
 };
 
 struct assumptions assumptions_of(const struct topology *t, enum assumptions_timer timer);
-/* An array of sentences. */
+/* A new JSON array with the assumptions that apply to the site, as strings. */
 json_t *assumptions_list(const struct study *s);
 
 #endif

@@ -2,14 +2,14 @@
 
 #include "cluster/control/terminal/memory.h"
 
-/* What is so of any leg of a call. */
+/* A summary of the legs of one call: each flag is set if it holds for any leg. */
 struct call {
     struct call_id id;
-    bool talked;          /* before the loss, or after it */
+    bool talked;          /* it was answered, before or after the loss */
     bool orphaned;        /* its CallManager is lost */
-    bool failed;          /* it ended for a reason that no person has */
-    bool waited;          /* a customer gave up while nobody was routed */
-    bool inside, outside; /* of a place that is lost or cut off */
+    bool failed;          /* it was ended by the system, not by a person */
+    bool waited;          /* a customer abandoned it during the routing pause */
+    bool inside, outside; /* a device is inside, or outside, a place that is lost or cut off */
 };
 
 static bool by_a_person(enum reason reason)
@@ -25,6 +25,7 @@ static void add_leg(struct call *c, const struct history *h, const struct histor
     struct device_info info = {0};
     (void)topology_device_place(h->topology, leg->device, &info);
     const bool inside = proc_set_has(loss->procs, info.fleet);
+
     c->talked = c->talked || leg->answer_us != 0;
     c->orphaned = c->orphaned || leg->preserved || inside ||
                   proc_set_has(loss_takes(loss, SERVICE_CALLMANAGER),
@@ -36,8 +37,8 @@ static void add_leg(struct call *c, const struct history *h, const struct histor
     c->outside = c->outside || !inside;
 }
 
-/* The voice of a call runs between its devices: a conversation ends only with the loss of one of
- * them, or with a cut between them. */
+/* Voice flows directly between the devices, so an answered call drops only if one of its devices is
+ * lost or the network between them is cut. */
 static bool is_dropped(const struct call *c, const struct loss *loss)
 {
     if (!c->talked) {
@@ -46,7 +47,7 @@ static bool is_dropped(const struct call *c, const struct loss *loss)
     return c->inside && (c->outside || loss->kind == LOSS_PLACE);
 }
 
-static enum figure fate_of(const struct call *c, const struct loss *loss)
+static enum figure outcome_of(const struct call *c, const struct loss *loss)
 {
     if (is_dropped(c, loss)) {
         return FIGURE_CALLS_DROPPED;
@@ -71,15 +72,17 @@ void call_outcomes_count(const struct history *h, const struct loss *loss, int64
             up[n++] = h->legs[i];
         }
     }
+
     if (n > 0) {
         qsort(up, n, sizeof *up, by_call);
     }
+
     for (size_t i = 0; i < n;) {
         struct call call = {.id = up[i].call};
         for (; i < n && call_id_eq(up[i].call, call.id); i++) {
             add_leg(&call, h, &up[i], loss, lost_us, paused_until_us);
         }
-        figures[fate_of(&call, loss)]++;
+        figures[outcome_of(&call, loss)]++;
     }
     free(up);
 }

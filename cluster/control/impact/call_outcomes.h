@@ -4,8 +4,8 @@
 
 #include "cluster/control/impact/figures.h"
 
-/* Adds each call to FIGURE_CALLS_GO_ON, _PRESERVED or _DROPPED. A queued caller who gives up counts
- * as dropped only until `paused_until_us`, the end of the last routing pause. */
+/* Adds each call to FIGURE_CALLS_GO_ON, _PRESERVED or _DROPPED. A queued call that is abandoned
+ * counts as dropped only until `paused_until_us`, the end of the last routing pause. */
 void call_outcomes_count(const struct history *h, const struct loss *loss, int64_t lost_us,
                          int64_t paused_until_us, int64_t figures[FIGURE_COUNT]);
 

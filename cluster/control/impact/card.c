@@ -1,13 +1,13 @@
 #include "cluster/control/impact/card.h"
 
-#include "cluster/control/impact/account.h"
+#include "cluster/control/impact/description.h"
 #include "cluster/control/impact/wiring_svg.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/recording/page.h"
 
 #include <ctype.h>
 
-#define BAR_STEP 10 /* percent; the smallest outage is still seen */
+#define BAR_STEP 10 /* percent; bars are rounded up to it, so that a small outage is visible */
 
 struct card {
     FILE *f;
@@ -15,7 +15,7 @@ struct card {
     const char *shown; /* the loss that the pictures show, if the card has several; else NULL */
 };
 
-/* The words of a loss, to compare cards by. */
+/* The description of a loss as text, to find the losses that can share a card. */
 struct wording {
     const struct study_row *row;
     char *body, *further;
@@ -44,48 +44,58 @@ void card_link(FILE *f, const struct study *s, const struct study_row *row)
     fputs("</a>", f);
 }
 
-/* A line never breaks between a number and its unit. */
+/* Writes the text with a no-break space between a number and its unit. */
 static void write_sentences(FILE *f, const char *text)
 {
     for (const char *c = text; *c != '\0'; c++) {
         const bool unit_follows = *c == ' ' && c > text && isdigit((unsigned char)c[-1]) &&
                                   (c[1] == '%' || (c[1] == 's' && !isalpha((unsigned char)c[2])));
-        page_text(f, unit_follows ? "\u00a0" : (char[]){*c, '\0'});
+        if (unit_follows) {
+            fputs("\u00a0", f);
+        } else {
+            page_text(f, (char[]){*c, '\0'});
+        }
     }
 }
 
 static void write_line(void *context, const char *topic, const char *text, uint32_t timers)
 {
     const struct card *c = context;
-    const char *before = "<small>";
     fprintf(c->f, "<dt>%s<dd>", topic);
     write_sentences(c->f, text);
+
+    const char *before = "<small>";
     for (enum assumptions_timer timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
-        const struct assumptions b = assumptions_of(c->site, timer);
+        const struct assumptions assumption = assumptions_of(c->site, timer);
         if ((timers >> timer & 1) != 0) {
-            fprintf(c->f, "%s%s %s (%s)", before, b.name, b.value.text, b.source);
+            fprintf(c->f, "%s%s %s (%s)", before, assumption.name, assumption.value.text,
+                    assumption.source);
             before = " · ";
         }
     }
-    fputs(timers != 0 ? "</small>" : "", c->f);
+    if (timers != 0) {
+        fputs("</small>", c->f);
+    }
 
-    if (c->shown != NULL && strcmp(topic, ACCOUNT_FURTHER) == 0) {
+    if (c->shown != NULL && strcmp(topic, DESCRIPTION_FURTHER) == 0) {
         fputs("<small>Computed for the loss of ", c->f);
         page_text(c->f, c->shown);
         fputs(".</small>", c->f);
     }
 }
 
-/* `inverse`: the bar is what is missing from 100 percent. */
+/* Draws the percentages as one SVG path. With `inverse`, a bar shows 100 minus the percentage. */
 static void draw_bars(FILE *f, const uint8_t *percent, bool inverse, const char *class)
 {
     int height = 0;
     bool begun = false;
     for (int i = 0; i <= FIGURES_POINTS; i++) {
-        const int next =
-            i == FIGURES_POINTS
-                ? 0
-                : ((inverse ? 100 - percent[i] : percent[i]) + BAR_STEP - 1) / BAR_STEP;
+        int next = 0; /* one step past the last point, the path returns to the baseline */
+        if (i < FIGURES_POINTS) {
+            const int share = inverse ? 100 - percent[i] : percent[i];
+            next = (share + BAR_STEP - 1) / BAR_STEP;
+        }
+
         if (next != height && !begun) {
             fprintf(f, "<path class=%s d='M0 10", class);
             begun = true;
@@ -95,19 +105,22 @@ static void draw_bars(FILE *f, const uint8_t *percent, bool inverse, const char 
         }
         height = next;
     }
-    fputs(begun ? "'/>" : "", f);
+
+    if (begun) {
+        fputs("'/>", f);
+    }
 }
 
 static void draw_lane(FILE *f, const struct figures *run, const char *label, enum site_kind kind)
 {
     fprintf(f, "<b>%s</b>", label);
     for (int part = 0; part < 2; part++) {
-        const struct figures_course *course = part == 0 ? &run->lost : &run->back;
+        const struct figures_course *timeline = part == 0 ? &run->lost : &run->back;
         fprintf(f, "<svg viewBox='0 0 %d 10' preserveAspectRatio=none>", FIGURES_POINTS);
         if (kind == SITE_PHONES) {
-            draw_bars(f, course->away, false, "away");
+            draw_bars(f, timeline->away, false, "away");
         }
-        draw_bars(f, course->works[kind], true, "out");
+        draw_bars(f, timeline->works[kind], true, "out");
         fputs("</svg>", f);
     }
 }
@@ -122,6 +135,7 @@ static void draw_timeline(FILE *f, const struct topology *t, const struct figure
     if (t->agents_n > 0) {
         draw_lane(f, run, "Agents", SITE_AGENTS);
     }
+
     fprintf(f, "<b></b><p>loss<i>%s</i><i>%s</i><p>repair<i>+%s</i></div>",
             phrase_time(run->lost.length_us / 2000).text,
             phrase_time(run->lost.length_us / 1000).text,
@@ -131,7 +145,7 @@ static void draw_timeline(FILE *f, const struct topology *t, const struct figure
 static void note_line(void *context, const char *topic, const char *text, uint32_t timers)
 {
     const struct wording *w = context;
-    FILE *f = strcmp(topic, ACCOUNT_FURTHER) == 0 ? w->further_file : w->body_file;
+    FILE *f = strcmp(topic, DESCRIPTION_FURTHER) == 0 ? w->further_file : w->body_file;
     fprintf(f, "%s: %s %u\n", topic, text, timers);
 }
 
@@ -143,13 +157,13 @@ static void note_wording(const struct study *s, const struct study_row *row, str
     ret->further_file = memory_text(&ret->further, &lengths[1]);
 
     fprintf(ret->body_file, "%s\n", phrase_harm(row).text);
-    account_tell(s, row, note_line, ret);
+    description_write(s, row, note_line, ret);
 
     memory_end(ret->body_file);
     memory_end(ret->further_file);
 }
 
-static bool joins(const struct wording *first, const struct wording *other)
+static bool shares_card(const struct wording *first, const struct wording *other)
 {
     if (other->written || other->row->effect != first->row->effect) {
         return false;
@@ -158,18 +172,18 @@ static bool joins(const struct wording *first, const struct wording *other)
            (other->further[0] == '\0' || strcmp(first->further, other->further) == 0);
 }
 
-/* Names the losses from `first` on that share its card, and returns how many they are. */
+/* Writes the titles of the losses from `first` on that share its card, and returns their number. */
 static uint32_t write_names(FILE *f, const struct study *s, struct wording *first,
                             const struct wording *end)
 {
     uint32_t all = 0;
     for (const struct wording *w = first; w < end; w++) {
-        all += joins(first, w);
+        all += shares_card(first, w);
     }
 
     uint32_t named = 0;
     for (struct wording *w = first; w < end; w++) {
-        if (!joins(first, w)) {
+        if (!shares_card(first, w)) {
             continue;
         }
         if (named++ > 0) {
@@ -217,7 +231,7 @@ static void write_card(FILE *f, const struct study *s, struct wording *first,
     }
     fprintf(f, " %s.</span></h3><dl>", phrase_harm(row).text);
 
-    account_tell(s, row, write_line, &card);
+    description_write(s, row, write_line, &card);
     fputs("</dl>", f);
     if (row->effect != STUDY_NONE) {
         write_figure(&card, row);
@@ -225,10 +239,14 @@ static void write_card(FILE *f, const struct study *s, struct wording *first,
     fputs("</article>\n", f);
 }
 
-/* An island may be as bad as anything, but that is not known: it comes after what stays down. */
+/* The sort key of the cards. The effect of an island is unknown, so it ranks between a partial
+ * outage and a loss that recovers. */
 static int rank_of(const struct study_row *row)
 {
-    return row->loss.island ? 2 * STUDY_PARTIAL - 1 : 2 * (int)row->effect;
+    if (row->loss.island) {
+        return 2 * STUDY_PARTIAL - 1;
+    }
+    return 2 * (int)row->effect;
 }
 
 void card_write_all(FILE *f, const struct study *s)

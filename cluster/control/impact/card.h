@@ -1,4 +1,4 @@
-/* card: one loss on the page: its account, where it strikes, and its timeline. */
+/* card: one loss on the page: its description, a wiring diagram and a timeline. */
 #ifndef CLUSTER_CONTROL_IMPACT_CARD_H
 #define CLUSTER_CONTROL_IMPACT_CARD_H
 
@@ -6,13 +6,13 @@
 
 #include <stdio.h>
 
-/* The cards of all listed losses, worst first. Losses with the same account share a card. */
+/* The cards of all listed losses, worst first. Losses with the same description share a card. */
 void card_write_all(FILE *f, const struct study *s);
 /* The name of a loss, as a link to its card. */
 void card_link(FILE *f, const struct study *s, const struct study_row *row);
 /* An effect as a sign, a word and a colour. */
 void card_effect(FILE *f, enum study_effect effect);
-/* The effect of a loss like that, or that it is not modelled. */
+/* The effect of a loss, as card_effect writes it, or "not modelled". */
 void card_result(FILE *f, const struct study_row *row);
 
 #endif

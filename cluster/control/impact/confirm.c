@@ -12,16 +12,16 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#define MACHINE_MS   1000 /* real processes start, elect a leader and wait for disks */
-#define TIME_PART    10
-#define CHANCE_TIMES 3 /* standard deviations of a count of calls */
+#define MACHINE_MS   1000 /* tolerance for process starts, elections and disk writes */
+#define TIME_PART    10   /* a time may differ by one tenth */
+#define CHANCE_TIMES 3    /* a count of calls may differ by so many standard deviations */
 
 static struct {
     struct cluster cluster;
-    struct operator_desk *desk;
+    struct operator_desk *connection;
     struct tail *tail;
     struct play play;
-    uint32_t cuts[CUT_NETS]; /* the numbers of the faults; 0: none */
+    uint32_t cuts[CUT_NETS]; /* the id of the fault on each network; 0: none */
     bool quiet;
 } live;
 
@@ -43,7 +43,7 @@ int confirm_possible(const struct confirm *c, const struct workdir *h, const str
     return workdir_none_up(h, "rehome down");
 }
 
-static void hear(void *context, const struct event *e, const char *line)
+static void on_event(void *context, const struct event *e, const char *line)
 {
     (void)line;
     play_take(context, e);
@@ -53,13 +53,13 @@ static int64_t pass(void *context, int64_t us)
 {
     (void)context;
     tick_sleep_ms((uint32_t)((us + 999) / 1000));
-    tail_read(live.tail, hear, &live.play);
+    tail_read(live.tail, on_event, &live.play);
     return tick_now_us();
 }
 
-static struct fault make(struct fault fault)
+static struct fault inject(struct fault fault)
 {
-    outcome_need(break_make(live.desk, &live.cluster, &fault));
+    outcome_need(break_make(live.connection, &live.cluster, &fault));
     return fault;
 }
 
@@ -70,24 +70,28 @@ static int64_t cut_off(const struct loss *loss)
         loss_parts(loss, &live.cluster.topology, &cut.from, &cut.to);
         const bool spared = loss->kind == (cut.net == CUT_PRIVATE ? LOSS_NETWORK : LOSS_PRIVATE);
         if (!spared && cut_separates(&cut, &live.cluster.topology)) {
-            const struct fault made = make(break_network(&cut));
+            const struct fault made = inject(break_network(&cut));
             live.cuts[cut.net] = made.id;
-            at_us = at_us == 0 ? made.at_us : at_us;
+            if (at_us == 0) {
+                at_us = made.at_us;
+            }
         }
     }
     return at_us;
 }
 
-/* Every backend can make the silence of a power cut: the process hangs, and is killed before the
- * repair. */
+/* A power cut is imitated in a way that every backend supports: the process hangs, and repair()
+ * kills it before the restart. Returns the time of the first fault. */
 static int64_t lose(const struct loss *loss)
 {
     int64_t at_us = 0;
     PROC_SET_EACH (id, loss->procs) {
         const bool hangs = loss->silent || loss_pauses(loss, &live.cluster.topology, id);
         const enum fault_kind kind = hangs ? FAULT_HANG : FAULT_CRASH;
-        const int64_t made_us = make(break_process(&live.cluster, id, loss->service, kind)).at_us;
-        at_us = at_us == 0 ? made_us : at_us;
+        const int64_t made_us = inject(break_process(&live.cluster, id, loss->service, kind)).at_us;
+        if (at_us == 0) {
+            at_us = made_us;
+        }
     }
     return at_us;
 }
@@ -97,18 +101,21 @@ static int64_t repair(const struct loss *loss)
     const int64_t at_us = tick_now_us();
     if (loss_is_cut(loss)) {
         for (int net = 0; net < CUT_NETS; net++) {
-            outcome_need(live.cuts[net] != 0 ? break_undo(live.desk, &live.cluster, live.cuts[net])
-                                             : OUTCOME_DONE);
+            if (live.cuts[net] != 0) {
+                outcome_need(break_undo(live.connection, &live.cluster, live.cuts[net]));
+            }
         }
         return at_us;
     }
-    PROC_SET_EACH (id, loss->silent ? loss->procs : 0) {
-        if (!loss_pauses(loss, &live.cluster.topology, id)) {
-            (void)make(break_process(&live.cluster, id, SERVICE_NONE, FAULT_CRASH));
+
+    PROC_SET_EACH (id, loss->procs) {
+        if (loss->silent && !loss_pauses(loss, &live.cluster.topology, id)) {
+            (void)inject(break_process(&live.cluster, id, SERVICE_NONE, FAULT_CRASH));
         }
     }
+
     PROC_SET_EACH (id, loss->procs) {
-        outcome_need(break_start(live.desk, &live.cluster, id, loss->service));
+        outcome_need(break_start(live.connection, &live.cluster, id, loss->service));
     }
     return at_us;
 }
@@ -120,18 +127,25 @@ static int64_t set(void *context, const struct loss *loss, bool on)
         outcome_progress("%s %s; waiting until the site has settled", on ? "losing" : "repairing",
                          loss->title);
     }
-    return !on ? repair(loss) : loss_is_cut(loss) ? cut_off(loss) : lose(loss);
+
+    if (!on) {
+        return repair(loss);
+    }
+    if (loss_is_cut(loss)) {
+        return cut_off(loss);
+    }
+    return lose(loss);
 }
 
 static void take_down(void)
 {
     if (live.tail != NULL) {
         tail_free(&live.tail);
-        operator_close(&live.desk);
+        operator_close(&live.connection);
         site_state_deinit(&live.play.site);
         tick_forget_interrupt();
         err_ignore(cluster_run_down(&live.cluster, true) == OUTCOME_DONE ? ERR_OK : ERR_IO,
-                   "it was said");
+                   "cluster_run_down has printed the error");
     }
 }
 
@@ -143,6 +157,7 @@ static void measure(struct confirm *c)
     outcome_need(judge_cluster(&live.cluster, judge_until(&live.cluster), &verdict));
     outcome_need(recorded_run_open(
         json_text_bytes(json_object_get(verdict, "run"), c->run, sizeof c->run), &past));
+
     figures_find(&past->load.history, &live.play, &c->row->loss, &c->measured);
     recorded_run_close(&past);
     json_decref(verdict);
@@ -158,52 +173,65 @@ void confirm_play(struct confirm *c, const struct workdir *h, const char *path)
                                            .cluster = name,
                                            .wait = true,
                                            .quiet = c->quiet};
+
     outcome_need(cluster_run_up(h, &up, &live.cluster));
     live.quiet = c->quiet;
     live.tail = tail_new(&live.cluster, 0);
     live.play = (struct play){.pass = pass, .set = set};
     site_state_init(&live.play.site, &live.cluster.topology);
     (void)atexit(take_down);
-    outcome_need(operator_open(&live.cluster, &live.desk));
+    outcome_need(operator_open(&live.cluster, &live.connection));
+
     const char *why = play_warm(&live.play, 1);
     if (why != NULL) {
         exit(outcome_error(OUTCOME_TIMEOUT, "try again on an idle machine",
                            "the real cluster does not settle: %s", why));
     }
+
     if (!tick_interrupted()) {
         play_loss(&live.play, &c->row->loss, true);
     }
     if (tick_interrupted()) {
         exit(outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted; the cluster is taken down"));
     }
+
     measure(c);
     take_down();
 }
 
-static int64_t allowance(const struct topology *t, const struct study_row *row, enum figure figure)
+/* By how much a measured figure may lie outside the range of the seeds. */
+static int64_t tolerance(const struct topology *t, const struct study_row *row, enum figure figure)
 {
-    int64_t root = 1;
     if (row->max[figure] == FIGURES_NEVER) {
         return 0;
     }
     if (figure == FIGURE_BACK_HOME) {
-        return row->max[figure] / 2 + MACHINE_MS; /* the longest calls decide it */
+        return row->max[figure] / 2 + MACHINE_MS; /* fall-back waits for the longest calls */
     }
     if (figures_is_time(figure)) {
-        const bool by_calls = figure == FIGURE_ROUTING_GAP || figure == FIGURE_BACK_ROUTING_GAP;
-        return MACHINE_MS + row->max[figure] / TIME_PART +
-               (by_calls ? routing_pause_usual_us(t) / 1000 : 0);
+        int64_t ms = MACHINE_MS + row->max[figure] / TIME_PART;
+        if (figure == FIGURE_ROUTING_GAP || figure == FIGURE_BACK_ROUTING_GAP) {
+            ms += routing_pause_usual_us(t) / 1000; /* a gap is measured between random calls */
+        }
+        return ms;
     }
+
+    /* Only the counts that depend on random calls vary. Their standard deviation is about the
+     * square root of the count. */
+    if (figure < FIGURE_LOGGED_OUT || figure > FIGURE_BACK_LOGGED_OUT) {
+        return 0;
+    }
+    int64_t root = 1;
     while (root * root < row->max[figure]) {
         root++;
     }
-    return figure >= FIGURE_LOGGED_OUT && figure <= FIGURE_BACK_LOGGED_OUT ? CHANCE_TIMES * root
-                                                                           : 0;
+    return CHANCE_TIMES * root;
 }
 
 bool confirm_agrees(const struct confirm *c, const struct study *s, enum figure figure)
 {
-    const int64_t measured = c->measured.of[figure], more = allowance(&s->site, c->row, figure);
+    const int64_t measured = c->measured.of[figure];
+    const int64_t more = tolerance(&s->site, c->row, figure);
     return measured >= c->row->min[figure] - more && measured <= c->row->max[figure] + more;
 }
 

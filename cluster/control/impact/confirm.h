@@ -1,4 +1,4 @@
-/* confirm: one loss on real processes, in a cluster of its own, measured in the same way. */
+/* confirm: repeats one loss on a new cluster of real processes, and measures it as in the model. */
 #ifndef CLUSTER_CONTROL_IMPACT_CONFIRM_H
 #define CLUSTER_CONTROL_IMPACT_CONFIRM_H
 
@@ -15,14 +15,14 @@ struct confirm {
     char run[WORKDIR_PATH_MAX];
 };
 
-/* Whether it can be played here and now; prints the reason if not. */
+/* Checks that the backend can cause the loss, that Raft keeps a majority, and that no cluster is
+ * running. Prints any error. */
 MUST_CHECK int confirm_possible(const struct confirm *c, const struct workdir *h,
                                 const struct study *s);
 /* `path` is the file of the site. It ends the command if something fails; the cluster is destroyed
  * in any case. */
 void confirm_play(struct confirm *c, const struct workdir *h, const char *path);
-/* Whether a measured figure lies within the spread of the seeds, widened by what one more run may
- * add. */
+/* Whether a measured figure lies within the range of the seeds, plus a tolerance. */
 bool confirm_agrees(const struct confirm *c, const struct study *s, enum figure figure);
 uint32_t confirm_differences(const struct confirm *c, const struct study *s);
 

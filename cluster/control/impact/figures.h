@@ -1,15 +1,16 @@
-/* figures: what one loss cost in one run, read from its history. docs/impact.md defines each. */
+/* figures: the cost of one loss in one run, computed from its history. docs/impact.md defines each
+ * figure. */
 #ifndef CLUSTER_CONTROL_IMPACT_FIGURES_H
 #define CLUSTER_CONTROL_IMPACT_FIGURES_H
 
 #include "cluster/check/history.h"
 #include "cluster/control/impact/play.h"
 
-#define FIGURES_NEVER  INT64_MAX /* of a time: it had not ended when the site had settled */
+#define FIGURES_NEVER  INT64_MAX /* a time: the outage had not ended when the site settled */
 #define FIGURES_POINTS 60
 
-/* X(NAME, key). The five of each site_kind come first, in its order: how many did not work,
- * how many of those stayed so, and the times of the others. */
+/* X(NAME, key). Five figures for each site_kind come first, in the order of that enum: how many
+ * were out of service, how many of those did not recover, and three times for the others. */
 #define FIGURES_OF(X, KIND, kind)       \
     X(KIND##_HIT, kind##_hit)           \
     X(KIND##_STRANDED, kind##_stranded) \
@@ -40,21 +41,21 @@
 enum figure { FIGURES_MAP(FIGURES_ENUM) FIGURE_COUNT };
 #undef FIGURES_ENUM
 
-/* One part of the run in equal slices: the least that worked in each, in percent. */
+/* One phase of the run in equal time slices: the lowest share in service in each, in percent. */
 struct figures_course {
     int64_t length_us;
     uint8_t works[SITE_KINDS][FIGURES_POINTS];
-    uint8_t away[FIGURES_POINTS]; /* the most phones that were not at home */
+    uint8_t away[FIGURES_POINTS]; /* the share of devices that were on a backup node */
 };
 
 struct figures {
     int64_t of[FIGURE_COUNT];
     struct figures_course lost, back;
-    /* When the site had settled without what it lost; by proc.v. */
+    /* The state when the site had settled after the loss, indexed by proc.v. */
     uint32_t arrived[PROCS_MAX + 1], carried[PROCS_MAX + 1]; /* phones */
-    uint32_t groups[PROCS_MAX + 1];   /* of those that arrived, a bit for each */
-    uint64_t took_over, stays_active; /* PG sides, then and at the end */
-    uint64_t disabled;                /* controller sides that live, and serve nobody */
+    uint32_t groups[PROCS_MAX + 1];   /* a bit for the group of each phone that arrived */
+    uint64_t took_over, stays_active; /* PG sides that took over, and are still active at the end */
+    uint64_t disabled;                /* controller sides that run but are disabled */
     bool split_brain;                 /* a controller side serves in each part of a cut */
     bool restless;
 };
@@ -64,7 +65,7 @@ bool figures_is_time(enum figure figure);
 /* The same figure of another kind: figures_like(FIGURE_PHONES_MAX, SITE_AGENTS). */
 enum figure figures_like(enum figure of_phones, enum site_kind kind);
 
-/* `h` is the prepared history of what `p` played. */
+/* `h` is the history of the run that `p` played, after history_prepare. */
 void figures_find(const struct history *h, const struct play *p, const struct loss *loss,
                   struct figures *ret);
 

@@ -4,6 +4,7 @@
 #include "cluster/control/scenario/topology_text.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/outcome.h"
+#include "node/base/err.h"
 #include "node/base/members.h"
 #include "node/runtime/topology_file.h"
 
@@ -12,8 +13,8 @@
 struct search {
     const struct study *study;
     struct findings *all;
-    struct redesign
-        *reliefs; /* by proc.v: the changes of groups that spare a node a larger server */
+    /* By proc.v: the changes to groups that keep the node within its capacity. */
+    struct redesign *reliefs;
 };
 
 __attribute__((format(printf, 4, 5))) static struct finding *add(const struct search *s,
@@ -27,28 +28,30 @@ __attribute__((format(printf, 4, 5))) static struct finding *add(const struct se
     vsnprintf(f.reason, sizeof f.reason, format, args);
     va_end(args);
     snprintf(f.harm, sizeof f.harm, "The loss of %s %s.", row->loss.title, phrase_harm(row).text);
+
     s->all->at = memory_append(s->all->at, &s->all->n, &f, 1, sizeof f);
     return &s->all->at[s->all->n - 1];
 }
 
-/* A place with every phone: no change to the servers can help when it is lost. */
-static bool takes_everybody(const struct search *s, const struct study_row *row)
+/* Whether the loss takes a place with all phones. No change to the servers can help then. */
+static bool takes_all_phones(const struct search *s, const struct study_row *row)
 {
     const struct topology *t = &s->study->site;
     return row->loss.phones > 0 &&
            row->loss.phones == topology_devices(t) - t->gateways_n - t->dialled_n;
 }
 
-/* The loss of one server, or else of one place, that takes some of both sets, and so leaves
- * something down. */
-static const struct study_row *fatal(const struct search *s, uint64_t some, uint64_t others,
-                                     bool all_others)
+/* Finds the loss of one server, or else of one place, that leaves something down and takes a member
+ * of `some` and a member of `others` (with `all_others`, every member). NULL: there is none. */
+static const struct study_row *fatal_loss(const struct search *s, uint64_t some, uint64_t others,
+                                          bool all_others)
 {
     STUDY_EACH (row, s->study) {
         const uint64_t taken = row->loss.procs;
-        if ((row->loss.kind == LOSS_SERVER || row->loss.kind == LOSS_PLACE) && study_spreads(row) &&
-            !takes_everybody(s, row) && (taken & some) != 0 &&
-            (all_others ? (others & ~taken) == 0 : (taken & others) != 0)) {
+        const bool single = row->loss.kind == LOSS_SERVER || row->loss.kind == LOSS_PLACE;
+        const bool takes_others = all_others ? (others & ~taken) == 0 : (taken & others) != 0;
+        if (single && study_spreads(row) && !takes_all_phones(s, row) && (taken & some) != 0 &&
+            takes_others) {
             return row;
         }
     }
@@ -62,7 +65,7 @@ static const char *place_of(const struct search *s, const struct study_row *row)
 
 /* -- The flaws. -- */
 
-/* Whether the group has a device that outlives the processes in `lost`. */
+/* Whether the group has a device in a fleet that is not in `lost`. */
 static bool has_devices(const struct topology *t, uint32_t group, uint64_t lost)
 {
     struct device_info info;
@@ -78,66 +81,89 @@ static void find_group(const struct search *s, uint32_t group)
 {
     const struct topology *t = &s->study->site;
     const uint64_t members = design_members(t, group);
-    const struct study_row *row = fatal(s, members, members, true);
-    const char *name = t->groups[group].name;
-    if (row != NULL && has_devices(t, group, row->loss.procs)) {
-        struct finding *f =
-            row->loss.kind == LOSS_SERVER
-                ? add(s, "group_without_backup", row,
-                      "CallManager group '%s' has no backup for %s.", name, row->loss.title)
-                : add(s, "group_in_one_place", row, "All CallManagers of group '%s' stand in %s.",
-                      name, place_of(s, row));
-        redesign_backup(&f->change, group);
+    const struct study_row *row = fatal_loss(s, members, members, true);
+    if (row == NULL || !has_devices(t, group, row->loss.procs)) {
+        return;
     }
+
+    const char *name = t->groups[group].name;
+    struct finding *f = NULL;
+    if (row->loss.kind == LOSS_SERVER) {
+        f = add(s, "group_without_backup", row, "CallManager group '%s' has no backup for %s.",
+                name, row->loss.title);
+    } else {
+        f = add(s, "group_in_one_place", row, "All CallManagers of group '%s' stand in %s.", name,
+                place_of(s, row));
+    }
+    redesign_backup(&f->change, group);
 }
 
 static void find_sides(const struct search *s, uint64_t sides)
 {
+    const struct study_row *row = fatal_loss(s, sides, sides, true);
+    if (row == NULL) {
+        return;
+    }
+
     const struct topology *t = &s->study->site;
-    const struct proc_id first = proc_set_first(sides), second = proc_set_next(sides, first);
+    const struct proc_id first = proc_set_first(sides);
+    const struct proc_id second = proc_set_next(sides, first);
     const bool pg = topology_proc_of(t, first)->kind == PROC_PG;
     const char *what = pg ? "Peripheral Gateway" : "central controller";
-    const struct study_row *row = fatal(s, sides, sides, true);
-    if (row != NULL && !proc_id_some(second)) {
-        redesign_partner(&add(s, pg ? "pg_without_partner" : "controller_without_partner", row,
-                              "The %s %s has no partner.", what, topology_name(t, first))
-                              ->change,
-                         first);
-    } else if (row != NULL) {
-        redesign_move(&add(s, pg ? "pg_in_one_place" : "controller_in_one_place", row,
-                           "Both sides of the %s, %s and %s, stand in %s.", what,
-                           topology_name(t, first), topology_name(t, second), place_of(s, row))
-                           ->change,
-                      second);
+
+    if (!proc_id_some(second)) {
+        struct finding *f = add(s, pg ? "pg_without_partner" : "controller_without_partner", row,
+                                "The %s %s has no partner.", what, topology_name(t, first));
+        redesign_partner(&f->change, first);
+    } else {
+        struct finding *f =
+            add(s, pg ? "pg_in_one_place" : "controller_in_one_place", row,
+                "Both sides of the %s, %s and %s, stand in %s.", what, topology_name(t, first),
+                topology_name(t, second), place_of(s, row));
+        redesign_move(&f->change, second);
     }
 }
 
-/* A side and its CTI Manager; everybody, if that one never serves: then any loss takes the side. */
+/* The servers that a PG side depends on: itself and the node of its CTI Manager. If that node has
+ * no running CallManager, the side is unusable after any loss, so the result is all servers. */
 static uint64_t needs_of(const struct topology *t, struct proc_id side)
 {
     const struct proc_id node = topology_proc_of(t, side)->ctimanager_node;
     const struct topology_proc *p = topology_proc_of(t, node);
-    return p->spare || !p->callmanager ? design_servers(t) : proc_set_of(side) | proc_set_of(node);
+    if (p->spare || !p->callmanager) {
+        return design_servers(t);
+    }
+    return proc_set_of(side) | proc_set_of(node);
 }
 
 static void find_wiring(const struct search *s, uint64_t sides)
 {
-    const struct topology *t = &s->study->site, *mended = &s->all->mended;
-    const struct proc_id a = proc_set_first(sides), b = proc_set_next(sides, a);
-    const struct study_row *row = fatal(s, needs_of(t, a), needs_of(t, b), false);
-    const struct proc_id idle = proc_set_has(needs_of(t, a), b)   ? a
-                                : proc_set_has(needs_of(t, b), a) ? b
-                                                                  : (struct proc_id){0};
+    const struct topology *t = &s->study->site;
+    const struct topology *mended = &s->all->mended;
+    const struct proc_id a = proc_set_first(sides);
+    const struct proc_id b = proc_set_next(sides, a);
+    const struct study_row *row = fatal_loss(s, needs_of(t, a), needs_of(t, b), false);
+    if (row == NULL) {
+        return;
+    }
+
+    /* Only a side that can never be active needs all servers, and with them its partner. */
+    struct proc_id idle = {0};
+    if (proc_set_has(needs_of(t, a), b)) {
+        idle = a;
+    } else if (proc_set_has(needs_of(t, b), a)) {
+        idle = b;
+    }
+
     struct finding *f = NULL;
-    if (row != NULL && proc_id_some(idle)) {
+    if (proc_id_some(idle)) {
         f = add(s, "ctimanager_out_of_service", row,
                 "%s is wired to a node without a running CallManager, so it can never take over.",
                 topology_name(t, idle));
-    } else if (row != NULL && row->loss.kind == LOSS_SERVER) {
+    } else if (row->loss.kind == LOSS_SERVER) {
         f = add(s, "one_ctimanager", row, "%s carries the CTI Manager of both PG sides, %s and %s.",
                 row->loss.title, topology_name(t, a), topology_name(t, b));
-    } else if (row != NULL &&
-               proc_id_some(design_together(mended, needs_of(t, a), needs_of(t, b)))) {
+    } else if (proc_id_some(design_together(mended, needs_of(t, a), needs_of(t, b)))) {
         f = add(s, "wiring_through_one_place", row,
                 "Both PG sides, %s and %s, depend on %s: each stands there or has its CTI Manager "
                 "there.",
@@ -153,7 +179,7 @@ static void find_gateways(const struct search *s)
     const struct topology *t = &s->study->site;
     STUDY_EACH (row, s->study) {
         const bool takes_all = t->gateways_n > 0 && row->loss.gateways == t->gateways_n;
-        if (study_is_known(row) && takes_all && !takes_everybody(s, row)) {
+        if (study_is_known(row) && takes_all && !takes_all_phones(s, row)) {
             struct finding *f = add(s, "gateways_in_one_place", row,
                                     "Every voice gateway stands in %s.", place_of(s, row));
             redesign_gateway(&f->change);
@@ -167,9 +193,9 @@ static void find_login(const struct search *s)
     STUDY_EACH (row, s->study) {
         if (study_is_known(row) && s->study->site.policies.login == LOGIN_MANUAL &&
             row->median[FIGURE_LEFT_AGENTS] > 0) {
-            redesign_login(&add(s, "login_by_hand", row,
-                                "Agents whose phone was lost have to log in again by hand.")
-                                ->change);
+            struct finding *f = add(s, "login_by_hand", row,
+                                    "Agents whose phone was lost have to log in again by hand.");
+            redesign_login(&f->change);
             return;
         }
     }
@@ -181,6 +207,7 @@ static void find_flaws(const struct search *s)
     for (uint32_t group = 0; group < t->groups_n; group++) {
         find_group(s, group);
     }
+
     PROC_SET_EACH (id, design_kind(t, PROC_PG) | design_kind(t, PROC_ICM)) {
         const uint64_t sides = design_sides(t, id);
         if (proc_id_eq(proc_set_first(sides), id)) {
@@ -189,30 +216,40 @@ static void find_flaws(const struct search *s)
             find_wiring(s, sides);
         }
     }
+
     find_gateways(s);
     find_login(s);
 }
 
-/* -- The trial, and what only it can show. -- */
+/* -- Simulating the mended site. -- */
 
-/* Through its text: what is tried is the file that the user gets. */
+/* The mended site is written as YAML and parsed again, so the trial tests the file that the user
+ * gets. */
 static int try_changes(const struct search *s, const struct study_work *work)
 {
     struct topology *read = memory_new(1, sizeof *read);
     char *text = topology_text_of(&s->all->mended);
     const enum err err = topology_file_parse("mended.yaml", text, stderr, read);
-    s->all->trial = err == ERR_OK ? study_new(read, s->study->crash) : NULL;
+    if (err == ERR_OK) {
+        s->all->trial = study_new(read, s->study->crash);
+    }
     free(text);
     free(read);
-    return err == ERR_OK
-               ? study_trial(s->all->trial, work)
-               : outcome_error(OUTCOME_BUG, NULL, "the changes make a file that is wrong");
+
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_BUG, NULL, "the changes make a file that is wrong");
+    }
+    return study_trial(s->all->trial, work);
 }
 
-static const struct study_row *tried(const struct search *s, const struct study_row *row)
+/* The same loss on the mended site, or `row` itself if the trial has no modelled result for it. */
+static const struct study_row *after_changes(const struct search *s, const struct study_row *row)
 {
-    const struct study_row *again =
-        s->all->trial != NULL ? study_find(s->all->trial, row->loss.id) : NULL;
+    if (s->all->trial == NULL) {
+        return row;
+    }
+
+    const struct study_row *again = study_find(s->all->trial, row->loss.id);
     return again != NULL && !again->loss.island ? again : row;
 }
 
@@ -226,20 +263,22 @@ static bool relieves(const struct search *s)
     return false;
 }
 
-/* A second gateway helps although the loss still takes one, so study_harm may not show it. */
+/* Whether a new or moved gateway survives the loss. That helps even if study_harm stays the same,
+ * because the loss still takes another gateway. */
 static bool spares_trunks(const struct finding *f, const struct study_row *again)
 {
     return f->change.gateway != NULL && again->effect < STUDY_OUTAGE &&
            again->median[FIGURE_GATEWAYS_STRANDED] < f->change.site->gateways_n;
 }
 
-static void judge_change(const struct search *s, struct finding *f)
+static void evaluate_change(const struct search *s, struct finding *f)
 {
-    const struct study_row *again = tried(s, f->row);
+    const struct study_row *again = after_changes(s, f->row);
     if (study_harm(again) >= study_harm(f->row) && !spares_trunks(f, again)) {
         f->change = (struct redesign){.site = f->change.site};
         return;
     }
+
     if (f->change.text[0] == '\0') {
         snprintf(f->change.text, sizeof f->change.text, "The other changes mend this, too.");
     }
@@ -247,7 +286,8 @@ static void judge_change(const struct search *s, struct finding *f)
              s->all->n > 1 || relieves(s) ? "all changes" : "this change", phrase_harm(again).text);
 }
 
-/* The single loss after which a node has the most phones. */
+/* The single loss after which the node carries the most phones; NULL if none exceeds the initial
+ * value of `*ret_phones`. */
 static const struct study_row *heaviest(const struct study *study, const char *node,
                                         uint32_t *ret_phones)
 {
@@ -262,7 +302,7 @@ static const struct study_row *heaviest(const struct study *study, const char *n
     return worst;
 }
 
-/* A change of groups costs nothing, so it goes into the trial before a larger server is advised. */
+/* Changing groups is free, so it is tried before a larger server is recommended. */
 static void find_reliefs(const struct search *s)
 {
     const struct topology *t = &s->study->site;
@@ -300,44 +340,51 @@ static void find_capacity(const struct search *s, struct proc_id id)
     uint32_t now = p.capacity;
     uint32_t then = now;
     const struct study_row *row = heaviest(s->study, p.name, &now);
-    const struct study_row *later =
-        s->all->trial != NULL ? heaviest(s->all->trial, p.name, &then) : NULL;
+    const struct study_row *later = NULL;
+    if (s->all->trial != NULL) {
+        later = heaviest(s->all->trial, p.name, &then);
+    }
     if (p.capacity == 0 || (row == NULL && later == NULL)) {
         return;
     }
+
     struct finding *f = add(s, "over_capacity", row != NULL ? row : later,
                             "%s cannot carry its load: its capacity is %s.", p.name,
                             phrase_count(p.capacity, "phone").text);
-    if (row != NULL && row->typical->arrived[id.v] == 0) {
+
+    if (row == NULL) {
+        snprintf(f->harm, sizeof f->harm,
+                 "After the other changes, the loss of %s leaves it with %s.", later->loss.title,
+                 phrase_count(then, "phone").text);
+    } else if (row->typical->arrived[id.v] == 0) {
         snprintf(f->harm, sizeof f->harm, "It has %s even without a loss.",
                  phrase_count(now, "phone").text);
     } else {
-        snprintf(f->harm, sizeof f->harm, "%s loss of %s leaves it with %s.",
-                 row != NULL ? "The" : "After the other changes, the", f->row->loss.title,
-                 phrase_count(row != NULL ? now : then, "phone").text);
+        snprintf(f->harm, sizeof f->harm, "The loss of %s leaves it with %s.", row->loss.title,
+                 phrase_count(now, "phone").text);
     }
     advise_capacity(s, f, id);
 }
 
-/* Whether the findings so far account for the loss: one names its processes, or their changes mend
- * it. */
-static bool is_told(const struct search *s, const struct study_row *row)
+/* Whether an existing finding covers the loss: it is about the same processes, or the mended site
+ * withstands the loss. */
+static bool is_covered(const struct search *s, const struct study_row *row)
 {
     for (uint32_t i = 0; i < s->all->n; i++) {
         if (s->all->at[i].row->loss.procs == row->loss.procs) {
             return true;
         }
     }
-    return !study_spreads(tried(s, row));
+    return !study_spreads(after_changes(s, row));
 }
 
 static void find_unexplained(const struct search *s, const struct study_row *row)
 {
-    if (!study_is_known(row) || !study_spreads(row) || is_told(s, row)) {
+    if (!study_is_known(row) || !study_spreads(row) || is_covered(s, row)) {
         return;
     }
 
-    if (takes_everybody(s, row)) {
+    if (takes_all_phones(s, row)) {
         (void)add(s, "single_point_of_failure", row, "Every phone stands in %s.", place_of(s, row));
     } else if (row->loss.kind == LOSS_PLACE) {
         (void)add(s, "single_point_of_failure", row, "The site depends on %s.", place_of(s, row));
@@ -350,7 +397,10 @@ static int worst_first(const void *a, const void *b)
 {
     const struct finding *x = a, *y = b;
     const int64_t more = study_harm(y->row) - study_harm(x->row);
-    return more != 0 ? (more > 0) - (more < 0) : strcmp(x->reason, y->reason);
+    if (more == 0) {
+        return strcmp(x->reason, y->reason);
+    }
+    return more > 0 ? 1 : -1;
 }
 
 int findings_find(const struct study *study, const struct study_work *work, struct findings *ret)
@@ -360,19 +410,22 @@ int findings_find(const struct study *study, const struct study_work *work, stru
     *ret = (struct findings){.mended = study->site};
     find_flaws(&s);
     find_reliefs(&s);
-    const int code = ret->n > 0 || relieves(&s) ? try_changes(&s, work) : OUTCOME_DONE;
-    if (code != OUTCOME_DONE) {
-        return code;
+
+    if (ret->n > 0 || relieves(&s)) {
+        TRY(try_changes(&s, work));
     }
+
     for (uint32_t i = 0; i < ret->n; i++) {
-        judge_change(&s, &ret->at[i]);
+        evaluate_change(&s, &ret->at[i]);
     }
+
     STUDY_EACH (row, study) {
         find_unexplained(&s, row);
     }
     if (ret->n > 0) {
         qsort(ret->at, ret->n, sizeof ret->at[0], worst_first);
     }
+
     PROC_SET_EACH (id, design_kind(&ret->mended, PROC_NODE)) {
         find_capacity(&s, id);
     }

@@ -1,8 +1,9 @@
 /* findings: the flaws in the design of a site, worst first.
  *
- * The file suggests a flaw; a loss of the study has to show it. All remedies go into one mended
- * site, because one flaw can hide another, and that site suffers every single loss again. A loss
- * that leaves something down and fits no known flaw is a finding, too. */
+ * A flaw is reported only if it is in the site's file and a simulated loss shows its harm. All
+ * remedies go into one mended site, because one flaw can hide another, and every single loss is
+ * simulated again on that site. A loss that leaves something down and fits no known flaw is a
+ * finding, too. */
 #ifndef CLUSTER_CONTROL_IMPACT_FINDINGS_H
 #define CLUSTER_CONTROL_IMPACT_FINDINGS_H
 
@@ -16,7 +17,7 @@ struct finding {
     const char *kind;            /* "one_ctimanager" */
     const struct study_row *row; /* the loss that shows it */
     char reason[FINDINGS_TEXT_LEN], harm[FINDINGS_TEXT_LEN];
-    struct redesign change;        /* without text: no change helped */
+    struct redesign change;        /* its text is empty if no change helped */
     char after[FINDINGS_TEXT_LEN]; /* what the same loss does to the mended site */
 };
 
@@ -24,10 +25,10 @@ struct findings {
     struct finding *at;
     uint32_t n;
     struct topology mended;
-    struct study *trial; /* of that site; NULL: it behaves as the site does */
+    struct study *trial; /* the study of `mended`; NULL: nothing was changed */
 };
 
-/* Errors as study_trial. `ret` must not move. */
+/* Reports errors as study_trial does. `ret` holds pointers to itself, so it must not be moved. */
 MUST_CHECK int findings_find(const struct study *s, const struct study_work *work,
                              struct findings *ret);
 

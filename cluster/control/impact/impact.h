@@ -1,4 +1,4 @@
-/* impact: the answer of `rehome impact`, and the three ways to show it: impact_text.c,
+/* impact: the result of `rehome impact`, and the three ways to show it: impact_text.c,
  * impact_json.c and impact_page.c. */
 #ifndef CLUSTER_CONTROL_IMPACT_IMPACT_H
 #define CLUSTER_CONTROL_IMPACT_IMPACT_H
@@ -11,7 +11,7 @@
 struct impact_site {
     struct study *study; /* NULL: there is no such site */
     struct findings findings;
-    char label[NAME_LEN + 8]; /* its name, or what tells it from a namesake */
+    char label[NAME_LEN + 8]; /* its name, made unique if both sites have the same name */
 };
 
 struct impact {
@@ -19,11 +19,12 @@ struct impact {
     const struct study_row *only; /* NULL: all losses, with findings */
     struct confirm confirm;
     char date[NAME_LEN];
-    char again[ADVICE_MAX]; /* the command that computes it from the file on the page */
+    char again[ADVICE_MAX]; /* the command that reproduces the result, as shown on the page */
     char page[WORKDIR_PATH_MAX], mended[WORKDIR_PATH_MAX]; /* paths; empty: not written */
 };
 
-/* The losses that are felt, so far; at most so many lines. Returns how many it printed. */
+/* Prints the table of the losses computed so far, in at most `lines_max` lines. Losses without an
+ * effect are left out, except those of servers. Returns the number of lines printed. */
 uint32_t impact_text_table(const struct study *s, uint32_t lines_max);
 void impact_text_print(const struct impact *i);
 json_t *impact_json_of(const struct impact *i);

@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "node/base/checksum.h"
+#include "node/base/err.h"
 
 #include <errno.h>
 
@@ -15,20 +16,23 @@ void impact_files_path(const struct workdir *h, const struct topology *site, con
     *plain = *site;
     plain->name[0] = plain->timers.profile[0] = '\0';
     char *text = topology_text_of(plain);
+
     ret[0] = '\0';
     text_add(ret, WORKDIR_PATH_MAX, "%s/impact/%08x/%s", h->root,
              (uint32_t)checksum_bytes(CHECKSUM_BEGIN, text, strlen(text)), name);
+
     free(text);
     free(plain);
 }
 
-/* Takes the text. */
-static int keep(const char *path, char *text)
+/* Writes `text` to the file, and frees it. */
+static int save(const char *path, char *text)
 {
-    const int code =
-        workdir_write(path, text, strlen(text)) == ERR_OK
-            ? OUTCOME_DONE
-            : outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    int code = OUTCOME_DONE;
+    if (workdir_write(path, text, strlen(text)) != ERR_OK) {
+        code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+
     free(text);
     return code;
 }
@@ -37,32 +41,49 @@ int impact_files_begin(const struct workdir *h, const struct topology *site)
 {
     char path[WORKDIR_PATH_MAX];
     impact_files_path(h, site, "", path);
-    const int code = workdir_make_folder(path);
+    TRY(workdir_make_folder(path));
+
     impact_files_path(h, site, "site.yaml", path);
-    return code == OUTCOME_DONE ? keep(path, topology_text_of(site)) : code;
+    return save(path, topology_text_of(site));
+}
+
+static char *page_of(const struct impact *i)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *f = memory_text(&text, &length);
+    impact_page_write(f, i);
+    memory_end(f);
+    return text;
+}
+
+static char *dump_of(const struct impact *i)
+{
+    json_t *json = impact_json_of(i);
+    char *text = json_dumps(json, JSON_COMPACT);
+    json_decref(json);
+    return text;
 }
 
 int impact_files_keep(const struct workdir *h, struct impact *i, const char *copy_or_null)
 {
     const struct topology *site = &i->site.study->site;
-    char path[WORKDIR_PATH_MAX], *text = NULL;
-    size_t length = 0;
-    FILE *f = memory_text(&text, &length);
-    impact_page_write(f, i);
-    memory_end(f);
     impact_files_path(h, site, "impact.html", i->page);
-    int code = keep(i->page, text);
-    if (code == OUTCOME_DONE && i->site.findings.n > 0) {
+    TRY(save(i->page, page_of(i)));
+
+    if (i->site.findings.n > 0) {
         impact_files_path(h, site, "mended.yaml", i->mended);
-        code = keep(i->mended, topology_text_of(&i->site.findings.mended));
+        TRY(save(i->mended, topology_text_of(&i->site.findings.mended)));
     }
-    json_t *json = impact_json_of(i);
+
+    char path[WORKDIR_PATH_MAX];
     impact_files_path(h, site, "impact.json", path);
-    code = code == OUTCOME_DONE ? keep(path, json_dumps(json, JSON_COMPACT)) : code;
-    json_decref(json);
-    if (code == OUTCOME_DONE && copy_or_null != NULL) {
-        code = judge_copy(i->page, copy_or_null);
-        snprintf(i->page, sizeof i->page, "%s", copy_or_null);
+    TRY(save(path, dump_of(i)));
+    if (copy_or_null == NULL) {
+        return OUTCOME_DONE;
     }
+
+    const int code = judge_copy(i->page, copy_or_null);
+    snprintf(i->page, sizeof i->page, "%s", copy_or_null);
     return code;
 }

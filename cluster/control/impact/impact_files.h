@@ -5,13 +5,14 @@
 
 #include "cluster/control/impact/impact.h"
 
-/* The path of one of them. The key is the same whatever the site is called, and for every profile.
- */
+/* The path of the file `name` in the site's folder. KEY is a hash of the site's description without
+ * the names of the site and of its profile. */
 void impact_files_path(const struct workdir *h, const struct topology *site, const char *name,
                        char ret[WORKDIR_PATH_MAX]);
-/* Make the folder, with site.yaml in it. Prints any error, as does the next. */
+/* Make the folder, with site.yaml in it. Prints any error. */
 MUST_CHECK int impact_files_begin(const struct workdir *h, const struct topology *site);
-/* Write the others, and a copy of the page; fills in the paths. */
+/* Write the other files and, if asked, a copy of the page. Sets the paths in `i`, and prints any
+ * error. */
 MUST_CHECK int impact_files_keep(const struct workdir *h, struct impact *i,
                                  const char *copy_or_null);
 

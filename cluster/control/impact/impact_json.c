@@ -1,6 +1,6 @@
 #include "cluster/control/impact/impact.h"
 
-#include "cluster/control/impact/account.h"
+#include "cluster/control/impact/description.h"
 #include "cluster/recording/json_text.h"
 
 #include <stdlib.h>
@@ -17,39 +17,50 @@ static json_t *text_or_null(const char *text)
 
 static void add_line(void *context, const char *topic, const char *text, uint32_t timers)
 {
-    json_t *places = json_array();
+    json_t *indexes = json_array();
     for (int timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
         if ((timers >> timer & 1) != 0) {
-            json_array_append_new(places, json_integer(timer));
+            json_array_append_new(indexes, json_integer(timer));
         }
     }
+
     json_array_append_new(context, json_pack("{s:s, s:o, s:o}", "topic", topic, "text",
-                                             json_text_of(text), "timers", places));
+                                             json_text_of(text), "timers", indexes));
 }
 
 static json_t *loss_json(const struct study *s, const struct study_row *row)
 {
-    json_t *figures = json_object(), *moves = json_object(), *account = json_array();
+    /* A run that ends before the repair has no figures from FIGURE_RECORDS_CUT on. */
+    json_t *figures = json_object();
     const bool repaired = row->typical->back.length_us > 0;
     for (enum figure f = 0; f < (repaired ? FIGURE_COUNT : FIGURE_RECORDS_CUT); f++) {
         json_object_set_new(figures, figures_key(f),
                             json_pack("{s:o, s:o, s:o}", "median", value_of(row->median[f]), "min",
                                       value_of(row->min[f]), "max", value_of(row->max[f])));
     }
+
+    json_t *moves = json_object();
     PROC_SET_EACH (id, design_kind(&s->site, PROC_NODE)) {
         if (row->typical->arrived[id.v] > 0) {
             json_object_set_new(moves, topology_name(&s->site, id),
                                 json_integer(row->typical->arrived[id.v]));
         }
     }
-    account_tell_model(s, row, add_line, account);
-    json_t *same_as = text_or_null(row->loss.alias ? study_listed(s, row)->loss.id : "");
+
+    json_t *description = json_array();
+    description_write_model(s, row, add_line, description);
+
+    json_t *same_as = json_null();
+    if (row->loss.alias) {
+        same_as = json_text_of(study_listed(s, row)->loss.id);
+    }
+
     return json_pack("{s:o, s:s, s:s, s:s++++, s:i, s:b, s:b, s:o, s:o, s:o, s:o}", "loss",
                      json_text_of(row->loss.id), "kind", loss_word(row->loss.kind), "effect",
                      study_effect_word(row->effect), "summary", "The loss of ", row->loss.title,
                      " ", phrase_harm(row).text, ".", "seeds", (int)row->seeds, "stands",
-                     study_stands(row), "modelled", !row->loss.island, "same_as", same_as,
-                     "phones_move_to", moves, "figures", figures, "account", account);
+                     study_is_stable(row), "modelled", !row->loss.island, "same_as", same_as,
+                     "phones_move_to", moves, "figures", figures, "account", description);
 }
 
 static json_t *finding_json(const struct finding *f)
@@ -66,23 +77,29 @@ static json_t *finding_json(const struct finding *f)
 static json_t *site_json(const struct impact_site *site, const struct study_row *only)
 {
     const struct study *s = site->study;
-    json_t *findings = only == NULL ? json_array() : NULL, *losses = json_array(),
-           *pairs = json_array(), *timers = json_array();
+    json_t *findings = only == NULL ? json_array() : NULL;
     for (uint32_t n = 0; n < site->findings.n; n++) {
         json_array_append_new(findings, finding_json(&site->findings.at[n]));
     }
+
+    json_t *losses = json_array();
+    json_t *pairs = json_array();
     STUDY_EACH (row, s) {
         if (row->seeds > 0) {
             json_array_append_new(study_is_single(row) || row == only ? losses : pairs,
                                   loss_json(s, row));
         }
     }
+
+    json_t *timers = json_array();
     for (enum assumptions_timer timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
-        const struct assumptions b = assumptions_of(&s->site, timer);
-        json_array_append_new(timers, json_pack("{s:s, s:s, s:s, s:s}", "name", b.name, "value",
-                                                b.value.text, "source", b.source, "reference",
-                                                b.reference));
+        const struct assumptions assumption = assumptions_of(&s->site, timer);
+        json_array_append_new(timers,
+                              json_pack("{s:s, s:s, s:s, s:s}", "name", assumption.name, "value",
+                                        assumption.value.text, "source", assumption.source,
+                                        "reference", assumption.reference));
     }
+
     return json_pack("{s:o, s:s, s:s, s:o*, s:o, s:o, s:o, s:o}", "site",
                      json_text_of(s->site.name), "profile", s->site.timers.profile, "how",
                      s->crash ? "crash" : "power", "findings", findings, "losses", losses, "pairs",
@@ -97,6 +114,7 @@ static json_t *confirm_json(const struct confirm *c, const struct study *s)
                             json_pack("{s:o, s:b}", "measured", value_of(c->measured.of[f]),
                                       "agrees", confirm_agrees(c, s, f)));
     }
+
     return json_pack("{s:s, s:o, s:b, s:o}", "backend", c->backend->word, "run",
                      json_text_of(c->run), "agrees", confirm_differences(c, s) == 0, "figures",
                      figures);
@@ -108,6 +126,7 @@ json_t *impact_json_of(const struct impact *i)
         json_pack("{s:i, s:s, s:s, s:o, s:o}", "schema", 1, "version", REHOME_VERSION, "computed",
                   i->date, "page", text_or_null(i->page), "mended", text_or_null(i->mended));
     json_object_update_new(root, site_json(&i->site, i->only));
+
     if (i->against.study != NULL) {
         json_object_set_new(root, "against", site_json(&i->against, NULL));
     }

@@ -2,15 +2,40 @@
 
 #include "cluster/control/impact/assumptions.h"
 #include "cluster/control/impact/card.h"
-#include "cluster/control/impact/impact_style.h"
 #include "cluster/control/impact/wiring_svg.h"
 #include "cluster/control/scenario/topology_text.h"
 #include "cluster/recording/page.h"
+#include "cluster/recording/page_style.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define PAIRS_WITH_WORDS 8 /* servers; with more, a cell has room for a sign only */
+#define PAIRS_WITH_WORDS 8 /* with more servers, a cell of the pairs table shows only a sign */
+
+/* The files of these names in this folder, embedded by CMakeLists.txt. */
+extern const char impact_prose_html[];
+extern const char impact_summary_css[]; /* the four effects, the header, the findings, the tables */
+extern const char impact_cards_css[];   /* the cards and their two pictures */
+extern const char impact_media_css[];   /* narrow screens and A4 paper */
+
+/* Writes a part of impact_prose.html. Each $1 to $9 in it is replaced by that value, escaped. */
+static void write_prose(FILE *f, const char *name, const char *const values_or_null[])
+{
+    const struct phrase marker = phrase_of("<!-- %s -->\n", name);
+    const char *c = strstr(impact_prose_html, marker.text);
+    ASSERT(c != NULL);
+
+    for (c += strlen(marker.text); *c != '\0' && strncmp(c, "\n<!--", 5) != 0; c++) {
+        if (*c == '$') {
+            c++;
+            ASSERT(values_or_null != NULL && *c >= '1' && *c <= '9');
+            page_text(f, values_or_null[*c - '1']);
+        } else {
+            fputc(*c, f);
+        }
+    }
+}
 
 static void element(FILE *f, const char *before, const char *text, const char *after)
 {
@@ -19,7 +44,7 @@ static void element(FILE *f, const char *before, const char *text, const char *a
     fputs(after, f);
 }
 
-/* Takes the text. */
+/* Writes `text` as a <pre> element, and frees it. */
 static void write_lines(FILE *f, char *text)
 {
     fputs("<pre>", f);
@@ -30,11 +55,14 @@ static void write_lines(FILE *f, char *text)
     free(text);
 }
 
+/* The servers whose loss leaves something down until the repair. */
 static uint64_t critical(const struct study *s)
 {
     uint64_t set = 0;
     STUDY_EACH (row, s) {
-        set |= row->loss.kind == LOSS_SERVER && row->effect >= STUDY_PARTIAL ? row->loss.procs : 0;
+        if (row->loss.kind == LOSS_SERVER && row->effect >= STUDY_PARTIAL) {
+            set |= row->loss.procs;
+        }
     }
     return set;
 }
@@ -43,8 +71,7 @@ static int64_t longest_ms(const struct study_row *row)
 {
     int64_t ms = row->median[FIGURE_ROUTING_GAP];
     for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
-        const int64_t worst = row->median[figures_like(FIGURE_PHONES_MAX, kind)];
-        ms = worst > ms ? worst : ms;
+        ms = max(ms, row->median[figures_like(FIGURE_PHONES_MAX, kind)]);
     }
     return ms;
 }
@@ -55,7 +82,8 @@ static void write_harm(FILE *f, const struct study_row *row)
     fprintf(f, "%s. ", phrase_harm(row).text);
 }
 
-/* `worst` has been named already; NULL: nothing stays down. */
+/* Summarizes the losses of single servers, except `worst`, which the page has just described.
+ * `worst` is NULL if no loss leaves anything down. */
 static void write_servers(FILE *f, const struct study *s, const struct study_row *worst)
 {
     uint64_t weak = critical(s);
@@ -75,9 +103,8 @@ static void write_servers(FILE *f, const struct study *s, const struct study_row
 
     int64_t longest = 0;
     STUDY_EACH (row, s) {
-        const bool counts = row->loss.kind == LOSS_SERVER && row->effect == STUDY_RECOVERS;
-        if (counts && longest_ms(row) > longest) {
-            longest = longest_ms(row);
+        if (row->loss.kind == LOSS_SERVER && row->effect == STUDY_RECOVERS) {
+            longest = max(longest, longest_ms(row));
         }
     }
 
@@ -93,7 +120,8 @@ static void write_servers(FILE *f, const struct study *s, const struct study_row
     fputs(". ", f);
 }
 
-/* Every place; of the links, those that are unknown, and those to a place without servers. */
+/* Describes the loss of every place, of each link that makes an island, and of each link to a place
+ * without servers. */
 static void write_places(FILE *f, const struct study *s, const struct study_row *worst)
 {
     STUDY_EACH (row, s) {
@@ -129,15 +157,18 @@ static void write_head(FILE *f, const struct impact *i)
         "nobody notices", "service returns by itself", "a part stays down",
         "all routing or all phones stay down"};
     const struct study *s = i->site.study;
-    uint32_t counts[STUDY_EFFECTS] = {0}, all = 0;
+    uint32_t counts[STUDY_EFFECTS] = {0};
+    uint32_t all = 0;
     STUDY_EACH (row, s) {
         counts[row->effect] += study_is_known(row);
         all += study_is_known(row);
     }
-    element(f, "<header><p class=site>What happens when a server is lost</p><h1>", s->site.name,
-            "</h1>");
-    fprintf(f, "<p>%s · %u single losses computed on %.10s</p>", phrase_size(s).text, all, i->date);
+
+    write_prose(f, "header",
+                (const char *[]){s->site.name, phrase_size(s).text, phrase_of("%u", all).text,
+                                 phrase_of("%.10s", i->date).text});
     write_answer(f, &i->site);
+
     fputs("</header><div class=cards>", f);
     for (int effect = STUDY_OUTAGE; effect >= 0; effect--) {
         fprintf(f, "<div class=card><b>%u</b>", counts[effect]);
@@ -149,11 +180,15 @@ static void write_head(FILE *f, const struct impact *i)
 
 static void write_findings(FILE *f, const struct impact_site *site, bool named)
 {
-    element(f, named ? "<section class=long><h2>Findings for " : "<section class=long><h2>Findings",
-            named ? site->label : "", "</h2>");
+    fputs("<section class=long><h2>Findings", f);
+    if (named) {
+        element(f, " for ", site->label, "");
+    }
+    fputs("</h2>", f);
     if (site->findings.n == 0) {
         fprintf(f, "None. %s", phrase_no_findings(site->study));
     }
+
     fputs("<ol>", f);
     for (uint32_t n = 0; n < site->findings.n; n++) {
         const struct finding *one = &site->findings.at[n];
@@ -192,13 +227,8 @@ static void write_figures(FILE *f, const struct study_row *row)
 
 static void write_matrix(FILE *f, const struct study *s)
 {
-    fputs("<section class=long><h2>Every single loss</h2><p class=lead>A time is that of the last "
-          "phone or agent to come back. "
-          "“Part” means that only the calls to some dialled numbers, or through some gateways, "
-          "fail.</p><table "
-          "class=matrix><thead><tr><th>Loss of<th>Effect"
-          "<th>No routing<th>Phones out<th>Agents out<th>Calls dropped<th>Records missing<tbody>",
-          f);
+    write_prose(f, "matrix", NULL);
+
     const struct study_row *before = NULL;
     STUDY_EACH (row, s) {
         if (!study_is_listed(row)) {
@@ -236,15 +266,24 @@ static void write_both(void *context, const struct study_row *one, const struct 
 static void write_against(FILE *f, const struct impact *i)
 {
     write_findings(f, &i->against, true);
-    element(f,
-            "<section class=long><h2>The two designs, loss by loss</h2><p class=lead>A pause is a "
-            "time without routing. Losses that neither design feels are left out. The rest of this "
-            "page describes ",
-            i->site.label, ".</p>");
-    element(f, "<div class=scroll><table><thead><tr><th>Loss of<th>", i->site.label, "<th>");
-    element(f, "", i->against.label, "<tbody>");
+
+    write_prose(f, "comparison", (const char *[]){i->site.label, i->against.label});
     study_compare(i->site.study, i->against.study, write_both, f);
     fputs("</table></div></section>\n", f);
+}
+
+static void write_pair_cell(FILE *f, const struct study_row *row, bool sign_only)
+{
+    fprintf(f, "<td class=e%d>", (int)row->effect);
+    if (sign_only) {
+        return;
+    }
+
+    if (row->effect == STUDY_RECOVERS) {
+        fputs(phrase_time(longest_ms(row)).text, f);
+    } else {
+        fputs(study_effect_text(row->effect), f);
+    }
 }
 
 static void write_pairs(FILE *f, const struct study *s)
@@ -255,47 +294,45 @@ static void write_pairs(FILE *f, const struct study *s)
     if (last->loss.kind != LOSS_PAIR || last->seeds == 0) {
         return;
     }
-    fputs("<section><h2>Two servers at once</h2><p class=lead>Each cell is the loss of its row and "
-          "its column, with one seed.",
-          f);
-    for (enum study_effect effect = 0; effect < STUDY_EFFECTS && many; effect++) {
-        fputs(effect == 0 ? "<br>" : " ", f);
-        card_effect(f, effect);
+
+    write_prose(f, "pairs", NULL);
+    if (many) {
+        fputs("<br>", f);
+        for (enum study_effect effect = 0; effect < STUDY_EFFECTS; effect++) {
+            card_effect(f, effect);
+            fputc(' ', f);
+        }
+        fputs("</p><div class=scroll><table class='pairs many'>", f);
+    } else {
+        fputs("A time is the longest interruption.</p><div class=scroll><table class='pairs'>", f);
     }
-    fprintf(f, "%s</p><div class=scroll><table class='pairs%s'>",
-            many ? "" : " A time is the longest interruption.", many ? " many" : "");
+
+    /* A triangle: the first server has no row, and the last has no column. */
     PROC_SET_EACH (id, servers & (servers - 1)) {
         element(f, "<tr><th>", topology_name(&s->site, id), "");
         PROC_SET_EACH (earlier, servers & (proc_set_of(id) - 1)) {
-            const struct study_row *row = study_of(s, proc_set_of(id) | proc_set_of(earlier));
-            fprintf(f, "<td class=e%d>%s", (int)row->effect,
-                    many                            ? ""
-                    : row->effect == STUDY_RECOVERS ? phrase_time(longest_ms(row)).text
-                                                    : study_effect_text(row->effect));
+            write_pair_cell(f, study_of(s, proc_set_of(id) | proc_set_of(earlier)), many);
         }
     }
+
     fputs("<tfoot><tr><th>", f);
     PROC_SET_EACH (id, servers) {
-        element(f, "<th>",
-                proc_id_some(proc_set_next(servers, id)) ? topology_name(&s->site, id) : "", "");
+        fputs("<th>", f);
+        if (proc_id_some(proc_set_next(servers, id))) {
+            page_text(f, topology_name(&s->site, id));
+        }
     }
     fputs("</table></div></section>\n", f);
 }
 
 static void write_cards(FILE *f, const struct study *s)
 {
-    fputs("<p class=paper>This is a summary. The HTML file also has a card for each loss, the "
-          "timers, and the description of the site.</p><div class=detail><h2>Each loss in detail, "
-          "worst first</h2><p class=lead>In a timeline, a solid bar is "
-          "the share that is out of service; "
-          "a pale bar is the share of phones on a backup. A phone or agent in a call counts as out "
-          "from the end of that call.</p>\n",
-          f);
+    write_prose(f, "cards", NULL);
     card_write_all(f, s);
     fputs("</div>", f);
 }
 
-static void write_basis(FILE *f, const struct study *s)
+static void write_assumptions(FILE *f, const struct study *s)
 {
     json_t *assumptions = assumptions_list(s);
     fputs("<section><h2>Assumptions</h2><ul>", f);
@@ -303,14 +340,13 @@ static void write_basis(FILE *f, const struct study *s)
         element(f, "<li>", json_string_value(json_array_get(assumptions, n)), "");
     }
     json_decref(assumptions);
-    fprintf(f,
-            "</ul></section><section class=detail><h2>Timers (profile "
-            "%s)</h2><table><tr><th>Timer<th>Value<th>Source",
-            s->site.timers.profile);
+    fputs("</ul></section>", f);
+
+    write_prose(f, "timers", (const char *[]){s->site.timers.profile});
     for (enum assumptions_timer timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
-        const struct assumptions b = assumptions_of(&s->site, timer);
-        fprintf(f, "<tr><td>%s<td style=white-space:nowrap>%s<td><b>%s:</b> %s", b.name,
-                b.value.text, b.source, b.reference);
+        const struct assumptions assumption = assumptions_of(&s->site, timer);
+        fprintf(f, "<tr><td>%s<td style=white-space:nowrap>%s<td><b>%s:</b> %s", assumption.name,
+                assumption.value.text, assumption.source, assumption.reference);
     }
     fputs("</table></section>\n", f);
 }
@@ -327,11 +363,10 @@ static void write_file(FILE *f, const char *name, const struct study *s)
 void impact_page_write(FILE *f, const struct impact *i)
 {
     const struct study *s = i->site.study;
-    element(f,
-            "<!doctype html><html lang=en><meta charset=utf-8><meta name=viewport "
-            "content='width=device-width,initial-scale=1'><title>",
-            s->site.name, ": what happens when a server is lost</title>");
-    impact_style_write(f);
+    write_prose(f, "document", (const char *[]){s->site.name});
+    page_style_write(f);
+    fprintf(f, "<style>%s%s%s</style>", impact_summary_css, impact_cards_css, impact_media_css);
+
     fputs("<main>", f);
     write_head(f, i);
     write_findings(f, &i->site, i->against.study != NULL);
@@ -339,25 +374,18 @@ void impact_page_write(FILE *f, const struct impact *i)
         write_against(f, i);
     }
     write_matrix(f, s);
-    fputs("<section><h2>Who is wired to whom</h2><p class=lead>Phones register with their first "
-          "CallManager (solid) or a backup (dashed). "
-          "Each side of a Peripheral Gateway (PG) uses the CTI Manager of one node. A thick grey "
-          "line "
-          "is a private network.</p>",
-          f);
+
+    write_prose(f, "wiring", NULL);
     wiring_svg_draw(f, &s->site, critical(s));
     fputs("</section>\n", f);
+
     write_pairs(f, s);
     write_cards(f, s);
-    write_basis(f, s);
-    fprintf(f,
-            "<section><h2>How to compute it again</h2>rehome " REHOME_VERSION
-            " computed this page on %.10s. %s A seed is one simulated run with its own random "
-            "calls; seeds count from 1. "
-            "The HTML file contains the description of the site; with it, this command gives the "
-            "same figures: ",
-            i->date, phrase_seeds(s).text);
-    element(f, "<code>", i->again, "</code>");
+    write_assumptions(f, s);
+
+    write_prose(f, "reproduce",
+                (const char *[]){REHOME_VERSION, phrase_of("%.10s", i->date).text,
+                                 phrase_seeds(s).text, i->again});
     write_file(f, "site.yaml", s);
     write_file(f, "other.yaml", i->against.study);
     fputs("</section></main></html>\n", f);

@@ -1,6 +1,6 @@
 #include "cluster/control/impact/impact.h"
 
-#include "cluster/control/impact/account.h"
+#include "cluster/control/impact/description.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/wrap.h"
@@ -9,15 +9,16 @@
 
 #define TOPIC_WIDTH 19
 
-/* A paragraph behind a label, which is `indent` columns wide. */
-__attribute__((format(printf, 3, 4))) static void say(int indent, const char *label,
-                                                      const char *format, ...)
+/* Prints a wrapped paragraph after a label that is padded to `indent` columns. */
+__attribute__((format(printf, 3, 4))) static void print_paragraph(int indent, const char *label,
+                                                                  const char *format, ...)
 {
     char *text = NULL;
     va_list args;
     va_start(args, format);
     memory_need(vasprintf(&text, format, args) >= 0);
     va_end(args);
+
     wrap_put(stdout, text, indent, printf("%-*s", indent, label));
     free(text);
 }
@@ -67,35 +68,36 @@ static bool is_fatal_pair(const struct study *s, const struct study_row *row)
     return worse;
 }
 
-static void list(const struct study *s, const char *lead,
-                 bool (*is)(const struct study *s, const struct study_row *row))
+static void print_losses(const struct study *s, const char *lead,
+                         bool (*matches)(const struct study *s, const struct study_row *row))
 {
     char *text = NULL;
     size_t length = 0;
     FILE *f = memory_text(&text, &length);
     STUDY_EACH (row, s) {
-        if (is(s, row)) {
+        if (matches(s, row)) {
             fprintf(f, ", %s", row->loss.id);
         }
     }
     memory_end(f);
+
     if (length > 0) {
-        say(0, "", "%s:%s.", lead, text + 1);
+        print_paragraph(0, "", "%s:%s.", lead, text + 1);
     }
     free(text);
 }
 
 static void print_findings(const struct impact_site *site)
 {
-    say(0, "", "%s: %s, timers %s", site->label, phrase_size(site->study).text,
-        site->study->site.timers.profile);
+    print_paragraph(0, "", "%s: %s, timers %s", site->label, phrase_size(site->study).text,
+                    site->study->site.timers.profile);
     if (site->findings.n == 0) {
-        say(0, "", "No findings. %s", phrase_no_findings(site->study));
+        print_paragraph(0, "", "No findings. %s", phrase_no_findings(site->study));
     }
     for (uint32_t n = 0; n < site->findings.n; n++) {
         const struct finding *f = &site->findings.at[n];
-        say(4, phrase_of("%2u. ", n + 1).text, "%s %s\n%s %s", f->reason, f->harm,
-            f->change.text[0] != '\0' ? f->change.text : FINDINGS_NO_CHANGE, f->after);
+        print_paragraph(4, phrase_of("%2u. ", n + 1).text, "%s %s\n%s %s", f->reason, f->harm,
+                        f->change.text[0] != '\0' ? f->change.text : FINDINGS_NO_CHANGE, f->after);
     }
     putchar('\n');
 }
@@ -110,11 +112,12 @@ static void add_both(void *context, const struct study_row *one, const struct st
 
 static void print_line(void *context, const char *topic, const char *text, uint32_t timers)
 {
-    say(TOPIC_WIDTH, topic, "%s", text);
+    print_paragraph(TOPIC_WIDTH, topic, "%s", text);
     for (enum assumptions_timer timer = 0; timer < ASSUMPTIONS_TIMERS; timer++) {
-        const struct assumptions b = assumptions_of(context, timer);
+        const struct assumptions assumption = assumptions_of(context, timer);
         if ((timers >> timer & 1) != 0) {
-            say(TOPIC_WIDTH + 2, "", "%s: %s (%s)", b.name, b.value.text, b.source);
+            print_paragraph(TOPIC_WIDTH + 2, "", "%s: %s (%s)", assumption.name,
+                            assumption.value.text, assumption.source);
         }
     }
 }
@@ -125,34 +128,42 @@ static void print_confirm(const struct confirm *c, const struct study *s)
     for (enum figure f = 0; f < FIGURE_COUNT; f++) {
         if (c->row->max[f] > 0 || c->measured.of[f] > 0) {
             table_row(t);
-            table_cell(t, "%.*s", (int)strlen(figures_key(f)) - (figures_is_time(f) ? 3 : 0),
-                       figures_key(f));
+            const int suffix = figures_is_time(f) ? (int)strlen("_ms") : 0;
+            table_cell(t, "%.*s", (int)strlen(figures_key(f)) - suffix, figures_key(f));
             table_cell(t, "%s", phrase_range(c->row, f).text);
             table_cell(t, "%s", phrase_figure(f, c->measured.of[f]).text);
             table_cell(t, "%s", confirm_agrees(c, s, f) ? "yes" : "NO");
         }
     }
     table_end(&t);
+
     const uint32_t differ = confirm_differences(c, s);
-    say(0, "", "Real processes and %s of the model %s.", phrase_count(c->row->seeds, "seed").text,
-        differ == 0 ? "agree"
-                    : phrase_of("differ in %s", phrase_count(differ, "figure").text).text);
+    const struct phrase seeds = phrase_count(c->row->seeds, "seed");
+    if (differ == 0) {
+        print_paragraph(0, "", "Real processes and %s of the model agree.", seeds.text);
+    } else {
+        print_paragraph(0, "", "Real processes and %s of the model differ in %s.", seeds.text,
+                        phrase_count(differ, "figure").text);
+    }
 }
 
 void impact_text_print(const struct impact *i)
 {
     struct study *s = i->site.study;
     if (i->only != NULL) {
-        say(0, "", "The loss of %s %s.", i->only->loss.title, phrase_harm(i->only).text);
+        print_paragraph(0, "", "The loss of %s %s.", i->only->loss.title,
+                        phrase_harm(i->only).text);
     } else {
         print_findings(&i->site);
     }
+
     if (i->confirm.row != NULL) {
         print_confirm(&i->confirm, s);
         return;
     }
+
     if (i->only != NULL) {
-        account_tell(s, i->only, print_line, &s->site);
+        description_write(s, i->only, print_line, &s->site);
     } else if (i->against.study != NULL) {
         struct table *t = TABLE_OF(COLUMN_LOSS, COLUMN_SITE, COLUMN_AGAINST);
         print_findings(&i->against);
@@ -161,11 +172,14 @@ void impact_text_print(const struct impact *i)
     } else {
         (void)impact_text_table(s, UINT32_MAX);
         putchar('\n');
-        list(s, "Not modelled, because Unified CM goes on as an island behind the cut", is_island);
-        list(s, "No effect", is_harmless);
-        list(s, "Pairs of servers that must not fail together", is_fatal_pair);
+        print_losses(s, "Not modelled, because Unified CM goes on as an island behind the cut",
+                     is_island);
+        print_losses(s, "No effect", is_harmless);
+        print_losses(s, "Pairs of servers that must not fail together", is_fatal_pair);
     }
-    say(0, "", "%s%s",
-        s->traffic_assumed ? "The file names no customer calls, so some are assumed. " : "",
-        phrase_seeds(s).text);
+
+    print_paragraph(0, "", "%s%s",
+                    s->traffic_assumed ? "The file names no customer calls, so some are assumed. "
+                                       : "",
+                    phrase_seeds(s).text);
 }

@@ -42,7 +42,10 @@ uint64_t loss_takes(const struct loss *loss, enum service service)
 {
     const bool spared =
         loss->service != SERVICE_NONE && service != loss->service && service != SERVICE_CTIMANAGER;
-    return loss->kind == LOSS_PRIVATE || spared ? 0 : loss->procs;
+    if (loss->kind == LOSS_PRIVATE || spared) {
+        return 0;
+    }
+    return loss->procs;
 }
 
 bool loss_pauses(const struct loss *loss, const struct topology *t, struct proc_id id)
@@ -54,8 +57,13 @@ void loss_parts(const struct loss *loss, const struct topology *t, uint64_t *ret
                 uint64_t *ret_to)
 {
     const uint64_t all = (UINT64_C(2) << t->procs_n) - 2;
-    *ret_from = loss->kind == LOSS_PRIVATE ? proc_set_of(proc_set_first(loss->procs)) : loss->procs;
-    *ret_to = (loss->kind == LOSS_PRIVATE ? loss->procs : all) & ~*ret_from;
+    if (loss->kind == LOSS_PRIVATE) {
+        *ret_from = proc_set_of(proc_set_first(loss->procs));
+        *ret_to = loss->procs & ~*ret_from;
+    } else {
+        *ret_from = loss->procs;
+        *ret_to = all & ~loss->procs;
+    }
 }
 
 static void name(struct loss *l, const struct topology *t)
@@ -63,6 +71,7 @@ static void name(struct loss *l, const struct topology *t)
     const struct proc_id first = proc_set_first(l->procs);
     const struct topology_proc *p = topology_proc_of(t, first);
     const char *other = topology_name(t, proc_set_next(l->procs, first));
+
     switch (l->kind) {
     case LOSS_SERVER:
         snprintf(l->id, sizeof l->id, "%s", p->name);
@@ -109,6 +118,7 @@ static void add_networks(struct loss_list *all, const struct topology *t)
     PROC_SET_EACH (id, design_servers(t)) {
         add(all, LOSS_NETWORK, proc_set_of(id), SERVICE_NONE);
     }
+
     PROC_SET_EACH (id, design_kind(t, PROC_PG) | design_kind(t, PROC_ICM)) {
         const uint64_t sides = design_sides(t, id);
         if (members_count(sides) == 2 && proc_id_eq(proc_set_first(sides), id)) {
@@ -117,8 +127,8 @@ static void add_networks(struct loss_list *all, const struct topology *t)
     }
 }
 
-/* Each place once, with its servers and its fleets. A place can be lost if it has a server, and has
- * a link if a server stands elsewhere. */
+/* Adds one loss for each place, with its servers and fleets. LOSS_PLACE needs a server in the
+ * place, and LOSS_WAN a server outside it. */
 static void add_places(struct loss_list *all, const struct topology *t, enum loss_kind kind)
 {
     const uint64_t servers = design_servers(t);
@@ -163,8 +173,8 @@ static bool makes_island(const struct loss *l, const struct topology *t)
     return false;
 }
 
-/* Two links that part the site in the same way are one. The model is right for an end that makes no
- * island, so that end is shown. */
+/* Two link losses that split the site in the same way are the same link: mark one as an alias. If
+ * only one makes no island, that one is kept, because the model is valid for it. */
 static void join_ends(struct loss *one, struct loss *other, const struct topology *t)
 {
     const uint64_t placed = design_servers(t) | design_kind(t, PROC_FLEET);
@@ -188,6 +198,7 @@ struct loss_list loss_list(const struct topology *t, bool crash)
     PROC_SET_EACH (id, servers) {
         add(&all, LOSS_SERVER, proc_set_of(id), SERVICE_NONE);
     }
+
     PROC_SET_EACH (id, servers) {
         if (topology_proc_of(t, id)->callmanager) {
             add(&all, LOSS_SERVICE, proc_set_of(id), SERVICE_CALLMANAGER);
@@ -196,20 +207,24 @@ struct loss_list loss_list(const struct topology *t, bool crash)
             add(&all, LOSS_SERVICE, proc_set_of(id), SERVICE_CTIMANAGER);
         }
     }
+
     add_networks(&all, t);
     add_places(&all, t, LOSS_PLACE);
     add_places(&all, t, LOSS_WAN);
+
     PROC_SET_EACH (id, servers) {
         PROC_SET_EACH (later, servers & ~(2 * proc_set_of(id) - 1)) {
             add(&all, LOSS_PAIR, proc_set_of(id) | proc_set_of(later), SERVICE_NONE);
         }
     }
+
     for (uint32_t i = 0; i < all.n; i++) {
         all.at[i].silent = loss_is_cut(&all.at[i]) || (all.at[i].kind != LOSS_SERVICE && !crash);
         all.at[i].island = makes_island(&all.at[i], t);
         count_devices(&all.at[i], t);
         name(&all.at[i], t);
     }
+
     for (uint32_t i = 1; i < all.n; i++) {
         join_ends(&all.at[i - 1], &all.at[i], t);
     }

@@ -1,4 +1,4 @@
-/* loss: what a site can lose, as a list that follows from its file. */
+/* loss: the failures that a site can have, listed from its file. */
 #ifndef CLUSTER_CONTROL_IMPACT_LOSS_H
 #define CLUSTER_CONTROL_IMPACT_LOSS_H
 
@@ -23,14 +23,14 @@ enum loss_kind { LOSS_MAP(LOSS_ENUM) };
 
 struct loss {
     enum loss_kind kind;
-    uint64_t procs; /* that die or are cut off; of a private network, its two ends */
+    uint64_t procs; /* the processes that die or are cut off; for a private network, its two ends */
     enum service service;
-    bool silent; /* no connection is closed: only missed heartbeats tell */
+    bool silent; /* no connection is closed, so only missed heartbeats reveal the loss */
     /* The cut leaves devices together with a CallManager of their group. Unified CM serves them as
      * an island and the model does not (ADR 0005), so its figures do not describe the site. */
     bool island;
-    /* A site with two places has one link, and a name for each end. This loss is the second name;
-     * the loss with all other processes is shown in its place. */
+    /* In a site with two places, the one link between them is listed under the name of each place.
+     * This is the duplicate; reports show the other entry. */
     bool alias;
     uint32_t phones, gateways, agents; /* in the place that is lost or cut off */
     char id[LOSS_ID_LEN];              /* "sub1", "sub1:ctimanager", "wan:Leeds" */
@@ -38,11 +38,11 @@ struct loss {
 };
 
 struct loss_list {
-    struct loss *at; /* kind after kind; the caller frees it */
+    struct loss *at; /* grouped by kind; the caller frees it */
     uint32_t n;
 };
 
-/* `crash`: servers lose their processes, not their power. */
+/* With `crash`, a lost server closes its connections; otherwise it loses power and falls silent. */
 struct loss_list loss_list(const struct topology *t, bool crash);
 const char *loss_word(enum loss_kind kind);
 const char *loss_heading(enum loss_kind kind);
@@ -55,7 +55,7 @@ uint64_t loss_takes(const struct loss *loss, enum service service);
 /* Whether the process is a fleet of a lost place. Its devices fall silent, but the fleet is only
  * paused, because its call log is the source of the figures. */
 bool loss_pauses(const struct loss *loss, const struct topology *t, struct proc_id id);
-/* The two parts of a cut. */
+/* The two sets of processes that a network loss separates. */
 void loss_parts(const struct loss *loss, const struct topology *t, uint64_t *ret_from,
                 uint64_t *ret_to);
 

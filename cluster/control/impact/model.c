@@ -3,7 +3,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/sim/sim_world.h"
 
-#define DELAY_MIN_US    60 /* of the network: a LAN */
+#define DELAY_MIN_US    60 /* network delay, as on a LAN */
 #define DELAY_MAX_US    300
 #define START_ELECTIONS 20
 
@@ -11,7 +11,7 @@ struct model {
     struct topology topology;
     struct sim_world *world;
     struct play play;
-    size_t heard; /* events */
+    size_t events_read;
 };
 
 static int64_t pass(void *context, int64_t us)
@@ -19,27 +19,42 @@ static int64_t pass(void *context, int64_t us)
     struct model *m = context;
     const struct sim_history *recording = sim_world_recording(m->world);
     sim_world_run(m->world, sim_world_now(m->world) + us);
-    for (; m->heard < recording->events_n; m->heard++) {
-        play_take(&m->play, &recording->events[m->heard]);
+
+    for (; m->events_read < recording->events_n; m->events_read++) {
+        play_take(&m->play, &recording->events[m->events_read]);
     }
     return sim_world_now(m->world);
+}
+
+static enum fault_kind fault_kind_of(const struct loss *loss)
+{
+    switch (loss->kind) {
+    case LOSS_PRIVATE:
+        return FAULT_PRIVATE;
+    case LOSS_NETWORK:
+        return FAULT_PARTITION;
+    case LOSS_WAN:
+        return FAULT_UNPLUG;
+    case LOSS_SERVICE:
+        return FAULT_SERVICE_CRASH;
+    case LOSS_SERVER:
+    case LOSS_PLACE:
+    case LOSS_PAIR:
+        return loss->silent ? FAULT_POWER : FAULT_CRASH;
+    }
+    UNREACHABLE("every kind of loss is listed");
 }
 
 static int64_t set(void *context, const struct loss *loss, bool on)
 {
     struct model *m = context;
-    struct sim_fault fault = {.service = loss->service,
-                              .kind = loss->kind == LOSS_PRIVATE   ? FAULT_PRIVATE
-                                      : loss->kind == LOSS_NETWORK ? FAULT_PARTITION
-                                      : loss->kind == LOSS_WAN     ? FAULT_UNPLUG
-                                      : loss->kind == LOSS_SERVICE ? FAULT_SERVICE_CRASH
-                                      : loss->silent               ? FAULT_POWER
-                                                                   : FAULT_CRASH};
+    struct sim_fault fault = {.service = loss->service, .kind = fault_kind_of(loss)};
     uint64_t targets = loss->procs;
     if (loss_is_cut(loss)) {
         loss_parts(loss, &m->topology, &fault.group, &fault.others);
         targets = proc_set_of(proc_set_first(targets));
     }
+
     PROC_SET_EACH (id, targets) {
         struct sim_fault own = fault;
         own.target = id;
@@ -50,13 +65,13 @@ static int64_t set(void *context, const struct loss *loss, bool on)
         if (!on) {
             sim_world_mend(m->world, &own);
         } else if (!sim_world_break(m->world, &own)) {
-            UNREACHABLE("a warm site has all that it can lose");
+            UNREACHABLE("after the warm-up, every process that a loss names is running");
         }
     }
     return sim_world_now(m->world);
 }
 
-/* The nodes first, so that no phone begins at its backup. */
+/* Starts the nodes before the other processes, so that no phone begins on its backup. */
 static void start(struct model *m)
 {
     const struct topology *t = &m->topology;
@@ -65,29 +80,35 @@ static void start(struct model *m)
             sim_proc_start(sim_world_proc(m->world, id));
         }
     }
+
     sim_world_run(m->world, START_ELECTIONS * t->timers.raft_election.us);
     sim_world_start(m->world);
 }
 
 const char *model_new(const struct topology *site, uint64_t seed, struct model **ret_model)
 {
-    struct model *m = *ret_model = memory_new(1, sizeof *m);
+    struct model *m = memory_new(1, sizeof *m);
+    *ret_model = m;
     struct topology *t = &m->topology;
     *t = *site;
     t->traffic.seed += seed;
-    ASSERT(t->procs_n < PROCS_MAX); /* the lists of a file hold 44 */
+
+    ASSERT(t->procs_n < PROCS_MAX); /* a file can name at most 44 processes */
     t->procs[t->procs_n++] =
         (struct topology_proc){.name = "(witness)", .kind = PROC_NODE, .witness = true};
-    /* Nobody has to miss this leader quickly, and its heartbeats are most of a quiet site's work.
-     */
+
+    /* The witness never fails, so slow Raft heartbeats do no harm. They save time: heartbeats are
+     * most of the work in simulating a quiet site. */
     t->timers.raft_heartbeat.us = t->timers.raft_election.us * 2 / 3;
     t->timers.lease_renew.us = t->timers.lease_grant.us / 3;
+
     m->world = sim_world_new(&(struct sim_world_config){.topology = t,
                                                         .seed = seed,
                                                         .keep = true,
                                                         .true_clocks = true,
                                                         .delay_min = {DELAY_MIN_US},
                                                         .delay_max = {DELAY_MAX_US}});
+
     m->play = (struct play){.context = m, .pass = pass, .set = set};
     site_state_init(&m->play.site, t);
     start(m);

@@ -1,7 +1,8 @@
-/* model: a site in virtual time. It warms up once for a seed; each loss then meets a copy of it, in
- * a process of its own.
+/* model: a site in virtual time. It warms up once for each seed; each loss then runs on a copy, in
+ * a forked process.
  *
- * One more node, which serves no phone and is never lost, holds the majority of Raft (ADR 0021). */
+ * The model adds a witness node, which serves no phone and is never lost, so that Raft always has a
+ * majority (ADR 0021). */
 #ifndef CLUSTER_CONTROL_IMPACT_MODEL_H
 #define CLUSTER_CONTROL_IMPACT_MODEL_H
 
@@ -9,11 +10,11 @@
 
 struct model;
 
-/* Returns as play_warm; the caller frees it even on failure. */
+/* Returns what play_warm returns. The caller frees the model even on failure. */
 MUST_CHECK const char *model_new(const struct topology *site, uint64_t seed,
                                  struct model **ret_model);
 void model_free(struct model **model);
-/* This uses the model up: call it in a child. */
+/* Runs one loss. The model cannot be used afterwards, so call this in a forked child. */
 void model_lose(struct model *m, const struct loss *loss, bool and_back, struct figures *ret);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "cluster/control/terminal/text.h"
 #include "node/base/members.h"
+#include "node/base/minmax.h"
 
 static const char *const nouns[SITE_KINDS] = {"phone", "gateway", "agent", "dialled number"};
 
@@ -12,17 +13,29 @@ struct phrase phrase_of(const char *format, ...)
     va_start(args, format);
     const int length = vsnprintf(p.text, sizeof p.text, format, args);
     va_end(args);
-    ASSERT(length < PHRASE_LEN); /* it has a few names and numbers */
+    ASSERT(length < PHRASE_LEN); /* callers pass only a few names and numbers */
     return p;
 }
 
 struct phrase phrase_time(int64_t ms)
 {
-    return ms == FIGURES_NEVER  ? phrase_of("never")
-           : ms > 0 && ms < 100 ? phrase_of("%d ms", (int)ms)
-           : ms < 10000         ? phrase_of("%.*g s", ms < 1000 ? 1 : 2, (double)ms / 1000)
-           : ms < 300000        ? phrase_of("%.0f s", (double)ms / 1000)
-                                : phrase_of("%.0f min", (double)ms / 60000);
+    const double seconds = (double)ms / 1000;
+    if (ms == FIGURES_NEVER) {
+        return phrase_of("never");
+    }
+    if (ms > 0 && ms < 100) {
+        return phrase_of("%d ms", (int)ms);
+    }
+    if (ms < 1000) {
+        return phrase_of("%.1g s", seconds);
+    }
+    if (ms < 10000) {
+        return phrase_of("%.2g s", seconds);
+    }
+    if (ms < 300000) {
+        return phrase_of("%.0f s", seconds);
+    }
+    return phrase_of("%.0f min", (double)ms / 60000);
 }
 
 struct phrase phrase_number(int64_t n)
@@ -69,15 +82,19 @@ struct phrase phrase_figure(enum figure figure, int64_t value)
 
 struct phrase phrase_range(const struct study_row *row, enum figure figure)
 {
-    const struct phrase min = phrase_figure(figure, row->min[figure]),
-                        max = phrase_figure(figure, row->max[figure]);
-    return strcmp(min.text, max.text) == 0 ? min : phrase_of("%s to %s", min.text, max.text);
+    const struct phrase low = phrase_figure(figure, row->min[figure]);
+    const struct phrase high = phrase_figure(figure, row->max[figure]);
+    if (strcmp(low.text, high.text) == 0) {
+        return low;
+    }
+    return phrase_of("%s to %s", low.text, high.text);
 }
 
 static struct phrase lasting_harm(const int64_t *of)
 {
     const bool stops = of[FIGURE_ROUTING_GAP] == FIGURES_NEVER;
     const bool by_hand = of[FIGURE_LEFT_AGENTS] > 0 && of[FIGURE_PHONES_STRANDED] == 0;
+
     struct phrase p = phrase_of("%s", stops ? "stops all routing" : "");
     for (enum site_kind kind = 0; kind < (stops ? SITE_GATEWAYS : SITE_KINDS); kind++) {
         const int64_t n = of[figures_like(FIGURE_PHONES_STRANDED, kind)];
@@ -87,6 +104,7 @@ static struct phrase lasting_harm(const int64_t *of)
             break;
         }
     }
+
     return phrase_of("%s until %s", p.text, by_hand ? "the agents log in" : "the repair");
 }
 
@@ -99,6 +117,7 @@ struct phrase phrase_harm(const struct study_row *row)
     if (row->effect >= STUDY_PARTIAL) {
         return lasting_harm(of);
     }
+
     if (of[FIGURE_ROUTING_GAP] > 0 && 2 * of[FIGURE_ROUTING_GAP] > of[FIGURE_PHONES_MAX]) {
         return phrase_of("pauses routing for %s", phrase_time(of[FIGURE_ROUTING_GAP]).text);
     }
@@ -109,20 +128,24 @@ struct phrase phrase_harm(const struct study_row *row)
                              phrase_time(of[figures_like(FIGURE_PHONES_MAX, kind)]).text);
         }
     }
-    return phrase_of("%s", row->effect == STUDY_NONE
-                               ? "has no measurable effect on callers or agents"
-                               : "affects only calls in progress");
+
+    if (row->effect == STUDY_NONE) {
+        return phrase_of("has no measurable effect on callers or agents");
+    }
+    return phrase_of("affects only calls in progress");
 }
 
 struct phrase phrase_out(const struct study_row *row, enum site_kind kind)
 {
     const int64_t *of = &row->median[figures_like(FIGURE_PHONES_HIT, kind)];
-    return of[FIGURE_PHONES_STRANDED] > 0
-               ? phrase_of("%s stay out", phrase_number(of[FIGURE_PHONES_STRANDED]).text)
-           : of[FIGURE_PHONES_HIT] > 0
-               ? phrase_of("%s for %s", phrase_number(of[FIGURE_PHONES_HIT]).text,
-                           phrase_time(of[FIGURE_PHONES_MAX]).text)
-               : phrase_of("-");
+    if (of[FIGURE_PHONES_STRANDED] > 0) {
+        return phrase_of("%s stay out", phrase_number(of[FIGURE_PHONES_STRANDED]).text);
+    }
+    if (of[FIGURE_PHONES_HIT] > 0) {
+        return phrase_of("%s for %s", phrase_number(of[FIGURE_PHONES_HIT]).text,
+                         phrase_time(of[FIGURE_PHONES_MAX]).text);
+    }
+    return phrase_of("-");
 }
 
 struct phrase phrase_routing(const struct study_row *row)
@@ -136,32 +159,39 @@ struct phrase phrase_routing(const struct study_row *row)
         return phrase_of("part stops");
     }
 
-    int64_t part = of[FIGURE_NUMBERS_MAX];
-    if (of[FIGURE_GATEWAYS_MAX] > part) {
-        part = of[FIGURE_GATEWAYS_MAX];
-    }
+    const int64_t part = max(of[FIGURE_NUMBERS_MAX], of[FIGURE_GATEWAYS_MAX]);
     if (part > 2 * gap) {
         return phrase_of("part %s", phrase_time(part).text);
     }
-    return gap > 0 ? phrase_time(gap) : phrase_of("-");
+    if (gap > 0) {
+        return phrase_time(gap);
+    }
+    return phrase_of("-");
 }
 
 struct phrase phrase_brief(const struct study_row *row)
 {
-    if (row != NULL && row->loss.island) {
+    if (row == NULL) {
+        return phrase_of("not in this design");
+    }
+    if (row->loss.island) {
         return phrase_of(PHRASE_NOT_MODELLED);
     }
-    if (row == NULL || row->effect != STUDY_RECOVERS) {
-        return phrase_of("%s", row != NULL ? study_effect_text(row->effect) : "not in this design");
+
+    const int64_t phones = row->median[FIGURE_PHONES_HIT];
+    const struct phrase routing = phrase_routing(row);
+    const bool pauses = routing.text[0] != '-';
+    if (row->effect != STUDY_RECOVERS || (!pauses && phones <= 0)) {
+        return phrase_of("%s", study_effect_text(row->effect));
     }
-    const bool phones = row->median[FIGURE_PHONES_HIT] > 0;
-    const struct phrase routing = phrase_routing(row),
-                        out = phrase_of("%s out",
-                                        phrase_count(row->median[FIGURE_PHONES_HIT], "phone").text);
-    if (routing.text[0] == '-') {
-        return phones ? out : phrase_of("%s", study_effect_text(row->effect));
+
+    if (phones <= 0) {
+        return phrase_of("%s pause", routing.text);
     }
-    return phrase_of("%s pause%s%s", routing.text, phones ? ", " : "", phones ? out.text : "");
+    if (!pauses) {
+        return phrase_of("%s out", phrase_count(phones, "phone").text);
+    }
+    return phrase_of("%s pause, %s out", routing.text, phrase_count(phones, "phone").text);
 }
 
 struct phrase phrase_size(const struct study *s)
@@ -184,18 +214,21 @@ const char *phrase_no_findings(const struct study *s)
 
 struct phrase phrase_seeds(const struct study *s)
 {
-    uint32_t least = UINT32_MAX, most = 0;
+    uint32_t least = UINT32_MAX;
+    uint32_t most = 0;
     int64_t spread = 0;
     STUDY_EACH (row, s) {
         if (study_is_single(row) || row->seeds > 1) {
-            least = row->seeds < least ? row->seeds : least;
-            most = row->seeds > most ? row->seeds : most;
-            spread = study_spread_ms(row) > spread ? study_spread_ms(row) : spread;
+            least = min(least, row->seeds);
+            most = max(most, row->seeds);
+            spread = max(spread, study_spread_ms(row));
         }
     }
+
     if (most <= 1) {
         return phrase_of("The figures come from one seed, so their spread is unknown.");
     }
+
     const struct phrase seeds =
         least < most ? phrase_of("%u to %u", least, most) : phrase_number(most);
     return phrase_of("Each figure is the median of %s seeds. The times of phones, agents and "

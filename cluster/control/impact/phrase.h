@@ -22,7 +22,7 @@ struct phrase phrase_count(int64_t n, const char *noun);
 struct phrase phrase_share(int64_t n, int64_t all, const char *noun);
 /* "300 phones and 1 gateway", without a count that is 0 */
 struct phrase phrase_devices(int64_t phones, int64_t gateways);
-/* One value of a figure; from its least to its most over the seeds. */
+/* One value of a figure, and the range of a figure over the seeds: "98 s to 104 s". */
 struct phrase phrase_figure(enum figure figure, int64_t value);
 struct phrase phrase_range(const struct study_row *row, enum figure figure);
 
@@ -32,13 +32,13 @@ struct phrase phrase_harm(const struct study_row *row);
 struct phrase phrase_out(const struct study_row *row, enum site_kind kind);
 /* "106 s", "stops", "part 16 s"; "-" */
 struct phrase phrase_routing(const struct study_row *row);
-/* "outage", "106 s pause, 500 phones out"; of NULL, that the site has no such loss. */
+/* "outage", "106 s pause, 500 phones out"; for NULL, "not in this design" */
 struct phrase phrase_brief(const struct study_row *row_or_null);
 /* "1,000 phones, 350 agents, 7 servers" */
 struct phrase phrase_size(const struct study *s);
-/* What a study without findings shows. */
+/* The sentence that reports print when there are no findings. */
 const char *phrase_no_findings(const struct study *s);
-/* How many seeds the figures are from, and how far these differ. */
+/* A sentence on the number of seeds and on how much their times differ. */
 struct phrase phrase_seeds(const struct study *s);
 
 #endif

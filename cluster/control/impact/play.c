@@ -9,8 +9,8 @@
 
 #define STEP_US       250000
 #define CALM_US       4000000
-#define LONGEST_TALKS 6 /* a caller stays so many mean talk times at most */
-#define GIVE_UP_TIMES 8
+#define LONGEST_TALKS 6 /* the longest call, as a multiple of the mean */
+#define GIVE_UP_TIMES 8 /* the limit of settle(), as a multiple of patience_us() */
 
 bool play_counts(const struct loss *loss_or_null, const struct event *e)
 {
@@ -32,14 +32,15 @@ int64_t play_record_us(const struct topology *t)
     return 2 * t->traffic.wrapup_mean.us + LEDGER_DELIVERY_US;
 }
 
-/* Until the slowest link has missed all its heartbeats. */
+/* The time until the slowest heartbeat detects a silent peer. */
 static int64_t silence_us(const struct topology_timers *t)
 {
     return max(t->phone_keepalive.us * t->phone_misses,
                max(t->jtapi_heartbeat.us, t->desktop_heartbeat.us) * t->cti_misses);
 }
 
-/* Until everybody has noticed it. Only phones, PG sides and desktops have slow heartbeats. */
+/* The time until every process has detected the loss. Only phones, PG sides and desktops have slow
+ * heartbeats. */
 static int64_t notice_us(const struct topology *t, const struct loss *loss)
 {
     const uint64_t watched = design_used(t) | design_kind(t, PROC_PG) | design_kind(t, PROC_FLEET);
@@ -52,30 +53,35 @@ static int64_t notice_us(const struct topology *t, const struct loss *loss)
     return quick;
 }
 
-/* The longest that nothing moves while something is on its way: a PG side is held down and takes
- * its monitors; devices watch their server, and wait for the end of a call. */
+/* The longest time without a change of state while a recovery is still in progress: a PG side waits
+ * out its hold-down and starts its monitors, and a device that falls back (`homeward`) watches its
+ * home node and waits for the end of its call. */
 static int64_t patience_us(const struct site_state *s, bool homeward)
 {
     const struct topology *t = s->topology;
     const int64_t monitors =
         INT64_C(1000000) * t->dialled_n / t->timers.point_monitors_per_s +
         INT64_C(1000000) * s->count[SITE_AGENTS] / t->timers.phone_monitors_per_s;
-    return CALM_US + silence_us(&t->timers) + monitors + 2 * routing_pause_usual_us(t) +
-           (homeward ? 2 * t->timers.fallback_watch.us : 0) +
-           (homeward || s->preserved > 0
-                ? LONGEST_TALKS * routing_pause_call_us(t) + t->traffic.patience.us
-                : 0);
+    int64_t us = CALM_US + silence_us(&t->timers) + monitors + 2 * routing_pause_usual_us(t);
+
+    if (homeward) {
+        us += 2 * t->timers.fallback_watch.us;
+    }
+    if (homeward || s->preserved > 0) {
+        us += LONGEST_TALKS * routing_pause_call_us(t) + t->traffic.patience.us;
+    }
+    return us;
 }
 
 static void pass_until(struct play *p, int64_t until_us)
 {
     while (p->now_us < until_us && !tick_interrupted()) {
-        p->now_us =
-            p->pass(p->context, until_us - p->now_us < STEP_US ? until_us - p->now_us : STEP_US);
+        p->now_us = p->pass(p->context, min(until_us - p->now_us, STEP_US));
     }
 }
 
-/* Answers whether everything works. */
+/* Waits until the site has settled, and returns whether everything works. With `homeward`, it also
+ * waits for devices to fall back to their home nodes. */
 static bool settle(struct play *p, bool homeward)
 {
     const struct site_state *s = &p->site;
@@ -84,26 +90,34 @@ static bool settle(struct play *p, bool homeward)
     const int64_t limit_us =
         t->timers.live_bound.us + (GIVE_UP_TIMES + t->gateways_n) * patience_us(s, true);
     homeward = homeward && t->policies.fallback != FALLBACK_MANUAL;
+
     while (p->now_us - began_us < limit_us && !tick_interrupted()) {
         pass_until(p, p->now_us + STEP_US);
+
         const int64_t since_us = max(began_us, s->moved_us);
         const bool whole =
             site_service_is_whole(s) && (!design_routes(t) || s->reached_us > since_us);
         const bool awaited = homeward && s->away > 0;
-        if (p->now_us - since_us >= (whole && !awaited ? CALM_US : patience_us(s, awaited))) {
+        const int64_t quiet_us = whole && !awaited ? CALM_US : patience_us(s, awaited);
+        if (p->now_us - since_us >= quiet_us) {
             return whole;
         }
     }
+
     p->restless = true;
     return false;
 }
 
 static const char *what_fails(const struct site_state *s)
 {
-    return s->out[SITE_PHONES] + s->out[SITE_GATEWAYS] > 0 ? "some devices do not register"
-           : s->out[SITE_AGENTS] > 0 ? "some agents have no active PG side; a CTI Manager needs a "
-                                       "CallManager on its own node"
-                                     : "customers do not reach agents";
+    if (s->out[SITE_PHONES] + s->out[SITE_GATEWAYS] > 0) {
+        return "some devices do not register";
+    }
+    if (s->out[SITE_AGENTS] > 0) {
+        return "some agents have no active PG side; a CTI Manager needs a CallManager on its own "
+               "node";
+    }
+    return "customers do not reach agents";
 }
 
 const char *play_warm(struct play *p, uint64_t seed)
@@ -115,7 +129,8 @@ const char *play_warm(struct play *p, uint64_t seed)
         return what_fails(&p->site);
     }
     p->warm_us = p->now_us;
-    /* The loss meets the keepalives at another point of their period with each seed. */
+
+    /* A random delay, so that each seed has the loss at another phase of the keepalive period. */
     pass_until(p, p->now_us + routing_pause_call_us(t) * 3 / 2 +
                       rand_between(&rand, 0, t->timers.phone_keepalive.us));
     return NULL;
@@ -125,15 +140,21 @@ void play_loss(struct play *p, const struct loss *loss, bool and_back)
 {
     const struct topology *t = p->site.topology;
     p->loss = loss;
+
     p->lost_us = p->set(p->context, loss, true);
     pass_until(p, p->lost_us + notice_us(t, loss));
     (void)settle(p, false);
     p->back_us = p->end_us = p->now_us;
+
     if (and_back && !tick_interrupted()) {
-        /* The calls that saw something move end, and leave their records. */
+        /* The run must last until the calls that the failover affected have ended and their
+         * records are stored. */
         const int64_t moved_us = p->site.moved_us;
-        const int64_t recorded_us =
-            moved_us > p->lost_us ? moved_us + 2 * routing_pause_call_us(t) + play_record_us(t) : 0;
+        int64_t recorded_us = 0;
+        if (moved_us > p->lost_us) {
+            recorded_us = moved_us + 2 * routing_pause_call_us(t) + play_record_us(t);
+        }
+
         p->back_us = p->set(p->context, loss, false);
         p->now_us = p->pass(p->context, 0);
         (void)settle(p, true);

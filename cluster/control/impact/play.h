@@ -1,8 +1,8 @@
-/* play: the timeline of one loss, the same in virtual time and on real processes: the site warms
- * up, loses something, settles, gets it back, and settles again.
+/* play: the timeline of one loss, the same in virtual time and on real processes: warm up, inject
+ * the loss, wait until the site settles, repair, and wait again.
  *
- * A site has settled when everything works, or when nothing has moved for longer than any of its
- * timers lasts. */
+ * A site has settled when everything works, or when its state has not changed for longer than any
+ * of its timers. */
 #ifndef CLUSTER_CONTROL_IMPACT_PLAY_H
 #define CLUSTER_CONTROL_IMPACT_PLAY_H
 
@@ -11,31 +11,31 @@
 
 struct play {
     void *context;
-    /* Let time pass, give its events to play_take, and return the new time. */
+    /* Advance the time, pass the new events to play_take, and return the new time. */
     int64_t (*pass)(void *context, int64_t us);
     /* Make or undo the loss, and return the time of doing so. */
     int64_t (*set)(void *context, const struct loss *loss, bool on);
     struct site_state site;
     const struct loss *loss; /* NULL: not chosen yet */
     int64_t now_us;
-    /* From when it was warm, until when each part lasted. */
+    /* The times of the end of the warm-up, the loss, the repair and the end of the run. */
     int64_t warm_us, lost_us, back_us, end_us;
-    bool restless; /* a part was given up, because things kept moving */
+    bool restless; /* a wait timed out, because the site's state kept changing */
 };
 
-/* Whether the event matters for the site's figures. Unified CM has no lease, so the moment in which
- * the real processes elect a new leader is no outage of a node that the loss spares. */
+/* Whether the event counts for the figures. A lost lease counts only on a node that the loss takes:
+ * other nodes lose theirs briefly during a Raft election, which Unified CM does not have. */
 bool play_counts(const struct loss *loss_or_null, const struct event *e);
-/* The next event. */
+/* Applies the next event to the site's state. */
 void play_take(struct play *p, const struct event *e);
 
-/* Until everything works under full traffic, and then for a time that the seed draws. Returns why
- * the site never works; NULL: it does, or the command is interrupted. */
+/* Runs until everything works under full traffic, and then for a random time. Returns the reason if
+ * the site never works, and NULL on success or if the command is interrupted. */
 MUST_CHECK const char *play_warm(struct play *p, uint64_t seed);
-/* Without `and_back` it ends when the site has settled without what it lost. It ends early, too, if
- * the command is interrupted. */
+/* Injects the loss and waits until the site settles. With `and_back`, then repairs it and waits
+ * again. Returns early if the command is interrupted. */
 void play_loss(struct play *p, const struct loss *loss, bool and_back);
-/* From the end of a call until its record is stored, at most. */
+/* The longest time from the end of a call until its record is stored. */
 int64_t play_record_us(const struct topology *t);
 
 #endif

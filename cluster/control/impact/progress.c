@@ -30,7 +30,6 @@ static void erase(struct progress_view *p)
 void progress_show(void *progress, const char *what, uint32_t done, uint32_t of)
 {
     struct progress_view *p = progress;
-    struct winsize size = {0};
     const double seconds = (double)(tick_now_us() - p->began_us) / 1e6;
     if (p->quiet || !can_draw()) {
         if (!p->quiet && what != NULL && done == of) {
@@ -38,14 +37,18 @@ void progress_show(void *progress, const char *what, uint32_t done, uint32_t of)
         }
         return;
     }
+
     erase(p);
     if (what == NULL) {
         return;
     }
+
+    struct winsize size = {0};
     if (p->study != NULL && ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0) {
         p->lines = impact_text_table(p->study, size.ws_row > 1 ? size.ws_row - 1u : 23);
         fflush(stdout);
     }
+
     const struct phrase bar =
         phrase_of("[%-*.*s] %s: %u of %u, %.0f s", (int)strlen(BAR), (int)(strlen(BAR) * done / of),
                   BAR, what, done, of, seconds);

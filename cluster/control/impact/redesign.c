@@ -8,13 +8,13 @@
 #include "node/base/name.h"
 
 #define LIST_MAX      16 /* PG sides, or fleets, in a file */
-#define EXCHANGES_MAX 3  /* for one node: more would be a new design, not advice */
-#define SAY(r, ...)                                                               \
+#define EXCHANGES_MAX 3  /* for one node; more would amount to a new design */
+#define DESCRIBE(r, ...)                                                          \
     (text_add((r)->text, sizeof(r)->text, "%s", (r)->text[0] != '\0' ? " " : ""), \
      text_add((r)->text, sizeof(r)->text, __VA_ARGS__))
 
-/* What speaks against a node, the weightiest first; below these, the phones that it may have to
- * carry. */
+/* Penalties for choosing a node, the largest first. Ties are broken by the number of phones that
+ * the node may have to carry. */
 #define COST_TOGETHER  (16 * DEVICES_MAX)
 #define COST_CHANGE    (4 * DEVICES_MAX)
 #define COST_TOO_SMALL (3 * DEVICES_MAX)
@@ -27,14 +27,18 @@ static struct topology_proc *touch(struct redesign *r, struct proc_id id)
     return &r->site->procs[id.v - 1];
 }
 
-/* Another place than that of `from`: one that has servers, else a new one. */
+/* Chooses a place other than that of `from`: one that has servers, or else a new one. If `from` has
+ * no place, the result is empty. */
 static void place_apart(const struct topology *t, struct proc_id from, char ret[NAME_LEN])
 {
     const char *own = topology_proc_of(t, from)->place;
-    const char *other = own[0] == '\0'                            ? ""
-                        : name_is_same_host(own, "a second site") ? "a third site"
-                                                                  : "a second site";
-    PROC_SET_EACH (id, own[0] != '\0' ? design_servers(t) & ~design_place(t, from) : 0) {
+    if (own[0] == '\0') {
+        ret[0] = '\0';
+        return;
+    }
+
+    const char *other = name_is_same_host(own, "a second site") ? "a third site" : "a second site";
+    PROC_SET_EACH (id, design_servers(t) & ~design_place(t, from)) {
         if (topology_proc_of(t, id)->place[0] != '\0') {
             other = topology_proc_of(t, id)->place;
             break;
@@ -43,55 +47,78 @@ static void place_apart(const struct topology *t, struct proc_id from, char ret[
     memmove(ret, other, strlen(other) + 1);
 }
 
-/* A twin of a process, with a name and a host of its own, in another place. None: its list is full.
- */
+/* Gives `twin` a name that begins with `name`, and a host, that no process of the site has. */
+static void make_unique(const struct topology *t, struct topology_proc *twin, const char *name)
+{
+    snprintf(twin->name, sizeof twin->name, "%s", name);
+
+    uint32_t tries = 1;
+    for (uint32_t i = 0; i < t->procs_n;) {
+        const bool same_name = name_is_same_host(t->procs[i].name, twin->name);
+        const bool same_host = t->procs[i].host == twin->host;
+        if (same_name) {
+            snprintf(twin->name, sizeof twin->name, "%.20s-%u", name, ++tries);
+        }
+        if (same_host) {
+            twin->host = twin->host % 254 + 1;
+        }
+        i = same_name || same_host ? 0 : i + 1; /* after a change, check all processes again */
+    }
+}
+
+/* Adds a copy of a process in another place, with a name and a host of its own. Returns id 0 if the
+ * file cannot hold another process of that kind. */
 static struct proc_id add_twin(struct redesign *r, struct proc_id of, const char *name)
 {
     struct topology *t = r->site;
     struct topology_proc twin = *topology_proc_of(t, of);
     uint32_t of_kind = 0;
-    snprintf(twin.name, sizeof twin.name, "%s", name);
-    for (uint32_t i = 0, tries = 1; i < t->procs_n;) {
-        const bool named = name_is_same_host(t->procs[i].name, twin.name);
-        const bool hosted = t->procs[i].host == twin.host;
-        if (named) {
-            snprintf(twin.name, sizeof twin.name, "%.20s-%u", name, ++tries);
-        }
-        twin.host = hosted ? twin.host % 254 + 1 : twin.host;
-        i = named || hosted ? 0 : i + 1;
-    }
     for (uint32_t i = 0; i < t->procs_n; i++) {
         of_kind += t->procs[i].kind == twin.kind;
     }
     if (of_kind == (twin.kind == PROC_NODE ? NODES_MAX : LIST_MAX)) {
         return (struct proc_id){0};
     }
+
+    make_unique(t, &twin, name);
     twin.publisher = false;
     place_apart(t, of, twin.place);
     const struct proc_id id = {(uint16_t)++t->procs_n};
     *touch(r, id) = twin;
+
     if (twin.kind != PROC_FLEET) {
-        SAY(r, "Add %s, %s%s%s.", twin.kind == PROC_NODE ? "a subscriber" : "a second side",
-            twin.name, twin.place[0] != '\0' ? ", in " : "", twin.place);
+        DESCRIBE(r, "Add %s, %s%s%s.", twin.kind == PROC_NODE ? "a subscriber" : "a second side",
+                 twin.name, twin.place[0] != '\0' ? ", in " : "", twin.place);
     }
     return id;
 }
 
-/* The nodes with a CallManager; a second one is added if `node` is alone. */
+/* The nodes with a CallManager. If there are fewer than two, a copy of `node` is added. */
 static uint64_t two_callmanagers(struct redesign *r, struct proc_id node)
 {
     uint64_t set = 0;
     PROC_SET_EACH (id, design_kind(r->site, PROC_NODE)) {
-        set |= topology_proc_of(r->site, id)->callmanager ? proc_set_of(id) : 0;
+        if (topology_proc_of(r->site, id)->callmanager) {
+            set |= proc_set_of(id);
+        }
     }
-    return members_count(set) > 1 ? set : set | proc_set_of(add_twin(r, node, "backup-sub"));
+
+    if (members_count(set) < 2) {
+        set |= proc_set_of(add_twin(r, node, "backup-sub"));
+    }
+    return set;
 }
 
 static uint32_t cost_of(const struct topology *t, struct proc_id node)
 {
-    uint32_t cost = topology_proc_of(t, node)->publisher ? COST_PUBLISHER : 0;
+    uint32_t cost = 0;
+    if (topology_proc_of(t, node)->publisher) {
+        cost += COST_PUBLISHER;
+    }
     for (uint32_t g = 0; g < t->groups_n; g++) {
-        cost += proc_set_has(design_members(t, g), node) ? design_phones(t, g) : 0;
+        if (proc_set_has(design_members(t, g), node)) {
+            cost += design_phones(t, g);
+        }
     }
     return cost;
 }
@@ -114,7 +141,23 @@ void redesign_move(struct redesign *r, struct proc_id server)
 {
     struct topology_proc *p = touch(r, server);
     place_apart(r->site, server, p->place);
-    SAY(r, "Move %s to %s.", p->name, p->place);
+    DESCRIBE(r, "Move %s to %s.", p->name, p->place);
+}
+
+static uint32_t cost_of_backup(const struct topology *t, uint32_t group, struct proc_id home,
+                               struct proc_id node)
+{
+    uint32_t cost = cost_of(t, node);
+    if (is_too_small(t, node, group)) {
+        cost += COST_TOO_SMALL;
+    }
+    if (proc_set_has(design_place(t, home), node)) {
+        cost += COST_TOGETHER;
+    }
+    if (!proc_set_has(design_members(t, group), node)) {
+        cost += COST_CHANGE;
+    }
+    return cost;
 }
 
 void redesign_backup(struct redesign *r, uint32_t group)
@@ -122,24 +165,32 @@ void redesign_backup(struct redesign *r, uint32_t group)
     struct topology *t = r->site;
     struct topology_group *g = &t->groups[group];
     const struct proc_id home = design_home(t, group);
-    const uint64_t others = two_callmanagers(r, home) & ~proc_set_of(home),
-                   members = design_members(t, group);
+    const uint64_t others = two_callmanagers(r, home) & ~proc_set_of(home);
+    const uint64_t members = design_members(t, group);
+
     struct proc_id best = {0};
     uint32_t least = UINT32_MAX;
     PROC_SET_EACH (id, others) {
-        const uint32_t cost = cost_of(t, id) + (is_too_small(t, id, group) ? COST_TOO_SMALL : 0) +
-                              (proc_set_has(design_place(t, home), id) ? COST_TOGETHER : 0) +
-                              (proc_set_has(members, id) ? 0 : COST_CHANGE);
-        best = cost < least ? id : best;
-        least = cost < least ? cost : least;
+        const uint32_t cost = cost_of_backup(t, group, home, id);
+        if (cost < least) {
+            best = id;
+            least = cost;
+        }
     }
+
     if (proc_id_some(best) && !proc_set_has(members, best)) {
-        g->members_n += g->members_n < GROUP_MEMBERS_MAX;
-        g->members[0] = proc_id_eq(g->members[g->members_n - 1], home) ? home : g->members[0];
+        /* In a full group the backup replaces the last member, but the home node must stay. */
+        if (g->members_n < GROUP_MEMBERS_MAX) {
+            g->members_n++;
+        }
+        if (proc_id_eq(g->members[g->members_n - 1], home)) {
+            g->members[0] = home;
+        }
         g->members[g->members_n - 1] = best;
         r->groups |= 1u << group;
-        SAY(r, "Make %s a backup in group '%s'.", topology_name(t, best), g->name);
+        DESCRIBE(r, "Make %s a backup in group '%s'.", topology_name(t, best), g->name);
     }
+
     if (proc_set_has(design_place(t, home), best)) {
         redesign_move(r, best);
     }
@@ -148,37 +199,50 @@ void redesign_backup(struct redesign *r, uint32_t group)
 static uint32_t cost_of_wire(const struct topology *t, struct proc_id side, struct proc_id node)
 {
     const struct topology_proc *p = topology_proc_of(t, side);
-    return proc_id_eq(p->ctimanager_node, node)
-               ? 0
-               : COST_CHANGE + cost_of(t, node) + (p->side == SIDE_A) +
-                     (proc_set_has(design_place(t, side), node) ? 0 : COST_FAR);
+    if (proc_id_eq(p->ctimanager_node, node)) {
+        return 0;
+    }
+
+    uint32_t cost = COST_CHANGE + cost_of(t, node);
+    if (p->side == SIDE_A) {
+        cost++; /* on a tie, rewire side B */
+    }
+    if (!proc_set_has(design_place(t, side), node)) {
+        cost += COST_FAR;
+    }
+    return cost;
 }
 
 static void wire(struct redesign *r, struct proc_id side, struct proc_id node)
 {
     if (!topology_proc_of(r->site, node)->ctimanager) {
         touch(r, node)->ctimanager = true;
-        SAY(r, "Run a CTI Manager on %s.", topology_name(r->site, node));
+        DESCRIBE(r, "Run a CTI Manager on %s.", topology_name(r->site, node));
     }
     if (!proc_id_eq(topology_proc_of(r->site, side)->ctimanager_node, node)) {
         touch(r, side)->ctimanager_node = node;
-        SAY(r, "Wire %s to %s.", topology_name(r->site, side), topology_name(r->site, node));
+        DESCRIBE(r, "Wire %s to %s.", topology_name(r->site, side), topology_name(r->site, node));
     }
 }
 
 void redesign_wiring(struct redesign *r, uint64_t sides)
 {
     const struct topology *t = r->site;
-    const struct proc_id a = proc_set_first(sides), b = proc_set_next(sides, a);
+    const struct proc_id a = proc_set_first(sides);
+    const struct proc_id b = proc_set_next(sides, a);
     const uint64_t nodes = two_callmanagers(r, design_home(t, 0));
+
     struct proc_id best[2] = {{0}, {0}};
     uint32_t least = UINT32_MAX;
     PROC_SET_EACH (of_a, nodes) {
         PROC_SET_EACH (of_b, nodes & ~proc_set_of(of_a)) {
             const bool together = proc_id_some(design_together(
                 t, proc_set_of(a) | proc_set_of(of_a), proc_set_of(b) | proc_set_of(of_b)));
-            const uint32_t cost = cost_of_wire(t, a, of_a) + cost_of_wire(t, b, of_b) +
-                                  (together ? COST_TOGETHER : 0);
+            uint32_t cost = cost_of_wire(t, a, of_a) + cost_of_wire(t, b, of_b);
+            if (together) {
+                cost += COST_TOGETHER;
+            }
+
             if (cost < least) {
                 least = cost;
                 best[0] = of_a;
@@ -186,6 +250,7 @@ void redesign_wiring(struct redesign *r, uint64_t sides)
             }
         }
     }
+
     if (proc_id_some(best[0])) {
         wire(r, a, best[0]);
         wire(r, b, best[1]);
@@ -196,6 +261,8 @@ void redesign_partner(struct redesign *r, struct proc_id side)
 {
     const struct topology_proc *p = topology_proc_of(r->site, side);
     const bool is_a = p->side == SIDE_A;
+
+    /* The partner of "pga" is "pgb", and that of "pg" is "pg-B". */
     char name[NAME_LEN];
     snprintf(name, sizeof name, "%.29s", p->name);
     char *last = &name[strlen(name) - 1];
@@ -204,6 +271,7 @@ void redesign_partner(struct redesign *r, struct proc_id side)
     } else {
         text_add(name, sizeof name, "-%c", is_a ? 'B' : 'A');
     }
+
     const struct proc_id twin = add_twin(r, side, name);
     if (proc_id_some(twin)) {
         touch(r, twin)->side = is_a ? SIDE_B : SIDE_A;
@@ -213,7 +281,8 @@ void redesign_partner(struct redesign *r, struct proc_id side)
     }
 }
 
-/* A fleet in another place than that of `from`, a new one if need be. None: the list is full. */
+/* A fleet in a place other than that of `from`, added if necessary. Returns id 0 if the file cannot
+ * hold another fleet. */
 static struct proc_id fleet_apart(struct redesign *r, struct proc_id from)
 {
     char place[NAME_LEN];
@@ -237,20 +306,20 @@ void redesign_gateway(struct redesign *r)
 
     const char *place = topology_proc_of(t, fleet)->place;
     if (t->gateways_n > 1) {
-        SAY(r, "Move the gateway %s and its trunks to %s.", g->name, place);
+        DESCRIBE(r, "Move the gateway %s and its trunks to %s.", g->name, place);
     } else {
         t->gateways[t->gateways_n++] = *g;
         g++;
         snprintf(g->name, sizeof g->name, "%.20s-2", t->gateways[0].name);
-        SAY(r, "Add a gateway, %s, with trunks in %s.", g->name, place);
+        DESCRIBE(r, "Add a gateway, %s, with trunks in %s.", g->name, place);
     }
     g->fleet = fleet;
     r->gateway = g;
 }
 
-/* -- Loads, as far as the file tells them. -- */
+/* -- Loads of nodes, computed from the file without a simulation. -- */
 
-/* The first member of a group that the loss leaves; none: it takes all. */
+/* The first member of the group that survives the loss; id 0 if none does. */
 static struct proc_id survivor(const struct topology *t, uint32_t group, const struct loss *loss)
 {
     const uint64_t left = design_members(t, group) & ~loss_takes(loss, SERVICE_CALLMANAGER);
@@ -281,8 +350,8 @@ static uint64_t excess(const struct topology *t, struct loss_list losses, struct
     return sum;
 }
 
-/* Whether a single loss leaves a group no member with `after`, but one with `before`. Devices
- * behind a cut link need a member on their own side. */
+/* Whether some single loss leaves the group without a CallManager when its members are `after`, but
+ * not when they are `before`. Devices behind a cut link need a member on their own side. */
 static bool weakens(const struct topology *t, struct loss_list losses, uint32_t group,
                     uint64_t before, uint64_t after)
 {
@@ -299,7 +368,7 @@ static bool weakens(const struct topology *t, struct loss_list losses, uint32_t 
     return false;
 }
 
-/* `other` takes the place of `node` in a group. If it was a member, they change places. */
+/* `other` replaces `node` in a group. If `other` is already a member, the two are swapped. */
 struct exchange {
     uint32_t group;
     struct proc_id node, other;
@@ -317,7 +386,8 @@ static void exchange_make(struct topology *t, struct exchange x)
     }
 }
 
-/* Whether it lowers the excess of its node, and harms nothing else. `t` is left as it was. */
+/* Whether the exchange lowers the overload of `x.node`, without raising that of another node or
+ * weakening the group. `t` is restored before the return. */
 static bool exchange_helps(struct topology *t, struct loss_list losses, struct exchange x)
 {
     const uint64_t members = design_members(t, x.group);
@@ -336,7 +406,7 @@ static bool exchange_helps(struct topology *t, struct loss_list losses, struct e
     return helps;
 }
 
-/* The cheapest one that helps; its `other` is none if none does. */
+/* The cheapest exchange that helps; its `other` is id 0 if there is none. */
 static struct exchange exchange_find(struct topology *t, struct loss_list losses,
                                      struct proc_id node)
 {
@@ -347,7 +417,7 @@ static struct exchange exchange_find(struct topology *t, struct loss_list losses
             continue;
         }
 
-        /* A new first member moves phones at once; a new backup moves none. */
+        /* Replacing the first member moves phones at once; replacing a backup moves none. */
         const uint32_t moves = proc_id_eq(design_home(t, group), node) ? COST_FAR : 0;
         PROC_SET_EACH (other, design_kind(t, PROC_NODE) & ~proc_set_of(node)) {
             const struct exchange x = {group, node, other};
@@ -362,15 +432,16 @@ static struct exchange exchange_find(struct topology *t, struct loss_list losses
     return best;
 }
 
-static void exchange_say(struct redesign *r, struct exchange x)
+static void exchange_describe(struct redesign *r, struct exchange x)
 {
     const struct topology *t = r->site;
     const char *group = t->groups[x.group].name;
-    const char *node = topology_name(t, x.node), *other = topology_name(t, x.other);
+    const char *node = topology_name(t, x.node);
+    const char *other = topology_name(t, x.other);
     if (proc_set_has(design_members(t, x.group), x.other)) {
-        SAY(r, "In group '%s', swap %s and %s.", group, node, other);
+        DESCRIBE(r, "In group '%s', swap %s and %s.", group, node, other);
     } else {
-        SAY(r, "In group '%s', replace %s with %s.", group, node, other);
+        DESCRIBE(r, "In group '%s', replace %s with %s.", group, node, other);
     }
     r->groups |= 1u << x.group;
 }
@@ -387,7 +458,7 @@ void redesign_relieve(struct redesign *r, struct proc_id node)
         if (!proc_id_some(x.other)) {
             break;
         }
-        exchange_say(&change, x);
+        exchange_describe(&change, x);
         exchange_make(draft, x);
     }
 
@@ -404,13 +475,13 @@ void redesign_login(struct redesign *r)
 {
     r->site->policies.login = LOGIN_AUTO;
     r->login = true;
-    SAY(r, "Let desktops log in again by themselves.");
+    DESCRIBE(r, "Let desktops log in again by themselves.");
 }
 
 void redesign_capacity(struct redesign *r, struct proc_id node, uint32_t phones)
 {
     touch(r, node)->capacity = phones;
-    SAY(r, "Give %s a larger server.", topology_name(r->site, node));
+    DESCRIBE(r, "Give %s a larger server.", topology_name(r->site, node));
 }
 
 char *redesign_lines(const struct redesign *r)
@@ -423,26 +494,36 @@ char *redesign_lines(const struct redesign *r)
     char *text = NULL;
     size_t length = 0;
     FILE *f = memory_text(&text, &length);
+
     for (enum proc_kind kind = PROC_NODE; kind <= PROC_FLEET; kind++) {
         const uint64_t set = r->procs & design_kind(t, kind);
-        fputs(set != 0 ? lists[kind] : "", f);
+        if (set != 0) {
+            fputs(lists[kind], f);
+        }
         PROC_SET_EACH (id, set) {
             topology_text_proc(f, t, topology_proc_of(t, id));
         }
     }
-    fputs(r->groups != 0 ? "groups:\n" : "", f);
+
+    if (r->groups != 0) {
+        fputs("groups:\n", f);
+    }
     for (uint32_t g = 0; g < t->groups_n; g++) {
         if ((r->groups >> g & 1) != 0) {
             topology_text_group(f, t, &t->groups[g]);
         }
     }
+
     if (r->gateway != NULL) {
         const struct topology_gateway *g = r->gateway;
         fprintf(f, "gateways:\n  - {name: %s, channels: %u, group: %s, fleet: %s}\n", g->name,
                 g->channels, topology_text_quote(t->groups[g->group].name).text,
                 topology_name(t, g->fleet));
     }
-    fputs(r->login ? "policies:\n  login: auto\n" : "", f);
+    if (r->login) {
+        fputs("policies:\n  login: auto\n", f);
+    }
+
     memory_end(f);
     return text;
 }

@@ -1,5 +1,5 @@
-/* redesign: the small changes to a site from which remedies are made. Each notes what it touched.
- */
+/* redesign: the small changes to a site that make up a remedy. Each change records the lines of the
+ * file that it affects, and a sentence that describes it. */
 #ifndef CLUSTER_CONTROL_IMPACT_REDESIGN_H
 #define CLUSTER_CONTROL_IMPACT_REDESIGN_H
 
@@ -9,10 +9,10 @@
 
 struct redesign {
     struct topology *site;
-    char text[REDESIGN_TEXT_LEN]; /* "Wire pgb to sub1."; empty: a limit of the file left no way */
-    uint64_t procs;               /* whose lines are new or changed */
-    uint32_t groups;              /* likewise, a bit for each */
-    const struct topology_gateway *gateway; /* likewise; NULL: none */
+    char text[REDESIGN_TEXT_LEN]; /* "Wire pgb to sub1."; empty: a limit prevented the change */
+    uint64_t procs;               /* the new or changed processes */
+    uint32_t groups;              /* a bit for each changed group */
+    const struct topology_gateway *gateway; /* the new or changed gateway; NULL: none */
     bool login;
 };
 
@@ -22,7 +22,7 @@ void redesign_partner(struct redesign *r, struct proc_id side);
 void redesign_backup(struct redesign *r, uint32_t group);
 /* Put a server into another place. */
 void redesign_move(struct redesign *r, struct proc_id server);
-/* Wire the sides of a PG pair so that no node and no place takes both. */
+/* Choose CTI Managers for a PG pair so that no loss of one node or place disables both sides. */
 void redesign_wiring(struct redesign *r, uint64_t sides);
 /* Give a site whose gateways all stand in one place a gateway in another. */
 void redesign_gateway(struct redesign *r);
@@ -32,7 +32,7 @@ void redesign_gateway(struct redesign *r);
 void redesign_relieve(struct redesign *r, struct proc_id node);
 void redesign_login(struct redesign *r);
 void redesign_capacity(struct redesign *r, struct proc_id node, uint32_t phones);
-/* The lines of the file that it touched, as they are now; the caller frees them. */
+/* The changed lines of the site's file, as YAML; the caller frees them. */
 char *redesign_lines(const struct redesign *r);
 
 #endif

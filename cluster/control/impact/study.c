@@ -6,6 +6,7 @@
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/figures/routing_pause.h"
+#include "node/base/minmax.h"
 
 #define RUN_LIMIT_S  3600
 #define BUSY_PERCENT 70 /* of the agents, where traffic is assumed */
@@ -33,11 +34,13 @@ struct study *study_new(const struct topology *site, bool crash)
     s->site = *site;
     s->site.policies.pg_counts_once = true; /* ADR 0021 */
     s->crash = crash;
+
     s->traffic_assumed = design_routes(site) && traffic->agent_calls_mps == 0;
     if (s->traffic_assumed) {
         const int64_t busy = (int64_t)topology_agents_total(site) * BUSY_PERCENT * 10000000;
         traffic->agent_calls_mps = (uint32_t)(1 + busy / (routing_pause_call_us(site) + 1000));
     }
+
     s->rows = memory_new(losses.n, sizeof *s->rows);
     for (; s->rows_n < losses.n; s->rows_n++) {
         s->rows[s->rows_n].loss = losses.at[s->rows_n];
@@ -46,7 +49,7 @@ struct study *study_new(const struct topology *site, bool crash)
     return s;
 }
 
-/* -- The seeds of one loss together. -- */
+/* -- Combining the seeds of one loss. -- */
 
 static int64_t sum_of_kinds(const int64_t *of, enum figure of_phones)
 {
@@ -67,10 +70,11 @@ static enum study_effect effect_of(const struct topology *t, const int64_t *of)
     if (sum_of_kinds(of, FIGURE_PHONES_STRANDED) > 0) {
         return STUDY_PARTIAL;
     }
-    const int64_t felt = sum_of_kinds(of, FIGURE_PHONES_HIT) + of[FIGURE_ROUTING_GAP] +
-                         of[FIGURE_CALLS_DROPPED] + of[FIGURE_CALLS_PRESERVED] +
-                         of[FIGURE_RECORDS_CUT] + of[FIGURE_RECORDS_MISSING];
-    return felt > 0 ? STUDY_RECOVERS : STUDY_NONE;
+
+    const int64_t affected = sum_of_kinds(of, FIGURE_PHONES_HIT) + of[FIGURE_ROUTING_GAP] +
+                             of[FIGURE_CALLS_DROPPED] + of[FIGURE_CALLS_PRESERVED] +
+                             of[FIGURE_RECORDS_CUT] + of[FIGURE_RECORDS_MISSING];
+    return affected > 0 ? STUDY_RECOVERS : STUDY_NONE;
 }
 
 /* Of the runs with the worst effect, the one that has the median of a figure. */
@@ -90,10 +94,14 @@ static const struct figures *median_run(const struct topology *t, const struct s
     }
 }
 
-/* Not a first look, which had no repair: the first whole run takes its place. */
+/* The number of runs that include the repair. A run of study_first_look has none, and is replaced
+ * by the first complete run. */
 static uint32_t whole_runs(const struct study_row *row)
 {
-    return row->seeds > 0 && row->typical->back.length_us > 0 ? row->seeds : 0;
+    if (row->seeds == 0 || row->typical->back.length_us <= 0) {
+        return 0;
+    }
+    return row->seeds;
 }
 
 static void add_run(const struct topology *t, struct study_row *row, const struct figures *run)
@@ -103,13 +111,19 @@ static void add_run(const struct topology *t, struct study_row *row, const struc
         *row = (struct study_row){.loss = row->loss, .runs = row->runs};
     }
     row->runs = memory_append(row->runs, &row->seeds, run, 1, sizeof *run);
-    row->seeds_worst = effect > row->effect ? 1 : row->seeds_worst + (effect == row->effect);
-    row->effect = effect > row->effect ? effect : row->effect;
+
+    if (effect > row->effect) {
+        row->effect = effect;
+        row->seeds_worst = 1;
+    } else if (effect == row->effect) {
+        row->seeds_worst++;
+    }
+
     row->typical = median_run(t, row, FIGURE_ROUTING_GAP);
     for (enum figure f = 0; f < FIGURE_COUNT; f++) {
         row->median[f] = median_run(t, row, f)->of[f];
-        row->min[f] = row->seeds == 1 || run->of[f] < row->min[f] ? run->of[f] : row->min[f];
-        row->max[f] = run->of[f] > row->max[f] ? run->of[f] : row->max[f];
+        row->min[f] = row->seeds == 1 ? run->of[f] : min(row->min[f], run->of[f]);
+        row->max[f] = max(row->max[f], run->of[f]);
     }
 }
 
@@ -117,26 +131,29 @@ static const enum figure leading[] = {FIGURE_ROUTING_GAP, FIGURE_PHONES_MAX, FIG
 
 static int64_t spread_of(const struct study_row *row, enum figure f)
 {
-    return row->max[f] != FIGURES_NEVER ? row->max[f] - row->min[f] : 0;
+    if (row->max[f] == FIGURES_NEVER) {
+        return 0;
+    }
+    return row->max[f] - row->min[f];
 }
 
 int64_t study_spread_ms(const struct study_row *row)
 {
     int64_t most = 0;
     for (size_t i = 0; i < sizeof leading / sizeof leading[0]; i++) {
-        most = spread_of(row, leading[i]) > most ? spread_of(row, leading[i]) : most;
+        most = max(most, spread_of(row, leading[i]));
     }
     return most;
 }
 
-bool study_stands(const struct study_row *row)
+bool study_is_stable(const struct study_row *row)
 {
-    bool stands = row->seeds >= STUDY_SEEDS_LEAST && row->seeds_worst == row->seeds;
+    bool stable = row->seeds >= STUDY_SEEDS_LEAST && row->seeds_worst == row->seeds;
     for (size_t i = 0; i < sizeof leading / sizeof leading[0]; i++) {
         const int64_t spread = spread_of(row, leading[i]);
-        stands = stands && (spread <= SPREAD_MS || spread <= row->median[leading[i]] / SPREAD_PART);
+        stable = stable && (spread <= SPREAD_MS || spread <= row->median[leading[i]] / SPREAD_PART);
     }
-    return stands;
+    return stable;
 }
 
 /* -- One seed for many losses. -- */
@@ -164,7 +181,7 @@ static bool stop(void *context)
     return r->code != OUTCOME_DONE || tick_interrupted();
 }
 
-static void done(void *context, uint64_t piece, const void *result, const char *words)
+static void done(void *context, uint64_t piece, const void *result, const char *error)
 {
     struct round *r = context;
     struct study_row *row = &r->study->rows[r->rows[piece]];
@@ -175,9 +192,10 @@ static void done(void *context, uint64_t piece, const void *result, const char *
         r->work->progress(r->work->context, NULL, 0, 0);
         r->code = outcome_error(OUTCOME_BUG, "if memory ran out, try again with --jobs 1",
                                 "cannot compute the loss of %s with seed %u: %s", row->loss.title,
-                                r->seed, words);
+                                r->seed, error);
         return;
     }
+
     add_run(&r->study->site, row, result);
     r->work->progress(r->work->context, r->what, ++r->done, r->rows_n);
 }
@@ -185,18 +203,23 @@ static void done(void *context, uint64_t piece, const void *result, const char *
 static bool is_due(const struct round *r, const struct study_row *row)
 {
     const struct study_work *w = r->work;
-    return (w->only != NULL ? row == w->only : (row->loss.kind == LOSS_PAIR) == r->pairs) &&
-           whole_runs(row) + 1 == r->seed && (w->seeds > 0 || !study_stands(row));
+    const bool is_pair = row->loss.kind == LOSS_PAIR;
+    const bool selected = w->only != NULL ? row == w->only : is_pair == r->pairs;
+    return selected && whole_runs(row) + 1 == r->seed && (w->seeds > 0 || !study_is_stable(row));
 }
 
 static int play_round(struct round r)
 {
     for (uint32_t i = 0; i < r.study->rows_n; i++) {
-        r.rows = memory_append(r.rows, &r.rows_n, &i, is_due(&r, &r.study->rows[i]), sizeof i);
+        if (is_due(&r, &r.study->rows[i])) {
+            r.rows = memory_append(r.rows, &r.rows_n, &i, 1, sizeof i);
+        }
     }
+
     if (r.rows == NULL) {
         return OUTCOME_DONE;
     }
+
     r.work->progress(r.work->context, r.what, 0, r.rows_n);
     const char *why = model_new(&r.study->site, r.seed, &r.model);
     if (why != NULL) {
@@ -206,6 +229,7 @@ static int play_round(struct round r)
             "check the `ctimanager` of each PG side, and the skills of agents and dialled numbers",
             "the site '%s' does not work even without a loss: %s", r.study->site.name, why);
     }
+
     const struct pool_work pool = {.context = &r,
                                    .n = r.rows_n,
                                    .jobs = r.work->jobs,
@@ -218,6 +242,7 @@ static int play_round(struct round r)
         r.code =
             outcome_error(OUTCOME_IO, "try again with --jobs 1", "cannot start one more process");
     }
+
     model_free(&r.model);
     free(r.rows);
     return tick_interrupted() ? OUTCOME_INTERRUPTED : r.code;
@@ -251,7 +276,7 @@ int study_trial(struct study *s, const struct study_work *work)
         (struct round){.study = s, .work = work, .what = "trying the changes", .seed = 1});
 }
 
-/* -- Questions. -- */
+/* -- Queries. -- */
 
 const struct study_row *study_find(const struct study *s, const char *id)
 {
@@ -323,19 +348,30 @@ const struct study_row *study_listed(const struct study *s, const struct study_r
 
 int64_t study_harm(const struct study_row *row)
 {
-    return (row->effect == STUDY_OUTAGE ? 2 * DEVICES_MAX : 0) +
-           sum_of_kinds(row->median, FIGURE_PHONES_STRANDED);
+    int64_t harm = sum_of_kinds(row->median, FIGURE_PHONES_STRANDED);
+    if (row->effect == STUDY_OUTAGE) {
+        harm += 2 * DEVICES_MAX; /* an outage ranks above any partial outage */
+    }
+    return harm;
 }
 
+/* The lasting part of a figure: a count as it is, and for a time 1 if it never ends, else 0. */
 static int64_t lasting(const struct study_row *row, enum figure figure)
 {
-    return figures_is_time(figure) ? row->median[figure] == FIGURES_NEVER : row->median[figure];
+    if (!figures_is_time(figure)) {
+        return row->median[figure];
+    }
+    return row->median[figure] == FIGURES_NEVER ? 1 : 0;
 }
 
 uint64_t study_further(const struct study *s, const struct study_row *row, enum figure figure)
 {
+    if (row->loss.kind != LOSS_SERVER) {
+        return 0;
+    }
+
     uint64_t set = 0;
-    PROC_SET_EACH (id, row->loss.kind == LOSS_SERVER ? design_servers(&s->site) : 0) {
+    PROC_SET_EACH (id, design_servers(&s->site)) {
         const struct study_row *both = study_of(s, row->loss.procs | proc_set_of(id));
         const struct study_row *alone = study_of(s, proc_set_of(id));
         if (both != NULL && alone != NULL && lasting(both, figure) > lasting(row, figure) &&
@@ -359,6 +395,7 @@ void study_compare(const struct study *s, const struct study *other, study_both 
             each(context, row, same);
         }
     }
+
     STUDY_EACH (row, other) {
         if (study_is_listed(row) && row->effect != STUDY_NONE &&
             study_find(s, row->loss.id) == NULL) {

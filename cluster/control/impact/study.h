@@ -1,4 +1,4 @@
-/* study: all losses of one site, each over as many seeds as its figures need. */
+/* study: simulates all losses of one site, each with as many seeds as stable figures need. */
 #ifndef CLUSTER_CONTROL_IMPACT_STUDY_H
 #define CLUSTER_CONTROL_IMPACT_STUDY_H
 
@@ -7,7 +7,7 @@
 #define STUDY_SEEDS_LEAST 3
 #define STUDY_SEEDS_MOST  9 /* unless more are asked for */
 
-/* X(NAME, word, for people), the mildest first. */
+/* X(NAME, word in JSON, text in reports), the mildest first. */
 #define STUDY_EFFECT_MAP(X)                 \
     X(NONE, none, "no effect")              \
     X(RECOVERS, recovers, "recovers")       \
@@ -23,7 +23,7 @@ struct study_row {
     struct figures *runs;          /* of the seeds 1 to n */
     uint32_t seeds;                /* 0: it has not been played */
     enum study_effect effect;      /* the worst of any seed */
-    uint32_t seeds_worst;          /* that had it; the next two are of those */
+    uint32_t seeds_worst;          /* the seeds with that effect; the next two use only those */
     const struct figures *typical; /* the run with the median routing gap */
     int64_t median[FIGURE_COUNT];
     int64_t min[FIGURE_COUNT], max[FIGURE_COUNT]; /* of all seeds */
@@ -32,7 +32,7 @@ struct study_row {
 struct study {
     struct topology site;
     bool crash;
-    bool traffic_assumed; /* the file has no customers, so some were made up */
+    bool traffic_assumed; /* the file has no customer calls, so a rate was assumed */
     struct study_row *rows;
     uint32_t rows_n;
 };
@@ -40,22 +40,23 @@ struct study {
 #define STUDY_EACH(row, s) \
     for (const struct study_row *row = (s)->rows; (row) < (s)->rows + (s)->rows_n; (row)++)
 
-/* How a study is computed, and who watches. */
+/* The options of a study, and its progress callback. */
 struct study_work {
     uint32_t jobs;
-    uint32_t seeds;               /* for each single loss; 0: until its figures stand */
+    uint32_t seeds;               /* for each single loss; 0: until study_is_stable */
     const struct study_row *only; /* NULL: all */
     void *context;
-    /* `what` is NULL before something else is said. */
+    /* Called with a NULL `what` to clear the display before an error is printed. */
     void (*progress)(void *context, const char *what, uint32_t done, uint32_t of);
 };
 
-/* It lives as long as the command. */
+/* The study is never freed: it is needed until the command exits. */
 struct study *study_new(const struct topology *site, bool crash);
 
 /* These print every error except OUTCOME_INTERRUPTED, and keep partial results. */
 MUST_CHECK int study_singles(struct study *s, const struct study_work *work);
-/* One seed, and without the repair: of each two servers; of each single loss. */
+/* These run one seed, without the repair: study_pairs for each pair of servers, and the other two
+ * for each single loss. */
 MUST_CHECK int study_pairs(struct study *s, const struct study_work *work);
 MUST_CHECK int study_first_look(struct study *s, const struct study_work *work);
 MUST_CHECK int study_trial(struct study *s, const struct study_work *work);
@@ -76,17 +77,18 @@ bool study_spreads(const struct study_row *row);
 const struct study_row *study_worst(const struct study *s);
 /* The row that is listed for this loss: itself, or the other end of its link. */
 const struct study_row *study_listed(const struct study *s, const struct study_row *row);
-/* Whether its seeds agree in the effect, and within a fifth in the times that lead the table. */
-bool study_stands(const struct study_row *row);
-/* The widest spread of those times. */
+/* Whether all seeds have the same effect, and their longest outages of routing, phones and agents
+ * differ by at most a second or a fifth. */
+bool study_is_stable(const struct study_row *row);
+/* The largest difference between seeds in the longest outage of routing, phones or agents. */
 int64_t study_spread_ms(const struct study_row *row);
 /* How much stays out of service, to compare losses by; 0: nothing. */
 int64_t study_harm(const struct study_row *row);
 /* The servers whose loss together with this one is worse than either alone: it raises a count, or
  * makes a time endless. */
 uint64_t study_further(const struct study *s, const struct study_row *row, enum figure figure);
-/* The single losses of two sites side by side, without those that neither feels. One that a site
- * does not have is NULL. */
+/* Calls `each` with the same single loss of both sites, unless it affects neither. A row is NULL if
+ * its site has no such loss. */
 typedef void study_both(void *context, const struct study_row *one, const struct study_row *other);
 void study_compare(const struct study *s, const struct study *other, study_both *each,
                    void *context);

@@ -42,26 +42,29 @@ static void mark(FILE *f, const struct wiring_box *b, const char *word)
     draw_badge(f, b->x + b->width / 2, b->y - BOX / 2 - 3, word);
 }
 
-static void begin(FILE *f, const struct wiring *l, const char *label)
+static void begin(FILE *f, const struct wiring *layout, const char *label)
 {
     fprintf(f, "<svg class=wiring style='--w:%dpx' viewBox='0 0 %d %d' role=img aria-label='",
-            l->width, l->width, l->height);
+            layout->width, layout->width, layout->height);
     page_text(f, label);
     fputs("'>", f);
 }
 
 void wiring_svg_draw(FILE *f, const struct topology *t, uint64_t weak)
 {
-    struct wiring l;
-    lay_out(t, &l);
-    begin(f, &l, "Who is wired to whom");
+    struct wiring layout;
+    lay_out(t, &layout);
+    begin(f, &layout, "Who is wired to whom");
+
     fputs("<g id=wiring>", f);
-    for (uint32_t i = 0; i < l.wires_n; i++) {
-        if (strcmp(l.wires[i].kind, "far") != 0) {
-            fprintf(f, "<path class='wire %s' d='%s'/>", l.wires[i].kind, l.wires[i].path);
+    for (uint32_t i = 0; i < layout.wires_n; i++) {
+        if (strcmp(layout.wires[i].kind, "far") != 0) {
+            fprintf(f, "<path class='wire %s' d='%s'/>", layout.wires[i].kind,
+                    layout.wires[i].path);
         }
     }
-    for (const struct wiring_box *b = l.boxes; b < l.boxes + WIRING_BOXES_MAX; b++) {
+
+    for (const struct wiring_box *b = layout.boxes; b < layout.boxes + WIRING_BOXES_MAX; b++) {
         if (b->name != NULL) {
             draw_frame(f, b, "box");
             draw_text(f, b->x + b->width / 2, b->y - 1, "name", b->name);
@@ -72,28 +75,37 @@ void wiring_svg_draw(FILE *f, const struct topology *t, uint64_t weak)
         }
     }
     fputs("</g>", f);
+
     PROC_SET_EACH (id, weak) {
-        mark(f, &l.boxes[id.v], "critical");
+        mark(f, &layout.boxes[id.v], "critical");
     }
     fputs("</svg>", f);
 }
 
+static const char *badge_of(const struct loss *loss)
+{
+    if (loss_is_cut(loss)) {
+        return "cut off";
+    }
+    if (loss->service == SERVICE_NONE) {
+        return "lost";
+    }
+    return loss->service == SERVICE_CALLMANAGER ? "CM lost" : "CTI lost";
+}
+
 void wiring_svg_draw_loss(FILE *f, const struct topology *t, const struct loss *loss)
 {
-    struct wiring l;
-    lay_out(t, &l);
-    begin(f, &l, phrase_of("The site without %s", loss->title).text);
+    struct wiring layout;
+    lay_out(t, &layout);
+    begin(f, &layout, phrase_of("The site without %s", loss->title).text);
     fputs("<use href='#wiring'/>", f);
+
     if (loss->kind == LOSS_PRIVATE) {
-        const struct wiring_box *b = &l.boxes[proc_set_first(loss->procs).v];
+        const struct wiring_box *b = &layout.boxes[proc_set_first(loss->procs).v];
         draw_badge(f, b->x + b->width / 2, b->y + (BOX + DOWN) / 2, "cut");
     }
     PROC_SET_EACH (id, loss_takes(loss, loss->service) & design_servers(t)) {
-        mark(f, &l.boxes[id.v],
-             loss_is_cut(loss)                      ? "cut off"
-             : loss->service == SERVICE_NONE        ? "lost"
-             : loss->service == SERVICE_CALLMANAGER ? "CM lost"
-                                                    : "CTI lost");
+        mark(f, &layout.boxes[id.v], badge_of(loss));
     }
     fputs("</svg>", f);
 }

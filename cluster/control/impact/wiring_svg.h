@@ -1,5 +1,5 @@
-/* wiring_svg: the wiring of a site on the impact page. The page holds it once; each further picture
- * refers to it, and adds its marks. */
+/* wiring_svg: the wiring diagram on the impact page. The page holds the diagram once; the picture
+ * of each loss reuses it with <use>, and adds its marks. */
 #ifndef CLUSTER_CONTROL_IMPACT_WIRING_SVG_H
 #define CLUSTER_CONTROL_IMPACT_WIRING_SVG_H
 
@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-/* The picture itself; the servers of `weak` are marked as single points of failure. */
+/* The diagram itself; the servers in `weak` are marked as single points of failure. */
 void wiring_svg_draw(FILE *f, const struct topology *t, uint64_t weak);
 void wiring_svg_draw_loss(FILE *f, const struct topology *t, const struct loss *loss);
 

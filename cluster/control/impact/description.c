@@ -1,0 +1,442 @@
+#include "cluster/control/impact/description.h"
+
+#include "cluster/control/terminal/memory.h"
+#include "node/base/members.h"
+
+/* The state while one topic is written. Every sentence ends with a space; the last space is removed
+ * afterwards. */
+struct writer {
+    FILE *f;
+    const struct study *study;
+    const struct topology *site;
+    const struct study_row *row;
+    const struct loss *loss;
+    const int64_t *of; /* the median of each figure */
+    uint32_t timers;   /* a bit for each timer that the text depends on */
+    char names[DESIGN_NAMES_LEN];
+};
+
+#define TIME(w, figure)        (phrase_time((w)->of[FIGURE_##figure]).text)
+#define COUNT(w, figure, noun) (phrase_count((w)->of[FIGURE_##figure], noun).text)
+#define NUMBER(w, figure)      (phrase_number((w)->of[FIGURE_##figure]).text)
+
+static void cite_if(struct writer *w, bool applies, enum assumptions_timer timer)
+{
+    if (applies) {
+        w->timers |= 1u << timer;
+    }
+}
+
+static const char *names(struct writer *w, uint64_t set, const char *last_word)
+{
+    return design_names(w->site, set, last_word, w->names);
+}
+
+static bool takes_silently(const struct writer *w, enum proc_kind kind)
+{
+    return w->loss->silent && (w->loss->procs & design_kind(w->site, kind)) != 0;
+}
+
+static int64_t recovered(const struct writer *w, enum site_kind kind)
+{
+    return w->of[figures_like(FIGURE_PHONES_HIT, kind)] -
+           w->of[figures_like(FIGURE_PHONES_STRANDED, kind)];
+}
+
+/* " (98 s to 104 s in different runs)", if the seeds differ. */
+static struct phrase spread(const struct writer *w, enum figure figure)
+{
+    const struct phrase range = phrase_range(w->row, figure);
+    if (strstr(range.text, " to ") == NULL) {
+        return (struct phrase){""};
+    }
+    return phrase_of(" (%s in different runs)", range.text);
+}
+
+/* Describes the outage of the phones or agents that recover without a repair. */
+static void write_pause(struct writer *w, enum site_kind kind, const char *noun, const char *verb)
+{
+    const enum figure max = figures_like(FIGURE_PHONES_MAX, kind);
+    const int64_t median = w->of[figures_like(FIGURE_PHONES_P50, kind)];
+    const struct phrase longest = phrase_time(w->of[max]);
+    fprintf(w->f, "%s cannot %s for up to %s%s", phrase_count(recovered(w, kind), noun).text, verb,
+            longest.text, spread(w, max).text);
+
+    if (median == 0 && w->of[max] > 0) {
+        fputs("; at least half of them lose no time", w->f);
+    } else if (strcmp(phrase_time(median).text, longest.text) != 0) {
+        fprintf(w->f, "; half of them are back within %s", phrase_time(median).text);
+    }
+    fputs(". ", w->f);
+}
+
+static void write_stranded(struct writer *w)
+{
+    int64_t phones = w->of[FIGURE_PHONES_STRANDED];
+    int64_t gateways = w->of[FIGURE_GATEWAYS_STRANDED];
+    if (w->loss->kind == LOSS_PLACE && w->loss->phones + w->loss->gateways > 0) {
+        fprintf(w->f, "The place takes %s with it. ",
+                phrase_devices(w->loss->phones, w->loss->gateways).text);
+        phones -= w->loss->phones;
+        gateways -= w->loss->gateways;
+    }
+
+    if (phones + gateways > 0) {
+        fprintf(w->f, "%s %s no CallManager until the repair. ",
+                phrase_devices(phones, gateways).text, phones + gateways == 1 ? "has" : "have");
+    }
+}
+
+static void write_arrivals(struct writer *w, struct proc_id node)
+{
+    const struct figures *run = w->row->typical;
+    const struct topology_proc *p = topology_proc_of(w->site, node);
+    const char *before = members_count(run->groups[node.v]) > 1 ? "groups " : "group ";
+    fprintf(w->f, "%s takes %s of ", p->name, phrase_count(run->arrived[node.v], "phone").text);
+    for (uint32_t g = 0; g < w->site->groups_n; g++) {
+        if ((run->groups[node.v] >> g & 1) != 0) {
+            fprintf(w->f, "%s'%s'", before, w->site->groups[g].name);
+            before = " and ";
+        }
+    }
+
+    if (p->capacity > 0 && run->carried[node.v] > p->capacity) {
+        fprintf(w->f, ", and is then %s over its capacity",
+                phrase_number(run->carried[node.v] - p->capacity).text);
+    }
+    fputs(". ", w->f);
+}
+
+static void write_phones(struct writer *w)
+{
+    PROC_SET_EACH (id, design_kind(w->site, PROC_NODE)) {
+        if (w->row->typical->arrived[id.v] > 0) {
+            write_arrivals(w, id);
+        }
+    }
+
+    if (recovered(w, SITE_PHONES) > 0) {
+        write_pause(w, SITE_PHONES, "phone", "call");
+    }
+    write_stranded(w);
+
+    cite_if(w, recovered(w, SITE_PHONES) > 0 && w->loss->silent, ASSUMPTIONS_KEEPALIVE);
+    cite_if(w, recovered(w, SITE_PHONES) > 0, ASSUMPTIONS_REGISTRATIONS);
+}
+
+static void write_calls(struct writer *w)
+{
+    const int64_t harmed = w->of[FIGURE_CALLS_PRESERVED] + w->of[FIGURE_CALLS_DROPPED];
+    if (harmed > 0) {
+        fprintf(w->f,
+                "Undisturbed: %s. Voice only, without hold, transfer or conference: %s. Dropped%s: "
+                "%s. ",
+                NUMBER(w, CALLS_GO_ON), NUMBER(w, CALLS_PRESERVED),
+                w->loss->phones + w->loss->gateways > 0 ? "" : " while ringing or queued",
+                NUMBER(w, CALLS_DROPPED));
+    } else if (w->row->effect != STUDY_NONE && w->of[FIGURE_CALLS_GO_ON] > 0) {
+        fprintf(w->f, "All go on (%s). ", NUMBER(w, CALLS_GO_ON));
+    }
+}
+
+static void write_numbers(struct writer *w, int64_t gap)
+{
+    const uint32_t all = w->site->dialled_n;
+    if (w->of[FIGURE_NUMBERS_STRANDED] > 0) {
+        fprintf(w->f, "Calls to %s reach no agent until the repair. ",
+                phrase_share(w->of[FIGURE_NUMBERS_STRANDED], all, "dialled number").text);
+    } else if (w->of[FIGURE_NUMBERS_MAX] > gap + gap / 10) {
+        fprintf(w->f, "Calls to %s reach no agent for up to %s. ",
+                phrase_share(w->of[FIGURE_NUMBERS_HIT], all, "dialled number").text,
+                TIME(w, NUMBERS_MAX));
+    }
+}
+
+static void write_gateways(struct writer *w, int64_t gap)
+{
+    const uint32_t all = w->site->gateways_n;
+    if (w->of[FIGURE_GATEWAYS_STRANDED] > 0) {
+        fprintf(w->f, "Calls through %s fail until the repair. ",
+                phrase_share(w->of[FIGURE_GATEWAYS_STRANDED], all, "gateway").text);
+    }
+    if (w->of[FIGURE_GATEWAYS_MAX] > gap + gap / 10) {
+        fprintf(w->f, "Calls through %s fail for up to %s. ",
+                phrase_share(recovered(w, SITE_GATEWAYS), all, "gateway").text,
+                TIME(w, GATEWAYS_MAX));
+        cite_if(w, w->loss->silent, ASSUMPTIONS_KEEPALIVE);
+    }
+}
+
+static void write_customers(struct writer *w)
+{
+    const int64_t gap = w->of[FIGURE_ROUTING_GAP];
+    const int64_t mps = w->site->traffic.agent_calls_mps; /* calls in 1,000 s */
+    if (gap == FIGURES_NEVER) {
+        fprintf(w->f, "No new call reaches an agent. That costs about %s an hour. ",
+                phrase_count(mps * 18 / 5, "call").text);
+        return;
+    }
+
+    if (gap > 0) {
+        fprintf(w->f, "No new call reaches an agent for %s%s. That affects about %s. ",
+                TIME(w, ROUTING_GAP), spread(w, FIGURE_ROUTING_GAP).text,
+                phrase_count((gap * mps + 999999) / 1000000, "call").text);
+    }
+    write_numbers(w, gap);
+    write_gateways(w, gap);
+
+    const bool by_controller =
+        gap > 0 && takes_silently(w, PROC_ICM) && w->row->typical->took_over == 0;
+    cite_if(w, by_controller && w->loss->kind != LOSS_NETWORK, ASSUMPTIONS_PRIVATE);
+    cite_if(w, by_controller && w->loss->kind != LOSS_PRIVATE, ASSUMPTIONS_VISIBLE);
+}
+
+static void write_control(struct writer *w)
+{
+    const struct figures *run = w->row->typical;
+    if (w->of[FIGURE_CONTROL_GAP] == FIGURES_NEVER) {
+        fputs("A Peripheral Gateway is left without an active side. ", w->f);
+    } else if (run->took_over != 0) {
+        fprintf(w->f, "Control passes to %s after %s. ", names(w, run->took_over, " and "),
+                TIME(w, CONTROL_GAP));
+        cite_if(w, takes_silently(w, PROC_NODE) && !takes_silently(w, PROC_PG), ASSUMPTIONS_JTAPI);
+        cite_if(w, takes_silently(w, PROC_PG), ASSUMPTIONS_VISIBLE);
+        cite_if(w, true, ASSUMPTIONS_POINT_MONITORS);
+        cite_if(w, true, ASSUMPTIONS_PHONE_MONITORS);
+    }
+
+    if (run->split_brain) {
+        fputs("Split brain: each controller side goes on alone with the PG sides that it reaches. "
+              "The repair can cost another PG switch, and records. ",
+              w->f);
+    }
+    if (run->disabled != 0) {
+        fprintf(w->f, "The controller disables %s. ", names(w, run->disabled, " and "));
+    }
+}
+
+static void write_agents(struct writer *w)
+{
+    if (recovered(w, SITE_AGENTS) > 0) {
+        const bool desktops = takes_silently(w, PROC_PG) && w->row->typical->took_over != 0;
+        write_pause(w, SITE_AGENTS, "agent", "work");
+        const bool routes = w->of[FIGURE_ROUTING_GAP] != FIGURES_NEVER;
+        if (desktops && routes && w->of[FIGURE_AGENTS_MAX] > 2 * w->of[FIGURE_CONTROL_GAP]) {
+            fputs("Their desktops notice the loss last. Ready agents still take one call by phone; "
+                  "then callers queue. ",
+                  w->f);
+        }
+        cite_if(w, desktops, ASSUMPTIONS_DESKTOP);
+    }
+
+    if (w->of[FIGURE_AGENTS_STRANDED] > 0) {
+        fprintf(w->f, "%s cannot work until %s. ", COUNT(w, AGENTS_STRANDED, "agent"),
+                w->of[FIGURE_LEFT_AGENTS] > 0 ? "they log in again" : "the repair");
+    }
+    if (w->of[FIGURE_LOGGED_OUT] > 0) {
+        fprintf(w->f, "The PG logs out %s. ", COUNT(w, LOGGED_OUT, "agent"));
+    } else if (recovered(w, SITE_AGENTS) > 0) {
+        fputs("No agent is logged out. ", w->f);
+    }
+}
+
+static const char *gets(const struct writer *w, enum figure figure)
+{
+    return w->of[figure] == 1 ? "gets" : "get";
+}
+
+static void write_records(struct writer *w)
+{
+    if (w->of[FIGURE_RECORDS_CUT] > 0) {
+        fprintf(w->f, "%s %s a record that is cut short. ", COUNT(w, RECORDS_CUT, "call leg"),
+                gets(w, FIGURE_RECORDS_CUT));
+    }
+    if (w->of[FIGURE_RECORDS_DOUBLED] > 0) {
+        fprintf(w->f, "%s %s more than one record, because each PG side writes the part it saw. ",
+                COUNT(w, RECORDS_DOUBLED, "call leg"), gets(w, FIGURE_RECORDS_DOUBLED));
+    }
+    if (w->of[FIGURE_RECORDS_MISSING] > 0) {
+        fprintf(w->f, "%s %s no record", COUNT(w, RECORDS_MISSING, "call leg"),
+                gets(w, FIGURE_RECORDS_MISSING));
+        if (w->row->effect >= STUDY_PARTIAL) {
+            fprintf(w->f, ", with a repair after %s",
+                    phrase_time(w->row->typical->lost.length_us / 1000).text);
+        }
+        fputs(". ", w->f);
+    }
+}
+
+static void write_refused(struct writer *w)
+{
+    if (proc_set_has(loss_takes(w->loss, SERVICE_NONE), topology_publisher(w->site))) {
+        fputs("Changes to the configuration, which need the publisher. ", w->f);
+    }
+    if (w->of[FIGURE_PHONES_HIT] > 0) {
+        fputs("Calls from and to a phone without a CallManager. ", w->f);
+    }
+    if (w->of[FIGURE_CONTROL_GAP] > 0) {
+        fputs("Logins and call control from desktops without an active PG side. ", w->f);
+    }
+}
+
+/* Whether the time is above zero and finite. */
+static bool is_finite(const struct writer *w, enum figure figure)
+{
+    return w->of[figure] > 0 && w->of[figure] != FIGURES_NEVER;
+}
+
+static void write_repair(struct writer *w)
+{
+    const bool was_down = w->row->effect >= STUDY_PARTIAL;
+    if (was_down && is_finite(w, FIGURE_BACK_WORKS)) {
+        fprintf(w->f, "Everything works again after %s. ", TIME(w, BACK_WORKS));
+        const bool no_active_side = w->of[FIGURE_CONTROL_GAP] == FIGURES_NEVER;
+        cite_if(w, w->of[FIGURE_PHONES_STRANDED] > 0, ASSUMPTIONS_REGISTRATIONS);
+        cite_if(w, no_active_side && (w->loss->procs & design_kind(w->site, PROC_NODE)) != 0,
+                ASSUMPTIONS_HOLD_DOWN);
+        cite_if(w, no_active_side, ASSUMPTIONS_PHONE_MONITORS);
+    }
+
+    if (recovered(w, SITE_PHONES) + recovered(w, SITE_GATEWAYS) > 0 &&
+        is_finite(w, FIGURE_BACK_HOME)) {
+        fprintf(w->f, "Devices fall back when idle; all are home after %s%s. ", TIME(w, BACK_HOME),
+                spread(w, FIGURE_BACK_HOME).text);
+        cite_if(w, true, ASSUMPTIONS_FALLBACK);
+    }
+
+    if (w->of[FIGURE_BACK_LOGGED_OUT] > 0) {
+        fprintf(w->f, "The PG logs out %s", COUNT(w, BACK_LOGGED_OUT, "agent"));
+        if (!was_down && is_finite(w, FIGURE_BACK_AGENTS_MAX)) {
+            fprintf(w->f, ", for up to %s", TIME(w, BACK_AGENTS_MAX));
+        }
+        fputs(". ", w->f);
+    }
+    if (!was_down && is_finite(w, FIGURE_BACK_ROUTING_GAP)) {
+        fprintf(w->f, "Routing pauses for %s. ", TIME(w, BACK_ROUTING_GAP));
+    }
+}
+
+static void write_not_restored(struct writer *w)
+{
+    if (w->row->typical->stays_active != 0) {
+        fprintf(w->f, "Control stays with %s: a PG does not fail back. ",
+                names(w, w->row->typical->stays_active, " and "));
+    }
+    if (w->of[FIGURE_LEFT_AWAY] > 0) {
+        fprintf(w->f, "%s must be sent home by hand. ", COUNT(w, LEFT_AWAY, "device"));
+    }
+    if (w->of[FIGURE_LEFT_AGENTS] > 0) {
+        fprintf(w->f, "%s must log in by hand. ", COUNT(w, LEFT_AGENTS, "agent"));
+    } else if (w->of[FIGURE_BACK_ROUTING_GAP] == FIGURES_NEVER) {
+        fputs("Routing does not resume after the repair. ", w->f);
+    }
+}
+
+static void write_further(struct writer *w)
+{
+    const uint64_t phones = study_further(w->study, w->row, FIGURE_PHONES_STRANDED);
+    const uint64_t routing = study_further(w->study, w->row, FIGURE_ROUTING_GAP);
+    const uint64_t numbers = study_further(w->study, w->row, FIGURE_NUMBERS_STRANDED) & ~routing;
+
+    if (routing != 0) {
+        fprintf(w->f, "Losing %s as well stops all routing. ", names(w, routing, " or "));
+    }
+    if (numbers != 0) {
+        fprintf(w->f, "Some dialled numbers stop if %s fails too. ", names(w, numbers, " or "));
+    }
+    if (phones != 0) {
+        fprintf(w->f, "Phones are left without a CallManager if %s fails too. ",
+                names(w, phones, " or "));
+    }
+}
+
+static void write_island(struct writer *w)
+{
+    const char *place = topology_proc_of(w->site, proc_set_first(w->loss->procs))->place;
+    fprintf(w->f,
+            "In the model, nodes that are cut off refuse new calls. Unified CM goes on as an "
+            "island instead: devices in %s stay with a CallManager of their group there. "
+            "Outside %s, the cut is like the loss of that place",
+            place, place);
+    if (w->of[FIGURE_ROUTING_GAP] == FIGURES_NEVER) {
+        fputs(", and no new call reaches an agent", w->f);
+    }
+    fputs(". ", w->f);
+}
+
+static void write_caveat(struct writer *w)
+{
+    if (w->loss->kind == LOSS_WAN && !w->loss->island && w->loss->phones > 0) {
+        fputs("The model has no SRST. With it, the phones that are cut off could make basic calls "
+              "through a local gateway. ",
+              w->f);
+    }
+    if (w->row->seeds_worst < w->row->seeds) {
+        fprintf(w->f, "This happened with %u of %u seeds; the others were milder. ",
+                w->row->seeds_worst, w->row->seeds);
+    }
+    if (w->row->typical->restless) {
+        fputs("The site never settled; the figures describe it when the run was given up. ", w->f);
+    }
+}
+
+struct topic {
+    const char *name;
+    void (*write)(struct writer *w);
+};
+
+static void write_topic(const struct study *s, const struct study_row *row, struct topic topic,
+                        description_line *each, void *context)
+{
+    char *text = NULL;
+    size_t length = 0;
+    struct writer w = {.f = memory_text(&text, &length),
+                       .study = s,
+                       .site = &s->site,
+                       .row = row,
+                       .loss = &row->loss,
+                       .of = row->median};
+    topic.write(&w);
+    memory_end(w.f);
+
+    if (length > 0) {
+        text[length - 1] = '\0';
+        each(context, topic.name, text, w.timers);
+    }
+    free(text);
+}
+
+static const struct topic island = {"Not modelled", write_island};
+
+void description_write_model(const struct study *s, const struct study_row *row,
+                             description_line *each, void *context)
+{
+    static const struct topic topics[] = {{"Customers", write_customers},
+                                          {"Phones", write_phones},
+                                          {"Calls in progress", write_calls},
+                                          {"PG and controller", write_control},
+                                          {"Agents", write_agents},
+                                          {"Call records", write_records},
+                                          {"Refused meanwhile", write_refused},
+                                          {"After the repair", write_repair},
+                                          {"Not restored", write_not_restored},
+                                          {DESCRIPTION_FURTHER, write_further},
+                                          {"Caveat", write_caveat}};
+
+    if (row->loss.island) {
+        write_topic(s, row, island, each, context);
+    }
+    for (size_t i = 0; i < sizeof topics / sizeof topics[0]; i++) {
+        write_topic(s, row, topics[i], each, context);
+    }
+}
+
+void description_write(const struct study *s, const struct study_row *row, description_line *each,
+                       void *context)
+{
+    if (row->loss.island) {
+        write_topic(s, row, island, each, context);
+    } else {
+        description_write_model(s, row, each, context);
+    }
+}
