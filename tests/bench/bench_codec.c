@@ -1,4 +1,4 @@
-/* Packs and unpacks small messages, and says how long one takes. */
+/* Packs and unpacks small messages, and prints the time per message. */
 #include "proto/codec.h"
 
 #include "tests/unit/sample.h"
@@ -24,12 +24,14 @@ static void bench(enum msg_kind kind)
 {
     size_t len = 0;
     sample_msg(kind, &msg);
+
     double begin = seconds();
     for (unsigned i = 0; i < ROUNDS; i++) {
         if (codec_pack(&msg, bytes, sizeof bytes, &len) != ERR_OK) {
             abort();
         }
     }
+
     double packed = seconds();
     for (unsigned i = 0; i < ROUNDS; i++) {
         struct codec_batch batch = {bytes, bytes + len};
@@ -40,6 +42,7 @@ static void bench(enum msg_kind kind)
             abort();
         }
     }
+
     double unpacked = seconds();
     printf("%-20s %3zu bytes  pack %.3f us  unpack %.3f us\n", msg_name(kind), len,
            (packed - begin) / ROUNDS * 1e6, (unpacked - packed) / ROUNDS * 1e6);

@@ -1,9 +1,8 @@
 /* bench_etcd: the client of tests/bench/versus-etcd. Like `rehome bench` it is written in C, and
  * sends all requests over one connection: gRPC, without encryption.
  *
- *   bench_etcd ADDRESS puts CLIENTS MS     each client puts its own key again as soon as it has its
- * answer bench_etcd ADDRESS gap PID SIGNAL      the time from the signal until a put that was sent
- * after it is answered
+ *   bench_etcd ADDRESS puts CLIENTS MS   each client puts its own key in a loop
+ *   bench_etcd ADDRESS gap PID SIGNAL    the time from the signal until a later put succeeds
  *
  * etcd loses what a follower forwards to a dead leader, so `gap` sends another put every 2 ms. */
 #include <arpa/inet.h>
@@ -52,7 +51,7 @@ static int64_t now_us(void)
     return (int64_t)t.tv_sec * 1000000 + t.tv_nsec / 1000;
 }
 
-/* What a registration holds: the name of a device, and eight bytes for its counter. */
+/* Writes a put as large as a registration: a device name as the key, and an 8-byte counter. */
 static ssize_t on_body(nghttp2_session *s, int32_t stream, uint8_t *buf, size_t room,
                        uint32_t *flags, nghttp2_data_source *source, void *context)
 {
@@ -68,17 +67,18 @@ static ssize_t on_body(nghttp2_session *s, int32_t stream, uint8_t *buf, size_t 
 
 static void put(struct put *p)
 {
-    static char words[][2][24] = {{":method", "POST"},
-                                  {":scheme", "http"},
-                                  {":authority", "etcd"},
-                                  {":path", "/etcdserverpb.KV/Put"},
-                                  {"content-type", "application/grpc"},
-                                  {"te", "trailers"}};
-    nghttp2_nv head[sizeof words / sizeof words[0]];
+    static char headers[][2][24] = {{":method", "POST"},
+                                    {":scheme", "http"},
+                                    {":authority", "etcd"},
+                                    {":path", "/etcdserverpb.KV/Put"},
+                                    {"content-type", "application/grpc"},
+                                    {"te", "trailers"}};
+    nghttp2_nv head[sizeof headers / sizeof headers[0]];
     for (size_t i = 0; i < sizeof head / sizeof head[0]; i++) {
-        head[i] = (nghttp2_nv){(uint8_t *)words[i][0], (uint8_t *)words[i][1], strlen(words[i][0]),
-                               strlen(words[i][1]), 0};
+        head[i] = (nghttp2_nv){(uint8_t *)headers[i][0], (uint8_t *)headers[i][1],
+                               strlen(headers[i][0]), strlen(headers[i][1]), 0};
     }
+
     *p = (struct put){.sent_us = now_us()};
     waiting++;
     need(nghttp2_submit_request(session, NULL, head, sizeof head / sizeof head[0],
@@ -113,7 +113,7 @@ static int on_close(nghttp2_session *s, int32_t stream, uint32_t error, void *co
     return 0;
 }
 
-/* All that waits goes out in one write; false: nothing came in time. */
+/* Sends all pending output in one write, and reads the replies. Returns false on a timeout. */
 static bool turn(int wait_ms)
 {
     static uint8_t bytes[1 << 20];
@@ -124,6 +124,7 @@ static bool turn(int wait_ms)
         memcpy(bytes + len, part, (size_t)n);
     }
     need(len == 0 || write(fd, bytes, len) == (ssize_t)len, "cannot write");
+
     if (poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, wait_ms) != 1) {
         return false;
     }
@@ -149,6 +150,7 @@ static void dial(const char *address)
              connect(fd, (struct sockaddr *)&to, sizeof to) == 0 &&
              setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int)) == 0,
          "cannot connect");
+
     need(nghttp2_session_callbacks_new(&calls) == 0, "no memory");
     nghttp2_session_callbacks_set_on_header_callback(calls, on_header);
     nghttp2_session_callbacks_set_on_stream_close_callback(calls, on_close);
@@ -157,6 +159,7 @@ static void dial(const char *address)
              nghttp2_session_set_local_window_size(session, 0, 0, INT32_MAX) == 0,
          "no memory");
     nghttp2_session_callbacks_del(calls);
+
     for (int i = 0; i < WARM_UP; i++) {
         put(clients);
         drain();
@@ -179,6 +182,7 @@ static void measure_puts(long n, long ms)
         put(&clients[i]);
     }
     drain();
+
     const long long per_s = (long long)done * 1000000 / (now_us() - began_us);
     qsort(took_us, done, sizeof took_us[0], by_time);
     printf("{\"registrations_per_s\": %lld, \"latency_us\": {\"p50\": %lld}}\n", per_s,
@@ -202,7 +206,13 @@ int main(int argc, char **argv)
 {
     need(argc == 5, "usage: bench_etcd ADDRESS puts CLIENTS MS | ADDRESS gap PID SIGNAL");
     dial(argv[1]);
-    (strcmp(argv[2], "puts") == 0 ? measure_puts : measure_gap)(strtol(argv[3], NULL, 10),
-                                                                strtol(argv[4], NULL, 10));
+
+    const long first = strtol(argv[3], NULL, 10);
+    const long second = strtol(argv[4], NULL, 10);
+    if (strcmp(argv[2], "puts") == 0) {
+        measure_puts(first, second);
+    } else {
+        measure_gap(first, second);
+    }
     return 0;
 }

@@ -1,22 +1,24 @@
 #include "tests/fuzz/draw.h"
 
+#include "node/base/minmax.h"
+
 #include <stdio.h>
 #include <string.h>
 
 /* -- Values. -- */
 
-static void hear(struct draw_heard *h, uint64_t v)
+static void remember(struct draw_seen *h, uint64_t v)
 {
-    h->values[h->n++ % DRAW_HEARD_MAX] = v;
+    h->values[h->n++ % DRAW_SEEN_MAX] = v;
 }
 
-static uint64_t heard(struct draw *d, const struct draw_heard *h)
+static uint64_t recall(struct draw *d, const struct draw_seen *h)
 {
-    uint32_t n = h->n < DRAW_HEARD_MAX ? h->n : DRAW_HEARD_MAX;
+    uint32_t n = min(h->n, DRAW_SEEN_MAX);
     return n == 0 ? 1 : h->values[tape_below(&d->tape, n)];
 }
 
-/* A number that means something in this topology. */
+/* A number that occurs in the topology: of a PG pair, a skill, an agent or a process. */
 static uint32_t known_number(struct draw *d)
 {
     const struct topology *t = d->topology;
@@ -41,13 +43,13 @@ static uint64_t number(struct draw *d)
     case 5:
         return known_number(d);
     case 6:
-        return heard(d, &d->numbers) + tape_below(&d->tape, 3) - 1;
+        return recall(d, &d->numbers) + tape_below(&d->tape, 3) - 1;
     default:
-        return heard(d, &d->numbers);
+        return recall(d, &d->numbers);
     }
 }
 
-/* A device that the sender has nothing to do with. */
+/* A device of another fleet than the sender; 0 if the draw finds none. */
 static uint32_t foreign_device(struct draw *d)
 {
     struct device_info info;
@@ -75,7 +77,7 @@ static uint32_t device(struct draw *d)
         return d->impossible ? foreign_device(d) : all;
     case 5:
     case 6:
-        return (uint32_t)heard(d, &d->devices);
+        return (uint32_t)recall(d, &d->devices);
     default:
         return 1 + tape_below(&d->tape, all);
     }
@@ -91,7 +93,7 @@ static uint64_t call(struct draw *d)
     case 2:
         return (uint64_t)(1 + tape_below(&d->tape, 4)) << 56 | tape_byte(&d->tape);
     default:
-        return heard(d, &d->calls);
+        return recall(d, &d->calls);
     }
 }
 
@@ -133,7 +135,7 @@ static void text(struct draw *d, char *ret, size_t cap)
     case 1:
         snprintf(ret, cap, "%.*s", (int)cap - 1, d->topology->dialled[0].number);
         return;
-    case 2: /* as long as it may be */
+    case 2: /* the maximum length */
         len = (uint32_t)cap - 1;
         break;
     case 3:
@@ -147,6 +149,7 @@ static void text(struct draw *d, char *ret, size_t cap)
         snprintf(ret, cap, "%.*s", (int)cap - 1, info.number);
         return;
     }
+
     memset(ret, '0' + (int)tape_below(&d->tape, 75), len);
     ret[len] = '\0';
 }
@@ -179,51 +182,51 @@ static uint32_t count(struct draw *d, uint32_t max)
         draw_part_##part(d, &m->name[i]);        \
     }
 
-#define HEAR(type, name, bound) HEAR_##type(name, bound)
-#define HEAR_U32(name, bound)   hear(&d->numbers, m->name);
-#define HEAR_U64(name, bound)   hear(&d->numbers, m->name);
-#define HEAR_I64(name, bound)   hear(&d->numbers, (uint64_t)m->name);
-#define HEAR_BOOL(name, bound)
-#define HEAR_ENUM(name, bound)
-#define HEAR_DEVICE(name, bound) hear(&d->devices, m->name.v);
-#define HEAR_CALL(name, bound)   hear(&d->calls, m->name.v);
-#define HEAR_PROC(name, bound)
-#define HEAR_AGENT(name, bound)
-#define HEAR_INC(name, bound) hear(&d->numbers, m->name.v);
-#define HEAR_STR(name, bound)
-#define HEAR_NUMBER(name, bound)
-#define HEAR_NESTED(name, part) hear_part_##part(d, &m->name);
-#define HEAR_REPEATED(name, part)                         \
+#define REMEMBER(type, name, bound) REMEMBER_##type(name, bound)
+#define REMEMBER_U32(name, bound)   remember(&d->numbers, m->name);
+#define REMEMBER_U64(name, bound)   remember(&d->numbers, m->name);
+#define REMEMBER_I64(name, bound)   remember(&d->numbers, (uint64_t)m->name);
+#define REMEMBER_BOOL(name, bound)
+#define REMEMBER_ENUM(name, bound)
+#define REMEMBER_DEVICE(name, bound) remember(&d->devices, m->name.v);
+#define REMEMBER_CALL(name, bound)   remember(&d->calls, m->name.v);
+#define REMEMBER_PROC(name, bound)
+#define REMEMBER_AGENT(name, bound)
+#define REMEMBER_INC(name, bound) remember(&d->numbers, m->name.v);
+#define REMEMBER_STR(name, bound)
+#define REMEMBER_NUMBER(name, bound)
+#define REMEMBER_NESTED(name, part) remember_part_##part(d, &m->name);
+#define REMEMBER_REPEATED(name, part)                     \
     for (uint32_t i = 0; i < m->name##_n && i < 4; i++) { \
-        hear_part_##part(d, &m->name[i]);                 \
+        remember_part_##part(d, &m->name[i]);             \
     }
 
-#define PART(NAME, word, Pb)                                                 \
-    static void draw_part_##word(struct draw *d, struct msg_##word *m)       \
-    {                                                                        \
-        FIELDS_##NAME(DRAW)                                                  \
-    }                                                                        \
-    static void hear_part_##word(struct draw *d, const struct msg_##word *m) \
-    {                                                                        \
-        (void)d;                                                             \
-        (void)m;                                                             \
-        FIELDS_##NAME(HEAR)                                                  \
+#define PART(NAME, word, Pb)                                                     \
+    static void draw_part_##word(struct draw *d, struct msg_##word *m)           \
+    {                                                                            \
+        FIELDS_##NAME(DRAW)                                                      \
+    }                                                                            \
+    static void remember_part_##word(struct draw *d, const struct msg_##word *m) \
+    {                                                                            \
+        (void)d;                                                                 \
+        (void)m;                                                                 \
+        FIELDS_##NAME(REMEMBER)                                                  \
     }
 PART_MAP(PART)
 #undef PART
 
-#define MESSAGE(NAME, word, Pb, links)                                  \
-    static void draw_##word(struct draw *d, struct msg_##word *m)       \
-    {                                                                   \
-        (void)d;                                                        \
-        (void)m;                                                        \
-        FIELDS_##NAME(DRAW)                                             \
-    }                                                                   \
-    static void hear_##word(struct draw *d, const struct msg_##word *m) \
-    {                                                                   \
-        (void)d;                                                        \
-        (void)m;                                                        \
-        FIELDS_##NAME(HEAR)                                             \
+#define MESSAGE(NAME, word, Pb, links)                                      \
+    static void draw_##word(struct draw *d, struct msg_##word *m)           \
+    {                                                                       \
+        (void)d;                                                            \
+        (void)m;                                                            \
+        FIELDS_##NAME(DRAW)                                                 \
+    }                                                                       \
+    static void remember_##word(struct draw *d, const struct msg_##word *m) \
+    {                                                                       \
+        (void)d;                                                            \
+        (void)m;                                                            \
+        FIELDS_##NAME(REMEMBER)                                             \
     }
 MSG_MAP(MESSAGE)
 #undef MESSAGE
@@ -245,15 +248,15 @@ void draw_msg(struct draw *d, enum msg_kind kind, struct msg *ret_msg)
     }
 }
 
-void draw_hear(struct draw *d, const struct msg *msg)
+void draw_remember(struct draw *d, const struct msg *msg)
 {
     switch (msg->kind) {
-#define HEAR_CASE(NAME, word, Pb, links) \
-    case MSG_##NAME:                     \
-        hear_##word(d, &msg->word);      \
+#define REMEMBER_CASE(NAME, word, Pb, links) \
+    case MSG_##NAME:                         \
+        remember_##word(d, &msg->word);      \
         break;
-        MSG_MAP(HEAR_CASE)
-#undef HEAR_CASE
+        MSG_MAP(REMEMBER_CASE)
+#undef REMEMBER_CASE
     case MSG_NONE:
     case MSG_COUNT:
         break;
@@ -342,6 +345,7 @@ void draw_fit(struct msg *reply, struct msg *asked)
     struct fields from;
     rows_of(&to, reply);
     rows_of(&from, asked);
+
     for (uint32_t i = 0; i < to.n; i++) {
         for (uint32_t j = 0; j < from.n; j++) {
             if (strcmp(to.rows[i].name, from.rows[j].name) == 0 &&

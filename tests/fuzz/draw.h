@@ -1,5 +1,5 @@
-/* draw: messages that a codec lets through, with the values that hurt: none, the first and the last
- * that there is, one more, the largest, and what the process under test said itself before. */
+/* draw: generates messages that the codec accepts, with boundary values: zero, the first and last
+ * valid value, one more, the maximum, and values that the process under test has sent. */
 #ifndef TESTS_FUZZ_DRAW_H
 #define TESTS_FUZZ_DRAW_H
 
@@ -7,28 +7,28 @@
 #include "proto/msg.h"
 #include "tests/fuzz/tape.h"
 
-#define DRAW_HEARD_MAX 64
+#define DRAW_SEEN_MAX 64
 
 /* Values that the process under test sent. */
-struct draw_heard {
-    uint64_t values[DRAW_HEARD_MAX];
+struct draw_seen {
+    uint64_t values[DRAW_SEEN_MAX];
     uint32_t n;
 };
 
 struct draw {
     struct tape tape;
     const struct topology *topology;
-    bool impossible;  /* only values that nobody honest could send */
-    const char *self; /* then: who sends them */
-    struct draw_heard numbers, devices, calls;
+    bool impossible;  /* generate only values that a correct peer would never send */
+    const char *self; /* with `impossible`: the name of the sending process */
+    struct draw_seen numbers, devices, calls;
 };
 
-/* A message of the kind; whatever the tape says, the codec would take it. */
+/* Generates a message of this kind from the tape. The codec accepts every such message. */
 void draw_msg(struct draw *d, enum msg_kind kind, struct msg *ret_msg);
-/* Remember what is in a message that the process sent. */
-void draw_hear(struct draw *d, const struct msg *msg);
-/* Make `reply` fit to `asked`: its fields become those of the same name and type in the other. That
- * is what an honest peer does with numbers, devices and calls, and without it no story goes on. */
+/* Remembers the values in a message that the process sent, for use in later messages. */
+void draw_remember(struct draw *d, const struct msg *msg);
+/* Copies each number and id of `asked` to the field of the same name and type in `reply`, as a
+ * correct peer does. Without that, few exchanges would get past their first message. */
 void draw_fit(struct msg *reply, struct msg *asked);
 
 #endif

@@ -1,5 +1,5 @@
-/* Frames, batches and items as they come from a socket. What can be unpacked can be packed again,
- * and means the same. */
+/* Fuzzes the decoder of frames, batches and items. Every message that decodes must survive a round
+ * trip through the encoder unchanged. */
 #include "proto/codec.h"
 #include "tests/fuzz/tape.h"
 
@@ -17,12 +17,14 @@ static void item(enum link link, bool newer, const uint8_t *bytes, size_t len)
         return;
     }
     ASSERT(msg_allowed(msg.kind, link));
+
     enum err err = codec_pack_message(&msg, packed, sizeof packed, &n);
     ASSERT(err == ERR_OK);
     err = codec_unpack(link, false, packed, n, &again);
     ASSERT(err == ERR_OK);
     err = codec_pack_message(&again, repacked, sizeof repacked, &m);
     ASSERT(err == ERR_OK);
+
     ASSERT(n == m);
     ASSERT(memcmp(packed, repacked, n) == 0);
 }
@@ -46,18 +48,20 @@ static void frame(enum link link, const uint8_t *bytes, size_t len)
     if (codec_frame_unpack(link, bytes, len, where, &f) != ERR_OK) {
         return;
     }
+
     ASSERT(f.kind > CODEC_FRAME_NONE);
     ASSERT(f.kind < CODEC_FRAME_COUNT);
     ASSERT(memchr(f.sender, '\0', sizeof f.sender) != NULL);
     batch(link, f.newer, f.batch, f.batch_len);
 }
 
-/* The first byte says over which link, and how much of the wrapping is right. */
+/* The first byte selects the link, and whether the rest is a frame, a batch or an item. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     if (size == 0) {
         return 0;
     }
+
     enum link link = (enum link)(data[0] % LINK_COUNT);
     switch (data[0] / LINK_COUNT % 3) {
     case 0:

@@ -1,4 +1,4 @@
-/* A fleet whose CallManagers and CTI servers are hostile. */
+/* Fuzzes a fleet with arbitrary messages from its CallManagers and CTI servers. */
 #include "node/process/fleet.h"
 #include "tests/fuzz/hostile.h"
 
@@ -20,7 +20,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct fleet *f = fleet_init(memory, &h.topology, h.self, (struct incarnation){1}, &h.world);
     fleet_set_log(f, NULL, on_record);
     h.process = fleet_entries(f);
+
     hostile_run(&h, data, size);
+
     fleet_stop(f, h.now);
     free(memory);
     hostile_deinit(&h);

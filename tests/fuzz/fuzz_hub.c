@@ -1,5 +1,5 @@
-/* Two nodes whose sessions run over a network that loses, doubles, reorders and changes what they
- * say, and that now and then says something of its own. */
+/* Fuzzes the sessions between two nodes over a network that drops, duplicates, reorders and
+ * corrupts frames. */
 #include "node/hub/hub.h"
 #include "tests/fuzz/hostile.h"
 
@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STEPS_MAX 2000
-#define NODES     2
-#define WAY_MAX   64 /* frames on the way */
-#define PEERS     (PROCS_MAX + HUB_GUESTS_MAX + 1)
+#define STEPS_MAX     2000
+#define NODES         2
+#define IN_FLIGHT_MAX 64 /* frames in flight */
+#define PEERS         (PROCS_MAX + HUB_GUESTS_MAX + 1)
 
 struct fuzzed;
 
@@ -21,15 +21,15 @@ struct end {
     struct hlc hlc;
     bool listens[LINK_COUNT];
     bool dials[LINK_COUNT][PEERS];
-    bool told_up[LINK_COUNT][PEERS];
-    bool hung_up[LINK_COUNT][PEERS]; /* perhaps, and whoever does is not told */
+    bool reported_up[LINK_COUNT][PEERS];
+    bool hung_up[LINK_COUNT][PEERS]; /* this end may have closed the link, which calls no on_down */
 };
 
 struct packet {
     enum link link;
     struct end *to;
     struct proc_id from;
-    bool dialled; /* by who sent it */
+    bool dialled; /* the sender opened the connection */
     struct codec_frame frame;
     uint8_t *bytes;
 };
@@ -37,8 +37,8 @@ struct packet {
 struct fuzzed {
     struct hostile h; /* for its topology, its tape, and the clock */
     struct end ends[NODES];
-    struct packet way[WAY_MAX];
-    uint32_t way_n;
+    struct packet in_flight[IN_FLIGHT_MAX];
+    uint32_t in_flight_n;
     struct msg msg;
     uint8_t bytes[CODEC_ITEM_MAX + CODEC_HEADER_MAX];
 };
@@ -50,7 +50,7 @@ static uint32_t below(struct fuzzed *f, uint32_t n)
     return tape_below(&f->h.draw.tape, n);
 }
 
-/* -- The ground. -- */
+/* -- The clock and transport under the hubs. -- */
 
 static struct end *end_of(struct fuzzed *f, struct proc_id id)
 {
@@ -106,10 +106,11 @@ static enum err on_send(void *context, enum link link, struct proc_id peer, bool
     ASSERT(!dialled || s->dials[link][peer.v]);
     ASSERT(dialled || routing[0] != '\0');
     ASSERT(codec_frame_len(frame) <= msg_link_frame_max(link));
-    if (to == NULL || f->way_n == WAY_MAX) {
+    if (to == NULL || f->in_flight_n == IN_FLIGHT_MAX) {
         return ERR_UNKNOWN;
     }
-    struct packet *p = &f->way[f->way_n++];
+
+    struct packet *p = &f->in_flight[f->in_flight_n++];
     *p = (struct packet){link, to, s->self, dialled, *frame, malloc(frame->batch_len + 1)};
     ASSERT(p->bytes != NULL);
     memcpy(p->bytes, frame->batch_len > 0 ? frame->batch : p->bytes, frame->batch_len);
@@ -117,31 +118,31 @@ static enum err on_send(void *context, enum link link, struct proc_id peer, bool
     return ERR_OK;
 }
 
-/* -- What the hubs tell. -- */
+/* -- Callbacks from the hubs. -- */
 
 static void on_message(void *context, enum link link, struct proc_id peer, const struct msg *msg)
 {
     const struct end *s = context;
     ASSERT(msg_allowed(msg->kind, link));
-    ASSERT(s->told_up[link][peer.v]);
+    ASSERT(s->reported_up[link][peer.v]);
 }
 
 static void on_up(void *context, enum link link, struct proc_id peer)
 {
     struct end *s = context;
-    ASSERT(!s->told_up[link][peer.v] || s->hung_up[link][peer.v]);
-    s->told_up[link][peer.v] = true;
+    ASSERT(!s->reported_up[link][peer.v] || s->hung_up[link][peer.v]);
+    s->reported_up[link][peer.v] = true;
     s->hung_up[link][peer.v] = false;
 }
 
 static void on_down(void *context, enum link link, struct proc_id peer, enum reason reason,
-                    struct instant heard)
+                    struct instant last_received)
 {
     struct end *s = context;
-    ASSERT(s->told_up[link][peer.v]);
+    ASSERT(s->reported_up[link][peer.v]);
     ASSERT(reason < REASON_COUNT);
-    ASSERT(instant_reached(on_now(s), heard));
-    s->told_up[link][peer.v] = false;
+    ASSERT(instant_reached(on_now(s), last_received));
+    s->reported_up[link][peer.v] = false;
 }
 
 static void on_rejected(void *context, enum link link, struct proc_id peer, enum err why)
@@ -154,7 +155,7 @@ static void on_rejected(void *context, enum link link, struct proc_id peer, enum
 
 /* -- The network. -- */
 
-static void arrive(const struct packet *p)
+static void deliver(const struct packet *p)
 {
     char routing[HUB_ROUTING_LEN];
     if (p->dialled) {
@@ -168,7 +169,8 @@ static void arrive(const struct packet *p)
     }
 }
 
-static uint64_t other(struct fuzzed *f, uint64_t v)
+/* A corrupted version of `v`. */
+static uint64_t corrupt_value(struct fuzzed *f, uint64_t v)
 {
     switch (below(f, 6)) {
     case 0:
@@ -186,7 +188,7 @@ static uint64_t other(struct fuzzed *f, uint64_t v)
     }
 }
 
-static void change(struct fuzzed *f, struct packet *p)
+static void corrupt_frame(struct fuzzed *f, struct packet *p)
 {
     struct codec_frame *frame = &p->frame;
     switch (below(f, 11)) {
@@ -194,28 +196,28 @@ static void change(struct fuzzed *f, struct packet *p)
         frame->kind = (enum codec_frame_kind)(1 + below(f, CODEC_FRAME_COUNT - 1));
         break;
     case 1:
-        frame->incarnation.v = other(f, frame->incarnation.v);
+        frame->incarnation.v = corrupt_value(f, frame->incarnation.v);
         break;
     case 2:
-        frame->session = other(f, frame->session);
+        frame->session = corrupt_value(f, frame->session);
         break;
     case 3:
-        frame->peer_session = other(f, frame->peer_session);
+        frame->peer_session = corrupt_value(f, frame->peer_session);
         break;
     case 4:
-        frame->seq = other(f, frame->seq);
+        frame->seq = corrupt_value(f, frame->seq);
         break;
     case 5:
-        frame->ack = other(f, frame->ack);
+        frame->ack = corrupt_value(f, frame->ack);
         break;
     case 6:
-        frame->hlc.v = other(f, frame->hlc.v);
+        frame->hlc.v = corrupt_value(f, frame->hlc.v);
         break;
     case 7:
-        frame->credit = (uint32_t)other(f, frame->credit);
+        frame->credit = (uint32_t)corrupt_value(f, frame->credit);
         break;
     case 8:
-        frame->topology = other(f, frame->topology);
+        frame->topology = corrupt_value(f, frame->topology);
         break;
     case 9:
         frame->batch_len = below(f, (uint32_t)frame->batch_len + 1);
@@ -230,40 +232,45 @@ static void change(struct fuzzed *f, struct packet *p)
 
 static void take_out(struct fuzzed *f, uint32_t at)
 {
-    free(f->way[at].bytes);
-    memmove(&f->way[at], &f->way[at + 1], (--f->way_n - at) * sizeof f->way[0]);
+    free(f->in_flight[at].bytes);
+    memmove(&f->in_flight[at], &f->in_flight[at + 1],
+            (--f->in_flight_n - at) * sizeof f->in_flight[0]);
 }
 
-/* The first of the frames that are on the way; or another one, changed, twice, or never. */
+/* Delivers the oldest frame in flight. Sometimes it instead drops the frame (0), delivers another
+ * one (1), corrupts it (2, 3) or delivers it twice (4). */
 static void network(struct fuzzed *f)
 {
-    if (f->way_n == 0) {
+    if (f->in_flight_n == 0) {
         return;
     }
+
     uint32_t what = below(f, 16);
-    uint32_t at = what == 1 ? below(f, f->way_n) : 0;
-    struct packet p = f->way[at];
-    f->way[at].bytes = NULL;
+    uint32_t at = what == 1 ? below(f, f->in_flight_n) : 0;
+    struct packet p = f->in_flight[at];
+    f->in_flight[at].bytes = NULL;
     take_out(f, at);
+
     if (what == 2 || what == 3) {
-        change(f, &p);
+        corrupt_frame(f, &p);
     }
     if (what != 0) {
-        arrive(&p);
+        deliver(&p);
     }
     if (what == 4) {
-        arrive(&p);
+        deliver(&p);
     }
     free(p.bytes);
 }
 
-/* Whoever dialled has a connection, if there is somebody who listens. */
-static void connections(struct fuzzed *f, struct end *s, enum link link, struct proc_id peer)
+/* Completes a connection attempt: it succeeds if the peer is listening. */
+static void complete_dial(struct fuzzed *f, struct end *s, enum link link, struct proc_id peer)
 {
     const struct end *to = end_of(f, peer);
     if (!s->dials[link][peer.v]) {
         return;
     }
+
     if (to != NULL && to->listens[link]) {
         hub_dialled_up(s->hub, link, peer);
     } else if (to == NULL) {
@@ -273,9 +280,9 @@ static void connections(struct fuzzed *f, struct end *s, enum link link, struct 
     }
 }
 
-/* -- What the two want. -- */
+/* -- Actions of the two nodes. -- */
 
-static void say(struct fuzzed *f, struct end *s, enum link link, struct proc_id peer)
+static void send_message(struct fuzzed *f, struct end *s, enum link link, struct proc_id peer)
 {
     enum msg_kind kinds[MSG_COUNT];
     uint32_t n = 0;
@@ -284,6 +291,7 @@ static void say(struct fuzzed *f, struct end *s, enum link link, struct proc_id 
             kinds[n++] = kind;
         }
     }
+
     draw_msg(&f->h.draw, kinds[below(f, n)], &f->msg);
     size_t len = 0;
     if (codec_pack(&f->msg, f->bytes, sizeof f->bytes, &len) == ERR_OK) {
@@ -291,17 +299,21 @@ static void say(struct fuzzed *f, struct end *s, enum link link, struct proc_id 
     }
 }
 
-/* To dial, to listen, or not to. */
-static void wants(struct fuzzed *f, struct end *s, enum link link, struct proc_id peer)
+/* Starts or stops dialling or listening. */
+static void toggle_link(struct fuzzed *f, struct end *s, enum link link, struct proc_id peer)
 {
     bool on = below(f, 4) != 0;
-    enum err err =
-        below(f, 2) == 0 ? hub_connect(s->hub, link, peer, on) : hub_listen(s->hub, link, on);
+    enum err err = ERR_OK;
+    if (below(f, 2) == 0) {
+        err = hub_connect(s->hub, link, peer, on);
+    } else {
+        err = hub_listen(s->hub, link, on);
+    }
     ASSERT(err == ERR_OK);
     s->hung_up[link][peer.v] = s->hung_up[link][peer.v] || !on;
 }
 
-static void time_passes(struct fuzzed *f)
+static void advance_time(struct fuzzed *f)
 {
     static const int64_t pauses_us[] = {0, 1000, 20000, 100000, 600000, 10000000};
     f->h.now.us += pauses_us[below(f, 6)];
@@ -318,10 +330,10 @@ static void step(struct fuzzed *f)
     switch (below(f, 20)) {
     case 0:
     case 1:
-        wants(f, s, link, peer);
+        toggle_link(f, s, link, peer);
         break;
     case 2:
-        connections(f, s, link, peer);
+        complete_dial(f, s, link, peer);
         break;
     case 3:
         if (below(f, 4) == 0) {
@@ -334,12 +346,12 @@ static void step(struct fuzzed *f)
     case 5:
     case 6:
     case 7:
-        say(f, s, link, peer);
+        send_message(f, s, link, peer);
         break;
     case 8:
     case 9:
     case 10:
-        time_passes(f);
+        advance_time(f);
         break;
     default:
         network(f);
@@ -364,7 +376,7 @@ static void begin(struct fuzzed *f, struct end *s, const char *name)
     s->hub = hub_new(&config);
 }
 
-/* Both listen, both dial, and the network is there. */
+/* Connects the two nodes in both directions, over a network without faults. */
 static void come_up(struct fuzzed *f)
 {
     for (size_t i = 0; i < sizeof links / sizeof links[0]; i++) {
@@ -378,18 +390,20 @@ static void come_up(struct fuzzed *f)
             hub_dialled_up(s->hub, links[i], peer);
         }
     }
+
     for (uint32_t i = 0; i < 64; i++) {
         f->h.now.us += 1000;
         for (uint32_t n = 0; n < NODES; n++) {
             hub_turn(f->ends[n].hub, f->h.now);
         }
-        while (f->way_n > 0) {
-            arrive(&f->way[0]);
+        while (f->in_flight_n > 0) {
+            deliver(&f->in_flight[0]);
             take_out(f, 0);
         }
     }
-    ASSERT(f->ends[0].told_up[LINK_SDL][f->ends[1].self.v]);
-    ASSERT(f->ends[1].told_up[LINK_SDL][f->ends[0].self.v]);
+
+    ASSERT(f->ends[0].reported_up[LINK_SDL][f->ends[1].self.v]);
+    ASSERT(f->ends[1].reported_up[LINK_SDL][f->ends[0].self.v]);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -400,11 +414,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     begin(f, &f->ends[0], "sub1");
     begin(f, &f->ends[1], "sub2");
     come_up(f);
+
     f->h.draw.tape = tape_of(data, size);
     for (uint32_t i = 0; i < STEPS_MAX && !tape_ended(&f->h.draw.tape); i++) {
         step(f);
     }
-    while (f->way_n > 0) {
+
+    while (f->in_flight_n > 0) {
         take_out(f, 0);
     }
     for (uint32_t i = 0; i < NODES; i++) {

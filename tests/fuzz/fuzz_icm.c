@@ -1,4 +1,4 @@
-/* The central controller among hostile peers. */
+/* Fuzzes the central controller with arbitrary messages from its peers. */
 #include "node/process/icm.h"
 #include "tests/fuzz/hostile.h"
 
@@ -9,6 +9,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     hostile_init(&h, "icma");
     icm_process_init(&icm, &h.topology, h.self, &h.world, 0);
     h.process = icm_process_entries(&icm);
+
     hostile_run(&h, data, size);
     hostile_deinit(&h);
     return 0;

@@ -1,4 +1,4 @@
-/* A side of a duplexed controller among hostile peers: its twin, the PG sides. */
+/* Fuzzes one side of a duplexed controller with messages from its partner and the PG sides. */
 #include "node/process/icm.h"
 #include "tests/fuzz/hostile.h"
 
@@ -10,6 +10,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     hostile_init_paired(&h, second ? "icmb" : "icma");
     icm_process_init(&icm, &h.topology, h.self, &h.world, 0);
     h.process = icm_process_entries(&icm);
+
     hostile_run(&h, data, size);
     hostile_deinit(&h);
     return 0;

@@ -1,4 +1,4 @@
-/* A line of an event file, of a call log, and a time, as a judge reads them. */
+/* Fuzzes the parsers that the judges use: event lines, call log lines and timestamps. */
 #include "cluster/recording/line.h"
 #include "tests/fuzz/hostile.h"
 
@@ -12,6 +12,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct history_leg leg;
     int64_t us = 0;
     hostile_init(&h, "pub");
+
     if (line_event(&h.topology, (const char *)data, size, &event) == ERR_OK) {
         ASSERT(event.kind > EVENT_NONE);
         ASSERT(event.kind < EVENT_COUNT);
@@ -19,6 +20,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         ASSERT(memchr(event.text, '\0', sizeof event.text) != NULL);
     }
     err_ignore(line_leg(&h.topology, (const char *)data, size, &leg), "it may be no leg");
+
     char *text = malloc(size + 1);
     ASSERT(text != NULL);
     memcpy(text, data, size);
@@ -30,6 +32,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         ASSERT(err == ERR_OK);
         ASSERT(us == again);
     }
+
     free(text);
     hostile_deinit(&h);
     return 0;

@@ -1,5 +1,5 @@
-/* A whole node, the only voter of its cluster, among hostile peers: other nodes, fleet, PG sides.
- */
+/* Fuzzes a whole node, the only Raft voter of its cluster, with arbitrary messages from other
+ * nodes, the fleet and the PG sides. */
 #include "node/process/node.h"
 #include "tests/fuzz/hostile.h"
 #include "tests/fuzz/memory_io.h"
@@ -20,13 +20,14 @@ static void after(struct hostile *h)
     struct fuzzed *f = h->context;
     int64_t ms = (h->now.us - f->pumped_us) / 1000;
     f->pumped_us += ms * 1000;
+
     memory_io_pump(f->io, (uint32_t)ms);
     node_poll(f->node, h->now);
     memory_io_pump(f->io, 0);
     node_poll(f->node, h->now);
 }
 
-/* Long enough for the one voter to elect itself and for both services to come up. */
+/* Runs long enough for the only voter to elect itself and for both services to start. */
 static void come_up(struct hostile *h)
 {
     for (unsigned i = 0; i < 20; i++) {
@@ -47,6 +48,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     h.context = &f;
     h.after = after;
     f.pumped_us = h.now.us;
+
     struct node_config config = {.topology = &h.topology,
                                  .self = h.self,
                                  .incarnation = {1},
@@ -56,16 +58,19 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
                                  .peers = {{.id = h.self, .address = "127.0.0.1:1"}}};
     enum err err = node_init(f.node, &config);
     ASSERT(err == ERR_OK);
+
     h.process = node_entries(f.node);
     h.process.start(h.process.self, h.now);
     come_up(&h);
-    h.process.start = NULL;
+    h.process.start = NULL; /* or hostile_run would start the node again */
     hostile_run(&h, data, size);
+
     node_stop(f.node, h.now);
     for (unsigned i = 0; i < CLOSE_TURNS && !node_closed(f.node); i++) {
         memory_io_pump(f.io, 1);
     }
     ASSERT(node_closed(f.node));
+
     node_deinit(f.node);
     memory_io_free(&f.io);
     free(f.node);

@@ -1,4 +1,4 @@
-/* A PG side among hostile peers: its CTI Manager, its twin, the controller, the fleet. */
+/* Fuzzes a PG side with input from its CTI Manager, its partner, the controller and a fleet. */
 #include "node/process/pg.h"
 #include "tests/fuzz/hostile.h"
 
@@ -13,7 +13,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     enum err err = pg_process_init(pg, &h.topology, h.self, (struct incarnation){1}, &h.world, 0);
     ASSERT(err == ERR_OK);
     h.process = pg_process_entries(pg);
+
     hostile_run(&h, data, size);
+
     pg_process_deinit(pg);
     free(pg);
     hostile_deinit(&h);

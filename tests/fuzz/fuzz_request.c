@@ -1,5 +1,5 @@
-/* Bytes from a browser, through the HTTP library and the API of the live page. No program stands
- * behind its commands. */
+/* Fuzzes HTTP requests, through the HTTP library and the API of the live page. The API's command is
+ * /dev/null, so no request starts a program. */
 #include "cluster/live/api.h"
 #include "tests/unit/small.h"
 
@@ -23,8 +23,8 @@ static void ask(struct api *api, const uint8_t *data, size_t size)
     struct sockaddr_un address = {.sun_family = AF_UNIX};
     socklen_t length = sizeof address;
     char answer[8192] = "";
-    const int listener = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0),
-              browser = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
+    const int listener = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
+    const int browser = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
     const bool sent = bind(listener, (struct sockaddr *)&address, sizeof address.sun_family) == 0 &&
                       listen(listener, 1) == 0 &&
                       getsockname(listener, (struct sockaddr *)&address, &length) == 0 &&
@@ -32,17 +32,20 @@ static void ask(struct api *api, const uint8_t *data, size_t size)
                       send(browser, data, size, 0) >= 0;
     struct http *http = http_new(api->jobs.loop, listener, api_answer, api);
     ASSERT(sent && http != NULL);
+
     for (int i = 0; i < TURNS; i++) {
-        /* The loop must never wait: its next timer may be that of an idle connection. */
+        /* Sleep only for a timer that is due in 1 ms; a later one may be the idle timeout. */
         if (uv_backend_timeout(api->jobs.loop) == 1) {
             uv_sleep(1);
         }
         uv_run(api->jobs.loop, UV_RUN_NOWAIT);
     }
+
     (void)recv(browser, answer, sizeof answer - 1, 0);
     ASSERT(strstr(answer, settings.token) == NULL);
     ASSERT(strncmp(answer, "HTTP/1.1 200", 12) != 0 ||
            strstr(answer, "default-src 'none'") != NULL);
+
     jobs_end(&api->jobs);
     http_free(&http);
     uv_run(api->jobs.loop, UV_RUN_DEFAULT);
@@ -57,12 +60,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
                       .playback = &playback,
                       .run_list.workdir = settings.workdir,
                       .jobs = {.loop = uv_default_loop(), .settings = &settings}};
+
     small_topology(&topology);
     topology.groups[0] = (struct topology_group){"home", 1, {{2}}};
     const enum err err = runfile_open(":memory:", &topology, &config.file);
     ASSERT(err == ERR_OK);
     playback_init(&playback, &config);
+
     ask(&api, data, size);
+
     playback_deinit(&playback);
     runfile_free(&config.file);
     return 0;

@@ -1,4 +1,4 @@
-/* Scenario files. */
+/* Fuzzes the parser of scenario files. */
 #include "cluster/control/scenario/scenario_file.h"
 #include "tests/fuzz/tape.h"
 
@@ -8,21 +8,23 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     char *text = malloc(size + 1);
-    FILE *complaints = fopen("/dev/null", "we");
+    FILE *errors = fopen("/dev/null", "we");
     struct scenario *scenario = NULL;
     ASSERT(text != NULL);
-    ASSERT(complaints != NULL);
+    ASSERT(errors != NULL);
     memcpy(text, data, size);
     text[size] = '\0';
-    if (scenario_file_parse("a.yaml", text, complaints, &scenario) == ERR_OK) {
+
+    if (scenario_file_parse("a.yaml", text, errors, &scenario) == ERR_OK) {
         ASSERT(scenario->triggers_count > 0); /* the first is the default */
         ASSERT(scenario->backends_count > 0);
     } else {
         ASSERT(scenario == NULL);
-        ASSERT(ftell(complaints) != 0); /* whoever refuses says why */
+        ASSERT(ftell(errors) != 0); /* a rejected file must produce an error message */
     }
+
     scenario_file_free(&scenario);
-    fclose(complaints);
+    fclose(errors);
     free(text);
     return 0;
 }

@@ -1,5 +1,5 @@
-/* A snapshot of the registry whose checksum is right and whose rows are anything. What is refused
- * leaves an empty registry. */
+/* Fuzzes the decoder of registry snapshots with arbitrary rows under a valid checksum. A rejected
+ * snapshot must leave the registry empty. */
 #include "cluster/registry/registry_snapshot.h"
 #include "node/base/checksum.h"
 #include "tests/fuzz/hostile.h"
@@ -19,7 +19,8 @@ static void put64(uint8_t *at, uint64_t v)
     }
 }
 
-/* "RHREG001", length, checksum (FNV-1a), rows, zeros: see registry_snapshot.h. */
+/* Wraps the rows as a snapshot: "RHREG001", length, checksum (FNV-1a), rows, zero padding. See
+ * registry_snapshot.h. */
 static uint8_t *seal(const uint8_t *data, size_t size, size_t *ret_len)
 {
     *ret_len = (HEAD + size + 7) / 8 * 8;
@@ -40,14 +41,17 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     size_t len = 0;
     hostile_init(&h, "pub");
     registry_init(&registry, &h.topology, (struct registry_watch){0});
+
     err_ignore(registry_snapshot_check(data, size), "mostly it is none");
     uint8_t *bytes = seal(data, size, &len);
     enum err err = registry_snapshot_check(bytes, len);
     ASSERT(err == ERR_OK);
+
     uint64_t empty = registry_hash(&registry);
     if (registry_snapshot_decode(&registry, &scratch, bytes, len) != ERR_OK) {
         ASSERT(registry_hash(&registry) == empty);
     }
+
     free(bytes);
     hostile_deinit(&h);
     return 0;

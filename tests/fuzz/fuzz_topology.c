@@ -1,4 +1,4 @@
-/* Topology files. What is accepted is a topology that a process can start with. */
+/* Fuzzes the parser of topology files. An accepted topology must be consistent. */
 #include "node/runtime/topology_file.h"
 #include "tests/fuzz/tape.h"
 
@@ -7,8 +7,8 @@
 
 static struct topology topology;
 
-/* Every device has an answer, and is found by its own name. */
-static void look_around(const struct topology *t)
+/* Samples the devices, agents and processes: each must be found again by its name or id. */
+static void check_lookups(const struct topology *t)
 {
     uint32_t n = topology_devices(t);
     ASSERT(n <= DEVICES_MAX);
@@ -18,6 +18,7 @@ static void look_around(const struct topology *t)
         ASSERT(known);
         ASSERT(topology_device_named(t, info.name).v == v);
     }
+
     for (uint32_t i = 0; i < topology_agents_total(t); i += 1 + topology_agents_total(t) / 64) {
         struct agent_info agent;
         struct agent_info again;
@@ -28,6 +29,7 @@ static void look_around(const struct topology *t)
         ASSERT(known);
         ASSERT(again.device.v == agent.device.v);
     }
+
     ASSERT(t->procs_n <= PROCS_MAX);
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         ASSERT(topology_proc_named(t, t->procs[v - 1].name).v == v);
@@ -37,17 +39,19 @@ static void look_around(const struct topology *t)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     char *text = malloc(size + 1);
-    FILE *complaints = fopen("/dev/null", "we");
+    FILE *errors = fopen("/dev/null", "we");
     ASSERT(text != NULL);
-    ASSERT(complaints != NULL);
+    ASSERT(errors != NULL);
     memcpy(text, data, size);
     text[size] = '\0';
-    if (topology_file_parse("a.yaml", text, complaints, &topology) == ERR_OK) {
-        look_around(&topology);
+
+    if (topology_file_parse("a.yaml", text, errors, &topology) == ERR_OK) {
+        check_lookups(&topology);
     } else {
-        ASSERT(ftell(complaints) != 0); /* whoever refuses says why */
+        ASSERT(ftell(errors) != 0); /* a rejected file must produce an error message */
     }
-    fclose(complaints);
+
+    fclose(errors);
     free(text);
     return 0;
 }

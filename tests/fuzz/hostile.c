@@ -1,5 +1,6 @@
 #include "tests/fuzz/hostile.h"
 
+#include "node/base/minmax.h"
 #include "proto/peers.h"
 
 #include <stdio.h>
@@ -7,7 +8,7 @@
 #include <string.h>
 
 #define LOCAL_ROUNDS 64
-#define TICKS_MAX    64 /* deadlines of one pause that are not in the future */
+#define TICKS_MAX    64 /* the most overdue deadlines that are served after one step of the clock */
 #define GUEST        (PROCS_MAX + 1)
 
 /* -- The world. -- */
@@ -24,14 +25,16 @@ static void on_send(void *context, enum link link, struct proc_id peer, const st
 {
     struct hostile *h = context;
     ASSERT(msg_allowed(msg->kind, link));
-    draw_hear(&h->draw, msg);
+    draw_remember(&h->draw, msg);
+
     if (link != LINK_LOCAL) {
         struct hostile_asked *a = &h->asked[h->asked_n++ % HOSTILE_ASKED_MAX];
         free(a->msg);
         *a = (struct hostile_asked){link, peer, copy_of(msg)};
         return;
     }
-    ASSERT(h->local_n < HOSTILE_LOCAL_MAX); /* whoever talks to itself without end */
+
+    ASSERT(h->local_n < HOSTILE_LOCAL_MAX); /* the process must not message itself endlessly */
     h->local[h->local_n++] = copy_of(msg);
 }
 
@@ -40,7 +43,7 @@ static void on_listen(void *context, enum link link, bool on)
     struct hostile *h = context;
     for (uint32_t i = 0; i < h->links_n && !on; i++) {
         if (h->links[i].link == link) {
-            h->links[i].up = false; /* without a word */
+            h->links[i].up = false; /* without a link_down callback */
         }
     }
 }
@@ -64,7 +67,7 @@ static void on_trace(void *context, const struct event *event)
 static uint64_t on_store(void *context, const struct msg *msg)
 {
     struct hostile *h = context;
-    draw_hear(&h->draw, msg);
+    draw_remember(&h->draw, msg);
     return ++h->tickets;
 }
 
@@ -118,6 +121,7 @@ static void fill_topology(struct topology *t)
     memset(t, 0, sizeof *t);
     snprintf(t->name, sizeof t->name, "hostile");
     t->hash = 1;
+
     add(t, "pub", PROC_NODE);
     add(t, "sub1", PROC_NODE);
     add(t, "sub2", PROC_NODE);
@@ -130,6 +134,7 @@ static void fill_topology(struct topology *t)
     add(t, "icma", PROC_ICM)->side = SIDE_A;
     add(t, "fleet", PROC_FLEET);
     add(t, "recorder", PROC_RECORDER);
+
     t->groups_n = 1;
     t->groups[0] = (struct topology_group){.name = "home", .members_n = 2, .members = {{2}, {3}}};
     t->phones_n = 1;
@@ -143,6 +148,7 @@ static void fill_topology(struct topology *t)
     t->dialled[1] = (struct topology_dialled){.number = "80002", .pair = 5000};
     t->agents_n = 1;
     t->agents[0] = (struct topology_agents){.first = 5001, .count = 4, .phone = 1001, .pair = 5000};
+
     t->traffic = (struct topology_traffic){.seed = 7,
                                            .agent_calls_mps = 2000,
                                            .phone_calls_mps = 2000,
@@ -153,11 +159,12 @@ static void fill_topology(struct topology *t)
                                            .hold_percent = 20,
                                            .transfer_percent = 20,
                                            .conference_percent = 20};
+
     enum err err = topology_profile("lab", &t->timers);
     ASSERT(err == ERR_OK);
 }
 
-static bool may_meet(const struct hostile *h, enum link link, struct proc_id peer)
+static bool may_connect(const struct hostile *h, enum link link, struct proc_id peer)
 {
     return peers_may_dial(&h->topology, link, h->self, peer) ||
            peers_may_dial(&h->topology, link, peer, h->self);
@@ -168,12 +175,13 @@ static void fill_links(struct hostile *h)
     for (enum link link = LINK_LOCAL + 1; link < LINK_COUNT; link++) {
         for (uint32_t v = 1; v <= h->topology.procs_n; v++) {
             struct proc_id peer = {(uint16_t)v};
-            if (may_meet(h, link, peer)) {
+            if (may_connect(h, link, peer)) {
                 ASSERT(h->links_n < HOSTILE_LINKS_MAX);
                 h->links[h->links_n++] = (struct hostile_link){.link = link, .peer = peer};
             }
         }
     }
+
     h->links[h->links_n++] = (struct hostile_link){.link = LINK_OPERATOR, .peer = {GUEST}};
 }
 
@@ -202,8 +210,9 @@ void hostile_init_paired(struct hostile *h, const char *name)
     begin(h, name);
 }
 
-/* -- What happens. -- */
+/* -- Inputs to the process. -- */
 
+/* Delivers the messages that the process has sent to itself. */
 static void settle(struct hostile *h)
 {
     for (uint32_t round = 0; round < LOCAL_ROUNDS && h->local_n > 0; round++) {
@@ -217,11 +226,12 @@ static void settle(struct hostile *h)
     }
 }
 
-static void link_changes(struct hostile *h, struct hostile_link *l, bool up)
+static void set_link(struct hostile *h, struct hostile_link *l, bool up)
 {
     if (l->up == up) {
         return;
     }
+
     l->up = up;
     if (up && h->process.link_up != NULL) {
         h->process.link_up(h->process.self, h->now, l->link, l->peer);
@@ -245,13 +255,14 @@ static enum msg_kind kind_for(struct hostile *h, enum link link)
     return kinds[tape_below(&h->draw.tape, n)];
 }
 
-static void somebody_speaks(struct hostile *h)
+static void send_message(struct hostile *h)
 {
     struct hostile_link *l = &h->links[tape_below(&h->draw.tape, h->links_n)];
     if (!l->up) {
-        link_changes(h, l, true);
+        set_link(h, l, true);
         return;
     }
+
     draw_msg(&h->draw, kind_for(h, l->link), &h->msg);
     h->process.message(h->process.self, h->now, l->link, l->peer, &h->msg);
 }
@@ -267,14 +278,18 @@ static bool is_up(const struct hostile *h, enum link link, struct proc_id peer)
     return false;
 }
 
-/* Something that goes with what the process said. */
-static void somebody_replies(struct hostile *h)
+/* A peer replies to a recent message of the process, with matching ids. */
+static void send_reply(struct hostile *h)
 {
-    uint32_t n = h->asked_n < HOSTILE_ASKED_MAX ? h->asked_n : HOSTILE_ASKED_MAX;
-    struct hostile_asked *a = n > 0 ? &h->asked[tape_below(&h->draw.tape, n)] : NULL;
-    if (a == NULL || !is_up(h, a->link, a->peer)) {
+    const uint32_t n = min(h->asked_n, HOSTILE_ASKED_MAX);
+    if (n == 0) {
         return;
     }
+    struct hostile_asked *a = &h->asked[tape_below(&h->draw.tape, n)];
+    if (!is_up(h, a->link, a->peer)) {
+        return;
+    }
+
     enum link link = a->link;
     struct proc_id peer = a->peer;
     draw_msg(&h->draw, kind_for(h, link), &h->msg);
@@ -282,7 +297,7 @@ static void somebody_replies(struct hostile *h)
     h->process.message(h->process.self, h->now, link, peer, &h->msg);
 }
 
-static void time_passes(struct hostile *h)
+static void advance_time(struct hostile *h)
 {
     static const int64_t pauses_us[] = {1, 1000, 20000, 100000, 1000000, 10000000};
     uint32_t n = sizeof pauses_us / sizeof pauses_us[0];
@@ -296,7 +311,7 @@ static void time_passes(struct hostile *h)
     }
 }
 
-static void something_was_stored(struct hostile *h)
+static void complete_stores(struct hostile *h)
 {
     if (h->stored < h->tickets && h->process.stored != NULL) {
         h->stored = h->tickets;
@@ -304,12 +319,13 @@ static void something_was_stored(struct hostile *h)
     }
 }
 
-static void media_is_told(struct hostile *h)
+static void report_media(struct hostile *h)
 {
-    uint32_t n = h->media_n < HOSTILE_MEDIA_MAX ? h->media_n : HOSTILE_MEDIA_MAX;
+    const uint32_t n = min(h->media_n, HOSTILE_MEDIA_MAX);
     if (n == 0 || h->process.media == NULL) {
         return;
     }
+
     const struct media_order *o = &h->media[tape_below(&h->draw.tape, n)];
     struct media_report report = {.device = o->device,
                                   .call = o->call,
@@ -324,26 +340,26 @@ static void step(struct hostile *h)
 {
     switch (tape_below(&h->draw.tape, 14)) {
     case 0:
-        link_changes(h, &h->links[tape_below(&h->draw.tape, h->links_n)], false);
+        set_link(h, &h->links[tape_below(&h->draw.tape, h->links_n)], false);
         break;
     case 1:
     case 2:
-        time_passes(h);
+        advance_time(h);
         break;
     case 3:
-        something_was_stored(h);
+        complete_stores(h);
         break;
     case 4:
-        media_is_told(h);
+        report_media(h);
         break;
     case 5:
     case 6:
     case 7:
     case 8:
-        somebody_replies(h);
+        send_reply(h);
         break;
     default:
-        somebody_speaks(h);
+        send_message(h);
         break;
     }
     settle(h);
@@ -356,10 +372,12 @@ void hostile_run(struct hostile *h, const uint8_t *data, size_t size)
         h->process.start(h->process.self, h->now);
         settle(h);
     }
+
     for (uint32_t i = 0; i < h->links_n; i++) {
-        link_changes(h, &h->links[i], true);
+        set_link(h, &h->links[i], true);
         settle(h);
     }
+
     for (uint32_t i = 0; i < HOSTILE_STEPS_MAX && !tape_ended(&h->draw.tape); i++) {
         step(h);
     }

@@ -1,8 +1,8 @@
-/* hostile: a process among peers that say whatever they like.
+/* hostile: runs a process among peers that send arbitrary messages.
  *
  * Every peer of the topology, and an operator, opens links and sends any message that the codec
- * would let through, in any order and at any time. The only judge is the process itself: it may
- * refuse, count and forget, but no assertion and no sanitizer may have a reason to speak. */
+ * accepts, in any order and at any time. The process may refuse or drop them, but it must not trip
+ * an assertion or a sanitizer. */
 #ifndef TESTS_FUZZ_HOSTILE_H
 #define TESTS_FUZZ_HOSTILE_H
 
@@ -21,7 +21,7 @@ struct hostile_link {
     bool up;
 };
 
-/* What the process sent to somebody. */
+/* A message that the process sent to a peer. */
 struct hostile_asked {
     enum link link;
     struct proc_id peer;
@@ -37,27 +37,27 @@ struct hostile {
     struct instant now;
     struct hostile_link links[HOSTILE_LINKS_MAX];
     uint32_t links_n;
-    struct msg *local[HOSTILE_LOCAL_MAX]; /* sent to itself */
+    struct msg *local[HOSTILE_LOCAL_MAX]; /* messages that the process sent to itself */
     uint32_t local_n;
-    struct media_order media[HOSTILE_MEDIA_MAX]; /* the last orders */
+    struct media_order media[HOSTILE_MEDIA_MAX]; /* a ring of the latest media orders */
     uint32_t media_n;
-    struct hostile_asked asked[HOSTILE_ASKED_MAX]; /* the last ones */
+    struct hostile_asked asked[HOSTILE_ASKED_MAX]; /* a ring of the latest messages to peers */
     uint32_t asked_n;
     uint64_t tickets, stored;
     struct msg msg;
-    /* After every event; may be NULL. */
+    /* Called after every input to the process; may be NULL. */
     void (*after)(struct hostile *h);
     void *context;
 };
 
-/* Topology, world and links for the process of this name. The caller makes the process over
- * `world`, sets `process`, and calls hostile_run. */
+/* Sets up the topology, world and links for the named process. The caller then creates the process
+ * with `world`, sets `process`, and calls hostile_run. */
 void hostile_init(struct hostile *h, const char *name);
-/* The same, of a duplexed controller: icma and icmb. */
+/* Like hostile_init, with a duplexed controller: icma and icmb. */
 void hostile_init_paired(struct hostile *h, const char *name);
-/* Start the process and let the tape decide what happens, to its end. */
+/* Starts the process, and feeds it the inputs that `data` encodes. */
 void hostile_run(struct hostile *h, const uint8_t *data, size_t size);
-/* After the last event of the process. */
+/* Frees the stored messages. Call it when the process can no longer send any. */
 void hostile_deinit(struct hostile *h);
 
 #endif

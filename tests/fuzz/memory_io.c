@@ -7,9 +7,9 @@
 
 #define PUMP_ROUNDS 1000
 
-/* Something that was begun and has not been told yet. */
-struct begun {
-    struct begun *next;
+/* A request whose callback has not run yet. */
+struct pending {
+    struct pending *next;
     struct raft_io_append *append;
     raft_io_append_cb appended;
     struct raft_io_send *send;
@@ -30,7 +30,7 @@ struct memory_io {
     bool bootstrapped;
     raft_io_tick_cb tick;
     raft_io_close_cb closed;
-    struct begun *begun, **end;
+    struct pending *pending, **end;
 };
 
 static struct memory_io *of(struct raft_io *io)
@@ -38,10 +38,10 @@ static struct memory_io *of(struct raft_io *io)
     return io->impl;
 }
 
-static struct begun *begin(struct raft_io *io)
+static struct pending *add_pending(struct raft_io *io)
 {
     struct memory_io *m = of(io);
-    struct begun *b = calloc(1, sizeof *b);
+    struct pending *b = calloc(1, sizeof *b);
     ASSERT(b != NULL);
     *m->end = b;
     m->end = &b->next;
@@ -72,11 +72,12 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *vote,
     *start = 1;
     *entries = NULL;
     *n = m->bootstrapped;
+
     if (m->bootstrapped) {
         *entries = raft_malloc(sizeof **entries);
         ASSERT(*entries != NULL);
         **entries = m->first;
-        m->first.buf.base = NULL; /* libraft's now */
+        m->first.buf.base = NULL; /* libraft owns the buffer now */
     }
     return 0;
 }
@@ -96,8 +97,8 @@ static void put64(uint8_t **at, uint64_t v)
     }
 }
 
-/* As libraft writes a configuration: format, n, then (id, address with its NUL, role) each; the
- * whole is a multiple of eight. */
+/* Encodes the configuration as libraft does: the format version, the number of servers, and each
+ * server's id, NUL-terminated address and role, padded to a multiple of eight bytes. */
 static int io_bootstrap(struct raft_io *io, const struct raft_configuration *conf)
 {
     struct memory_io *m = of(io);
@@ -106,6 +107,7 @@ static int io_bootstrap(struct raft_io *io, const struct raft_configuration *con
         len += 8 + strlen(conf->servers[i].address) + 1 + 1;
     }
     len = (len + 7) / 8 * 8;
+
     uint8_t *bytes = raft_malloc(len);
     ASSERT(bytes != NULL);
     memset(bytes, 0, len);
@@ -119,6 +121,7 @@ static int io_bootstrap(struct raft_io *io, const struct raft_configuration *con
         at += n;
         *at++ = (uint8_t)conf->servers[i].role;
     }
+
     m->first = (struct raft_entry){
         .term = 1, .type = RAFT_CHANGE, .buf = {.base = bytes, .len = len}, .batch = bytes};
     m->bootstrapped = true;
@@ -149,7 +152,7 @@ static int io_set_vote(struct raft_io *io, raft_id id)
 static int io_send(struct raft_io *io, struct raft_io_send *req, const struct raft_message *message,
                    raft_io_send_cb cb)
 {
-    struct begun *b = begin(io);
+    struct pending *b = add_pending(io);
     (void)message;
     b->send = req;
     b->sent = cb;
@@ -159,7 +162,7 @@ static int io_send(struct raft_io *io, struct raft_io_send *req, const struct ra
 static int io_append(struct raft_io *io, struct raft_io_append *req,
                      const struct raft_entry entries[], unsigned n, raft_io_append_cb cb)
 {
-    struct begun *b = begin(io);
+    struct pending *b = add_pending(io);
     (void)entries;
     (void)n;
     b->append = req;
@@ -177,7 +180,7 @@ static int io_truncate(struct raft_io *io, raft_index index)
 static int io_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io_snapshot_put *req,
                            const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb cb)
 {
-    struct begun *b = begin(io);
+    struct pending *b = add_pending(io);
     (void)trailing;
     (void)snapshot;
     b->put = req;
@@ -188,7 +191,7 @@ static int io_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io
 static int io_snapshot_get(struct raft_io *io, struct raft_io_snapshot_get *req,
                            raft_io_snapshot_get_cb cb)
 {
-    struct begun *b = begin(io);
+    struct pending *b = add_pending(io);
     b->get = req;
     b->got = cb;
     return 0;
@@ -209,7 +212,7 @@ struct memory_io *memory_io_new(void)
 {
     struct memory_io *m = calloc(1, sizeof *m);
     ASSERT(m != NULL);
-    m->end = &m->begun;
+    m->end = &m->pending;
     m->now = 1;
     m->io = (struct raft_io){.version = 2,
                              .capacity = UINT16_MAX, /* in KiB: never full */
@@ -234,7 +237,7 @@ struct memory_io *memory_io_new(void)
 
 void memory_io_free(struct memory_io **m)
 {
-    ASSERT((*m)->begun == NULL);
+    ASSERT((*m)->pending == NULL);
     raft_free((*m)->first.buf.base);
     free(*m);
     *m = NULL;
@@ -245,7 +248,7 @@ struct raft_io *memory_io_raft(struct memory_io *m)
     return &m->io;
 }
 
-static void end_one(struct begun *b, int status)
+static void complete(struct pending *b, int status)
 {
     if (b->append != NULL) {
         b->appended(b->append, status);
@@ -264,14 +267,18 @@ void memory_io_pump(struct memory_io *m, uint32_t ms)
     if (m->tick != NULL && m->closed == NULL) {
         m->tick(&m->io);
     }
-    for (uint32_t i = 0; i < PUMP_ROUNDS && m->begun != NULL; i++) {
-        struct begun *b = m->begun;
-        m->begun = b->next;
-        m->end = m->begun == NULL ? &m->begun : m->end;
-        end_one(b, m->closed != NULL ? RAFT_CANCELED : 0);
+
+    for (uint32_t i = 0; i < PUMP_ROUNDS && m->pending != NULL; i++) {
+        struct pending *b = m->pending;
+        m->pending = b->next;
+        if (m->pending == NULL) {
+            m->end = &m->pending;
+        }
+        complete(b, m->closed != NULL ? RAFT_CANCELED : 0);
         free(b);
     }
-    if (m->closed != NULL && m->begun == NULL) {
+
+    if (m->closed != NULL && m->pending == NULL) {
         raft_io_close_cb cb = m->closed;
         m->closed = NULL;
         m->tick = NULL;

@@ -1,5 +1,5 @@
-/* memory_io: a raft_io without disk and network: what is written is there, what is sent is lost.
- * Callbacks come from memory_io_pump, never from within a call. */
+/* memory_io: a raft_io without disk and network: every write succeeds, and every message is lost.
+ * Callbacks run only in memory_io_pump, never inside the call that started the request. */
 #ifndef TESTS_FUZZ_MEMORY_IO_H
 #define TESTS_FUZZ_MEMORY_IO_H
 
@@ -11,7 +11,7 @@ struct memory_io;
 struct memory_io *memory_io_new(void);
 void memory_io_free(struct memory_io **m);
 struct raft_io *memory_io_raft(struct memory_io *m);
-/* The clock of libraft moves on by this much, and everything that was begun ends. */
+/* Advances the clock of libraft, and completes all pending requests. */
 void memory_io_pump(struct memory_io *m, uint32_t ms);
 
 #endif

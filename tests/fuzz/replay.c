@@ -1,7 +1,8 @@
-/* replay [FILE|FOLDER]... [--seeds N]: the main() of a fuzz target where libFuzzer is not: runs it
- * over the files of a corpus, and over N inputs that are drawn, or made from those. Says how many.
- */
+/* replay [FILE|FOLDER]... [--seeds N]: the main() of a fuzz target in builds without libFuzzer. It
+ * runs the target on the files of a corpus, and on N inputs that are random or mutations of those
+ * files. It prints the number of inputs. */
 #include "node/base/err.h"
+#include "node/base/minmax.h"
 #include "node/base/rand.h"
 #include "tests/fuzz/tape.h"
 
@@ -13,7 +14,7 @@
 
 #define INPUT_MAX  (1u << 20)
 #define DRAWN_MAX  4096
-#define KEPT_MAX   1024 /* inputs of the corpus, to make others from */
+#define KEPT_MAX   1024 /* inputs of the corpus that are kept for mutation */
 #define EDITS_MAX  6
 #define SPLICE_MAX 64
 
@@ -28,10 +29,11 @@ static unsigned kept_n;
 
 static void run(size_t size)
 {
-    /* A copy of the very size: what is read behind its end is noticed. */
+    /* A copy of the exact size, so that the sanitizer detects a read past its end. */
     uint8_t *copy = malloc(size > 0 ? size : 1);
     ASSERT(copy != NULL);
     memcpy(copy, input, size);
+
     LLVMFuzzerTestOneInput(copy, size);
     free(copy);
     inputs++;
@@ -54,8 +56,10 @@ static bool run_file(const char *path)
         fprintf(stderr, "%s cannot be read\n", path);
         return false;
     }
+
     size_t n = fread(input, 1, INPUT_MAX, file);
     fclose(file);
+
     keep(n);
     run(n);
     return true;
@@ -72,6 +76,7 @@ static bool run_folder(const char *path)
             good = run_file(file);
         }
     }
+
     if (dir != NULL) {
         closedir(dir);
     }
@@ -92,15 +97,16 @@ static size_t draw(struct rand_state *r)
     return size;
 }
 
-/* One byte becomes another, some are left out, or some are there again elsewhere. */
-static size_t edit(struct rand_state *r, size_t size)
+/* One random mutation: change a byte, delete a range, or copy a range. Returns the new size. */
+static size_t mutate_once(struct rand_state *r, size_t size)
 {
     size_t at = below(r, size);
     size_t len = 1 + below(r, SPLICE_MAX - 1);
     if (size == 0) {
         return draw(r);
     }
-    len = len < size - at ? len : size - at;
+
+    len = min(len, size - at);
     switch (below(r, 3)) {
     case 0:
         input[at] = (uint8_t)(rand_next(r) >> 32);
@@ -114,18 +120,19 @@ static size_t edit(struct rand_state *r, size_t size)
         memcpy(copy, input + at, len);
         memmove(input + to + len, input + to, size - to);
         memcpy(input + to, copy, len);
-        return size + len < INPUT_MAX ? size + len : INPUT_MAX;
+        return min(size + len, INPUT_MAX);
     }
     }
 }
 
-static size_t vary(struct rand_state *r)
+static size_t mutate(struct rand_state *r)
 {
     unsigned which = (unsigned)below(r, kept_n);
     size_t size = kept[which].size;
     memcpy(input, kept[which].bytes, size);
+
     for (size_t edits = 1 + below(r, EDITS_MAX); edits > 0; edits--) {
-        size = edit(r, size);
+        size = mutate_once(r, size);
     }
     return size;
 }
@@ -134,7 +141,8 @@ static void run_seeds(uint64_t seeds)
 {
     for (uint64_t seed = 1; seed <= seeds; seed++) {
         struct rand_state r = {seed};
-        run(kept_n == 0 || seed % 2 == 0 ? draw(&r) : vary(&r));
+        const bool mutated = kept_n > 0 && seed % 2 != 0;
+        run(mutated ? mutate(&r) : draw(&r));
     }
 }
 
@@ -145,11 +153,13 @@ int main(int argc, char **argv)
         struct stat st;
         if (strcmp(argv[i], "--seeds") == 0 && i + 1 < argc) {
             run_seeds(strtoull(argv[++i], NULL, 10));
+        } else if (stat(argv[i], &st) == 0 && S_ISDIR(st.st_mode)) {
+            good = run_folder(argv[i]);
         } else {
-            good = stat(argv[i], &st) == 0 && S_ISDIR(st.st_mode) ? run_folder(argv[i])
-                                                                  : run_file(argv[i]);
+            good = run_file(argv[i]);
         }
     }
+
     while (kept_n > 0) {
         free(kept[--kept_n].bytes);
     }

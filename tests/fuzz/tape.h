@@ -1,4 +1,4 @@
-/* tape: the bytes of a fuzzer as a row of decisions. At its end every decision is 0. */
+/* tape: reads a fuzzer's input as a sequence of choices. Past its end, every choice is 0. */
 #ifndef TESTS_FUZZ_TAPE_H
 #define TESTS_FUZZ_TAPE_H
 

@@ -9,13 +9,13 @@
 #include <string.h>
 #include <zmq.h>
 
-#define UP_MS       3000 /* until a session that is welcome is up */
+#define UP_MS       3000 /* the time limit for an authorized session to come up */
 #define ANSWER_MS   20
 #define RING_BYTES  (1u << 20)
 #define CURVE_BYTES 64
 #define FRAME_ROOM  (2u << 20)
 
-/* One connection under a key of the cluster. */
+/* One connection with a valid key of the cluster. */
 struct caller {
     const struct cluster_seen *c;
     const struct target *target;
@@ -58,12 +58,13 @@ static size_t pack(const struct codec_frame *f)
     return codec_frame_len(f);
 }
 
-/* Before any session: what the frame decoder and the question who it is have to stand. */
+/* Frames outside a session, which the frame decoder or the check of the sender must reject. */
 static void bad_frames(struct caller *k)
 {
     struct rand_state r = k->c->rand;
     uint32_t most = msg_link_frame_max(k->link);
     struct codec_frame hello = frame_of(k, CODEC_FRAME_HELLO);
+
     send_bytes(k, frame_bytes, 0);
     for (size_t len = 1; len < 5000; len = len * 3 + 1) {
         for (size_t i = 0; i < len; i++) {
@@ -71,10 +72,12 @@ static void bad_frames(struct caller *k)
         }
         send_bytes(k, frame_bytes, len);
     }
+
     size_t len = pack(&hello);
     for (size_t cut = 1; cut < len; cut += 5) {
         send_bytes(k, frame_bytes, cut);
     }
+
     frame_bytes[1] = CODEC_VERSION + 2; /* field 1, the version */
     send_bytes(k, frame_bytes, len);
     frame_bytes[1] = CODEC_VERSION;
@@ -83,23 +86,26 @@ static void bad_frames(struct caller *k)
     frame_bytes[3] = 0;
     send_bytes(k, frame_bytes, len);
     frame_bytes[3] = CODEC_FRAME_HELLO;
-    frame_bytes[len] = 0x78; /* field 15, which nobody knows */
+    frame_bytes[len] = 0x78; /* field 15, which is not defined */
     frame_bytes[len + 1] = 1;
     send_bytes(k, frame_bytes, len + 2);
-    for (uint32_t i = 0; i < k->c->topology.procs_n; i++) { /* somebody else */
+
+    for (uint32_t i = 0; i < k->c->topology.procs_n; i++) { /* a sender that is not the key's */
         snprintf(hello.sender, sizeof hello.sender, "%s", k->c->topology.procs[i].name);
         if (strcmp(hello.sender, k->name) != 0) {
             send_bytes(k, frame_bytes, pack(&hello));
         }
     }
+
     snprintf(hello.sender, sizeof hello.sender, "%s", k->name);
-    hello.hlc.v = UINT64_MAX; /* a clock at the end of time */
+    hello.hlc.v = UINT64_MAX; /* the largest clock value */
     send_bytes(k, frame_bytes, pack(&hello));
     hello.topology++; /* another topology */
     send_bytes(k, frame_bytes, pack(&hello));
     memcpy(hello.sender, "a\nb\x7f", 5);
     send_bytes(k, frame_bytes, pack(&hello));
-    /* As large as it may be, one byte more, and more than ZeroMQ lets through. */
+
+    /* Frames of the maximum size, one byte over it, and over the limit of the ZeroMQ socket. */
     struct codec_frame data = frame_of(k, CODEC_FRAME_DATA);
     memset(batch_bytes, 0xa5, most + 2 * CURVE_BYTES);
     data.batch_len = most - CODEC_HEADER_MAX;
@@ -110,7 +116,7 @@ static void bad_frames(struct caller *k)
     send_bytes(k, frame_bytes, most + 4 * CURVE_BYTES);
 }
 
-/* Several parts where one is expected. */
+/* A multipart ZeroMQ message, where a single part is expected. */
 static void bad_parts(struct caller *k)
 {
     for (unsigned i = 0; i < 20; i++) {
@@ -121,7 +127,7 @@ static void bad_parts(struct caller *k)
     k->sent++;
 }
 
-/* -- A session, spoken as it should be; what travels in it is another matter. -- */
+/* -- A valid session with invalid payloads. -- */
 
 static void flush(struct caller *k)
 {
@@ -143,8 +149,8 @@ static void flush(struct caller *k)
     }
 }
 
-/* Take what has come; wait for it for at most so long. False: there was nothing. */
-static bool take(struct caller *k, long ms)
+/* Receives one frame, waiting at most `ms`. Returns false if none arrived. */
+static bool receive(struct caller *k, long ms)
 {
     static const enum session_frame_kind kinds[CODEC_FRAME_COUNT] = {
         [CODEC_FRAME_HELLO] = SESSION_HELLO,
@@ -154,11 +160,13 @@ static bool take(struct caller *k, long ms)
     struct codec_room room = {room_bytes, sizeof room_bytes};
     struct codec_frame frame;
     zmq_pollitem_t item = {.socket = k->socket, .events = ZMQ_POLLIN};
+
     (void)session_tick(&k->session, loop_now());
     flush(k);
     if (zmq_poll(&item, 1, ms) <= 0) {
         return false;
     }
+
     int n = zmq_recv(k->socket, frame_bytes, sizeof frame_bytes, ZMQ_DONTWAIT);
     if (n >= 0 && codec_frame_unpack(k->link, frame_bytes, (size_t)n, room, &frame) == ERR_OK) {
         struct session_frame f = {.kind = kinds[frame.kind],
@@ -175,12 +183,12 @@ static bool take(struct caller *k, long ms)
     return true;
 }
 
-/* Until the session is up, with all that was said in it acknowledged. */
+/* Waits until the session is up and all sent data is acknowledged. Returns false on a timeout. */
 static bool settled(struct caller *k)
 {
     struct instant end = instant_add(loop_now(), duration_ms(UP_MS));
     while (k->session.state != SESSION_UP || k->session.tx_una != k->session.tx_next) {
-        take(k, 5);
+        receive(k, 5);
         if (instant_reached(loop_now(), end)) {
             return false;
         }
@@ -195,11 +203,12 @@ static void append(struct caller *k, size_t len)
     }
     (void)session_append(&k->session, loop_now(), batch_bytes, len);
     flush(k);
-    while (take(k, 0)) {
+    while (receive(k, 0)) {
     }
 }
 
-/* One item: its length as three bytes of a varint, whatever it is. */
+/* Writes one item into the batch at `at`, and returns its end. The length is always encoded as a
+ * three-byte varint. */
 static size_t item(size_t at, const void *bytes, size_t len)
 {
     batch_bytes[at] = 0x0a;
@@ -217,13 +226,15 @@ static void bad_batches(struct caller *k)
     struct rand_state r = k->c->rand;
     uint32_t most = msg_link_frame_max(k->link) - CODEC_HEADER_MAX;
     size_t len = 0;
-    for (unsigned round = 0; round < 20; round++) { /* no batch at all */
+
+    for (unsigned round = 0; round < 20; round++) { /* random bytes in place of a batch */
         len = 1 + rand_below(&r, 500);
         for (size_t i = 0; i < len; i++) {
             batch_bytes[i] = (uint8_t)(rand_next(&r) >> 56);
         }
         append(k, len);
     }
+
     for (unsigned kind = 0; kind <= MSG_COUNT + 3; kind++) { /* every kind, on the wrong link */
         const uint8_t bytes[] = {8, (uint8_t)(kind | 0x80), (uint8_t)(kind >> 7), 0x1a, 0};
         if (kind < MSG_COUNT && msg_allowed((enum msg_kind)kind, k->link)) {
@@ -231,16 +242,19 @@ static void bad_batches(struct caller *k)
         }
         append(k, item(0, bytes, sizeof bytes));
     }
+
     for (len = 0; len < (CODEC_ITEMS_MAX + 5) * 4;) { /* more items than a batch may have */
         len = item(len, "", 0);
     }
     append(k, len);
+
     memset(body, 0x08, sizeof body);
     if (most > CODEC_ITEM_MAX) {
         append(k, item(0, body, CODEC_ITEM_MAX + 1));
     }
     append(k, item(0, body, most - 4));
-    /* The kinds of this link with bodies that are cut, too long, or of wild numbers. */
+
+    /* The message kinds of this link, with bodies that are truncated or have extreme values. */
     for (unsigned kind = MSG_NONE + 1; kind < MSG_COUNT; kind++) {
         if (!msg_allowed((enum msg_kind)kind, k->link) || kind == MSG_OP_COMMAND) {
             continue;
@@ -248,24 +262,25 @@ static void bad_batches(struct caller *k)
         for (unsigned field = 1; field < 12; field++) {
             uint8_t bytes[64] = {8,  (uint8_t)(kind | 0x80), (uint8_t)(kind >> 7), 0x1a,
                                  11, (uint8_t)(field << 3)};
-            memset(bytes + 6, 0xff, 9); /* the largest number there is */
+            memset(bytes + 6, 0xff, 9); /* UINT64_MAX as a varint */
             bytes[15] = 1;
             append(k, item(0, bytes, 16));
             append(k, item(0, bytes, 9));
-            bytes[5] = (uint8_t)(field << 3 | 2); /* and as a text that is longer than all */
+            bytes[5] = (uint8_t)(field << 3 | 2); /* the same value as the length of a string */
             append(k, item(0, bytes, 16));
         }
     }
+
     memset(&msg, 0, sizeof msg);
     msg.kind = MSG_OP_LIST;
-    msg.op_list.what = OP_LIST_CALLS; /* as a decoder would let it through, and nobody asks */
+    msg.op_list.what = OP_LIST_CALLS; /* a valid request, with a cursor that no client sends */
     msg.op_list.after = UINT32_MAX;
     if (codec_pack(&msg, batch_bytes, sizeof batch_bytes, &len) == ERR_OK) {
         append(k, len);
     }
 }
 
-static bool come_in(struct caller *k)
+static bool open_session(struct caller *k)
 {
     struct session_config config = {.connector = true,
                                     .incarnation = {1},
@@ -311,15 +326,16 @@ static bool link_of(const struct target *t, enum link *ret_link)
     return false;
 }
 
-static unsigned at_one(struct caller *k, void *zmq, const struct curve_keys *keys)
+static unsigned attack_link(struct caller *k, void *zmq, const struct curve_keys *keys)
 {
     char routing[256];
     bool operator_there = k->link == LINK_OPERATOR && strcmp(k->name, CURVE_KEYS_OPERATOR) == 0;
     snprintf(routing, sizeof routing, "%s/hostile", k->name);
     open_socket(k, zmq, keys, routing);
     bad_parts(k);
+
     if (operator_there) {
-        if (!come_in(k)) {
+        if (!open_session(k)) {
             hostile_give_up("%s:%u does not let an operator in", k->target->text, k->target->port);
         }
         bad_batches(k);
@@ -329,10 +345,12 @@ static unsigned at_one(struct caller *k, void *zmq, const struct curve_keys *key
         session_close(&k->session, loop_now());
         flush(k);
     }
+
     bad_frames(k);
     zmq_poll(NULL, 0, ANSWER_MS);
     zmq_close(k->socket);
-    /* A name for the connection that is longer than any, and is nobody's. */
+
+    /* Connect again with a routing id of the maximum length that names no process. */
     memset(routing, 'x', sizeof routing - 1);
     routing[sizeof routing - 1] = '\0';
     open_socket(k, zmq, keys, routing);
@@ -352,14 +370,16 @@ unsigned frames_attack(struct cluster_seen *c, const char *name)
     if (ring == NULL || curve_keys_load(c->keys_dir, name, &c->topology, &keys) != ERR_OK) {
         hostile_give_up("no key of %s in %s", name, c->keys_dir);
     }
+
     for (uint32_t i = 0; i < c->n; i++) {
         struct caller k = {.c = c, .target = &c->targets[i], .ring = ring};
         snprintf(k.name, sizeof k.name, "%s", name);
         if (link_of(k.target, &k.link) &&
             strcmp(topology_name(&c->topology, k.target->proc), name) != 0) {
-            n += at_one(&k, zmq, &keys);
+            n += attack_link(&k, zmq, &keys);
         }
     }
+
     free(ring);
     zmq_ctx_term(zmq);
     return n;

@@ -1,12 +1,12 @@
 /* hostile --topology FILE --keys DIR --block 127.X.Y [--state DIR] [--seed N] ATTACK...
  *
- *   raw              bytes of every kind at every listening socket
+ *   raw              invalid bytes to every listening socket
  *   flood N          N connections to each of them
- *   strangers        ZeroMQ without a key, and with one that nobody knows
- *   frames NAME      bad frames under the key of NAME, to every link of every process
- *   impostor NAME MS NAME itself, which must not run, with values that cannot be
+ *   strangers        ZeroMQ without a key, and with an unknown key
+ *   frames NAME      malformed frames with the key of NAME, to every link of every process
+ *   impostor NAME MS impersonate NAME, which must not be running, and send impossible values
  *
- * Says what was done; 0 if all of it was. */
+ * Prints each attack with the number of its actions. Exits with 0 if all attacks ran. */
 #include "tests/hostile/hostile.h"
 
 #include "node/runtime/log.h"
@@ -55,6 +55,7 @@ static void attack(struct cluster_seen *c, int argc, char **argv, int *at)
     } else {
         hostile_give_up("what is %s?", what);
     }
+
     printf("%s %u\n", what, n);
     fflush(stdout);
 }
@@ -65,6 +66,7 @@ int main(int argc, char **argv)
     const char *topology = NULL;
     int at = 1;
     c.rand.v = 1;
+
     for (; at < argc && argv[at][0] == '-'; at++) {
         const char *option = argv[at];
         const char *text = value(argc, argv, &at);
@@ -82,12 +84,14 @@ int main(int argc, char **argv)
             hostile_give_up("what is %s?", option);
         }
     }
+
     if (topology == NULL || c.keys_dir == NULL || c.block == NULL || at == argc) {
         hostile_give_up("--topology, --keys, --block and an attack are needed");
     }
     if (topology_file_load(topology, stderr, &c.topology) != ERR_OK) {
         return 1;
     }
+
     (void)signal(SIGPIPE, SIG_IGN);
     log_setup("hostile", LOG_ERROR);
     targets_find(&c);

@@ -1,8 +1,7 @@
-/* hostile: somebody who wishes a running cluster ill, from outside and from inside.
+/* hostile: attacks on a running test cluster, with and without its keys.
  *
- * Each attack answers how many things it did, or ends the program with a sentence if it could not
- * do them: an attack that did not take place proves nothing. Whether the cluster stood it is for
- * the caller to judge. */
+ * Each attack returns the number of its actions. If it cannot run, it exits with an error, because
+ * an attack that did not happen proves nothing. The caller checks that the cluster survived. */
 #ifndef TESTS_HOSTILE_HOSTILE_H
 #define TESTS_HOSTILE_HOSTILE_H
 
@@ -18,7 +17,7 @@ struct target {
     struct sockaddr_in address;
     char text[64]; /* "127.7.3.12" */
     uint16_t port;
-    struct proc_id proc; /* none: of no process of the topology */
+    struct proc_id proc; /* id 0: the address belongs to no process of the topology */
     bool udp;
 };
 
@@ -26,29 +25,30 @@ struct cluster_seen {
     struct topology topology;
     const char *keys_dir;
     const char *block; /* "127.7.3" */
-    const char *state; /* a folder of our own */
+    const char *state; /* the impostor's state folder */
     struct rand_state rand;
     uint32_t n;
-    struct target targets[HOSTILE_SOCKETS_MAX]; /* all that listens in the block */
+    struct target targets[HOSTILE_SOCKETS_MAX]; /* every listening socket in the address block */
 };
 
-/* Say why and end the program with 1. */
+/* Prints the error and exits with status 1. */
 _Noreturn void hostile_give_up(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
-/* Everything in the block that listens, as the kernel knows it. */
+/* Fills `targets` from the kernel's socket tables. */
 void targets_find(struct cluster_seen *c);
 
-/* Bytes of every kind at every socket: none, random, HTTP, half a greeting, a greeting of other
- * mechanisms, frames of absurd lengths, datagrams. */
+/* Sends invalid input to every socket: nothing, random bytes, HTTP, half a ZMTP greeting, greetings
+ * of other security mechanisms, frames of absurd lengths, and random datagrams. */
 unsigned raw_attack(struct cluster_seen *c);
-/* Very many connections, opened and closed, and as many held open as this process may. */
+/* Opens `each` connections to every TCP socket, and holds half of them open, up to the limit on
+ * open files. */
 unsigned raw_flood(struct cluster_seen *c, unsigned each);
-/* Whole ZeroMQ sockets without a key, and with a key that nobody knows. */
+/* Connects with ZeroMQ without a key, with a password, and with an unknown key. */
 unsigned strangers_attack(struct cluster_seen *c);
-/* Frames under a key of the cluster, to every link of every process. */
+/* Sends malformed frames with the valid key of `name`, to every link of every process. */
 unsigned frames_attack(struct cluster_seen *c, const char *name);
-/* The process NAME itself, as far as the others can tell, for so long: everything that it may send,
- * with values that cannot be. */
+/* Impersonates the process `name` for `ms`: sends every kind of message that it may send, with
+ * impossible values. */
 unsigned impostor_attack(struct cluster_seen *c, const char *name, int64_t ms);
 
 #endif

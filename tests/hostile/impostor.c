@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TAPE_BYTES 2048
-#define SPEAK_MS   2
-#define LINKS_MAX  64
+#define TAPE_BYTES    2048
+#define SEND_EVERY_MS 2
+#define LINKS_MAX     64
 
 struct impostor {
     struct cluster_seen *c;
@@ -23,12 +23,12 @@ struct impostor {
         bool up;
     } links[LINKS_MAX];
     uint32_t links_n;
-    unsigned said, heard, ups;
+    unsigned sent, received, ups;
     struct msg msg, asked;
     uint8_t tape[TAPE_BYTES];
 };
 
-static void wind(struct impostor *m)
+static void refill_tape(struct impostor *m)
 {
     for (size_t i = 0; i < sizeof m->tape; i++) {
         m->tape[i] = (uint8_t)(rand_next(&m->c->rand) >> 56);
@@ -36,20 +36,21 @@ static void wind(struct impostor *m)
     m->draw.tape = tape_of(m->tape, sizeof m->tape);
 }
 
-static void speak(struct impostor *m, enum link link, struct proc_id peer)
+static void send_message(struct impostor *m, enum link link, struct proc_id peer)
 {
     enum msg_kind kinds[MSG_COUNT];
     uint32_t n = 0;
     for (enum msg_kind kind = MSG_NONE + 1; kind < MSG_COUNT; kind++) {
-        /* A recorder's commands are obeyed: they are not hostile. */
+        /* Operator commands are left out: the cluster rightly obeys them from a recorder. */
         if (msg_allowed(kind, link) && kind != MSG_OP_COMMAND) {
             kinds[n++] = kind;
         }
     }
-    wind(m);
+
+    refill_tape(m);
     draw_msg(&m->draw, kinds[tape_below(&m->draw.tape, n)], &m->msg);
     m->world->send(m->world->context, link, peer, &m->msg);
-    m->said++;
+    m->sent++;
 }
 
 static void on_start(void *self, struct instant now)
@@ -58,6 +59,7 @@ static void on_start(void *self, struct instant now)
     const struct topology *t = &m->c->topology;
     struct proc_id own = topology_proc_named(t, m->draw.self);
     m->next = now;
+
     for (enum link link = LINK_LOCAL + 1; link < LINK_COUNT; link++) {
         bool listens = false;
         for (uint16_t v = 1; v <= t->procs_n; v++) {
@@ -81,7 +83,7 @@ static void on_message(void *self, struct instant now, enum link link, struct pr
     (void)link;
     (void)peer;
     (void)msg;
-    m->heard++;
+    m->received++;
 }
 
 static void set_link(struct impostor *m, enum link link, struct proc_id peer, bool up)
@@ -126,10 +128,11 @@ static void on_tick(void *self, struct instant now)
     struct impostor *m = self;
     for (uint32_t i = 0; i < m->links_n; i++) {
         if (m->links[i].up) {
-            speak(m, m->links[i].link, m->links[i].peer);
+            send_message(m, m->links[i].link, m->links[i].peer);
         }
     }
-    m->next = instant_add(now, duration_ms(SPEAK_MS));
+
+    m->next = instant_add(now, duration_ms(SEND_EVERY_MS));
     if (instant_reached(now, m->end)) {
         driver_stop(m->driver);
     }
@@ -146,10 +149,12 @@ unsigned impostor_attack(struct cluster_seen *c, const char *name, int64_t ms)
     if (m == NULL || c->state == NULL) {
         hostile_give_up("an impostor needs --state");
     }
+
     enum err err = driver_new(&config, &m->driver);
     if (err != ERR_OK) {
         hostile_give_up("%s cannot be played: %s", name, err_text(err));
     }
+
     m->c = c;
     m->world = driver_world(m->driver);
     m->draw.topology = &c->topology;
@@ -163,12 +168,14 @@ unsigned impostor_attack(struct cluster_seen *c, const char *name, int64_t ms)
                               .link_down = on_down,
                               .deadline = on_deadline,
                               .tick = on_tick};
+
     err = driver_run(m->driver, &process);
-    unsigned said = m->said;
-    if (err != ERR_OK || m->ups == 0 || said == 0) {
-        hostile_give_up("%s got nowhere: %u links, %u messages", name, m->ups, said);
+    unsigned sent = m->sent;
+    if (err != ERR_OK || m->ups == 0 || sent == 0) {
+        hostile_give_up("%s got nowhere: %u links, %u messages", name, m->ups, sent);
     }
+
     driver_free(&m->driver);
     free(m);
-    return said;
+    return sent;
 }

@@ -1,5 +1,7 @@
 #include "tests/hostile/hostile.h"
 
+#include "node/base/minmax.h"
+
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,9 +10,9 @@
 #include <unistd.h>
 
 #define GREETING_LEN 64
-#define FILES_SPARED 64 /* of this process */
+#define FILES_SPARED 64 /* file descriptors that the flood leaves for other uses */
 #define DATAGRAMS    500
-#define PAUSE_MS     1500 /* longer than anybody waits for a handshake */
+#define PAUSE_MS     1500 /* longer than every handshake timeout */
 
 static void fill_random(struct cluster_seen *c, uint8_t *bytes, size_t len)
 {
@@ -19,15 +21,16 @@ static void fill_random(struct cluster_seen *c, uint8_t *bytes, size_t len)
     }
 }
 
-/* -1: nobody answers at the moment. */
-static int knock(const struct target *t)
+/* Returns a connected socket, or -1 if the connection fails. */
+static int connect_to(const struct target *t)
 {
-    struct timeval patience = {.tv_sec = 2};
+    struct timeval timeout = {.tv_sec = 2};
     int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (fd < 0) {
         return -1;
     }
-    (void)setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience);
+
+    (void)setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout);
     if (connect(fd, (const struct sockaddr *)&t->address, sizeof t->address) != 0) {
         close(fd);
         return -1;
@@ -35,18 +38,20 @@ static int knock(const struct target *t)
     return fd;
 }
 
-static int say(const struct target *t, const void *bytes, size_t len)
+/* Sends the bytes on a new connection, and returns its socket. */
+static int send_to(const struct target *t, const void *bytes, size_t len)
 {
-    int fd = knock(t);
+    int fd = connect_to(t);
     if (fd < 0) {
         hostile_give_up("%s:%u does not answer any more", t->text, t->port);
     }
-    ssize_t sent = send(fd, bytes, len, MSG_NOSIGNAL);
-    (void)sent; /* it may have hung up already, and rightly */
+
+    ssize_t written = send(fd, bytes, len, MSG_NOSIGNAL);
+    (void)written; /* the server may rightly have closed the connection already */
     return fd;
 }
 
-/* A ZMTP 3 greeting for a mechanism, and a command or message behind it. */
+/* Writes a ZMTP 3 greeting for a security mechanism, followed by `more`. Returns the length. */
 static size_t greeting(uint8_t *ret, const char *mechanism, const uint8_t *more, size_t more_len)
 {
     memset(ret, 0, GREETING_LEN);
@@ -60,8 +65,9 @@ static size_t greeting(uint8_t *ret, const char *mechanism, const uint8_t *more,
     return GREETING_LEN + more_len;
 }
 
-/* What is said at one socket; answers the connections that are still open. */
-static unsigned one(struct cluster_seen *c, const struct target *t, int *ret_open)
+/* Attacks one TCP socket, and returns the number of connections made. `ret_open` gets those that
+ * are left open, padded with -1 to 16. */
+static unsigned attack_tcp(struct cluster_seen *c, const struct target *t, int *ret_open)
 {
     static const char http[] =
         "GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n"
@@ -75,24 +81,27 @@ static unsigned one(struct cluster_seen *c, const struct target *t, int *ret_ope
     uint8_t bytes[4096];
     unsigned n = 0;
     unsigned open = 0;
-    close(say(t, "", 0));
+
+    close(send_to(t, "", 0));
     n++;
     for (size_t len = 1; len <= sizeof bytes; len *= 4) {
         fill_random(c, bytes, len);
-        close(say(t, bytes, len));
+        close(send_to(t, bytes, len));
         n++;
     }
-    ret_open[open++] = say(t, http, sizeof http - 1);
-    ret_open[open++] = say(t, bytes, greeting(bytes, "NULL", ready, sizeof ready));
-    ret_open[open++] = say(t, bytes, greeting(bytes, "PLAIN", hello, sizeof hello));
-    ret_open[open++] = say(t, bytes, greeting(bytes, "CURVE", hello, sizeof hello));
-    ret_open[open++] = say(t, bytes, greeting(bytes, "CURVE", endless, sizeof endless));
-    ret_open[open++] = say(t, bytes, greeting(bytes, "NULL", endless, sizeof endless));
-    ret_open[open++] = say(t, bytes, 10); /* half a greeting, and silence */
-    ret_open[open++] = say(t, raft, sizeof raft);
-    ret_open[open++] = say(t, greet, sizeof greet);
-    ret_open[open++] = say(t, "RHRAFT01", 8);
-    ret_open[open++] = say(t, "RHRAFT99 of the future, with as many bytes as a hello has", 56);
+
+    ret_open[open++] = send_to(t, http, sizeof http - 1);
+    ret_open[open++] = send_to(t, bytes, greeting(bytes, "NULL", ready, sizeof ready));
+    ret_open[open++] = send_to(t, bytes, greeting(bytes, "PLAIN", hello, sizeof hello));
+    ret_open[open++] = send_to(t, bytes, greeting(bytes, "CURVE", hello, sizeof hello));
+    ret_open[open++] = send_to(t, bytes, greeting(bytes, "CURVE", endless, sizeof endless));
+    ret_open[open++] = send_to(t, bytes, greeting(bytes, "NULL", endless, sizeof endless));
+    ret_open[open++] = send_to(t, bytes, 10); /* half a greeting, and silence */
+    ret_open[open++] = send_to(t, raft, sizeof raft);
+    ret_open[open++] = send_to(t, greet, sizeof greet);
+    ret_open[open++] = send_to(t, "RHRAFT01", 8);
+    ret_open[open++] = send_to(t, "RHRAFT99 of the future, with as many bytes as a hello has", 56);
+
     n += open;
     for (unsigned i = open; i < 16; i++) {
         ret_open[i] = -1;
@@ -107,10 +116,12 @@ static unsigned datagrams(struct cluster_seen *c, const struct target *t)
     for (unsigned i = 0; i < DATAGRAMS; i++) {
         size_t len = i % 7 == 0 ? 24 : rand_next(&c->rand) % sizeof bytes;
         fill_random(c, bytes, len);
-        bytes[0] = i % 3 == 0 ? 0x80 : bytes[0]; /* the version that they speak */
-        ssize_t sent =
+        if (i % 3 == 0) {
+            bytes[0] = 0x80; /* RTP version 2, to get past the first check */
+        }
+        ssize_t written =
             sendto(fd, bytes, len, 0, (const struct sockaddr *)&t->address, sizeof t->address);
-        (void)sent;
+        (void)written;
     }
     close(fd);
     return DATAGRAMS;
@@ -124,11 +135,12 @@ unsigned raw_attack(struct cluster_seen *c)
         if (c->targets[i].udp) {
             n += datagrams(c, &c->targets[i]);
         } else {
-            n += one(c, &c->targets[i], open[i]);
+            n += attack_tcp(c, &c->targets[i], open[i]);
         }
     }
+
     usleep(PAUSE_MS * 1000);
-    /* Every one of them was sent away. */
+    /* By now the cluster must have closed every connection that was left open. */
     for (uint32_t i = 0; i < c->n; i++) {
         for (unsigned k = 0; k < 16 && !c->targets[i].udp; k++) {
             uint8_t bytes[256];
@@ -154,18 +166,20 @@ unsigned raw_flood(struct cluster_seen *c, unsigned each)
     unsigned n = 0;
     unsigned held = 0;
     getrlimit(RLIMIT_NOFILE, &limit);
-    limit.rlim_cur = limit.rlim_max < 65536 ? limit.rlim_max : 65536;
+    limit.rlim_cur = min(limit.rlim_max, 65536);
     setrlimit(RLIMIT_NOFILE, &limit);
+
     unsigned most = (unsigned)limit.rlim_cur - FILES_SPARED;
     int *fds = calloc(most, sizeof *fds);
     if (fds == NULL) {
         hostile_give_up("no memory");
     }
+
     for (unsigned round = 0; round < each; round++) {
         for (uint32_t i = 0; i < c->n; i++) {
-            int fd = c->targets[i].udp ? -1 : knock(&c->targets[i]);
+            int fd = c->targets[i].udp ? -1 : connect_to(&c->targets[i]);
             if (fd < 0) {
-                continue; /* the door is shut for a moment */
+                continue; /* UDP, or the server accepts no connection at the moment */
             }
             n++;
             if (round % 2 == 0 && held < most) {
@@ -175,6 +189,7 @@ unsigned raw_flood(struct cluster_seen *c, unsigned each)
             }
         }
     }
+
     while (held > 0) {
         close(fds[--held]);
     }

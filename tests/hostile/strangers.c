@@ -8,7 +8,7 @@
 
 #define PATIENCE_MS 1500
 
-enum mechanism { PLAINLY, WITH_PASSWORD, WITH_STRANGE_KEY, MECHANISMS };
+enum mechanism { WITHOUT_SECURITY, WITH_PASSWORD, WITH_UNKNOWN_KEY, MECHANISMS };
 
 struct stranger {
     void *socket, *monitor;
@@ -37,10 +37,11 @@ static struct stranger begin(void *zmq, const struct target *t, enum mechanism m
     char secret[CURVE_KEYS_TEXT_LEN];
     struct stranger s = {.socket = zmq_socket(zmq, t->port == TAP_PORT ? ZMQ_SUB : ZMQ_DEALER)};
     set_int(s.socket, ZMQ_LINGER, 0);
+
     if (mechanism == WITH_PASSWORD) {
         set_text(s.socket, ZMQ_PLAIN_USERNAME, "operator");
         set_text(s.socket, ZMQ_PLAIN_PASSWORD, "operator");
-    } else if (mechanism == WITH_STRANGE_KEY) {
+    } else if (mechanism == WITH_UNKNOWN_KEY) {
         if (zmq_curve_keypair(public_key, secret) != 0) {
             hostile_give_up("no CURVE here");
         }
@@ -48,11 +49,13 @@ static struct stranger begin(void *zmq, const struct target *t, enum mechanism m
         set_text(s.socket, ZMQ_CURVE_PUBLICKEY, public_key);
         set_text(s.socket, ZMQ_CURVE_SECRETKEY, secret);
     }
+
     snprintf(endpoint, sizeof endpoint, "inproc://stranger-%p", s.socket);
     zmq_socket_monitor(s.socket, endpoint, ZMQ_EVENT_HANDSHAKE_SUCCEEDED);
     s.monitor = zmq_socket(zmq, ZMQ_PAIR);
     set_int(s.monitor, ZMQ_LINGER, 0);
     zmq_connect(s.monitor, endpoint);
+
     if (t->port != TAP_PORT) {
         set_text(s.socket, ZMQ_ROUTING_ID, "operator/1-1");
     }
@@ -60,11 +63,12 @@ static struct stranger begin(void *zmq, const struct target *t, enum mechanism m
     if (zmq_connect(s.socket, endpoint) != 0) {
         hostile_give_up("%s: %s", endpoint, zmq_strerror(zmq_errno()));
     }
+
     if (t->port == TAP_PORT) {
         zmq_setsockopt(s.socket, ZMQ_SUBSCRIBE, "", 0);
     } else {
         int rc = zmq_send(s.socket, "let me in", 9, ZMQ_DONTWAIT);
-        (void)rc; /* there is room for it; whether it arrives is the question */
+        (void)rc; /* the send only queues it; end() checks whether the server accepted us */
     }
     return s;
 }
@@ -76,6 +80,7 @@ static void end(struct stranger *s, const struct target *t)
         zmq_recv(s->socket, &byte, sizeof byte, ZMQ_DONTWAIT) >= 0) {
         hostile_give_up("%s:%u let a stranger in", t->text, t->port);
     }
+
     zmq_socket_monitor(s->socket, NULL, 0);
     zmq_close(s->monitor);
     zmq_close(s->socket);
@@ -91,6 +96,7 @@ unsigned strangers_attack(struct cluster_seen *c)
     if (curve_keys_load(c->keys_dir, CURVE_KEYS_OPERATOR, &c->topology, &keys) != ERR_OK) {
         hostile_give_up("no keys in %s", c->keys_dir);
     }
+
     for (uint32_t i = 0; i < c->n; i++) {
         const struct target *t = &c->targets[i];
         const struct curve_keys_known *key =
@@ -102,6 +108,7 @@ unsigned strangers_attack(struct cluster_seen *c)
             strangers[i][m] = begin(zmq, t, m, key->text);
         }
     }
+
     zmq_poll(NULL, 0, PATIENCE_MS);
     for (uint32_t i = 0; i < c->n; i++) {
         for (enum mechanism m = 0; m < MECHANISMS && strangers[i][m].socket != NULL; m++) {

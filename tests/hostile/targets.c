@@ -22,6 +22,7 @@ static void add(struct cluster_seen *c, uint32_t ip, uint16_t port, bool udp)
     t.address.sin_family = AF_INET;
     t.address.sin_addr.s_addr = ip;
     t.address.sin_port = htons(port);
+
     size_t len = strlen(c->block);
     if (inet_ntop(AF_INET, &t.address.sin_addr, t.text, sizeof t.text) == NULL ||
         strncmp(t.text, c->block, len) != 0 || t.text[len] != '.') {
@@ -30,6 +31,7 @@ static void add(struct cluster_seen *c, uint32_t ip, uint16_t port, bool udp)
     if (c->n == HOSTILE_SOCKETS_MAX) {
         hostile_give_up("more sockets than a cluster has");
     }
+
     t.proc = owner(c, ntohl(ip) & 255u);
     c->targets[c->n++] = t;
 }
@@ -43,6 +45,7 @@ static void read_table(struct cluster_seen *c, const char *path, bool udp)
         hostile_give_up("%s cannot be read", path);
         return;
     }
+
     while (fgets(line, sizeof line, in) != NULL) {
         unsigned ip = 0;
         unsigned port = 0;
