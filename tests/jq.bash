@@ -1,4 +1,4 @@
-# jq_true ARGUMENT...: as jq's --exit-status, but it also fails if there is no input or no result. jq 1.6 succeeds on empty input,
+# jq_true ARGUMENT...: like jq --exit-status, but also fails if there is no input or no result. jq 1.6 succeeds on empty input,
 # so a program that printed nothing would pass.
 jq_true() {
     local result status=0

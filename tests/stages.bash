@@ -1,10 +1,10 @@
-# stages: tests that go on from each other, in order, on what takes long to make.
+# stages: tests that run in order and build on each other, because they share a setup that is slow to make.
 #
-# A test is a function; its name is what it says. The first that fails is the last that is run, and the rest count as
-# failed. The last line is the count.
+# A test is a function, named for what it checks. The first failure ends the run, and the remaining tests count as
+# failed. The last line of the output has the totals.
 #
-#   stages_run TEST...                 run them; fails if one did. What after_failure says, if there is one, is shown, too
-#   until_true SECONDS COMMAND...      poll, for what tells nobody that it has happened
+#   stages_run TEST...                 run the tests; on a failure, also print the output of after_failure, if it is defined
+#   until_true SECONDS COMMAND...      poll the command until it succeeds
 
 # shellcheck source=tests/jq.bash
 source "${BASH_SOURCE[0]%/*}/jq.bash"

@@ -2,7 +2,7 @@
 #
 #   etcd_measure puts CLIENTS | gap SIGNAL ROUNDS     on a new cluster; prints JSON with the keys of `rehome bench`
 #
-# shellcheck disable=SC2154 # work and client are the caller's
+# shellcheck disable=SC2154 # the caller sets work and client
 
 # shellcheck source=tests/jq.bash
 source "${BASH_SOURCE[0]%/*}/../jq.bash"
@@ -32,7 +32,7 @@ etcd_stop() {
     rm -rf "$work/etcd"
 }
 
-# Sets etcd_leader, when all three name the same one and hold the same log.
+# Succeeds and sets etcd_leader if all three members report the same leader and the same log index.
 etcd_steady() {
     etcd_leader=$(curl --noproxy '*' -sfm 1 -d '{}' "http://$etcd_block."{1,2,3}":2379/v3/maintenance/status" |
         jq_true -s 'select(length == 3 and (unique_by([.leader, .raftIndex]) | length) == 1) | map(.header.member_id == .leader) | index(true) | values + 1')

@@ -40,11 +40,11 @@ graphroot = "$engine_folder/store"
 runroot = "/run/rehome-containers"
 CONF
 
-    # Another test may be reading them.
+    # Replace the files atomically: another test may be reading them.
     mv "$CONTAINERS_CONF.$$" "$CONTAINERS_CONF" && mv "$CONTAINERS_STORAGE_CONF.$$" "$CONTAINERS_STORAGE_CONF"
 }
 
-# Like debian:13-slim, it has apt and neither package lists nor documentation.
+# Builds the base image. Like debian:13-slim, it has apt but neither package lists nor documentation.
 engine_import_base() {
     local root=$engine_folder/base
     ! podman image exists "$engine_base" || return 0

@@ -1,4 +1,4 @@
-"""cmake ROOT: each library says the floor of its folder, and sources are named one by one."""
+"""cmake ROOT: each library declares the floor of its folder, and lists its sources by name."""
 import os
 import re
 import sys

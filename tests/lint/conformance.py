@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""conformance.py [--write] ROOT: docs/conformance.md, made of the checklist and of what the tests say of themselves.
+"""conformance.py [--write] ROOT: generates docs/conformance.md from the checklist and the `conforms:` marks of the tests.
 
-A comment `conforms: 5, 23` on the line above a test shows these rows of the checklist (conformance.txt):
+A comment `conforms: 5, 23` on the line above a test declares that it covers these rows of the checklist (conformance.txt):
 
     /* conforms: 42 */                                  # conforms: 44
     static void test_pg_tcd__…(void **state)            @test "…" {
@@ -9,8 +9,8 @@ A comment `conforms: 5, 23` on the line above a test shows these rows of the che
     /* conforms: 17 */                                  # conforms: 5
     {"REG-4", "…", …},       (cluster/check)            - {id: S1-PHONES, …   (deploy/scenarios)
 
-With --write the page is written, without it compared. A row is shown by at least one test, or says why it is not:
-"simplified" rows have both, "left out" rows no test; both name an ADR.
+With --write the page is written; otherwise it is compared. Each row needs a test or a stated exception:
+a "simplified" row has both, a "left out" row has no test, and both kinds name an ADR.
 """
 import os
 import re
@@ -21,7 +21,7 @@ from lint import Findings, files
 ROWS = "tests/lint/conformance.txt"
 PAGE = "docs/conformance.md"
 TAG = re.compile(r"^\s*(?:/\*|#)\s*conforms:\s*([0-9, ]+?)\s*(?:\*/)?\s*$")
-SUBJECTS = [  # what may follow a tag: files, pattern, how it is called on the page
+SUBJECTS = [  # what may follow a mark: the files, the pattern of the line, and the format of its name on the page
     (re.compile(r"^tests/unit/test_\w+\.c$"), re.compile(r"^static void (test_\w+__\w+)\(void \*\*"), "`{}`"),
     (re.compile(r"^tests/command/\w+\.bats$"), re.compile(r'^@test "(.+)" \{$'), "{file}: {}"),
     (re.compile(r"^cluster/check/\w+\.c$"), re.compile(r'^\s*\{"([A-Z0-9-]+)",'), "check {}"),
@@ -58,7 +58,7 @@ def read_rows(root, found):
 
 
 def read_tags(root, rows, found):
-    """number -> names of what shows it"""
+    """row number -> names of the tests that cover it"""
     shown = {number: [] for number in rows}
     for path in files(root, ".c", ".bats", ".yaml"):
         subject = next(((pattern, text) for where, pattern, text in SUBJECTS if where.match(path)), None)

@@ -1,4 +1,4 @@
-"""floors ROOT: every #include goes to its own folder or to a lower floor, and to system headers it may have."""
+"""floors ROOT: every #include names a header of the same folder, of a lower floor, or a permitted system header."""
 import fnmatch
 import os
 import re

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""layout.py ROOT: at the top there is what was agreed, and nothing else.
+"""layout.py ROOT: the top level of the tree has the expected entries, and no others.
 
-Looks at what is kept in git, or at the folder itself if none of it is. Exits 0 (clean), 1 (findings) or 2 (saw nothing)."""
+Checks the files that git tracks, or the folder itself if git tracks none. Exits 0 (clean), 1 (findings) or 2 (nothing to check)."""
 import os
 import subprocess
 import sys

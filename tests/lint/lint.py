@@ -1,4 +1,4 @@
-"""What the lints share: the tables, the files of a tree, and how a finding is told."""
+"""What the lints share: the tables, the files of a tree, and the reporting of findings."""
 import fnmatch
 import os
 import sys
@@ -52,7 +52,7 @@ class Floors:
 
 
 class Findings:
-    """Collects findings, then ends the program: 0 clean, 1 found something, 2 saw nothing to look at."""
+    """Collects findings, then exits: 0 clean, 1 with findings, 2 if there was nothing to check."""
 
     def __init__(self):
         self.seen = 0

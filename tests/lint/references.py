@@ -21,7 +21,7 @@ def read(root: str, path: str) -> str:
 
 
 def prose(path: str, text: str) -> Iterator[tuple[int, str]]:
-    """The lines of a page outside its fences, or the comments of a source, with their numbers."""
+    """The lines of a page outside its code blocks, or the comments of a source, with their numbers."""
     if path.endswith(".md"):
         fenced = False
         for number, line in enumerate(text.splitlines(), 1):
@@ -33,7 +33,7 @@ def prose(path: str, text: str) -> Iterator[tuple[int, str]]:
 
 
 def exists(root: str, path: str) -> bool:
-    """A module may be named without its suffix, and a decision by its number."""
+    """Whether the path exists. A module may be named without its suffix, and an ADR by its number."""
     return path in lint.GENERATED or any(glob.glob(path + rest, root_dir=root) for rest in ("", ".*", "-*.md"))
 
 

@@ -1,4 +1,4 @@
-"""source ROOT: what no other tool looks at: comments, sizes, guards, first lines."""
+"""source ROOT: the rules for C that no other tool checks: comment style, sizes, include guards, first lines."""
 import os
 import re
 import sys

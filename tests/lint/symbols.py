@@ -1,4 +1,4 @@
-"""symbols BUILD: exported names begin with their module's name, none exists twice, and low floors call nothing foreign."""
+"""symbols BUILD: exported names are unique and begin with their module's name; low floors call only permitted functions."""
 import fnmatch
 import os
 import re
@@ -20,7 +20,7 @@ def stale(build, archive):
 
 
 def symbols(build):
-    """(file, kind, name) of every global symbol in our archives; generated code is not ours."""
+    """(file, kind, name) of every global symbol in our archives, except those of generated code."""
     for archive in lint.files(build, ".a"):
         name = os.path.basename(archive)
         if not name.startswith("librehome_") or name.endswith("_pb.a") or stale(build, archive):

@@ -1,8 +1,8 @@
-# Machines for the tests of the backend ssh: each a namespace for networks, mounts, processes and the monotonic clock,
-# with an sshd of its own, three interfaces (ssh's own network, visible, private), and a disk that outlives its power: of what
-# was written it keeps what was asked to be kept, as one does.
+# Machines for the tests of the ssh backend. Each has its own namespaces (network, mounts, processes, monotonic clock), its
+# own sshd, three interfaces (for ssh, visible, private), and a disk. Like a real disk, it keeps only synced data when the
+# power is cut.
 
-# machines_make TOPOLOGY: one for each process that the topology names, all off; and where the command stands.
+# machines_make TOPOLOGY: creates a powered-off machine for each process of the topology, and the operator's namespace.
 machines_make() {
     local name host
     MACHINES="$BATS_TEST_TMPDIR/m"
@@ -20,7 +20,7 @@ PermitRootLogin yes
 PidFile none
 SetEnv HOME=$MACHINES
 END
-    # A login greets, as many do; that of a test (`on`) does not.
+    # A login prints a banner, as on many real machines. Commands that a test runs through `on` skip it.
     cat >"$MACHINES/.bashrc" <<'END'
 [[ "$BASH_EXECUTION_STRING" == *"# by hand" ]] || { echo 3 updates; echo no locale >&2; }
 END
@@ -72,7 +72,7 @@ plug() {
     ip -n "$SPACE-$1" link set "$2" up
 }
 
-# Its monotonic clock begins somewhere else each time, as after a boot.
+# Boots a machine. Its monotonic clock starts at a random value, as after a real boot.
 machine_on() {
     local boot=$((1000 + RANDOM))
     nsenter --net="/run/netns/$SPACE-$1" unshare --mount --pid --time --monotonic "$boot" --fork --kill-child --mount-proc sh -c "
@@ -83,12 +83,12 @@ machine_on() {
     disown
 }
 
-# Everything in it is gone at once, with what was on the way to its disk; rules of its network go with the power, too.
+# Cuts the power: the machine's processes, its unsynced writes and its firewall rules are lost.
 machine_off() {
     kill -KILL "$(cat "$MACHINES/$1.pid")"
     ip netns exec "$SPACE-$1" nft flush ruleset 2>/dev/null || true
     while [ -n "$(ip netns pids "$SPACE-$1")" ]; do sleep 0.01; done
-    # EXT4_IOC_SHUTDOWN without a flush of the log; a copy, as other machines' namespaces still hold the file system.
+    # EXT4_IOC_SHUTDOWN without flushing the journal. The image is copied, because other machines' namespaces keep it mounted.
     python3 -c 'import fcntl, os, sys; fcntl.ioctl(os.open(sys.argv[1], 0), 0x8004587d, b"\2\0\0\0")' "$MACHINES/disk/$1"
     cp --sparse=always "$MACHINES/disk/$1.image" "$MACHINES/disk/$1.kept"
     umount "$MACHINES/disk/$1"
@@ -125,7 +125,7 @@ on() {
     ip netns exec "$SPACE-op" ssh -n -F "$MACHINES/ssh" -o LogLevel=ERROR -o ConnectTimeout=5 "$name" "$@ # by hand"
 }
 
-# rehome ARGUMENTS...: where the networks of the machines are, and where their disks are mounted.
+# rehome ARGUMENTS...: runs the command in the operator's namespace, which reaches the machines' networks and disks.
 rehome() {
     nsenter --net="/run/netns/$SPACE-op" "$REHOME" "$@"
 }

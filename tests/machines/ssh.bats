@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The backend ssh: machines with sshd, in namespaces of this one, each with clocks of its own.
+# The ssh backend, on machines that are namespaces of this host, each with its own sshd and clocks.
 
 bats_require_minimum_version 1.5.0
 load ../command/helper
@@ -15,7 +15,7 @@ setup() {
     TOPOLOGY="$BATS_TEST_TMPDIR/machines.yaml"
     sed -e '/^recorders:/,/^$/d' -e 's/^name: small/name: machines/' deploy/topologies/small.yaml >"$TOPOLOGY"
     printf 'networks: {visible: 192.168.56.0/24, private: 192.168.57.0/24}\n' >>"$TOPOLOGY"
-    REHOME_HOME=$(mktemp -d /tmp/rehome-ssh.XXXXXX) # a short path: sockets lie in it
+    REHOME_HOME=$(mktemp -d /tmp/rehome-ssh.XXXXXX) # a short path, because it holds Unix sockets
     plugs=0
     machines_make "$TOPOLOGY"
     up=(up --topology "$TOPOLOGY" --backend ssh --ssh-config "$MACHINES/ssh" --prefix "$MACHINES/there"
@@ -41,16 +41,16 @@ nothing_is_left() {
     [ -z "$output" ]
 }
 
-@test "up: keys and topology are deployed, clocks measured, a status, a report, down: nothing is left" {
+@test "up deploys keys and topology and measures clocks; down writes a report and leaves nothing behind" {
     machines_up
     run --separate-stderr rehome "${up[@]}" --json
     echo "$stderr"
     [ "$status" = 0 ]
     [ "$(jq -r '.backend, .healthy' <<<"$output" | paste -sd' ')" = "ssh true" ]
-    # A machine has everybody's public key, and of the secret ones its own.
+    # A machine has all public keys, but only its own secret key.
     [ "$(on sub1 "ls $MACHINES/there/etc/rehome/keys" | grep -c 'cert$')" = 8 ]
     [ "$(on sub1 "ls $MACHINES/there/etc/rehome/keys" | grep secret)" = sub1.cert_secret ]
-    # Each clock is another one, and known to less than some milliseconds.
+    # The clocks all differ, and each offset is measured to within a few milliseconds.
     run cat "$REHOME_HOME/clusters/machines/ssh/clocks.json"
     echo "$output"
     [ "$(jq '[.[] | select((.shift_us | fabs) > 100000000)] | length' <<<"$output")" = 7 ]
@@ -105,7 +105,7 @@ nothing_is_left() {
     echo "$output $stderr"
     [ "$(jq -r '.verdict, (.checks[] | select(.id == "REG-3") | .verdict)' <<<"$output" | paste -sd ' ')" = "pass pass" ]
 
-    # The next life begins with an empty page.
+    # After a restart of the cluster, the page's counters start from zero.
     rehome down --verdict
     page=$(rehome "${up[@]}" --json --quiet | jq -r .page)
     eventually 30 metric 'node_phones{process="sub1"} 60'
@@ -132,10 +132,10 @@ pid_on() {
     on "$1" "cut -d' ' -f1 $MACHINES/there/var/lib/rehome/$1/pid"
 }
 
-@test "killed, hung, stopped, unplugged, without power; and back" {
+@test "a process recovers from a kill, a hang, a stop, an unplugged network and a power cut" {
     machines_up
     rehome "${up[@]}" --quiet
-    # At once: what was deployed, and what was taken into the record, is not on the way to the disk any more.
+    # Cut the power right away: the deployed files and the fetched events must already be on disk.
     run rehome events --kind process_start
     [ "$(grep -c '^.*sub2 *process_start' <<<"$output")" = 1 ]
     run rehome kill sub2 --how power --no-wait
@@ -167,7 +167,7 @@ pid_on() {
     is pgb down
     rehome start pgb --quiet
 
-    # Its networks go, and with them nobody's way to it.
+    # Unplugging takes down the visible and the private interface, but not the one for ssh.
     rehome kill sub2 --how unplug --no-wait --quiet
     [[ "$(on sub2 ip -o link show visible)" == *"state DOWN"* ]]
     [[ "$(on sub2 ip -o link show private)" == *"state DOWN"* ]]
@@ -176,7 +176,7 @@ pid_on() {
     [[ "$(on sub2 ip -o link show visible)" == *"state UP"* ]]
     is sub2 up
 
-    # The second boot has a clock of its own, and so has what was written before.
+    # The clock is measured again after the second boot, so the machine has one entry for each boot.
     [ "$(jq '[.[] | select(.machine == "sub2")] | length' "$REHOME_HOME/clusters/machines/ssh/clocks.json")" = 2 ]
     run rehome events --kind process_start
     echo "$output"
@@ -185,26 +185,26 @@ pid_on() {
     nothing_is_left
 }
 
-# Somebody gives a machine power, and not by `rehome start`.
+# Powers a machine on without `rehome start`.
 machine_back() {
     machine_on "$1"
     eventually 10 on "$1" true
 }
 
-@test "a machine that somebody else turned off and on is taken as it is, and judged so" {
+@test "a machine that is power-cycled from outside rejoins the cluster, and the verdict passes" {
     machines_up
     rehome "${up[@]}" --quiet
     eventually 60 rehome status
-    rehome events --kind process_start # what nobody has fetched yet is gone with the power
+    rehome events --kind process_start # fetch the events now: those not yet fetched are lost with the power
     machine_off sub1
     is sub1 down
-    eventually 60 holds sub2 50 # who talks comes later
+    eventually 60 holds sub2 50 # phones in a call move later
     machine_back sub1
     run rehome start sub1
     echo "$output"
     [ "$status" = 0 ]
     is sub1 up
-    # Its clocks are others since then.
+    # The reboot added a second clock measurement.
     [ "$(jq '[.[] | select(.machine == "sub1")] | length' "$REHOME_HOME/clusters/machines/ssh/clocks.json")" = 2 ]
     run --separate-stderr rehome down --json
     echo "$output" "$stderr"
@@ -215,7 +215,7 @@ machine_back() {
     [ "$(jq -r .devices.moved <<<"$output")" -ge 50 ]
 }
 
-@test "who was without power when the cluster went joins it when it comes again, but never another one" {
+@test "a machine that was off during down rejoins the same cluster, but is refused by a new one" {
     machines_up
     rehome "${up[@]}" --quiet
     rehome kill sub2 --how power --no-wait --quiet
@@ -227,7 +227,7 @@ machine_back() {
     rehome "${up[@]}" --quiet
     is sub2 up
     rehome kill sub2 --how power --no-wait --quiet
-    # Nobody has to be in doubt why there is no power.
+    # If the power script fails, its output is shown.
     mv "$MACHINES/power" "$MACHINES/power.good"
     printf '#!/bin/sh\necho the fuse is gone\nexit 3\n' >"$MACHINES/power"
     chmod +x "$MACHINES/power"
@@ -243,7 +243,7 @@ machine_back() {
     [[ "$output" == *"sub2: it has the state of another cluster: $MACHINES/there/var/lib/rehome/sub2"* ]]
 }
 
-@test "a daemon that ends while the cluster comes up is told of at once, with its log" {
+@test "up reports at once a daemon that exits during the start, with its log" {
     machines_up
     on pgb "cd $MACHINES/there && rm libexec/rehome && mkdir libexec/rehome &&
         printf '#!/bin/sh\necho no such library >&2; exit 127\n' >libexec/rehome/rehome-pg && chmod +x libexec/rehome/rehome-pg"
@@ -255,39 +255,39 @@ machine_back() {
     [ $((SECONDS - began)) -lt 30 ]
 }
 
-# knock FROM TO: whether the operator's port can be reached.
-knock() {
+# try_connect FROM TO: prints "in" if FROM can connect to the operator port of TO.
+try_connect() {
     on "$1" "timeout 1 bash -c '</dev/tcp/$2/9000' 2>&1 && echo in || true"
 }
 
-@test "cut by address at each machine: it is felt, counted, told to the judges, and ends" {
+@test "a partition by address blocks traffic, counts packets, survives a reboot, and heals" {
     machines_up
     rehome "${up[@]}" --quiet
     address=$(awk '$1 == "sub2" { print "192.168.56." $2 }' "$MACHINES/list")
-    [ "$(knock sub1 "$address")" = in ]
+    [ "$(try_connect sub1 "$address")" = in ]
     run rehome partition "sub1 / rest" --no-wait
     echo "$output"
     [ "$status" = 0 ]
-    [ "$(knock sub1 "$address")" = "" ]
-    [ "$(knock pub "$address")" = in ]
+    [ "$(try_connect sub1 "$address")" = "" ]
+    [ "$(try_connect pub "$address")" = in ]
     run rehome partition "pub / sub2" --reject --no-wait
-    [[ "$(knock pub "$address")" == *refused* ]]
+    [[ "$(try_connect pub "$address")" == *refused* ]]
     [ "$(rehome faults --json | jq '[.faults[] | select(.packets > 0)] | length')" = 2 ]
-    # A machine that was without power has forgotten the rules, and is told again.
+    # A reboot clears the machine's firewall rules, so `rehome start` installs them again.
     rehome kill pub --how power --no-wait --quiet
     rehome start pub --no-wait --quiet
     on pub nft list ruleset | grep -q drop
-    [[ "$(knock pub "$address")" == *refused* ]]
+    [[ "$(try_connect pub "$address")" == *refused* ]]
     rehome partition "pga / pgb" --net private --one-way --no-wait --quiet
     on pgb nft list ruleset | grep -q '192\.168\.57\..*drop'
     run ! grep -q '192\.168\.57' <(on pga nft list ruleset)
     rehome heal --quiet
-    [ "$(knock sub1 "$address")" = in ]
+    [ "$(try_connect sub1 "$address")" = in ]
     [ "$(rehome events --kind heal | grep -c 'partition$')" = 9 ]
     eventually 60 rehome status # agents log in again, and phones in a call come last
 }
 
-@test "a scenario, judged as on one machine" {
+@test "a scenario on the machines is judged as on a single host" {
     machines_up
     run --separate-stderr rehome scenario run subscriber-fails --json "${up[@]:1}"
     echo "$output" "$stderr"
@@ -299,7 +299,7 @@ knock() {
     nothing_is_left
 }
 
-@test "what cannot be done says so, and what to do" {
+@test "up reports missing networks, an unreachable machine, a misplaced option and a missing address" {
     run rehome up --topology small --backend ssh
     echo "$output"
     [ "$status" = 78 ]
@@ -318,7 +318,7 @@ knock() {
     [[ "$output" == *"sub1: no interface has the address 192.168.57."* ]]
 }
 
-@test "chaos: more than 50 faults of every kind on machines, a pass, and nothing is left" {
+@test "a chaos run with more than 50 faults of all kinds passes and leaves nothing behind" {
     machines_up
     kinds=$("$REHOME" chaos --backend sim --duration 5m --print | sed -n 's/.*fault: \([a-z_]*\).*/\1/p' | sort -u | paste -sd ,)
     run --separate-stderr rehome chaos "${up[@]:1}" --faults "$kinds" --seed 1 --duration 3m --rate 20 --json

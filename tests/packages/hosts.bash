@@ -1,15 +1,15 @@
 # hosts: machines with a systemd of their own on this one, for tests: systemd-nspawn over one root file system.
 #
-# Each host has its own files (an overlay), network namespace, cgroup and journal; a switch connects them, with a visible
-# and a private network, and a third one. Everything is named after $hosts_id and is gone after hosts_remove, whatever happened before.
+# Each host has its own files (an overlay), network namespace, cgroup and journal. A switch connects them with three networks:
+# visible, private and a third. Everything is named after $hosts_id, so hosts_remove can clean up after any failure.
 #
-#   hosts_possible                 says why not, and fails
-#   hosts_prepare PACKAGE...       the root file system with what .deb files PACKAGE depend on, and the packages $hosts_more
-#   hosts_start NAME=NUMBER...     boot them, with the files that they had; NUMBER is the last number of the addresses
+#   hosts_possible                 fails, and prints why, if this machine cannot run hosts
+#   hosts_prepare PACKAGE...       make the root file system, with the dependencies of these .deb files and $hosts_more
+#   hosts_start NAME=NUMBER...     boot the hosts, keeping their earlier files; NUMBER is the last byte of their addresses
 #   on NAME COMMAND...             run a command there, as root
 #   hosts_root NAME                where the files of a host are
-#   hosts_pid NAME                 the process of rehome there, as this machine knows it
-#   operator COMMAND...            run a command at the switch, which reaches all hosts by ssh (hosts_ssh) and is none
+#   hosts_pid NAME                 the pid of the host's rehome daemon, in this machine's pid namespace
+#   operator COMMAND...            run a command in the switch's namespace, which reaches all hosts by ssh (hosts_ssh)
 #   hosts_stop NAME...             as if the power was cut
 
 # shellcheck source=tests/packages/root.bash
@@ -39,7 +39,7 @@ hosts_possible() {
 # The root file system is made once for a list of packages.
 hosts_prepare() {
     local depends
-    # shellcheck disable=SC2086 # words
+    # shellcheck disable=SC2086 # split into words on purpose
     depends=$(printf '%s\n' $(root_depends "$@") $hosts_more | paste -sd,)
     hosts_base=$hosts_cache/$(sha256sum <<<"$(root_suite) $depends" | cut -c 1-12)
     [ ! -f "$hosts_base.done" ] || return 0
@@ -51,8 +51,8 @@ hosts_prepare() {
 
 hosts_ssh() { echo "$hosts_folder/ssh"; }
 
-# Root of the operator may log in everywhere.
-hosts_door() {
+# Creates the ssh key and configuration with which the operator logs in to every host as root.
+hosts_allow_ssh() {
     ssh-keygen -q -t ed25519 -N '' -f "$hosts_folder/key"
     cat >"$(hosts_ssh)" <<END
 Host *
@@ -63,13 +63,13 @@ Host *
 END
 }
 
-# What was started in another shell is known in this one, too.
+# The pids are kept in files, so that every subshell can read them.
 hosts_nspawn() { cat "$hosts_folder/$1/nspawn" 2>/dev/null; }
 hosts_leader() { cat "$hosts_folder/$1/leader" 2>/dev/null; }
 
 hosts_root() { echo "$hosts_folder/$1/root"; }
 
-# The folders in which processes of one control group are put.
+# hosts_cgroups NAME: the folder of the host in each cgroup hierarchy.
 hosts_cgroups() {
     local folder
     for folder in /sys/fs/cgroup /sys/fs/cgroup/systemd /sys/fs/cgroup/unified; do
@@ -77,7 +77,7 @@ hosts_cgroups() {
     done
 }
 
-hosts_plug() { # hosts_plug NAME NUMBER: its interfaces
+hosts_plug() { # hosts_plug NAME NUMBER: creates the host's network interfaces
     local net
     local -A block=([visible]=$hosts_visible [private]=$hosts_private [third]=$hosts_third)
     ip netns add "$hosts_id-$1"
@@ -107,7 +107,7 @@ hosts_boot() { # hosts_boot NAME
     echo $! >"$folder/nspawn"
 }
 
-hosts_up() { # hosts_up NAME: its service manager answers, and so does ssh
+hosts_up() { # hosts_up NAME: whether systemd has booted and sshd is running
     [ -s "$hosts_folder/$1/leader" ] || pgrep -P "$(hosts_nspawn "$1")" | head -n 1 >"$hosts_folder/$1/leader"
     [ -s "$hosts_folder/$1/leader" ] && on "$1" systemctl is-active multi-user.target ssh.service
 }
@@ -115,7 +115,7 @@ hosts_up() { # hosts_up NAME: its service manager answers, and so does ssh
 hosts_switch() {
     local one
     hosts_folder=$(mktemp -d "/tmp/$hosts_id.XXXX")
-    hosts_door
+    hosts_allow_ssh
     ip netns add "$hosts_id-switch"
     for one in visible private third; do
         ip -n "$hosts_id-switch" link add "$one" type bridge

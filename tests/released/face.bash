@@ -1,5 +1,5 @@
-# face: what programs and scripts can use of the command that $REHOME names, one thing a line, sorted. What a release
-# had must be there in every later one (tests/command/released.bats).
+# face: lists the public interface of the command $REHOME, one item on each line, sorted. Every later release must
+# keep all items of an earlier one (tests/command/released.bats).
 
 # "COMMAND", "COMMAND --option", and "COMMAND --option word" for each word that the option takes.
 face_options() {
@@ -19,20 +19,20 @@ face_options() {
     done | sort
 }
 
-# face_values LOOK: "LOOK: .key[].key type" for each value of the JSON object on stdin that is there, known and no list.
+# face_values LOOK: prints "LOOK: .key[].key type" for each scalar other than null in the JSON object on stdin.
 face_values() {
     jq -r --arg look "$1" '
         paths(scalars | select(. != null)) as $p
         | "\($look): \($p | map(if type == "number" then "[]" else ".\(.)" end) | join("")) \(getpath($p) | type)"' | sort -u
 }
 
-# What the commands that read say in JSON of the cluster that is up, in which phone 1003 had a call.
+# The JSON keys of the read-only commands. It needs a running cluster in which phone 1003 has had a call.
 face_json() {
     local look
     for look in status "registrations" "registrations 1003" raft "raft log" calls agents pg tcd "tcd --check" \
         "events --node pgb" faults check "scenario list" "scenario show 1" "explain pg_active" "topology check deploy/topologies/small.yaml" \
         "sim --seeds 1 --faults none"; do
-        # shellcheck disable=SC2086 # words are what is wanted
+        # shellcheck disable=SC2086 # split into words on purpose
         face_values "$look" <<<"$("$REHOME" $look --json 2>/dev/null)"
     done
 }
@@ -51,7 +51,7 @@ face_routes() {
     sed -nE 's/^ *\{"(GET|POST)", "([^"]+)".*/\1 \2/p' cluster/live/api.c
 }
 
-# What the live page of the cluster that is up answers to each "METHOD PATH" on stdin: its status and content type, the
+# For each "METHOD PATH" on stdin, the response of the running cluster's live page: its status and content type, the
 # values of its JSON, and the names, types and labels of the metrics. $REHOME_HOME must hold a run with a report.
 face_http() {
     local page base bearer run body method path options answer

@@ -10,7 +10,7 @@ source tests/packages/root.bash
 
 packages_root=${XDG_CACHE_HOME:-$HOME/.cache}/rehome/vagrant/builder
 
-# Prints the digest of the sources. Only a file whose content changed gets a new time, so only such files are compiled again.
+# Prints the digest of the sources. Only files whose content changed get a new mtime, so only they are compiled again.
 packages_send_sources() {
     local unpacked result
     unpacked=$(mktemp -d) || return

@@ -1,10 +1,10 @@
-# place: libvirt, with networks, machines and files of its own, on a machine that has none running.
+# place: a private libvirt, with its own networks, machines and files, on a host where libvirt is not running.
 #
-# A process, its mounts and its network namespace: whatever happens, with that process everything is gone.
+# It runs in its own namespaces, so everything disappears when its first process exits.
 #
-#   place_possible            says why not, and fails
-#   place_enter COMMAND...    run it as the first process of a new place
-#   place_start FOLDER        in there: libvirt answers, and keeps its files in FOLDER
+#   place_possible            fails, and prints why, if this machine cannot run it
+#   place_enter COMMAND...    run the command as the first process of new namespaces
+#   place_start FOLDER        inside them: start libvirt, with its files in FOLDER
 
 place_possible() {
     local tool

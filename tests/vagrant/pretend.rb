@@ -1,8 +1,8 @@
-# pretend: a Vagrant of a few lines, which does what the Vagrantfile says on machines that are there already.
+# pretend: a minimal stand-in for Vagrant, which runs the Vagrantfile against existing machines.
 #
-#   pretend.rb SSH-CONFIG COMMAND   up | provision | destroy: run the provisioners, side by side; plan: say what it would make
+#   pretend.rb SSH-CONFIG COMMAND   up | provision | destroy: run the provisioners in parallel; plan: print what it would create
 #
-# It is as on Windows: no program can be called by the Vagrantfile, whoever tries fails.
+# The Vagrantfile must also work on Windows, so any attempt by it to run an external program fails.
 
 require "fileutils"
 require "open3"
@@ -16,7 +16,7 @@ module Pretend
   CONFIGS = {}
   Error = Class.new(StandardError)
 
-  # Takes whatever the Vagrantfile sets, and keeps machines, networks and provisioners.
+  # Accepts every setting of the Vagrantfile, and records the machines, networks and provisioners.
   class Machine
     attr_reader :name, :networks, :provisions, :machines, :values
 
@@ -49,7 +49,7 @@ module Pretend
     def respond_to_missing?(*) = true
   end
 
-  # The way there, over the system's ssh.
+  # Runs commands on a machine through the system's ssh.
   class Communicator
     def initialize(name) = @name = name
 
@@ -114,7 +114,7 @@ module Pretend
     destroy(machine, first.dirname) if command == "destroy"
   end
 
-  # As libvirt does it.
+  # Imitates libvirt's provider, which also removes the networks listed in created_networks.
   def destroy(machine, folder)
     networks = folder.join("created_networks")
     puts "    #{machine.name}: destroyed, and networks #{networks.read.split.join(" ")}" if networks.file?
@@ -122,7 +122,7 @@ module Pretend
   end
 end
 
-# What Windows has not.
+# Forbid external programs, which a Windows host may lack.
 module Kernel
   %i[system spawn exec fork `].each do |name|
     real = instance_method(name)

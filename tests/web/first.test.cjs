@@ -21,7 +21,7 @@ const painted = (page, node) =>
     { polling: 100 },
   );
 
-test("a click kills a node, the carpet is repainted, and a drag winds it back", () =>
+test("a click kills a node, the map of phones is repainted, and a drag rewinds it", () =>
   stage(["--topology", "small"], async ({ page, rehome, sees, press, strike }) => {
     await sees("60 on sub1");
     await painted(page, 1);

@@ -31,7 +31,7 @@ visit(
     await serves("sub2");
     if (picture) await page.screenshot({ path: picture });
   },
-  { reducedMotion: "reduce" }, // the machines need the processors
+  { reducedMotion: "reduce" }, // animations would take CPU time from the emulated machines
 ).catch((error) => {
   console.error(error.message);
   process.exit(1);

@@ -4,7 +4,7 @@ const { stage } = require("./stage.cjs");
 const shots = async ({ page, rehome, sees, press, strike }) => {
   const shot = async (name) => {
     await page.mouse.move(0, 0);
-    await page.waitForTimeout(1100); // the flare of the carpet fades
+    await page.waitForTimeout(1100); // wait for the highlight on the map of phones to fade
     await page.screenshot({ path: `${process.argv[2]}/${name}.png` });
   };
   const view = (name) => page.getByRole("link", { name, exact: true }).click();

@@ -1,4 +1,4 @@
-// What the browser tests share: a cluster in a home of its own, and Debian's chromium.
+// What the browser tests share: a cluster with its own REHOME_HOME, and Debian's chromium.
 const { execFileSync } = require("node:child_process");
 const { mkdtempSync, rmSync } = require("node:fs");
 const { tmpdir } = require("node:os");

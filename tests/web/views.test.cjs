@@ -7,7 +7,7 @@ const { program, stage } = require("./stage.cjs");
 
 const SMALL = ["--topology", "small"];
 
-test("the keyboard reaches every view: an election, a follower that trails, a call and its record", () =>
+test("the keyboard reaches every view: an election, a lagging follower, a call and its record", () =>
   stage(
     SMALL,
     async ({ page, rehome, sees, press }) => {
@@ -39,7 +39,7 @@ test("the keyboard reaches every view: an election, a follower that trails, a ca
     { permissions: ["clipboard-read", "clipboard-write"] },
   ));
 
-test("the Raft view draws only entries that exist, and Start waits for something to start", () =>
+test("the Raft view draws only entries that exist, and Start is disabled while all processes run", () =>
   stage([...SMALL, "--calls-per-second", "0"], async ({ page, rehome, sees, press }) => {
     const start = (disabled) => page.getByRole("button", { name: "Start", exact: true, disabled });
     await sees("60 on sub1");
@@ -65,7 +65,7 @@ test("the Raft view draws only entries that exist, and Start waits for something
     }
   }));
 
-test("with two controller sides a record leads to its call, and its disposition has words", () =>
+test("with two controller sides a record links to its call, and its disposition is shown as text", () =>
   stage(
     (home) => {
       const site = join(home, "two.yaml");
@@ -90,7 +90,7 @@ test("with two controller sides a record leads to its call, and its disposition 
     },
   ));
 
-test("a viewer beyond the limit of the server is told why, and gets the next free place", () =>
+test("a viewer over the server's limit sees the reason, and connects when a slot is free", () =>
   stage(SMALL, async ({ page, url, sees }) => {
     await page.goto("about:blank");
     const others = [];
@@ -106,7 +106,7 @@ test("a viewer beyond the limit of the server is told why, and gets the next fre
     await page.getByRole("alert").waitFor({ state: "detached" });
   }));
 
-test("a killed recorder is missed, and returns with all that happened meanwhile", () =>
+test("the page warns of a killed recorder, and shows the missed events after its restart", () =>
   stage(SMALL, async ({ page, rehome, sees, press }) => {
     await sees("60 on sub1");
     rehome("kill", "recorder", "--no-wait");
@@ -152,7 +152,7 @@ test("a scenario is started and watched, and two runs stand side by side at thei
     await sees("moved to the backup sub2");
   }));
 
-test("hostile names stay text, and every view fits a phone", () => {
+test("names that contain HTML are shown as text, and every view fits a phone screen", () => {
   const hostile = (home) => {
     const text = readFileSync(join(__dirname, "../../deploy/topologies/small.yaml"), "utf8");
     writeFileSync(
