@@ -8,22 +8,28 @@ static void expect(int code, const char *const *texts)
     json_t *status =
         json_pack("{s:b, s:{s:i}, s:[], s:[{s:s, s:s, s:n}]}", "healthy", 1, "devices",
                   "registered", 1004, "faults", "nodes", "name", "sub1", "state", "up", "pid");
+
     for (; *texts != NULL; texts++) {
         struct condition c;
         json_t *found = NULL;
         int got = condition_read(*texts, &c);
-        got = got == OUTCOME_DONE ? condition_ask(&c, status, &found) : got;
+        if (got == OUTCOME_DONE) {
+            got = condition_ask(&c, status, &found);
+        }
+
         if (got != code) {
             fail_msg("%s: %d", *texts, got);
         }
+
         json_decref(found);
         json_decref(c.value);
     }
+
     json_decref(status);
 }
 #define EXPECT(code, ...) expect(code, (const char *const[]){__VA_ARGS__, NULL})
 
-static void test_condition__these_hold(void **state)
+static void test_condition__true_conditions_return_done(void **state)
 {
     (void)state;
     EXPECT(OUTCOME_DONE, "healthy", "healthy ", "devices.registered == 1004",
@@ -32,7 +38,7 @@ static void test_condition__these_hold(void **state)
            "nodes.0.pid == null", "nodes.0.pid != 7");
 }
 
-static void test_condition__these_do_not_yet(void **state)
+static void test_condition__false_conditions_return_no(void **state)
 {
     (void)state;
     EXPECT(OUTCOME_NO, "healthy == false", "nodes.sub1.state != 'up'", "devices.registered > 1004",
@@ -40,7 +46,7 @@ static void test_condition__these_do_not_yet(void **state)
            "nodes.sub1.pid <= 0");
 }
 
-static void test_condition__these_never_can(void **state)
+static void test_condition__bad_syntax_unknown_keys_and_wrong_types_are_usage_errors(void **state)
 {
     (void)state;
     EXPECT(OUTCOME_USAGE, "", "healthy ==", "healthy = true", "healthy now", "nodes.9.state != up",
@@ -50,9 +56,9 @@ static void test_condition__these_never_can(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_condition__these_hold),
-    cmocka_unit_test(test_condition__these_do_not_yet),
-    cmocka_unit_test(test_condition__these_never_can),
+    cmocka_unit_test(test_condition__true_conditions_return_done),
+    cmocka_unit_test(test_condition__false_conditions_return_no),
+    cmocka_unit_test(test_condition__bad_syntax_unknown_keys_and_wrong_types_are_usage_errors),
 };
 
 UNIT_MAIN(tests);

@@ -14,7 +14,7 @@ static const char *line_of(struct event e)
     return event_text_line(&topology, &e, text, sizeof text);
 }
 
-static void test_event_text__values_have_names_and_states_have_words(void **state)
+static void test_event_text__values_are_labelled_and_enums_are_printed_by_name(void **state)
 {
     (void)state;
     assert_string_equal(
@@ -35,7 +35,7 @@ static void test_event_text__values_have_names_and_states_have_words(void **stat
                         "media_begin        with=SEP000000000003");
 }
 
-static void test_event_text__the_first_word_of_a_vocabulary_is_shown_too(void **state)
+static void test_event_text__an_enum_value_of_zero_is_printed(void **state)
 {
     (void)state;
     assert_string_equal(line_of((struct event){.kind = EVENT_OWNER_CHANGED,
@@ -45,7 +45,7 @@ static void test_event_text__the_first_word_of_a_vocabulary_is_shown_too(void **
                         "owner_changed      epoch=2 index=17 state=unregistered");
 }
 
-static void test_event_text__a_number_that_is_no_word_stays_a_number(void **state)
+static void test_event_text__an_enum_value_out_of_range_is_printed_as_a_number(void **state)
 {
     (void)state;
     static const int64_t strange[] = {-1, 4711, INT64_MAX, INT64_MIN};
@@ -57,7 +57,7 @@ static void test_event_text__a_number_that_is_no_word_stays_a_number(void **stat
     }
 }
 
-static void test_event_text__a_kind_without_values_names_none(void **state)
+static void test_event_text__a_kind_without_named_values_prints_only_nonzero_raw_ones(void **state)
 {
     (void)state;
     assert_string_equal(line_of((struct event){.kind = EVENT_LEASE_GOT}), "lease_got");
@@ -68,10 +68,10 @@ static void test_event_text__a_kind_without_values_names_none(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_event_text__values_have_names_and_states_have_words),
-    cmocka_unit_test(test_event_text__the_first_word_of_a_vocabulary_is_shown_too),
-    cmocka_unit_test(test_event_text__a_number_that_is_no_word_stays_a_number),
-    cmocka_unit_test(test_event_text__a_kind_without_values_names_none),
+    cmocka_unit_test(test_event_text__values_are_labelled_and_enums_are_printed_by_name),
+    cmocka_unit_test(test_event_text__an_enum_value_of_zero_is_printed),
+    cmocka_unit_test(test_event_text__an_enum_value_out_of_range_is_printed_as_a_number),
+    cmocka_unit_test(test_event_text__a_kind_without_named_values_prints_only_nonzero_raw_ones),
 };
 
 UNIT_MAIN(tests);

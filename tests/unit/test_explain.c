@@ -32,11 +32,14 @@ static void test_explain__every_event_is_known(void **state)
     }
 }
 
-/* Whether the word is explained as something of that kind, and by that text (NULL: by any). A text
- * that is the word itself may have given way to a better one. */
+/* Whether the word has an explanation with this kind and text (NULL: any). A text that only repeats
+ * the word is not required, because the glossary may replace it. */
 static bool explained(const char *word, const char *kind, const char *text)
 {
-    text = text != NULL && strcasecmp(word, text) == 0 ? NULL : text;
+    if (text != NULL && strcasecmp(word, text) == 0) {
+        text = NULL;
+    }
+
     uint32_t n = explain_find(word, found, &near);
     for (uint32_t i = 0; i < n; i++) {
         if ((kind == NULL || strcmp(found[i].kind, kind) == 0) &&
@@ -44,6 +47,7 @@ static bool explained(const char *word, const char *kind, const char *text)
             return found[i].text[0] != '\0';
         }
     }
+
     print_message("'%s' is not explained as %s\n", word, kind != NULL ? kind : "anything");
     return false;
 }
@@ -90,11 +94,13 @@ static void test_explain__every_column_of_the_records_is_known(void **state)
     char dir[64];
     char path[128];
     int n = 0;
+
     small_topology(&topology);
     small_folder(dir, sizeof dir);
     snprintf(path, sizeof path, "%s/%s", dir, LOGGER_FILE);
     assert_int_equal(store_new(dir, &topology, &logger_backend, &store), ERR_OK);
     assert_int_equal(sqlite3_open_v2(path, &db, SQLITE_OPEN_READONLY, NULL), SQLITE_OK);
+
     for (unsigned t = 0; t < sizeof tables / sizeof *tables; t++) {
         sqlite3_stmt *s = NULL;
         assert_int_equal(sqlite3_prepare_v2(db, tables[t], -1, &s, NULL), SQLITE_OK);
@@ -104,6 +110,7 @@ static void test_explain__every_column_of_the_records_is_known(void **state)
         }
         sqlite3_finalize(s);
     }
+
     assert_true(n > 60);
     sqlite3_close(db);
     store_free(&store);
@@ -134,23 +141,26 @@ static void test_explain__every_check_is_known(void **state)
     for (size_t i = 0; i < n; i++) {
         assert_true(explained(checks[i].id, "invariant", checks[i].title));
     }
+
     const char *scenario = NULL;
     const struct promise *p = promised_nth(0, &scenario);
     assert_non_null(p);
     for (size_t i = 0; (p = promised_nth(i, &scenario)) != NULL; i++) {
         assert_true(explained(p->id, scenario, p->text));
     }
+
     const struct promise_judge *judges = promise_judges(&n);
     for (size_t i = 0; i < n; i++) {
         assert_true(explained(judges[i].word, NULL, judges[i].meaning));
     }
+
     const struct promise_condition *conditions = promise_conditions(&n);
     for (size_t i = 0; i < n; i++) {
         assert_true(explained(conditions[i].word, "when a promise counts", conditions[i].meaning));
     }
 }
 
-static void test_explain__every_class_verdict_state_and_link_is_known(void **state)
+static void test_explain__every_ledger_class_verdict_process_state_and_link_is_known(void **state)
 {
     (void)state;
     for (unsigned c = 0; c < LEDGER_LEFT_OUT; c++) {
@@ -188,7 +198,7 @@ static void test_explain__case_does_not_matter(void **state)
     assert_true(explain_find("home-1", found, &near) >= 1);
 }
 
-static void test_explain__nothing_means_the_nearest_word(void **state)
+static void test_explain__an_unknown_word_suggests_the_nearest_one(void **state)
 {
     (void)state;
     assert_int_equal(explain_find("raft_servin", found, &near), 0);
@@ -205,9 +215,9 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_explain__every_exit_code_is_known),
     cmocka_unit_test(test_explain__every_fault_is_known),
     cmocka_unit_test(test_explain__every_check_is_known),
-    cmocka_unit_test(test_explain__every_class_verdict_state_and_link_is_known),
+    cmocka_unit_test(test_explain__every_ledger_class_verdict_process_state_and_link_is_known),
     cmocka_unit_test(test_explain__case_does_not_matter),
-    cmocka_unit_test(test_explain__nothing_means_the_nearest_word),
+    cmocka_unit_test(test_explain__an_unknown_word_suggests_the_nearest_one),
 };
 
 UNIT_MAIN(tests);

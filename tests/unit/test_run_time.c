@@ -5,43 +5,43 @@
 static struct run_time moment;
 static const char *likely;
 
-static void is(const char *text, enum run_time_origin origin, int64_t us)
+static void expect_time(const char *text, enum run_time_origin origin, int64_t us)
 {
     assert_int_equal(run_time_parse(text, &moment, &likely), ERR_OK);
     assert_int_equal(moment.origin, origin);
     assert_int_equal(moment.us, us);
 }
 
-static void test_run_time__offsets_count_from_what_they_name(void **state)
+static void test_run_time__offsets_count_from_begin_fault_or_end(void **state)
 {
     (void)state;
-    is("12.5s", RUN_TIME_BEGIN, 12500000);
-    is("+12.5s", RUN_TIME_BEGIN, 12500000);
-    is("300ms", RUN_TIME_BEGIN, 300000);
-    is("95.5ms", RUN_TIME_BEGIN, 95500);
-    is("fault+0.095503s", RUN_TIME_FAULT, 95503);
-    is("2", RUN_TIME_BEGIN, 2000000);
-    is("1.5m", RUN_TIME_BEGIN, 90000000);
-    is("begin+2s", RUN_TIME_BEGIN, 2000000);
-    is("begin", RUN_TIME_BEGIN, 0);
-    is("fault", RUN_TIME_FAULT, 0);
-    is("fault+0.3s", RUN_TIME_FAULT, 300000);
-    is("fault-1s", RUN_TIME_FAULT, -1000000);
-    is("end", RUN_TIME_END, 0);
-    is("end-1m", RUN_TIME_END, -60000000);
+    expect_time("12.5s", RUN_TIME_BEGIN, 12500000);
+    expect_time("+12.5s", RUN_TIME_BEGIN, 12500000);
+    expect_time("300ms", RUN_TIME_BEGIN, 300000);
+    expect_time("95.5ms", RUN_TIME_BEGIN, 95500);
+    expect_time("fault+0.095503s", RUN_TIME_FAULT, 95503);
+    expect_time("2", RUN_TIME_BEGIN, 2000000);
+    expect_time("1.5m", RUN_TIME_BEGIN, 90000000);
+    expect_time("begin+2s", RUN_TIME_BEGIN, 2000000);
+    expect_time("begin", RUN_TIME_BEGIN, 0);
+    expect_time("fault", RUN_TIME_FAULT, 0);
+    expect_time("fault+0.3s", RUN_TIME_FAULT, 300000);
+    expect_time("fault-1s", RUN_TIME_FAULT, -1000000);
+    expect_time("end", RUN_TIME_END, 0);
+    expect_time("end-1m", RUN_TIME_END, -60000000);
 }
 
-static void test_run_time__times_of_the_wall_have_a_zone(void **state)
+static void test_run_time__wall_clock_times_honour_their_zone_and_default_to_utc(void **state)
 {
     (void)state;
-    is("1970-01-01T00:00:10Z", RUN_TIME_WALL, 10000000);
-    is("1970-01-01T00:00:10.25Z", RUN_TIME_WALL, 10250000);
-    is("1970-01-01T00:00:10", RUN_TIME_WALL, 10000000);
-    is("1970-01-01 02:00:10+02:00", RUN_TIME_WALL, 10000000);
-    is("1969-12-31T23:30:10.5-00:30", RUN_TIME_WALL, 10500000);
+    expect_time("1970-01-01T00:00:10Z", RUN_TIME_WALL, 10000000);
+    expect_time("1970-01-01T00:00:10.25Z", RUN_TIME_WALL, 10250000);
+    expect_time("1970-01-01T00:00:10", RUN_TIME_WALL, 10000000);
+    expect_time("1970-01-01 02:00:10+02:00", RUN_TIME_WALL, 10000000);
+    expect_time("1969-12-31T23:30:10.5-00:30", RUN_TIME_WALL, 10500000);
 }
 
-static void test_run_time__what_is_no_moment_is_refused(void **state)
+static void test_run_time__malformed_times_are_refused(void **state)
 {
     (void)state;
     static const char *const bad[] = {"",
@@ -67,20 +67,21 @@ static void test_run_time__what_is_no_moment_is_refused(void **state)
     }
 }
 
-static void test_run_time__a_slip_of_the_pen_is_recognised(void **state)
+static void test_run_time__a_misspelt_origin_suggests_the_nearest_one(void **state)
 {
     (void)state;
     assert_int_equal(run_time_parse("falt+3s", &moment, &likely), ERR_UNKNOWN);
     assert_string_equal(likely, "fault");
+
     assert_int_equal(run_time_parse("yesterday", &moment, &likely), ERR_UNKNOWN);
     assert_null(likely);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_run_time__offsets_count_from_what_they_name),
-    cmocka_unit_test(test_run_time__times_of_the_wall_have_a_zone),
-    cmocka_unit_test(test_run_time__what_is_no_moment_is_refused),
-    cmocka_unit_test(test_run_time__a_slip_of_the_pen_is_recognised),
+    cmocka_unit_test(test_run_time__offsets_count_from_begin_fault_or_end),
+    cmocka_unit_test(test_run_time__wall_clock_times_honour_their_zone_and_default_to_utc),
+    cmocka_unit_test(test_run_time__malformed_times_are_refused),
+    cmocka_unit_test(test_run_time__a_misspelt_origin_suggests_the_nearest_one),
 };
 
 UNIT_MAIN(tests);

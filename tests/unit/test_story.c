@@ -19,14 +19,14 @@
 #define FLEET   ((struct proc_id){7})
 
 static struct topology topology;
-static char told[4096];
+static char printed[4096];
 
-static void hear(void *context, const struct event *e, const char *sentence)
+static void collect(void *context, const struct event *e, const char *sentence)
 {
     (void)context;
     (void)e;
-    strncat(told, sentence, sizeof told - strlen(told) - 2);
-    strcat(told, "\n");
+    strncat(printed, sentence, sizeof printed - strlen(printed) - 2);
+    strcat(printed, "\n");
 }
 
 static void set_up(void)
@@ -38,13 +38,14 @@ static void set_up(void)
     topology.agents_n = 1;
     topology.agents[0] =
         (struct topology_agents){.first = 5001, .count = 2, .phone = 1001, .pair = 5000};
-    told[0] = '\0';
+    printed[0] = '\0';
 }
 
 static const char *story_of(struct call_id call, const struct event *events, size_t n,
                             const char *row_or_null)
 {
     struct story *s = story_new(&topology, call);
+
     for (size_t i = 0; i < n; i++) {
         story_link(s, &events[i]);
     }
@@ -54,22 +55,23 @@ static const char *story_of(struct call_id call, const struct event *events, siz
     if (row_or_null != NULL) {
         story_row(s, 177, row_or_null);
     }
+
     assert_int_equal(story_known(s), n > 0 || row_or_null != NULL);
-    told[0] = '\0';
-    story_tell(s, hear, NULL);
+    printed[0] = '\0';
+    story_tell(s, collect, NULL);
     story_free(&s);
-    return told;
+    return printed;
 }
 
-/* Of a leg at the agent's phone. */
+/* An event of CALL at the agent's phone. */
 /* clang-format off */
-#define AT_PHONE(name, who, ...) \
-    {.kind = EVENT_##name, .proc = (who), .device = {1}, .call = CALL, __VA_ARGS__}
+#define AT_PHONE(name, source, ...) \
+    {.kind = EVENT_##name, .proc = (source), .device = {1}, .call = CALL, __VA_ARGS__}
 /* clang-format on */
 
 #define STORY(events) story_of(CALL, events, sizeof(events) / sizeof((events)[0]), NULL)
 
-static void test_story__failure_and_its_partial_row_are_told_with_the_cause(void **state)
+static void test_story__a_crash_and_the_partial_record_are_printed_with_the_cause(void **state)
 {
     (void)state;
     set_up();
@@ -106,6 +108,7 @@ static void test_story__failure_and_its_partial_row_are_told_with_the_cause(void
         {.kind = EVENT_REGISTERED, .proc = FLEET, .peer = SUB2, .device = {1}},
         {.kind = EVENT_FAULT, .proc = PUB, .peer = SUB2, .text = "hang", .value2 = FAULT_HANG},
     };
+
     assert_string_equal(
         story_of(CALL, events, sizeof events / sizeof events[0], "26 s (talk 26), partial"),
         "1009 dials 80001 (route point RP80001), at sub1\n"
@@ -128,7 +131,7 @@ static void test_story__failure_and_its_partial_row_are_told_with_the_cause(void
         "1001 registers at sub2\n");
 }
 
-static void test_story__what_its_phones_lose_later_is_not_of_the_story(void **state)
+static void test_story__a_callmanager_lost_after_the_call_is_left_out(void **state)
 {
     (void)state;
     set_up();
@@ -154,6 +157,7 @@ static void test_story__what_its_phones_lose_later_is_not_of_the_story(void **st
         {.kind = EVENT_DEVICE_LOST, .proc = FLEET, .peer = SUB2, .device = {1}},
         {.kind = EVENT_REGISTERED, .proc = FLEET, .peer = SUB1, .device = {1}},
     };
+
     assert_string_equal(STORY(events), "1001 rings, at sub1; it is the phone of agent 5001\n"
                                        "fault: partition one-way of the network\n"
                                        "1001 loses its CallManager (sub1): the service is gone\n"
@@ -161,7 +165,7 @@ static void test_story__what_its_phones_lose_later_is_not_of_the_story(void **st
                                        "1001 registers at sub2\n");
 }
 
-static void test_story__calls_that_became_one_are_one_story(void **state)
+static void test_story__calls_joined_by_a_transfer_are_one_story(void **state)
 {
     (void)state;
     set_up();
@@ -192,6 +196,7 @@ static void test_story__calls_that_became_one_are_one_story(void **state)
          .value = LEG_CONNECTED,
          .value2 = (int64_t)CONSULT.v},
     };
+
     static const char *const both =
         "1002 rings, at sub1; it is the phone of agent 5002\n"
         "1001 presses transfer_complete: join the held party with the "
@@ -254,6 +259,7 @@ static void test_story__an_agent_is_followed_until_the_record_is_written(void **
          .value = KEY,
          .value2 = 9},
     };
+
     assert_string_equal(STORY(events),
                         "icma routes it to agent 5001 (phone 1001)\n"
                         "agent 5001: reserved for a call on its way\n"
@@ -264,7 +270,7 @@ static void test_story__an_agent_is_followed_until_the_record_is_written(void **
                         "row 9\n");
 }
 
-static void test_story__a_row_that_no_event_tells_of_is_told(void **state)
+static void test_story__a_record_without_events_is_printed(void **state)
 {
     (void)state;
     set_up();
@@ -272,8 +278,8 @@ static void test_story__a_row_that_no_event_tells_of_is_told(void **state)
     assert_string_equal(story_of(CALL, NULL, 0, NULL), "");
 }
 
-/* Values of a damaged file are numbers that stand for nothing. */
-static void test_story__strange_values_are_no_sentence_or_a_harmless_one(void **state)
+/* A damaged file may hold any number in an event. */
+static void test_story__event_values_out_of_range_do_not_crash(void **state)
 {
     (void)state;
     set_up();
@@ -293,12 +299,13 @@ static void test_story__strange_values_are_no_sentence_or_a_harmless_one(void **
     }
 }
 
-static void test_story__a_call_that_was_sent_on_often_is_one_story(void **state)
+static void test_story__a_chain_of_100_linked_calls_is_one_story(void **state)
 {
     (void)state;
     const uint64_t calls = 100;
     set_up();
     struct story *s = story_new(&topology, CALL);
+
     for (unsigned round = 0; round < 2; round++) {
         for (uint64_t i = 1; i < calls; i++) {
             const struct event e = {.kind = EVENT_CALL_STATE,
@@ -307,22 +314,27 @@ static void test_story__a_call_that_was_sent_on_often_is_one_story(void **state)
                                     .call = {CALL.v + i},
                                     .value = LEG_HOLDING,
                                     .value2 = (int64_t)(CALL.v + i - 1)};
-            (round == 0 ? story_link : story_take)(s, &e);
+            if (round == 0) {
+                story_link(s, &e);
+            } else {
+                story_take(s, &e);
+            }
         }
     }
+
     assert_true(story_has(s, (struct call_id){CALL.v + calls - 1}));
     assert_false(story_has(s, (struct call_id){CALL.v + calls}));
     story_free(&s);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_story__a_call_that_was_sent_on_often_is_one_story),
-    cmocka_unit_test(test_story__failure_and_its_partial_row_are_told_with_the_cause),
-    cmocka_unit_test(test_story__what_its_phones_lose_later_is_not_of_the_story),
-    cmocka_unit_test(test_story__calls_that_became_one_are_one_story),
+    cmocka_unit_test(test_story__a_chain_of_100_linked_calls_is_one_story),
+    cmocka_unit_test(test_story__a_crash_and_the_partial_record_are_printed_with_the_cause),
+    cmocka_unit_test(test_story__a_callmanager_lost_after_the_call_is_left_out),
+    cmocka_unit_test(test_story__calls_joined_by_a_transfer_are_one_story),
     cmocka_unit_test(test_story__an_agent_is_followed_until_the_record_is_written),
-    cmocka_unit_test(test_story__a_row_that_no_event_tells_of_is_told),
-    cmocka_unit_test(test_story__strange_values_are_no_sentence_or_a_harmless_one),
+    cmocka_unit_test(test_story__a_record_without_events_is_printed),
+    cmocka_unit_test(test_story__event_values_out_of_range_do_not_crash),
 };
 
 UNIT_MAIN(tests);

@@ -6,12 +6,14 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/plural.h"
+#include "node/base/proc_set.h"
 
 #define SETTLE_MS 10000
 #define POLL_MS   30
 #define LEASE_MS  5000
 
-/* A side whose CTI Manager lost its power believes in it for a while, and is active. */
+/* Whether the PG pair has an active side whose CTI Manager is up. After that node loses power, the
+ * side stays active until it detects the loss. */
 static bool is_controlled(const struct scene *s, const struct topology *t, uint32_t pair)
 {
     struct proc_id side = scene_active(s, t, pair);
@@ -19,25 +21,28 @@ static bool is_controlled(const struct scene *s, const struct topology *t, uint3
            s->procs[topology_proc_of(t, side)->ctimanager_node.v - 1].state == SCENE_UP;
 }
 
-/* Whether everything that can be served is served. */
-static bool is_calm(struct view *s)
+/* Survey the cluster. It has settled if Raft has a leader, every device is at its home node or
+ * busy in a call, and every PG pair has a working active side. */
+static bool has_settled(struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
     struct scene_homes homes;
+
     survey_take(s->desk, &s->cluster, POLL_MS * 5, &s->scene);
     if (!proc_id_some(s->scene.leader) ||
         survey_homes(s->desk, &s->cluster, &s->scene, &homes) != ERR_OK) {
         return false;
     }
-    bool calm = homes.at_home + homes.away_busy >= homes.total;
-    for (uint32_t i = 0; i < t->procs_n && calm; i++) {
+
+    bool settled = homes.at_home + homes.away_busy >= homes.total;
+    for (uint32_t i = 0; i < t->procs_n && settled; i++) {
         const struct topology_proc *p = &t->procs[i];
-        calm = p->kind != PROC_PG || is_controlled(&s->scene, t, p->pair);
+        settled = p->kind != PROC_PG || is_controlled(&s->scene, t, p->pair);
     }
-    return calm;
+    return settled;
 }
 
-/* Too few nodes are left to agree on anything, and each of them knows: nothing more can come. */
+/* The quorum is lost and every lease has expired, so no recovery can follow. */
 static bool is_stranded(const struct view *s)
 {
     const struct scene *v = &s->scene;
@@ -45,11 +50,12 @@ static bool is_stranded(const struct view *s)
     for (uint32_t i = 0; i < s->cluster.topology.procs_n; i++) {
         leased = leased || (v->procs[i].state == SCENE_UP && v->procs[i].node.lease);
     }
+
     return v->nodes_up * 2 <= v->nodes && !leased;
 }
 
-/* What the story ends with, if not with everybody being served again. */
-static void tell_end(const struct view *s, bool calm)
+/* Print why the cluster has not recovered, if it has not. */
+static void print_end(const struct view *s, bool settled)
 {
     const struct scene *v = &s->scene;
     if (is_stranded(s)) {
@@ -57,7 +63,7 @@ static void tell_end(const struct view *s, bool calm)
                          "new calls begin",
                          v->nodes_up, v->nodes, plural_of(v->nodes_up, "runs", "run"));
         outcome_advice("next:", "rehome heal");
-    } else if (!calm && !tick_interrupted()) {
+    } else if (!settled && !tick_interrupted()) {
         outcome_progress("it has not settled after %d s",
                          SETTLE_MS / 1000 * (int)slowdown_of(&s->cluster.topology));
         outcome_advice("next:", "rehome status");
@@ -68,27 +74,35 @@ void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t
 {
     int64_t until = tick_now_us() + (int64_t)SETTLE_MS * 1000 * slowdown_of(&s->cluster.topology);
     const int64_t over = for_ms > 0 ? t0_us + (int64_t)for_ms * 1000 : INT64_MAX;
-    int64_t calm_since = 0;
-    bool calm = false;
+    int64_t settled_since = 0;
+    bool settled = false;
     struct narrate *u = narrate_new(&s->cluster, t0_us, quiet);
+
     tick_catch_interrupts();
     while (tick_now_us() < until && tick_now_us() < over && !tick_interrupted()) {
-        calm = is_calm(s) || is_stranded(s);
+        settled = has_settled(s) || is_stranded(s);
         narrate_step(u);
-        calm_since = !calm ? 0 : calm_since == 0 ? tick_now_us() : calm_since;
-        if (calm && tick_now_us() - calm_since > (int64_t)steady_ms * 1000) {
+
+        if (!settled) {
+            settled_since = 0;
+        } else if (settled_since == 0) {
+            settled_since = tick_now_us();
+        }
+        if (settled && tick_now_us() - settled_since > (int64_t)steady_ms * 1000) {
             break;
         }
+
         tick_sleep_ms(POLL_MS * slowdown_of(&s->cluster.topology));
     }
+
     narrate_end(u);
     narrate_free(&u);
     if (!quiet) {
-        tell_end(s, calm || tick_now_us() >= over);
+        print_end(s, settled || tick_now_us() >= over);
     }
 }
 
-/* How long a cut of the network may last before all who are to notice it have. */
+/* How long the phones may take to detect a network cut by missed keepalives, plus a margin. */
 static uint32_t notice_ms(const struct topology *t)
 {
     int64_t us = t->timers.phone_keepalive.us * t->timers.phone_misses;
@@ -99,6 +113,7 @@ void aftermath_lease(struct view *s, struct proc_id id)
 {
     int64_t until = tick_now_us() + (int64_t)LEASE_MS * 1000 * slowdown_of(&s->cluster.topology);
     const struct topology_proc *p = topology_proc_of(&s->cluster.topology, id);
+
     tick_catch_interrupts();
     while (p->kind == PROC_NODE && tick_now_us() < until && !tick_interrupted()) {
         survey_take(s->desk, &s->cluster, POLL_MS * 5, &s->scene);
@@ -126,15 +141,19 @@ int aftermath_follow(struct view *s, const struct options *o, const struct fault
     if (!o->no_wait) {
         aftermath_watch(s, f->at_us, notice_ms(t), for_ms, o->quiet);
     }
+
     if (for_ms > 0) {
         aftermath_until(f->at_us + (int64_t)for_ms * 1000);
         outcome_need(break_undo(s->desk, &s->cluster, f->id));
     }
-    for (uint16_t v = 1; v <= t->procs_n && for_ms > 0 && !o->no_wait; v++) {
-        if ((faults_met(t, f) >> v & 1) != 0) {
-            aftermath_lease(s, (struct proc_id){v});
+
+    if (for_ms > 0 && !o->no_wait) {
+        const uint64_t affected = faults_met(t, f) & proc_set_all(t);
+        PROC_SET_EACH (id, affected) {
+            aftermath_lease(s, id);
         }
     }
+
     if (o->json) {
         char undo[FAULTS_TEXT_LEN];
         json_t *made = faults_one_json(t, f);
@@ -143,5 +162,6 @@ int aftermath_follow(struct view *s, const struct options *o, const struct fault
         json_object_set_new(made, "undo", json_string(undo));
         table_json(made);
     }
+
     return OUTCOME_DONE;
 }

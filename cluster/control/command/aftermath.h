@@ -11,14 +11,14 @@
  * if `quiet`. */
 void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t for_ms,
                      bool quiet);
-/* Finish a command whose fault is noticed by silence or delay: watch the fault, undo it after
- * `for_ms` (0: never) unless somebody else did, and print its JSON. Returns the exit code. */
+/* Finish a command whose fault is detected only by a timeout: print its effects, undo it after
+ * `for_ms` (0: never) unless it was healed meanwhile, and print its JSON. Returns the exit code. */
 int aftermath_follow(struct view *s, const struct options *o, const struct fault *f,
                      uint32_t for_ms);
-/* Wait until a node that is back has a lease: it is not cut off any more. Without a leader there is
- * no lease to wait for. */
+/* Wait until a restarted or reconnected node holds a lease again. Returns at once for a spare, for
+ * a process that is not a node, and without a quorum. */
 void aftermath_lease(struct view *s, struct proc_id id);
-/* Sleep until this moment, or until somebody presses ^C. */
+/* Sleep until `until_us`, or until ^C. */
 void aftermath_until(int64_t until_us);
 
 #endif

@@ -5,6 +5,7 @@
 #include "cluster/control/command/command.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/wrap.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -17,8 +18,8 @@
 #define MEASUREMENTS "registrations|failover|rehome|events|restart"
 static const struct measurement {
     bench_run *run;
-    const char *options;    /* that it takes */
-    uint32_t phones, count; /* unless they say otherwise */
+    const char *options;    /* the options that this measurement accepts */
+    uint32_t phones, count; /* defaults of --phones and --count */
 } measurements[] = {
     {bench_registrations, "--clients --rate --duration --count --node", 0, BENCH_LOAD_MAX},
     {bench_failover, "--rounds --how", 0, 0},
@@ -27,15 +28,15 @@ static const struct measurement {
     {bench_restart, "--phones --count", PHONES_MAX, BENCH_LOAD_MAX}};
 
 static const struct measurement *chosen;
-static struct bench_options wish;
+static struct bench_options bench;
 static const char *clients, *rate, *duration, *count, *node, *rounds, *how, *phones, *agents;
 
-static uint32_t number(const char *option, const char *text, uint32_t otherwise, uint32_t max)
+static uint32_t number(const char *option, const char *text, uint32_t otherwise, uint32_t limit)
 {
-    return text != NULL ? options_number(option, text, 1, max) : otherwise;
+    return text != NULL ? options_number(option, text, 1, limit) : otherwise;
 }
 
-static void check_words(const struct options *o)
+static void check_options(const struct options *o)
 {
     chosen = &measurements[options_choice("measurement", o->args[0], MEASUREMENTS)];
     for (const struct option_row *row = command_bench_spec.rows; row->name != NULL; row++) {
@@ -45,7 +46,8 @@ static void check_words(const struct options *o)
                                chosen->options));
         }
     }
-    wish = (struct bench_options){
+
+    bench = (struct bench_options){
         .clients = number("--clients", clients, 1000, CLIENTS_MAX),
         .per_s = number("--rate", rate, 0, BENCH_LOAD_MAX),
         .duration_ms = duration != NULL ? options_duration_ms("--duration", duration) : 2000,
@@ -54,9 +56,9 @@ static void check_words(const struct options *o)
         .phones = number("--phones", phones, chosen->phones, PHONES_MAX),
         .at_follower = node != NULL && options_choice("node", node, "leader|follower") == 1,
         .hang = how != NULL && options_choice("way", how, "crash|hang") == 1};
-    wish.agents =
-        number("--agents", agents, 0, wish.phones < AGENTS_MAX ? wish.phones : AGENTS_MAX);
-    if (wish.duration_ms == 0 || wish.duration_ms > DURATION_MS_MAX) {
+    bench.agents = number("--agents", agents, 0, min(bench.phones, AGENTS_MAX));
+
+    if (bench.duration_ms == 0 || bench.duration_ms > DURATION_MS_MAX) {
         exit(outcome_error(OUTCOME_USAGE, "rehome bench registrations --duration 5s",
                            "--duration is between 1ms and %ds", DURATION_MS_MAX / 1000));
     }
@@ -83,9 +85,9 @@ const struct options_spec command_bench_spec = {
              {"agents", 0, "N", "rehome: add this many agents and a PG pair", NULL, &agents}},
     .args_min = 1,
     .args_max = 1,
-    .check = check_words};
+    .check = check_options};
 
-static long long fact(const json_t *machine, const char *key)
+static long long machine_number(const json_t *machine, const char *key)
 {
     return json_integer_value(json_object_get(machine, key));
 }
@@ -95,24 +97,29 @@ int command_bench(const struct options *o, struct view *s)
     struct workdir workdir;
     char words[BENCH_WORDS_LEN];
     (void)s;
+
     outcome_need(workdir_find(&workdir));
     outcome_need(workdir_make_folder(workdir.root));
-    outcome_need(workdir_room(workdir.root, SITE_MIB + wish.count / 1024));
+    outcome_need(workdir_room(workdir.root, SITE_MIB + bench.count / 1024));
+
     json_t *machine = bench_machine_json(workdir.root);
     const bool durable = json_is_false(json_object_get(machine, "disk_in_memory"));
     json_t *root = json_pack("{s:i, s:s, s:i, s:b}", "schema", 1, "bench", o->args[0], "nodes", 3,
                              "durable", durable);
-    json_object_update_new(root, chosen->run(&wish, words));
+    json_object_update_new(root, chosen->run(&bench, words));
     json_object_set_new(root, "machine", machine);
     bench_site_down();
+
     if (o->json) {
         table_json(root);
         return OUTCOME_DONE;
     }
+
     wrap_line(stdout, words);
     snprintf(words, sizeof words, "on %lld cores of %s; a synced write takes %lld us%s",
-             fact(machine, "cores"), json_string_value(json_object_get(machine, "cpu")),
-             fact(machine, "sync_us"), durable ? "" : ", in memory: nothing is durable there");
+             machine_number(machine, "cores"), json_string_value(json_object_get(machine, "cpu")),
+             machine_number(machine, "sync_us"),
+             durable ? "" : ", in memory: nothing is durable there");
     wrap_line(stdout, words);
     json_decref(root);
     return OUTCOME_DONE;

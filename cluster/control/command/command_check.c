@@ -1,4 +1,4 @@
-/* check, report: a run that is over, or the cluster that runs, judged again. */
+/* check, report: judge a recorded run, or the running cluster so far. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/look/recorded_run.h"
@@ -19,7 +19,7 @@ static const char *output; /* NULL: beside the run */
 static const char *junit, *against;
 static bool export_history;
 
-/* The folder of a run that is named in any of the ways. */
+/* The folder of a run that is given by its id, its folder or its run file; NULL: the latest. */
 static void find_run(const char *word_or_null, char *ret_folder, size_t size)
 {
     struct stat st;
@@ -29,14 +29,15 @@ static void find_run(const char *word_or_null, char *ret_folder, size_t size)
     }
 }
 
-/* Without a name, the cluster that runs is judged by what it recorded until now; NULL: none does.
- */
-static json_t *judge_living(const struct options *o)
+/* If no run is named, judge what the running cluster has recorded so far. NULL if a run is named
+ * or no cluster is running. */
+static json_t *judge_running(const struct options *o)
 {
     static struct cluster cluster;
     struct workdir workdir;
     char name[NAME_LEN];
     json_t *verdict = NULL;
+
     outcome_need(workdir_find(&workdir));
     if (o->args_n == 0 && workdir_running_one(&workdir, name)) {
         outcome_need(workdir_cluster(o->cluster, &cluster));
@@ -45,11 +46,11 @@ static json_t *judge_living(const struct options *o)
     return verdict;
 }
 
-/* That one, else the named run, else the newest. */
+/* The verdict of the named run; without a name, of the running cluster, or else the latest run. */
 static json_t *judge_run(const struct options *o)
 {
     char folder[WORKDIR_PATH_MAX];
-    json_t *verdict = judge_living(o);
+    json_t *verdict = judge_running(o);
     if (verdict == NULL) {
         find_run(o->args[0], folder, sizeof folder);
         outcome_need(judge_again(folder, output, &verdict));
@@ -77,11 +78,13 @@ static int print_history(const struct options *o)
             OUTCOME_USAGE, "rehome check latest --export-history >history.edn",
             "--export-history prints no verdict, so it excludes --json and --junit");
     }
-    json_decref(judge_living(o)); /* which is the newest run then */
+
+    json_decref(judge_running(o)); /* this makes a running cluster the latest run */
     open_run(o->args[0], &run);
-    return jepsen_write(stdout, &run.judged.run.history) == ERR_OK
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_IO, NULL, "%s: there is not enough memory", run.folder);
+    if (jepsen_write(stdout, &run.judged.run.history) != ERR_OK) {
+        return outcome_error(OUTCOME_IO, NULL, "%s: there is not enough memory", run.folder);
+    }
+    return OUTCOME_DONE;
 }
 
 const struct options_spec command_check_spec = {
@@ -129,6 +132,7 @@ static void report_one(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
         exit(outcome_error(OUTCOME_EXISTS, "rehome report -o FILE",
                            "neither the run's folder nor the state folder can be written"));
     }
+
     if (output != NULL && strcmp(ret_path, output) != 0) {
         outcome_need(judge_copy(ret_path, output));
         snprintf(ret_path, WORKDIR_PATH_MAX, "%s", output);
@@ -140,9 +144,11 @@ static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
     static struct opened runs[2];
     const char *names[2];
     struct out_file page;
-    open_run(against, &runs[1]); /* while `latest` is what it was */
-    json_decref(judge_living(o));
+
+    open_run(against, &runs[1]); /* first, because judging a running cluster changes `latest` */
+    json_decref(judge_running(o));
     open_run(o->args[0], &runs[0]);
+
     for (int i = 0; i < 2; i++) {
         const char *slash = strrchr(runs[i].folder, '/');
         names[i] = slash != NULL && slash[1] != '\0' ? slash + 1 : runs[i].folder;
@@ -153,6 +159,7 @@ static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
                               runs[i].folder));
         }
     }
+
     against_write(out_file_begin(&page),
                   (const struct judged *const[]){&runs[0].judged, &runs[1].judged}, names);
     snprintf(ret_path, WORKDIR_PATH_MAX, "%.*s%s", WORKDIR_PATH_MAX - 16,
@@ -164,7 +171,12 @@ int command_report(const struct options *o, struct view *s)
 {
     (void)s;
     char path[WORKDIR_PATH_MAX] = "";
-    (against != NULL ? report_two : report_one)(o, path);
+    if (against != NULL) {
+        report_two(o, path);
+    } else {
+        report_one(o, path);
+    }
+
     if (o->json) {
         table_json(json_pack("{s:i, s:o}", "schema", 1, "report", json_text_of(path)));
     } else {

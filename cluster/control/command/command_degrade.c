@@ -1,4 +1,4 @@
-/* disk, clock, starve. */
+/* disk, clock, starve: faults that degrade one process. */
 #include "cluster/control/cluster/break.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/command/command.h"
@@ -7,29 +7,34 @@
 #include <stdlib.h>
 
 static const char *time_word, *dose_words[DOSE_PARTS];
-static bool asked[FAULT_COUNT]; /* by an option without a dose */
+static bool asked[FAULT_COUNT]; /* the fault kinds that the options select */
 static struct fault fault;
 
-/* Each option stands for one fault; `command` has to be given exactly one. */
+/* Set `fault` from the options. Each option selects one fault kind; exit unless exactly one is
+ * given. */
 static void choose(const char *command, const char *options)
 {
     char next[NAME_LEN];
     uint32_t n = 0;
+
     (void)degrading_dose(dose_words, &fault.dose);
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
             asked[k] = asked[k] || (dose_words[p] != NULL && dose_parts(k) == 1u << p);
         }
-        fault.kind = asked[k] ? k : fault.kind;
-        n += asked[k];
+        if (asked[k]) {
+            fault.kind = k;
+            n++;
+        }
     }
+
     if (n != 1) {
         snprintf(next, sizeof next, "rehome %s --help", command);
         exit(outcome_error(OUTCOME_USAGE, next, "%s needs %s", command, options));
     }
 }
 
-static int know_target(const struct options *o, const struct cluster *c)
+static int check_target(const struct options *o, const struct cluster *c)
 {
     return target_known(o->args[0], &c->topology);
 }
@@ -38,16 +43,18 @@ static int degrade(const struct options *o, struct view *s)
 {
     struct proc_id id = {0};
     outcome_need(target_find(o->args[0], &s->cluster.topology, &s->scene, &id));
+
     const struct topology_proc *p = topology_proc_of(&s->cluster.topology, id);
     const char *lack = break_lacks(p, SERVICE_NONE, fault.kind);
     if (lack != NULL) {
         return outcome_error(OUTCOME_USAGE, "rehome status", "%s %s", p->name, lack);
     }
+
     snprintf(fault.target, sizeof fault.target, "%s", p->name);
     return degrading_do(o, s, &fault, time_word);
 }
 
-#define OF_A_TARGET .args_doc = "TARGET", .args_min = 1, .args_max = 1, .fits = know_target
+#define OF_A_TARGET .args_doc = "TARGET", .args_min = 1, .args_max = 1, .fits = check_target
 
 static void check_disk(const struct options *o)
 {

@@ -1,4 +1,4 @@
-/* phone, agent, config, forward: orders to one process, and what undoes them. */
+/* phone, agent, config, forward: send one command to a process, and print how to undo it. */
 #include "cluster/control/cluster/faults.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/terminal/table.h"
@@ -13,13 +13,13 @@
 #include <string.h>
 
 #define ORDER_MS      8000   /* longer than any process waits for an effect */
-#define NOTICE_MS     200    /* of an order whose effect nobody waits for */
-#define AFTER_CALL_MS 120000 /* what is noted for after a call is waited for so long */
-#define LOOK_MS       100
-#define APPLY_MS      2000 /* a follower hears at the next heartbeat that an entry is committed */
-#define APPLY_LOOK_MS 10
-#define NO_WAIT       1 /* op_command.value: answer when it is asked */
-#define NOTED         1 /* op_done.value: it takes effect after the call */
+#define NOTICE_MS     200    /* with --no-wait, how long to wait for a refusal */
+#define AFTER_CALL_MS 120000 /* the wait for a request that is deferred until the call ends */
+#define POLL_MS       100
+#define APPLY_MS      2000 /* a follower learns of a commit with the next heartbeat */
+#define APPLY_POLL_MS 10
+#define NO_WAIT       1 /* op_command.value: reply at once, not when it has taken effect */
+#define DEFERRED      1 /* op_done.value: the request is deferred until the call ends */
 
 struct word {
     const char *word;
@@ -65,65 +65,71 @@ static int done(const struct options *o, const char *what, const char *undo)
     return OUTCOME_DONE;
 }
 
-/* Without `wait` only a refusal is waited for. */
-static void order(const struct view *s, struct proc_id to, const struct msg_op_command *command,
-                  bool wait, struct msg_op_done *ret_done)
+/* Send a command, and exit if it fails. Without `wait`, wait only briefly, for a refusal. */
+static void send_command(const struct view *s, struct proc_id to,
+                         const struct msg_op_command *command, bool wait,
+                         struct msg_op_done *ret_done)
 {
     const struct msg m = {.kind = MSG_OP_COMMAND, .op_command = *command};
-    outcome_need(wait ? operator_order(s->desk, to, &m, ORDER_MS, ret_done)
-                      : operator_tell(s->desk, to, &m, NOTICE_MS, ret_done));
+    if (wait) {
+        outcome_need(operator_order(s->desk, to, &m, ORDER_MS, ret_done));
+    } else {
+        outcome_need(operator_tell(s->desk, to, &m, NOTICE_MS, ret_done));
+    }
 }
 
-/* A node that lives and has not applied the entry at this index; 0: all have. */
-static struct proc_id behind(const struct scene *scene, const struct topology *t, uint64_t index)
+/* A running member that has not applied the Raft entry `index`; none if all have. */
+static struct proc_id lagging_node(const struct scene *scene, const struct topology *t,
+                                   uint64_t index)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &scene->procs[i];
-        if (t->procs[i].kind == PROC_NODE &&
-            !scene_spare(scene, t, (struct proc_id){(uint16_t)(i + 1)}) && p->state == SCENE_UP &&
+        const struct proc_id id = {(uint16_t)(i + 1)};
+        if (t->procs[i].kind == PROC_NODE && !scene_spare(scene, t, id) && p->state == SCENE_UP &&
             p->node.applied < index) {
-            return (struct proc_id){(uint16_t)(i + 1)};
+            return id;
         }
     }
     return (struct proc_id){0};
 }
 
-/* A write is done when the nodes go by it: the one that answered has applied it, the others hear a
- * little later that it is committed. One that is cut off does not, and is named. */
+/* Wait until every running member has applied the Raft entry `index`. The node that replied has;
+ * the others learn of the commit a little later. A node that stays behind is reported. */
 static void wait_for_nodes(struct view *s, uint64_t index)
 {
     const struct topology *t = &s->cluster.topology;
     int64_t until = tick_now_us() + APPLY_MS * 1000LL;
     struct proc_id late;
+
     for (;;) {
         survey_take(s->desk, &s->cluster, APPLY_MS, &s->scene);
-        late = behind(&s->scene, t, index);
+        late = lagging_node(&s->scene, t, index);
         if (!proc_id_some(late) || tick_now_us() >= until) {
             break;
         }
-        tick_sleep_ms(APPLY_LOOK_MS);
+        tick_sleep_ms(APPLY_POLL_MS);
     }
+
     if (proc_id_some(late)) {
         outcome_progress("%s has not heard of it after %d s and goes on as before",
                          topology_name(t, late), APPLY_MS / 1000);
     }
 }
 
-/* Let a node write something into the registry, and wait until it is true everywhere; with
- * --no-wait nobody waits for the answer. The text of an answer is the value that was there before;
- * without one it has no id. */
+/* Write to the registry through node `to`; with `wait`, until all nodes have applied the write.
+ * The reply's `text` is the previous value. Its `id` is 0 if no reply has arrived. */
 static struct msg_op_done write_at(struct view *s, struct proc_id to,
                                    const struct msg_op_command *command, bool wait)
 {
     struct msg_op_done was = {.id = 0};
-    order(s, to, command, wait, &was);
+    send_command(s, to, command, wait, &was);
     if (wait) {
         wait_for_nodes(s, was.value);
     }
     return was;
 }
 
-/* Where a phone or an agent's desktop lives. */
+/* The fleet process that simulates this phone and its agent's desktop. */
 static struct proc_id fleet_of(const struct topology *t, struct device_id device)
 {
     struct device_info info;
@@ -143,6 +149,7 @@ static void read_key(const struct options *o)
 {
     const bool number = o->args_n == 3;
     key = word_named(keys, sizeof keys / sizeof keys[0], o->args[1], "key of a phone");
+
     if (key->argument != number) {
         exit(outcome_error(OUTCOME_USAGE, NULL, "%s %s", key->word,
                            key->argument ? "needs a number" : "takes no number"));
@@ -164,17 +171,22 @@ const struct options_spec command_phone_spec = {
 int command_phone(const struct options *o, struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
-    const char *number = o->args[0], *to = key->argument ? o->args[2] : "";
+    const char *number = o->args[0];
+    const char *to = key->argument ? o->args[2] : "";
     struct proc_id fleet = fleet_of(t, topology_number(t, number));
     struct msg_op_command command = {
         .verb = OP_VERB_PHONE, .key = key->value, .value = o->no_wait ? NO_WAIT : 0};
-    char what[128], undo[128] = "";
+    char what[128];
+    char undo[128] = "";
+
     if (!proc_id_some(fleet)) {
         return no_such_number("phone", number, t);
     }
+
     snprintf(command.number, sizeof command.number, "%.23s", number);
     snprintf(command.to, sizeof command.to, "%.23s", to);
-    order(s, fleet, &command, true, NULL);
+    send_command(s, fleet, &command, true, NULL);
+
     snprintf(what, sizeof what, "%s: %s%s%s", number, key->word, key->argument ? " " : "", to);
     if (key->undo != NULL) {
         snprintf(undo, sizeof undo, "rehome phone %s %s", number, key->undo);
@@ -182,35 +194,38 @@ int command_phone(const struct options *o, struct view *s)
     return done(o, what, undo);
 }
 
-/* What the fleet's desktop shows of an agent; UNKNOWN: it does not answer. */
+/* The agent's state as its desktop shows it; UNKNOWN if the fleet does not reply. */
 static enum agent_state agent_state(const struct view *s, struct proc_id fleet, uint32_t id)
 {
     const struct msg list = {.kind = MSG_OP_LIST,
                              .op_list = {.what = OP_LIST_AGENTS, .after = id - 1}};
     const struct operator_ask *ask = operator_ask_one(s->desk, fleet, &list, ORDER_MS);
     const struct msg_op_agents *m = &ask->answer.op_agents;
-    return ask->err == ERR_OK && ask->answer.kind == MSG_OP_AGENTS && m->rows_n > 0 &&
-                   m->rows[0].agent.v == id
-               ? (enum agent_state)m->rows[0].state
-               : AGENT_STATE_UNKNOWN;
+
+    const bool found = ask->err == ERR_OK && ask->answer.kind == MSG_OP_AGENTS && m->rows_n > 0 &&
+                       m->rows[0].agent.v == id;
+    return found ? (enum agent_state)m->rows[0].state : AGENT_STATE_UNKNOWN;
 }
 
-/* The agent is in a call, and READY or NOT_READY is noted for after it. Who is ready may have the
- * next call at once. */
+/* Wait until a READY or NOT_READY request that was deferred during a call takes effect. A ready
+ * agent may get the next call between two polls, so the end of wrap-up also counts as ready. */
 static int wait_for_end(const struct view *s, struct proc_id fleet, uint32_t id, uint32_t wanted)
 {
     int64_t until = tick_now_us() + AFTER_CALL_MS * 1000LL;
     bool wrapped = false;
+
     tick_catch_interrupts();
     for (;;) {
         enum agent_state state = agent_state(s, fleet, id);
         bool wraps = state == AGENT_STATE_WORK_READY || state == AGENT_STATE_WORK_NOT_READY;
-        if (wanted == AGENT_REQUEST_READY
-                ? state == AGENT_STATE_READY || (wrapped && !wraps && state != AGENT_STATE_UNKNOWN)
-                : state == AGENT_STATE_NOT_READY) {
+        bool ready =
+            state == AGENT_STATE_READY || (wrapped && !wraps && state != AGENT_STATE_UNKNOWN);
+        bool reached = wanted == AGENT_REQUEST_READY ? ready : state == AGENT_STATE_NOT_READY;
+        if (reached) {
             return OUTCOME_DONE;
         }
         wrapped = wrapped || wraps;
+
         if (tick_interrupted()) {
             return OUTCOME_INTERRUPTED;
         }
@@ -219,7 +234,7 @@ static int wait_for_end(const struct view *s, struct proc_id fleet, uint32_t id,
                                  "agent %u is still %s after %d s; it stays noted", id,
                                  agent_state_text(state), AFTER_CALL_MS / 1000);
         }
-        tick_sleep_ms(LOOK_MS);
+        tick_sleep_ms(POLL_MS);
     }
 }
 
@@ -251,17 +266,21 @@ int command_agent(const struct options *o, struct view *s)
                                      .request = request->value,
                                      .value = o->no_wait ? NO_WAIT : 0};
     struct msg_op_done answer = {.value = 0};
-    char what[128], undo[128] = "";
+    char what[128];
+    char undo[128] = "";
+
     if (!topology_agent_by_id(t, command.agent, &agent)) {
         return outcome_error(OUTCOME_USAGE, "rehome agents",
                              "there is no agent '%u'; the nearest name is '%u'", agent_id,
                              t->agents_n > 0 ? t->agents[0].first : 0);
     }
-    order(s, fleet_of(t, agent.device), &command, true, &answer);
-    if (answer.value == NOTED) {
+
+    send_command(s, fleet_of(t, agent.device), &command, true, &answer);
+    if (answer.value == DEFERRED) {
         outcome_progress("%s; waiting (^C leaves it noted)", answer.text);
         outcome_need(wait_for_end(s, fleet_of(t, agent.device), agent_id, request->value));
     }
+
     snprintf(what, sizeof what, "agent %u: %s", agent_id, request->word);
     if (request->undo != NULL) {
         snprintf(undo, sizeof undo, "rehome agent %u %s", agent_id, request->undo);
@@ -269,7 +288,7 @@ int command_agent(const struct options *o, struct view *s)
     return done(o, what, undo);
 }
 
-/* Whether the cluster reads it; otherwise prints an error with the nearest that it does. */
+/* Check that KEY=VALUE is a valid setting; if not, print an error with the nearest valid one. */
 static int config_known(const struct topology *t, const char *text)
 {
     static char known[DIALLED_MAX + FALLBACK_COUNT][2 * NAME_LEN];
@@ -277,6 +296,7 @@ static int config_known(const struct topology *t, const char *text)
     if (complaint == NULL) {
         return OUTCOME_DONE;
     }
+
     struct nearest near = nearest_to(text);
     uint32_t n = 0;
     for (enum fallback f = 0; f < FALLBACK_COUNT; f++) {
@@ -288,6 +308,7 @@ static int config_known(const struct topology *t, const char *text)
                  t->phones_n > 0 ? (unsigned long long)t->phones[0].first : 0ull);
         nearest_offer(&near, known[n++]);
     }
+
     return outcome_error(OUTCOME_USAGE, "rehome config --help", "'%s': %s; the nearest is '%s'",
                          text, complaint, near.best);
 }
@@ -299,6 +320,7 @@ static void read_setting(const struct options *o)
     (void)options_choice("action", o->args[0], "set");
     int n = snprintf(setting.text, sizeof setting.text, "%s%s%s", o->args[1],
                      o->args_n == 3 ? "=" : "", o->args_n == 3 ? o->args[2] : "");
+
     if (strchr(setting.text, '=') == NULL || n >= (int)sizeof setting.text) {
         exit(outcome_error(OUTCOME_USAGE, "rehome config set recovery.80001=1005",
                            "'%s' is not KEY=VALUE, or too long", o->args[1]));
@@ -320,13 +342,15 @@ int command_config(const struct options *o, struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
     struct proc_id publisher = topology_publisher(t);
-    char undo[2 * FAULTS_TEXT_LEN] = ""; /* none if nothing changed, or nobody knows */
+    char undo[2 * FAULTS_TEXT_LEN] = ""; /* stays empty if the old value is the same or unknown */
+
     outcome_need(config_known(t, setting.text));
     if (s->scene.procs[publisher.v - 1].state == SCENE_DOWN) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome start publisher",
                              "%s is down, and configuration is written at the publisher only",
                              topology_name(t, publisher));
     }
+
     struct msg_op_done was = write_at(s, publisher, &setting, !o->no_wait);
     const size_t length = strcspn(setting.text, "=");
     if (was.id != 0 && strcmp(setting.text + length + 1, was.text) != 0) {
@@ -350,17 +374,22 @@ const struct options_spec command_forward_spec = {
 int command_forward(const struct options *o, struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
-    const char *number = o->args[0], *to = strcmp(o->args[1], "off") != 0 ? o->args[1] : "";
+    const char *number = o->args[0];
+    const char *to = strcmp(o->args[1], "off") != 0 ? o->args[1] : "";
     struct msg_op_command command = {.verb = OP_VERB_FORWARD};
     struct proc_id where = {0};
-    char what[128], undo[FAULTS_TEXT_LEN] = "";
+    char what[128];
+    char undo[FAULTS_TEXT_LEN] = "";
+
     outcome_need(look_node(s, node, &where));
     if (!device_id_some(topology_number(t, number))) {
         return no_such_number("number", number, t);
     }
+
     snprintf(command.number, sizeof command.number, "%.23s", number);
     snprintf(command.to, sizeof command.to, "%.23s", to);
     struct msg_op_done was = write_at(s, where, &command, !o->no_wait);
+
     snprintf(what, sizeof what, "%scalls to %s go to %s",
              was.id == 0 ? "asked, and not confirmed yet: " : "", number,
              to[0] != '\0' ? to : "it again");

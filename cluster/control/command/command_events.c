@@ -1,4 +1,4 @@
-/* events: the spine. */
+/* events: print the events that the processes have traced. */
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/look/event_text.h"
@@ -24,7 +24,7 @@ struct filter {
     struct proc_id node;
     json_t *list; /* NULL: print */
     bool lines;   /* --json --follow: one object a line */
-    int room;     /* of a printed line */
+    int room;     /* the width of a printed line */
 };
 
 static void each_event(void *context, const struct event *e, const char *line)
@@ -34,6 +34,7 @@ static void each_event(void *context, const struct event *e, const char *line)
         (proc_id_some(f->node) && !proc_id_eq(e->proc, f->node))) {
         return;
     }
+
     if (f->list != NULL) {
         json_array_append_new(f->list, json_loads(line, 0, NULL));
     } else if (f->lines) {
@@ -49,27 +50,30 @@ static enum event_kind read_kind(const char *word)
     for (unsigned k = EVENT_NONE + 1; k < EVENT_COUNT; k++) {
         nearest_offer(&near, event_word((enum event_kind)k));
     }
+
     if (event_named(word) == EVENT_NONE) {
         exit(outcome_no_such("kind of event", &near));
     }
     return event_named(word);
 }
 
-/* Go on as they happen, until ^C. */
-static void follow_them(const struct cluster *c, struct filter *f)
+/* Print the events so far, then new ones as they happen, until ^C. */
+static void follow_events(const struct cluster *c, struct filter *f)
 {
     struct tail *tail = tail_new(c, 0);
     tail_read(tail, each_event, f);
+
     tick_catch_interrupts();
-    (void)signal(SIGPIPE, SIG_DFL); /* a reader that is gone wants no more */
+    (void)signal(SIGPIPE, SIG_DFL); /* end silently when the reader closes the pipe */
     while (!tick_interrupted() && output_arrives()) {
         tick_sleep_ms(FOLLOW_MS);
         tail_read(tail, each_event, f);
     }
+
     tail_free(&tail);
 }
 
-static void check_words(const struct options *o)
+static void check_options(const struct options *o)
 {
     if (follow && o->run != NULL) {
         exit(outcome_error(OUTCOME_USAGE, "leave --follow out",
@@ -85,7 +89,7 @@ const struct options_spec command_events_spec = {
              {"kind", 0, "KIND", "only these, for example raft_serving", NULL, &kind},
              {"node", 0, "NAME", "only those of this process", NULL, &node},
              OPTIONS_RUN},
-    .check = check_words};
+    .check = check_options};
 
 int command_events(const struct options *o, struct view *s)
 {
@@ -96,10 +100,12 @@ int command_events(const struct options *o, struct view *s)
     if (node != NULL) {
         outcome_need(target_process(node, f.topology, &f.node));
     }
+
     if (follow) {
-        follow_them(&s->cluster, &f);
+        follow_events(&s->cluster, &f);
         return OUTCOME_DONE;
     }
+
     f.list = o->json ? json_array() : NULL;
     look_events(s, each_event, &f);
     if (o->json) {

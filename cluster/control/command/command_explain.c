@@ -61,15 +61,18 @@ int command_explain(const struct options *o, struct view *s)
     if (o->args_n == 0) {
         return explain_everything(o->json);
     }
+
     for (uint32_t i = 0; i < o->args_n; i++) {
         text_add(word, sizeof word, "%s%s", word[0] != '\0' ? " " : "", o->args[i]);
     }
+
     struct explain_found found[EXPLAIN_FOUND_MAX];
     struct nearest near;
     uint32_t n = explain_find(word, found, &near);
     if (n == 0) {
         return outcome_no_near("word", &near, "rehome explain --help");
     }
+
     if (o->json) {
         json_t *meanings = json_array();
         for (uint32_t i = 0; i < n; i++) {
@@ -81,6 +84,7 @@ int command_explain(const struct options *o, struct view *s)
                              meanings));
         return OUTCOME_DONE;
     }
+
     for (uint32_t i = 0; i < n; i++) {
         char text[TEXT_LEN];
         snprintf(text, sizeof text, "%s (%s): %s", found[i].word, found[i].kind, found[i].text);
@@ -100,7 +104,7 @@ const struct options_spec command_logs_spec = {
     .args_min = 1,
     .args_max = 1};
 
-/* What was fetched from another machine is another file each time. */
+/* The file is reopened for each read, because a fetch from another machine replaces it. */
 int command_logs(const struct options *o, struct view *s)
 {
     const struct cluster *c = &s->cluster;
@@ -109,21 +113,26 @@ int command_logs(const struct options *o, struct view *s)
     char path[WORKDIR_PATH_MAX];
     char text[COPY_ROOM];
     long at = 0;
+
     outcome_need(target_process(name, &c->topology, &id));
     workdir_proc_path(c, name, "log", path, sizeof path);
+
     while (!tick_interrupted()) {
         outcome_need(backend_fetch(c, true));
         FILE *in = fopen(path, "re");
         if (in == NULL) {
             return outcome_error(OUTCOME_UNREACHABLE, "rehome up", "%s has no log yet", name);
         }
-        size_t n = fseek(in, at, SEEK_SET) == 0 ? 1 : 0;
-        while (n > 0) {
-            n = fread(text, 1, sizeof text, in);
-            fwrite(text, 1, n, stdout);
-            at += (long)n;
+
+        if (fseek(in, at, SEEK_SET) == 0) {
+            size_t n = 0;
+            while ((n = fread(text, 1, sizeof text, in)) > 0) {
+                fwrite(text, 1, n, stdout);
+                at += (long)n;
+            }
         }
         fclose(in);
+
         if (!follow || !output_arrives()) {
             break;
         }

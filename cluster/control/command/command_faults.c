@@ -1,4 +1,4 @@
-/* faults, heal. */
+/* faults, heal: list the active faults, and undo them. */
 #include "cluster/control/cluster/break.h"
 #include "cluster/control/cluster/ended.h"
 #include "cluster/control/command/aftermath.h"
@@ -8,10 +8,12 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/plural.h"
+#include "node/base/proc_set.h"
 
 #include <stdlib.h>
 
-/* How many packets it lost or refused; -1: it is no cut of a network that can be asked. */
+/* How many packets a network cut has dropped or rejected; -1 for other faults, or if the backend
+ * does not count. */
 static long long packets_of(const struct cluster *c, const struct fault *f)
 {
     const struct backend *b = backend_of(c);
@@ -39,6 +41,7 @@ static void list_rows(const struct cluster *c, const struct faults *f)
         const struct fault *one = &f->at[i];
         char text[FAULTS_TEXT_LEN];
         long long packets = packets_of(c, one);
+
         table_row(table);
         table_cell(table, "%u", one->id);
         cut_text(&one->cut, &c->topology, text, sizeof text);
@@ -48,10 +51,12 @@ static void list_rows(const struct cluster *c, const struct faults *f)
         table_cell(table, "%s", text);
         table_cell(table, "%lld s", (long long)(tick_now_us() - one->at_us) / 1000000);
         table_number(table, packets >= 0, (uint64_t)packets);
+
         char typed[ADVICE_MAX];
         faults_undo(one, text);
         table_cell(table, "%s", advice_typed(text, typed));
     }
+
     table_end_or(&table, "nothing is broken on purpose");
 }
 
@@ -63,6 +68,7 @@ int command_faults(const struct options *o, struct view *s)
     struct faults f;
     break_settle(&s->cluster);
     outcome_need(faults_read(&s->cluster, &f));
+
     if (o->json) {
         table_json(json_pack("{s:i, s:o}", "schema", 1, "faults", list_json(&s->cluster, &f)));
     } else {
@@ -72,7 +78,7 @@ int command_faults(const struct options *o, struct view *s)
     return OUTCOME_DONE;
 }
 
-/* Leave only the one that is meant. */
+/* Keep only the fault whose id is `word`; exit if there is none. */
 static void choose(struct faults *f, const char *word)
 {
     uint32_t id = options_number("fault", word, 1, INT32_MAX);
@@ -83,68 +89,77 @@ static void choose(struct faults *f, const char *word)
         }
     }
     f->n = n;
+
     if (n == 0) {
         exit(outcome_error(OUTCOME_USAGE, "rehome faults", "there is no fault %u", id));
     }
 }
 
-/* In which order they are undone: a process needs its network and its disk to come back, and a
- * service its process. */
+/* Faults are undone in the order of their rank: a process needs its network and its disk before it
+ * can restart, and a service needs its process. */
 static int rank(const struct fault *f)
 {
     const struct fault_row *row = fault_row(f->kind);
-    return row->life == FAULT_LIFE_ALONE || row->life == FAULT_LIFE_RUNS || f->kind == FAULT_ROT ? 0
-           : row->meets != FAULT_MEETS_SERVICE                                                   ? 1
-                                               : 2;
+    if (row->life == FAULT_LIFE_ALONE || row->life == FAULT_LIFE_RUNS || f->kind == FAULT_ROT) {
+        return 0;
+    }
+    return row->meets != FAULT_MEETS_SERVICE ? 1 : 2;
 }
 
-/* One that cannot be undone keeps no other from it; the first error is the answer. */
-static int heal_them(struct view *s, const struct faults *f)
+/* Try to undo every fault, even after an error. Returns the first error. */
+static int heal_all(struct view *s, const struct faults *f)
 {
     int code = OUTCOME_DONE;
     for (int now = 0; now <= 2; now++) {
         for (uint32_t i = 0; i < f->n; i++) {
-            int one = rank(&f->at[i]) == now ? break_undo(s->desk, &s->cluster, f->at[i].id)
-                                             : OUTCOME_DONE;
-            code = code == OUTCOME_DONE ? one : code;
+            if (rank(&f->at[i]) != now) {
+                continue;
+            }
+
+            const int undone = break_undo(s->desk, &s->cluster, f->at[i].id);
+            if (code == OUTCOME_DONE) {
+                code = undone;
+            }
         }
     }
     return code;
 }
 
-/* Whom these faults met. */
-static void wait_for_all(struct view *s, const struct faults *f)
+/* Wait until each node that these faults affected holds a lease again. */
+static void wait_for_leases(struct view *s, const struct faults *f)
 {
     const struct topology *t = &s->cluster.topology;
-    uint64_t met = 0;
+    uint64_t affected = 0;
     for (uint32_t i = 0; i < f->n; i++) {
-        met |= faults_met(t, &f->at[i]);
+        affected |= faults_met(t, &f->at[i]);
     }
-    for (uint16_t v = 1; v <= t->procs_n; v++) {
-        if ((met >> v & 1) != 0) {
-            aftermath_lease(s, (struct proc_id){v});
-        }
+
+    PROC_SET_EACH (id, affected & proc_set_all(t)) {
+        aftermath_lease(s, id);
     }
 }
 
-/* What nobody here broke nobody here undoes unasked. */
-static void offer_the_rest(const struct cluster *c)
+/* List the processes that ended without an injected fault, each with the command that restarts it.
+ * `heal` leaves those alone. */
+static void list_ended_processes(const struct cluster *c)
 {
     struct faults left;
     (void)faults_read(c, &left);
     json_t *gone = ended_json(c, &left);
+
     for (size_t i = 0; i < json_array_size(gone); i++) {
         char text[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
         ended_text(json_array_get(gone, i), text, undo);
         outcome_done(undo, "%s.", text);
     }
+
     json_decref(gone);
     faults_free(&left);
 }
 
 static bool all;
 
-static void check_words(const struct options *o)
+static void check_options(const struct options *o)
 {
     if (all && o->args_n > 0) {
         exit(outcome_error(OUTCOME_USAGE, "rehome heal --help", "all, or the one with a number"));
@@ -157,7 +172,7 @@ const struct options_spec command_heal_spec = {
     .doc = "Undoes all faults, or the one with this number (rehome faults).",
     .rows = {{"all", 0, NULL, "all of them (the default)", &all, NULL}},
     .args_max = 1,
-    .check = check_words};
+    .check = check_options};
 
 int command_heal(const struct options *o, struct view *s)
 {
@@ -166,16 +181,19 @@ int command_heal(const struct options *o, struct view *s)
     if (o->args_n > 0) {
         choose(&f, o->args[0]);
     }
-    outcome_need(heal_them(s, &f));
+
+    outcome_need(heal_all(s, &f));
     if (!o->no_wait) {
-        wait_for_all(s, &f);
+        wait_for_leases(s, &f);
     }
+
     if (o->json) {
         table_json(json_pack("{s:i, s:i}", "schema", 1, "healed", (int)f.n));
     } else if (!o->quiet) {
         outcome_progress("%u %s undone", f.n, plural_of(f.n, "fault", "faults"));
-        offer_the_rest(&s->cluster);
+        list_ended_processes(&s->cluster);
     }
+
     faults_free(&f);
     return OUTCOME_DONE;
 }

@@ -29,26 +29,38 @@ static void refuse(bool wrong, const char *why)
     }
 }
 
-static void check_words(const struct options *o)
+static void check_options(const struct options *o)
 {
     const struct backend_place *p = &impact.confirm.place;
     refuse((against != NULL) + (confirm != NULL) + (loss != NULL) + last > 1,
            "--against, --confirm, --last and --loss exclude each other");
-    loss = confirm != NULL ? confirm : loss;
+    if (confirm != NULL) {
+        loss = confirm;
+    }
     refuse(loss != NULL && output != NULL,
            "a page shows all losses: --output does not go with --loss or --confirm");
     refuse(confirm == NULL &&
                (backend != NULL || p->ssh_config != NULL || p->prefix != NULL || p->power != NULL),
            "only --confirm uses a backend");
     refuse(o->args_n > 0 && o->cluster != NULL, "name a topology or a cluster, not both");
-    profile = profile != NULL ? profile : "srnd";
+
+    if (profile == NULL) {
+        profile = "srnd";
+    }
     (void)options_choice("profile", profile, COMMAND_PROFILES);
     crash = options_choice("way", how, "power|crash") == 1;
     work.jobs = options_jobs(jobs);
-    work.seeds = seeds != NULL     ? options_number("--seeds", seeds, 1, SEEDS_MAX)
-                 : quick           ? 1
-                 : confirm != NULL ? STUDY_SEEDS_MOST
-                                   : 0;
+
+    if (seeds != NULL) {
+        work.seeds = options_number("--seeds", seeds, 1, SEEDS_MAX);
+    } else if (quick) {
+        work.seeds = 1;
+    } else if (confirm != NULL) {
+        work.seeds = STUDY_SEEDS_MOST;
+    } else {
+        work.seeds = 0; /* add seeds until they agree */
+    }
+
     outcome_need(backend_named(backend, &impact.confirm.backend));
 }
 
@@ -79,10 +91,10 @@ const struct options_spec command_impact_spec = {
               &backend},
              BACKEND_PLACE_ROWS(impact.confirm.place)},
     .args_max = 1,
-    .check = check_words};
+    .check = check_options};
 
-/* The word that names the site, as it can be typed again. */
-static const char *site_meant(const struct options *o, const struct workdir *workdir)
+/* The name or path of the topology to study: the argument, the cluster's file, or the default. */
+static const char *find_site(const struct options *o, const struct workdir *workdir)
 {
     static struct cluster cluster;
     static char path[WORKDIR_PATH_MAX];
@@ -90,10 +102,12 @@ static const char *site_meant(const struct options *o, const struct workdir *wor
     if (o->args_n > 0) {
         return o->args[0];
     }
+
     if (o->cluster == NULL && !workdir_running_one(workdir, name)) {
         const char *own = backend_topology(impact.confirm.backend, NULL);
         return own != NULL ? own : "default";
     }
+
     outcome_need(workdir_cluster(o->cluster, &cluster));
     workdir_path(&cluster, path, sizeof path, "topology.yaml");
     return path;
@@ -108,17 +122,19 @@ static void load(struct impact_site *site, const char *word)
                               &topology, NULL, NULL) != ERR_OK) {
         exit(OUTCOME_CONFIG);
     }
+
     site->study = study_new(&topology, crash);
     const bool namesake = strcmp(topology.name, impact.site.label) == 0;
     snprintf(site->label, sizeof site->label, "%s%s", topology.name, namesake ? " (other)" : "");
 }
 
-/* Two servers may be named in either order. */
-static const struct study_row *loss_meant(const struct study *s)
+/* The row of the loss that the user named. A pair of servers may be named in either order. */
+static const struct study_row *find_loss(const struct study *s)
 {
     struct nearest near = nearest_to(loss);
     STUDY_EACH (row, s) {
-        const char *id = row->loss.id, *plus = row->loss.kind == LOSS_PAIR ? strchr(id, '+') : NULL;
+        const char *id = row->loss.id;
+        const char *plus = row->loss.kind == LOSS_PAIR ? strchr(id, '+') : NULL;
         if (strcmp(id, loss) == 0 ||
             (plus != NULL &&
              strcmp(phrase_of("%s+%.*s", plus + 1, (int)(plus - id), id).text, loss) == 0)) {
@@ -129,7 +145,7 @@ static const struct study_row *loss_meant(const struct study *s)
     exit(outcome_no_such("loss", &near));
 }
 
-/* Before minutes are spent. */
+/* Fail now if --output cannot be written, not after minutes of computing. */
 static void check_output(void)
 {
     char path[WORKDIR_PATH_MAX];
@@ -141,27 +157,41 @@ static void check_output(void)
     }
 }
 
+static int run_study(struct impact_site *site, bool watched)
+{
+    if (watched) {
+        TRY(study_first_look(site->study, &work));
+    }
+    TRY(study_singles(site->study, &work));
+    if (work.only != NULL) {
+        return OUTCOME_DONE;
+    }
+
+    TRY(findings_find(site->study, &work, &site->findings));
+    if (!quick && site == &impact.site) {
+        TRY(study_pairs(site->study, &work));
+    }
+    return OUTCOME_DONE;
+}
+
 static void compute(struct impact_site *site, const struct options *o)
 {
     const bool all = work.only == NULL;
     progress.study = all && !o->json ? site->study : NULL;
     const bool watched = progress.study != NULL && !o->quiet && !quick;
-    int code = watched ? study_first_look(site->study, &work) : OUTCOME_DONE;
-    code = code == OUTCOME_DONE ? study_singles(site->study, &work) : code;
-    code = code == OUTCOME_DONE && all ? findings_find(site->study, &work, &site->findings) : code;
-    code = code == OUTCOME_DONE && all && !quick && site == &impact.site
-               ? study_pairs(site->study, &work)
-               : code;
+
+    int code = run_study(site, watched);
     progress_show(&progress, NULL, 0, 0);
+
     if (code == OUTCOME_INTERRUPTED && progress.study != NULL) {
         (void)impact_text_table(site->study, UINT32_MAX);
         fflush(stdout);
     }
-    outcome_need(
-        code == OUTCOME_INTERRUPTED
-            ? outcome_error(OUTCOME_INTERRUPTED, "add --quick",
-                            "interrupted: the study is not complete, and no page was written")
-            : code);
+    if (code == OUTCOME_INTERRUPTED) {
+        code = outcome_error(OUTCOME_INTERRUPTED, "add --quick",
+                             "interrupted: the study is not complete, and no page was written");
+    }
+    outcome_need(code);
 }
 
 static void play_for_real(const struct workdir *workdir, bool quiet)
@@ -172,6 +202,7 @@ static void play_for_real(const struct workdir *workdir, bool quiet)
         outcome_progress("on real processes, the loss and the repair take about %s",
                          phrase_time((run->lost.length_us + run->back.length_us) / 1000).text);
     }
+
     impact.confirm.quiet = quiet;
     impact_files_path(workdir, &impact.site.study->site, "site.yaml", path);
     confirm_play(&impact.confirm, workdir, path);
@@ -180,6 +211,7 @@ static void play_for_real(const struct workdir *workdir, bool quiet)
 static void print(void)
 {
     impact_text_print(&impact);
+
     const char *const files[][2] = {
         {"page", impact.page}, {"mended", impact.mended}, {"run", impact.confirm.run}};
     for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
@@ -198,8 +230,12 @@ static int print_last(const struct workdir *workdir, bool json)
         return outcome_error(OUTCOME_NO, "leave out --last",
                              "the impact of this site has not been computed yet");
     }
+
     impact_files_path(workdir, &impact.site.study->site, "impact.html", path);
-    outcome_need(output != NULL ? judge_copy(path, output) : OUTCOME_DONE);
+    if (output != NULL) {
+        outcome_need(judge_copy(path, output));
+    }
+
     if (json) {
         table_json(kept);
     } else {
@@ -213,27 +249,33 @@ int command_impact(const struct options *o, struct view *s)
 {
     struct workdir workdir;
     (void)s;
+
     outcome_need(workdir_find(&workdir));
-    load(&impact.site, site_meant(o, &workdir));
+    load(&impact.site, find_site(o, &workdir));
     if (last) {
         return print_last(&workdir, o->json);
     }
+
     if (against != NULL) {
         load(&impact.against, against);
     }
     if (output != NULL) {
         check_output();
     }
-    work.only = impact.only = loss != NULL ? loss_meant(impact.site.study) : NULL;
+
+    work.only = impact.only = loss != NULL ? find_loss(impact.site.study) : NULL;
     impact.confirm.row = confirm != NULL ? impact.only : NULL;
-    outcome_need(confirm != NULL ? confirm_possible(&impact.confirm, &workdir, impact.site.study)
-                                 : OUTCOME_DONE);
+    if (confirm != NULL) {
+        outcome_need(confirm_possible(&impact.confirm, &workdir, impact.site.study));
+    }
+
     outcome_need(impact_files_begin(&workdir, &impact.site.study->site));
     tick_catch_interrupts();
     tick_stamp(tick_wall_us(), impact.date);
     text_add(impact.again, sizeof impact.again, "rehome impact site.yaml%s --profile %s%s%s%s%s",
              against != NULL ? " --against other.yaml" : "", profile, crash ? " --how crash" : "",
              quick ? " --quick" : "", seeds != NULL ? " --seeds " : "", seeds != NULL ? seeds : "");
+
     progress = (struct progress_view){.quiet = o->quiet, .began_us = tick_now_us()};
     compute(&impact.site, o);
     if (against != NULL) {
@@ -242,13 +284,17 @@ int command_impact(const struct options *o, struct view *s)
     if (confirm != NULL) {
         play_for_real(&workdir, o->quiet);
     }
-    outcome_need(loss == NULL ? impact_files_keep(&workdir, &impact, output) : OUTCOME_DONE);
+
+    if (loss == NULL) {
+        outcome_need(impact_files_keep(&workdir, &impact, output));
+    }
     if (o->json) {
         table_json(impact_json_of(&impact));
     } else {
         print();
     }
-    return confirm != NULL && confirm_differences(&impact.confirm, impact.site.study) > 0
-               ? OUTCOME_NO
-               : OUTCOME_DONE;
+
+    const bool differs =
+        confirm != NULL && confirm_differences(&impact.confirm, impact.site.study) > 0;
+    return differs ? OUTCOME_NO : OUTCOME_DONE;
 }

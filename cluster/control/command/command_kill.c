@@ -1,4 +1,4 @@
-/* kill, start. */
+/* kill, start: break a process or a service, and bring it back. */
 #include "cluster/control/cluster/break.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/command/aftermath.h"
@@ -16,17 +16,18 @@
 
 static const char *service_word, *how_word, *time_word;
 
-static int know_target(const struct options *o, const struct cluster *c)
+static int check_target(const struct options *o, const struct cluster *c)
 {
     return target_known(o->args[0], &c->topology);
 }
 
-/* That of --service; SERVICE_NONE: all of the process. */
+/* The service that --service names; SERVICE_NONE means the whole process. */
 static enum service read_service(void)
 {
-    return service_word == NULL
-               ? SERVICE_NONE
-               : SERVICE_CALLMANAGER + options_choice("service", service_word, SERVICES);
+    if (service_word == NULL) {
+        return SERVICE_NONE;
+    }
+    return SERVICE_CALLMANAGER + options_choice("service", service_word, SERVICES);
 }
 
 #define KIND(name, ...)       FAULT_##name,
@@ -37,25 +38,28 @@ static const enum fault_kind hows[] = {FAULT_PROCESS_MAP(KIND)};
 static const char how_words[] = FAULT_PROCESS_MAP(WORD);
 static const char how_help[] = FAULT_PROCESS_MAP(HELP) "; the default is crash";
 
-#define DEED_LEN 80
+#define OPERATION_LEN 80
 
-/* The begin of its meaning: "SIGSTOP: it lives …". */
-static const char *operation_of(const struct cluster *c, enum fault_kind how, char ret[DEED_LEN])
+/* What is done to the process: the first clause of the fault's description, such as "SIGSTOP". */
+static const char *operation_of(const struct cluster *c, enum fault_kind how,
+                                char ret[OPERATION_LEN])
 {
     const char *meaning = fault_row(how)->meaning;
-    snprintf(ret, DEED_LEN, "%.*s", (int)strcspn(meaning, ",:;"), meaning);
+    snprintf(ret, OPERATION_LEN, "%.*s", (int)strcspn(meaning, ",:;"), meaning);
     ret[0] = (char)toupper((unsigned char)ret[0]);
     return how == FAULT_POWER ? backend_of(c)->power_words : ret;
 }
 
-/* What stands behind the name, as far as the present shows it. */
-static void introduce(const struct view *s, struct proc_id id, enum fault_kind how,
-                      const char *undo)
+/* Print the target's role before the fault, what was done to it, and how to undo that. */
+static void print_fault(const struct view *s, struct proc_id id, enum fault_kind how,
+                        const char *undo)
 {
     const struct topology *t = &s->cluster.topology;
     const struct topology_proc *p = topology_proc_of(t, id);
     const struct scene_proc *sp = &s->scene.procs[id.v - 1];
-    char what[128] = "", operation[DEED_LEN];
+    char what[128] = "";
+    char operation[OPERATION_LEN];
+
     if (p->kind == PROC_NODE) {
         const uint32_t calls = sp->node.calls;
         snprintf(what, sizeof what, "%s%sserves %u phones and gateways, %u %s",
@@ -66,6 +70,7 @@ static void introduce(const struct view *s, struct proc_id id, enum fault_kind h
         snprintf(what, sizeof what, "is side %s, %s", p->side == SIDE_A ? "A" : "B",
                  sp->pg.active ? "active" : "standby");
     }
+
     outcome_done(undo, "%s %s%s%s.", p->name, what, what[0] != '\0' ? ". " : "",
                  service_word != NULL ? service_word : operation_of(&s->cluster, how, operation));
 }
@@ -82,37 +87,43 @@ const struct options_spec command_kill_spec = {
              {"for", 0, "TIME", "bring it back after this long", NULL, &time_word}},
     .args_min = 1,
     .args_max = 1,
-    .fits = know_target};
+    .fits = check_target};
 
 int command_kill(const struct options *o, struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
     struct proc_id id = {0};
     char undo[FAULTS_TEXT_LEN];
+
     outcome_need(target_find(o->args[0], t, &s->scene, &id));
     enum service service = read_service();
     enum fault_kind how = hows[options_choice("way to break something", how_word, how_words + 1)];
     outcome_need(break_possible(&s->cluster, service, how));
+
     const struct topology_proc *p = topology_proc_of(t, id);
     const char *lack = break_lacks(p, service, how);
     if (lack != NULL) {
         return outcome_error(OUTCOME_USAGE, "rehome status", "%s %s", p->name, lack);
     }
+
     struct fault fault = break_process(&s->cluster, id, service, how);
     faults_undo(&fault, undo);
     uint32_t for_ms = time_word != NULL ? options_duration_ms("--for", time_word) : 0;
     outcome_need(break_make(s->desk, &s->cluster, &fault));
+
     if (!o->quiet) {
-        introduce(s, id, how, undo);
+        print_fault(s, id, how, undo);
     }
     if (!o->no_wait) {
         aftermath_watch(s, fault.at_us, AFTERMATH_STEADY_MS, for_ms, o->quiet);
     }
+
     int code = OUTCOME_DONE;
     if (for_ms > 0) {
         aftermath_until(fault.at_us + (int64_t)for_ms * 1000);
         code = break_undo(s->desk, &s->cluster, fault.id);
     }
+
     if (o->json) {
         table_json(json_pack("{s:i, s:s, s:s, s:s, s:I, s:s}", "schema", 1, "target", p->name,
                              "service", service_word != NULL ? service_word : "", "how",
@@ -121,11 +132,12 @@ int command_kill(const struct options *o, struct view *s)
     return code;
 }
 
-/* Whether nothing is wrong with it that could be undone. */
-static bool is_whole(const struct view *s, struct proc_id id)
+/* Whether the process and its services are up, with no fault that `start` would undo. */
+static bool is_intact(const struct view *s, struct proc_id id)
 {
     const struct topology_proc *t = topology_proc_of(&s->cluster.topology, id);
     const struct scene_proc *p = &s->scene.procs[id.v - 1];
+
     struct faults faults;
     bool broken = faults_read(&s->cluster, &faults) != OUTCOME_DONE;
     for (uint32_t i = 0; i < faults.n; i++) {
@@ -133,9 +145,14 @@ static bool is_whole(const struct view *s, struct proc_id id)
                  (strcmp(faults.at[i].target, t->name) == 0 && !faults_degrades(faults.at[i].kind));
     }
     faults_free(&faults);
-    return !broken && p->state == SCENE_UP &&
-           (t->kind != PROC_NODE || scene_spare(&s->scene, &s->cluster.topology, id) ||
-            ((p->node.callmanager || !t->callmanager) && (p->node.ctimanager || !t->ctimanager)));
+
+    if (broken || p->state != SCENE_UP) {
+        return false;
+    }
+    if (t->kind != PROC_NODE || scene_spare(&s->scene, &s->cluster.topology, id)) {
+        return true;
+    }
+    return (p->node.callmanager || !t->callmanager) && (p->node.ctimanager || !t->ctimanager);
 }
 
 const struct options_spec command_start_spec = {
@@ -145,7 +162,7 @@ const struct options_spec command_start_spec = {
     .rows = {{"service", 0, SERVICES, "only this service of a node", NULL, &service_word}},
     .args_min = 1,
     .args_max = 1,
-    .fits = know_target};
+    .fits = check_target};
 
 int command_start(const struct options *o, struct view *s)
 {
@@ -154,17 +171,19 @@ int command_start(const struct options *o, struct view *s)
     outcome_need(target_find(o->args[0], t, &s->scene, &id));
     enum service service = read_service();
     const char *name = topology_name(t, id);
-    bool whole = is_whole(s, id);
-    if (!whole) {
+
+    bool intact = is_intact(s, id);
+    if (!intact) {
         outcome_need(break_start(s->desk, &s->cluster, id, service));
     }
-    if (!whole && !o->no_wait) {
+    if (!intact && !o->no_wait) {
         aftermath_lease(s, id);
     }
+
     if (o->json) {
         table_json(json_pack("{s:i, s:s, s:s, s:b}", "schema", 1, "target", name, "state", "up",
-                             "started", whole ? 0 : 1));
-    } else if (!o->quiet && whole) {
+                             "started", !intact));
+    } else if (!o->quiet && intact) {
         outcome_progress("%s is up already", name);
     } else if (!o->quiet) {
         char undo[NAME_LEN + 16];

@@ -1,4 +1,4 @@
-/* registrations, calls, agents: lists that the processes themselves answer, or a record. */
+/* registrations, calls, agents: lists from the running processes, or from a recorded run. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/look/event_text.h"
 #include "cluster/control/terminal/table.h"
@@ -30,6 +30,7 @@ static json_t *device_json(const struct view *s, const struct msg_op_device *d)
     if (!topology_device(t, d->device, &info)) {
         return NULL;
     }
+
     const char *node = proc_id_some(d->node) ? topology_name(t, d->node) : NULL;
     const char *number = info.number[0] != '\0' ? info.number : NULL;
     const char *since = d->since_us != 0 ? look_stamp(s, d->since_us, stamp, sizeof stamp) : NULL;
@@ -38,16 +39,16 @@ static json_t *device_json(const struct view *s, const struct msg_op_device *d)
                      "state", device_state_text((enum device_state)d->state), "since", since);
 }
 
-struct story {
+struct device_history {
     const struct topology *topology;
     struct device_id device;
     json_t *list;
     int room;
 };
 
-static void each_of_story(void *context, const struct event *e, const char *line)
+static void add_to_history(void *context, const struct event *e, const char *line)
 {
-    struct story *s = context;
+    struct device_history *s = context;
     if (!device_id_eq(e->device, s->device)) {
         return;
     }
@@ -55,26 +56,29 @@ static void each_of_story(void *context, const struct event *e, const char *line
         json_array_append_new(s->list, json_loads(line, 0, NULL));
         return;
     }
-    struct event told = *e;
-    told.device = (struct device_id){0}; /* each line is about it */
-    event_text_put(s->topology, &told, s->room);
+
+    struct event shown = *e;
+    shown.device = (struct device_id){0}; /* the same in every line, so not printed */
+    event_text_put(s->topology, &shown, s->room);
 }
 
-/* One device: what it is now, and its history from the spine. */
+/* Print one device: its present registration, then its events. */
 static void one_device(const struct view *s, const struct msg_op_device *rows, uint32_t n,
                        struct device_id device, bool json)
 {
     const struct topology *t = &s->cluster.topology;
-    struct story story = {.topology = t,
-                          .device = device,
-                          .list = json ? json_array() : NULL,
-                          .room = wrap_room(stdout)};
+    struct device_history history = {.topology = t,
+                                     .device = device,
+                                     .list = json ? json_array() : NULL,
+                                     .room = wrap_room(stdout)};
+
     json_t *now = NULL;
     for (uint32_t i = 0; i < n; i++) {
         if (device_id_eq(rows[i].device, device)) {
             now = device_json(s, &rows[i]);
         }
     }
+
     if (!json && now != NULL) {
         const char *node = json_string_value(json_object_get(now, "node"));
         printf("%s (%s): %s%s%s, epoch %d\n", json_string_value(json_object_get(now, "device")),
@@ -82,10 +86,11 @@ static void one_device(const struct view *s, const struct msg_op_device *rows, u
                json_string_value(json_object_get(now, "state")), node != NULL ? " at " : "",
                node != NULL ? node : "", (int)json_integer_value(json_object_get(now, "epoch")));
     }
-    look_events(s, each_of_story, &story);
+
+    look_events(s, add_to_history, &history);
     if (json) {
         table_json(look_sign(s, json_pack("{s:i, s:[O*], s:o}", "schema", 1, "registrations", now,
-                                          "history", story.list)));
+                                          "history", history.list)));
     }
     json_decref(now);
 }
@@ -95,13 +100,16 @@ static void devices_table(const struct view *s, const struct msg_op_device *rows
     const struct topology *t = &s->cluster.topology;
     struct table *table = TABLE_OF(COLUMN_DEVICE, COLUMN_KIND, COLUMN_NUMBER, COLUMN_NODE,
                                    COLUMN_EPOCH, COLUMN_STATE, COLUMN_SINCE);
-    const size_t year = wrap_room(stdout) < FULL_WIDTH ? strlen("2026-") : 0; /* goes first */
+    /* On a narrow terminal, leave the year out of the time stamps. */
+    const size_t year = wrap_room(stdout) < FULL_WIDTH ? strlen("2026-") : 0;
+
     for (uint32_t i = 0; i < n; i++) {
         struct device_info info;
         char stamp[TICK_STAMP_LEN];
         if (!topology_device(t, rows[i].device, &info)) {
             continue;
         }
+
         table_row(table);
         table_cell(table, "%s", info.name);
         table_cell(table, "%s", kind_word(info.kind));
@@ -154,6 +162,7 @@ static void all_devices(const struct view *s, const struct msg_op_device *rows, 
                                           "registrations", list)));
         return;
     }
+
     char moment[WORKDIR_PATH_MAX], how[NAME_LEN];
     devices_table(s, rows, n);
     snprintf(how, sizeof how, "%s read", read_kind);
@@ -191,14 +200,17 @@ int command_registrations(const struct options *o, struct view *s)
     enum reason reason = REASON_NONE;
     uint32_t n = 0;
     uint64_t index = 0;
+
     outcome_need(look_node(s, node_word, &node));
     if (o->args_n > 0) {
         device = look_find_device(&s->cluster.topology, o->args[0]);
     }
+
     enum err err = look_devices(s, node, linear, &rows, &n, &index, &reason);
     if (err != ERR_OK) {
         return read_error(s, node, linear, err, reason);
     }
+
     if (device_id_some(device)) {
         one_device(s, rows, n, device, o->json);
     } else {
@@ -215,14 +227,16 @@ static void add_call(const struct topology *t, const struct msg_op_call *c, stru
     const struct device_info other = look_device(t, c->other, "-");
     char call[20];
     snprintf(call, sizeof call, "%016llx", (unsigned long long)c->call.v);
+
     if (list != NULL) {
         json_array_append_new(
             list, json_pack("{s:s, s:s, s:s, s:o, s:o, s:s, s:I, s:b}", "call", call, "device",
                             device.name, "other", other.name, "from", json_text_of(c->from), "to",
                             json_text_of(c->to), "state", leg_text((enum leg)c->state), "for_ms",
-                            (json_int_t)(c->for_us / 1000), "preserved", c->preserved ? 1 : 0));
+                            (json_int_t)(c->for_us / 1000), "preserved", c->preserved));
         return;
     }
+
     table_row(table);
     table_cell(table, "%s", call);
     table_cell(table, "%s", device.name);
@@ -250,11 +264,13 @@ int command_calls(const struct options *o, struct view *s)
     struct table *table = o->json ? NULL
                                   : TABLE_OF(COLUMN_CALL, COLUMN_DEVICE, COLUMN_OTHER, COLUMN_FROM,
                                              COLUMN_TO, COLUMN_STATE, COLUMN_FOR);
+
     struct msg_op_call *rows = look_calls(s, &n);
     for (uint32_t i = 0; i < n; i++) {
         add_call(&s->cluster.topology, &rows[i], table, list);
     }
     free(rows);
+
     if (o->json) {
         table_json(look_sign(s, json_pack("{s:i, s:o}", "schema", 1, "calls", list)));
     } else {
@@ -269,17 +285,21 @@ static void add_agent(const struct topology *t, const struct msg_op_agent *a, st
     const struct device_info device = look_device(t, a->device, "-");
     const char *skill = "-";
     for (uint32_t i = 0; i < t->skills_n; i++) {
-        skill = t->skills[i].number == a->skill ? t->skills[i].name : skill;
+        if (t->skills[i].number == a->skill) {
+            skill = t->skills[i].name;
+        }
     }
+
     const char *state = agent_state_text((enum agent_state)a->state);
     if (list != NULL) {
-        json_array_append_new(
-            list, json_pack("{s:i, s:s, s:s, s:s, s:I, s:i, s:b}", "agent", (int)a->agent.v,
-                            "state", state, "device", device.name, "skill", skill, "for_ms",
-                            (json_int_t)(a->for_us / 1000), "reason_code", (int)a->reason_code,
-                            "in_service", a->in_service ? 1 : 0));
+        json_array_append_new(list, json_pack("{s:i, s:s, s:s, s:s, s:I, s:i, s:b}", "agent",
+                                              (int)a->agent.v, "state", state, "device",
+                                              device.name, "skill", skill, "for_ms",
+                                              (json_int_t)(a->for_us / 1000), "reason_code",
+                                              (int)a->reason_code, "in_service", a->in_service));
         return;
     }
+
     table_row(table);
     table_cell(table, "%u", a->agent.v);
     table_cell(table, "%s", state);
@@ -304,11 +324,13 @@ int command_agents(const struct options *o, struct view *s)
     struct table *table = o->json ? NULL
                                   : TABLE_OF(COLUMN_AGENT, COLUMN_STATE, COLUMN_PHONE, COLUMN_SKILL,
                                              COLUMN_FOR, COLUMN_REASON, COLUMN_IN_SERVICE);
+
     struct msg_op_agent *rows = look_agents(s, &n);
     for (uint32_t i = 0; i < n; i++) {
         add_agent(&s->cluster.topology, &rows[i], table, list);
     }
     free(rows);
+
     if (o->json) {
         table_json(look_sign(s, json_pack("{s:i, s:o}", "schema", 1, "agents", list)));
     } else {

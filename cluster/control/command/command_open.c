@@ -1,4 +1,4 @@
-/* open: the live page in a browser. Where nothing serves it, this command does. */
+/* open: show the live page in a browser. If no cluster serves the page, this command does. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/place/address.h"
 #include "cluster/control/place/backend.h"
@@ -39,15 +39,18 @@ const struct options_spec command_open_spec = {
 
 static bool start_browser(char *url)
 {
-    char desktop[] = "xdg-open", *chosen = getenv("BROWSER");
+    char desktop[] = "xdg-open";
+    char *chosen = getenv("BROWSER");
     const bool named = chosen != NULL && chosen[0] != '\0';
     char *const argv[] = {named ? chosen : desktop, url, NULL};
+
     posix_spawn_file_actions_t files;
     pid_t pid = 0;
     posix_spawn_file_actions_init(&files);
     for (int fd = 0; fd <= STDERR_FILENO; fd++) {
         posix_spawn_file_actions_addopen(&files, fd, "/dev/null", O_RDWR, 0);
     }
+
     const bool started =
         (named || getenv("DISPLAY") != NULL || getenv("WAYLAND_DISPLAY") != NULL) &&
         posix_spawnp(&pid, argv[0], &files, NULL, argv, environ) == 0;
@@ -64,6 +67,7 @@ static void show(const struct options *o, const struct settings *s)
     } else {
         puts(url);
     }
+
     fflush(stdout);
     address_warn(s);
     if (print || o->json || start_browser(url) || o->quiet) {
@@ -89,13 +93,14 @@ static bool recorder_serves(const struct cluster *c, struct settings *ret)
                      &pid) == PROC_STATE_ALIVE;
 }
 
-static bool has_same_life(const struct cluster *c)
+/* Whether the cluster is still running and still has the settings of its page. */
+static bool is_still_running(const struct cluster *c)
 {
     struct settings settings;
     return workdir_running(&c->workdir, c->name) && address_of(c, &settings);
 }
 
-/* A daemon also ends if its cluster is gone without a `down`. */
+/* Serve until ^C. A daemon also ends if its cluster disappears without `rehome down`. */
 static void run_loop(const struct cluster *c, uv_loop_t *loop)
 {
     int64_t checked_us = tick_now_us();
@@ -106,7 +111,7 @@ static void run_loop(const struct cluster *c, uv_loop_t *loop)
         }
 
         checked_us = tick_now_us();
-        if (!has_same_life(c)) {
+        if (!is_still_running(c)) {
             return;
         }
     }
@@ -169,7 +174,7 @@ static int serve_as_daemon(const struct options *o, const struct cluster *c)
                              "only `rehome up` can use --daemon, for a cluster on other machines");
     }
 
-    /* The socket leaves standard input, or every ssh would inherit it. */
+    /* Move the socket off standard input, or every ssh child would inherit it. */
     const int socket = fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0);
     if (socket < 0 || freopen("/dev/null", "r", stdin) == NULL) {
         return outcome_error(OUTCOME_IO, NULL, "cannot take over the socket of the live page");
@@ -179,7 +184,8 @@ static int serve_as_daemon(const struct options *o, const struct cluster *c)
     return serve(o, c, &settings, socket, path);
 }
 
-/* Whether the cluster serves its own page. A server beside the command is started if it is gone. */
+/* Whether the cluster serves its own page. For a cluster on other machines a local daemon does;
+ * it is restarted if it has ended. */
 static bool cluster_serves(const struct cluster *c, struct settings *ret)
 {
     if (!backend_of(c)->away) {
@@ -198,6 +204,7 @@ int command_open(const struct options *o, struct view *s)
     struct cluster *c = &s->cluster;
     struct settings settings;
     char name[NAME_LEN];
+
     outcome_need(workdir_find(&c->workdir));
     if (o->cluster != NULL || workdir_running_one(&c->workdir, name)) {
         outcome_need(workdir_cluster(o->cluster, c));
@@ -206,14 +213,17 @@ int command_open(const struct options *o, struct view *s)
         return outcome_error(OUTCOME_UNREACHABLE, "rehome up      rehome open",
                              "cluster '%s' is down", c->name);
     }
+
     if (as_daemon) {
         return serve_as_daemon(o, c);
     }
+
     if (c->name[0] != '\0' && wish.listen == NULL && !wish.read_only &&
         cluster_serves(c, &settings)) {
         show(o, &settings);
         return OUTCOME_DONE;
     }
+
     if (wish.listen == NULL && !isatty(STDERR_FILENO)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome up      rehome open --listen 7346",
                              "no recorder serves the page; without a terminal, this command does "

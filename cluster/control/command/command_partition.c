@@ -1,4 +1,4 @@
-/* partition, slow. */
+/* partition, slow: cut or degrade the network between processes. */
 #include "cluster/control/cluster/break.h"
 #include "cluster/control/cluster/cut_parts.h"
 #include "cluster/control/command/aftermath.h"
@@ -13,18 +13,19 @@
 static const char *net, *time_word;
 static bool one_way, drop, reject;
 
-static void introduce(const struct view *s, const struct fault *f)
+static void print_cut(const struct view *s, const struct fault *f)
 {
     char parts[FAULTS_TEXT_LEN];
     char undo[FAULTS_TEXT_LEN];
     cut_text(&f->cut, &s->cluster.topology, parts, sizeof parts);
     faults_undo(f, undo);
+
     outcome_done(undo, "%s: what %s on the %s network is %s.", parts,
                  f->cut.one_way ? "the first send to the others" : "they send to each other",
                  cut_net_word(f->cut.net), f->cut.reject ? "refused" : "lost");
 }
 
-static void check_words(const struct options *o)
+static void check_options(const struct options *o)
 {
     (void)o;
     if (drop && reject) {
@@ -32,10 +33,10 @@ static void check_words(const struct options *o)
     }
 }
 
-static int know_parts(const struct options *o, const struct cluster *c)
+static int check_parts(const struct options *o, const struct cluster *c)
 {
-    int code = cut_parts_known(o->args[0], &c->topology);
-    return code == OUTCOME_DONE ? backend_cuts(c, "a partition") : code;
+    TRY(cut_parts_known(o->args[0], &c->topology));
+    return backend_cuts(c, "a partition");
 }
 
 const struct options_spec command_partition_spec = {
@@ -52,8 +53,8 @@ const struct options_spec command_partition_spec = {
              {"for", 0, "TIME", "heal it after this long", NULL, &time_word}},
     .args_min = 1,
     .args_max = 1,
-    .check = check_words,
-    .fits = know_parts};
+    .check = check_options,
+    .fits = check_parts};
 
 static struct cut find_link(const struct options *o, const struct view *s)
 {
@@ -61,13 +62,14 @@ static struct cut find_link(const struct options *o, const struct view *s)
     struct cut cut = {.one_way = one_way, .reject = reject};
     cut.net = (enum cut_net)options_choice("network", net, NETS);
     outcome_need(cut_parts_find(o->args[0], t, &s->scene, &cut.from, &cut.to));
+
     if (!cut_separates(&cut, t)) {
-        char who[FAULTS_TEXT_LEN];
-        cut_text(&cut, t, who, sizeof who);
+        char parts[FAULTS_TEXT_LEN];
+        cut_text(&cut, t, parts, sizeof parts);
         exit(outcome_error(OUTCOME_USAGE, "take the sides \"pga / pgb\", or leave --net out",
                            "%s: on the private network only the two sides of a Peripheral "
                            "Gateway, or of the central controller, speak to each other",
-                           who));
+                           parts));
     }
     return cut;
 }
@@ -78,8 +80,9 @@ int command_partition(const struct options *o, struct view *s)
     const struct cut cut = find_link(o, s);
     struct fault f = break_network(&cut);
     outcome_need(break_make(s->desk, &s->cluster, &f));
+
     if (!o->quiet) {
-        introduce(s, &f);
+        print_cut(s, &f);
     }
     return aftermath_follow(s, o, &f, for_ms);
 }
@@ -96,10 +99,10 @@ static void check_dose(const struct options *o)
     }
 }
 
-static int know_link(const struct options *o, const struct cluster *c)
+static int check_link(const struct options *o, const struct cluster *c)
 {
-    int code = cut_parts_known(o->args[0], &c->topology);
-    return code == OUTCOME_DONE ? backend_cuts(c, "a slow link") : code;
+    TRY(cut_parts_known(o->args[0], &c->topology));
+    return backend_cuts(c, "a slow link");
 }
 
 const struct options_spec command_slow_spec = {
@@ -121,7 +124,7 @@ const struct options_spec command_slow_spec = {
     .args_min = 1,
     .args_max = 1,
     .check = check_dose,
-    .fits = know_link};
+    .fits = check_link};
 
 int command_slow(const struct options *o, struct view *s)
 {

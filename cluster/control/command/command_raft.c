@@ -1,4 +1,4 @@
-/* raft: what each node is to Raft, its log and its elections; who leads, and who is a member. */
+/* raft: show the nodes' Raft state, log and elections; change the leader and the members. */
 #include "cluster/control/cluster/membership.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/command/command.h"
@@ -14,7 +14,7 @@
 #include <string.h>
 
 #define ORDER_MS   10000
-#define NOTICE_MS  200 /* of an order whose effect nobody waits for */
+#define NOTICE_MS  200 /* with --no-wait, how long to wait for a refusal */
 #define POLL_MS    10
 #define LOG_TAIL   20
 #define TRACE_TAIL 100
@@ -32,23 +32,27 @@ static void raft_table(const struct view *s)
     struct table *table =
         TABLE_OF(COLUMN_NODE, COLUMN_STATE, COLUMN_TERM, COLUMN_COMMIT, COLUMN_APPLIED,
                  COLUMN_TRAILS, COLUMN_SNAPSHOT, COLUMN_LEASE, COLUMN_HASH);
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &s->scene.procs[i];
         if (t->procs[i].kind != PROC_NODE) {
             continue;
         }
+
         table_row(table);
         table_cell(table, "%s", t->procs[i].name);
         const enum membership as = raft_show_membership(&s->scene, p);
         table_cell(table, "%s",
                    as == MEMBERSHIP_VOTER || p->state != SCENE_UP ? raft_show_word(p)
                                                                   : membership_text(as));
+
         const uint64_t numbers[] = {p->node.term, p->node.commit, p->node.applied,
                                     raft_show_trails(&s->scene, p), p->node.snapshot};
         for (size_t k = 0; k < sizeof numbers / sizeof numbers[0]; k++) {
             table_number(table, p->state == SCENE_UP, numbers[k]);
         }
         table_cell(table, "%s", p->node.lease ? "yes" : "no");
+
         char hash[RAFT_SHOW_HASH_LEN];
         const char *text = raft_show_hash(&s->scene, p, hash);
         table_cell(table, "%s", text != NULL && p->state == SCENE_UP ? text : "-");
@@ -61,10 +65,12 @@ static void members_table(const struct view *s)
     const struct topology *t = &s->cluster.topology;
     struct table *table =
         TABLE_OF(COLUMN_NODE, COLUMN_MEMBER, COLUMN_STATE, COLUMN_MATCH, COLUMN_SERVED);
+
     for (uint32_t i = 0; i < t->procs_n && t->procs[i].kind == PROC_NODE; i++) {
         const struct scene_proc *p = &s->scene.procs[i];
         const struct msg_op_follower *f = raft_show_served(&s->scene, p);
         const enum membership as = raft_show_membership(&s->scene, p);
+
         table_row(table);
         table_cell(table, "%s", t->procs[i].name);
         table_cell(table, "%s", membership_text(as));
@@ -88,18 +94,23 @@ static json_t *raft_list_json(const struct view *s)
             json_array_append_new(nodes, one);
         }
     }
+
     const char *leader = proc_id_some(s->scene.leader) ? topology_name(t, s->scene.leader) : NULL;
     return json_pack("{s:i, s:s?, s:I, s:o}", "schema", 1, "leader", leader, "term",
                      (json_int_t)s->scene.term, "nodes", nodes);
 }
 
-/* A node that is up; NULL: as look_node has it. */
+/* The node with this name or role; for NULL the leader, or else a node that replies. */
 static struct proc_id find_node(const struct view *s, const char *word_or_null)
 {
     const struct topology *t = &s->cluster.topology;
     struct proc_id id = {0};
-    outcome_need(word_or_null != NULL ? target_find(word_or_null, t, &s->scene, &id)
-                                      : look_node(s, NULL, &id));
+    if (word_or_null != NULL) {
+        outcome_need(target_find(word_or_null, t, &s->scene, &id));
+    } else {
+        outcome_need(look_node(s, NULL, &id));
+    }
+
     if (topology_proc_of(t, id)->kind != PROC_NODE) {
         exit(outcome_error(OUTCOME_USAGE, "rehome raft", "%s is not a node: only nodes have a log",
                            word_or_null));
@@ -122,10 +133,13 @@ static int show_log(const struct view *s, const struct options *o)
 {
     const struct proc_id node = find_node(s, o->args[1]);
     need_up(s, node);
-    raft_log_show(s, node, tail_n,
-                  device != NULL ? look_find_device(&s->cluster.topology, device)
-                                 : (struct device_id){0},
-                  o->json);
+
+    struct device_id only = {0};
+    if (device != NULL) {
+        only = look_find_device(&s->cluster.topology, device);
+    }
+
+    raft_log_show(s, node, tail_n, only, o->json);
     return OUTCOME_DONE;
 }
 
@@ -137,8 +151,10 @@ static int snapshot(struct view *s, const struct options *o)
     const int64_t until_us = tick_now_us() + (int64_t)ORDER_MS * 1000 * slowdown_of(t);
     const uint64_t *has = &s->scene.procs[node.v - 1].node.snapshot;
     struct msg_op_done done = {0};
+
     need_up(s, node);
     outcome_need(operator_order(s->desk, node, &m, ORDER_MS, &done));
+
     while (!o->no_wait && *has < done.value) {
         if (tick_now_us() > until_us) {
             char next[NAME_LEN + 16];
@@ -149,6 +165,7 @@ static int snapshot(struct view *s, const struct options *o)
         tick_sleep_ms(POLL_MS);
         survey_take(s->desk, &s->cluster, NOTICE_MS, &s->scene);
     }
+
     const uint64_t index = o->no_wait ? done.value : *has;
     if (o->json) {
         table_json(json_pack("{s:i, s:s, s:I}", "schema", 1, "node", topology_name(t, node),
@@ -168,6 +185,7 @@ static int transfer(const struct view *s, const struct options *o)
     struct proc_id leader = s->scene.leader;
     struct proc_id to = find_node(s, o->args[1]);
     struct msg_op_done done = {0};
+
     if (!proc_id_some(leader)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome raft", "there is no leader to hand over");
     }
@@ -181,9 +199,14 @@ static int transfer(const struct view *s, const struct options *o)
                              "%s is a %s, and only a voter can lead", topology_name(t, to),
                              membership_text(members_of(s->scene.members, to)));
     }
+
     const struct msg m = {.kind = MSG_OP_TRANSFER, .op_transfer.to = to};
-    outcome_need(o->no_wait ? operator_tell(s->desk, leader, &m, NOTICE_MS, NULL)
-                            : operator_order(s->desk, leader, &m, ORDER_MS, &done));
+    if (o->no_wait) {
+        outcome_need(operator_tell(s->desk, leader, &m, NOTICE_MS, NULL));
+    } else {
+        outcome_need(operator_order(s->desk, leader, &m, ORDER_MS, &done));
+    }
+
     if (o->json) {
         table_json(json_pack("{s:i, s:s, s:s, s:I}", "schema", 1, "leader", topology_name(t, to),
                              "before", topology_name(t, leader), "term", (json_int_t)done.value));
@@ -199,17 +222,30 @@ static int transfer(const struct view *s, const struct options *o)
 /* The action that leads from one membership to another. */
 static const char *action_for(enum membership from, enum membership to)
 {
-    return to == MEMBERSHIP_SPARE     ? "remove"
-           : from == MEMBERSHIP_SPARE ? "add"
-           : to == MEMBERSHIP_VOTER   ? "promote"
-                                      : "demote";
+    if (to == MEMBERSHIP_SPARE) {
+        return "remove";
+    }
+    if (from == MEMBERSHIP_SPARE) {
+        return "add";
+    }
+    return to == MEMBERSHIP_VOTER ? "promote" : "demote";
 }
 
+static enum membership wanted_membership(void)
+{
+    if (action == REMOVE) {
+        return MEMBERSHIP_SPARE;
+    }
+    return action == DEMOTE ? MEMBERSHIP_STANDBY : MEMBERSHIP_VOTER;
+}
+
+/* Exit with an error unless the change of membership is possible now. */
 static void need_change(const struct view *s, const struct membership_change *change)
 {
     const char *name = topology_name(&s->cluster.topology, change->node);
     const enum membership is = members_of(s->scene.members, change->node);
     char add[2 * NAME_LEN];
+
     if (is == change->wanted) {
         exit(outcome_error(OUTCOME_EXISTS, "rehome raft members", "%s is a %s already", name,
                            membership_text(is)));
@@ -237,18 +273,19 @@ static int change_members(struct view *s, const struct options *o)
                              "later with `member: false`",
                              o->args[1]);
     }
+
     const struct membership_change change = {.node = find_node(s, o->args[1]),
-                                             .wanted = action == REMOVE   ? MEMBERSHIP_SPARE
-                                                       : action == DEMOTE ? MEMBERSHIP_STANDBY
-                                                                          : MEMBERSHIP_VOTER,
+                                             .wanted = wanted_membership(),
                                              .or_standby = action == ADD,
                                              .no_wait = o->no_wait,
                                              .tell = !o->quiet && !o->json};
     const char *name = topology_name(t, change.node);
     const enum membership was = members_of(s->scene.members, change.node);
+
     need_change(s, &change);
     tick_catch_interrupts();
     outcome_need(membership_change(s->desk, &s->cluster, &change, &s->scene));
+
     const enum membership is = members_of(s->scene.members, change.node);
     char undo[2 * NAME_LEN];
     snprintf(undo, sizeof undo, "rehome raft %s %s",
@@ -265,9 +302,10 @@ static int change_members(struct view *s, const struct options *o)
     return OUTCOME_DONE;
 }
 
-static void check_words(const struct options *o)
+static void check_options(const struct options *o)
 {
     action = o->args_n > 0 ? (enum action)options_choice("action", o->args[0], ACTIONS) : MEMBERS;
+
     if (action == MEMBERS && tail != NULL) {
         exit(outcome_error(OUTCOME_USAGE, "rehome raft log --tail 20",
                            "--tail is about the log or the trace"));
@@ -284,10 +322,12 @@ static void check_words(const struct options *o)
         exit(
             outcome_error(OUTCOME_USAGE, "rehome raft", "%s takes the name of a node", o->args[0]));
     }
-    tail_n = tail != NULL
-                 ? options_number("--tail", tail, 1, action == LOG ? RAFT_LOG_TAIL_MAX : INT32_MAX)
-             : action == LOG ? LOG_TAIL
-                             : TRACE_TAIL;
+
+    if (tail != NULL) {
+        tail_n = options_number("--tail", tail, 1, action == LOG ? RAFT_LOG_TAIL_MAX : INT32_MAX);
+    } else {
+        tail_n = action == LOG ? LOG_TAIL : TRACE_TAIL;
+    }
 }
 
 const struct options_spec command_raft_spec = {
@@ -308,7 +348,7 @@ const struct options_spec command_raft_spec = {
               &device},
              OPTIONS_RUN},
     .args_max = 2,
-    .check = check_words};
+    .check = check_options};
 
 int command_raft(const struct options *o, struct view *s)
 {
@@ -316,8 +356,10 @@ int command_raft(const struct options *o, struct view *s)
     case MEMBERS:
         if (o->json) {
             table_json(look_sign(s, raft_list_json(s)));
+        } else if (o->args_n > 0) {
+            members_table(s);
         } else {
-            (o->args_n > 0 ? members_table : raft_table)(s);
+            raft_table(s);
         }
         return proc_id_some(s->scene.leader) ? OUTCOME_DONE : OUTCOME_UNREACHABLE;
     case LOG:

@@ -1,4 +1,4 @@
-/* scenario. */
+/* scenario: list, show and run the scenarios. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/place/backend.h"
@@ -10,6 +10,7 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/minmax.h"
 
 #include <limits.h>
 #include <stdio.h>
@@ -23,30 +24,29 @@ static json_t *bounds;
 static struct backend_place place;
 static bool here, brief;
 
-/* Where a scenario is played: where it was asked for, if it can be played there; else the first of
- * the backends that it names. */
+/* Choose the backend: that of --backend, or else the first that the scenario lists. It is an error
+ * if the scenario cannot run there. */
 static int find_backend(const struct scenario *s, const struct scenario_trigger *trigger,
                         const struct backend **ret)
 {
     bool cuts = fault_row(trigger->how)->place == FAULT_PLACE_CUTS;
     const char *usual = cuts && strcmp(s->backends[0], "local") == 0 ? "netns" : s->backends[0];
-    int code = backend_named(backend_word != NULL ? backend_word : usual, ret);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
-    /* What can be done to namespaces can be done to machines. */
+    TRY(backend_named(backend_word != NULL ? backend_word : usual, ret));
+
+    /* A backend of separate machines supports every fault that netns does. */
     const char *word = (*ret)->away ? "netns" : (*ret)->word;
     for (uint32_t i = 0; i < s->backends_count; i++) {
         if (here || (strcmp(s->backends[i], word) == 0 && (!cuts || strcmp(word, "local") != 0))) {
             return OUTCOME_DONE;
         }
     }
+
     return outcome_error(OUTCOME_USAGE, "rehome scenario list --json",
                          "%s is not played on the backend %s, but on %s", s->name, (*ret)->word,
                          usual);
 }
 
-/* The report goes to `folder`, too, unless that is NULL. */
+/* Run one scenario. Its report is also copied to `folder`, unless that is NULL. */
 static int play(const struct workdir *h, const struct scenario *s, const char *word,
                 const char *folder, const struct options *o, json_t **ret_verdict)
 {
@@ -59,12 +59,11 @@ static int play(const struct workdir *h, const struct scenario *s, const char *w
                                      .here = here,
                                      .at_most = bounds,
                                      .quiet = o->quiet};
+
     const struct backend *backend = NULL;
-    int code = scenario_trigger(s, trigger_word, &r.trigger);
-    code = code == OUTCOME_DONE ? find_backend(s, r.trigger, &backend) : code;
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(scenario_trigger(s, trigger_word, &r.trigger));
+    TRY(find_backend(s, r.trigger, &backend));
+
     r.backend = backend->word;
     r.topology = backend_topology(backend, topology); /* the scenario's, if NULL */
     if (seed != NULL) {
@@ -82,7 +81,7 @@ static int run_one(const struct workdir *h, const struct scenario *s, const char
     return verdicts_tell(o, brief ? judge_print_brief : judge_print, verdict, junit, code);
 }
 
-/* The worst of two: a failure over an inconclusive run over a pass; an error over all. */
+/* The worse of two exit codes. From best to worst: pass, inconclusive, fail, an error. */
 static int worse(int a, int b)
 {
     if (a == OUTCOME_DONE || b == OUTCOME_DONE) {
@@ -91,18 +90,34 @@ static int worse(int a, int b)
     if (a == OUTCOME_INCONCLUSIVE || b == OUTCOME_INCONCLUSIVE) {
         return a == OUTCOME_INCONCLUSIVE ? b : a;
     }
-    return a > b ? a : b;
+    return max(a, b);
 }
 
-/* What became of a scenario among all. */
+/* The result of one scenario in `scenario run all`. */
 struct played {
-    json_t *verdict; /* NULL: there is none, the code says why */
+    json_t *verdict; /* NULL: no verdict; `code` has the reason */
     int code;
     bool begun;
-    char why_not[SCENARIO_TEXT_LEN]; /* it does not apply to the site; "": it does */
+    char why_not[SCENARIO_TEXT_LEN]; /* why it does not apply to the site; "" if it applies */
 };
 
-/* The line of a scenario in the table of all: how many checks passed, or the first that failed. */
+static const char *verdict_cell(const struct played *p)
+{
+    if (p->verdict != NULL) {
+        return json_string_value(json_object_get(p->verdict, "verdict"));
+    }
+    return p->why_not[0] != '\0' ? check_verdict_text(VERDICT_DOES_NOT_APPLY) : "-";
+}
+
+static const char *why_no_verdict(const struct played *p)
+{
+    if (!p->begun) {
+        return "not run";
+    }
+    return p->code == OUTCOME_INTERRUPTED ? "interrupted" : "it could not be run";
+}
+
+/* Add a scenario's row to the summary: how many checks passed, or the first that failed. */
 static void add_row(struct table *table, const struct scenario *s, const struct played *p)
 {
     const json_t *verdict = p->verdict;
@@ -110,19 +125,20 @@ static void add_row(struct table *table, const struct scenario *s, const struct 
     const char *run = json_string_value(json_object_get(verdict, "run"));
     const json_t *failed = NULL;
     size_t passed = 0;
+
     for (size_t i = 0; i < json_array_size(checks); i++) {
         const json_t *c = json_array_get(checks, i);
         const char *text = json_string_value(json_object_get(c, "verdict"));
         passed += strcmp(text, "pass") == 0;
-        failed = failed == NULL && strcmp(text, "fail") == 0 ? c : failed;
+        if (failed == NULL && strcmp(text, "fail") == 0) {
+            failed = c;
+        }
     }
+
     table_row(table);
     table_cell(table, "%u", s->number);
     table_cell(table, "%s", s->name);
-    table_cell(table, "%s",
-               verdict != NULL         ? json_string_value(json_object_get(verdict, "verdict"))
-               : p->why_not[0] != '\0' ? check_verdict_text(VERDICT_DOES_NOT_APPLY)
-                                       : "-");
+    table_cell(table, "%s", verdict_cell(p));
     if (p->why_not[0] != '\0') {
         table_cell(table, "%s", p->why_not);
     } else if (failed != NULL) {
@@ -131,16 +147,14 @@ static void add_row(struct table *table, const struct scenario *s, const struct 
     } else if (verdict != NULL) {
         table_cell(table, "%zu of %zu checks passed", passed, json_array_size(checks));
     } else {
-        table_cell(table, "%s",
-                   !p->begun                        ? "not run"
-                   : p->code == OUTCOME_INTERRUPTED ? "interrupted"
-                                                    : "it could not be run");
+        table_cell(table, "%s", why_no_verdict(p));
     }
+
     const char *id = run != NULL ? strrchr(run, '/') : NULL;
     table_cell(table, "%s", id != NULL ? id + 1 : "-");
 }
 
-static void tell_all(const struct scenario_all *all, const struct played played[SCENARIO_MAX])
+static void print_summary(const struct scenario_all *all, const struct played played[SCENARIO_MAX])
 {
     static const enum column columns[] = {COLUMN_NUMBER,   COLUMN_NAME, COLUMN_VERDICT,
                                           COLUMN_OBSERVED, COLUMN_RUN,  COLUMN_END};
@@ -151,10 +165,16 @@ static void tell_all(const struct scenario_all *all, const struct played played[
     table_end(&table);
 }
 
-static void tell_all_json(const struct scenario_all *all, const struct played played[SCENARIO_MAX],
-                          int code)
+static void print_summary_json(const struct scenario_all *all,
+                               const struct played played[SCENARIO_MAX], int code)
 {
-    const char *word = code == OUTCOME_DONE ? "pass" : code == OUTCOME_NO ? "fail" : "inconclusive";
+    const char *word = "inconclusive";
+    if (code == OUTCOME_DONE) {
+        word = "pass";
+    } else if (code == OUTCOME_NO) {
+        word = "fail";
+    }
+
     json_t *list = json_array();
     for (uint32_t i = 0; i < all->n; i++) {
         if (played[i].verdict != NULL) {
@@ -166,6 +186,7 @@ static void tell_all_json(const struct scenario_all *all, const struct played pl
                                                   "summary", json_text_of(played[i].why_not)));
         }
     }
+
     table_json(json_pack("{s:i, s:s, s:o}", "schema", 1, "verdict", word, "scenarios", list));
 }
 
@@ -175,11 +196,12 @@ static const char *text_of(const json_t *verdict, const char *key)
     return text != NULL ? text : "";
 }
 
-/* Where the report of one of them is put, and where it is seen from the page about all. */
+/* The path of a scenario's report, relative to the overview page; "" if it has none. */
 static void place_report(const struct scenario *s, const struct played *p,
                          char ret[WORKDIR_PATH_MAX])
 {
     const char *id = strrchr(text_of(p->verdict, "run"), '/');
+
     ret[0] = '\0';
     if (report != NULL && p->verdict != NULL) {
         snprintf(ret, WORKDIR_PATH_MAX, "%s/report.html", s->name);
@@ -188,38 +210,47 @@ static void place_report(const struct scenario *s, const struct played *p,
     }
 }
 
-/* One page that leads to each report. */
-static int tell_page(const struct workdir *h, const struct scenario_all *all,
-                     const struct played played[SCENARIO_MAX])
+static const char *overview_verdict(const struct played *p)
+{
+    if (p->verdict != NULL) {
+        return text_of(p->verdict, "verdict");
+    }
+    return p->why_not[0] == '\0' ? "not run" : check_verdict_text(VERDICT_DOES_NOT_APPLY);
+}
+
+/* Write the overview page, which links to each report. */
+static int write_overview(const struct workdir *h, const struct scenario_all *all,
+                          const struct played played[SCENARIO_MAX])
 {
     static struct overview_row rows[SCENARIO_MAX];
     char folder[WORKDIR_PATH_MAX], path[WORKDIR_PATH_MAX + 16];
     const char *site = "Each on a site of its own";
+
     snprintf(folder, sizeof folder, "%.*s%s", WORKDIR_PATH_MAX - 16,
              report != NULL ? report : h->root, report != NULL ? "" : "/reports");
-    int code = workdir_make_folder(folder);
+    TRY(workdir_make_folder(folder));
+
     for (uint32_t i = 0; i < all->n; i++) {
         const struct played *p = &played[i];
         bool applies = p->why_not[0] == '\0';
         rows[i] =
             (struct overview_row){.name = all->at[i]->name,
                                   .title = all->at[i]->title,
-                                  .verdict = p->verdict != NULL ? text_of(p->verdict, "verdict")
-                                             : applies          ? "not run"
-                                                       : check_verdict_text(VERDICT_DOES_NOT_APPLY),
+                                  .verdict = overview_verdict(p),
                                   .text = applies ? text_of(p->verdict, "summary") : p->why_not};
         place_report(all->at[i], p, rows[i].report);
-        site = topology != NULL && p->verdict != NULL ? text_of(p->verdict, "site") : site;
+        if (topology != NULL && p->verdict != NULL) {
+            site = text_of(p->verdict, "site");
+        }
     }
+
     snprintf(path, sizeof path, "%s/%s", folder, report != NULL ? "index.html" : "all.html");
-    code = code == OUTCOME_DONE ? overview_write(path, site, rows, all->n) : code;
-    if (code == OUTCOME_DONE) {
-        fprintf(stderr, "report %s\n", path);
-    }
-    return code;
+    TRY(overview_write(path, site, rows, all->n));
+    fprintf(stderr, "report %s\n", path);
+    return OUTCOME_DONE;
 }
 
-static int tell_junit(const struct scenario_all *all, const struct played *played)
+static int write_junit(const struct scenario_all *all, const struct played *played)
 {
     char missing[SCENARIO_MAX * (NAME_LEN + 1) + 32] = "";
     json_t *verdicts = json_array();
@@ -239,8 +270,8 @@ static int tell_junit(const struct scenario_all *all, const struct played *playe
     return code;
 }
 
-/* One after the other, each in a cluster of its own; then one table, or one object. A file that is
- * refused is said before the first of them. */
+/* Run the scenarios one after the other, each in a cluster of its own, then print a summary. An
+ * invalid scenario file is reported before anything runs. */
 static int run_all(const struct workdir *h, const struct scenario_all *all, const struct options *o)
 {
     struct played played[SCENARIO_MAX] = {0};
@@ -249,6 +280,7 @@ static int run_all(const struct workdir *h, const struct scenario_all *all, cons
         return outcome_error((enum outcome)code, "mend the file, or run one scenario by its name",
                              "a scenario file is invalid, so no scenario was run");
     }
+
     for (uint32_t i = 0; i < all->n && code != OUTCOME_INTERRUPTED; i++) {
         if (topology != NULL && !scenario_applies(all->at[i], topology, played[i].why_not)) {
             continue;
@@ -256,6 +288,7 @@ static int run_all(const struct workdir *h, const struct scenario_all *all, cons
         if (!o->quiet) {
             outcome_progress("%s", all->at[i]->name);
         }
+
         char folder[WORKDIR_PATH_MAX];
         snprintf(folder, sizeof folder, "%s/%s", report != NULL ? report : "", all->at[i]->name);
         played[i].begun = true;
@@ -263,31 +296,36 @@ static int run_all(const struct workdir *h, const struct scenario_all *all, cons
                               &played[i].verdict);
         code = worse(code, played[i].code);
     }
+
     if (o->json) {
-        tell_all_json(all, played, code);
+        print_summary_json(all, played, code);
     } else {
-        tell_all(all, played);
+        print_summary(all, played);
     }
-    int told = tell_page(h, all, played);
-    if (told == OUTCOME_DONE) {
-        told = tell_junit(all, played);
+
+    int written = write_overview(h, all, played);
+    if (written == OUTCOME_DONE) {
+        written = write_junit(all, played);
     }
-    return code == OUTCOME_DONE ? told : code;
+    return code == OUTCOME_DONE ? written : code;
 }
 
-/* Whom --target names is somebody of the site that it is played on. */
-static int aim(const struct options *o, const struct scenario_all *all, const struct scenario *s)
+/* Point the scenario's fault at --target, which must exist in the topology that it will run on. */
+static int apply_target(const struct options *o, const struct scenario_all *all,
+                        const struct scenario *s)
 {
     static struct cluster cluster;
     char path[WORKDIR_PATH_MAX];
     if (!here) {
         return scenario_aim(all, s, target, topology);
     }
+
     outcome_need(workdir_cluster(o->cluster, &cluster));
     workdir_path(&cluster, path, sizeof path, "topology.yaml");
     return scenario_aim(all, s, target, path);
 }
 
+/* Remove the results that an earlier `run all` left in the --report folder. */
 static void withdraw_all(const struct scenario_all *all)
 {
     char path[PATH_MAX];
@@ -300,12 +338,13 @@ static void withdraw_all(const struct scenario_all *all)
     (void)unlink(path);
 }
 
-static int run_them(const char *word, const struct options *o, struct scenario_all *all)
+static int run_scenarios(const char *word, const struct options *o, struct scenario_all *all)
 {
     struct workdir h;
     const struct scenario *s = NULL;
     const struct backend *backend = NULL;
     bool every = strcmp(word, "all") == 0;
+
     if (every && trigger_word != NULL) {
         return outcome_error(OUTCOME_USAGE, "rehome scenario list",
                              "--trigger is for one scenario; 'all' begin with their first");
@@ -313,23 +352,30 @@ static int run_them(const char *word, const struct options *o, struct scenario_a
     if (every && target != NULL) {
         return outcome_error(OUTCOME_USAGE, "rehome scenario list", "--target is for one scenario");
     }
+
     bounds = verdicts_bounds(at_most);
     verdicts_withdraw(report, junit);
     outcome_need(every ? scenario_load(all) : scenario_open(word, all, &s));
     if (target != NULL) {
-        outcome_need(aim(o, all, s));
+        outcome_need(apply_target(o, all, s));
     }
+
     outcome_need(backend_named(backend_word, &backend));
     (void)options_choice("profile", profile, COMMAND_PROFILES);
     outcome_need(workdir_find(&h));
     if (!here) {
         outcome_need(workdir_none_up(&h, "rehome down      or run it --here, in that cluster"));
     }
+
     verdicts_prepare(report, junit);
     if (every && report != NULL) {
         withdraw_all(all);
     }
-    return every ? run_all(&h, all, o) : run_one(&h, s, word, o);
+
+    if (every) {
+        return run_all(&h, all, o);
+    }
+    return run_one(&h, s, word, o);
 }
 
 const struct options_spec command_scenario_spec = {
@@ -365,10 +411,12 @@ int command_scenario(const struct options *o, struct view *view)
     struct scenario_all all = {0};
     const struct scenario *s = NULL;
     int code = OUTCOME_DONE;
+
     if ((action == LIST) != (o->args_n == 1)) {
         return outcome_error(OUTCOME_USAGE, "rehome scenario list", "%s takes %s", o->args[0],
                              o->args_n == 1 ? "the name of a scenario" : "no name");
     }
+
     if (action == LIST) {
         outcome_need(scenario_load(&all));
         code = scenario_show_list(&all, o->json);
@@ -376,8 +424,9 @@ int command_scenario(const struct options *o, struct view *view)
         outcome_need(scenario_open(o->args[1], &all, &s));
         code = scenario_show(s, o->json);
     } else {
-        code = run_them(o->args[1], o, &all);
+        code = run_scenarios(o->args[1], o, &all);
     }
+
     scenario_free(&all);
     return code;
 }

@@ -1,4 +1,4 @@
-/* status, pg: what the processes are, on one screen or as one object. */
+/* status, pg: the state of the processes, as one screen or as one JSON object. */
 #include "cluster/control/cluster/ended.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/status_json.h"
@@ -44,7 +44,7 @@ static long long seconds_since(const struct view *s, int64_t at_us)
     return (long long)(s->scene.at_us - at_us) / 1000000;
 }
 
-/* How a node was broken, or what it has not that it should have. */
+/* The MESSAGE cell of a node: its fault, or else the services and the lease that it lacks. */
 static void message_cell(struct table *table, const struct view *s, const struct faults *faults,
                          const struct topology_proc *t, const struct scene_proc *p)
 {
@@ -76,12 +76,14 @@ static void nodes_table(const struct view *s, const struct scene_homes *homes,
         COLUMN_COMMIT, COLUMN_TRAILS, COLUMN_PHONES, COLUMN_MESSAGE, COLUMN_END};
     const struct topology *t = &s->cluster.topology;
     struct table *table = table_new(columns);
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &s->scene.procs[i];
         bool up = p->state == SCENE_UP && raft_show_membership(&s->scene, p) != MEMBERSHIP_SPARE;
         if (t->procs[i].kind != PROC_NODE) {
             continue;
         }
+
         table_row(table);
         table_cell(table, "%s", t->procs[i].name);
         table_cell(table, "%s", scene_state_word(p->state));
@@ -96,8 +98,8 @@ static void nodes_table(const struct view *s, const struct scene_homes *homes,
     table_end(&table);
 }
 
-/* End a line of `at` columns with the command that undoes what it says. A recorded run gets none:
- * the command would act on the running cluster. */
+/* End a line that has `at` columns with the command that undoes its fault. A recorded run gets no
+ * such command, because it would act on the running cluster. */
 static void end_with_undo(const struct view *s, int at, const char *undo)
 {
     if (s->past != NULL) {
@@ -119,6 +121,7 @@ static void headline(const struct view *s, const struct faults *faults, bool hea
     if (s->past != NULL) {
         printf("%s\n", look_moment(s, moment, sizeof moment));
     }
+
     const bool kept = v->nodes_up * 2 > v->nodes;
     char quorum[64] = "", head[HEAD_LEN];
     if (!healthy) {
@@ -129,6 +132,7 @@ static void headline(const struct view *s, const struct faults *faults, bool hea
     snprintf(head, sizeof head, "%s  %s%s%s", s->cluster.name, healthy ? "healthy" : "DEGRADED   ",
              healthy ? "" : why, quorum);
     wrap_line(stdout, head);
+
     for (uint32_t i = 0; i < faults->n; i++) {
         const struct fault *f = &faults->at[i];
         char text[FAULTS_TEXT_LEN], how[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
@@ -138,6 +142,7 @@ static void headline(const struct view *s, const struct faults *faults, bool hea
         int at = printf("fault  %s (%s) %lld s ago", text, how, seconds_since(s, f->at_us));
         end_with_undo(s, at, undo);
     }
+
     json_t *gone = status_json_gone(s, faults);
     for (size_t i = 0; i < json_array_size(gone); i++) {
         char text[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
@@ -147,8 +152,8 @@ static void headline(const struct view *s, const struct faults *faults, bool hea
     json_decref(gone);
 }
 
-/* Add a side to a line of `at` columns, or to a new line if it does not fit. Returns the columns
- * that the line then has. */
+/* Print the text of a PG or controller side on a line that has `at` columns, or on a new line if it
+ * does not fit. Returns the new column. */
 static int put_side(int at, const char *text)
 {
     if (at > LABEL_COLUMNS && at + 2 + wrap_width(text) > WRAP_COLUMNS) {
@@ -206,7 +211,7 @@ static void controller_text(const char *name, const struct scene_proc *p, char r
              p->icm.queued, plural_of(p->icm.queued, "caller waits", "callers wait"));
 }
 
-/* The controller's records; every other process only if it is not as it should be. */
+/* Print the controller's sides, then each fleet or recorder that is not up. */
 static void controller_line(const struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
@@ -222,7 +227,8 @@ static void controller_line(const struct view *s)
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &s->scene.procs[i];
-        bool recorder = t->procs[i].kind == PROC_RECORDER && s->past == NULL; /* else it is over */
+        /* In a recorded run the recorder has always ended, which is no failure. */
+        bool recorder = t->procs[i].kind == PROC_RECORDER && s->past == NULL;
         if ((t->procs[i].kind == PROC_FLEET || recorder) && p->state != SCENE_UP) {
             printf("%s is %s\n", t->procs[i].name, scene_state_word(p->state));
         }
@@ -234,6 +240,7 @@ static void last_lines(const struct view *s, const struct scene_homes *homes)
     const struct scene *v = &s->scene;
     gateway_line(s);
     controller_line(s);
+
     printf("calls  %u up, %u preserved", v->calls, v->preserved);
     if (homes->in_call > 0) {
         printf("; %u %s is over", homes->in_call,
@@ -256,9 +263,11 @@ int command_status(const struct options *o, struct view *s)
     struct scene_homes homes = {0};
     struct faults faults;
     char why[SCENE_WHY_LEN];
+
     look_homes(s, &homes);
     bool healthy = scene_healthy(&s->scene, &s->cluster.topology, &homes, why);
     look_faults(s, &faults);
+
     if (o->json) {
         table_json(look_sign(s, status_json_all(s, &homes, healthy, why)));
     } else {
@@ -266,8 +275,16 @@ int command_status(const struct options *o, struct view *s)
         nodes_table(s, &homes, &faults);
         last_lines(s, &homes);
     }
+
     faults_free(&faults);
     return healthy ? OUTCOME_DONE : OUTCOME_NO;
+}
+
+/* A cell with one of two words, or "-" if the PG side is not up. */
+static void flag_cell(struct table *table, bool up, bool flag, const char *yes, const char *no)
+{
+    const char *word = flag ? yes : no;
+    table_cell(table, "%s", up ? word : "-");
 }
 
 static void pg_table(const struct view *s)
@@ -278,23 +295,27 @@ static void pg_table(const struct view *s)
         COLUMN_CALLS, COLUMN_OUTBOX,   COLUMN_END};
     const struct topology *t = &s->cluster.topology;
     struct table *table = table_new(columns);
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *p = &s->scene.procs[i];
         const bool up = p->state == SCENE_UP;
         if (t->procs[i].kind != PROC_PG) {
             continue;
         }
+
         table_row(table);
         table_cell(table, "%s", t->procs[i].side == SIDE_A ? "A" : "B");
         table_cell(table, "%s", t->procs[i].name);
         table_cell(table, "%s", scene_state_word(p->state));
-        table_cell(table, "%s", !up ? "-" : p->pg.active ? "active" : "standby");
+        flag_cell(table, up, p->pg.active, "active", "standby");
         table_number(table, up, p->pg.epoch);
         table_cell(table, "%s", topology_name(t, t->procs[i].ctimanager_node));
+
         const bool ends[] = {p->pg.provider_up, p->pg.controller_up, p->pg.peer_up};
         for (size_t k = 0; k < sizeof ends / sizeof ends[0]; k++) {
-            table_cell(table, "%s", !up ? "-" : ends[k] ? "up" : "down");
+            flag_cell(table, up, ends[k], "up", "down");
         }
+
         if (up) {
             table_cell(table, "%u/%u", p->pg.monitors, p->pg.monitors_wanted);
         } else {

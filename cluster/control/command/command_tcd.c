@@ -1,5 +1,5 @@
-/* tcd: call records, read where the logger keeps them, or as a run has recorded them; with --check,
- * the ledger; with --call, the story of one call. */
+/* tcd: print the call records from the logger's database or from a recorded run; with --check, the
+ * ledger that judges them; with --call, the story of one call. */
 #include "cluster/control/cluster/faults.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/look/recorded_run.h"
@@ -14,6 +14,8 @@
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/judged.h"
 #include "cluster/recording/line.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <inttypes.h>
 #include <sqlite3.h>
@@ -25,13 +27,14 @@
 #define BUSY_MS 2000
 
 #define CALL_DIGITS 16
-#define DATE_LEN    11 /* of a stamp, with the T */
+#define DATE_LEN    11 /* the date in a time stamp, with the T */
 #define CELL_LEN    128
 #define LEDGER_LEN  512
 
 static bool check;
 static const char *call, *tail, *before;
-static int64_t rows_max = -1, before_us = INT64_MAX;
+static int64_t rows_max = -1; /* SQLite reads a negative LIMIT as none */
+static int64_t before_us = INT64_MAX;
 
 #define LAST_ROWS(from, once)                                        \
     "SELECT * FROM (SELECT * FROM " from " WHERE WallUs <= ?1 " once \
@@ -58,12 +61,14 @@ static int read_rows(sqlite3 *db, const char *path, const char *sql, int64_t unt
 {
     sqlite3_stmt *q = NULL;
     int step = SQLITE_DONE;
+
     if (sqlite3_prepare_v2(db, sql, -1, &q, NULL) != SQLITE_OK ||
-        sqlite3_bind_int64(q, 1, until_us < before_us ? until_us : before_us) != SQLITE_OK ||
+        sqlite3_bind_int64(q, 1, min(until_us, before_us)) != SQLITE_OK ||
         sqlite3_bind_int64(q, 2, rows_max) != SQLITE_OK) {
         sqlite3_finalize(q);
         return outcome_error(OUTCOME_DATA, "rehome status", "%s: %s", path, sqlite3_errmsg(db));
     }
+
     while ((step = sqlite3_step(q)) == SQLITE_ROW) {
         json_t *row = json_object();
         for (int i = 0; i < sqlite3_column_count(q); i++) {
@@ -72,12 +77,15 @@ static int read_rows(sqlite3 *db, const char *path, const char *sql, int64_t unt
         json_array_append_new(rows, row);
     }
     sqlite3_finalize(q);
-    return step == SQLITE_DONE
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_IO, NULL, "%s: %s", path, sqlite3_errmsg(db));
+
+    if (step != SQLITE_DONE) {
+        return outcome_error(OUTCOME_IO, NULL, "%s: %s", path, sqlite3_errmsg(db));
+    }
+    return OUTCOME_DONE;
 }
 
-/* The logger of a controller side that serves, else of the first; procs_n: there is none. */
+/* The index of the controller side whose logger to read: one that is in service, or else the
+ * first. procs_n if the topology has no controller. */
 static uint32_t logger_of(const struct topology *t, const struct scene *s)
 {
     uint32_t first = t->procs_n;
@@ -85,7 +93,7 @@ static uint32_t logger_of(const struct topology *t, const struct scene *s)
         if (t->procs[i].kind != PROC_ICM) {
             continue;
         }
-        first = first == t->procs_n ? i : first;
+        first = min(first, i);
         if (s->procs[i].state == SCENE_UP && s->procs[i].icm.state != MDS_STATE_ISOLATED_DISABLED) {
             return i;
         }
@@ -93,7 +101,7 @@ static uint32_t logger_of(const struct topology *t, const struct scene *s)
     return first;
 }
 
-/* Where the logger of the living cluster keeps them. */
+/* Read the records from the logger's database of the live cluster. */
 static int read_live(const struct view *s, json_t *rows)
 {
     const struct cluster *c = &s->cluster;
@@ -104,9 +112,11 @@ static int read_live(const struct view *s, json_t *rows)
     if (i == t->procs_n) {
         return OUTCOME_DONE;
     }
+
     workdir_proc_path(c, t->procs[i].name, "icm.db", path, sizeof path);
-    outcome_need(faults_check_readable(c, UINT64_C(1) << (i + 1)));
+    outcome_need(faults_check_readable(c, proc_set_of((struct proc_id){(uint16_t)(i + 1)})));
     outcome_need(backend_fetch(c, true));
+
     int code = OUTCOME_DONE;
     if (sqlite3_open_v2(path, &db, SQLITE_OPEN_READONLY, NULL) != SQLITE_OK ||
         sqlite3_busy_timeout(db, BUSY_MS) != SQLITE_OK) {
@@ -119,7 +129,7 @@ static int read_live(const struct view *s, json_t *rows)
     return code;
 }
 
-/* As they were copied into the run file, up to the moment. */
+/* Read the records that were copied into the run file, up to the moment of --at. */
 static int read_past(const struct view *s, json_t *rows)
 {
     const struct recorded_run *p = s->past;
@@ -136,6 +146,7 @@ static int make_ledger(const struct view *s, json_t **ret_ledger)
     if (s->past == NULL) {
         return judge_ledger(&s->cluster, judge_until(&s->cluster), ret_ledger);
     }
+
     recorded_run_cut(s->past, s->scene.at_us);
     memory_need(ledger_make(&s->past->load.history, &ledger) == ERR_OK);
     *ret_ledger = judged_ledger(&s->past->load, &ledger);
@@ -154,7 +165,7 @@ static int64_t number_of(const json_t *row, const char *key)
     return json_integer_value(json_object_get(row, key));
 }
 
-/* A cell with a word or a number, or those of a list with commas; "-" if there is none. */
+/* A cell with a string, a number, or a list of them joined by commas; "-" if there is no value. */
 static void put_cell(struct table *table, const json_t *value)
 {
     char text[CELL_LEN] = "";
@@ -185,6 +196,7 @@ static void rows_table(const json_t *rows)
                                           COLUMN_WRAPUP_DATA,
                                           COLUMN_END};
     struct table *table = table_new(columns);
+
     for (size_t i = 0; i < json_array_size(rows); i++) {
         table_row(table);
         for (size_t k = 0; columns[k] != COLUMN_END; k++) {
@@ -208,7 +220,7 @@ static void ledger_line(json_t *ledger)
     wrap_line(stdout, text);
 }
 
-/* What is wrong, leg by leg: enough to find it in the records and in the events. */
+/* List the legs whose records are wrong, with the keys to find them in the records and events. */
 static void wrong_table(const json_t *wrong)
 {
     struct table *table = TABLE_OF(COLUMN_CLASS, COLUMN_NUMBER, COLUMN_CALL, COLUMN_BEGAN,
@@ -227,7 +239,7 @@ static void wrong_table(const json_t *wrong)
     table_end(&table);
 }
 
-/* How --check ends; why it cannot say is said. */
+/* The exit code of --check. If the ledger is inconclusive, print why. */
 static int ledger_outcome(const json_t *ledger)
 {
     const char *why = json_string_value(json_object_get(ledger, "inconclusive"));
@@ -235,6 +247,7 @@ static int ledger_outcome(const json_t *ledger)
         outcome_progress("inconclusive: %s", why);
         return OUTCOME_INCONCLUSIVE;
     }
+
     int64_t wrong = number_of(ledger, "lost") + number_of(ledger, "duplicate") +
                     number_of(ledger, "unexplained");
     return wrong == 0 ? OUTCOME_DONE : OUTCOME_NO;
@@ -259,7 +272,7 @@ static const json_t *row_with_key(const json_t *rows, int64_t recovery_key)
     return NULL;
 }
 
-/* NULL: no row is of the router's call DAY-KEY. */
+/* The first row with this RouterCallKeyDay and RouterCallKey; NULL if there is none. */
 static const json_t *row_with_router_key(const json_t *rows, int64_t day, int64_t key)
 {
     for (size_t i = 0; i < json_array_size(rows); i++) {
@@ -271,8 +284,8 @@ static const json_t *row_with_router_key(const json_t *rows, int64_t day, int64_
     return NULL;
 }
 
-/* What a user can name a call by: DAY-KEY of the router, the number of the call, a row of it; or
- * the last one that has a row. */
+/* The call that `word` names: "last", RouterCallKeyDay-RouterCallKey, a RecoveryKey, or a
+ * CallReferenceID. None if no row has such a key. */
 static struct call_id find_call(const char *word, const json_t *rows)
 {
     if (strcmp(word, "last") == 0) {
@@ -287,7 +300,7 @@ static struct call_id find_call(const char *word, const json_t *rows)
     }
 
     /* A controller with two sides makes RecoveryKeys of 16 digits, which look like a
-     * CallReferenceID. The rows are therefore asked first. */
+     * CallReferenceID. The rows are therefore searched first. */
     const bool decimal = digits > 0 && word[digits] == '\0';
     const json_t *row = decimal ? row_with_key(rows, strtoll(word, NULL, 10)) : NULL;
     if (row != NULL) {
@@ -315,6 +328,7 @@ static void row_text(const json_t *row, char *ret, size_t size)
     } parts[] = {{"LocalQTime", "queue"}, {"RingTime", "ring"}, {"DelayTime", "delay"},
                  {"TalkTime", "talk"},    {"HoldTime", "hold"}, {"WorkTime", "wrap-up"}};
     const char *separator = " (";
+
     snprintf(ret, size, "%" PRId64 " s", number_of(row, "Duration"));
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
         if (number_of(row, parts[i].column) > 0) {
@@ -325,6 +339,7 @@ static void row_text(const json_t *row, char *ret, size_t size)
     }
     text_add(ret, size, "%s, disposition %" PRId64, separator[0] == ',' ? ")" : "",
              number_of(row, "CallDisposition"));
+
     if (number_of(row, "RouterCallKey") > 0) {
         text_add(ret, size, ", key %" PRId64 "-%" PRId64, number_of(row, "RouterCallKeyDay"),
                  number_of(row, "RouterCallKey"));
@@ -337,7 +352,7 @@ static void row_text(const json_t *row, char *ret, size_t size)
     }
 }
 
-struct telling {
+struct story_output {
     const struct topology *topology;
     struct story *story;
     json_t *lines; /* NULL: print them */
@@ -345,14 +360,15 @@ struct telling {
     bool begun;
 };
 
-static void tell_sentence(void *context, const struct event *e, const char *text)
+static void print_sentence(void *context, const struct event *e, const char *text)
 {
-    struct telling *t = context;
+    struct story_output *t = context;
     char stamp[TICK_STAMP_LEN] = "-";
     const char *proc = e != NULL ? topology_name(t->topology, e->proc) : "-";
     if (e != NULL) {
         tick_stamp(e->wall_us, stamp);
     }
+
     if (t->lines != NULL) {
         json_array_append_new(t->lines, json_pack("{s:s?, s:s, s:s?, s:o}", "at",
                                                   e != NULL ? stamp : NULL, "process", proc, "kind",
@@ -360,6 +376,7 @@ static void tell_sentence(void *context, const struct event *e, const char *text
                                                   json_text_of(text)));
         return;
     }
+
     if (!t->begun) {
         printf("call %016" PRIx64 ", %.10s UTC\n", t->call.v, stamp);
         t->begun = true;
@@ -368,7 +385,7 @@ static void tell_sentence(void *context, const struct event *e, const char *text
     wrap_put_within(stdout, text, wrap_room(stdout), at, at);
 }
 
-/* Take the rows that are not of the call out. */
+/* Remove the rows of other calls, and add the remaining rows to the story. */
 static void keep_rows(json_t *rows, struct story *story)
 {
     for (size_t i = json_array_size(rows); i-- > 0;) {
@@ -377,6 +394,7 @@ static void keep_rows(json_t *rows, struct story *story)
             json_array_remove(rows, i);
         }
     }
+
     for (size_t i = 0; i < json_array_size(rows); i++) {
         char text[STORY_TEXT_LEN];
         row_text(json_array_get(rows, i), text, sizeof text);
@@ -384,22 +402,25 @@ static void keep_rows(json_t *rows, struct story *story)
     }
 }
 
-static int tell_call(const struct view *s, json_t *rows, bool json)
+static int print_call(const struct view *s, json_t *rows, bool json)
 {
     const struct call_id id = find_call(call, rows);
     char number[CALL_DIGITS + 1];
-    struct telling t = {.topology = &s->cluster.topology, .story = look_story(s, id), .call = id};
+    struct story_output t = {
+        .topology = &s->cluster.topology, .story = look_story(s, id), .call = id};
     if (call_id_some(id)) {
         keep_rows(rows, t.story);
     }
+
     snprintf(number, sizeof number, "%016" PRIx64, id.v);
     if (!story_known(t.story)) {
         exit(outcome_error(OUTCOME_USAGE, "rehome tcd",
                            "there is no call '%s', neither in the records nor in the events",
                            call));
     }
+
     t.lines = json ? json_array() : NULL;
-    story_tell(t.story, tell_sentence, &t);
+    story_tell(t.story, print_sentence, &t);
     if (json) {
         table_json(look_sign(s, json_pack("{s:i, s:s, s:o, s:O}", "schema", 1, "call", number,
                                           "story", t.lines, "rows", rows)));
@@ -408,10 +429,11 @@ static int tell_call(const struct view *s, json_t *rows, bool json)
     return OUTCOME_DONE;
 }
 
-static int tell_ledger(struct view *s, json_t *rows, bool json)
+static int print_ledger(struct view *s, json_t *rows, bool json)
 {
     json_t *ledger = NULL;
     outcome_need(make_ledger(s, &ledger));
+
     if (json) {
         json_t *root = look_sign(s, json_pack("{s:i, s:O}", "schema", 1, "rows", rows));
         json_object_set(root, "ledger", ledger);
@@ -420,18 +442,22 @@ static int tell_ledger(struct view *s, json_t *rows, bool json)
         ledger_line(ledger);
         wrong_table(json_object_get(ledger, "wrong"));
     }
+
     int code = ledger_outcome(ledger);
     json_decref(ledger);
     return code;
 }
 
-static void check_words(const struct options *o)
+static void check_options(const struct options *o)
 {
     (void)o;
     if (check && call != NULL) {
         exit(outcome_error(OUTCOME_USAGE, NULL, "--check is about all calls, --call about one"));
     }
-    rows_max = tail != NULL ? options_number("--tail", tail, 1, INT32_MAX) : rows_max;
+
+    if (tail != NULL) {
+        rows_max = options_number("--tail", tail, 1, INT32_MAX);
+    }
     if (before != NULL &&
         (line_wall(before, &before_us) != ERR_OK || before[strlen(before) - 1] != 'Z')) {
         exit(outcome_error(OUTCOME_USAGE, "rehome tcd --before 2026-11-23T20:15:00Z",
@@ -451,25 +477,30 @@ const struct options_spec command_tcd_spec = {
              {"tail", 0, "N", "only the last N rows; the ledger still covers all", NULL, &tail},
              {"before", 0, "STAMP", "only rows until then: 2026-11-23T20:15:00Z", NULL, &before},
              OPTIONS_RUN},
-    .check = check_words};
+    .check = check_options};
 
 int command_tcd(const struct options *o, struct view *s)
 {
     json_t *rows = json_array();
     int code = OUTCOME_DONE;
-    /* A running cluster's recording holds no rows; the story of a call is in its events. */
-    if (call == NULL || s->past == NULL || s->past->load.history.rows_known) {
-        outcome_need(s->past != NULL ? read_past(s, rows) : read_live(s, rows));
+
+    /* A running cluster's recording holds no rows, but --call can do with its events alone. */
+    if (s->past == NULL) {
+        outcome_need(read_live(s, rows));
+    } else if (call == NULL || s->past->load.history.rows_known) {
+        outcome_need(read_past(s, rows));
     }
+
     if (call != NULL) {
-        code = tell_call(s, rows, o->json);
+        code = print_call(s, rows, o->json);
     } else if (check) {
-        code = tell_ledger(s, rows, o->json);
+        code = print_ledger(s, rows, o->json);
     } else if (o->json) {
         table_json(look_sign(s, json_pack("{s:i, s:O}", "schema", 1, "rows", rows)));
     } else {
         rows_table(rows);
     }
+
     json_decref(rows);
     return code;
 }

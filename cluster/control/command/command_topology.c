@@ -1,4 +1,4 @@
-/* topology: a file that describes a site, made, judged, or given its keys. */
+/* topology: create a topology file, validate one, or make the keys for its processes. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/place/workdir.h"
 #include "cluster/control/scenario/topology_new.h"
@@ -26,11 +26,12 @@ static const char *const questions[] = {SITE_QUESTION_MAP(QUESTION)};
 #undef WORD
 #undef QUESTION
 
-/* Agents whom no caller can reach. */
+/* Warn about skill groups that have agents but no dialled number. */
 static void note_idle_agents(const struct topology *t, FILE *f)
 {
     uint32_t agents[SKILLS_MAX] = {0};
     bool dialled[SKILLS_MAX] = {false};
+
     for (uint32_t i = 0; i < t->dialled_n; i++) {
         dialled[t->dialled[i].skill] = true;
     }
@@ -40,6 +41,7 @@ static void note_idle_agents(const struct topology *t, FILE *f)
             agents[info.skill]++;
         }
     }
+
     for (uint32_t i = 0; i < t->skills_n; i++) {
         if (agents[i] > 0 && !dialled[i]) {
             fprintf(f,
@@ -50,22 +52,24 @@ static void note_idle_agents(const struct topology *t, FILE *f)
     }
 }
 
-static const char *answers[SITE_QUESTIONS]; /* by options; NULL: none */
+static const char *answers[SITE_QUESTIONS]; /* from the options; NULL: not given */
 
 /* -- new -- */
 
-/* Ask until the answer makes sense. */
+/* Ask one question on the terminal until the answer is valid. An empty answer means `usual`. */
 static int ask(struct site_answers *s, enum site_question q, const char *usual)
 {
     char why[SITE_WHY_LEN];
     char *line = NULL;
     size_t room = 0;
     bool answered = false;
+
     while (!answered) {
         fprintf(stderr, "%s [%s]: ", questions[q], usual);
         if (getline(&line, &room, stdin) < 0) {
             break;
         }
+
         line[strcspn(line, "\r\n")] = '\0';
         answered = site_answer(s, q, line[0] != '\0' ? line : usual, why);
         if (!answered) {
@@ -73,27 +77,31 @@ static int ask(struct site_answers *s, enum site_question q, const char *usual)
         }
     }
     free(line);
-    return answered ? OUTCOME_DONE
-                    : outcome_error(OUTCOME_INTERRUPTED, NULL, "no answer, so no file was written");
+
+    if (!answered) {
+        return outcome_error(OUTCOME_INTERRUPTED, NULL, "no answer, so no file was written");
+    }
+    return OUTCOME_DONE;
 }
 
-/* From the options; what they lack is asked for on a terminal, and elsewhere is as usual. */
+/* Take the answers from the options. A missing one is asked for on a terminal; without a terminal
+ * it gets its default. */
 static int answer_all(struct site_answers *s)
 {
     char usual[SITE_ANSWER_LEN];
     char why[SITE_WHY_LEN];
     bool asks = isatty(STDIN_FILENO) != 0 && isatty(STDERR_FILENO) != 0;
-    int code = OUTCOME_DONE;
-    for (enum site_question q = 0; q < SITE_QUESTIONS && code == OUTCOME_DONE; q++) {
+
+    for (enum site_question q = 0; q < SITE_QUESTIONS; q++) {
         site_usual(s, q, usual);
         if (answers[q] == NULL && asks) {
-            code = ask(s, q, usual);
+            TRY(ask(s, q, usual));
         } else if (!site_answer(s, q, answers[q] != NULL ? answers[q] : usual, why)) {
-            code = outcome_error(OUTCOME_USAGE, "rehome topology --help", "--%s: %s",
+            return outcome_error(OUTCOME_USAGE, "rehome topology --help", "--%s: %s",
                                  option_words[q], why);
         }
     }
-    return code;
+    return OUTCOME_DONE;
 }
 
 static int write_new(const struct site_answers *s, const char *path, struct topology *ret)
@@ -103,18 +111,19 @@ static int write_new(const struct site_answers *s, const char *path, struct topo
     FILE *f = memory_text(&text, &length);
     site_write(s, f);
     memory_end(f);
-    enum err err = topology_file_parse(path, text, stderr, ret);
-    int code = err == ERR_OK
-                   ? OUTCOME_DONE
-                   : outcome_error(OUTCOME_BUG, NULL, "these answers do not make a valid file");
-    if (code == OUTCOME_DONE && whole_file_write(path, text, length, 0644) != ERR_OK) {
+
+    int code = OUTCOME_DONE;
+    if (topology_file_parse(path, text, stderr, ret) != ERR_OK) {
+        code = outcome_error(OUTCOME_BUG, NULL, "these answers do not make a valid file");
+    } else if (whole_file_write(path, text, length, 0644) != ERR_OK) {
         code = outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
     }
+
     free(text);
     return code;
 }
 
-static void say_next(const char *path)
+static void print_next(const char *path)
 {
     static const char *const commands[] = {"rehome up --topology",
                                            "rehome scenario run all --topology"};
@@ -134,52 +143,55 @@ static int make_new(const char *path, struct topology *ret)
         return outcome_error(OUTCOME_EXISTS, "rehome topology new another.yaml",
                              "%s is there already", path);
     }
-    int code = answer_all(&site);
-    return code == OUTCOME_DONE ? write_new(&site, path, ret) : code;
+
+    TRY(answer_all(&site));
+    return write_new(&site, path, ret);
 }
 
 /* -- keys -- */
 
-/* What is already in the folder stays. */
+/* Make the missing keys; those that are already in the folder are kept. */
 static int make_keys(const struct topology *topology, const char *folder)
 {
-    int code = workdir_make_folder(folder);
-    if (code != OUTCOME_DONE) {
-        return code;
+    TRY(workdir_make_folder(folder));
+
+    enum err err = curve_keys_make(folder, topology); /* prints which key failed, and why */
+    if (err != ERR_OK) {
+        return outcome_error(err == ERR_CORRUPT ? OUTCOME_DATA : OUTCOME_EXISTS, NULL,
+                             "cannot make keys in %s", folder);
     }
-    enum err err = curve_keys_make(folder, topology); /* it says which, and why */
-    return err == ERR_OK ? OUTCOME_DONE
-                         : outcome_error(err == ERR_CORRUPT ? OUTCOME_DATA : OUTCOME_EXISTS, NULL,
-                                         "cannot make keys in %s", folder);
+    return OUTCOME_DONE;
 }
 
 /* -- the command -- */
 
 enum action { ACTION_CHECK, ACTION_KEYS, ACTION_NEW };
 static const struct {
-    uint32_t least, most; /* arguments, with the action */
+    uint32_t least, most; /* the number of arguments, counting the action */
 } actions[] = {{2, 2}, {3, 3}, {1, 2}};
 
-static int judge(const char *path, bool for_cluster, struct topology *ret)
+static int validate(const char *path, bool for_cluster, struct topology *ret)
 {
     const struct topology_change as_it_is = {.name_is_folder = for_cluster};
     enum err err = topology_file_prepare(path, &as_it_is, stderr, ret, NULL, NULL);
     return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
 }
 
-static void tell(enum action action, const char *path, const char *folder, const struct topology *t)
+static void print_result(enum action action, const char *path, const char *folder,
+                         const struct topology *t)
 {
     if (action == ACTION_KEYS) {
         printf("%s has a key for each of the %u processes, and one for operators\n", folder,
                t->procs_n);
         return;
     }
+
     printf(action == ACTION_NEW ? "wrote %s" : "%s is fine", path);
     printf(": %u processes, %u devices, %u agents, profile %s\n", t->procs_n, topology_devices(t),
            topology_agents_total(t), t->timers.profile);
     note_idle_agents(t, stderr);
     if (action == ACTION_NEW) {
-        say_next(path);
+        print_next(path);
     }
 }
 
@@ -205,6 +217,7 @@ int command_topology(const struct options *o, struct view *s)
     (void)s;
     static struct topology topology;
     enum action action = (enum action)options_choice("action", o->args[0], "check|keys|new");
+
     if (o->args_n < actions[action].least || o->args_n > actions[action].most) {
         return outcome_error(OUTCOME_USAGE, "rehome topology --help", "topology takes " ARGS);
     }
@@ -214,17 +227,23 @@ int command_topology(const struct options *o, struct view *s)
                                  "--%s is for `topology new`", option_words[q]);
         }
     }
+
     const char *path = o->args_n > 1 ? o->args[1] : NEW_FILE;
-    int code = action == ACTION_NEW ? make_new(path, &topology)
-                                    : judge(path, action == ACTION_CHECK, &topology);
+    int code = OUTCOME_DONE;
+    if (action == ACTION_NEW) {
+        code = make_new(path, &topology);
+    } else {
+        code = validate(path, action == ACTION_CHECK, &topology);
+    }
     if (code == OUTCOME_DONE && action == ACTION_KEYS) {
         code = make_keys(&topology, o->args[2]);
     }
+
     if (o->json) {
         table_json(json_pack("{s:i, s:o, s:b}", "schema", 1, "file", json_text_of(path), "ok",
-                             code == OUTCOME_DONE ? 1 : 0));
+                             code == OUTCOME_DONE));
     } else if (code == OUTCOME_DONE) {
-        tell(action, path, o->args[2], &topology);
+        print_result(action, path, o->args[2], &topology);
     }
     return code;
 }

@@ -1,18 +1,19 @@
-/* traffic: stop the calls that the fleets make, or let them begin again. */
+/* traffic: stop or resume the calls that the fleets generate. */
 #include "cluster/control/cluster/call_traffic.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 
 #define SURVEY_MS 500
-#define LOOK_MS   100
+#define POLL_MS   100
 #define OVER_MS   60000
 
-/* Until nothing is left of the calls that were up. */
+/* Wait until all calls have ended and their records are delivered. */
 static int wait_until_over(struct view *s)
 {
     char why[SCENE_WHY_LEN] = "";
     int64_t until = tick_now_us() + (int64_t)OVER_MS * 1000;
+
     for (;;) {
         survey_take(s->desk, &s->cluster, SURVEY_MS, &s->scene);
         if (call_traffic_is_over(s->desk, &s->cluster, &s->scene, why)) {
@@ -25,7 +26,7 @@ static int wait_until_over(struct view *s)
             return outcome_error(OUTCOME_TIMEOUT, "rehome calls", "new calls have stopped, but %s",
                                  why);
         }
-        tick_sleep_ms(LOOK_MS);
+        tick_sleep_ms(POLL_MS);
     }
 }
 
@@ -53,14 +54,16 @@ int command_traffic(const struct options *o, struct view *s)
     if (!on && !o->no_wait) {
         outcome_need(wait_until_over(s));
     }
+
     if (o->json) {
         table_json(json_pack("{s:i, s:b, s:s, s:s}", "schema", 1, "done", 1, "what",
                              on ? "traffic on" : "traffic off", "undo", undo));
+    } else if (!o->quiet && on) {
+        outcome_done(undo, "%s", "calls begin again.");
     } else if (!o->quiet) {
         outcome_done(undo, "%s",
-                     on           ? "calls begin again."
-                     : o->no_wait ? "new calls have stopped."
-                                  : "all calls are over, all records delivered.");
+                     o->no_wait ? "new calls have stopped."
+                                : "all calls are over, all records delivered.");
     }
     return OUTCOME_DONE;
 }

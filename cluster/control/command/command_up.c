@@ -1,4 +1,4 @@
-/* up, down. */
+/* up, down: start and stop a cluster. */
 #include "cluster/control/cluster/break.h"
 #include "cluster/control/cluster/cluster_run.h"
 #include "cluster/control/command/command.h"
@@ -22,8 +22,8 @@ static struct backend_place place;
 static struct address_wish page;
 static bool disks;
 
-/* Numbers out of words; a wrong one ends the program with 64. */
-static struct cluster_run_options read_words(const struct options *o)
+/* Parse the options; an invalid number exits with 64. */
+static struct cluster_run_options read_options(const struct options *o)
 {
     struct cluster_run_options r = {.topology = topology,
                                     .backend = backend_word,
@@ -34,6 +34,7 @@ static struct cluster_run_options read_words(const struct options *o)
                                     .wait = !o->no_wait,
                                     .quiet = o->quiet};
     r.change.profile = profile;
+
     if (phones != NULL) {
         r.change.phones_set = true;
         r.change.phones = options_number("--phones", phones, 1, DEVICES_MAX);
@@ -82,11 +83,13 @@ static bool add_option(char command[ADVICE_MAX], const char *name, const char *v
     return advice_add(command, ADVICE_MAX, option) && advice_add(command, ADVICE_MAX, value);
 }
 
-/* What was asked for, as a command; without the addresses, which are kept with the state. */
+/* The `rehome up` command that repeats this one. --block is left out, because the addresses are
+ * kept with the cluster's state. */
 static int again_text(const char *cluster, char ret[ADVICE_MAX])
 {
     snprintf(ret, ADVICE_MAX, "rehome up");
     bool fits = true;
+
     for (const struct option_row *row = command_up_spec.rows; row->name != NULL; row++) {
         const char *value = row->text != NULL ? *row->text : NULL;
         char path[PATH_MAX];
@@ -94,30 +97,36 @@ static int again_text(const char *cluster, char ret[ADVICE_MAX])
         if (value == NULL || strcmp(row->name, "block") == 0) {
             continue;
         }
-        /* A file is found from everywhere; a topology may be the name of a delivered one. */
+
+        /* Make paths absolute. A topology may also be the name of a delivered one, not a file. */
         bool file = strcmp(row->argument, "FILE") == 0 && stat(value, &st) == 0 &&
                     S_ISREG(st.st_mode) && realpath(value, path) != NULL;
         fits = fits && add_option(ret, row->name, file ? path : value);
     }
+
     fits = fits && (!disks || advice_add(ret, ADVICE_MAX, "--disks"));
     fits = fits && (!page.read_only || advice_add(ret, ADVICE_MAX, "--read-only"));
     fits = fits && (cluster == NULL || add_option(ret, "cluster", cluster));
-    return fits ? OUTCOME_DONE : outcome_error(OUTCOME_USAGE, NULL, "the options are too long");
+
+    if (!fits) {
+        return outcome_error(OUTCOME_USAGE, NULL, "the options are too long");
+    }
+    return OUTCOME_DONE;
 }
 
-/* Whose loss shows most: the first node that phones register with. */
+/* The node to suggest for `rehome kill`: the first subscriber that phones register with. */
 static const char *worth_killing(const struct topology *t)
 {
-    const char *name = t->procs[0].name;
-    for (uint32_t i = t->procs_n; i-- > 0;) {
+    for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];
-        name =
-            p->kind == PROC_NODE && p->callmanager && !p->publisher && !p->spare ? p->name : name;
+        if (p->kind == PROC_NODE && p->callmanager && !p->publisher && !p->spare) {
+            return p->name;
+        }
     }
-    return name;
+    return t->procs[0].name;
 }
 
-static void say_next(const struct cluster *c)
+static void print_next(const struct cluster *c)
 {
     char next[ADVICE_MAX];
     snprintf(next, sizeof next, "rehome status      rehome kill %s      rehome scenario list",
@@ -132,8 +141,9 @@ int command_up(const struct options *o, struct view *s)
     struct cluster *c = &s->cluster;
     struct workdir workdir;
     const struct backend *backend = NULL;
-    struct cluster_run_options r = read_words(o);
+    struct cluster_run_options r = read_options(o);
     r.again = again;
+
     outcome_need(again_text(o->cluster, again));
     outcome_need(backend_named(backend_word, &backend));
     (void)options_choice("profile", profile, COMMAND_PROFILES);
@@ -141,7 +151,9 @@ int command_up(const struct options *o, struct view *s)
     if (o->cluster == NULL) {
         outcome_need(workdir_none_up(&workdir, "rehome status      rehome down"));
     }
+
     outcome_need(cluster_run_up(&workdir, &r, c));
+
     struct settings settings;
     char room[ADDRESS_URL_LEN];
     const char *url = address_of(c, &settings) ? address_url(&settings, room) : NULL;
@@ -151,13 +163,13 @@ int command_up(const struct options *o, struct view *s)
     if (url != NULL) {
         address_warn(&settings);
     }
+
     if (o->json) {
         table_json(json_pack("{s:i, s:o, s:s, s:s, s:o, s:b, s:s?}", "schema", 1, "cluster",
                              json_text_of(c->name), "backend", c->backend, "block", c->block,
-                             "folder", json_text_of(c->folder), "healthy", r.wait ? 1 : 0, "page",
-                             url));
+                             "folder", json_text_of(c->folder), "healthy", r.wait, "page", url));
     } else if (!o->quiet) {
-        say_next(c);
+        print_next(c);
     }
     return OUTCOME_DONE;
 }
@@ -167,7 +179,8 @@ static bool destroy, unjudged, by_code;
 static json_t *down_json(const struct cluster *c, bool ran, const json_t *verdict)
 {
     json_t *o = json_pack("{s:i, s:o, s:b, s:b}", "schema", 1, "cluster", json_text_of(c->name),
-                          "ran", ran ? 1 : 0, "destroyed", destroy ? 1 : 0);
+                          "ran", ran, "destroyed", destroy);
+
     static const char *const keys[] = {"verdict", "run", "report"};
     for (size_t i = 0; verdict != NULL && i < sizeof keys / sizeof keys[0]; i++) {
         json_object_set(o, keys[i], json_object_get(verdict, keys[i]));
@@ -175,16 +188,17 @@ static json_t *down_json(const struct cluster *c, bool ran, const json_t *verdic
     return o;
 }
 
-/* Whoever asks for a verdict is told when there is none. */
+/* The exit code of `down --verdict`; inconclusive if nothing was judged. */
 static int verdict_code(const struct cluster *c, const json_t *verdict_or_null)
 {
-    return verdict_or_null != NULL
-               ? judge_outcome(verdict_or_null)
-               : outcome_error(OUTCOME_INCONCLUSIVE, "rehome check",
-                               "cluster '%s' was down already: nothing was judged", c->name);
+    if (verdict_or_null == NULL) {
+        return outcome_error(OUTCOME_INCONCLUSIVE, "rehome check",
+                             "cluster '%s' was down already: nothing was judged", c->name);
+    }
+    return judge_outcome(verdict_or_null);
 }
 
-static void check_words(const struct options *o)
+static void check_options(const struct options *o)
 {
     (void)o;
     if (by_code && unjudged) {
@@ -202,10 +216,10 @@ const struct options_spec command_down_spec = {
              {"verdict", 0, NULL, "exit with the verdict: 0 pass, 1 fail, 3 inconclusive", &by_code,
               NULL},
              {"no-report", 0, NULL, "do not judge what it recorded", &unjudged, NULL}},
-    .check = check_words};
+    .check = check_options};
 
-static void tell_down(const struct options *o, const struct cluster *c, bool ran,
-                      const json_t *verdict)
+static void print_down(const struct options *o, const struct cluster *c, bool ran,
+                       const json_t *verdict)
 {
     if (o->json) {
         table_json(down_json(c, ran, verdict));
@@ -215,6 +229,7 @@ static void tell_down(const struct options *o, const struct cluster *c, bool ran
         judge_print_line(verdict);
         return;
     }
+
     judge_print_short(verdict);
     outcome_progress("cluster '%s' is %s, its state is %s", c->name, ran ? "down" : "down already",
                      destroy ? "gone" : "kept");
@@ -228,19 +243,24 @@ int command_down(const struct options *o, struct view *s)
     json_t *verdict = NULL;
     outcome_need(workdir_find(&workdir));
     cluster_run_sweep(&workdir);
-    int complaint = workdir_cluster(o->cluster, c);
-    bool damaged = complaint == OUTCOME_DATA || complaint == OUTCOME_CONFIG;
+
+    /* A cluster with damaged state files is stopped all the same; the error is returned last. */
+    int load_code = workdir_cluster(o->cluster, c);
+    bool damaged = load_code == OUTCOME_DATA || load_code == OUTCOME_CONFIG;
     if (!damaged) {
-        outcome_need(complaint);
+        outcome_need(load_code);
     }
+
     bool ran = workdir_running(&c->workdir, c->name);
     if (ran && !damaged) {
-        break_settle(c); /* the judges are to know of it */
+        break_settle(c); /* the verdict must include a fault that a killed command left half done */
     }
     if (!damaged && !destroy) {
         faults_tell_lasting(c);
     }
-    int64_t until_us = tick_now_us(); /* that all of it stops then is no failure */
+
+    /* Judge only up to now, so that the shutdown does not count as a failure. */
+    int64_t until_us = tick_now_us();
     outcome_need(cluster_run_down(c, false));
     if (ran && !damaged && !unjudged) {
         outcome_need(judge_cluster(c, until_us, &verdict));
@@ -248,9 +268,10 @@ int command_down(const struct options *o, struct view *s)
     if (destroy) {
         outcome_need(cluster_run_down(c, true));
     }
-    tell_down(o, c, ran, verdict);
+
+    print_down(o, c, ran, verdict);
     if (!destroy) {
-        outcome_need(complaint); /* what is gone needs no mending */
+        outcome_need(load_code); /* damaged state is no error once it is destroyed */
     }
     int code = by_code ? verdict_code(c, verdict) : OUTCOME_DONE;
     json_decref(verdict);

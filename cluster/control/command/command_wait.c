@@ -1,4 +1,4 @@
-/* wait. */
+/* wait: poll the status until a condition holds. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/condition.h"
 #include "cluster/control/command/status_json.h"
@@ -16,7 +16,7 @@ static const char *timeout = "30s";
 static uint32_t timeout_ms;
 static struct condition condition;
 
-static void check_words(const struct options *o)
+static void check_options(const struct options *o)
 {
     outcome_need(condition_read(o->args[0], &condition));
     timeout_ms = options_duration_ms("--timeout", timeout);
@@ -33,23 +33,27 @@ const struct options_spec command_wait_spec = {
     .rows = {{"timeout", 0, "TIME", "the time limit (default: 30s)", NULL, &timeout}},
     .args_min = 1,
     .args_max = 1,
-    .check = check_words};
+    .check = check_options};
 
-/* `by_node` leaves out the nodes without devices, which is just what one may wait for. */
+/* Test the condition against the status. Nodes without devices are added to `by_node`, which
+ * omits them, so that one can wait for a count of 0. */
 static int ask(struct view *s, json_t **ret_found)
 {
     const struct topology *t = &s->cluster.topology;
     struct scene_homes homes = {0};
     char why[SCENE_WHY_LEN];
+
     look_homes(s, &homes);
     bool healthy = scene_healthy(&s->scene, t, &homes, why);
     json_t *status = status_json_all(s, &homes, healthy, why);
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_NODE) {
             json_object_set_new(json_object_get(json_object_get(status, "devices"), "by_node"),
                                 t->procs[i].name, json_integer(homes.by_node[i]));
         }
     }
+
     int code = condition_ask(&condition, status, ret_found);
     json_decref(status);
     return code;
@@ -63,6 +67,7 @@ int command_wait(const struct options *o, struct view *s)
         return outcome_error(OUTCOME_UNREACHABLE, s->cluster.again, "cluster '%s' is down",
                              s->cluster.name);
     }
+
     int code = ask(s, &found);
     while (code == OUTCOME_NO && tick_now_us() - began_us < (int64_t)timeout_ms * 1000) {
         json_decref(found);
@@ -71,6 +76,7 @@ int command_wait(const struct options *o, struct view *s)
         survey_take(s->desk, &s->cluster, SURVEY_MS, &s->scene);
         code = ask(s, &found);
     }
+
     const int64_t waited_ms = (tick_now_us() - began_us) / 1000;
     char *is = json_dumps(found, JSON_ENCODE_ANY | JSON_COMPACT);
     if (o->json && code != OUTCOME_USAGE) {
@@ -80,10 +86,12 @@ int command_wait(const struct options *o, struct view *s)
     } else if (code == OUTCOME_DONE && !o->quiet) {
         outcome_progress("%s is %s after %.1f s", condition.key, is, (double)waited_ms / 1000);
     }
+
     if (code == OUTCOME_NO) {
         code = outcome_error(OUTCOME_TIMEOUT, "rehome status", "not '%s' within %s: it is %s",
                              o->args[0], timeout, is);
     }
+
     free(is);
     json_decref(found);
     return code;

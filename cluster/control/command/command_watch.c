@@ -1,4 +1,4 @@
-/* watch: the live terminal view, of a living cluster or of a recorded run. */
+/* watch: the terminal view of a running cluster or of a recorded run. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/look/browse.h"
 #include "cluster/control/look/recorded_run.h"
@@ -7,6 +7,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/screen.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/minmax.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -16,7 +17,7 @@
 #define ANSWER_MS 300
 #define REPLAY_MS 100
 #define STEP_US   1000000
-#define SPEED_MAX 1000 /* times, in thousandths 1000000 */
+#define SPEED_MAX 1000 /* times real time */
 
 static const char *speed;
 static uint32_t speed_m = 1000; /* thousandths */
@@ -29,19 +30,20 @@ struct watching {
     struct frame frame;
 };
 
-static void forget(struct watching *w)
+static void reset_dashboard(struct watching *w)
 {
     dashboard_free(&w->dashboard);
     w->browse.dashboard = w->dashboard = dashboard_new(w->picture.topology);
 }
 
-/* One that the lists do not take. */
+/* Wait for a key. A key that the lists handle is returned as SCREEN_KEY_NONE. */
 static int next_key(struct watching *w, uint32_t wait_ms)
 {
     const int key = screen_key(wait_ms);
-    return browse_key(&w->browse, key) ? SCREEN_KEY_NONE
-           : key == 'q' || key == 'Q'  ? SCREEN_KEY_GONE
-                                       : key;
+    if (browse_key(&w->browse, key)) {
+        return SCREEN_KEY_NONE;
+    }
+    return key == 'q' || key == 'Q' ? SCREEN_KEY_GONE : key;
 }
 
 static void show(struct watching *w, const char *keys)
@@ -52,6 +54,7 @@ static void show(struct watching *w, const char *keys)
     faults_free(&p->faults);
     look_faults(w->s, &p->faults);
     p->healthy = scene_healthy(&p->scene, p->topology, &p->homes, p->why);
+
     screen_frame(&w->frame);
     watch_screen_draw(p, &w->frame, w->browse.view == BROWSE_OVERVIEW);
     browse_draw(&w->browse, &w->frame, keys);
@@ -63,7 +66,9 @@ static void each_event(void *context, const struct event *e, const char *line)
 {
     (void)line;
     struct watching *w = context;
-    /* Not those of an earlier life of the cluster, where this clock can tell. */
+
+    /* Skip events from before the last `up`. Those from other machines are all taken, because
+     * their clocks cannot be compared with ours. */
     const int64_t since_us = e->at.us - w->s->cluster.began_us;
     if (backend_of(&w->s->cluster)->away || (since_us >= 0 && e->at.us <= tick_now_us())) {
         dashboard_take(w->dashboard, e);
@@ -98,13 +103,15 @@ static void live(struct watching *w)
     tail_free(&tail);
 }
 
+/* Feed the events in (from_us, to_us] to the dashboard. To go back in time, start over. */
 static void take_events(struct watching *w, int64_t from_us, int64_t to_us)
 {
     const struct history *h = &w->s->past->load.history;
     if (to_us < from_us) {
-        forget(w);
+        reset_dashboard(w);
         from_us = INT64_MIN;
     }
+
     for (size_t i = 0; i < h->events_n && h->events[i].at.us <= to_us; i++) {
         if (h->events[i].at.us > from_us) {
             dashboard_take(w->dashboard, &h->events[i]);
@@ -112,12 +119,15 @@ static void take_events(struct watching *w, int64_t from_us, int64_t to_us)
     }
 }
 
-static int64_t clamp(int64_t v, int64_t least, int64_t most)
+static const char *replay_note(bool paused, bool at_end)
 {
-    return v < least ? least : v > most ? most : v;
+    if (paused) {
+        return "  paused";
+    }
+    return at_end ? "  end" : "";
 }
 
-static void replayed(struct watching *w, bool from_begin)
+static void play_recording(struct watching *w, bool from_begin)
 {
     struct view *s = w->s;
     const struct recorded_run *p = s->past;
@@ -125,38 +135,49 @@ static void replayed(struct watching *w, bool from_begin)
     int64_t shown = INT64_MIN;
     int64_t last = tick_now_us();
     bool paused = false;
+
     while (!tick_interrupted()) {
         take_events(w, shown, at);
         shown = at;
         memory_need(replay_to(p->replay, at, &s->scene) == ERR_OK);
+
         char moment[WORKDIR_PATH_MAX];
         look_moment(s, moment, sizeof moment);
         snprintf(w->picture.title, sizeof w->picture.title, "%.120s%s", moment,
-                 paused            ? "  paused"
-                 : at == p->end_us ? "  end"
-                                   : "");
+                 replay_note(paused, at == p->end_us));
         snprintf(moment, sizeof moment, "space %s  left, right  f fault  speed %.3g",
                  paused ? "goes on" : "pauses", (double)speed_m / 1000);
         show(w, moment);
+
         const int key = next_key(w, REPLAY_MS);
         int64_t now = tick_now_us();
-        at += paused ? 0 : (now - last) * speed_m / 1000;
+        if (!paused) {
+            at += (now - last) * speed_m / 1000;
+        }
         last = now;
         if (key == SCREEN_KEY_GONE) {
             break;
         }
-        paused = key == ' ' ? !paused : paused;
-        at = key == SCREEN_KEY_LEFT                           ? shown - STEP_US
-             : key == SCREEN_KEY_RIGHT                        ? at + STEP_US
-             : (key == 'f' || key == 'F') && p->fault != NULL ? p->fault->from
-                                                              : at;
-        at = clamp(at, p->begin_us, p->end_us);
+
+        if (key == ' ') {
+            paused = !paused;
+        } else if (key == SCREEN_KEY_LEFT) {
+            at = shown - STEP_US;
+        } else if (key == SCREEN_KEY_RIGHT) {
+            at += STEP_US;
+        } else if ((key == 'f' || key == 'F') && p->fault != NULL) {
+            at = p->fault->from;
+        }
+        at = at < p->begin_us ? p->begin_us : min(at, p->end_us);
     }
 }
 
 static void read_speed(const struct options *o)
 {
-    speed_m = speed != NULL ? options_rate("--speed", speed) : speed_m;
+    if (speed != NULL) {
+        speed_m = options_rate("--speed", speed);
+    }
+
     if (speed_m == 0 || speed_m > SPEED_MAX * 1000) {
         exit(
             outcome_error(OUTCOME_USAGE, NULL, "--speed is more than 0 and at most %d", SPEED_MAX));
@@ -186,13 +207,15 @@ int command_watch(const struct options *o, struct view *s)
     w.browse.s = w.s = s;
     w.picture.topology = &s->cluster.topology;
     w.picture.name = s->cluster.name;
-    forget(&w);
+    reset_dashboard(&w);
+
     tick_catch_interrupts();
     if (!screen_open()) {
         return outcome_error(OUTCOME_IO, NULL, "the terminal cannot be drawn on");
     }
+
     if (s->past != NULL) {
-        replayed(&w, o->at == NULL);
+        play_recording(&w, o->at == NULL);
     } else {
         live(&w);
     }

@@ -1,8 +1,7 @@
-/* condition: "devices.registered == 1004", asked of a JSON object.
+/* condition: a test such as "devices.registered == 1004" on a JSON object.
  *
- * A key is a path with dots. In a list a step is a place from 0 (`nodes.0`, `nodes[0]`), the name
- * of an entry (`nodes.sub1`), or `length`. A value is JSON, or a word. A key alone has to be true.
- */
+ * A key is a path with dots. In a list, a step is an index from 0 (`nodes.0`, `nodes[0]`), the name
+ * of an entry (`nodes.sub1`), or `length`. A value is JSON, or a word. A key alone must be true. */
 #ifndef CLUSTER_CONTROL_COMMAND_CONDITION_H
 #define CLUSTER_CONTROL_COMMAND_CONDITION_H
 
@@ -19,7 +18,7 @@ struct condition {
     json_t *value;             /* the caller releases it */
 };
 
-/* These print any error: OUTCOME_USAGE. */
+/* Both functions print any error and return OUTCOME_USAGE for it. */
 MUST_CHECK int condition_read(const char *text, struct condition *ret);
 /* OUTCOME_DONE: it holds; OUTCOME_NO: not now. `*ret_found` is a new reference to the value found;
  * null for an entry that a list currently lacks. */

@@ -23,8 +23,10 @@ int degrading_do(const struct options *o, struct view *s, struct fault *f, const
 {
     char parts[FAULTS_TEXT_LEN], how[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
     uint32_t for_ms = time_or_null != NULL ? options_duration_ms("--for", time_or_null) : 0;
+
     outcome_need(break_possible(&s->cluster, SERVICE_NONE, f->kind));
     outcome_need(break_make(s->desk, &s->cluster, f));
+
     cut_text(&f->cut, &s->cluster.topology, parts, sizeof parts);
     faults_how(f, how);
     faults_undo(f, undo);
@@ -40,5 +42,6 @@ int degrading_do(const struct options *o, struct view *s, struct fault *f, const
         outcome_progress("it was started, and has refused");
         outcome_advice("see why:", undo);
     }
+
     return aftermath_follow(s, o, f, for_ms);
 }

@@ -4,9 +4,10 @@
 
 #include "cluster/control/look/look.h"
 
-/* Convert the given options to a dose, and return their number. An invalid one exits with 64. */
+/* Parse the options that set a fault's strength into `ret`, and return how many were given. An
+ * invalid one exits with 64. */
 uint32_t degrading_dose(const char *const words[DOSE_PARTS], struct dose *ret);
-/* Make the fault, print it and its effects, and undo it after `time_or_null`. */
+/* Inject the fault, print it and its effects, and undo it after `time_or_null`. */
 int degrading_do(const struct options *o, struct view *s, struct fault *f,
                  const char *time_or_null);
 

@@ -24,8 +24,8 @@ struct row {
 };
 
 struct search {
-    void (*tell)(const char *kind, const char *word,
-                 const char *text); /* of every word; else one is searched for */
+    /* Called for every word; NULL to search for `word` instead. */
+    void (*each)(const char *kind, const char *word, const char *text);
     const char *word;
     struct explain_found *found;
     uint32_t n;
@@ -34,7 +34,7 @@ struct search {
 
 #define GLOSSARY "glossary"
 
-/* Words that no list of the code holds. */
+/* Words that are in none of the code's own tables. */
 static const struct {
     const char *kind, *word, *text;
 } others[] = {
@@ -99,7 +99,7 @@ static const struct {
     {"state of a process", "starting", "it has just begun, and does not answer yet"},
 };
 
-/* "not ready" is not_ready, and legs are explained as a leg is. */
+/* Compare without case, treating '-', '_' and ' ' alike, and allowing a plural "s" in `asked`. */
 static bool is_asked(const char *word, const char *asked)
 {
     for (; *word != '\0'; word++, asked++) {
@@ -113,10 +113,11 @@ static bool is_asked(const char *word, const char *asked)
 
 static void offer(struct search *s, const char *kind, const char *word, const char *text)
 {
-    if (s->tell != NULL) {
-        s->tell(kind, word, text);
+    if (s->each != NULL) {
+        s->each(kind, word, text);
         return;
     }
+
     if (is_asked(word, s->word) && s->n < EXPLAIN_FOUND_MAX) {
         for (uint32_t i = 0; i < s->n; i++) {
             if (s->found[i].text == text) {
@@ -135,14 +136,15 @@ static void offer_glossary(struct search *s)
     }
 }
 
-/* "leader: leader" is left out where the glossary says more. */
-static void sift(struct search *s)
+/* If the glossary explains the word, drop the meanings that only repeat it ("leader: leader"). */
+static void drop_trivial(struct search *s)
 {
     bool known = false;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < s->n; i++) {
         known = known || strcmp(s->found[i].kind, GLOSSARY) == 0;
     }
+
     for (uint32_t i = 0; i < s->n; i++) {
         if (!known || strcasecmp(s->found[i].word, s->found[i].text) != 0) {
             s->found[kept++] = s->found[i];
@@ -158,6 +160,7 @@ static void offer_scenario_words(struct search *s)
     for (size_t i = 0; i < n; i++) {
         offer(s, "what a scenario needs of a site", needs[i].word, needs[i].meaning);
     }
+
 #define STEP(name, word, must, may, meaning) offer(s, "step of a scenario", #word, meaning);
     SCENARIO_STEP_MAP(STEP)
 #undef STEP
@@ -168,7 +171,7 @@ static void offer_scenario_words(struct search *s)
 
 static void offer_topology_keys(struct search *s)
 {
-    /* "name", and "nodes.name" */
+    /* A key at the top level is "name"; a nested one is "nodes.name". */
 #define KEY(where, key, meaning) \
     offer(s, "key of a topology", sizeof(where) > 1 ? where "." key : key, meaning);
     TOPOLOGY_KEY_MAP(KEY)
@@ -187,7 +190,7 @@ static void offer_codes(struct search *s)
 #undef RECORD_CODE
 }
 
-/* What the words of a list of the vocabulary are. */
+/* The label to print for the words of one enum of the vocabulary. */
 static const char *kind_of(const char *type)
 {
     static const struct row kinds[] = {
@@ -207,6 +210,7 @@ static const char *kind_of(const char *type)
         {"op_list", "what an operator can list"},
         {"op_verb", "what an operator can order"},
     };
+
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         if (strcmp(kinds[i].word, type) == 0) {
             return kinds[i].text;
@@ -232,6 +236,7 @@ static void offer_columns(struct search *s)
             offer(s, "column", columns_head((enum column)c), columns_meaning((enum column)c));
         }
     }
+
 #define RECORD(name, text) offer(s, "column", #name, text);
     RECORD_MAP(RECORD)
 #undef RECORD
@@ -244,11 +249,13 @@ static void offer_checks(struct search *s)
     for (size_t i = 0; i < n; i++) {
         offer(s, "invariant", checks[i].id, checks[i].title);
     }
+
     const char *scenario = NULL;
     const struct promise *p = NULL;
     for (size_t i = 0; (p = promised_nth(i, &scenario)) != NULL; i++) {
         offer(s, scenario, p->id, p->text);
     }
+
     static const char *const kinds[] = {[PROMISE_NONE] = "judge of a promise",
                                         [PROMISE_TIME] = "judge of a promise; takes at_most",
                                         [PROMISE_SHARE] = "judge of a promise; takes at_least",
@@ -258,10 +265,12 @@ static void offer_checks(struct search *s)
     for (size_t i = 0; i < n; i++) {
         offer(s, kinds[judges[i].bounds], judges[i].word, judges[i].meaning);
     }
+
     const struct promise_condition *conditions = promise_conditions(&n);
     for (size_t i = 0; i < n; i++) {
         offer(s, "when a promise counts", conditions[i].word, conditions[i].meaning);
     }
+
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
         offer(s, others[i].kind, others[i].word, others[i].text);
     }
@@ -288,6 +297,7 @@ static void offer_everything(struct search *s)
     for (unsigned k = EVENT_NONE + 1; k < EVENT_COUNT; k++) {
         offer(s, "event", event_word((enum event_kind)k), event_explanation((enum event_kind)k));
     }
+
     offer_vocabulary(s);
     offer_columns(s);
     offer_checks(s);
@@ -299,9 +309,9 @@ static void offer_everything(struct search *s)
     offer_glossary(s);
 }
 
-void explain_all(void (*tell)(const char *kind, const char *word, const char *text))
+void explain_all(void (*each)(const char *kind, const char *word, const char *text))
 {
-    offer_everything(&(struct search){.tell = tell});
+    offer_everything(&(struct search){.each = each});
 }
 
 uint32_t explain_find(const char *word, struct explain_found ret_found[EXPLAIN_FOUND_MAX],
@@ -309,7 +319,7 @@ uint32_t explain_find(const char *word, struct explain_found ret_found[EXPLAIN_F
 {
     struct search s = {.word = word, .found = ret_found, .near = nearest_to(word)};
     offer_everything(&s);
-    sift(&s);
+    drop_trivial(&s);
     *ret_near = s.near;
     return s.n;
 }

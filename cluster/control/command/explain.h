@@ -17,11 +17,11 @@ struct explain_found {
     const char *text;
 };
 
-/* Hand over every word that can be explained, with its kind; one that means several things comes
- * several times. */
-void explain_all(void (*tell)(const char *kind, const char *word, const char *text));
+/* Call `each` for every word that can be explained, once for each of its meanings. */
+void explain_all(void (*each)(const char *kind, const char *word, const char *text));
 
-/* Everything that a word means; 0: nothing, and `ret_near` knows the nearest word. */
+/* Find all meanings of a word, and return their number. If it is 0, `ret_near` has the nearest
+ * known word. */
 uint32_t explain_find(const char *word, struct explain_found ret_found[EXPLAIN_FOUND_MAX],
                       struct nearest *ret_near);
 

@@ -26,11 +26,11 @@ struct entry {
 static const struct entry commands[] = {COMMAND_LIST(COMMAND_ROW)};
 #define COMMANDS_N (sizeof commands / sizeof commands[0])
 
-/* Words that people take for commands. The nearest name would mislead them: `slow` for `stop`. */
+/* Words that users mistake for commands. The nearest name would mislead them: `slow` for `stop`. */
 struct guess {
     const char *word;
     const char *command;
-    const char *argument; /* stands in if none was typed; NULL: the command takes none */
+    const char *argument; /* shown if the user typed none; NULL: the command takes none */
     const char *options;
 };
 
@@ -133,14 +133,16 @@ static int help(char *word_or_null)
 int main(int argc, char **argv)
 {
     std_fds_hold();
-    (void)setlocale(LC_CTYPE, "C.UTF-8"); /* what is printed is UTF-8, wherever it is read */
+    (void)setlocale(LC_CTYPE, "C.UTF-8"); /* output is UTF-8, whatever the user's locale */
     (void)signal(SIGPIPE, SIG_DFL);
     output_begin();
     advice_begin(argv[0]);
+
     if (argc < 2) {
         usage(stderr);
         return OUTCOME_USAGE;
     }
+
     const char *word = argv[1];
     if (strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0 || strcmp(word, "help") == 0) {
         return help(argv[2]);

@@ -4,8 +4,8 @@
 #include "cluster/control/look/raft_show.h"
 #include "cluster/recording/json_text.h"
 
-/* What no record holds. */
-static json_t *living_json(const struct scene *s, uint64_t v)
+/* A number that only a running process can report; null for a recorded run. */
+static json_t *live_only_json(const struct scene *s, uint64_t v)
 {
     return s->recorded ? json_null() : json_integer((json_int_t)v);
 }
@@ -17,7 +17,10 @@ static json_t *pid_json(int64_t pid)
 
 static const char *service_word(bool wanted, bool up)
 {
-    return !wanted ? "none" : up ? "up" : "down";
+    if (!wanted) {
+        return "none";
+    }
+    return up ? "up" : "down";
 }
 
 static json_t *node_json(const struct scene *s, const struct topology_proc *t,
@@ -30,7 +33,7 @@ static json_t *node_json(const struct scene *s, const struct topology_proc *t,
                      service_word(t->callmanager, up && p->node.callmanager), "ctimanager",
                      service_word(t->ctimanager, up && p->node.ctimanager), "raft",
                      raft_show_json(s, p), "phones", (int)p->node.phones, "gateways",
-                     (int)p->node.gateways, "rss_kib", living_json(s, p->node.rss_kib));
+                     (int)p->node.gateways, "rss_kib", live_only_json(s, p->node.rss_kib));
 }
 
 json_t *status_json_pg(const struct view *s, const struct topology_proc *t,
@@ -39,12 +42,11 @@ json_t *status_json_pg(const struct view *s, const struct topology_proc *t,
     return json_pack(
         "{s:s, s:s, s:s, s:o, s:b, s:s, s:i, s:i, s:i, s:b, s:b, s:b, s:o, s:o}", "name", t->name,
         "side", t->side == SIDE_A ? "A" : "B", "state", scene_state_word(p->state), "pid",
-        pid_json(p->pid), "active", p->pg.active ? 1 : 0, "ctimanager",
+        pid_json(p->pid), "active", p->pg.active, "ctimanager",
         topology_name(&s->cluster.topology, t->ctimanager_node), "monitors", (int)p->pg.monitors,
         "monitors_wanted", (int)p->pg.monitors_wanted, "epoch", (int)p->pg.epoch, "provider_up",
-        p->pg.provider_up ? 1 : 0, "controller_up", p->pg.controller_up ? 1 : 0, "peer_up",
-        p->pg.peer_up ? 1 : 0, "calls", living_json(&s->scene, p->pg.calls), "outbox",
-        living_json(&s->scene, p->pg.outbox));
+        p->pg.provider_up, "controller_up", p->pg.controller_up, "peer_up", p->pg.peer_up, "calls",
+        live_only_json(&s->scene, p->pg.calls), "outbox", live_only_json(&s->scene, p->pg.outbox));
 }
 
 static json_t *icm_json(const struct view *s, const struct topology_proc *t,
@@ -55,6 +57,7 @@ static json_t *icm_json(const struct view *s, const struct topology_proc *t,
     if (s->past == NULL) {
         workdir_proc_path(c, t->name, "icm.db", path, sizeof path);
     }
+
     return json_pack("{s:s, s:s, s:s, s:s, s:o, s:I, s:o, s:i, s:s}", "name", t->name, "side",
                      t->side == SIDE_A ? "A" : "B", "state", scene_state_word(p->state), "mds",
                      mds_state_text((enum mds_state)p->icm.state), "pid", pid_json(p->pid),
@@ -71,12 +74,13 @@ static json_t *devices_json(const struct topology *t, const struct scene_homes *
             json_object_set_new(by_node, t->procs[i].name, json_integer(h->by_node[i]));
         }
     }
+
     return json_pack("{s:i, s:i, s:i, s:i, s:o}", "total", (int)h->total, "registered",
                      (int)h->registered, "unregistered", (int)(h->total - h->registered), "in_call",
                      (int)h->in_call, "by_node", by_node);
 }
 
-/* Of a recorded run the faults say it. */
+/* Empty for a recorded run: its list of faults covers the processes that ended. */
 json_t *status_json_gone(const struct view *s, const struct faults *faults)
 {
     return s->past == NULL ? ended_json(&s->cluster, faults) : json_array();
@@ -93,6 +97,7 @@ json_t *status_json_all(const struct view *s, const struct scene_homes *homes, b
     json_t *icms = json_array();
     json_t *others = json_array();
     look_faults(s, &faults);
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];
         const struct scene_proc *sp = &v->procs[i];
@@ -109,16 +114,17 @@ json_t *status_json_all(const struct view *s, const struct scene_homes *homes, b
                                             scene_state_word(sp->state), "pid", pid_json(sp->pid)));
         }
     }
+
     json_t *broken = faults_json(t, &faults);
     json_t *gone = status_json_gone(s, &faults);
     faults_free(&faults);
+
     return json_pack("{s:i, s:o, s:b, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:{s:i, s:i, s:i}, "
                      "s:{s:i, s:i, s:i}}",
-                     "schema", 1, "cluster", json_text_of(s->cluster.name), "healthy",
-                     healthy ? 1 : 0, "why", why, "faults", broken, "gone", gone, "nodes", nodes,
-                     "pg", pgs, "icm", icms, "others", others, "devices", devices_json(t, homes),
-                     "calls", "active", (int)v->calls, "preserved", (int)v->preserved,
-                     "media_flowing", (int)v->media_flowing, "agents", "total",
-                     (int)topology_agents_total(t), "logged_in", (int)v->agents_logged_in, "ready",
-                     (int)v->agents_ready);
+                     "schema", 1, "cluster", json_text_of(s->cluster.name), "healthy", healthy,
+                     "why", why, "faults", broken, "gone", gone, "nodes", nodes, "pg", pgs, "icm",
+                     icms, "others", others, "devices", devices_json(t, homes), "calls", "active",
+                     (int)v->calls, "preserved", (int)v->preserved, "media_flowing",
+                     (int)v->media_flowing, "agents", "total", (int)topology_agents_total(t),
+                     "logged_in", (int)v->agents_logged_in, "ready", (int)v->agents_ready);
 }

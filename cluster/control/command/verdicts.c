@@ -15,18 +15,23 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* Up to the next comma, and past it. */
+/* Copy the text up to the next comma, and return what follows the comma. */
 static const char *take_word(const char *text, char ret[NEAREST_LEN])
 {
     size_t length = strcspn(text, ",");
     snprintf(ret, NEAREST_LEN, "%.*s", (int)length, text);
-    return text + length + (text[length] == ',');
+    return text[length] == ',' ? text + length + 1 : text + length;
 }
 
 json_t *verdicts_bounds(const char *text_or_null)
 {
-    json_t *bounds = text_or_null != NULL ? json_object() : NULL;
-    for (const char *at = text_or_null; at != NULL && (*at != '\0' || at == text_or_null);) {
+    if (text_or_null == NULL) {
+        return NULL;
+    }
+
+    /* The loop runs at least once, so that an empty text is an error. */
+    json_t *bounds = json_object();
+    for (const char *at = text_or_null; *at != '\0' || at == text_or_null;) {
         char word[NEAREST_LEN];
         at = take_word(at, word);
         char *ms = strchr(word, '=');
@@ -35,12 +40,14 @@ json_t *verdicts_bounds(const char *text_or_null)
                                "'%s' is not of the form KEY=MILLISECONDS", word));
         }
         *ms++ = '\0';
+
         struct nearest near = nearest_to(word);
 #define OFFER(field, key) nearest_offer(&near, key);
         TIMINGS_MAP(OFFER)
         if (near.distance != 0) {
             exit(outcome_no_such("key of timings", &near));
         }
+
         if (json_object_get(bounds, near.best) != NULL) {
             exit(outcome_error(OUTCOME_USAGE, NULL, "%s has two bounds", word));
         }
@@ -58,6 +65,7 @@ uint32_t verdicts_kinds(const char *text, const char *example)
     while (*text != '\0' && strcmp(text, "none") != 0) {
         char word[NEAREST_LEN], next[2 * NEAREST_LEN];
         text = take_word(text, word);
+
         struct nearest near = nearest_to(word);
         for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
             nearest_offer(&near, fault_word(k));
@@ -88,6 +96,7 @@ uint64_t verdicts_seeds(const char *text, const char *example, uint64_t *ret_fir
                            "--seeds takes A..B with A up to B, at most %d of them",
                            VERDICTS_SEEDS_MAX));
     }
+
     *ret_first = first;
     return last - first + 1;
 }
@@ -109,19 +118,27 @@ void verdicts_withdraw(const char *folder_or_null, const char *junit_or_null)
     }
 }
 
+static int make_report_folder(const char *folder_or_null)
+{
+    if (folder_or_null == NULL) {
+        return OUTCOME_DONE;
+    }
+    if (folder_or_null[0] == '\0') {
+        return outcome_error(OUTCOME_EXISTS, NULL, "the folder has no name");
+    }
+    return workdir_make_output(folder_or_null);
+}
+
 void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
 {
     char path[PATH_MAX], why[PATH_MAX];
     outcome_keep(why, sizeof why);
-    int code = folder_or_null != NULL
-                   ? (folder_or_null[0] != '\0'
-                          ? workdir_make_output(folder_or_null)
-                          : outcome_error(OUTCOME_EXISTS, NULL, "the folder has no name"))
-                   : OUTCOME_DONE;
+    int code = make_report_folder(folder_or_null);
     outcome_keep(NULL, 0);
     if (code != OUTCOME_DONE) {
         exit(outcome_error(OUTCOME_EXISTS, "take another --report DIR", "%s", why));
     }
+
     snprintf(path, sizeof path, "%s", junit_or_null != NULL ? junit_or_null : "");
     if (junit_or_null != NULL && access(path, W_OK) != 0 &&
         access(dirname(path), W_OK | X_OK) != 0) {
@@ -140,11 +157,13 @@ int verdicts_tell(const struct options *o, void (*print)(const json_t *verdict),
     if (verdict_or_null == NULL) {
         return code;
     }
+
     if (o->json) {
         table_json(json_incref(verdict_or_null));
     } else {
         print(verdict_or_null);
     }
+
     int written = junit_write(junit_or_null, &(struct junit){.verdicts = verdict_or_null});
     json_decref(verdict_or_null);
     return written == OUTCOME_DONE ? code : written;

@@ -13,9 +13,10 @@
 /* Each of these ends the program with 64 if the text is wrong. */
 /* "pg_active_ms=1000,elect_ms=500" as an object, a new reference; NULL for none. */
 json_t *verdicts_bounds(const char *text_or_null);
-/* "crash,hang" as 1 << kind; "none". `example` is a command that lacks only the word. */
+/* "crash,hang" as a mask of 1 << kind; "none" is 0. An error suggests `example`, followed by the
+ * nearest kind. */
 uint32_t verdicts_kinds(const char *text, const char *example);
-/* "7" or "1..100": returns how many. */
+/* Parse "7" or "1..100", and return the number of seeds. */
 uint64_t verdicts_seeds(const char *text, const char *example, uint64_t *ret_first);
 
 /* Take away the results that an earlier run left at these paths, so that a run without a verdict

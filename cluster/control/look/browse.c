@@ -4,10 +4,11 @@
 #include "cluster/control/terminal/screen.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/minmax.h"
 
 #include <ctype.h>
 
-#define TIME_AT 11 /* where the time of day begins in a stamp */
+#define TIME_AT 11 /* the offset of the time of day in a time stamp */
 
 /* -- The lines of each view. -- */
 
@@ -16,13 +17,17 @@ __attribute__((format(printf, 4, 5))) static void add(struct browse *b, enum fra
 {
     b->lines = memory_grow(b->lines, b->lines_n, &b->lines_cap, sizeof *b->lines);
     struct browse_line *line = &b->lines[b->lines_n];
+
     va_list args;
     line->style = style;
     line->subject = subject;
     va_start(args, format);
     vsnprintf(line->text, sizeof line->text, format, args);
     va_end(args);
-    b->lines_n += strcasestr(line->text, b->filter) != NULL;
+
+    if (strcasestr(line->text, b->filter) != NULL) {
+        b->lines_n++;
+    }
 }
 
 static bool in_name(char c)
@@ -40,16 +45,20 @@ static bool mentions(const char *text, const char *name)
     return false;
 }
 
+static enum frame_style style_of(const struct news_item *item)
+{
+    if (item->tone == NEWS_FAULT) {
+        return FRAME_BAD;
+    }
+    return item->tone == NEWS_PLAIN ? FRAME_DIM : FRAME_PLAIN;
+}
+
 static void add_news(struct browse *b, const struct news *all, const char *name_or_null)
 {
     char stamp[TICK_STAMP_LEN];
     for (const struct news_item *n = all->items; n < all->items + all->n; n++) {
         if (name_or_null == NULL || mentions(n->text, name_or_null)) {
-            add(b,
-                n->tone == NEWS_FAULT   ? FRAME_BAD
-                : n->tone == NEWS_PLAIN ? FRAME_DIM
-                                        : FRAME_PLAIN,
-                0, "%.12s %s", tick_stamp(n->wall_us, stamp) + TIME_AT, n->text);
+            add(b, style_of(n), 0, "%.12s %s", tick_stamp(n->wall_us, stamp) + TIME_AT, n->text);
         }
     }
 }
@@ -118,7 +127,7 @@ static void list_help(struct browse *b);
 static const struct {
     char letter;
     bool newest_last;
-    enum browse_view in, back; /* by Enter; by Esc */
+    enum browse_view in, back; /* the views that Enter and Esc lead to */
     const char *title;
     void (*list)(struct browse *b);
 } views[BROWSE_VIEWS] = {
@@ -147,6 +156,7 @@ static void list_help(struct browse *b)
                                           {"left, right", "In a recorded run: a second back or on"},
                                           {"f", "In a recorded run: go to the fault"},
                                           {"q", "Quit"}};
+
     for (int v = 0; v < BROWSE_HELP; v++) {
         add(b, FRAME_PLAIN, 0, "%-12c %s", views[v].letter, views[v].title);
     }
@@ -155,33 +165,42 @@ static void list_help(struct browse *b)
     }
 }
 
+/* Clamp the cursor, and return the first line to show in `room` rows. */
+static size_t scroll_to_cursor(struct browse *b, size_t room)
+{
+    const bool upwards = views[b->view].newest_last;
+    const size_t hidden = b->lines_n > room ? b->lines_n - room : 0;
+    const size_t furthest = upwards || b->lines_n == 0 ? hidden : b->lines_n - 1;
+    b->cursor = min(b->cursor, furthest);
+
+    if (upwards) {
+        return hidden - b->cursor;
+    }
+    return b->cursor >= room ? b->cursor - room + 1 : 0;
+}
+
 void browse_draw(struct browse *b, struct frame *f, const char *more)
 {
     const bool upwards = views[b->view].newest_last;
     b->lines_n = 0;
     views[b->view].list(b);
+
     if (b->view != BROWSE_OVERVIEW) {
         frame_put(f, FRAME_BOLD, "%s", views[b->view].title);
         frame_put(f, FRAME_DIM, "  (%zu)", b->lines_n);
         frame_line_end(f);
     }
+
     const size_t room = frame_left(f) > 1 ? frame_left(f) - 1 : 0;
-    const size_t hidden = b->lines_n > room ? b->lines_n - room : 0;
-    const size_t furthest = upwards || b->lines_n == 0 ? hidden : b->lines_n - 1;
-    b->cursor = b->cursor < furthest ? b->cursor : furthest;
-    const size_t first = upwards             ? hidden - b->cursor
-                         : b->cursor >= room ? b->cursor - room + 1
-                                             : 0;
+    const size_t first = scroll_to_cursor(b, room);
     for (size_t i = first; i < first + room; i++) {
         if (i < b->lines_n) {
-            frame_put(f, b->lines[i].style, "%s%s",
-                      upwards          ? ""
-                      : i == b->cursor ? "> "
-                                       : "  ",
-                      b->lines[i].text);
+            const char *marker = i == b->cursor ? "> " : "  ";
+            frame_put(f, b->lines[i].style, "%s%s", upwards ? "" : marker, b->lines[i].text);
         }
         frame_line_end(f);
     }
+
     if (b->typing || b->filter[0] != '\0') {
         frame_put(f, FRAME_BOLD, "/%s%s", b->filter, b->typing ? "_" : "");
         frame_put(f, FRAME_DIM, "   %sEsc clears it", b->typing ? "Enter keeps the filter   " : "");
@@ -203,12 +222,15 @@ static void go(struct browse *b, enum browse_view view)
 static void go_in(struct browse *b)
 {
     const enum browse_view in = views[b->view].in;
-    b->subject = in == b->view            ? b->subject
-                 : b->cursor < b->lines_n ? b->lines[b->cursor].subject
-                                          : 0;
-    if (in == b->view || (b->subject == 0 && in != BROWSE_PROCESSES)) {
+    if (in == b->view) {
         return;
     }
+
+    b->subject = b->cursor < b->lines_n ? b->lines[b->cursor].subject : 0;
+    if (b->subject == 0 && in != BROWSE_PROCESSES) {
+        return;
+    }
+
     if (in == BROWSE_CALL) {
         story_free(&b->story);
         b->story = look_story(b->s, (struct call_id){b->subject});
@@ -226,24 +248,34 @@ static void type(struct browse *b, int key)
     }
 }
 
+/* In a list with the newest line last, the cursor counts from the bottom. */
+static void move_cursor(struct browse *b, int key)
+{
+    if ((key == SCREEN_KEY_UP) == views[b->view].newest_last) {
+        b->cursor++;
+    } else if (b->cursor > 0) {
+        b->cursor--;
+    }
+}
+
 bool browse_key(struct browse *b, int key)
 {
     enum browse_view view = 0;
     while (view < BROWSE_VIEWS && views[view].letter != key) {
         view++;
     }
+
     if (key == SCREEN_KEY_NONE || key == SCREEN_KEY_GONE) {
         return false;
     }
+
     if (key == SCREEN_KEY_ESCAPE) {
         go(b, b->typing || b->filter[0] != '\0' ? b->view : views[b->view].back);
         b->typing = false;
     } else if (b->typing) {
         type(b, key);
     } else if (key == SCREEN_KEY_UP || key == SCREEN_KEY_DOWN) {
-        b->cursor = (key == SCREEN_KEY_UP) == views[b->view].newest_last
-                        ? b->cursor + 1
-                        : b->cursor - (b->cursor > 0);
+        move_cursor(b, key);
     } else if (key == SCREEN_KEY_ENTER) {
         go_in(b);
     } else if (view < BROWSE_VIEWS) {

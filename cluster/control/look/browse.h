@@ -32,7 +32,7 @@ struct browse {
     const struct dashboard *dashboard;
     enum browse_view view;
     uint64_t subject;
-    struct story *story; /* of that call */
+    struct story *story; /* of the call that BROWSE_CALL shows */
     char filter[NAME_LEN];
     bool typing;
     size_t cursor; /* from the top; in lists of events, from the bottom */
@@ -40,9 +40,9 @@ struct browse {
     size_t lines_n, lines_cap;
 };
 
-/* false: the key means nothing here. */
+/* Handle a key; false if the lists have no use for it. */
 bool browse_key(struct browse *b, int key);
-/* Fill the rest of the frame. `more` names further keys. */
+/* Fill the rest of the frame. `more` is added to the key hints in the last line. */
 void browse_draw(struct browse *b, struct frame *f, const char *more);
 
 #endif

@@ -9,7 +9,7 @@
 #include <stdio.h>
 
 #define LINE_LEN 512
-#define BELOW_AT 28 /* the column where a line goes on that is too long */
+#define BELOW_AT 28 /* the indentation of a wrapped line */
 
 /* The forms of node/base/event_values.h. */
 enum form {
@@ -34,7 +34,7 @@ enum form {
 };
 
 struct naming {
-    const char *name; /* NULL: the value has none */
+    const char *name; /* NULL: the value has no name */
     enum form form;
 };
 
@@ -101,7 +101,7 @@ static void add_value(char *text, size_t size, const struct topology *t, struct 
         return;
     }
 
-    /* The text of a vote has the ballot in words. */
+    /* A ballot is left out, because the event's text already has it in words. */
     if (v == 0 || naming.form == FORM_BALLOT) {
         return;
     }
@@ -122,6 +122,7 @@ const char *event_text_line(const struct topology *t, const struct event *e, cha
 {
     struct device_info device;
     ASSERT(e->kind < EVENT_COUNT);
+
     snprintf(ret, size, "%-18s", event_word(e->kind));
     if (proc_id_some(e->peer)) {
         text_add(ret, size, " peer=%s", topology_name(t, e->peer));
@@ -140,7 +141,7 @@ const char *event_text_line(const struct topology *t, const struct event *e, cha
     }
 
     add_value(ret, size, t, namings[e->kind].value, "value", e->value);
-    if (!event_is_fault(e)) { /* its text names its kind */
+    if (!event_is_fault(e)) { /* a fault's value2 is its kind, which its text names */
         add_value(ret, size, t, namings[e->kind].value2, "value2", e->value2);
     }
 
@@ -156,6 +157,7 @@ void event_text_put(const struct topology *t, const struct event *e, int room)
     char stamp[TICK_STAMP_LEN];
     char line[LINE_LEN];
     event_text_line(t, e, line, sizeof line);
+
     int at = printf("%s  %-8s", tick_stamp(e->wall_us, stamp), topology_name(t, e->proc));
     if (room == WRAP_ENDLESS) {
         printf(" %s\n", line);

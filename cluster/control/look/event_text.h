@@ -1,4 +1,4 @@
-/* event_text: an event as a line for people. */
+/* event_text: formats an event as one human-readable line. */
 #ifndef CLUSTER_CONTROL_LOOK_EVENT_TEXT_H
 #define CLUSTER_CONTROL_LOOK_EVENT_TEXT_H
 

@@ -17,11 +17,9 @@
 static int open_run(const struct options *o, struct view *ret)
 {
     int64_t at_us = 0;
-    int code = recorded_run_open(o->run, &ret->past);
-    code = code == OUTCOME_DONE ? recorded_run_moment(ret->past, o->at, &at_us) : code;
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(recorded_run_open(o->run, &ret->past));
+    TRY(recorded_run_moment(ret->past, o->at, &at_us));
+
     ret->cluster.topology = ret->past->topology;
     snprintf(ret->cluster.name, sizeof ret->cluster.name, "%s", ret->past->topology.name);
     memory_need(replay_to(ret->past->replay, at_us, &ret->scene) != ERR_MEMORY);
@@ -30,16 +28,15 @@ static int open_run(const struct options *o, struct view *ret)
 
 static int ask(struct view *s, enum look_need need)
 {
-    int code = operator_open(&s->cluster, &s->desk);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(operator_open(&s->cluster, &s->desk));
+
     break_settle(&s->cluster);
     survey_take(s->desk, &s->cluster, SURVEY_WAIT_MS, &s->scene);
-    return s->scene.any_answered || need < LOOK_ALIVE
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_UNREACHABLE, "rehome up",
-                               "cluster '%s' is down: no process answers", s->cluster.name);
+    if (!s->scene.any_answered && need >= LOOK_ALIVE) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome up",
+                             "cluster '%s' is down: no process answers", s->cluster.name);
+    }
+    return OUTCOME_DONE;
 }
 
 int look_open(const struct options_spec *spec, const struct options *o, enum look_need need,
@@ -48,16 +45,23 @@ int look_open(const struct options_spec *spec, const struct options *o, enum loo
     if (o->run != NULL) {
         return open_run(o, ret);
     }
+
     if (o->at != NULL) {
         return outcome_error(OUTCOME_USAGE, NULL,
                              "--at is a moment of a recorded run: name it with --run, for example "
                              "--run latest");
     }
-    int code = need > LOOK_NOTHING ? workdir_cluster(o->cluster, &ret->cluster) : OUTCOME_DONE;
-    if (code == OUTCOME_DONE && spec->fits != NULL) {
-        code = spec->fits(o, &ret->cluster);
+
+    if (need > LOOK_NOTHING) {
+        TRY(workdir_cluster(o->cluster, &ret->cluster));
     }
-    return code == OUTCOME_DONE && need > LOOK_FILES ? ask(ret, need) : code;
+    if (spec->fits != NULL) {
+        TRY(spec->fits(o, &ret->cluster));
+    }
+    if (need > LOOK_FILES) {
+        TRY(ask(ret, need));
+    }
+    return OUTCOME_DONE;
 }
 
 void look_close(struct view *s)
@@ -74,19 +78,25 @@ int look_node(const struct view *s, const char *word_or_null, struct proc_id *re
         if (proc_id_some(*ret)) {
             return OUTCOME_DONE;
         }
-        return s->past != NULL
-                   ? outcome_error(OUTCOME_UNREACHABLE, "choose another moment with --at",
-                                   "no node was up at that moment")
-                   : outcome_error(OUTCOME_UNREACHABLE, "rehome status", "no node answers");
+        if (s->past != NULL) {
+            return outcome_error(OUTCOME_UNREACHABLE, "choose another moment with --at",
+                                 "no node was up at that moment");
+        }
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "no node answers");
     }
+
     struct nearest near = nearest_to(word_or_null);
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_NODE) {
             nearest_offer(&near, t->procs[i].name);
         }
     }
+
     *ret = topology_proc_named(t, word_or_null);
-    return near.distance == 0 ? OUTCOME_DONE : outcome_no_such("node", &near);
+    if (near.distance != 0) {
+        return outcome_no_such("node", &near);
+    }
+    return OUTCOME_DONE;
 }
 
 struct device_info look_device(const struct topology *t, struct device_id id, const char *none)
@@ -105,6 +115,7 @@ enum err look_devices(struct view *s, struct proc_id node, bool linearizable,
     if (s->past == NULL) {
         return survey_devices(s->desk, node, linearizable, ret_rows, ret_n, ret_index, ret_reason);
     }
+
     *ret_reason = REASON_NONE;
     enum err err = replay_devices(s->past->replay, node, ret_rows, ret_n, ret_index);
     memory_need(err != ERR_MEMORY);
@@ -127,6 +138,7 @@ struct msg_op_call *look_calls(struct view *s, uint32_t *ret_n)
     if (s->past == NULL) {
         return survey_all_calls(s->desk, &s->scene, ret_n);
     }
+
     memory_need(replay_calls(s->past->replay, &rows, ret_n) != ERR_MEMORY);
     return rows;
 }
@@ -137,6 +149,7 @@ struct msg_op_agent *look_agents(struct view *s, uint32_t *ret_n)
     if (s->past == NULL) {
         return survey_all_agents(s->desk, &s->scene, ret_n);
     }
+
     memory_need(replay_agents(s->past->replay, &rows, ret_n) != ERR_MEMORY);
     return rows;
 }
@@ -148,6 +161,7 @@ void look_faults(const struct view *s, struct faults *ret)
                    "it was said; all else can be looked at");
         return;
     }
+
     const struct history *h = &s->past->load.history;
     *ret = (struct faults){0};
     for (HISTORY_OUTAGES(i, h, s->scene.at_us, s->scene.at_us)) {
@@ -187,6 +201,7 @@ void look_events(const struct view *s, tail_event *each, void *context)
         tail_free(&tail);
         return;
     }
+
     const struct history *h = &s->past->load.history;
     for (size_t i = 0; i < h->events_n && h->events[i].at.us <= s->scene.at_us; i++) {
         char line[SPINE_LINE_MAX];
@@ -222,6 +237,7 @@ const char *look_moment(const struct view *s, char *ret, size_t size)
     if (p == NULL) {
         return ret;
     }
+
     snprintf(ret, size, "%s at %.3f s", p->name, (double)(s->scene.at_us - p->begin_us) / 1e6);
     if (p->fault != NULL) {
         int64_t after = s->scene.at_us - p->fault->from;
@@ -242,12 +258,14 @@ struct device_id look_find_device(const struct topology *t, const char *word)
     if (device_id_some(id)) {
         return id;
     }
+
     for (uint32_t i = 1; i <= topology_devices(t); i++) {
         struct device_info info;
         if (topology_device(t, (struct device_id){i}, &info)) {
             bool by_name = strncmp(word, "SEP", 3) == 0 || info.number[0] == '\0';
             nearest_offer(&near, by_name ? info.name : info.number);
         }
+        /* `near` keeps a pointer, and `info` does not outlive this iteration. */
         if (near.best == info.name || near.best == info.number) {
             snprintf(best, sizeof best, "%s", near.best);
             near.best = best;

@@ -15,8 +15,8 @@
 #include "cluster/control/terminal/options.h"
 
 struct view {
-    struct cluster cluster;     /* of a run: its name and its topology */
-    struct operator_desk *desk; /* NULL: no process was asked */
+    struct cluster cluster;     /* for a recorded run, only the name and the topology are set */
+    struct operator_desk *desk; /* connections to the processes; NULL if none are needed */
     struct recorded_run *past;  /* NULL: a live cluster, running or not */
     struct scene scene;
 };
@@ -24,13 +24,13 @@ struct view {
 /* What a command needs before it starts; each level includes the previous one. */
 enum look_need {
     LOOK_NOTHING,
-    LOOK_FILES, /* what the command keeps of the cluster; there is no scene */
-    LOOK_ASKED, /* the scene, though no process may answer */
-    LOOK_ALIVE  /* a process that answers */
+    LOOK_FILES, /* the cluster's state files; no process is queried */
+    LOOK_ASKED, /* a survey of the processes, even if none replies */
+    LOOK_ALIVE  /* at least one process must reply */
 };
 
-/* Look at the cluster that the options mean, or at the moment of the run. Prints any error; *ret
- * must be empty before, and must be closed even on failure. */
+/* Open the cluster that the options select, or the recorded run at the moment of --at. Prints any
+ * error. *ret must be zeroed before, and must be closed even on failure. */
 MUST_CHECK int look_open(const struct options_spec *spec, const struct options *o,
                          enum look_need need, struct view *ret);
 void look_close(struct view *s);
@@ -51,21 +51,22 @@ MUST_CHECK enum err look_devices(struct view *s, struct proc_id node, bool linea
                                  uint64_t *ret_index, enum reason *ret_reason);
 /* Counts the phones and gateways by where they are registered. */
 void look_homes(struct view *s, struct scene_homes *ret);
-/* Legs of all fleets; agents of all active PG sides. A silent process contributes none. */
+/* The call legs of all fleets; the agents of all active PG sides. A process that does not reply
+ * contributes none. The caller frees the rows. */
 struct msg_op_call *look_calls(struct view *s, uint32_t *ret_n);
 struct msg_op_agent *look_agents(struct view *s, uint32_t *ret_n);
-/* Freed by the caller (faults_free). */
+/* The active faults; the caller frees them with faults_free. */
 void look_faults(const struct view *s, struct faults *ret);
-/* All events until now, or until the moment. */
+/* Call `each` for every event until now, or until the moment of a recorded run. */
 void look_events(const struct view *s, tail_event *each, void *context);
 /* The events of one call; the caller frees the story. */
 struct story *look_story(const struct view *s, struct call_id call);
 
 /* A time on the clock of the cluster as RFC 3339; "-" for 0. */
 const char *look_stamp(const struct view *s, int64_t at_us, char *ret, size_t size);
-/* Add the moment to the JSON about a recorded run; returns `root`. */
+/* For a recorded run, add the keys "run" and "at" to `root`. Returns `root`. */
 json_t *look_sign(const struct view *s, json_t *root);
-/* The moment as text: "" or " of RUN at 12.5 s (fault + 0.3 s)". */
+/* The moment of a recorded run as "RUN at 12.5 s (fault + 0.3 s)"; "" for a live cluster. */
 const char *look_moment(const struct view *s, char *ret, size_t size);
 
 #endif

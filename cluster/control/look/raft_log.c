@@ -4,19 +4,20 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/minmax.h"
 
 #define PAGES_MAX 4096
 #define PAGE_MS   2000
-#define NAMES_MAX 3 /* devices that are named; the others are counted */
+#define NAMES_MAX 3 /* devices listed by name in a line; the others are only counted */
 #define WORDS_LEN 200
 
 struct log {
     struct msg_op_log_row *rows;
     uint32_t n;
-    const struct msg_op_log *page; /* the last one: it says how far the log goes */
+    const struct msg_op_log *page; /* the last reply, which has the indexes of the log */
 };
 
-/* `*ret` is good until the next question. */
+/* Request one page of a node's log. `*ret` is valid until the next request. */
 static enum err ask_page(const struct view *s, struct proc_id node, uint64_t after, uint32_t skip,
                          const struct msg_op_log **ret)
 {
@@ -26,13 +27,13 @@ static enum err ask_page(const struct view *s, struct proc_id node, uint64_t aft
     return ask->err == ERR_OK && ask->answer.kind != MSG_OP_LOG ? ERR_INVALID : ask->err;
 }
 
-/* The last entries, as many as are wanted. The first page says where the log ends, and goes again
- * unless it is the one that is wanted. */
+/* Read the last `tail_n` entries of a node's log. The first request only finds the last index. */
 static void read_log(const struct view *s, struct proc_id node, uint32_t tail_n, struct log *ret)
 {
     const struct msg_op_log *page = NULL;
     enum err err = ask_page(s, node, UINT64_MAX - 1, 0, &page);
     uint64_t after = err == ERR_OK && page->last_index > tail_n ? page->last_index - tail_n : 0;
+
     uint32_t skip = 0;
     bool last = false;
     for (uint32_t i = 0; err == ERR_OK && !last && i < PAGES_MAX; i++) {
@@ -40,14 +41,18 @@ static void read_log(const struct view *s, struct proc_id node, uint32_t tail_n,
         if (err != ERR_OK) {
             break;
         }
+
         ret->rows = memory_append(ret->rows, &ret->n, page->rows, page->rows_n, sizeof *ret->rows);
         ret->page = page;
         last = page->last || page->rows_n == 0;
+
+        /* An entry has one row for each command, and a page may end in the middle of an entry. */
         const struct msg_op_log_row *end = &page->rows[page->rows_n > 0 ? page->rows_n - 1 : 0];
         bool whole = end->nth == end->of;
         after = whole ? end->index : end->index - 1;
         skip = whole ? 0 : end->nth;
     }
+
     if (err != ERR_OK) {
         exit(outcome_error(err == ERR_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_UNREACHABLE,
                            "rehome status", "%s does not answer: %s",
@@ -57,9 +62,10 @@ static void read_log(const struct view *s, struct proc_id node, uint32_t tail_n,
 
 static const char *state_of(const struct log *log, uint64_t index)
 {
-    return index <= log->page->applied  ? "applied"
-           : index <= log->page->commit ? "committed"
-                                        : "appended";
+    if (index <= log->page->applied) {
+        return "applied";
+    }
+    return index <= log->page->commit ? "committed" : "appended";
 }
 
 static json_t *command_json(const struct topology *t, const struct msg_op_log_row *r)
@@ -97,6 +103,7 @@ static json_t *log_json(const struct topology *t, const struct log *log, struct 
             json_array_append_new(commands, command_json(t, r));
         }
     }
+
     return json_pack("{s:i, s:s, s:I, s:I, s:I, s:I, s:I, s:o}", "schema", 1, "node",
                      topology_name(t, node), "first", (json_int_t)log->page->first, "last",
                      (json_int_t)log->page->last_index, "commit", (json_int_t)log->page->commit,
@@ -104,7 +111,7 @@ static json_t *log_json(const struct topology *t, const struct log *log, struct 
                      (json_int_t)log->page->snapshot, "entries", entries);
 }
 
-/* Rows that are said in one line: the same thing at the same place. */
+/* Whether two rows share one printed line: they differ only in their device. */
 static bool together(const struct msg_op_log_row *a, const struct msg_op_log_row *b)
 {
     return a->index == b->index && a->of > 0 && a->command == b->command &&
@@ -126,13 +133,14 @@ static void name_devices(const struct topology *t, const struct msg_op_log_row *
     }
 }
 
-/* What an entry, or a part of it, says. */
+/* Describe the command that `n` rows of one entry share. */
 static void words_of(const struct topology *t, const struct msg_op_log_row *r, uint32_t n,
                      char ret[WORDS_LEN])
 {
     char devices[WORDS_LEN / 2];
     const char *node = topology_name(t, r->node);
     name_devices(t, r, n, devices, sizeof devices);
+
     switch ((enum command)r->command) {
     case COMMAND_REGISTER:
         snprintf(ret, WORDS_LEN, "%u register at %s: %s", n, node, devices);
@@ -177,6 +185,7 @@ static void add_line(struct table *table, const struct topology *t, const struct
     const struct msg_op_log_row *r = &log->rows[at];
     bool again = at > 0 && log->rows[at - 1].index == r->index;
     char words[WORDS_LEN];
+
     table_row(table);
     if (again) {
         for (int i = 0; i < 4; i++) {
@@ -188,6 +197,7 @@ static void add_line(struct table *table, const struct topology *t, const struct
         table_cell(table, "%s", log_entry_text((enum log_entry)r->entry));
         table_cell(table, "%s", state_of(log, r->index));
     }
+
     table_cell(table, "%s", r->of > 0 ? topology_name(t, r->origin) : "-");
     if (r->of > 0) {
         words_of(t, r, n, words);
@@ -216,13 +226,14 @@ static void log_table(const struct topology *t, const struct log *log)
     table_end(&table);
 }
 
-static void say_extent(const struct topology *t, struct proc_id node, const struct log *log)
+static void print_extent(const struct topology *t, struct proc_id node, const struct log *log)
 {
     char snapshot[WORDS_LEN] = "no snapshot was taken yet";
     if (log->page->snapshot > 0) {
         snprintf(snapshot, sizeof snapshot, "the snapshot holds all up to %llu",
                  (unsigned long long)log->page->snapshot);
     }
+
     outcome_progress("the log of %s: %llu to %llu, committed up to %llu, applied up to %llu; %s",
                      topology_name(t, node), (unsigned long long)log->page->first,
                      (unsigned long long)log->page->last_index,
@@ -230,7 +241,8 @@ static void say_extent(const struct topology *t, struct proc_id node, const stru
                      snapshot);
 }
 
-/* Leaves the last rows that name the device; answers how many entries could not be searched. */
+/* Keep only the last `tail` rows that name the device. Returns how many entries could not be
+ * searched, because the node no longer has them in memory. */
 static uint64_t keep_device(const struct topology *t, struct device_id device, uint32_t tail,
                             struct log *log)
 {
@@ -244,7 +256,8 @@ static uint64_t keep_device(const struct topology *t, struct device_id device, u
             log->rows[n++] = r;
         }
     }
-    log->n = n < tail ? n : tail;
+
+    log->n = min(n, tail);
     if (n > tail) {
         memmove(log->rows, log->rows + n - tail, tail * sizeof *log->rows);
     }
@@ -257,13 +270,18 @@ void raft_log_show(const struct view *s, struct proc_id node, uint32_t tail,
     const struct topology *t = &s->cluster.topology;
     struct log log = {0};
     read_log(s, node, device_id_some(device) ? RAFT_LOG_TAIL_MAX : tail, &log);
-    const uint64_t unread = device_id_some(device) ? keep_device(t, device, tail, &log) : 0;
+    uint64_t unread = 0;
+    if (device_id_some(device)) {
+        unread = keep_device(t, device, tail, &log);
+    }
+
     if (json) {
         table_json(log_json(t, &log, node));
     } else {
         log_table(t, &log);
-        say_extent(t, node, &log);
+        print_extent(t, node, &log);
     }
+
     if (unread > 0) {
         char next[2 * NAME_LEN];
         snprintf(next, sizeof next, "rehome registrations %s", look_device(t, device, "").name);

@@ -1,10 +1,10 @@
-/* raft_log: the log of a living node, for people and as JSON. */
+/* raft_log: prints the Raft log of a running node, as a table or as JSON. */
 #ifndef CLUSTER_CONTROL_LOOK_RAFT_LOG_H
 #define CLUSTER_CONTROL_LOOK_RAFT_LOG_H
 
 #include "cluster/control/look/look.h"
 
-#define RAFT_LOG_TAIL_MAX 1024 /* entries that a node remembers for this */
+#define RAFT_LOG_TAIL_MAX 1024 /* entries that a node keeps in memory for this command */
 
 /* Print the last `tail` entries; with a device, the last that name it. Ends the command if the node
  * does not answer. */

@@ -53,7 +53,7 @@ json_t *raft_show_json(const struct scene *s, const struct scene_proc *p)
                      raft_show_word(p), "term", (json_int_t)p->node.term, "commit",
                      (json_int_t)p->node.commit, "applied", (json_int_t)p->node.applied, "trails",
                      (json_int_t)raft_show_trails(s, p), "snapshot", (json_int_t)p->node.snapshot,
-                     "hash", raft_show_hash(s, p, hash), "lease", p->node.lease ? 1 : 0, "member",
+                     "hash", raft_show_hash(s, p, hash), "lease", p->node.lease, "member",
                      membership_text(raft_show_membership(s, p)), "served",
                      f != NULL ? progress_text((enum progress)f->progress) : NULL, "match",
                      f != NULL ? json_integer((json_int_t)f->match) : NULL);

@@ -16,7 +16,7 @@ const char *raft_show_hash(const struct scene *s, const struct scene_proc *p,
 /* A node's `raft` object in the JSON output. */
 json_t *raft_show_json(const struct scene *s, const struct scene_proc *p);
 enum membership raft_show_membership(const struct scene *s, const struct scene_proc *p);
-/* What the leader knows of it as a follower; NULL: nothing. */
+/* The leader's replication progress for this follower; NULL if there is none. */
 const struct msg_op_follower *raft_show_served(const struct scene *s, const struct scene_proc *p);
 
 #endif

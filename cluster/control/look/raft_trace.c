@@ -6,7 +6,7 @@
 #include "cluster/control/terminal/wrap.h"
 #include "cluster/live/raft_words.h"
 
-#define CLOCK_AT 11 /* in a stamp: "03:10:53.123" */
+#define CLOCK_AT 11 /* the offset of the time of day in a time stamp */
 
 struct trace {
     const struct topology *topology;
@@ -18,13 +18,15 @@ struct trace {
 static void each_event(void *context, const struct event *e, const char *line)
 {
     struct trace *trace = context;
-    const struct proc_id who = e->kind == EVENT_FAULT || e->kind == EVENT_HEAL ? e->peer : e->proc;
-    const struct topology_proc *p = topology_proc_of(trace->topology, who);
+    const struct proc_id subject =
+        e->kind == EVENT_FAULT || e->kind == EVENT_HEAL ? e->peer : e->proc;
+    const struct topology_proc *p = topology_proc_of(trace->topology, subject);
     char words[RAFT_WORDS_LEN], stamp[TICK_STAMP_LEN];
     if (p == NULL || p->kind != PROC_NODE) {
         return;
     }
-    const bool wanted = !proc_id_some(trace->node) || proc_id_eq(who, trace->node) ||
+
+    const bool wanted = !proc_id_some(trace->node) || proc_id_eq(subject, trace->node) ||
                         proc_id_eq(e->peer, trace->node);
     if (raft_words_say(&trace->words, trace->topology, e, words) && wanted) {
         json_array_append_new(trace->lines,
@@ -43,11 +45,14 @@ void raft_trace_show(const struct view *s, struct proc_id node, uint32_t tail, b
 {
     struct trace trace = {.topology = &s->cluster.topology, .node = node, .lines = json_array()};
     look_events(s, each_event, &trace);
-    const size_t n = json_array_size(trace.lines), first = n > tail ? n - tail : 0;
+
+    const size_t n = json_array_size(trace.lines);
+    const size_t first = n > tail ? n - tail : 0;
     json_t *shown = json_array();
     if (first > 0 && !json) {
         outcome_progress("the last %u of %zu lines; --tail N shows more", tail, n);
     }
+
     for (size_t i = first; i < n; i++) {
         json_t *line = json_array_get(trace.lines, i);
         json_array_append(shown, line);
@@ -57,10 +62,12 @@ void raft_trace_show(const struct view *s, struct proc_id node, uint32_t tail, b
             wrap_put_within(stdout, text_of(line, "text"), wrap_room(stdout), at + 1, at);
         }
     }
+
     if (json) {
         table_json(look_sign(s, json_pack("{s:i, s:I, s:O}", "schema", 1, "earlier",
                                           (json_int_t)first, "trace", shown)));
     }
+
     json_decref(shown);
     json_decref(trace.lines);
 }

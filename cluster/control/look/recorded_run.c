@@ -24,11 +24,13 @@ static int no_such_run(const struct workdir *h, const char *word)
     char best[NAME_MAX + 1];
     struct nearest near = nearest_to(word);
     snprintf(folder, sizeof folder, "%.*s/runs", WORKDIR_PATH_MAX / 2 + 8, h->root);
+
     DIR *dir = opendir(folder);
     for (struct dirent *e = dir != NULL ? readdir(dir) : NULL; e != NULL; e = readdir(dir)) {
         if (e->d_name[0] != '.') {
             nearest_offer(&near, e->d_name);
         }
+        /* `near` keeps a pointer, and the next readdir may overwrite the name. */
         if (near.best == e->d_name) {
             snprintf(best, sizeof best, "%s", e->d_name);
             near.best = best;
@@ -37,6 +39,7 @@ static int no_such_run(const struct workdir *h, const char *word)
     if (dir != NULL) {
         closedir(dir);
     }
+
     if (near.best == NULL) {
         return outcome_error(OUTCOME_USAGE, "rehome scenario run subscriber-fails",
                              "there is no run '%s', and none was recorded yet", word);
@@ -50,15 +53,14 @@ int recorded_run_find(const char *word_or_null, char *ret_path, size_t size)
     char path[WORKDIR_PATH_MAX];
     char real[PATH_MAX];
     const char *word = word_or_null != NULL ? word_or_null : LATEST;
-    int code = workdir_find(&h);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(workdir_find(&h));
+
     int n = snprintf(path, sizeof path, "%.*s/runs/%s", WORKDIR_PATH_MAX / 2 + 8, h.root, word);
     bool known = n > 0 && (size_t)n < sizeof path && realpath(path, real) != NULL;
     if (word[0] == '\0' || (!known && realpath(word, real) == NULL) || strlen(real) >= size) {
         return no_such_run(&h, word);
     }
+
     snprintf(ret_path, size, "%s", real);
     return OUTCOME_DONE;
 }
@@ -67,24 +69,20 @@ static int bad_file(const char *path, enum err err)
 {
     enum outcome code = outcome_of_file(err);
     if (code != OUTCOME_DATA) {
+        const char *why = errno != 0 ? strerror(errno) : err_text(err);
         return outcome_error(code, NULL, "cannot read %s: %s", path,
-                             err == ERR_TIMEOUT ? "another program has locked it"
-                             : errno != 0       ? strerror(errno)
-                                                : err_text(err));
+                             err == ERR_TIMEOUT ? "another program has locked it" : why);
     }
     return outcome_error(OUTCOME_DATA, "rehome scenario run subscriber-fails", "%s: %s", path,
                          err == ERR_VERSION ? "recorded by another version of rehome"
                                             : "this is not a run file");
 }
 
-/* The file in the folder that was meant, or the file itself. */
+/* Set the path of the run file, and the run's name. `word` names the file or its folder. */
 static int find_file(const char *word, struct recorded_run *p)
 {
     struct stat st;
-    int code = recorded_run_find(word, p->path, sizeof p->path - sizeof "/" RUNFILE_NAME);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(recorded_run_find(word, p->path, sizeof p->path - sizeof "/" RUNFILE_NAME));
     if (stat(p->path, &st) == 0 && S_ISDIR(st.st_mode)) {
         strcat(p->path, "/" RUNFILE_NAME);
         if (access(p->path, F_OK) != 0) {
@@ -92,6 +90,7 @@ static int find_file(const char *word, struct recorded_run *p)
                                  "%s: there is no run file", p->path);
         }
     }
+
     snprintf(p->name, sizeof p->name, "%s", p->path);
     *strrchr(p->name, '/') = '\0';
     const char *last = strrchr(p->name, '/');
@@ -101,7 +100,7 @@ static int find_file(const char *word, struct recorded_run *p)
     return OUTCOME_DONE;
 }
 
-/* Of the run file; records that are older have the file beside it. */
+/* Read the topology from the run file. Older runs have it in a file beside the run file. */
 static int read_topology(struct recorded_run *p)
 {
     char path[WORKDIR_PATH_MAX + sizeof TOPOLOGY];
@@ -128,10 +127,12 @@ static int read_run(struct recorded_run *p)
     if (err != ERR_OK) {
         return outcome_error(outcome_of_file(err), NULL, "%s: %s", p->path, err_text(err));
     }
+
     const struct history *h = &p->load.history;
     if (h->events_n == 0) {
         return outcome_error(OUTCOME_DATA, NULL, "%s holds no events", p->path);
     }
+
     memory_need(replay_new(h, &p->load.wall, &p->replay) == ERR_OK);
     p->begin_us = h->begin_us;
     p->last_us = h->end_us;
@@ -140,21 +141,30 @@ static int read_run(struct recorded_run *p)
     return OUTCOME_DONE;
 }
 
+/* The caller closes `p` on failure. */
+static int open_and_read(const char *run, struct recorded_run *p)
+{
+    TRY(find_file(run, p));
+
+    errno = 0;
+    enum err err = runfile_look(p->path, &p->file);
+    if (err != ERR_OK) {
+        return bad_file(p->path, err);
+    }
+
+    TRY(read_topology(p));
+    return read_run(p);
+}
+
 int recorded_run_open(const char *run, struct recorded_run **ret_past)
 {
     struct recorded_run *p = memory_new(1, sizeof *p);
-    int code = find_file(run, p);
-    if (code == OUTCOME_DONE) {
-        errno = 0;
-        enum err err = runfile_look(p->path, &p->file);
-        code = err == ERR_OK ? OUTCOME_DONE : bad_file(p->path, err);
-    }
-    code = code == OUTCOME_DONE ? read_topology(p) : code;
-    code = code == OUTCOME_DONE ? read_run(p) : code;
+    int code = open_and_read(run, p);
     if (code != OUTCOME_DONE) {
         recorded_run_close(&p);
         return code;
     }
+
     *ret_past = p;
     return OUTCOME_DONE;
 }
@@ -165,6 +175,7 @@ void recorded_run_close(struct recorded_run **past)
     if (p == NULL) {
         return;
     }
+
     replay_free(&p->replay);
     load_free(&p->load);
     runfile_free(&p->file);
@@ -192,13 +203,15 @@ int recorded_run_moment(const struct recorded_run *p, const char *at_or_null, in
         return outcome_error(OUTCOME_USAGE, "rehome events --run R",
                              "nothing was broken on purpose in %s", p->name);
     }
+
     const int64_t origins[] = {[RUN_TIME_BEGIN] = p->begin_us,
                                [RUN_TIME_FAULT] = p->fault != NULL ? p->fault->from : 0,
                                [RUN_TIME_END] = p->end_us,
                                [RUN_TIME_WALL] = 0};
     int64_t at_us =
         origins[m.origin] + (m.origin == RUN_TIME_WALL ? wall_moment(&p->load.wall, m.us) : m.us);
-    /* A moment written with thousandths means the one that was shown with them. */
+
+    /* Times are printed in whole milliseconds, so a copied one may lie just before the start. */
     if (at_us < p->begin_us && at_us > p->begin_us - 1000) {
         at_us = p->begin_us;
     }
@@ -207,6 +220,7 @@ int recorded_run_moment(const struct recorded_run *p, const char *at_or_null, in
                              at_us < p->begin_us ? "before" : "after", p->name,
                              (double)(p->last_us - p->begin_us) / 1e6);
     }
+
     *ret_at_us = at_us;
     return OUTCOME_DONE;
 }

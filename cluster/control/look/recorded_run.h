@@ -1,5 +1,4 @@
-/* recorded_run: a recorded run, opened to be looked at. The run file is all that it needs, and
- * nothing is changed in it. */
+/* recorded_run: opens a recorded run read-only. It needs only the run file. */
 #ifndef CLUSTER_CONTROL_LOOK_RECORDED_RUN_H
 #define CLUSTER_CONTROL_LOOK_RECORDED_RUN_H
 
@@ -15,12 +14,12 @@ struct recorded_run {
     struct runfile *file;
     struct load load;
     struct replay *replay;
-    int64_t begin_us, end_us, last_us;  /* last: of the recording; end: as run_figures_end has it */
+    int64_t begin_us, end_us, last_us;  /* end: see run_figures_end; last: end of the recording */
     const struct history_outage *fault; /* the first one; NULL: none */
 };
 
-/* Resolve `word`: a run's name, `latest` (also NULL), its folder, or a run file; a path without
- * links. OUTCOME_USAGE, with the nearest name. */
+/* Resolve a run's name, `latest` (also NULL), a folder or a run file to a path without symbolic
+ * links. If there is no such run: OUTCOME_USAGE, and the nearest name is printed. */
 MUST_CHECK int recorded_run_find(const char *word_or_null, char *ret_path, size_t size);
 
 /* Open a run. Errors are printed:

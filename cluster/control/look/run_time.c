@@ -17,7 +17,7 @@ static const char *const origins[] = {
     [RUN_TIME_BEGIN] = "begin", [RUN_TIME_FAULT] = "fault", [RUN_TIME_END] = "end"};
 #define ORIGINS_N (sizeof origins / sizeof origins[0])
 
-/* "", "Z", "+01:00". */
+/* Parse a time zone ("", "Z", "+01:00") into its offset from UTC. */
 static bool zone(const char *text, int64_t *ret_us)
 {
     unsigned hours = 0;
@@ -27,11 +27,13 @@ static bool zone(const char *text, int64_t *ret_us)
     if (text[0] == '\0' || ((text[0] == 'Z' || text[0] == 'z') && text[1] == '\0')) {
         return true;
     }
+
     if ((text[0] != '+' && text[0] != '-') ||
         sscanf(text + 1, "%2u:%2u%n", &hours, &minutes, &n) != 2 || n != 5 || text[6] != '\0' ||
         hours > 23 || minutes > 59) {
         return false;
     }
+
     *ret_us = (int64_t)(hours * 60 + minutes) * MINUTES_US * (text[0] == '-' ? -1 : 1);
     return true;
 }
@@ -43,6 +45,7 @@ static enum err wall(const char *text, struct run_time *ret)
     if (strlen(text) < DATE_LEN || line_wall(text, &us) != ERR_OK) {
         return ERR_INVALID;
     }
+
     const char *rest = text + DATE_LEN;
     if (*rest == '.') {
         rest += 1 + strspn(rest + 1, "0123456789");
@@ -50,24 +53,28 @@ static enum err wall(const char *text, struct run_time *ret)
     if (!zone(rest, &zone_us)) {
         return ERR_INVALID;
     }
+
     *ret = (struct run_time){RUN_TIME_WALL, us - zone_us};
     return ERR_OK;
 }
 
-/* The word that begins `text`; answers how long it is. */
+/* Parse the origin ("begin", "fault", "end") at the start of `text`; `*ret_n` is its length. */
 static enum err origin(const char *text, size_t *ret_n, enum run_time_origin *ret,
                        const char **ret_likely)
 {
     char word[WORD_LEN];
     size_t n = 0;
-    for (; isalpha((unsigned char)text[n]); n++) {
+    while (isalpha((unsigned char)text[n])) {
+        n++;
     }
     snprintf(word, sizeof word, "%.*s", (int)n, text);
+
     *ret_n = n;
     *ret = RUN_TIME_BEGIN;
     if (n == 0) {
         return ERR_OK;
     }
+
     struct nearest near = nearest_to(word);
     for (size_t i = 0; i < ORIGINS_N; i++) {
         nearest_offer(&near, origins[i]);
@@ -80,7 +87,7 @@ static enum err origin(const char *text, size_t *ret_n, enum run_time_origin *re
     return ERR_UNKNOWN;
 }
 
-/* "12.5s", "300ms", "2m", "12.5": down to microseconds. */
+/* Parse a duration ("12.5s", "300ms", "2m", "12.5") into microseconds. */
 static bool duration(const char *text, int64_t *ret_us)
 {
     static const struct {
@@ -94,14 +101,18 @@ static bool duration(const char *text, int64_t *ret_us)
     if (whole_n == 0 || whole_n > DIGITS_MAX || part_n > DIGITS_MAX || (dot && part_n == 0)) {
         return false;
     }
-    int64_t scaled = 0; /* of the unit, times the power of ten that the fraction has */
+
+    int64_t scaled = 0; /* the number without its point: its value is scaled / scale */
     int64_t scale = 1;
     for (const char *c = text; c < unit; c++) {
-        scaled = *c == '.' ? scaled : scaled * 10 + (*c - '0');
+        if (*c != '.') {
+            scaled = scaled * 10 + (*c - '0');
+        }
     }
     for (size_t i = 0; i < part_n; i++) {
         scale *= 10;
     }
+
     for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
         if (strcmp(unit, units[i].unit) == 0) {
             *ret_us = scaled / scale * units[i].us + scaled % scale * units[i].us / scale;
@@ -120,10 +131,9 @@ enum err run_time_parse(const char *text, struct run_time *ret_moment, const cha
     if (wall(text, ret_moment) == ERR_OK) {
         return ERR_OK;
     }
-    enum err err = origin(text, &n, &from, ret_likely);
-    if (err != ERR_OK) {
-        return err;
-    }
+
+    TRY(origin(text, &n, &from, ret_likely));
+
     bool minus = text[n] == '-';
     bool sign = minus || text[n] == '+';
     const char *rest = text + n + (sign ? 1 : 0);
@@ -131,6 +141,7 @@ enum err run_time_parse(const char *text, struct run_time *ret_moment, const cha
     if (!whole && ((n > 0 && !sign) || !duration(rest, &after))) {
         return ERR_INVALID;
     }
+
     *ret_moment = (struct run_time){from, minus ? -after : after};
     return ERR_OK;
 }

@@ -1,9 +1,9 @@
 /* run_time: parses a moment of a recorded run.
  *
- *   12.5s  +12.5s  begin+2s      after the begin of the run
+ *   12.5s  +12.5s  begin+2s      after the start of the run
  *   fault  fault+0.3s  fault-1s  around its first fault
  *   end  end-5s                  around its end
- *   2026-11-23T20:15:00.5Z       a time of the wall; without a zone it is UTC */
+ *   2026-11-23T20:15:00.5Z       a wall-clock time; without a zone it is UTC */
 #ifndef CLUSTER_CONTROL_LOOK_RUN_TIME_H
 #define CLUSTER_CONTROL_LOOK_RUN_TIME_H
 
@@ -15,7 +15,7 @@ enum run_time_origin { RUN_TIME_BEGIN, RUN_TIME_FAULT, RUN_TIME_END, RUN_TIME_WA
 
 struct run_time {
     enum run_time_origin origin;
-    int64_t us; /* after the origin; of RUN_TIME_WALL since 1970 */
+    int64_t us; /* after the origin; for RUN_TIME_WALL, since 1970 */
 };
 
 /* Errors   ERR_UNKNOWN  unknown origin; *ret_likely is the nearest one, or NULL

@@ -1,5 +1,7 @@
 #include "cluster/control/look/story_parts.h"
 #include "cluster/control/terminal/memory.h"
+#include "node/base/event_values.h"
+#include "node/base/minmax.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,6 +35,7 @@ static bool join(struct story *s, struct call_id call)
     if (story_has(s, call)) {
         return false;
     }
+
     s->calls = memory_grow(s->calls, s->calls_n, &s->calls_cap, sizeof s->calls[0]);
     s->calls[s->calls_n++] = call;
     return true;
@@ -50,10 +53,15 @@ struct story *story_new(const struct topology *topology, struct call_id call)
 
 void story_link(struct story *s, const struct event *e)
 {
-    struct call_id from = {(uint64_t)e->value2};
-    if (e->kind != EVENT_CALL_STATE || !call_id_some(e->call) || !call_id_some(from)) {
+    if (e->kind != EVENT_CALL_STATE) {
         return;
     }
+
+    const struct call_id from = event_call_state_left(e);
+    if (!call_id_some(e->call) || !call_id_some(from)) {
+        return;
+    }
+
     s->links = memory_grow(s->links, s->links_n, &s->links_cap, sizeof s->links[0]);
     s->links[s->links_n++] = (struct story_link_of_calls){.to = e->call, .from = from};
 }
@@ -87,20 +95,21 @@ static bool of_device(enum event_kind kind)
            kind == EVENT_AGENT_AFTER || kind == EVENT_AGENT_LOGOUT;
 }
 
-/* A phone learns the number of its call from the first answer, by when a route may have been asked
- * for: who dialled comes first all the same. */
+/* The index at which to insert an event. Dialling goes before all other events of its call: a phone
+ * learns the call's id only from the first reply, so the route request may be traced earlier. */
 static size_t place_for(const struct story *s, const struct event *e)
 {
-    size_t at = s->events_n;
-    if (e->kind == EVENT_CALL_BEGIN && e->value == 1) {
-        for (size_t i = s->events_n; i > 0; i--) {
-            at = call_id_eq(s->events[i - 1].call, e->call) ? i - 1 : at;
+    if (e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_DIALLED) {
+        for (size_t i = 0; i < s->events_n; i++) {
+            if (call_id_eq(s->events[i].call, e->call)) {
+                return i;
+            }
         }
     }
-    return at;
+    return s->events_n;
 }
 
-/* All calls that the first one came from, or went on in. */
+/* Add every call that transfers or conferences link to the story's calls, directly or not. */
 static void follow_links(struct story *s)
 {
     for (bool more = true; more;) {
@@ -117,15 +126,18 @@ static void follow_links(struct story *s)
 void story_take(struct story *s, const struct event *e)
 {
     follow_links(s);
+
     bool ours = call_id_some(e->call) && story_has(s, e->call);
     if (ours && (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_ROUTED)) {
         story_need_part(s, e->device);
     }
+
     bool near = s->events_n > 0 && (of_cluster(e->kind) ||
                                     (of_device(e->kind) && story_part_of(s, e->device) != NULL));
     if (!ours && !near) {
         return;
     }
+
     s->events = memory_grow(s->events, s->events_n, &s->events_cap, sizeof s->events[0]);
     size_t at = place_for(s, e);
     memmove(&s->events[at + 1], &s->events[at], (s->events_n - at) * sizeof s->events[0]);
@@ -146,14 +158,17 @@ bool story_known(const struct story *s)
     return s->events_n > 0 || s->rows_n > 0;
 }
 
-/* How many events the story has: when its calls are over, and the devices that were lost in their
- * time are served again, it ends. */
+/* How many of the events to print. The story ends when its calls are over and the devices that
+ * lost their CallManager meanwhile have registered again. */
 static size_t last_of(struct story *s)
 {
     size_t over = 0;
     for (size_t i = 0; i < s->events_n; i++) {
-        over = call_id_some(s->events[i].call) ? i + 1 : over;
+        if (call_id_some(s->events[i].call)) {
+            over = i + 1;
+        }
     }
+
     size_t last = over;
     for (size_t i = 0; i < s->events_n; i++) {
         const struct event *e = &s->events[i];
@@ -162,7 +177,7 @@ static size_t last_of(struct story *s)
             part->lost = true;
         } else if (part != NULL && part->lost && e->kind == EVENT_REGISTERED) {
             part->lost = false;
-            last = i + 1 > last ? i + 1 : last;
+            last = max(last, i + 1);
         }
     }
     return last;
@@ -173,15 +188,17 @@ void story_tell(struct story *s, story_each *each, void *context)
     size_t n = last_of(s);
     memset(s->parts, 0, ((size_t)s->devices_n + 1) * sizeof s->parts[0]);
     for (size_t i = 0; i < s->rows_n; i++) {
-        s->rows[i].told = false;
+        s->rows[i].printed = false;
     }
+
     for (size_t i = 0; i < n; i++) {
         if (story_words(s, &s->events[i])) {
             each(context, &s->events[i], s->text);
         }
     }
+
     for (size_t i = 0; i < s->rows_n; i++) {
-        if (!s->rows[i].told) {
+        if (!s->rows[i].printed) {
             snprintf(s->text, sizeof s->text, "row %lld: %.*s", (long long)s->rows[i].recovery_key,
                      STORY_TEXT_LEN / 2, s->rows[i].text);
             each(context, NULL, s->text);

@@ -11,7 +11,7 @@ struct story_link_of_calls {
 
 struct story_row_text {
     int64_t recovery_key;
-    bool told;
+    bool printed;
     char text[STORY_TEXT_LEN];
 };
 
@@ -21,7 +21,7 @@ struct story_part {
     struct call_id call;
     bool incoming;
     enum leg state;
-    bool followed; /* its agent's states belong to the story: until its record is written */
+    bool followed; /* its agent's state changes are printed, until its record is written */
     bool lost;     /* it has no CallManager */
 };
 
@@ -44,8 +44,8 @@ struct story_part *story_part_of(struct story *s, struct device_id device);
 /* NULL: there is no such device. */
 struct story_part *story_need_part(struct story *s, struct device_id device);
 
-/* story_words: the sentence of an event of the story in s->text; false: it needs none. Call it for
- * each event in order. */
+/* Write the sentence for an event to s->text; false if the event gets none. Call it for each event
+ * in order. */
 bool story_words(struct story *s, const struct event *e);
 
 #endif

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #define BAR_AT    47 /* column where the bars of phones begin */
-#define NUMBER_AT 8  /* width of the number behind a bar */
+#define NUMBER_AT 8  /* width of the number after a bar */
 
 static void first_lines(const struct watch_screen *p, struct frame *f)
 {
@@ -17,6 +17,7 @@ static void first_lines(const struct watch_screen *p, struct frame *f)
     frame_tab(f, f->columns > n ? f->columns - n : 0);
     frame_put(f, FRAME_DIM, "%s", p->title);
     frame_line_end(f);
+
     frame_put(f, FRAME_PLAIN, "%s", p->why);
     for (uint32_t i = 0; i < p->faults.n; i++) {
         const struct fault *fault = &p->faults.at[i];
@@ -35,15 +36,24 @@ static enum frame_style state_style(enum scene_state state)
     return state == SCENE_UP ? FRAME_PLAIN : FRAME_BAD;
 }
 
-/* What is wrong with a node, if anything is. */
+/* What is wrong with a node; NULL if nothing is. */
+static const char *problem_of(const struct topology_proc *t, const struct scene_proc *p)
+{
+    if (p->state != SCENE_UP) {
+        return scene_state_word(p->state);
+    }
+    if (t->callmanager && !p->node.callmanager) {
+        return "no CM";
+    }
+    if (t->ctimanager && !p->node.ctimanager) {
+        return "no CTI";
+    }
+    return p->node.lease ? NULL : "no lease";
+}
+
 static void condition(const struct topology_proc *t, const struct scene_proc *p, struct frame *f)
 {
-    bool up = p->state == SCENE_UP;
-    const char *what = !up                                      ? scene_state_word(p->state)
-                       : t->callmanager && !p->node.callmanager ? "no CM"
-                       : t->ctimanager && !p->node.ctimanager   ? "no CTI"
-                       : !p->node.lease                         ? "no lease"
-                                                                : NULL;
+    const char *what = problem_of(t, p);
     frame_put(f, what != NULL ? FRAME_BAD : FRAME_PLAIN, "%s", what != NULL ? what : "up");
 }
 
@@ -51,19 +61,23 @@ static void nodes(const struct watch_screen *p, struct frame *f)
 {
     const struct topology *t = p->topology;
     const uint32_t bar = f->columns > BAR_AT + NUMBER_AT ? f->columns - BAR_AT - NUMBER_AT : 0;
+
     frame_put(f, FRAME_DIM, "%-8s %-8s %-11s %5s %7s %-3s", "NODE", "STATE", "RAFT", "TERM",
               "COMMIT", "");
     frame_tab(f, BAR_AT);
     frame_put(f, FRAME_DIM, "PHONES");
     frame_line_end(f);
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *sp = &p->scene.procs[i];
         if (t->procs[i].kind != PROC_NODE) {
             continue;
         }
+
         bool leads = p->scene.leader.v == i + 1;
         frame_put(f, FRAME_BOLD, "%-8s ", t->procs[i].name);
         condition(&t->procs[i], sp, f);
+
         frame_tab(f, 18);
         if (scene_spare(&p->scene, t, (struct proc_id){(uint16_t)(i + 1)})) {
             frame_put(f, FRAME_DIM, "spare");
@@ -73,11 +87,13 @@ static void nodes(const struct watch_screen *p, struct frame *f)
             frame_put(f, FRAME_PLAIN, " %5llu %7llu", (unsigned long long)sp->node.term,
                       (unsigned long long)sp->node.commit);
         }
+
         frame_tab(f, BAR_AT);
         frame_bar(f, FRAME_MARK, bar, p->homes.by_node[i], p->homes.total);
         frame_put(f, FRAME_PLAIN, " %u", p->homes.by_node[i]);
         frame_line_end(f);
     }
+
     uint32_t lost = p->homes.total - p->homes.registered;
     frame_put(f, FRAME_DIM, "%-8s", "nobody");
     if (p->homes.in_call > 0) {
@@ -98,6 +114,7 @@ static void gateways(const struct watch_screen *p, struct frame *f)
         if (t->procs[i].kind != PROC_PG) {
             continue;
         }
+
         frame_put(f, FRAME_BOLD, "%-8s ", t->procs[i].name);
         frame_put(f, state_style(sp->state), "%-8s ", scene_state_word(sp->state));
         if (sp->state == SCENE_UP) {
@@ -112,6 +129,7 @@ static void gateways(const struct watch_screen *p, struct frame *f)
         }
         frame_line_end(f);
     }
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct scene_proc *sp = &p->scene.procs[i];
         if (t->procs[i].kind == PROC_ICM) {
@@ -140,6 +158,7 @@ static void sums(const struct watch_screen *p, struct frame *f)
     frame_put(f, s->preserved > 0 ? FRAME_BAD : FRAME_PLAIN, "%u preserved", s->preserved);
     frame_put(f, FRAME_PLAIN, ", %u with media", s->media_flowing);
     frame_line_end(f);
+
     uint32_t agents = topology_agents_total(p->topology);
     frame_put(f, FRAME_BOLD, "%-8s ", "agents");
     frame_put(f, s->agents_logged_in < agents ? FRAME_BAD : FRAME_PLAIN, "%u of %u logged in",

@@ -1,4 +1,4 @@
-/* watch_screen: a scene as a picture of a terminal. */
+/* watch_screen: draws the overview of the cluster for `rehome watch`. */
 #ifndef CLUSTER_CONTROL_LOOK_WATCH_SCREEN_H
 #define CLUSTER_CONTROL_LOOK_WATCH_SCREEN_H
 
@@ -11,7 +11,7 @@
 struct watch_screen {
     const struct topology *topology;
     const char *name;
-    char title[WATCH_SCREEN_TITLE_LEN]; /* of what moment; at the right of the first line */
+    char title[WATCH_SCREEN_TITLE_LEN]; /* the time shown, at the right of the first line */
     struct scene scene;
     struct scene_homes homes;
     struct faults faults;
@@ -19,7 +19,7 @@ struct watch_screen {
     char why[SCENE_WHY_LEN];
 };
 
-/* The top of a frame that was begun: the health, and with `whole` all processes. */
+/* Draw the top of a frame: the cluster's health, and with `whole` every process. */
 void watch_screen_draw(const struct watch_screen *p, struct frame *f, bool whole);
 
 #endif
