@@ -162,8 +162,12 @@ static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
 
     against_write(out_file_begin(&page),
                   (const struct judged *const[]){&runs[0].judged, &runs[1].judged}, names);
-    snprintf(ret_path, WORKDIR_PATH_MAX, "%.*s%s", WORKDIR_PATH_MAX - 16,
-             output != NULL ? output : runs[0].folder, output != NULL ? "" : "/against.html");
+    if (output != NULL) {
+        snprintf(ret_path, WORKDIR_PATH_MAX, "%.*s", WORKDIR_PATH_MAX - 16, output);
+    } else {
+        snprintf(ret_path, WORKDIR_PATH_MAX, "%.*s/against.html", WORKDIR_PATH_MAX - 16,
+                 runs[0].folder);
+    }
     outcome_need(out_file_end(&page, ret_path));
 }
 

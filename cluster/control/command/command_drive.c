@@ -1,6 +1,7 @@
 /* phone, agent, config, forward: send one command to a process, and print how to undo it. */
 #include "cluster/control/cluster/faults.h"
 #include "cluster/control/command/command.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
@@ -136,11 +137,16 @@ static struct proc_id fleet_of(const struct topology *t, struct device_id device
     return topology_device(t, device, &info) ? info.fleet : (struct proc_id){0};
 }
 
+static unsigned long long first_number(const struct topology *t)
+{
+    return t->phones_n > 0 ? (unsigned long long)t->phones[0].first : 0ull;
+}
+
 static int no_such_number(const char *what, const char *text, const struct topology *t)
 {
     return outcome_error(OUTCOME_USAGE, "rehome registrations",
                          "there is no %s '%s'; the nearest name is '%llu'", what, text,
-                         t->phones_n > 0 ? (unsigned long long)t->phones[0].first : 0ull);
+                         first_number(t));
 }
 
 static const struct word *key;
@@ -305,7 +311,7 @@ static int config_known(const struct topology *t, const char *text)
     }
     for (uint32_t i = 0; i < t->dialled_n; i++) {
         snprintf(known[n], sizeof known[0], "recovery.%s=%llu", t->dialled[i].number,
-                 t->phones_n > 0 ? (unsigned long long)t->phones[0].first : 0ull);
+                 first_number(t));
         nearest_offer(&near, known[n++]);
     }
 
@@ -318,8 +324,12 @@ static struct msg_op_command setting = {.verb = OP_VERB_CONFIG_SET};
 static void read_setting(const struct options *o)
 {
     (void)options_choice("action", o->args[0], "set");
-    int n = snprintf(setting.text, sizeof setting.text, "%s%s%s", o->args[1],
-                     o->args_n == 3 ? "=" : "", o->args_n == 3 ? o->args[2] : "");
+    int n = 0;
+    if (o->args_n == 3) {
+        n = snprintf(setting.text, sizeof setting.text, "%s=%s", o->args[1], o->args[2]);
+    } else {
+        n = snprintf(setting.text, sizeof setting.text, "%s", o->args[1]);
+    }
 
     if (strchr(setting.text, '=') == NULL || n >= (int)sizeof setting.text) {
         exit(outcome_error(OUTCOME_USAGE, "rehome config set recovery.80001=1005",
@@ -392,10 +402,10 @@ int command_forward(const struct options *o, struct view *s)
 
     snprintf(what, sizeof what, "%scalls to %s go to %s",
              was.id == 0 ? "asked, and not confirmed yet: " : "", number,
-             to[0] != '\0' ? to : "it again");
+             label_filled_or(to, "it again"));
     if (was.id != 0 && strcmp(to, was.text) != 0) {
         snprintf(undo, sizeof undo, "rehome forward %s %s", number,
-                 was.text[0] != '\0' ? was.text : "off");
+                 label_filled_or(was.text, "off"));
     }
     return done(o, what, undo);
 }

@@ -3,6 +3,7 @@
 #include "cluster/control/impact/impact_files.h"
 #include "cluster/control/impact/phrase.h"
 #include "cluster/control/impact/progress.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
@@ -105,7 +106,7 @@ static const char *find_site(const struct options *o, const struct workdir *work
 
     if (o->cluster == NULL && !workdir_running_one(workdir, name)) {
         const char *own = backend_topology(impact.confirm.backend, NULL);
-        return own != NULL ? own : "default";
+        return label_or(own, "default");
     }
 
     outcome_need(workdir_cluster(o->cluster, &cluster));
@@ -239,10 +240,29 @@ static int print_last(const struct workdir *workdir, bool json)
     if (json) {
         table_json(kept);
     } else {
-        puts(output != NULL ? output : path);
+        puts(label_or(output, path));
         json_decref(kept);
     }
     return OUTCOME_DONE;
+}
+
+/* Append the command that repeats this study. */
+static void add_again_command(char *text, size_t size)
+{
+    text_add(text, size, "rehome impact site.yaml");
+    if (against != NULL) {
+        text_add(text, size, " --against other.yaml");
+    }
+    text_add(text, size, " --profile %s", profile);
+    if (crash) {
+        text_add(text, size, " --how crash");
+    }
+    if (quick) {
+        text_add(text, size, " --quick");
+    }
+    if (seeds != NULL) {
+        text_add(text, size, " --seeds %s", seeds);
+    }
 }
 
 int command_impact(const struct options *o, struct view *s)
@@ -263,18 +283,19 @@ int command_impact(const struct options *o, struct view *s)
         check_output();
     }
 
-    work.only = impact.only = loss != NULL ? find_loss(impact.site.study) : NULL;
-    impact.confirm.row = confirm != NULL ? impact.only : NULL;
+    if (loss != NULL) {
+        impact.only = find_loss(impact.site.study);
+        work.only = impact.only;
+    }
     if (confirm != NULL) {
+        impact.confirm.row = impact.only;
         outcome_need(confirm_possible(&impact.confirm, &workdir, impact.site.study));
     }
 
     outcome_need(impact_files_begin(&workdir, &impact.site.study->site));
     tick_catch_interrupts();
     tick_stamp(tick_wall_us(), impact.date);
-    text_add(impact.again, sizeof impact.again, "rehome impact site.yaml%s --profile %s%s%s%s%s",
-             against != NULL ? " --against other.yaml" : "", profile, crash ? " --how crash" : "",
-             quick ? " --quick" : "", seeds != NULL ? " --seeds " : "", seeds != NULL ? seeds : "");
+    add_again_command(impact.again, sizeof impact.again);
 
     progress = (struct progress_view){.quiet = o->quiet, .began_us = tick_now_us()};
     compute(&impact.site, o);

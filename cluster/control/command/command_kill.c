@@ -3,6 +3,7 @@
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/command/aftermath.h"
 #include "cluster/control/command/command.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/place/backend.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
@@ -67,12 +68,11 @@ static void print_fault(const struct view *s, struct proc_id id, enum fault_kind
                  p->publisher ? "is the publisher, " : "", sp->node.phones + sp->node.gateways,
                  calls, plural_of(calls, "call", "calls"));
     } else if (p->kind == PROC_PG) {
-        snprintf(what, sizeof what, "is side %s, %s", p->side == SIDE_A ? "A" : "B",
-                 sp->pg.active ? "active" : "standby");
+        snprintf(what, sizeof what, "is side %s, %s", label_side(p), label_active(sp->pg.active));
     }
 
     outcome_done(undo, "%s %s%s%s.", p->name, what, what[0] != '\0' ? ". " : "",
-                 service_word != NULL ? service_word : operation_of(&s->cluster, how, operation));
+                 label_or(service_word, operation_of(&s->cluster, how, operation)));
 }
 
 const struct options_spec command_kill_spec = {
@@ -126,8 +126,8 @@ int command_kill(const struct options *o, struct view *s)
 
     if (o->json) {
         table_json(json_pack("{s:i, s:s, s:s, s:s, s:I, s:s}", "schema", 1, "target", p->name,
-                             "service", service_word != NULL ? service_word : "", "how",
-                             fault_word(how), "at_us", (json_int_t)fault.at_us, "undo", undo));
+                             "service", label_or(service_word, ""), "how", fault_word(how), "at_us",
+                             (json_int_t)fault.at_us, "undo", undo));
     }
     return code;
 }

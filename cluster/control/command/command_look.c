@@ -1,6 +1,7 @@
 /* registrations, calls, agents: lists from the running processes, or from a recorded run. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/look/event_text.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
@@ -31,8 +32,8 @@ static json_t *device_json(const struct view *s, const struct msg_op_device *d)
         return NULL;
     }
 
-    const char *node = proc_id_some(d->node) ? topology_name(t, d->node) : NULL;
-    const char *number = info.number[0] != '\0' ? info.number : NULL;
+    const char *node = label_proc_or(t, d->node, NULL);
+    const char *number = label_filled_or(info.number, NULL);
     const char *since = d->since_us != 0 ? look_stamp(s, d->since_us, stamp, sizeof stamp) : NULL;
     return json_pack("{s:s, s:s, s:s?, s:s?, s:i, s:s, s:s?}", "device", info.name, "kind",
                      kind_word(info.kind), "number", number, "node", node, "epoch", (int)d->epoch,
@@ -84,7 +85,7 @@ static void one_device(const struct view *s, const struct msg_op_device *rows, u
         printf("%s (%s): %s%s%s, epoch %d\n", json_string_value(json_object_get(now, "device")),
                json_string_value(json_object_get(now, "kind")),
                json_string_value(json_object_get(now, "state")), node != NULL ? " at " : "",
-               node != NULL ? node : "", (int)json_integer_value(json_object_get(now, "epoch")));
+               label_or(node, ""), (int)json_integer_value(json_object_get(now, "epoch")));
     }
 
     look_events(s, add_to_history, &history);
@@ -113,8 +114,8 @@ static void devices_table(const struct view *s, const struct msg_op_device *rows
         table_row(table);
         table_cell(table, "%s", info.name);
         table_cell(table, "%s", kind_word(info.kind));
-        table_cell(table, "%s", info.number[0] != '\0' ? info.number : "-");
-        table_cell(table, "%s", proc_id_some(rows[i].node) ? topology_name(t, rows[i].node) : "-");
+        table_cell(table, "%s", label_filled_or(info.number, "-"));
+        table_cell(table, "%s", label_proc_or(t, rows[i].node, "-"));
         table_cell(table, "%u", rows[i].epoch);
         table_cell(table, "%s", device_state_text((enum device_state)rows[i].state));
         look_stamp(s, rows[i].since_us, stamp, sizeof stamp);
@@ -163,12 +164,15 @@ static void all_devices(const struct view *s, const struct msg_op_device *rows, 
         return;
     }
 
-    char moment[WORKDIR_PATH_MAX], how[NAME_LEN];
     devices_table(s, rows, n);
-    snprintf(how, sizeof how, "%s read", read_kind);
-    outcome_progress("%u devices, as %s %s them at index %llu (%s)", n, name,
-                     s->past != NULL ? "had" : "has", (unsigned long long)index,
-                     s->past != NULL ? look_moment(s, moment, sizeof moment) : how);
+    if (s->past != NULL) {
+        char moment[WORKDIR_PATH_MAX];
+        outcome_progress("%u devices, as %s had them at index %llu (%s)", n, name,
+                         (unsigned long long)index, look_moment(s, moment, sizeof moment));
+    } else {
+        outcome_progress("%u devices, as %s has them at index %llu (%s read)", n, name,
+                         (unsigned long long)index, read_kind);
+    }
 }
 
 static void check_read(const struct options *o)
@@ -240,7 +244,7 @@ static void add_call(const struct topology *t, const struct msg_op_call *c, stru
     table_row(table);
     table_cell(table, "%s", call);
     table_cell(table, "%s", device.name);
-    table_cell(table, "%s", other.number[0] != '\0' ? other.number : other.name);
+    table_cell(table, "%s", label_device(&other));
     table_cell(table, "%s", c->from);
     table_cell(table, "%s", c->to);
     if (c->preserved && c->state == LEG_CONNECTED) {
@@ -260,10 +264,14 @@ const struct options_spec command_calls_spec = {
 int command_calls(const struct options *o, struct view *s)
 {
     uint32_t n = 0;
-    json_t *list = o->json ? json_array() : NULL;
-    struct table *table = o->json ? NULL
-                                  : TABLE_OF(COLUMN_CALL, COLUMN_DEVICE, COLUMN_OTHER, COLUMN_FROM,
-                                             COLUMN_TO, COLUMN_STATE, COLUMN_FOR);
+    json_t *list = NULL;
+    struct table *table = NULL;
+    if (o->json) {
+        list = json_array();
+    } else {
+        table = TABLE_OF(COLUMN_CALL, COLUMN_DEVICE, COLUMN_OTHER, COLUMN_FROM, COLUMN_TO,
+                         COLUMN_STATE, COLUMN_FOR);
+    }
 
     struct msg_op_call *rows = look_calls(s, &n);
     for (uint32_t i = 0; i < n; i++) {
@@ -307,7 +315,7 @@ static void add_agent(const struct topology *t, const struct msg_op_agent *a, st
     table_cell(table, "%s", skill);
     table_cell(table, "%.1f s", (double)a->for_us / 1e6);
     table_number(table, a->reason_code != 0, a->reason_code);
-    table_cell(table, "%s", a->in_service ? "yes" : "no");
+    table_cell(table, "%s", label_yes(a->in_service));
 }
 
 const struct options_spec command_agents_spec = {
@@ -320,10 +328,14 @@ const struct options_spec command_agents_spec = {
 int command_agents(const struct options *o, struct view *s)
 {
     uint32_t n = 0;
-    json_t *list = o->json ? json_array() : NULL;
-    struct table *table = o->json ? NULL
-                                  : TABLE_OF(COLUMN_AGENT, COLUMN_STATE, COLUMN_PHONE, COLUMN_SKILL,
-                                             COLUMN_FOR, COLUMN_REASON, COLUMN_IN_SERVICE);
+    json_t *list = NULL;
+    struct table *table = NULL;
+    if (o->json) {
+        list = json_array();
+    } else {
+        table = TABLE_OF(COLUMN_AGENT, COLUMN_STATE, COLUMN_PHONE, COLUMN_SKILL, COLUMN_FOR,
+                         COLUMN_REASON, COLUMN_IN_SERVICE);
+    }
 
     struct msg_op_agent *rows = look_agents(s, &n);
     for (uint32_t i = 0; i < n; i++) {

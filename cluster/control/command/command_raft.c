@@ -2,6 +2,7 @@
 #include "cluster/control/cluster/membership.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/command/command.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/look/raft_log.h"
 #include "cluster/control/look/raft_show.h"
 #include "cluster/control/look/raft_trace.h"
@@ -51,7 +52,7 @@ static void raft_table(const struct view *s)
         for (size_t k = 0; k < sizeof numbers / sizeof numbers[0]; k++) {
             table_number(table, p->state == SCENE_UP, numbers[k]);
         }
-        table_cell(table, "%s", p->node.lease ? "yes" : "no");
+        table_cell(table, "%s", label_yes(p->node.lease));
 
         char hash[RAFT_SHOW_HASH_LEN];
         const char *text = raft_show_hash(&s->scene, p, hash);
@@ -95,7 +96,7 @@ static json_t *raft_list_json(const struct view *s)
         }
     }
 
-    const char *leader = proc_id_some(s->scene.leader) ? topology_name(t, s->scene.leader) : NULL;
+    const char *leader = label_proc_or(t, s->scene.leader, NULL);
     return json_pack("{s:i, s:s?, s:I, s:o}", "schema", 1, "leader", leader, "term",
                      (json_int_t)s->scene.term, "nodes", nodes);
 }

@@ -1,6 +1,7 @@
 /* scenario: list, show and run the scenarios. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/verdicts.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/place/backend.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/junit.h"
@@ -31,7 +32,7 @@ static int find_backend(const struct scenario *s, const struct scenario_trigger 
 {
     bool cuts = fault_row(trigger->how)->place == FAULT_PLACE_CUTS;
     const char *usual = cuts && strcmp(s->backends[0], "local") == 0 ? "netns" : s->backends[0];
-    TRY(backend_named(backend_word != NULL ? backend_word : usual, ret));
+    TRY(backend_named(label_or(backend_word, usual), ret));
 
     /* A backend of separate machines supports every fault that netns does. */
     const char *word = (*ret)->away ? "netns" : (*ret)->word;
@@ -84,11 +85,14 @@ static int run_one(const struct workdir *h, const struct scenario *s, const char
 /* The worse of two exit codes. From best to worst: pass, inconclusive, fail, an error. */
 static int worse(int a, int b)
 {
-    if (a == OUTCOME_DONE || b == OUTCOME_DONE) {
-        return a == OUTCOME_DONE ? b : a;
+    if (a == OUTCOME_DONE) {
+        return b;
     }
-    if (a == OUTCOME_INCONCLUSIVE || b == OUTCOME_INCONCLUSIVE) {
-        return a == OUTCOME_INCONCLUSIVE ? b : a;
+    if (b == OUTCOME_DONE || b == OUTCOME_INCONCLUSIVE) {
+        return a;
+    }
+    if (a == OUTCOME_INCONCLUSIVE) {
+        return b;
     }
     return max(a, b);
 }
@@ -193,7 +197,7 @@ static void print_summary_json(const struct scenario_all *all,
 static const char *text_of(const json_t *verdict, const char *key)
 {
     const char *text = json_string_value(json_object_get(verdict, key));
-    return text != NULL ? text : "";
+    return label_or(text, "");
 }
 
 /* The path of a scenario's report, relative to the overview page; "" if it has none. */
@@ -226,8 +230,13 @@ static int write_overview(const struct workdir *h, const struct scenario_all *al
     char folder[WORKDIR_PATH_MAX], path[WORKDIR_PATH_MAX + 16];
     const char *site = "Each on a site of its own";
 
-    snprintf(folder, sizeof folder, "%.*s%s", WORKDIR_PATH_MAX - 16,
-             report != NULL ? report : h->root, report != NULL ? "" : "/reports");
+    if (report != NULL) {
+        snprintf(folder, sizeof folder, "%.*s", WORKDIR_PATH_MAX - 16, report);
+        snprintf(path, sizeof path, "%s/index.html", folder);
+    } else {
+        snprintf(folder, sizeof folder, "%.*s/reports", WORKDIR_PATH_MAX - 16, h->root);
+        snprintf(path, sizeof path, "%s/all.html", folder);
+    }
     TRY(workdir_make_folder(folder));
 
     for (uint32_t i = 0; i < all->n; i++) {
@@ -244,7 +253,6 @@ static int write_overview(const struct workdir *h, const struct scenario_all *al
         }
     }
 
-    snprintf(path, sizeof path, "%s/%s", folder, report != NULL ? "index.html" : "all.html");
     TRY(overview_write(path, site, rows, all->n));
     fprintf(stderr, "report %s\n", path);
     return OUTCOME_DONE;
@@ -290,7 +298,7 @@ static int run_all(const struct workdir *h, const struct scenario_all *all, cons
         }
 
         char folder[WORKDIR_PATH_MAX];
-        snprintf(folder, sizeof folder, "%s/%s", report != NULL ? report : "", all->at[i]->name);
+        snprintf(folder, sizeof folder, "%s/%s", label_or(report, ""), all->at[i]->name);
         played[i].begun = true;
         played[i].code = play(h, all->at[i], all->at[i]->name, report != NULL ? folder : NULL, o,
                               &played[i].verdict);
@@ -355,7 +363,11 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
 
     bounds = verdicts_bounds(at_most);
     verdicts_withdraw(report, junit);
-    outcome_need(every ? scenario_load(all) : scenario_open(word, all, &s));
+    if (every) {
+        outcome_need(scenario_load(all));
+    } else {
+        outcome_need(scenario_open(word, all, &s));
+    }
     if (target != NULL) {
         outcome_need(apply_target(o, all, s));
     }

@@ -2,6 +2,7 @@
 #include "cluster/control/cluster/ended.h"
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/status_json.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/look/look.h"
 #include "cluster/control/look/raft_show.h"
 #include "cluster/control/terminal/advice.h"
@@ -44,6 +45,23 @@ static long long seconds_since(const struct view *s, int64_t at_us)
     return (long long)(s->scene.at_us - at_us) / 1000000;
 }
 
+static void lacks_cell(struct table *table, const struct topology_proc *t,
+                       const struct scene_proc *p)
+{
+    char text[64] = "";
+    if (t->callmanager && !p->node.callmanager) {
+        text_add(text, sizeof text, ", no CallManager");
+    }
+    if (t->ctimanager && !p->node.ctimanager) {
+        text_add(text, sizeof text, ", no CTI Manager");
+    }
+    if (!p->node.lease) {
+        text_add(text, sizeof text, ", no lease");
+    }
+
+    table_cell(table, "%s", text + strspn(text, ", ")); /* without the first separator */
+}
+
 /* The MESSAGE cell of a node: its fault, or else the services and the lease that it lacks. */
 static void message_cell(struct table *table, const struct view *s, const struct faults *faults,
                          const struct topology_proc *t, const struct scene_proc *p)
@@ -58,13 +76,7 @@ static void message_cell(struct table *table, const struct view *s, const struct
     } else if (p->state != SCENE_UP) {
         table_cell(table, "%s", "");
     } else {
-        bool no_callmanager = t->callmanager && !p->node.callmanager;
-        bool no_ctimanager = t->ctimanager && !p->node.ctimanager;
-        table_cell(table, "%s%s%s%s%s", no_callmanager ? "no CallManager" : "",
-                   no_callmanager && no_ctimanager ? ", " : "",
-                   no_ctimanager ? "no CTI Manager" : "",
-                   (no_callmanager || no_ctimanager) && !p->node.lease ? ", " : "",
-                   p->node.lease ? "" : "no lease");
+        lacks_cell(table, t, p);
     }
 }
 
@@ -87,7 +99,7 @@ static void nodes_table(const struct view *s, const struct scene_homes *homes,
         table_row(table);
         table_cell(table, "%s", t->procs[i].name);
         table_cell(table, "%s", scene_state_word(p->state));
-        table_cell(table, "%s", t->procs[i].publisher ? "publisher" : "subscriber");
+        table_cell(table, "%s", label_role(&t->procs[i]));
         table_cell(table, "%s", up ? raft_show_word(p) : "-");
         table_number(table, up, p->node.term);
         table_number(table, up, p->node.commit);
@@ -123,14 +135,16 @@ static void headline(const struct view *s, const struct faults *faults, bool hea
     }
 
     const bool kept = v->nodes_up * 2 > v->nodes;
-    char quorum[64] = "", head[HEAD_LEN];
-    if (!healthy) {
+    char head[HEAD_LEN];
+    if (healthy) {
+        snprintf(head, sizeof head, "%s  healthy", s->cluster.name);
+    } else {
+        char quorum[64];
         snprintf(quorum, sizeof quorum,
                  kept ? ", quorum %u of %u kept" : ", quorum lost: %u of %u nodes %s left",
                  v->nodes_up, v->nodes, plural_of(v->nodes_up, "is", "are"));
+        snprintf(head, sizeof head, "%s  DEGRADED   %s%s", s->cluster.name, why, quorum);
     }
-    snprintf(head, sizeof head, "%s  %s%s%s", s->cluster.name, healthy ? "healthy" : "DEGRADED   ",
-             healthy ? "" : why, quorum);
     wrap_line(stdout, head);
 
     for (uint32_t i = 0; i < faults->n; i++) {
@@ -171,10 +185,10 @@ static void gateway_text(const struct topology *t, const struct topology_proc *s
     const bool up = p->state == SCENE_UP;
     const char *state = scene_state_word(p->state);
     if (up) {
-        state = p->pg.active ? "active" : "standby";
+        state = label_active(p->pg.active);
     }
 
-    snprintf(ret, SIDE_LEN, "%s %s (%s)", side->side == SIDE_A ? "A" : "B", state,
+    snprintf(ret, SIDE_LEN, "%s %s (%s)", label_side(side), state,
              topology_name(t, side->ctimanager_node));
     if (up && !p->pg.provider_up) {
         text_add(ret, SIDE_LEN, ", no CTI Manager");
@@ -280,13 +294,6 @@ int command_status(const struct options *o, struct view *s)
     return healthy ? OUTCOME_DONE : OUTCOME_NO;
 }
 
-/* A cell with one of two words, or "-" if the PG side is not up. */
-static void flag_cell(struct table *table, bool up, bool flag, const char *yes, const char *no)
-{
-    const char *word = flag ? yes : no;
-    table_cell(table, "%s", up ? word : "-");
-}
-
 static void pg_table(const struct view *s)
 {
     static const enum column columns[] = {
@@ -304,16 +311,16 @@ static void pg_table(const struct view *s)
         }
 
         table_row(table);
-        table_cell(table, "%s", t->procs[i].side == SIDE_A ? "A" : "B");
+        table_cell(table, "%s", label_side(&t->procs[i]));
         table_cell(table, "%s", t->procs[i].name);
         table_cell(table, "%s", scene_state_word(p->state));
-        flag_cell(table, up, p->pg.active, "active", "standby");
+        table_cell(table, "%s", up ? label_active(p->pg.active) : "-");
         table_number(table, up, p->pg.epoch);
         table_cell(table, "%s", topology_name(t, t->procs[i].ctimanager_node));
 
         const bool ends[] = {p->pg.provider_up, p->pg.controller_up, p->pg.peer_up};
         for (size_t k = 0; k < sizeof ends / sizeof ends[0]; k++) {
-            flag_cell(table, up, ends[k], "up", "down");
+            table_cell(table, "%s", up ? label_up(ends[k]) : "-");
         }
 
         if (up) {

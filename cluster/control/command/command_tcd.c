@@ -2,6 +2,7 @@
  * ledger that judges them; with --call, the story of one call. */
 #include "cluster/control/cluster/faults.h"
 #include "cluster/control/command/command.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/look/recorded_run.h"
 #include "cluster/control/look/story.h"
 #include "cluster/control/place/backend.h"
@@ -157,7 +158,7 @@ static int make_ledger(const struct view *s, json_t **ret_ledger)
 static const char *word_of(const json_t *object, const char *key)
 {
     const char *text = json_string_value(json_object_get(object, key));
-    return text != NULL && text[0] != '\0' ? text : "-";
+    return label_filled_or(text, "-");
 }
 
 static int64_t number_of(const json_t *row, const char *key)
@@ -364,16 +365,20 @@ static void print_sentence(void *context, const struct event *e, const char *tex
 {
     struct story_output *t = context;
     char stamp[TICK_STAMP_LEN] = "-";
-    const char *proc = e != NULL ? topology_name(t->topology, e->proc) : "-";
+    const char *clock = stamp;
+    const char *proc = "-";
+    const char *date = NULL;
+    const char *kind = NULL;
     if (e != NULL) {
-        tick_stamp(e->wall_us, stamp);
+        date = tick_stamp(e->wall_us, stamp);
+        clock = stamp + DATE_LEN;
+        proc = topology_name(t->topology, e->proc);
+        kind = event_word(e->kind);
     }
 
     if (t->lines != NULL) {
-        json_array_append_new(t->lines, json_pack("{s:s?, s:s, s:s?, s:o}", "at",
-                                                  e != NULL ? stamp : NULL, "process", proc, "kind",
-                                                  e != NULL ? event_word(e->kind) : NULL, "text",
-                                                  json_text_of(text)));
+        json_array_append_new(t->lines, json_pack("{s:s?, s:s, s:s?, s:o}", "at", date, "process",
+                                                  proc, "kind", kind, "text", json_text_of(text)));
         return;
     }
 
@@ -381,7 +386,7 @@ static void print_sentence(void *context, const struct event *e, const char *tex
         printf("call %016" PRIx64 ", %.10s UTC\n", t->call.v, stamp);
         t->begun = true;
     }
-    int at = printf("%-12.12s  %-8s  ", e != NULL ? stamp + DATE_LEN : stamp, proc);
+    int at = printf("%-12.12s  %-8s  ", clock, proc);
     wrap_put_within(stdout, text, wrap_room(stdout), at, at);
 }
 

@@ -1,5 +1,6 @@
 /* topology: create a topology file, validate one, or make the keys for its processes. */
 #include "cluster/control/command/command.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/place/workdir.h"
 #include "cluster/control/scenario/topology_new.h"
 #include "cluster/control/terminal/advice.h"
@@ -71,7 +72,7 @@ static int ask(struct site_answers *s, enum site_question q, const char *usual)
         }
 
         line[strcspn(line, "\r\n")] = '\0';
-        answered = site_answer(s, q, line[0] != '\0' ? line : usual, why);
+        answered = site_answer(s, q, label_filled_or(line, usual), why);
         if (!answered) {
             fprintf(stderr, "  %s\n", why);
         }
@@ -96,7 +97,7 @@ static int answer_all(struct site_answers *s)
         site_usual(s, q, usual);
         if (answers[q] == NULL && asks) {
             TRY(ask(s, q, usual));
-        } else if (!site_answer(s, q, answers[q] != NULL ? answers[q] : usual, why)) {
+        } else if (!site_answer(s, q, label_or(answers[q], usual), why)) {
             return outcome_error(OUTCOME_USAGE, "rehome topology --help", "--%s: %s",
                                  option_words[q], why);
         }

@@ -2,6 +2,7 @@
 #include "cluster/control/cluster/break.h"
 #include "cluster/control/cluster/cluster_run.h"
 #include "cluster/control/command/command.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/place/backend.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/scenario/judge.h"
@@ -233,7 +234,7 @@ static void print_down(const struct options *o, const struct cluster *c, bool ra
     judge_print_short(verdict);
     outcome_progress("cluster '%s' is %s, its state is %s", c->name, ran ? "down" : "down already",
                      destroy ? "gone" : "kept");
-    outcome_advice(destroy ? "again:" : "undo:", c->again[0] != '\0' ? c->again : "rehome up");
+    outcome_advice(destroy ? "again:" : "undo:", label_filled_or(c->again, "rehome up"));
 }
 
 int command_down(const struct options *o, struct view *s)
@@ -273,7 +274,11 @@ int command_down(const struct options *o, struct view *s)
     if (!destroy) {
         outcome_need(load_code); /* damaged state is no error once it is destroyed */
     }
-    int code = by_code ? verdict_code(c, verdict) : OUTCOME_DONE;
+
+    int code = OUTCOME_DONE;
+    if (by_code) {
+        code = verdict_code(c, verdict);
+    }
     json_decref(verdict);
     return code;
 }

@@ -168,7 +168,11 @@ static void play_recording(struct watching *w, bool from_begin)
         } else if ((key == 'f' || key == 'F') && p->fault != NULL) {
             at = p->fault->from;
         }
-        at = at < p->begin_us ? p->begin_us : min(at, p->end_us);
+        if (at < p->begin_us) {
+            at = p->begin_us;
+        } else {
+            at = min(at, p->end_us);
+        }
     }
 }
 

@@ -1,5 +1,6 @@
 #include "cluster/control/command/condition.h"
 
+#include "cluster/control/look/label.h"
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/nearest.h"
@@ -89,7 +90,7 @@ static json_t *step_into(json_t *from, struct nearest *near)
     json_array_foreach(from, i, one)
     {
         key = json_string_value(json_object_get(one, "name"));
-        nearest_offer(near, key != NULL ? key : "length");
+        nearest_offer(near, label_or(key, "length"));
         if (key != NULL && strcmp(key, near->word) == 0) {
             return json_incref(one);
         }

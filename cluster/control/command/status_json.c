@@ -1,6 +1,7 @@
 #include "cluster/control/command/status_json.h"
 
 #include "cluster/control/cluster/ended.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/look/raft_show.h"
 #include "cluster/recording/json_text.h"
 
@@ -20,7 +21,7 @@ static const char *service_word(bool wanted, bool up)
     if (!wanted) {
         return "none";
     }
-    return up ? "up" : "down";
+    return label_up(up);
 }
 
 static json_t *node_json(const struct scene *s, const struct topology_proc *t,
@@ -28,8 +29,8 @@ static json_t *node_json(const struct scene *s, const struct topology_proc *t,
 {
     bool up = p->state == SCENE_UP;
     return json_pack("{s:s, s:s, s:s, s:o, s:{s:s, s:s}, s:o, s:i, s:i, s:o}", "name", t->name,
-                     "role", t->publisher ? "publisher" : "subscriber", "state",
-                     scene_state_word(p->state), "pid", pid_json(p->pid), "services", "callmanager",
+                     "role", label_role(t), "state", scene_state_word(p->state), "pid",
+                     pid_json(p->pid), "services", "callmanager",
                      service_word(t->callmanager, up && p->node.callmanager), "ctimanager",
                      service_word(t->ctimanager, up && p->node.ctimanager), "raft",
                      raft_show_json(s, p), "phones", (int)p->node.phones, "gateways",
@@ -41,8 +42,8 @@ json_t *status_json_pg(const struct view *s, const struct topology_proc *t,
 {
     return json_pack(
         "{s:s, s:s, s:s, s:o, s:b, s:s, s:i, s:i, s:i, s:b, s:b, s:b, s:o, s:o}", "name", t->name,
-        "side", t->side == SIDE_A ? "A" : "B", "state", scene_state_word(p->state), "pid",
-        pid_json(p->pid), "active", p->pg.active, "ctimanager",
+        "side", label_side(t), "state", scene_state_word(p->state), "pid", pid_json(p->pid),
+        "active", p->pg.active, "ctimanager",
         topology_name(&s->cluster.topology, t->ctimanager_node), "monitors", (int)p->pg.monitors,
         "monitors_wanted", (int)p->pg.monitors_wanted, "epoch", (int)p->pg.epoch, "provider_up",
         p->pg.provider_up, "controller_up", p->pg.controller_up, "peer_up", p->pg.peer_up, "calls",
@@ -59,7 +60,7 @@ static json_t *icm_json(const struct view *s, const struct topology_proc *t,
     }
 
     return json_pack("{s:s, s:s, s:s, s:s, s:o, s:I, s:o, s:i, s:s}", "name", t->name, "side",
-                     t->side == SIDE_A ? "A" : "B", "state", scene_state_word(p->state), "mds",
+                     label_side(t), "state", scene_state_word(p->state), "mds",
                      mds_state_text((enum mds_state)p->icm.state), "pid", pid_json(p->pid),
                      "tcd_rows", (json_int_t)p->icm.tcd_rows, "tcd_db",
                      json_text_of(s->past == NULL ? path : NULL), "queued", (int)p->icm.queued,

@@ -1,5 +1,6 @@
 #include "cluster/control/command/verdicts.h"
 
+#include "cluster/control/look/label.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/junit.h"
 #include "cluster/control/scenario/scenario_run.h"
@@ -139,7 +140,7 @@ void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
         exit(outcome_error(OUTCOME_EXISTS, "take another --report DIR", "%s", why));
     }
 
-    snprintf(path, sizeof path, "%s", junit_or_null != NULL ? junit_or_null : "");
+    snprintf(path, sizeof path, "%s", label_or(junit_or_null, ""));
     if (junit_or_null != NULL && access(path, W_OK) != 0 &&
         access(dirname(path), W_OK | X_OK) != 0) {
         exit(outcome_error(OUTCOME_EXISTS, "take another --junit FILE", "cannot write %s: %s",

@@ -1,5 +1,6 @@
 #include "cluster/control/look/browse.h"
 
+#include "cluster/control/look/label.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/screen.h"
 #include "cluster/control/terminal/text.h"
@@ -102,8 +103,7 @@ static void list_calls(struct browse *b)
         const struct device_info device =
             look_device(b->dashboard->site.topology, legs[i].device, "-");
         add(b, legs[i].preserved ? FRAME_BAD : FRAME_PLAIN, legs[i].call.v,
-            "%-8s %s calls %s: %s, %lld s%s",
-            device.number[0] != '\0' ? device.number : device.name, legs[i].from, legs[i].to,
+            "%-8s %s calls %s: %s, %lld s%s", label_device(&device), legs[i].from, legs[i].to,
             leg_text((enum leg)legs[i].state), (long long)legs[i].for_us / 1000000,
             legs[i].preserved ? ", preserved" : "");
     }

@@ -1,5 +1,6 @@
 #include "cluster/control/look/event_text.h"
 
+#include "cluster/control/look/label.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/control/terminal/wrap.h"
@@ -93,7 +94,7 @@ static const char *word_of(const struct topology *t, enum form form, int64_t v,
 static void add_value(char *text, size_t size, const struct topology *t, struct naming naming,
                       const char *member, int64_t v)
 {
-    const char *name = naming.name != NULL ? naming.name : member;
+    const char *name = label_or(naming.name, member);
     struct device_info device;
     const char *word = word_of(t, naming.form, v, &device);
     if (word[0] != '?') {

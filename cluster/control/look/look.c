@@ -128,7 +128,7 @@ void look_homes(struct view *s, struct scene_homes *ret)
         memory_need(replay_homes(s->past->replay, &s->scene, ret) != ERR_MEMORY);
     } else {
         err_ignore(survey_homes(s->desk, &s->cluster, &s->scene, ret),
-                   "then nobody is known to be anywhere, and *ret says so");
+                   "*ret then counts no device as registered");
     }
 }
 
@@ -158,7 +158,7 @@ void look_faults(const struct view *s, struct faults *ret)
 {
     if (s->past == NULL) {
         err_ignore(faults_read(&s->cluster, ret) == OUTCOME_DONE ? ERR_OK : ERR_CORRUPT,
-                   "it was said; all else can be looked at");
+                   "the error was printed, and the rest can still be shown");
         return;
     }
 
@@ -206,7 +206,10 @@ void look_events(const struct view *s, tail_event *each, void *context)
     for (size_t i = 0; i < h->events_n && h->events[i].at.us <= s->scene.at_us; i++) {
         char line[SPINE_LINE_MAX];
         size_t n = spine_format(&s->cluster.topology, &h->events[i], line);
-        line[n > 0 && line[n - 1] == '\n' ? n - 1 : n] = '\0';
+        if (n > 0 && line[n - 1] == '\n') {
+            n--;
+        }
+        line[n] = '\0';
         each(context, &h->events[i], line);
     }
 }

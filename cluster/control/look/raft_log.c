@@ -1,5 +1,6 @@
 #include "cluster/control/look/raft_log.h"
 
+#include "cluster/control/look/label.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/text.h"
@@ -48,9 +49,13 @@ static void read_log(const struct view *s, struct proc_id node, uint32_t tail_n,
 
         /* An entry has one row for each command, and a page may end in the middle of an entry. */
         const struct msg_op_log_row *end = &page->rows[page->rows_n > 0 ? page->rows_n - 1 : 0];
-        bool whole = end->nth == end->of;
-        after = whole ? end->index : end->index - 1;
-        skip = whole ? 0 : end->nth;
+        if (end->nth == end->of) {
+            after = end->index;
+            skip = 0;
+        } else {
+            after = end->index - 1;
+            skip = end->nth;
+        }
     }
 
     if (err != ERR_OK) {
@@ -75,10 +80,10 @@ static json_t *command_json(const struct topology *t, const struct msg_op_log_ro
     return json_pack("{s:s, s:s, s:s?, s:s?, s:s?, s:o, s:o}", "command",
                      command_text((enum command)r->command), "origin", topology_name(t, r->origin),
                      "device", device_id_some(r->device) ? device.name : NULL, "node",
-                     proc_id_some(r->node) ? topology_name(t, r->node) : NULL, "service",
+                     label_proc_or(t, r->node, NULL), "service",
                      service ? service_text((enum service)r->service) : NULL, "number",
-                     json_text_of(r->number[0] != '\0' ? r->number : NULL), "text",
-                     json_text_of(r->text[0] != '\0' ? r->text : NULL));
+                     json_text_of(label_filled_or(r->number, NULL)), "text",
+                     json_text_of(label_filled_or(r->text, NULL)));
 }
 
 static json_t *log_json(const struct topology *t, const struct log *log, struct proc_id node)
@@ -160,14 +165,14 @@ static void words_of(const struct topology *t, const struct msg_op_log_row *r, u
     case COMMAND_SERVICE_UP:
     case COMMAND_SERVICE_DOWN:
         snprintf(ret, WORDS_LEN, "the %s of %s is %s", service_meaning((enum service)r->service),
-                 node, r->command == COMMAND_SERVICE_UP ? "up" : "down");
+                 node, label_up(r->command == COMMAND_SERVICE_UP));
         return;
     case COMMAND_NODE_DOWN:
         snprintf(ret, WORDS_LEN, "%s is considered dead", node);
         return;
     case COMMAND_FORWARD:
         snprintf(ret, WORDS_LEN, "calls to %s go to %s", r->number,
-                 r->text[0] != '\0' ? r->text : r->number);
+                 label_filled_or(r->text, r->number));
         return;
     case COMMAND_CONFIG:
         snprintf(ret, WORDS_LEN, "configuration: %s", r->text);

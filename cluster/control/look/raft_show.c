@@ -20,9 +20,12 @@ enum membership raft_show_membership(const struct scene *s, const struct scene_p
 
 const struct msg_op_follower *raft_show_served(const struct scene *s, const struct scene_proc *p)
 {
-    const struct msg_op_node_status *leader =
-        proc_id_some(s->leader) ? &s->procs[s->leader.v - 1].node : NULL;
-    for (uint32_t i = 0; leader != NULL && i < leader->followers_n; i++) {
+    if (!proc_id_some(s->leader)) {
+        return NULL;
+    }
+
+    const struct msg_op_node_status *leader = &s->procs[s->leader.v - 1].node;
+    for (uint32_t i = 0; i < leader->followers_n; i++) {
         if (proc_id_eq(leader->followers[i].node, id_of(s, p))) {
             return &leader->followers[i];
         }

@@ -1,5 +1,6 @@
 #include "cluster/control/look/recorded_run.h"
 
+#include "cluster/control/look/label.h"
 #include "cluster/control/look/run_time.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/recording/run_figures.h"
@@ -52,7 +53,7 @@ int recorded_run_find(const char *word_or_null, char *ret_path, size_t size)
     struct workdir h;
     char path[WORKDIR_PATH_MAX];
     char real[PATH_MAX];
-    const char *word = word_or_null != NULL ? word_or_null : LATEST;
+    const char *word = label_or(word_or_null, LATEST);
     TRY(workdir_find(&h));
 
     int n = snprintf(path, sizeof path, "%.*s/runs/%s", WORKDIR_PATH_MAX / 2 + 8, h.root, word);
@@ -187,7 +188,7 @@ int recorded_run_moment(const struct recorded_run *p, const char *at_or_null, in
 {
     struct run_time m;
     const char *likely = NULL;
-    const char *at = at_or_null != NULL ? at_or_null : "end";
+    const char *at = label_or(at_or_null, "end");
     enum err err = run_time_parse(at, &m, &likely);
     if (err != ERR_OK && likely != NULL) {
         return outcome_error(OUTCOME_USAGE, NULL, "'%s' is not a moment; did you mean '%s'?", at,

@@ -96,8 +96,12 @@ static bool duration(const char *text, int64_t *ret_us)
     } units[] = {{"", 1000000}, {"s", 1000000}, {"ms", 1000}, {"m", MINUTES_US}};
     const size_t whole_n = strspn(text, "0123456789");
     const bool dot = text[whole_n] == '.';
-    const size_t part_n = dot ? strspn(text + whole_n + 1, "0123456789") : 0;
-    const char *unit = text + whole_n + (dot ? 1 + part_n : 0);
+    size_t part_n = 0;
+    const char *unit = text + whole_n;
+    if (dot) {
+        part_n = strspn(unit + 1, "0123456789");
+        unit += 1 + part_n;
+    }
     if (whole_n == 0 || whole_n > DIGITS_MAX || part_n > DIGITS_MAX || (dot && part_n == 0)) {
         return false;
     }

@@ -1,4 +1,5 @@
 #include "cluster/control/look/explain_records.h"
+#include "cluster/control/look/label.h"
 #include "cluster/control/look/story_parts.h"
 #include "node/base/event_values.h"
 #include "node/base/plural.h"
@@ -39,8 +40,7 @@ static struct name name_of(const struct story *s, struct device_id device)
     struct name name = {"?"};
     struct device_info info;
     if (topology_device(s->topology, device, &info)) {
-        snprintf(name.text, sizeof name.text, "%s",
-                 info.number[0] != '\0' ? info.number : info.name);
+        snprintf(name.text, sizeof name.text, "%s", label_device(&info));
     }
     return name;
 }

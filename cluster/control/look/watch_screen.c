@@ -1,5 +1,6 @@
 #include "cluster/control/look/watch_screen.h"
 
+#include "cluster/control/look/label.h"
 #include "cluster/control/look/look.h"
 #include "node/base/plural.h"
 
@@ -31,9 +32,9 @@ static void first_lines(const struct watch_screen *p, struct frame *f)
     frame_line_end(f);
 }
 
-static enum frame_style state_style(enum scene_state state)
+static enum frame_style bad_unless(bool fine)
 {
-    return state == SCENE_UP ? FRAME_PLAIN : FRAME_BAD;
+    return fine ? FRAME_PLAIN : FRAME_BAD;
 }
 
 /* What is wrong with a node; NULL if nothing is. */
@@ -54,7 +55,7 @@ static const char *problem_of(const struct topology_proc *t, const struct scene_
 static void condition(const struct topology_proc *t, const struct scene_proc *p, struct frame *f)
 {
     const char *what = problem_of(t, p);
-    frame_put(f, what != NULL ? FRAME_BAD : FRAME_PLAIN, "%s", what != NULL ? what : "up");
+    frame_put(f, bad_unless(what == NULL), "%s", label_or(what, "up"));
 }
 
 static void nodes(const struct watch_screen *p, struct frame *f)
@@ -116,15 +117,13 @@ static void gateways(const struct watch_screen *p, struct frame *f)
         }
 
         frame_put(f, FRAME_BOLD, "%-8s ", t->procs[i].name);
-        frame_put(f, state_style(sp->state), "%-8s ", scene_state_word(sp->state));
+        frame_put(f, bad_unless(sp->state == SCENE_UP), "%-8s ", scene_state_word(sp->state));
         if (sp->state == SCENE_UP) {
             frame_put(f, sp->pg.active ? FRAME_GOOD : FRAME_PLAIN, "%-8s",
-                      sp->pg.active ? "active" : "standby");
-            frame_put(f, FRAME_PLAIN,
-                      " side %s  CTI Manager of %s: ", t->procs[i].side == SIDE_A ? "A" : "B",
+                      label_active(sp->pg.active));
+            frame_put(f, FRAME_PLAIN, " side %s  CTI Manager of %s: ", label_side(&t->procs[i]),
                       topology_name(t, t->procs[i].ctimanager_node));
-            frame_put(f, sp->pg.provider_up ? FRAME_PLAIN : FRAME_BAD, "%s",
-                      sp->pg.provider_up ? "up" : "down");
+            frame_put(f, bad_unless(sp->pg.provider_up), "%s", label_up(sp->pg.provider_up));
             frame_put(f, FRAME_PLAIN, "  monitors %u/%u", sp->pg.monitors, sp->pg.monitors_wanted);
         }
         frame_line_end(f);
@@ -134,7 +133,7 @@ static void gateways(const struct watch_screen *p, struct frame *f)
         const struct scene_proc *sp = &p->scene.procs[i];
         if (t->procs[i].kind == PROC_ICM) {
             frame_put(f, FRAME_BOLD, "%-8s ", t->procs[i].name);
-            frame_put(f, state_style(sp->state), "%-8s ", scene_state_word(sp->state));
+            frame_put(f, bad_unless(sp->state == SCENE_UP), "%-8s ", scene_state_word(sp->state));
             frame_put(f, FRAME_PLAIN, "%u %s, %llu %s", sp->icm.queued,
                       plural_of(sp->icm.queued, "caller waits", "callers wait"),
                       (unsigned long long)sp->icm.tcd_rows,
@@ -143,7 +142,7 @@ static void gateways(const struct watch_screen *p, struct frame *f)
             const char *duty = look_controller_duty(sp);
             if (sp->state == SCENE_UP && duty[0] != '\0') {
                 const bool serves = sp->icm.state != MDS_STATE_ISOLATED_DISABLED;
-                frame_put(f, serves ? FRAME_PLAIN : FRAME_BAD, "  %s", duty);
+                frame_put(f, bad_unless(serves), "  %s", duty);
             }
             frame_line_end(f);
         }
@@ -155,13 +154,13 @@ static void sums(const struct watch_screen *p, struct frame *f)
     const struct scene *s = &p->scene;
     frame_put(f, FRAME_BOLD, "%-8s ", "calls");
     frame_put(f, FRAME_PLAIN, "%u up, ", s->calls);
-    frame_put(f, s->preserved > 0 ? FRAME_BAD : FRAME_PLAIN, "%u preserved", s->preserved);
+    frame_put(f, bad_unless(s->preserved == 0), "%u preserved", s->preserved);
     frame_put(f, FRAME_PLAIN, ", %u with media", s->media_flowing);
     frame_line_end(f);
 
     uint32_t agents = topology_agents_total(p->topology);
     frame_put(f, FRAME_BOLD, "%-8s ", "agents");
-    frame_put(f, s->agents_logged_in < agents ? FRAME_BAD : FRAME_PLAIN, "%u of %u logged in",
+    frame_put(f, bad_unless(s->agents_logged_in >= agents), "%u of %u logged in",
               s->agents_logged_in, agents);
     frame_put(f, FRAME_PLAIN, ", %u ready", s->agents_ready);
     frame_line_end(f);
