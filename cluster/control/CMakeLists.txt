@@ -13,7 +13,7 @@ room(look browse.c event_text.c look.c watch_screen.c raft_log.c raft_show.c raf
 room(scenario campaign.c campaign_sum.c chaos_draw.c judge.c junit.c nemesis.c overview.c pool.c promised.c scenario.c
     scenario_break.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_live.c
     scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_shrink.c scenario_sim.c scenario_step.c
-    scenario_write.c sim_run.c sim_seed.c sim_shrink.c fault_lines.c topology_new.c topology_text.c)
+    scenario_write.c sim_run.c sim_seed.c scenario_site.c fault_lines.c topology_new.c topology_text.c)
 room(bench bench.c bench_load.c bench_machine.c bench_site.c)
 room(impact assumptions.c card.c confirm.c call_outcomes.c description.c figures.c findings.c impact_files.c
     impact_json.c impact_page.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c study.c wiring_svg.c)
@@ -45,7 +45,8 @@ endforeach()
 
 rehome_test(loopback USES base proto SOURCES place/loopback.c)
 rehome_test(explain USES fault recording runtime runtime_topology PACKAGES sqlite3 cyaml yaml
-    SOURCES command/explain.c terminal/columns.c scenario/promised.c place/delivered.c scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c)
+    SOURCES command/explain.c terminal/columns.c scenario/promised.c place/delivered.c scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c
+    scenario/scenario_site.c)
 rehome_test(run_time USES recording SOURCES look/run_time.c)
 rehome_test(manual USES check fault runtime_topology PACKAGES cyaml yaml
     SOURCES scenario/scenario_needs.c ${PROJECT_SOURCE_DIR}/tests/unit/manual.c)
@@ -70,4 +71,10 @@ rehome_test(break TIMEOUT 60 ${on_place}
     cluster/break.c cluster/degrade.c cluster/injection.c cluster/faults.c cluster/operator.c cluster/fault_log.c
     cluster/membership.c cluster/survey.c cluster/ended.c USES check)
 rehome_test(call_traffic ${on_place} cluster/call_traffic.c cluster/operator.c cluster/survey.c cluster/faults.c cluster/ended.c USES check)
+set(on_scenario USES base proto runtime runtime_topology check recording live sim fault PACKAGES cyaml yaml jansson smartcols sqlite3 uv
+    SOURCES ${terminal} ${place} ${cluster} ${look} ${scenario})
+rehome_test(sim_seeds TIMEOUT 1200 ${on_scenario})
+if(REHOME_PLANTS)
+    rehome_test(plants TIMEOUT 1200 ${on_scenario})
+endif()
 rehome_test(condition USES recording SOURCES ${outcome} command/condition.c)

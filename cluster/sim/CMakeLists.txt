@@ -16,7 +16,6 @@ rehome_library(sim FLOOR 5
         sim_proc.c
         sim_raft.c
         sim_store.c
-        sim_swarm.c
         sim_topology.c
         sim_db.c
         sim_world.c
@@ -24,10 +23,6 @@ rehome_library(sim FLOOR 5
     PACKAGES raft)
 
 rehome_test(sim_net USES sim)
-rehome_test(sim_seeds USES sim TIMEOUT 1200)
-if(REHOME_PLANTS)
-    rehome_test(plants USES sim TIMEOUT 1200)
-endif()
 rehome_test(sim_db USES sim)
 rehome_test(sim_world USES sim TIMEOUT 60)
 rehome_test(sim_raft USES sim replica TIMEOUT 1200

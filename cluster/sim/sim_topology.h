@@ -26,7 +26,7 @@ struct sim_topology_size {
     uint64_t traffic_seed;
 };
 
-/* Draw the cluster for a seed of the swarm. */
+/* Draw the cluster for a seed of `rehome sim`. */
 void sim_topology_draw(struct rand_state *rand, const char *profile,
                        struct sim_topology_size *ret_size);
 /* The sizes of the default topology that ships with rehome, with `phones` phones. */

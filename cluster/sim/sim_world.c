@@ -21,12 +21,6 @@ struct active {
     struct proc_id side;
 };
 
-/* A fault of the plan, as injected. */
-struct injected {
-    bool on;
-    struct sim_fault fault; /* with its target resolved */
-};
-
 struct starved {
     int64_t runs_us; /* run time in each period; 0: not starved */
     uint64_t nth;    /* counts changes; turns scheduled before the last one are ignored */
@@ -36,8 +30,6 @@ struct sim_world {
     struct sim_world_config config;
     struct sim_shared shared;
     struct sim_proc *procs[PROCS_MAX + 1];
-    const struct sim_plan *plan;
-    struct injected *injected; /* by index in the plan */
     uint64_t fired[FAULT_COUNT];
     struct sim_fault_ids fault_ids;
     uint64_t guest_seq, orders; /* the operator's last event number and command id */
@@ -222,7 +214,6 @@ void sim_world_free(struct sim_world **world)
     sim_media_free(&w->shared.media);
     sim_history_deinit(&w->shared.history);
     sim_heap_deinit(&w->shared.heap);
-    free(w->injected);
     free(w);
     *world = NULL;
 }
@@ -253,6 +244,14 @@ void sim_world_start(struct sim_world *w)
 void sim_world_run(struct sim_world *w, int64_t until_us)
 {
     while (sim_heap_run(&w->shared.heap, until_us)) {
+    }
+}
+
+void sim_world_reach(struct sim_world *w, int64_t at_us)
+{
+    if (at_us > w->shared.heap.now_us) {
+        sim_world_run(w, at_us - 1);
+        w->shared.heap.now_us = at_us;
     }
 }
 
@@ -590,98 +589,6 @@ void sim_world_mend(struct sim_world *w, const struct sim_fault *f)
 {
     trace_around(w, EVENT_HEAL, f);
     set(w, f, false);
-}
-
-/* -- The plan. -- */
-
-static struct proc_id other_node(const struct sim_world *w, struct proc_id target)
-{
-    const struct topology *t = w->config.topology;
-    for (uint16_t i = 0; i < t->procs_n && target.v == w->leader.v; i++) {
-        uint16_t v = (uint16_t)(target.v % t->procs_n + 1);
-        if (t->procs[v - 1].kind == PROC_NODE) {
-            return (struct proc_id){v};
-        }
-        target.v = v;
-    }
-    return target;
-}
-
-static struct proc_id side_of(const struct sim_world *w, struct proc_id target, bool active)
-{
-    const struct topology *t = w->config.topology;
-    uint32_t pair = topology_proc_of(t, target)->pair;
-    struct proc_id side = sim_world_active(w, pair);
-    for (uint16_t v = 1; v <= t->procs_n && !active; v++) {
-        if (t->procs[v - 1].kind == PROC_PG && t->procs[v - 1].pair == pair && v != side.v) {
-            return (struct proc_id){v};
-        }
-    }
-    return proc_id_some(side) ? side : target;
-}
-
-static struct proc_id resolve(const struct sim_world *w, const struct sim_fault *f)
-{
-    switch (f->aim) {
-    case SIM_AIM_PROC:
-        return f->target;
-    case SIM_AIM_LEADER:
-        return proc_id_some(w->leader) ? w->leader : f->target;
-    case SIM_AIM_FOLLOWER:
-        return other_node(w, f->target);
-    case SIM_AIM_ACTIVE:
-        return side_of(w, f->target, true);
-    case SIM_AIM_STANDBY:
-        return side_of(w, f->target, false);
-    }
-    UNREACHABLE("every aim is listed");
-}
-
-/* A process has at most one planned fault at a time: healing one of two could undo the other as
- * well. */
-static bool has_active_fault(const struct sim_world *w, struct proc_id target)
-{
-    for (size_t i = 0; i < w->plan->n; i++) {
-        if (w->injected[i].on && w->injected[i].fault.target.v == target.v) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void on_heal(void *self, void *data, uint64_t number)
-{
-    struct sim_world *w = self;
-    (void)data;
-    w->injected[number].on = false;
-    sim_world_mend(w, &w->injected[number].fault);
-}
-
-static void on_fault(void *self, void *data, uint64_t number)
-{
-    struct sim_world *w = self;
-    (void)data;
-    struct injected *s = &w->injected[number];
-    s->fault = w->plan->faults[number];
-    s->fault.target = resolve(w, &s->fault);
-
-    if (!has_active_fault(w, s->fault.target) && sim_world_break(w, &s->fault)) {
-        s->on = true;
-        sim_heap_push(&w->shared.heap, s->fault.until_us, on_heal, w, NULL, number);
-    }
-}
-
-void sim_world_plan(struct sim_world *w, const struct sim_plan *plan)
-{
-    ASSERT(w->plan == NULL);
-    w->plan = plan;
-    w->injected = calloc(plan->n + 1, sizeof w->injected[0]);
-    ASSERT(w->injected != NULL);
-
-    for (size_t i = 0; i < plan->n; i++) {
-        ASSERT(plan->faults[i].until_us >= plan->faults[i].at_us);
-        sim_heap_push(&w->shared.heap, plan->faults[i].at_us, on_fault, w, NULL, i);
-    }
 }
 
 /* -- Commands, getters and the end of a run. -- */

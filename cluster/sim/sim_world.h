@@ -1,7 +1,7 @@
 /* sim_world: a whole cluster in one process, in virtual time: the processes of a topology, the
- * networks between them, and a plan of faults.
+ * networks between them, and their faults.
  *
- * The only inputs are the topology, the plan and the seed. Two worlds that are given the same
+ * The only inputs are the topology, the faults and the seed. Two worlds that are given the same
  * inputs have the same history, to the last bit (sim_history). */
 #ifndef CLUSTER_SIM_SIM_WORLD_H
 #define CLUSTER_SIM_SIM_WORLD_H
@@ -28,13 +28,13 @@ void sim_world_free(struct sim_world **world);
 
 /* Start all processes, at random times within 20 ms. */
 void sim_world_start(struct sim_world *w);
-/* Schedule the faults of a plan. The plan is borrowed for as long as the world lives. */
-void sim_world_plan(struct sim_world *w, const struct sim_plan *plan);
-/* Inject or heal one fault now, outside the plan. false: the fault does not apply now. */
+/* Make or end one fault now. false: it does not apply now. */
 bool sim_world_break(struct sim_world *w, const struct sim_fault *fault);
 void sim_world_mend(struct sim_world *w, const struct sim_fault *fault);
 /* Run the simulation until the true time `until_us`. */
 void sim_world_run(struct sim_world *w, int64_t until_us);
+/* The same, but what is due at that very microsecond comes after what the caller does next. */
+void sim_world_reach(struct sim_world *w, int64_t at_us);
 int64_t sim_world_now(const struct sim_world *w);
 /* Set the call rates, in thousandths of a call per second. */
 void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones_mps);

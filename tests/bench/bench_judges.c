@@ -86,13 +86,9 @@ static void judge(struct history *h, struct judged *ret)
 
 static void play(const struct topology *topology, int64_t seconds, struct judged *ret)
 {
-    struct sim_plan plan;
-    struct sim_fault *faults = chaos_plan(&plan, seconds);
     struct sim_world *w = sim_world_new(&(struct sim_world_config){
         .topology = topology, .seed = 1, .keep = true, .delay_min = {60}, .delay_max = {300}});
-    sim_world_plan(w, &plan);
-    sim_world_start(w);
-    sim_world_run(w, CHAOS_WARM_US + seconds * S);
+    chaos_run(w, seconds);
     sim_world_finish(w);
     struct history h;
     struct history_row *rows = NULL;
@@ -100,7 +96,6 @@ static void play(const struct topology *topology, int64_t seconds, struct judged
     judge(&h, ret);
     free(rows);
     sim_world_free(&w);
-    free(faults);
 }
 
 int main(int argc, char **argv)

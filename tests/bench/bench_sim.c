@@ -23,14 +23,10 @@ int main(int argc, char **argv)
         fprintf(stderr, "usage: bench_sim [lab|srnd] [virtual seconds] [phones] [keep]\n");
         return 64;
     }
-    struct sim_plan plan;
-    struct sim_fault *faults = chaos_plan(&plan, seconds);
     double began = chaos_cpu_s();
     struct sim_world *w = sim_world_new(&(struct sim_world_config){
         .topology = &topology, .seed = 1, .keep = keep, .delay_min = {60}, .delay_max = {300}});
-    sim_world_plan(w, &plan);
-    sim_world_start(w);
-    sim_world_run(w, CHAOS_WARM_US + seconds * S);
+    chaos_run(w, seconds);
     double took = chaos_cpu_s() - began;
     struct rusage usage;
     getrusage(RUSAGE_SELF, &usage);
@@ -45,6 +41,5 @@ int main(int argc, char **argv)
            (unsigned long long)(sim_world_fired(w, FAULT_CRASH) + sim_world_fired(w, FAULT_HANG)),
            (double)usage.ru_maxrss / 1024);
     sim_world_free(&w);
-    free(faults);
     return 0;
 }

@@ -5,7 +5,6 @@
 
 #include "cluster/sim/sim_world.h"
 
-#include <stdlib.h>
 #include <time.h>
 
 #define S             INT64_C(1000000)
@@ -19,22 +18,23 @@ static inline double chaos_cpu_s(void)
     return (double)t.tv_sec + (double)t.tv_nsec / 1e9;
 }
 
-/* For so many virtual seconds; the faults are the caller's to free. */
-static inline struct sim_fault *chaos_plan(struct sim_plan *ret_plan, int64_t seconds)
+/* Start the world, let it warm up, and run it under faults for so many virtual seconds. */
+static inline void chaos_run(struct sim_world *w, int64_t seconds)
 {
-    struct sim_fault *faults = calloc((size_t)seconds / CHAOS_EVERY_S + 1, sizeof faults[0]);
-    ASSERT(faults != NULL);
-    *ret_plan = (struct sim_plan){faults, 0};
-    for (int64_t at = 0; at + CHAOS_EVERY_S < seconds; at += CHAOS_EVERY_S) {
-        struct sim_fault *f = &faults[ret_plan->n];
-        *f = (struct sim_fault){.at_us = CHAOS_WARM_US + at * S,
-                                .until_us = CHAOS_WARM_US + at * S + CHAOS_EVERY_S * S / 2,
-                                .kind = ret_plan->n % 2 == 0 ? FAULT_CRASH : FAULT_HANG,
-                                .aim = SIM_AIM_PROC};
-        f->target.v = (uint16_t)(1 + ret_plan->n % 5);
-        ret_plan->n++;
+    sim_world_start(w);
+
+    for (int64_t n = 0; (n + 1) * CHAOS_EVERY_S < seconds; n++) {
+        const int64_t at_us = CHAOS_WARM_US + n * CHAOS_EVERY_S * S;
+        const struct sim_fault fault = {.kind = n % 2 == 0 ? FAULT_CRASH : FAULT_HANG,
+                                        .target = {(uint16_t)(1 + n % 5)}};
+        sim_world_reach(w, at_us);
+        const bool made = sim_world_break(w, &fault);
+        ASSERT(made);
+        sim_world_reach(w, at_us + CHAOS_EVERY_S * S / 2);
+        sim_world_mend(w, &fault);
     }
-    return faults;
+
+    sim_world_run(w, CHAOS_WARM_US + seconds * S);
 }
 
 #endif

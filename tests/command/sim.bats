@@ -37,11 +37,71 @@ setup() {
     [ "$status" -eq 0 ]
     [ "$(jq -r .verdict <<<"$output")" = pass ]
     [ "$(jq -r .seed <<<"$output")" = 42 ]
+    target=$(jq -r '.faults[0].target' <<<"$output")
     run --separate-stderr "$REHOME" events --run "$dir" --kind fault --json
     [ "$status" -eq 0 ]
     [ "$(jq '.events | length' <<<"$output")" = 1 ]
-    run --separate-stderr "$REHOME" status --run "$dir" --at +12s --json
-    [ "$(jq '.icm[0].state' <<<"$output")" = '"down"' ]
+    run --separate-stderr "$REHOME" status --run "$dir" --at fault+0.1s --json
+    [ "$(jq -r '.nodes[], .pg[], .icm[] | select(.state == "down") | .name' <<<"$output")" = "$target" ]
+}
+
+@test "sim: a seed is printed as a scenario file, which plays the same history" {
+    cd "$BATS_TEST_TMPDIR"
+    words=(--seeds 42 --profile lab --faults-max 3 --traffic 50)
+    "$REHOME" sim "${words[@]}" --print >seed.yaml
+    [ "$(grep -c '^  - {at: ' seed.yaml)" = 3 ]
+    drawn=$("$REHOME" sim "${words[@]}" --json | jq_true -r .digest)
+    [ "$("$REHOME" sim --scenario seed.yaml --json | jq -r .digest)" = "$drawn" ]
+    diff seed.yaml <("$REHOME" sim --scenario seed.yaml --print)
+
+    run -64 "$REHOME" sim --seeds 1..2 --print
+    run -64 "$REHOME" sim --seeds 1 --print --json
+    run -64 "$REHOME" sim --scenario subscriber-fails
+}
+
+# exact FAULT...: an exact scenario on a small site, whose list begins at 5 s.
+exact() {
+    "$REHOME" sim --seeds 1 --profile lab --faults none --print | sed -E -e 's/(nodes|phones|agents): [0-9]+/\1: <\1>/g' \
+        -e 's/<nodes>/3/; s/<phones>/10/; s/<agents>/4/; s/^backends: .*/backends: [sim]/; s/within: [13]0.00s/within: 5s/'
+    echo "faults:"
+    printf '  - {%s}\n' "$@"
+}
+
+@test "sim: an exact scenario keeps its times, lets cuts overlap, and skips a second fault of a process" {
+    cd "$BATS_TEST_TMPDIR"
+    exact "at: 1000.001ms, for: 1500.002ms, fault: crash, target: sub1" "at: 2s, for: 1s, fault: hang, target: sub1" \
+        "at: 2s, for: 1s, fault: partition, sides: sub1 / rest" "at: 3s, for: 1s, fault: slow, target: pga, latency: 5ms" >exact.yaml
+    run -0 --separate-stderr "$REHOME" sim --scenario exact.yaml --report run --json
+    [ "$(jq -c '.faults | [.crash, .hang, .partition, .slow]' <<<"$output")" = "[1,0,1,1]" ]
+    [ "$(sqlite3 run/run.db "SELECT group_concat(at_us, ' ') FROM event WHERE text = 'crash'")" = "6000001 7500003" ]
+
+    # A regression case must not lose a fault unnoticed.
+    run -1 "$BATS_TEST_DIRNAME/../regress/run" exact.yaml
+    [[ "$output" == *"not all of its 4 faults were made"*"0 passed, 1 failed" ]]
+    sed -i '/fault: hang/d' exact.yaml
+    run -0 "$BATS_TEST_DIRNAME/../regress/run" exact.yaml
+}
+
+@test "sim: what is wrong with a site is named with its line" {
+    cd "$BATS_TEST_TMPDIR"
+    exact "at: 1s, for: 1s, fault: crash, target: sub2" >good.yaml
+    while IFS='|' read -r change words; do
+        sed -E "$change" good.yaml >wrong.yaml
+        run -78 "$REHOME" sim --scenario wrong.yaml
+        echo "$output"
+        [[ "$output" == *"wrong.yaml:"[0-9]*"$words"* ]]
+    done <<'END'
+s/nodes: 3/nodes: 0/|nodes must be from 3 to 7
+s/agents: 4/agents: 11/|agents must be from
+s/profile: lab/profile: fast/|profile 'fast' is not one of
+s/phone_calls_per_second: [0-9.]+/phone_calls_per_second: many/|is not a number from 0 to 100
+s/^seed: 1/topology: small/|has both 'topology' and 'site'
+/^site:/,/}$/d|has no 'topology'
+s/^seed: 1/seed: -1/|is not a whole number
+s/^lookups: 4/lookups: 101/|lookups must be from 1 to 100
+s/target: sub2/target: sub3/|no process or role 'sub3'
+s/fault: crash/fault: slow, latency: 1ms, sides: pub \/ rest/|has no target
+END
 }
 
 @test "sim: a kept scenario, in which processes end and begin at one moment, has its verdict and its title" {
@@ -77,15 +137,28 @@ setup() {
 @test "sim: the line that a failing seed prints plays it again, its planted bug and all" {
     dev=$PWD/build/dev/cluster/control/rehome
     "$dev" sim --help 2>/dev/null | grep -q -- --plant
-    run --separate-stderr "$dev" sim --seeds 4 --profile lab --faults crash --plant no-watch --quiet
+    run --separate-stderr "$dev" sim --seeds 68 --profile lab --faults crash --plant no-watch --quiet
     [ "$status" != 0 ]
     first=$stderr
-    [[ "$first" == "seed 4: HOME-2: "* ]]
+    [[ "$first" == "seed 68: HOME-2: "* ]]
     line=$(sed -n 's/^  again:  rehome //p' <<<"$first")
     # shellcheck disable=SC2086 # it is words
     run --separate-stderr "$dev" $line --quiet
     [ "$status" != 0 ]
     [ "$stderr" = "$first" ]
+}
+
+@test "sim: a failing seed shrinks to fewer faults and less traffic, and its line and its file still fail" {
+    dev=$PWD/build/dev/cluster/control/rehome
+    run -1 --separate-stderr "$dev" sim --shrink 68 --profile lab --faults crash --faults-max 3 --plant no-watch --json
+    jq_true '.check == "HOME-2" and .drawn == 3 and .left == 1 and .traffic_percent < 100' <<<"$output"
+    jq_true '.faults[0] | .kind == "crash" and .at_s >= 10 and .until_s > .at_s' <<<"$output"
+
+    read -ra words < <(jq -r '.rerun | ltrimstr("rehome ")' <<<"$output")
+    "$dev" "${words[@]}" --print >"$BATS_TEST_TMPDIR/least.yaml"
+    [ "$(grep -c '^  - {at: ' "$BATS_TEST_TMPDIR/least.yaml")" = 1 ]
+    run -1 "$dev" sim --scenario "$BATS_TEST_TMPDIR/least.yaml" --plant no-watch --quiet
+    [[ "$output" == "seed 68: HOME-2: "* ]]
 }
 
 @test "sim: a seed that does not fail cannot be shrunk, and a range neither" {
@@ -132,7 +205,7 @@ passes() {
 @test "sim: records that are cut reach the controller under the policy cut_row: partial" {
     site=$BATS_TEST_TMPDIR/site.yaml
     { cat deploy/topologies/default.yaml; echo "policies: {cut_row: partial}"; } >"$site"
-    "$REHOME" sim --scenario subscriber-fails --topology "$site" --seeds 1 --quiet
+    "$REHOME" sim --scenario subscriber-fails --topology "$site" --seeds 1 --quiet --json | jq_true '.failed == [] and .records > 0'
 }
 
 @test "sim: what seeds of scenarios found before passes" {
@@ -141,6 +214,7 @@ passes() {
         run --separate-stderr "$REHOME" sim --scenario "$scenario" --trigger "$trigger" --seeds "$seed" --quiet --json
         echo "$scenario $trigger $seed: $stderr"
         [ "$status" = 0 ]
+        jq_true '.failed == [] and .legs > 0' <<<"$output"
         replayed=$((replayed + 1))
     done < <(grep -v -e '^#' -e '^$' tests/regress/scenarios.txt)
     [ "$replayed" -ge 4 ]

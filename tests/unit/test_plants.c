@@ -1,6 +1,11 @@
 /* Each judge finds the bug that is planted for it, and not without it. A seed is another case
- * whenever the swarm draws something else, so each test looks for one from 1 on. */
-#include "cluster/sim/sim_swarm.h"
+ * whenever the generator draws something else, so each test looks for one from 1 on. */
+#include "cluster/control/scenario/chaos_draw.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/control/scenario/scenario_sim.h"
+#include "cluster/sim/sim_topology.h"
+#include "node/base/minmax.h"
 #include "node/base/plant.h"
 
 #include "tests/unit/unit.h"
@@ -13,16 +18,19 @@
 
 #define OUT_US INT64_C(7000000) /* longer than the bound of HOME-1 */
 
-#define BIT(kind) SIM_SWARM_KIND(FAULT_##kind)
+#define BIT(kind) CHAOS_DRAW_KIND(FAULT_##kind)
 
-static struct sim_case one;
-static struct sim_outcome outcome;
-
-static enum verdict verdict_of(enum plant plant, const char *judge)
+static enum verdict verdict_of(const struct scenario *s, uint64_t seed, enum plant plant,
+                               const char *judge)
 {
+    static struct sim_outcome outcome;
+    const struct scenario_sim_options options = {
+        .scenario = s, .trigger = &s->triggers[0], .seed = seed, .quiet = true};
+
     plant_set(plant);
-    sim_swarm_run(&one, NULL, NULL, &outcome);
+    assert_int_equal(scenario_sim_run(&options, &outcome, NULL), OUTCOME_DONE);
     plant_set(PLANT_NONE);
+
     for (size_t i = 0; i < outcome.results_n; i++) {
         if (strcmp(outcome.results[i].id, judge) == 0) {
             return outcome.results[i].verdict;
@@ -32,37 +40,48 @@ static enum verdict verdict_of(enum plant plant, const char *judge)
     return VERDICT_INCONCLUSIVE;
 }
 
+/* Make a drawn scenario quick to play, and its faults last `least_us` if there is time for that.
+ * false: its site is too large. */
+static bool adapt(struct scenario *s, int64_t least_us)
+{
+    struct scenario_site *site = &s->site;
+    if (site->nodes > SIM_TOPOLOGY_NODES_MIN || site->pg_pairs > 1 || site->fleets > 1) {
+        return false;
+    }
+    site->phones = min(site->phones, (uint32_t)PHONES_MAX);
+    site->agents = min(site->agents, site->phones / 2);
+
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        struct scenario_entry *e = &s->faults[i];
+        const int64_t left_us = scenario_entries_us(s->when[0].within) - scenario_entries_us(e->at);
+        const int64_t lasts_us = max(scenario_entries_us(e->lasts), least_us);
+        scenario_entries_exact_time(min(lasts_us, left_us), e->lasts);
+    }
+    return true;
+}
+
 /* kinds     the faults that give the bug an opportunity
  * least_us  how long each of them lasts at least */
 static void expect_caught_by_long(enum plant plant, uint32_t kinds, int64_t least_us)
 {
     const char *judge = plant_judge(plant);
     for (uint64_t seed = 1; seed <= SEEDS_MAX; seed++) {
-        sim_swarm_draw(seed, "lab", kinds, &one);
-        if (one.size.nodes > SIM_TOPOLOGY_NODES_MIN || one.size.pairs > 1 || one.size.fleets > 1) {
-            continue;
-        }
-        if (one.size.phones > PHONES_MAX) {
-            one.size.phones = PHONES_MAX;
-            one.size.agents = one.size.agents < PHONES_MAX / 2 ? one.size.agents : PHONES_MAX / 2;
-        }
-        for (size_t i = 0; i < one.faults_n; i++) {
-            struct sim_fault *f = &one.faults[i];
-            int64_t least = f->at_us + least_us;
-            f->until_us = f->until_us > least ? f->until_us : least;
-            f->until_us = f->until_us < one.faults_us ? f->until_us : one.faults_us;
-        }
-        if (verdict_of(plant, judge) != VERDICT_FAIL) {
-            continue;
-        }
+        struct scenario *s = chaos_draw_with_site(seed, "lab", kinds);
+        const bool caught = adapt(s, least_us) && verdict_of(s, seed, plant, judge) == VERDICT_FAIL;
+        const bool real = caught && verdict_of(s, seed, PLANT_NONE, judge) == VERDICT_FAIL;
+        scenario_file_free(&s);
 
-        if (verdict_of(PLANT_NONE, judge) == VERDICT_FAIL) {
+        if (real) {
             fail_msg("%s fails at seed %llu without a plant, which is a real bug", judge,
                      (unsigned long long)seed);
         }
-        print_message("%s: %s at seed %llu\n", plant_text(plant), judge, (unsigned long long)seed);
-        return;
+        if (caught) {
+            print_message("%s: %s at seed %llu\n", plant_text(plant), judge,
+                          (unsigned long long)seed);
+            return;
+        }
     }
+
     fail_msg("%s (%s) was not caught by %s within %d seeds", plant_text(plant),
              plant_meaning(plant), judge, SEEDS_MAX);
 }

@@ -1,69 +1,69 @@
-#include "cluster/sim/sim_swarm.h"
+/* What the seeds of `rehome sim` draw, and the cases of tests/regress. */
+#include "cluster/control/scenario/chaos_draw.h"
+#include "cluster/control/scenario/scenario_entries.h"
+#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/control/scenario/scenario_sim.h"
+#include "cluster/control/terminal/memory.h"
 
 #include "tests/unit/unit.h"
 
+#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define REGRESS "tests/regress/seeds.txt"
+#define CASES "tests/regress/cases/*.yaml"
 
-static struct sim_case one;
 static struct sim_outcome outcome;
 
-static void run(uint64_t seed, const char *profile, uint32_t kinds, uint64_t limit)
+static void play(const struct scenario *s)
 {
-    sim_swarm_draw(seed, profile, kinds, &one);
-    one.faults_n = one.faults_n < limit ? one.faults_n : limit;
-    sim_swarm_run(&one, NULL, NULL, &outcome);
+    const struct scenario_sim_options options = {.scenario = s,
+                                                 .trigger = &s->triggers[0],
+                                                 .seed = strtoull(s->seed, NULL, 10),
+                                                 .quiet = true};
+    assert_int_equal(scenario_sim_run(&options, &outcome, NULL), OUTCOME_DONE);
+}
+
+static void expect_pass(const struct scenario *s)
+{
+    play(s);
     for (size_t i = 0; i < outcome.results_n; i++) {
         if (outcome.results[i].verdict == VERDICT_FAIL) {
-            fail_msg("seed %llu: %s: %s", (unsigned long long)seed, outcome.results[i].id,
-                     outcome.results[i].observed);
+            fail_msg("%s: %s: %s", s->name, outcome.results[i].id, outcome.results[i].observed);
         }
     }
 }
 
-/* "crash,hang", or "all". */
-static uint32_t kinds_of(const char *words)
+/* The scenario as its printed file gives it. */
+static struct scenario *printed_and_read(const struct scenario *s)
 {
-    uint32_t kinds = strcmp(words, "all") == 0 ? SIM_SWARM_ALL : 0;
-    for (const char *at = words; kinds == 0 || *at != '\0';) {
-        size_t len = strcspn(at, ",");
-        for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
-            const char *word = fault_word(k);
-            kinds |= strlen(word) == len && strncmp(word, at, len) == 0 ? SIM_SWARM_KIND(k) : 0;
-        }
-        if (kinds == SIM_SWARM_ALL || at[len] == '\0') {
-            break;
-        }
-        at += len + 1;
-    }
-    assert_true(kinds != 0);
-    return kinds;
+    char *text = NULL;
+    size_t length = 0;
+    FILE *f = memory_text(&text, &length);
+    scenario_file_print(f, s);
+    memory_end(f);
+
+    struct scenario *read = NULL;
+    assert_int_equal(scenario_file_parse("printed.yaml", text, stderr, &read), ERR_OK);
+    free(text);
+    return read;
 }
 
-/* Every third line of the file, from `part` on: a process each, for they take their time. */
-static void replay(uint32_t part)
+/* Every third case, from `part` on, so that three processes share the work. */
+static void replay(size_t part)
 {
-    char line[256];
-    uint32_t n = 0;
-    FILE *f = fopen(REGRESS, "re");
-    assert_non_null(f);
-    while (fgets(line, sizeof line, f) != NULL) {
-        unsigned long long seed = 0, limit = 0;
-        char profile[NAME_LEN], words[128];
-        if (line[0] == '#' || line[0] == '\n') {
-            continue;
-        }
-        int got = sscanf(line, "%llu %31s %127s %llu", &seed, profile, words, &limit);
-        assert_int_equal(got, 4);
-        if (n++ % 3 == part) {
-            run(seed, profile, kinds_of(words), limit);
-        }
+    glob_t cases;
+    assert_int_equal(glob(CASES, 0, NULL, &cases), 0);
+    assert_true(cases.gl_pathc > part);
+
+    for (size_t i = part; i < cases.gl_pathc; i += 3) {
+        struct scenario *s = NULL;
+        assert_int_equal(scenario_file_load(cases.gl_pathv[i], stderr, &s), ERR_OK);
+        expect_pass(s);
+        scenario_file_free(&s);
     }
-    (void)fclose(f);
-    assert_true(n > part);
+    globfree(&cases);
 }
 
 static void test_sim_seeds__what_was_found_once_stays_away_1(void **state)
@@ -88,42 +88,103 @@ static void test_sim_seeds__nothing_fails_without_faults(void **state)
 {
     (void)state;
     for (uint64_t seed = 1; seed <= 4; seed++) {
-        run(seed, "lab", 0, 0);
+        struct scenario *s = chaos_draw_with_site(seed, "lab", 0);
+        assert_int_equal(s->faults_count, 0);
+        expect_pass(s);
+        scenario_file_free(&s);
+
         assert_true(outcome.legs > 0);
         assert_true(outcome.rows > 0);
     }
 }
 
-static void test_sim_seeds__one_seed_is_one_case_and_one_digest(void **state)
+static void test_sim_seeds__a_seed_and_its_printed_file_have_one_digest(void **state)
 {
     (void)state;
-    static struct sim_case again;
-    sim_swarm_draw(7, NULL, SIM_SWARM_ALL, &one);
-    sim_swarm_draw(7, NULL, SIM_SWARM_ALL, &again);
-    assert_memory_equal(&one, &again, sizeof one);
-    sim_swarm_run(&one, NULL, NULL, &outcome);
-    uint64_t digest = outcome.digest;
-    sim_swarm_run(&again, NULL, NULL, &outcome);
+    struct scenario *first = chaos_draw_with_site(7, "lab", CHAOS_DRAW_SEED_KINDS);
+    struct scenario *second = chaos_draw_with_site(7, "lab", CHAOS_DRAW_SEED_KINDS);
+    struct scenario *read = printed_and_read(second);
+
+    play(first);
+    const uint64_t digest = outcome.digest;
+    play(read);
     assert_true(outcome.digest == digest);
+
+    scenario_file_free(&first);
+    scenario_file_free(&second);
+    scenario_file_free(&read);
+}
+
+/* How many scenarios or faults had a feature. */
+struct seen {
+    uint32_t srnd, seven_nodes, two_pairs, two_controllers, snapshots;
+    uint32_t leader, second_pair, fleet, group, partial_cut, all_links, three_at_once;
+};
+
+static void note_fault(const struct scenario *s, uint32_t i, struct seen *seen)
+{
+    const struct scenario_entry *e = &s->faults[i];
+    seen->leader += strcmp(e->target, "leader") == 0;
+    seen->second_pair += strcmp(e->target, "pgd") == 0;
+    seen->fleet += strcmp(e->target, "fleet") == 0;
+    seen->group += strchr(e->sides, ',') != NULL;
+    seen->partial_cut += strcmp(e->sides, "leader / follower") == 0;
+    seen->all_links += e->fault == FAULT_SLOW && e->target[0] != '\0';
+
+    uint32_t active = 0;
+    for (const struct scenario_entry *before = s->faults; before < e; before++) {
+        active += scenario_entries_us(before->at) + scenario_entries_us(before->lasts) >
+                  scenario_entries_us(e->at);
+    }
+    seen->three_at_once += active >= 2;
+
+    assert_true(scenario_entries_us(e->at) + scenario_entries_us(e->lasts) <=
+                scenario_entries_us(s->when[0].within));
+}
+
+static void test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_faults(void **state)
+{
+    (void)state;
+    struct seen seen = {0};
+    for (uint64_t seed = 1; seed <= 300; seed++) {
+        struct scenario *drawn = chaos_draw_with_site(seed, NULL, CHAOS_DRAW_SEED_KINDS);
+        struct scenario *s = printed_and_read(drawn);
+        seen.srnd += strcmp(s->site.profile, "srnd") == 0;
+        seen.seven_nodes += s->site.nodes == 7;
+        seen.two_pairs += s->site.pg_pairs == 2;
+        seen.two_controllers += s->site.controllers == 2;
+        seen.snapshots += s->site.snapshot_every != 0;
+        for (uint32_t i = 0; i < s->faults_count; i++) {
+            note_fault(s, i, &seen);
+        }
+        scenario_file_free(&drawn);
+        scenario_file_free(&s);
+    }
+
+    assert_true(seen.srnd > 0 && seen.seven_nodes > 0 && seen.two_pairs > 0);
+    assert_true(seen.two_controllers > 0 && seen.snapshots > 0);
+    assert_true(seen.leader > 0 && seen.second_pair > 0 && seen.fleet > 0);
+    assert_true(seen.group > 0 && seen.partial_cut > 0 && seen.all_links > 0);
+    assert_true(seen.three_at_once > 0);
 }
 
 static void test_sim_seeds__every_kind_of_fault_happens(void **state)
 {
     (void)state;
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
-        uint64_t fired = 0;
-        for (uint64_t seed = 100; seed < 104 && fired == 0; seed++) {
-            sim_swarm_draw(seed, "lab", SIM_SWARM_KIND(k), &one);
-            sim_swarm_keep(&one, SIM_SWARM_EVERY, 1);
-            /* Only its beginning matters here. */
-            one.calm_us = one.faults_us = one.faults[0].until_us;
-            one.size.phones = 10;
-            one.size.agents = 4;
-            sim_swarm_run(&one, NULL, NULL, &outcome);
-            fired = outcome.fired[k];
-        }
-        if (fired == 0) {
-            fail_msg("%s never happened", fault_word(k));
+        /* Only the first fault matters here, on a small site. */
+        struct scenario *s = chaos_draw_with_site(100 + (uint64_t)k, "lab", CHAOS_DRAW_KIND(k));
+        s->faults_count = 1;
+        s->site.phones = 10;
+        s->site.agents = 4;
+        scenario_entries_time(0, s->faults[0].at);
+        scenario_entries_time(0, s->when[0].within);
+        scenario_entries_time(0, s->finally[0].within);
+
+        play(s);
+        scenario_file_free(&s);
+        if (outcome.fired[k] != 1) {
+            fail_msg("%s did not happen", fault_word(k));
         }
     }
 }
@@ -133,7 +194,8 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_sim_seeds__what_was_found_once_stays_away_2),
     cmocka_unit_test(test_sim_seeds__what_was_found_once_stays_away_3),
     cmocka_unit_test(test_sim_seeds__nothing_fails_without_faults),
-    cmocka_unit_test(test_sim_seeds__one_seed_is_one_case_and_one_digest),
+    cmocka_unit_test(test_sim_seeds__a_seed_and_its_printed_file_have_one_digest),
+    cmocka_unit_test(test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_faults),
     cmocka_unit_test(test_sim_seeds__every_kind_of_fault_happens),
 };
 

@@ -1,14 +1,16 @@
 /* sim. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/verdicts.h"
+#include "cluster/control/scenario/chaos_draw.h"
 #include "cluster/control/scenario/pool.h"
+#include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_shrink.h"
 #include "cluster/control/scenario/sim_seed.h"
-#include "cluster/control/scenario/sim_shrink.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/minmax.h"
 #include "node/base/nearest.h"
 #include "node/base/plant.h"
 #include "node/base/plural.h"
@@ -28,6 +30,7 @@
 static struct {
     const char *seeds, *shrink, *jobs, *profile, *faults, *faults_max, *only, *traffic, *report,
         *scenario, *trigger, *target, *topology, *plant;
+    bool print;
 } words;
 
 struct failure {
@@ -62,8 +65,12 @@ static void run_seed(void *context, uint64_t piece, void *ret_result)
 {
     const struct range *r = context;
     struct played *p = ret_result;
+    struct sim_seed_case c;
+    sim_seed_case_init(&r->ask, r->first + piece, &c);
+    sim_seed_play(&r->ask, &c.scenario, r->first + piece, &p->outcome);
+    sim_seed_case_deinit(&c);
+
     struct rusage used;
-    sim_seed_play(&r->ask, r->first + piece, &p->outcome);
     p->memory_kib = getrusage(RUSAGE_SELF, &used) == 0 ? (uint64_t)used.ru_maxrss : 0;
 }
 
@@ -71,10 +78,7 @@ static void run_seed(void *context, uint64_t piece, void *ret_result)
 
 static struct failure *add_failure(struct range *r, uint64_t seed)
 {
-    if (r->failures_n == r->failures_cap) {
-        r->failures_cap = r->failures_cap == 0 ? 64 : 2 * r->failures_cap;
-        r->failures = memory_more(r->failures, r->failures_cap, sizeof r->failures[0]);
-    }
+    r->failures = memory_grow(r->failures, r->failures_n, &r->failures_cap, sizeof r->failures[0]);
     struct failure *f = &r->failures[r->failures_n++];
     *f = (struct failure){.seed = seed};
     return f;
@@ -157,9 +161,10 @@ static void seed_done(void *context, uint64_t piece, const void *result, const c
     } else {
         r->digests[piece] = p->outcome.digest;
         add_outcome(r, &p->outcome);
-        r->memory_kib = p->memory_kib > r->memory_kib ? p->memory_kib : r->memory_kib;
+        r->memory_kib = max(r->memory_kib, p->memory_kib);
         f = add_failed(r, r->first + piece, &p->outcome);
     }
+
     if (f != NULL && r->failures_n <= SHOWN_MAX) {
         tell_failure(r, f);
     }
@@ -202,17 +207,18 @@ static size_t find_missing(const struct range *r, struct minimum *ret, size_t ca
         {"calls preserved", r->counts[EVENT_CALL_PRESERVED], r->n / 10},
         {"snapshots of the registry", r->counts[EVENT_RAFT_SNAPSHOT], r->n / 10},
     };
-    size_t n = 0;
     if (r->n < VOID_FROM || r->ask.scenario != NULL) {
         return 0;
     }
+
+    size_t n = 0;
     for (size_t i = 0; i < sizeof all / sizeof all[0] && n < cap; i++) {
         if (all[i].seen < all[i].wanted) {
             ret[n++] = all[i];
         }
     }
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT && n < cap; k++) {
-        if ((r->ask.kinds & SIM_SWARM_KIND(k)) != 0 && r->fired[k] < r->n / VOID_FROM) {
+        if ((r->ask.kinds & CHAOS_DRAW_KIND(k)) != 0 && r->fired[k] < r->n / VOID_FROM) {
             ret[n++] = (struct minimum){fault_word(k), r->fired[k], r->n / VOID_FROM};
         }
     }
@@ -253,6 +259,7 @@ static void say_json(const struct range *r, double wall_s, const struct minimum 
                                                (json_int_t)missing[i].seen, "wanted",
                                                (json_int_t)missing[i].wanted));
     }
+
     table_json(json_pack("{s:i, s:I, s:I, s:o, s:f, s:f, s:o, s:I, s:I, s:I, s:I, s:I, s:I, s:I, "
                          "s:I, s:s, s:o, s:o}",
                          "schema", 1, "seeds", (json_int_t)r->n, "first", (json_int_t)r->first,
@@ -293,17 +300,25 @@ static void say(const struct range *r, double wall_s, const struct minimum *miss
 
 /* -- The command line. -- */
 
-static void read_seeds(struct range *r)
+static void read_seeds(struct range *r, bool json)
 {
     const char *text = words.shrink != NULL ? words.shrink : words.seeds;
+    if (text == NULL && r->ask.scenario != NULL && r->ask.scenario->seed[0] != '\0') {
+        text = r->ask.scenario->seed;
+    }
     if (text == NULL) {
         exit(outcome_error(OUTCOME_USAGE, "rehome sim --seeds 1..100",
                            "sim needs --seeds A..B: which clusters to draw"));
     }
+
     r->n = verdicts_seeds(text, "rehome sim --seeds 1..100", &r->first);
     if (words.shrink != NULL && (r->n != 1 || words.seeds != NULL)) {
         exit(outcome_error(OUTCOME_USAGE, "rehome sim --shrink 42",
                            "--shrink takes one seed, instead of --seeds"));
+    }
+    if (words.print && (r->n != 1 || words.shrink != NULL || json)) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome sim --seeds 42 --print",
+                           "--print prints the scenario of one seed, as YAML"));
     }
 }
 
@@ -315,28 +330,36 @@ static uint32_t read_only(const char *text)
     while (*text != '\0') {
         size_t len = strcspn(text, ",");
         snprintf(word, sizeof word, "%.*s", (int)len, text);
-        only |= 1u << (options_number("--only", word, 1, SIM_SWARM_FAULTS_MAX) - 1);
-        text += len + (text[len] == ',' ? 1 : 0);
+        only |= 1u << (options_number("--only", word, 1, CHAOS_DRAW_SEED_FAULTS_MAX) - 1);
+        text += len;
+        if (*text == ',') {
+            text++;
+        }
     }
     return only;
 }
 
-/* What leaves something of a seed out. */
-static void read_less(struct sim_seed *s)
+/* The options that choose among a seed's faults and traffic. */
+static void read_selection(struct sim_seed *s)
 {
-    s->faults_max = words.faults_max != NULL
-                        ? options_number("--faults-max", words.faults_max, 0, SIM_SWARM_FAULTS_MAX)
-                        : SIM_SWARM_FAULTS_MAX;
-    s->only = words.only != NULL ? read_only(words.only) : SIM_SWARM_EVERY;
-    s->traffic = words.traffic != NULL ? options_number("--traffic", words.traffic, 0, 100) : 100;
-}
+    s->kinds = CHAOS_DRAW_SEED_KINDS;
+    s->faults_max = SIM_SEED_ALL;
+    s->only = SIM_SEED_ALL;
+    s->traffic = 100;
 
-static void read_faults(const char *text, struct range *r)
-{
-    _Static_assert(SIM_SWARM_KIND(FAULT_CRASH) == 1u << FAULT_CRASH >> 1, "they count from 0");
-    r->ask.kinds = text != NULL ? verdicts_kinds(text, "rehome sim --seeds 1..100 --faults") >> 1
-                                : SIM_SWARM_ALL;
-    r->ask.kinds_text = text;
+    if (words.faults != NULL) {
+        s->kinds = verdicts_kinds(words.faults, "rehome sim --seeds 1..100 --faults");
+    }
+    if (words.faults_max != NULL) {
+        s->faults_max =
+            options_number("--faults-max", words.faults_max, 0, CHAOS_DRAW_SEED_FAULTS_MAX);
+    }
+    if (words.only != NULL) {
+        s->only = read_only(words.only);
+    }
+    if (words.traffic != NULL) {
+        s->traffic = options_number("--traffic", words.traffic, 0, 100);
+    }
 }
 
 /* Only where bugs can be planted. */
@@ -364,6 +387,7 @@ static int run_range(struct range *r, uint32_t jobs, const struct options *o)
     ASSERT(r->n > 0);
     r->digests = memory_new(r->n, sizeof r->digests[0]);
     r->bar = isatty(STDERR_FILENO) != 0 && !o->quiet;
+
     tick_catch_interrupts();
     draw_bar(r);
     bool whole = pool_run(&(struct pool_work){.context = r,
@@ -375,10 +399,13 @@ static int run_range(struct range *r, uint32_t jobs, const struct options *o)
                                               .done = seed_done,
                                               .stop = interrupted});
     clear_bar(r);
-    if (!whole) {
-        return tick_interrupted() ? OUTCOME_INTERRUPTED
-                                  : outcome_error(OUTCOME_EXISTS, NULL, "no more processes");
+    if (!whole && tick_interrupted()) {
+        return OUTCOME_INTERRUPTED;
     }
+    if (!whole) {
+        return outcome_error(OUTCOME_EXISTS, NULL, "no more processes");
+    }
+
     double wall_s = (double)(tick_now_us() - began) / 1e6;
     size_t n = find_missing(r, missing, sizeof missing / sizeof missing[0]);
     if (r->failures_n > SHOWN_MAX) {
@@ -390,6 +417,25 @@ static int run_range(struct range *r, uint32_t jobs, const struct options *o)
         say(r, wall_s, missing, n);
     }
     return r->failures_n > 0 || n > 0 ? OUTCOME_NO : OUTCOME_DONE;
+}
+
+/* Print the scenario that the seed plays, with the options worked in. */
+static int print_scenario(const struct sim_seed *ask, uint64_t seed)
+{
+    if (ask->topology != NULL || words.trigger != NULL ||
+        (ask->scenario != NULL && ask->profile != NULL)) {
+        return outcome_error(OUTCOME_USAGE, "rehome sim --help",
+                             "--print cannot put --topology, --trigger or --profile into the file "
+                             "of a scenario");
+    }
+
+    struct sim_seed_case c;
+    sim_seed_case_init(ask, seed, &c);
+    snprintf(c.scenario.seed, sizeof c.scenario.seed, "%" PRIu64, seed);
+    puts("# `rehome sim --scenario FILE` plays it.");
+    scenario_file_print(stdout, &c.scenario);
+    sim_seed_case_deinit(&c);
+    return OUTCOME_DONE;
 }
 
 /* Open the scenario that is asked for, if one is. */
@@ -405,6 +451,7 @@ static void read_scenario(struct scenario_all *all, struct range *r)
         }
         return;
     }
+
     outcome_need(scenario_open(words.scenario, all, &r->ask.scenario));
     if (words.topology != NULL) {
         outcome_need(scenario_suits_file(r->ask.scenario, words.topology));
@@ -417,7 +464,8 @@ static void read_scenario(struct scenario_all *all, struct range *r)
 
 const struct options_spec command_sim_spec = {
     .examples = "rehome sim --seeds 1..100\nrehome sim --seeds 7 --faults crash,hang --report "
-                ".\nrehome sim --shrink 7\nrehome sim --scenario subscriber-fails --seeds 1..10",
+                ".\nrehome sim --shrink 7\nrehome sim --seeds 7 --print >seed.yaml\n"
+                "rehome sim --scenario subscriber-fails --seeds 1..10",
     .lacks = OPTIONS_CLUSTER | OPTIONS_NO_WAIT,
     .doc = "Whole clusters in virtual time: the same code, no root, no network.",
     .rows = {
@@ -434,6 +482,7 @@ const struct options_spec command_sim_spec = {
          "find the fewest faults and the least traffic that make it fail; with --scenario, the "
          "fewest of its list",
          NULL, &words.shrink},
+        {"print", 0, NULL, "print the seed's scenario file, and play nothing", &words.print, NULL},
         {"scenario", 0, "NAME",
          "play this scenario, or a file of your own (./mine.yaml), instead of drawn faults", NULL,
          &words.scenario},
@@ -452,21 +501,29 @@ int command_sim(const struct options *o, struct view *view)
     (void)view;
     static struct range r;
     struct scenario_all all = {0};
-    uint32_t jobs = options_jobs(words.jobs);
-    read_seeds(&r);
-    read_less(&r.ask);
-    r.ask.report = words.report;
-    r.ask.plant = words.plant;
-    r.ask.alone = r.n == 1;
-    r.ask.quiet = o->quiet;
-    r.ask.profile = words.profile;
+    const uint32_t jobs = options_jobs(words.jobs);
+
+    r.ask = (struct sim_seed){.profile = words.profile,
+                              .kinds_text = words.faults,
+                              .report = words.report,
+                              .plant = words.plant,
+                              .quiet = o->quiet};
     (void)options_choice("profile", words.profile, "lab|srnd");
-    read_faults(words.faults, &r);
+    read_selection(&r.ask);
     read_plant(words.plant);
     read_scenario(&all, &r);
-    int code = words.shrink != NULL ? (r.ask.scenario != NULL ? scenario_shrink : sim_shrink)(
-                                          &r.ask, r.first, jobs, o->json, o->quiet)
-                                    : run_range(&r, jobs, o);
+    read_seeds(&r, o->json);
+    r.ask.alone = r.n == 1;
+
+    int code = OUTCOME_DONE;
+    if (words.print) {
+        code = print_scenario(&r.ask, r.first);
+    } else if (words.shrink != NULL) {
+        code = scenario_shrink(&r.ask, r.first, jobs, o->json);
+    } else {
+        code = run_range(&r, jobs, o);
+    }
+
     scenario_free(&all);
     free(r.digests);
     free(r.failures);

@@ -1,14 +1,22 @@
 #include "cluster/control/scenario/chaos_draw.h"
 
+#include "cluster/control/cluster/cut_parts.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
+#include "cluster/control/scenario/scenario_site.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/sim/sim_topology.h"
 #include "node/base/members.h"
+#include "node/base/minmax.h"
 #include "node/base/rand.h"
 
+#include <inttypes.h>
 #include <string.h>
 
+#define S              INT64_C(1000000)
 #define ONE_OF(d, ...) one_of(d, (const char *const[]){__VA_ARGS__, NULL})
+
+_Static_assert(FAULT_COUNT <= 32, "a set of fault kinds has 32 bits");
 
 /* Room for one fault at a time, at a process of a kind. */
 struct lane {
@@ -16,13 +24,38 @@ struct lane {
     int64_t free_us;
 };
 
+/* The phases of a harsh draw, in one profile. */
+struct tempo {
+    const char *profile;
+    int64_t warm_us, faults_us;
+    int64_t settle_us;               /* after the bounds of the judges */
+    int64_t shortest_us, longest_us; /* of one fault */
+    uint32_t lookups;                /* a second */
+};
+
 struct draw {
+    const struct chaos_wish *wish;
     const struct topology *topology;
+    const struct tempo *harsh; /* NULL: the faults keep to the lanes */
     struct rand_state rand;
     struct lane lanes[MEMBERS_VOTERS_MAX + 2];
     uint32_t lanes_n;
     uint32_t deck; /* the kinds that were not dealt yet */
 };
+
+static bool one_in(struct draw *d, uint32_t n)
+{
+    return rand_below(&d->rand, n) == 0;
+}
+
+static const char *one_of(struct draw *d, const char *const *words)
+{
+    size_t n = 1;
+    while (words[n] != NULL) {
+        n++;
+    }
+    return words[rand_below(&d->rand, n)];
+}
 
 static uint32_t count(const struct topology *t, enum proc_kind kind)
 {
@@ -33,12 +66,15 @@ static uint32_t count(const struct topology *t, enum proc_kind kind)
     return n;
 }
 
+/* -- Which kind. -- */
+
 static void make_lanes(struct draw *d, bool lose_quorum)
 {
     const uint32_t voters = members_count(members_first(d->topology).voters);
     while (d->lanes_n < (lose_quorum ? voters : (voters - 1) / 2)) {
         d->lanes[d->lanes_n++].of = PROC_NODE;
     }
+
     if (count(d->topology, PROC_PG) > 0) {
         d->lanes[d->lanes_n++].of = PROC_PG;
     }
@@ -49,18 +85,27 @@ static void make_lanes(struct draw *d, bool lose_quorum)
 
 static bool fits(const struct draw *d, enum fault_kind kind, enum proc_kind of)
 {
-    return kind == FAULT_PRIVATE ? of != PROC_NODE && count(d->topology, of) > 1
-                                 : of == PROC_NODE || !fault_needs_node(kind);
+    /* The fleet's call log is the witness of the ledger, so a fleet must stay alive. */
+    if (of == PROC_FLEET) {
+        return kind == FAULT_CLOCK;
+    }
+    if (kind == FAULT_PRIVATE) {
+        return of != PROC_NODE && count(d->topology, of) > 1;
+    }
+    return of == PROC_NODE || !fault_needs_node(kind);
 }
 
 uint32_t chaos_draw_kinds(const struct topology *t, bool lose_quorum)
 {
     struct draw d = {.topology = t};
-    uint32_t kinds = 0;
     make_lanes(&d, lose_quorum);
+
+    uint32_t kinds = 0;
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         for (uint32_t i = 0; i < d.lanes_n; i++) {
-            kinds |= fits(&d, k, d.lanes[i].of) ? CHAOS_DRAW_KIND(k) : 0;
+            if (fits(&d, k, d.lanes[i].of)) {
+                kinds |= CHAOS_DRAW_KIND(k);
+            }
         }
     }
     return kinds;
@@ -77,45 +122,21 @@ static uint32_t range_of(uint64_t kinds)
     return end;
 }
 
-static enum fault_kind deal(struct draw *d, uint32_t kinds)
+static enum fault_kind deal(struct draw *d)
 {
+    if (d->deck == 0) {
+        d->deck = d->wish->kinds;
+    }
+
     enum fault_kind kind = FAULT_NONE;
-    d->deck = d->deck != 0 ? d->deck : kinds;
     while ((d->deck & CHAOS_DRAW_KIND(kind)) == 0) {
-        kind = (enum fault_kind)rand_below(&d->rand, range_of(kinds));
+        kind = (enum fault_kind)rand_below(&d->rand, range_of(d->wish->kinds));
     }
     d->deck &= ~CHAOS_DRAW_KIND(kind);
     return kind;
 }
 
-/* The one that is free first; of several that are, any, and rather a node than a controller. */
-static struct lane *choose_lane(struct draw *d, enum fault_kind kind, int64_t at_us)
-{
-    struct lane *best = NULL;
-    int64_t best_us = INT64_MAX;
-    for (struct lane *l = d->lanes; l < d->lanes + d->lanes_n; l++) {
-        int64_t luck = rand_between(&d->rand, 0,
-                                    l->of == PROC_NODE ? 500
-                                    : l->of == PROC_PG ? 350
-                                                       : 250);
-        int64_t us = (l->free_us > at_us ? l->free_us : at_us) - luck;
-        if (fits(d, kind, l->of) && us < best_us) {
-            best = l;
-            best_us = us;
-        }
-    }
-    ASSERT(best != NULL);
-    return best;
-}
-
-static const char *one_of(struct draw *d, const char *const *words)
-{
-    size_t n = 1;
-    while (words[n] != NULL) {
-        n++;
-    }
-    return words[rand_below(&d->rand, n)];
-}
+/* -- Whom. -- */
 
 /* A role, and one that it speaks with. */
 struct aim {
@@ -131,39 +152,100 @@ static struct aim draw_aim(struct draw *d, enum proc_kind of)
         {"pg:active", "pg:ctimanager"}, {"pg:active", "controller:A"}, {"pg:standby", "rest"}};
     static const struct aim controllers[] = {{"controller:A", "pg:active"},
                                              {"controller:B", "pg:active"}};
-    const bool several = count(d->topology, of) > 1, pg = count(d->topology, PROC_PG) > 0;
-    return of == PROC_NODE ? nodes[rand_below(&d->rand, !several ? 1
-                                                        : pg     ? 6
-                                                                 : 5)]
-           : of == PROC_PG ? sides[rand_below(&d->rand, several ? 3 : 2)]
-                           : controllers[rand_below(&d->rand, several ? 2 : 1)];
+
+    /* The later rows of each table need more processes. */
+    const bool several = count(d->topology, of) > 1;
+    if (of == PROC_PG) {
+        return sides[rand_below(&d->rand, several ? 3 : 2)];
+    }
+    if (of == PROC_ICM) {
+        return controllers[rand_below(&d->rand, several ? 2 : 1)];
+    }
+
+    uint32_t rows = 1;
+    if (several) {
+        rows = count(d->topology, PROC_PG) > 0 ? 6 : 5;
+    }
+    return nodes[rand_below(&d->rand, rows)];
 }
 
-static void draw_whom(struct draw *d, enum proc_kind of, struct scenario_entry *e)
+static void aim_at_role(struct draw *d, enum proc_kind of, struct scenario_entry *e)
 {
     struct aim aim = draw_aim(d, of);
     if (fault_row(e->fault)->meets == FAULT_MEETS_SERVICE) {
-        bool cti = count(d->topology, PROC_PG) > 0 && rand_below(&d->rand, 2) == 0;
-        e->service = cti ? SERVICE_CTIMANAGER : SERVICE_CALLMANAGER;
-        aim.role = cti ? "pg:ctimanager" : "phones:callmanager";
+        aim.role = "phones:callmanager";
+        e->service = SERVICE_CALLMANAGER;
+        if (count(d->topology, PROC_PG) > 0 && one_in(d, 2)) {
+            aim.role = "pg:ctimanager";
+            e->service = SERVICE_CTIMANAGER;
+        }
     }
     if (!fault_has_parts(e->fault)) {
         snprintf(e->target, sizeof e->target, "%s", aim.role);
         return;
     }
-    aim.partner = ONE_OF(d, aim.partner, "rest");
-    if (e->fault == FAULT_PRIVATE) {
-        aim = of == PROC_PG ? (struct aim){"pg:active", "pg:standby"}
-                            : (struct aim){"controller:A", "controller:B"};
+
+    aim.partner = ONE_OF(d, aim.partner, CUT_PARTS_REST);
+    if (e->fault == FAULT_PRIVATE && of == PROC_PG) {
+        aim = (struct aim){"pg:active", "pg:standby"};
+    } else if (e->fault == FAULT_PRIVATE) {
+        aim = (struct aim){"controller:A", "controller:B"};
+    } else if (e->fault == FAULT_ONE_WAY && one_in(d, 2)) {
+        aim = (struct aim){aim.partner, aim.role};
     }
-    const bool deaf = e->fault == FAULT_ONE_WAY && rand_below(&d->rand, 2) == 0;
-    snprintf(e->sides, sizeof e->sides, "%s / %s", deaf ? aim.partner : aim.role,
-             deaf ? aim.role : aim.partner);
-    e->reject = e->fault == FAULT_PARTITION && rand_below(&d->rand, 4) == 0;
+
+    snprintf(e->sides, sizeof e->sides, "%s / %s", aim.role, aim.partner);
+    e->reject = e->fault == FAULT_PARTITION && one_in(d, 4);
 }
 
+static const struct topology_proc *other_side(const struct topology *t,
+                                              const struct topology_proc *p)
+{
+    for (const struct topology_proc *other = t->procs; other < t->procs + t->procs_n; other++) {
+        if (other != p && other->kind == p->kind && other->pair == p->pair) {
+            return other;
+        }
+    }
+    UNREACHABLE("a private network is drawn only for a pair");
+}
+
+/* Cut a process off, alone or with about a quarter of the others. */
+static void cut_off(struct draw *d, const struct topology_proc *p, struct scenario_entry *e)
+{
+    const struct topology *t = d->topology;
+    const bool alone = one_in(d, 2);
+    uint32_t rest = t->procs_n - 1;
+
+    /* The names of a drawn site are short enough for all of them to fit. */
+    char *end = stpcpy(e->sides, p->name);
+    for (const struct topology_proc *other = t->procs; other < t->procs + t->procs_n; other++) {
+        if (!alone && other != p && rest > 1 && one_in(d, 4)) {
+            end = stpcpy(stpcpy(end, ","), other->name);
+            rest--;
+        }
+    }
+    (void)stpcpy(end, " / " CUT_PARTS_REST);
+}
+
+static void aim_at_process(struct draw *d, const struct topology_proc *p, struct scenario_entry *e)
+{
+    if (e->fault == FAULT_PRIVATE) {
+        snprintf(e->sides, sizeof e->sides, "%s / %s", p->name, other_side(d->topology, p)->name);
+    } else if (fault_row(e->fault)->meets == FAULT_MEETS_PARTS) {
+        cut_off(d, p, e);
+    } else {
+        snprintf(e->target, sizeof e->target, "%s", p->name);
+    }
+
+    if (fault_row(e->fault)->meets == FAULT_MEETS_SERVICE) {
+        e->service = one_in(d, 2) ? SERVICE_CALLMANAGER : SERVICE_CTIMANAGER;
+    }
+}
+
+/* -- How strong. -- */
+
 /* "" is no dose, and so that part is left out. */
-static void draw_dose(struct draw *d, struct scenario_entry *e)
+static void draw_usual_dose(struct draw *d, struct scenario_entry *e)
 {
     static const char *const doses[DOSE_PARTS][7] = {
         [DOSE_LATENCY] = {"10ms", "20ms", "50ms", "80ms"},
@@ -173,12 +255,113 @@ static void draw_dose(struct draw *d, struct scenario_entry *e)
         [DOSE_SKEW] = {"+3s", "-3s", "+2m", "-2m", "+1h", "-1h"},
         [DOSE_CPU] = {"1%", "2%", "5%"},
         [DOSE_MEMORY] = {"0", "64k", "1m"}};
+
     for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
         if ((dose_parts(e->fault) >> p & 1) != 0) {
             (void)dose_set(&e->dose, p, one_of(d, doses[p]));
         }
     }
 }
+
+static void set_dose(struct scenario_entry *e, enum dose_part part, int64_t thousandths,
+                     const char *unit)
+{
+    char text[2 * DOSE_LEN];
+    snprintf(text, sizeof text, "%s%" PRId64 ".%03" PRId64 "%s", thousandths < 0 ? "-" : "",
+             imaxabs(thousandths) / 1000, imaxabs(thousandths) % 1000, unit);
+
+    const bool valid = dose_set(&e->dose, part, text);
+    ASSERT(valid);
+}
+
+static void draw_any_dose(struct draw *d, struct scenario_entry *e)
+{
+    if (e->fault == FAULT_SLOW) {
+        const int64_t latency_us = rand_between(&d->rand, 1000, 80000);
+        set_dose(e, DOSE_LATENCY, latency_us, "ms");
+        set_dose(e, DOSE_JITTER, latency_us / 2, "ms");
+        set_dose(e, DOSE_LOSS, rand_between(&d->rand, 0, 3000), "%");
+    } else if (e->fault == FAULT_DISK_SLOW) {
+        set_dose(e, DOSE_LATENCY, rand_between(&d->rand, 1000, 60000), "ms");
+    } else if (e->fault == FAULT_STARVE_CPU) {
+        set_dose(e, DOSE_CPU, rand_between(&d->rand, 1000, 20000), "%");
+    } else if (e->fault == FAULT_CLOCK) {
+        set_dose(e, DOSE_SKEW, rand_between(&d->rand, -3600 * S, 3600 * S), "ms");
+    } else {
+        draw_usual_dose(d, e);
+    }
+}
+
+/* -- When. -- */
+
+/* The lane that is free first. Among free ones chance decides, with a bias to nodes. */
+static struct lane *choose_lane(struct draw *d, enum fault_kind kind, int64_t at_us)
+{
+    static const int64_t bias[] = {[PROC_NODE] = 500, [PROC_PG] = 350, [PROC_ICM] = 250};
+    struct lane *best = NULL;
+    int64_t best_us = INT64_MAX;
+
+    for (struct lane *l = d->lanes; l < d->lanes + d->lanes_n; l++) {
+        const int64_t us = max(l->free_us, at_us) - rand_between(&d->rand, 0, bias[l->of]);
+        if (fits(d, kind, l->of) && us < best_us) {
+            best = l;
+            best_us = us;
+        }
+    }
+
+    ASSERT(best != NULL);
+    return best;
+}
+
+/* Put the nth fault near its share of the duration. false: no lane is free in time. */
+static bool place_in_lane(struct draw *d, uint32_t nth, struct scenario_entry *e)
+{
+    const struct topology_timers *timers = &d->topology->timers;
+    const int64_t notice_us = timers->phone_keepalive.us * timers->phone_misses;
+    const int64_t share_us = d->wish->duration_us / d->wish->faults;
+
+    int64_t at_us = nth * share_us;
+    if (nth > 0) {
+        at_us += rand_between(&d->rand, -share_us, share_us / 2);
+    }
+    const int64_t lasts_us = rand_between(&d->rand, notice_us / 6, 2 * notice_us);
+    struct lane *lane = choose_lane(d, e->fault, at_us);
+    at_us = max(at_us, lane->free_us);
+    if (at_us > d->wish->duration_us) {
+        return false;
+    }
+
+    lane->free_us = at_us + lasts_us + notice_us / 3;
+    scenario_entries_time(at_us, e->at);
+    scenario_entries_time(lasts_us, e->lasts);
+    aim_at_role(d, lane->of, e);
+    draw_usual_dose(d, e);
+    return true;
+}
+
+/* Put a fault at any time and any process. It ends with the duration at the latest. */
+static void place_anywhere(struct draw *d, struct scenario_entry *e)
+{
+    const int64_t end_us = d->wish->duration_us;
+    const int64_t at_us = rand_between(&d->rand, 0, end_us - d->harsh->shortest_us);
+    const int64_t lasts_us = rand_between(&d->rand, d->harsh->shortest_us, d->harsh->longest_us);
+    scenario_entries_exact_time(at_us, e->at);
+    scenario_entries_exact_time(min(lasts_us, end_us - at_us), e->lasts);
+
+    const struct topology_proc *p = NULL;
+    do {
+        p = &d->topology->procs[rand_below(&d->rand, d->topology->procs_n)];
+    } while (!fits(d, e->fault, p->kind));
+
+    if (p->kind != PROC_FLEET && one_in(d, 2)) {
+        aim_at_role(d, p->kind, e);
+    } else {
+        aim_at_process(d, p, e);
+    }
+    draw_any_dose(d, e);
+}
+
+/* -- The list. -- */
 
 /* In the order of time; of two at one moment the one that was drawn first. */
 static void insert(struct scenario *s, const struct scenario_entry *e)
@@ -190,45 +373,125 @@ static void insert(struct scenario *s, const struct scenario_entry *e)
     s->faults[i] = *e;
 }
 
-static void draw_faults(struct draw *d, const struct chaos_wish *wish, struct scenario *s)
+static void draw_faults(struct draw *d, struct scenario *s)
 {
-    const struct topology_timers *timers = &d->topology->timers;
-    const int64_t notice_us = timers->phone_keepalive.us * timers->phone_misses;
-    const int64_t share_us = wish->duration_us / wish->faults;
-    for (uint32_t i = 0; i < wish->faults; i++) {
-        struct scenario_entry e = {.fault = deal(d, wish->kinds)};
-        int64_t at_us =
-            i * share_us + (i > 0 ? rand_between(&d->rand, -share_us, share_us / 2) : 0);
-        const int64_t lasts_us = rand_between(&d->rand, notice_us / 6, 2 * notice_us);
-        struct lane *lane = choose_lane(d, e.fault, at_us);
-        at_us = lane->free_us > at_us ? lane->free_us : at_us;
-        if (at_us <= wish->duration_us) {
-            lane->free_us = at_us + lasts_us + notice_us / 3;
-            scenario_entries_time(at_us, e.at);
-            scenario_entries_time(lasts_us, e.lasts);
-            draw_whom(d, lane->of, &e);
-            draw_dose(d, &e);
-            insert(s, &e);
+    s->lose_quorum = d->wish->lose_quorum;
+    s->faults = memory_new(d->wish->faults + 1, sizeof s->faults[0]);
+
+    bool cuts = false;
+    for (uint32_t i = 0; i < d->wish->faults; i++) {
+        struct scenario_entry e = {.fault = deal(d)};
+        if (d->harsh != NULL) {
+            place_anywhere(d, &e);
+        } else if (!place_in_lane(d, i, &e)) {
+            continue;
         }
+        insert(s, &e);
+        cuts = cuts || fault_row(e.fault)->place == FAULT_PLACE_CUTS;
+    }
+
+    if (cuts) {
+        scenario_file_drop_local(s);
     }
 }
 
 struct scenario *chaos_draw(const struct chaos_wish *wish, uint64_t seed)
 {
-    struct draw d = {.topology = wish->topology, .rand = {seed}};
     struct scenario *s = scenario_file_frame();
     snprintf(s->topology, sizeof s->topology, "%s", wish->site);
     scenario_entries_time(wish->topology->timers.live_bound.us, s->then[1].within);
-    s->lose_quorum = wish->lose_quorum;
-    s->faults = memory_new(wish->faults, sizeof s->faults[0]);
+
+    struct draw d = {.wish = wish, .topology = wish->topology, .rand = {seed}};
     make_lanes(&d, wish->lose_quorum);
-    draw_faults(&d, wish, s);
-    bool cuts = false;
-    for (uint32_t i = 0; i < s->faults_count; i++) {
-        cuts = cuts || fault_row(s->faults[i].fault)->place == FAULT_PLACE_CUTS;
+    draw_faults(&d, s);
+    return s;
+}
+
+/* -- A seed that draws its site, too. -- */
+
+static const struct tempo *draw_tempo(struct draw *d, const char *profile)
+{
+    static const struct tempo lab = {"lab", 10 * S, 30 * S, 4 * S, S / 5, 8 * S, 4};
+    static const struct tempo srnd = {"srnd", 120 * S, 400 * S, 60 * S, S, 90 * S, 1};
+
+    /* Drawn in any case, so that naming the drawn profile changes nothing. */
+    bool is_srnd = one_in(d, 8);
+    if (profile != NULL) {
+        is_srnd = strcmp(profile, srnd.profile) == 0;
     }
-    if (cuts) {
-        scenario_file_drop_local(s);
+    return is_srnd ? &srnd : &lab;
+}
+
+static void draw_site(struct draw *d, struct scenario_site *ret)
+{
+    struct sim_topology_size size;
+    sim_topology_draw(&d->rand, d->harsh->profile, &size);
+    *ret = (struct scenario_site){.nodes = size.nodes,
+                                  .pg_pairs = size.pairs,
+                                  .controllers = one_in(d, 4) ? 2 : 1,
+                                  .fleets = size.fleets,
+                                  .groups = size.groups,
+                                  .phones = size.phones,
+                                  .agents = size.agents,
+                                  .gateways = size.gateways};
+    memcpy(ret->profile, size.profile, sizeof ret->profile);
+    scenario_site_rate(size.agent_calls_mps, ret->agent_calls_per_second);
+    scenario_site_rate(size.phone_calls_mps, ret->phone_calls_per_second);
+
+    /* The log of such a short run never reaches the usual interval. */
+    if (!one_in(d, 3)) {
+        ret->snapshot_every = (uint32_t)rand_between(&d->rand, 8, 100);
     }
+}
+
+/* About a quarter of the kinds: a seed with all of them would repeat none often enough. Changes of
+ * members are always kept, because they are meant to overlap with the other faults. */
+static uint32_t draw_some_kinds(struct draw *d, uint32_t kinds)
+{
+    uint32_t some = 0;
+    while (kinds != 0 && some == 0) {
+        const uint64_t half = rand_next(&d->rand);
+        some = kinds & (uint32_t)(half & rand_next(&d->rand));
+    }
+    return some | (kinds & (CHAOS_DRAW_KIND(FAULT_REMOVE) | CHAOS_DRAW_KIND(FAULT_REPLACE)));
+}
+
+static void set_phases(const struct tempo *tempo, struct scenario *s)
+{
+    struct topology_timers timers;
+    const enum err err = topology_profile(tempo->profile, &timers);
+    ASSERT(err == ERR_OK);
+    const int64_t home_us = timers.fallback_watch.us + 2 * timers.home_bound.us;
+    const int64_t calm_us = max(home_us, timers.live_bound.us) + tempo->settle_us;
+
+    scenario_entries_time(tempo->warm_us, s->given[0].within);
+    scenario_entries_time(tempo->faults_us, s->when[0].within);
+    scenario_entries_time(calm_us, s->finally[0].within);
+    s->lookups = tempo->lookups;
+}
+
+struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32_t kinds)
+{
+    struct topology *t = memory_new(1, sizeof *t);
+    struct chaos_wish wish = {.topology = t, .lose_quorum = true};
+    /* The world of the run begins with the plain seed, and must get other numbers. */
+    struct draw d = {.wish = &wish, .topology = t, .rand = {seed * 0xd1342543de82ef95 + 1}};
+    d.harsh = draw_tempo(&d, profile);
+
+    struct scenario *s = scenario_file_exact_frame();
+    snprintf(s->name, sizeof s->name, "seed-%" PRIu64, seed);
+    snprintf(s->seed, sizeof s->seed, "%" PRIu64, seed);
+    set_phases(d.harsh, s);
+    draw_site(&d, &s->site);
+    scenario_topology(&s->site, NULL, t);
+
+    wish.duration_us = d.harsh->faults_us;
+    wish.kinds = draw_some_kinds(&d, kinds);
+    if (wish.kinds != 0) {
+        wish.faults = (uint32_t)rand_between(&d.rand, 1, CHAOS_DRAW_SEED_FAULTS_MAX);
+    }
+    draw_faults(&d, s);
+
+    free(t);
     return s;
 }

@@ -1,9 +1,12 @@
-/* chaos_draw: a scenario of random faults, from a seed.
+/* chaos_draw: a scenario of random faults, from a seed, for `rehome chaos` and `rehome sim`.
  *
  * The kinds are dealt like cards, so each comes once before any comes again. A PG side, a
  * controller side and a minority of the nodes may have a fault at the same time. A fault lasts from
  * a sixth to twice the time in which phones notice a silent node, so some are over before any
- * process reacts. */
+ * process reacts.
+ *
+ * A harsh draw is for virtual time. Its faults come at any microsecond and overlap without limit.
+ * Half of them aim at any process by name, and cut off any group; doses take any value. */
 #ifndef CLUSTER_CONTROL_SCENARIO_CHAOS_DRAW_H
 #define CLUSTER_CONTROL_SCENARIO_CHAOS_DRAW_H
 
@@ -11,6 +14,10 @@
 #include "node/base/topology.h"
 
 #define CHAOS_DRAW_KIND(kind) (1u << (kind))
+
+/* Of a seed of `rehome sim`: the most faults, and their kinds unless others are asked for. */
+#define CHAOS_DRAW_SEED_FAULTS_MAX 24
+#define CHAOS_DRAW_SEED_KINDS      (CHAOS_DRAW_KIND(FAULT_CLOCK + 1) - CHAOS_DRAW_KIND(FAULT_CRASH))
 
 struct chaos_wish {
     const struct topology *topology;
@@ -25,5 +32,8 @@ struct chaos_wish {
 uint32_t chaos_draw_kinds(const struct topology *t, bool lose_quorum);
 /* The same wish and seed give the same scenario, which is freed by scenario_file_free. */
 struct scenario *chaos_draw(const struct chaos_wish *wish, uint64_t seed);
+/* As chaos_draw, but the seed also draws the site, its traffic, the number of faults and a few of
+ * `kinds` (0: no faults), and the draw is harsh. `profile` is "lab" or "srnd"; NULL: drawn. */
+struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32_t kinds);
 
 #endif

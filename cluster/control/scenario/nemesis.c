@@ -7,11 +7,12 @@
 #include "cluster/control/scenario/scenario_write.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/figures/fault_words.h"
+#include "node/base/minmax.h"
 
 #include <string.h>
 
 #define POLL_MS  20
-#define AGAIN_US 250000 /* so often a fault that waits is tried, and a write is made */
+#define AGAIN_US 250000 /* between two tries of a waiting fault, and between two writes */
 
 struct nemesis {
     struct scenario_step_stage *st;
@@ -31,19 +32,22 @@ static int64_t now_us(const struct nemesis *n)
 
 static uint64_t core_of(const struct scenario_fault *f)
 {
-    return proc_id_some(f->target) ? UINT64_C(1) << f->target.v
-                                   : fault_words_core(f->cut.from, f->cut.to);
+    if (proc_id_some(f->target)) {
+        return UINT64_C(1) << f->target.v;
+    }
+    return fault_words_core(f->cut.from, f->cut.to);
 }
 
-/* The voters that cannot be counted on while it lasts. */
+/* The voters that cannot be counted on while the fault lasts. */
 static uint64_t silenced_by(const struct scenario_fault *f, uint64_t voters)
 {
     if (proc_id_some(f->target)) {
         return f->service != SERVICE_NONE || f->how == FAULT_CLOCK ? 0 : core_of(f) & voters;
     }
-    return f->cut.net == CUT_PRIVATE || (f->cut.to & voters) == 0
-               ? 0
-               : fault_words_core(f->cut.from & voters, f->cut.to & voters);
+    if (f->cut.net == CUT_PRIVATE || (f->cut.to & voters) == 0) {
+        return 0;
+    }
+    return fault_words_core(f->cut.from & voters, f->cut.to & voters);
 }
 
 /* A node that is back counts when it has a lease again. */
@@ -58,60 +62,116 @@ static bool keeps_quorum(const struct scenario_step_stage *st, const struct scen
     for (uint32_t i = 0; i < st->faults_n; i++) {
         well &= ~silenced_by(&st->faults[i], voters);
     }
+
     const uint64_t lost = silenced_by(f, voters);
     return lost == 0 || members_majority(st->scene->members, well & ~lost);
 }
 
-/* NULL: nothing. */
-static const char *hindrance(const struct scenario_step_stage *st, const struct scenario_fault *f)
+/* Two faults of one process cannot be undone separately. Cuts can, but their effects would mix. */
+static bool collides(const struct scenario_step_stage *st, const struct scenario_fault *f)
 {
     for (uint32_t i = 0; i < st->faults_n; i++) {
-        if ((core_of(&st->faults[i]) & core_of(f)) != 0) {
-            return "has another fault";
+        const struct scenario_fault *other = &st->faults[i];
+        const bool cut = !proc_id_some(f->target) || !proc_id_some(other->target);
+        if ((core_of(other) & core_of(f)) != 0 && !(cut && st->scenario->exact)) {
+            return true;
         }
     }
-    if (fault_row(f->how)->meets == FAULT_MEETS_MEMBERS &&
-        (scene_spare(st->scene, &st->cluster->topology, f->target) ||
-         members_lack(&st->cluster->topology,
-                      members_with(st->scene->members, f->target, MEMBERSHIP_SPARE)) != NULL)) {
-        return "is not a member that the site can do without";
-    }
-    return st->faults_n == SCENARIO_FAULTS_MAX ? "would be one fault too many at a time"
-           : !st->scenario->lose_quorum && !keeps_quorum(st, f) ? "is needed for the quorum"
-                                                                : NULL;
+    return false;
 }
 
-/* Whom it would meet now; OUTCOME_NO: it has to wait; OUTCOME_CONFIG: it never can. */
+static bool can_leave(const struct scenario_step_stage *st, struct proc_id node)
+{
+    const struct topology *t = &st->cluster->topology;
+    return !scene_spare(st->scene, t, node) &&
+           members_lack(t, members_with(st->scene->members, node, MEMBERSHIP_SPARE)) == NULL;
+}
+
+/* Why the fault cannot come now; NULL: it can. */
+static const char *hindrance(const struct scenario_step_stage *st, const struct scenario_fault *f)
+{
+    const struct scenario *s = st->scenario;
+    if (collides(st, f)) {
+        return "has another fault";
+    }
+    if (fault_row(f->how)->meets == FAULT_MEETS_MEMBERS && !s->exact && !can_leave(st, f->target)) {
+        return "is not a member that the site can do without";
+    }
+    if (st->faults_n == SCENARIO_FAULTS_MAX) {
+        return "would be one fault too many at a time";
+    }
+    if (!s->lose_quorum && !keeps_quorum(st, f)) {
+        return "is needed for the quorum";
+    }
+    return NULL;
+}
+
+/* Find the target of an entry. OUTCOME_NO: it has none now; OUTCOME_CONFIG: it does not fit. */
+static int find_target(const struct scenario_step_stage *st, const struct scenario_entry *e,
+                       struct scenario_fault *f)
+{
+    const struct topology *t = &st->cluster->topology;
+    if (e->sides[0] != '\0') {
+        const int code = cut_parts_find(e->sides, t, st->scene, &f->cut.from, &f->cut.to);
+        return code == OUTCOME_DONE ? OUTCOME_DONE : OUTCOME_NO;
+    }
+    if (target_find(e->target, t, st->scene, &f->target) != OUTCOME_DONE) {
+        return OUTCOME_NO;
+    }
+
+    const char *lack = break_lacks(topology_proc_of(t, f->target), e->service, e->fault);
+    if (lack != NULL) {
+        return outcome_error(OUTCOME_CONFIG, NULL, "%s at %s: %s %s", fault_word(e->fault), e->at,
+                             e->target, lack);
+    }
+    return OUTCOME_DONE;
+}
+
+static bool names_a_role(const struct topology *t, const char *whom)
+{
+    char words[SCENARIO_TEXT_LEN];
+    char *rest = words;
+    snprintf(words, sizeof words, "%s", whom);
+
+    for (char *w = strtok_r(rest, " ,/", &rest); w != NULL; w = strtok_r(rest, " ,/", &rest)) {
+        if (strcmp(w, CUT_PARTS_REST) != 0 && !proc_id_some(topology_proc_named(t, w))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The fault that an entry would be now. OUTCOME_NO: it has to wait; OUTCOME_CONFIG: it never can
+ * come. */
 static int aim(const struct scenario_step_stage *st, const struct scenario_entry *e,
                struct scenario_fault *ret)
 {
-    const struct topology *t = &st->cluster->topology;
-    const bool has_parts = fault_has_parts(e->fault);
-    *ret = (struct scenario_fault){.whom = has_parts ? e->sides : e->target,
+    *ret = (struct scenario_fault){.whom = scenario_entries_whom(e),
                                    .how = e->fault,
                                    .service = e->service,
                                    .dose = e->dose,
                                    .cut = {.net = e->fault == FAULT_PRIVATE ? CUT_PRIVATE : e->net,
                                            .one_way = e->fault == FAULT_ONE_WAY,
                                            .reject = e->reject}};
-    st->ways->survey(st->ways->context, st->scene);
-    if ((has_parts ? cut_parts_find(e->sides, t, st->scene, &ret->cut.from, &ret->cut.to)
-                   : target_find(e->target, t, st->scene, &ret->target)) != OUTCOME_DONE) {
-        return OUTCOME_NO;
+
+    /* A query gives each process a turn, which can shift its timers: an exact scenario sends
+     * none that it does not need. */
+    const struct scenario *s = st->scenario;
+    if (!s->exact || !s->lose_quorum || names_a_role(&st->cluster->topology, ret->whom)) {
+        st->ways->survey(st->ways->context, st->scene);
     }
-    const char *lack =
-        has_parts ? NULL : break_lacks(topology_proc_of(t, ret->target), e->service, e->fault);
-    if (lack != NULL) {
-        return outcome_error(OUTCOME_CONFIG, NULL, "%s at %s: %s %s", fault_word(e->fault), e->at,
-                             e->target, lack);
-    }
+    TRY(find_target(st, e, ret));
+
     const char *why = hindrance(st, ret);
-    return why == NULL ? OUTCOME_DONE : outcome_error(OUTCOME_NO, NULL, "%s %s", ret->whom, why);
+    if (why != NULL) {
+        return outcome_error(OUTCOME_NO, NULL, "%s %s", ret->whom, why);
+    }
+    return OUTCOME_DONE;
 }
 
 /* -- Making and undoing. -- */
 
-/* The cluster did not do as it should; the first time is told, and the faults go on. */
+/* Keep the first error of the cluster for the verdict. The faults go on. */
 static void blame(struct nemesis *n)
 {
     if (n->st->why[0] == '\0') {
@@ -126,7 +186,10 @@ static void note_played(struct nemesis *n, const struct scenario_entry *e,
     struct scenario_entry *played = &n->st->played[n->st->played_n++];
     char parts[FAULT_WORDS_TARGET_LEN];
     *played = *e;
-    scenario_entries_time(at_us > n->began_us ? at_us - n->began_us : 0, played->at);
+
+    if (!n->st->scenario->exact) {
+        scenario_entries_time(max(at_us - n->began_us, 0), played->at);
+    }
     if (proc_id_some(f->target)) {
         snprintf(played->target, sizeof played->target, "%s", topology_name(t, f->target));
     } else if (strlen(fault_words_target(t, (const uint64_t[]){f->cut.from, f->cut.to}, parts)) <
@@ -135,34 +198,55 @@ static void note_played(struct nemesis *n, const struct scenario_entry *e,
     }
 }
 
+/* When a fault that is made now ends. */
+static int64_t end_of(const struct nemesis *n, const struct scenario_entry *e)
+{
+    if (n->st->scenario->exact) {
+        return n->began_us + scenario_entries_us(e->at) + scenario_entries_us(e->lasts);
+    }
+    return now_us(n) + scenario_entries_us(e->lasts);
+}
+
+static void postpone_or_leave_out(struct nemesis *n, uint32_t i)
+{
+    const struct scenario_entry *e = &n->st->scenario->faults[i];
+    if (now_us(n) < n->began_us + scenario_entries_us(e->at) + n->patience_us) {
+        n->next_us[i] = now_us(n) + AGAIN_US;
+    } else if (!n->st->quiet) {
+        outcome_progress("left out: %s at %s: %s", fault_word(e->fault), e->at, n->why);
+    }
+}
+
 static int try_one(struct nemesis *n, uint32_t i)
 {
     struct scenario_step_stage *st = n->st;
     const struct scenario_entry *e = &st->scenario->faults[i];
+    n->next_us[i] = INT64_MAX;
+
     struct scenario_fault f;
     int64_t at_us = 0;
     int code = aim(st, e, &f);
-    f.until_us = now_us(n) + scenario_entries_us(e->lasts);
-    code = code == OUTCOME_DONE ? st->ways->make(st->ways->context, &f, &at_us) : code;
-    n->next_us[i] = INT64_MAX;
+    if (code == OUTCOME_DONE) {
+        f.until_us = end_of(n, e);
+        code = st->ways->make(st->ways->context, &f, &at_us);
+    }
+
     if (code == OUTCOME_NO || code == OUTCOME_EXISTS || code == OUTCOME_UNREACHABLE) {
-        if (now_us(n) < n->began_us + scenario_entries_us(e->at) + n->patience_us) {
-            n->next_us[i] = now_us(n) + AGAIN_US;
-        } else if (!st->quiet) {
-            outcome_progress("left out: %s at %s: %s", fault_word(e->fault), e->at, n->why);
-        }
+        postpone_or_leave_out(n, i);
         /* An order without an answer may have been obeyed. */
         return f.id != 0 ? st->ways->undo(st->ways->context, &f) : OUTCOME_DONE;
     }
+
     if (code == OUTCOME_DONE || f.id != 0) {
-        f.until_us = now_us(n) + scenario_entries_us(e->lasts);
+        f.until_us = end_of(n, e); /* making it took time */
         st->faults[st->faults_n++] = f;
         note_played(n, e, &f, at_us);
     }
     if (code == OUTCOME_TIMEOUT) {
         blame(n);
+        return OUTCOME_DONE;
     }
-    return code == OUTCOME_TIMEOUT ? OUTCOME_DONE : code;
+    return code;
 }
 
 static void undo_due(struct nemesis *n)
@@ -180,71 +264,146 @@ static void undo_due(struct nemesis *n)
     st->faults_n = left;
 }
 
-/* One at most, so that no end has to wait for many. */
-static int make_due(struct nemesis *n)
+/* The fault that is tried next; the length of the list if none is left. */
+static uint32_t next_fault(struct nemesis *n)
 {
     const uint32_t count = n->st->scenario->faults_count;
     while (n->first < count && n->next_us[n->first] == INT64_MAX) {
         n->first++;
     }
+
     uint32_t next = n->first;
     for (uint32_t i = n->first; i < count; i++) {
-        next = n->next_us[i] < n->next_us[next] ? i : next;
+        if (n->next_us[i] < n->next_us[next]) {
+            next = i;
+        }
     }
-    return next < count && n->next_us[next] <= now_us(n) ? try_one(n, next) : OUTCOME_DONE;
+    return next;
 }
 
-static int play(struct nemesis *n)
+/* Undo all that is due, but make one fault at most, so that no end has to wait for many. */
+static int do_what_is_due(struct nemesis *n)
+{
+    undo_due(n);
+
+    const uint32_t next = next_fault(n);
+    if (next < n->st->scenario->faults_count && n->next_us[next] <= now_us(n)) {
+        return try_one(n, next);
+    }
+    return OUTCOME_DONE;
+}
+
+/* -- Letting time pass. -- */
+
+static int play_with_writes(struct nemesis *n)
 {
     const struct scenario_step_stage *st = n->st;
     const uint32_t others = st->faults_n; /* of earlier steps */
     int64_t write_us = 0, end_us = INT64_MAX;
-    int code = OUTCOME_DONE;
-    for (uint32_t writes = 0; code == OUTCOME_DONE && now_us(n) < end_us;) {
-        undo_due(n);
-        code = make_due(n);
+
+    for (uint32_t writes = 0; now_us(n) < end_us;) {
+        TRY(do_what_is_due(n));
         if (now_us(n) >= write_us) {
             scenario_write_one(st->desk, &st->cluster->topology, writes++);
             fault_lines_tell(&n->ticker, now_us(n));
             write_us = now_us(n) + AGAIN_US;
         }
-        /* What follows from the last one is told, too. */
+
+        /* Go on a little after the last fault, so that its line has its effects. */
         if (end_us == INT64_MAX && n->first == st->scenario->faults_count &&
             st->faults_n == others) {
             end_us = now_us(n) + 2 * st->cluster->topology.timers.phone_keepalive.us;
         }
+
         st->ways->pass_ms(st->ways->context, POLL_MS);
-        code = st->ways->interrupted(st->ways->context) ? OUTCOME_INTERRUPTED : code;
+        if (st->ways->interrupted(st->ways->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
     }
-    return code;
+    return OUTCOME_DONE;
 }
 
-int nemesis_play(struct scenario_step_stage *st, struct duration patience)
+/* When a fault begins or ends next; INT64_MAX: never. */
+static int64_t next_change_us(struct nemesis *n)
+{
+    const struct scenario_step_stage *st = n->st;
+    const uint32_t next = next_fault(n);
+    int64_t us = next < st->scenario->faults_count ? n->next_us[next] : INT64_MAX;
+
+    for (uint32_t i = 0; i < st->faults_n; i++) {
+        if (st->faults[i].until_us != 0) {
+            us = min(us, st->faults[i].until_us);
+        }
+    }
+    return us;
+}
+
+static int play_exactly(struct nemesis *n, int64_t end_us)
+{
+    const struct scenario_step_ways *ways = n->st->ways;
+    for (int64_t us = next_change_us(n); us != INT64_MAX; us = next_change_us(n)) {
+        ways->pass_until(ways->context, us);
+        if (ways->interrupted(ways->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+        TRY(do_what_is_due(n));
+        fault_lines_tell(&n->ticker, now_us(n));
+    }
+
+    ways->pass_until(ways->context, end_us);
+    return ways->interrupted(ways->context) ? OUTCOME_INTERRUPTED : OUTCOME_DONE;
+}
+
+/* -- The step. -- */
+
+static int conclude(const struct nemesis *n, int code)
+{
+    struct scenario_step_stage *st = n->st;
+    const uint32_t count = st->scenario->faults_count;
+    snprintf(st->said, sizeof st->said, "%u of %u", st->played_n, count);
+
+    if (code != OUTCOME_DONE) {
+        memcpy(st->why, n->why, sizeof n->why);
+        return code;
+    }
+    if (st->why[0] != '\0') {
+        return OUTCOME_TIMEOUT;
+    }
+
+    /* Faults that cannot wait collide often, so an exact scenario needs only one. */
+    const uint32_t needed = st->scenario->exact ? min(count, 1u) : (count + 1) / 2;
+    if (st->played_n < needed) {
+        snprintf(st->why, sizeof st->why, "only %u of %u faults found a target: %.100s",
+                 st->played_n, count, n->why);
+        return OUTCOME_NO;
+    }
+    return OUTCOME_DONE;
+}
+
+int nemesis_play(struct scenario_step_stage *st, const struct scenario_step *step)
 {
     const struct scenario *s = st->scenario;
-    struct nemesis n = {.st = st,
-                        .patience_us = patience.us,
-                        .next_us = memory_new(s->faults_count + 1, sizeof(int64_t))};
+    struct nemesis n = {.st = st, .next_us = memory_new(s->faults_count + 1, sizeof(int64_t))};
+    st->played = memory_more(st->played, s->faults_count + 1, sizeof *st->played);
     st->ways->survey(st->ways->context, st->scene);
     fault_lines_init(&n.ticker, st);
+
     n.began_us = now_us(&n);
-    st->played = memory_more(st->played, s->faults_count + 1, sizeof *st->played);
     for (uint32_t i = 0; i < s->faults_count; i++) {
         n.next_us[i] = n.began_us + scenario_entries_us(s->faults[i].at);
     }
+
+    int code = OUTCOME_DONE;
     outcome_keep(n.why, sizeof n.why);
-    int code = play(&n);
+    if (s->exact) {
+        code = play_exactly(&n, n.began_us + scenario_entries_us(step->within));
+    } else {
+        n.patience_us = scenario_step_within(step, &st->cluster->topology).us;
+        code = play_with_writes(&n);
+    }
     outcome_keep(NULL, 0);
+
     fault_lines_end(&n.ticker);
     free(n.next_us);
-    snprintf(st->said, sizeof st->said, "%u of %u", st->played_n, s->faults_count);
-    if (code != OUTCOME_DONE) {
-        memcpy(st->why, n.why, sizeof n.why);
-    }
-    if (code == OUTCOME_DONE && st->why[0] == '\0' && 2 * st->played_n < s->faults_count) {
-        snprintf(st->why, sizeof st->why, "only %u of %u faults found a target: %.100s",
-                 st->played_n, s->faults_count, n.why);
-        return OUTCOME_NO;
-    }
-    return code == OUTCOME_DONE && st->why[0] != '\0' ? OUTCOME_TIMEOUT : code;
+    return conclude(&n, code);
 }

@@ -2,15 +2,19 @@
  * configuration and user data are written.
  *
  * A fault waits while no process has its target role, while its target has another fault, and while
- * it would leave no majority of the nodes unaffected. Later faults go ahead meanwhile. */
+ * it would leave no majority of the nodes unaffected. Later faults go ahead meanwhile.
+ *
+ * In an exact scenario nothing waits and nothing is written, because a write takes time. A fault
+ * begins and ends at its microsecond, or is left out. Cuts may overlap any other fault, and the step
+ * lasts at least its `within`. */
 #ifndef CLUSTER_CONTROL_SCENARIO_NEMESIS_H
 #define CLUSTER_CONTROL_SCENARIO_NEMESIS_H
 
 #include "cluster/control/scenario/scenario_step.h"
 
-/* Play until the last fault is undone; a fault that has waited for `patience` is left out.
+/* Play until the last fault is undone; a fault that has waited for the step's time is left out.
  * OUTCOME_TIMEOUT: a process did not stop or return as expected (`why`). Else as
  * scenario_step_run. */
-MUST_CHECK int nemesis_play(struct scenario_step_stage *stage, struct duration patience);
+MUST_CHECK int nemesis_play(struct scenario_step_stage *stage, const struct scenario_step *step);
 
 #endif

@@ -8,7 +8,9 @@
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_fit.h"
 #include "cluster/control/scenario/scenario_needs.h"
+#include "cluster/control/scenario/scenario_site.h"
 #include "cluster/control/terminal/memory.h"
+#include "cluster/sim/sim_topology.h"
 #include "node/base/nearest.h"
 #include "node/runtime/topology_file.h"
 
@@ -21,7 +23,7 @@ static int by_number(const void *a, const void *b)
 {
     const struct scenario *x = *(struct scenario *const *)a;
     const struct scenario *y = *(struct scenario *const *)b;
-    return x->number < y->number ? -1 : x->number > y->number ? 1 : 0;
+    return (x->number > y->number) - (x->number < y->number);
 }
 
 /* A file that promises nothing is of a release in which that stood in the program. */
@@ -154,6 +156,27 @@ int scenario_save(const struct scenario *s, const char *path)
     return out_file_end(&file, path);
 }
 
+void scenario_topology(const struct scenario_site *site, const char *profile, struct topology *ret)
+{
+    struct sim_topology_size size = {
+        .nodes = site->nodes,
+        .pairs = site->pg_pairs,
+        .controllers = site->controllers,
+        .fleets = site->fleets,
+        .groups = site->groups,
+        .phones = site->phones,
+        .agents = site->agents,
+        .gateways = site->gateways,
+        .agent_calls_mps = scenario_site_mps(site->agent_calls_per_second),
+        .phone_calls_mps = scenario_site_mps(site->phone_calls_per_second),
+        .traffic_seed = site->traffic_seed};
+    snprintf(size.profile, sizeof size.profile, "%s", profile != NULL ? profile : site->profile);
+
+    const enum err err = sim_topology_make(&size, ret);
+    ASSERT(err == ERR_OK);
+    ret->raft.snapshot_every = site->snapshot_every;
+}
+
 /* A topology by its name or its file. */
 static int load_site(const char *name, struct topology *ret)
 {
@@ -167,8 +190,16 @@ int scenario_aim(const struct scenario_all *all, const struct scenario *s, const
                  const char *topology)
 {
     struct topology *t = memory_new(1, sizeof *t);
-    int code = load_site(topology != NULL ? topology : s->topology, t);
-    code = code == OUTCOME_DONE ? target_known(target, t) : code;
+    int code = OUTCOME_DONE;
+    if (topology == NULL && scenario_has_site(s)) {
+        scenario_topology(&s->site, NULL, t);
+    } else {
+        code = load_site(topology != NULL ? topology : s->topology, t);
+    }
+    if (code == OUTCOME_DONE) {
+        code = target_known(target, t);
+    }
+
     for (uint32_t i = 0; i < all->n && code == OUTCOME_DONE; i++) {
         if (all->at[i] == s) {
             snprintf(all->at[i]->target, sizeof all->at[i]->target, "%s", target);
@@ -197,7 +228,9 @@ int scenario_suits_file(const struct scenario *s, const char *topology)
 {
     struct topology *t = memory_new(1, sizeof *t);
     int code = load_site(topology, t);
-    code = code == OUTCOME_DONE ? scenario_suits(s, t) : code;
+    if (code == OUTCOME_DONE) {
+        code = scenario_suits(s, t);
+    }
     free(t);
     return code;
 }

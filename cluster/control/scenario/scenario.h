@@ -28,6 +28,7 @@ struct topology;
 
 #define SCENARIO_MAX         32
 #define SCENARIO_ENTRIES_MAX 3000
+#define SCENARIO_LOOKUPS     10
 #define SCENARIO_TEXT_LEN    200
 #define SCENARIO_PATH_LEN    1024
 
@@ -133,6 +134,16 @@ struct scenario_entry {
     struct dose dose;
 };
 
+/* A cluster described by its sizes (scenario_site.h). */
+struct scenario_site {
+    char profile[NAME_LEN];
+    uint32_t nodes; /* 0: the scenario names a topology instead */
+    uint32_t pg_pairs, controllers, fleets, groups, phones, agents, gateways;
+    char agent_calls_per_second[NAME_LEN], phone_calls_per_second[NAME_LEN];
+    uint64_t traffic_seed;   /* 0: the seed of the run */
+    uint32_t snapshot_every; /* entries of the log; 0: the default */
+};
+
 struct scenario_trigger {
     char name[NAME_LEN];
     enum fault_kind how;
@@ -155,6 +166,7 @@ struct scenario {
     char (*backends)[NAME_LEN];
     uint32_t backends_count;
     char topology[SCENARIO_PATH_LEN]; /* a file, or the name of a delivered one */
+    struct scenario_site site;        /* in place of `topology` */
     char (*needs)[NAME_LEN];          /* of the site (scenario_needs.h) */
     uint32_t needs_count;
     char target[NAME_LEN]; /* a process, or a role (target.h) that is looked up at the fault */
@@ -169,8 +181,21 @@ struct scenario {
     struct scenario_entry *faults; /* in the order of time */
     uint32_t faults_count;
     bool lose_quorum;             /* the faults may affect a majority of the nodes */
+    bool exact;                   /* its times are kept to the microsecond (nemesis.h) */
+    uint32_t lookups;             /* a second, for REG-3; 0: SCENARIO_LOOKUPS */
+    char seed[NAME_LEN];          /* that `rehome sim` plays unless it is given one; may be "" */
     char file[SCENARIO_PATH_LEN]; /* the source file; "": drawn from a seed */
 };
+
+static inline bool scenario_has_site(const struct scenario *s)
+{
+    return s->site.nodes != 0;
+}
+
+static inline uint32_t scenario_lookups(const struct scenario *s)
+{
+    return s->lookups != 0 ? s->lookups : SCENARIO_LOOKUPS;
+}
 
 struct scenario_all {
     uint32_t n;
@@ -191,6 +216,8 @@ MUST_CHECK int scenario_open(const char *word, struct scenario_all *all,
                              const struct scenario **ret);
 /* Write the scenario to a file. Prints any error. */
 MUST_CHECK int scenario_save(const struct scenario *s, const char *path);
+/* The topology of a valid site. `profile` replaces the site's; NULL: it does not. */
+void scenario_topology(const struct scenario_site *site, const char *profile, struct topology *ret);
 /* Give an opened scenario another target. `topology` is the file or delivered topology that it is
  * played on (NULL: the scenario's own), or that of a running cluster. OUTCOME_USAGE: no such
  * target. */

@@ -41,7 +41,18 @@ void scenario_entries_time(int64_t us, char ret[DOSE_LEN])
     snprintf(ret, DOSE_LEN, "%u.%02us", hundredths / 100, hundredths % 100);
 }
 
-/* Answers whether it is said. */
+void scenario_entries_exact_time(int64_t us, char ret[DOSE_LEN])
+{
+    ASSERT(us >= 0 && us <= UINT32_MAX);
+    snprintf(ret, DOSE_LEN, "%u.%03ums", (unsigned)us / 1000, (unsigned)us % 1000);
+}
+
+const char *scenario_entries_whom(const struct scenario_entry *e)
+{
+    return e->target[0] != '\0' ? e->target : e->sides;
+}
+
+/* Returns whether the key is there. */
 static bool judge_key(struct yaml_file *f, uint32_t i, enum fault_kind kind, const char *key,
                       bool may, bool must)
 {
@@ -86,6 +97,23 @@ static void judge_times(struct yaml_file *f, const struct scenario_entry *e, uin
     }
 }
 
+static void judge_entry(struct yaml_file *f, const struct scenario_entry *e, uint32_t i)
+{
+    const enum fault_meets meets = fault_row(e->fault)->meets;
+    const bool service = meets == FAULT_MEETS_SERVICE;
+    /* A slow network with a `target` is all links of that process. */
+    const bool all_links = meets == FAULT_MEETS_NETWORK && e->sides[0] == '\0';
+    const bool has_parts = fault_has_parts(e->fault) && !(all_links && e->target[0] != '\0');
+
+    judge_times(f, e, i);
+    (void)judge_key(f, i, e->fault, "target", !has_parts, !has_parts);
+    (void)judge_key(f, i, e->fault, "sides", has_parts, has_parts);
+    (void)judge_key(f, i, e->fault, "service", service, service);
+    (void)judge_key(f, i, e->fault, "net", e->fault == FAULT_SLOW, false);
+    (void)judge_key(f, i, e->fault, "reject", meets == FAULT_MEETS_PARTS, false);
+    judge_dose(f, e, i);
+}
+
 bool scenario_entries_judge(struct yaml_file *f, const struct scenario *s)
 {
     bool cuts = false;
@@ -98,19 +126,10 @@ bool scenario_entries_judge(struct yaml_file *f, const struct scenario *s)
                            "{step: faults, within: 10s, text: they come and go}",
                            "the list of faults needs one step here that plays it");
     }
+
     for (uint32_t i = 0; i < s->faults_count; i++) {
-        const struct scenario_entry *e = &s->faults[i];
-        const struct fault_row *row = fault_row(e->fault);
-        const bool has_parts = fault_has_parts(e->fault),
-                   service = row->meets == FAULT_MEETS_SERVICE;
-        judge_times(f, e, i);
-        (void)judge_key(f, i, e->fault, "target", !has_parts, !has_parts);
-        (void)judge_key(f, i, e->fault, "sides", has_parts, has_parts);
-        (void)judge_key(f, i, e->fault, "service", service, service);
-        (void)judge_key(f, i, e->fault, "net", e->fault == FAULT_SLOW, false);
-        (void)judge_key(f, i, e->fault, "reject", row->meets == FAULT_MEETS_PARTS, false);
-        judge_dose(f, e, i);
-        cuts = cuts || row->place == FAULT_PLACE_CUTS;
+        judge_entry(f, &s->faults[i], i);
+        cuts = cuts || fault_row(s->faults[i].fault)->place == FAULT_PLACE_CUTS;
     }
     return cuts;
 }

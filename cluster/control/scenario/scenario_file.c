@@ -2,9 +2,11 @@
 
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_needs.h"
+#include "cluster/control/scenario/scenario_site.h"
 #include "node/base/name.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
+#include "node/process/probe.h"
 #include "node/runtime/yaml_print.h"
 #include "node/runtime/yaml_schema.h"
 
@@ -87,12 +89,15 @@ static const cyaml_schema_value_t promise_schema = {
 
 /* `frame` are the flags of the keys that `default_frame` has values for. */
 /* clang-format off */
-#define SCENARIO_FIELDS(frame)                                            \
+#define HEAD_FIELDS(frame)                                                \
     CYAML_FIELD_STRING("name", ALWAYS, struct scenario, name, 1),         \
     CYAML_FIELD_UINT("number", frame, struct scenario, number),           \
     CYAML_FIELD_STRING("title", ALWAYS, struct scenario, title, 1),       \
     LIST(backends, frame, word_schema, 8),                                \
-    CYAML_FIELD_STRING("topology", ALWAYS, struct scenario, topology, 1), \
+    CYAML_FIELD_STRING("topology", MAYBE, struct scenario, topology, 1)
+#define TAIL_FIELDS(frame)                                                \
+    CYAML_FIELD_STRING("seed", MAYBE, struct scenario, seed, 1),          \
+    CYAML_FIELD_UINT("lookups", MAYBE, struct scenario, lookups),         \
     LIST(needs, MAYBE, word_schema, 8),                                   \
     CYAML_FIELD_STRING("target", frame, struct scenario, target, 1),      \
     LIST(triggers, frame, trigger_schema, 8),                             \
@@ -102,8 +107,13 @@ static const cyaml_schema_value_t promise_schema = {
     LIST(then, frame, step_schema, STEPS_MAX),                            \
     LIST(finally, frame, step_schema, STEPS_MAX),                         \
     LIST(promises, MAYBE, promise_schema, PROMISES_MAX),                  \
+    CYAML_FIELD_BOOL("exact", MAYBE, struct scenario, exact),             \
     CYAML_FIELD_BOOL("lose_quorum", MAYBE, struct scenario, lose_quorum), \
-    LIST(faults, MAYBE, scenario_entries_schema, SCENARIO_ENTRIES_MAX),   \
+    LIST(faults, MAYBE, scenario_entries_schema, SCENARIO_ENTRIES_MAX)
+#define SCENARIO_FIELDS(frame)                                                       \
+    HEAD_FIELDS(frame),                                                              \
+    CYAML_FIELD_MAPPING("site", MAYBE, struct scenario, site, scenario_site_fields), \
+    TAIL_FIELDS(frame),                                                              \
     CYAML_FIELD_END
 /* clang-format on */
 
@@ -115,6 +125,14 @@ static const cyaml_schema_value_t scenario_schema = {
 static const cyaml_schema_field_t short_fields[] = {SCENARIO_FIELDS(MAYBE)};
 static const cyaml_schema_value_t short_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, short_fields)};
+
+/* yaml_print knows no nested mapping, so a file is printed in two parts, around its site. */
+static const cyaml_schema_field_t head_fields[] = {HEAD_FIELDS(ALWAYS), CYAML_FIELD_END};
+static const cyaml_schema_field_t tail_fields[] = {TAIL_FIELDS(ALWAYS), CYAML_FIELD_END};
+static const cyaml_schema_value_t head_schema = {
+    CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, head_fields)};
+static const cyaml_schema_value_t tail_schema = {
+    CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, tail_fields)};
 
 /* -- The frame around a list of faults. -- */
 
@@ -131,11 +149,33 @@ static const char default_frame[] =
     "           {step: quiet, within: 60s, text: all calls are over and all records delivered},\n"
     "           {step: settled, within: 20s, text: all nodes hold the same state}]}\n";
 
-struct scenario *scenario_file_frame(void)
+static const char exact_frame[] =
+    "{name: seed, number: 0, title: Random faults on a random site, backends: [local, netns, "
+    "sim],\n"
+    " topology: default, target: leader, exact: true,\n"
+    " triggers: [{name: crash, how: crash, text: for steps of your own that break}],\n"
+    " given: [{step: look_on, within: 1s, text: the cluster has started}],\n"
+    " when: [{step: faults, within: 1s, text: the faults came and went}],\n"
+    " then: [{step: traffic_off, within: 5s, text: no new calls}],\n"
+    " finally: [{step: look_on, within: 1s, text: the bounds for a recovery have passed}]}\n";
+
+static struct scenario *parse_frame(const char *text)
 {
     struct scenario *s = NULL;
-    enum err err = scenario_file_parse("chaos", default_frame, stderr, &s);
+    enum err err = scenario_file_parse("chaos", text, stderr, &s);
     ASSERT(err == ERR_OK);
+    return s;
+}
+
+struct scenario *scenario_file_frame(void)
+{
+    return parse_frame(default_frame);
+}
+
+struct scenario *scenario_file_exact_frame(void)
+{
+    struct scenario *s = parse_frame(exact_frame);
+    s->topology[0] = '\0';
     return s;
 }
 
@@ -394,9 +434,43 @@ static void judge_name(struct yaml_file *f, const char *name)
     }
 }
 
+static void judge_cluster(struct yaml_file *f, const struct scenario *s)
+{
+    const bool named = has_key(f, "topology");
+    if (!has_key(f, "site")) {
+        if (!named) {
+            yaml_file_complain(f, yaml_file_at(f, "topology"), "add `topology: ...`",
+                               "the file has no 'topology'");
+        }
+        return;
+    }
+
+    if (named) {
+        yaml_file_complain(f, yaml_file_at(f, "site"), "leave one of them out",
+                           "the file has both 'topology' and 'site'");
+    }
+    scenario_site_judge(f, &s->site);
+}
+
+static void judge_numbers(struct yaml_file *f, const struct scenario *s)
+{
+    uint64_t seed = 0;
+    if (s->seed[0] != '\0' && !number_read(s->seed, UINT64_MAX - 1, &seed)) {
+        yaml_file_complain(f, yaml_file_at(f, "seed"), "for example 7",
+                           "seed '%s' is not a whole number of 64 bits", s->seed);
+    }
+    if (has_key(f, "lookups") && (s->lookups == 0 || s->lookups > PROBE_RATE_MAX)) {
+        yaml_file_complain(f, yaml_file_at(f, "lookups"), NULL, "lookups must be from 1 to %d",
+                           PROBE_RATE_MAX);
+    }
+}
+
 static enum err judge(struct yaml_file *f, struct scenario *s)
 {
     judge_name(f, s->name);
+    judge_cluster(f, s);
+    judge_numbers(f, s);
+
     bool cuts = judge_phase(f, "given", s->given, s->given_count);
     cuts = judge_phase(f, "when", s->when, s->when_count) || cuts;
     cuts = judge_phase(f, "then", s->then, s->then_count) || cuts;
@@ -472,7 +546,11 @@ enum err scenario_file_parse(const char *path, const char *text, FILE *complaint
 
 void scenario_file_print(FILE *out, const struct scenario *s)
 {
-    yaml_print_mapping(out, &scenario_schema, s);
+    yaml_print_mapping(out, &head_schema, s);
+    if (scenario_has_site(s)) {
+        scenario_site_print(out, &s->site);
+    }
+    yaml_print_mapping(out, &tail_schema, s);
 }
 
 void scenario_file_free(struct scenario **scenario)

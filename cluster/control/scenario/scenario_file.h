@@ -17,7 +17,10 @@ MUST_CHECK enum err scenario_file_parse(const char *path, const char *text, FILE
 /* The scenario of `rehome chaos` without its faults. A file with a list of faults takes from it the
  * keys that it leaves out. The caller frees it. */
 struct scenario *scenario_file_frame(void);
-/* Take `local` out of the backends of that frame, for a scenario that cuts networks. */
+/* The same for a seed of `rehome sim`: an exact scenario that waits for nothing. The caller gives
+ * it a site, and sets the times of its steps. */
+struct scenario *scenario_file_exact_frame(void);
+/* Take `local` out of the backends of such a frame, for a scenario that cuts networks. */
 void scenario_file_drop_local(struct scenario *s);
 /* NULL is accepted. */
 void scenario_file_free(struct scenario **scenario);

@@ -31,6 +31,11 @@ static const char *did_you_mean(struct fit *f, const char *word_or_null)
 /* Load the topology that the scenario names. */
 static bool load_own(struct fit *f, struct topology *ret)
 {
+    if (scenario_has_site(f->scenario)) {
+        scenario_topology(&f->scenario->site, NULL, ret);
+        return true;
+    }
+
     char path[DELIVERED_PATH_MAX];
     const char *name = f->scenario->topology;
     const yaml_node_t *at = yaml_file_at(&f->file, "topology");
@@ -122,11 +127,11 @@ enum err scenario_fit(const struct scenario *s, const struct topology *topology_
                       FILE *complaints)
 {
     struct topology *own = memory_new(1, sizeof *own);
-    struct fit f = {.scenario = s, .own = own, .topology = topology_or_null};
+    struct fit f = {.scenario = s, .own = own};
     enum err err = yaml_file_open(&f.file, s->file, complaints);
     if (err == ERR_OK) {
         if (load_own(&f, own)) {
-            f.topology = f.topology != NULL ? f.topology : own;
+            f.topology = topology_or_null != NULL ? topology_or_null : own;
             judge_target(&f, yaml_file_at(&f.file, "target"), s->target);
             judge_steps(&f, "given", s->given, s->given_count);
             judge_steps(&f, "when", s->when, s->when_count);
@@ -160,7 +165,10 @@ enum err scenario_fit_beside(const struct scenario *s, const struct scenario_all
                                "the number %u is also used by %s", s->number, other->file);
         }
     }
-    err = err == ERR_OK && f.faults > 0 ? ERR_INVALID : err;
+    if (err == ERR_OK && f.faults > 0) {
+        err = ERR_INVALID;
+    }
+
     yaml_file_close(&f);
     return err;
 }

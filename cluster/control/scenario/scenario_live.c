@@ -2,8 +2,10 @@
 
 #include "cluster/control/place/backend.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/minmax.h"
 
 #define SURVEY_MS 500
+#define NAP_MS    100 /* between two looks for an interrupt */
 
 static int64_t now_us(void *context)
 {
@@ -15,6 +17,14 @@ static void pass_ms(void *context, uint32_t ms)
 {
     (void)context;
     tick_sleep_ms(ms);
+}
+
+static void pass_until(void *context, int64_t at_us)
+{
+    (void)context;
+    for (int64_t now = tick_now_us(); now < at_us && !tick_interrupted(); now = tick_now_us()) {
+        tick_sleep_ms((uint32_t)min((at_us - now + 999) / 1000, NAP_MS));
+    }
 }
 
 static bool interrupted(void *context)
@@ -29,17 +39,38 @@ static void survey(void *context, struct scene *ret)
     survey_take(live->desk, live->cluster, SURVEY_MS, ret);
 }
 
+static struct fault fault_of(const struct cluster *cluster, const struct scenario_fault *f)
+{
+    if (proc_id_some(f->target) && f->how != FAULT_SLOW) {
+        return break_process(cluster, f->target, f->service, f->how);
+    }
+
+    struct cut cut = f->cut;
+    if (proc_id_some(f->target)) {
+        const uint64_t all = ((UINT64_C(1) << cluster->topology.procs_n) - 1) << 1;
+        cut.from = UINT64_C(1) << f->target.v;
+        cut.to = all & ~cut.from;
+    }
+
+    struct fault fault = break_network(&cut);
+    if (f->how == FAULT_SLOW) {
+        fault.kind = FAULT_SLOW;
+    }
+    return fault;
+}
+
 static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
 {
     const struct scenario_live *live = context;
-    bool process = proc_id_some(f->target);
-    struct fault fault = process ? break_process(live->cluster, f->target, f->service, f->how)
-                                 : break_network(&f->cut);
-    fault.kind = f->how == FAULT_SLOW ? FAULT_SLOW : fault.kind;
+    if (proc_id_some(f->target) && f->how != FAULT_SLOW) {
+        TRY(break_possible(live->cluster, f->service, f->how));
+    } else {
+        TRY(backend_cuts(live->cluster, "a scenario that cuts networks"));
+    }
+
+    struct fault fault = fault_of(live->cluster, f);
     fault.dose = f->dose;
-    int code = process ? break_possible(live->cluster, f->service, f->how)
-                       : backend_cuts(live->cluster, "a scenario that cuts networks");
-    code = code == OUTCOME_DONE ? break_make(live->desk, live->cluster, &fault) : code;
+    const int code = break_make(live->desk, live->cluster, &fault);
     f->id = fault.id;
     *ret_t0_us = fault.at_us;
     return code;
@@ -65,6 +96,7 @@ struct scenario_step_ways scenario_live(struct scenario_live *live)
     return (struct scenario_step_ways){.context = live,
                                        .now_us = now_us,
                                        .pass_ms = pass_ms,
+                                       .pass_until = pass_until,
                                        .interrupted = interrupted,
                                        .survey = survey,
                                        .make = make,

@@ -149,6 +149,7 @@ int scenario_phases_keep(const struct scenario_phases *p, const char *run_folder
     if (whole == NULL) {
         return OUTCOME_DONE;
     }
+    played.site = (struct scenario_site){.nodes = 0};
     played.faults = p->stage.played;
     played.faults_count = p->stage.played_n;
     snprintf(played.topology, sizeof played.topology, "%s/" SCENARIO_PLAYED_ON, whole);

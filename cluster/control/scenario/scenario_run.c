@@ -5,12 +5,14 @@
 #include "cluster/control/cluster/membership.h"
 #include "cluster/control/cluster/narrate.h"
 #include "cluster/control/place/delivered.h"
+#include "cluster/control/place/out_file.h"
 #include "cluster/control/place/owner.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/place/run_folder.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/scenario_live.h"
 #include "cluster/control/scenario/scenario_phases.h"
+#include "cluster/control/scenario/topology_text.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
@@ -30,13 +32,13 @@
 #include <unistd.h>
 
 #define FLEET_STOP_MS 5000
-#define LOOKUPS_PER_S 10 /* while a run lasts: what REG-3 is judged by */
 #define LOOKUPS_MS    3000
 
 struct run {
     const struct scenario_run_options *options;
     const struct workdir *workdir;
     char folder[WORKDIR_PATH_MAX];
+    char site_file[WORKDIR_PATH_MAX + NAME_LEN]; /* "": the scenario's `site` is not used */
     struct cluster cluster;
     struct operator_desk *desk;
     struct scene scene;
@@ -108,6 +110,28 @@ static int start_here(struct run *r)
     return code;
 }
 
+/* Processes need a topology file, so the scenario's `site` becomes one in the folder of the run. */
+static int write_site(struct run *r)
+{
+    struct topology *t = memory_new(1, sizeof *t);
+    struct out_file file;
+    scenario_topology(&r->options->scenario->site, NULL, t);
+    topology_text_write(out_file_begin(&file), t);
+    free(t);
+
+    snprintf(r->site_file, sizeof r->site_file, "%s/site.yaml", r->folder);
+    return out_file_end(&file, r->site_file);
+}
+
+/* The file, or the name of the delivered topology, that the scenario is played on. */
+static const char *topology_of(const struct run *r)
+{
+    if (r->options->topology != NULL) {
+        return r->options->topology;
+    }
+    return r->site_file[0] != '\0' ? r->site_file : r->options->scenario->topology;
+}
+
 static int start(struct run *r)
 {
     const struct scenario_run_options *o = r->options;
@@ -124,15 +148,19 @@ static int start(struct run *r)
     if (code != OUTCOME_DONE) {
         return code;
     }
-    struct cluster_run_options up = {
-        .topology = o->topology != NULL ? o->topology : o->scenario->topology,
-        .instead = o->word != NULL ? instead : "rehome chaos --backend sim",
-        .disks = wants_disks(o),
-        .backend = o->backend,
-        .place = o->place,
-        .cluster = name,
-        .wait = true,
-        .quiet = o->quiet};
+    if (o->topology == NULL && scenario_has_site(o->scenario)) {
+        TRY(write_site(r));
+    }
+
+    struct cluster_run_options up = {.topology = topology_of(r),
+                                     .instead =
+                                         o->word != NULL ? instead : "rehome chaos --backend sim",
+                                     .disks = wants_disks(o),
+                                     .backend = o->backend,
+                                     .place = o->place,
+                                     .cluster = name,
+                                     .wait = true,
+                                     .quiet = o->quiet};
     up.change.profile = o->profile;
     up.change.seed = o->seed;
     up.change.seed_set = o->seed_set;
@@ -265,7 +293,7 @@ static const char *site_of(const struct run *r)
     static struct topology as_written;
     char path[DELIVERED_PATH_MAX];
     const struct scenario_run_options *o = r->options;
-    const char *topology = o->topology != NULL ? o->topology : o->scenario->topology;
+    const char *topology = topology_of(r);
     bool known = !o->here && delivered_find("topologies", topology, path, sizeof path) &&
                  topology_file_load(path, NULL, &as_written) == ERR_OK;
     return known ? as_written.name : NULL;
@@ -291,10 +319,7 @@ static int judge(struct run *r, json_t **ret_verdict)
         return code;
     }
     json_object_set_new(*ret_verdict, "trigger", json_string(r->options->trigger->name));
-    json_object_set_new(*ret_verdict, "topology",
-                        json_text_of(r->options->topology != NULL
-                                         ? r->options->topology
-                                         : r->options->scenario->topology));
+    json_object_set_new(*ret_verdict, "topology", json_text_of(topology_of(r)));
     json_object_set_new(*ret_verdict, "duration_ms",
                         json_integer((tick_now_us() - r->began_us) / 1000));
     snprintf(path, sizeof path, "%s/verdict.json", r->folder);
@@ -322,7 +347,7 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
     bool started = code == OUTCOME_DONE;
     int calls = OUTCOME_DONE;
     if (started) {
-        look_up(r, LOOKUPS_PER_S);
+        look_up(r, scenario_lookups(options->scenario));
         code = run_phases(r);
         if (code == OUTCOME_INTERRUPTED) {
             tick_forget_interrupt();

@@ -1,12 +1,13 @@
-/* scenario_shrink: reduces a scenario that fails in virtual time to as few of its listed faults as
- * it takes to fail the same judge. */
+/* scenario_shrink: reduces a scenario that fails in virtual time to as few of its listed faults,
+ * and as little of its site's traffic, as it takes to fail the same judge. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_SHRINK_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_SHRINK_H
 
 #include "cluster/control/scenario/sim_seed.h"
 
-/* As sim_shrink. The shrunk scenario is written beside the file, as NAME.least.yaml. */
-int scenario_shrink(const struct sim_seed *ask, uint64_t seed, uint32_t jobs, bool json,
-                    bool quiet);
+/* Play the seed again and again, `jobs` at a time, and print what is left, with the command that
+ * plays it. The rest of a file NAME.yaml is written beside it, as NAME.least.yaml. The result does
+ * not depend on `jobs`. Returns an outcome: NO (it fails), or DONE (it does not). */
+int scenario_shrink(const struct sim_seed *ask, uint64_t seed, uint32_t jobs, bool json);
 
 #endif

@@ -6,18 +6,18 @@
 #include "cluster/control/scenario/sim_run.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/sim/sim_world.h"
 #include "node/runtime/topology_file.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define SURVEY_MS     500
-#define STEP_US       1000 /* how finely time passes while an answer is waited for */
-#define LOOKUPS_PER_S 10   /* as in a run of the real world */
-#define DELAY_MIN     60   /* us, of the network */
-#define DELAY_MAX     300
-#define BEGIN_US      1000
+#define SURVEY_MS 500
+#define STEP_US   1000 /* how finely time passes while an answer is waited for */
+#define DELAY_MIN 60   /* us, of the network */
+#define DELAY_MAX 300
+#define BEGIN_US  1000
 
 struct stage {
     const struct scenario_sim_options *options;
@@ -73,11 +73,14 @@ static void ask(void *context, struct operator_ask *asks, uint32_t n, uint32_t t
             sim_proc_ask(p, &asks[i].question);
         }
     }
+
     while (!all_settled(s) && sim_world_now(s->world) < until) {
         sim_world_run(s->world, sim_world_now(s->world) + STEP_US);
     }
     for (uint32_t i = 0; i < n; i++) {
-        asks[i].err = asks[i].err == ERR_STATE ? ERR_TIMEOUT : asks[i].err;
+        if (asks[i].err == ERR_STATE) {
+            asks[i].err = ERR_TIMEOUT;
+        }
     }
     s->asks_n = 0;
 }
@@ -96,6 +99,12 @@ static void pass_ms(void *context, uint32_t ms)
     sim_world_run(s->world, sim_world_now(s->world) + (int64_t)ms * 1000);
 }
 
+static void pass_until(void *context, int64_t at_us)
+{
+    struct stage *s = context;
+    sim_world_reach(s->world, at_us);
+}
+
 static bool interrupted(void *context)
 {
     (void)context;
@@ -111,10 +120,11 @@ static void survey(void *context, struct scene *ret)
     memset(ret, 0, sizeof *ret);
     ret->at_us = sim_world_now(s->world);
     ret->wall_us = SIM_CLOCK_WALL_US + ret->at_us;
+
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         struct sim_proc *p = sim_world_proc(s->world, (struct proc_id){v});
         if (p == NULL) {
-            ret->procs[v - 1].state = SCENE_UP; /* a recorder: here somebody else records */
+            ret->procs[v - 1].state = SCENE_UP; /* a recorder, which is not simulated */
             continue;
         }
         ret->procs[v - 1].state = !sim_proc_alive(p) ? SCENE_DOWN : SCENE_HUNG;
@@ -123,6 +133,7 @@ static void survey(void *context, struct scene *ret)
             asks[n++].question.kind = MSG_OP_STATUS;
         }
     }
+
     operator_ask(s->desk, asks, n, SURVEY_MS);
     for (uint32_t i = 0; i < n; i++) {
         if (asks[i].err == ERR_OK) {
@@ -142,13 +153,18 @@ static struct proc_id first_of(uint64_t side)
     return id;
 }
 
+static enum fault_kind kind_of(const struct scenario_fault *f)
+{
+    if (!proc_id_some(f->target) && f->how != FAULT_SLOW) {
+        return cut_kind(&f->cut);
+    }
+    return f->service != SERVICE_NONE ? fault_of_service(f->how) : f->how;
+}
+
 static struct sim_fault fault_of(const struct scenario_fault *f)
 {
-    const bool cut = !proc_id_some(f->target) && f->how != FAULT_SLOW;
     const struct dose *d = &f->dose;
-    return (struct sim_fault){.kind = cut                          ? cut_kind(&f->cut)
-                                      : f->service != SERVICE_NONE ? fault_of_service(f->how)
-                                                                   : f->how,
+    return (struct sim_fault){.kind = kind_of(f),
                               .until_us = f->until_us,
                               .target = proc_id_some(f->target) ? f->target : first_of(f->cut.from),
                               .service = f->service,
@@ -156,7 +172,7 @@ static struct sim_fault fault_of(const struct scenario_fault *f)
                               .others = f->cut.to,
                               .reject = f->cut.reject,
                               .private = f->cut.net == CUT_PRIVATE,
-                              /* It has one of them. */
+                              /* A fault has at most one of these three. */
                               .amount = dose_value(d, DOSE_LATENCY) + dose_value(d, DOSE_SKEW) +
                                         dose_value(d, DOSE_CPU),
                               .jitter_us = dose_value(d, DOSE_JITTER),
@@ -196,6 +212,14 @@ static void hear(void *context, tail_event *each, void *each_context)
 static int load(struct stage *s)
 {
     const struct scenario_sim_options *o = s->options;
+    if (o->topology == NULL && scenario_has_site(o->scenario)) {
+        scenario_topology(&o->scenario->site, o->profile, &s->cluster.topology);
+        if (o->scenario->site.traffic_seed == 0) {
+            s->cluster.topology.traffic.seed = o->seed;
+        }
+        return OUTCOME_DONE;
+    }
+
     char path[WORKDIR_PATH_MAX];
     struct topology_change change = {.profile = o->profile, .seed = o->seed, .seed_set = true};
     int code = cluster_run_topology(o->topology != NULL ? o->topology : o->scenario->topology, path,
@@ -229,7 +253,6 @@ static void add_steps(const struct stage *s, struct sim_outcome *ret)
 static int keep(struct stage *s, const struct history *h, json_t **ret_verdict)
 {
     const struct scenario_sim_options *o = s->options;
-    json_t *verdict = NULL;
     json_t *steps = scenario_phases_told(&s->phases, o->at_most);
     const struct runfile_rehearsal rehearsal = {.scenario = o->scenario->name,
                                                 .title = o->scenario->title,
@@ -238,21 +261,48 @@ static int keep(struct stage *s, const struct history *h, json_t **ret_verdict)
                                                 .seed = o->seed,
                                                 .steps = steps,
                                                 .delivered_us = s->phases.delivered_us};
-    int code = sim_run_keep(o->folder, h, &rehearsal);
+    const int code = sim_run_keep(o->folder, h, &rehearsal);
     json_decref(steps);
-    code = code == OUTCOME_DONE ? scenario_phases_keep(&s->phases, o->folder) : code;
-    code = code == OUTCOME_DONE ? judge_again(o->folder, NULL, &verdict) : code;
-    if (code == OUTCOME_DONE) {
-        json_object_set_new(verdict, "trigger", json_string(o->trigger->name));
-        json_object_set_new(verdict, "backend", json_string("sim"));
-        json_object_set_new(verdict, "duration_ms", json_integer(sim_world_now(s->world) / 1000));
-    }
+    TRY(code);
+    TRY(scenario_phases_keep(&s->phases, o->folder));
+
+    json_t *verdict = NULL;
+    TRY(judge_again(o->folder, NULL, &verdict));
+    json_object_set_new(verdict, "trigger", json_string(o->trigger->name));
+    json_object_set_new(verdict, "backend", json_string("sim"));
+    json_object_set_new(verdict, "duration_ms", json_integer(sim_world_now(s->world) / 1000));
+
     if (ret_verdict != NULL) {
         *ret_verdict = verdict;
     } else {
         json_decref(verdict);
     }
-    return code;
+    return OUTCOME_DONE;
+}
+
+static void count(const struct sim_world *w, const struct history *h, struct sim_outcome *ret)
+{
+    const struct sim_history *r = sim_world_recording(w);
+    ret->digest = r->digest;
+    ret->events = r->total;
+    ret->legs = h->legs_n;
+    ret->rows = h->rows_n;
+    ret->virtual_us = sim_world_now(w);
+
+    memcpy(ret->counts, r->counts, sizeof ret->counts);
+    for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
+        ret->fired[k] = sim_world_fired(w, k);
+    }
+}
+
+static bool has_failed(const struct sim_outcome *outcome)
+{
+    for (size_t i = 0; i < outcome->results_n; i++) {
+        if (outcome->results[i].verdict == VERDICT_FAIL) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static int judge(struct stage *s, struct sim_outcome *ret, json_t **ret_verdict)
@@ -265,9 +315,14 @@ static int judge(struct stage *s, struct sim_outcome *ret, json_t **ret_verdict)
     ASSERT(err == ERR_OK);
     ret->results_n = check_run(&h, s->options->scenario->promises,
                                s->options->scenario->promises_count, ret->results, &ret->verdict);
-    sim_swarm_count(s->world, &h, ret);
+    count(s->world, &h, ret);
     add_steps(s, ret);
-    int code = s->options->folder != NULL ? keep(s, &h, ret_verdict) : OUTCOME_DONE;
+
+    int code = OUTCOME_DONE;
+    if (s->options->folder != NULL && (!s->options->failed_only || has_failed(ret))) {
+        code = keep(s, &h, ret_verdict);
+    }
+
     history_free(&h);
     free(rows);
     return code;
@@ -278,6 +333,7 @@ static int play(struct stage *s)
     s->ways = (struct scenario_step_ways){.context = s,
                                           .now_us = now_us,
                                           .pass_ms = pass_ms,
+                                          .pass_until = pass_until,
                                           .interrupted = interrupted,
                                           .survey = survey,
                                           .make = make,
@@ -289,8 +345,12 @@ static int play(struct stage *s)
                                                    .scene = &s->scene,
                                                    .quiet = s->options->quiet};
     s->phases.quiet = s->options->quiet;
+
+    /* The times of an exact scenario count from zero. */
     sim_world_start(s->world);
-    sim_world_run(s->world, BEGIN_US);
+    if (!s->options->scenario->exact) {
+        sim_world_run(s->world, BEGIN_US);
+    }
     return scenario_phases_run(&s->phases, s->options->scenario, s->options->trigger);
 }
 
@@ -300,16 +360,18 @@ int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outc
     struct stage *s = memory_new(1, sizeof *s);
     memset(ret_outcome, 0, sizeof *ret_outcome);
     s->options = options;
+
     int code = load(s);
     if (code == OUTCOME_DONE) {
-        s->world = sim_world_new(&(struct sim_world_config){.topology = &s->cluster.topology,
-                                                            .seed = options->seed,
-                                                            .keep = true,
-                                                            .lookups = LOOKUPS_PER_S,
-                                                            .delay_min = {DELAY_MIN},
-                                                            .delay_max = {DELAY_MAX},
-                                                            .context = s,
-                                                            .answer = on_answer});
+        s->world =
+            sim_world_new(&(struct sim_world_config){.topology = &s->cluster.topology,
+                                                     .seed = options->seed,
+                                                     .keep = true,
+                                                     .lookups = scenario_lookups(options->scenario),
+                                                     .delay_min = {DELAY_MIN},
+                                                     .delay_max = {DELAY_MAX},
+                                                     .context = s,
+                                                     .answer = on_answer});
         s->desk = operator_open_over(&s->cluster.topology, ask, s);
         s->all = memory_new(s->cluster.topology.procs_n, sizeof *s->all);
         code = play(s);
@@ -318,6 +380,7 @@ int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outc
         sim_world_finish(s->world);
         code = judge(s, ret_outcome, ret_verdict);
     }
+
     operator_close(&s->desk);
     scenario_phases_free(&s->phases);
     sim_world_free(&s->world);

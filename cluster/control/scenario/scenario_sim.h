@@ -5,18 +5,29 @@
 
 #include "cluster/check/check.h"
 #include "cluster/control/scenario/scenario.h"
-#include "cluster/sim/sim_swarm.h"
 
 #include <jansson.h>
+
+/* What a run came to. */
+struct sim_outcome {
+    enum verdict verdict;
+    size_t results_n;
+    struct check_result results[CHECK_RESULTS_MAX];
+    uint64_t digest, events, legs, rows;
+    uint64_t fired[FAULT_COUNT];
+    uint64_t counts[EVENT_COUNT];
+    int64_t virtual_us;
+};
 
 struct scenario_sim_options {
     const struct scenario *scenario;
     const struct scenario_trigger *trigger;
     const char *topology; /* NULL: the scenario's */
     const char *profile;  /* NULL: the topology's */
-    uint64_t seed;        /* of the world, and of the traffic */
+    uint64_t seed;        /* of the world, and of the traffic unless a `site` has its own */
     const char *folder;   /* where the run is kept; NULL: nowhere */
     json_t *at_most;      /* bounds on the timings of a run that is kept; may be NULL */
+    bool failed_only;     /* the run is kept only if it fails */
     bool quiet;
 };
 

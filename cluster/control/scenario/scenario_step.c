@@ -471,7 +471,11 @@ int scenario_step_run(struct scenario_step_stage *st, const struct scenario_step
                                            : scenario_break_make(st, step);
     }
     if (step->step == SCENARIO_FAULTS) {
-        return nemesis_play(st, within);
+        return nemesis_play(st, step);
+    }
+    if (step->step == SCENARIO_LOOK_ON && st->scenario->exact) {
+        st->ways->pass_until(st->ways->context, until);
+        return st->ways->interrupted(st->ways->context) ? OUTCOME_INTERRUPTED : OUTCOME_DONE;
     }
     if (step->step == SCENARIO_HEAL) {
         return scenario_break_undo(st, step);

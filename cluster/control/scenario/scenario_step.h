@@ -27,7 +27,8 @@ struct scenario_fault {
 struct scenario_step_ways {
     void *context;
     int64_t (*now_us)(void *context);
-    void (*pass_ms)(void *context, uint32_t ms); /* let time pass */
+    void (*pass_ms)(void *context, uint32_t ms);      /* let time pass */
+    void (*pass_until)(void *context, int64_t at_us); /* returns early if interrupted */
     bool (*interrupted)(void *context);
     void (*survey)(void *context, struct scene *ret);
     /* As break_make and break_undo. */
@@ -67,7 +68,8 @@ struct scenario_step_stage {
 
 /* How long a step may take. The file gives the time for the profile lab; in another profile it
  * grows in proportion to the time that phones take to go home. LOOK_ON depends on the traffic, so
- * its time is the same in all profiles. */
+ * its time is the same in all profiles. In an exact scenario LOOK_ON and FAULTS last just as long
+ * as the file says. */
 struct duration scenario_step_within(const struct scenario_step *step, const struct topology *t);
 /* Run a step, giving up after its time. OUTCOME_TIMEOUT: it timed out (`why` says what was missing,
  * nothing is printed); OUTCOME_INTERRUPTED; any other error has been printed. */

@@ -1,8 +1,10 @@
 #include "cluster/control/scenario/sim_seed.h"
 
 #include "cluster/control/place/workdir.h"
-#include "cluster/control/scenario/scenario_sim.h"
-#include "cluster/control/scenario/sim_run.h"
+#include "cluster/control/scenario/chaos_draw.h"
+#include "cluster/control/scenario/scenario_file.h"
+#include "cluster/control/scenario/scenario_site.h"
+#include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/outcome.h"
 
 #include <inttypes.h>
@@ -10,61 +12,82 @@
 #include <string.h>
 #include <unistd.h>
 
-struct keeping {
-    const struct sim_seed *ask;
-    uint64_t seed;
-    const struct sim_outcome *outcome;
-};
-
-/* A range keeps the runs that failed, one seed its own. */
-static void keep(void *context, const struct history *history)
+static bool is_kept(const struct sim_seed *s, uint32_t index)
 {
-    const struct keeping *k = context;
+    if (index >= s->faults_max) {
+        return false;
+    }
+    return s->only == SIM_SEED_ALL ||
+           (index < CHAOS_DRAW_SEED_FAULTS_MAX && (s->only >> index & 1) != 0);
+}
+
+static void thin_rate(char rate[NAME_LEN], uint32_t percent)
+{
+    scenario_site_rate(scenario_site_mps(rate) * percent / 100, rate);
+}
+
+void sim_seed_thin(struct scenario *scenario, uint32_t percent)
+{
+    if (scenario_has_site(scenario)) {
+        thin_rate(scenario->site.agent_calls_per_second, percent);
+        thin_rate(scenario->site.phone_calls_per_second, percent);
+    }
+}
+
+void sim_seed_case_init(const struct sim_seed *s, uint64_t seed, struct sim_seed_case *ret)
+{
+    const struct scenario *whole = s->scenario;
+    ret->drawn = NULL;
+    if (whole == NULL) {
+        ret->drawn = chaos_draw_with_site(seed, s->profile, s->kinds);
+        whole = ret->drawn;
+    }
+
+    struct scenario *part = &ret->scenario;
+    *part = *whole;
+    part->faults = memory_new(whole->faults_count + 1, sizeof part->faults[0]);
+    part->faults_count = 0;
+    for (uint32_t i = 0; i < whole->faults_count; i++) {
+        if (is_kept(s, i)) {
+            part->faults[part->faults_count++] = whole->faults[i];
+        }
+    }
+
+    sim_seed_thin(part, s->traffic);
+}
+
+void sim_seed_case_deinit(struct sim_seed_case *c)
+{
+    free(c->scenario.faults);
+    scenario_file_free(&c->drawn);
+}
+
+void sim_seed_play(const struct sim_seed *s, const struct scenario *scenario, uint64_t seed,
+                   struct sim_outcome *ret)
+{
     char folder[WORKDIR_PATH_MAX];
-    if (k->ask->alone) {
-        snprintf(folder, sizeof folder, "%s", k->ask->report);
-    } else {
-        snprintf(folder, sizeof folder, "%s/seed-%" PRIu64, k->ask->report, k->seed);
+    struct scenario_sim_options o = {.scenario = scenario,
+                                     .trigger = s->trigger,
+                                     .topology = s->topology,
+                                     .profile = s->profile,
+                                     .seed = seed,
+                                     .folder = s->report,
+                                     .quiet = s->quiet || !s->alone || s->scenario == NULL};
+    if (o.trigger == NULL) {
+        o.trigger = &scenario->triggers[0];
     }
-    bool wanted = k->ask->alone || k->outcome->verdict == VERDICT_FAIL;
-    const struct runfile_rehearsal none = {.seed = k->seed};
-    if (wanted && sim_run_keep(folder, history, &none) != OUTCOME_DONE) {
-        _exit(OUTCOME_IO); /* what is wrong was said, and the parent tells it on */
-    }
-}
 
-static void play_scenario(const struct sim_seed *s, uint64_t seed, struct sim_outcome *ret)
-{
-    const struct scenario_sim_options o = {.scenario = s->scenario,
-                                           .trigger = s->trigger,
-                                           .topology = s->topology,
-                                           .profile = s->profile,
-                                           .seed = seed,
-                                           .folder = s->alone ? s->report : NULL,
-                                           .quiet = !s->alone || s->quiet};
-    int code = scenario_sim_run(&o, ret, NULL);
+    /* A range keeps only the runs that fail, each in a folder of its own. */
+    if (s->report != NULL && !s->alone) {
+        snprintf(folder, sizeof folder, "%s/seed-%" PRIu64, s->report, seed);
+        o.folder = folder;
+        o.failed_only = true;
+    }
+
+    const int code = scenario_sim_run(&o, ret, NULL);
     if (code != OUTCOME_DONE) {
-        _exit(code); /* what is wrong was said, and the parent tells it on */
+        _exit(code); /* the error was printed, and the parent reports it */
     }
-}
-
-void sim_seed_case(const struct sim_seed *s, uint64_t seed, struct sim_case *ret)
-{
-    sim_swarm_draw(seed, s->profile, s->kinds, ret);
-    sim_swarm_keep(ret, s->only, s->faults_max);
-    sim_swarm_traffic(ret, s->traffic);
-}
-
-void sim_seed_play(const struct sim_seed *s, uint64_t seed, struct sim_outcome *ret)
-{
-    static struct sim_case c;
-    if (s->scenario != NULL) {
-        play_scenario(s, seed, ret);
-        return;
-    }
-    sim_seed_case(s, seed, &c);
-    struct keeping k = {s, seed, ret};
-    sim_swarm_run(&c, s->report != NULL ? keep : NULL, &k, ret);
 }
 
 /* " --name value", if there is one. There is room: what is too long to be a path was refused. */
@@ -88,13 +111,13 @@ static void add_number(char ret[SIM_SEED_LINE_LEN], const char *name, uint32_t v
 static void add_only(char ret[SIM_SEED_LINE_LEN], uint32_t only)
 {
     char text[96] = "";
-    for (uint32_t i = 0; i < SIM_SWARM_FAULTS_MAX; i++) {
-        size_t used = strlen(text);
+    for (uint32_t i = 0; i < CHAOS_DRAW_SEED_FAULTS_MAX; i++) {
+        const size_t used = strlen(text);
         if ((only >> i & 1) != 0) {
-            snprintf(text + used, sizeof text - used, "%s%u", used > 0 ? "," : "", i + 1);
+            snprintf(text + used, sizeof text - used, ",%u", i + 1);
         }
     }
-    add_word(ret, "only", text);
+    add_word(ret, "only", text + 1);
 }
 
 void sim_seed_line(const struct sim_seed *s, uint64_t seed, char ret[SIM_SEED_LINE_LEN])
@@ -105,11 +128,14 @@ void sim_seed_line(const struct sim_seed *s, uint64_t seed, char ret[SIM_SEED_LI
     add_word(ret, "target", s->target);
     add_word(ret, "topology", s->topology);
     add_word(ret, "profile", s->profile);
-    add_word(ret, "faults", s->only == 0 ? "none" : s->kinds_text);
-    if (s->faults_max < SIM_SWARM_FAULTS_MAX) {
+    add_word(ret, "faults", s->kinds_text);
+
+    if (s->only == 0) {
+        add_number(ret, "faults-max", 0);
+    } else if (s->faults_max != SIM_SEED_ALL) {
         add_number(ret, "faults-max", s->faults_max);
     }
-    if (s->only != SIM_SWARM_EVERY && s->only != 0) {
+    if (s->only != SIM_SEED_ALL && s->only != 0) {
         add_only(ret, s->only);
     }
     if (s->traffic != 100) {
