@@ -87,4 +87,5 @@ rehome_test(store USES runtime TIMEOUT 60)
 
 # These read back the events that the runtime writes.
 rehome_test(driver SOURCES ${PROJECT_SOURCE_DIR}/cluster/recording/line.c USES runtime PACKAGES uv zmq TIMEOUT 60)
+rehome_bench(driver USES runtime PACKAGES uv zmq)
 rehome_test(spine SOURCES ${PROJECT_SOURCE_DIR}/cluster/recording/line.c USES runtime)

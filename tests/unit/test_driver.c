@@ -510,21 +510,6 @@ static void test_driver__confirmed_records_are_restored_after_a_kill(void **stat
     assert_true(restored >= stored);
 }
 
-static void test_driver__throughput(void **state)
-{
-    (void)state;
-    int64_t a_heard = 0;
-    int64_t b_heard = 0;
-    pid_t a = spawn(2, 3, 1500, 60);
-    pid_t b = spawn(3, 2, 1500, 60);
-    assert_int_equal(finish(a), 0);
-    assert_int_equal(finish(b), 0);
-    events_of(2, EVENT_CONFIG_WRITTEN, "heard", &a_heard);
-    events_of(3, EVENT_CONFIG_WRITTEN, "heard", &b_heard);
-    print_message("%d and %d messages in 1.5 s\n", (int)a_heard, (int)b_heard);
-    assert_true(a_heard + b_heard > 20000);
-}
-
 #define DRIVER_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
@@ -534,7 +519,6 @@ static const struct CMUnitTest tests[] = {
     DRIVER_TEST(test_driver__a_known_key_under_another_name_is_refused),
     DRIVER_TEST(test_driver__a_key_holder_cannot_hijack_another_peers_routing_id),
     DRIVER_TEST(test_driver__confirmed_records_are_restored_after_a_kill),
-    DRIVER_TEST(test_driver__throughput),
 };
 
 UNIT_MAIN(tests);
