@@ -11,6 +11,7 @@
 #include "tests/bench/chaos.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #define TIMES      8
 #define JUDGES_MAX 256

@@ -142,6 +142,7 @@ static void find_site(void)
         follow_members();
         return;
     }
+
     if (words.backend == NULL) {
         words.backend = best_backend();
     }
@@ -151,6 +152,7 @@ static void find_site(void)
         site.disks = backend->away || scenario_run_has_disks();
     }
     run.backend = words.backend;
+
     wish.site = run.topology != NULL ? run.topology : "default";
     outcome_need(cluster_run_topology(wish.site, path, sizeof path));
     if (topology_file_prepare(path, &(struct topology_change){.profile = run.profile}, stderr,
@@ -181,14 +183,20 @@ static const char *lack_of(enum fault_kind kind, bool named)
     if (fault_row(kind)->meets == FAULT_MEETS_MEMBERS && wish.lose_quorum) {
         return "a quorum that is kept";
     }
-    return place == FAULT_PLACE_CUTS && backend->cut == NULL ? "--backend netns, which takes root"
-           : place == FAULT_PLACE_DISKS && !site.disks
-               ? (run.here ? "a cluster that was started with --disks" : "root and /dev/fuse")
-           : place == FAULT_PLACE_ROOT && !away && !has_control_groups()
-               ? "root, and the control groups of the machine"
-           : away && !named && (kind == FAULT_POWER || kind == FAULT_UNPLUG)
-               ? "a word in --faults, on machines"
-               : NULL;
+
+    if (place == FAULT_PLACE_CUTS && backend->cut == NULL) {
+        return "--backend netns, which takes root";
+    }
+    if (place == FAULT_PLACE_DISKS && !site.disks) {
+        return run.here ? "a cluster that was started with --disks" : "root and /dev/fuse";
+    }
+    if (place == FAULT_PLACE_ROOT && !away && !has_control_groups()) {
+        return "root, and the control groups of the machine";
+    }
+    if (away && !named && (kind == FAULT_POWER || kind == FAULT_UNPLUG)) {
+        return "a word in --faults, on machines";
+    }
+    return NULL;
 }
 
 static void choose_kinds(void)
@@ -206,9 +214,14 @@ static void choose_kinds(void)
             exit(outcome_error(OUTCOME_CONFIG, "rehome chaos --backend sim",
                                "the fault %s needs %s", fault_word(k), lack));
         }
-        end = lack != NULL ? stpcpy(stpcpy(end, ", "), fault_word(k)) : end;
-        wish.kinds |= lack == NULL && (asked || words.faults == NULL) ? CHAOS_DRAW_KIND(k) : 0;
+
+        if (lack != NULL) {
+            end = stpcpy(stpcpy(end, ", "), fault_word(k));
+        } else if (asked || words.faults == NULL) {
+            wish.kinds |= CHAOS_DRAW_KIND(k);
+        }
     }
+
     refuse_if(wish.kinds == 0, "there is no kind of fault left to draw");
     if (end != left_out && words.faults == NULL && !run.quiet) {
         outcome_progress("not drawn here: %s; name one in --faults to see what it needs",
@@ -264,16 +277,19 @@ static int play_virtual(json_t **ret_verdict)
                                            .folder = folder,
                                            .at_most = run.at_most,
                                            .quiet = run.quiet};
+
     tick_catch_interrupts();
     int code = scenario_sim_run(&o, &outcome, ret_verdict);
     if (code != OUTCOME_DONE) {
         workdir_remove(folder);
         return code;
     }
+
     run_folder_point(&workdir, folder);
-    code = run.report_folder != NULL ? scenario_run_copy(folder, run.report_folder, *ret_verdict)
-                                     : code;
-    return code == OUTCOME_DONE ? judge_outcome(*ret_verdict) : code;
+    if (run.report_folder != NULL) {
+        TRY(scenario_run_copy(folder, run.report_folder, *ret_verdict));
+    }
+    return judge_outcome(*ret_verdict);
 }
 
 static int play(uint64_t seed, json_t **ret_verdict)
@@ -320,6 +336,7 @@ static int play_one(const struct options *o, const char *command)
         played[WORKDIR_PATH_MAX + sizeof SCENARIO_PLAYED];
     json_t *verdict = NULL;
     snprintf(next, sizeof next, "%.*s --seed %u", ADVICE_MAX - 32, command, seed);
+
     if (words.print) {
         struct scenario *s = chaos_draw(&wish, seed);
         printf(
@@ -330,6 +347,7 @@ static int play_one(const struct options *o, const char *command)
         scenario_file_free(&s);
         return OUTCOME_DONE;
     }
+
     if (!o->quiet) {
         outcome_advice("again:", next);
     }
@@ -339,6 +357,7 @@ static int play_one(const struct options *o, const char *command)
              json_text_bytes(json_object_get(verdict, "run"), folder, sizeof folder));
     const bool broken = breaks_a_promise(verdict);
     code = verdicts_tell(o, judge_print, verdict, words.junit, code);
+
     snprintf(next, sizeof next, "rehome sim --seeds %u --scenario", seed);
     if (broken && !o->quiet && advice_add(next, sizeof next, played)) {
         fflush(stdout);
@@ -382,12 +401,15 @@ static int play_range(const struct options *o, const char *command)
     if (!o->quiet) {
         fprintf(stderr, "campaign %s\n", c.folder);
     }
+
     json_t *verdicts = json_array();
     int code = campaign_run(&c, verdicts);
     if (json_array_size(verdicts) > 0) {
-        int sum = campaign_sum_tell(&c, verdicts, o->json),
-            written = write_campaign_junit(&c, verdicts);
-        code = code != OUTCOME_DONE ? code : written != OUTCOME_DONE ? written : sum;
+        const int sum = campaign_sum_tell(&c, verdicts, o->json);
+        const int written = write_campaign_junit(&c, verdicts);
+        if (code == OUTCOME_DONE) {
+            code = written != OUTCOME_DONE ? written : sum;
+        }
     }
     json_decref(verdicts);
     return code;

@@ -5,8 +5,8 @@
  * it would leave no majority of the nodes unaffected. Later faults go ahead meanwhile.
  *
  * In an exact scenario nothing waits and nothing is written, because a write takes time. A fault
- * begins and ends at its microsecond, or is left out. Cuts may overlap any other fault, and the step
- * lasts at least its `within`. */
+ * begins and ends at its microsecond, or is left out. Cuts may overlap any other fault, and the
+ * step lasts at least its `within`. */
 #ifndef CLUSTER_CONTROL_SCENARIO_NEMESIS_H
 #define CLUSTER_CONTROL_SCENARIO_NEMESIS_H
 

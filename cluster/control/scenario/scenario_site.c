@@ -8,7 +8,8 @@
 #define RATE_MAX_MPS       100000
 #define SNAPSHOT_EVERY_MAX 100000 /* as in a topology file */
 
-#define TEXT(key)          CYAML_FIELD_STRING(#key, CYAML_FLAG_DEFAULT, struct scenario_site, key, 1)
+#define TEXT(key) CYAML_FIELD_STRING(#key, CYAML_FLAG_DEFAULT, struct scenario_site, key, 1)
+
 #define NUMBER(key, flags) CYAML_FIELD_UINT(#key, flags, struct scenario_site, key)
 
 const cyaml_schema_field_t scenario_site_fields[] = {TEXT(profile),
