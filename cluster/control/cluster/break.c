@@ -18,18 +18,18 @@
 
 #define STOP_MS   5000
 #define POLL_MS   2
-#define ENDING_MS 1000 /* so long may a process outlive the one who told it to end */
+#define ENDING_MS 1000 /* how long a process may outlive the command that signalled it */
 
-/* -- What can be done. -- */
+/* -- Which faults are possible. -- */
 
 int break_possible(const struct cluster *c, enum service service, enum fault_kind how)
 {
-    char what[NAME_LEN];
     if (service != SERVICE_NONE && fault_of_service(how) == FAULT_NONE) {
         return outcome_error(OUTCOME_USAGE, "leave --service out",
                              "--how %s breaks a whole process, not a single service",
                              fault_word(how));
     }
+
     const enum fault_place place = fault_row(how)->place;
     if (place == FAULT_PLACE_DISKS && !c->disks) {
         return outcome_error(
@@ -41,21 +41,33 @@ int break_possible(const struct cluster *c, enum service service, enum fault_kin
         return outcome_error(OUTCOME_PRIVILEGES, "be root",
                              "%s needs a control group, which only root can make", fault_word(how));
     }
-    snprintf(what, sizeof what, "%s%s", fault_has_parts(how) ? "" : "--how ", fault_word(how));
-    int code = place == FAULT_PLACE_CUTS ? backend_cuts(c, what) : OUTCOME_DONE;
-    return code == OUTCOME_DONE && how == FAULT_POWER && backend_of(c)->can_power != NULL
-               ? backend_of(c)->can_power(c)
-               : code;
+
+    if (place == FAULT_PLACE_CUTS) {
+        char what[NAME_LEN];
+        snprintf(what, sizeof what, "%s%s", fault_has_parts(how) ? "" : "--how ", fault_word(how));
+        TRY(backend_cuts(c, what));
+    }
+    if (how == FAULT_POWER && backend_of(c)->can_power != NULL) {
+        return backend_of(c)->can_power(c);
+    }
+    return OUTCOME_DONE;
 }
 
 const char *break_lacks(const struct topology_proc *p, enum service service, enum fault_kind how)
 {
-    return service == SERVICE_CALLMANAGER && !p->callmanager ? "runs no callmanager"
-           : service == SERVICE_CTIMANAGER && !p->ctimanager ? "runs no ctimanager"
-           : fault_needs_node(how) && p->kind != PROC_NODE   ? "is not a node, and has no Raft log"
-           : fault_row(how)->meets == FAULT_MEETS_DISK && !script_has_disk(p)
-               ? "keeps nothing on a disk"
-               : NULL;
+    if (service == SERVICE_CALLMANAGER && !p->callmanager) {
+        return "runs no callmanager";
+    }
+    if (service == SERVICE_CTIMANAGER && !p->ctimanager) {
+        return "runs no ctimanager";
+    }
+    if (fault_needs_node(how) && p->kind != PROC_NODE) {
+        return "is not a node, and has no Raft log";
+    }
+    if (fault_row(how)->meets == FAULT_MEETS_DISK && !script_has_disk(p)) {
+        return "keeps nothing on a disk";
+    }
+    return NULL;
 }
 
 struct fault break_process(const struct cluster *c, struct proc_id target, enum service service,
@@ -72,7 +84,7 @@ struct fault break_network(const struct cut *cut)
     return (struct fault){.kind = cut_kind(cut), .cut = *cut};
 }
 
-/* -- The steps of all of it. -- */
+/* -- Steps common to injecting and undoing. -- */
 
 struct work {
     struct operator_desk *desk;
@@ -81,8 +93,8 @@ struct work {
     struct faults all;
 };
 
-/* A test ends the command here, to see what the next one makes of the remains. Only a build with
- * planted bugs reads REHOME_HALT=PLACE:SIGNAL. */
+/* Tests kill the command here, to check that the next command finishes the interrupted work. Only a
+ * build with planted bugs reads REHOME_HALT=PLACE:SIGNAL. */
 static void halt_at(const char *place)
 {
 #ifdef REHOME_PLANTS
@@ -96,8 +108,9 @@ static void halt_at(const char *place)
 #endif
 }
 
-/* Tell of all faults that are at a step, and let them be at the next. */
-static int tell(struct work *w, enum event_kind kind, enum fault_step at, enum fault_step then)
+/* Log an event for every fault at step `at`, and advance those faults to step `then`. */
+static int log_and_advance(struct work *w, enum event_kind kind, enum fault_step at,
+                           enum fault_step then)
 {
     const struct fault **which = memory_new(w->all.n + 1, sizeof *which);
     uint32_t n = 0;
@@ -106,12 +119,17 @@ static int tell(struct work *w, enum event_kind kind, enum fault_step at, enum f
             which[n++] = &w->all.at[i];
         }
     }
+
     int code = fault_log_write(w->cluster, kind, which, n);
     free(which);
-    for (uint32_t i = 0; i < w->all.n && code == OUTCOME_DONE; i++) {
-        w->all.at[i].step = w->all.at[i].step == at ? then : w->all.at[i].step;
+    TRY(code);
+
+    for (uint32_t i = 0; i < w->all.n; i++) {
+        if (w->all.at[i].step == at) {
+            w->all.at[i].step = then;
+        }
     }
-    return code;
+    return OUTCOME_DONE;
 }
 
 static int save(struct work *w)
@@ -120,80 +138,92 @@ static int save(struct work *w)
     return faults_save(w->cluster, &w->all);
 }
 
-/* Of a network, a disk or the like; else it can be seen at a process whether it is so. */
-static bool is_around(const struct fault *f)
+/* Whether the fault affects a network, a disk or the like, so that the state of the process does
+ * not show whether it is in effect. */
+static bool is_environmental(const struct fault *f)
 {
     return fault_spares(f->kind) || faults_degrades(f->kind) ||
            fault_row(f->kind)->life == FAULT_LIFE_ALONE;
 }
 
-/* Of a whole process: it is gone, or stands still. */
-static bool is_felt(const struct fault *f)
+/* Whether the fault ends or freezes a whole process. */
+static bool halts_process(const struct fault *f)
 {
-    return !is_around(f) && f->service == SERVICE_NONE;
+    return !is_environmental(f) && f->service == SERVICE_NONE;
 }
 
-/* A process is gone, or stands still, a moment after it was told to. */
+/* Whether the fault is in effect. A signal ends or freezes a process only after a moment, so this
+ * waits for up to `within_ms`. */
 static bool takes_effect(struct work *w, const struct fault *f, uint32_t within_ms)
 {
     const int64_t until_us =
         tick_now_us() + (int64_t)within_ms * 1000 * slowdown_of(&w->cluster->topology);
     bool is = injection_is_so(w->desk, w->cluster, f);
-    while (!is && is_felt(f) && tick_now_us() < until_us) {
+    while (!is && halts_process(f) && tick_now_us() < until_us) {
         tick_sleep_ms(POLL_MS);
         is = injection_is_so(w->desk, w->cluster, f);
     }
     return is;
 }
 
-/* A fault at whose maker's step it stands still: how far did it get? What is told twice would be
- * two faults to a judge. */
-static void settle_one(struct work *w, struct fault *f, bool told)
+/* Find out how far a killed command got with this fault, and set its step accordingly. An event
+ * that is `logged` already must not be logged again: the judges would count two faults. */
+static void settle_one(struct work *w, struct fault *f, bool logged)
 {
     if (f->step == FAULT_BEGINS) {
-        bool is = told || takes_effect(w, f, ENDING_MS);
-        f->step = told ? FAULT_IS : is ? FAULT_BEGINS : FAULT_OVER;
-    } else if (told) {
+        if (logged) {
+            f->step = FAULT_IS;
+        } else if (!takes_effect(w, f, ENDING_MS)) {
+            f->step = FAULT_OVER;
+        }
+    } else if (logged) {
         f->step = FAULT_OVER;
     } else {
-        /* Such an order can be given twice. */
-        bool over = is_around(f) ? injection_undo(w->desk, w->cluster, &w->all, f) == OUTCOME_DONE
-                                 : !injection_is_so(w->desk, w->cluster, f);
+        /* Undoing a fault of the environment is safe to repeat. */
+        bool over = is_environmental(f)
+                        ? injection_undo(w->desk, w->cluster, &w->all, f) == OUTCOME_DONE
+                        : !injection_is_so(w->desk, w->cluster, f);
         f->step = over ? FAULT_ENDS : FAULT_IS;
     }
 }
 
-/* Half of a cut may have been made: the rules become those of the list. */
+/* A cut may be half installed: replace the network rules with those of the listed cuts. */
 static int settle_cuts(struct work *w, const struct fault *f)
 {
     return faults_is_cut(f) ? injection_undo(w->desk, w->cluster, &w->all, f) : OUTCOME_DONE;
 }
 
-static int settle(struct work *w)
+/* Complete or withdraw every half-done fault. If that needs an operator and `w` has none, one is
+ * opened in `*ret_own`, which the caller closes. */
+static int settle_all(struct work *w, struct operator_desk **ret_own)
 {
     const int64_t size = fault_log_size(w->cluster);
-    struct operator_desk *own = NULL;
     bool some = false;
-    int code = OUTCOME_DONE;
-    for (uint32_t i = 0; i < w->all.n && code == OUTCOME_DONE; i++) {
+    for (uint32_t i = 0; i < w->all.n; i++) {
         struct fault *f = &w->all.at[i];
         if (f->step == FAULT_IS) {
             continue;
         }
+
         if (w->desk == NULL &&
             (f->service != SERVICE_NONE || fault_row(f->kind)->meets == FAULT_MEETS_MEMBERS)) {
-            code = operator_open(w->cluster, &own);
-            w->desk = own;
+            TRY(operator_open(w->cluster, ret_own));
+            w->desk = *ret_own;
         }
-        if (code == OUTCOME_DONE) {
-            settle_one(w, f, size > f->told);
-            code = settle_cuts(w, f);
-        }
+        settle_one(w, f, size > f->told);
+        TRY(settle_cuts(w, f));
         some = true;
     }
-    code = code == OUTCOME_DONE ? tell(w, EVENT_FAULT, FAULT_BEGINS, FAULT_IS) : code;
-    code = code == OUTCOME_DONE ? tell(w, EVENT_HEAL, FAULT_ENDS, FAULT_OVER) : code;
-    code = code == OUTCOME_DONE && some ? save(w) : code;
+
+    TRY(log_and_advance(w, EVENT_FAULT, FAULT_BEGINS, FAULT_IS));
+    TRY(log_and_advance(w, EVENT_HEAL, FAULT_ENDS, FAULT_OVER));
+    return some ? save(w) : OUTCOME_DONE;
+}
+
+static int settle(struct work *w)
+{
+    struct operator_desk *own = NULL;
+    const int code = settle_all(w, &own);
     if (own != NULL) {
         operator_close(&own);
         w->desk = NULL;
@@ -209,15 +239,17 @@ static void end(struct work *w)
     }
 }
 
-/* ^C, and a reader that is gone, wait from here on until what was begun is done. */
+/* Lock and read the list of faults. From here on, ^C and a closed output pipe do not end the
+ * command before its work is complete. The caller calls end(), also after an error. */
 static int begin(struct work *w, struct operator_desk *o, const struct cluster *c)
 {
     *w = (struct work){.desk = o, .cluster = c, .lock = -1};
     tick_catch_interrupts();
-    int code = faults_lock(c, &w->lock);
-    code = code == OUTCOME_DONE ? workdir_same_life(c) : code;
-    code = code == OUTCOME_DONE ? faults_read(c, &w->all) : code;
-    return code == OUTCOME_DONE ? settle(w) : code;
+
+    TRY(faults_lock(c, &w->lock));
+    TRY(workdir_same_life(c));
+    TRY(faults_read(c, &w->all));
+    return settle(w);
 }
 
 void break_settle(const struct cluster *c)
@@ -228,30 +260,36 @@ void break_settle(const struct cluster *c)
     for (uint32_t i = 0; i < w.all.n; i++) {
         half = half || w.all.at[i].step != FAULT_IS;
     }
+
     if (half) {
-        w.lock = faults_try_lock(c); /* if somebody has it, he is at it, and was not killed */
+        /* If the lock is held, the other command is still at work and was not killed. */
+        w.lock = faults_try_lock(c);
     }
+
     if (w.lock >= 0) {
         faults_free(&w.all);
         tick_catch_interrupts();
-        int code = faults_read(c, &w.all);
-        code = code == OUTCOME_DONE ? settle(&w) : code;
-        err_ignore(code == OUTCOME_DONE ? ERR_OK : ERR_IO, "it was said; the next one tries again");
+        if (faults_read(c, &w.all) == OUTCOME_DONE) {
+            (void)settle(&w); /* it prints any error, and the next command tries again */
+        }
     }
     end(&w);
 }
 
-/* -- To make one. -- */
+/* -- Injecting a fault. -- */
 
-/* `f` is in the list, and about to be made; what it became is for `ret`. */
-static int make_noted(struct work *w, struct fault *f, struct fault *ret)
+/* Inject `f`, which is already in the saved list. `*ret` gets a copy with the exact time. */
+static int inject_listed(struct work *w, struct fault *f, struct fault *ret)
 {
     halt_at("make-noted");
     int code = injection_make(w->desk, w->cluster, &w->all, f);
     *ret = *f;
     halt_at("make-done");
-    /* A signal was sent or not; whoever gives an order that fails does not know. */
-    bool signal = is_felt(f) && f->kind != FAULT_POWER;
+
+    /* A failed signal had no effect. Any other failed injection may have had some: a degradation
+     * is undone, and for the rest the real state decides. */
+
+    bool signal = halts_process(f) && f->kind != FAULT_POWER;
     bool withdrawn = code != OUTCOME_DONE && faults_degrades(f->kind) && fault_spares(f->kind) &&
                      degrade_undo(w->cluster, f) == OUTCOME_DONE;
     if (code != OUTCOME_DONE && (signal || withdrawn || !injection_is_so(w->desk, w->cluster, f))) {
@@ -260,13 +298,16 @@ static int make_noted(struct work *w, struct fault *f, struct fault *ret)
         int saved = save(w);
         return saved == OUTCOME_DONE ? code : saved;
     }
-    int told = tell(w, EVENT_FAULT, FAULT_BEGINS, FAULT_IS);
+
+    int logged = log_and_advance(w, EVENT_FAULT, FAULT_BEGINS, FAULT_IS);
     halt_at("make-told");
-    told = told == OUTCOME_DONE ? save(w) : told;
-    if (told != OUTCOME_DONE) {
+    if (logged == OUTCOME_DONE) {
+        logged = save(w);
+    }
+    if (logged != OUTCOME_DONE) {
         outcome_progress("the fault was still injected, and is in the list of faults");
     }
-    return code == OUTCOME_DONE ? told : code;
+    return code == OUTCOME_DONE ? logged : code;
 }
 
 /* Refuse a fault that cannot take effect: a dead process cannot die, and a hung one cannot handle
@@ -280,12 +321,13 @@ static int admit(struct work *w, const struct fault *f)
         snprintf(next, sizeof next, "rehome start %s", f->target);
         return outcome_error(OUTCOME_EXISTS, next, "%s is %s already", f->target, is);
     }
+
     for (uint32_t i = 0; i < w->all.n; i++) {
         const struct fault *other = &w->all.at[i];
         char text[FAULTS_TEXT_LEN];
-        /* Whoever waits for a disk does not die, nor stop, until it answers. */
-        bool held =
-            other->kind == FAULT_DISK_STALL && is_felt(f) && strcmp(other->target, f->target) == 0;
+        /* A process that is blocked on a stalled disk can be neither killed nor stopped. */
+        bool held = other->kind == FAULT_DISK_STALL && halts_process(f) &&
+                    strcmp(other->target, f->target) == 0;
         if (held || degrade_clashes(f, other)) {
             faults_text(&w->cluster->topology, other, text);
             snprintf(next, sizeof next, "rehome heal %u", other->id);
@@ -293,6 +335,7 @@ static int admit(struct work *w, const struct fault *f)
                                  text, fault_word(other->kind));
         }
     }
+
     if (f->kind == FAULT_STOP && proc_read(w->cluster, f->target, &pid) == PROC_STATE_STOPPED) {
         snprintf(next, sizeof next, "rehome kill %s --how crash", f->target);
         return outcome_error(OUTCOME_TIMEOUT, next, "%s is hung, and cannot handle SIGTERM",
@@ -303,25 +346,24 @@ static int admit(struct work *w, const struct fault *f)
 
 static int make_one(struct work *w, struct fault *fault)
 {
-    int code = tick_interrupted() ? outcome_error(OUTCOME_INTERRUPTED, NULL,
-                                                  "interrupted before anything was broken")
-                                  : admit(w, fault);
-    code = code == OUTCOME_DONE ? fault_log_room(w->cluster) : code;
-    if (code != OUTCOME_DONE) {
-        return code;
+    if (tick_interrupted()) {
+        return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted before anything was broken");
     }
+    TRY(admit(w, fault));
+    TRY(fault_log_room(w->cluster));
+
     fault->id = ++w->all.last_id;
     fault->cut.id = fault->id;
     fault->step = FAULT_BEGINS;
     fault->told = fault_log_size(w->cluster);
     fault->at_us = tick_now_us();
     fault->wall_us = tick_wall_us();
+
     struct fault *f = faults_add(&w->all, fault);
-    code = faults_save(w->cluster, &w->all);
-    if (code == OUTCOME_DONE) {
-        code = make_noted(w, f, fault);
-        fault->step = FAULT_IS;
-    }
+    TRY(faults_save(w->cluster, &w->all));
+
+    const int code = inject_listed(w, f, fault);
+    fault->step = FAULT_IS;
     return code;
 }
 
@@ -329,20 +371,25 @@ int break_make(struct operator_desk *o, const struct cluster *c, struct fault *f
 {
     struct work w;
     int code = begin(&w, o, c);
-    code = code == OUTCOME_DONE ? make_one(&w, fault) : code;
-    /* Under the lock: until it is gone, the next one would kill it again. */
-    if (code == OUTCOME_DONE && is_felt(fault) && !takes_effect(&w, fault, STOP_MS)) {
+    if (code == OUTCOME_DONE) {
+        code = make_one(&w, fault);
+    }
+
+    /* Wait under the lock: the next command would kill a process again that is still exiting. */
+    if (code == OUTCOME_DONE && halts_process(fault) && !takes_effect(&w, fault, STOP_MS)) {
         char next[2 * NAME_LEN + 32];
         snprintf(next, sizeof next, "rehome kill %s --how crash", fault->target);
         code = outcome_error(OUTCOME_TIMEOUT, next, "%s did not exit", fault->target);
     }
+
     end(&w);
     return code;
 }
 
-/* -- To undo some. -- */
+/* -- Undoing faults. -- */
 
-/* One fault after the other; a network that could not be mended is broken as before. */
+/* Undo the faults at FAULT_ENDS, until one fails. A fault of the environment that was not undone
+ * stays in the list as active. */
 static int undo_each(struct work *w)
 {
     int code = OUTCOME_DONE;
@@ -351,25 +398,31 @@ static int undo_each(struct work *w)
         if (f->step != FAULT_ENDS) {
             continue;
         }
-        code = code == OUTCOME_DONE ? injection_undo(w->desk, w->cluster, &w->all, f) : code;
-        f->step = code != OUTCOME_DONE && is_around(f) ? FAULT_IS : f->step;
+
+        if (code == OUTCOME_DONE) {
+            code = injection_undo(w->desk, w->cluster, &w->all, f);
+        }
+        if (code != OUTCOME_DONE && is_environmental(f)) {
+            f->step = FAULT_IS;
+        }
     }
     return code;
 }
 
-/* All that a process that was started anew has no more, and whatever else is not so any more. */
-static void see_what_is_over(struct work *w, const char *target, bool fresh)
+/* Mark as ended the faults of the process and its services that are no longer in effect. After a
+ * restart (`fresh`) none of them is. */
+static void mark_ended(struct work *w, const char *target, bool fresh)
 {
     for (uint32_t i = 0; i < w->all.n; i++) {
         struct fault *f = &w->all.at[i];
-        if (!is_around(f) && strcmp(f->target, target) == 0) {
+        if (!is_environmental(f) && strcmp(f->target, target) == 0) {
             bool over = fresh || !injection_is_so(w->desk, w->cluster, f);
             f->step = over ? FAULT_ENDS : FAULT_IS;
         }
     }
 }
 
-/* A node that answers has no rotten log: somebody has put it aside. */
+/* End the `rot` of a node that answers again: its damaged log must have been moved away. */
 static int end_rot(struct work *w, const char *target)
 {
     for (uint32_t i = 0; i < w->all.n; i++) {
@@ -382,7 +435,7 @@ static int end_rot(struct work *w, const char *target)
     return OUTCOME_DONE;
 }
 
-/* Somebody else's fault keeps it from answering. */
+/* Whether another active fault keeps the process from answering. */
 static bool is_silenced(const struct work *w, const char *target)
 {
     for (uint32_t i = 0; i < w->all.n; i++) {
@@ -395,48 +448,63 @@ static bool is_silenced(const struct work *w, const char *target)
     return false;
 }
 
-/* Those that are at FAULT_ENDS are undone, all of them faults of one process, or one cut. With
- * `wake`, whatever else the process lacks is brought back. */
+/* Wait until the process answers. With `start_services`, also start `service` if it is missing. */
+static int await_return(struct work *w, struct proc_id target, bool start_services,
+                        enum service service)
+{
+    TRY(injection_wait_answer(w->desk, w->cluster, target));
+    TRY(end_rot(w, topology_name(&w->cluster->topology, target)));
+    return start_services ? injection_start_services(w->desk, w->cluster, target, service)
+                          : OUTCOME_DONE;
+}
+
+/* Undo the faults at FAULT_ENDS: either faults of the process `target`, or one fault between two
+ * parts. With `wake`, also start or continue the process and start its missing services. */
 static int undo(struct work *w, struct proc_id target, bool wake, enum service service)
 {
     const char *name = topology_name(&w->cluster->topology, target);
-    struct proc_pid before, after;
-    int code = OUTCOME_DONE;
-    bool some = false, degraded = false;
+    bool some = false;
+    bool degraded = false;
     for (uint32_t i = 0; i < w->all.n; i++) {
         const struct fault *f = &w->all.at[i];
         some = some || f->step == FAULT_ENDS;
         degraded = degraded || (f->step == FAULT_ENDS && faults_degrades(f->kind));
     }
-    code = some ? faults_save(w->cluster, &w->all) : code;
-    if (code != OUTCOME_DONE) {
-        return code;
+    if (some) {
+        TRY(faults_save(w->cluster, &w->all));
     }
     halt_at("undo-noted");
+
+    struct proc_pid before, after;
     if (proc_id_some(target)) {
         (void)proc_read(w->cluster, name, &before);
     }
-    code = undo_each(w);
-    code = code == OUTCOME_DONE && wake ? injection_wake(w->cluster, target) : code;
+    int code = undo_each(w);
+    if (code == OUTCOME_DONE && wake) {
+        code = injection_wake(w->cluster, target);
+    }
     halt_at("undo-done");
+
     bool fresh = proc_id_some(target) && proc_read(w->cluster, name, &after) == PROC_STATE_ALIVE &&
                  (after.pid != before.pid || after.started != before.started);
-    code = code == OUTCOME_DONE && fresh ? degrade_again(w->cluster, &w->all, target) : code;
-    /* The end of a fault of its disk or clock brings back nobody whom something else keeps down. */
+    if (code == OUTCOME_DONE && fresh) {
+        code = degrade_again(w->cluster, &w->all, target);
+    }
+
+    /* Healing a disk or a clock does not restart a process that another fault keeps down. */
     bool stays_down = degraded && proc_id_some(target) && !fresh &&
                       proc_read(w->cluster, name, &after) == PROC_STATE_DEAD;
     if (code == OUTCOME_DONE && proc_id_some(target) && !stays_down && !is_silenced(w, name)) {
-        code = injection_wait_answer(w->desk, w->cluster, target);
-        code = code == OUTCOME_DONE ? end_rot(w, name) : code;
-        if (code == OUTCOME_DONE && wake && !fresh) {
-            code = injection_start_services(w->desk, w->cluster, target, service);
-        }
+        code = await_return(w, target, wake && !fresh, service);
     }
-    see_what_is_over(w, name, fresh);
-    int told = tell(w, EVENT_HEAL, FAULT_ENDS, FAULT_OVER);
+
+    mark_ended(w, name, fresh);
+    int logged = log_and_advance(w, EVENT_HEAL, FAULT_ENDS, FAULT_OVER);
     halt_at("undo-told");
-    told = told == OUTCOME_DONE ? save(w) : told;
-    return code == OUTCOME_DONE ? told : code;
+    if (logged == OUTCOME_DONE) {
+        logged = save(w);
+    }
+    return code == OUTCOME_DONE ? logged : code;
 }
 
 int break_undo(struct operator_desk *o, const struct cluster *c, uint32_t id)
@@ -458,6 +526,7 @@ int break_start(struct operator_desk *o, const struct cluster *c, struct proc_id
 {
     struct work w;
     int code = begin(&w, o, c);
+
     const char *name = topology_name(&c->topology, target);
     for (uint32_t i = 0; i < w.all.n && code == OUTCOME_DONE; i++) {
         struct fault *f = &w.all.at[i];
@@ -467,7 +536,10 @@ int break_start(struct operator_desk *o, const struct cluster *c, struct proc_id
             f->told = fault_log_size(c);
         }
     }
-    code = code == OUTCOME_DONE ? undo(&w, target, true, service) : code;
+
+    if (code == OUTCOME_DONE) {
+        code = undo(&w, target, true, service);
+    }
     end(&w);
     return code;
 }

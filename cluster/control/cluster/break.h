@@ -1,10 +1,10 @@
 /* break: make and undo a fault atomically, despite interruptions and concurrent commands.
  *
  *   1. lock the list of faults; finish the work of any killed command
- *   2. note in the list what is about to be done     nothing is done that could not be noted
- *   3. do it                                         (injection)
- *   4. tell the judges when it was                   (told)
- *   5. note in the list that it is done, and unlock
+ *   2. save the intent in the list        nothing is done if that fails
+ *   3. do it                              (injection.h)
+ *   4. log its time for the judges        (fault_log.h)
+ *   5. mark it as done in the list, and unlock
  *
  * A command killed midway leaves a half-made or half-undone fault in the list. The next command
  * checks the real state, and completes or withdraws it. `kill`, `start`, `partition`, `heal`, the
@@ -32,8 +32,8 @@ struct fault break_network(const struct cut *cut);
 MUST_CHECK int break_make(struct operator_desk *o, const struct cluster *c, struct fault *fault);
 /* Undo the fault with this number, and nothing else; it may be undone already. */
 MUST_CHECK int break_undo(struct operator_desk *o, const struct cluster *c, uint32_t id);
-/* Bring a process back, or one service of it: undo what `kill` did; plug it in, continue, start the
- * process, start the service, whichever is needed, even if `rehome` did not break it. */
+/* Bring back a process, or one of its services: plug it in, continue it, start it, start the
+ * service, whichever is needed, even if `rehome` did not break it. */
 MUST_CHECK int break_start(struct operator_desk *o, const struct cluster *c, struct proc_id target,
                            enum service service);
 /* Complete or withdraw the half-done work of a killed command; for read-only commands. */

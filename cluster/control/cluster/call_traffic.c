@@ -11,19 +11,20 @@ int call_traffic_set(struct operator_desk *o, const struct cluster *c, bool on)
 {
     const struct topology *t = &c->topology;
     struct msg m = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_TRAFFIC};
-    int code = OUTCOME_DONE;
     m.op_command.value = on ? t->traffic.agent_calls_mps : 0;
     snprintf(m.op_command.to, sizeof m.op_command.to, "%u", on ? t->traffic.phone_calls_mps : 0);
-    for (uint32_t i = 0; i < t->procs_n && code == OUTCOME_DONE; i++) {
+
+    for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_FLEET) {
-            code = operator_insist(o, (struct proc_id){(uint16_t)(i + 1)}, &m, ORDER_MS);
+            TRY(operator_insist(o, (struct proc_id){(uint16_t)(i + 1)}, &m, ORDER_MS));
         }
     }
-    return code;
+    return OUTCOME_DONE;
 }
 
-/* The agent in this place of the last `n`; false: there are not so many. */
-static bool rester(const struct topology *t, uint32_t n, uint32_t place, struct agent_info *ret)
+/* Get the agent at index `place` among the topology's last `n` agents; false if there is none. */
+static bool agent_among_last(const struct topology *t, uint32_t n, uint32_t place,
+                             struct agent_info *ret)
 {
     uint32_t total = topology_agents_total(t);
     return place < n && n <= total && n <= CALL_TRAFFIC_RESTERS_MAX &&
@@ -35,12 +36,13 @@ uint64_t call_traffic_rest(struct operator_desk *o, const struct cluster *c, uin
 {
     struct agent_info agent;
     struct device_info phone;
-    for (uint32_t i = 0;
-         rester(&c->topology, n, i, &agent) && topology_device(&c->topology, agent.device, &phone);
+    for (uint32_t i = 0; agent_among_last(&c->topology, n, i, &agent) &&
+                         topology_device(&c->topology, agent.device, &phone);
          i++) {
         if ((told >> i & 1) != 0) {
             continue;
         }
+
         const struct msg m = {.kind = MSG_OP_COMMAND,
                               .op_command = {.verb = OP_VERB_AGENT,
                                              .request = AGENT_REQUEST_NOT_READY,
@@ -48,23 +50,27 @@ uint64_t call_traffic_rest(struct operator_desk *o, const struct cluster *c, uin
         const struct operator_ask *ask = operator_ask_one(o, phone.fleet, &m, ORDER_MS);
         bool done = ask->err == ERR_OK && ask->answer.kind == MSG_OP_DONE &&
                     ask->answer.op_done.reason == REASON_NONE;
-        told |= done ? UINT64_C(1) << i : 0;
+        if (done) {
+            told |= UINT64_C(1) << i;
+        }
     }
     return told;
 }
 
-/* Agents that are still at work on a call or its wrap-up. */
+/* Count the agents who are still in a call or in wrap-up. */
 static uint32_t agents_at_work(struct operator_desk *o, const struct scene *scene)
 {
-    uint32_t at_work = 0, n = 0;
+    uint32_t at_work = 0;
+    uint32_t n = 0;
     struct msg_op_agent *rows = survey_all_agents(o, scene, &n);
     for (uint32_t i = 0; i < n; i++) {
         enum agent_state s = (enum agent_state)rows[i].state;
         bool idle = s == AGENT_STATE_LOGGED_OFF || s == AGENT_STATE_LOGGED_ON ||
                     s == AGENT_STATE_NOT_READY || s == AGENT_STATE_READY;
-        at_work += idle ? 0 : 1;
+        at_work += !idle;
     }
     free(rows);
+
     return at_work;
 }
 
@@ -75,10 +81,14 @@ bool call_traffic_is_over(struct operator_desk *o, const struct cluster *c, cons
     uint64_t outbox = 0;
     uint32_t lines = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        outbox += t->procs[i].kind == PROC_PG ? s->procs[i].pg.outbox : 0;
-        lines += t->procs[i].kind == PROC_FLEET ? s->procs[i].fleet.legs_pending : 0;
+        if (t->procs[i].kind == PROC_PG) {
+            outbox += s->procs[i].pg.outbox;
+        } else if (t->procs[i].kind == PROC_FLEET) {
+            lines += s->procs[i].fleet.legs_pending;
+        }
     }
     uint32_t at_work = s->calls == 0 ? agents_at_work(o, s) : 0;
+
     if (s->calls > 0) {
         snprintf(ret_why, SCENE_WHY_LEN, "%u %s up", s->calls,
                  plural_of(s->calls, "call is", "calls are"));

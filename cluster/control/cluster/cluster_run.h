@@ -1,14 +1,15 @@
-/* cluster_run: start and stop a whole cluster, and wait until it is healthy. */
+/* cluster_run: start a whole cluster, and wait until it is healthy. */
 #ifndef CLUSTER_CONTROL_CLUSTER_CLUSTER_RUN_H
 #define CLUSTER_CONTROL_CLUSTER_CLUSTER_RUN_H
 
+#include "cluster/control/cluster/cluster_down.h"
 #include "cluster/control/cluster/survey.h"
 #include "cluster/control/place/address.h"
 #include "cluster/control/place/backend.h"
 #include "node/runtime/topology_file.h"
 
 struct cluster_run_options {
-    const char *topology; /* a file, or the name of a delivered one; NULL: default */
+    const char *topology; /* a file, or the name of a bundled one; NULL: default */
     const char *backend;  /* NULL: local */
     struct backend_place place;
     const char *cluster; /* name; NULL: the topology's */
@@ -28,14 +29,11 @@ MUST_CHECK int cluster_run_up(const struct workdir *h, const struct cluster_run_
                               struct cluster *ret);
 /* Run workdir_sweep, unless an `up` is in progress. */
 void cluster_run_sweep(const struct workdir *h);
-/* Stop every process gracefully, and kill any that remains. Clears the faults. */
-MUST_CHECK int cluster_run_down(const struct cluster *c, bool destroy);
-/* Wait until the cluster is healthy: for a minute, or as long as the profile's phones need to go
- * home after finding another node first. Unless quiet, prints progress lines with the time since
- * `began_us`. */
+/* Wait until the cluster is healthy: for a minute, or for the profile's `live_bound` if that is
+ * longer. Unless quiet, prints progress lines with the time since `began_us`. */
 MUST_CHECK int cluster_run_wait_healthy(struct operator_desk *o, const struct cluster *c,
                                         int64_t began_us, bool quiet);
-/* The path of a topology: a file, or one of those that are delivered with the program. Prints any
+/* The path of a topology: a file, or one of those that are bundled with the program. Prints any
  * error (OUTCOME_CONFIG). */
 MUST_CHECK int cluster_run_topology(const char *name, char *ret_path, size_t size);
 

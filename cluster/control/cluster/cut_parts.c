@@ -9,13 +9,14 @@
 #define WORD_LEN 64
 #define BLANKS   " \t"
 
-/* The next of the words that stand between commas, without blanks around it. false: no more. */
+/* Read the next word of a comma-separated list, without the blanks around it; false at the end. */
 static bool next_word(const char **at, const char *end, char ret[WORD_LEN])
 {
     const char *p = *at;
     if (p >= end) {
         return false;
     }
+
     p += strspn(p, BLANKS);
     const char *comma = p;
     while (comma < end && *comma != ',') {
@@ -25,6 +26,7 @@ static bool next_word(const char **at, const char *end, char ret[WORD_LEN])
     while (last > p && strchr(BLANKS, last[-1]) != NULL) {
         last--;
     }
+
     snprintf(ret, WORD_LEN, "%.*s", (int)(last - p), p);
     *at = comma < end ? comma + 1 : end;
     return true;
@@ -38,7 +40,7 @@ static int no_parts(const char *text)
     return outcome_error(OUTCOME_USAGE, "rehome partition \"sub1 / pub,sub2\"", NO_PARTS, text);
 }
 
-/* NULL: there is not exactly one. */
+/* The slash between the two parts; NULL unless there is exactly one. */
 static const char *slash_of(const char *text)
 {
     const char *slash = strchr(text, '/');
@@ -49,23 +51,25 @@ static int read_part(const char *at, const char *end, const struct topology *t,
                      const struct scene *scene, uint64_t *ret, bool *ret_rest)
 {
     char word[WORD_LEN];
-    int code = OUTCOME_DONE;
     *ret = 0;
     *ret_rest = false;
-    while (code == OUTCOME_DONE && next_word(&at, end, word)) {
+    while (next_word(&at, end, word)) {
         struct proc_id id = {0};
         if (strcmp(word, CUT_PARTS_REST) == 0) {
             *ret_rest = true;
             continue;
         }
-        code = target_find(word, t, scene, &id);
-        *ret |= proc_id_some(id) ? UINT64_C(1) << id.v : 0;
+
+        TRY(target_find(word, t, scene, &id));
+        if (proc_id_some(id)) {
+            *ret |= UINT64_C(1) << id.v;
+        }
     }
-    return code;
+    return OUTCOME_DONE;
 }
 
-__attribute__((format(printf, 2, 3))) static bool wrong(struct cut_parts_wrong *w,
-                                                        const char *format, ...)
+__attribute__((format(printf, 2, 3))) static bool reject(struct cut_parts_wrong *w,
+                                                         const char *format, ...)
 {
     va_list args;
     va_start(args, format);
@@ -75,15 +79,15 @@ __attribute__((format(printf, 2, 3))) static bool wrong(struct cut_parts_wrong *
 }
 
 /* Whether each word of a part is known. */
-static bool look_at_side(const char *at, const char *end, const struct topology *t,
-                         struct cut_parts_wrong *ret)
+static bool check_words(const char *at, const char *end, const struct topology *t,
+                        struct cut_parts_wrong *ret)
 {
     char word[WORD_LEN];
     while (next_word(&at, end, word)) {
         struct nearest near = target_nearest(word, t);
         if (near.distance != 0 && strcmp(word, CUT_PARTS_REST) != 0) {
             ret->near = near.best;
-            return wrong(ret, "there is no process or role '%s'", word);
+            return reject(ret, "there is no process or role '%s'", word);
         }
     }
     return true;
@@ -108,14 +112,16 @@ bool cut_parts_look(const char *text, const struct topology *t, struct cut_parts
     *ret = (struct cut_parts_wrong){.near = NULL};
     if (slash == NULL || strspn(text, BLANKS) == (size_t)(slash - text) ||
         slash + 1 + strspn(slash + 1, BLANKS) == end) {
-        return wrong(ret, NO_PARTS, text);
+        return reject(ret, NO_PARTS, text);
     }
-    if (!look_at_side(text, slash, t, ret) || !look_at_side(slash + 1, end, t, ret)) {
+
+    if (!check_words(text, slash, t, ret) || !check_words(slash + 1, end, t, ret)) {
         return false;
     }
+
     for (const char *at = text; next_word(&at, slash, word);) {
         if (has_word(slash + 1, end, word)) {
-            return wrong(ret, SHARED_PART, text);
+            return reject(ret, SHARED_PART, text);
         }
     }
     return true;
@@ -127,36 +133,41 @@ int cut_parts_known(const char *text, const struct topology *t)
     if (cut_parts_look(text, t, &w)) {
         return OUTCOME_DONE;
     }
-    return outcome_error(OUTCOME_USAGE, "rehome partition \"sub1 / pub,sub2\"", "%s%s%s%s", w.why,
-                         w.near != NULL ? "; the nearest name is '" : "",
-                         w.near != NULL ? w.near : "", w.near != NULL ? "'" : "");
+
+    const char *example = "rehome partition \"sub1 / pub,sub2\"";
+    if (w.near != NULL) {
+        return outcome_error(OUTCOME_USAGE, example, "%s; the nearest name is '%s'", w.why, w.near);
+    }
+    return outcome_error(OUTCOME_USAGE, example, "%s", w.why);
 }
 
 int cut_parts_find(const char *text, const struct topology *t, const struct scene *s,
                    uint64_t *ret_from, uint64_t *ret_to)
 {
-    uint64_t from = 0, to = 0;
-    bool from_rest = false, to_rest = false;
     const char *slash = slash_of(text);
     if (slash == NULL) {
         return no_parts(text);
     }
-    int code = read_part(text, slash, t, s, &from, &from_rest);
-    if (code == OUTCOME_DONE) {
-        code = read_part(slash + 1, slash + strlen(slash), t, s, &to, &to_rest);
-    }
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+
+    uint64_t from, to;
+    bool from_rest, to_rest;
+    TRY(read_part(text, slash, t, s, &from, &from_rest));
+    TRY(read_part(slash + 1, slash + strlen(slash), t, s, &to, &to_rest));
     if ((from & to) != 0 || (from_rest && to_rest)) {
         return outcome_error(OUTCOME_USAGE, NULL, SHARED_PART, text);
     }
+
     uint64_t all = ((UINT64_C(1) << t->procs_n) - 1) << 1;
-    from |= from_rest ? all & ~to : 0;
-    to |= to_rest ? all & ~from : 0;
+    if (from_rest) {
+        from |= all & ~to;
+    }
+    if (to_rest) {
+        to |= all & ~from;
+    }
     if (from == 0 || to == 0) {
         return no_parts(text);
     }
+
     *ret_from = from;
     *ret_to = to;
     return OUTCOME_DONE;

@@ -7,15 +7,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ENDING_MS 300 /* from a write that fails to the end of a process that gives up */
+#define ENDING_MS 300 /* how long a process may take to exit after a failed write */
 
 bool degrade_clashes(const struct fault *a, const struct fault *b)
 {
-    const struct cut *x = &a->cut, *y = &b->cut;
+    const struct cut *x = &a->cut;
+    const struct cut *y = &b->cut;
     if (!faults_degrades(a->kind) ||
         strcmp(faults_command(a->kind), faults_command(b->kind)) != 0) {
         return false;
     }
+
     if (!faults_has_parts(a)) {
         return strcmp(a->target, b->target) == 0;
     }
@@ -72,7 +74,9 @@ int degrade_undo(const struct cluster *c, const struct fault *f)
 {
     struct script off = script_of(c, f, "off");
     int code = script_run(c, &off);
-    if (strtoll(off.said, NULL, 10) > 0) { /* a disk says how many writes it refused */
+
+    /* The disk script prints how many writes it refused. After one, the process may be exiting. */
+    if (strtoll(off.said, NULL, 10) > 0) {
         (void)proc_wait_gone(c, f->target, ENDING_MS * slowdown_of(&c->topology));
     }
     return code;
@@ -80,17 +84,16 @@ int degrade_undo(const struct cluster *c, const struct fault *f)
 
 int degrade_again(const struct cluster *c, const struct faults *all, struct proc_id id)
 {
-    int code = OUTCOME_DONE;
-    for (uint32_t i = 0; i < all->n && code == OUTCOME_DONE; i++) {
+    for (uint32_t i = 0; i < all->n; i++) {
         const struct fault *f = &all->at[i];
         struct script on = script_of(c, f, "on");
         on.at &= UINT64_C(1) << id.v;
         if (f->step == FAULT_IS && faults_degrades(f->kind) && fault_spares(f->kind) &&
             on.at != 0) {
-            code = script_run(c, &on);
+            TRY(script_run(c, &on));
         }
     }
-    return code;
+    return OUTCOME_DONE;
 }
 
 void degrade_clear(const struct cluster *c)
@@ -100,7 +103,7 @@ void degrade_clear(const struct cluster *c)
     for (uint32_t i = 0; i < all.n; i++) {
         if (faults_degrades(all.at[i].kind)) {
             err_ignore(degrade_undo(c, &all.at[i]) == OUTCOME_DONE ? ERR_OK : ERR_IO,
-                       "it was said, and the others go on");
+                       "it was printed, and the other faults are still undone");
         }
     }
     faults_free(&all);

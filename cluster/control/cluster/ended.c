@@ -1,6 +1,7 @@
 #include "cluster/control/cluster/ended.h"
 
 #include "cluster/control/place/proc.h"
+#include "node/base/minmax.h"
 #include "node/runtime/spine.h"
 
 #include <fcntl.h>
@@ -10,11 +11,12 @@
 
 #define BY_ITSELF "ended by itself: "
 
-/* By its last words: who is killed has none, who was told to end says that it does, and who could
- * not go on says why. */
+/* Tell from the end of its event file how a process ended. A killed process logs no process_stop
+ * event, one that got SIGTERM logs it without a text, and one that failed gives the reason. */
 static void read_how(const struct cluster *c, const char *name, char ret_how[FAULTS_TEXT_LEN])
 {
-    static const char stop[] = "\"kind\":\"process_stop\"", why[] = "\"text\":\"";
+    static const char stop[] = "\"kind\":\"process_stop\"";
+    static const char why[] = "\"text\":\"";
     char path[WORKDIR_PATH_MAX];
     char text[4 * SPINE_LINE_MAX + 1] = "";
     workdir_proc_path(c, name, SPINE_FILE, path, sizeof path);
@@ -23,21 +25,25 @@ static void read_how(const struct cluster *c, const char *name, char ret_how[FAU
     if (fd < 0) {
         return;
     }
+
     const off_t most = (off_t)sizeof text - 1;
     off_t size = lseek(fd, 0, SEEK_END);
-    ssize_t n = pread(fd, text, (size_t)most, size > most ? size - most : 0);
+    ssize_t n = pread(fd, text, (size_t)most, max(size - most, 0));
     close(fd);
-    text[n > 0 ? n : 0] = '\0';
+    text[max(n, 0)] = '\0';
+
     char *end = strstr(text, stop);
     if (end == NULL || strstr(end, "\"kind\":\"process_start\"") != NULL) {
         return;
     }
+
     end[strcspn(end, "\n")] = '\0';
     const char *reason = strstr(end, why);
     if (reason == NULL) {
         snprintf(ret_how, FAULTS_TEXT_LEN, "was told to end");
         return;
     }
+
     reason += strlen(why);
     snprintf(ret_how, FAULTS_TEXT_LEN, BY_ITSELF "%.*s", (int)strcspn(reason, "\""), reason);
 }

@@ -5,8 +5,8 @@
 
 #include "cluster/control/cluster/faults.h"
 
-/* The processes that were started, are gone, and in no fault of the list: an array of `target` and
- * `how`, "was killed, or crashed", "was told to end", "ended by itself: input or output failed". */
+/* The processes that have ended although no listed fault explains it. Each element has `target` and
+ * `how`: "was killed, or crashed", "was told to end" or "ended by itself: " and the reason. */
 json_t *ended_json(const struct cluster *c, const struct faults *faults);
 /* One such process as a sentence, and the command that brings it back. */
 void ended_text(const json_t *one, char ret[FAULTS_TEXT_LEN], char ret_undo[FAULTS_TEXT_LEN]);

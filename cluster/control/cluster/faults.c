@@ -12,8 +12,8 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#define LOCK_MS      30000 /* so long a command may take to make or undo one fault */
-#define LOCK_TELL_MS 1000  /* whoever waits for longer is told why */
+#define LOCK_MS      30000 /* how long a command may take to inject or undo one fault */
+#define LOCK_TELL_MS 1000  /* after this wait, print what the command is waiting for */
 #define LOCK_POLL_MS 5
 
 static const char *const steps[] = {[FAULT_BEGINS] = "begins", [FAULT_ENDS] = "ends"};
@@ -58,7 +58,9 @@ static uint64_t read_part(const struct topology *t, const json_t *names)
     for (size_t i = 0; i < json_array_size(names); i++) {
         const char *name = json_string_value(json_array_get(names, i));
         struct proc_id id = topology_proc_named(t, name != NULL ? name : "");
-        part |= proc_id_some(id) ? UINT64_C(1) << id.v : 0;
+        if (proc_id_some(id)) {
+            part |= UINT64_C(1) << id.v;
+        }
     }
     return part;
 }
@@ -74,7 +76,7 @@ static json_t *part_json(const struct topology *t, uint64_t part)
     return names;
 }
 
-/* A cut without two parts is none. */
+/* Read the fault's cut. It stays empty unless there are two disjoint, non-empty parts. */
 static void read_cut(const struct topology *t, const json_t *one, struct fault *f)
 {
     const json_t *parts = json_object_get(one, "sides");
@@ -87,6 +89,7 @@ static void read_cut(const struct topology *t, const json_t *one, struct fault *
                      .net = strcmp(net, cut_net_word(CUT_PRIVATE)) == 0 ? CUT_PRIVATE : CUT_VISIBLE,
                      .one_way = json_is_true(json_object_get(one, "one_way")),
                      .reject = json_is_true(json_object_get(one, "reject"))};
+
     if (f->cut.from == 0 || f->cut.to == 0 || (f->cut.from & f->cut.to) != 0) {
         f->cut = (struct cut){.from = 0};
     } else if (f->kind != FAULT_SLOW) {
@@ -102,6 +105,7 @@ struct fault *faults_add(struct faults *f, const struct fault *one)
         f->room = f->room == 0 ? 8 : f->room * 2;
         f->at = memory_more(f->at, f->room, sizeof *f->at);
     }
+
     f->at[f->n] = *one;
     return &f->at[f->n++];
 }
@@ -144,16 +148,20 @@ static void read_one(const struct topology *t, const json_t *one, struct faults 
     snprintf(text, sizeof text, "%s%s%s", how, service[0] != '\0' ? " " : "", service);
     f.kind = fault_told(text);
     f.service = fault_service(service);
+
     read_cut(t, one, &f);
     for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
         copy_word(text, one, dose_word(p));
         (void)dose_set(&f.dose, p, text);
     }
+
     f.at_us = json_integer_value(json_object_get(one, "at_us"));
     f.wall_us = json_integer_value(json_object_get(one, "wall_us"));
     f.told = json_integer_value(json_object_get(one, "told"));
     for (enum fault_step k = FAULT_BEGINS; k <= FAULT_ENDS; k++) {
-        f.step = strcmp(steps[k], step) == 0 ? k : f.step;
+        if (strcmp(steps[k], step) == 0) {
+            f.step = k;
+        }
     }
     (void)faults_add(ret, &f);
 }
@@ -168,12 +176,14 @@ int faults_read(const struct cluster *c, struct faults *ret)
     if (root == NULL && access(path, F_OK) != 0 && errno == ENOENT) {
         return OUTCOME_DONE; /* nothing was ever broken */
     }
+
     const json_t *list = json_object_get(root, "faults");
     if (!json_is_array(list)) {
         json_decref(root);
         return outcome_error(OUTCOME_DATA, "rehome down", "%s:%d:%d: %s", path, error.line,
                              error.column, root == NULL ? error.text : "no list of faults");
     }
+
     ret->last_id = (uint32_t)json_integer_value(json_object_get(root, "last_id"));
     for (size_t i = 0; i < json_array_size(list); i++) {
         read_one(&c->topology, json_array_get(list, i), ret);
@@ -207,6 +217,7 @@ json_t *faults_one_json(const struct topology *t, const struct fault *f)
                   (int)f->id, "target", faults_has_parts(f) ? parts : f->target, "service",
                   faults_service(f), "how", fault_row(f->kind)->how, "at_us", (json_int_t)f->at_us,
                   "wall_us", (json_int_t)f->wall_us, "at", tick_stamp(f->wall_us, stamp));
+
     if (faults_has_parts(f)) {
         json_object_set_new(
             o, "sides", json_pack("[o, o]", part_json(t, f->cut.from), part_json(t, f->cut.to)));
@@ -214,11 +225,13 @@ json_t *faults_one_json(const struct topology *t, const struct fault *f)
         json_object_set_new(o, "one_way", json_boolean(f->cut.one_way));
         json_object_set_new(o, "reject", json_boolean(f->cut.reject));
     }
+
     for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
         if (f->dose.of[p][0] != '\0') {
             json_object_set_new(o, dose_word(p), json_string(f->dose.of[p]));
         }
     }
+
     if (f->step != FAULT_IS) {
         json_object_set_new(o, "step", json_string(steps[f->step]));
         json_object_set_new(o, "told", json_integer(f->told));
@@ -246,6 +259,7 @@ static enum err write_list(const struct cluster *c, const struct faults *f)
     if (text == NULL) {
         abort();
     }
+
     enum err err = workdir_write(path, text, strlen(text));
     free(text);
     return err;
@@ -255,9 +269,10 @@ int faults_save(const struct cluster *c, const struct faults *f)
 {
     char path[WORKDIR_PATH_MAX];
     path_of(c, path, sizeof path);
-    return write_list(c, f) == ERR_OK
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    if (write_list(c, f) != ERR_OK) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+    return OUTCOME_DONE;
 }
 
 void faults_forget(const struct cluster *c)
@@ -268,8 +283,9 @@ void faults_forget(const struct cluster *c)
     const struct faults none = {.last_id =
                                     (uint32_t)json_integer_value(json_object_get(root, "last_id"))};
     json_decref(root);
+
     if (none.last_id == 0 || write_list(c, &none) != ERR_OK) {
-        unlink(path); /* it says nothing, or the disk is full */
+        unlink(path); /* there is no number to keep, or the disk is full */
     }
 }
 
@@ -304,6 +320,7 @@ int faults_lock(const struct cluster *c, int *ret_lock)
                                  "holds %s/faults.lock",
                                  (long long)(waited_us / 1000000), c->folder);
         }
+
         if (!told && waited_us > LOCK_TELL_MS * 1000) {
             told = true;
             outcome_progress("another command is injecting or healing a fault; waiting for it");
@@ -313,7 +330,7 @@ int faults_lock(const struct cluster *c, int *ret_lock)
     return OUTCOME_DONE;
 }
 
-/* -- Words. -- */
+/* -- Texts. -- */
 
 void faults_text(const struct topology *t, const struct fault *f, char ret[FAULTS_TEXT_LEN])
 {

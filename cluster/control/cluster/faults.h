@@ -15,23 +15,23 @@
 #define FAULTS_TEXT_LEN 200
 
 enum fault_step {
-    FAULT_IS,
-    FAULT_BEGINS,
-    FAULT_ENDS,
-    FAULT_OVER /* it is about to leave the list, and never in the file */
+    FAULT_IS,     /* active */
+    FAULT_BEGINS, /* being injected */
+    FAULT_ENDS,   /* being undone */
+    FAULT_OVER    /* about to be removed from the list; never saved */
 };
 
 struct fault {
     uint32_t id; /* from 1; unique within a cluster's life */
     char target[NAME_LEN];
-    enum fault_kind kind; /* FAULT_NONE: of another version */
+    enum fault_kind kind; /* FAULT_NONE: unknown to this version of rehome */
     enum service service; /* SERVICE_NONE: the whole process */
     struct cut cut;       /* of a partition or a slow link; else both parts are empty */
     struct dose dose;
     int64_t at_us; /* monotonic */
     int64_t wall_us;
     enum fault_step step;
-    int64_t told; /* what fault_log_size() was when that step began */
+    int64_t told; /* fault_log_size() when `step` began; a larger log has the step's event */
 };
 
 struct faults {
@@ -78,7 +78,7 @@ void faults_sweep(struct faults *f);
 
 /* The command that makes such a fault: "kill", "disk". */
 const char *faults_command(enum fault_kind kind);
-/* Whether this kind of fault is made by degrade.h. */
+/* Whether this kind of fault is injected by a script (degrade.h). */
 bool faults_degrades(enum fault_kind kind);
 
 /* The `faults` array of the JSON output, and one element of it. */

@@ -26,13 +26,14 @@ static struct proc_id target_of(const struct cluster *c, const struct fault *f)
 
 /* -- Networks. -- */
 
-/* All cuts that are, or begin, are one set of rules. */
+/* Install the rules for all cuts that are active or being injected, in place of the old rules. */
 static int cut_as_listed(const struct cluster *c, const struct faults *all)
 {
     uint32_t n = 0;
     if (backend_of(c)->cut == NULL) {
         return OUTCOME_DONE;
     }
+
     struct cut *cuts = memory_new(all->n + 1, sizeof *cuts);
     for (uint32_t i = 0; i < all->n; i++) {
         const struct fault *f = &all->at[i];
@@ -40,6 +41,7 @@ static int cut_as_listed(const struct cluster *c, const struct faults *all)
             cuts[n++] = f->cut;
         }
     }
+
     int code = backend_of(c)->cut(c, cuts, n);
     free(cuts);
     return code;
@@ -59,7 +61,7 @@ static int order_service(struct operator_desk *o, struct proc_id target, enum se
     return code;
 }
 
-/* What one process says of itself. */
+/* Ask one process for its status. */
 static enum err ask_status(struct operator_desk *o, struct proc_id target, uint32_t timeout_ms,
                            struct msg *ret)
 {
@@ -81,9 +83,10 @@ int injection_wake(const struct cluster *c, struct proc_id target)
     if (state == PROC_STATE_DEAD) {
         return proc_start(c, target);
     }
-    return state != PROC_STATE_STOPPED || proc_signal(c, name, SIGCONT, NULL)
-               ? OUTCOME_DONE
-               : outcome_error(OUTCOME_UNREACHABLE, "rehome status", "%s does not run", name);
+    if (state == PROC_STATE_STOPPED && !proc_signal(c, name, SIGCONT, NULL)) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "%s does not run", name);
+    }
+    return OUTCOME_DONE;
 }
 
 int injection_wait_answer(struct operator_desk *o, const struct cluster *c, struct proc_id target)
@@ -92,7 +95,9 @@ int injection_wait_answer(struct operator_desk *o, const struct cluster *c, stru
     const struct topology_proc *p = topology_proc_of(&c->topology, target);
     struct proc_pid pid;
     struct msg *answer = memory_new(1, sizeof *answer);
-    int code = p->kind == PROC_RECORDER ? OUTCOME_DONE : OUTCOME_TIMEOUT; /* nobody can ask it */
+
+    /* A recorder has no OPERATOR link, and cannot be asked. */
+    int code = p->kind == PROC_RECORDER ? OUTCOME_DONE : OUTCOME_TIMEOUT;
     while (code == OUTCOME_TIMEOUT && tick_now_us() < until && !tick_interrupted()) {
         if (ask_status(o, target, ASK_MS, answer) == ERR_OK) {
             code = OUTCOME_DONE;
@@ -105,13 +110,15 @@ int injection_wait_answer(struct operator_desk *o, const struct cluster *c, stru
         }
     }
     free(answer);
+
     if (code == OUTCOME_TIMEOUT && tick_interrupted()) {
         return outcome_error(OUTCOME_INTERRUPTED, "rehome status", "interrupted before %s answered",
                              p->name);
     }
-    return code != OUTCOME_TIMEOUT
-               ? code
-               : outcome_error(OUTCOME_TIMEOUT, "look at its log", "%s does not answer", p->name);
+    if (code == OUTCOME_TIMEOUT) {
+        return outcome_error(OUTCOME_TIMEOUT, "look at its log", "%s does not answer", p->name);
+    }
+    return code;
 }
 
 int injection_start_services(struct operator_desk *o, const struct cluster *c,
@@ -119,23 +126,23 @@ int injection_start_services(struct operator_desk *o, const struct cluster *c,
 {
     const struct topology_proc *p = topology_proc_of(&c->topology, target);
     struct msg *m = memory_new(1, sizeof *m);
-    int code = OUTCOME_DONE;
     if (p->kind == PROC_NODE) {
         err_ignore(ask_status(o, target, ORDER_MS, m), "without an answer the order fails, too");
     }
+
     const struct members known = {m->op_node_status.voters, m->op_node_status.standbys};
     const bool serves = known.voters == 0 || members_of(known, target) != MEMBERSHIP_SPARE;
     bool callmanager = serves && p->callmanager && !m->op_node_status.callmanager;
     bool ctimanager = serves && p->ctimanager && !m->op_node_status.ctimanager;
     free(m);
+
     if (p->kind == PROC_NODE && callmanager && service != SERVICE_CTIMANAGER) {
-        code = order_service(o, target, SERVICE_CALLMANAGER, OP_VERB_SERVICE_START);
+        TRY(order_service(o, target, SERVICE_CALLMANAGER, OP_VERB_SERVICE_START));
     }
-    if (p->kind == PROC_NODE && code == OUTCOME_DONE && ctimanager &&
-        service != SERVICE_CALLMANAGER) {
-        code = order_service(o, target, SERVICE_CTIMANAGER, OP_VERB_SERVICE_START);
+    if (p->kind == PROC_NODE && ctimanager && service != SERVICE_CALLMANAGER) {
+        TRY(order_service(o, target, SERVICE_CTIMANAGER, OP_VERB_SERVICE_START));
     }
-    return code;
+    return OUTCOME_DONE;
 }
 
 static bool lacks_service(struct operator_desk *o, const struct cluster *c, const struct fault *f,
@@ -151,7 +158,7 @@ static bool lacks_service(struct operator_desk *o, const struct cluster *c, cons
     return lacks;
 }
 
-/* -- The deeds. -- */
+/* -- Injecting and undoing. -- */
 
 static int send_signal(const struct cluster *c, struct fault *f, int number)
 {
@@ -164,13 +171,13 @@ static int send_signal(const struct cluster *c, struct fault *f, int number)
     return code;
 }
 
-/* What a process is that was broken so. */
+/* The state in which this kind of fault leaves a process. */
 static enum proc_state state_after(enum fault_kind kind)
 {
     return fault_row(kind)->life == FAULT_LIFE_SLEEPS ? PROC_STATE_STOPPED : PROC_STATE_DEAD;
 }
 
-/* Start the target, and say whether it exits because its log is damaged. On another machine only
+/* Start the target, and return whether it exits because its log is damaged. On another machine only
  * the exit is known; systemd reports it as a failed start. */
 static bool refuses(const struct cluster *c, const struct fault *f, uint32_t within_ms)
 {
@@ -180,31 +187,33 @@ static bool refuses(const struct cluster *c, const struct fault *f, uint32_t wit
     if (proc_start(c, target_of(c, f)) != OUTCOME_DONE) {
         return backend_of(c)->away;
     }
+
     bool gone = proc_wait_gone(c, f->target, within_ms);
     (void)proc_read(c, f->target, &pid);
     (void)proc_local_ended(&pid, &log_from, &ended);
     return gone && ended == OUTCOME_DATA;
 }
 
-/* The node is killed, a byte of its log changes, and it is started: it has to refuse. */
+/* Kill the node, change a byte of its log, and start it again. It must refuse to run. */
 static int rot(const struct cluster *c, struct fault *f)
 {
     struct proc_pid pid;
     const uint32_t patience_ms = ANSWER_MS * slowdown_of(&c->topology);
-    int code = proc_read(c, f->target, &pid) != PROC_STATE_DEAD ? send_signal(c, f, SIGKILL)
-                                                                : OUTCOME_DONE;
-    if (code == OUTCOME_DONE && !proc_wait_gone(c, f->target, patience_ms)) {
-        code = outcome_error(OUTCOME_IO, "rehome status", "%s did not exit", f->target);
+    if (proc_read(c, f->target, &pid) != PROC_STATE_DEAD) {
+        TRY(send_signal(c, f, SIGKILL));
     }
-    code = code == OUTCOME_DONE ? degrade_make(c, f) : code;
-    if (code != OUTCOME_DONE) {
-        return code;
+    if (!proc_wait_gone(c, f->target, patience_ms)) {
+        return outcome_error(OUTCOME_IO, "rehome status", "%s did not exit", f->target);
     }
-    return refuses(c, f, patience_ms) ? OUTCOME_DONE
-                                      : outcome_error(OUTCOME_TIMEOUT, "rehome heal",
-                                                      "%s did not refuse its damaged log: it is "
-                                                      "running, or exited for another reason",
-                                                      f->target);
+
+    TRY(degrade_make(c, f));
+    if (!refuses(c, f, patience_ms)) {
+        return outcome_error(OUTCOME_TIMEOUT, "rehome heal",
+                             "%s did not refuse its damaged log: it is running, or exited for "
+                             "another reason",
+                             f->target);
+    }
+    return OUTCOME_DONE;
 }
 
 int injection_make(struct operator_desk *o, const struct cluster *c, const struct faults *all,
@@ -251,7 +260,7 @@ int injection_make(struct operator_desk *o, const struct cluster *c, const struc
     UNREACHABLE("every kind of fault is listed");
 }
 
-/* Whoever ended of a fault comes back with its end, unless another one keeps him down. */
+/* Restart a process that died of the fault `f`, unless another active fault keeps it down. */
 static int revive(const struct cluster *c, const struct faults *all, const struct fault *f)
 {
     struct proc_pid pid;
@@ -272,16 +281,20 @@ int injection_undo(struct operator_desk *o, const struct cluster *c, const struc
 {
     const struct backend *b = backend_of(c);
     struct proc_pid pid;
+
     if (faults_is_cut(f)) {
         return cut_as_listed(c, all);
     }
+
     if (fault_row(f->kind)->meets == FAULT_MEETS_MEMBERS) {
-        int code = revive(c, all, f);
-        return code == OUTCOME_DONE ? membership_return(o, c, target_of(c, f)) : code;
+        TRY(revive(c, all, f));
+        return membership_return(o, c, target_of(c, f));
     }
+
     if (faults_degrades(f->kind)) {
         int code = degrade_undo(c, f);
-        /* Who gave up a disk that stalled can end only now: he answers, or he is gone. */
+        /* A process that gave up on a stalled disk can exit only now. Wait until it answers or has
+         * exited. */
         if (o != NULL && !faults_has_parts(f) &&
             proc_read(c, f->target, &pid) == PROC_STATE_ALIVE) {
             static const struct msg question = {.kind = MSG_OP_STATUS};
@@ -289,19 +302,20 @@ int injection_undo(struct operator_desk *o, const struct cluster *c, const struc
         }
         return code == OUTCOME_DONE ? revive(c, all, f) : code;
     }
+
     enum proc_state state = proc_read(c, f->target, &pid);
     if (f->service != SERVICE_NONE) {
         return state == PROC_STATE_ALIVE
                    ? injection_start_services(o, c, target_of(c, f), f->service)
-                   : OUTCOME_DONE; /* it comes with its process */
+                   : OUTCOME_DONE; /* the service starts with its process */
     }
     if (f->kind == FAULT_UNPLUG) {
         return b->plug(c, target_of(c, f), true);
     }
     if (f->kind == FAULT_POWER) {
-        int code = b->power(c, target_of(c, f), true);
-        code = code == OUTCOME_DONE ? cut_as_listed(c, all) : code; /* it has forgotten them */
-        return code == OUTCOME_DONE ? injection_wake(c, target_of(c, f)) : code;
+        TRY(b->power(c, target_of(c, f), true));
+        TRY(cut_as_listed(c, all)); /* the reboot cleared the machine's network rules */
+        return injection_wake(c, target_of(c, f));
     }
     return f->kind != FAULT_NONE && state == state_after(f->kind)
                ? injection_wake(c, target_of(c, f))
@@ -312,6 +326,7 @@ bool injection_is_so(struct operator_desk *o, const struct cluster *c, const str
 {
     const struct backend *b = backend_of(c);
     struct proc_pid pid;
+
     if (faults_is_cut(f)) {
         return b->counted != NULL && b->counted(c, &f->cut) >= 0;
     }
@@ -319,11 +334,12 @@ bool injection_is_so(struct operator_desk *o, const struct cluster *c, const str
         return membership_left(o, c, target_of(c, f));
     }
     if (faults_degrades(f->kind)) {
-        return true; /* some of it may be, and it can be undone in any case */
+        return true; /* it may be partly in effect, and undoing it is always safe */
     }
     if (f->kind == FAULT_UNPLUG) {
         return b->plugged != NULL && !b->plugged(c, target_of(c, f));
     }
+
     enum proc_state state = proc_read(c, f->target, &pid);
     if (f->service != SERVICE_NONE) {
         return state != PROC_STATE_ALIVE || lacks_service(o, c, f, true);
@@ -338,14 +354,16 @@ const char *injection_already(struct operator_desk *o, const struct cluster *c,
     if (faults_has_parts(f) || f->kind == FAULT_ROT) {
         return NULL;
     }
+
     enum proc_state state = proc_read(c, f->target, &pid);
     if (state == PROC_STATE_DEAD) {
         return "down";
     }
     if (f->service != SERVICE_NONE) {
-        return state != PROC_STATE_ALIVE || !lacks_service(o, c, f, false) ? NULL
-               : f->service == SERVICE_CALLMANAGER                         ? "without CallManager"
-                                                                           : "without CTI Manager";
+        if (state != PROC_STATE_ALIVE || !lacks_service(o, c, f, false)) {
+            return NULL;
+        }
+        return f->service == SERVICE_CALLMANAGER ? "without CallManager" : "without CTI Manager";
     }
     return fault_survived(f->kind) && injection_is_so(o, c, f) ? fault_row(f->kind)->done : NULL;
 }

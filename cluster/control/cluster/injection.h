@@ -1,5 +1,5 @@
 /* injection: applies, undoes and inspects the mechanism of a fault: a signal, an order, a cable or
- * network rules. It keeps no notes, and only `break` uses it. */
+ * network rules. It keeps no state, and only `break` uses it. */
 #ifndef CLUSTER_CONTROL_CLUSTER_INJECTION_H
 #define CLUSTER_CONTROL_CLUSTER_INJECTION_H
 
@@ -10,8 +10,8 @@
  * that is known more exactly. Prints any error. */
 MUST_CHECK int injection_make(struct operator_desk *o, const struct cluster *c,
                               const struct faults *all, struct fault *f);
-/* Undo only the fault's own effect: a process that was continued meanwhile is not started, and vice
- * versa. Prints any error. */
+/* Undo only the fault's own effect: undoing a hang does not start a dead process, and undoing a
+ * crash does not continue a stopped one. Prints any error. */
 MUST_CHECK int injection_undo(struct operator_desk *o, const struct cluster *c,
                               const struct faults *all, const struct fault *f);
 /* Whether the fault is in effect: the process is gone, the cable is out, or rules were installed. A
@@ -23,7 +23,7 @@ const char *injection_already(struct operator_desk *o, const struct cluster *c,
 
 /* Start a process that is gone, continue one that is stopped. Prints any error. */
 MUST_CHECK int injection_wake(const struct cluster *c, struct proc_id target);
-/* Wait until it answers; ^C ends the wait. Prints any error. */
+/* Wait until the process answers; ^C ends the wait. Prints any error. */
 MUST_CHECK int injection_wait_answer(struct operator_desk *o, const struct cluster *c,
                                      struct proc_id target);
 /* Start the services that a node should run and does not: one service, or both (SERVICE_NONE). */

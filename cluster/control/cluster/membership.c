@@ -7,12 +7,14 @@
 
 #include <signal.h>
 
-#define CHANGE_MS       10000
-#define ASK_MS          300
-#define POLL_MS         5
-#define DOUBT_ELECTIONS 4 /* timeouts of them: a new leader has heard nobody yet */
+#define CHANGE_MS 10000
+#define ASK_MS    300
+#define POLL_MS   5
+/* A refusal is final only after this many election timeouts: a new leader refuses at first, because
+ * it has not heard from its followers yet. */
+#define DOUBT_ELECTIONS 4
 
-/* One step; BUSY if there is no answer. */
+/* Ask the leader for the next step of the change. Returns REASON_BUSY if no leader answers. */
 static enum reason ask_leader(struct operator_desk *o, const struct scene *s,
                               const struct membership_change *change, const char **ret_why)
 {
@@ -20,18 +22,21 @@ static enum reason ask_leader(struct operator_desk *o, const struct scene *s,
                     .op_command = {.verb = OP_VERB_MEMBERSHIP, .value = change->wanted}};
     snprintf(m.op_command.text, sizeof m.op_command.text, "%s",
              topology_name(operator_topology(o), change->node));
+
     const struct operator_ask *ask =
         proc_id_some(s->leader) ? operator_ask_one(o, s->leader, &m, ASK_MS) : NULL;
     if (ask == NULL || ask->err != ERR_OK || ask->answer.kind != MSG_OP_DONE) {
         *ret_why = "no leader answers";
         return REASON_BUSY;
     }
+
     const enum reason reason = (enum reason)ask->answer.op_done.reason;
     *ret_why = ask->answer.op_done.text;
     return reason == REASON_FULL && change->or_standby ? REASON_NONE : reason;
 }
 
-/* A member has its lease; a spare has stopped its services, or does not run. */
+/* Whether the node has acted on the change: a member holds its lease, and a spare has stopped its
+ * services. A node that is not running is not waited for. */
 static bool has_noticed(const struct scene *s, const struct membership_change *change)
 {
     const struct scene_proc *p = &s->procs[change->node.v - 1];
@@ -40,13 +45,14 @@ static bool has_noticed(const struct scene *s, const struct membership_change *c
            (change->wanted == MEMBERSHIP_SPARE ? !serves : p->node.lease);
 }
 
-/* Look again, and tell what has changed. */
-static void look(struct operator_desk *o, const struct cluster *c,
-                 const struct membership_change *change, struct scene *s)
+/* Survey the cluster again, and print any change of the leader or of the node's membership. */
+static void survey_again(struct operator_desk *o, const struct cluster *c,
+                         const struct membership_change *change, struct scene *s)
 {
     const enum membership was = members_of(s->members, change->node);
     const uint64_t term = s->term;
     survey_take(o, c, ASK_MS, s);
+
     if (change->tell && proc_id_some(s->leader) && s->term != term) {
         outcome_progress("  %s leads in term %llu", topology_name(&c->topology, s->leader),
                          (unsigned long long)s->term);
@@ -57,6 +63,17 @@ static void look(struct operator_desk *o, const struct cluster *c,
     }
 }
 
+static enum outcome outcome_of_refusal(enum reason reason, const struct scene *s)
+{
+    if (tick_interrupted()) {
+        return OUTCOME_INTERRUPTED;
+    }
+    if (reason == REASON_NO_QUORUM || !proc_id_some(s->leader)) {
+        return OUTCOME_UNREACHABLE;
+    }
+    return reason == REASON_BUSY ? OUTCOME_TIMEOUT : OUTCOME_NO;
+}
+
 int membership_change(struct operator_desk *o, const struct cluster *c,
                       const struct membership_change *change, struct scene *s)
 {
@@ -65,10 +82,14 @@ int membership_change(struct operator_desk *o, const struct cluster *c,
     enum reason reason = REASON_BUSY;
     const char *why = "";
     survey_take(o, c, ASK_MS, s);
+
     for (int64_t busy_us = tick_now_us(); tick_now_us() < until_us && !tick_interrupted();) {
         reason = ask_leader(o, s, change, &why);
-        look(o, c, change, s);
-        busy_us = reason == REASON_BUSY ? tick_now_us() : busy_us;
+        survey_again(o, c, change, s);
+        if (reason == REASON_BUSY) {
+            busy_us = tick_now_us();
+        }
+
         const bool sure = tick_now_us() - busy_us > DOUBT_ELECTIONS * t->timers.raft_election.us;
         if (sure || reason == REASON_FULL || reason == REASON_BAD_REQUEST ||
             (reason == REASON_NONE && has_noticed(s, change))) {
@@ -79,27 +100,27 @@ int membership_change(struct operator_desk *o, const struct cluster *c,
     if (reason == REASON_NONE) {
         return OUTCOME_DONE;
     }
-    const enum outcome code = tick_interrupted() ? OUTCOME_INTERRUPTED
-                              : reason == REASON_NO_QUORUM || !proc_id_some(s->leader)
-                                  ? OUTCOME_UNREACHABLE
-                              : reason == REASON_BUSY ? OUTCOME_TIMEOUT
-                                                      : OUTCOME_NO;
-    const char *next = reason == REASON_FULL ? "rehome raft demote NODE"
-                       : code == OUTCOME_NO
-                           ? "rehome raft members; add or promote another node first"
-                           : "rehome status; then the same command again";
+
+    const enum outcome code = outcome_of_refusal(reason, s);
+    const char *next = "rehome status; then the same command again";
+    if (reason == REASON_FULL) {
+        next = "rehome raft demote NODE";
+    } else if (code == OUTCOME_NO) {
+        next = "rehome raft members; add or promote another node first";
+    }
     return outcome_error(code, next, "%s is a %s, and did not become a %s: %s",
                          topology_name(t, change->node),
                          membership_text(members_of(s->members, change->node)),
                          membership_text(change->wanted), why);
 }
 
-/* -- As a fault. -- */
+/* -- The faults `remove` and `replace`. -- */
 
 static struct scene scene;
 
-/* Whether all other nodes run, and none of them counts the vote of this one. */
-static bool all_know(const struct topology *t, struct proc_id node)
+/* Whether all nodes are running, and no voter still counts `node` as a voter. Only then may `node`
+ * lose its log and its record of votes. */
+static bool is_removed_everywhere(const struct topology *t, struct proc_id node)
 {
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         const struct scene_proc *p = &scene.procs[v - 1];
@@ -117,15 +138,18 @@ static int give_empty_log(const struct cluster *c, struct proc_id node)
     const char *name = topology_name(&c->topology, node);
     struct script empty = {
         .name = "replace", .verb = "on", .as_owner = true, .at = UINT64_C(1) << node.v};
-    if (!all_know(&c->topology, node)) {
+    if (!is_removed_everywhere(&c->topology, node)) {
         return outcome_error(OUTCOME_NO, "rehome raft",
                              "a node is down or trails, so %s keeps its log", name);
     }
+
     if (!proc_signal(c, name, SIGTERM, NULL) ||
         !proc_wait_gone(c, name, CHANGE_MS * slowdown_of(&c->topology))) {
         return outcome_error(OUTCOME_TIMEOUT, "rehome status", "%s did not exit", name);
     }
-    const int code = script_run(c, &empty), started = proc_start(c, node);
+
+    const int code = script_run(c, &empty);
+    const int started = proc_start(c, node);
     return code == OUTCOME_DONE ? started : code;
 }
 
@@ -133,8 +157,8 @@ int membership_leave(struct operator_desk *o, const struct cluster *c, struct pr
                      bool empty)
 {
     const struct membership_change change = {.node = node, .wanted = MEMBERSHIP_SPARE};
-    const int code = membership_change(o, c, &change, &scene);
-    return code == OUTCOME_DONE && empty ? give_empty_log(c, node) : code;
+    TRY(membership_change(o, c, &change, &scene));
+    return empty ? give_empty_log(c, node) : OUTCOME_DONE;
 }
 
 int membership_return(struct operator_desk *o, const struct cluster *c, struct proc_id node)

@@ -1,4 +1,4 @@
-/* membership: change the members of a living cluster, through whichever node leads at each step. */
+/* membership: change the members of a running cluster, through whichever node leads at the time. */
 #ifndef CLUSTER_CONTROL_CLUSTER_MEMBERSHIP_H
 #define CLUSTER_CONTROL_CLUSTER_MEMBERSHIP_H
 
@@ -17,7 +17,8 @@ struct membership_change {
 MUST_CHECK int membership_change(struct operator_desk *o, const struct cluster *c,
                                  const struct membership_change *change, struct scene *ret_scene);
 
-/* The faults `remove` and `replace` (`empty`), and their end. OUTCOME_NO: not at the moment. */
+/* Inject and undo the faults `remove` and `replace` (`empty`). OUTCOME_NO: the cluster cannot spare
+ * the node at the moment. */
 MUST_CHECK int membership_leave(struct operator_desk *o, const struct cluster *c,
                                 struct proc_id node, bool empty);
 MUST_CHECK int membership_return(struct operator_desk *o, const struct cluster *c,

@@ -13,8 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#define LOOK_EVERY_MS 20 /* how often it is looked whether the asked ones still live */
-#define LISTEN_TIMES  4
+#define LOOK_EVERY_MS 20 /* how often to check that the asked processes are still running */
+#define LISTEN_TIMES  4  /* wait for answers this many times as long as such a check took */
 #define TRIES_MAX     3
 
 struct operator_desk {
@@ -28,16 +28,16 @@ struct operator_desk {
     bool dialled[PROCS_MAX + 1];
     bool up[PROCS_MAX + 1];
     uint64_t next_id;
-    int64_t left_us;         /* when it waited for answers last */
+    int64_t left_us;         /* when the last wait for answers ended */
     struct operator_ask one; /* of operator_ask_one */
-    /* What is being asked at the moment. */
+    /* The questions in progress. */
     struct operator_ask *asks;
     bool sent[PROCS_MAX * 2];
     uint32_t asks_n, open;
     struct instant until, look_at;
 };
 
-/* Where a question or an answer has its id; 0: it is neither. */
+/* The offset of the id in each kind of question and answer; 0 for all other messages. */
 static const size_t id_at[MSG_COUNT] = {
     [MSG_OP_STATUS] = offsetof(struct msg, op_status.id),
     [MSG_OP_LIST] = offsetof(struct msg, op_list.id),
@@ -88,14 +88,15 @@ static void send_waiting(struct operator_desk *o, struct proc_id peer)
     }
 }
 
-/* Between questions nobody sends heartbeats. After a while the processes have given the session up
- * without a word, and what is sent in it is lost. */
-static void dial_if_forgotten(struct operator_desk *o, struct instant now)
+/* The command sends no heartbeats between questions. After a pause the processes have silently
+ * dropped the session and would ignore a question, so reconnect first. */
+static void reconnect_if_idle(struct operator_desk *o, struct instant now)
 {
     const struct topology_timers *t = &o->topology->timers;
     if (now.us - o->left_us < t->mesh_heartbeat.us * (t->mesh_misses - 2)) {
         return;
     }
+
     for (uint16_t v = 1; v <= PROCS_MAX; v++) {
         if (o->up[v]) {
             o->world->connect(o->world->context, LINK_OPERATOR, (struct proc_id){v}, false);
@@ -108,7 +109,7 @@ static void dial_if_forgotten(struct operator_desk *o, struct instant now)
 static void on_start(void *self, struct instant now)
 {
     struct operator_desk *o = self;
-    dial_if_forgotten(o, now);
+    reconnect_if_idle(o, now);
     for (uint32_t i = 0; i < o->asks_n; i++) {
         struct proc_id to = o->asks[i].to;
         if (!o->dialled[to.v]) {
@@ -157,8 +158,9 @@ static void on_down(void *self, struct instant now, enum link link, struct proc_
     if (peer.v > PROCS_MAX) {
         return;
     }
+
     o->up[peer.v] = false;
-    /* A question may be asked again; whether an order was done is not known. */
+    /* Resend questions after the reconnect, but not orders: they may have been executed. */
     for (uint32_t i = 0; i < o->asks_n; i++) {
         enum msg_kind kind = o->asks[i].question.kind;
         bool order = kind == MSG_OP_COMMAND || kind == MSG_OP_TRANSFER;
@@ -180,6 +182,7 @@ static void on_tick(void *self, struct instant now)
     if (o->open == 0) {
         return;
     }
+
     bool late = instant_reached(now, o->until);
     for (uint32_t i = 0; i < o->asks_n; i++) {
         struct operator_ask *a = &o->asks[i];
@@ -193,11 +196,29 @@ static void on_tick(void *self, struct instant now)
             settle(o, a, ERR_TIMEOUT);
         }
     }
-    /* A look at other machines may take seconds, in which no answer is heard. That time is not
-     * counted against them, and the answers get more time than the looks. */
-    const int64_t after_us = tick_now_us(), took_us = after_us - now.us;
+
+    /* Checking processes on other machines can take seconds, during which no answer is read. Extend
+     * the deadline by that time, and leave more time for reading than for checking. */
+    const int64_t after_us = tick_now_us();
+    const int64_t took_us = after_us - now.us;
     o->until.us += took_us;
     o->look_at.us = after_us + LISTEN_TIMES * took_us + duration_ms(LOOK_EVERY_MS).us;
+}
+
+static int report_key_error(const char *keys_dir, enum err err)
+{
+    char advice[sizeof(struct log_quoted) + 32];
+    snprintf(advice, sizeof advice, "chmod 600 '%s'/*_secret", log_quote(keys_dir).text);
+
+    enum outcome code = OUTCOME_IO;
+    const char *next = "rehome down; rehome up";
+    if (err == ERR_CORRUPT) {
+        code = OUTCOME_DATA;
+    } else if (err == ERR_PERMISSION) {
+        code = OUTCOME_CONFIG;
+        next = advice;
+    }
+    return outcome_error(code, next, "cannot use the keys in %s: %s", keys_dir, err_text(err));
 }
 
 int operator_open(const struct cluster *c, struct operator_desk **ret)
@@ -211,28 +232,21 @@ int operator_open(const struct cluster *c, struct operator_desk **ret)
                              "%s/topology.yaml has changed since this cluster was started",
                              c->folder);
     }
-    int code = backend_of(c)->visit(c);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+
+    TRY(backend_of(c)->visit(c));
+
     workdir_path(c, keys_dir, sizeof keys_dir, "keys");
     struct operator_desk *o = operator_open_over(&c->topology, NULL, NULL);
     o->cluster = c;
-    log_setup("rehome", LOG_ERROR); /* what is wrong is said in words of the command */
+    log_setup("rehome", LOG_ERROR); /* the command prints its own error messages */
     const struct driver_config config = {
         .topology = &c->topology, .guest = guest, .keys_dir = keys_dir, .block = c->block};
     enum err err = driver_new(&config, &o->driver);
     if (err != ERR_OK) {
-        char close_them[sizeof(struct log_quoted) + 32];
-        snprintf(close_them, sizeof close_them, "chmod 600 '%s'/*_secret",
-                 log_quote(keys_dir).text);
         free(o);
-        return outcome_error(err == ERR_CORRUPT      ? OUTCOME_DATA
-                             : err == ERR_PERMISSION ? OUTCOME_CONFIG
-                                                     : OUTCOME_IO,
-                             err == ERR_PERMISSION ? close_them : "rehome down; rehome up",
-                             "cannot use the keys in %s: %s", keys_dir, err_text(err));
+        return report_key_error(keys_dir, err);
     }
+
     o->world = driver_world(o->driver);
     o->process = (struct process){.self = o,
                                   .start = on_start,
@@ -270,7 +284,6 @@ void operator_close(struct operator_desk **o)
     }
 }
 
-/* Over the OPERATOR link. */
 static void ask_by_link(struct operator_desk *o, struct operator_ask *asks, uint32_t n,
                         uint32_t timeout_ms)
 {
@@ -281,12 +294,16 @@ static void ask_by_link(struct operator_desk *o, struct operator_ask *asks, uint
     o->open = n;
     o->until = instant_add((struct instant){tick_now_us()}, duration_ms(timeout_ms));
     o->look_at = (struct instant){tick_now_us()};
+
     if (n > 0) {
         err_ignore(driver_run(o->driver, &o->process), "a guest has nothing stored");
         o->left_us = tick_now_us();
     }
+
     for (uint32_t i = 0; i < n; i++) {
-        asks[i].err = is_open(&asks[i]) ? ERR_TIMEOUT : asks[i].err;
+        if (is_open(&asks[i])) {
+            asks[i].err = ERR_TIMEOUT;
+        }
     }
     o->asks = NULL;
     o->asks_n = 0;
@@ -302,8 +319,9 @@ void operator_ask(struct operator_desk *o, struct operator_ask *asks, uint32_t n
         const uint64_t id = o->next_id++;
         ASSERT(id_at[question->kind] != 0);
         memcpy((char *)question + id_at[question->kind], &id, sizeof id);
-        asks[i].err = ERR_STATE; /* not settled */
+        asks[i].err = ERR_STATE; /* no answer yet; see is_open */
     }
+
     if (o->way != NULL) {
         o->way(o->context, asks, n, timeout_ms);
     } else {
@@ -320,9 +338,10 @@ const struct operator_ask *operator_ask_one(struct operator_desk *o, struct proc
     return &o->one;
 }
 
-/* What became of an order. `late`: what it is that it did not answer in time. */
-static int judge(const struct operator_desk *o, const struct operator_ask *ask, enum outcome late,
-                 struct msg_op_done *ret_done)
+/* Turn the answer to an order into an exit code, and print any error. `late` is the code for no
+ * answer in time. */
+static int outcome_of_answer(const struct operator_desk *o, const struct operator_ask *ask,
+                             enum outcome late, struct msg_op_done *ret_done)
 {
     const char *name = topology_name(o->topology, ask->to);
     const struct msg_op_done *done = &ask->answer.op_done;
@@ -340,6 +359,7 @@ static int judge(const struct operator_desk *o, const struct operator_ask *ask, 
         }
         return OUTCOME_DONE;
     }
+
     enum reason reason = (enum reason)done->reason;
     bool more = done->text[0] != '\0' && strcmp(done->text, reason_meaning(reason)) != 0;
     return outcome_error(outcome_of(reason), NULL, "%s: %s (%s)%s%s", name, reason_meaning(reason),
@@ -349,7 +369,8 @@ static int judge(const struct operator_desk *o, const struct operator_ask *ask, 
 int operator_order(struct operator_desk *o, struct proc_id to, const struct msg *command,
                    uint32_t timeout_ms, struct msg_op_done *ret_done)
 {
-    return judge(o, operator_ask_one(o, to, command, timeout_ms), OUTCOME_TIMEOUT, ret_done);
+    return outcome_of_answer(o, operator_ask_one(o, to, command, timeout_ms), OUTCOME_TIMEOUT,
+                             ret_done);
 }
 
 int operator_insist(struct operator_desk *o, struct proc_id to, const struct msg *command,
@@ -359,11 +380,12 @@ int operator_insist(struct operator_desk *o, struct proc_id to, const struct msg
     for (uint32_t n = 1; n < TRIES_MAX && ask->err == ERR_TIMEOUT && !tick_interrupted(); n++) {
         ask = operator_ask_one(o, to, command, timeout_ms);
     }
-    return judge(o, ask, OUTCOME_TIMEOUT, NULL);
+    return outcome_of_answer(o, ask, OUTCOME_TIMEOUT, NULL);
 }
 
 int operator_tell(struct operator_desk *o, struct proc_id to, const struct msg *command,
                   uint32_t notice_ms, struct msg_op_done *ret_done)
 {
-    return judge(o, operator_ask_one(o, to, command, notice_ms), OUTCOME_DONE, ret_done);
+    return outcome_of_answer(o, operator_ask_one(o, to, command, notice_ms), OUTCOME_DONE,
+                             ret_done);
 }

@@ -1,4 +1,4 @@
-/* operator: the command as a guest on the OPERATOR link of the processes of a cluster.
+/* operator: the command's client for the OPERATOR link of a cluster's processes.
  *
  * Questions go to many processes at once and their answers are waited for together; a dead process
  * causes no wait. */
@@ -15,14 +15,14 @@ struct operator_ask {
     struct proc_id to;
     struct msg question; /* op_status, op_list, op_log_read or an order; its id is filled in */
     struct msg answer;   /* if err is ERR_OK */
-    enum err err;        /* ERR_UNKNOWN: no such process lives; ERR_TIMEOUT: it does not answer */
+    enum err err;        /* ERR_UNKNOWN: the process is not running; ERR_TIMEOUT: no answer */
 };
 
 /* A transport that replaces the OPERATOR link. It fills in the answer or error of every question
  * within the time. Their ids are already set. */
 typedef void operator_way(void *context, struct operator_ask *asks, uint32_t n,
                           uint32_t timeout_ms);
-/* Open a desk that uses this transport. `topology` is borrowed. */
+/* Open an operator that uses this transport. `topology` is borrowed. */
 struct operator_desk *operator_open_over(const struct topology *topology, operator_way *way,
                                          void *context);
 /* Whether `answer`, which came from `from`, answers this question. */
@@ -34,8 +34,8 @@ void operator_close(struct operator_desk **o);
 /* The topology of the cluster being queried. */
 const struct topology *operator_topology(const struct operator_desk *o);
 
-/* Ask, and wait until each is answered, its process is gone, or the time is over; `timeout_ms` is
- * the time in lab. */
+/* Send the questions, and wait until each is answered, its process has exited, or the time is over.
+ * `timeout_ms` applies to the profile `lab`, and is scaled for slower profiles. */
 void operator_ask(struct operator_desk *o, struct operator_ask *asks, uint32_t n,
                   uint32_t timeout_ms);
 /* As operator_ask for one question; the result is valid until the next. */
@@ -49,8 +49,8 @@ MUST_CHECK int operator_order(struct operator_desk *o, struct proc_id to, const 
  * is resent if no answer comes. */
 MUST_CHECK int operator_insist(struct operator_desk *o, struct proc_id to,
                                const struct msg *command, uint32_t timeout_ms);
-/* Send the order, and wait no longer for an answer than it takes to hear a refusal; without an
- * answer *ret_done is left alone. */
+/* Send the order, and wait only `notice_ms` for a refusal. No answer counts as success, and leaves
+ * `*ret_done` unchanged. */
 MUST_CHECK int operator_tell(struct operator_desk *o, struct proc_id to, const struct msg *command,
                              uint32_t notice_ms, struct msg_op_done *ret_done);
 

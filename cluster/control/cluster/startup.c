@@ -2,26 +2,30 @@
 
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/control/terminal/tick.h"
+#include "node/base/minmax.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/param.h>
 
 #define NAMES_MIN 20 /* columns */
-#define NAMES_MAX 36 /* of a list that leaves room for the rest of its line */
+#define NAMES_MAX 36 /* a longer list of names leaves no room for the rest of its line */
 #define TEXT_MIN  24
 
-/* Answers their width. Of a list that is too long, the first stands for all. */
+/* List the processes of two kinds, and return the text's width. A list that is too long becomes
+ * "sub1 and 7 more". */
 static int names_of(const struct topology *t, enum proc_kind kind, enum proc_kind other, char *ret,
                     size_t size)
 {
     const char *first = "";
-    int used = 0, n = 0;
+    int used = 0;
+    int n = 0;
     ret[0] = '\0';
     for (const struct topology_proc *p = t->procs; p < t->procs + t->procs_n; p++) {
         if (p->kind == kind || p->kind == other) {
-            first = n++ == 0 ? p->name : first;
+            if (n++ == 0) {
+                first = p->name;
+            }
             if (used <= NAMES_MAX) {
                 used += snprintf(ret + used, size - (size_t)used, "%-5s ", p->name);
             }
@@ -36,16 +40,16 @@ static int names_width(const struct topology *t)
     const int nodes = names_of(t, PROC_NODE, PROC_NODE, names, sizeof names);
     const int sides = names_of(t, PROC_PG, PROC_PG, names, sizeof names);
     const int others = names_of(t, PROC_ICM, PROC_FLEET, names, sizeof names);
-    return MAX(MAX(nodes, sides), MAX(others, NAMES_MIN));
+    return max(max(nodes, sides), max(others, NAMES_MIN));
 }
 
-/* Any node may come to lead. */
+/* The column must fit the name of any node, since any may become the leader. */
 static int text_width(const struct topology *t)
 {
     size_t width = TEXT_MIN;
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_NODE) {
-            width = MAX(width, strlen("leader , term 99") + strlen(t->procs[i].name));
+            width = max(width, strlen("leader , term 99") + strlen(t->procs[i].name));
         }
     }
     return (int)width;
@@ -60,6 +64,7 @@ __attribute__((format(printf, 4, 5))) static void line(const struct startup *r,
     if (r->quiet) {
         return;
     }
+
     va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
@@ -67,7 +72,7 @@ __attribute__((format(printf, 4, 5))) static void line(const struct startup *r,
                      (double)(tick_now_us() - r->began_us) / 1e6);
 }
 
-static void tell_fleet(struct startup *r, const struct topology *t, const struct scene *s)
+static void print_fleet(struct startup *r, const struct topology *t, const struct scene *s)
 {
     char names[SCENE_WHY_LEN];
     if (!r->fleet && s->phones > 0) {
@@ -85,11 +90,13 @@ void startup_tell(struct startup *r, const struct topology *t, const struct scen
         names_of(t, PROC_NODE, PROC_NODE, names, sizeof names);
         line(r, t, names, "callmanager ctimanager");
     }
+
     if (!r->raft && proc_id_some(s->leader)) {
         r->raft = true;
         line(r, t, "raft", "leader %s, term %llu", topology_name(t, s->leader),
              (unsigned long long)s->term);
     }
+
     for (uint32_t i = 0; i < t->procs_n && !r->pg; i++) {
         if (t->procs[i].kind == PROC_PG && s->procs[i].state == SCENE_UP && s->procs[i].pg.active) {
             r->pg = true;
@@ -97,14 +104,15 @@ void startup_tell(struct startup *r, const struct topology *t, const struct scen
             line(r, t, names, "side %s active", t->procs[i].side == SIDE_A ? "A" : "B");
         }
     }
+
     if (s->phones_registered == s->phones) {
-        tell_fleet(r, t, s);
+        print_fleet(r, t, s);
     }
 }
 
 void startup_end(struct startup *r, const struct topology *t, const struct scene *s)
 {
-    tell_fleet(r, t, s); /* the last phone came after its fleet was asked */
+    print_fleet(r, t, s); /* the last phone may have registered after the fleet was surveyed */
     if (!r->quiet) {
         outcome_progress("healthy in %.1f s", (double)(tick_now_us() - r->began_us) / 1e6);
     }

@@ -24,7 +24,7 @@ void survey_answer(struct scene_proc *p, const struct msg *answer)
     }
 }
 
-/* A process that lives and does not answer: has it just begun? */
+/* The state of a process that runs but does not answer: starting if it is young, otherwise hung. */
 static enum scene_state silent_state(const struct cluster *c, const char *name)
 {
     char path[WORKDIR_PATH_MAX];
@@ -41,20 +41,24 @@ void survey_take(struct operator_desk *o, const struct cluster *c, uint32_t time
     memset(ret, 0, sizeof *ret);
     ret->at_us = tick_now_us();
     ret->wall_us = tick_wall_us();
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         struct proc_pid pid;
         enum proc_state state = proc_read(c, t->procs[i].name, &pid);
         ret->procs[i].pid = state == PROC_STATE_DEAD ? 0 : pid.pid;
-        ret->procs[i].state = state == PROC_STATE_DEAD      ? SCENE_DOWN
-                              : state == PROC_STATE_STOPPED ? SCENE_HUNG
-                                                            : SCENE_STARTING;
-        if (state == PROC_STATE_ALIVE && t->procs[i].kind == PROC_RECORDER) {
-            ret->procs[i].state = SCENE_UP; /* it only reads, nobody can ask it */
-        } else if (state == PROC_STATE_ALIVE) {
+        if (state == PROC_STATE_DEAD) {
+            ret->procs[i].state = SCENE_DOWN;
+        } else if (state == PROC_STATE_STOPPED) {
+            ret->procs[i].state = SCENE_HUNG;
+        } else if (t->procs[i].kind == PROC_RECORDER) {
+            ret->procs[i].state = SCENE_UP; /* it has no OPERATOR link, and cannot be asked */
+        } else {
+            ret->procs[i].state = SCENE_STARTING;
             asks[n].to.v = (uint16_t)(i + 1);
             asks[n++].question.kind = MSG_OP_STATUS;
         }
     }
+
     operator_ask(o, asks, n, timeout_ms);
     for (uint32_t k = 0; k < n; k++) {
         struct scene_proc *p = &ret->procs[asks[k].to.v - 1];
@@ -65,16 +69,17 @@ void survey_take(struct operator_desk *o, const struct cluster *c, uint32_t time
                                                   : silent_state(c, topology_name(t, asks[k].to));
         }
     }
+
     free(asks);
     scene_sum_up(t, ret);
 }
 
-/* A list, as far as its pages came. */
+/* The rows of a paged list that have been received so far. */
 struct pages {
     void *rows;
     uint32_t n;
     uint32_t cursor; /* of the next page */
-    bool last;       /* there is none */
+    bool last;       /* the last page has been received */
     uint64_t index;
     enum reason reason;
 };
@@ -84,12 +89,15 @@ static enum err take_page(struct pages *p, const struct msg *m)
     if (m->kind == MSG_OP_DEVICES) {
         const struct msg_op_devices *d = &m->op_devices;
         p->rows = memory_append(p->rows, &p->n, d->rows, d->rows_n, sizeof d->rows[0]);
-        p->cursor = d->rows_n > 0 ? d->rows[d->rows_n - 1].device.v : p->cursor;
+        if (d->rows_n > 0) {
+            p->cursor = d->rows[d->rows_n - 1].device.v;
+        }
         p->last = d->last || d->rows_n == 0;
         p->index = d->index;
         p->reason = (enum reason)d->reason;
         return p->reason == REASON_NONE ? ERR_OK : ERR_REFUSED;
     }
+
     if (m->kind == MSG_OP_CALLS) {
         const struct msg_op_calls *c = &m->op_calls;
         p->rows = memory_append(p->rows, &p->n, c->rows, c->rows_n, sizeof c->rows[0]);
@@ -97,10 +105,13 @@ static enum err take_page(struct pages *p, const struct msg *m)
         p->last = c->last || c->rows_n == 0;
         return ERR_OK;
     }
+
     if (m->kind == MSG_OP_AGENTS) {
         const struct msg_op_agents *a = &m->op_agents;
         p->rows = memory_append(p->rows, &p->n, a->rows, a->rows_n, sizeof a->rows[0]);
-        p->cursor = a->rows_n > 0 ? a->rows[a->rows_n - 1].agent.v : p->cursor;
+        if (a->rows_n > 0) {
+            p->cursor = a->rows[a->rows_n - 1].agent.v;
+        }
         p->last = a->last || a->rows_n == 0;
         return ERR_OK;
     }
@@ -110,10 +121,11 @@ static enum err take_page(struct pages *p, const struct msg *m)
 static enum err list(struct operator_desk *o, struct proc_id who, enum op_list what,
                      bool linearizable, struct pages *p)
 {
-    /* A node without a majority says so when it has tried for long enough. */
+    /* A node without a majority refuses a linearizable read only after retrying for this long. */
     uint32_t patience_ms = (uint32_t)(operator_topology(o)->timers.node_down_after.us / 1000) *
                            TOPOLOGY_GIVE_UP_FACTOR;
     uint32_t wait_ms = PAGE_WAIT_MS + (linearizable ? patience_ms : 0);
+
     enum err err = ERR_OK;
     for (uint32_t page = 0; page < PAGES_MAX && !p->last && err == ERR_OK; page++) {
         const struct msg question = {
@@ -122,6 +134,7 @@ static enum err list(struct operator_desk *o, struct proc_id who, enum op_list w
         const struct operator_ask *ask = operator_ask_one(o, who, &question, wait_ms);
         err = ask->err != ERR_OK ? ask->err : take_page(p, &ask->answer);
     }
+
     if (err != ERR_OK) {
         free(p->rows);
         p->rows = NULL;
@@ -153,7 +166,7 @@ enum err survey_calls(struct operator_desk *o, struct proc_id who, struct msg_op
     return err;
 }
 
-/* The lists of all who keep one, one after the other. */
+/* Concatenate the calls of all fleets, or the agents of all active PG sides. */
 static void *list_all(struct operator_desk *o, const struct scene *s, enum op_list what,
                       size_t size, uint32_t *ret_n)
 {
@@ -195,13 +208,15 @@ enum err survey_homes(struct operator_desk *o, const struct cluster *c, const st
     if (!proc_id_some(node)) {
         return ERR_STATE;
     }
+
     enum err err = list(o, node, OP_LIST_DEVICES, false, &devices);
     if (err != ERR_OK) {
         return err;
     }
     scene_count_homes(s, t, devices.rows, devices.n, devices.index, NULL, ret);
+
     if (ret->at_home < ret->total) {
-        bool busy[DEVICES_MAX + 1] = {false}; /* it has a leg, as the fleets see it */
+        bool busy[DEVICES_MAX + 1] = {false}; /* a fleet reports a call leg on the device */
         uint32_t n = 0;
         struct msg_op_call *calls = survey_all_calls(o, s, &n);
         for (uint32_t i = 0; i < n; i++) {
@@ -210,6 +225,7 @@ enum err survey_homes(struct operator_desk *o, const struct cluster *c, const st
         scene_count_homes(s, t, devices.rows, devices.n, devices.index, busy, ret);
         free(calls);
     }
+
     free(devices.rows);
     return ERR_OK;
 }

@@ -9,7 +9,7 @@
 void survey_take(struct operator_desk *o, const struct cluster *c, uint32_t timeout_ms,
                  struct scene *ret);
 
-/* The process answered op_status. */
+/* Store a process's answer to op_status in the scene, and mark the process as up. */
 void survey_answer(struct scene_proc *p, const struct msg *answer);
 
 /* All devices as one node has them, in the order of their numbers; `*ret_rows` is freed by the
@@ -24,7 +24,8 @@ struct msg_op_call *survey_all_calls(struct operator_desk *o, const struct scene
                                      uint32_t *ret_n);
 struct msg_op_agent *survey_all_agents(struct operator_desk *o, const struct scene *s,
                                        uint32_t *ret_n);
-/* Where the devices are, as scene_node has it. ERR_STATE: no node is up; as scene_no_homes then. */
+/* Count the devices that are on their home node, according to the node that scene_node picks.
+ * ERR_STATE: no node is up, and `*ret` is as after scene_no_homes. */
 MUST_CHECK enum err survey_homes(struct operator_desk *o, const struct cluster *c,
                                  const struct scene *s, struct scene_homes *ret);
 

@@ -10,14 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define FILES_MAX      (PROCS_MAX + 1)
-#define BACK_BYTES     65536
-#define BACK_US        1000000          /* lines are in order but for that, and more */
-#define OTHER_CLOCK_US INT64_C(5000000) /* clocks without a number that differ by more are two */
+#define FILES_MAX  (PROCS_MAX + 1)
+#define BACK_BYTES 65536
+#define BACK_US    1000000 /* a margin: lines of a file are never this far out of order */
+/* Without clock ids, offsets to the wall clock that differ by more than this mean two boots. */
+#define OTHER_CLOCK_US INT64_C(5000000)
 
 struct found {
     struct event event;
-    int64_t when_us; /* on the clock of this boot, also of what was written under an earlier one */
+    int64_t when_us; /* converted to the monotonic clock of this boot */
     char *line;
 };
 
@@ -26,8 +27,8 @@ struct tail {
     int64_t from_us;
     FILE *files[FILES_MAX]; /* the last one is the operator's */
     long at[FILES_MAX];
-    int64_t clocks[FILES_MAX]; /* of the life whose lines are read; 0: not told */
-    int64_t clock, offset_us;  /* of this boot, and the wall clock to it */
+    int64_t clocks[FILES_MAX]; /* the clock id of each file's current writer; 0: unknown */
+    int64_t clock, offset_us;  /* this boot's clock id, and wall time minus monotonic time */
     struct found *found;
     size_t found_n, found_cap;
 };
@@ -57,8 +58,8 @@ void tail_free(struct tail **t)
     *t = NULL;
 }
 
-/* Monotonic clocks begin anew with each boot: what is of another one is placed by its wall clock.
- */
+/* The time of an event on this boot's monotonic clock. That clock restarts with each boot, so an
+ * event of another boot is placed by its wall time. */
 static int64_t when(struct tail *t, size_t file, const struct event *e)
 {
     if (e->kind == EVENT_PROCESS_START) {
@@ -66,11 +67,12 @@ static int64_t when(struct tail *t, size_t file, const struct event *e)
     } else if (e->proc.v > PROCS_MAX) {
         t->clocks[file] = e->incarnation.v > 1 ? (int64_t)e->incarnation.v : 0;
     }
+
     bool other = t->clocks[file] != 0 && t->clock != 0
                      ? t->clocks[file] != t->clock
                      : llabs(e->wall_us - e->at.us - t->offset_us) > OTHER_CLOCK_US;
-    /* The last lines of a cluster that was started in this boot are of it, whatever the wall clock
-     * of their process shows. */
+    /* If the cluster was started in this boot, its recent lines are of this boot too, even if the
+     * wall clock of their process is skewed. */
     bool late = t->from_us != 0 && t->clock != 0 && t->cluster->clock == t->clock &&
                 t->clocks[file] == 0 && e->at.us >= t->cluster->began_us &&
                 e->at.us <= loop_now().us + BACK_US;
@@ -84,18 +86,20 @@ static void keep(struct tail *t, size_t file, const char *line, size_t length)
     if (line_event(&t->cluster->topology, line, length, &f->event) != ERR_OK) {
         return; /* half a line after a crash */
     }
+
     event_complete(&f->event);
     f->when_us = when(t, file, &f->event);
     if (t->from_us != 0 && f->when_us < t->from_us) {
         return;
     }
+
     f->line = strndup(line, length);
     memory_need(f->line != NULL);
     t->found_n++;
 }
 
-/* Where to begin a file that ends there: it grows for as long as its cluster lives, and who asks
- * for the last seconds need not read hours. */
+/* The offset at which to start reading a file of size `end`. Search backwards for `from_us`, so
+ * that a request for the last seconds does not read hours of events. */
 static long begin_of(struct tail *t, size_t i, long end)
 {
     char line[SPINE_LINE_MAX + 2];
@@ -103,7 +107,7 @@ static long begin_of(struct tail *t, size_t i, long end)
     long at = 0;
     for (long back = BACK_BYTES; t->from_us != 0 && at == 0 && back < end; back *= 2) {
         (void)fseek(t->files[i], end - back, SEEK_SET);
-        bool whole = fgets(line, sizeof line, t->files[i]) != NULL; /* from the next line on */
+        bool whole = fgets(line, sizeof line, t->files[i]) != NULL; /* skip a partial line */
         long here = ftell(t->files[i]);
         whole = whole && fgets(line, sizeof line, t->files[i]) != NULL;
         if (whole && line_event(&t->cluster->topology, line, strcspn(line, "\n"), &e) == ERR_OK &&
@@ -129,15 +133,19 @@ static void read_file(struct tail *t, size_t i)
             return;
         }
     }
+
     clearerr(t->files[i]);
     (void)fseek(t->files[i], 0, SEEK_END);
-    long end = ftell(t->files[i]); /* who writes faster than this reads gets no answer for ever */
-    t->at[i] = begins ? begin_of(t, i, end) : t->at[i];
+    long end = ftell(t->files[i]); /* stop here, or a fast writer would keep the loop going */
+    if (begins) {
+        t->at[i] = begin_of(t, i, end);
+    }
     (void)fseek(t->files[i], t->at[i], SEEK_SET);
+
     while (t->at[i] < end && fgets(line, sizeof line, t->files[i]) != NULL) {
         size_t length = strlen(line);
         if (length == 0 || line[length - 1] != '\n') {
-            break; /* it is being written */
+            break; /* the line is still being written */
         }
         t->at[i] += (long)length;
         keep(t, i, line, length - 1);
@@ -154,17 +162,21 @@ static int by_time(const void *a, const void *b)
     if (x->event.proc.v != y->event.proc.v) {
         return x->event.proc.v < y->event.proc.v ? -1 : 1;
     }
-    return x->event.seq < y->event.seq ? -1 : x->event.seq > y->event.seq ? 1 : 0;
+    if (x->event.seq != y->event.seq) {
+        return x->event.seq < y->event.seq ? -1 : 1;
+    }
+    return 0;
 }
 
 void tail_read(struct tail *t, tail_event *each, void *context)
 {
     err_ignore(backend_fetch(t->cluster, false) == OUTCOME_DONE ? ERR_OK : ERR_IO,
-               "it was said; what is here is shown");
+               "it was printed, and the events fetched earlier are still shown");
     for (size_t i = 0; i < t->cluster->topology.procs_n; i++) {
         read_file(t, i);
     }
     read_file(t, FILES_MAX - 1);
+
     if (t->found_n > 1) {
         qsort(t->found, t->found_n, sizeof *t->found, by_time);
     }

@@ -10,8 +10,8 @@ struct tail;
 /* `from_us`: only events of this monotonic moment and later are handed out; 0: all. */
 struct tail *tail_new(const struct cluster *c, int64_t from_us);
 void tail_free(struct tail **t);
-/* Read what is new in all files; hand it out in the order of time (within what is new now). `line`
- * is the event as it stands in its file. */
+/* Read the new events of all files, and pass them to `each`, sorted by time within this call.
+ * `line` is the event's text in its file. */
 typedef void tail_event(void *context, const struct event *e, const char *line);
 void tail_read(struct tail *t, tail_event *each, void *context);
 

@@ -54,7 +54,7 @@ static bool is_member(const struct scene *s, uint32_t i)
     return members_of(s->members, (struct proc_id){(uint16_t)(i + 1)}) != MEMBERSHIP_SPARE;
 }
 
-/* A PG side, or an active one, is wired to it. */
+/* Whether a PG side (with `active`: an active one) is wired to the node's CTI Manager. */
 static bool serves_pg(const struct topology *t, const struct scene *s, uint32_t node, bool active)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
@@ -67,8 +67,8 @@ static bool serves_pg(const struct topology *t, const struct scene *s, uint32_t 
     return false;
 }
 
-/* It serves more phones than each node before it, and not fewer than those after it. With `apart`
- * only nodes count that serve no PG side. */
+/* Whether the node serves the most phones; of equals, the first wins. With `apart`, only nodes that
+ * serve no PG side are compared. */
 static bool serves_most(const struct topology *t, const struct scene *s, uint32_t node, bool apart)
 {
     uint32_t phones = s->procs[node].node.phones;
@@ -118,7 +118,8 @@ static bool plays(enum role role, const struct topology *t, const struct scene *
     UNREACHABLE("all roles are above");
 }
 
-/* The next member that is up, of the group by which most phones are at home on a node. */
+/* The backup of the largest block of phones whose home is `node`: the next member of their group
+ * that is up. */
 static struct proc_id backup_of(const struct topology *t, const struct scene *s,
                                 struct proc_id node)
 {
@@ -128,8 +129,10 @@ static struct proc_id backup_of(const struct topology *t, const struct scene *s,
         const struct topology_group *g = &t->groups[t->phones[i].group];
         for (uint32_t m = 1; proc_id_eq(g->members[0], node) && m < g->members_n; m++) {
             if (s->procs[g->members[m].v - 1].state == SCENE_UP) {
-                backup = t->phones[i].count > most ? g->members[m] : backup;
-                most = t->phones[i].count > most ? t->phones[i].count : most;
+                if (t->phones[i].count > most) {
+                    backup = g->members[m];
+                    most = t->phones[i].count;
+                }
                 break;
             }
         }
@@ -141,10 +144,8 @@ static int find_backup(const char *whose, const struct topology *t, const struct
                        struct proc_id *ret)
 {
     struct proc_id node = {0};
-    int code = target_find(whose, t, s, &node);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(target_find(whose, t, s, &node));
+
     *ret = backup_of(t, s, node);
     return proc_id_some(*ret) ? OUTCOME_DONE
                               : outcome_error(OUTCOME_UNREACHABLE, "rehome status",
@@ -155,17 +156,16 @@ static int find_backup(const char *whose, const struct topology *t, const struct
 int target_find(const char *word, const struct topology *t, const struct scene *s,
                 struct proc_id *ret)
 {
-    int code = target_known(word, t);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(target_known(word, t));
     if (asks_backup(word)) {
         return find_backup(word + strlen(TARGET_BACKUP), t, s, ret);
     }
+
     *ret = topology_proc_named(t, word);
     if (proc_id_some(*ret)) {
         return OUTCOME_DONE;
     }
+
     uint32_t n = 0;
     struct proc_id fit[PROCS_MAX];
     for (uint32_t r = 0; r < ROLES; r++) {
@@ -175,11 +175,13 @@ int target_find(const char *word, const struct topology *t, const struct scene *
             }
         }
     }
+
     if (n == 0) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "no process is %s at the moment",
                              word);
     }
-    /* "any" is whoever: by the clock, so that it is not always the first. */
+
+    /* For "any:", choose by the clock, so that it is not always the first candidate. */
     *ret = fit[strncmp(word, "any:", 4) == 0 ? (uint64_t)tick_now_us() % n : 0];
     return OUTCOME_DONE;
 }

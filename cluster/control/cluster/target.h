@@ -5,7 +5,7 @@
 #include "cluster/control/cluster/survey.h"
 #include "node/base/nearest.h"
 
-/* X(NAME, word, who plays it) */
+/* X(NAME, word, meaning) */
 #define TARGET_ROLE_MAP(X)                                                                        \
     X(LEADER, "leader", "the node that leads the registry")                                       \
     X(FOLLOWER, "follower", "a node that follows the leader")                                     \
