@@ -24,29 +24,31 @@ static int find(const char *text)
     return cut_parts_find(text, &topology, &scene, &from, &to);
 }
 
-static void test_cut_parts__names_and_roles_with_blanks_or_without(void **state)
+static void test_cut_parts__names_and_roles_are_parsed_with_or_without_blanks(void **state)
 {
     (void)state;
     assert_int_equal(find("leader,pga / pub , pgb"), OUTCOME_DONE);
     assert_int_equal(from, SUB1 | PGA);
     assert_int_equal(to, PUB | PGB);
+
     assert_int_equal(find("sub1/pub"), OUTCOME_DONE);
     assert_int_equal(from, SUB1);
     assert_int_equal(to, PUB);
 }
 
-static void test_cut_parts__the_rest_is_whoever_is_on_no_side(void **state)
+static void test_cut_parts__rest_is_every_process_not_in_the_other_part(void **state)
 {
     (void)state;
     assert_int_equal(find("sub1 / rest"), OUTCOME_DONE);
     assert_int_equal(from, SUB1);
     assert_int_equal(to, PUB | PGA | PGB);
+
     assert_int_equal(find("rest / publisher,pga"), OUTCOME_DONE);
     assert_int_equal(from, SUB1 | PGB);
     assert_int_equal(to, PUB | PGA);
 }
 
-static void test_cut_parts__two_sides_share_nobody_and_are_not_empty(void **state)
+static void test_cut_parts__empty_overlapping_or_malformed_parts_are_refused(void **state)
 {
     (void)state;
     static const char *const bad[] = {
@@ -58,16 +60,18 @@ static void test_cut_parts__two_sides_share_nobody_and_are_not_empty(void **stat
     }
 }
 
-static void test_cut_parts__a_role_that_nobody_plays_is_not_a_wrong_word(void **state)
+static void test_cut_parts__an_unfilled_role_is_not_a_usage_error(void **state)
 {
     (void)state;
     assert_int_equal(find("pg:active / pub"), OUTCOME_UNREACHABLE);
     assert_int_equal(cut_parts_known("pg:active / pub", &topology), OUTCOME_DONE);
     assert_int_equal(cut_parts_known("pg:activ / pub", &topology), OUTCOME_USAGE);
+
     assert_int_equal(cut_parts_known("sub1 pub", &topology), OUTCOME_USAGE);
     assert_int_equal(cut_parts_known("sub1 / ", &topology), OUTCOME_USAGE);
     assert_int_equal(cut_parts_known("sub1 / pub, sub1", &topology), OUTCOME_USAGE);
     assert_int_equal(cut_parts_known("rest / rest", &topology), OUTCOME_USAGE);
+
     struct cut_parts_wrong w;
     assert_false(cut_parts_look("pub / subl", &topology, &w));
     assert_string_equal(w.why, "there is no process or role 'subl'");
@@ -75,10 +79,10 @@ static void test_cut_parts__a_role_that_nobody_plays_is_not_a_wrong_word(void **
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_cut_parts__names_and_roles_with_blanks_or_without),
-    cmocka_unit_test(test_cut_parts__the_rest_is_whoever_is_on_no_side),
-    cmocka_unit_test(test_cut_parts__two_sides_share_nobody_and_are_not_empty),
-    cmocka_unit_test(test_cut_parts__a_role_that_nobody_plays_is_not_a_wrong_word),
+    cmocka_unit_test(test_cut_parts__names_and_roles_are_parsed_with_or_without_blanks),
+    cmocka_unit_test(test_cut_parts__rest_is_every_process_not_in_the_other_part),
+    cmocka_unit_test(test_cut_parts__empty_overlapping_or_malformed_parts_are_refused),
+    cmocka_unit_test(test_cut_parts__an_unfilled_role_is_not_a_usage_error),
 };
 
 UNIT_MAIN(tests);

@@ -23,8 +23,8 @@ static void put(FILE *out, const struct topology *t, int64_t at_us, uint64_t seq
     assert_true(fwrite(line, 1, length, out) > 0);
 }
 
-/* Events up to `from`, then `wanted` of them. Before all stands one that is dated later: whoever
- * reads the whole file finds it. */
+/* Write `before` events older than `from_us`, then `wanted` newer ones. The first line is dated a
+ * minute later, so it is counted only if the file is read from its start. */
 static void make_file(const struct cluster *c, int64_t from_us, uint32_t before, uint32_t wanted)
 {
     char path[WORKDIR_PATH_MAX];
@@ -33,6 +33,7 @@ static void make_file(const struct cluster *c, int64_t from_us, uint32_t before,
     workdir_proc_path(c, "one", SPINE_FILE, path, sizeof path);
     FILE *out = fopen(path, "we");
     assert_non_null(out);
+
     put(out, &c->topology, from_us + 60000000, 1);
     for (uint32_t i = 0; i < before + wanted; i++) {
         put(out, &c->topology, from_us + ((int64_t)i - before) * STEP_US, i + 2);
@@ -52,12 +53,12 @@ static uint32_t events_from(const struct cluster *c, int64_t from_us)
     uint32_t n = 0;
     struct tail *tail = tail_new(c, from_us);
     tail_read(tail, count, &n);
-    tail_read(tail, count, &n); /* nothing comes twice */
+    tail_read(tail, count, &n); /* a second read must add nothing */
     tail_free(&tail);
     return n;
 }
 
-static void test_tail__the_last_seconds_are_read_without_the_hours_before(void **state)
+static void test_tail__recent_events_are_found_without_reading_the_whole_file(void **state)
 {
     (void)state;
     static struct cluster c;
@@ -67,21 +68,25 @@ static void test_tail__the_last_seconds_are_read_without_the_hours_before(void *
     snprintf(c.backend, sizeof c.backend, "local");
     c.topology.procs_n = 1;
     memcpy(c.topology.procs[0].name, "one", sizeof "one");
+
     int64_t from_us = tick_now_us();
     make_file(&c, from_us, 20000, 10);
     assert_int_equal(events_from(&c, from_us), 10);
     assert_int_equal(events_from(&c, 0), 20011);
-    make_file(&c, from_us, 20000, 5000); /* more than one step back */
+
+    make_file(&c, from_us, 20000, 5000); /* the backward search needs several steps */
     assert_int_equal(events_from(&c, from_us), 5000);
-    make_file(&c, from_us, 3, 10); /* a short file is read from its begin */
+
+    make_file(&c, from_us, 3, 10); /* a short file is read from its start */
     assert_int_equal(events_from(&c, from_us), 11);
+
     char command[64];
     snprintf(command, sizeof command, "rm -r '%s'", folder);
     assert_int_equal(system(command), 0);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_tail__the_last_seconds_are_read_without_the_hours_before),
+    cmocka_unit_test(test_tail__recent_events_are_found_without_reading_the_whole_file),
 };
 
 UNIT_MAIN(tests);

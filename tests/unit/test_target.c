@@ -21,7 +21,7 @@ static const struct topology topology = {
 static struct scene scene;
 
 /* All phones on sub1, side A active. */
-static void make(void)
+static void reset_scene(void)
 {
     memset(&scene, 0, sizeof scene);
     for (uint32_t i = 0; i < topology.procs_n; i++) {
@@ -32,56 +32,61 @@ static void make(void)
     scene.procs[PGA - 1].pg.active = true;
 }
 
-static uint16_t who(const char *role)
+static uint16_t find_role(const char *role)
 {
     struct proc_id id = {0};
     return target_find(role, &topology, &scene, &id) == OUTCOME_DONE ? id.v : 0;
 }
 
-static void test_target__the_cti_manager_is_that_of_the_active_side(void **state)
+static void test_target__pg_ctimanager_is_the_node_of_the_active_pg_side(void **state)
 {
     (void)state;
-    make();
-    assert_int_equal(who("pg:ctimanager"), SUB1);
+    reset_scene();
+    assert_int_equal(find_role("pg:ctimanager"), SUB1);
+
     scene.procs[PGA - 1].pg.active = false;
     scene.procs[PGB - 1].pg.active = true;
-    assert_int_equal(who("pg:ctimanager"), SUB2);
+    assert_int_equal(find_role("pg:ctimanager"), SUB2);
+
     scene.procs[SUB2 - 1].node.ctimanager = false;
-    assert_int_equal(who("pg:ctimanager"), 0);
+    assert_int_equal(find_role("pg:ctimanager"), 0);
 }
 
-static void test_target__the_phones_callmanager_serves_most(void **state)
+static void test_target__phones_callmanager_is_the_node_with_the_most_phones(void **state)
 {
     (void)state;
-    make();
-    assert_int_equal(who("phones:callmanager"), SUB1);
+    reset_scene();
+    assert_int_equal(find_role("phones:callmanager"), SUB1);
+
     scene.procs[SUB2 - 1].node.phones = 20;
-    assert_int_equal(who("phones:callmanager"), SUB1); /* the first of two equals */
+    assert_int_equal(find_role("phones:callmanager"), SUB1); /* the first of two equals */
+
     scene.procs[SUB2 - 1].node.phones = 21;
-    assert_int_equal(who("phones:callmanager"), SUB2);
+    assert_int_equal(find_role("phones:callmanager"), SUB2);
+
     scene.procs[SUB2 - 1].state = SCENE_DOWN;
-    assert_int_equal(who("phones:callmanager"), SUB1);
+    assert_int_equal(find_role("phones:callmanager"), SUB1);
 }
 
-static void test_target__nobody_serves_phones_that_are_nowhere(void **state)
+static void test_target__phones_callmanager_is_not_found_if_no_phone_is_registered(void **state)
 {
     (void)state;
-    make();
+    reset_scene();
     scene.procs[SUB1 - 1].node.phones = 0;
-    assert_int_equal(who("phones:callmanager"), 0);
+    assert_int_equal(find_role("phones:callmanager"), 0);
 }
 
 static void test_target__an_unknown_role_is_refused(void **state)
 {
     (void)state;
-    make();
+    reset_scene();
     assert_int_equal(target_known("pg:ctimanagr", &topology), OUTCOME_USAGE);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_target__the_cti_manager_is_that_of_the_active_side),
-    cmocka_unit_test(test_target__the_phones_callmanager_serves_most),
-    cmocka_unit_test(test_target__nobody_serves_phones_that_are_nowhere),
+    cmocka_unit_test(test_target__pg_ctimanager_is_the_node_of_the_active_pg_side),
+    cmocka_unit_test(test_target__phones_callmanager_is_the_node_with_the_most_phones),
+    cmocka_unit_test(test_target__phones_callmanager_is_not_found_if_no_phone_is_registered),
     cmocka_unit_test(test_target__an_unknown_role_is_refused),
 };
 
