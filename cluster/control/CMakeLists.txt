@@ -66,6 +66,10 @@ rehome_test(target USES base SOURCES ${outcome} cluster/target.c terminal/tick.c
 set(on_place USES base proto runtime runtime_topology recording live fault PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${place})
 rehome_test(proc ${on_place})
 rehome_test(clocks ${on_place})
+rehome_test(backend_ssh ${on_place})
+if(BUILD_TESTING)
+    target_link_options(test_backend_ssh PRIVATE -Wl,--wrap=tick_now_us)
+endif()
 rehome_test(tail ${on_place} cluster/tail.c)
 rehome_test(break TIMEOUT 60 ${on_place}
     cluster/break.c cluster/degrade.c cluster/injection.c cluster/faults.c cluster/operator.c cluster/fault_log.c

@@ -180,21 +180,21 @@ static int run_power(const struct cluster *c, const char *name, const char *what
 static int wait_back(const struct cluster *c, struct proc_id id)
 {
     int64_t until_us = tick_now_us() + (int64_t)BACK_MS * 1000;
-    int code = OUTCOME_TIMEOUT;
-    while (code == OUTCOME_TIMEOUT && !tick_interrupted()) {
+    while (!tick_interrupted()) {
         struct machines_job job = machines_job(id, "true");
         machines_forget(c, id);
         machines_run(c, &job, 1, MACHINES_ASK_MS);
 
-        bool late = tick_now_us() > until_us;
-        if (job.err == ERR_OK || late) {
-            code = machines_judge(c, &job, "reach it again");
-        } else {
-            tick_sleep_ms(TRY_MS);
+        if (job.err == ERR_OK || tick_now_us() > until_us) {
+            const int code = machines_judge(c, &job, "reach it again");
+            shell_output_free(&job.output);
+            return code;
         }
         shell_output_free(&job.output);
+        tick_sleep_ms(TRY_MS);
     }
-    return code;
+    return outcome_error(OUTCOME_INTERRUPTED, "rehome status", "interrupted before %s was back",
+                         topology_name(&c->topology, id));
 }
 
 static int power(const struct cluster *c, struct proc_id id, bool on)
