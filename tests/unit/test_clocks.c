@@ -2,6 +2,7 @@
 
 #include "tests/unit/unit.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -92,7 +93,7 @@ static void test_clocks__converting_a_line_changes_only_its_timestamps(void **st
     const struct clocks c = two_boots();
     const char *line = "{\"at\":\"2026-11-23T20:15:09.000001Z\",\"at_us\":9000001,\"seq\":7}";
 
-    char *text = clocks_line(&c, "sub1", line, strlen(line), &(int64_t){0});
+    char *text = clocks_line(&c, "sub1", line, strlen(line), &(struct clocks_life){0});
     assert_non_null(text);
     assert_string_equal(text,
                         "{\"at\":\"2026-11-23T20:15:07.000001Z\",\"at_us\":79000001,\"seq\":7}");
@@ -101,7 +102,7 @@ static void test_clocks__converting_a_line_changes_only_its_timestamps(void **st
     const char *leg = "{\"call\":\"1f\",\"begin\":\"2026-11-23T20:15:09.000000Z\",\"answer\":null,"
                       "\"end\":\"2026-11-23T20:15:10.000000Z\",\"begin_us\":9000000,"
                       "\"answer_us\":0,\"end_us\":10000000,\"held_us\":5}";
-    text = clocks_line(&c, "sub1", leg, strlen(leg), &(int64_t){0});
+    text = clocks_line(&c, "sub1", leg, strlen(leg), &(struct clocks_life){0});
     assert_non_null(text);
     assert_string_equal(
         text, "{\"call\":\"1f\",\"begin\":\"2026-11-23T20:15:07.000000Z\",\"answer\":null,"
@@ -115,11 +116,12 @@ static void test_clocks__a_line_that_needs_no_conversion_is_left_alone(void **st
     (void)state;
     struct clocks c = two_boots();
     const char *line = "{\"at\":\"2026-11-23T20:15:09.000001Z\",\"at_us\":9000001,\"seq\":7}";
-    assert_null(clocks_line(&c, "pga", line, strlen(line), &(int64_t){0})); /* never measured */
-    assert_null(clocks_line(&c, "sub1", line, 20, &(int64_t){0}));          /* half a line */
+    assert_null(
+        clocks_line(&c, "pga", line, strlen(line), &(struct clocks_life){0})); /* never measured */
+    assert_null(clocks_line(&c, "sub1", line, 20, &(struct clocks_life){0}));  /* half a line */
 
     c.at[2].shift_us = 0;
-    assert_null(clocks_line(&c, "sub2", line, strlen(line), &(int64_t){0}));
+    assert_null(clocks_line(&c, "sub2", line, strlen(line), &(struct clocks_life){0}));
 }
 
 static void test_clocks__a_start_after_a_container_restart_is_marked_as_a_boot(void **state)
@@ -128,13 +130,55 @@ static void test_clocks__a_start_after_a_container_restart_is_marked_as_a_boot(v
     struct clocks c = {.n = 1, .at = {{.name = "pga", .restarted_us = 9000002}}};
     const char *line =
         "{\"at\":\"2026-11-23T20:15:09.000001Z\",\"at_us\":9000001,\"kind\":\"process_start\"}";
-    assert_null(clocks_line(&c, "pga", line, strlen(line), &(int64_t){0}));
+    assert_null(clocks_line(&c, "pga", line, strlen(line), &(struct clocks_life){0}));
 
     c.at[0].restarted_us = 9000000;
-    char *text = clocks_line(&c, "pga", line, strlen(line), &(int64_t){0});
+    char *text = clocks_line(&c, "pga", line, strlen(line), &(struct clocks_life){0});
     assert_non_null(text);
     assert_non_null(strstr(text, "\"text\":\"boot\""));
     free(text);
+}
+
+/* Whether a start at second `at_s` of the boot at second `boot_s` is marked as a boot. */
+static bool is_marked(const struct clocks *c, int boot_s, int at_s, struct clocks_life *life)
+{
+    char line[128];
+    snprintf(
+        line, sizeof line,
+        "{\"at\":\"1970-01-01T00:00:%02d.000000Z\",\"at_us\":%d000000,\"kind\":\"process_start\"}",
+        boot_s + at_s, at_s);
+    char *text = clocks_line(c, "pga", line, strlen(line), life);
+    const bool marked = text != NULL && strstr(text, "\"text\":\"boot\"") != NULL;
+    free(text);
+    return marked;
+}
+
+static void test_clocks__only_the_first_start_after_each_reboot_is_marked(void **state)
+{
+    (void)state;
+    static const struct clocks c = {.n = 3,
+                                    .at = {{.name = "pga", .boot_us = 1000000},
+                                           {.name = "pga", .boot_us = 20000000},
+                                           {.name = "pga", .boot_us = 40000000}}};
+    struct clocks_life life = {0};
+    assert_false(is_marked(&c, 1, 2, &life));
+    assert_true(is_marked(&c, 20, 2, &life));
+    assert_false(is_marked(&c, 20, 9, &life));
+    assert_true(is_marked(&c, 40, 2, &life));
+}
+
+static void test_clocks__only_the_first_start_after_each_container_restart_is_marked(void **state)
+{
+    (void)state;
+    struct clocks c = {.n = 1,
+                       .at = {{.name = "pga", .boot_us = 1000000, .restarted_us = 5000000}}};
+    struct clocks_life life = {0};
+    assert_false(is_marked(&c, 1, 2, &life));
+    assert_true(is_marked(&c, 1, 6, &life));
+    assert_false(is_marked(&c, 1, 9, &life));
+
+    c.at[0].restarted_us = 12000000;
+    assert_true(is_marked(&c, 1, 13, &life));
 }
 
 static void test_clocks__a_remote_uptime_converts_to_a_time_within_the_bounds(void **state)
@@ -176,9 +220,9 @@ static void test_clocks__a_wall_clock_set_back_does_not_select_an_earlier_boot(v
         "{\"at\":\"1970-01-01T00:01:01.000000Z\",\"at_us\":1000000,\"kind\":\"process_start\"}";
     static const char later[] = "{\"at\":\"1970-01-01T00:00:03.000000Z\",\"at_us\":2000000}";
 
-    int64_t life_us = 0;
-    free(clocks_line(&two, "pga", start, strlen(start), &life_us));
-    char *line = clocks_line(&two, "pga", later, strlen(later), &life_us);
+    struct clocks_life life = {0};
+    free(clocks_line(&two, "pga", start, strlen(start), &life));
+    char *line = clocks_line(&two, "pga", later, strlen(later), &life);
     assert_non_null(strstr(line, "\"at_us\":2000002"));
     free(line);
 }
@@ -192,6 +236,8 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_clocks__each_boot_of_a_machine_has_its_own_offset),
     cmocka_unit_test(test_clocks__an_entry_is_replaced_only_after_our_own_reboot),
     cmocka_unit_test(test_clocks__a_start_after_a_container_restart_is_marked_as_a_boot),
+    cmocka_unit_test(test_clocks__only_the_first_start_after_each_reboot_is_marked),
+    cmocka_unit_test(test_clocks__only_the_first_start_after_each_container_restart_is_marked),
     cmocka_unit_test(test_clocks__a_remote_uptime_converts_to_a_time_within_the_bounds),
     cmocka_unit_test(test_clocks__converting_a_line_changes_only_its_timestamps),
     cmocka_unit_test(test_clocks__a_line_that_needs_no_conversion_is_left_alone),

@@ -273,21 +273,27 @@ int clocks_note_init(const struct cluster *c, const char *name, const char *answ
     }
 
     struct clocks_one *one = &clocks.at[found - clocks.at];
-    if (one->init != 0 && one->restarted_us == 0) {
+    if (one->init != 0) {
         one->restarted_us = there_us;
     }
     one->init = init;
     return save(c, &clocks);
 }
 
-/* Whether the machine rebooted between the creation of the cluster and `at_us` on its own clock. */
-static bool has_rebooted(const struct clocks *clocks, const struct clocks_one *one, int64_t at_us)
+/* Whether the machine rebooted between a process's previous start and its start at `at_us` in the
+ * boot `one`. Without a previous start, the machine's first known boot counts instead. */
+static bool has_rebooted(const struct clocks *clocks, const struct clocks_one *one,
+                         const struct clocks_life *previous, int64_t at_us)
 {
-    const struct clocks_one *first = clocks->at;
-    while (strcmp(first->name, one->name) != 0) {
-        first++;
+    const struct clocks_one *before = clocks->at;
+    while (strcmp(before->name, one->name) != 0) {
+        before++;
     }
-    return first != one || (one->restarted_us != 0 && at_us >= one->restarted_us);
+    if (previous->boot_us != 0) {
+        before = clocks_of(clocks, one->name, previous->boot_us);
+    }
+
+    return before != one || (previous->began_us < one->restarted_us && one->restarted_us <= at_us);
 }
 
 /* Read a wall-clock timestamp and its monotonic time from the keys `stamp` and `us`. */
@@ -300,7 +306,7 @@ static bool read_pair(const json_t *o, const char *stamp, const char *us, int64_
 }
 
 char *clocks_line(const struct clocks *clocks, const char *name, const char *line, size_t length,
-                  int64_t *life_us)
+                  struct clocks_life *life)
 {
     static const char *const pairs[][2] = {
         {"at", "at_us"}, {"begin", "begin_us"}, {"answer", "answer_us"}, {"end", "end_us"}};
@@ -317,14 +323,15 @@ char *clocks_line(const struct clocks *clocks, const char *name, const char *lin
             continue;
         }
 
+        const struct clocks_life before = *life;
         if (starts) {
-            *life_us = wall_us - us;
+            *life = (struct clocks_life){.boot_us = wall_us - us, .began_us = us};
         }
         if (one == NULL) {
-            one = clocks_of(clocks, name, *life_us != 0 ? *life_us : wall_us - us);
+            one = clocks_of(clocks, name, life->boot_us != 0 ? life->boot_us : wall_us - us);
         }
 
-        const bool boots = starts && one != NULL && has_rebooted(clocks, one, us);
+        const bool boots = starts && one != NULL && has_rebooted(clocks, one, &before, us);
         if (one == NULL || (one->shift_us == 0 && one->wall_shift_us == 0 && !boots)) {
             break;
         }

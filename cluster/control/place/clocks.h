@@ -22,7 +22,13 @@ struct clocks_one {
     int64_t known_to_us;   /* the uncertainty of both shifts */
     uint32_t samples;
     int64_t init;         /* the start time of its process 1, in clock ticks; 0: not known */
-    int64_t restarted_us; /* its monotonic time when a new process 1 was first seen; 0: never */
+    int64_t restarted_us; /* its monotonic time when a new process 1 was last seen; 0: never */
+};
+
+/* The latest start of a process, which clocks_line carries from line to line. All 0 at first. */
+struct clocks_life {
+    int64_t boot_us;  /* the boot time of its machine */
+    int64_t began_us; /* on the machine's monotonic clock */
 };
 
 struct clocks {
@@ -62,8 +68,8 @@ void clocks_better(struct clocks_one *best, const struct clocks_one *sample);
  * be left as it is.
  *
  * All lines of one run of a process use the entry of the boot in which it started, even if the wall
- * clock jumps: `*life_us` carries that boot time from line to line, and is 0 at first. */
+ * clock jumps. The first start after each boot of the machine gets the text OUTSIDE_BOOT. */
 char *clocks_line(const struct clocks *clocks, const char *name, const char *line, size_t length,
-                  int64_t *life_us);
+                  struct clocks_life *life);
 
 #endif

@@ -24,9 +24,9 @@
 
 /* How far a file has been fetched. Local bytes beyond `here` are from an unfinished fetch. */
 struct cursor {
-    int64_t there;   /* the offset in the machine's file */
-    int64_t here;    /* the length of the local copy at that point */
-    int64_t life_us; /* the state that clocks_line carries between lines */
+    int64_t there; /* the offset in the machine's file */
+    int64_t here;  /* the length of the local copy at that point */
+    struct clocks_life life;
 };
 
 struct fetch {
@@ -44,7 +44,8 @@ static struct cursor read_cursor(const struct cluster *c, const char *proc, cons
 
     FILE *in = fopen(path, "re");
     if (in != NULL) {
-        if (fscanf(in, "%" SCNd64 " %" SCNd64 " %" SCNd64, &at.there, &at.here, &at.life_us) < 2) {
+        if (fscanf(in, "%" SCNd64 " %" SCNd64 " %" SCNd64 " %" SCNd64, &at.there, &at.here,
+                   &at.life.boot_us, &at.life.began_us) < 2) {
             at = (struct cursor){0};
         }
         fclose(in);
@@ -56,9 +57,9 @@ static bool write_cursor(const struct cluster *c, const char *proc, const char *
                          const struct cursor *at)
 {
     char path[WORKDIR_PATH_MAX];
-    char text[64];
-    int n = snprintf(text, sizeof text, "%" PRId64 " %" PRId64 " %" PRId64 "\n", at->there,
-                     at->here, at->life_us);
+    char text[96];
+    int n = snprintf(text, sizeof text, "%" PRId64 " %" PRId64 " %" PRId64 " %" PRId64 "\n",
+                     at->there, at->here, at->life.boot_us, at->life.began_us);
     workdir_path(c, path, sizeof path, CURSOR_FILE, proc, name);
     return workdir_write(path, text, (size_t)n) == ERR_OK;
 }
@@ -85,7 +86,7 @@ static int64_t append(struct fetch *f, const char *proc, const char *path, const
     size_t used = 0;
     for (const char *end = NULL; (end = memchr(text + used, '\n', n - used)) != NULL;) {
         size_t length = (size_t)(end - (text + used));
-        char *line = clocks_line(&f->clocks, proc, text + used, length, &at->life_us);
+        char *line = clocks_line(&f->clocks, proc, text + used, length, &at->life);
         if (line != NULL) {
             fprintf(out, "%s\n", line);
         } else {
