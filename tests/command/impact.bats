@@ -299,3 +299,24 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
         [ "$(wc -c <"$(jq -r .page "$json")")" -le $((300 * 1024)) ]
     done
 }
+
+@test "--last says what a study was computed for, and whether by another build; a new study leaves no old file" {
+    impact tests/impact/one-server.yaml --quick --profile lab
+    run -0 --separate-stderr "$REHOME" impact tests/impact/one-server.yaml --last --json
+    jq_true '.other_build == false' <<<"$output"
+    [[ "$stderr" == *"--profile lab --how power"* && "$stderr" != *"another build"* ]]
+
+    { cat "$REHOME" && echo; } >"$BATS_TEST_TMPDIR/rehome"
+    chmod +x "$BATS_TEST_TMPDIR/rehome"
+    run -0 --separate-stderr "$BATS_TEST_TMPDIR/rehome" impact "$PWD/tests/impact/one-server.yaml" --last --json --quiet
+    jq_true '.other_build' <<<"$output"
+    [[ "$stderr" == *"another build"* ]]
+
+    mended=$(jq -r .mended "$json")
+    run -1 "$REHOME" impact "$mended" --last
+    impact "$mended" --quick --profile lab
+    old=$(dirname "$(jq -r .page "$json")")/mended.yaml
+    touch "$old"
+    impact "$mended" --quick --profile lab
+    [ ! -e "$old" ]
+}

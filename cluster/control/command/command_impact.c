@@ -222,22 +222,41 @@ static void print(void)
     }
 }
 
-static int print_last(const struct workdir *workdir, bool json)
+static const char *text_at(const json_t *object, const char *key)
+{
+    const char *text = json_string_value(json_object_get(object, key));
+    return text != NULL ? text : "?";
+}
+
+/* A study is found by the site's design alone, so print what else it was computed with. */
+static void print_origin(const json_t *kept, bool quiet)
+{
+    if (!quiet) {
+        outcome_progress("computed at %s for the site '%s', with --profile %s --how %s",
+                         text_at(kept, "computed"), text_at(kept, "site"), text_at(kept, "profile"),
+                         text_at(kept, "how"));
+    }
+    if (json_is_true(json_object_get(kept, "other_build"))) {
+        outcome_progress("another build of rehome computed this; leave out --last to renew it");
+    }
+}
+
+static int print_last(const struct workdir *workdir, const struct options *o)
 {
     char path[WORKDIR_PATH_MAX];
-    impact_files_path(workdir, &impact.site.study->site, "impact.json", path);
-    json_t *kept = json_load_file(path, 0, NULL);
+    json_t *kept = impact_files_last(workdir, &impact.site.study->site);
     if (kept == NULL) {
         return outcome_error(OUTCOME_NO, "leave out --last",
                              "the impact of this site has not been computed yet");
     }
 
+    print_origin(kept, o->quiet);
     impact_files_path(workdir, &impact.site.study->site, "impact.html", path);
     if (output != NULL) {
         outcome_need(judge_copy(path, output));
     }
 
-    if (json) {
+    if (o->json) {
         table_json(kept);
     } else {
         puts(label_or(output, path));
@@ -273,7 +292,7 @@ int command_impact(const struct options *o, struct view *s)
     outcome_need(workdir_find(&workdir));
     load(&impact.site, find_site(o, &workdir));
     if (last) {
-        return print_last(&workdir, o->json);
+        return print_last(&workdir, o);
     }
 
     if (against != NULL) {

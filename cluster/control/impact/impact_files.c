@@ -1,5 +1,6 @@
 #include "cluster/control/impact/impact_files.h"
 
+#include "cluster/control/place/build_id.h"
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/topology_text.h"
 #include "cluster/control/terminal/memory.h"
@@ -8,6 +9,8 @@
 #include "node/base/err.h"
 
 #include <errno.h>
+#include <inttypes.h>
+#include <unistd.h>
 
 void impact_files_path(const struct workdir *h, const struct topology *site, const char *name,
                        char ret[WORKDIR_PATH_MAX])
@@ -57,17 +60,48 @@ static char *page_of(const struct impact *i)
     return text;
 }
 
+static json_t *build_json(void)
+{
+    return json_sprintf("%016" PRIx64, build_id_sum());
+}
+
 static char *dump_of(const struct impact *i)
 {
     json_t *json = impact_json_of(i);
+    json_object_set_new(json, "build", build_json());
+
     char *text = json_dumps(json, JSON_COMPACT);
     json_decref(json);
     return text;
 }
 
+json_t *impact_files_last(const struct workdir *h, const struct topology *site)
+{
+    char path[WORKDIR_PATH_MAX];
+    impact_files_path(h, site, "impact.json", path);
+    json_t *kept = json_load_file(path, 0, NULL);
+    if (kept == NULL) {
+        return NULL;
+    }
+
+    json_t *build = build_json();
+    const bool same = json_equal(build, json_object_get(kept, "build"));
+    json_object_set_new(kept, "other_build", json_boolean(!same));
+    json_decref(build);
+    return kept;
+}
+
 int impact_files_keep(const struct workdir *h, struct impact *i, const char *copy_or_null)
 {
     const struct topology *site = &i->site.study->site;
+    char path[WORKDIR_PATH_MAX];
+
+    /* The JSON is removed first and written last, so it never describes another study's files. */
+    impact_files_path(h, site, "impact.json", path);
+    (void)unlink(path);
+    impact_files_path(h, site, "mended.yaml", path);
+    (void)unlink(path);
+
     impact_files_path(h, site, "impact.html", i->page);
     TRY(save(i->page, page_of(i)));
 
@@ -76,7 +110,6 @@ int impact_files_keep(const struct workdir *h, struct impact *i, const char *cop
         TRY(save(i->mended, topology_text_of(&i->site.findings.mended)));
     }
 
-    char path[WORKDIR_PATH_MAX];
     impact_files_path(h, site, "impact.json", path);
     TRY(save(path, dump_of(i)));
     if (copy_or_null == NULL) {

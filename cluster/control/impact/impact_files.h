@@ -15,5 +15,8 @@ MUST_CHECK int impact_files_begin(const struct workdir *h, const struct topology
  * error. */
 MUST_CHECK int impact_files_keep(const struct workdir *h, struct impact *i,
                                  const char *copy_or_null);
+/* The JSON of the site's last study, with the key `other_build`: whether a build other than this
+ * one computed it. NULL: there is none. */
+json_t *impact_files_last(const struct workdir *h, const struct topology *site);
 
 #endif
