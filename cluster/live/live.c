@@ -99,7 +99,9 @@ struct live *live_new(const struct live_config *config)
                           .run_list.workdir = s->workdir,
                           .jobs = {.loop = config->loop, .settings = s}};
 
-    if (setenv("REHOME_HOME", s->workdir, 1) == 0) {
+    char life[24];
+    snprintf(life, sizeof life, "%lld", (long long)s->began_us);
+    if (setenv("REHOME_HOME", s->workdir, 1) == 0 && setenv(SETTINGS_LIFE, life, 1) == 0) {
         l->http = http_new(config->loop, config->socket, api_answer, &l->api);
     }
     if (l->http == NULL) {

@@ -14,6 +14,9 @@
 #define SETTINGS_HOST_LEN  256
 #define SETTINGS_HINTS_LEN 4096
 
+/* The environment variable that passes `began_us` to the commands that a page runs. */
+#define SETTINGS_LIFE "REHOME_PAGE_LIFE"
+
 struct settings {
     char address[16]; /* IPv4 */
     int port;

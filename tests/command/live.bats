@@ -11,7 +11,7 @@ setup() {
 }
 
 teardown() {
-    [ -z "${server:-}" ] || kill "$server" 2>/dev/null || true
+    [ -z "${server:-}" ] || { kill "$server" && kill -CONT "$server"; } 2>/dev/null || true
     "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
 }
 
@@ -175,6 +175,51 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     eventually 10 frame '.faults[0].text == "sub1 was killed"' "run=$(jq -r '.runs[0].run' "$body")"
     kill "$server"
     wait "$server"
+}
+
+# second_server: start `rehome open` beside the cluster's own server, and use its address.
+second_server() {
+    "$REHOME" open --print --listen 0 >"$body.url" 2>"$body.said" 3>&- &
+    server=$!
+    eventually 20 grep token "$body.url"
+    use "$(cat "$body.url")"
+    rm "$body.url"
+    answers 200 api/v1/frame
+}
+
+@test "a second server ends with down, and with down --destroy" {
+    for destroy in "" --destroy; do
+        up
+        second_server
+        "$REHOME" down --no-report --quiet $destroy
+        eventually 10 grep "taken down" "$body.said"
+        wait "$server" || [ $? = 69 ]
+    done
+}
+
+@test "a page of an earlier life breaks nothing in the next" {
+    up
+    first=$bearer
+    second_server
+
+    # The server sleeps through the restart, and finds the request on a connection that it has accepted before.
+    exec {fd}<>"/dev/tcp/127.0.0.1/${base##*:}"
+    printf 'HEAD /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n' >&"$fd"
+    read -r -t 30 -u "$fd"
+    kill -STOP "$server"
+    printf 'POST /api/v1/commands HTTP/1.1\r\nHost: localhost\r\n%s\r\nContent-Length: %d\r\n\r\n%s' \
+        "$bearer" "${#kill_sub1}" "$kill_sub1" >&"$fd"
+    life=$(jq .began_us "$REHOME_HOME/clusters/small/cluster.json")
+    "$REHOME" down --no-report --quiet
+    up
+    kill -CONT "$server"
+    timeout 20 cat <&"$fd" >/dev/null
+    wait "$server" || [ $? = 69 ]
+
+    answers 401 api/v1/commands -d "$kill_sub1" -H "$first"
+    run -69 env REHOME_PAGE_LIFE="$life" "$REHOME" kill sub1 --cluster small
+    [[ "$output" == *"restarted since this page was opened"* ]]
+    [ "$("$REHOME" faults --json | jq '.faults | length')" = 0 ]
 }
 
 # bats test_tags=long

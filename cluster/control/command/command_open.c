@@ -25,11 +25,10 @@ static bool print, as_daemon;
 const struct options_spec command_open_spec = {
     .examples = "rehome open\nrehome open --print\nrehome open --listen 0.0.0.0:8080 --read-only",
     .lacks = OPTIONS_NO_WAIT,
-    .doc =
-        "Open the live page in a browser ($BROWSER, or else xdg-open). A running cluster "
-        "serves its own page. "
-        "If it has none, or with --listen or --read-only, this command serves it until ^C; it then "
-        "has the recorded runs at least.",
+    .doc = "Open the live page in a browser ($BROWSER, or else xdg-open). A running cluster "
+           "serves its own page. "
+           "If it has none, or with --listen or --read-only, this command serves it until ^C or "
+           "`rehome down`; it then has the recorded runs at least.",
     .rows = {{"print", 0, NULL, "print the address, and start no browser", &print, NULL},
              ADDRESS_ROWS(wish),
              {"daemon", 0, NULL,
@@ -100,21 +99,26 @@ static bool is_still_running(const struct cluster *c)
     return workdir_running(&c->workdir, c->name) && address_of(c, &settings);
 }
 
-/* Serve until ^C. A daemon also ends if its cluster disappears without `rehome down`. */
-static void run_loop(const struct cluster *c, uv_loop_t *loop)
+/* Serve until a signal comes or the cluster is taken down: the next `up` is another cluster, and
+ * may have another topology. A daemon also ends if its cluster is gone without a `down`. */
+static int run_loop(const struct cluster *c, uv_loop_t *loop)
 {
     int64_t checked_us = tick_now_us();
     while (!tick_interrupted()) {
         uv_run(loop, UV_RUN_ONCE);
+        if (!as_daemon) {
+            TRY(workdir_same_life(c));
+        }
         if (!as_daemon || tick_now_us() < checked_us + LIFE_CHECK_US) {
             continue;
         }
 
         checked_us = tick_now_us();
-        if (!is_still_running(c)) {
-            return;
+        if (!has_same_life(c)) {
+            break;
         }
     }
+    return OUTCOME_DONE;
 }
 
 /* `path` is the run file that the events go into. For "" SQLite makes a temporary one. */
@@ -146,13 +150,13 @@ static int serve(const struct options *o, const struct cluster *c, const struct 
                          follows ? "the cluster and the recorded runs"
                                  : "the recorded runs, because no cluster is running");
     }
-    run_loop(c, config.loop);
+    const int code = run_loop(c, config.loop);
 
     fetchers_stop();
     live_free(&live);
     uv_run(config.loop, UV_RUN_NOWAIT);
     runfile_free(&config.file);
-    return OUTCOME_DONE;
+    return code;
 }
 
 static int serve_in_foreground(const struct options *o, const struct cluster *c)

@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/live/settings.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/nearest.h"
 #include "node/runtime/topology_file.h"
@@ -346,13 +347,25 @@ static int check_readable(const struct workdir *h)
     return OUTCOME_DONE;
 }
 
+/* A command from a live page acts only on the life of the cluster that the page shows. */
+static int check_life_of_page(const struct cluster *c)
+{
+    const char *life = getenv(SETTINGS_LIFE);
+    if (life != NULL && strtoll(life, NULL, 10) != c->began_us) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome open",
+                             "cluster '%s' was restarted since this page was opened", c->name);
+    }
+    return OUTCOME_DONE;
+}
+
 int workdir_cluster(const char *name_or_null, struct cluster *ret)
 {
     struct workdir h;
     TRY(workdir_find(&h));
     TRY(check_readable(&h));
     if (name_or_null != NULL) {
-        return workdir_load(&h, name_or_null, ret);
+        TRY(workdir_load(&h, name_or_null, ret));
+        return check_life_of_page(ret);
     }
 
     /* Prefer a running cluster; among equals, the one that was used last. */

@@ -26,10 +26,15 @@ function nothingToStart(member: Member, head: Frame | null): string | false {
   return !lacksService && !removed && `${p.name} is running`;
 }
 
+interface Study {
+  profile: string;
+  how: string;
+  other_build: boolean;
+  losses: { loss: string; summary: string }[];
+}
+
 function Impact({ name }: { name: string }) {
-  const { value, error } = useAnswer("", () =>
-    rehome<{ profile: string; how: string; losses: { loss: string; summary: string }[] }>("impact", "--last"),
-  );
+  const { value, error } = useAnswer("", () => rehome<Study>("impact", "--last"));
   const summary = value?.losses.find((one) => one.loss === name)?.summary;
   if (error)
     return (
@@ -42,7 +47,8 @@ function Impact({ name }: { name: string }) {
       {summary}{" "}
       {summary && (
         <small class="soft">
-          (computed for a {value.how === "power" ? "power cut" : "crash"}, with {value.profile} timers)
+          (computed for a {value.how === "power" ? "power cut" : "crash"}, with {value.profile} timers
+          {value.other_build && ", by another build of rehome"})
         </small>
       )}
     </p>

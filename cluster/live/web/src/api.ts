@@ -16,7 +16,8 @@ export function powerHint(name: string): string | undefined {
 /** The message to show when the server does not answer. */
 export function away(): string {
   const silent = "The server of this page does not answer.";
-  if (!session.peek()?.machines) return `${silent} If the recorder was killed, run \`rehome start recorder\`.`;
+  const past = "What it shows is out of date. After `rehome down` and `rehome up`, run `rehome open` again.";
+  if (!session.peek()?.machines) return `${silent} ${past} If the recorder was killed, run \`rehome start recorder\`.`;
 
   const hint = powerHint(poweredOff.peek());
   const power = hint ? ` If it ran on the machine of ${poweredOff.peek()}, run \`${hint}\`.` : "";
