@@ -3,6 +3,7 @@
 #include "cluster/control/cluster/degrade.h"
 #include "cluster/control/cluster/fault_log.h"
 #include "cluster/control/cluster/injection.h"
+#include "cluster/control/cluster/membership.h"
 #include "cluster/control/place/backend.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/place/script.h"
@@ -344,12 +345,29 @@ static int admit(struct work *w, const struct fault *f)
     return OUTCOME_DONE;
 }
 
+/* Note the membership that undoing a removal must restore. A spare cannot be removed. */
+static int note_membership(struct work *w, struct fault *f)
+{
+    const struct proc_id node = topology_proc_named(&w->cluster->topology, f->target);
+    const enum membership is = membership_of(w->desk, w->cluster, node);
+    if (is == MEMBERSHIP_SPARE) {
+        return outcome_error(OUTCOME_EXISTS, "rehome raft members", "%s is a spare already",
+                             f->target);
+    }
+
+    f->standby = is == MEMBERSHIP_STANDBY;
+    return OUTCOME_DONE;
+}
+
 static int make_one(struct work *w, struct fault *fault)
 {
     if (tick_interrupted()) {
         return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted before anything was broken");
     }
     TRY(admit(w, fault));
+    if (faults_rank(fault) == FAULTS_RANK_MEMBERS) {
+        TRY(note_membership(w, fault));
+    }
     TRY(fault_log_room(w->cluster));
 
     fault->id = ++w->all.last_id;
@@ -388,14 +406,13 @@ int break_make(struct operator_desk *o, const struct cluster *c, struct fault *f
 
 /* -- Undoing faults. -- */
 
-/* Undo the faults at FAULT_ENDS, until one fails. A fault of the environment that was not undone
- * stays in the list as active. */
-static int undo_each(struct work *w)
+/* Undo the faults of one rank that are at FAULT_ENDS, unless `code` is an error already. A fault of
+ * the environment that was not undone stays in the list as active. */
+static int undo_rank(struct work *w, enum faults_rank rank, int code)
 {
-    int code = OUTCOME_DONE;
     for (uint32_t i = 0; i < w->all.n; i++) {
         struct fault *f = &w->all.at[i];
-        if (f->step != FAULT_ENDS) {
+        if (f->step != FAULT_ENDS || faults_rank(f) != rank) {
             continue;
         }
 
@@ -409,16 +426,37 @@ static int undo_each(struct work *w)
     return code;
 }
 
-/* Mark as ended the faults of the process and its services that are no longer in effect. After a
- * restart (`fresh`) none of them is. */
-static void mark_ended(struct work *w, const char *target, bool fresh)
+static bool has_ending(const struct work *w, enum faults_rank rank)
+{
+    for (uint32_t i = 0; i < w->all.n; i++) {
+        if (w->all.at[i].step == FAULT_ENDS && faults_rank(&w->all.at[i]) == rank) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What an undo did to its process. */
+struct undone {
+    bool succeeded;
+    bool restarted;
+    bool rejoined; /* it is a member again */
+};
+
+/* Mark as ended the faults of the process and its services that are no longer in effect. A restart
+ * ends all of them, and a node that rejoins starts all its services. */
+static void mark_ended(struct work *w, const char *target, struct undone undone)
 {
     for (uint32_t i = 0; i < w->all.n; i++) {
         struct fault *f = &w->all.at[i];
-        if (!is_environmental(f) && strcmp(f->target, target) == 0) {
-            bool over = fresh || !injection_is_so(w->desk, w->cluster, f);
-            f->step = over ? FAULT_ENDS : FAULT_IS;
+        if (is_environmental(f) || strcmp(f->target, target) != 0) {
+            continue;
         }
+
+        const bool over = undone.restarted || (undone.succeeded && f->step == FAULT_ENDS) ||
+                          (undone.rejoined && f->service != SERVICE_NONE) ||
+                          !injection_is_so(w->desk, w->cluster, f);
+        f->step = over ? FAULT_ENDS : FAULT_IS;
     }
 }
 
@@ -448,57 +486,107 @@ static bool is_silenced(const struct work *w, const char *target)
     return false;
 }
 
-/* Wait until the process answers. With `start_services`, also start `service` if it is missing. */
-static int await_return(struct work *w, struct proc_id target, bool start_services,
-                        enum service service)
+/* Whether another active fault of its disk may keep the process from starting. */
+static bool has_blocked_disk(const struct work *w, const char *target)
 {
-    TRY(injection_wait_answer(w->desk, w->cluster, target));
-    TRY(end_rot(w, topology_name(&w->cluster->topology, target)));
-    return start_services ? injection_start_services(w->desk, w->cluster, target, service)
-                          : OUTCOME_DONE;
+    for (uint32_t i = 0; i < w->all.n; i++) {
+        const struct fault *f = &w->all.at[i];
+        if (f->step == FAULT_IS && strcmp(f->target, target) == 0 && faults_blocks_disk(f->kind)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether undoing the faults at FAULT_ENDS must start the process. */
+static bool ends_a_kill(const struct work *w)
+{
+    for (uint32_t i = 0; i < w->all.n; i++) {
+        const struct fault *f = &w->all.at[i];
+        if (f->step == FAULT_ENDS && halts_process(f) && !fault_survived(f->kind)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Wait until the process answers, if it should. With `wake` it must run; otherwise another fault
+ * may keep it down, and undoing that fault will start it. */
+static int await_return(struct work *w, struct proc_id target, bool wake)
+{
+    const char *name = topology_name(&w->cluster->topology, target);
+    struct proc_pid pid;
+    const bool dead = proc_read(w->cluster, name, &pid) == PROC_STATE_DEAD;
+    if (is_silenced(w, name) || (dead && !wake && !ends_a_kill(w))) {
+        return OUTCOME_DONE;
+    }
+
+    TRY(injection_wait_answer(w->desk, w->cluster, target, !wake && has_blocked_disk(w, name)));
+    if (proc_read(w->cluster, name, &pid) == PROC_STATE_DEAD) {
+        return OUTCOME_DONE;
+    }
+    return end_rot(w, name);
+}
+
+/* Undo the faults of `target` that are at FAULT_ENDS. With `wake`, also start or continue the
+ * process and start its missing `service`. */
+static int restore_process(struct work *w, struct proc_id target, bool wake, enum service service,
+                           struct undone *ret)
+{
+    const char *name = topology_name(&w->cluster->topology, target);
+    struct proc_pid before, after;
+    (void)proc_read(w->cluster, name, &before);
+
+    int code = undo_rank(w, FAULTS_RANK_ENVIRONMENT, OUTCOME_DONE);
+    code = undo_rank(w, FAULTS_RANK_PROCESS, code);
+    if (code == OUTCOME_DONE && wake) {
+        code = injection_wake(w->cluster, target);
+    }
+    code = undo_rank(w, FAULTS_RANK_MEMBERS, code);
+    halt_at("undo-done");
+
+    ret->rejoined = has_ending(w, FAULTS_RANK_MEMBERS);
+    ret->restarted = proc_read(w->cluster, name, &after) == PROC_STATE_ALIVE &&
+                     (after.pid != before.pid || after.started != before.started);
+    TRY(code);
+    if (ret->restarted) {
+        TRY(degrade_again(w->cluster, &w->all, target));
+    }
+    TRY(await_return(w, target, wake));
+
+    if (ret->restarted || ret->rejoined) {
+        return OUTCOME_DONE; /* it starts its services by itself */
+    }
+    if (wake && !is_silenced(w, name)) {
+        return injection_start_services(w->desk, w->cluster, target, service);
+    }
+    return undo_rank(w, FAULTS_RANK_SERVICE, OUTCOME_DONE);
 }
 
 /* Undo the faults at FAULT_ENDS: either faults of the process `target`, or one fault between two
- * parts. With `wake`, also start or continue the process and start its missing services. */
+ * parts. For `wake` and `service`, see restore_process. */
 static int undo(struct work *w, struct proc_id target, bool wake, enum service service)
 {
-    const char *name = topology_name(&w->cluster->topology, target);
     bool some = false;
-    bool degraded = false;
     for (uint32_t i = 0; i < w->all.n; i++) {
-        const struct fault *f = &w->all.at[i];
-        some = some || f->step == FAULT_ENDS;
-        degraded = degraded || (f->step == FAULT_ENDS && faults_degrades(f->kind));
+        some = some || w->all.at[i].step == FAULT_ENDS;
     }
     if (some) {
         TRY(faults_save(w->cluster, &w->all));
     }
     halt_at("undo-noted");
 
-    struct proc_pid before, after;
+    int code = OUTCOME_DONE;
     if (proc_id_some(target)) {
-        (void)proc_read(w->cluster, name, &before);
-    }
-    int code = undo_each(w);
-    if (code == OUTCOME_DONE && wake) {
-        code = injection_wake(w->cluster, target);
-    }
-    halt_at("undo-done");
-
-    bool fresh = proc_id_some(target) && proc_read(w->cluster, name, &after) == PROC_STATE_ALIVE &&
-                 (after.pid != before.pid || after.started != before.started);
-    if (code == OUTCOME_DONE && fresh) {
-        code = degrade_again(w->cluster, &w->all, target);
+        struct undone undone = {0};
+        code = restore_process(w, target, wake, service, &undone);
+        undone.succeeded = code == OUTCOME_DONE;
+        mark_ended(w, topology_name(&w->cluster->topology, target), undone);
+    } else {
+        code = undo_rank(w, FAULTS_RANK_ENVIRONMENT, code);
+        halt_at("undo-done");
     }
 
-    /* Healing a disk or a clock does not restart a process that another fault keeps down. */
-    bool stays_down = degraded && proc_id_some(target) && !fresh &&
-                      proc_read(w->cluster, name, &after) == PROC_STATE_DEAD;
-    if (code == OUTCOME_DONE && proc_id_some(target) && !stays_down && !is_silenced(w, name)) {
-        code = await_return(w, target, wake && !fresh, service);
-    }
-
-    mark_ended(w, name, fresh);
     int logged = log_and_advance(w, EVENT_HEAL, FAULT_ENDS, FAULT_OVER);
     halt_at("undo-told");
     if (logged == OUTCOME_DONE) {
@@ -530,7 +618,7 @@ int break_start(struct operator_desk *o, const struct cluster *c, struct proc_id
     const char *name = topology_name(&c->topology, target);
     for (uint32_t i = 0; i < w.all.n && code == OUTCOME_DONE; i++) {
         struct fault *f = &w.all.at[i];
-        bool meant = service == SERVICE_NONE || f->service == service;
+        bool meant = service == SERVICE_NONE || f->service == service || halts_process(f);
         if (!faults_degrades(f->kind) && strcmp(f->target, name) == 0 && meant) {
             f->step = FAULT_ENDS;
             f->told = fault_log_size(c);
@@ -539,6 +627,39 @@ int break_start(struct operator_desk *o, const struct cluster *c, struct proc_id
 
     if (code == OUTCOME_DONE) {
         code = undo(&w, target, true, service);
+    }
+    end(&w);
+    return code;
+}
+
+/* The node is a member again, and so has started its services. */
+static int end_by_joining(struct work *w, const char *name)
+{
+    const int64_t size = fault_log_size(w->cluster);
+    bool some = false;
+    for (uint32_t i = 0; i < w->all.n; i++) {
+        struct fault *f = &w->all.at[i];
+        if (strcmp(f->target, name) == 0 && faults_rank(f) >= FAULTS_RANK_MEMBERS) {
+            f->step = FAULT_ENDS;
+            f->told = size;
+            some = true;
+        }
+    }
+    if (!some) {
+        return OUTCOME_DONE;
+    }
+
+    TRY(faults_save(w->cluster, &w->all));
+    TRY(log_and_advance(w, EVENT_HEAL, FAULT_ENDS, FAULT_OVER));
+    return save(w);
+}
+
+int break_joined(struct operator_desk *o, const struct cluster *c, struct proc_id node)
+{
+    struct work w;
+    int code = begin(&w, o, c);
+    if (code == OUTCOME_DONE) {
+        code = end_by_joining(&w, topology_name(&c->topology, node));
     }
     end(&w);
     return code;

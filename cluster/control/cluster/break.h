@@ -36,6 +36,9 @@ MUST_CHECK int break_undo(struct operator_desk *o, const struct cluster *c, uint
  * service, whichever is needed, even if `rehome` did not break it. */
 MUST_CHECK int break_start(struct operator_desk *o, const struct cluster *c, struct proc_id target,
                            enum service service);
+/* A spare was added to the members by hand: end its listed removal, and the faults of its services.
+ * Prints any error. */
+MUST_CHECK int break_joined(struct operator_desk *o, const struct cluster *c, struct proc_id node);
 /* Complete or withdraw the half-done work of a killed command; for read-only commands. */
 void break_settle(const struct cluster *c);
 

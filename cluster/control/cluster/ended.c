@@ -1,12 +1,17 @@
 #include "cluster/control/cluster/ended.h"
 
+#include "cluster/control/place/backend.h"
 #include "cluster/control/place/proc.h"
+#include "cluster/control/place/script.h"
 #include "node/base/minmax.h"
 #include "node/runtime/spine.h"
 
+#include <errno.h>
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #define BY_ITSELF "ended by itself: "
@@ -81,4 +86,38 @@ void ended_text(const json_t *one, char ret[FAULTS_TEXT_LEN], char ret_undo[FAUL
     bool by_others = strncmp(how, BY_ITSELF, strlen(BY_ITSELF)) != 0;
     snprintf(ret, FAULTS_TEXT_LEN, "%s %s%s", name, how, by_others ? ", not by rehome" : "");
     snprintf(ret_undo, FAULTS_TEXT_LEN, "rehome start %s", name);
+}
+
+/* Any order to a dead disk unmounts it, but a running process still has its files open there. */
+static bool has_dead_disk(const struct cluster *c, const char *name, bool runs)
+{
+    char folder[WORKDIR_PATH_MAX];
+    struct statfs fs;
+    workdir_proc_path(c, name, "", folder, sizeof folder);
+    if (statfs(folder, &fs) != 0) {
+        return errno == ENOTCONN;
+    }
+    return runs && fs.f_type != FUSE_SUPER_MAGIC;
+}
+
+json_t *ended_disks_json(const struct cluster *c)
+{
+    json_t *list = json_array();
+    if (!c->disks || backend_of(c)->away) {
+        return list;
+    }
+
+    for (uint32_t i = 0; i < c->topology.procs_n; i++) {
+        const char *name = c->topology.procs[i].name;
+        struct proc_pid pid;
+        const bool runs = proc_read(c, name, &pid) != PROC_STATE_DEAD;
+        if (!script_has_disk(&c->topology.procs[i]) || !has_dead_disk(c, name, runs)) {
+            continue;
+        }
+
+        json_t *undo = runs ? json_sprintf("rehome kill %s; rehome start %s", name, name)
+                            : json_sprintf("rehome start %s", name);
+        json_array_append_new(list, json_pack("{s:s, s:o}", "target", name, "undo", undo));
+    }
+    return list;
 }

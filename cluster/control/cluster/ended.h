@@ -11,4 +11,8 @@ json_t *ended_json(const struct cluster *c, const struct faults *faults);
 /* One such process as a sentence, and the command that brings it back. */
 void ended_text(const json_t *one, char ret[FAULTS_TEXT_LEN], char ret_undo[FAULTS_TEXT_LEN]);
 
+/* The processes on this machine whose disk has lost its FUSE server. Each element has `target`, and
+ * `undo`: the commands that give it a new disk server. */
+json_t *ended_disks_json(const struct cluster *c);
+
 #endif

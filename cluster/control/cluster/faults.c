@@ -155,6 +155,7 @@ static void read_one(const struct topology *t, const json_t *one, struct faults 
         (void)dose_set(&f.dose, p, text);
     }
 
+    f.standby = json_is_true(json_object_get(one, "standby"));
     f.at_us = json_integer_value(json_object_get(one, "at_us"));
     f.wall_us = json_integer_value(json_object_get(one, "wall_us"));
     f.told = json_integer_value(json_object_get(one, "told"));
@@ -207,6 +208,27 @@ bool faults_degrades(enum fault_kind kind)
     return kind == FAULT_ROT || fault_row(kind)->notice == FAULT_NOTICE_DELAY;
 }
 
+bool faults_blocks_disk(enum fault_kind kind)
+{
+    return kind == FAULT_ROT ||
+           (fault_row(kind)->meets == FAULT_MEETS_DISK && kind != FAULT_DISK_SLOW);
+}
+
+enum faults_rank faults_rank(const struct fault *f)
+{
+    const struct fault_row *row = fault_row(f->kind);
+    if (row->meets == FAULT_MEETS_MEMBERS) {
+        return FAULTS_RANK_MEMBERS;
+    }
+    if (row->meets == FAULT_MEETS_SERVICE) {
+        return FAULTS_RANK_SERVICE;
+    }
+    if (row->life == FAULT_LIFE_ALONE || row->life == FAULT_LIFE_RUNS || f->kind == FAULT_ROT) {
+        return FAULTS_RANK_ENVIRONMENT;
+    }
+    return FAULTS_RANK_PROCESS;
+}
+
 json_t *faults_one_json(const struct topology *t, const struct fault *f)
 {
     char stamp[TICK_STAMP_LEN];
@@ -232,6 +254,9 @@ json_t *faults_one_json(const struct topology *t, const struct fault *f)
         }
     }
 
+    if (f->standby) {
+        json_object_set_new(o, "standby", json_true());
+    }
     if (f->step != FAULT_IS) {
         json_object_set_new(o, "step", json_string(steps[f->step]));
         json_object_set_new(o, "told", json_integer(f->told));

@@ -28,6 +28,7 @@ struct fault {
     enum service service; /* SERVICE_NONE: the whole process */
     struct cut cut;       /* of a partition or a slow link; else both parts are empty */
     struct dose dose;
+    bool standby;  /* of `remove` and `replace`: the node had no vote before, and returns without */
     int64_t at_us; /* monotonic */
     int64_t wall_us;
     enum fault_step step;
@@ -80,6 +81,20 @@ void faults_sweep(struct faults *f);
 const char *faults_command(enum fault_kind kind);
 /* Whether this kind of fault is injected by a script (degrade.h). */
 bool faults_degrades(enum fault_kind kind);
+
+/* Whether this kind of fault can keep a process from running on its disk. */
+bool faults_blocks_disk(enum fault_kind kind);
+
+/* The order in which faults are undone: a process needs its network and its disk to come back, and
+ * a node must run to become a member or to start a service. */
+enum faults_rank {
+    FAULTS_RANK_ENVIRONMENT,
+    FAULTS_RANK_PROCESS,
+    FAULTS_RANK_MEMBERS,
+    FAULTS_RANK_SERVICE,
+    FAULTS_RANKS
+};
+enum faults_rank faults_rank(const struct fault *f);
 
 /* The `faults` array of the JSON output, and one element of it. */
 json_t *faults_json(const struct topology *t, const struct faults *f);

@@ -24,6 +24,11 @@ static struct proc_id target_of(const struct cluster *c, const struct fault *f)
     return topology_proc_named(&c->topology, f->target);
 }
 
+static enum membership membership_before(const struct fault *f)
+{
+    return f->standby ? MEMBERSHIP_STANDBY : MEMBERSHIP_VOTER;
+}
+
 /* -- Networks. -- */
 
 /* Install the rules for all cuts that are active or being injected, in place of the old rules. */
@@ -89,7 +94,8 @@ int injection_wake(const struct cluster *c, struct proc_id target)
     return OUTCOME_DONE;
 }
 
-int injection_wait_answer(struct operator_desk *o, const struct cluster *c, struct proc_id target)
+int injection_wait_answer(struct operator_desk *o, const struct cluster *c, struct proc_id target,
+                          bool may_exit)
 {
     int64_t until = tick_now_us() + (int64_t)ANSWER_MS * 1000 * slowdown_of(&c->topology);
     const struct topology_proc *p = topology_proc_of(&c->topology, target);
@@ -104,7 +110,7 @@ int injection_wait_answer(struct operator_desk *o, const struct cluster *c, stru
         } else if (proc_read(c, p->name, &pid) == PROC_STATE_DEAD) {
             char then[NAME_LEN + sizeof "rehome start "];
             snprintf(then, sizeof then, "rehome start %s", p->name);
-            code = proc_complain(c, p->name, then);
+            code = may_exit ? OUTCOME_DONE : proc_complain(c, p->name, then);
         } else {
             tick_sleep_ms(POLL_MS);
         }
@@ -251,8 +257,10 @@ int injection_make(struct operator_desk *o, const struct cluster *c, const struc
     case FAULT_ROT:
         return rot(c, f);
     case FAULT_REMOVE:
+        return membership_leave(o, c, target_of(c, f), false);
     case FAULT_REPLACE:
-        return membership_leave(o, c, target_of(c, f), f->kind == FAULT_REPLACE);
+        TRY(membership_leave(o, c, target_of(c, f), true));
+        return degrade_again(c, all, target_of(c, f)); /* the node was restarted */
     case FAULT_NONE:
     case FAULT_COUNT:
         break;
@@ -270,10 +278,25 @@ static int revive(const struct cluster *c, const struct faults *all, const struc
         const struct fault *other = &all->at[i];
         const struct fault_row *row = fault_row(other->kind);
         bool ends = (row->meets == FAULT_MEETS_PROCESS && row->life == FAULT_LIFE_ENDS) ||
-                    row->meets == FAULT_MEETS_DISK;
+                    faults_blocks_disk(other->kind);
         stays = stays || (other->step == FAULT_IS && ends && strcmp(other->target, f->target) == 0);
     }
     return stays ? OUTCOME_DONE : proc_start(c, target_of(c, f));
+}
+
+/* Fail if the target is down or hung, before half of an undo is done. */
+static int check_running(const struct cluster *c, const struct fault *f, const char *in_order_to)
+{
+    struct proc_pid pid;
+    const enum proc_state state = proc_read(c, f->target, &pid);
+    if (state == PROC_STATE_ALIVE) {
+        return OUTCOME_DONE;
+    }
+
+    char next[NAME_LEN + sizeof "rehome start "];
+    snprintf(next, sizeof next, "rehome start %s", f->target);
+    return outcome_error(OUTCOME_UNREACHABLE, next, "%s is %s, and cannot %s", f->target,
+                         state == PROC_STATE_DEAD ? "down" : "hung", in_order_to);
 }
 
 int injection_undo(struct operator_desk *o, const struct cluster *c, const struct faults *all,
@@ -288,7 +311,8 @@ int injection_undo(struct operator_desk *o, const struct cluster *c, const struc
 
     if (fault_row(f->kind)->meets == FAULT_MEETS_MEMBERS) {
         TRY(revive(c, all, f));
-        return membership_return(o, c, target_of(c, f));
+        TRY(check_running(c, f, "become a member"));
+        return membership_return(o, c, target_of(c, f), membership_before(f));
     }
 
     if (faults_degrades(f->kind)) {
@@ -305,9 +329,11 @@ int injection_undo(struct operator_desk *o, const struct cluster *c, const struc
 
     enum proc_state state = proc_read(c, f->target, &pid);
     if (f->service != SERVICE_NONE) {
-        return state == PROC_STATE_ALIVE
-                   ? injection_start_services(o, c, target_of(c, f), f->service)
-                   : OUTCOME_DONE; /* the service starts with its process */
+        if (state == PROC_STATE_DEAD) {
+            return OUTCOME_DONE; /* the service starts with its process */
+        }
+        TRY(check_running(c, f, "start a service"));
+        return injection_start_services(o, c, target_of(c, f), f->service);
     }
     if (f->kind == FAULT_UNPLUG) {
         return b->plug(c, target_of(c, f), true);
@@ -331,7 +357,7 @@ bool injection_is_so(struct operator_desk *o, const struct cluster *c, const str
         return b->counted != NULL && b->counted(c, &f->cut) >= 0;
     }
     if (fault_row(f->kind)->meets == FAULT_MEETS_MEMBERS) {
-        return membership_left(o, c, target_of(c, f));
+        return membership_of(o, c, target_of(c, f)) < membership_before(f);
     }
     if (faults_degrades(f->kind)) {
         return true; /* it may be partly in effect, and undoing it is always safe */

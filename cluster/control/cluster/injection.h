@@ -23,9 +23,10 @@ const char *injection_already(struct operator_desk *o, const struct cluster *c,
 
 /* Start a process that is gone, continue one that is stopped. Prints any error. */
 MUST_CHECK int injection_wake(const struct cluster *c, struct proc_id target);
-/* Wait until the process answers; ^C ends the wait. Prints any error. */
+/* Wait until the process answers; ^C ends the wait. If it exits instead, that is an error unless it
+ * `may_exit`. Prints any error. */
 MUST_CHECK int injection_wait_answer(struct operator_desk *o, const struct cluster *c,
-                                     struct proc_id target);
+                                     struct proc_id target, bool may_exit);
 /* Start the services that a node should run and does not: one service, or both (SERVICE_NONE). */
 MUST_CHECK int injection_start_services(struct operator_desk *o, const struct cluster *c,
                                         struct proc_id target, enum service service);

@@ -161,17 +161,18 @@ int membership_leave(struct operator_desk *o, const struct cluster *c, struct pr
     return empty ? give_empty_log(c, node) : OUTCOME_DONE;
 }
 
-int membership_return(struct operator_desk *o, const struct cluster *c, struct proc_id node)
+int membership_return(struct operator_desk *o, const struct cluster *c, struct proc_id node,
+                      enum membership as)
 {
     const struct membership_change change = {
-        .node = node, .wanted = MEMBERSHIP_VOTER, .or_standby = true};
+        .node = node, .wanted = as, .or_standby = as == MEMBERSHIP_VOTER};
     return membership_change(o, c, &change, &scene);
 }
 
-bool membership_left(struct operator_desk *o, const struct cluster *c, struct proc_id node)
+enum membership membership_of(struct operator_desk *o, const struct cluster *c, struct proc_id node)
 {
     survey_take(o, c, ASK_MS, &scene);
-    return members_of(scene.members, node) != MEMBERSHIP_VOTER;
+    return members_of(scene.members, node);
 }
 
 static void drop_spares(struct topology_group *g, struct members members)

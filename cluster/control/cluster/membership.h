@@ -22,9 +22,10 @@ MUST_CHECK int membership_change(struct operator_desk *o, const struct cluster *
 MUST_CHECK int membership_leave(struct operator_desk *o, const struct cluster *c,
                                 struct proc_id node, bool empty);
 MUST_CHECK int membership_return(struct operator_desk *o, const struct cluster *c,
-                                 struct proc_id node);
-/* Whether the node is no longer a voter. */
-bool membership_left(struct operator_desk *o, const struct cluster *c, struct proc_id node);
+                                 struct proc_id node, enum membership as);
+/* The node's present membership. */
+enum membership membership_of(struct operator_desk *o, const struct cluster *c,
+                              struct proc_id node);
 
 /* The cluster's topology as if it had been written for today's members: every node without a vote
  * is a spare, and no group lists a node that was removed. It decides what can be played. */

@@ -95,24 +95,13 @@ static void choose(struct faults *f, const char *word)
     }
 }
 
-/* Faults are undone in the order of their rank: a process needs its network and its disk before it
- * can restart, and a service needs its process. */
-static int rank(const struct fault *f)
-{
-    const struct fault_row *row = fault_row(f->kind);
-    if (row->life == FAULT_LIFE_ALONE || row->life == FAULT_LIFE_RUNS || f->kind == FAULT_ROT) {
-        return 0;
-    }
-    return row->meets != FAULT_MEETS_SERVICE ? 1 : 2;
-}
-
 /* Try to undo every fault, even after an error. Returns the first error. */
 static int heal_all(struct view *s, const struct faults *f)
 {
     int code = OUTCOME_DONE;
-    for (int now = 0; now <= 2; now++) {
+    for (enum faults_rank now = 0; now < FAULTS_RANKS; now++) {
         for (uint32_t i = 0; i < f->n; i++) {
-            if (rank(&f->at[i]) != now) {
+            if (faults_rank(&f->at[i]) != now) {
                 continue;
             }
 

@@ -1,4 +1,5 @@
 /* raft: show the nodes' Raft state, log and elections; change the leader and the members. */
+#include "cluster/control/cluster/break.h"
 #include "cluster/control/cluster/membership.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/command/command.h"
@@ -286,6 +287,9 @@ static int change_members(struct view *s, const struct options *o)
     need_change(s, &change);
     tick_catch_interrupts();
     outcome_need(membership_change(s->desk, &s->cluster, &change, &s->scene));
+    if (was == MEMBERSHIP_SPARE) {
+        outcome_need(break_joined(s->desk, &s->cluster, change.node));
+    }
 
     const enum membership is = members_of(s->scene.members, change.node);
     char undo[2 * NAME_LEN];

@@ -164,6 +164,15 @@ static void headline(const struct view *s, const struct faults *faults, bool hea
         end_with_undo(s, printf("gone   %s", text), undo);
     }
     json_decref(gone);
+
+    json_t *disks = status_json_dead_disks(s);
+    for (size_t i = 0; i < json_array_size(disks); i++) {
+        const json_t *one = json_array_get(disks, i);
+        int at = printf("gone   the disk server of %s",
+                        json_string_value(json_object_get(one, "target")));
+        end_with_undo(s, at, json_string_value(json_object_get(one, "undo")));
+    }
+    json_decref(disks);
 }
 
 /* Print the text of a PG or controller side on a line that has `at` columns, or on a new line if it

@@ -87,6 +87,11 @@ json_t *status_json_gone(const struct view *s, const struct faults *faults)
     return s->past == NULL ? ended_json(&s->cluster, faults) : json_array();
 }
 
+json_t *status_json_dead_disks(const struct view *s)
+{
+    return s->past == NULL ? ended_disks_json(&s->cluster) : json_array();
+}
+
 json_t *status_json_all(const struct view *s, const struct scene_homes *homes, bool healthy,
                         const char *why)
 {
@@ -121,11 +126,11 @@ json_t *status_json_all(const struct view *s, const struct scene_homes *homes, b
     faults_free(&faults);
 
     return json_pack("{s:i, s:o, s:b, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:{s:i, s:i, s:i}, "
-                     "s:{s:i, s:i, s:i}}",
+                     "s:{s:i, s:i, s:i}, s:o}",
                      "schema", 1, "cluster", json_text_of(s->cluster.name), "healthy", healthy,
                      "why", why, "faults", broken, "gone", gone, "nodes", nodes, "pg", pgs, "icm",
                      icms, "others", others, "devices", devices_json(t, homes), "calls", "active",
                      (int)v->calls, "preserved", (int)v->preserved, "media_flowing",
                      (int)v->media_flowing, "agents", "total", (int)topology_agents_total(t),
-                     "logged_in", (int)v->agents_logged_in, "ready", (int)v->agents_ready);
+                     "logged_in", (int)v->agents_logged_in, "ready", (int)v->agents_ready, "dead_disks", status_json_dead_disks(s));
 }

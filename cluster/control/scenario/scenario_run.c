@@ -2,6 +2,7 @@
 
 #include "cluster/control/cluster/call_traffic.h"
 #include "cluster/control/cluster/cluster_run.h"
+#include "cluster/control/cluster/faults.h"
 #include "cluster/control/cluster/membership.h"
 #include "cluster/control/cluster/narrate.h"
 #include "cluster/control/place/delivered.h"
@@ -17,6 +18,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/fault/network.h"
+#include "cluster/recording/design.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/recording.h"
 #include "node/runtime/topology_file.h"
@@ -95,6 +97,10 @@ static int start_here(struct run *r)
     int code = workdir_cluster(r->options->cluster, &r->cluster);
     if (code == OUTCOME_DONE) {
         code = take_lock(r);
+    }
+    if (code == OUTCOME_DONE) {
+        /* The verdict needs the call records, so do not play a whole run in vain. */
+        code = faults_check_readable(&r->cluster, design_kind(&r->cluster.topology, PROC_ICM));
     }
     if (code == OUTCOME_DONE) {
         code = operator_open(&r->cluster, &r->desk);
