@@ -14,7 +14,7 @@ struct sim_fault {
     int64_t until_us; /* DISK_STALL: the true time at which the disk goes on */
     enum fault_kind kind;
     struct proc_id target;
-    enum service service;  /* SERVICE_* */
+    enum service service; /* SERVICE_* */
     /* PARTITION, ONE_WAY, PRIVATE, SLOW: the processes on the target's side, as 1 << proc.v. */
     uint64_t group;
     uint64_t others; /* the other side of the cut; 0: all other processes */

@@ -24,6 +24,7 @@
 #define WRAPPED(name) extern __typeof__(name) __real_##name, __wrap_##name
 WRAPPED(sim_world_new);
 WRAPPED(sim_world_run);
+WRAPPED(sim_world_reach);
 WRAPPED(sim_world_break);
 WRAPPED(sim_world_mend);
 WRAPPED(sim_world_history);
@@ -112,9 +113,9 @@ struct sim_world *__wrap_sim_world_new(const struct sim_world_config *config)
     return probes.world;
 }
 
-void __wrap_sim_world_run(struct sim_world *w, int64_t until_us)
+static void probe_before(struct sim_world *w, int64_t until_us)
 {
-    while (probes.started && probes.next_us <= until_us) {
+    while (probes.started && probes.next_us < until_us) {
         __real_sim_world_run(w, max(probes.next_us, sim_world_now(w)));
         probes.next_us = sim_world_now(w) + PERIOD_US;
 
@@ -126,7 +127,18 @@ void __wrap_sim_world_run(struct sim_world *w, int64_t until_us)
         }
         probes.turn++;
     }
+}
+
+void __wrap_sim_world_run(struct sim_world *w, int64_t until_us)
+{
+    probe_before(w, until_us);
     __real_sim_world_run(w, until_us);
+}
+
+void __wrap_sim_world_reach(struct sim_world *w, int64_t at_us)
+{
+    probe_before(w, at_us);
+    __real_sim_world_reach(w, at_us);
 }
 
 static void log_fault(const char *word, const struct sim_fault *f)

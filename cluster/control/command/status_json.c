@@ -132,5 +132,6 @@ json_t *status_json_all(const struct view *s, const struct scene_homes *homes, b
                      icms, "others", others, "devices", devices_json(t, homes), "calls", "active",
                      (int)v->calls, "preserved", (int)v->preserved, "media_flowing",
                      (int)v->media_flowing, "agents", "total", (int)topology_agents_total(t),
-                     "logged_in", (int)v->agents_logged_in, "ready", (int)v->agents_ready, "dead_disks", status_json_dead_disks(s));
+                     "logged_in", (int)v->agents_logged_in, "ready", (int)v->agents_ready,
+                     "dead_disks", status_json_dead_disks(s));
 }
