@@ -114,7 +114,7 @@ static int run_loop(const struct cluster *c, uv_loop_t *loop)
         }
 
         checked_us = tick_now_us();
-        if (!has_same_life(c)) {
+        if (!is_still_running(c)) {
             break;
         }
     }

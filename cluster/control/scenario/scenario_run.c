@@ -18,9 +18,9 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/fault/network.h"
-#include "cluster/recording/design.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/recording.h"
+#include "node/base/design.h"
 #include "node/runtime/topology_file.h"
 
 #include <errno.h>
