@@ -2,7 +2,7 @@
 # The box that `vagrant up` makes from a disk image. The images are small and boot nothing, and a mirror on the loopback serves
 # them. tests/vagrant/run boots machines from such a box.
 
-# bats file_tags=computes
+# bats file_tags=no-program
 bats_require_minimum_version 1.5.0
 load helper
 

@@ -147,10 +147,7 @@ teardown() {
 @test "^C while a cluster starts leaves nothing running" {
     "$REHOME" up --topology small 2>"$BATS_TEST_TMPDIR/err" 3>&- &
     up=$!
-    for _ in $(seq 100); do
-        [ -s "$REHOME_HOME/clusters/small/proc/pub/pid" ] && break
-        sleep 0.02
-    done
+    as_soon_as "$up" test -s "$REHOME_HOME/clusters/small/proc/pub/pid"
     kill -INT "$up"
     status=0
     wait "$up" || status=$?
@@ -163,7 +160,10 @@ teardown() {
 @test "an up, a down or a scenario that is killed at any moment leaves nothing that down does not take away" {
     for moment in 0.02 0.05 0.1 0.3 0.7; do
         for command in "up --topology small" "scenario run pg-side-fails --topology small" "down"; do
-            [ "$command" != down ] || "$REHOME" up --topology small --quiet
+            if [ "$command" = down ]; then
+                "$REHOME" up --topology small --quiet
+                [ -n "$(processes_of "$REHOME_HOME")" ]
+            fi
             # shellcheck disable=SC2086 # words
             timeout --signal KILL "$moment" "$REHOME" $command >/dev/null 2>&1 || true
             run "$REHOME" down --destroy --no-report

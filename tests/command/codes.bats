@@ -44,6 +44,7 @@ ends() {
 
 @test "0: done" {
     ends 0 "$REHOME" status
+    [[ "$output" == "small  healthy"* ]]
 }
 
 @test "3: what ran for a moment only proves too little" {

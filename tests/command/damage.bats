@@ -176,7 +176,6 @@ same_records() { # of both controller sides, and some
     [[ "$a" == "$b" && "${a%%|*}" -ge "$1" ]]
 }
 
-# bats test_tags=long
 @test "call records of one of two controller sides: 65, and the other one gives them back" {
     cluster="$REHOME_HOME/clusters/duplex-icm"
     "$REHOME" up --topology duplex-icm --phones 60 --agents 20 --calls-per-second 10 --quiet

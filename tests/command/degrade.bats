@@ -90,6 +90,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     "$REHOME" wait 'nodes.pub.state == down'
     "$REHOME" heal
     "$REHOME" wait 'nodes.pub.raft.state == follower'
+    kill -0 "$(pid_of pub)"
 }
 
 @test "disk: a sync is slow, or waits until the stall is healed" {
@@ -196,6 +197,7 @@ steps_of() { [ "$(jq -Rr 'fromjson? | select(.kind == "clock_stepped") | .value 
 @test "an order reaches a process that has long forgotten who gives it" {
     "$REHOME" kill pub --service ctimanager --for 1500ms --no-wait
     "$REHOME" wait 'nodes.pub.services.ctimanager == up' --timeout 1ms
+    "$REHOME" status --json | jq_true '.nodes[] | select(.name == "pub") | .services.ctimanager == "up"'
 }
 
 @test "wait: 75 with what it is instead, 64 for a key that there is not" {

@@ -38,10 +38,30 @@ page() {
     [[ "$output" == *"lies.md:22: \`rehome status\` has no --loud"* ]]
 }
 
+# bats test_tags=no-program
 @test "pages that show nothing are refused" {
     echo "nothing" >"$BATS_TEST_TMPDIR/nothing.md"
     run python3 tests/docs/run.py "$place" "$BATS_TEST_TMPDIR/nothing.md"
     [ "$status" = 2 ]
+}
+
+# bats test_tags=no-program
+@test "a transcript of the demo may differ in numbers, units and line breaks, but not in words" {
+    cd "$BATS_TEST_TMPDIR"
+    compare() { python3 "$BATS_TEST_DIRNAME/../docs/run.py" --demo printed page.md; }
+    printf '%s\n' '```console' '$ ./demo' 'healthy in 0.8 s' '…' '' 'Phones were out for 39' 'ms. No record is missing.' '```' >page.md
+
+    printf '%s\n' 'healthy in 12.1 s' 'more' '' 'Phones were out for 1.21 s. No' 'record is missing.' >printed
+    run -0 compare
+    sed -i 's/No$/One/' printed
+    run -1 compare
+    [[ "$output" == *"page.md:7: ./demo does not print: ms. No record is missing."* ]]
+    sed -i 's/One$/No/; s/healthy/ready/' printed
+    run -1 compare
+    [[ "$output" == *"page.md:3: ./demo does not print: healthy in 0.8 s"*"1 findings" ]]
+
+    echo "no transcript" >page.md
+    run -2 compare
 }
 
 @test "README" {
@@ -90,6 +110,7 @@ page() {
     page $others
 }
 
+# bats test_tags=no-program
 @test "the diagrams are the tables of the code, and a diagram that is not is caught" {
     run python3 tests/docs/fsm.py .
     echo "$output"
@@ -102,6 +123,7 @@ page() {
     [[ "$output" == *"phone.md:6: the diagram is not the table of node/station/station.c"* ]]
 }
 
+# bats test_tags=no-program
 @test "the page about ZeroMQ names every option that is set, and no other, and every port" {
     set_in_code=$(grep -rhoE 'set_(int|text)\([^,]*, ZMQ_[A-Z_]+|zmq_(setsockopt|ctx_set)\([^,]*, *ZMQ_[A-Z_]+' node/runtime |
         grep -oE 'ZMQ_[A-Z_]+' | sort -u)

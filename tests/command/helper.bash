@@ -35,18 +35,27 @@ hostile_find() {
 }
 
 # eventually SECONDS COMMAND...: until it succeeds; fails with its last output if it never does. The pauses grow from
-# 50 to 400 ms, because each try starts programs, and a long wait should leave the processors to the cluster.
+# 50 to 400 ms, because each try starts programs, and a long wait should leave the processors to the cluster. The stub of
+# tests/stub/run never changes its answer, so there is one try with it.
 eventually() {
     local end=$((SECONDS + $1)) output pause=5
     shift
     until output=$("$@" 2>&1); do
-        if [ "$SECONDS" -ge "$end" ]; then
+        if [ "$SECONDS" -ge "$end" ] || [ -n "${REHOME_STUB:-}" ]; then
             echo "never: $*"
             echo "$output"
             return 1
         fi
         sleep "$(printf '0.%02d' "$pause")"
         pause=$((pause < 30 ? pause * 4 / 3 + 1 : 40))
+    done
+}
+
+# as_soon_as PID COMMAND...: until the command succeeds; fails if that process has ended without bringing it about.
+as_soon_as() {
+    until "${@:2}"; do
+        kill -0 "$1" 2>/dev/null || { "${@:2}"; return; }
+        sleep 0.002
     done
 }
 

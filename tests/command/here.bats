@@ -17,7 +17,6 @@ calls_begin() {
     [ "$("$REHOME" calls --json | jq '.calls | length')" -gt 0 ]
 }
 
-# bats test_tags=long
 @test "a scenario in the cluster that is up is judged by its own fault, and leaves the traffic on" {
     "$REHOME" up --quiet
     "$REHOME" kill sub1 --quiet

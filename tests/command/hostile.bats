@@ -152,7 +152,6 @@ unharmed() {
     eventually 10 not_grown "$BATS_TEST_TMPDIR/after" 8192
 }
 
-# bats test_tags=long
 @test "bad words again and again: nobody keeps memory of them" {
     for _ in 1 2; do
         attack raw

@@ -65,7 +65,6 @@ by_hand() {
            FROM icm.Termination_Call_Detail"
 }
 
-# bats test_tags=long
 # conforms: 35, 44
 @test "the records of many PG faults in a row are as the ledger says, and as a count by hand says" {
     "$REHOME" up --topology "$BATS_TEST_TMPDIR/busy.yaml" --quiet

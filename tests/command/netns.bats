@@ -102,7 +102,7 @@ remember_namespaces() {
     for moment in cluster.json proc/pga/pid; do
         "$REHOME" up --topology small --backend netns --quiet 3>&- &
         up=$!
-        until [ -s "$REHOME_HOME/clusters/small/$moment" ]; do sleep 0.002; done
+        as_soon_as "$up" test -s "$REHOME_HOME/clusters/small/$moment"
         kill -KILL "$up"
         wait "$up" || true
         run "$REHOME" down --destroy --no-report
@@ -113,7 +113,7 @@ remember_namespaces() {
     # What is left of one that died is no hindrance to the next.
     "$REHOME" up --topology small --backend netns --quiet 3>&- &
     up=$!
-    until [ -n "$(namespaces 2>/dev/null)" ]; do sleep 0.002; done
+    as_soon_as "$up" eval '[ -n "$(namespaces 2>/dev/null)" ]'
     kill -KILL "$up"
     wait "$up" || true
     if [ -z "$(processes_of "$REHOME_HOME")" ]; then
@@ -125,7 +125,7 @@ remember_namespaces() {
     "$REHOME" up --topology small --backend netns --quiet
     "$REHOME" down --destroy --no-report 3>&- &
     down=$!
-    until ! processes_of "$REHOME_HOME" | grep -q rehome-pg; do sleep 0.002; done
+    as_soon_as "$down" eval '[[ "$(processes_of "$REHOME_HOME")" != *rehome-pg* ]]'
     kill -KILL "$down" || true # it may have come to its end already
     wait "$down" || true
     [ ! -e "$REHOME_HOME/clusters/small" ] || "$REHOME" down --destroy --no-report
@@ -139,8 +139,10 @@ remember_namespaces() {
     REHOME_HOME="$BATS_TEST_TMPDIR/other" "$REHOME" kill sub1 --quiet --no-wait
     run "$REHOME" status
     here=$status
+    there=$(REHOME_HOME="$BATS_TEST_TMPDIR/other" "$REHOME" faults --json | jq '.faults | length')
     REHOME_HOME="$BATS_TEST_TMPDIR/other" "$REHOME" down --destroy --no-report
     [ "$here" = 0 ]
+    [ "$there" = 1 ]
     run "$REHOME" status
     [ "$status" = 0 ]
     "$REHOME" down --destroy --no-report
@@ -334,16 +336,15 @@ except ConnectionRefusedError:
     [ "$("$REHOME" status --json | jq -r '.pg[] | select(.name == "pga") | .state')" = up ]
 }
 
-# controllers WANT: what the two sides of the controller are to each other, within five seconds.
-controllers() {
+controllers_are() {
     local is
-    for _ in $(seq 50); do
-        is=$("$REHOME" status --json | jq -r '[.icm[].mds] | join(" ")')
-        [ "$is" = "$1" ] && return 0
-        sleep 0.1
-    done
-    echo "controller sides are $is, not $1"
-    return 1
+    is=$("$REHOME" status --json | jq -r '[.icm[].mds] | join(" ")')
+    [ "$is" = "$1" ] || { echo "controller sides are $is, not $1" && false; }
+}
+
+# controllers WANT: what the two sides of the controller are to each other, within six seconds.
+controllers() {
+    eventually 6 controllers_are "$1"
 }
 
 @test "the private network of a controller pair is cut: A serves alone, then both serve again" {

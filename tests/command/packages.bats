@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # deploy/provision/packages: where backports come from, and what counts as missing.
 
+# bats file_tags=no-program
 setup() {
     source "$BATS_TEST_DIRNAME/../../deploy/provision/packages"
     set +u +o pipefail

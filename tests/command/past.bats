@@ -4,6 +4,9 @@
 bats_require_minimum_version 1.5.0
 load helper
 
+# says CONDITION COMMAND...: the JSON of the command meets the condition.
+says() { "$REHOME" "${@:2}" --json | jq_true "$1"; }
+
 setup_file() {
     export BATS_TEST_TMPDIR="$BATS_FILE_TMPDIR"
     rehome_find
@@ -14,10 +17,7 @@ setup_file() {
     "$REHOME" phone 1502 answer --quiet
     "$REHOME" phone 1501 hold --quiet
     # Nothing changes any more when the agents are ready.
-    for _ in $(seq 100); do
-        [ "$("$REHOME" status --json | jq '.agents.ready')" = 20 ] && break
-        sleep 0.1
-    done
+    eventually 20 says '.agents.ready == 20' status
     export RUN="$REHOME_HOME/clusters/small/proc/recorder/run.db"
     for look in status registrations raft pg calls agents; do
         "$REHOME" "$look" --json >"$BATS_FILE_TMPDIR/$look.json"
@@ -27,10 +27,7 @@ setup_file() {
     "$REHOME" kill sub1 --quiet
     "$REHOME" start sub1 --quiet
     # The recorder has read what there is when it has read the last word of the command.
-    for _ in $(seq 100); do
-        [ "$("$REHOME" events --run "$RUN" --kind heal --json | jq '.events | length')" = 1 ] && break
-        sleep 0.1
-    done
+    eventually 20 says '.events | length == 1' events --run "$RUN" --kind heal
 }
 
 teardown_file() {

@@ -66,14 +66,15 @@ says_all() {
     for release in $RELEASES; do
         unpack "$release"
         for file in "$files"/topologies/*.yaml; do
-            "$REHOME" topology check "$file"
+            run -0 "$REHOME" topology check "$file"
+            [[ "$output" == *"$file is fine: "* ]]
         done
         # A copy of one's own has a name and a number of its own.
         for file in "$files"/scenarios/*.yaml; do
             sed -E -e 's/^name: *(.*)/name: my-\1/' -e 's/^number: *(.*)/number: 10\1/' "$file" >"$BATS_TEST_TMPDIR/mine.yaml"
-            "$REHOME" scenario show "$BATS_TEST_TMPDIR/mine.yaml" >/dev/null
+            "$REHOME" scenario show "$BATS_TEST_TMPDIR/mine.yaml" --json | jq_true '.name | startswith("my-")'
         done
-        "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --quiet
+        "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --quiet --json | jq_true '.seeds == 1 and .failed == []'
     done
 }
 

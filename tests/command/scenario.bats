@@ -44,6 +44,7 @@ refuses() {
 @test "a file with every field is accepted" {
     run --separate-stderr "$REHOME" scenario list
     [ "$status" = 0 ]
+    [[ "$output" == *" mine "* ]]
 }
 
 @test "an unknown step is refused" {

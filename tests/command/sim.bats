@@ -223,8 +223,9 @@ passes() {
 @test "sim: the build for development and the one for release have the same history" {
     dev=$(dirname "$BATS_TEST_FILENAME")/../../build/dev/cluster/control/rehome
     [ -x "$dev" ] || skip "no build/dev"
-    one=$("$REHOME" sim --seeds 1..6 --profile lab --json 2>/dev/null | jq -r .digest) || true
-    two=$("$dev" sim --seeds 1..6 --profile lab --json 2>/dev/null | jq -r .digest) || true
+    # Seed 13 has the profile srnd.
+    one=$("$REHOME" sim --seeds 11..16 --json 2>/dev/null | jq -r .digest) || true
+    two=$("$dev" sim --seeds 11..16 --json 2>/dev/null | jq -r .digest) || true
     [ -n "$one" ]
     [ "$one" = "$two" ]
 }

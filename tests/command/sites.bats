@@ -33,12 +33,10 @@ plays_all() {
     [ "$passed" -ge "$2" ]
 }
 
-# bats test_tags=long
 @test "two servers and a witness, both PG sides on one CTI Manager" {
     plays_all tests/sites/branch.yaml 7
 }
 
-# bats test_tags=long
 @test "PG side A on the CTI Manager of the second subscriber, servers in capitals" {
     plays_all tests/sites/head-office.yaml 13
 }
@@ -50,7 +48,6 @@ plays_all() {
     done
 }
 
-# bats test_tags=long
 @test "seven servers, two PGs, CTI Managers of their own" {
     plays_all tests/sites/campus.yaml 10
 }

@@ -16,6 +16,7 @@ teardown() {
     for file in deploy/topologies/*.yaml; do
         run "$REHOME" topology check "$file"
         [ "$status" = 0 ]
+        [[ "$output" == *"$file is fine: "* ]]
     done
 }
 

@@ -49,6 +49,7 @@ except BlockingIOError:
     read -r -u "${MANAGER[0]}" line
     [ "$line" = listening ]
     NOTIFY_SOCKET=$BATS_TEST_TMPDIR/notify WATCHDOG_USEC=1000000 "$REHOME" up --topology small --quiet
+    [ -n "$(processes_of "$REHOME_HOME")" ]
     "$REHOME" down --quiet
     echo >&"${MANAGER[1]}"
     read -r -u "${MANAGER[0]}" line

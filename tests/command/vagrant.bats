@@ -26,6 +26,7 @@ pretend() {
     chmod +x "$BATS_TEST_TMPDIR/bin/$1"
 }
 
+# bats test_tags=no-program
 @test "the Vagrantfile is valid, keys of libvirt and all" {
     vagrant_is_there
     run vagrant --no-tty validate
@@ -39,6 +40,11 @@ plan() {
     ruby "$BATS_TEST_DIRNAME/../vagrant/pretend.rb" /dev/null plan
 }
 
+is_fine() {
+    run -0 "$REHOME" topology check "$1"
+    [[ "$output" == *"$1 is fine: "* ]]
+}
+
 @test "nodes have a machine each and the others share two; or each process has one, and three more are a change of one file" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     run plan
@@ -48,13 +54,13 @@ plan() {
     topology="$BATS_TEST_TMPDIR/more.yaml"
     sed -e '/name: sub2, role/a\  - {name: sub3, role: subscriber, host: 14, services: [callmanager, ctimanager]}\n  - {name: sub4, role: subscriber, host: 15, services: [callmanager, ctimanager]}' \
         -e '/name: fleet, host/a\  - {name: fleet2, host: 42}' deploy/topologies/vagrant.yaml >"$topology"
-    run "$REHOME" topology check "$topology"
-    [ "$status" = 0 ]
+    is_fine "$topology"
     REHOME_MACHINES=all REHOME_TOPOLOGY="$topology" run plan
     echo "$output"
     [ "$(cut -d ' ' -f 1 <<<"$output" | paste -sd ' ')" = "pub sub1 sub2 sub3 sub4 pga pgb icma icmb fleet fleet2" ]
 }
 
+# bats test_tags=no-program
 @test "what vagrant up was told holds for later commands, as long as a machine is there" {
     vagrant_is_there
     sed 's/name: sub2,/name: sub3,/; s/sub2/sub3/' deploy/topologies/vagrant.yaml >"$BATS_TEST_TMPDIR/other.yaml"
@@ -71,6 +77,7 @@ plan() {
     grep -q '^sub3 ' <<<"$output"
 }
 
+# bats test_tags=no-program
 @test "the eight machines of the first release are known, and can be destroyed" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     mkdir -p "$VAGRANT_DOTFILE_PATH/machines/icma/libvirt"
@@ -81,11 +88,10 @@ plan() {
 }
 
 @test "machines have the names and hosts that rehome reads" {
-    vagrant_is_there
     sed -e 's/name: pub, role: publisher, host: 11/name: no, role: publisher, host: 011/' \
         -e 's/name: icma,/name: ICM_A,/' deploy/topologies/vagrant.yaml >"$BATS_TEST_TMPDIR/odd.yaml"
-    run "$REHOME" topology check "$BATS_TEST_TMPDIR/odd.yaml"
-    [ "$status" = 0 ]
+    is_fine "$BATS_TEST_TMPDIR/odd.yaml"
+    vagrant_is_there
     export REHOME_TOPOLOGY="$BATS_TEST_TMPDIR/odd.yaml" REHOME_MACHINES=all
     run vagrant --no-tty validate
     echo "$output"
@@ -101,11 +107,11 @@ plan() {
 @test "a topology as an editor of Windows writes it is the same" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     { printf '\xef\xbb\xbf' && sed -e '/^#/d' -e 's/$/\r/' deploy/topologies/vagrant.yaml; } >"$BATS_TEST_TMPDIR/my.yaml"
-    run "$REHOME" topology check "$BATS_TEST_TMPDIR/my.yaml"
-    [ "$status" = 0 ]
+    is_fine "$BATS_TEST_TMPDIR/my.yaml"
     diff <(plan) <(REHOME_TOPOLOGY="$BATS_TEST_TMPDIR/my.yaml" plan)
 }
 
+# bats test_tags=no-program
 @test "a topology that cannot be machines says why not" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     REHOME_TOPOLOGY=deploy/topologies/small.yaml run plan
@@ -114,6 +120,7 @@ plan() {
     [[ "$output" == *"small.yaml does not say in which networks its machines are"* ]]
 }
 
+# bats test_tags=no-program
 @test "every file has a name that Windows can have" {
     git rev-parse HEAD >/dev/null 2>&1 || skip "these sources have no history"
     run grep -iE '[<>:"|?*\\]|[ .]$|(^|/)(con|prn|aux|nul|com[0-9]|lpt[0-9])(\.[^/]*)?(/|$)' < <(git ls-files)
@@ -124,6 +131,7 @@ plan() {
     [ -z "$output" ]
 }
 
+# bats test_tags=no-program
 @test "a clone as Windows makes it, far down in folders with blanks: machines get scripts that run" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     git rev-parse HEAD >/dev/null 2>&1 || skip "these sources have no history"
@@ -157,6 +165,7 @@ kit_digest() {
         puts Rehome::Kit.digest(sources)' "$1"
 }
 
+# bats test_tags=no-program
 @test "a source may have accents in its name, in every locale" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     local tree="$BATS_TEST_TMPDIR/Zürich" digest
@@ -167,6 +176,7 @@ kit_digest() {
     [ "$(LC_ALL=C kit_digest "$tree")" = "$digest" ]
 }
 
+# bats test_tags=no-program
 @test "a user's own files are not sent, and do not change the digest" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     local tree="$BATS_TEST_TMPDIR/tree" digest
@@ -180,6 +190,7 @@ kit_digest() {
     [ "$(kit_digest "$tree")" != "$digest" ]
 }
 
+# bats test_tags=no-program
 @test "packages are those for the machine's release, as they were built last; sources that changed are built again" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     local tree="$BATS_TEST_TMPDIR/tree" place
@@ -227,6 +238,7 @@ END
         ruby "$BATS_TEST_DIRNAME/../vagrant/pretend.rb" /dev/null "$@"
 }
 
+# bats test_tags=no-program
 @test "a machine that was not installed to the end is installed by the next vagrant up, once; destroyed, they leave nothing" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
@@ -256,6 +268,7 @@ END
     [ ! -e "$VAGRANT_DOTFILE_PATH/rehome" ]
 }
 
+# bats test_tags=no-program
 @test "reports are copied to the host when they are new or changed" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     local runs="$BATS_TEST_TMPDIR/.local/state/rehome/runs" host="$BATS_TEST_TMPDIR/a clone"
@@ -278,6 +291,7 @@ END
     [ "$(cat "$host/2-second.html")" = two ]
 }
 
+# bats test_tags=no-program
 @test "what fails on a laptop has a remedy" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     remedy() { ruby -r ./deploy/vagrant/remedies -e 'puts Rehome::Remedies.for(ARGV[0])' "$1"; }
@@ -311,6 +325,7 @@ END
     [[ "$output" == *"next:  vagrant up"* ]]
 }
 
+# bats test_tags=no-program
 @test "power: the plug is pulled by the provider's own means" {
     pretend virsh
     pretend VBoxManage

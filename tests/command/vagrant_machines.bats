@@ -1,7 +1,7 @@
 #!/usr/bin/env bats
 # The Vagrantfile's choice of a provider, and the scripts of its machines. No machine is made here (tests/vagrant/containers does).
 
-# bats file_tags=computes
+# bats file_tags=no-program
 bats_require_minimum_version 1.5.0
 
 setup() {

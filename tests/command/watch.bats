@@ -37,15 +37,15 @@ watch_begin() {
     exec 4>"$keys"
 }
 
+was_drawn() {
+    local text
+    text=$(sed -e 's/\x1b\[[0-9;?]*[A-Za-z]//g' "$screen")
+    grep -q -- "$1" <<<"$text" || { tail -n 24 <<<"$text" && false; }
+}
+
 # drawn TEXT: wait until it was on the screen.
 drawn() {
-    for _ in $(seq 100); do
-        sed -e 's/\x1b\[[0-9;?]*[A-Za-z]//g' "$screen" | grep -q -- "$1" && return
-        sleep 0.05
-    done
-    echo "never drawn: $1"
-    sed -e 's/\x1b\[[0-9;?]*[A-Za-z]//g' "$screen" | tail -n 24
-    return 1
+    eventually 10 was_drawn "$1"
 }
 
 # press KEY: and the command ends with the status that is answered.
@@ -134,10 +134,8 @@ shows() { shown | grep -- "$1"; }
 
 @test "it replays a recorded run on the same screen" {
     local recorded="$REHOME_HOME/clusters/small/proc/recorder/run.db"
-    for _ in $(seq 100); do
-        [ "$("$REHOME" events --run "$recorded" --kind heal --json | jq '.events | length')" -ge 1 ] && break
-        sleep 0.1
-    done
+    healed() { "$REHOME" events --run "$recorded" --kind heal --json | jq_true '.events | length >= 1'; }
+    eventually 20 healed
     watch_begin --run "$recorded" --at fault-0.1s --speed 0.2
     drawn "small  healthy .*(fault - "
     drawn "small  DEGRADED .*(fault + "

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # The scripts at the root: what they say when something is not there.
 
+# bats file_tags=no-program
 bats_require_minimum_version 1.5.0
 
 setup() {
