@@ -1,4 +1,5 @@
 """run.py ROOT PAGE...: every command that the pages show, run; every line that they show, found again.
+run.py --demo OUTPUT PAGE: the page's transcript of ./demo, found again in the file OUTPUT.
 
 A fence of the kind `console` is a transcript: a line with `$ ` is a command, what follows it is what one sees (both
 streams). It is found again if some line of the real output is the same but for numbers, and the words that follow them
@@ -7,11 +8,15 @@ commands of one page are run in order by one shell, in a folder that looks like 
 two commands, so a command that only looks at the cluster is repeated until it shows its lines, for ten seconds at most.
 
 Some are run in another way: scenarios in virtual time, because there are many and each takes a minute; `watch` and
-`--follow` for a moment; ./demo and ./check, which call this, not at all. A fence of any other kind is not looked at, but a
+`--follow` for a moment; ./demo and ./check not at all. A fence of any other kind is not looked at, but a
 `rehome` command in the text itself has to exist, with its options.
+
+tests/scenario/run runs the command of ./demo, and gives its output to --demo. There the unit of a time is masked as well, and a
+paragraph may be wrapped differently, because its numbers have other lengths.
 
 Exit 0: all is true; 1: something is not, each with page and line; 2: the pages show nothing."""
 import difflib
+import itertools
 import os
 import re
 import subprocess
@@ -21,7 +26,7 @@ from pathlib import Path
 
 MARK = "@@@ "
 COMMAND_S = 120
-READER_S = 10
+READER_S = 0 if os.environ.get("REHOME_STUB") else 10  # the stub of tests/stub/run never changes its answer
 AGAIN_S = 0.2
 LOOKS = re.compile(r"\./rehome (status|calls|agents|pg|tcd|events|registrations|raft( log| trace| members|$))\b[^;&]*$")
 INLINE = re.compile(r"`(?:\./)?rehome ([a-z]+)((?: [^`]*)?)`")
@@ -160,6 +165,39 @@ def unknown(root, named):
                 yield number, f"`rehome {word}` has no {option}"
 
 
+def paragraphs(lines):
+    """The runs of numbered lines between empty ones."""
+    return [list(run) for filled, run in itertools.groupby(lines, lambda line: bool(line[1].strip())) if filled]
+
+
+def is_among(shown, printed):
+    """Whether a text is like one of the printed ones, whatever the units of its times."""
+    def in_seconds(text):
+        return re.sub(r"(?<=[0-9…]) ms\b", " s", text)
+
+    parts = shape(in_seconds(shown))
+    return not any(parts) or any(like(parts, in_seconds(real)) for real in printed)
+
+
+def unwrapped(paragraph):
+    """A paragraph as one line."""
+    return " ".join(line.strip() for _, line in paragraph)
+
+
+def compare_demo(output, page):
+    """Find each paragraph of the transcript in the output, as a whole or line by line."""
+    printed = Path(output).read_text(encoding="utf-8", errors="replace").splitlines()
+    whole = [unwrapped(paragraph) for paragraph in paragraphs(enumerate(printed))]
+    shown = [paragraph for step in read(page)[0] if step.command == "./demo" for paragraph in paragraphs(step.shown)]
+
+    wrong = [(number, line) for paragraph in shown if not is_among(unwrapped(paragraph), whole)
+             for number, line in paragraph if not is_among(line, printed)]
+    for number, line in wrong:
+        print(f"{os.path.relpath(page)}:{number}: ./demo does not print: {line.strip()}")
+    print(f"{os.path.relpath(page)}: {sum(map(len, shown))} lines of ./demo, {len(wrong)} findings")
+    sys.exit(1 if wrong else 0 if shown else 2)
+
+
 def main(root, pages):
     """Look at all pages."""
     seen, wrong = 0, 0
@@ -176,4 +214,7 @@ def main(root, pages):
     sys.exit(1 if wrong else 0 if seen else 2)
 
 
-main(sys.argv[1], sys.argv[2:])
+if sys.argv[1] == "--demo":
+    compare_demo(*sys.argv[2:])
+else:
+    main(sys.argv[1], sys.argv[2:])
