@@ -17,7 +17,7 @@ clock           runs     clock @ --skew +3s
 starve_cpu      runs     starve @ --cpu 50%
 starve_memory   runs     starve @ --memory 256m
 slow            runs     slow @/rest --latency 2ms
-private         runs     partition @/rest --net private
+private         runs     partition PAIR --net private
 disk_slow       runs     disk @ --slow 2ms
 remove          spare
 replace         spare
@@ -48,6 +48,7 @@ setup() {
     [ -w /sys/fs/cgroup ] || skip "control groups cannot be made"
     proc=$REHOME_HOME/clusters/pairs/proc
     target=sub2
+    pair=pga/pgb # only the sides of a pair have a private network
     site=(--topology small)
 }
 
@@ -83,6 +84,16 @@ state() {
 state_is() { diff <(echo "$1") <(state); }
 returns_to() { eventually 20 state_is "$1"; }
 
+# On a busy machine a process may miss one `status`, so a state to compare with must be seen twice in a row.
+settled_state() {
+    local seen
+    for _ in {1..10}; do
+        seen=$(state)
+        if state_is "$seen" >/dev/null; then echo "$seen" && return 0; fi
+    done
+    return 1
+}
+
 # The cluster is as it was after `up`, and the target's disk takes writes.
 is_whole() {
     returns_to "$whole"
@@ -92,7 +103,7 @@ is_whole() {
 
 begin() {
     up
-    whole=$(state)
+    whole=$(settled_state)
 }
 
 NO_STEP='{step: look_on, within: 10ms, text: a moment has passed}'
@@ -132,8 +143,8 @@ inject_by_scenario() {
 }
 
 inject() {
-    local words
-    read -ra words < <(awk -v kind="$1" '$1 == kind { $1 = $2 = ""; print }' <<<"${TABLE//@/$target}")
+    local words table=${TABLE//PAIR/$pair}
+    read -ra words < <(awk -v kind="$1" '$1 == kind { $1 = $2 = ""; print }' <<<"${table//@/$target}")
     if [ "${#words[@]}" = 0 ]; then inject_by_scenario "$1"; else rehome "${words[@]}" --no-wait --quiet; fi
 }
 
@@ -193,7 +204,7 @@ added_by_hand() {
 on_a_standby() {
     local before
     rehome raft demote "$target" --quiet
-    before=$(state)
+    before=$(settled_state)
     inject "$1"
     heal
     returns_to "$before"
@@ -331,7 +342,7 @@ learn() {
     declare -gA state_of
     for kind in "$@"; do
         inject "$kind"
-        state_of[$kind]=$(state)
+        state_of[$kind]=$(settled_state)
         heal
         is_whole
     done
@@ -459,9 +470,10 @@ all_pairs() {
 # bats test_tags=long
 @test "every fault on either side of a duplexed controller" {
     site=(--topology duplex-icm --phones 100 --agents 20 --calls-per-second 4)
+    pair=icma/icmb
     up
     for target in icma icmb; do
-        whole=$(state)
+        whole=$(settled_state)
         each on_a_controller_side
     done
 }
