@@ -10,7 +10,7 @@ room(place address.c backend.c backend_local.c backend_netns.c backend_ssh.c bui
 room(cluster break.c call_traffic.c cluster_down.c cluster_run.c cut_parts.c degrade.c ended.c fault_log.c faults.c
      injection.c membership.c narrate.c operator.c startup.c survey.c tail.c target.c)
 room(look browse.c event_text.c look.c watch_screen.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c)
-room(scenario campaign.c campaign_sum.c chaos_draw.c judge.c junit.c nemesis.c overview.c pool.c promised.c scenario.c
+room(scenario campaign.c campaign_sum.c chaos_draw.c judge.c judge_print.c junit.c nemesis.c overview.c pool.c promised.c scenario.c
     scenario_break.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_live.c
     scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_shrink.c scenario_sim.c scenario_step.c
     scenario_write.c sim_run.c sim_seed.c scenario_site.c fault_lines.c topology_new.c topology_text.c)

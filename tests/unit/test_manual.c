@@ -1,4 +1,4 @@
-/* The pages for users that are made of the schema and the lists (manual.h). */
+/* Checks the tables in the docs that are generated from schemas and lists in the code (manual.h). */
 #include "cluster/check/promise.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/scenario/scenario_needs.h"
@@ -44,8 +44,13 @@ static void put_takes(FILE *f, const cyaml_schema_value_t *v)
     if (v->type == CYAML_SEQUENCE) {
         fprintf(f, "up to %u", v->sequence.max);
         v = v->sequence.entry;
-        fputs(v->type == CYAML_MAPPING ? "" : v->type == CYAML_ENUM ? " of " : ", each ", f);
+        if (v->type == CYAML_ENUM) {
+            fputs(" of ", f);
+        } else if (v->type != CYAML_MAPPING) {
+            fputs(", each ", f);
+        }
     }
+
     switch ((int)v->type) {
     case CYAML_ENUM:
         put_words(f, v);
@@ -66,11 +71,13 @@ static void put_takes(FILE *f, const cyaml_schema_value_t *v)
 
 static const cyaml_schema_field_t *fields_of(const cyaml_schema_value_t *v)
 {
-    v = v->type == CYAML_SEQUENCE ? v->sequence.entry : v;
+    if (v->type == CYAML_SEQUENCE) {
+        v = v->sequence.entry;
+    }
     return v->type == CYAML_MAPPING ? v->mapping.fields : NULL;
 }
 
-/* The rows of a mapping, and under each key that holds mappings those of theirs. */
+/* Write a table row for each key of a mapping, recursively. Returns the number of rows. */
 static uint32_t put_rows(FILE *f, const char *where, const cyaml_schema_field_t *fields)
 {
     uint32_t n = 0;
@@ -81,36 +88,42 @@ static uint32_t put_rows(FILE *f, const char *where, const cyaml_schema_field_t 
         put_takes(f, &k->value);
         fprintf(f, " | %s%s |\n", meaning_of(where, k->key),
                 optional && where[0] == '\0' ? "; may be left out" : "");
-        n += inner != NULL ? put_rows(f, k->key, inner) : 0;
+        if (inner != NULL) {
+            n += put_rows(f, k->key, inner);
+        }
     }
     return n;
 }
 
-static void test_manual__every_key_of_a_topology_is_on_the_page_of_a_site(void **state)
+static void test_manual__every_topology_key_is_documented(void **state)
 {
     (void)state;
     char *text = NULL;
     size_t length = 0;
     FILE *f = open_memstream(&text, &length);
     assert_non_null(f);
+
     fputs("| key | takes | meaning |\n|---|---|---|\n", f);
     uint32_t n = put_rows(f, "", topology_raw_schema.mapping.fields);
     assert_int_equal(fclose(f), 0);
+
     assert_int_equal(n, TOPOLOGY_KEYS);
     manual_check("docs/site.md", "keys", text);
     free(text);
 }
 
-/* Write a part of a page with `put`, and compare it. */
+/* Generate a table with `put`, and compare it with the part `name` of a page. */
 static void check_part(const char *page, const char *name, const char *head, void (*put)(FILE *f))
 {
     char *text = NULL;
     size_t length = 0;
     FILE *f = open_memstream(&text, &length);
     assert_non_null(f);
+
     fputs(head, f);
     put(f);
     assert_int_equal(fclose(f), 0);
+
     manual_check(page, name, text);
     free(text);
 }
@@ -173,7 +186,7 @@ static void put_conditions(FILE *f)
     }
 }
 
-static void test_manual__every_word_of_a_scenario_is_on_its_page(void **state)
+static void test_manual__every_scenario_keyword_is_documented(void **state)
 {
     (void)state;
     check_part(SCENARIOS, "steps", "| step | says | what it does |\n|---|---|---|\n", put_steps);
@@ -210,7 +223,7 @@ static void put_codes(FILE *f)
 #undef CODE
 }
 
-static void test_manual__every_fault_and_exit_code_is_on_its_page(void **state)
+static void test_manual__every_fault_and_exit_code_is_documented(void **state)
 {
     (void)state;
     check_part("docs/faults.md", "faults",
@@ -219,9 +232,9 @@ static void test_manual__every_fault_and_exit_code_is_on_its_page(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_manual__every_word_of_a_scenario_is_on_its_page),
-    cmocka_unit_test(test_manual__every_fault_and_exit_code_is_on_its_page),
-    cmocka_unit_test(test_manual__every_key_of_a_topology_is_on_the_page_of_a_site),
+    cmocka_unit_test(test_manual__every_scenario_keyword_is_documented),
+    cmocka_unit_test(test_manual__every_fault_and_exit_code_is_documented),
+    cmocka_unit_test(test_manual__every_topology_key_is_documented),
 };
 
 UNIT_MAIN(tests);

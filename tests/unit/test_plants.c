@@ -1,5 +1,5 @@
-/* Each judge finds the bug that is planted for it, and not without it. A seed is another case
- * whenever the generator draws something else, so each test looks for one from 1 on. */
+/* Each check must fail when its bug is planted, and not fail without the bug. A change to the
+ * generator changes what every seed draws, so each test searches for a failing seed from 1 on. */
 #include "cluster/control/scenario/chaos_draw.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
@@ -13,10 +13,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SEEDS_MAX  1000 /* what design promises: within so many */
-#define PHONES_MAX 40   /* large clusters take long, and find no more */
+#define SEEDS_MAX  1000 /* every planted bug must be caught within this many seeds */
+#define PHONES_MAX 40   /* larger sites are slower and find no more bugs */
 
-#define OUT_US INT64_C(7000000) /* longer than the bound of HOME-1 */
+#define OUT_US INT64_C(7000000) /* an outage that is longer than the bound of HOME-1 */
 
 #define BIT(kind) CHAOS_DRAW_KIND(FAULT_##kind)
 
@@ -40,8 +40,8 @@ static enum verdict verdict_of(const struct scenario *s, uint64_t seed, enum pla
     return VERDICT_INCONCLUSIVE;
 }
 
-/* Make a drawn scenario quick to play, and its faults last `least_us` if there is time for that.
- * false: its site is too large. */
+/* Shrink a drawn scenario's site so that it plays quickly, and extend its faults to `least_us` where
+ * there is time. Returns false if the site has too many processes. */
 static bool adapt(struct scenario *s, int64_t least_us)
 {
     struct scenario_site *site = &s->site;

@@ -8,12 +8,12 @@
 #include <unistd.h>
 
 struct seen {
-    bool whole;
+    bool finished;
     uint64_t result;
-    char words[POOL_LAST_WORDS];
+    char message[POOL_MESSAGE_LEN];
 };
 
-enum { WORKS, SLEEPS, SPINS, SPEAKS_AND_DIES, PIECES };
+enum { WORKS, SLEEPS, SPINS, ABORTS, PIECES };
 
 static volatile bool for_ever = true;
 
@@ -28,7 +28,7 @@ static void on_run(void *context, uint64_t piece, void *ret_result)
         while (for_ever) {
         }
         break;
-    case SPEAKS_AND_DIES:
+    case ABORTS:
         fprintf(stderr, "once\nlast words\n");
         abort();
     default:
@@ -37,17 +37,17 @@ static void on_run(void *context, uint64_t piece, void *ret_result)
     *(uint64_t *)ret_result = 100 + piece;
 }
 
-static void on_done(void *context, uint64_t piece, const void *result, const char *words)
+static void on_done(void *context, uint64_t piece, const void *result, const char *message)
 {
     struct seen *s = (struct seen *)context + piece;
-    s->whole = result != NULL;
-    if (s->whole) {
+    s->finished = result != NULL;
+    if (s->finished) {
         memcpy(&s->result, result, sizeof s->result);
     }
-    snprintf(s->words, sizeof s->words, "%s", words);
+    snprintf(s->message, sizeof s->message, "%s", message);
 }
 
-static void test_pool__every_piece_ends_as_it_does_and_hurts_no_other(void **state)
+static void test_pool__a_crash_or_timeout_of_one_piece_does_not_affect_the_others(void **state)
 {
     (void)state;
     struct seen seen[PIECES] = {0};
@@ -58,15 +58,18 @@ static void test_pool__every_piece_ends_as_it_does_and_hurts_no_other(void **sta
                                              .result_size = sizeof(uint64_t),
                                              .run = on_run,
                                              .done = on_done}));
-    assert_true(seen[WORKS].whole);
+
+    assert_true(seen[WORKS].finished);
     assert_int_equal(seen[WORKS].result, 100 + WORKS);
-    /* It lived longer than a second, and used next to nothing of it. */
-    assert_true(seen[SLEEPS].whole);
+
+    /* The sleeper outlived its limit of 1 s, but the limit is on CPU time. */
+    assert_true(seen[SLEEPS].finished);
     assert_int_equal(seen[SLEEPS].result, 100 + SLEEPS);
-    assert_false(seen[SPINS].whole);
-    assert_string_equal(seen[SPINS].words, "it took too long");
-    assert_false(seen[SPEAKS_AND_DIES].whole);
-    assert_string_equal(seen[SPEAKS_AND_DIES].words, "last words");
+
+    assert_false(seen[SPINS].finished);
+    assert_string_equal(seen[SPINS].message, "it took too long");
+    assert_false(seen[ABORTS].finished);
+    assert_string_equal(seen[ABORTS].message, "last words");
 }
 
 static bool on_stop(void *context)
@@ -75,7 +78,7 @@ static bool on_stop(void *context)
     return true;
 }
 
-static void test_pool__who_stops_it_gets_it_back_at_once(void **state)
+static void test_pool__a_stop_request_kills_the_children_and_returns(void **state)
 {
     (void)state;
     struct seen seen[PIECES] = {0};
@@ -87,12 +90,12 @@ static void test_pool__who_stops_it_gets_it_back_at_once(void **state)
                                               .run = on_run,
                                               .done = on_done,
                                               .stop = on_stop}));
-    assert_false(seen[SPINS].whole);
+    assert_false(seen[SPINS].finished);
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_pool__every_piece_ends_as_it_does_and_hurts_no_other),
-    cmocka_unit_test(test_pool__who_stops_it_gets_it_back_at_once),
+    cmocka_unit_test(test_pool__a_crash_or_timeout_of_one_piece_does_not_affect_the_others),
+    cmocka_unit_test(test_pool__a_stop_request_kills_the_children_and_returns),
 };
 
 UNIT_MAIN(tests);

@@ -1,4 +1,4 @@
-/* What the seeds of `rehome sim` draw, and the cases of tests/regress. */
+/* Checks the scenarios that `rehome sim` draws from seeds, and replays those in tests/regress. */
 #include "cluster/control/scenario/chaos_draw.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
@@ -35,7 +35,7 @@ static void expect_pass(const struct scenario *s)
     }
 }
 
-/* The scenario as its printed file gives it. */
+/* Print a scenario as a file and parse it again. */
 static struct scenario *printed_and_read(const struct scenario *s)
 {
     char *text = NULL;
@@ -50,7 +50,7 @@ static struct scenario *printed_and_read(const struct scenario *s)
     return read;
 }
 
-/* Every third case, from `part` on, so that three processes share the work. */
+/* Replay every third regression case, from `part` on, so that three processes share the work. */
 static void replay(size_t part)
 {
     glob_t cases;
@@ -66,19 +66,19 @@ static void replay(size_t part)
     globfree(&cases);
 }
 
-static void test_sim_seeds__what_was_found_once_stays_away_1(void **state)
+static void test_sim_seeds__regression_cases_pass_part_1(void **state)
 {
     (void)state;
     replay(0);
 }
 
-static void test_sim_seeds__what_was_found_once_stays_away_2(void **state)
+static void test_sim_seeds__regression_cases_pass_part_2(void **state)
 {
     (void)state;
     replay(1);
 }
 
-static void test_sim_seeds__what_was_found_once_stays_away_3(void **state)
+static void test_sim_seeds__regression_cases_pass_part_3(void **state)
 {
     (void)state;
     replay(2);
@@ -98,7 +98,7 @@ static void test_sim_seeds__nothing_fails_without_faults(void **state)
     }
 }
 
-static void test_sim_seeds__a_seed_and_its_printed_file_have_one_digest(void **state)
+static void test_sim_seeds__a_seed_and_its_printed_file_give_the_same_digest(void **state)
 {
     (void)state;
     struct scenario *first = chaos_draw_with_site(7, "lab", CHAOS_DRAW_SEED_KINDS);
@@ -190,11 +190,11 @@ static void test_sim_seeds__every_kind_of_fault_happens(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_sim_seeds__what_was_found_once_stays_away_1),
-    cmocka_unit_test(test_sim_seeds__what_was_found_once_stays_away_2),
-    cmocka_unit_test(test_sim_seeds__what_was_found_once_stays_away_3),
+    cmocka_unit_test(test_sim_seeds__regression_cases_pass_part_1),
+    cmocka_unit_test(test_sim_seeds__regression_cases_pass_part_2),
+    cmocka_unit_test(test_sim_seeds__regression_cases_pass_part_3),
     cmocka_unit_test(test_sim_seeds__nothing_fails_without_faults),
-    cmocka_unit_test(test_sim_seeds__a_seed_and_its_printed_file_have_one_digest),
+    cmocka_unit_test(test_sim_seeds__a_seed_and_its_printed_file_give_the_same_digest),
     cmocka_unit_test(test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_faults),
     cmocka_unit_test(test_sim_seeds__every_kind_of_fault_happens),
 };

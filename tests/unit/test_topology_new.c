@@ -9,7 +9,7 @@
 static struct topology read;
 static char why[SITE_WHY_LEN];
 
-/* NULL: as usual. */
+/* Answer all questions; a NULL answer takes the default. */
 static struct site_answers site_of(const char *const answers[SITE_QUESTIONS])
 {
     struct site_answers site = {0};
@@ -29,6 +29,7 @@ static void read_back(const struct site_answers *site)
     assert_non_null(f);
     site_write(site, f);
     assert_int_equal(fclose(f), 0);
+
     assert_int_equal(topology_file_parse("site.yaml", text, stderr, &read), ERR_OK);
     free(text);
 }
@@ -42,12 +43,13 @@ static uint32_t phones_total(void)
     return n;
 }
 
-static void test_topology_new__every_size_of_a_site_is_a_good_file(void **state)
+static void test_topology_new__every_site_size_gives_a_valid_file(void **state)
 {
     (void)state;
     static const char *const phones[] = {"1", "2", "7", "350", "40308"};
     static const char *const agents[] = {"1", "2", "7", "350", "5000"};
     char servers[SITE_ANSWER_LEN] = "CUCM-PUB";
+
     for (int n = 1; n <= NODES_MAX; n++) {
         for (int p = 0; p < 5; p++) {
             for (int a = 0; a <= p; a++) {
@@ -62,24 +64,25 @@ static void test_topology_new__every_size_of_a_site_is_a_good_file(void **state)
     }
 }
 
-static void test_topology_new__the_wiring_is_as_it_was_said(void **state)
+static void test_topology_new__names_groups_and_cti_managers_follow_the_answers(void **state)
 {
     (void)state;
     struct site_answers site =
         site_of((const char *[SITE_QUESTIONS]){"Störung: 1", "P S1 S2", NULL, "350", "s2,P"});
     read_back(&site);
+
     assert_string_equal(read.name, "Störung: 1");
     assert_string_equal(topology_name(&read, topology_publisher(&read)), "P");
     assert_string_equal(topology_name(&read, read.groups[0].members[0]), "S1");
     assert_string_equal(topology_name(&read, read.groups[0].members[1]), "S2");
+
     struct proc_id a = topology_proc_named(&read, "pga");
     struct proc_id b = topology_proc_named(&read, "pgb");
     assert_string_equal(topology_name(&read, topology_proc_of(&read, a)->ctimanager_node), "S2");
     assert_string_equal(topology_name(&read, topology_proc_of(&read, b)->ctimanager_node), "P");
 }
 
-static void test_topology_new__an_answer_that_makes_no_sense_is_refused_with_the_reason(
-    void **state)
+static void test_topology_new__an_invalid_answer_is_refused_with_a_reason(void **state)
 {
     (void)state;
     static const struct {
@@ -101,6 +104,7 @@ static void test_topology_new__an_answer_that_makes_no_sense_is_refused_with_the
         {SITE_CTIMANAGERS, "sub1,sub3", "no server is named 'sub3'"},
         {SITE_CTIMANAGERS, "sub1,sub2,pub", "'pub' would be a third"},
     };
+
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         struct site_answers site = site_of((const char *[SITE_QUESTIONS]){0});
         assert_false(site_answer(&site, bad[i].q, bad[i].answer, why));
@@ -111,9 +115,9 @@ static void test_topology_new__an_answer_that_makes_no_sense_is_refused_with_the
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_topology_new__every_size_of_a_site_is_a_good_file),
-    cmocka_unit_test(test_topology_new__the_wiring_is_as_it_was_said),
-    cmocka_unit_test(test_topology_new__an_answer_that_makes_no_sense_is_refused_with_the_reason),
+    cmocka_unit_test(test_topology_new__every_site_size_gives_a_valid_file),
+    cmocka_unit_test(test_topology_new__names_groups_and_cti_managers_follow_the_answers),
+    cmocka_unit_test(test_topology_new__an_invalid_answer_is_refused_with_a_reason),
 };
 
 UNIT_MAIN(tests);

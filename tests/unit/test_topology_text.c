@@ -11,7 +11,7 @@ static struct topology made, read;
 static struct topology_policies policies;
 static const char *cluster = "sim";
 
-/* Written as a file and read again: it obeys every rule of a file, and is the same. */
+/* Write a topology as text and parse it: the text must be valid and give the same topology. */
 static void check(const struct sim_topology_size *size)
 {
     char *text = NULL;
@@ -20,10 +20,12 @@ static void check(const struct sim_topology_size *size)
     made.policies = policies;
     strncpy(made.name, cluster, sizeof made.name - 1);
     strncpy(made.groups[0].name, cluster, sizeof made.groups[0].name - 1);
+
     FILE *f = open_memstream(&text, &len);
     assert_non_null(f);
     topology_text_write(f, &made);
     assert_int_equal(fclose(f), 0);
+
     memset(&read, 0, sizeof read);
     assert_int_equal(topology_file_parse("sim.yaml", text, stderr, &read), ERR_OK);
     read.hash = made.hash;
@@ -31,7 +33,7 @@ static void check(const struct sim_topology_size *size)
     free(text);
 }
 
-static void test_topology_text__what_the_swarm_draws_is_a_good_file(void **state)
+static void test_topology_text__random_simulated_topologies_survive_a_round_trip(void **state)
 {
     (void)state;
     struct rand_state rand = {1};
@@ -42,7 +44,7 @@ static void test_topology_text__what_the_swarm_draws_is_a_good_file(void **state
     }
 }
 
-static void test_topology_text__the_default_of_the_simulation_is_a_good_file(void **state)
+static void test_topology_text__the_default_simulated_topology_survives_a_round_trip(void **state)
 {
     (void)state;
     struct sim_topology_size size;
@@ -55,6 +57,7 @@ static void test_topology_text__policies_are_written_and_read(void **state)
     (void)state;
     struct sim_topology_size size;
     sim_topology_default(20, "lab", &size);
+
     for (unsigned i = 0; i < 3; i++) {
         policies = (struct topology_policies){.fallback = (enum fallback)i,
                                               .control = (enum control)(i % CONTROL_COUNT),
@@ -64,13 +67,14 @@ static void test_topology_text__policies_are_written_and_read(void **state)
     }
 }
 
-static void test_topology_text__names_are_written_and_read_whatever_is_in_them(void **state)
+static void test_topology_text__names_with_special_characters_survive_a_round_trip(void **state)
 {
     (void)state;
     static const char *const names[] = {"a: b #c", "\"quoted\\\"", " B\xc3\xbcro ", "- x\ty", "{",
                                         "~"};
     struct sim_topology_size size;
     sim_topology_default(20, "lab", &size);
+
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         cluster = names[i];
         check(&size);
@@ -78,10 +82,10 @@ static void test_topology_text__names_are_written_and_read_whatever_is_in_them(v
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_topology_text__what_the_swarm_draws_is_a_good_file),
-    cmocka_unit_test(test_topology_text__the_default_of_the_simulation_is_a_good_file),
+    cmocka_unit_test(test_topology_text__random_simulated_topologies_survive_a_round_trip),
+    cmocka_unit_test(test_topology_text__the_default_simulated_topology_survives_a_round_trip),
     cmocka_unit_test(test_topology_text__policies_are_written_and_read),
-    cmocka_unit_test(test_topology_text__names_are_written_and_read_whatever_is_in_them),
+    cmocka_unit_test(test_topology_text__names_with_special_characters_survive_a_round_trip),
 };
 
 UNIT_MAIN(tests);

@@ -14,9 +14,9 @@
 
 #define TEXT_LEN    160
 #define WAITING_MAX 64
-#define HOLD_US     400000 /* by then every process has written what it saw */
+#define HOLD_US     400000 /* after this delay every process has written its events */
 
-/* A line that waits until no earlier one can come. */
+/* A line that is held back until no earlier event can still arrive. */
 struct waiting {
     int64_t at_us;
     char text[TEXT_LEN];
@@ -29,7 +29,7 @@ struct narrate {
     bool quiet;
     struct effects effects;
     uint64_t last_fault;     /* the id and kind of the last event of a cut that was printed */
-    struct proc_id new_home; /* of the device that moved last */
+    struct proc_id new_home; /* the node that the last displaced device registered with */
     uint32_t dropped;        /* legs */
     bool noticed, node_down; /* these lines are printed once */
     bool summarised;
@@ -65,6 +65,7 @@ static void print_until(struct narrate *u, int64_t until_us)
     while (n < u->waiting_n && u->waiting[n].at_us <= until_us) {
         outcome_progress("%s", u->waiting[n++].text);
     }
+
     u->waiting_n -= n;
     memmove(u->waiting, u->waiting + n, u->waiting_n * sizeof u->waiting[0]);
 }
@@ -76,6 +77,7 @@ __attribute__((format(printf, 3, 4))) static void put(struct narrate *u, int64_t
     if (u->quiet) {
         return;
     }
+
     if (u->waiting_n == WAITING_MAX) {
         print_until(u, u->waiting[0].at_us);
     }
@@ -83,6 +85,7 @@ __attribute__((format(printf, 3, 4))) static void put(struct narrate *u, int64_t
     for (; i > 0 && u->waiting[i - 1].at_us > at_us; i--) {
         u->waiting[i] = u->waiting[i - 1];
     }
+
     u->waiting[i].at_us = at_us;
     va_start(args, format);
     vsnprintf(u->waiting[i].text, TEXT_LEN, format, args);
@@ -101,7 +104,8 @@ __attribute__((format(printf, 4, 5))) static void add_line(struct narrate *u, in
     put(u, at_us, " +%.2f s  %-7s %s", (double)(at_us - u->t0_us) / 1e6, what, text);
 }
 
-/* The timings of the first fault that took the server of an idle device, or else of any device. */
+/* The timings of the first fault that displaced an idle device; failing that, of the last fault
+ * that hit a device in a call. */
 static struct timings moves_of(const struct narrate *u)
 {
     struct timings found = timings_none();
@@ -143,7 +147,7 @@ static void summarise(struct narrate *u)
     }
 }
 
-void narrate_tell(struct narrate *u, bool with_sum)
+void narrate_flush(struct narrate *u, bool with_sum)
 {
     const struct timings t = moves_of(u);
     if (with_sum && t.moved >= t.idle) {
@@ -232,7 +236,7 @@ void narrate_step(struct narrate *u)
     const int64_t now_us = tick_now_us();
     tail_read(u->tail, each_event, u);
 
-    /* All have moved, and no more were lost meanwhile. */
+    /* Summarise once all idle devices have moved and no further move was seen for a while. */
     const struct timings t = moves_of(u);
     if (t.idle > 0 && t.moved >= t.idle && now_us - t.fault_at - t.last_rehome > HOLD_US / 2) {
         summarise(u);

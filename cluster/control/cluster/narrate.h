@@ -15,7 +15,7 @@ void narrate_free(struct narrate **u);
 void narrate_step(struct narrate *u);
 /* Print all known events without waiting for earlier ones. `sum`: also summarise the moves, unless
  * some are still unreported (events from other machines arrive later). */
-void narrate_tell(struct narrate *u, bool sum);
+void narrate_flush(struct narrate *u, bool sum);
 /* Read new events, then print everything. */
 void narrate_end(struct narrate *u);
 

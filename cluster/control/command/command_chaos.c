@@ -1,4 +1,4 @@
-/* chaos. */
+/* The subcommand `chaos`: draws random faults from a seed and plays them, once or as a campaign. */
 #include "cluster/control/cluster/cluster_run.h"
 #include "cluster/control/cluster/membership.h"
 #include "cluster/control/command/command.h"
@@ -8,6 +8,7 @@
 #include "cluster/control/scenario/campaign_sum.h"
 #include "cluster/control/scenario/chaos_draw.h"
 #include "cluster/control/scenario/judge.h"
+#include "cluster/control/scenario/judge_print.h"
 #include "cluster/control/scenario/junit.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_run.h"
@@ -24,7 +25,7 @@
 #define BACKENDS     "local|netns|ssh|vagrant|sim"
 #define DEFAULT_LAST FAULT_ROT /* later kinds need --faults, so that seeds keep their meaning */
 #define WHY_LEN      256
-#define RATE         12000 /* thousandths a minute, where phones notice a silent node in 3 s */
+#define RATE         12000 /* default faults a minute, in thousandths, if phones detect a loss in 3 s */
 
 static struct {
     const char *duration, *seed, *seeds, *stop_after, *faults, *rate, *backend, *junit, *at_most,
@@ -33,10 +34,10 @@ static struct {
 } words = {.duration = "1m"};
 
 static struct workdir workdir;
-static struct cluster site;             /* with --here the one that is up; else only its topology */
+static struct cluster site; /* with --here the running cluster; else only its topology is set */
 static const struct backend *backend;   /* NULL: virtual time */
 static struct scenario_run_options run; /* all but the scenario and the seed */
-static struct chaos_wish wish;
+static struct chaos_options draw;
 
 static void refuse_if(bool wrong, const char *why)
 {
@@ -53,6 +54,7 @@ static void check_words(const struct options *o)
               "--print prints one scenario, as YAML");
     refuse_if(run.here && (words.backend != NULL || run.topology != NULL || run.profile != NULL),
               "with --here the cluster has its backend, topology and profile already");
+
     (void)options_choice("backend", words.backend, BACKENDS);
     (void)options_choice("profile", run.profile, COMMAND_PROFILES);
     run.at_most = verdicts_bounds(words.at_most);
@@ -76,7 +78,7 @@ const struct options_spec command_chaos_spec = {
              {"rate", 0, "R", "faults a minute (default: 12, and fewer with slower timers)", NULL,
               &words.rate},
              {"lose-quorum", 0, NULL, "a majority of the nodes may have faults at once",
-              &wish.lose_quorum, NULL},
+              &draw.lose_quorum, NULL},
              {"topology", 't', "FILE", "a topology file, or the name of a delivered one", NULL,
               &run.topology},
              {"profile", 0, COMMAND_PROFILES, "the timer profile", NULL, &run.profile},
@@ -109,14 +111,14 @@ static const char *best_backend(void)
         return "netns";
     }
 
-    /* Root would expect cuts, so it is told why there are none. */
+    /* Root would expect network faults, so explain why there are none. */
     if (geteuid() == 0 && !run.quiet) {
         outcome_progress("playing without network faults: %s", why);
     }
     return "local";
 }
 
-/* The faults are drawn for the nodes that vote now, which may be fewer than the topology says. */
+/* Draw the faults for the current voters, which may be fewer than the topology's nodes. */
 static void follow_members(void)
 {
     static struct topology now;
@@ -124,13 +126,13 @@ static void follow_members(void)
     outcome_need(operator_open(&site, &desk));
     membership_topology(desk, &site, &now);
     operator_close(&desk);
-    wish.topology = &now;
+    draw.topology = &now;
 }
 
 static void find_site(void)
 {
     static char path[WORKDIR_PATH_MAX];
-    wish.topology = &site.topology;
+    draw.topology = &site.topology;
     if (run.here) {
         outcome_need(workdir_cluster(run.cluster, &site));
         if (!workdir_running(&workdir, site.name)) {
@@ -138,7 +140,7 @@ static void find_site(void)
         }
         backend = backend_of(&site);
         workdir_path(&site, path, sizeof path, "topology.yaml");
-        wish.site = path;
+        draw.site = path;
         follow_members();
         return;
     }
@@ -153,16 +155,16 @@ static void find_site(void)
     }
     run.backend = words.backend;
 
-    wish.site = run.topology != NULL ? run.topology : "default";
-    outcome_need(cluster_run_topology(wish.site, path, sizeof path));
+    draw.site = run.topology != NULL ? run.topology : "default";
+    outcome_need(cluster_run_topology(draw.site, path, sizeof path));
     if (topology_file_prepare(path, &(struct topology_change){.profile = run.profile}, stderr,
                               &site.topology, NULL, NULL) != ERR_OK) {
         exit(OUTCOME_CONFIG);
     }
 }
 
-/* A container sees a group of the second version as its root, which has a type, and processes: no
- * group inside it can have limits. */
+/* Whether we can create cgroups with limits. In a container the cgroup v2 root is really an inner
+ * group (it has a cgroup.type) that holds processes, so its children cannot have limits. */
 static bool has_control_groups(void)
 {
     return geteuid() == 0 && access("/sys/fs/cgroup/cgroup.type", F_OK) != 0 &&
@@ -171,16 +173,17 @@ static bool has_control_groups(void)
              access("/sys/fs/cgroup/memory", W_OK) == 0));
 }
 
-/* Why a kind cannot be drawn; NULL: it can. A machine may be reached by the very cable that is
- * pulled, and may need other hands to get its power back. */
+/* What is missing to draw this kind of fault, or NULL. On remote machines `unplug` and `power` must
+ * be named in --faults: the pulled cable may carry our ssh, and power may have to be restored by
+ * hand. */
 static const char *lack_of(enum fault_kind kind, bool named)
 {
     const enum fault_place place = backend != NULL ? fault_row(kind)->place : FAULT_PLACE_ANY;
     const bool away = backend != NULL && backend->away;
-    if ((chaos_draw_kinds(&site.topology, wish.lose_quorum) & CHAOS_DRAW_KIND(kind)) == 0) {
+    if ((chaos_draw_kinds(&site.topology, draw.lose_quorum) & CHAOS_DRAW_KIND(kind)) == 0) {
         return "a target that this site lacks, or needs for its quorum";
     }
-    if (fault_row(kind)->meets == FAULT_MEETS_MEMBERS && wish.lose_quorum) {
+    if (fault_row(kind)->meets == FAULT_MEETS_MEMBERS && draw.lose_quorum) {
         return "a quorum that is kept";
     }
 
@@ -201,9 +204,13 @@ static const char *lack_of(enum fault_kind kind, bool named)
 
 static void choose_kinds(void)
 {
-    const uint32_t named =
-        words.faults != NULL ? verdicts_kinds(words.faults, "rehome chaos --faults") : 0;
-    char left_out[FAULT_COUNT * NAME_LEN] = "", *end = left_out;
+    uint32_t named = 0;
+    if (words.faults != NULL) {
+        named = verdicts_kinds(words.faults, "rehome chaos --faults");
+    }
+
+    char left_out[FAULT_COUNT * NAME_LEN] = "";
+    char *end = left_out;
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         const bool asked = (named & CHAOS_DRAW_KIND(k)) != 0;
         if (!asked && k > DEFAULT_LAST) {
@@ -218,11 +225,11 @@ static void choose_kinds(void)
         if (lack != NULL) {
             end = stpcpy(stpcpy(end, ", "), fault_word(k));
         } else if (asked || words.faults == NULL) {
-            wish.kinds |= CHAOS_DRAW_KIND(k);
+            draw.kinds |= CHAOS_DRAW_KIND(k);
         }
     }
 
-    refuse_if(wish.kinds == 0, "there is no kind of fault left to draw");
+    refuse_if(draw.kinds == 0, "there is no kind of fault left to draw");
     if (end != left_out && words.faults == NULL && !run.quiet) {
         outcome_progress("not drawn here: %s; name one in --faults to see what it needs",
                          left_out + 2);
@@ -233,20 +240,24 @@ static void count_faults(void)
 {
     const struct topology_timers *t = &site.topology.timers;
     const int64_t ms = options_duration_ms("--duration", words.duration);
-    const int64_t rate = words.rate != NULL
-                             ? options_rate("--rate", words.rate)
-                             : RATE * INT64_C(3000000) / (t->phone_keepalive.us * t->phone_misses);
+    int64_t rate = 0;
+    if (words.rate != NULL) {
+        rate = options_rate("--rate", words.rate);
+    } else {
+        rate = RATE * INT64_C(3000000) / (t->phone_keepalive.us * t->phone_misses);
+    }
+
     const int64_t faults = (ms * rate + 60000000 - 1) / 60000000;
     if (faults < 1 || faults > SCENARIO_ENTRIES_MAX) {
         exit(outcome_error(OUTCOME_USAGE, "rehome chaos --duration 10m --seeds 1..100",
                            "that makes %" PRId64 " faults, and one run has 1 to %d", faults,
                            SCENARIO_ENTRIES_MAX));
     }
-    wish.duration_us = ms * 1000;
-    wish.faults = (uint32_t)faults;
+    draw.duration_us = ms * 1000;
+    draw.faults = (uint32_t)faults;
 }
 
-/* The command that draws and judges the same again, but for its seed. */
+/* Write the command line that repeats this run, without the options for ranges and output. */
 static void write_command(char ret[ADVICE_MAX])
 {
     snprintf(ret, ADVICE_MAX, "rehome chaos");
@@ -268,7 +279,8 @@ static int play_virtual(json_t **ret_verdict)
 {
     static struct sim_outcome outcome;
     char folder[WORKDIR_PATH_MAX], name[NAME_LEN];
-    snprintf(name, sizeof name, "chaos-%" PRIu64, run.seed); /* there may be several in a second */
+    /* The name has the seed, because several runs may start within one second. */
+    snprintf(name, sizeof name, "chaos-%" PRIu64, run.seed);
     outcome_need(run_folder_make(&workdir, name, folder));
     const struct scenario_sim_options o = {.scenario = run.scenario,
                                            .trigger = run.trigger,
@@ -292,53 +304,70 @@ static int play_virtual(json_t **ret_verdict)
     return judge_outcome(*ret_verdict);
 }
 
+static int play_real(json_t **ret_verdict)
+{
+    if (!run.here) {
+        TRY(workdir_none_up(&workdir, "rehome down      rehome chaos --here"));
+    }
+    return scenario_run(&workdir, &run, ret_verdict);
+}
+
 static int play(uint64_t seed, json_t **ret_verdict)
 {
-    struct scenario *s = chaos_draw(&wish, seed);
+    struct scenario *s = chaos_draw(&draw, seed);
     run.scenario = s;
     run.trigger = &s->triggers[0];
     run.seed = seed;
     run.seed_set = true;
-    if (!run.quiet && s->faults_count < wish.faults) {
+
+    if (!run.quiet && s->faults_count < draw.faults) {
         outcome_progress("this site has room for %u of %u faults in that time", s->faults_count,
-                         wish.faults);
+                         draw.faults);
     }
-    int code = backend == NULL || run.here
-                   ? OUTCOME_DONE
-                   : workdir_none_up(&workdir, "rehome down      rehome chaos --here");
-    if (code == OUTCOME_DONE) {
-        code =
-            backend != NULL ? scenario_run(&workdir, &run, ret_verdict) : play_virtual(ret_verdict);
+
+    int code = OUTCOME_DONE;
+    if (backend != NULL) {
+        code = play_real(ret_verdict);
+    } else {
+        code = play_virtual(ret_verdict);
     }
     scenario_file_free(&s);
     return code;
 }
 
-/* A bound on real time says nothing of virtual time. */
+/* Whether a check other than --at-most failed. A missed bound on real time is not worth replaying
+ * in virtual time. */
 static bool breaks_a_promise(const json_t *verdict)
 {
     const json_t *checks = json_object_get(verdict, "checks");
-    bool broken = false;
     for (size_t i = 0; i < json_array_size(checks); i++) {
         const json_t *c = json_array_get(checks, i);
-        broken =
-            broken || (judge_outcome(c) == OUTCOME_NO &&
-                       strcmp(json_string_value(json_object_get(c, "id")), CHECK_AT_MOST) != 0);
+        if (judge_outcome(c) == OUTCOME_NO &&
+            strcmp(json_string_value(json_object_get(c, "id")), CHECK_AT_MOST) != 0) {
+            return true;
+        }
     }
-    return broken;
+    return false;
+}
+
+static uint32_t choose_seed(void)
+{
+    if (words.seed != NULL) {
+        return options_number("--seed", words.seed, 0, UINT32_MAX);
+    }
+    return (uint32_t)(tick_wall_us() % 1000000);
 }
 
 static int play_one(const struct options *o, const char *command)
 {
-    const uint32_t seed = words.seed != NULL ? options_number("--seed", words.seed, 0, UINT32_MAX)
-                                             : (uint32_t)(tick_wall_us() % 1000000);
+    const uint32_t seed = choose_seed();
     char next[ADVICE_MAX], folder[WORKDIR_PATH_MAX],
         played[WORKDIR_PATH_MAX + sizeof SCENARIO_PLAYED];
     json_t *verdict = NULL;
     snprintf(next, sizeof next, "%.*s --seed %u", ADVICE_MAX - 32, command, seed);
 
     if (words.print) {
-        struct scenario *s = chaos_draw(&wish, seed);
+        struct scenario *s = chaos_draw(&draw, seed);
         printf(
             "# Drawn from seed %u for the profile %s; `rehome scenario run FILE%s%s` plays it.\n",
             seed, site.topology.timers.profile, run.profile != NULL ? " --profile " : "",
@@ -391,11 +420,12 @@ static int play_range(const struct options *o, const char *command)
                          .play = play};
     c.n = verdicts_seeds(words.seeds, "rehome chaos --seeds 1..20", &c.first);
     refuse_if(c.first + c.n - 1 > UINT32_MAX, "a seed is 4294967295 at most");
-    c.stop_after_us = words.stop_after != NULL
-                          ? options_duration_ms("--stop-after", words.stop_after) * INT64_C(1000)
-                          : 0;
+    if (words.stop_after != NULL) {
+        c.stop_after_us = options_duration_ms("--stop-after", words.stop_after) * INT64_C(1000);
+    }
+
     snprintf(what, sizeof what, "%s # site %016" PRIx64 ", kinds %x", command, site.topology.hash,
-             wish.kinds);
+             draw.kinds);
     snprintf(folder, sizeof folder, "%s/campaigns/%016" PRIx64, workdir.root,
              checksum_bytes(origin, what, strlen(what)));
     if (!o->quiet) {
@@ -405,7 +435,7 @@ static int play_range(const struct options *o, const char *command)
     json_t *verdicts = json_array();
     int code = campaign_run(&c, verdicts);
     if (json_array_size(verdicts) > 0) {
-        const int sum = campaign_sum_tell(&c, verdicts, o->json);
+        const int sum = campaign_sum_print(&c, verdicts, o->json);
         const int written = write_campaign_junit(&c, verdicts);
         if (code == OUTCOME_DONE) {
             code = written != OUTCOME_DONE ? written : sum;
@@ -420,9 +450,11 @@ int command_chaos(const struct options *o, struct view *view)
     (void)view;
     static char command[ADVICE_MAX];
     outcome_need(workdir_find(&workdir));
+
     if (!words.print) {
         verdicts_withdraw(words.report, words.junit);
     }
+
     find_site();
     count_faults();
     choose_kinds();
@@ -430,5 +462,9 @@ int command_chaos(const struct options *o, struct view *view)
     if (!words.print) {
         verdicts_prepare(words.report, words.junit);
     }
-    return words.seeds != NULL ? play_range(o, command) : play_one(o, command);
+
+    if (words.seeds != NULL) {
+        return play_range(o, command);
+    }
+    return play_one(o, command);
 }

@@ -5,6 +5,7 @@
 #include "cluster/control/place/backend.h"
 #include "cluster/control/place/out_file.h"
 #include "cluster/control/scenario/judge.h"
+#include "cluster/control/scenario/judge_print.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/recording/against.h"
 #include "cluster/recording/jepsen.h"

@@ -3,7 +3,7 @@
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/look/label.h"
 #include "cluster/control/place/backend.h"
-#include "cluster/control/scenario/judge.h"
+#include "cluster/control/scenario/judge_print.h"
 #include "cluster/control/scenario/junit.h"
 #include "cluster/control/scenario/overview.h"
 #include "cluster/control/scenario/scenario_run.h"

@@ -1,4 +1,4 @@
-/* sim. */
+/* The subcommand `sim`: plays ranges of seeds in virtual time, and prints or shrinks one seed. */
 #include "cluster/control/command/command.h"
 #include "cluster/control/command/verdicts.h"
 #include "cluster/control/scenario/chaos_draw.h"
@@ -22,10 +22,10 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#define SHOWN_MAX 10 /* failures that are told one by one */
+#define SHOWN_MAX 10 /* failures that are printed in full */
 #define BAR_WIDTH 30
-#define VOID_FROM 100 /* seeds: a smaller range need not have seen everything */
-#define CALLS_PER 10  /* legs for each seed on average, or the range is void */
+#define VOID_FROM 100 /* a range of fewer seeds is not checked for coverage */
+#define CALLS_PER 10  /* a range with fewer call legs per seed is void: it proves nothing */
 
 static struct {
     const char *seeds, *shrink, *jobs, *profile, *faults, *faults_max, *only, *traffic, *report,
@@ -39,13 +39,13 @@ struct failure {
     char observed[CHECK_OBSERVED_LEN];
 };
 
-/* What the process of a seed sends back. */
+/* The result that a seed's child process returns to the parent. */
 struct played {
     struct sim_outcome outcome;
-    uint64_t memory_kib; /* resident, at most */
+    uint64_t memory_kib; /* peak resident memory */
 };
 
-/* What a range of seeds came to. */
+/* The totals of a range of seeds. */
 struct range {
     uint64_t first, n, done;
     struct sim_seed ask;
@@ -53,14 +53,14 @@ struct range {
     uint64_t *digests; /* by seed */
     int64_t virtual_us;
     uint64_t events, legs, rows;
-    uint64_t memory_kib; /* of the seed that needed most */
+    uint64_t memory_kib; /* the highest peak of any seed */
     uint64_t fired[FAULT_COUNT];
     uint64_t counts[EVENT_COUNT];
     struct failure *failures;
     size_t failures_n, failures_cap;
 };
 
-/* One seed, in a process of its own. */
+/* Play one seed. Runs in a child process. */
 static void run_seed(void *context, uint64_t piece, void *ret_result)
 {
     const struct range *r = context;
@@ -96,6 +96,7 @@ static void draw_bar(const struct range *r)
     if (!r->bar) {
         return;
     }
+
     int full = (int)(r->done * BAR_WIDTH / r->n);
     fprintf(stderr, "\r\033[K%.*s%.*s %" PRIu64 " of %" PRIu64 " seeds, %zu failed", full,
             "##############################", BAR_WIDTH - full, "..............................",
@@ -103,7 +104,7 @@ static void draw_bar(const struct range *r)
     fflush(stderr);
 }
 
-static void tell_failure(const struct range *r, const struct failure *f)
+static void print_failure(const struct range *r, const struct failure *f)
 {
     char line[SIM_SEED_LINE_LEN];
     clear_bar(r);
@@ -127,7 +128,7 @@ static void add_outcome(struct range *r, const struct sim_outcome *o)
     }
 }
 
-/* The first judge that failed is told, the others are named. */
+/* Record a seed's first failed check in full, and the others by id. NULL if none failed. */
 static struct failure *add_failed(struct range *r, uint64_t seed, const struct sim_outcome *o)
 {
     struct failure *f = NULL;
@@ -166,7 +167,7 @@ static void seed_done(void *context, uint64_t piece, const void *result, const c
     }
 
     if (f != NULL && r->failures_n <= SHOWN_MAX) {
-        tell_failure(r, f);
+        print_failure(r, f);
     }
     draw_bar(r);
 }
@@ -177,7 +178,7 @@ static bool interrupted(void *context)
     return tick_interrupted();
 }
 
-/* One digest of all, in the order of the seeds. */
+/* Combine the digests of all seeds, in the order of the seeds. */
 static uint64_t digest_of(const struct range *r)
 {
     uint64_t digest = r->first;
@@ -188,7 +189,7 @@ static uint64_t digest_of(const struct range *r)
     return digest;
 }
 
-/* -- A range that saw too little proves nothing. -- */
+/* -- Coverage: a range with too few calls, elections or faults is void. -- */
 
 struct minimum {
     const char *what;
@@ -225,7 +226,7 @@ static size_t find_missing(const struct range *r, struct minimum *ret, size_t ca
     return n;
 }
 
-/* -- Saying it. -- */
+/* -- Output. -- */
 
 static json_t *failures_json(const struct range *r)
 {
@@ -241,12 +242,14 @@ static json_t *failures_json(const struct range *r)
     return list;
 }
 
-static void say_json(const struct range *r, double wall_s, const struct minimum *missing, size_t n)
+static void print_json(const struct range *r, double wall_s, const struct minimum *missing,
+                       size_t n)
 {
     char digest[20];
     json_t *faults = json_object();
     json_t *failed = json_array();
     json_t *voids = json_array();
+
     snprintf(digest, sizeof digest, "%016" PRIx64, digest_of(r));
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         json_object_set_new(faults, fault_word(k), json_integer((json_int_t)r->fired[k]));
@@ -274,13 +277,15 @@ static void say_json(const struct range *r, double wall_s, const struct minimum 
                          failures_json(r), "void", voids));
 }
 
-static void say(const struct range *r, double wall_s, const struct minimum *missing, size_t n)
+static void print_text(const struct range *r, double wall_s, const struct minimum *missing,
+                       size_t n)
 {
     double virtual_s = (double)r->virtual_us / 1e6;
     uint64_t faults = 0;
     for (size_t i = 0; i < FAULT_COUNT; i++) {
         faults += r->fired[i];
     }
+
     printf("%" PRIu64 " %s, %zu failed: %.0f virtual seconds in %.1f s, %.0f times real time, "
            "%" PRIu64 " MiB at most\n",
            r->n, plural_of(r->n, "seed", "seeds"), r->failures_n, virtual_s, wall_s,
@@ -292,6 +297,7 @@ static void say(const struct range *r, double wall_s, const struct minimum *miss
            plural_of(elections, "election", "elections"), r->legs,
            plural_of(r->legs, "leg", "legs"), r->rows, plural_of(r->rows, "record", "records"),
            r->events, digest_of(r));
+
     for (size_t i = 0; i < n; i++) {
         printf("void: too few %s: %" PRIu64 ", wanted %" PRIu64 "\n", missing[i].what,
                missing[i].seen, missing[i].wanted);
@@ -322,7 +328,7 @@ static void read_seeds(struct range *r, bool json)
     }
 }
 
-/* "2,5" as bits; complains and exits if it is no such list. */
+/* Parse a list such as "2,5" into a bit for each number. Exits with an error if it is invalid. */
 static uint32_t read_only(const char *text)
 {
     uint32_t only = 0;
@@ -362,7 +368,7 @@ static void read_selection(struct sim_seed *s)
     }
 }
 
-/* Only where bugs can be planted. */
+/* Apply --plant. Only a build with REHOME_PLANTS has that option. */
 static void read_plant(const char *text)
 {
 #ifdef REHOME_PLANTS
@@ -412,14 +418,14 @@ static int run_range(struct range *r, uint32_t jobs, const struct options *o)
         outcome_progress("and %zu more failed", r->failures_n - SHOWN_MAX);
     }
     if (o->json) {
-        say_json(r, wall_s, missing, n);
+        print_json(r, wall_s, missing, n);
     } else {
-        say(r, wall_s, missing, n);
+        print_text(r, wall_s, missing, n);
     }
     return r->failures_n > 0 || n > 0 ? OUTCOME_NO : OUTCOME_DONE;
 }
 
-/* Print the scenario that the seed plays, with the options worked in. */
+/* Print the scenario that the seed plays, with the options applied. */
 static int print_scenario(const struct sim_seed *ask, uint64_t seed)
 {
     if (ask->topology != NULL || words.trigger != NULL ||
@@ -438,7 +444,7 @@ static int print_scenario(const struct sim_seed *ask, uint64_t seed)
     return OUTCOME_DONE;
 }
 
-/* Open the scenario that is asked for, if one is. */
+/* Open the scenario of --scenario, if that option is given. */
 static void read_scenario(struct scenario_all *all, struct range *r)
 {
     r->ask.topology = words.topology;

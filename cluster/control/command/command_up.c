@@ -6,6 +6,7 @@
 #include "cluster/control/place/backend.h"
 #include "cluster/control/place/proc.h"
 #include "cluster/control/scenario/judge.h"
+#include "cluster/control/scenario/judge_print.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"

@@ -27,6 +27,7 @@ static int take_lock(const struct campaign *c, int *ret_lock)
 {
     char path[PATH_MAX];
     snprintf(path, sizeof path, "%s/campaign.lock", c->folder);
+
     *ret_lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (*ret_lock >= 0 && flock(*ret_lock, LOCK_EX | LOCK_NB) == 0) {
         return OUTCOME_DONE;
@@ -35,18 +36,24 @@ static int take_lock(const struct campaign *c, int *ret_lock)
                          path, errno == EWOULDBLOCK ? "this campaign is running" : strerror(errno));
 }
 
-/* Whoever played before may have been killed, and left his cluster. */
+/* The previous command of this campaign may have been killed and left its cluster running. */
 static int clear_cluster(const struct campaign *c, const json_t *before)
 {
     static struct cluster left;
-    char name[NAME_LEN], unsaid[1];
+    char name[NAME_LEN], ignored_error[1];
     scenario_run_cluster((int)json_integer_value(json_object_get(before, "pid")), name);
-    outcome_keep(unsaid, sizeof unsaid);
+
+    outcome_keep(ignored_error, sizeof ignored_error);
     int code = workdir_load(c->workdir, name, &left);
+
     outcome_keep(NULL, 0);
-    return code == OUTCOME_DONE ? cluster_run_down(&left, true) : OUTCOME_DONE;
+    if (code != OUTCOME_DONE) {
+        return OUTCOME_DONE; /* there is no such cluster */
+    }
+    return cluster_run_down(&left, true);
 }
 
+/* Record this process in campaign.json, unless the folder belongs to another campaign. */
 static int take_over(const struct campaign *c)
 {
     char path[PATH_MAX];
@@ -54,22 +61,28 @@ static int take_over(const struct campaign *c)
     json_t *before = json_load_file(path, 0, NULL);
     json_t *now = json_pack("{s:i, s:o, s:i}", "schema", 1, "what", json_text_of(c->what), "pid",
                             (int)getpid());
+
     const char *other = json_string_value(json_object_get(before, "what"));
     bool same = json_equal(json_object_get(before, "what"), json_object_get(now, "what")) != 0 &&
                 json_integer_value(json_object_get(before, "schema")) == 1;
-    int code = same ? clear_cluster(c, before)
-               : access(path, F_OK) != 0
-                   ? OUTCOME_DONE
-                   : outcome_error(OUTCOME_EXISTS, "take another --report DIR",
-                                   "%s belongs to another campaign: %s", path,
-                                   other != NULL ? other : "it cannot be read");
-    code = code == OUTCOME_DONE ? save(now, path) : code;
+    int code = OUTCOME_DONE;
+    if (same) {
+        code = clear_cluster(c, before);
+    } else if (access(path, F_OK) == 0) {
+        code = outcome_error(OUTCOME_EXISTS, "take another --report DIR",
+                             "%s belongs to another campaign: %s", path,
+                             other != NULL ? other : "it cannot be read");
+    }
+    if (code == OUTCOME_DONE) {
+        code = save(now, path);
+    }
+
     json_decref(before);
     json_decref(now);
     return code;
 }
 
-/* `kept` is the newest run that stays, which `latest` has to lead to. */
+/* Play one seed. `kept` is the newest run that was not removed; runs/latest must point to it. */
 static int play_one(const struct campaign *c, uint64_t seed, char kept[PATH_MAX],
                     json_t **ret_verdict)
 {
@@ -78,19 +91,26 @@ static int play_one(const struct campaign *c, uint64_t seed, char kept[PATH_MAX]
         outcome_progress("seed %" PRIu64 ", %" PRIu64 " of %" PRIu64, seed, seed - c->first + 1,
                          c->n);
     }
+
     int code = c->play(seed, ret_verdict);
     if (*ret_verdict == NULL) {
         return code;
     }
-    code = code == judge_outcome(*ret_verdict) ? OUTCOME_DONE : code;
+
+    if (code == judge_outcome(*ret_verdict)) {
+        code = OUTCOME_DONE; /* a bad verdict does not stop the campaign */
+    }
     json_text_bytes(json_object_get(*ret_verdict, "run"), run, sizeof run);
     outcome_progress("seed %" PRIu64 ": %s", seed,
                      json_string_value(json_object_get(*ret_verdict, "verdict")));
+
     if (judge_outcome(*ret_verdict) != OUTCOME_DONE) {
         snprintf(kept, PATH_MAX, "%s", run);
         snprintf(path, sizeof path, "%s/seed-%" PRIu64, c->folder, seed);
-        return code == OUTCOME_DONE ? scenario_run_copy(run, path, *ret_verdict) : code;
+        TRY(code);
+        return scenario_run_copy(run, path, *ret_verdict);
     }
+
     workdir_remove(run);
     json_object_set_new(*ret_verdict, "run", json_null());
     json_object_set_new(*ret_verdict, "report", json_null());
@@ -106,10 +126,12 @@ static int play_all(struct campaign *c, json_t *verdicts)
     const int64_t began_us = tick_now_us();
     int code = OUTCOME_DONE;
     bool go_on = true;
+
     snprintf(path, sizeof path, "%s/runs/latest", c->workdir->root);
     if (realpath(path, kept) == NULL) {
         kept[0] = '\0';
     }
+
     for (uint64_t seed = c->first; seed - c->first < c->n; seed++) {
         snprintf(path, sizeof path, "%s/seed-%" PRIu64 ".json", c->folder, seed);
         json_t *verdict = json_load_file(path, 0, NULL);
@@ -119,23 +141,33 @@ static int play_all(struct campaign *c, json_t *verdicts)
                 c->played++;
                 json_object_set_new(verdict, "build", json_string(c->build));
             }
-            code = code == OUTCOME_DONE ? save(verdict, path) : code;
-            code = code == OUTCOME_DONE && tick_interrupted() ? OUTCOME_INTERRUPTED : code;
+            if (code == OUTCOME_DONE) {
+                code = save(verdict, path);
+            }
+            if (code == OUTCOME_DONE && tick_interrupted()) {
+                code = OUTCOME_INTERRUPTED;
+            }
             go_on = code == OUTCOME_DONE &&
                     (c->stop_after_us == 0 || tick_now_us() - began_us < c->stop_after_us);
         }
-        json_array_append_new(verdicts, verdict); /* if there is one */
+        json_array_append_new(verdicts, verdict); /* ignores NULL */
     }
     return code;
 }
 
 int campaign_run(struct campaign *c, json_t *verdicts)
 {
+    TRY(workdir_make_folder(c->folder));
+
     int lock = -1;
-    int code = workdir_make_folder(c->folder);
-    code = code == OUTCOME_DONE ? take_lock(c, &lock) : code;
-    code = code == OUTCOME_DONE ? take_over(c) : code;
-    code = code == OUTCOME_DONE ? play_all(c, verdicts) : code;
+    int code = take_lock(c, &lock);
+    if (code == OUTCOME_DONE) {
+        code = take_over(c);
+    }
+    if (code == OUTCOME_DONE) {
+        code = play_all(c, verdicts);
+    }
+
     if (lock >= 0) {
         close(lock);
     }

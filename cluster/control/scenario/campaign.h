@@ -16,13 +16,12 @@
 struct campaign {
     const struct workdir *workdir;
     const char *folder;
-    const char *what; /* everything that defines the runs, except the seed */
-    const char
-        *build; /* the programs, and the life of a cluster that was up; kept with each seed */
+    const char *what;  /* everything that defines the runs, except the seed */
+    const char *build; /* identifies the programs and a cluster that was up; saved with each seed */
     uint64_t first, n;
     int64_t stop_after_us; /* no new seed starts after this; 0: no limit */
     bool quiet;
-    /* As scenario_run. */
+    /* Plays one seed; the results are those of scenario_run. */
     int (*play)(uint64_t seed, json_t **ret_verdict);
     uint64_t played; /* set by campaign_run: the seeds that this command played */
 };

@@ -17,8 +17,8 @@ struct recovery {
 };
 
 struct kind {
-    uint32_t made, felt;
-    struct recovery *of; /* those that were felt */
+    uint32_t made, noticed;
+    struct recovery *of; /* one for each noticed fault: one whose recovery took time */
 };
 
 static long long number(const json_t *object, const char *key)
@@ -37,7 +37,7 @@ static void add_faults(struct kind *k, const char *word, const json_t *verdict)
                                      number(verdict, "seed")};
         if (kind != NULL && strcmp(kind, word) == 0) {
             k->made++;
-            k->of = memory_append(k->of, &k->felt, &one, one.ms > 0, sizeof one);
+            k->of = memory_append(k->of, &k->noticed, &one, one.ms > 0, sizeof one);
         }
     }
 }
@@ -50,7 +50,7 @@ static int by_time(const void *a, const void *b)
 
 static json_t *time_json(const struct kind *k, uint32_t nth)
 {
-    return k->felt > 0 && k->of[nth].ms != NEVER ? json_integer(k->of[nth].ms) : json_null();
+    return k->noticed > 0 && k->of[nth].ms != NEVER ? json_integer(k->of[nth].ms) : json_null();
 }
 
 static json_t *kinds_json(const json_t *verdicts)
@@ -61,31 +61,34 @@ static json_t *kinds_json(const json_t *verdicts)
         for (size_t i = 0; i < json_array_size(verdicts); i++) {
             add_faults(k, fault_word(kind), json_array_get(verdicts, i));
         }
-        if (k->felt > 0) {
-            qsort(k->of, k->felt, sizeof k->of[0], by_time);
+        if (k->noticed > 0) {
+            qsort(k->of, k->noticed, sizeof k->of[0], by_time);
         }
+
         if (k->made > 0) {
             json_object_set_new(
                 o, fault_word(kind),
-                json_pack("{s:i, s:i, s:o, s:o, s:o}", "made", (int)k->made, "felt", (int)k->felt,
-                          "median_ms", time_json(k, k->felt / 2), "worst_ms",
-                          time_json(k, k->felt - 1), "worst_seed",
-                          k->felt > 0 ? json_integer(k->of[k->felt - 1].seed) : json_null()));
+                json_pack("{s:i, s:i, s:o, s:o, s:o}", "made", (int)k->made, "felt",
+                          (int)k->noticed, "median_ms", time_json(k, k->noticed / 2), "worst_ms",
+                          time_json(k, k->noticed - 1), "worst_seed",
+                          k->noticed > 0 ? json_integer(k->of[k->noticed - 1].seed) : json_null()));
         }
         free(k->of);
     }
     return o;
 }
 
-/* With the first check that decided it. */
+/* A seed that did not pass, with the first check that decided its verdict. */
 static json_t *failure_json(const json_t *verdict)
 {
-    const json_t *checks = json_object_get(verdict, "checks"), *check = NULL;
-    for (size_t i = json_array_size(checks); i-- > 0;) {
-        check = json_is_true(json_object_get(json_array_get(checks, i), "decides"))
-                    ? json_array_get(checks, i)
-                    : check;
+    const json_t *checks = json_object_get(verdict, "checks");
+    const json_t *check = NULL;
+    for (size_t i = 0; i < json_array_size(checks) && check == NULL; i++) {
+        if (json_is_true(json_object_get(json_array_get(checks, i), "decides"))) {
+            check = json_array_get(checks, i);
+        }
     }
+
     return json_pack("{s:O?, s:O?, s:O?, s:O?, s:O?}", "seed", json_object_get(verdict, "seed"),
                      "verdict", json_object_get(verdict, "verdict"), "check",
                      json_object_get(check, "id"), "observed", json_object_get(check, "observed"),
@@ -106,9 +109,11 @@ static void print(const struct campaign *c, const json_t *sum)
     static const enum column columns[] = {COLUMN_HOW,   COLUMN_MADE, COLUMN_FELT, COLUMN_MEDIAN,
                                           COLUMN_WORST, COLUMN_SEED, COLUMN_END};
     const json_t *failures = json_object_get(sum, "failures");
+
     struct table *table = table_new(columns);
     const char *word = NULL;
     json_t *row = NULL;
+
     json_object_foreach(json_object_get(sum, "kinds"), word, row)
     {
         table_row(table);
@@ -120,6 +125,7 @@ static void print(const struct campaign *c, const json_t *sum)
         table_number(table, number(row, "felt") > 0, (uint64_t)number(row, "worst_seed"));
     }
     table_end(&table);
+
     for (size_t i = 0; i < json_array_size(failures); i++) {
         char id[CHECK_ID_LEN], observed[CHECK_OBSERVED_LEN];
         row = json_array_get(failures, i);
@@ -130,6 +136,7 @@ static void print(const struct campaign *c, const json_t *sum)
                  at);
         printf("  %s/seed-%lld/report.html\n", c->folder, number(row, "seed"));
     }
+
     printf("campaign: %s, %lld of %" PRIu64 " seeds passed, %lld %s",
            json_string_value(json_object_get(sum, "verdict")), number(sum, "passed"), c->n,
            number(sum, "faults"), plural_of((uint64_t)number(sum, "faults"), "fault", "faults"));
@@ -144,12 +151,28 @@ static void print(const struct campaign *c, const json_t *sum)
     putchar('\n');
 }
 
-int campaign_sum_tell(const struct campaign *c, const json_t *verdicts, bool json)
+static const char *verdict_text(int code)
+{
+    switch (code) {
+    case OUTCOME_DONE:
+        return "pass";
+    case OUTCOME_NO:
+        return "fail";
+    case OUTCOME_TIMEOUT:
+        return "unfinished";
+    default:
+        return "inconclusive";
+    }
+}
+
+int campaign_sum_print(const struct campaign *c, const json_t *verdicts, bool json)
 {
     const size_t done = json_array_size(verdicts);
     json_t *failures = json_array();
-    size_t faults = 0, other_build = 0;
+    size_t faults = 0;
+    size_t other_build = 0;
     int code = done < c->n ? OUTCOME_TIMEOUT : OUTCOME_DONE;
+
     for (size_t i = 0; i < done; i++) {
         const json_t *verdict = json_array_get(verdicts, i);
         const char *build = json_string_value(json_object_get(verdict, "build"));
@@ -157,26 +180,28 @@ int campaign_sum_tell(const struct campaign *c, const json_t *verdicts, bool jso
         faults += json_array_size(json_object_get(verdict, "faults"));
         if (judge_outcome(verdict) != OUTCOME_DONE) {
             json_array_append_new(failures, failure_json(verdict));
-            code = code == OUTCOME_NO ? code : judge_outcome(verdict);
+            if (code != OUTCOME_NO) {
+                code = judge_outcome(verdict);
+            }
         }
     }
-    json_t *sum = json_pack(
-        "{s:i, s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:o, s:o}", "schema", 1, "verdict",
-        code == OUTCOME_DONE      ? "pass"
-        : code == OUTCOME_NO      ? "fail"
-        : code == OUTCOME_TIMEOUT ? "unfinished"
-                                  : "inconclusive",
-        "folder", json_text_of(c->folder), "first", (json_int_t)c->first, "seeds", (json_int_t)c->n,
-        "done", (json_int_t)done, "passed", (json_int_t)(done - json_array_size(failures)),
-        "faults", (json_int_t)faults, "kinds", kinds_json(verdicts), "failures", failures);
+
+    json_t *sum =
+        json_pack("{s:i, s:s, s:o, s:I, s:I, s:I, s:I, s:I, s:o, s:o}", "schema", 1, "verdict",
+                  verdict_text(code), "folder", json_text_of(c->folder), "first",
+                  (json_int_t)c->first, "seeds", (json_int_t)c->n, "done", (json_int_t)done,
+                  "passed", (json_int_t)(done - json_array_size(failures)), "faults",
+                  (json_int_t)faults, "kinds", kinds_json(verdicts), "failures", failures);
     json_object_set_new(sum, "played", json_integer((json_int_t)c->played));
     json_object_set_new(sum, "other_build", json_integer((json_int_t)other_build));
+
     if (json) {
         table_json(sum);
     } else {
         print(c, sum);
         json_decref(sum);
     }
+
     if (done < c->n) {
         fflush(stdout);
         outcome_progress("%zu of %" PRIu64

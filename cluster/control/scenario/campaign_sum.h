@@ -5,8 +5,8 @@
 
 #include "cluster/control/scenario/campaign.h"
 
-/* Print it. Returns 1 if a seed failed, else 3 if one was inconclusive, else 75 if some are
- * left. */
-int campaign_sum_tell(const struct campaign *c, const json_t *verdicts, bool json);
+/* Print the summary. Returns 1 if a seed failed, else 3 if one was inconclusive, else 75 if some
+ * seeds remain to be played. */
+int campaign_sum_print(const struct campaign *c, const json_t *verdicts, bool json);
 
 #endif

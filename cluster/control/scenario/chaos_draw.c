@@ -34,7 +34,7 @@ struct tempo {
 };
 
 struct draw {
-    const struct chaos_wish *wish;
+    const struct chaos_options *options;
     const struct topology *topology;
     const struct tempo *harsh; /* NULL: the faults keep to the lanes */
     struct rand_state rand;
@@ -125,12 +125,12 @@ static uint32_t range_of(uint64_t kinds)
 static enum fault_kind deal(struct draw *d)
 {
     if (d->deck == 0) {
-        d->deck = d->wish->kinds;
+        d->deck = d->options->kinds;
     }
 
     enum fault_kind kind = FAULT_NONE;
     while ((d->deck & CHAOS_DRAW_KIND(kind)) == 0) {
-        kind = (enum fault_kind)rand_below(&d->rand, range_of(d->wish->kinds));
+        kind = (enum fault_kind)rand_below(&d->rand, range_of(d->options->kinds));
     }
     d->deck &= ~CHAOS_DRAW_KIND(kind);
     return kind;
@@ -318,7 +318,7 @@ static bool place_in_lane(struct draw *d, uint32_t nth, struct scenario_entry *e
 {
     const struct topology_timers *timers = &d->topology->timers;
     const int64_t notice_us = timers->phone_keepalive.us * timers->phone_misses;
-    const int64_t share_us = d->wish->duration_us / d->wish->faults;
+    const int64_t share_us = d->options->duration_us / d->options->faults;
 
     int64_t at_us = nth * share_us;
     if (nth > 0) {
@@ -327,7 +327,7 @@ static bool place_in_lane(struct draw *d, uint32_t nth, struct scenario_entry *e
     const int64_t lasts_us = rand_between(&d->rand, notice_us / 6, 2 * notice_us);
     struct lane *lane = choose_lane(d, e->fault, at_us);
     at_us = max(at_us, lane->free_us);
-    if (at_us > d->wish->duration_us) {
+    if (at_us > d->options->duration_us) {
         return false;
     }
 
@@ -342,7 +342,7 @@ static bool place_in_lane(struct draw *d, uint32_t nth, struct scenario_entry *e
 /* Put a fault at any time and any process. It ends with the duration at the latest. */
 static void place_anywhere(struct draw *d, struct scenario_entry *e)
 {
-    const int64_t end_us = d->wish->duration_us;
+    const int64_t end_us = d->options->duration_us;
     const int64_t at_us = rand_between(&d->rand, 0, end_us - d->harsh->shortest_us);
     const int64_t lasts_us = rand_between(&d->rand, d->harsh->shortest_us, d->harsh->longest_us);
     scenario_entries_exact_time(at_us, e->at);
@@ -375,11 +375,11 @@ static void insert(struct scenario *s, const struct scenario_entry *e)
 
 static void draw_faults(struct draw *d, struct scenario *s)
 {
-    s->lose_quorum = d->wish->lose_quorum;
-    s->faults = memory_new(d->wish->faults + 1, sizeof s->faults[0]);
+    s->lose_quorum = d->options->lose_quorum;
+    s->faults = memory_new(d->options->faults + 1, sizeof s->faults[0]);
 
     bool cuts = false;
-    for (uint32_t i = 0; i < d->wish->faults; i++) {
+    for (uint32_t i = 0; i < d->options->faults; i++) {
         struct scenario_entry e = {.fault = deal(d)};
         if (d->harsh != NULL) {
             place_anywhere(d, &e);
@@ -395,14 +395,14 @@ static void draw_faults(struct draw *d, struct scenario *s)
     }
 }
 
-struct scenario *chaos_draw(const struct chaos_wish *wish, uint64_t seed)
+struct scenario *chaos_draw(const struct chaos_options *options, uint64_t seed)
 {
     struct scenario *s = scenario_file_frame();
-    snprintf(s->topology, sizeof s->topology, "%s", wish->site);
-    scenario_entries_time(wish->topology->timers.live_bound.us, s->then[1].within);
+    snprintf(s->topology, sizeof s->topology, "%s", options->site);
+    scenario_entries_time(options->topology->timers.live_bound.us, s->then[1].within);
 
-    struct draw d = {.wish = wish, .topology = wish->topology, .rand = {seed}};
-    make_lanes(&d, wish->lose_quorum);
+    struct draw d = {.options = options, .topology = options->topology, .rand = {seed}};
+    make_lanes(&d, options->lose_quorum);
     draw_faults(&d, s);
     return s;
 }
@@ -473,9 +473,9 @@ static void set_phases(const struct tempo *tempo, struct scenario *s)
 struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32_t kinds)
 {
     struct topology *t = memory_new(1, sizeof *t);
-    struct chaos_wish wish = {.topology = t, .lose_quorum = true};
+    struct chaos_options options = {.topology = t, .lose_quorum = true};
     /* The world of the run begins with the plain seed, and must get other numbers. */
-    struct draw d = {.wish = &wish, .topology = t, .rand = {seed * 0xd1342543de82ef95 + 1}};
+    struct draw d = {.options = &options, .topology = t, .rand = {seed * 0xd1342543de82ef95 + 1}};
     d.harsh = draw_tempo(&d, profile);
 
     struct scenario *s = scenario_file_exact_frame();
@@ -485,10 +485,10 @@ struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32
     draw_site(&d, &s->site);
     scenario_topology(&s->site, NULL, t);
 
-    wish.duration_us = d.harsh->faults_us;
-    wish.kinds = draw_some_kinds(&d, kinds);
-    if (wish.kinds != 0) {
-        wish.faults = (uint32_t)rand_between(&d.rand, 1, CHAOS_DRAW_SEED_FAULTS_MAX);
+    options.duration_us = d.harsh->faults_us;
+    options.kinds = draw_some_kinds(&d, kinds);
+    if (options.kinds != 0) {
+        options.faults = (uint32_t)rand_between(&d.rand, 1, CHAOS_DRAW_SEED_FAULTS_MAX);
     }
     draw_faults(&d, s);
 

@@ -19,7 +19,7 @@
 #define CHAOS_DRAW_SEED_FAULTS_MAX 24
 #define CHAOS_DRAW_SEED_KINDS      (CHAOS_DRAW_KIND(FAULT_CLOCK + 1) - CHAOS_DRAW_KIND(FAULT_CRASH))
 
-struct chaos_wish {
+struct chaos_options {
     const struct topology *topology;
     const char *site; /* its file, or the name of a delivered one */
     uint32_t kinds;   /* of chaos_draw_kinds */
@@ -30,8 +30,8 @@ struct chaos_wish {
 
 /* The kinds of fault for which this site has a target. */
 uint32_t chaos_draw_kinds(const struct topology *t, bool lose_quorum);
-/* The same wish and seed give the same scenario, which is freed by scenario_file_free. */
-struct scenario *chaos_draw(const struct chaos_wish *wish, uint64_t seed);
+/* The same options and seed give the same scenario, which is freed by scenario_file_free. */
+struct scenario *chaos_draw(const struct chaos_options *options, uint64_t seed);
 /* As chaos_draw, but the seed also draws the site, its traffic, the number of faults and a few of
  * `kinds` (0: no faults), and the draw is harsh. `profile` is "lab" or "srnd"; NULL: drawn. */
 struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32_t kinds);

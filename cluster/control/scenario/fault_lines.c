@@ -10,16 +10,16 @@ static void take(void *context, const struct event *e, const char *line)
     effects_take(context, e);
 }
 
-void fault_lines_init(struct fault_lines *t, const struct scenario_step_stage *stage)
+void fault_lines_init(struct fault_lines *t, const struct scenario_step_state *state)
 {
-    *t = (struct fault_lines){.stage = stage};
-    effects_init(&t->effects, &stage->cluster->topology, stage->ways->now_us(stage->ways->context));
+    *t = (struct fault_lines){.state = state};
+    effects_init(&t->effects, &state->cluster->topology, state->ops->now_us(state->ops->context));
 
-    if (!stage->quiet) {
+    if (!state->quiet) {
         fputs("    AT FAULT          TARGET          FOR NOTICED ELECTED REHOMED SWITCH OUT CUT\n",
               stderr);
     }
-    fault_lines_tell(t, 0);
+    fault_lines_print(t, 0);
 }
 
 static void put_seconds(int width, int decimals, int64_t us)
@@ -47,21 +47,21 @@ static void put_line(const struct effects *all, const struct effect *e)
     fprintf(stderr, " %3u %3u\n", e->logged_out, e->records_cut);
 }
 
-void fault_lines_tell(struct fault_lines *t, int64_t now_us)
+void fault_lines_print(struct fault_lines *t, int64_t now_us)
 {
     const struct effects *all = &t->effects;
-    if (t->stage->quiet) {
+    if (t->state->quiet) {
         return;
     }
-    t->stage->ways->hear(t->stage->ways->context, take, &t->effects);
-    while (t->told < all->n &&
-           (now_us == INT64_MAX || effects_is_over(all, &all->at[t->told], now_us))) {
-        put_line(all, &all->at[t->told++]);
+    t->state->ops->read_events(t->state->ops->context, take, &t->effects);
+    while (t->printed < all->n &&
+           (now_us == INT64_MAX || effects_is_over(all, &all->at[t->printed], now_us))) {
+        put_line(all, &all->at[t->printed++]);
     }
 }
 
 void fault_lines_end(struct fault_lines *t)
 {
-    fault_lines_tell(t, INT64_MAX);
+    fault_lines_print(t, INT64_MAX);
     effects_deinit(&t->effects);
 }

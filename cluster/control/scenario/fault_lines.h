@@ -1,4 +1,4 @@
-/* fault_lines: one line for each fault with what it did, as soon as that is known. */
+/* fault_lines: prints one line for each fault with its effects, as soon as they are known. */
 #ifndef CLUSTER_CONTROL_SCENARIO_FAULT_LINES_H
 #define CLUSTER_CONTROL_SCENARIO_FAULT_LINES_H
 
@@ -6,14 +6,14 @@
 #include "cluster/figures/effects.h"
 
 struct fault_lines {
-    const struct scenario_step_stage *stage;
+    const struct scenario_step_state *state;
     struct effects effects;
-    uint32_t told;
+    uint32_t printed; /* the number of faults whose line is printed */
 };
 
-/* Reads the events since the cluster's start. On a quiet stage it does nothing. */
-void fault_lines_init(struct fault_lines *t, const struct scenario_step_stage *stage);
-void fault_lines_tell(struct fault_lines *t, int64_t now_us);
+/* Read the events since the cluster's start, unless `state->quiet` is set. */
+void fault_lines_init(struct fault_lines *t, const struct scenario_step_state *state);
+void fault_lines_print(struct fault_lines *t, int64_t now_us);
 /* Print the remaining lines as far as they are known, and free the state. */
 void fault_lines_end(struct fault_lines *t);
 

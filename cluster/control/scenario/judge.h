@@ -34,15 +34,7 @@ MUST_CHECK int judge_open(const char *run_folder, struct topology *ret_topology,
 /* Copy a file. Prints any error. */
 MUST_CHECK int judge_copy(const char *from, const char *to);
 
-/* Print a verdict for people, on stdout: all of it; or the checks that did not pass, the report's
- * path and the summary. */
-void judge_print(const json_t *verdict);
-void judge_print_brief(const json_t *verdict);
-/* The same on stderr: the checks that did not pass and the report's path; or one line. They print
- * nothing for NULL. */
-void judge_print_short(const json_t *verdict_or_null);
-void judge_print_line(const json_t *verdict_or_null);
-/* 0, 1 or 3. */
+/* The exit code for a verdict: 0 for pass, 1 for fail, 3 for inconclusive. */
 int judge_outcome(const json_t *verdict);
 
 #endif

@@ -16,10 +16,13 @@ static const char *text(const json_t *object, const char *key)
 
 static enum end end_of(const json_t *check)
 {
-    return strcmp(text(check, "verdict"), "pass") == 0       ? PASSED
-           : strcmp(text(check, "verdict"), "fail") == 0     ? FAILURE
-           : json_is_true(json_object_get(check, "decides")) ? ERROR
-                                                             : SKIPPED;
+    if (strcmp(text(check, "verdict"), "pass") == 0) {
+        return PASSED;
+    }
+    if (strcmp(text(check, "verdict"), "fail") == 0) {
+        return FAILURE;
+    }
+    return json_is_true(json_object_get(check, "decides")) ? ERROR : SKIPPED;
 }
 
 static void put_name(FILE *f, const json_t *verdict, bool with_seed)
@@ -31,7 +34,7 @@ static void put_name(FILE *f, const json_t *verdict, bool with_seed)
     }
 }
 
-/* Jenkins shows the attribute, and GitLab the text. */
+/* The reason is written twice: Jenkins shows the attribute, and GitLab the element's text. */
 static void put_reason(FILE *f, const char *element, const char *reason)
 {
     fprintf(f, "<%s message=\"", element);
@@ -41,7 +44,7 @@ static void put_reason(FILE *f, const char *element, const char *reason)
     fprintf(f, "</%s>", element);
 }
 
-/* CI servers follow a test by its name, so outside a campaign the seed stays out of it. */
+/* CI servers track a test by its name, so the name includes the seed only in a campaign. */
 static void put_case(FILE *f, const json_t *verdict, const json_t *check, bool campaign)
 {
     static const char *const elements[ENDS] = {"", "failure", "error", "skipped"};
@@ -77,14 +80,17 @@ static void put_suite(FILE *f, const json_t *verdict, bool campaign)
     for (size_t i = 0; i < json_array_size(checks); i++) {
         ends[end_of(json_array_get(checks, i))]++;
     }
+
     fputs("  <testsuite name=\"", f);
     put_name(f, verdict, true);
     fprintf(f, "\" tests=\"%zu\" failures=\"%zu\" errors=\"%zu\" skipped=\"%zu\" time=\"%.3f\">\n",
             json_array_size(checks), ends[FAILURE], ends[ERROR], ends[SKIPPED],
             json_number_value(json_object_get(verdict, "duration_ms")) / 1000);
+
     for (size_t i = 0; i < json_array_size(checks); i++) {
         put_case(f, verdict, json_array_get(checks, i), campaign);
     }
+
     fputs("    <system-out>", f);
     page_text(f, text(verdict, "summary"));
     fputs("</system-out>\n  </testsuite>\n", f);
@@ -96,6 +102,7 @@ int junit_write(const char *path_or_null, const struct junit *j)
     if (path_or_null == NULL) {
         return OUTCOME_DONE;
     }
+
     FILE *f = out_file_begin(&file);
     fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"rehome\">\n", f);
     if (json_is_object(j->verdicts)) {
@@ -108,5 +115,6 @@ int junit_write(const char *path_or_null, const struct junit *j)
         put_unfinished(f, j->unfinished);
     }
     fputs("</testsuites>\n", f);
+
     return out_file_end(&file, path_or_null);
 }

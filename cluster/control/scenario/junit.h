@@ -1,7 +1,7 @@
 /* junit: verdicts as the XML that CI servers read: a suite for each run, a case for each check.
  *
- * A check that saw nothing is skipped, unless that made the run inconclusive: then it is an error.
- */
+ * A check that had nothing to judge is reported as skipped, or as an error if it made the run
+ * inconclusive. */
 #ifndef CLUSTER_CONTROL_SCENARIO_JUNIT_H
 #define CLUSTER_CONTROL_SCENARIO_JUNIT_H
 
@@ -12,11 +12,11 @@
 
 struct junit {
     const json_t *verdicts; /* one, a list of them, or NULL */
-    bool campaign;          /* the seed is a part of each case's name, as the runs have no other */
-    const char *unfinished; /* why verdicts are missing, for a case with an error; NULL: none is */
+    bool campaign; /* put the seed in each case's name, since nothing else distinguishes the runs */
+    const char *unfinished; /* why verdicts are missing, reported as an error; NULL: none is */
 };
 
-/* Without a path nothing is done. Prints any error. */
+/* Write the XML file; do nothing for a NULL path. Prints any error. */
 MUST_CHECK int junit_write(const char *path_or_null, const struct junit *j);
 
 #endif

@@ -15,7 +15,7 @@
 #define AGAIN_US 250000 /* between two tries of a waiting fault, and between two writes */
 
 struct nemesis {
-    struct scenario_step_stage *st;
+    struct scenario_step_state *st;
     struct fault_lines ticker;
     int64_t began_us, patience_us;
     int64_t *next_us;        /* when each fault is tried next; INT64_MAX: it is made or left out */
@@ -25,7 +25,7 @@ struct nemesis {
 
 static int64_t now_us(const struct nemesis *n)
 {
-    return n->st->ways->now_us(n->st->ways->context);
+    return n->st->ops->now_us(n->st->ops->context);
 }
 
 /* -- Whether a fault may come now. -- */
@@ -51,7 +51,7 @@ static uint64_t silenced_by(const struct scenario_fault *f, uint64_t voters)
 }
 
 /* A node that is back counts when it has a lease again. */
-static bool keeps_quorum(const struct scenario_step_stage *st, const struct scenario_fault *f)
+static bool keeps_quorum(const struct scenario_step_state *st, const struct scenario_fault *f)
 {
     const struct topology *t = &st->cluster->topology;
     const uint64_t voters = st->scene->members.voters;
@@ -68,7 +68,7 @@ static bool keeps_quorum(const struct scenario_step_stage *st, const struct scen
 }
 
 /* Two faults of one process cannot be undone separately. Cuts can, but their effects would mix. */
-static bool collides(const struct scenario_step_stage *st, const struct scenario_fault *f)
+static bool collides(const struct scenario_step_state *st, const struct scenario_fault *f)
 {
     for (uint32_t i = 0; i < st->faults_n; i++) {
         const struct scenario_fault *other = &st->faults[i];
@@ -80,7 +80,7 @@ static bool collides(const struct scenario_step_stage *st, const struct scenario
     return false;
 }
 
-static bool can_leave(const struct scenario_step_stage *st, struct proc_id node)
+static bool can_leave(const struct scenario_step_state *st, struct proc_id node)
 {
     const struct topology *t = &st->cluster->topology;
     return !scene_spare(st->scene, t, node) &&
@@ -88,7 +88,7 @@ static bool can_leave(const struct scenario_step_stage *st, struct proc_id node)
 }
 
 /* Why the fault cannot come now; NULL: it can. */
-static const char *hindrance(const struct scenario_step_stage *st, const struct scenario_fault *f)
+static const char *hindrance(const struct scenario_step_state *st, const struct scenario_fault *f)
 {
     const struct scenario *s = st->scenario;
     if (collides(st, f)) {
@@ -107,7 +107,7 @@ static const char *hindrance(const struct scenario_step_stage *st, const struct 
 }
 
 /* Find the target of an entry. OUTCOME_NO: it has none now; OUTCOME_CONFIG: it does not fit. */
-static int find_target(const struct scenario_step_stage *st, const struct scenario_entry *e,
+static int find_target(const struct scenario_step_state *st, const struct scenario_entry *e,
                        struct scenario_fault *f)
 {
     const struct topology *t = &st->cluster->topology;
@@ -143,7 +143,7 @@ static bool names_a_role(const struct topology *t, const char *whom)
 
 /* The fault that an entry would be now. OUTCOME_NO: it has to wait; OUTCOME_CONFIG: it never can
  * come. */
-static int aim(const struct scenario_step_stage *st, const struct scenario_entry *e,
+static int aim(const struct scenario_step_state *st, const struct scenario_entry *e,
                struct scenario_fault *ret)
 {
     *ret = (struct scenario_fault){.whom = scenario_entries_whom(e),
@@ -158,7 +158,7 @@ static int aim(const struct scenario_step_stage *st, const struct scenario_entry
      * none that it does not need. */
     const struct scenario *s = st->scenario;
     if (!s->exact || !s->lose_quorum || names_a_role(&st->cluster->topology, ret->whom)) {
-        st->ways->survey(st->ways->context, st->scene);
+        st->ops->survey(st->ops->context, st->scene);
     }
     TRY(find_target(st, e, ret));
 
@@ -219,7 +219,7 @@ static void postpone_or_leave_out(struct nemesis *n, uint32_t i)
 
 static int try_one(struct nemesis *n, uint32_t i)
 {
-    struct scenario_step_stage *st = n->st;
+    struct scenario_step_state *st = n->st;
     const struct scenario_entry *e = &st->scenario->faults[i];
     n->next_us[i] = INT64_MAX;
 
@@ -228,13 +228,13 @@ static int try_one(struct nemesis *n, uint32_t i)
     int code = aim(st, e, &f);
     if (code == OUTCOME_DONE) {
         f.until_us = end_of(n, e);
-        code = st->ways->make(st->ways->context, &f, &at_us);
+        code = st->ops->make(st->ops->context, &f, &at_us);
     }
 
     if (code == OUTCOME_NO || code == OUTCOME_EXISTS || code == OUTCOME_UNREACHABLE) {
         postpone_or_leave_out(n, i);
         /* An order without an answer may have been obeyed. */
-        return f.id != 0 ? st->ways->undo(st->ways->context, &f) : OUTCOME_DONE;
+        return f.id != 0 ? st->ops->undo(st->ops->context, &f) : OUTCOME_DONE;
     }
 
     if (code == OUTCOME_DONE || f.id != 0) {
@@ -251,13 +251,13 @@ static int try_one(struct nemesis *n, uint32_t i)
 
 static void undo_due(struct nemesis *n)
 {
-    struct scenario_step_stage *st = n->st;
+    struct scenario_step_state *st = n->st;
     uint32_t left = 0;
     for (uint32_t i = 0; i < st->faults_n; i++) {
         const struct scenario_fault f = st->faults[i];
         if (f.until_us == 0 || f.until_us > now_us(n)) {
             st->faults[left++] = f;
-        } else if (st->ways->undo(st->ways->context, &f) != OUTCOME_DONE) {
+        } else if (st->ops->undo(st->ops->context, &f) != OUTCOME_DONE) {
             blame(n);
         }
     }
@@ -297,7 +297,7 @@ static int do_what_is_due(struct nemesis *n)
 
 static int play_with_writes(struct nemesis *n)
 {
-    const struct scenario_step_stage *st = n->st;
+    const struct scenario_step_state *st = n->st;
     const uint32_t others = st->faults_n; /* of earlier steps */
     int64_t write_us = 0, end_us = INT64_MAX;
 
@@ -305,7 +305,7 @@ static int play_with_writes(struct nemesis *n)
         TRY(do_what_is_due(n));
         if (now_us(n) >= write_us) {
             scenario_write_one(st->desk, &st->cluster->topology, writes++);
-            fault_lines_tell(&n->ticker, now_us(n));
+            fault_lines_print(&n->ticker, now_us(n));
             write_us = now_us(n) + AGAIN_US;
         }
 
@@ -315,8 +315,8 @@ static int play_with_writes(struct nemesis *n)
             end_us = now_us(n) + 2 * st->cluster->topology.timers.phone_keepalive.us;
         }
 
-        st->ways->pass_ms(st->ways->context, POLL_MS);
-        if (st->ways->interrupted(st->ways->context)) {
+        st->ops->pass_ms(st->ops->context, POLL_MS);
+        if (st->ops->interrupted(st->ops->context)) {
             return OUTCOME_INTERRUPTED;
         }
     }
@@ -326,7 +326,7 @@ static int play_with_writes(struct nemesis *n)
 /* When a fault begins or ends next; INT64_MAX: never. */
 static int64_t next_change_us(struct nemesis *n)
 {
-    const struct scenario_step_stage *st = n->st;
+    const struct scenario_step_state *st = n->st;
     const uint32_t next = next_fault(n);
     int64_t us = next < st->scenario->faults_count ? n->next_us[next] : INT64_MAX;
 
@@ -340,27 +340,27 @@ static int64_t next_change_us(struct nemesis *n)
 
 static int play_exactly(struct nemesis *n, int64_t end_us)
 {
-    const struct scenario_step_ways *ways = n->st->ways;
+    const struct scenario_step_ops *ops = n->st->ops;
     for (int64_t us = next_change_us(n); us != INT64_MAX; us = next_change_us(n)) {
-        ways->pass_until(ways->context, us);
-        if (ways->interrupted(ways->context)) {
+        ops->pass_until(ops->context, us);
+        if (ops->interrupted(ops->context)) {
             return OUTCOME_INTERRUPTED;
         }
         TRY(do_what_is_due(n));
-        fault_lines_tell(&n->ticker, now_us(n));
+        fault_lines_print(&n->ticker, now_us(n));
     }
 
-    ways->pass_until(ways->context, end_us);
-    return ways->interrupted(ways->context) ? OUTCOME_INTERRUPTED : OUTCOME_DONE;
+    ops->pass_until(ops->context, end_us);
+    return ops->interrupted(ops->context) ? OUTCOME_INTERRUPTED : OUTCOME_DONE;
 }
 
 /* -- The step. -- */
 
 static int conclude(const struct nemesis *n, int code)
 {
-    struct scenario_step_stage *st = n->st;
+    struct scenario_step_state *st = n->st;
     const uint32_t count = st->scenario->faults_count;
-    snprintf(st->said, sizeof st->said, "%u of %u", st->played_n, count);
+    snprintf(st->detail, sizeof st->detail, "%u of %u", st->played_n, count);
 
     if (code != OUTCOME_DONE) {
         memcpy(st->why, n->why, sizeof n->why);
@@ -380,12 +380,12 @@ static int conclude(const struct nemesis *n, int code)
     return OUTCOME_DONE;
 }
 
-int nemesis_play(struct scenario_step_stage *st, const struct scenario_step *step)
+int nemesis_play(struct scenario_step_state *st, const struct scenario_step *step)
 {
     const struct scenario *s = st->scenario;
     struct nemesis n = {.st = st, .next_us = memory_new(s->faults_count + 1, sizeof(int64_t))};
     st->played = memory_more(st->played, s->faults_count + 1, sizeof *st->played);
-    st->ways->survey(st->ways->context, st->scene);
+    st->ops->survey(st->ops->context, st->scene);
     fault_lines_init(&n.ticker, st);
 
     n.began_us = now_us(&n);

@@ -1,4 +1,4 @@
-/* nemesis: the step that plays a scenario's list of faults, on whichever stage, while
+/* nemesis: the step that plays a scenario's list of faults, on a real or a simulated cluster, while
  * configuration and user data are written.
  *
  * A fault waits while no process has its target role, while its target has another fault, and while
@@ -15,6 +15,6 @@
 /* Play until the last fault is undone; a fault that has waited for the step's time is left out.
  * OUTCOME_TIMEOUT: a process did not stop or return as expected (`why`). Else as
  * scenario_step_run. */
-MUST_CHECK int nemesis_play(struct scenario_step_stage *stage, const struct scenario_step *step);
+MUST_CHECK int nemesis_play(struct scenario_step_state *state, const struct scenario_step *step);
 
 #endif

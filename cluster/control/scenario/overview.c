@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A path as a link: whatever is in it. */
+/* Write a path percent-encoded, for use in a link. */
 static void put_link(FILE *f, const char *path)
 {
     for (const char *c = path; *c != '\0'; c++) {
@@ -26,6 +26,7 @@ static void put_row(FILE *f, const struct overview_row *row)
                   strcmp(row->verdict, "inconclusive") == 0;
     fprintf(f, "<tr><td><span class=\"pill %s\">%s</span><td class=id>",
             judged ? row->verdict : "neutral", row->verdict);
+
     if (row->report[0] != '\0') {
         fputs("<a href=\"", f);
         put_link(f, row->report);
@@ -34,6 +35,7 @@ static void put_row(FILE *f, const struct overview_row *row)
     page_text(f, row->name);
     fputs(row->report[0] != '\0' ? "</a><td>" : "<td>", f);
     page_text(f, row->title);
+
     fputs("<br><span class=obs>", f);
     page_text(f, row->text);
     fputs("</span></tr>", f);
@@ -44,12 +46,14 @@ int overview_write(const char *path, const char *site, const struct overview_row
     char *text = NULL;
     size_t length = 0;
     FILE *f = memory_text(&text, &length);
+
     fputs("<!doctype html><html lang=en><head><meta charset=utf-8>"
           "<meta name=viewport content=\"width=device-width,initial-scale=1\"><title>",
           f);
     page_say(f, "%s: what happens when servers fail", site);
     fputs("</title>", f);
     page_style_write(f);
+
     fputs("</head><body><main><p class=site>", f);
     page_text(f, site);
     fputs("</p><h1>What happens when servers fail</h1><section class=long><table class=checks>"
@@ -60,8 +64,11 @@ int overview_write(const char *path, const char *site, const struct overview_row
     }
     fputs("</tbody></table></section></main></body></html>\n", f);
     memory_end(f);
+
     bool written = workdir_write(path, text, length) == ERR_OK;
     free(text);
-    return written ? OUTCOME_DONE
-                   : outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    if (!written) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
+    }
+    return OUTCOME_DONE;
 }

@@ -1,4 +1,4 @@
-/* overview: one page about many runs, which leads to the report of each. */
+/* overview: an HTML page that lists many runs and links to the report of each. */
 #ifndef CLUSTER_CONTROL_SCENARIO_OVERVIEW_H
 #define CLUSTER_CONTROL_SCENARIO_OVERVIEW_H
 
@@ -9,11 +9,11 @@
 
 struct overview_row {
     const char *name, *title, *verdict;
-    const char *text;              /* what the run showed, or why there is none */
-    char report[WORKDIR_PATH_MAX]; /* beside the page; "": there is none */
+    const char *text;              /* the run's summary, or why there was no run */
+    char report[WORKDIR_PATH_MAX]; /* path relative to the page; "": there is no report */
 };
 
-/* Written in one piece. OUTCOME_DONE, or prints the error. */
+/* Write the page atomically. Returns OUTCOME_DONE, or prints the error. */
 MUST_CHECK int overview_write(const char *path, const char *site, const struct overview_row *rows,
                               uint32_t n);
 

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Read when they are asked for, and kept until the program ends. */
+/* The delivered scenarios: loaded on first use, and kept until the program ends. */
 static struct scenario *scenarios[SCENARIO_MAX];
 static size_t scenarios_n;
 
@@ -18,11 +18,12 @@ static void read_all(void)
         return;
     }
     done = true;
+
     delivered_list_own("scenarios", &files);
     for (uint32_t i = 0; i < files.n && scenarios_n < SCENARIO_MAX; i++) {
         char path[DELIVERED_PATH_MAX + NAME_LEN + 8];
         snprintf(path, sizeof path, "%s/%s.yaml", files.folder, files.names[i]);
-        /* What is wrong with a file is said by who plays it. */
+        /* Skip an invalid file silently; the command that plays it reports the errors. */
         if (scenario_file_load(path, NULL, &scenarios[scenarios_n]) == ERR_OK) {
             scenarios_n++;
         }

@@ -7,9 +7,9 @@
 
 #include "cluster/check/promise.h"
 
-/* The nth promise over all scenarios, and its scenario; NULL: there are no more. */
+/* The nth promise over all scenarios, and the name of its scenario; NULL past the last one. */
 const struct promise *promised_nth(size_t nth, const char **ret_scenario);
-/* The promises of one scenario; 0: it is not a delivered one. */
+/* Copy the promises of a scenario and return their number; 0 if it is not a delivered one. */
 size_t promised_by(const char *scenario, struct promise ret[PROMISES_MAX]);
 
 #endif

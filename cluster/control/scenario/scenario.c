@@ -26,11 +26,16 @@ static int by_number(const void *a, const void *b)
     return (x->number > y->number) - (x->number < y->number);
 }
 
-/* A file that promises nothing is of a release in which that stood in the program. */
+/* A file without promises comes from an older release, which kept them in the program. Give it the
+ * promises of the delivered scenario with the same name. */
 static void add_promises(struct scenario *s)
 {
     static struct promise promises[PROMISES_MAX];
-    size_t n = s->promises_count == 0 ? promised_by(s->name, promises) : 0;
+    if (s->promises_count > 0) {
+        return;
+    }
+
+    size_t n = promised_by(s->name, promises);
     if (n > 0) {
         s->promises = memory_new(n, sizeof promises[0]);
         memcpy(s->promises, promises, n * sizeof promises[0]);
@@ -38,7 +43,8 @@ static void add_promises(struct scenario *s)
     }
 }
 
-/* Load a file that is right in itself, and fits the others; false: it is complained about. */
+/* Load a file and add it to `all`. If it is invalid, or clashes with another scenario, write the
+ * errors to `complaints` and return false. */
 static bool add_file(struct scenario_all *all, const char *path, FILE *complaints)
 {
     struct stat st;
@@ -51,12 +57,14 @@ static bool add_file(struct scenario_all *all, const char *path, FILE *complaint
         fprintf(complaints, "%s: it is not a regular file\n", path);
         return false;
     }
+
     if (scenario_file_load(path, complaints, &s) != ERR_OK ||
         scenario_fit(s, NULL, complaints) != ERR_OK ||
         scenario_fit_beside(s, all, complaints) != ERR_OK) {
         scenario_file_free(&s);
         return false;
     }
+
     add_promises(s);
     all->at[all->n++] = s;
     return true;
@@ -73,14 +81,17 @@ int scenario_load(struct scenario_all *ret)
         return outcome_error(OUTCOME_IO, "set REHOME_SHARE to the folder that has scenarios/",
                              "no scenarios are delivered with this program");
     }
+
     FILE *complaints = memory_text(&ret->complaints, &length);
     for (uint32_t i = 0; i < files.n; i++) {
         char path[DELIVERED_PATH_MAX];
-        if (delivered_path("scenarios", files.names[i], path, sizeof path)) {
-            refused = !add_file(ret, path, complaints) || refused;
+        if (delivered_path("scenarios", files.names[i], path, sizeof path) &&
+            !add_file(ret, path, complaints)) {
+            refused = true;
         }
     }
     memory_end(complaints);
+
     if (!refused) {
         free(ret->complaints);
         ret->complaints = NULL;
@@ -121,6 +132,7 @@ static int find(const struct scenario_all *all, const char *word, const struct s
             return OUTCOME_DONE;
         }
     }
+
     int code = scenario_refused(all);
     if (code != OUTCOME_DONE) {
         return outcome_error((enum outcome)code, "mend the file",
@@ -135,9 +147,10 @@ int scenario_open(const char *word, struct scenario_all *all, const struct scena
     const char *dot = strrchr(word, '.');
     memset(all, 0, sizeof *all);
     if (strchr(word, '/') == NULL && (dot == NULL || strcmp(dot, ".yaml") != 0)) {
-        int code = scenario_load(all);
-        return code == OUTCOME_DONE ? find(all, word, ret) : code;
+        TRY(scenario_load(all)); /* the caller frees `all` */
+        return find(all, word, ret);
     }
+
     if (!delivered_find("scenarios", word, path, sizeof path)) {
         return outcome_error(OUTCOME_USAGE, "rehome scenario list",
                              "there is no scenario file '%s'", word);
@@ -177,13 +190,12 @@ void scenario_topology(const struct scenario_site *site, const char *profile, st
     ret->raft.snapshot_every = site->snapshot_every;
 }
 
-/* A topology by its name or its file. */
+/* Load a topology, given its file or the name of a delivered one. */
 static int load_site(const char *name, struct topology *ret)
 {
     char path[DELIVERED_PATH_MAX];
-    int code = cluster_run_topology(name, path, sizeof path);
-    return code == OUTCOME_DONE && topology_file_load(path, stderr, ret) != ERR_OK ? OUTCOME_CONFIG
-                                                                                   : code;
+    TRY(cluster_run_topology(name, path, sizeof path));
+    return topology_file_load(path, stderr, ret) == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
 }
 
 int scenario_aim(const struct scenario_all *all, const struct scenario *s, const char *target,
@@ -235,7 +247,7 @@ int scenario_suits_file(const struct scenario *s, const char *topology)
     return code;
 }
 
-/* A process that the file names and this site has not is told as the file's complaint. */
+/* If the scenario names a process that the site lacks, `why` is taken from scenario_fit's error. */
 bool scenario_applies(const struct scenario *s, const char *topology, char why[SCENARIO_TEXT_LEN])
 {
     char path[DELIVERED_PATH_MAX];
@@ -249,6 +261,7 @@ bool scenario_applies(const struct scenario *s, const char *topology, char why[S
         FILE *f = memory_text(&complaint, &length);
         bool fits = lack != NULL || scenario_fit(s, t, f) == ERR_OK;
         memory_end(f);
+
         char *text = strstr(complaint, "there is no process");
         if (lack != NULL) {
             snprintf(why, SCENARIO_TEXT_LEN, "%s", lack);
@@ -256,6 +269,7 @@ bool scenario_applies(const struct scenario *s, const char *topology, char why[S
             snprintf(why, SCENARIO_TEXT_LEN, "%.*s", (int)strcspn(text, "\n"), text);
         }
     }
+
     free(complaint);
     free(t);
     return why[0] == '\0';

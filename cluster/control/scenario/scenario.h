@@ -23,8 +23,8 @@ struct topology;
 /* The target of a step: the backup of the scenario's target. */
 #define SCENARIO_ITS_BACKUP "backup:target"
 
-#define SCENARIO_PLAYED    "played.yaml" /* in the folder of a run, with its topology: */
-#define SCENARIO_PLAYED_ON "played-on.yaml"
+#define SCENARIO_PLAYED    "played.yaml"    /* in a run's folder: the scenario as played */
+#define SCENARIO_PLAYED_ON "played-on.yaml" /* and its topology */
 
 #define SCENARIO_MAX         32
 #define SCENARIO_ENTRIES_MAX 3000
@@ -32,7 +32,7 @@ struct topology;
 #define SCENARIO_TEXT_LEN    200
 #define SCENARIO_PATH_LEN    1024
 
-/* What a step may say besides its time and its text. */
+/* The fields that a step may have besides its time and its text. */
 enum scenario_field {
     SCENARIO_FIELD_COUNT = 1 << 0,
     SCENARIO_FIELD_TARGET = 1 << 1,
@@ -48,7 +48,7 @@ enum scenario_field {
 #define SCENARIO_FIELDS_FLAP  (SCENARIO_FIELD_SIDES | SCENARIO_FIELD_COUNT)
 #define SCENARIO_FIELDS_HEAL  (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_SIDES)
 
-/* X(NAME, word, fields that it must say, fields that it may say, meaning) */
+/* X(NAME, word, required fields, optional fields, meaning) */
 #define SCENARIO_STEP_MAP(X)                                                                       \
     X(HEALTHY, healthy, 0, 0, "wait until the cluster is healthy")                                 \
     X(TRAFFIC, traffic, SCENARIO_FIELD_COUNT, 0,                                                   \
@@ -103,7 +103,8 @@ enum scenario_field {
 enum scenario_step_kind { SCENARIO_STEP_MAP(SCENARIO_ENUM) SCENARIO_STEPS };
 #undef SCENARIO_ENUM
 
-/* Configuration, which the publisher writes, or user data, which any node does. */
+/* The kind of a trial write: configuration, which only the publisher accepts, or user data, which
+ * any node accepts. */
 enum scenario_write { SCENARIO_WRITE_NONE, SCENARIO_WRITE_CONFIG, SCENARIO_WRITE_FORWARD };
 
 struct scenario_step {
@@ -115,15 +116,15 @@ struct scenario_step {
     char target[NAME_LEN];
     enum fault_kind how;
     enum service service;
-    char sides[SCENARIO_TEXT_LEN]; /* as of `rehome partition` */
+    char sides[SCENARIO_TEXT_LEN]; /* in the syntax of `rehome partition` */
     enum cut_net net;
     bool reject;
     enum scenario_write write;
 };
 
-/* One of the list `faults`. */
+/* An entry of the list `faults`. */
 struct scenario_entry {
-    char at[DOSE_LEN]; /* after the start of the step that plays them */
+    char at[DOSE_LEN]; /* counted from the start of the step that plays the list */
     char lasts[DOSE_LEN];
     enum fault_kind fault;
     char target[NAME_LEN];
@@ -167,12 +168,12 @@ struct scenario {
     uint32_t backends_count;
     char topology[SCENARIO_PATH_LEN]; /* a file, or the name of a delivered one */
     struct scenario_site site;        /* in place of `topology` */
-    char (*needs)[NAME_LEN];          /* of the site (scenario_needs.h) */
+    char (*needs)[NAME_LEN];          /* what the site must have (scenario_needs.h) */
     uint32_t needs_count;
     char target[NAME_LEN]; /* a process, or a role (target.h) that is looked up at the fault */
     struct scenario_trigger *triggers; /* the first is the default */
     uint32_t triggers_count;
-    struct scenario_row *table; /* none: the promises are the plan */
+    struct scenario_row *table; /* the test plan; if empty, the promises are shown */
     uint32_t table_count;
     struct promise *promises;
     uint32_t promises_count;
@@ -182,8 +183,8 @@ struct scenario {
     uint32_t faults_count;
     bool lose_quorum;             /* the faults may affect a majority of the nodes */
     bool exact;                   /* its times are kept to the microsecond (nemesis.h) */
-    uint32_t lookups;             /* a second, for REG-3; 0: SCENARIO_LOOKUPS */
-    char seed[NAME_LEN];          /* that `rehome sim` plays unless it is given one; may be "" */
+    uint32_t lookups;             /* registry lookups a second, for REG-3; 0: SCENARIO_LOOKUPS */
+    char seed[NAME_LEN];          /* the default seed for `rehome sim`; may be "" */
     char file[SCENARIO_PATH_LEN]; /* the source file; "": drawn from a seed */
 };
 
@@ -216,7 +217,7 @@ MUST_CHECK int scenario_open(const char *word, struct scenario_all *all,
                              const struct scenario **ret);
 /* Write the scenario to a file. Prints any error. */
 MUST_CHECK int scenario_save(const struct scenario *s, const char *path);
-/* The topology of a valid site. `profile` replaces the site's; NULL: it does not. */
+/* Build the topology of a valid site. `profile`, unless NULL, replaces the site's. */
 void scenario_topology(const struct scenario_site *site, const char *profile, struct topology *ret);
 /* Give an opened scenario another target. `topology` is the file or delivered topology that it is
  * played on (NULL: the scenario's own), or that of a running cluster. OUTCOME_USAGE: no such
@@ -233,7 +234,7 @@ MUST_CHECK int scenario_suits_file(const struct scenario *s, const char *topolog
 bool scenario_applies(const struct scenario *s, const char *topology, char why[SCENARIO_TEXT_LEN]);
 /* Whether playing the scenario on real processes requires root, because it cuts networks. */
 bool scenario_needs_root(const struct scenario *s);
-/* NULL: the first. OUTCOME_USAGE with the nearest name. */
+/* Find a trigger by name; NULL selects the first. OUTCOME_USAGE suggests the nearest name. */
 MUST_CHECK int scenario_trigger(const struct scenario *s, const char *word_or_null,
                                 const struct scenario_trigger **ret);
 

@@ -2,18 +2,22 @@
 
 #include "cluster/control/cluster/cut_parts.h"
 #include "cluster/control/cluster/target.h"
+#include "node/base/proc_set.h"
 
 #include <string.h>
 
 #define FLAP_POLL_MS 10
 
-/* Whom the step is about; NULL: it does not say. */
+/* The step's target, or the sides of its cut; NULL if it names neither. */
 static const char *whom_of(const struct scenario_step *step)
 {
-    return step->target[0] != '\0' ? step->target : step->sides[0] != '\0' ? step->sides : NULL;
+    if (step->target[0] != '\0') {
+        return step->target;
+    }
+    return step->sides[0] != '\0' ? step->sides : NULL;
 }
 
-bool scenario_break_met(const struct scenario_step_stage *st, struct proc_id proc)
+bool scenario_break_met(const struct scenario_step_state *st, struct proc_id proc)
 {
     for (uint32_t i = 0; i < st->faults_n; i++) {
         if (proc_id_eq(st->faults[i].target, proc)) {
@@ -23,19 +27,20 @@ bool scenario_break_met(const struct scenario_step_stage *st, struct proc_id pro
     return false;
 }
 
-/* Whether the fault takes a PG side its life, its network or its CTI Manager: that one without the
- * CallManager beside it closes its providers, so any fault at its node does. */
+/* Whether the fault hits a PG side, its network or its CTI Manager. Any fault on the CTI Manager's
+ * node counts, because a CTI Manager closes its providers when the local CallManager is gone. */
 static bool hits(const struct scenario_fault *f, const struct topology *t, struct proc_id side)
 {
     struct proc_id node = topology_proc_of(t, side)->ctimanager_node;
-    return proc_id_some(f->target) ? proc_id_eq(f->target, side) || proc_id_eq(f->target, node)
-                                   : (f->cut.from >> side.v & 1) != 0;
+    if (proc_id_some(f->target)) {
+        return proc_id_eq(f->target, side) || proc_id_eq(f->target, node);
+    }
+    return proc_set_has(f->cut.from, side);
 }
 
-/* Who has the control before the first fault: of several pairs the one that it hits, else the
- * first.
- */
-static struct proc_id active_before(const struct scenario_step_stage *st,
+/* The PG side that is active before the first fault. With several pairs, it is the active side that
+ * the fault hits, or else the first active side. */
+static struct proc_id active_before(const struct scenario_step_state *st,
                                     const struct scenario_fault *f)
 {
     const struct topology *t = &st->cluster->topology;
@@ -46,13 +51,15 @@ static struct proc_id active_before(const struct scenario_step_stage *st,
             if (hits(f, t, side)) {
                 return side;
             }
-            active = proc_id_some(active) ? active : side;
+            if (!proc_id_some(active)) {
+                active = side;
+            }
         }
     }
     return active;
 }
 
-static void note_active(struct scenario_step_stage *st, const struct scenario_fault *f)
+static void note_active(struct scenario_step_state *st, const struct scenario_fault *f)
 {
     if (st->faults_n == 0) {
         st->active = active_before(st, f);
@@ -62,8 +69,8 @@ static void note_active(struct scenario_step_stage *st, const struct scenario_fa
                                   hits(f, &st->cluster->topology, st->active));
 }
 
-/* Whom a step is to break. */
-static const char *target_of(const struct scenario_step_stage *st, const struct scenario_step *step,
+/* The name or role of the process that a step breaks; `room` may hold the text. */
+static const char *target_of(const struct scenario_step_state *st, const struct scenario_step *step,
                              char room[2 * NAME_LEN])
 {
     if (strcmp(step->target, SCENARIO_ITS_BACKUP) == 0) {
@@ -73,7 +80,8 @@ static const char *target_of(const struct scenario_step_stage *st, const struct 
     return step->target[0] != '\0' ? step->target : st->scenario->target;
 }
 
-static int find(struct scenario_step_stage *st, const struct scenario_step *step,
+/* Fill in the fault of a step, resolving its roles to processes. */
+static int find(struct scenario_step_state *st, const struct scenario_step *step,
                 struct scenario_fault *f)
 {
     const struct topology *t = &st->cluster->topology;
@@ -83,37 +91,40 @@ static int find(struct scenario_step_stage *st, const struct scenario_step *step
         f->cut.reject = step->reject;
         return cut_parts_find(step->sides, t, st->scene, &f->cut.from, &f->cut.to);
     }
+
     f->whom = step->target[0] != '\0' ? step->target : st->scenario->target;
     f->how = step->how != FAULT_NONE ? step->how : st->trigger->how;
     f->service = step->how != FAULT_NONE ? step->service : st->trigger->service;
     char room[2 * NAME_LEN];
     int code = target_find(target_of(st, step, room), t, st->scene, &f->target);
-    snprintf(st->said, sizeof st->said, "%s", topology_name(t, f->target));
+    snprintf(st->detail, sizeof st->detail, "%s", topology_name(t, f->target));
     return code;
 }
 
-/* Make what was found, once more perhaps. */
-static int make(struct scenario_step_stage *st, struct scenario_fault *f)
+/* Inject a resolved fault. The first fault on real processes starts the narration. */
+static int make(struct scenario_step_state *st, struct scenario_fault *f)
 {
     int64_t t0_us = 0;
-    int code = st->ways->make(st->ways->context, f, &t0_us);
-    if (code == OUTCOME_DONE && st->ways->writes && st->narrate == NULL) {
+    int code = st->ops->make(st->ops->context, f, &t0_us);
+    if (code == OUTCOME_DONE && st->ops->writes_events && st->narrate == NULL) {
         st->narrate = narrate_new(st->cluster, t0_us, st->quiet);
     }
     return code;
 }
 
-int scenario_break_make(struct scenario_step_stage *st, const struct scenario_step *step)
+int scenario_break_make(struct scenario_step_state *st, const struct scenario_step *step)
 {
     struct scenario_fault f = {.whom = NULL};
     if (st->faults_n == SCENARIO_FAULTS_MAX) {
         return outcome_error(OUTCOME_CONFIG, NULL, "more than %d faults at a time",
                              SCENARIO_FAULTS_MAX);
     }
-    st->ways->survey(st->ways->context, st->scene);
+
+    st->ops->survey(st->ops->context, st->scene);
     if (find(st, step, &f) != OUTCOME_DONE) {
         return OUTCOME_NO;
     }
+
     note_active(st, &f);
     int code = make(st, &f);
     if (code == OUTCOME_DONE) {
@@ -122,60 +133,71 @@ int scenario_break_make(struct scenario_step_stage *st, const struct scenario_st
     return code;
 }
 
-static void pass_until(const struct scenario_step_stage *st, int64_t until_us)
+static void pass_until(const struct scenario_step_state *st, int64_t until_us)
 {
-    while (st->ways->now_us(st->ways->context) < until_us &&
-           !st->ways->interrupted(st->ways->context)) {
-        st->ways->pass_ms(st->ways->context, FLAP_POLL_MS);
+    while (st->ops->now_us(st->ops->context) < until_us &&
+           !st->ops->interrupted(st->ops->context)) {
+        st->ops->pass_ms(st->ops->context, FLAP_POLL_MS);
     }
 }
 
-int scenario_break_flap(struct scenario_step_stage *st, const struct scenario_step *step,
+int scenario_break_flap(struct scenario_step_state *st, const struct scenario_step *step,
                         struct duration within)
 {
     struct scenario_fault f = {.whom = NULL};
     int64_t half_us = within.us / (2 * (int64_t)step->count);
-    st->ways->survey(st->ways->context, st->scene);
+
+    st->ops->survey(st->ops->context, st->scene);
     if (find(st, step, &f) != OUTCOME_DONE) {
         return OUTCOME_NO;
     }
+
     note_active(st, &f);
-    int64_t next_us = st->ways->now_us(st->ways->context);
-    int code = OUTCOME_DONE;
-    for (uint32_t i = 0; i < step->count && code == OUTCOME_DONE; i++) {
-        code = make(st, &f);
-        if (code != OUTCOME_DONE) {
-            return code;
-        }
-        pass_until(st, next_us += half_us);
-        code = st->ways->undo(st->ways->context, &f);
+    int64_t next_us = st->ops->now_us(st->ops->context);
+    for (uint32_t i = 0; i < step->count; i++) {
+        TRY(make(st, &f));
+
+        next_us += half_us;
+        pass_until(st, next_us);
+
+        const int code = st->ops->undo(st->ops->context, &f);
         if (st->narrate != NULL) {
             narrate_step(st->narrate);
         }
-        pass_until(st, next_us += half_us);
-        code = st->ways->interrupted(st->ways->context) ? OUTCOME_INTERRUPTED : code;
+
+        next_us += half_us;
+        pass_until(st, next_us);
+
+        if (st->ops->interrupted(st->ops->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+        TRY(code);
     }
-    return code;
+    return OUTCOME_DONE;
 }
 
-int scenario_break_undo(struct scenario_step_stage *st, const struct scenario_step *step)
+int scenario_break_undo(struct scenario_step_state *st, const struct scenario_step *step)
 {
     const char *whom = whom_of(step);
-    uint32_t left = 0, met = 0;
+    uint32_t left = 0;
+    uint32_t met = 0;
     int code = OUTCOME_DONE;
+
     for (uint32_t i = 0; i < st->faults_n; i++) {
         const struct scenario_fault f = st->faults[i];
         bool meant = whom == NULL || strcmp(whom, f.whom) == 0;
-        met += meant ? 1 : 0;
+        met += meant;
         if (meant && code == OUTCOME_DONE) {
-            code = st->ways->undo(st->ways->context, &f);
+            code = st->ops->undo(st->ops->context, &f);
         }
         if (!meant || code != OUTCOME_DONE) {
             st->faults[left++] = f;
         }
     }
+
     st->faults_n = left;
-    return met > 0 || whom == NULL
-               ? code
-               : outcome_error(OUTCOME_CONFIG, NULL, "there is no active fault for '%s'", whom);
+    if (met == 0 && whom != NULL) {
+        return outcome_error(OUTCOME_CONFIG, NULL, "there is no active fault for '%s'", whom);
+    }
+    return code;
 }

@@ -16,14 +16,16 @@ bool scenario_checks_next(const char **at, char ret_id[CHECK_ID_LEN])
     return length > 0;
 }
 
-/* Keep what the check says if it is the one that is meant. */
+/* Offer a check to the search for the nearest id; on the first exact match, keep its text. */
 static void offer(struct nearest *near, const char *id, const char *text, const char **found)
 {
     nearest_offer(near, id);
-    *found = *found == NULL && strcmp(near->word, id) == 0 ? text : *found;
+    if (*found == NULL && strcmp(near->word, id) == 0) {
+        *found = text;
+    }
 }
 
-/* The checks of its runs. */
+/* Search the checks that judge this scenario's runs: the invariants and its own promises. */
 static const char *find_own(const struct scenario *s, struct nearest *near)
 {
     size_t n = 0;
@@ -47,6 +49,7 @@ const char *scenario_checks_find(const struct scenario *s, const char *id, struc
     for (size_t i = 0; found == NULL && (p = promised_nth(i, &whose)) != NULL; i++) {
         offer(&near, p->id, p->text, &found);
     }
+
     if (ret_near != NULL) {
         *ret_near = near;
     }

@@ -9,8 +9,8 @@
 
 /* The next word of "S2-NOTICED, S2-PG-B"; false: there is no more. */
 bool scenario_checks_next(const char **at, char ret_id[CHECK_ID_LEN]);
-/* What a check says: an invariant, a promise of this scenario or of a delivered one; NULL: there is
- * no such check. `ret_near` (may be NULL) says which is the nearest. */
+/* The text of a check: an invariant, or a promise of this scenario or of a delivered one. NULL if
+ * there is no such check. `ret_near` (may be NULL) receives the most similar id. */
 const char *scenario_checks_find(const struct scenario *s, const char *id,
                                  struct nearest *ret_near);
 /* Whether this check judges the runs of this scenario. */

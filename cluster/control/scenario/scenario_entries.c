@@ -52,24 +52,27 @@ const char *scenario_entries_whom(const struct scenario_entry *e)
     return e->target[0] != '\0' ? e->target : e->sides;
 }
 
-/* Returns whether the key is there. */
+/* Complain if a key of fault `i` is present but not allowed, or required but missing. Returns whether
+ * it is present. */
 static bool judge_key(struct yaml_file *f, uint32_t i, enum fault_kind kind, const char *key,
                       bool may, bool must)
 {
     const yaml_node_t *at = yaml_file_at(f, "faults[%u].%s", i, key);
-    const bool said = at != yaml_file_at(f, "faults[%u]", i);
-    if (said ? !may : must) {
-        yaml_file_complain(f, at, NULL, said ? "the fault %s has no %s" : "the fault %s needs %s",
-                           fault_word(kind), key);
+    const bool present = at != yaml_file_at(f, "faults[%u]", i);
+    if (present && !may) {
+        yaml_file_complain(f, at, NULL, "the fault %s has no %s", fault_word(kind), key);
+    } else if (!present && must) {
+        yaml_file_complain(f, at, NULL, "the fault %s needs %s", fault_word(kind), key);
     }
-    return said;
+    return present;
 }
 
 static void judge_dose(struct yaml_file *f, const struct scenario_entry *e, uint32_t i)
 {
     const unsigned parts = dose_parts(e->fault);
     char text[DOSE_TEXT_LEN];
-    bool wanted = dose_text(&e->dose, text)[0] == '\0'; /* the first that it can have */
+    /* If the entry gives no part of a dose, the first part that the fault takes is required. */
+    bool wanted = dose_text(&e->dose, text)[0] == '\0';
     for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
         struct dose read;
         const bool may = (parts >> p & 1) != 0;
@@ -101,7 +104,7 @@ static void judge_entry(struct yaml_file *f, const struct scenario_entry *e, uin
 {
     const enum fault_meets meets = fault_row(e->fault)->meets;
     const bool service = meets == FAULT_MEETS_SERVICE;
-    /* A slow network with a `target` is all links of that process. */
+    /* A network fault with a `target` instead of `sides` affects all links of that process. */
     const bool all_links = meets == FAULT_MEETS_NETWORK && e->sides[0] == '\0';
     const bool has_parts = fault_has_parts(e->fault) && !(all_links && e->target[0] != '\0');
 

@@ -1,4 +1,4 @@
-/* scenario_entries: the list `faults` of a scenario file: its form, and what must hold of it. */
+/* scenario_entries: the schema and the validation of the list `faults` in a scenario file. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_ENTRIES_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_ENTRIES_H
 

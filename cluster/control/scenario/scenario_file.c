@@ -87,7 +87,7 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_SEQUENCE(#key, CYAML_FLAG_POINTER | (flags), struct scenario, key, &(schema), 1, \
                          max)
 
-/* `frame` are the flags of the keys that `default_frame` has values for. */
+/* `frame` is ALWAYS or MAYBE: whether the keys that have a value in `default_frame` are required. */
 /* clang-format off */
 #define HEAD_FIELDS(frame)                                                \
     CYAML_FIELD_STRING("name", ALWAYS, struct scenario, name, 1),         \
@@ -121,12 +121,12 @@ static const cyaml_schema_field_t scenario_fields[] = {SCENARIO_FIELDS(ALWAYS)};
 static const cyaml_schema_value_t scenario_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, scenario_fields)};
 
-/* A file with a list of faults may leave the frame out. */
+/* A file with a list of faults may omit the keys of `default_frame`. */
 static const cyaml_schema_field_t short_fields[] = {SCENARIO_FIELDS(MAYBE)};
 static const cyaml_schema_value_t short_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, short_fields)};
 
-/* yaml_print knows no nested mapping, so a file is printed in two parts, around its site. */
+/* yaml_print cannot print a nested mapping, so a file is printed in two parts, around `site`. */
 static const cyaml_schema_field_t head_fields[] = {HEAD_FIELDS(ALWAYS), CYAML_FIELD_END};
 static const cyaml_schema_field_t tail_fields[] = {TAIL_FIELDS(ALWAYS), CYAML_FIELD_END};
 static const cyaml_schema_value_t head_schema = {
@@ -134,7 +134,7 @@ static const cyaml_schema_value_t head_schema = {
 static const cyaml_schema_value_t tail_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, tail_fields)};
 
-/* -- The frame around a list of faults. -- */
+/* -- The frame: default steps, target and triggers for a file that only lists faults. -- */
 
 static const char default_frame[] =
     "{name: chaos, number: 0, title: Random faults under traffic, backends: [local, netns, sim],\n"
@@ -218,7 +218,7 @@ static bool has_key(struct yaml_file *f, const char *key)
     return yaml_file_at(f, "%s", key) != yaml_document_get_root_node(&f->document);
 }
 
-/* -- What the schema cannot say. -- */
+/* -- Rules that the schema cannot express. -- */
 
 struct field {
     enum scenario_field bit;
@@ -250,6 +250,7 @@ static void judge_step(struct yaml_file *f, const char *phase, uint32_t i,
                            known ? "within '%s' leaves no time" : "within '%s' is not a duration",
                            step->within);
     }
+
     if (step->step == SCENARIO_FAULTS && strcmp(phase, "when") != 0) {
         yaml_file_complain(f, whole, NULL, "the step %s belongs in `when`", word);
     }
@@ -257,12 +258,13 @@ static void judge_step(struct yaml_file *f, const char *phase, uint32_t i,
         yaml_file_complain(f, yaml_file_at(f, "%s[%u].count", phase, i), NULL,
                            "the step %s needs a count of at least 1", word);
     }
+
     for (size_t k = 0; k < COUNT(fields); k++) {
         const yaml_node_t *at = yaml_file_at(f, "%s[%u].%s", phase, i, fields[k].key);
-        bool said = at != whole;
-        if (said && (mays[step->step] & (int)fields[k].bit) == 0) {
+        bool present = at != whole;
+        if (present && (mays[step->step] & (int)fields[k].bit) == 0) {
             yaml_file_complain(f, at, NULL, "the step %s has no %s", word, fields[k].key);
-        } else if (!said && (musts[step->step] & (int)fields[k].bit) != 0) {
+        } else if (!present && (musts[step->step] & (int)fields[k].bit) != 0) {
             yaml_file_complain(f, whole, NULL, "the step %s needs %s", word, fields[k].key);
         }
     }
@@ -279,7 +281,7 @@ static bool judge_phase(struct yaml_file *f, const char *phase, const struct sce
     return cuts;
 }
 
-/* Every word, and that a backend without networks is not asked to cut one. */
+/* Check the names of the backends, and that `local` is not listed if the scenario cuts networks. */
 static void judge_backends(struct yaml_file *f, const struct scenario *s, bool cuts)
 {
     static const char *const words[] = {"local", "netns", "sim"};
@@ -315,7 +317,7 @@ static void judge_needs(struct yaml_file *f, const struct scenario *s)
     }
 }
 
-/* Whether a verdict has checks of this name already, whatever a scenario promises. */
+/* Whether an id belongs to a check that every run has, so that a promise cannot use it. */
 static bool is_taken(const char *id)
 {
     size_t n = 0;
@@ -337,6 +339,7 @@ static void judge_id(struct yaml_file *f, const struct promise *promises, uint32
     } else if (is_taken(id)) {
         yaml_file_complain(f, at, "take another one", "every run has a check '%s'", id);
     }
+
     for (uint32_t k = 0; k < i; k++) {
         if (strcmp(promises[k].id, id) == 0) {
             yaml_file_complain(f, at, "take another one", "there are two promises '%s'", id);
@@ -345,7 +348,7 @@ static void judge_id(struct yaml_file *f, const struct promise *promises, uint32
     }
 }
 
-/* A word that has to be one of those that were offered. */
+/* Complain unless the value of a promise's `key` matched one of the words offered to `near`. */
 static void judge_word(struct yaml_file *f, uint32_t i, const char *key, const struct nearest *near)
 {
     char hint[PROMISE_WORD_LEN + 32];
@@ -369,13 +372,15 @@ static void judge_condition(struct yaml_file *f, const char *word, uint32_t i)
     judge_word(f, i, "when", &near);
 }
 
-/* Judges are the words of promise.h, and the ids of invariants. */
+/* A promise's `judge` must be a word from promise.h, or the id of an invariant. */
 static void judge_judge(struct yaml_file *f, const char *word, uint32_t i)
 {
-    size_t judges_n = 0, invariants_n = 0;
+    size_t judges_n = 0;
+    size_t invariants_n = 0;
     const struct promise_judge *judges = promise_judges(&judges_n);
     const struct check *invariants = check_invariants(&invariants_n);
     struct nearest near = nearest_to(word);
+
     for (size_t k = 0; k < judges_n; k++) {
         nearest_offer(&near, judges[k].word);
     }
@@ -385,13 +390,14 @@ static void judge_judge(struct yaml_file *f, const char *word, uint32_t i)
     judge_word(f, i, "judge", &near);
 }
 
-/* A bound is one, and is of a kind that the judge can use. */
+/* Check that a promise's `at_most` or `at_least` is well-formed, and that its judge takes one. */
 static void judge_bound(struct yaml_file *f, const struct promise *p, uint32_t i,
                         enum promise_bound kind)
 {
     bool time = kind == PROMISE_TIME;
     const struct promise_judge *judge = promise_judge(p->judge);
-    const char *key = time ? "at_most" : "at_least", *text = time ? p->at_most : p->at_least;
+    const char *key = time ? "at_most" : "at_least";
+    const char *text = time ? p->at_most : p->at_least;
     const yaml_node_t *at = yaml_file_at(f, "promises[%u].%s", i, key);
     struct promise one = {.judge = ""};
     struct check_result unused;
@@ -399,6 +405,7 @@ static void judge_bound(struct yaml_file *f, const struct promise *p, uint32_t i
     if (text[0] == '\0') {
         return;
     }
+
     if (judge == NULL || (judge->bounds & kind) == 0) {
         yaml_file_complain(f, at, NULL, "the judge %s has no %s", p->judge, key);
     } else if (!promise_bounds(&one, &unused)) {
@@ -420,7 +427,8 @@ static void judge_promises(struct yaml_file *f, const struct scenario *s)
     }
 }
 
-/* A word that is no number, no path, and not "all". */
+/* A name must not look like a number or a path, and must not be "all": the command line takes those
+ * in its place. */
 static void judge_name(struct yaml_file *f, const char *name)
 {
     if (!name_is_scenario(name)) {
@@ -500,6 +508,7 @@ static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret
     if (err == ERR_OK) {
         err = judge(f, data);
     }
+
     if (err != ERR_OK) {
         yaml_schema_free(&scenario_schema, data);
         data = NULL;
@@ -509,14 +518,17 @@ static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret
     return err;
 }
 
-/* A topology file that is not where the scenario says may have been moved with it. */
+/* If the topology file is not at its path, look for it in the scenario's folder: the two may have
+ * been moved together. */
 static void look_beside(struct scenario *s)
 {
     char path[SCENARIO_PATH_LEN];
-    const char *end = strrchr(s->file, '/'), *name = strrchr(s->topology, '/');
+    const char *end = strrchr(s->file, '/');
+    const char *name = strrchr(s->topology, '/');
     if (name == NULL || access(s->topology, F_OK) == 0) {
         return;
     }
+
     int n = snprintf(path, sizeof path, "%.*s%s", end != NULL ? (int)(end - s->file) : 1,
                      end != NULL ? s->file : ".", name);
     if (n < (int)sizeof path && access(path, F_OK) == 0) {

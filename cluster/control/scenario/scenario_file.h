@@ -1,4 +1,4 @@
-/* scenario_file: the file of a scenario becomes a struct scenario, or complaints with line and
+/* scenario_file: parses a scenario file into a struct scenario, and reports errors with line and
  * column. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_FILE_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_FILE_H
@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-/* Load a file; what is wrong goes to `complaints`, NULL: nowhere. The caller frees *ret.
+/* Load a file. Errors are written to `complaints`, unless that is NULL. The caller frees *ret.
  * Errors   ERR_IO       it cannot be read
  *          ERR_INVALID  at least one complaint about its content; *ret is NULL */
 MUST_CHECK enum err scenario_file_load(const char *path, FILE *complaints, struct scenario **ret);

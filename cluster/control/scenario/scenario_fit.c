@@ -16,8 +16,8 @@
 struct fit {
     struct yaml_file file;
     const struct scenario *scenario;
-    const struct topology *own;      /* that the scenario names */
-    const struct topology *topology; /* that it is to be played on */
+    const struct topology *own;      /* the topology that the scenario names */
+    const struct topology *topology; /* the topology that it will be played on */
     char hint[HINT_LEN];
 };
 
@@ -46,6 +46,7 @@ static bool load_own(struct fit *f, struct topology *ret)
         yaml_file_complain(&f->file, at, NULL, "the topology '%s' is itself invalid", name);
         return false;
     }
+
     struct delivered files;
     struct nearest near = nearest_to(name);
     delivered_offer("topologies", &files, &near);
@@ -54,7 +55,7 @@ static bool load_own(struct fit *f, struct topology *ret)
     return false;
 }
 
-/* Whether a process has another side. */
+/* Whether a process is one side of a duplex pair. */
 static bool is_paired(const struct topology *t, const struct topology_proc *p)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
@@ -70,14 +71,16 @@ static void judge_target(struct fit *f, const yaml_node_t *at, const char *word)
 {
     const struct topology *t = f->topology;
     if (strcmp(word, SCENARIO_ITS_BACKUP) == 0) {
-        return; /* the scenario's own is judged beside this */
+        return; /* derived from the scenario's target, which is checked separately */
     }
+
     struct nearest near = target_nearest(word, t);
     if (near.distance != 0) {
         yaml_file_complain(&f->file, at, did_you_mean(f, nearest_likely(&near)),
                            "there is no process or role '%s' in the topology '%s'", word, t->name);
         return;
     }
+
     const struct topology_proc *meant = topology_proc_of(f->own, topology_proc_named(f->own, word));
     const struct topology_proc *there = topology_proc_of(t, topology_proc_named(t, word));
     if (meant != NULL && there != NULL && is_paired(f->own, meant) && !is_paired(t, there)) {
@@ -144,6 +147,7 @@ enum err scenario_fit(const struct scenario *s, const struct topology *topology_
         judge_results(&f);
         err = f.file.faults == 0 ? ERR_OK : ERR_INVALID;
     }
+
     yaml_file_close(&f.file);
     free(own);
     return err;

@@ -14,7 +14,7 @@
  *          ERR_IO       the file cannot be read any more */
 MUST_CHECK enum err scenario_fit(const struct scenario *s, const struct topology *topology_or_null,
                                  FILE *complaints);
-/* Complain if one of the others has its name or its number; both files are named. */
+/* Complain, naming both files, if another scenario has the same name or number. */
 MUST_CHECK enum err scenario_fit_beside(const struct scenario *s, const struct scenario_all *others,
                                         FILE *complaints);
 

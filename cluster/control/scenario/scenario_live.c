@@ -5,7 +5,7 @@
 #include "node/base/minmax.h"
 
 #define SURVEY_MS 500
-#define NAP_MS    100 /* between two looks for an interrupt */
+#define NAP_MS    100 /* the longest sleep between two checks for an interrupt */
 
 static int64_t now_us(void *context)
 {
@@ -82,7 +82,7 @@ static int undo(void *context, const struct scenario_fault *f)
     return break_undo(live->desk, live->cluster, f->id);
 }
 
-static void hear(void *context, tail_event *each, void *each_context)
+static void read_events(void *context, tail_event *each, void *each_context)
 {
     struct scenario_live *live = context;
     if (live->tail == NULL) {
@@ -91,16 +91,16 @@ static void hear(void *context, tail_event *each, void *each_context)
     tail_read(live->tail, each, each_context);
 }
 
-struct scenario_step_ways scenario_live(struct scenario_live *live)
+struct scenario_step_ops scenario_live(struct scenario_live *live)
 {
-    return (struct scenario_step_ways){.context = live,
-                                       .now_us = now_us,
-                                       .pass_ms = pass_ms,
-                                       .pass_until = pass_until,
-                                       .interrupted = interrupted,
-                                       .survey = survey,
-                                       .make = make,
-                                       .undo = undo,
-                                       .hear = hear,
-                                       .writes = true};
+    return (struct scenario_step_ops){.context = live,
+                                      .now_us = now_us,
+                                      .pass_ms = pass_ms,
+                                      .pass_until = pass_until,
+                                      .interrupted = interrupted,
+                                      .survey = survey,
+                                      .make = make,
+                                      .undo = undo,
+                                      .read_events = read_events,
+                                      .writes_events = true};
 }

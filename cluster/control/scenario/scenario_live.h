@@ -10,6 +10,6 @@ struct scenario_live {
     struct tail *tail; /* NULL at first; freed by the caller */
 };
 
-struct scenario_step_ways scenario_live(struct scenario_live *live);
+struct scenario_step_ops scenario_live(struct scenario_live *live);
 
 #endif

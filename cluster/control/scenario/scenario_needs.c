@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-/* Some phones have so many servers to go to. */
+/* Whether some phones belong to a group of at least `n` servers. */
 static bool has_members(const struct topology *t, uint32_t n)
 {
     for (uint32_t i = 0; i < t->phones_n; i++) {
@@ -87,12 +87,14 @@ static bool needs_cti_apart(const struct topology *t)
     return true;
 }
 
-/* Two sides of the same pair, or of the controller; with `apart` on two CTI Managers. */
+/* Whether the site has both sides of a PG pair, or of the controller. With `apart`, the sides must
+ * use different CTI Managers. */
 static bool has_pair(const struct topology *t, enum proc_kind kind, bool apart)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
         for (uint32_t k = 0; k < i; k++) {
-            const struct topology_proc *a = &t->procs[i], *b = &t->procs[k];
+            const struct topology_proc *a = &t->procs[i];
+            const struct topology_proc *b = &t->procs[k];
             if (a->kind == kind && b->kind == kind && a->pair == b->pair &&
                 (!apart || !proc_id_eq(a->ctimanager_node, b->ctimanager_node))) {
                 return true;
@@ -120,7 +122,9 @@ static bool needs_one_pg(const struct topology *t)
         if (p->kind == PROC_PG && pair != 0 && p->pair != pair) {
             return false;
         }
-        pair = p->kind == PROC_PG ? p->pair : pair;
+        if (p->kind == PROC_PG) {
+            pair = p->pair;
+        }
     }
     return pair != 0;
 }

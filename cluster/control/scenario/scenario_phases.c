@@ -8,48 +8,50 @@
 
 static int64_t now_us(const struct scenario_phases *p)
 {
-    return p->stage.ways->now_us(p->stage.ways->context);
+    return p->state.ops->now_us(p->state.ops->context);
 }
 
 static void note_step(struct scenario_phases *p, const struct scenario_step *step, int code)
 {
-    bool came = code == OUTCOME_DONE;
+    bool succeeded = code == OUTCOME_DONE;
     double at = (double)(now_us(p) - p->began_us) / 1e6;
     if (!p->quiet) {
-        const char *more = came ? p->stage.said : p->stage.why;
-        outcome_progress("%6.1f s  %-4s  %s%s%s", at, came ? "ok" : "FAIL", step->text,
+        const char *more = succeeded ? p->state.detail : p->state.why;
+        outcome_progress("%6.1f s  %-4s  %s%s%s", at, succeeded ? "ok" : "FAIL", step->text,
                          more[0] != '\0' ? ": " : "", more);
     }
-    if (!came) {
+
+    if (!succeeded) {
         char observed[SCENARIO_TEXT_LEN + SCENE_WHY_LEN];
-        int64_t ms = duration_to_ms(scenario_step_within(step, &p->stage.cluster->topology));
+        int64_t ms = duration_to_ms(scenario_step_within(step, &p->state.cluster->topology));
         if (code == OUTCOME_TIMEOUT) {
             snprintf(observed, sizeof observed, "not within %.3g s: %s", (double)ms / 1000,
-                     p->stage.why);
+                     p->state.why);
         } else {
-            snprintf(observed, sizeof observed, "it cannot be done: %s", p->stage.why);
+            snprintf(observed, sizeof observed, "it cannot be done: %s", p->state.why);
         }
         json_array_append_new(p->failed, json_pack("{s:o, s:o}", "title", json_text_of(step->text),
                                                    "observed", json_text_of(observed)));
     }
 }
 
-/* A step, and why it did not come. */
+/* Run a step. An error that it would print becomes the reason for its failure instead. */
 static int run_step(struct scenario_phases *p, const struct scenario_step *step)
 {
-    char said[SCENE_WHY_LEN] = "";
-    outcome_keep(said, sizeof said);
-    int code = scenario_step_run(&p->stage, step);
+    char error[SCENE_WHY_LEN] = "";
+    outcome_keep(error, sizeof error);
+    int code = scenario_step_run(&p->state, step);
     outcome_keep(NULL, 0);
-    if (p->stage.why[0] == '\0') {
-        snprintf(p->stage.why, sizeof p->stage.why, "%s", said);
+
+    if (p->state.why[0] == '\0') {
+        snprintf(p->state.why, sizeof p->state.why, "%s", error);
     }
     return code;
 }
 
 static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n);
 
-/* One process goes and is back, and all is as before. */
+/* Break one process, heal it, and wait until the cluster has recovered. */
 static int restart_one(struct scenario_phases *p, const struct scenario_step *all, const char *name)
 {
     struct scenario_step steps[] = {
@@ -62,6 +64,7 @@ static int restart_one(struct scenario_phases *p, const struct scenario_step *al
         {.step = SCENARIO_ROUTED, .text = "calls are routed"},
     };
     const uint32_t n = sizeof steps / sizeof steps[0];
+
     for (uint32_t i = 0; i < n; i++) {
         snprintf(steps[i].within, sizeof steps[i].within, "%s", all->within);
     }
@@ -71,7 +74,7 @@ static int restart_one(struct scenario_phases *p, const struct scenario_step *al
 
 static int restart_all(struct scenario_phases *p, const struct scenario_step *step)
 {
-    const struct topology *t = &p->stage.cluster->topology;
+    const struct topology *t = &p->state.cluster->topology;
     int code = OUTCOME_DONE;
     for (uint32_t i = 0; i < t->procs_n && code == OUTCOME_DONE && !p->unjudged; i++) {
         enum proc_kind kind = t->procs[i].kind;
@@ -82,14 +85,15 @@ static int restart_all(struct scenario_phases *p, const struct scenario_step *st
     return code;
 }
 
-/* One phase. Steps that do not come in time are noted, and the run goes on: what follows tells how
- * bad it is. Behind one that cannot be done there is nothing to be judged. */
+/* Run the steps of one phase. A step that times out is noted and the run continues, so that later
+ * steps show how serious it is. A step that is impossible ends the run unjudged. */
 static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
-        if (p->stage.ways->interrupted(p->stage.ways->context)) {
+        if (p->state.ops->interrupted(p->state.ops->context)) {
             return OUTCOME_INTERRUPTED;
         }
+
         if (steps[i].step == SCENARIO_RESTART) {
             int code = restart_all(p, &steps[i]);
             if (code != OUTCOME_DONE || p->unjudged) {
@@ -97,14 +101,16 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
             }
             continue;
         }
+
         int code = run_step(p, &steps[i]);
-        if (code != OUTCOME_DONE && p->stage.ways->interrupted(p->stage.ways->context)) {
+        if (code != OUTCOME_DONE && p->state.ops->interrupted(p->state.ops->context)) {
             return OUTCOME_INTERRUPTED;
         }
+
         note_step(p, &steps[i], code);
         if (code != OUTCOME_DONE && code != OUTCOME_TIMEOUT) {
             p->unjudged = true;
-            return scenario_break_undo(&p->stage, &(struct scenario_step){.step = SCENARIO_HEAL});
+            return scenario_break_undo(&p->state, &(struct scenario_step){.step = SCENARIO_HEAL});
         }
         if (steps[i].step == SCENARIO_QUIET && code == OUTCOME_DONE) {
             p->delivered_us = now_us(p);
@@ -117,10 +123,12 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
                         const struct scenario_trigger *trigger)
 {
     p->failed = json_array();
-    p->stage.trigger = trigger;
-    p->stage.scenario = s;
+    p->state.trigger = trigger;
+    p->state.scenario = s;
+
     int code = run_steps(p, s->given, s->given_count);
     p->unjudged = json_array_size(p->failed) > 0;
+
     const struct {
         const struct scenario_step *steps;
         uint32_t n;
@@ -132,10 +140,10 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
     return code;
 }
 
-json_t *scenario_phases_told(const struct scenario_phases *p, json_t *at_most_or_null)
+json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null)
 {
-    const struct scenario_step_stage *st = &p->stage;
-    return json_pack("{s:b, s:O, s:O*, s:o*}", "unjudged", p->unjudged ? 1 : 0, "missed", p->failed,
+    const struct scenario_step_state *st = &p->state;
+    return json_pack("{s:b, s:O, s:O*, s:o*}", "unjudged", (int)p->unjudged, "missed", p->failed,
                      "at_most", at_most_or_null, "left_out",
                      st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n)
                                         : NULL);
@@ -144,26 +152,30 @@ json_t *scenario_phases_told(const struct scenario_phases *p, json_t *at_most_or
 int scenario_phases_keep(const struct scenario_phases *p, const char *run_folder)
 {
     char path[SCENARIO_PATH_LEN];
-    struct scenario played = *p->stage.scenario;
-    char *whole = p->stage.played != NULL ? realpath(run_folder, NULL) : NULL;
+    struct scenario played = *p->state.scenario;
+    char *whole = p->state.played != NULL ? realpath(run_folder, NULL) : NULL;
     if (whole == NULL) {
         return OUTCOME_DONE;
     }
+
     played.site = (struct scenario_site){.nodes = 0};
-    played.faults = p->stage.played;
-    played.faults_count = p->stage.played_n;
+    played.faults = p->state.played;
+    played.faults_count = p->state.played_n;
     snprintf(played.topology, sizeof played.topology, "%s/" SCENARIO_PLAYED_ON, whole);
+
     snprintf(path, sizeof path, "%s/topology.yaml", run_folder);
-    int code = judge_copy(path, played.topology); /* a name that no file of the user's has */
+    int code = judge_copy(path, played.topology); /* its name cannot clash with a user's file */
     snprintf(path, sizeof path, "%s/" SCENARIO_PLAYED, run_folder);
     free(whole);
-    return code == OUTCOME_DONE ? scenario_save(&played, path) : code;
+
+    TRY(code);
+    return scenario_save(&played, path);
 }
 
 void scenario_phases_free(struct scenario_phases *p)
 {
     json_decref(p->failed);
     p->failed = NULL;
-    free(p->stage.played);
-    p->stage.played = NULL;
+    free(p->state.played);
+    p->state.played = NULL;
 }

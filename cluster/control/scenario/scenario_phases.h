@@ -1,5 +1,5 @@
-/* scenario_phases: given, when, then, finally: the steps of a scenario one after the other, on
- * whichever stage, and what they add to its verdict. */
+/* scenario_phases: runs the steps of a scenario's phases (given, when, then, finally) in order, on
+ * a real or a simulated cluster, and collects what they add to the verdict. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_PHASES_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_PHASES_H
 
@@ -8,7 +8,7 @@
 #include <jansson.h>
 
 struct scenario_phases {
-    struct scenario_step_stage stage; /* filled by the caller, except for target and trigger */
+    struct scenario_step_state state; /* filled by the caller, except for target and trigger */
     int64_t began_us;
     int64_t delivered_us; /* when all calls were over and all records delivered; 0: not seen */
     bool quiet;           /* print nothing about steps that succeed */
@@ -24,7 +24,7 @@ MUST_CHECK int scenario_phases_run(struct scenario_phases *p, const struct scena
                                    const struct scenario_trigger *trigger);
 /* How the steps went, and the bounds on the run's times, for the run file (runfile_rehearsal); a
  * new reference. */
-json_t *scenario_phases_told(const struct scenario_phases *p, json_t *at_most_or_null);
+json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null);
 /* If the scenario played a list of faults, save the list as it was actually played, in a scenario
  * file of the run. */
 MUST_CHECK int scenario_phases_keep(const struct scenario_phases *p, const char *run_folder);

@@ -45,10 +45,10 @@ struct run {
     struct operator_desk *desk;
     struct scene scene;
     struct scenario_live live;
-    struct scenario_step_ways ways;
+    struct scenario_step_ops ops;
     struct scenario_phases phases;
-    int64_t began_us, until_us; /* of what is judged */
-    int lock;                   /* of --here; -1: none */
+    int64_t began_us, until_us; /* the period that is judged */
+    int lock;                   /* descriptor of run.lock, taken for --here; -1: none */
 };
 
 void scenario_run_cluster(int pid, char ret[NAME_LEN])
@@ -61,10 +61,12 @@ bool scenario_run_has_disks(void)
     return geteuid() == 0 && access("/dev/fuse", W_OK) == 0 && network_permitted() == ERR_OK;
 }
 
-/* A power cut in a namespace loses nothing without them. */
+/* Whether the servers need disks of their own: for a disk fault, or, where possible, for a power
+ * cut in a namespace, which would otherwise lose no unsynced data. */
 static bool wants_disks(const struct scenario_run_options *o)
 {
-    bool disk = false, power = false;
+    bool disk = false;
+    bool power = false;
     for (uint32_t i = 0; i < o->scenario->faults_count; i++) {
         disk = disk || fault_row(o->scenario->faults[i].fault)->place == FAULT_PLACE_DISKS;
         power = power || o->scenario->faults[i].fault == FAULT_POWER;
@@ -94,24 +96,16 @@ static int take_lock(struct run *r)
 
 static int start_here(struct run *r)
 {
-    int code = workdir_cluster(r->options->cluster, &r->cluster);
-    if (code == OUTCOME_DONE) {
-        code = take_lock(r);
-    }
-    if (code == OUTCOME_DONE) {
-        /* The verdict needs the call records, so do not play a whole run in vain. */
-        code = faults_check_readable(&r->cluster, design_kind(&r->cluster.topology, PROC_ICM));
-    }
-    if (code == OUTCOME_DONE) {
-        code = operator_open(&r->cluster, &r->desk);
-    }
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(workdir_cluster(r->options->cluster, &r->cluster));
+    TRY(take_lock(r)); /* scenario_run releases the lock and the desk */
+
+    /* The verdict needs the call records, so do not play a whole run in vain. */
+    TRY(faults_check_readable(&r->cluster, design_kind(&r->cluster.topology, PROC_ICM)));
+    TRY(operator_open(&r->cluster, &r->desk));
 
     struct topology *now = memory_new(1, sizeof *now);
     membership_topology(r->desk, &r->cluster, now);
-    code = scenario_suits(r->options->scenario, now);
+    const int code = scenario_suits(r->options->scenario, now);
     free(now);
     return code;
 }
@@ -144,17 +138,17 @@ static int start(struct run *r)
     if (o->here) {
         return start_here(r);
     }
+
     char name[NAME_LEN];
     char instead[ADVICE_MAX] = "rehome sim --seeds 1 --scenario";
     scenario_run_cluster((int)getpid(), name);
     if (o->word != NULL) {
         (void)advice_add(instead, sizeof instead, o->word);
     }
-    int code = o->topology != NULL ? scenario_suits_file(o->scenario, o->topology) : OUTCOME_DONE;
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
-    if (o->topology == NULL && scenario_has_site(o->scenario)) {
+
+    if (o->topology != NULL) {
+        TRY(scenario_suits_file(o->scenario, o->topology));
+    } else if (scenario_has_site(o->scenario)) {
         TRY(write_site(r));
     }
 
@@ -170,19 +164,21 @@ static int start(struct run *r)
     up.change.profile = o->profile;
     up.change.seed = o->seed;
     up.change.seed_set = o->seed_set;
-    code = cluster_run_up(r->workdir, &up, &r->cluster);
-    return code == OUTCOME_DONE ? operator_open(&r->cluster, &r->desk) : code;
+
+    TRY(cluster_run_up(r->workdir, &up, &r->cluster));
+    return operator_open(&r->cluster, &r->desk);
 }
 
-/* The recorder is a client of the registry, too. Without it the run goes on; the verdict says that
- * nobody looked anything up. */
-static void look_up(struct run *r, uint32_t per_s)
+/* Order the recorders to make `per_s` registry lookups a second, for REG-3. If a recorder does not
+ * answer, the run continues, and the verdict reports that there were no lookups. */
+static void set_lookups(struct run *r, uint32_t per_s)
 {
     const struct topology *t = &r->cluster.topology;
     struct msg *m = memory_new(1, sizeof *m);
     m->kind = MSG_OP_COMMAND;
     m->op_command.verb = OP_VERB_LOOKUPS;
     m->op_command.value = per_s;
+
     for (uint32_t i = 0; i < t->procs_n; i++) {
         struct proc_id id = {(uint16_t)(i + 1)};
         if (t->procs[i].kind == PROC_RECORDER &&
@@ -193,17 +189,20 @@ static void look_up(struct run *r, uint32_t per_s)
     free(m);
 }
 
-/* In a cluster that was up, there is traffic, or none, as somebody wanted it; the scenario is
- * played under that of the topology, stops it before its end, and leaves it on. */
-static int let_call(struct run *r)
+/* With --here the user may have switched the traffic off. A scenario needs the topology's traffic
+ * and stops it near its end, so the traffic is switched on before and after the steps. */
+static int start_traffic(struct run *r)
 {
-    return r->options->here ? call_traffic_set(r->desk, &r->cluster, true) : OUTCOME_DONE;
+    if (!r->options->here) {
+        return OUTCOME_DONE;
+    }
+    return call_traffic_set(r->desk, &r->cluster, true);
 }
 
 static int run_phases(struct run *r)
 {
-    r->ways = scenario_live(&r->live);
-    r->phases.stage = (struct scenario_step_stage){.ways = &r->ways,
+    r->ops = scenario_live(&r->live);
+    r->phases.state = (struct scenario_step_state){.ops = &r->ops,
                                                    .cluster = &r->cluster,
                                                    .desk = r->desk,
                                                    .scene = &r->scene,
@@ -211,17 +210,19 @@ static int run_phases(struct run *r)
     r->phases.quiet = r->options->quiet;
     r->phases.began_us = r->began_us;
     r->live = (struct scenario_live){.cluster = &r->cluster, .desk = r->desk};
-    int code = let_call(r);
+
+    int code = start_traffic(r);
     if (code == OUTCOME_DONE) {
         code = scenario_phases_run(&r->phases, r->options->scenario, r->options->trigger);
     }
-    if (r->phases.stage.narrate != NULL) {
-        narrate_end(r->phases.stage.narrate);
+
+    if (r->phases.state.narrate != NULL) {
+        narrate_end(r->phases.state.narrate);
     }
     return code;
 }
 
-/* The verdict is copied last and removed first, so a folder that has one is whole. */
+/* The verdict is copied last and removed first, so a folder that has a verdict is complete. */
 static const char *const results[] = {RUNFILE_NAME, RECORDING_REPORT, RECORDING_VERDICT};
 #define RESULTS_N (sizeof results / sizeof results[0])
 
@@ -234,7 +235,7 @@ void scenario_run_withdraw(const char *folder)
     }
 }
 
-/* If the run has no such file, that of an earlier run is removed. */
+/* Copy one file of a run. If the run has no such file, remove the copy from an earlier run. */
 static int copy_one(const char *run_folder, const char *to_folder, const char *name)
 {
     char from[PATH_MAX], to[PATH_MAX];
@@ -251,20 +252,20 @@ static int copy_one(const char *run_folder, const char *to_folder, const char *n
 int scenario_run_copy(const char *run_folder, const char *to_folder, json_t *verdict)
 {
     static const char *const inputs[] = {SCENARIO_PLAYED, SCENARIO_PLAYED_ON};
-    int code = workdir_make_output(to_folder);
-    for (size_t i = 0; i < sizeof inputs / sizeof inputs[0] && code == OUTCOME_DONE; i++) {
-        code = copy_one(run_folder, to_folder, inputs[i]);
+    TRY(workdir_make_output(to_folder));
+    for (size_t i = 0; i < sizeof inputs / sizeof inputs[0]; i++) {
+        TRY(copy_one(run_folder, to_folder, inputs[i]));
     }
-    for (size_t i = 0; i < RESULTS_N && code == OUTCOME_DONE; i++) {
-        code = copy_one(run_folder, to_folder, results[i]);
+    for (size_t i = 0; i < RESULTS_N; i++) {
+        TRY(copy_one(run_folder, to_folder, results[i]));
     }
 
     char path[PATH_MAX], whole[PATH_MAX];
     snprintf(path, sizeof path, "%s/" RECORDING_REPORT, to_folder);
-    if (code == OUTCOME_DONE && realpath(path, whole) != NULL) {
+    if (realpath(path, whole) != NULL) {
         json_object_set_new(verdict, "report", json_text_of(whole));
     }
-    return code;
+    return OUTCOME_DONE;
 }
 
 int scenario_run_stop_fleets(const struct cluster *c)
@@ -280,7 +281,7 @@ int scenario_run_stop_fleets(const struct cluster *c)
     return OUTCOME_DONE;
 }
 
-/* Nothing that comes after this is judged. */
+/* End the period that is judged. */
 static int end(struct run *r)
 {
     if (!r->options->here) {
@@ -288,12 +289,12 @@ static int end(struct run *r)
         return scenario_run_stop_fleets(&r->cluster);
     }
 
-    /* After a `down` and an `up`, the steps would be judged against another life. */
+    /* Fail if the cluster was taken down and up meanwhile: its events are not those of the steps. */
     r->until_us = judge_until(&r->cluster);
     return workdir_same_life(&r->cluster);
 }
 
-/* What the file calls the site: the cluster of a run has a name of its own. */
+/* The site's name in the topology file, or NULL. The cluster of a run is named run-PID instead. */
 static const char *site_of(const struct run *r)
 {
     static struct topology as_written;
@@ -308,7 +309,7 @@ static const char *site_of(const struct run *r)
 static int judge(struct run *r, json_t **ret_verdict)
 {
     char path[WORKDIR_PATH_MAX + 32];
-    json_t *steps = scenario_phases_told(&r->phases, r->options->at_most);
+    json_t *steps = scenario_phases_json(&r->phases, r->options->at_most);
     const struct runfile_rehearsal rehearsal = {
         .scenario = r->options->scenario->name,
         .title = r->options->scenario->title,
@@ -319,11 +320,11 @@ static int judge(struct run *r, json_t **ret_verdict)
         .seed = r->options->word == NULL ? r->options->seed : r->cluster.topology.traffic.seed,
         .from_us = r->options->here ? r->began_us : 0,
         .delivered_us = r->phases.delivered_us};
+
     int code = judge_recording(&r->cluster, r->folder, &rehearsal, r->until_us, ret_verdict);
     json_decref(steps);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(code);
+
     json_object_set_new(*ret_verdict, "trigger", json_string(r->options->trigger->name));
     json_object_set_new(*ret_verdict, "topology", json_text_of(topology_of(r)));
     json_object_set_new(*ret_verdict, "duration_ms",
@@ -332,11 +333,58 @@ static int judge(struct run *r, json_t **ret_verdict)
     if (json_dump_file(*ret_verdict, path, JSON_INDENT(1)) != 0) {
         return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", path, strerror(errno));
     }
-    code = scenario_phases_keep(&r->phases, r->folder);
-    if (code == OUTCOME_DONE && r->options->report_folder != NULL) {
-        code = scenario_run_copy(r->folder, r->options->report_folder, *ret_verdict);
+
+    TRY(scenario_phases_keep(&r->phases, r->folder));
+    if (r->options->report_folder != NULL) {
+        TRY(scenario_run_copy(r->folder, r->options->report_folder, *ret_verdict));
     }
-    return code == OUTCOME_DONE ? judge_outcome(*ret_verdict) : code;
+    return judge_outcome(*ret_verdict);
+}
+
+/* Run the steps, with registry lookups in the background, and end the period that is judged. */
+static int play(struct run *r)
+{
+    set_lookups(r, scenario_lookups(r->options->scenario));
+    const int code = run_phases(r);
+    if (code == OUTCOME_INTERRUPTED) {
+        tick_forget_interrupt();
+    }
+    if (code == OUTCOME_DONE || r->options->here) {
+        set_lookups(r, 0);
+    }
+
+    TRY(code);
+    return end(r);
+}
+
+static void print_interrupted(bool here)
+{
+    if (here) {
+        (void)outcome_error(OUTCOME_INTERRUPTED, "rehome faults    rehome heal",
+                            "interrupted; the faults are left in place");
+    } else {
+        (void)outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted; the cluster is taken down");
+    }
+}
+
+/* Take a private cluster down and free the run. Returns the error of taking it down, if any. */
+static int clean_up(struct run *r)
+{
+    operator_close(&r->desk);
+    tail_free(&r->live.tail);
+    narrate_free(&r->phases.state.narrate);
+
+    int code = OUTCOME_DONE;
+    if (!r->options->here && r->cluster.name[0] != '\0' && access(r->cluster.folder, F_OK) == 0) {
+        code = cluster_run_down(&r->cluster, true);
+    }
+
+    if (r->lock >= 0) {
+        close(r->lock);
+    }
+    scenario_phases_free(&r->phases);
+    free(r);
+    return code;
 }
 
 int scenario_run(const struct workdir *h, const struct scenario_run_options *options,
@@ -348,52 +396,34 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
     r->lock = -1;
     r->began_us = tick_now_us();
     tick_catch_interrupts();
+
     int code = run_folder_make(h, options->scenario->name, r->folder);
-    code = code == OUTCOME_DONE ? start(r) : code;
-    bool started = code == OUTCOME_DONE;
+    if (code == OUTCOME_DONE) {
+        code = start(r);
+    }
+
     int calls = OUTCOME_DONE;
-    if (started) {
-        look_up(r, scenario_lookups(options->scenario));
-        code = run_phases(r);
-        if (code == OUTCOME_INTERRUPTED) {
-            tick_forget_interrupt();
-        }
-        if (code == OUTCOME_DONE || options->here) {
-            look_up(r, 0);
-        }
+    if (code == OUTCOME_DONE) {
+        code = play(r);
+        calls = start_traffic(r); /* also after an error */
     }
-    if (started && code == OUTCOME_DONE) {
-        code = end(r);
-    }
-    if (started) {
-        calls = let_call(r); /* however it ended */
-    }
-    bool recorded = started && code == OUTCOME_DONE;
+
+    const bool recorded = code == OUTCOME_DONE;
     if (recorded) {
         code = judge(r, ret_verdict);
-        code = code == OUTCOME_DONE ? calls : code;
+        if (code == OUTCOME_DONE) {
+            code = calls;
+        }
     } else if (code == OUTCOME_INTERRUPTED) {
-        (void)(options->here ? outcome_error(OUTCOME_INTERRUPTED, "rehome faults    rehome heal",
-                                             "interrupted; the faults are left in place")
-                             : outcome_error(OUTCOME_INTERRUPTED, NULL,
-                                             "interrupted; the cluster is taken down"));
+        print_interrupted(options->here);
     }
+
     if (*ret_verdict != NULL) {
         run_folder_point(h, r->folder);
     } else if (!recorded) {
-        workdir_remove(r->folder); /* a run that did not come to its end is none */
+        workdir_remove(r->folder); /* an unfinished run is not kept */
     }
-    operator_close(&r->desk);
-    tail_free(&r->live.tail);
-    narrate_free(&r->phases.stage.narrate);
-    if (!options->here && r->cluster.name[0] != '\0' && access(r->cluster.folder, F_OK) == 0) {
-        int down = cluster_run_down(&r->cluster, true);
-        code = down != OUTCOME_DONE ? down : code;
-    }
-    if (r->lock >= 0) {
-        close(r->lock);
-    }
-    scenario_phases_free(&r->phases);
-    free(r);
-    return code;
+
+    const int down = clean_up(r);
+    return down != OUTCOME_DONE ? down : code;
 }

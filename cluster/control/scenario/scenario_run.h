@@ -1,4 +1,5 @@
-/* scenario_run: run one scenario: a cluster of its own, its steps, the verdict, and down again. */
+/* scenario_run: runs one scenario on real processes: starts a cluster, runs the steps, judges the
+ * run, and takes the cluster down. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_RUN_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_RUN_H
 
@@ -9,7 +10,7 @@
 
 struct scenario_run_options {
     const struct scenario *scenario;
-    const char *word; /* the name it was requested by; NULL: it was drawn */
+    const char *word; /* the scenario's name on the command line; NULL: chaos drew it */
     const struct scenario_trigger *trigger;
     const char *topology; /* NULL: the scenario's */
     const char *backend;  /* NULL: local */
@@ -18,8 +19,8 @@ struct scenario_run_options {
     uint64_t seed;
     bool seed_set;
     const char *report_folder; /* NULL: only the run's folder */
-    const char *cluster;       /* of --here */
-    bool here;                 /* in the cluster that is up */
+    const char *cluster;       /* the cluster's name, for --here */
+    bool here;                 /* use a cluster that is already up */
     json_t *at_most;           /* bounds on its timings; may be NULL */
     bool quiet;
 };
@@ -28,8 +29,8 @@ struct scenario_run_options {
 void scenario_run_cluster(int pid, char ret[NAME_LEN]);
 /* Whether this user can give servers their own disks on this machine. */
 bool scenario_run_has_disks(void);
-/* Stop the fleets before the run is judged: legs whose wrap-up or media they still wait for are
- * written when they end gracefully. Nothing else changes any more. */
+/* Stop the fleets before the run is judged. On a graceful exit a fleet logs the call legs that
+ * still wait for wrap-up or media. */
 MUST_CHECK int scenario_run_stop_fleets(const struct cluster *c);
 /* Copy a run to another folder, which is made, and let the verdict name the report there. Prints
  * any error. */

@@ -38,6 +38,7 @@ int scenario_show_list(const struct scenario_all *all, bool json)
         table_json(json_pack("{s:i, s:o}", "schema", 1, "scenarios", list));
         return scenario_refused(all);
     }
+
     struct table *table = table_new(columns);
     for (uint32_t i = 0; i < all->n; i++) {
         const struct scenario *s = all->at[i];
@@ -47,6 +48,7 @@ int scenario_show_list(const struct scenario_all *all, bool json)
             snprintf(triggers + used, sizeof triggers - used, "%s%s", k > 0 ? ", " : "",
                      s->triggers[k].name);
         }
+
         table_row(table);
         table_cell(table, "%u", s->number);
         table_cell(table, "%s", s->name);
@@ -76,7 +78,7 @@ static json_t *row_json(const char *test, const char *action, const char *expect
                      json_text_of(result));
 }
 
-/* What is done to the cluster, in the words of the file. */
+/* Join the texts of the `when` steps, which say what is done to the cluster. */
 static void write_action(const struct scenario *s, char *ret, size_t size)
 {
     size_t n = 0;
@@ -89,15 +91,16 @@ static void write_action(const struct scenario *s, char *ret, size_t size)
 static const char *judge_meaning(const struct promise *p)
 {
     const struct promise_judge *judge = promise_judge(p->judge);
-    return judge != NULL ? judge->meaning : p->text; /* an invariant */
+    return judge != NULL ? judge->meaning : p->text; /* NULL: the promise names an invariant */
 }
 
-/* The plan of a test: that of the file, else what it promises. */
+/* The rows of the test plan: the file's `table`, or without one, a row for each promise. */
 static json_t *table_rows(const struct scenario *s)
 {
     char action[ACTION_LEN];
     json_t *rows = json_array();
     write_action(s, action, sizeof action);
+
     for (uint32_t i = 0; i < s->table_count; i++) {
         const struct scenario_row *row = &s->table[i];
         json_array_append_new(rows, row_json(row->test, row->action, row->expected, row->result));
@@ -116,6 +119,7 @@ static int show_json(const struct scenario *s)
         json_array_append_new(triggers, json_pack("{s:s, s:s}", "name", s->triggers[i].name, "text",
                                                   s->triggers[i].text));
     }
+
     table_json(json_pack(
         "{s:i, s:s, s:i, s:s, s:o, s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o}", "schema", 1, "name",
         s->name, "number", (int)s->number, "title", s->title, "backends", backends_json(s),
@@ -126,7 +130,7 @@ static int show_json(const struct scenario *s)
     return OUTCOME_DONE;
 }
 
-/* A sentence right of what stands up to column `at`. */
+/* Print text that starts at column `at` and wraps to that column. */
 __attribute__((format(printf, 2, 3))) static void beside(int at, const char *format, ...)
 {
     char text[2 * SCENARIO_TEXT_LEN];
@@ -157,18 +161,20 @@ static void show_promise(const struct promise *p)
     const char *const parts[][2] = {{"when ", when != NULL ? when->meaning : ""},
                                     {"at most ", p->at_most},
                                     {"at least ", p->at_least}};
+
     for (size_t i = 0, n = 0; i < sizeof parts / sizeof parts[0]; i++) {
         if (parts[i][1][0] != '\0') {
             n += (size_t)snprintf(more + n, sizeof more - n, "%s%s%s", n > 0 ? ", " : " (",
                                   parts[i][0], parts[i][1]);
         }
     }
+
     size_t n = strlen(more);
     snprintf(more + n, sizeof more - n, "%s", n > 0 ? ")" : "");
     show_check(p->id, p->text, more);
 }
 
-/* What the table names besides the promises, each check once. */
+/* Print each check that the table names and that is not one of the promises, once. */
 static void show_others(const struct scenario *s)
 {
     char id[CHECK_ID_LEN], shown[SHOWN_MAX][CHECK_ID_LEN];
@@ -176,6 +182,7 @@ static void show_others(const struct scenario *s)
     for (uint32_t i = 0; i < s->promises_count; i++) {
         memcpy(shown[n++], s->promises[i].id, CHECK_ID_LEN);
     }
+
     for (uint32_t i = 0; i < s->table_count; i++) {
         for (const char *at = s->table[i].result; scenario_checks_next(&at, id);) {
             const char *text = scenario_checks_find(s, id, NULL);
@@ -212,19 +219,23 @@ int scenario_show(const struct scenario *s, bool json)
     if (json) {
         return show_json(s);
     }
+
     printf("%u  %s\n", s->number, s->name);
     beside(0, "%s", s->title);
     putchar('\n');
+
     for (uint32_t i = 0; i < s->triggers_count; i++) {
         beside(printf("--trigger %-12s ", s->triggers[i].name), "%s%s", s->triggers[i].text,
                i == 0 ? " (default)" : "");
     }
     putchar('\n');
+
     show_steps("given", s->given, s->given_count);
     show_steps("when", s->when, s->when_count);
     show_steps("then", s->then, s->then_count);
     show_steps("finally", s->finally, s->finally_count);
     putchar('\n');
+
     if (s->table_count > 0) {
         show_table(s);
     }

@@ -8,7 +8,7 @@
 
 /* Print the playable scenarios, then any refused files (OUTCOME_CONFIG). */
 MUST_CHECK int scenario_show_list(const struct scenario_all *all, bool json);
-/* Its steps, its table, and what the checks of the table say. */
+/* Print a scenario's steps, its table, and the text of each check that the table names. */
 MUST_CHECK int scenario_show(const struct scenario *s, bool json);
 
 #endif

@@ -7,6 +7,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/sim/sim_world.h"
+#include "node/base/proc_set.h"
 #include "node/runtime/topology_file.h"
 
 #include <stdio.h>
@@ -14,31 +15,31 @@
 #include <string.h>
 
 #define SURVEY_MS 500
-#define STEP_US   1000 /* how finely time passes while an answer is waited for */
-#define DELAY_MIN 60   /* us, of the network */
+#define STEP_US   1000 /* virtual time advances in such steps while a query waits for answers */
+#define DELAY_MIN 60   /* network delay, in microseconds */
 #define DELAY_MAX 300
 #define BEGIN_US  1000
 
-struct stage {
+struct simulation {
     const struct scenario_sim_options *options;
     struct cluster cluster; /* its topology only */
     struct sim_world *world;
     struct operator_desk *desk;
     struct scene scene;
-    struct operator_ask *all; /* one for each process, for a survey: an answer is large */
-    struct scenario_step_ways ways;
+    struct operator_ask *all; /* a survey's queries, one a process; too large for the stack */
+    struct scenario_step_ops ops;
     struct scenario_phases phases;
-    /* What is being asked at the moment. */
+    /* The queries that are in progress. */
     struct operator_ask *asks;
     uint32_t asks_n;
-    size_t heard; /* events */
+    size_t events_read;
 };
 
-/* -- Questions. -- */
+/* -- Operator queries. -- */
 
 static void on_answer(void *context, struct proc_id from, const struct msg *msg)
 {
-    struct stage *s = context;
+    struct simulation *s = context;
     for (uint32_t i = 0; i < s->asks_n; i++) {
         struct operator_ask *a = &s->asks[i];
         if (a->err == ERR_STATE && operator_fits(a, from, msg)) {
@@ -49,7 +50,7 @@ static void on_answer(void *context, struct proc_id from, const struct msg *msg)
     }
 }
 
-static bool all_settled(const struct stage *s)
+static bool all_settled(const struct simulation *s)
 {
     for (uint32_t i = 0; i < s->asks_n; i++) {
         if (s->asks[i].err == ERR_STATE) {
@@ -61,10 +62,11 @@ static bool all_settled(const struct stage *s)
 
 static void ask(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout_ms)
 {
-    struct stage *s = context;
+    struct simulation *s = context;
     int64_t until = sim_world_now(s->world) + (int64_t)timeout_ms * 1000;
     s->asks = asks;
     s->asks_n = n;
+
     for (uint32_t i = 0; i < n; i++) {
         struct sim_proc *p = sim_world_proc(s->world, asks[i].to);
         if (p == NULL || !sim_proc_alive(p)) {
@@ -85,23 +87,23 @@ static void ask(void *context, struct operator_ask *asks, uint32_t n, uint32_t t
     s->asks_n = 0;
 }
 
-/* -- What the steps need. -- */
+/* -- The operations of scenario_step_ops. -- */
 
 static int64_t now_us(void *context)
 {
-    const struct stage *s = context;
+    const struct simulation *s = context;
     return sim_world_now(s->world);
 }
 
 static void pass_ms(void *context, uint32_t ms)
 {
-    struct stage *s = context;
+    struct simulation *s = context;
     sim_world_run(s->world, sim_world_now(s->world) + (int64_t)ms * 1000);
 }
 
 static void pass_until(void *context, int64_t at_us)
 {
-    struct stage *s = context;
+    struct simulation *s = context;
     sim_world_reach(s->world, at_us);
 }
 
@@ -113,7 +115,7 @@ static bool interrupted(void *context)
 
 static void survey(void *context, struct scene *ret)
 {
-    struct stage *s = context;
+    struct simulation *s = context;
     const struct topology *t = &s->cluster.topology;
     struct operator_ask *asks = s->all;
     uint32_t n = 0;
@@ -143,16 +145,6 @@ static void survey(void *context, struct scene *ret)
     scene_sum_up(t, ret);
 }
 
-/* The first of a side: a fault has one target, and may have others in its group. */
-static struct proc_id first_of(uint64_t side)
-{
-    struct proc_id id = {0};
-    while ((side >> id.v & 1) == 0) {
-        id.v++;
-    }
-    return id;
-}
-
 static enum fault_kind kind_of(const struct scenario_fault *f)
 {
     if (!proc_id_some(f->target) && f->how != FAULT_SLOW) {
@@ -164,24 +156,24 @@ static enum fault_kind kind_of(const struct scenario_fault *f)
 static struct sim_fault fault_of(const struct scenario_fault *f)
 {
     const struct dose *d = &f->dose;
-    return (struct sim_fault){.kind = kind_of(f),
-                              .until_us = f->until_us,
-                              .target = proc_id_some(f->target) ? f->target : first_of(f->cut.from),
-                              .service = f->service,
-                              .group = f->cut.from,
-                              .others = f->cut.to,
-                              .reject = f->cut.reject,
-                              .private = f->cut.net == CUT_PRIVATE,
-                              /* A fault has at most one of these three. */
-                              .amount = dose_value(d, DOSE_LATENCY) + dose_value(d, DOSE_SKEW) +
-                                        dose_value(d, DOSE_CPU),
-                              .jitter_us = dose_value(d, DOSE_JITTER),
-                              .loss_ppm = (int32_t)(dose_value(d, DOSE_LOSS) * 1000000 / DOSE_ALL)};
+    return (struct sim_fault){
+        .kind = kind_of(f),
+        .until_us = f->until_us,
+        .target = proc_id_some(f->target) ? f->target : proc_set_first(f->cut.from),
+        .service = f->service,
+        .group = f->cut.from,
+        .others = f->cut.to,
+        .reject = f->cut.reject,
+        .private = f->cut.net == CUT_PRIVATE,
+        /* A fault has at most one of these three. */
+        .amount = dose_value(d, DOSE_LATENCY) + dose_value(d, DOSE_SKEW) + dose_value(d, DOSE_CPU),
+        .jitter_us = dose_value(d, DOSE_JITTER),
+        .loss_ppm = (int32_t)(dose_value(d, DOSE_LOSS) * 1000000 / DOSE_ALL)};
 }
 
 static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
 {
-    struct stage *s = context;
+    struct simulation *s = context;
     struct sim_fault fault = fault_of(f);
     *ret_t0_us = sim_world_now(s->world);
     if (sim_world_break(s->world, &fault)) {
@@ -192,24 +184,24 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
 
 static int undo(void *context, const struct scenario_fault *f)
 {
-    struct stage *s = context;
+    struct simulation *s = context;
     struct sim_fault fault = fault_of(f);
     sim_world_mend(s->world, &fault);
     return OUTCOME_DONE;
 }
 
-static void hear(void *context, tail_event *each, void *each_context)
+static void read_events(void *context, tail_event *each, void *each_context)
 {
-    struct stage *s = context;
+    struct simulation *s = context;
     const struct sim_history *r = sim_world_recording(s->world);
-    for (; s->heard < r->events_n; s->heard++) {
-        each(each_context, &r->events[s->heard], "");
+    for (; s->events_read < r->events_n; s->events_read++) {
+        each(each_context, &r->events[s->events_read], "");
     }
 }
 
 /* -- The run. -- */
 
-static int load(struct stage *s)
+static int load(struct simulation *s)
 {
     const struct scenario_sim_options *o = s->options;
     if (o->topology == NULL && scenario_has_site(o->scenario)) {
@@ -222,16 +214,15 @@ static int load(struct stage *s)
 
     char path[WORKDIR_PATH_MAX];
     struct topology_change change = {.profile = o->profile, .seed = o->seed, .seed_set = true};
-    int code = cluster_run_topology(o->topology != NULL ? o->topology : o->scenario->topology, path,
-                                    sizeof path);
-    if (code == OUTCOME_DONE &&
-        topology_file_prepare(path, &change, stderr, &s->cluster.topology, NULL, NULL) != ERR_OK) {
-        code = OUTCOME_CONFIG;
+    const char *name = o->topology != NULL ? o->topology : o->scenario->topology;
+    TRY(cluster_run_topology(name, path, sizeof path));
+    if (topology_file_prepare(path, &change, stderr, &s->cluster.topology, NULL, NULL) != ERR_OK) {
+        return OUTCOME_CONFIG;
     }
-    return code;
+    return OUTCOME_DONE;
 }
 
-static void add_steps(const struct stage *s, struct sim_outcome *ret)
+static void add_steps(const struct simulation *s, struct sim_outcome *ret)
 {
     size_t i = 0;
     json_t *step = NULL;
@@ -250,10 +241,10 @@ static void add_steps(const struct stage *s, struct sim_outcome *ret)
     }
 }
 
-static int keep(struct stage *s, const struct history *h, json_t **ret_verdict)
+static int keep(struct simulation *s, const struct history *h, json_t **ret_verdict)
 {
     const struct scenario_sim_options *o = s->options;
-    json_t *steps = scenario_phases_told(&s->phases, o->at_most);
+    json_t *steps = scenario_phases_json(&s->phases, o->at_most);
     const struct runfile_rehearsal rehearsal = {.scenario = o->scenario->name,
                                                 .title = o->scenario->title,
                                                 .promises = o->scenario->promises,
@@ -305,7 +296,7 @@ static bool has_failed(const struct sim_outcome *outcome)
     return false;
 }
 
-static int judge(struct stage *s, struct sim_outcome *ret, json_t **ret_verdict)
+static int judge(struct simulation *s, struct sim_outcome *ret, json_t **ret_verdict)
 {
     struct history h;
     struct history_row *rows = NULL;
@@ -313,6 +304,7 @@ static int judge(struct stage *s, struct sim_outcome *ret, json_t **ret_verdict)
     h.delivered_us = s->phases.delivered_us;
     enum err err = history_prepare(&h);
     ASSERT(err == ERR_OK);
+
     ret->results_n = check_run(&h, s->options->scenario->promises,
                                s->options->scenario->promises_count, ret->results, &ret->verdict);
     count(s->world, &h, ret);
@@ -328,18 +320,18 @@ static int judge(struct stage *s, struct sim_outcome *ret, json_t **ret_verdict)
     return code;
 }
 
-static int play(struct stage *s)
+static int play(struct simulation *s)
 {
-    s->ways = (struct scenario_step_ways){.context = s,
-                                          .now_us = now_us,
-                                          .pass_ms = pass_ms,
-                                          .pass_until = pass_until,
-                                          .interrupted = interrupted,
-                                          .survey = survey,
-                                          .make = make,
-                                          .undo = undo,
-                                          .hear = hear};
-    s->phases.stage = (struct scenario_step_stage){.ways = &s->ways,
+    s->ops = (struct scenario_step_ops){.context = s,
+                                        .now_us = now_us,
+                                        .pass_ms = pass_ms,
+                                        .pass_until = pass_until,
+                                        .interrupted = interrupted,
+                                        .survey = survey,
+                                        .make = make,
+                                        .undo = undo,
+                                        .read_events = read_events};
+    s->phases.state = (struct scenario_step_state){.ops = &s->ops,
                                                    .cluster = &s->cluster,
                                                    .desk = s->desk,
                                                    .scene = &s->scene,
@@ -357,7 +349,7 @@ static int play(struct stage *s)
 int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outcome *ret_outcome,
                      json_t **ret_verdict)
 {
-    struct stage *s = memory_new(1, sizeof *s);
+    struct simulation *s = memory_new(1, sizeof *s);
     memset(ret_outcome, 0, sizeof *ret_outcome);
     s->options = options;
 

@@ -8,7 +8,7 @@
 
 #include <jansson.h>
 
-/* What a run came to. */
+/* The results of a run. */
 struct sim_outcome {
     enum verdict verdict;
     size_t results_n;
@@ -24,7 +24,7 @@ struct scenario_sim_options {
     const struct scenario_trigger *trigger;
     const char *topology; /* NULL: the scenario's */
     const char *profile;  /* NULL: the topology's */
-    uint64_t seed;        /* of the world, and of the traffic unless a `site` has its own */
+    uint64_t seed;        /* for the simulator, and for the traffic unless `site` sets one */
     const char *folder;   /* where the run is kept; NULL: nowhere */
     json_t *at_most;      /* bounds on the timings of a run that is kept; may be NULL */
     bool failed_only;     /* the run is kept only if it fails */

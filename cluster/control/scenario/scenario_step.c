@@ -7,6 +7,7 @@
 #include "cluster/control/scenario/scenario_break.h"
 #include "cluster/control/scenario/scenario_write.h"
 #include "cluster/control/terminal/memory.h"
+#include "node/base/minmax.h"
 #include "node/base/number.h"
 #include "node/base/plural.h"
 
@@ -15,19 +16,20 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define POLL_MS    50   /* each look asks every process of the cluster, which has other work */
+#define POLL_MS    50   /* each poll queries every process, so do not poll more often */
 #define LEAD_MS    5000 /* longer than four elections */
-#define SETTLED_MS 1500 /* longer than a node waits before it says its hash */
-/* Phones have this part of their time more, for one that hung up as it ended; how late an idle one
- * was is for the judges. */
+#define SETTLED_MS 1500 /* longer than a node waits before it logs its state hash */
+/* PHONES_HOME waits an extra 1/20 of its time, for a phone that hung up just at the deadline. The
+ * checks judge whether an idle phone was late. */
 #define HANG_UP_PART 20
 
-static int64_t now_us(const struct scenario_step_stage *st)
+static int64_t now_us(const struct scenario_step_state *st)
 {
-    return st->ways->now_us(st->ways->context);
+    return st->ops->now_us(st->ops->context);
 }
 
-__attribute__((format(printf, 2, 3))) static bool missing(struct scenario_step_stage *st,
+/* Record what the step still waits for. Returns false. */
+__attribute__((format(printf, 2, 3))) static bool missing(struct scenario_step_state *st,
                                                           const char *format, ...)
 {
     va_list args;
@@ -37,18 +39,18 @@ __attribute__((format(printf, 2, 3))) static bool missing(struct scenario_step_s
     return false;
 }
 
-static bool is_member(const struct scenario_step_stage *st, uint32_t i)
+static bool is_member(const struct scenario_step_state *st, uint32_t i)
 {
     return members_of(st->scene->members, (struct proc_id){(uint16_t)(i + 1)}) != MEMBERSHIP_SPARE;
 }
 
-static bool homes_of(struct scenario_step_stage *st, struct scene_homes *ret)
+static bool homes_of(struct scenario_step_state *st, struct scene_homes *ret)
 {
     enum err err = survey_homes(st->desk, st->cluster, st->scene, ret);
-    return err == ERR_OK ? true : missing(st, "no node reports where the devices are");
+    return err == ERR_OK || missing(st, "no node reports where the devices are");
 }
 
-static bool is_healthy(struct scenario_step_stage *st)
+static bool is_healthy(struct scenario_step_state *st)
 {
     struct scene_homes homes;
     return homes_of(st, &homes) &&
@@ -59,7 +61,7 @@ struct legs {
     uint32_t up, on_hold, in_setup;
 };
 
-static struct legs count_legs(struct scenario_step_stage *st)
+static struct legs count_legs(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     struct legs legs = {0};
@@ -70,40 +72,40 @@ static struct legs count_legs(struct scenario_step_stage *st)
             survey_calls(st->desk, (struct proc_id){(uint16_t)(i + 1)}, &rows, &n) != ERR_OK) {
             continue;
         }
+
         for (uint32_t k = 0; k < n; k++) {
             enum leg state = (enum leg)rows[k].state;
             bool hold = state == LEG_HOLDING || state == LEG_HELD;
-            legs.on_hold += hold ? 1 : 0;
-            legs.up += hold || state == LEG_CONNECTED ? 1 : 0;
+            legs.on_hold += hold;
+            legs.up += hold || state == LEG_CONNECTED;
             legs.in_setup += state == LEG_DIALING || state == LEG_RINGING ||
-                                     state == LEG_RINGBACK || state == LEG_QUEUED
-                                 ? 1
-                                 : 0;
+                             state == LEG_RINGBACK || state == LEG_QUEUED;
         }
         free(rows);
     }
     return legs;
 }
 
-/* A small site may never have so many calls at once: when the time is up, any will do. */
-static bool has_traffic(struct scenario_step_stage *st, const struct scenario_step *step,
+/* A small site may never reach the step's number of legs, so at the deadline one leg is enough. */
+static bool has_traffic(struct scenario_step_state *st, const struct scenario_step *step,
                         bool time_is_up)
 {
     struct legs legs = count_legs(st);
     if (time_is_up && legs.up > 0) {
-        snprintf(st->said, sizeof st->said,
+        snprintf(st->detail, sizeof st->detail,
                  "%u legs are up, %u on hold, %u in setup, which is normal for this site", legs.up,
                  legs.on_hold, legs.in_setup);
         return true;
     }
+
     bool holds = st->cluster->topology.traffic.hold_percent == 0 || legs.on_hold > 0;
     return (legs.up >= step->count && holds && legs.in_setup > 0) ||
            missing(st, "%u of %u legs are up, %u on hold, %u in setup", legs.up, step->count,
                    legs.on_hold, legs.in_setup);
 }
 
-/* Whoever is not at home is in a call. */
-static bool is_rehomed(struct scenario_step_stage *st)
+/* Whether every device has moved to its best available node, except those that are in a call. */
+static bool is_rehomed(struct scenario_step_state *st)
 {
     struct scene_homes h;
     if (!homes_of(st, &h)) {
@@ -113,8 +115,8 @@ static bool is_rehomed(struct scenario_step_stage *st)
     return left == 0 || missing(st, "%u of %u devices have not moved", left, h.total);
 }
 
-/* Whoever is not broken serves. */
-static bool nodes_serve(struct scenario_step_stage *st)
+/* Whether every member node with a CallManager serves, except those that the scenario broke. */
+static bool nodes_serve(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     for (uint16_t v = 1; v <= t->procs_n; v++) {
@@ -128,7 +130,7 @@ static bool nodes_serve(struct scenario_step_stage *st)
     return true;
 }
 
-static bool is_home(struct scenario_step_stage *st)
+static bool is_home(struct scenario_step_state *st)
 {
     struct scene_homes h;
     return nodes_serve(st) && homes_of(st, &h) &&
@@ -136,9 +138,9 @@ static bool is_home(struct scenario_step_stage *st)
             missing(st, "%u of %u devices are at home", h.at_home, h.total));
 }
 
-/* Phones go home under traffic; gateways that are still draining may follow, and so may phones that
- * had one call after the other, when the `time_is_up`. */
-static bool phones_are_home(struct scenario_step_stage *st, bool time_is_up)
+/* Whether the phones are back on their home nodes. Gateways that still drain their calls need not
+ * be; once `time_is_up`, neither need phones that are in a call. */
+static bool phones_are_home(struct scenario_step_state *st, bool time_is_up)
 {
     struct scene_homes h;
     if (!nodes_serve(st) || !homes_of(st, &h)) {
@@ -149,8 +151,9 @@ static bool phones_are_home(struct scenario_step_stage *st, bool time_is_up)
            missing(st, "%u of %u devices are at home", h.at_home, h.total);
 }
 
-/* Some side of the pair that the fault is about; with `other` not the one that was active. */
-static bool pg_is_active(struct scenario_step_stage *st, bool other)
+/* Whether a side of the affected PG pair is active and has all its monitors. With `other`, the side
+ * that was active before the fault does not count. */
+static bool pg_is_active(struct scenario_step_state *st, bool other)
 {
     const struct topology *t = &st->cluster->topology;
     const struct topology_proc *before = topology_proc_of(t, st->active);
@@ -168,9 +171,9 @@ static bool pg_is_active(struct scenario_step_stage *st, bool other)
     return missing(st, "%s PG side is active", other ? "the other" : "no");
 }
 
-/* What is broken took both sides of the pair that had the control their life or their CTI Manager:
- * until something returns nobody can have it, and no call is routed. */
-static bool pg_is_stuck(struct scenario_step_stage *st)
+/* Whether both sides of the affected PG pair are broken or have lost their CTI Manager. Until a
+ * fault is healed, neither side can be active, and no call is routed. */
+static bool pg_is_stuck(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     const struct topology_proc *before = topology_proc_of(t, st->active);
@@ -182,40 +185,45 @@ static bool pg_is_stuck(struct scenario_step_stage *st)
             return false;
         }
     }
+
     if (before == NULL || st->faults_n == 0) {
         return false;
     }
-    snprintf(st->said, sizeof st->said, "neither PG side can take over until something returns");
+    snprintf(st->detail, sizeof st->detail,
+             "neither PG side can take over until something returns");
     return true;
 }
 
-/* Who has the control now, and why it is this one. */
-static bool pg_is_due(struct scenario_step_stage *st)
+/* Whether the expected PG side is active: the other side if a fault hit the active one, else
+ * either. Records which side it is, and why. */
+static bool pg_is_due(struct scenario_step_state *st)
 {
     if (pg_is_stuck(st)) {
         return true;
     }
+
     const struct topology *t = &st->cluster->topology;
     const struct topology_proc *before = topology_proc_of(t, st->active);
     if (!pg_is_active(st, st->pg_lost)) {
         return false;
     }
+
     for (uint32_t i = 0; i < t->procs_n && before != NULL; i++) {
         if (!st->scene->procs[i].pg.active || t->procs[i].kind != PROC_PG) {
             continue;
         }
         if (st->active.v == i + 1) {
-            snprintf(st->said, sizeof st->said, "%s stays active, its CTI Manager is on %s",
+            snprintf(st->detail, sizeof st->detail, "%s stays active, its CTI Manager is on %s",
                      before->name, topology_name(t, before->ctimanager_node));
         } else {
-            snprintf(st->said, sizeof st->said, "%s took over from %s", t->procs[i].name,
+            snprintf(st->detail, sizeof st->detail, "%s took over from %s", t->procs[i].name,
                      before->name);
         }
     }
     return true;
 }
 
-static bool is_paired(struct scenario_step_stage *st)
+static bool is_paired(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     for (uint32_t i = 0; i < t->procs_n; i++) {
@@ -234,30 +242,33 @@ static bool is_paired(struct scenario_step_stage *st)
     return true;
 }
 
-static bool is_resting(struct scenario_step_stage *st, const struct scenario_step *step)
+static bool is_resting(struct scenario_step_state *st, const struct scenario_step *step)
 {
-    uint32_t told = 0;
-    st->told = call_traffic_rest(st->desk, st->cluster, step->count, st->told);
+    st->resting = call_traffic_rest(st->desk, st->cluster, step->count, st->resting);
+
+    uint32_t n = 0;
     for (uint32_t i = 0; i < CALL_TRAFFIC_RESTERS_MAX; i++) {
-        told += (st->told >> i & 1) != 0 ? 1 : 0;
+        n += (st->resting >> i & 1) != 0;
     }
-    return told >= step->count ||
-           missing(st, "%u of %u agents could be told to be not ready", told, step->count);
+    return n >= step->count ||
+           missing(st, "%u of %u agents could be told to be not ready", n, step->count);
 }
 
-static uint64_t routed_by(const struct scenario_step_stage *st)
+/* The number of routed calls. Both routers of a pair count the same calls, so take the maximum. */
+static uint64_t routed_by(const struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     uint64_t n = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        uint64_t routed = st->scene->procs[i].icm.routed; /* two routers of a pair do the same */
-        n = t->procs[i].kind == PROC_ICM && routed > n ? routed : n;
+        if (t->procs[i].kind == PROC_ICM) {
+            n = max(n, st->scene->procs[i].icm.routed);
+        }
     }
     return n;
 }
 
-/* Routers that both started anew count from 0. */
-static bool has_routed(struct scenario_step_stage *st)
+/* Whether a call was routed since the step began. The count restarts if both routers restart. */
+static bool has_routed(struct scenario_step_state *st)
 {
     uint64_t routed = routed_by(st);
     if (!st->counted || routed < st->before) {
@@ -267,7 +278,7 @@ static bool has_routed(struct scenario_step_stage *st)
     return routed > st->before || missing(st, "no call was routed since");
 }
 
-static bool nothing_preserved(struct scenario_step_stage *st)
+static bool nothing_preserved(struct scenario_step_state *st)
 {
     struct scene_homes h;
     return homes_of(st, &h) &&
@@ -277,8 +288,9 @@ static bool nothing_preserved(struct scenario_step_stage *st)
                     plural_of(h.in_call, "device waits", "devices wait")));
 }
 
-/* The state counts, not the index: what only confirms a leader moves the index and nothing else. */
-static bool is_settled(struct scenario_step_stage *st)
+/* Whether all members have had the same state hash for SETTLED_MS. The applied index is not
+ * compared: an entry that only confirms a leader advances it without changing the state. */
+static bool is_settled(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     const char *first = NULL;
@@ -296,6 +308,7 @@ static bool is_settled(struct scenario_step_stage *st)
         first = t->procs[i].name;
         hash = n->hash;
     }
+
     if (hash != st->hash || st->hash_since_us == 0) {
         st->hash = hash;
         st->hash_since_us = now_us(st);
@@ -304,7 +317,7 @@ static bool is_settled(struct scenario_step_stage *st)
            missing(st, "the registry still changes");
 }
 
-static bool pg_is_passive(struct scenario_step_stage *st)
+static bool pg_is_passive(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     for (uint32_t i = 0; i < t->procs_n; i++) {
@@ -315,8 +328,9 @@ static bool pg_is_passive(struct scenario_step_stage *st)
     return true;
 }
 
-/* Whether all nodes that are up hold a lease, or none does; and there is a leader, or none. */
-static bool is_quorate(struct scenario_step_stage *st, bool quorate)
+/* With `quorate`: whether there is a leader and every running member holds a lease. Without:
+ * whether there is no leader and no lease. */
+static bool is_quorate(struct scenario_step_state *st, bool quorate)
 {
     const struct topology *t = &st->cluster->topology;
     for (uint32_t i = 0; i < t->procs_n; i++) {
@@ -329,25 +343,31 @@ static bool is_quorate(struct scenario_step_stage *st, bool quorate)
            missing(st, "there is %s leader", quorate ? "no" : "a");
 }
 
-/* The steps about the log count from what was committed when they began. */
-static bool log_is_ready(struct scenario_step_stage *st, const struct scenario_step *step)
+/* For ENTRIES and SNAPSHOT, which count from the commit index at the start of the step. */
+static bool log_is_ready(struct scenario_step_state *st, const struct scenario_step *step)
 {
     if (!proc_id_some(st->scene->leader)) {
         return missing(st, "there is no leader");
     }
-    st->before = st->counted ? st->before : st->scene->commit;
-    st->counted = true;
-    return step->step == SCENARIO_ENTRIES
-               ? scenario_write_until(st->desk, st->scene, st->before + step->count) ||
-                     missing(st, "the log is not long enough yet")
-               : scenario_write_snapshots(st->desk, st->scene, st->before) ||
-                     missing(st, "a node has no snapshot yet");
+
+    if (!st->counted) {
+        st->before = st->scene->commit;
+        st->counted = true;
+    }
+
+    if (step->step == SCENARIO_ENTRIES) {
+        return scenario_write_until(st->desk, st->scene, st->before + step->count) ||
+               missing(st, "the log is not long enough yet");
+    }
+    return scenario_write_snapshots(st->desk, st->scene, st->before) ||
+           missing(st, "a node has no snapshot yet");
 }
 
-/* Who is unplugged lives, and answers whoever runs the scenario; the cluster has lost it. */
-static void survey(struct scenario_step_stage *st)
+/* Query all processes. An unplugged node still answers the operator, but the cluster cannot reach
+ * it, so it is marked as lost. */
+static void survey(struct scenario_step_state *st)
 {
-    st->ways->survey(st->ways->context, st->scene);
+    st->ops->survey(st->ops->context, st->scene);
     for (uint32_t i = 0; i < st->faults_n; i++) {
         const struct scenario_fault *f = &st->faults[i];
         const struct topology_proc *p = topology_proc_of(&st->cluster->topology, f->target);
@@ -357,8 +377,8 @@ static void survey(struct scenario_step_stage *st)
     }
 }
 
-/* Whether what the step waits for is there. */
-static bool is_there(struct scenario_step_stage *st, const struct scenario_step *step)
+/* Whether the condition that the step waits for holds. */
+static bool condition_holds(struct scenario_step_state *st, const struct scenario_step *step)
 {
     switch (step->step) {
     case SCENARIO_HEALTHY:
@@ -418,11 +438,12 @@ static bool is_there(struct scenario_step_stage *st, const struct scenario_step 
     UNREACHABLE("orders are done before");
 }
 
-static int let_lead(struct scenario_step_stage *st, const struct scenario_step *step)
+static int transfer_leadership(struct scenario_step_state *st, const struct scenario_step *step)
 {
     struct msg *m = memory_new(1, sizeof *m);
     survey(st);
     m->kind = MSG_OP_TRANSFER;
+
     int code = target_find(step->target, &st->cluster->topology, st->scene, &m->op_transfer.to);
     if (code == OUTCOME_DONE && !proc_id_some(st->scene->leader)) {
         code =
@@ -431,13 +452,14 @@ static int let_lead(struct scenario_step_stage *st, const struct scenario_step *
     if (code == OUTCOME_DONE && !proc_id_eq(m->op_transfer.to, st->scene->leader)) {
         code = operator_order(st->desk, st->scene->leader, m, LEAD_MS, NULL);
     }
+
     free(m);
     return code;
 }
 
-/* The first fault comes at a moment when a call is being set up, if there is such a moment within
- * the time of its step. */
-static bool in_traffic(const struct scenario_step_stage *st)
+/* Whether a fault should wait, at most for its step's time, until a call is being set up. Only the
+ * first fault does, and only if the site has agent calls. */
+static bool in_traffic(const struct scenario_step_state *st)
 {
     return st->faults_n == 0 && st->cluster->topology.traffic.agent_calls_mps > 0;
 }
@@ -448,7 +470,8 @@ struct duration scenario_step_within(const struct scenario_step *step, const str
     struct topology_timers lab = {0};
     bool known =
         number_read_duration(step->within, &within) && topology_profile("lab", &lab) == ERR_OK;
-    ASSERT(known); /* or the file had been refused */
+    ASSERT(known); /* both were validated when the file was loaded */
+
     if (step->step != SCENARIO_LOOK_ON && t->timers.fallback_watch.us > lab.fallback_watch.us) {
         within.us = within.us / 1000 * (t->timers.fallback_watch.us / 1000) /
                     (lab.fallback_watch.us / 1000) * 1000;
@@ -456,61 +479,81 @@ struct duration scenario_step_within(const struct scenario_step *step, const str
     return within;
 }
 
-int scenario_step_run(struct scenario_step_stage *st, const struct scenario_step *step)
+/* Whether a step that has reached its deadline counts as done all the same. */
+static bool is_good_enough(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    return step->step == SCENARIO_LOOK_ON ||
+           (step->step == SCENARIO_PHONES_HOME && phones_are_home(st, true)) ||
+           (step->step == SCENARIO_TRAFFIC && has_traffic(st, step, true));
+}
+
+/* Poll the cluster until the step's condition holds or its time is up. */
+static int wait_for(struct scenario_step_state *st, const struct scenario_step *step,
+                    struct duration within, int64_t until)
+{
+    for (;;) {
+        survey(st);
+        bool holds = condition_holds(st, step);
+        if (st->narrate != NULL) {
+            narrate_step(st->narrate);
+        }
+        if (holds) {
+            if (st->narrate != NULL) {
+                narrate_flush(st->narrate, step->step == SCENARIO_REHOMED);
+            }
+            return OUTCOME_DONE;
+        }
+
+        if (st->ops->interrupted(st->ops->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+        if (now_us(st) > until) {
+            if (is_good_enough(st, step)) {
+                return OUTCOME_DONE;
+            }
+            if (step->step != SCENARIO_PHONES_HOME ||
+                now_us(st) > until + within.us / HANG_UP_PART) {
+                return OUTCOME_TIMEOUT;
+            }
+        }
+
+        st->ops->pass_ms(st->ops->context, POLL_MS * slowdown_of(&st->cluster->topology));
+    }
+}
+
+int scenario_step_run(struct scenario_step_state *st, const struct scenario_step *step)
 {
     struct duration within = scenario_step_within(step, &st->cluster->topology);
     int64_t until = now_us(st) + within.us;
     st->why[0] = '\0';
-    st->said[0] = '\0';
+    st->detail[0] = '\0';
     st->counted = false;
+
     if (step->step == SCENARIO_BREAK || step->step == SCENARIO_CUT || step->step == SCENARIO_FLAP) {
         while (in_traffic(st) && count_legs(st).in_setup == 0 && now_us(st) < until) {
-            st->ways->pass_ms(st->ways->context, 1);
+            st->ops->pass_ms(st->ops->context, 1);
         }
-        return step->step == SCENARIO_FLAP ? scenario_break_flap(st, step, within)
-                                           : scenario_break_make(st, step);
+        if (step->step == SCENARIO_FLAP) {
+            return scenario_break_flap(st, step, within);
+        }
+        return scenario_break_make(st, step);
     }
+
     if (step->step == SCENARIO_FAULTS) {
         return nemesis_play(st, step);
     }
     if (step->step == SCENARIO_LOOK_ON && st->scenario->exact) {
-        st->ways->pass_until(st->ways->context, until);
-        return st->ways->interrupted(st->ways->context) ? OUTCOME_INTERRUPTED : OUTCOME_DONE;
+        st->ops->pass_until(st->ops->context, until);
+        return st->ops->interrupted(st->ops->context) ? OUTCOME_INTERRUPTED : OUTCOME_DONE;
     }
     if (step->step == SCENARIO_HEAL) {
         return scenario_break_undo(st, step);
     }
     if (step->step == SCENARIO_LEAD) {
-        return let_lead(st, step);
+        return transfer_leadership(st, step);
     }
     if (step->step == SCENARIO_TRAFFIC_OFF) {
         return call_traffic_set(st->desk, st->cluster, false);
     }
-    for (;;) {
-        survey(st);
-        bool there = is_there(st, step);
-        if (st->narrate != NULL) {
-            narrate_step(st->narrate);
-        }
-        if (there) {
-            if (st->narrate != NULL) {
-                narrate_tell(st->narrate, step->step == SCENARIO_REHOMED);
-            }
-            return OUTCOME_DONE;
-        }
-        if (st->ways->interrupted(st->ways->context)) {
-            return OUTCOME_INTERRUPTED;
-        }
-        if (now_us(st) > until) {
-            bool homing = step->step == SCENARIO_PHONES_HOME;
-            if (step->step == SCENARIO_LOOK_ON || (homing && phones_are_home(st, true)) ||
-                (step->step == SCENARIO_TRAFFIC && has_traffic(st, step, true))) {
-                return OUTCOME_DONE;
-            }
-            if (!homing || now_us(st) > until + within.us / HANG_UP_PART) {
-                return OUTCOME_TIMEOUT;
-            }
-        }
-        st->ways->pass_ms(st->ways->context, POLL_MS * slowdown_of(&st->cluster->topology));
-    }
+    return wait_for(st, step, within, until);
 }

@@ -12,19 +12,19 @@
 
 /* What a step broke or cut. */
 struct scenario_fault {
-    const char *whom;      /* as the file has it: a target, or the parts of a cut */
+    const char *whom;      /* as written in the file: a target, or the sides of a cut */
     struct proc_id target; /* the process it resolved to; none: a cut */
     enum service service;
     enum fault_kind how;
     struct cut cut;
     struct dose dose;
-    int64_t until_us; /* of one of the list `faults`; 0: a step undoes it */
+    int64_t until_us; /* when a fault from the list `faults` ends; 0: a step undoes it */
     uint32_t id;      /* in the list of faults; set when the fault is made */
 };
 
 /* The operations that a step needs besides queries. scenario_live implements them for a real
  * cluster, scenario_sim for a simulated one. */
-struct scenario_step_ways {
+struct scenario_step_ops {
     void *context;
     int64_t (*now_us)(void *context);
     void (*pass_ms)(void *context, uint32_t ms);      /* let time pass */
@@ -34,14 +34,14 @@ struct scenario_step_ways {
     /* As break_make and break_undo. */
     int (*make)(void *context, struct scenario_fault *fault, int64_t *ret_t0_us);
     int (*undo)(void *context, const struct scenario_fault *fault);
-    /* The events since the previous call; on the first, all since the cluster started. */
-    void (*hear)(void *context, tail_event *each, void *each_context);
-    bool writes; /* events are written below the cluster's folder while they happen */
+    /* Deliver the events since the previous call; the first call delivers all. */
+    void (*read_events)(void *context, tail_event *each, void *each_context);
+    bool writes_events; /* events are written below the cluster's folder while they happen */
 };
 
-/* The stage on which steps act. */
-struct scenario_step_stage {
-    const struct scenario_step_ways *ways;
+/* The cluster that the steps act on, and the state that they share. */
+struct scenario_step_state {
+    const struct scenario_step_ops *ops;
     const struct cluster *cluster;
     struct operator_desk *desk;
     struct scene *scene;
@@ -53,17 +53,17 @@ struct scenario_step_stage {
     bool pg_lost;          /* one of them took down that side or its CTI Manager */
     uint64_t before;       /* calls that were routed, or entries committed, when the step began */
     bool counted;          /* `before` is set */
-    uint64_t told;         /* agents whose PG granted what a REST step told them: a bit for each */
-    uint64_t hash;         /* of the state that all nodes hold, and since when; 0: they do not */
-    int64_t hash_since_us;
-    /* The list `faults` as it was played, by names and true times; owned like `narrate`. NULL: it
-     * was not. */
+    uint64_t resting;      /* a bit for each agent that a REST step has made not ready */
+    uint64_t hash;         /* the state hash that all nodes agree on */
+    int64_t hash_since_us; /* since when they agree; 0: they do not */
+    /* The list `faults` as actually played, with process names and real times; NULL if no list was
+     * played. The owner of this struct frees it. */
     struct scenario_entry *played;
     uint32_t played_n;
     bool quiet;
-    struct narrate *narrate;  /* prints the fault's effects; the stage's owner frees it */
-    char why[SCENE_WHY_LEN];  /* what is still missing */
-    char said[SCENE_WHY_LEN]; /* what the step found, or whom it broke; "": its text says all */
+    struct narrate *narrate;    /* prints the fault's effects; the owner of this struct frees it */
+    char why[SCENE_WHY_LEN];    /* what the step still waits for */
+    char detail[SCENE_WHY_LEN]; /* what the step found or broke, for the progress line; may be "" */
 };
 
 /* How long a step may take. The file gives the time for the profile lab; in another profile it
@@ -73,7 +73,7 @@ struct scenario_step_stage {
 struct duration scenario_step_within(const struct scenario_step *step, const struct topology *t);
 /* Run a step, giving up after its time. OUTCOME_TIMEOUT: it timed out (`why` says what was missing,
  * nothing is printed); OUTCOME_INTERRUPTED; any other error has been printed. */
-MUST_CHECK int scenario_step_run(struct scenario_step_stage *stage,
+MUST_CHECK int scenario_step_run(struct scenario_step_state *state,
                                  const struct scenario_step *step);
 
 #endif

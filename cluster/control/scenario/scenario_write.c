@@ -6,11 +6,12 @@
 #include <stdlib.h>
 
 #define ORDER_MS 3000
-#define HAND_MS  20
-#define IN_A_ROW 100 /* writes between two looks at the cluster */
+#define BRIEF_MS 20
+#define IN_A_ROW 100 /* writes between two surveys of the cluster */
 #define CONFIG   "note.rehearsal=1"
 
-/* Of user data: that the calls of the last phone go to itself, as they do. */
+/* Build a trial write. The write of user data forwards the last phone to its own number, which
+ * changes nothing for calls. */
 static void fill(struct msg *m, const struct topology *t, enum scenario_write write)
 {
     m->kind = MSG_OP_COMMAND;
@@ -19,13 +20,15 @@ static void fill(struct msg *m, const struct topology *t, enum scenario_write wr
         snprintf(m->op_command.text, sizeof m->op_command.text, CONFIG);
         return;
     }
+
     const struct topology_phones *last = &t->phones[t->phones_n - 1];
     m->op_command.verb = OP_VERB_FORWARD;
     snprintf(m->op_command.number, sizeof m->op_command.number, "%llu",
              (unsigned long long)(last->first + last->count - 1));
 }
 
-/* Who is asked: of writes that have to be taken only those who may take them. */
+/* Whether to try the write at this process. If it is expected to be accepted, only nodes that are
+ * allowed to accept it are tried; otherwise all running nodes. */
 static bool is_asked(const struct topology_proc *p, const struct scene_proc *is,
                      enum scenario_write write, bool accepted)
 {
@@ -37,7 +40,8 @@ bool scenario_write_is(struct operator_desk *o, const struct topology *t, const 
                        enum scenario_write write, bool accepted, char ret_why[SCENE_WHY_LEN])
 {
     struct operator_ask *asks = memory_new(t->procs_n, sizeof *asks);
-    uint32_t n = 0, as_it_should = 0;
+    uint32_t n = 0;
+    uint32_t as_expected = 0;
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         if (!scene_spare(s, t, (struct proc_id){v}) &&
             is_asked(&t->procs[v - 1], &s->procs[v - 1], write, accepted)) {
@@ -45,6 +49,7 @@ bool scenario_write_is(struct operator_desk *o, const struct topology *t, const 
             fill(&asks[n++].question, t, write);
         }
     }
+
     operator_ask(o, asks, n, ORDER_MS);
     snprintf(ret_why, SCENE_WHY_LEN, "no node was asked");
     for (uint32_t i = 0; i < n; i++) {
@@ -53,14 +58,15 @@ bool scenario_write_is(struct operator_desk *o, const struct topology *t, const 
         if (asks[i].err != ERR_OK || asks[i].answer.kind != MSG_OP_DONE) {
             snprintf(ret_why, SCENE_WHY_LEN, "%s did not answer", name);
         } else if ((reason == REASON_NONE) == accepted) {
-            as_it_should++;
+            as_expected++;
         } else {
             snprintf(ret_why, SCENE_WHY_LEN, "%s: %s", name,
                      accepted ? reason_text(reason) : "it was taken");
         }
     }
+
     free(asks);
-    return n > 0 && as_it_should == n;
+    return n > 0 && as_expected == n;
 }
 
 void scenario_write_one(struct operator_desk *o, const struct topology *t, uint32_t nth)
@@ -74,13 +80,15 @@ void scenario_write_one(struct operator_desk *o, const struct topology *t, uint3
     if (n == 0) {
         return;
     }
+
     const bool config = topology_proc_of(t, nodes[nth % n])->publisher;
     struct msg *m = memory_new(1, sizeof *m);
     fill(m, t, config ? SCENARIO_WRITE_CONFIG : SCENARIO_WRITE_FORWARD);
     if (config) {
         snprintf(m->op_command.text, sizeof m->op_command.text, CONFIG "%u", nth);
     }
-    (void)operator_ask_one(o, nodes[nth % n], m, HAND_MS);
+
+    (void)operator_ask_one(o, nodes[nth % n], m, BRIEF_MS);
     free(m);
 }
 
@@ -90,9 +98,10 @@ bool scenario_write_until(struct operator_desk *o, const struct scene *s, uint64
     fill(&m, operator_topology(o), SCENARIO_WRITE_FORWARD);
     for (uint64_t at = s->commit; at < index && at < s->commit + IN_A_ROW;) {
         const struct operator_ask *ask = operator_ask_one(o, s->leader, &m, ORDER_MS);
-        at = ask->err == ERR_OK && ask->answer.op_done.reason == REASON_NONE
-                 ? ask->answer.op_done.value
-                 : index;
+        if (ask->err != ERR_OK || ask->answer.op_done.reason != REASON_NONE) {
+            break;
+        }
+        at = ask->answer.op_done.value;
     }
     return s->commit >= index;
 }

@@ -5,10 +5,9 @@
 #include "cluster/control/cluster/survey.h"
 #include "cluster/control/scenario/scenario.h"
 
-/* Try the write at every node that is up in the scene; a write that is taken has no effect on
- * calls. Returns whether every eligible node took it (`accepted`: configuration only the publisher,
- * user data every node), or all refused; at least one was asked. `ret_why`: the node that did
- * not. */
+/* Try a harmless write at the running nodes. With `accepted`, returns whether every eligible node
+ * accepted it (the publisher for configuration, every node for user data); without, whether all
+ * refused it. False if no node was tried. `ret_why` names a node that did otherwise. */
 bool scenario_write_is(struct operator_desk *o, const struct topology *t, const struct scene *s,
                        enum scenario_write write, bool accepted, char ret_why[SCENE_WHY_LEN]);
 /* Send the nth of a steady flow of writes, to the nodes in turn, waiting only briefly for the

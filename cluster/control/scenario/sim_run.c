@@ -27,7 +27,7 @@ static int write_topology(const char *path, const struct topology *t)
     return OUTCOME_DONE;
 }
 
-/* By the topology as its file says it, so that nobody can tell the run from a recorded one. */
+/* Judge with the topology reloaded from its file, exactly as a real run is judged. */
 static int judge(const char *folder, const char *topology_file)
 {
     static struct topology t;
@@ -36,9 +36,11 @@ static int judge(const char *folder, const char *topology_file)
     if (err == ERR_OK) {
         err = recording_judge(folder, &t, NULL, NULL, &verdict, NULL);
     }
-    return err == ERR_OK ? OUTCOME_DONE
-                         : outcome_error(OUTCOME_IO, NULL, "%s: it cannot be judged: %s", folder,
-                                         err_text(err));
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_IO, NULL, "%s: it cannot be judged: %s", folder,
+                             err_text(err));
+    }
+    return OUTCOME_DONE;
 }
 
 int sim_run_keep(const char *folder, const struct history *h,
@@ -46,23 +48,21 @@ int sim_run_keep(const char *folder, const struct history *h,
 {
     char path[WORKDIR_PATH_MAX];
     char run[WORKDIR_PATH_MAX];
-    int code = workdir_make_folder(folder);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(workdir_make_folder(folder));
+
     snprintf(run, sizeof run, "%.*s/" RUNFILE_NAME, WORKDIR_PATH_MAX - 16, folder);
     if (unlink(run) != 0 && errno != ENOENT) {
         return outcome_error(OUTCOME_IO, NULL, "cannot replace %s: %s", run, strerror(errno));
     }
+
     snprintf(path, sizeof path, "%.*s/topology.yaml", WORKDIR_PATH_MAX - 16, folder);
-    code = write_topology(path, h->topology);
-    if (code != OUTCOME_DONE) {
-        return code;
-    }
+    TRY(write_topology(path, h->topology));
+
     const struct save_run what = {
         .topology_file = path, .rehearsal = *rehearsal, .wall_us = SIM_CLOCK_WALL_US};
     enum err err = save_history(folder, h, &what);
-    return err == ERR_OK
-               ? judge(folder, path)
-               : outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", run, err_text(err));
+    if (err != ERR_OK) {
+        return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", run, err_text(err));
+    }
+    return judge(folder, path);
 }

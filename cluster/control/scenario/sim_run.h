@@ -6,7 +6,7 @@
 #include "cluster/check/history.h"
 #include "cluster/recording/runfile.h"
 
-/* FOLDER is made. Prints any error; returns an outcome. */
+/* Create `folder` and save the run there. Prints any error and returns its exit code. */
 MUST_CHECK int sim_run_keep(const char *folder, const struct history *history,
                             const struct runfile_rehearsal *rehearsal);
 

@@ -1,24 +1,26 @@
 #include "cluster/control/scenario/topology_new.h"
 
 #include "cluster/control/scenario/topology_text.h"
+#include "node/base/minmax.h"
 #include "node/base/name.h"
 #include "node/base/number.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define FIRST_PHONE    1001
-#define FIRST_AGENT    5001
-#define GATEWAYS       4
-#define DIALLED        8
-#define PHONES_MAX     (DEVICES_MAX - GATEWAYS - DIALLED)
-#define CHANNELS_LEAST 60
-#define CHANNELS_MOST  1000
+#define FIRST_PHONE  1001
+#define FIRST_AGENT  5001
+#define GATEWAYS     4
+#define DIALLED      8
+#define PHONES_MAX   (DEVICES_MAX - GATEWAYS - DIALLED)
+#define CHANNELS_MIN 60
+#define CHANNELS_MAX 1000
 
-/* Calls of this laboratory are short, so that a minute shows many: an agent has one every 12 s. */
-#define CALLS_PER_AGENT_M 80 /* a second, in thousandths */
+/* Call rates, in thousandths of a call per second. Calls are short, so that a minute shows many: an
+ * agent has one every 12 s. */
+#define CALLS_PER_AGENT_M 80
 #define CALLS_PER_PHONE_M 12
-#define CALLS_MOST_M      180000 /* of each kind: one fleet carries the media of 2,048 calls */
+#define CALLS_MAX_M       180000 /* for each rate: one fleet carries the media of 2,048 calls */
 
 static const char *const skills[] = {"sales", "service", "billing", "support"};
 #define SKILLS (sizeof skills / sizeof skills[0])
@@ -65,9 +67,9 @@ static bool server_named(const struct site_answers *s, const char *name, uint32_
     return false;
 }
 
-#define WORD_LEN (NAME_LEN + 1) /* a name that is too long stays too long */
+#define WORD_LEN (NAME_LEN + 1) /* one more, so that truncation cannot make a long name valid */
 
-/* The next word of a list with commas or blanks between; false: there is none. */
+/* Take the next word from a list separated by commas or blanks; false at the end. */
 static bool next_word(const char **list, char ret[WORD_LEN])
 {
     const char *begin = *list + strspn(*list, ", \t");
@@ -82,6 +84,7 @@ static bool take_servers(struct site_answers *s, const char *answer, char *why)
     char name[WORD_LEN];
     uint32_t same = 0;
     s->servers_n = 0;
+
     while (next_word(&answer, name)) {
         if (s->servers_n == NODES_MAX) {
             snprintf(why, SITE_WHY_LEN, "a cluster has at most %d servers here", NODES_MAX);
@@ -102,17 +105,19 @@ static bool take_servers(struct site_answers *s, const char *answer, char *why)
             snprintf(why, SITE_WHY_LEN, "'%s' is there twice", name);
             return false;
         }
+
         memcpy(s->servers[s->servers_n++], name, NAME_LEN);
     }
+
     snprintf(why, SITE_WHY_LEN, "a cluster needs at least a publisher");
     return s->servers_n > 0;
 }
 
-static bool take_count(uint32_t *ret, const char *answer, uint32_t min, uint32_t max, char *why)
+static bool take_count(uint32_t *ret, const char *answer, uint32_t low, uint32_t high, char *why)
 {
     uint64_t n = 0;
-    if (!number_read(answer, max, &n) || n < min) {
-        snprintf(why, SITE_WHY_LEN, "'%.40s' is not a number from %u to %u", answer, min, max);
+    if (!number_read(answer, high, &n) || n < low) {
+        snprintf(why, SITE_WHY_LEN, "'%.40s' is not a number from %u to %u", answer, low, high);
         return false;
     }
     *ret = (uint32_t)n;
@@ -124,14 +129,16 @@ static bool take_ctimanagers(struct site_answers *s, const char *answer, char *w
     char name[WORD_LEN];
     uint32_t n = 0;
     for (; next_word(&answer, name); n++) {
-        if (n == 2 || !server_named(s, name, &s->ctimanagers[n])) {
-            snprintf(why, SITE_WHY_LEN,
-                     n == 2 ? "a PG has two sides, '%s' would be a third"
-                            : "no server is named '%s'",
-                     name);
+        if (n == 2) {
+            snprintf(why, SITE_WHY_LEN, "a PG has two sides, '%s' would be a third", name);
+            return false;
+        }
+        if (!server_named(s, name, &s->ctimanagers[n])) {
+            snprintf(why, SITE_WHY_LEN, "no server is named '%s'", name);
             return false;
         }
     }
+
     snprintf(why, SITE_WHY_LEN, "a PG has two sides; both may use the same server");
     return n == 2;
 }
@@ -147,8 +154,7 @@ bool site_answer(struct site_answers *s, enum site_question q, const char *answe
     case SITE_PHONES:
         return take_count(&s->phones, answer, 1, PHONES_MAX, why);
     case SITE_AGENTS:
-        return take_count(&s->agents, answer, 1, s->phones < AGENTS_MAX ? s->phones : AGENTS_MAX,
-                          why);
+        return take_count(&s->agents, answer, 1, min(s->phones, (uint32_t)AGENTS_MAX), why);
     case SITE_CTIMANAGERS:
         return take_ctimanagers(s, answer, why);
     case SITE_QUESTIONS:
@@ -174,8 +180,8 @@ void site_usual(const struct site_answers *s, enum site_question q, char ret[SIT
 
 /* -- The file -- */
 
-/* Phones are at home on a subscriber, and have the next ones as backups. Two subscribers are a
- * primary and its backup; of more, each is home to its share. */
+/* The number of servers that are the primary of some phones. Two subscribers are one primary and
+ * its backup; with more, each is the primary for a share and the following ones are its backups. */
 static uint32_t homes(const struct site_answers *s)
 {
     return subscribers(s) > 2 ? subscribers(s) : 1;
@@ -186,7 +192,8 @@ static const char *home_name(const struct site_answers *s, uint32_t home)
     return s->servers[subscribers(s) > 0 ? 1 + home : 0];
 }
 
-/* What home `i` has of `n`: no share of fewer is greater than that of more. */
+/* The share of primary `i` in `n` devices. It never shrinks as `n` grows, so a primary never gets
+ * more agents than phones. */
 static uint32_t share(const struct site_answers *s, uint32_t n, uint32_t i)
 {
     return n / homes(s) + (i < n % homes(s) ? 1 : 0);
@@ -199,6 +206,7 @@ static void write_servers(const struct site_answers *s, FILE *f)
         fprintf(f, "  - {name: %s, role: %s, host: %u, services: [callmanager, ctimanager]}\n",
                 s->servers[i], i == 0 ? "publisher" : "subscriber", i + 1);
     }
+
     if (s->servers_n == 2) {
         fputs("  # No server of the site: the registry needs a majority when one of the two dies, "
               "and\n"
@@ -206,12 +214,14 @@ static void write_servers(const struct site_answers *s, FILE *f)
               "  - {name: witness, role: subscriber, host: 3, services: [ctimanager]}\n",
               f);
     }
+
     fprintf(f,
             "\n# A PG side is wired to the CTI Manager of one server, and to no other.\n"
             "peripheral_gateways:\n"
             "  - {name: pga, side: A, host: 21, pair: 5000, ctimanager: %s}\n"
             "  - {name: pgb, side: B, host: 22, pair: 5000, ctimanager: %s}\n",
             s->servers[s->ctimanagers[0]], s->servers[s->ctimanagers[1]]);
+
     fputs(
         "\n# The central controller with the call records.\n"
         "controllers:\n"
@@ -231,16 +241,18 @@ static void write_groups(const struct site_answers *s, FILE *f)
         for (uint32_t k = 1; k < GROUP_MEMBERS_MAX && k < subscribers(s); k++) {
             fprintf(f, ", %s", s->servers[1 + (i + k) % subscribers(s)]);
         }
-        fprintf(f, "%s%s]}\n", subscribers(s) == 1 ? ", " : "",
-                subscribers(s) == 1 ? s->servers[0] : "");
+        if (subscribers(s) == 1) {
+            fprintf(f, ", %s", s->servers[0]);
+        }
+        fputs("]}\n", f);
     }
 }
 
 static void write_devices(const struct site_answers *s, FILE *f)
 {
-    uint32_t channels =
-        s->agents / GATEWAYS > CHANNELS_LEAST ? s->agents / GATEWAYS : CHANNELS_LEAST;
-    channels = channels < CHANNELS_MOST ? channels : CHANNELS_MOST;
+    const uint32_t channels =
+        min(max(s->agents / GATEWAYS, (uint32_t)CHANNELS_MIN), (uint32_t)CHANNELS_MAX);
+
     uint32_t first = FIRST_PHONE;
     fputs("\nphones:\n", f);
     for (uint32_t i = 0; i < homes(s) && share(s, s->phones, i) > 0; i++) {
@@ -248,6 +260,7 @@ static void write_devices(const struct site_answers *s, FILE *f)
                 share(s, s->phones, i), home_name(s, i));
         first += share(s, s->phones, i);
     }
+
     fputs("\ngateways:\n", f);
     for (uint32_t i = 0; i < GATEWAYS; i++) {
         fprintf(f, "  - {name: gw%u, channels: %u, group: %s, fleet: fleet}\n", i + 1, channels,
@@ -259,10 +272,12 @@ static void write_agents(const struct site_answers *s, FILE *f)
 {
     uint32_t first = FIRST_AGENT;
     uint32_t phone = FIRST_PHONE;
+
     fputs("\nskills:\n", f);
     for (uint32_t i = 0; i < SKILLS; i++) {
         fprintf(f, "  - {name: %s, number: %u}\n", skills[i], 5101 + i);
     }
+
     fputs("\n# What callers dial: each is a CTI route point, answered by a skill group.\n"
           "dialled:\n",
           f);
@@ -270,6 +285,7 @@ static void write_agents(const struct site_answers *s, FILE *f)
         fprintf(f, "  - {number: \"%u\", group: %s, skill: %s, pair: 5000}\n", 80001 + i,
                 home_name(s, i % homes(s)), skills[i % SKILLS]);
     }
+
     fputs(
         "\n# An agent for each of these phones; with `spread` they take the skill groups in turn.\n"
         "agents:\n",
@@ -284,7 +300,7 @@ static void write_agents(const struct site_answers *s, FILE *f)
 
 static void write_rate(const char *key, uint32_t thousandths, FILE *f)
 {
-    thousandths = thousandths < CALLS_MOST_M ? thousandths : CALLS_MOST_M;
+    thousandths = min(thousandths, (uint32_t)CALLS_MAX_M);
     fprintf(f, "  %s: %u.%03u\n", key, thousandths / 1000, thousandths % 1000);
 }
 
@@ -294,10 +310,12 @@ void site_write(const struct site_answers *s, FILE *f)
             "# Every key of this file: docs/site.md\n"
             "name: %s\nprofile: lab # how quickly a loss is noticed; srnd: as at a real site\n\n",
             topology_text_quote(s->name).text);
+
     write_servers(s, f);
     write_groups(s, f);
     write_devices(s, f);
     write_agents(s, f);
+
     fputs("\n# Calls are short, so that a minute shows many.\ntraffic:\n  seed: 7\n", f);
     write_rate("agent_calls_per_second", s->agents * CALLS_PER_AGENT_M, f);
     write_rate("phone_calls_per_second", s->phones * CALLS_PER_PHONE_M, f);

@@ -35,7 +35,7 @@ struct site_answers {
     uint32_t servers_n;
     uint32_t phones;
     uint32_t agents;
-    uint32_t ctimanagers[2]; /* of side A and B: which of the servers */
+    uint32_t ctimanagers[2]; /* for PG sides A and B: an index into `servers` */
 };
 
 /* The default answer. */

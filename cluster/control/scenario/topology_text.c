@@ -40,6 +40,7 @@ void topology_text_proc(FILE *f, const struct topology *t, const struct topology
     } else {
         fprintf(f, "host: %u", p->host);
     }
+
     if (p->place[0] != '\0') {
         fprintf(f, ", place: %s", topology_text_quote(p->place).text);
     }
@@ -64,6 +65,7 @@ static void write_procs(FILE *f, const struct topology *t, const char *key, enum
     for (uint32_t i = 0; i < t->procs_n; i++) {
         n += t->procs[i].kind == kind;
     }
+
     begin_list(f, key, n);
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == kind) {
@@ -78,6 +80,7 @@ static void write_devices(FILE *f, const struct topology *t)
     for (uint32_t i = 0; i < t->groups_n; i++) {
         topology_text_group(f, t, &t->groups[i]);
     }
+
     begin_list(f, "phones", t->phones_n);
     for (uint32_t i = 0; i < t->phones_n; i++) {
         const struct topology_phones *p = &t->phones[i];
@@ -85,6 +88,7 @@ static void write_devices(FILE *f, const struct topology *t)
                 p->count, topology_text_quote(t->groups[p->group].name).text,
                 topology_name(t, p->fleet));
     }
+
     begin_list(f, "gateways", t->gateways_n);
     for (uint32_t i = 0; i < t->gateways_n; i++) {
         const struct topology_gateway *g = &t->gateways[i];
@@ -100,6 +104,7 @@ static void write_centre(FILE *f, const struct topology *t)
         fprintf(f, "  - {name: %s, number: %u}\n", topology_text_quote(t->skills[i].name).text,
                 t->skills[i].number);
     }
+
     begin_list(f, "dialled", t->dialled_n);
     for (uint32_t i = 0; i < t->dialled_n; i++) {
         const struct topology_dialled *d = &t->dialled[i];
@@ -107,6 +112,7 @@ static void write_centre(FILE *f, const struct topology *t)
                 topology_text_quote(t->groups[d->group].name).text,
                 topology_text_quote(t->skills[d->skill].name).text, d->pair);
     }
+
     begin_list(f, "agents", t->agents_n);
     for (uint32_t i = 0; i < t->agents_n; i++) {
         const struct topology_agents *a = &t->agents[i];
@@ -121,6 +127,7 @@ void topology_text_write(FILE *f, const struct topology *t)
 {
     const struct topology_traffic *r = &t->traffic;
     fprintf(f, "name: %s\nprofile: %s\n", topology_text_quote(t->name).text, t->timers.profile);
+
     write_procs(f, t, "nodes", PROC_NODE);
     write_procs(f, t, "peripheral_gateways", PROC_PG);
     write_procs(f, t, "controllers", PROC_ICM);
@@ -128,6 +135,7 @@ void topology_text_write(FILE *f, const struct topology *t)
     write_procs(f, t, "recorders", PROC_RECORDER);
     write_devices(f, t);
     write_centre(f, t);
+
     fprintf(f,
             "traffic:\n  seed: %" PRIu64 "\n  agent_calls_per_second: %u.%03u\n"
             "  phone_calls_per_second: %u.%03u\n  talk: %" PRId64 "ms\n  wrapup: %" PRId64
@@ -138,10 +146,14 @@ void topology_text_write(FILE *f, const struct topology *t)
             duration_to_ms(r->wrapup_mean), duration_to_ms(r->ring_mean),
             duration_to_ms(r->patience), r->hold_percent, r->transfer_percent,
             r->conference_percent);
+
     fprintf(f, "policies:\n  fallback: %s\n  control: %s\n  login: %s\n  cut_row: %s\n",
             fallback_text(t->policies.fallback), control_text(t->policies.control),
             login_text(t->policies.login), cut_row_text(t->policies.cut_row));
-    fputs(t->policies.pg_counts_once ? "  pg_counts_once: true\n" : "", f);
+    if (t->policies.pg_counts_once) {
+        fputs("  pg_counts_once: true\n", f);
+    }
+
     if (t->networks.visible_block[0] != '\0') {
         fprintf(f, "networks:\n  visible: %s.0/24\n  private: %s.0/24\n", t->networks.visible_block,
                 t->networks.private_block);
@@ -150,6 +162,7 @@ void topology_text_write(FILE *f, const struct topology *t)
         fprintf(f, "raft:\n  snapshot_every: %u\n  snapshot_keeps: %u\n", t->raft.snapshot_every,
                 t->raft.snapshot_keeps);
     }
+
     struct topology_timers usual;
     if (topology_profile(t->timers.profile, &usual) == ERR_OK &&
         (usual.point_monitors_per_s != t->timers.point_monitors_per_s ||

@@ -1,4 +1,4 @@
-/* topology_text: a topology that was made in code as the text of a topology file. */
+/* topology_text: writes a topology that was built in code as the text of a topology file. */
 #ifndef CLUSTER_CONTROL_SCENARIO_TOPOLOGY_TEXT_H
 #define CLUSTER_CONTROL_SCENARIO_TOPOLOGY_TEXT_H
 
