@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/wrap.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/percentile.h"
 #include "node/base/plural.h"
 
 #include <inttypes.h>
@@ -12,13 +13,11 @@
 
 #define NEVER INT64_MAX
 
-struct recovery {
-    int64_t ms, seed;
-};
-
+/* The faults of one kind, over all seeds. */
 struct kind {
     uint32_t made, noticed;
-    struct recovery *of; /* one for each noticed fault: one whose recovery took time */
+    int64_t *recovery_ms; /* one for each noticed fault: one whose recovery took time */
+    int64_t worst_ms, worst_seed;
 };
 
 static long long number(const json_t *object, const char *key)
@@ -33,24 +32,29 @@ static void add_faults(struct kind *k, const char *word, const json_t *verdict)
         const json_t *fault = json_array_get(faults, i);
         const char *kind = json_string_value(json_object_get(fault, "fault"));
         const json_t *steady = json_object_get(json_object_get(fault, "timings"), "steady_ms");
-        const struct recovery one = {json_is_integer(steady) ? json_integer_value(steady) : NEVER,
-                                     number(verdict, "seed")};
-        if (kind != NULL && strcmp(kind, word) == 0) {
-            k->made++;
-            k->of = memory_append(k->of, &k->noticed, &one, one.ms > 0, sizeof one);
+        const int64_t ms = json_is_integer(steady) ? json_integer_value(steady) : NEVER;
+        if (kind == NULL || strcmp(kind, word) != 0) {
+            continue;
+        }
+
+        k->made++;
+        k->recovery_ms = memory_append(k->recovery_ms, &k->noticed, &ms, ms > 0, sizeof ms);
+        if (ms >= k->worst_ms) {
+            k->worst_ms = ms;
+            k->worst_seed = number(verdict, "seed");
         }
     }
 }
 
-static int by_time(const void *a, const void *b)
+/* A percentile of the sorted recovery times; null if there are none, or if it is NEVER. */
+static json_t *time_json(const struct kind *k, unsigned percent)
 {
-    const struct recovery *x = a, *y = b;
-    return (x->ms > y->ms) - (x->ms < y->ms);
-}
+    if (k->noticed == 0) {
+        return json_null();
+    }
 
-static json_t *time_json(const struct kind *k, uint32_t nth)
-{
-    return k->noticed > 0 && k->of[nth].ms != NEVER ? json_integer(k->of[nth].ms) : json_null();
+    const int64_t ms = percentile_of(k->recovery_ms, k->noticed, percent);
+    return ms != NEVER ? json_integer(ms) : json_null();
 }
 
 static json_t *kinds_json(const json_t *verdicts)
@@ -61,19 +65,17 @@ static json_t *kinds_json(const json_t *verdicts)
         for (size_t i = 0; i < json_array_size(verdicts); i++) {
             add_faults(k, fault_word(kind), json_array_get(verdicts, i));
         }
-        if (k->noticed > 0) {
-            qsort(k->of, k->noticed, sizeof k->of[0], by_time);
-        }
+        percentile_sort(k->recovery_ms, k->noticed);
 
         if (k->made > 0) {
             json_object_set_new(
                 o, fault_word(kind),
                 json_pack("{s:i, s:i, s:o, s:o, s:o}", "made", (int)k->made, "felt",
-                          (int)k->noticed, "median_ms", time_json(k, k->noticed / 2), "worst_ms",
-                          time_json(k, k->noticed - 1), "worst_seed",
-                          k->noticed > 0 ? json_integer(k->of[k->noticed - 1].seed) : json_null()));
+                          (int)k->noticed, "median_ms", time_json(k, 50), "worst_ms",
+                          time_json(k, 100), "worst_seed",
+                          k->noticed > 0 ? json_integer(k->worst_seed) : json_null()));
         }
-        free(k->of);
+        free(k->recovery_ms);
     }
     return o;
 }
