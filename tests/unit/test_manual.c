@@ -1,4 +1,4 @@
-/* Checks the tables in the docs that are generated from schemas and lists in the code (manual.h). */
+/* Checks the tables in the docs that are generated from the code (manual.h). */
 #include "cluster/check/promise.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/scenario/scenario_needs.h"

@@ -40,8 +40,8 @@ static enum verdict verdict_of(const struct scenario *s, uint64_t seed, enum pla
     return VERDICT_INCONCLUSIVE;
 }
 
-/* Shrink a drawn scenario's site so that it plays quickly, and extend its faults to `least_us` where
- * there is time. Returns false if the site has too many processes. */
+/* Shrink a drawn scenario's site so that it plays quickly, and extend its faults to `least_us`
+ * where there is time. Returns false if the site has too many processes. */
 static bool adapt(struct scenario *s, int64_t least_us)
 {
     struct scenario_site *site = &s->site;

@@ -25,7 +25,7 @@
 #define BACKENDS     "local|netns|ssh|vagrant|sim"
 #define DEFAULT_LAST FAULT_ROT /* later kinds need --faults, so that seeds keep their meaning */
 #define WHY_LEN      256
-#define RATE         12000 /* default faults a minute, in thousandths, if phones detect a loss in 3 s */
+#define RATE         12000 /* faults in 1,000 minutes, if phones detect a lost node in 3 s */
 
 static struct {
     const char *duration, *seed, *seeds, *stop_after, *faults, *rate, *backend, *junit, *at_most,

@@ -52,8 +52,8 @@ const char *scenario_entries_whom(const struct scenario_entry *e)
     return e->target[0] != '\0' ? e->target : e->sides;
 }
 
-/* Complain if a key of fault `i` is present but not allowed, or required but missing. Returns whether
- * it is present. */
+/* Complain if a key of fault `i` is present but not allowed, or required but missing. Returns
+ * whether it is present. */
 static bool judge_key(struct yaml_file *f, uint32_t i, enum fault_kind kind, const char *key,
                       bool may, bool must)
 {

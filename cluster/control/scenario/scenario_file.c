@@ -87,7 +87,7 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_SEQUENCE(#key, CYAML_FLAG_POINTER | (flags), struct scenario, key, &(schema), 1, \
                          max)
 
-/* `frame` is ALWAYS or MAYBE: whether the keys that have a value in `default_frame` are required. */
+/* `frame` is ALWAYS or MAYBE: whether the keys of `default_frame` are required. */
 /* clang-format off */
 #define HEAD_FIELDS(frame)                                                \
     CYAML_FIELD_STRING("name", ALWAYS, struct scenario, name, 1),         \

@@ -289,7 +289,7 @@ static int end(struct run *r)
         return scenario_run_stop_fleets(&r->cluster);
     }
 
-    /* Fail if the cluster was taken down and up meanwhile: its events are not those of the steps. */
+    /* Fail if the cluster was taken down and up meanwhile: the events are of another run. */
     r->until_us = judge_until(&r->cluster);
     return workdir_same_life(&r->cluster);
 }
