@@ -7,13 +7,15 @@ endfunction()
 room(terminal advice.c columns.c frame.c options.c outcome.c output.c screen.c table.c tick.c wrap.c)
 room(place address.c backend.c backend_local.c backend_netns.c backend_ssh.c build_id.c clocks.c delivered.c deploy.c out_file.c fetch.c fetchers.c workdir.c
     loopback.c machines.c owner.c page_server.c slowdown.c proc.c proc_local.c proc_remote.c run_folder.c script.c ssh_path.c)
+room(site topology_new.c topology_text.c)
 room(cluster break.c call_traffic.c cluster_down.c cluster_run.c cut_parts.c degrade.c ended.c fault_log.c faults.c
      injection.c membership.c narrate.c operator.c startup.c survey.c tail.c target.c)
 room(look browse.c event_text.c look.c watch_screen.c raft_log.c raft_show.c raft_trace.c recorded_run.c run_time.c story.c story_words.c)
-room(scenario campaign.c campaign_sum.c chaos_draw.c judge.c judge_print.c junit.c nemesis.c overview.c pool.c promised.c scenario.c
+room(scenario fault_lines.c judge.c judge_print.c junit.c nemesis.c overview.c pool.c promised.c scenario.c
     scenario_break.c scenario_checks.c scenario_entries.c scenario_file.c scenario_fit.c scenario_live.c
-    scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_shrink.c scenario_sim.c scenario_step.c
-    scenario_write.c sim_run.c sim_seed.c scenario_site.c fault_lines.c topology_new.c topology_text.c)
+    scenario_needs.c scenario_phases.c scenario_run.c scenario_show.c scenario_sim.c scenario_site.c scenario_step.c
+    scenario_write.c sim_run.c)
+room(chaos campaign.c campaign_sum.c chaos_draw.c scenario_shrink.c sim_seed.c)
 room(bench bench.c bench_load.c bench_machine.c bench_site.c)
 room(impact assumptions.c card.c confirm.c call_outcomes.c description.c figures.c findings.c impact_files.c
     impact_json.c impact_page.c impact_text.c loss.c model.c phrase.c play.c progress.c redesign.c study.c wiring_svg.c)
@@ -29,7 +31,7 @@ room(command aftermath.c command_bench.c command_chaos.c command_check.c command
     command_wait.c command_watch.c condition.c degrading.c explain.c main.c status_json.c verdicts.c)
 
 rehome_program(rehome
-    SOURCES ${terminal} ${place} ${cluster} ${look} ${scenario} ${bench} ${impact} ${command}
+    SOURCES ${terminal} ${place} ${site} ${cluster} ${look} ${scenario} ${chaos} ${bench} ${impact} ${command}
     USES base proto runtime runtime_topology check figures recording live sim fault
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
 
@@ -50,8 +52,8 @@ rehome_test(explain USES fault recording runtime runtime_topology PACKAGES sqlit
 rehome_test(run_time USES recording SOURCES look/run_time.c)
 rehome_test(manual USES check fault runtime_topology PACKAGES cyaml yaml
     SOURCES scenario/scenario_needs.c ${PROJECT_SOURCE_DIR}/tests/unit/manual.c)
-rehome_test(topology_new USES runtime_topology SOURCES scenario/topology_new.c scenario/topology_text.c)
-rehome_test(topology_text USES sim runtime_topology SOURCES scenario/topology_text.c)
+rehome_test(topology_new USES runtime_topology SOURCES site/topology_new.c site/topology_text.c)
+rehome_test(topology_text USES sim runtime_topology SOURCES site/topology_text.c)
 rehome_test(event_text USES base SOURCES look/event_text.c terminal/wrap.c terminal/tick.c)
 rehome_test(wrap USES base SOURCES terminal/wrap.c)
 rehome_test(frame SOURCES terminal/frame.c)
@@ -76,7 +78,7 @@ rehome_test(break TIMEOUT 60 ${on_place}
     cluster/membership.c cluster/survey.c cluster/ended.c USES check)
 rehome_test(call_traffic ${on_place} cluster/call_traffic.c cluster/operator.c cluster/survey.c cluster/faults.c cluster/ended.c USES check)
 set(on_scenario USES base proto runtime runtime_topology check recording live sim fault PACKAGES cyaml yaml jansson smartcols sqlite3 uv
-    SOURCES ${terminal} ${place} ${cluster} ${look} ${scenario})
+    SOURCES ${terminal} ${place} ${site} ${cluster} ${look} ${scenario} ${chaos})
 rehome_test(sim_seeds TIMEOUT 1200 ${on_scenario})
 if(REHOME_PLANTS)
     rehome_test(plants TIMEOUT 1200 ${on_scenario})

@@ -1,6 +1,6 @@
 /* Each check must fail when its bug is planted, and not fail without the bug. A change to the
  * generator changes what every seed draws, so each test searches for a failing seed from 1 on. */
-#include "cluster/control/scenario/chaos_draw.h"
+#include "cluster/control/chaos/chaos_draw.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_sim.h"

@@ -1,5 +1,5 @@
 /* Checks the scenarios that `rehome sim` draws from seeds, and replays those in tests/regress. */
-#include "cluster/control/scenario/chaos_draw.h"
+#include "cluster/control/chaos/chaos_draw.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_sim.h"

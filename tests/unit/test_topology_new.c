@@ -1,4 +1,4 @@
-#include "cluster/control/scenario/topology_new.h"
+#include "cluster/control/site/topology_new.h"
 
 #include "node/runtime/topology_file.h"
 #include "tests/unit/unit.h"

@@ -1,4 +1,4 @@
-#include "cluster/control/scenario/topology_text.h"
+#include "cluster/control/site/topology_text.h"
 
 #include "cluster/sim/sim_topology.h"
 #include "node/runtime/topology_file.h"

@@ -2,7 +2,7 @@
 #include "cluster/control/command/command.h"
 #include "cluster/control/look/label.h"
 #include "cluster/control/place/workdir.h"
-#include "cluster/control/scenario/topology_new.h"
+#include "cluster/control/site/topology_new.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"

@@ -1,7 +1,7 @@
 #include "cluster/control/impact/findings.h"
 
 #include "cluster/control/impact/phrase.h"
-#include "cluster/control/scenario/topology_text.h"
+#include "cluster/control/site/topology_text.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/outcome.h"
 #include "node/base/err.h"

@@ -2,7 +2,7 @@
 
 #include "cluster/control/place/build_id.h"
 #include "cluster/control/scenario/judge.h"
-#include "cluster/control/scenario/topology_text.h"
+#include "cluster/control/site/topology_text.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "node/base/checksum.h"

@@ -3,7 +3,7 @@
 #include "cluster/control/impact/assumptions.h"
 #include "cluster/control/impact/card.h"
 #include "cluster/control/impact/wiring_svg.h"
-#include "cluster/control/scenario/topology_text.h"
+#include "cluster/control/site/topology_text.h"
 #include "cluster/recording/page.h"
 #include "cluster/recording/page_style.h"
 #include "node/base/minmax.h"

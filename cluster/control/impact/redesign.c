@@ -1,7 +1,7 @@
 #include "cluster/control/impact/redesign.h"
 
 #include "cluster/control/impact/loss.h"
-#include "cluster/control/scenario/topology_text.h"
+#include "cluster/control/site/topology_text.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "node/base/members.h"

@@ -13,7 +13,7 @@
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/scenario_live.h"
 #include "cluster/control/scenario/scenario_phases.h"
-#include "cluster/control/scenario/topology_text.h"
+#include "cluster/control/site/topology_text.h"
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"

@@ -1,7 +1,7 @@
 #include "cluster/control/scenario/sim_run.h"
 
 #include "cluster/control/place/workdir.h"
-#include "cluster/control/scenario/topology_text.h"
+#include "cluster/control/site/topology_text.h"
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/recording/recording.h"
 #include "cluster/recording/runfile.h"

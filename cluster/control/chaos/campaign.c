@@ -1,4 +1,4 @@
-#include "cluster/control/scenario/campaign.h"
+#include "cluster/control/chaos/campaign.h"
 
 #include "cluster/control/cluster/cluster_run.h"
 #include "cluster/control/place/out_file.h"

@@ -6,8 +6,8 @@
  *     seed-N/           a copy of the run of one that did not pass
  *
  * The recorded run of a seed that passed is removed: a night of them would fill a disk. */
-#ifndef CLUSTER_CONTROL_SCENARIO_CAMPAIGN_H
-#define CLUSTER_CONTROL_SCENARIO_CAMPAIGN_H
+#ifndef CLUSTER_CONTROL_CHAOS_CAMPAIGN_H
+#define CLUSTER_CONTROL_CHAOS_CAMPAIGN_H
 
 #include "cluster/control/place/workdir.h"
 

@@ -1,6 +1,6 @@
-#include "cluster/control/scenario/topology_new.h"
+#include "cluster/control/site/topology_new.h"
 
-#include "cluster/control/scenario/topology_text.h"
+#include "cluster/control/site/topology_text.h"
 #include "node/base/minmax.h"
 #include "node/base/name.h"
 #include "node/base/number.h"

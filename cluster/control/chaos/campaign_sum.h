@@ -1,9 +1,9 @@
 /* campaign_sum: a summary of a campaign's verdicts: a row for each kind of fault, and the seeds
  * that did not pass. */
-#ifndef CLUSTER_CONTROL_SCENARIO_CAMPAIGN_SUM_H
-#define CLUSTER_CONTROL_SCENARIO_CAMPAIGN_SUM_H
+#ifndef CLUSTER_CONTROL_CHAOS_CAMPAIGN_SUM_H
+#define CLUSTER_CONTROL_CHAOS_CAMPAIGN_SUM_H
 
-#include "cluster/control/scenario/campaign.h"
+#include "cluster/control/chaos/campaign.h"
 
 /* Print the summary. Returns 1 if a seed failed, else 3 if one was inconclusive, else 75 if some
  * seeds remain to be played. */

@@ -1,4 +1,4 @@
-#include "cluster/control/scenario/campaign_sum.h"
+#include "cluster/control/chaos/campaign_sum.h"
 
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/terminal/memory.h"

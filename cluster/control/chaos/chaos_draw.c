@@ -1,4 +1,4 @@
-#include "cluster/control/scenario/chaos_draw.h"
+#include "cluster/control/chaos/chaos_draw.h"
 
 #include "cluster/control/cluster/cut_parts.h"
 #include "cluster/control/scenario/scenario_entries.h"

@@ -1,7 +1,7 @@
 /* sim_seed: the settings of one seed of `rehome sim`, its scenario, its run, and the command that
  * repeats it. */
-#ifndef CLUSTER_CONTROL_SCENARIO_SIM_SEED_H
-#define CLUSTER_CONTROL_SCENARIO_SIM_SEED_H
+#ifndef CLUSTER_CONTROL_CHAOS_SIM_SEED_H
+#define CLUSTER_CONTROL_CHAOS_SIM_SEED_H
 
 #include "cluster/control/scenario/scenario_sim.h"
 #include "cluster/control/terminal/advice.h"

@@ -1,4 +1,4 @@
-#include "cluster/control/scenario/scenario_shrink.h"
+#include "cluster/control/chaos/scenario_shrink.h"
 
 #include "cluster/control/scenario/pool.h"
 #include "cluster/control/scenario/scenario_entries.h"

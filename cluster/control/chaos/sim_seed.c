@@ -1,7 +1,7 @@
-#include "cluster/control/scenario/sim_seed.h"
+#include "cluster/control/chaos/sim_seed.h"
 
+#include "cluster/control/chaos/chaos_draw.h"
 #include "cluster/control/place/workdir.h"
-#include "cluster/control/scenario/chaos_draw.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "cluster/control/scenario/scenario_site.h"
 #include "cluster/control/terminal/memory.h"
