@@ -5,6 +5,7 @@
 #include "cluster/check/ledger.h"
 #include "cluster/check/promise.h"
 #include "cluster/check/standstill.h"
+#include "node/base/memory.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -189,23 +190,20 @@ static size_t check_recording(const struct history *h, struct check_result *resu
 /* The same run with the machine's standstills cut out of its times. It is built on first use. */
 struct cut_run {
     const struct history *h;
-    struct history *cut;
+    struct history *cut; /* NULL until a judge needs it */
     struct ledger ledger;
-    bool made;
 };
 
 static void cut_run_make(struct cut_run *s)
 {
-    s->made = true;
     s->cut = standstill_cut(s->h);
-    if (s->cut != NULL && ledger_make(s->cut, &s->ledger) == ERR_OK) {
-        s->cut->ledger = &s->ledger;
-    }
+    memory_need(ledger_make(s->cut, &s->ledger) == ERR_OK);
+    s->cut->ledger = &s->ledger;
 }
 
 static void cut_run_free(struct cut_run *s)
 {
-    if (s->cut != NULL && s->cut->ledger != NULL) {
+    if (s->cut != NULL) {
         ledger_free(&s->ledger);
     }
     standstill_free(&s->cut);
@@ -221,15 +219,12 @@ static void judge_again(struct cut_run *s, check_judge *judge, struct check_resu
     }
 
     struct check_result again = {.verdict = VERDICT_INCONCLUSIVE,
-                                 .observed = "there is not enough memory to judge the rest",
                                  .at_most_us = result->at_most_us,
                                  .at_least = result->at_least};
-    if (!s->made) {
+    if (s->cut == NULL) {
         cut_run_make(s);
     }
-    if (s->cut != NULL) {
-        judge(s->cut, &again);
-    }
+    judge(s->cut, &again);
 
     if (again.verdict != VERDICT_FAIL) {
         check_say(result, again.verdict,
@@ -331,8 +326,11 @@ size_t check_run(const struct history *h, const struct promise *promises, size_t
 {
     struct history judged = *h;
     struct ledger ledger;
-    bool own = h->ledger == NULL && ledger_make(h, &ledger) == ERR_OK;
-    judged.ledger = own ? &ledger : h->ledger;
+    bool own = h->ledger == NULL;
+    if (own) {
+        memory_need(ledger_make(h, &ledger) == ERR_OK);
+        judged.ledger = &ledger;
+    }
 
     struct cut_run cut_run = {.h = h};
     size_t n = check_recording(h, &results[0]);

@@ -1,5 +1,8 @@
 #include "cluster/check/judges.h"
 
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,12 +18,12 @@ static int by_provider(const void *a, const void *b)
     const struct applied *x = a;
     const struct applied *y = b;
     if (x->proc != y->proc) {
-        return x->proc < y->proc ? -1 : 1;
+        return compare(x->proc, y->proc);
     }
     if (x->provider != y->provider) {
-        return x->provider < y->provider ? -1 : 1;
+        return compare(x->provider, y->provider);
     }
-    return (x->event > y->event) - (x->event < y->event);
+    return compare(x->event, y->event);
 }
 
 /* Whether the PG applied events beyond the gap at index `gap`. It must instead drop the
@@ -46,7 +49,7 @@ static bool skipped_gap(const struct history *h, size_t gap)
     return e != NULL && e < end;
 }
 
-/* All CTI_APPLIED events, sorted by side and provider; NULL: out of memory. */
+/* All CTI_APPLIED events, sorted by side and provider. */
 static struct applied *collect(const struct history *h, size_t *ret_n)
 {
     size_t n = 0;
@@ -54,17 +57,15 @@ static struct applied *collect(const struct history *h, size_t *ret_n)
         n += h->events[i].kind == EVENT_CTI_APPLIED;
     }
 
-    struct applied *all = calloc(n + 1, sizeof all[0]);
-    for (size_t i = 0, k = 0; all != NULL && i < h->events_n; i++) {
+    struct applied *all = memory_new(n + 1, sizeof all[0]);
+    for (size_t i = 0, k = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_CTI_APPLIED) {
             all[k++] = (struct applied){e->proc.v, e->value2, i};
         }
     }
 
-    if (all != NULL) {
-        qsort(all, n, sizeof all[0], by_provider);
-    }
+    qsort(all, n, sizeof all[0], by_provider);
     *ret_n = n;
     return all;
 }
@@ -74,10 +75,6 @@ void check_cti_1(const struct history *h, struct check_result *ret)
     size_t all_n = 0;
     size_t n = 0;
     struct applied *all = collect(h, &all_n);
-    if (all == NULL) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
-        return;
-    }
 
     uint64_t applied = 0;
     uint64_t backward = 0;

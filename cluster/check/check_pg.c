@@ -2,6 +2,7 @@
 
 #include "proto/msg.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -19,12 +20,12 @@ static int by_epoch(const void *a, const void *b)
     const struct granted *x = a;
     const struct granted *y = b;
     if (x->pair != y->pair) {
-        return x->pair < y->pair ? -1 : 1;
+        return compare(x->pair, y->pair);
     }
     if (x->epoch != y->epoch) {
-        return x->epoch < y->epoch ? -1 : 1;
+        return compare(x->epoch, y->epoch);
     }
-    return (x->event > y->event) - (x->event < y->event);
+    return compare(x->event, y->event);
 }
 
 static uint32_t pair_of(const struct history *h, struct proc_id proc)
@@ -47,11 +48,7 @@ void check_pg_1(const struct history *h, struct check_result *ret)
         all_n += is_grant(h, &h->events[i]);
     }
 
-    struct granted *all = calloc(all_n + 1, sizeof all[0]);
-    if (all == NULL) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
-        return;
-    }
+    struct granted *all = memory_new(all_n + 1, sizeof all[0]);
 
     for (size_t i = 0, k = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];

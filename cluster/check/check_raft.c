@@ -1,5 +1,8 @@
 #include "cluster/check/judges.h"
 
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 
 struct claim {
@@ -11,7 +14,7 @@ static int by_term(const void *a, const void *b)
 {
     const struct claim *x = a;
     const struct claim *y = b;
-    return (x->term > y->term) - (x->term < y->term);
+    return compare(x->term, y->term);
 }
 
 /* Collect each claim of leadership with its term. Returns how often a node served in a term in
@@ -46,11 +49,7 @@ static uint64_t collect(const struct history *h, struct claim *all, size_t *ret_
 
 void check_raft_1(const struct history *h, struct check_result *ret)
 {
-    struct claim *all = calloc(h->events_n + 1, sizeof all[0]);
-    if (all == NULL) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
-        return;
-    }
+    struct claim *all = memory_new(h->events_n + 1, sizeof all[0]);
 
     size_t n = 0;
     uint64_t not_leading = collect(h, all, &n);
@@ -149,7 +148,7 @@ static int64_t required_index(const struct reached *all, size_t n, int64_t term,
 
 void check_raft_3(const struct history *h, struct check_result *ret)
 {
-    struct reached *all = calloc(h->events_n + 1, sizeof all[0]); /* in order of term */
+    struct reached *all = memory_new(h->events_n + 1, sizeof all[0]); /* in order of term */
     int64_t committed = 0;
     int64_t lacks = 0;
     uint64_t judged = 0;
@@ -157,7 +156,7 @@ void check_raft_3(const struct history *h, struct check_result *ret)
     size_t n = 0;
     const struct event *worst = NULL;
 
-    for (size_t i = 0; all != NULL && i < h->events_n; i++) {
+    for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (applied_by(e) > committed) {
             committed = applied_by(e);
@@ -177,11 +176,8 @@ void check_raft_3(const struct history *h, struct check_result *ret)
         }
     }
 
-    bool ready = all != NULL;
     free(all);
-    if (!ready) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
-    } else if (bad > 0) {
+    if (bad > 0) {
         check_say(ret, VERDICT_FAIL,
                   "%s served in term %lld with %lld entries applied, although %lld were committed",
                   topology_name(h->topology, worst->proc), (long long)worst->value2,

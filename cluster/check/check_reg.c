@@ -1,5 +1,6 @@
 #include "cluster/check/judges.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -17,22 +18,22 @@ static int by_device_and_index(const void *a, const void *b)
     const struct owned *x = a;
     const struct owned *y = b;
     if (x->device != y->device) {
-        return x->device < y->device ? -1 : 1;
+        return compare(x->device, y->device);
     }
     if (x->index != y->index) {
-        return x->index < y->index ? -1 : 1;
+        return compare(x->index, y->index);
     }
     if (x->replica != y->replica) {
-        return x->replica < y->replica ? -1 : 1;
+        return compare(x->replica, y->replica);
     }
-    return (x->order > y->order) - (x->order < y->order);
+    return compare(x->order, y->order);
 }
 
 static struct owned *collect(const struct history *h, size_t *ret_n)
 {
     size_t n = 0;
-    struct owned *all = calloc(h->events_n + 1, sizeof all[0]);
-    for (size_t i = 0; all != NULL && i < h->events_n; i++) {
+    struct owned *all = memory_new(h->events_n + 1, sizeof all[0]);
+    for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_OWNER_CHANGED && e->device.v <= h->devices_n) {
             all[n++] = (struct owned){.device = e->device.v,
@@ -44,9 +45,7 @@ static struct owned *collect(const struct history *h, size_t *ret_n)
         }
     }
 
-    if (all != NULL) {
-        qsort(all, n, sizeof all[0], by_device_and_index);
-    }
+    qsort(all, n, sizeof all[0], by_device_and_index);
     *ret_n = n;
     return all;
 }
@@ -131,10 +130,6 @@ void check_reg_1(const struct history *h, struct check_result *ret)
 {
     size_t n = 0;
     struct owned *all = collect(h, &n);
-    if (all == NULL) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
-        return;
-    }
 
     uint64_t acked = 0;
     uint64_t lost = 0;
@@ -247,9 +242,8 @@ static void read_event(const struct history *h, struct fence *f, size_t i)
 void check_reg_2(const struct history *h, struct check_result *ret)
 {
     size_t cells = (size_t)(h->devices_n + 1) * (PROCS_MAX + 1);
-    struct fence f = {.known = calloc(cells, sizeof f.known[0])};
-    bool ready = f.known != NULL;
-    for (size_t i = 0; ready && i < h->events_n; i++) {
+    struct fence f = {.known = memory_new(cells, sizeof f.known[0])};
+    for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->proc.v >= 1 && e->proc.v <= PROCS_MAX && e->device.v <= h->devices_n) {
             read_event(h, &f, i);
@@ -257,9 +251,7 @@ void check_reg_2(const struct history *h, struct check_result *ret)
     }
     free(f.known);
 
-    if (!ready) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
-    } else if (f.first != NULL) {
+    if (f.first != NULL) {
         check_say(ret, VERDICT_FAIL,
                   "%llu times something was done under an old epoch, %llu times something new "
                   "without a lease; first by %s for device %u",
@@ -283,14 +275,14 @@ static int by_index(const void *a, const void *b)
 {
     const struct hashed *x = a;
     const struct hashed *y = b;
-    return (x->index > y->index) - (x->index < y->index);
+    return compare(x->index, y->index);
 }
 
 void check_reg_4(const struct history *h, struct check_result *ret)
 {
-    struct hashed *all = calloc(h->events_n + 1, sizeof all[0]);
+    struct hashed *all = memory_new(h->events_n + 1, sizeof all[0]);
     size_t n = 0;
-    for (size_t i = 0; all != NULL && i < h->events_n; i++) {
+    for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_STATE_HASH) {
             all[n++] = (struct hashed){.index = e->value,

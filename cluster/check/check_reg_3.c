@@ -1,6 +1,7 @@
 #include "cluster/check/judges.h"
 
 #include "cluster/check/operations.h"
+#include "node/base/memory.h"
 
 #include <stdlib.h>
 
@@ -92,18 +93,12 @@ void check_reg_3(const struct history *h, struct check_result *ret)
 {
     struct operations l = {0};
     struct findings f = {0};
-    struct linear_op *ops = NULL;
     struct linear *search = linear_new();
-    if (operations_find(h, &l) == ERR_OK) {
-        ops = calloc(l.n + 1, sizeof ops[0]);
-    }
+    operations_find(h, &l);
+    struct linear_op *ops = memory_new(l.n + 1, sizeof ops[0]);
 
-    if (search == NULL || ops == NULL) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
-    } else {
-        judge_devices(h, &l, search, ops, &f);
-        report(h, &l, &f, ret);
-    }
+    judge_devices(h, &l, search, ops, &f);
+    report(h, &l, &f, ret);
 
     linear_free(&search);
     free(ops);

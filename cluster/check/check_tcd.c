@@ -2,6 +2,7 @@
 
 #include "cluster/check/ledger.h"
 #include "cluster/check/stored.h"
+#include "node/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,10 +13,6 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
     if (h->topology->agents_n == 0 && h->topology->dialled_n == 0) {
         check_say(ret, VERDICT_DOES_NOT_APPLY,
                   "the site has no agents and no dialled numbers, and so no call records");
-        return;
-    }
-    if (l == NULL) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
         return;
     }
     if (!l->conclusive) {
@@ -49,10 +46,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
     uint64_t compared = 0;
     uint64_t changed = 0;
     int64_t example_key = 0;
-    if (stored_find(h, &all) != ERR_OK) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
-        return;
-    }
+    stored_find(h, &all);
 
     for (size_t i = 0; i < all.rows_n; i++) {
         const struct stored_row *s = &all.rows[i];
@@ -162,11 +156,7 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
         }
     }
 
-    const struct history_row **order = calloc(h->rows_n + 1, sizeof *order);
-    if (order == NULL) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
-        return;
-    }
+    const struct history_row **order = memory_new(h->rows_n + 1, sizeof *order);
     compare_all(h, order, &c);
     free(order);
 

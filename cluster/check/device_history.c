@@ -1,5 +1,6 @@
 #include "cluster/check/device_history.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -44,7 +45,7 @@ static void add_move(struct history *h, const struct event *e)
     }
 }
 
-static enum err find_moves(struct history *h)
+static void find_moves(struct history *h)
 {
     size_t total = 0;
     for (size_t i = 0; i < h->events_n; i++) {
@@ -54,10 +55,7 @@ static enum err find_moves(struct history *h)
         }
     }
 
-    h->moves = calloc(total + 1, sizeof h->moves[0]);
-    if (h->moves == NULL) {
-        return ERR_MEMORY;
-    }
+    h->moves = memory_new(total + 1, sizeof h->moves[0]);
 
     lay_out(h->moves_of, h->devices_n);
     for (size_t i = 0; i < h->events_n; i++) {
@@ -65,7 +63,6 @@ static enum err find_moves(struct history *h)
             add_move(h, &h->events[i]);
         }
     }
-    return ERR_OK;
 }
 
 static bool is_owner_change(const struct history *h, const struct event *e)
@@ -94,7 +91,7 @@ static void add_owned(struct history *h, size_t event)
     }
 }
 
-static enum err find_owners(struct history *h)
+static void find_owners(struct history *h)
 {
     size_t total = 0;
     for (size_t i = 0; i < h->events_n; i++) {
@@ -104,10 +101,7 @@ static enum err find_owners(struct history *h)
         }
     }
 
-    h->owned = calloc(total + 1, sizeof h->owned[0]);
-    if (h->owned == NULL) {
-        return ERR_MEMORY;
-    }
+    h->owned = memory_new(total + 1, sizeof h->owned[0]);
 
     lay_out(h->owned_of, h->devices_n);
     for (size_t i = 0; i < h->events_n; i++) {
@@ -115,7 +109,6 @@ static enum err find_owners(struct history *h)
             add_owned(h, i);
         }
     }
-    return ERR_OK;
 }
 
 /* A sort key: the call log has legs in the order of their ends, but lookups go by start. */
@@ -129,9 +122,9 @@ static int by_begin(const void *a, const void *b)
     const struct leg_start *x = a;
     const struct leg_start *y = b;
     if (x->at != y->at) {
-        return x->at < y->at ? -1 : 1;
+        return compare(x->at, y->at);
     }
-    return (x->leg > y->leg) - (x->leg < y->leg);
+    return compare(x->leg, y->leg);
 }
 
 /* For each leg of one device, in order of start: until when the device stays busy. */
@@ -151,15 +144,11 @@ static void find_busy(struct history *h, const struct history_span *span)
     }
 }
 
-static enum err find_legs(struct history *h)
+static void find_legs(struct history *h)
 {
-    struct leg_start *all = calloc(h->legs_n + 1, sizeof all[0]);
-    h->leg_index = calloc(h->legs_n + 1, sizeof h->leg_index[0]);
-    h->busy = calloc(h->legs_n + 1, sizeof h->busy[0]);
-    if (all == NULL || h->leg_index == NULL || h->busy == NULL) {
-        free(all);
-        return ERR_MEMORY;
-    }
+    struct leg_start *all = memory_new(h->legs_n + 1, sizeof all[0]);
+    h->leg_index = memory_new(h->legs_n + 1, sizeof h->leg_index[0]);
+    h->busy = memory_new(h->legs_n + 1, sizeof h->busy[0]);
 
     for (size_t i = 0; i < h->legs_n; i++) {
         if (is_known(h, h->legs[i].device)) {
@@ -187,21 +176,17 @@ static enum err find_legs(struct history *h)
     }
 
     free(all);
-    return ERR_OK;
 }
 
-enum err device_history_find(struct history *h)
+void device_history_find(struct history *h)
 {
-    h->moves_of = calloc(h->devices_n + 1, sizeof h->moves_of[0]);
-    h->legs_of = calloc(h->devices_n + 1, sizeof h->legs_of[0]);
-    h->owned_of = calloc(h->devices_n + 1, sizeof h->owned_of[0]);
-    if (h->moves_of == NULL || h->legs_of == NULL || h->owned_of == NULL) {
-        return ERR_MEMORY;
-    }
+    h->moves_of = memory_new(h->devices_n + 1, sizeof h->moves_of[0]);
+    h->legs_of = memory_new(h->devices_n + 1, sizeof h->legs_of[0]);
+    h->owned_of = memory_new(h->devices_n + 1, sizeof h->owned_of[0]);
 
-    TRY(find_moves(h));
-    TRY(find_legs(h));
-    return find_owners(h);
+    find_moves(h);
+    find_legs(h);
+    find_owners(h);
 }
 
 const struct event *history_owner_change(const struct history *h, struct device_id device,

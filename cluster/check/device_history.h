@@ -5,8 +5,7 @@
 
 #include "cluster/check/history.h"
 
-/* Fill moves, owned, leg_index and busy, with their spans.
- * Errors   ERR_MEMORY; the caller frees the partial result. */
-MUST_CHECK enum err device_history_find(struct history *h);
+/* Fill moves, owned, leg_index and busy, with their spans. */
+void device_history_find(struct history *h);
 
 #endif

@@ -6,6 +6,7 @@
 #include "cluster/check/windows.h"
 
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -49,16 +50,6 @@ static void clear_derived(struct history *h)
     h->index = (struct history_index){0};
 }
 
-static enum err find_all(struct history *h)
-{
-    TRY(history_index_make(h));
-    TRY(device_history_find(h));
-    TRY(outages_find(h));
-    TRY(history_index_outages(h));
-    TRY(windows_find(h));
-    return standstill_find(h);
-}
-
 enum err history_prepare(struct history *h)
 {
     ASSERT(h->topology != NULL);
@@ -76,12 +67,13 @@ enum err history_prepare(struct history *h)
     h->both_n = 0;
     clear_derived(h);
 
-    enum err err = find_all(h);
-    if (err != ERR_OK) {
-        history_free(h);
-    }
-
-    return err;
+    history_index_make(h);
+    device_history_find(h);
+    outages_find(h);
+    history_index_outages(h);
+    windows_find(h);
+    standstill_find(h);
+    return ERR_OK;
 }
 
 void history_free(struct history *h)
@@ -224,7 +216,7 @@ bool history_majority(const struct history *h, int64_t from, int64_t until)
 
     for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
         if (history_kind(h, node) == PROC_NODE && history_sound(h, node, from, until)) {
-            sound |= UINT64_C(1) << node.v;
+            sound |= proc_set_of(node);
         }
     }
 
@@ -246,7 +238,7 @@ bool history_quorum(const struct history *h, int64_t at)
     uint64_t running = 0;
     for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
         if (history_up(h, node, SERVICE_NONE, at)) {
-            running |= UINT64_C(1) << node.v;
+            running |= proc_set_of(node);
         }
     }
 

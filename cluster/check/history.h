@@ -66,8 +66,8 @@ struct history_row {
 
 /* For qsort over pointers to rows: by PG pair and key, then by RecoveryKey and logger. */
 int history_row_by_key(const void *a, const void *b);
-/* Mark the copies among the rows of all loggers. Errors ERR_MEMORY; nothing is marked then. */
-MUST_CHECK enum err history_row_mark_copies(struct history_row *rows, size_t n);
+/* Mark the copies among the rows of all loggers. */
+void history_row_mark_copies(struct history_row *rows, size_t n);
 
 /* The checksum over the content of a row in a run file, and of a simulated record store: over all
  * of `struct history_row` except wall-clock times and the sum itself. */
@@ -181,7 +181,7 @@ struct history {
     const struct ledger *ledger; /* shared by all judges of one verdict; NULL: not made */
 };
 
-/* Derive the second part of `h` from the first. Errors ERR_MEMORY; nothing stays allocated then. */
+/* Derive the second part of `h` from the first. Always returns ERR_OK. */
 MUST_CHECK enum err history_prepare(struct history *h);
 void history_free(struct history *h);
 

@@ -43,7 +43,7 @@ static uint64_t origin_of_leg(const void *legs, size_t i)
     return ((const struct history_leg *)legs)[i].moved_from.v;
 }
 
-enum err history_index_make(struct history *h)
+void history_index_make(struct history *h)
 {
     const struct {
         const void *list;
@@ -58,9 +58,8 @@ enum err history_index_make(struct history *h)
                {h->legs, h->legs_n, origin_of_leg, &h->index.legs_by_origin}};
 
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        TRY(key_index_make(all[i].list, all[i].n, all[i].key, all[i].index));
+        key_index_make(all[i].list, all[i].n, all[i].key, all[i].index);
     }
-    return ERR_OK;
 }
 
 static uint32_t first_fault(const struct history *h, bool outside)
@@ -73,10 +72,10 @@ static uint32_t first_fault(const struct history *h, bool outside)
     return i;
 }
 
-enum err history_index_outages(struct history *h)
+void history_index_outages(struct history *h)
 {
-    enum err err = intervals_make(h->outages_n, &h->index.outages_last);
-    for (uint32_t i = 0; i < h->outages_n && err == ERR_OK; i++) {
+    intervals_make(h->outages_n, &h->index.outages_last);
+    for (uint32_t i = 0; i < h->outages_n; i++) {
         intervals_set(&h->index.outages_last, i, h->outages[i].until);
     }
 
@@ -84,7 +83,6 @@ enum err history_index_outages(struct history *h)
     if (h->index.first_fault == h->outages_n) {
         h->index.first_fault = first_fault(h, true);
     }
-    return err;
 }
 
 void history_index_free(struct history_index *index)

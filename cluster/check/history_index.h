@@ -32,10 +32,10 @@ struct history_index {
     struct history_pair pairs[PROCS_MAX];
 };
 
-/* Index the events and legs. Errors ERR_MEMORY; the caller frees the partial result. */
-MUST_CHECK enum err history_index_make(struct history *h);
-/* Index the outages, once they are known. Errors as history_index_make. */
-MUST_CHECK enum err history_index_outages(struct history *h);
+/* Index the events and legs. */
+void history_index_make(struct history *h);
+/* Index the outages, once they are known. */
+void history_index_outages(struct history *h);
 void history_index_free(struct history_index *index);
 
 /* The index row with the events of a kind that `proc` logged (for PG_GRANTED and NODE_DOWN: that

@@ -1,6 +1,8 @@
 #include "cluster/check/history.h"
 
 #include "node/base/checksum.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -56,23 +58,20 @@ int history_row_by_key(const void *a, const void *b)
     const struct history_row *y = *(struct history_row *const *)b;
 
     if (x->pair != y->pair) {
-        return x->pair < y->pair ? -1 : 1;
+        return compare(x->pair, y->pair);
     }
     if (x->key != y->key) {
-        return x->key < y->key ? -1 : 1;
+        return compare(x->key, y->key);
     }
     if (x->recovery_key != y->recovery_key) {
-        return x->recovery_key < y->recovery_key ? -1 : 1;
+        return compare(x->recovery_key, y->recovery_key);
     }
-    return (x->logger.v > y->logger.v) - (x->logger.v < y->logger.v);
+    return compare(x->logger.v, y->logger.v);
 }
 
-enum err history_row_mark_copies(struct history_row *rows, size_t n)
+void history_row_mark_copies(struct history_row *rows, size_t n)
 {
-    struct history_row **order = calloc(n + 1, sizeof *order);
-    if (order == NULL) {
-        return ERR_MEMORY;
-    }
+    struct history_row **order = memory_new(n + 1, sizeof *order);
 
     for (size_t i = 0; i < n; i++) {
         order[i] = &rows[i];
@@ -86,5 +85,4 @@ enum err history_row_mark_copies(struct history_row *rows, size_t n)
     }
 
     free(order);
-    return ERR_OK;
 }

@@ -1,19 +1,20 @@
 #include "cluster/check/intervals.h"
 
+#include "node/base/memory.h"
+
 #include <stdlib.h>
 
-enum err intervals_make(uint32_t n, struct intervals *ret_lasting)
+void intervals_make(uint32_t n, struct intervals *ret_lasting)
 {
     struct intervals *l = ret_lasting;
     *l = (struct intervals){.places = 1};
     while (l->places < n) {
         l->places *= 2;
     }
-    l->latest = calloc(2 * (size_t)l->places, sizeof l->latest[0]);
-    for (uint32_t i = 0; l->latest != NULL && i < 2 * l->places; i++) {
+    l->latest = memory_new(2 * (size_t)l->places, sizeof l->latest[0]);
+    for (uint32_t i = 0; i < 2 * l->places; i++) {
         l->latest[i] = INT64_MIN;
     }
-    return l->latest != NULL ? ERR_OK : ERR_MEMORY;
 }
 
 void intervals_free(struct intervals *lasting)

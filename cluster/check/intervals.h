@@ -11,8 +11,8 @@ struct intervals {
     uint32_t places; /* a power of two */
 };
 
-/* Make room for `n` intervals, none of them open. Errors ERR_MEMORY. Free with intervals_free. */
-MUST_CHECK enum err intervals_make(uint32_t n, struct intervals *ret_lasting);
+/* Make room for `n` intervals, none of them open. Free with intervals_free. */
+void intervals_make(uint32_t n, struct intervals *ret_lasting);
 void intervals_free(struct intervals *lasting);
 /* Set the end of the interval at `place`. */
 void intervals_set(struct intervals *lasting, uint32_t place, int64_t until);

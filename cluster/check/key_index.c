@@ -1,5 +1,7 @@
 #include "cluster/check/key_index.h"
 
+#include "node/base/memory.h"
+
 #include <stdlib.h>
 
 #define ROWS_2_MIN 6
@@ -11,7 +13,7 @@ static uint32_t row_of(const struct key_index *p, uint64_t key)
     return (uint32_t)((key * UINT64_C(0x9e3779b97f4a7c15)) >> (64 - p->rows_2));
 }
 
-enum err key_index_make(const void *list, size_t n, key_index_key *key, struct key_index *ret_index)
+void key_index_make(const void *list, size_t n, key_index_key *key, struct key_index *ret_index)
 {
     struct key_index *p = ret_index;
     ASSERT(n < UINT32_MAX);
@@ -22,10 +24,7 @@ enum err key_index_make(const void *list, size_t n, key_index_key *key, struct k
     }
 
     size_t rows = (size_t)1 << p->rows_2;
-    p->ends = calloc(rows + 1, sizeof p->ends[0]);
-    if (p->ends == NULL) {
-        return ERR_MEMORY;
-    }
+    p->ends = memory_new(rows + 1, sizeof p->ends[0]);
 
     /* A counting sort: count the items of each row, then sum the counts up. */
     for (size_t i = 0; i < n; i++) {
@@ -36,11 +35,7 @@ enum err key_index_make(const void *list, size_t n, key_index_key *key, struct k
         p->ends[r] += p->ends[r - 1];
     }
 
-    p->all = calloc((size_t)p->ends[rows] + 1, sizeof p->all[0]);
-    if (p->all == NULL) {
-        key_index_free(p);
-        return ERR_MEMORY;
-    }
+    p->all = memory_new((size_t)p->ends[rows] + 1, sizeof p->all[0]);
 
     /* ends[r] starts at the beginning of row r, and reaches its end as the row is filled. */
     for (size_t i = 0; i < n; i++) {
@@ -49,7 +44,6 @@ enum err key_index_make(const void *list, size_t n, key_index_key *key, struct k
             p->all[p->ends[row_of(p, k)]++] = (uint32_t)i;
         }
     }
-    return ERR_OK;
 }
 
 void key_index_free(struct key_index *index)

@@ -24,9 +24,8 @@ struct key_index_row {
 /* The key of item `i`; 0 leaves the item out of the index. */
 typedef uint64_t key_index_key(const void *list, size_t i);
 
-/* Errors ERR_MEMORY; nothing is kept then. Free with key_index_free. */
-MUST_CHECK enum err key_index_make(const void *list, size_t n, key_index_key *key,
-                                   struct key_index *ret_index);
+/* Free with key_index_free. */
+void key_index_make(const void *list, size_t n, key_index_key *key, struct key_index *ret_index);
 void key_index_free(struct key_index *index);
 /* The row that holds all items of this key; empty for key 0. */
 struct key_index_row key_index_of(const struct key_index *index, uint64_t key);

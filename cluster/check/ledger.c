@@ -3,6 +3,7 @@
 #include "cluster/check/match.h"
 #include "cluster/check/stored.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -333,22 +334,15 @@ enum err ledger_make(const struct history *h, struct ledger *ret_ledger)
     *l = (struct ledger){.why_not = why_inconclusive(h)};
     l->conclusive = l->why_not == NULL;
 
-    l->entries = calloc(2 * h->legs_n + h->rows_n + 1, sizeof l->entries[0]);
+    l->entries = memory_new(2 * h->legs_n + h->rows_n + 1, sizeof l->entries[0]);
     struct stored stored;
-    if (l->entries == NULL || stored_find(h, &stored) != ERR_OK) {
-        ledger_free(l);
-        return ERR_MEMORY;
-    }
+    stored_find(h, &stored);
 
     for (size_t i = 0; i < h->legs_n; i++) {
         add_entries(h, l, (uint32_t)i);
     }
     if (h->rows_known) {
-        if (match_rows(h, l) != ERR_OK) {
-            stored_free(&stored);
-            ledger_free(l);
-            return ERR_MEMORY;
-        }
+        match_rows(h, l);
         for (size_t i = 0; i < l->entries_n; i++) {
             judge(h, &stored, l, &l->entries[i]);
         }

@@ -1,5 +1,6 @@
 #include "cluster/check/linear.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -291,24 +292,20 @@ static int by_time(const void *a, const void *b)
     const struct moment *x = a;
     const struct moment *y = b;
     if (x->at != y->at) {
-        return x->at < y->at ? -1 : 1;
+        return compare(x->at, y->at);
     }
     if (x->answer != y->answer) {
         return x->answer ? 1 : -1;
     }
-    return (x->op > y->op) - (x->op < y->op);
+    return compare(x->op, y->op);
 }
 
-/* Sort all calls and answers by time into l->moments. Returns false if out of memory. */
-static bool sort_moments(struct linear *l, size_t n, size_t *ret_moments)
+/* Sort all calls and answers by time into l->moments, and return their number. */
+static size_t sort_moments(struct linear *l, size_t n)
 {
     if (l->moments_max < 2 * n) {
         free(l->moments);
-        l->moments_max = 0;
-        l->moments = calloc(2 * n, sizeof l->moments[0]);
-        if (l->moments == NULL) {
-            return false;
-        }
+        l->moments = memory_new(2 * n, sizeof l->moments[0]);
         l->moments_max = 2 * n;
     }
 
@@ -324,15 +321,13 @@ static bool sort_moments(struct linear *l, size_t n, size_t *ret_moments)
     if (m > 0) {
         qsort(l->moments, m, sizeof l->moments[0], by_time);
     }
-    *ret_moments = m;
-    return true;
+    return m;
 }
 
 enum linear_verdict linear_check(struct linear *l, const struct linear_op *ops, size_t n,
                                  bool route_point, size_t *ret_where)
 {
     const struct row unknown = {0};
-    size_t moments = 0;
 
     l->ops = ops;
     l->route_point = route_point;
@@ -341,9 +336,7 @@ enum linear_verdict linear_check(struct linear *l, const struct linear_op *ops, 
     bool added = rows_add(l->now, &unknown);
     ASSERT(added);
 
-    if (!sort_moments(l, n, &moments)) {
-        return LINEAR_BEYOND;
-    }
+    const size_t moments = sort_moments(l, n);
     for (size_t i = 0; i < moments; i++) {
         const struct moment *m = &l->moments[i];
         if (!m->answer) {
@@ -365,12 +358,10 @@ enum linear_verdict linear_check(struct linear *l, const struct linear_op *ops, 
 
 struct linear *linear_new(void)
 {
-    struct linear *l = calloc(1, sizeof *l);
-    if (l != NULL) {
-        l->now = &l->storage[0];
-        l->next = &l->storage[1];
-        l->looked_at = &l->storage[2];
-    }
+    struct linear *l = memory_new(1, sizeof *l);
+    l->now = &l->storage[0];
+    l->next = &l->storage[1];
+    l->looked_at = &l->storage[2];
     return l;
 }
 

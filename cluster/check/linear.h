@@ -42,7 +42,6 @@ enum linear_verdict {
 
 /* Working memory, reused for one device after another; about 400 KiB. */
 struct linear;
-/* NULL: no memory. */
 struct linear *linear_new(void);
 void linear_free(struct linear **l);
 

@@ -1,6 +1,7 @@
 #include "cluster/check/match.h"
 
 #include "node/base/checksum.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -221,32 +222,27 @@ static void find_entries(struct match *m)
     }
 }
 
-enum err match_rows(const struct history *h, struct ledger *l)
+void match_rows(const struct history *h, struct ledger *l)
 {
     struct match m = {.h = h, .l = l};
-    l->rows = calloc(h->rows_n + 1, sizeof l->rows[0]);
-    m.entry_of = calloc(h->legs_n + 1, sizeof m.entry_of[0]);
-    m.taken = calloc(h->rows_n + 1, sizeof m.taken[0]);
-    m.taken_by = calloc(h->rows_n + 1, sizeof m.taken_by[0]);
-    m.done = calloc(h->rows_n + 1, sizeof m.done[0]);
-    bool ready = l->rows != NULL && m.entry_of != NULL && m.taken != NULL && m.taken_by != NULL &&
-                 m.done != NULL;
+    l->rows = memory_new(h->rows_n + 1, sizeof l->rows[0]);
+    m.entry_of = memory_new(h->legs_n + 1, sizeof m.entry_of[0]);
+    m.taken = memory_new(h->rows_n + 1, sizeof m.taken[0]);
+    m.taken_by = memory_new(h->rows_n + 1, sizeof m.taken_by[0]);
+    m.done = memory_new(h->rows_n + 1, sizeof m.done[0]);
 
-    if (ready) {
-        find_entries(&m);
-        find_legs(&m, FIT_CALL_AND_PHONE);
-        ready = key_index_make(&m, 2 * l->entries_n, rowless_key, &m.rowless) == ERR_OK;
-    }
-    if (ready) {
-        find_legs(&m, FIT_PHONE_AND_TIME);
-        add_unmatched_rows(&m);
-        group_rows(&m);
-    }
+    find_entries(&m);
+    find_legs(&m, FIT_CALL_AND_PHONE);
+
+    key_index_make(&m, 2 * l->entries_n, rowless_key, &m.rowless);
+    find_legs(&m, FIT_PHONE_AND_TIME);
+
+    add_unmatched_rows(&m);
+    group_rows(&m);
 
     key_index_free(&m.rowless);
     free(m.entry_of);
     free(m.taken);
     free(m.taken_by);
     free(m.done);
-    return ready ? ERR_OK : ERR_MEMORY;
 }

@@ -1,5 +1,6 @@
 #include "cluster/check/operations.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -20,15 +21,15 @@ static int by_device(const void *a, const void *b)
     const struct operation *x = a;
     const struct operation *y = b;
     if (x->device != y->device) {
-        return x->device < y->device ? -1 : 1;
+        return compare(x->device, y->device);
     }
     if (x->op.kind != y->op.kind) {
-        return x->op.kind < y->op.kind ? -1 : 1;
+        return compare(x->op.kind, y->op.kind);
     }
     if (x->op.counter != y->op.counter) {
-        return x->op.counter < y->op.counter ? -1 : 1;
+        return compare(x->op.counter, y->op.counter);
     }
-    return (x->at > y->at) - (x->at < y->at);
+    return compare(x->at, y->at);
 }
 
 static int by_question(const void *a, const void *b)
@@ -36,12 +37,12 @@ static int by_question(const void *a, const void *b)
     const struct question *x = a;
     const struct question *y = b;
     if (x->proc != y->proc) {
-        return x->proc < y->proc ? -1 : 1;
+        return compare(x->proc, y->proc);
     }
     if (x->incarnation != y->incarnation) {
-        return x->incarnation < y->incarnation ? -1 : 1;
+        return compare(x->incarnation, y->incarnation);
     }
-    return (x->number > y->number) - (x->number < y->number);
+    return compare(x->number, y->number);
 }
 
 static const struct question *question_of(const struct operations *l, const struct event *e)
@@ -119,8 +120,7 @@ static void add_event(const struct history *h, struct operations *l, size_t i)
     }
 }
 
-/* Returns false if out of memory. */
-static bool collect(const struct history *h, struct operations *l)
+static void collect(const struct history *h, struct operations *l)
 {
     size_t operations = 0;
     size_t questions = 0;
@@ -129,11 +129,8 @@ static bool collect(const struct history *h, struct operations *l)
         operations += is_operation(h, &h->events[i]);
     }
 
-    l->all = calloc(operations + 1, sizeof l->all[0]);
-    l->questions = calloc(questions + 1, sizeof l->questions[0]);
-    if (l->all == NULL || l->questions == NULL) {
-        return false;
-    }
+    l->all = memory_new(operations + 1, sizeof l->all[0]);
+    l->questions = memory_new(questions + 1, sizeof l->questions[0]);
 
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
@@ -154,7 +151,6 @@ static bool collect(const struct history *h, struct operations *l)
     if (l->n > 0) {
         qsort(l->all, l->n, sizeof l->all[0], by_device);
     }
-    return true;
 }
 
 /* Merge the events of each registration into one operation, with its call and its first answer. */
@@ -193,14 +189,11 @@ static void merge(struct operations *l)
     }
 }
 
-enum err operations_find(const struct history *h, struct operations *ret)
+void operations_find(const struct history *h, struct operations *ret)
 {
     *ret = (struct operations){.all = NULL};
-    if (!collect(h, ret)) {
-        return ERR_MEMORY;
-    }
+    collect(h, ret);
     merge(ret);
-    return ERR_OK;
 }
 
 void operations_free(struct operations *l)

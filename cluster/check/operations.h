@@ -23,8 +23,8 @@ struct operations {
     uint64_t through[PROCS_MAX + 1]; /* lookups through each node */
 };
 
-/* The operations come grouped by device. Errors ERR_MEMORY; the caller frees `ret` even then. */
-MUST_CHECK enum err operations_find(const struct history *h, struct operations *ret);
+/* The operations come grouped by device. */
+void operations_find(const struct history *h, struct operations *ret);
 void operations_free(struct operations *l);
 
 #endif

@@ -1,5 +1,7 @@
 #include "cluster/check/outages.h"
 
+#include "node/base/memory.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -199,7 +201,7 @@ static void read_events(struct finder *f)
     }
 }
 
-enum err outages_find(struct history *h)
+void outages_find(struct history *h)
 {
     struct finder f = {.h = h};
     size_t most = 0; /* each of these events begins at most one outage */
@@ -213,13 +215,9 @@ enum err outages_find(struct history *h)
         f.back[v] = INT64_MIN;
     }
 
-    h->outages = calloc(most + 1, sizeof h->outages[0]);
-    f.open = calloc(most + 1, sizeof f.open[0]);
-    bool ready = h->outages != NULL && f.open != NULL;
-    if (ready) {
-        read_events(&f);
-    }
+    h->outages = memory_new(most + 1, sizeof h->outages[0]);
+    f.open = memory_new(most + 1, sizeof f.open[0]);
+    read_events(&f);
 
     free(f.open);
-    return ready ? ERR_OK : ERR_MEMORY;
 }

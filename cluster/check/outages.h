@@ -4,8 +4,7 @@
 
 #include "cluster/check/history.h"
 
-/* Fill h->outages.
- * Errors   ERR_MEMORY; the caller frees the partial result. */
-MUST_CHECK enum err outages_find(struct history *h);
+/* Fill h->outages. */
+void outages_find(struct history *h);
 
 #endif

@@ -255,8 +255,8 @@ static bool each_leg(const struct history *h, struct check_result *ret,
     if (fault == NULL) {
         return false;
     }
-    if (l == NULL || !l->conclusive) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "%s", l != NULL ? l->why_not : "out of memory");
+    if (!l->conclusive) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
         return false;
     }
 

@@ -1,5 +1,6 @@
 #include "cluster/check/incident.h"
 #include "cluster/check/promise.h"
+#include "node/base/memory.h"
 
 #include <stdlib.h>
 
@@ -110,7 +111,7 @@ static bool ends_drain(const struct event *e)
 }
 
 /* The drains since the start of the fault, not only since its end: a gateway that goes home in
- * stages may begin its first drain before the heal. NULL: out of memory. */
+ * stages may begin its first drain before the heal. */
 static struct drain *find_drains(const struct history *h, uint32_t *ret_n)
 {
     size_t since = history_from(h, history_fault(h)->from);
@@ -120,8 +121,8 @@ static struct drain *find_drains(const struct history *h, uint32_t *ret_n)
         most += h->events[i].kind == EVENT_DRAIN;
     }
 
-    struct drain *drains = calloc(most + 1, sizeof drains[0]);
-    for (size_t i = since; i < h->events_n && drains != NULL; i++) {
+    struct drain *drains = memory_new(most + 1, sizeof drains[0]);
+    for (size_t i = since; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind != EVENT_DRAIN) {
             continue;
@@ -182,10 +183,6 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
     const struct topology_timers *t = &h->topology->timers;
     uint32_t drains_n = 0;
     struct drain *drains = find_drains(h, &drains_n);
-    if (drains == NULL) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "out of memory");
-        return;
-    }
 
     uint64_t home = 0;
     uint64_t away = 0;

@@ -1,12 +1,15 @@
 #include "cluster/check/standstill.h"
 
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 #include <string.h>
 
 static int by_begin(const void *a, const void *b)
 {
     const struct history_standstill *x = a, *y = b;
-    return (x->from > y->from) - (x->from < y->from);
+    return compare(x->from, y->from);
 }
 
 /* Join those that overlap, and add up. */
@@ -27,17 +30,14 @@ static void merge(struct history *h)
     h->standstills_n = n;
 }
 
-enum err standstill_find(struct history *h)
+void standstill_find(struct history *h)
 {
     size_t n = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         n += h->events[i].kind == EVENT_LOOP_LATE && h->events[i].value2 > 0 ? 1 : 0;
     }
     h->standstills_n = 0;
-    h->standstills = calloc(n + 1, sizeof h->standstills[0]);
-    if (h->standstills == NULL) {
-        return ERR_MEMORY;
-    }
+    h->standstills = memory_new(n + 1, sizeof h->standstills[0]);
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         /* Whom a fault stopped, or whose disk it stalled, says nothing of the machine; and
@@ -51,7 +51,6 @@ enum err standstill_find(struct history *h)
     }
     qsort(h->standstills, h->standstills_n, sizeof h->standstills[0], by_begin);
     merge(h);
-    return ERR_OK;
 }
 
 /* How many began before `at`. */
@@ -142,31 +141,25 @@ static void move_legs(const struct history *h, struct history_leg *legs)
 
 struct history *standstill_cut(const struct history *h)
 {
-    struct history *cut = calloc(1, sizeof *cut);
-    struct event *events = calloc(h->events_n + 1, sizeof *events);
-    struct history_leg *legs = calloc(h->legs_n + 1, sizeof *legs);
-    struct history_row *rows = calloc(h->rows_n + 1, sizeof *rows);
-    if (cut != NULL && events != NULL && legs != NULL && rows != NULL) {
-        move_events(h, events);
-        move_legs(h, legs);
-        for (size_t i = 0; i < h->rows_n; i++) {
-            rows[i] = h->rows[i];
-            rows[i].at_us = moved(h, rows[i].at_us);
-        }
-        *cut = *h;
-        cut->events = events;
-        cut->legs = legs;
-        cut->rows = rows;
-        cut->rehearsed_us = moved(h, h->rehearsed_us);
-        if (history_prepare(cut) == ERR_OK) {
-            return cut;
-        }
+    struct history *cut = memory_new(1, sizeof *cut);
+    struct event *events = memory_new(h->events_n + 1, sizeof *events);
+    struct history_leg *legs = memory_new(h->legs_n + 1, sizeof *legs);
+    struct history_row *rows = memory_new(h->rows_n + 1, sizeof *rows);
+
+    move_events(h, events);
+    move_legs(h, legs);
+    for (size_t i = 0; i < h->rows_n; i++) {
+        rows[i] = h->rows[i];
+        rows[i].at_us = moved(h, rows[i].at_us);
     }
-    free(cut);
-    free(events);
-    free(legs);
-    free(rows);
-    return NULL;
+
+    *cut = *h;
+    cut->events = events;
+    cut->legs = legs;
+    cut->rows = rows;
+    cut->rehearsed_us = moved(h, h->rehearsed_us);
+    history_prepare(cut);
+    return cut;
 }
 
 void standstill_free(struct history **cut)

@@ -9,7 +9,7 @@
 #include "cluster/check/history.h"
 
 /* Fill h->standstills from the events loop_late. The outages are known already. */
-MUST_CHECK enum err standstill_find(struct history *h);
+void standstill_find(struct history *h);
 
 /* For how long the machine stood still within from..until. */
 int64_t standstill_us(const struct history *h, int64_t from, int64_t until);
@@ -19,7 +19,7 @@ int64_t standstill_shook(const struct history *h);
 /* The longest single standstill. */
 int64_t standstill_longest_us(const struct history *h, int64_t from, int64_t until);
 
-/* The same run on a clock that stood still with the machine; NULL: no memory. */
+/* The same run on a clock that stood still with the machine. */
 struct history *standstill_cut(const struct history *h);
 /* NULL is fine. */
 void standstill_free(struct history **cut);

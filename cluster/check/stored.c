@@ -1,5 +1,6 @@
 #include "cluster/check/stored.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -26,9 +27,9 @@ static int by_place(const void *a, const void *b)
     const struct place *x = a;
     const struct place *y = b;
     if (x->logger != y->logger) {
-        return x->logger < y->logger ? -1 : 1;
+        return compare(x->logger, y->logger);
     }
-    return (x->recovery_key > y->recovery_key) - (x->recovery_key < y->recovery_key);
+    return compare(x->recovery_key, y->recovery_key);
 }
 
 static int by_key(const void *a, const void *b)
@@ -36,9 +37,9 @@ static int by_key(const void *a, const void *b)
     const struct place *x = a;
     const struct place *y = b;
     if (x->logger != y->logger) {
-        return x->logger < y->logger ? -1 : 1;
+        return compare(x->logger, y->logger);
     }
-    return (x->row->key > y->row->key) - (x->row->key < y->row->key);
+    return compare(x->row->key, y->row->key);
 }
 
 /* Missing rows first, then by call. */
@@ -49,7 +50,7 @@ static int by_call(const void *a, const void *b)
     if ((x->row == NULL) != (y->row == NULL)) {
         return x->row == NULL ? -1 : 1;
     }
-    return (x->event->call.v > y->event->call.v) - (x->event->call.v < y->event->call.v);
+    return compare(x->event->call.v, y->event->call.v);
 }
 
 /* Whether a stored row was replaced by one with the same key and a lower RecoveryKey. If both PG
@@ -118,12 +119,12 @@ static int by_number(const void *a, const void *b)
     const struct event *x = ((const struct stored_row *)a)->event;
     const struct event *y = ((const struct stored_row *)b)->event;
     if (x->proc.v != y->proc.v) {
-        return x->proc.v < y->proc.v ? -1 : 1;
+        return compare(x->proc.v, y->proc.v);
     }
-    return (x->value2 > y->value2) - (x->value2 < y->value2);
+    return compare(x->value2, y->value2);
 }
 
-enum err stored_find(const struct history *h, struct stored *ret_stored)
+void stored_find(const struct history *h, struct stored *ret_stored)
 {
     struct stored *s = ret_stored;
     size_t events_n = 0;
@@ -134,13 +135,8 @@ enum err stored_find(const struct history *h, struct stored *ret_stored)
         events_n += h->events[i].kind == EVENT_TCD_STORED;
     }
 
-    s->rows = calloc(events_n + 1, sizeof s->rows[0]);
-    struct place *places = calloc(n + 1, sizeof places[0]);
-    if (s->rows == NULL || places == NULL) {
-        free(places);
-        stored_free(s);
-        return ERR_MEMORY;
-    }
+    s->rows = memory_new(events_n + 1, sizeof s->rows[0]);
+    struct place *places = memory_new(n + 1, sizeof places[0]);
 
     for (size_t i = 0; i < h->events_n && h->rows_known; i++) {
         if (h->events[i].kind == EVENT_TCD_STORED) {
@@ -160,7 +156,6 @@ enum err stored_find(const struct history *h, struct stored *ret_stored)
     if (s->rows_n > 0) {
         qsort(s->rows, s->rows_n, sizeof s->rows[0], by_call);
     }
-    return ERR_OK;
 }
 
 void stored_free(struct stored *stored)

@@ -16,8 +16,8 @@ struct stored {
     uint64_t twice; /* RecoveryKeys that a logger gave to two rows */
 };
 
-/* Errors ERR_MEMORY. Free with stored_free. A run without a record database has no missing rows. */
-MUST_CHECK enum err stored_find(const struct history *h, struct stored *ret_stored);
+/* Free with stored_free. A run without a record database has no missing rows. */
+void stored_find(const struct history *h, struct stored *ret_stored);
 void stored_free(struct stored *stored);
 /* Whether a row of this call at this phone or route point is gone. */
 bool stored_lost(const struct stored *stored, struct call_id call, struct device_id device);

@@ -1,5 +1,6 @@
 #include "cluster/check/windows.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -413,7 +414,7 @@ static bool is_unwritten(const struct history *h, const struct history_window *w
 
 /* Grow both lists by the most that one more pair can need: one period for the start, and one for
  * each event that can blind a side or grant one. */
-static enum err make_room(struct history *h)
+static void make_room(struct history *h)
 {
     size_t most = 1;
     for (size_t i = 0; i < h->events_n; i++) {
@@ -423,27 +424,16 @@ static enum err make_room(struct history *h)
                 kind == EVENT_SERVICE_STOP || kind == EVENT_PG_GRANTED;
     }
 
-    struct history_window *windows =
-        realloc(h->windows, (h->windows_n + most) * sizeof h->windows[0]);
-    if (windows == NULL) {
-        return ERR_MEMORY;
-    }
-    h->windows = windows;
-
-    struct history_both *both = realloc(h->both, (h->both_n + most) * sizeof h->both[0]);
-    if (both == NULL) {
-        return ERR_MEMORY;
-    }
-    h->both = both;
-    return ERR_OK;
+    h->windows = memory_more(h->windows, h->windows_n + most, sizeof h->windows[0]);
+    h->both = memory_more(h->both, h->both_n + most, sizeof h->both[0]);
 }
 
-enum err windows_find(struct history *h)
+void windows_find(struct history *h)
 {
     for (uint32_t i = 0; i < h->topology->procs_n; i++) {
         const struct topology_proc *p = &h->topology->procs[i];
         if (p->kind == PROC_PG && p->side != SIDE_B) {
-            TRY(make_room(h));
+            make_room(h);
 
             struct history_pair *pair = &h->index.pairs[h->index.pairs_n++];
             *pair = (struct history_pair){
@@ -458,5 +448,4 @@ enum err windows_find(struct history *h)
     for (uint32_t i = 0; i < h->windows_n; i++) {
         h->windows[i].unwritten = is_unwritten(h, &h->windows[i]);
     }
-    return ERR_OK;
 }

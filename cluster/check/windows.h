@@ -4,8 +4,7 @@
 
 #include "cluster/check/history.h"
 
-/* Fill h->windows and h->both. The outages are known already.
- * Errors   ERR_MEMORY; the caller frees the partial result. */
-MUST_CHECK enum err windows_find(struct history *h);
+/* Fill h->windows and h->both. The outages are known already. */
+void windows_find(struct history *h);
 
 #endif

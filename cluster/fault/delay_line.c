@@ -1,6 +1,7 @@
 #include "cluster/fault/delay_line.h"
 
 #include "cluster/fault/dose.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -41,10 +42,7 @@ bool delay_line_put(struct delay_line *l, int64_t now_us, const uint8_t *bytes, 
         return false;
     }
 
-    struct delay_frame *frame = malloc(sizeof *frame + length);
-    if (frame == NULL) {
-        return false;
-    }
+    struct delay_frame *frame = memory_bytes(sizeof *frame + length);
 
     frame->due_us = draw_due_us(l, now_us, length);
     frame->length = length;

@@ -2,6 +2,7 @@
 
 #include "cluster/fault/network_list.h"
 #include "node/base/checksum.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <errno.h>
@@ -89,9 +90,7 @@ struct batch {
 static void batch_open(struct batch *s)
 {
     s->out = open_memstream(&s->text, &s->size);
-    if (s->out == NULL) {
-        abort();
-    }
+    memory_need(s->out != NULL);
 }
 
 /* Run the batch with ip in the namespace `netns` (NULL: the current one), and free it. With
@@ -101,9 +100,7 @@ static enum err batch_run_ip(struct batch *s, const char *netns, bool force,
 {
     const char *const plain[] = {"ip", "-batch", "-", NULL};
     const char *const forced[] = {"ip", "-force", "-batch", "-", NULL};
-    if (fclose(s->out) != 0) {
-        abort();
-    }
+    memory_need(fclose(s->out) == 0);
 
     enum err err = subprocess_run(force ? forced : plain, netns, s->text, ret_output);
     free(s->text);
@@ -116,9 +113,7 @@ static enum err batch_run_nft(const struct network *n, const char *who, struct b
 {
     char path[NETWORK_PATH_LEN];
     network_list_path(n, who, path);
-    if (fclose(s->out) != 0) {
-        abort();
-    }
+    memory_need(fclose(s->out) == 0);
 
     enum err err = subprocess_run(nft_from_stdin, path, s->text, ret_output);
     free(s->text);
@@ -235,12 +230,9 @@ static bool kill_all(const struct network_list *list)
 
 enum err network_remove(const struct network *n, struct subprocess_output *ret_output)
 {
-    struct network_list *list = calloc(1, sizeof *list);
+    struct network_list *list = memory_new(1, sizeof *list);
     struct batch s;
     enum err err = ERR_OK;
-    if (list == NULL) {
-        abort();
-    }
 
     *ret_output = (struct subprocess_output){0};
     network_list_find(n, list);
@@ -270,10 +262,7 @@ done:
 
 uint32_t network_found(const struct network *n)
 {
-    struct network_list *list = calloc(1, sizeof *list);
-    if (list == NULL) {
-        abort();
-    }
+    struct network_list *list = memory_new(1, sizeof *list);
 
     network_list_find(n, list);
     uint32_t found = list->n;
@@ -326,11 +315,8 @@ bool network_plugged(const struct network *n, struct proc_id proc)
 
 uint32_t network_kill(const struct network *n, struct proc_id proc)
 {
-    struct network_list *list = calloc(1, sizeof *list);
+    struct network_list *list = memory_new(1, sizeof *list);
     const struct topology_proc *p = topology_proc_of(n->topology, proc);
-    if (list == NULL) {
-        abort();
-    }
     ASSERT(p != NULL);
 
     list->n = 1;

@@ -1,5 +1,6 @@
 #include "cluster/fault/shell.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <errno.h>
@@ -77,10 +78,7 @@ struct shell *shell_open(const char *const argv[])
 {
     int ends[2];
     uint64_t nonce[2] = {0};
-    struct shell *s = calloc(1, sizeof *s);
-    if (s == NULL) {
-        abort();
-    }
+    struct shell *s = memory_new(1, sizeof *s);
 
     s->stderr_fd = memfd_create("stderr", MFD_CLOEXEC);
     if (s->stderr_fd < 0 || fcntl(s->stderr_fd, F_SETFL, O_APPEND) != 0 ||
@@ -171,10 +169,7 @@ static void make_room(struct shell *s)
 {
     if (s->cap - s->n < ROOM_BYTES) {
         s->cap += 2 * ROOM_BYTES + s->cap / 2;
-        s->text = realloc(s->text, s->cap);
-        if (s->text == NULL) {
-            abort();
-        }
+        s->text = memory_more(s->text, s->cap, 1);
     }
 }
 
@@ -219,10 +214,7 @@ static enum err receive_more(struct shell *s, int64_t until_ms)
 /* Move the first `n` bytes of the buffer to `ret`, and discard the `skip` bytes after them. */
 static void take(struct shell *s, size_t n, size_t skip, struct shell_output *ret)
 {
-    ret->text = malloc(n + 1);
-    if (ret->text == NULL) {
-        abort();
-    }
+    ret->text = memory_bytes(n + 1);
 
     memcpy(ret->text, s->text, n);
     ret->text[n] = '\0';

@@ -1,5 +1,7 @@
 #include "cluster/fault/unsynced.h"
 
+#include "node/base/memory.h"
+
 #include <stdbool.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -47,11 +49,7 @@ static void forget(struct unsynced_file **at)
 
 static enum err track_file(struct unsynced_file **end, int fd, const struct stat *st)
 {
-    *end = malloc(sizeof **end);
-    if (*end == NULL) {
-        return ERR_MEMORY;
-    }
-
+    *end = memory_bytes(sizeof **end);
     **end = (struct unsynced_file){.inode = st->st_ino, .fd = dup(fd), .size = st->st_size};
     if ((*end)->fd < 0) {
         free(*end);
@@ -80,10 +78,7 @@ enum err unsynced_note(struct unsynced *u, int fd, off_t at, size_t length)
         return ERR_OK; /* an append is undone by truncating to the synced length */
     }
 
-    struct undo_record *b = malloc(sizeof *b + length);
-    if (b == NULL) {
-        return ERR_MEMORY;
-    }
+    struct undo_record *b = memory_bytes(sizeof *b + length);
     ssize_t n = pread(fd, b->bytes, length, at);
     if (n < 0) {
         free(b);

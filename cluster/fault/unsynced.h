@@ -22,7 +22,7 @@ struct unsynced {
 
 /* Call before writing `length` bytes at offset `at`, to save what they overwrite. `fd` must be open
  * for reading and writing.
- * Errors  ERR_IO, ERR_MEMORY; errno says why */
+ * Errors  ERR_IO; errno says why */
 MUST_CHECK enum err unsynced_note(struct unsynced *u, int fd, off_t at, size_t length);
 /* Mark the file's current content as synced. */
 void unsynced_keep(struct unsynced *u, int fd);

@@ -2,6 +2,9 @@
 
 #include "cluster/figures/effects_cause.h"
 #include "cluster/figures/effects_outages.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -12,8 +15,7 @@ void effects_init(struct effects *all, const struct topology *topology, int64_t 
     all->from_us = from_us;
     site_state_init(&all->state, topology);
 
-    all->by_device = calloc(all->state.devices_n + 1, sizeof *all->by_device);
-    ASSERT(all->by_device != NULL);
+    all->by_device = memory_new(all->state.devices_n + 1, sizeof *all->by_device);
 }
 
 void effects_deinit(struct effects *all)
@@ -37,8 +39,7 @@ static void *grown(void *items, size_t n, size_t size)
         return items;
     }
 
-    void *more = realloc(items, max(2 * n, (size_t)1) * size);
-    ASSERT(more != NULL);
+    void *more = memory_more(items, max(2 * n, (size_t)1), size);
     return more;
 }
 
@@ -294,7 +295,7 @@ static int ordered_first(const void *a, const void *b)
     if (x->outside != y->outside) {
         return x->outside ? 1 : -1;
     }
-    return x->number < y->number ? -1 : 1;
+    return compare(x->number, y->number);
 }
 
 void effects_finish(struct effects *all, int64_t end_us)

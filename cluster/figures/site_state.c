@@ -4,6 +4,7 @@
 #include "cluster/figures/site_faults.h"
 #include "cluster/figures/site_procs.h"
 #include "cluster/figures/site_service.h"
+#include "node/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -15,9 +16,8 @@ void site_state_init(struct site_state *s, const struct topology *t)
     s->members = members_first(t);
 
     s->devices_n = topology_devices(t);
-    s->devices = calloc(s->devices_n + 1, sizeof *s->devices);
-    s->changed = calloc(s->devices_n + 1, sizeof *s->changed);
-    ASSERT(s->devices != NULL && s->changed != NULL);
+    s->devices = memory_new(s->devices_n + 1, sizeof *s->devices);
+    s->changed = memory_new(s->devices_n + 1, sizeof *s->changed);
 
     for (int v = 1; v <= PROCS_MAX; v++) {
         s->procs[v].raft.stored = -1;

@@ -5,6 +5,8 @@
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/page_style.h"
 #include "cluster/recording/recording.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
 #include "node/base/number.h"
 #include "node/runtime/spine.h"
 
@@ -330,7 +332,7 @@ static void answer_text(const struct call *c, const struct endpoint *route)
     char *text = NULL;
     size_t length = 0;
     FILE *f = open_memstream(&text, &length);
-    ASSERT(f != NULL);
+    memory_need(f != NULL);
 
     route->write(f, c);
     fclose(f);

@@ -1,11 +1,12 @@
 #include "cluster/live/dashboard.h"
 
+#include "node/base/memory.h"
+
 #include <stdlib.h>
 
 struct dashboard *dashboard_new(const struct topology *t)
 {
-    struct dashboard *d = calloc(1, sizeof *d);
-    ASSERT(d != NULL);
+    struct dashboard *d = memory_new(1, sizeof *d);
     site_state_init(&d->site, t);
     return d;
 }

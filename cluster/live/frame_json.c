@@ -3,6 +3,8 @@
 #include "cluster/figures/fault_words.h"
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/wiring.h"
+#include "node/base/memory.h"
+#include "node/base/proc_set.h"
 
 #include <stdlib.h>
 
@@ -117,8 +119,7 @@ static json_t *process_of(const struct site_state *s, struct proc_id id)
  * of service is ".", or "!" during a call. */
 static json_t *phones_of(const struct site_state *s)
 {
-    char *cells = malloc(s->count[SITE_PHONES] + 1);
-    ASSERT(cells != NULL);
+    char *cells = memory_bytes(s->count[SITE_PHONES] + 1);
 
     for (uint32_t i = 0; i < s->count[SITE_PHONES]; i++) {
         const struct site_device *d = &s->devices[i + 1];

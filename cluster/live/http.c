@@ -2,6 +2,7 @@
 
 #include "cluster/recording/json_text.h"
 #include "node/base/err.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <fcntl.h>
@@ -97,8 +98,7 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
     (void)version;
 
     if (r == NULL) {
-        *state = r = calloc(1, sizeof *r);
-        ASSERT(r != NULL);
+        *state = r = memory_new(1, sizeof *r);
         r->http = context;
         r->connection = connection;
 
@@ -189,8 +189,7 @@ static void respond(struct http_request *r, unsigned status, const char *type, c
 void http_answer(struct http_request *r, unsigned status, const char *type, const void *text,
                  size_t length)
 {
-    void *copy = malloc(length + 1);
-    ASSERT(copy != NULL);
+    void *copy = memory_bytes(length + 1);
     respond(
         r, status, type, PAGE_POLICY,
         MHD_create_response_from_buffer(length, memcpy(copy, text, length), MHD_RESPMEM_MUST_FREE));
@@ -239,7 +238,7 @@ static ssize_t on_stream_read(void *context, uint64_t offset, char *buffer, size
         free(r->text);
         r->sent = 0;
         FILE *out = open_memstream(&r->text, &r->length);
-        ASSERT(out != NULL);
+        memory_need(out != NULL);
 
         const bool goes_on = r->source(r->http->context, &r->position, out);
         if (now_ms - r->wrote_ms > QUIET_MS) {
@@ -302,8 +301,7 @@ unsigned http_wake(struct http *h)
 
 struct http *http_new(uv_loop_t *loop, int socket, http_handler *handler, void *context)
 {
-    struct http *h = calloc(1, sizeof *h);
-    ASSERT(h != NULL);
+    struct http *h = memory_new(1, sizeof *h);
     *h = (struct http){.handler = handler, .context = context, .handles = 2};
     h->daemon =
         MHD_start_daemon(MHD_USE_EPOLL | MHD_ALLOW_SUSPEND_RESUME, 0, NULL, NULL, on_request, h,

@@ -1,6 +1,7 @@
 #include "cluster/live/jobs.h"
 
 #include "cluster/recording/json_text.h"
+#include "node/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -32,8 +33,7 @@ static void release(struct job *j)
 
 static json_t *output_of(int fd, size_t size)
 {
-    char *text = malloc(size + 1);
-    ASSERT(text != NULL);
+    char *text = memory_bytes(size + 1);
 
     json_t *json = NULL;
     if (pread(fd, text, size, 0) == (ssize_t)size) {
@@ -67,15 +67,15 @@ static int spawn(const struct jobs *all, struct job *j, bool of_cluster, const j
 {
     const char *const last[] = {"--json", "--quiet", of_cluster ? "--cluster" : NULL,
                                 all->settings->cluster, NULL};
-    char *argv[1 + ACCESS_WORDS_MAX + sizeof last / sizeof last[0]] = {strdup("rehome")};
+    char *argv[1 + ACCESS_WORDS_MAX + sizeof last / sizeof last[0]] = {memory_string("rehome")};
     size_t n = 1;
     ASSERT(json_array_size(words) <= ACCESS_WORDS_MAX);
 
     for (size_t i = 0; i < json_array_size(words); i++) {
-        argv[n++] = strdup(json_string_value(json_array_get(words, i)));
+        argv[n++] = memory_string(json_string_value(json_array_get(words, i)));
     }
     for (size_t i = 0; last[i] != NULL; i++) {
-        argv[n++] = strdup(last[i]);
+        argv[n++] = memory_string(last[i]);
     }
 
     uv_stdio_container_t files[] = {{.flags = UV_IGNORE},
@@ -108,8 +108,7 @@ void jobs_run(struct jobs *all, struct http_request *r, const struct access_comm
         return;
     }
 
-    struct job *j = *slot = calloc(1, sizeof *j);
-    ASSERT(j != NULL);
+    struct job *j = *slot = memory_new(1, sizeof *j);
     *j = (struct job){.process.data = j,
                       .slot = slot,
                       .request = r,

@@ -1,6 +1,7 @@
 #include "cluster/live/live.h"
 
 #include "cluster/live/api.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/runtime/loop.h"
 
@@ -91,8 +92,7 @@ enum err live_begin_life(const char *path, const struct topology *topology, cons
 
 struct live *live_new(const struct live_config *config)
 {
-    struct live *l = calloc(1, sizeof *l);
-    ASSERT(l != NULL);
+    struct live *l = memory_new(1, sizeof *l);
     const struct settings *s = &l->config.settings;
     l->config = *config;
     l->api = (struct api){.settings = s,

@@ -2,6 +2,7 @@
 
 #include "cluster/recording/load.h"
 #include "node/base/event_columns.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/database/database.h"
 
@@ -93,8 +94,7 @@ void playback_init(struct playback *t, const struct playback_config *config)
         .checkpoints_max = 2 + config->memory / dashboard_size(config->topology),
         .every = PLAYBACK_SLICE};
 
-    t->checkpoints = calloc(t->checkpoints_max, sizeof *t->checkpoints);
-    ASSERT(t->checkpoints != NULL);
+    t->checkpoints = memory_new(t->checkpoints_max, sizeof *t->checkpoints);
     save_checkpoint(t);
 }
 

@@ -4,6 +4,7 @@
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/load.h"
 #include "cluster/recording/recording.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/runtime/topology_file.h"
 
@@ -130,8 +131,7 @@ enum err run_list_playback(struct run_list *s, const char *name, struct playback
             return ERR_UNKNOWN;
         }
 
-        run = calloc(1, sizeof *run);
-        ASSERT(run != NULL);
+        run = memory_new(1, sizeof *run);
         const enum err err = open_run(path, run);
         if (err != ERR_OK) {
             free(run);

@@ -1,6 +1,7 @@
 #include "cluster/live/timeline.h"
 
 #include "cluster/live/frame_json.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -23,8 +24,7 @@ struct timeline {
 
 struct timeline *timeline_new(void)
 {
-    struct timeline *c = calloc(1, sizeof *c);
-    ASSERT(c != NULL);
+    struct timeline *c = memory_new(1, sizeof *c);
     return c;
 }
 
@@ -45,8 +45,7 @@ static void note_fault(struct timeline *c, const struct site_fault *f)
 {
     if (f->number > c->faults_n) {
         c->faults_n = f->number;
-        c->faults = realloc(c->faults, c->faults_n * sizeof *c->faults);
-        ASSERT(c->faults != NULL);
+        c->faults = memory_more(c->faults, c->faults_n, sizeof *c->faults);
     }
 
     c->faults[f->number - 1] = *f;
@@ -84,8 +83,7 @@ void timeline_note(struct timeline *c, const struct site_state *s, const struct 
     now.at_us = max(now.at_us, last->at_us);
     if (c->moments_n == c->moments_cap) {
         c->moments_cap = 2 * c->moments_cap + 256;
-        c->moments = realloc(c->moments, c->moments_cap * sizeof now);
-        ASSERT(c->moments != NULL);
+        c->moments = memory_more(c->moments, c->moments_cap, sizeof now);
     }
     c->moments[c->moments_n++] = now;
 }

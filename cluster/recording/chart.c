@@ -1,6 +1,7 @@
 #include "cluster/recording/chart.h"
 
 #include "cluster/recording/page.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -175,7 +176,7 @@ static int by_placement_order(const void *a, const void *b)
         return x->fault ? -1 : 1;
     }
     if (x->x != y->x) {
-        return x->x > y->x ? -1 : 1;
+        return compare(y->x, x->x);
     }
     return strcmp(y->text, x->text);
 }
@@ -294,10 +295,8 @@ static void marks(FILE *f, const struct history *h, struct plot_span s, const st
 void chart_stack(FILE *f, const struct judged *j, struct plot_span s)
 {
     const struct history *h = &j->run.history;
-    uint32_t *counts = calloc((size_t)(PROCS_MAX + 1) * (BUCKETS + 1), sizeof counts[0]);
-    uint32_t *base = calloc(BUCKETS + 1, sizeof base[0]);
-    ASSERT(counts != NULL);
-    ASSERT(base != NULL);
+    uint32_t *counts = memory_new((size_t)(PROCS_MAX + 1) * (BUCKETS + 1), sizeof counts[0]);
+    uint32_t *base = memory_new(BUCKETS + 1, sizeof base[0]);
 
     uint32_t total = count_homes(&j->figures, s, counts);
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
@@ -319,8 +318,7 @@ void chart_phones(FILE *f, const struct judged *j, int64_t from, int64_t until)
 {
     const struct history *h = &j->run.history;
     struct plot_span s = {from, until};
-    struct labels *labels = calloc(1, sizeof *labels);
-    ASSERT(labels != NULL);
+    struct labels *labels = memory_new(1, sizeof *labels);
     find_labels(h, s, labels);
     int above = max(labels->lanes - 1, 0) * LANE_HEIGHT;
 

@@ -2,6 +2,8 @@
 
 #include "cluster/check/operations.h"
 #include "node/base/event_values.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
 
@@ -69,12 +71,12 @@ static int by_time(const void *a, const void *b)
     const struct line *x = a;
     const struct line *y = b;
     if (x->at != y->at) {
-        return x->at < y->at ? -1 : 1;
+        return compare(x->at, y->at);
     }
     if (x->is_return != y->is_return) {
         return x->is_return ? 1 : -1;
     }
-    return (x->of > y->of) - (x->of < y->of);
+    return compare(x->of, y->of);
 }
 
 static const char *type_of(const struct line *l)
@@ -142,31 +144,25 @@ enum err jepsen_write(FILE *f, const struct history *h)
 {
     struct operations operations;
     const size_t capacity = h->events_n + 1; /* each operation has an event of its own */
-    struct export s = {calloc(capacity, sizeof s.operations[0]),
-                       calloc(2 * capacity, sizeof s.lines[0]), 0};
-    uint32_t *idle = calloc(capacity, sizeof *idle);
-    bool *started = calloc((size_t)h->devices_n + 1, sizeof *started);
-    bool ready = operations_find(h, &operations) == ERR_OK && s.operations != NULL &&
-                 s.lines != NULL && idle != NULL && started != NULL;
+    struct export s = {memory_new(capacity, sizeof s.operations[0]),
+                       memory_new(2 * capacity, sizeof s.lines[0]), 0};
+    uint32_t *idle = memory_new(capacity, sizeof *idle);
+    bool *started = memory_new((size_t)h->devices_n + 1, sizeof *started);
+    operations_find(h, &operations);
 
-    if (ready) {
-        for (size_t i = 0; i < operations.n; i++) {
-            add(&s, operations.all[i].device, &operations.all[i].op);
-        }
-        for (uint32_t device = 1; device <= h->devices_n; device++) {
-            add_registry_writes(&s, h, device);
-        }
-        write_starts(f, h, &s, started);
-        write_all(f, h, &s, idle);
+    for (size_t i = 0; i < operations.n; i++) {
+        add(&s, operations.all[i].device, &operations.all[i].op);
     }
+    for (uint32_t device = 1; device <= h->devices_n; device++) {
+        add_registry_writes(&s, h, device);
+    }
+    write_starts(f, h, &s, started);
+    write_all(f, h, &s, idle);
 
     operations_free(&operations);
     free(s.operations);
     free(s.lines);
     free(idle);
     free(started);
-    if (!ready) {
-        return ERR_MEMORY;
-    }
     return ERR_OK;
 }

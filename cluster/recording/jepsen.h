@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-/* Errors ERR_MEMORY; nothing is written then. */
+/* Always returns ERR_OK. */
 MUST_CHECK enum err jepsen_write(FILE *f, const struct history *h);
 
 #endif

@@ -1,5 +1,6 @@
 #include "cluster/recording/json_text.h"
 
+#include "node/base/memory.h"
 #include "node/base/utf8.h"
 
 #include <stdlib.h>
@@ -12,16 +13,11 @@ json_t *json_text_of(const char *bytes)
     }
 
     size_t size = strlen(bytes) * UTF8_FIT_FACTOR + 1;
-    char *text = malloc(size);
-    if (text == NULL) {
-        abort();
-    }
+    char *text = memory_bytes(size);
 
     json_t *string = json_string(utf8_fit(bytes, text, size));
     free(text);
-    if (string == NULL) {
-        abort();
-    }
+    memory_need(string != NULL);
     return string;
 }
 

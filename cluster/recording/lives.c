@@ -1,6 +1,8 @@
 #include "cluster/recording/lives.h"
 
 #include "node/base/event_values.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
 
@@ -52,9 +54,9 @@ static int by_life(const void *a, const void *b)
     const struct life *x = a;
     const struct life *y = b;
     if (x->proc.v != y->proc.v) {
-        return x->proc.v < y->proc.v ? -1 : 1;
+        return compare(x->proc.v, y->proc.v);
     }
-    return (x->incarnation.v > y->incarnation.v) - (x->incarnation.v < y->incarnation.v);
+    return compare(x->incarnation.v, y->incarnation.v);
 }
 
 /* The life that supplies the run's clock if none was recorded: the first of a fleet, or else the
@@ -97,8 +99,8 @@ static void compute_shifts(struct lives *l)
     }
 }
 
-enum err lives_find(struct lives *l, const struct topology *topology, struct lives_clock clock,
-                    struct event *events, size_t n)
+void lives_find(struct lives *l, const struct topology *topology, struct lives_clock clock,
+                struct event *events, size_t n)
 {
     *l = (struct lives){.clock = clock};
     size_t lives = 0;
@@ -106,10 +108,7 @@ enum err lives_find(struct lives *l, const struct topology *topology, struct liv
         lives += i == 0 || !same_life(&events[i - 1], &events[i]);
     }
 
-    l->at = calloc(lives + 1, sizeof l->at[0]);
-    if (l->at == NULL) {
-        return ERR_MEMORY;
-    }
+    l->at = memory_new(lives + 1, sizeof l->at[0]);
 
     collect_lives(l, events, n);
     const struct life *first = reference_life(l, topology);
@@ -128,7 +127,6 @@ enum err lives_find(struct lives *l, const struct topology *topology, struct liv
     if (l->n > 0) {
         qsort(l->at, l->n, sizeof l->at[0], by_life);
     }
-    return ERR_OK;
 }
 
 void lives_free(struct lives *l)

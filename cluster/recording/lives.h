@@ -33,9 +33,9 @@ struct lives {
 };
 
 /* Bring events that are sorted by process, incarnation and number to one clock.
- * Errors ERR_MEMORY. Free with lives_free. */
-MUST_CHECK enum err lives_find(struct lives *lives, const struct topology *topology,
-                               struct lives_clock clock, struct event *events, size_t n);
+ * Free with lives_free. */
+void lives_find(struct lives *lives, const struct topology *topology, struct lives_clock clock,
+                struct event *events, size_t n);
 void lives_free(struct lives *lives);
 /* NULL if that life logged no event. */
 const struct life *lives_of(const struct lives *lives, struct proc_id proc,

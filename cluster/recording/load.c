@@ -5,6 +5,7 @@
 
 #include "node/base/checksum.h"
 #include "node/base/event_values.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/database/database.h"
 
@@ -68,11 +69,7 @@ static enum err read_events(sqlite3 *db, const struct topology *t, struct load *
         return prepare_error(db);
     }
 
-    l->events = calloc((size_t)n + 1, sizeof l->events[0]);
-    if (l->events == NULL) {
-        sqlite3_finalize(s);
-        return ERR_MEMORY;
-    }
+    l->events = memory_new((size_t)n + 1, sizeof l->events[0]);
 
     size_t k = 0;
     int rc = SQLITE_ROW;
@@ -132,7 +129,7 @@ static int by_time(const void *a, const void *b)
     const struct event *x = a;
     const struct event *y = b;
     if (x->at.us != y->at.us) {
-        return x->at.us < y->at.us ? -1 : 1;
+        return compare(x->at.us, y->at.us);
     }
 
     bool x_guest = x->proc.v > PROCS_MAX;
@@ -141,12 +138,12 @@ static int by_time(const void *a, const void *b)
         return x_guest ? -1 : 1; /* an operator's action sorts before its effects */
     }
     if (x->proc.v != y->proc.v) {
-        return x->proc.v < y->proc.v ? -1 : 1;
+        return compare(x->proc.v, y->proc.v);
     }
     if (x->incarnation.v != y->incarnation.v) {
-        return x->incarnation.v < y->incarnation.v ? -1 : 1;
+        return compare(x->incarnation.v, y->incarnation.v);
     }
-    return (x->seq > y->seq) - (x->seq < y->seq);
+    return compare(x->seq, y->seq);
 }
 
 static void read_leg(const struct topology *t, sqlite3_stmt *s, struct history_leg *leg)
@@ -217,11 +214,7 @@ static enum err read_legs(sqlite3 *db, const struct topology *t, struct load *l)
         return prepare_error(db);
     }
 
-    l->legs = calloc((size_t)n + 1, sizeof l->legs[0]);
-    if (l->legs == NULL) {
-        sqlite3_finalize(s);
-        return ERR_MEMORY;
-    }
+    l->legs = memory_new((size_t)n + 1, sizeof l->legs[0]);
 
     size_t k = 0;
     int rc = SQLITE_ROW;
@@ -366,7 +359,7 @@ static int by_key(const void *a, const void *b)
 {
     const int64_t x = event_tcd_written_key(*(struct event *const *)a);
     const int64_t y = event_tcd_written_key(*(struct event *const *)b);
-    return (x > y) - (x < y);
+    return compare(x, y);
 }
 
 /* Find the TCD_WRITTEN event of a row in `all`, which is sorted by key; NULL if there is none. Both
@@ -414,14 +407,11 @@ static int64_t row_moment(const struct load *l, const struct history_row *row,
     return wall_us - l->lives.clock.offset_us;
 }
 
-static enum err date_rows(struct load *l)
+static void date_rows(struct load *l)
 {
     struct history *h = &l->history;
-    const struct event **all = calloc(h->events_n + 1, sizeof *all);
+    const struct event **all = memory_new(h->events_n + 1, sizeof *all);
     size_t n = 0;
-    if (all == NULL) {
-        return ERR_MEMORY;
-    }
 
     for (size_t i = 0; i < h->events_n && l->limited; i++) {
         if (l->events[i].kind == EVENT_TCD_WRITTEN) {
@@ -439,7 +429,6 @@ static enum err date_rows(struct load *l)
     }
 
     free(all);
-    return ERR_OK;
 }
 
 /* Count the controller sides that ran; each has a logger with its own call records. */
@@ -464,10 +453,7 @@ static enum err read_rows(sqlite3 *db, struct load *l, int64_t copied)
 {
     int64_t n = count(db, "SELECT count(*) FROM tcd");
     sqlite3_stmt *s = NULL;
-    l->rows = calloc((size_t)max(n, INT64_C(1)), sizeof l->rows[0]);
-    if (l->rows == NULL) {
-        return ERR_MEMORY;
-    }
+    l->rows = memory_new((size_t)max(n, INT64_C(1)), sizeof l->rows[0]);
 
     l->history.rows = l->rows;
     l->history.rows_known = n >= 0 && copied >= loggers(l);
@@ -488,20 +474,18 @@ static enum err read_rows(sqlite3 *db, struct load *l, int64_t copied)
     sqlite3_finalize(s);
 
     TRY(database_err(rc));
-    TRY(date_rows(l));
-    return history_row_mark_copies(l->rows, l->history.rows_n);
+    date_rows(l);
+    history_row_mark_copies(l->rows, l->history.rows_n);
+    return ERR_OK;
 }
 
 /* Keep only the rows of from_us..until_us in `rows_n`; move the others behind them. */
-static enum err keep_rows(struct load *l, int64_t from_us, int64_t until_us)
+static void keep_rows(struct load *l, int64_t from_us, int64_t until_us)
 {
     struct history *h = &l->history;
     size_t kept = 0;
     size_t n = 0;
-    struct history_row *others = calloc(h->rows_n + 1, sizeof others[0]);
-    if (others == NULL) {
-        return ERR_MEMORY;
-    }
+    struct history_row *others = memory_new(h->rows_n + 1, sizeof others[0]);
 
     for (size_t i = 0; i < h->rows_n; i++) {
         if (l->rows[i].at_us >= from_us && l->rows[i].at_us <= until_us) {
@@ -515,7 +499,6 @@ static enum err keep_rows(struct load *l, int64_t from_us, int64_t until_us)
     free(others);
     h->rows_all_n = max(h->rows_all_n, h->rows_n);
     h->rows_n = kept;
-    return ERR_OK;
 }
 
 /* Rebuild the history from the first `events_n` events and `legs_n` legs. */
@@ -567,10 +550,7 @@ static enum err add_open_legs(struct load *l, const struct topology *t)
         begins += h->events[i].kind == EVENT_CALL_BEGIN;
     }
 
-    struct history_leg *legs = realloc(l->legs, (n + begins + 1) * sizeof legs[0]);
-    if (legs == NULL) {
-        return ERR_MEMORY;
-    }
+    struct history_leg *legs = memory_more(l->legs, n + begins + 1, sizeof legs[0]);
     l->legs = legs;
     h->legs = legs;
 
@@ -619,7 +599,7 @@ enum err load_end_at(struct runfile *runfile, int64_t until_us)
 }
 
 /* Drop the events, legs and rows before `from_us`. The events must be sorted by time. */
-static enum err drop_before(struct load *l, int64_t from_us)
+static void drop_before(struct load *l, int64_t from_us)
 {
     struct history *h = &l->history;
     size_t before = 0;
@@ -637,33 +617,25 @@ static enum err drop_before(struct load *l, int64_t from_us)
     }
     h->legs_n = legs_n;
 
-    return keep_rows(l, from_us, INT64_MAX);
+    keep_rows(l, from_us, INT64_MAX);
 }
 
 /* Add fault events for failures that rehome did not inject, so that the judges treat them as
  * faults. */
-static enum err add_outside(struct load *l)
+static void add_outside(struct load *l)
 {
     struct history *h = &l->history;
     struct event *more = NULL;
     size_t n = 0;
-    enum err err = outside_find(h->topology, l->events, h->events_n, l->clocks.away, &more, &n);
-    struct event *all = NULL;
-    if (err == ERR_OK) {
-        all = realloc(l->events, (h->events_n + n + 1) * sizeof all[0]);
-    }
-    if (all == NULL) {
-        free(more);
-        return ERR_MEMORY;
-    }
+    outside_find(h->topology, l->events, h->events_n, l->clocks.away, &more, &n);
 
+    struct event *all = memory_more(l->events, h->events_n + n + 1, sizeof all[0]);
     memcpy(all + h->events_n, more, n * sizeof all[0]);
     free(more);
     l->events = all;
     h->events = all;
     h->events_n += n;
     qsort(all, h->events_n, sizeof all[0], by_time);
-    return ERR_OK;
 }
 
 static enum err read_run(struct runfile *runfile, const struct topology *topology, struct load *l)
@@ -672,7 +644,7 @@ static enum err read_run(struct runfile *runfile, const struct topology *topolog
     const int64_t from_us = limit_of(runfile, META_FROM, INT64_MIN);
 
     TRY(read_events(db, topology, l));
-    TRY(lives_find(&l->lives, topology, l->clocks.here, l->events, l->history.events_n));
+    lives_find(&l->lives, topology, l->clocks.here, l->events, l->history.events_n);
     l->history.gaps = find_gaps(l, from_us);
 
     qsort(l->events, l->history.events_n, sizeof l->events[0], by_time);
@@ -687,8 +659,8 @@ static enum err read_run(struct runfile *runfile, const struct topology *topolog
     l->history.delivered_us = limit_of(runfile, RUNFILE_META_DELIVERED, 0);
     l->history.lines_gone = find_lines_gone(l, from_us);
 
-    TRY(drop_before(l, max(from_us, LIVES_BEFORE + 1)));
-    TRY(add_outside(l));
+    drop_before(l, max(from_us, LIVES_BEFORE + 1));
+    add_outside(l);
     TRY(history_prepare(&l->history));
 
     const int64_t until_us = limit_of(runfile, META_UNTIL, INT64_MAX);
@@ -741,7 +713,7 @@ enum err load_cut(struct load *l, int64_t at_us)
         h->delivered_us = 0;
     }
 
-    TRY(keep_rows(l, INT64_MIN, at_us));
+    keep_rows(l, INT64_MIN, at_us);
     return prepare_again(l, h->events_n, legs_n);
 }
 

@@ -27,7 +27,7 @@ MUST_CHECK enum err load_begin_at(struct runfile *runfile, int64_t from_us);
  * Errors   ERR_IO */
 MUST_CHECK enum err load_end_at(struct runfile *runfile, int64_t until_us);
 /* Cut the run off at a moment: later events, legs and rows are gone, legs that were up then are
- * open. Errors ERR_MEMORY: only load_free may be called then. */
+ * open. Always returns ERR_OK. */
 MUST_CHECK enum err load_cut(struct load *load, int64_t at_us);
 void load_free(struct load *load);
 

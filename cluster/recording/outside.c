@@ -1,5 +1,7 @@
 #include "cluster/recording/outside.h"
 
+#include "node/base/memory.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -133,20 +135,15 @@ static bool is_held(const struct look *l, const struct watched *w)
     return false;
 }
 
-enum err outside_find(const struct topology *topology, const struct event *events, size_t n,
-                      uint64_t away, struct event **ret_events, size_t *ret_n)
+void outside_find(const struct topology *topology, const struct event *events, size_t n,
+                  uint64_t away, struct event **ret_events, size_t *ret_n)
 {
     size_t most = PROCS_MAX + 1;
     for (size_t i = 0; i < n; i++) {
         most += events[i].kind == EVENT_PROCESS_START || events[i].kind == EVENT_LOOP_LATE ? 2 : 0;
     }
-    struct look *l = calloc(1, sizeof *l);
-    struct event *found = calloc(most, sizeof found[0]);
-    if (l == NULL || found == NULL) {
-        free(l);
-        free(found);
-        return ERR_MEMORY;
-    }
+    struct look *l = memory_new(1, sizeof *l);
+    struct event *found = memory_new(most, sizeof found[0]);
     l->found = found;
     for (size_t i = 0; i < n; i++) {
         const struct event *e = &events[i];
@@ -167,7 +164,6 @@ enum err outside_find(const struct topology *topology, const struct event *event
     *ret_events = found;
     *ret_n = l->n;
     free(l);
-    return ERR_OK;
 }
 
 static bool postpone(struct event *cut_or_null, int64_t alive_us)

@@ -11,10 +11,9 @@
 
 /* Infer unlogged faults and their ends from the events (in time order). Returns them as new events
  * (value: FAULT_TOLD_OUTSIDE), which the caller frees. `away`: the processes (1 << proc.v) whose
- * machines did not answer at the end.
- * Errors   ERR_MEMORY */
-MUST_CHECK enum err outside_find(const struct topology *topology, const struct event *events,
-                                 size_t n, uint64_t away, struct event **ret_events, size_t *ret_n);
+ * machines did not answer at the end. */
+void outside_find(const struct topology *topology, const struct event *events, size_t n,
+                  uint64_t away, struct event **ret_events, size_t *ret_n);
 
 /* The command logs a power cut when it orders it, but another machine may run on for seconds. Move
  * each such fault to the last sign of life of its process. The events are in time order; true: some

@@ -3,6 +3,7 @@
 #include "cluster/recording/judged.h"
 #include "cluster/recording/load.h"
 #include "cluster/recording/report.h"
+#include "node/base/memory.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -106,10 +107,7 @@ enum err recording_open(const char *run_dir, const struct topology *topology, ju
 enum err recording_judge(const char *run_dir, const struct topology *topology, judged_older *older,
                          const char *report, enum verdict *ret_verdict, json_t **ret_json)
 {
-    struct judged *j = calloc(1, sizeof *j);
-    if (j == NULL) {
-        return ERR_MEMORY;
-    }
+    struct judged *j = memory_new(1, sizeof *j);
 
     enum err err = recording_open(run_dir, topology, older, j);
     if (err == ERR_OK) {

@@ -3,7 +3,9 @@
 #include "cluster/figures/site_state.h"
 #include "cluster/recording/replay_legs.h"
 #include "cluster/recording/replay_registry.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -32,22 +34,14 @@ static void rewind_to_begin(struct replay *r)
 enum err replay_new(const struct history *history, const struct wall *wall,
                     struct replay **ret_replay)
 {
-    struct replay *r = calloc(1, sizeof *r);
-    if (r == NULL) {
-        return ERR_MEMORY;
-    }
+    struct replay *r = memory_new(1, sizeof *r);
 
     r->history = history;
     r->topology = history->topology;
     r->wall = wall;
     r->at_us = INT64_MIN;
     replay_legs_init(&r->legs, history);
-
-    enum err err = replay_registry_init(&r->registry, history);
-    if (err != ERR_OK) {
-        replay_free(&r);
-        return err;
-    }
+    replay_registry_init(&r->registry, history);
 
     rewind_to_begin(r);
     *ret_replay = r;
@@ -68,13 +62,13 @@ void replay_free(struct replay **replay)
     *replay = NULL;
 }
 
-static enum err apply_event(struct replay *r, const struct event *e)
+static void apply_event(struct replay *r, const struct event *e)
 {
     site_state_take(&r->site, e);
     if (e->kind == EVENT_PROCESS_START && history_kind(r->history, e->proc) == PROC_FLEET) {
         replay_legs_lost(&r->legs, e->proc);
     }
-    return replay_legs_take(&r->legs, e);
+    replay_legs_take(&r->legs, e);
 }
 
 /* -- The scene. -- */
@@ -276,7 +270,7 @@ enum err replay_to(struct replay *r, int64_t at_us, struct scene *ret_scene)
     r->at_us = at_us;
 
     for (; r->next < h->events_n && h->events[r->next].at.us <= at_us; r->next++) {
-        TRY(apply_event(r, &h->events[r->next]));
+        apply_event(r, &h->events[r->next]);
     }
 
     r->scene = (struct scene){
@@ -323,10 +317,7 @@ enum err replay_devices(const struct replay *r, struct proc_id node,
 
     const uint64_t index = (uint64_t)r->site.procs[node.v].raft.applied;
     const uint32_t n = topology_devices(r->topology);
-    struct msg_op_device *rows = calloc((size_t)n + 1, sizeof rows[0]);
-    if (rows == NULL) {
-        return ERR_MEMORY;
-    }
+    struct msg_op_device *rows = memory_new((size_t)n + 1, sizeof rows[0]);
 
     for (uint32_t v = 1; v <= n; v++) {
         const struct replay_change *c =
@@ -354,11 +345,8 @@ enum err replay_calls(struct replay *r, struct msg_op_call **ret_rows, uint32_t 
 {
     size_t legs_n = 0;
     const struct replay_leg *legs = replay_legs_sorted(&r->legs, &legs_n);
-    struct msg_op_call *rows = calloc(legs_n + 1, sizeof rows[0]);
+    struct msg_op_call *rows = memory_new(legs_n + 1, sizeof rows[0]);
     uint32_t n = 0;
-    if (rows == NULL) {
-        return ERR_MEMORY;
-    }
 
     for (size_t i = 0; i < legs_n; i++) {
         struct device_info info;
@@ -385,10 +373,7 @@ enum err replay_calls(struct replay *r, struct msg_op_call **ret_rows, uint32_t 
 
 enum err replay_agents(const struct replay *r, struct msg_op_agent **ret_rows, uint32_t *ret_n)
 {
-    struct msg_op_agent *rows = calloc((size_t)r->site.count[SITE_AGENTS] + 1, sizeof rows[0]);
-    if (rows == NULL) {
-        return ERR_MEMORY;
-    }
+    struct msg_op_agent *rows = memory_new((size_t)r->site.count[SITE_AGENTS] + 1, sizeof rows[0]);
 
     uint32_t n = 0;
     struct agent_info info;
@@ -426,11 +411,7 @@ enum err replay_homes(struct replay *r, const struct scene *scene, struct scene_
     uint64_t index = 0;
     TRY(replay_devices(r, node, &rows, &n, &index));
 
-    bool *busy = calloc(DEVICES_MAX + 1, sizeof *busy);
-    if (busy == NULL) {
-        free(rows);
-        return ERR_MEMORY;
-    }
+    bool *busy = memory_new(DEVICES_MAX + 1, sizeof *busy);
     for (size_t i = 0; i < r->legs.legs_n; i++) {
         busy[r->legs.legs[i].device.v] = true;
     }

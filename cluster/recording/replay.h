@@ -16,17 +16,16 @@
 
 struct replay;
 
-/* History and wall clock are borrowed.
- * Errors   ERR_MEMORY */
+/* History and wall clock are borrowed. Always returns ERR_OK. */
 MUST_CHECK enum err replay_new(const struct history *history, const struct wall *wall,
                                struct replay **ret_replay);
 void replay_free(struct replay **replay);
 
-/* Go to a moment, and fill *ret_scene, including its totals. Errors: ERR_MEMORY. */
+/* Go to a moment, and fill *ret_scene, including its totals. Always returns ERR_OK. */
 MUST_CHECK enum err replay_to(struct replay *replay, int64_t at_us, struct scene *ret_scene);
 /* The lists at the moment of the last replay_to. Rows are the caller's, in the order of the live
  * lists; `since_us` and `for_us` are on the history's clock.
- * Errors   ERR_MEMORY; devices also ERR_STATE: the node is not up */
+ * Errors   only for devices, ERR_STATE: the node is not up */
 MUST_CHECK enum err replay_devices(const struct replay *replay, struct proc_id node,
                                    struct msg_op_device **ret_rows, uint32_t *ret_n,
                                    uint64_t *ret_index);

@@ -1,6 +1,8 @@
 #include "cluster/recording/replay_legs.h"
 
 #include "node/base/event_values.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -25,21 +27,17 @@ void replay_legs_clear(struct replay_legs *l)
     l->media = (struct replay_leg){0};
 }
 
-static enum err grow(void **rows, size_t *cap, size_t n, size_t size)
+static void grow(void **rows, size_t *cap, size_t n, size_t size)
 {
     if (n < *cap) {
-        return ERR_OK;
+        return;
     }
 
     size_t more = *cap == 0 ? 64 : *cap * 2;
-    void *grown = realloc(*rows, more * size);
-    if (grown == NULL) {
-        return ERR_MEMORY;
-    }
+    void *grown = memory_more(*rows, more, size);
 
     *rows = grown;
     *cap = more;
-    return ERR_OK;
 }
 
 static struct replay_leg *find(struct replay_legs *l, struct device_id device, struct call_id call)
@@ -95,12 +93,12 @@ static void refresh_callers(struct replay_legs *l, struct call_id call)
     }
 }
 
-static enum err begin(struct replay_legs *l, const struct event *e, enum leg state)
+static void begin(struct replay_legs *l, const struct event *e, enum leg state)
 {
     struct device_info info;
-    TRY(grow((void **)&l->legs, &l->legs_cap, l->legs_n, sizeof l->legs[0]));
+    grow((void **)&l->legs, &l->legs_cap, l->legs_n, sizeof l->legs[0]);
     if (!topology_device(l->history->topology, e->device, &info)) {
-        return ERR_OK;
+        return;
     }
 
     struct replay_leg *leg = &l->legs[l->legs_n++];
@@ -123,7 +121,6 @@ static enum err begin(struct replay_legs *l, const struct event *e, enum leg sta
     }
 
     refresh_callers(l, e->call);
-    return ERR_OK;
 }
 
 /* Find the leg that moves into the call of `e`. The event names the call that the leg leaves; in
@@ -141,7 +138,7 @@ static struct replay_leg *find_moved_leg(struct replay_legs *l, const struct eve
     return find(l, e->device, old);
 }
 
-static enum err change(struct replay_legs *l, const struct event *e)
+static void change(struct replay_legs *l, const struct event *e)
 {
     struct replay_leg *leg = find(l, e->device, e->call);
     if (leg == NULL && (leg = find_moved_leg(l, e)) != NULL) {
@@ -152,10 +149,10 @@ static enum err change(struct replay_legs *l, const struct event *e)
     }
 
     if (leg == NULL) {
-        return begin(l, e, event_call_state_leg(e));
+        begin(l, e, event_call_state_leg(e));
+        return;
     }
     leg->state = event_call_state_leg(e);
-    return ERR_OK;
 }
 
 static void end(struct replay_legs *l, const struct event *e)
@@ -181,12 +178,12 @@ static void begin_media(struct replay_legs *l, const struct event *e)
     }
 }
 
-static enum err route(struct replay_legs *l, const struct event *e)
+static void route(struct replay_legs *l, const struct event *e)
 {
     struct replay_route *r = route_of(l, e->call);
 
     if (r == NULL) {
-        TRY(grow((void **)&l->routes, &l->routes_cap, l->routes_n, sizeof l->routes[0]));
+        grow((void **)&l->routes, &l->routes_cap, l->routes_n, sizeof l->routes[0]);
         r = &l->routes[l->routes_n++];
     }
 
@@ -195,38 +192,40 @@ static enum err route(struct replay_legs *l, const struct event *e)
         r->answer = event_routed_how(e);
     }
     refresh_callers(l, e->call);
-    return ERR_OK;
 }
 
-enum err replay_legs_take(struct replay_legs *l, const struct event *e)
+void replay_legs_take(struct replay_legs *l, const struct event *e)
 {
     if (e->kind == EVENT_ROUTE_REQUESTED || e->kind == EVENT_ROUTED) {
-        return route(l, e);
+        route(l, e);
+        return;
     }
     if (history_kind(l->history, e->proc) != PROC_FLEET || !device_id_some(e->device)) {
-        return ERR_OK;
+        return;
     }
 
     switch ((int)e->kind) {
     case EVENT_CALL_BEGIN:
-        return begin(l, e, event_call_begin_how(e) == CALL_RANG ? LEG_RINGING : LEG_DIALING);
+        begin(l, e, event_call_begin_how(e) == CALL_RANG ? LEG_RINGING : LEG_DIALING);
+        return;
     case EVENT_CALL_STATE:
-        return change(l, e);
+        change(l, e);
+        return;
     case EVENT_MEDIA_BEGIN:
         begin_media(l, e);
-        return ERR_OK;
+        return;
     case EVENT_CALL_PRESERVED: {
         struct replay_leg *leg = find(l, e->device, e->call);
         if (leg != NULL) {
             leg->preserved = true;
         }
-        return ERR_OK;
+        return;
     }
     case EVENT_CALL_END:
         end(l, e);
-        return ERR_OK;
+        return;
     default:
-        return ERR_OK;
+        return;
     }
 }
 
@@ -275,9 +274,9 @@ static int by_device(const void *a, const void *b)
     const struct replay_leg *x = a;
     const struct replay_leg *y = b;
     if (x->device.v != y->device.v) {
-        return x->device.v < y->device.v ? -1 : 1;
+        return compare(x->device.v, y->device.v);
     }
-    return (x->begin_us > y->begin_us) - (x->begin_us < y->begin_us);
+    return compare(x->begin_us, y->begin_us);
 }
 
 const struct replay_leg *replay_legs_sorted(struct replay_legs *l, size_t *ret_n)
@@ -293,7 +292,7 @@ static int by_call(const void *a, const void *b)
 {
     const struct replay_leg *x = a;
     const struct replay_leg *y = b;
-    return (x->call.v > y->call.v) - (x->call.v < y->call.v);
+    return compare(x->call.v, y->call.v);
 }
 
 void replay_legs_count(struct replay_legs *l, struct proc_id fleet,

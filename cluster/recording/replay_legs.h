@@ -39,9 +39,8 @@ struct replay_legs {
 void replay_legs_init(struct replay_legs *l, const struct history *history);
 void replay_legs_deinit(struct replay_legs *l);
 void replay_legs_clear(struct replay_legs *l);
-/* Any event, in order; those that are not about legs and routes are ignored.
- * Errors   ERR_MEMORY */
-MUST_CHECK enum err replay_legs_take(struct replay_legs *l, const struct event *e);
+/* Any event, in order; those that are not about legs and routes are ignored. */
+void replay_legs_take(struct replay_legs *l, const struct event *e);
 /* Drop all legs of the fleet's devices. */
 void replay_legs_lost(struct replay_legs *l, struct proc_id fleet);
 /* Count the callers whose last routing answer was QUEUED. */

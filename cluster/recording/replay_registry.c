@@ -1,6 +1,8 @@
 #include "cluster/recording/replay_registry.h"
 
 #include "node/base/event_values.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
 
 #include <stdlib.h>
 
@@ -9,21 +11,21 @@ static int by_index(const void *a, const void *b)
     const struct replay_change *x = a;
     const struct replay_change *y = b;
     if (x->device.v != y->device.v) {
-        return x->device.v < y->device.v ? -1 : 1;
+        return compare(x->device.v, y->device.v);
     }
     if (x->index != y->index) {
-        return x->index < y->index ? -1 : 1;
+        return compare(x->index, y->index);
     }
     if (x->epoch != y->epoch) {
-        return x->epoch < y->epoch ? -1 : 1;
+        return compare(x->epoch, y->epoch);
     }
     if (x->state != y->state) {
-        return x->state < y->state ? -1 : 1;
+        return compare(x->state, y->state);
     }
-    return (x->at_us > y->at_us) - (x->at_us < y->at_us);
+    return compare(x->at_us, y->at_us);
 }
 
-enum err replay_registry_init(struct replay_registry *r, const struct history *h)
+void replay_registry_init(struct replay_registry *r, const struct history *h)
 {
     size_t n = 0;
     *r = (struct replay_registry){0};
@@ -31,11 +33,8 @@ enum err replay_registry_init(struct replay_registry *r, const struct history *h
         n += h->events[i].kind == EVENT_OWNER_CHANGED;
     }
 
-    r->changes = calloc(n + 1, sizeof r->changes[0]);
-    r->changes_of = calloc(h->devices_n + 1, sizeof r->changes_of[0]);
-    if (r->changes == NULL || r->changes_of == NULL) {
-        return ERR_MEMORY;
-    }
+    r->changes = memory_new(n + 1, sizeof r->changes[0]);
+    r->changes_of = memory_new(h->devices_n + 1, sizeof r->changes_of[0]);
 
     n = 0;
     for (size_t i = 0; i < h->events_n; i++) {
@@ -62,7 +61,6 @@ enum err replay_registry_init(struct replay_registry *r, const struct history *h
         }
         span->n++;
     }
-    return ERR_OK;
 }
 
 const struct replay_change *replay_registry_at(const struct replay_registry *r,

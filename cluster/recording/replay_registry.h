@@ -22,8 +22,7 @@ struct replay_registry {
     struct history_span *changes_of;
 };
 
-/* Errors: ERR_MEMORY. Call replay_registry_deinit even after an error. */
-MUST_CHECK enum err replay_registry_init(struct replay_registry *r, const struct history *history);
+void replay_registry_init(struct replay_registry *r, const struct history *history);
 void replay_registry_deinit(struct replay_registry *r);
 /* The last change of a device (1 to devices_n of the history) up to an index, as it was traced
  * first; NULL: there was none. */

@@ -1,6 +1,7 @@
 #include "cluster/recording/run_figures.h"
 
 #include "cluster/check/judges.h"
+#include "node/base/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -67,8 +68,7 @@ static void add_sample(struct run_figures *f, size_t *capacity, int64_t at_us)
 
     if (f->samples_n == *capacity) {
         *capacity = 2 * *capacity + 256;
-        f->samples = realloc(f->samples, *capacity * sizeof now);
-        ASSERT(f->samples != NULL);
+        f->samples = memory_more(f->samples, *capacity, sizeof now);
     }
     f->samples[f->samples_n++] = now;
 }

@@ -2,6 +2,7 @@
 
 #include "cluster/recording/line.h"
 #include "cluster/recording/promises.h"
+#include "node/base/memory.h"
 #include "node/database/database.h"
 
 #include <dirent.h>
@@ -128,8 +129,7 @@ static enum err open_for_writing(struct runfile *r, const char *path)
 enum err runfile_open(const char *path, const struct topology *topology,
                       struct runfile **ret_runfile)
 {
-    struct runfile *r = calloc(1, sizeof *r);
-    ASSERT(r != NULL);
+    struct runfile *r = memory_new(1, sizeof *r);
     r->topology = topology;
 
     enum err err = open_for_writing(r, path);
@@ -189,8 +189,7 @@ enum err runfile_look(const char *path, struct runfile **ret_runfile)
         return ERR_IO;
     }
 
-    struct runfile *r = calloc(1, sizeof *r);
-    ASSERT(r != NULL);
+    struct runfile *r = memory_new(1, sizeof *r);
 
     snprintf(log, sizeof log, "%s-wal", path);
     bool written = stat(log, &st) == 0 && st.st_size > 0;
@@ -392,10 +391,10 @@ static size_t take_lines(struct runfile *r, bool is_event, const char *text, siz
 static enum err read_new_lines(struct runfile *r, int fd, const char *path, bool is_event,
                                uint64_t *lines)
 {
-    char *chunk = malloc(CHUNK_BYTES);
+    char *chunk = memory_bytes(CHUNK_BYTES);
     int64_t offset = offset_of(r, path);
     struct stat st;
-    bool good = chunk != NULL && fstat(fd, &st) == 0;
+    bool good = fstat(fd, &st) == 0;
     if (good && st.st_size < offset) {
         offset = 0; /* the file was replaced by a shorter one */
     }
@@ -633,7 +632,7 @@ static char *meta_value(struct runfile *r, const char *key)
         SQLITE_OK) {
         sqlite3_bind_text(s, 1, key, -1, SQLITE_STATIC);
         if (sqlite3_step(s) == SQLITE_ROW && sqlite3_column_text(s, 0) != NULL) {
-            value = strdup((const char *)sqlite3_column_text(s, 0));
+            value = memory_string((const char *)sqlite3_column_text(s, 0));
         }
     }
     sqlite3_finalize(s);
@@ -662,8 +661,8 @@ enum err runfile_topology_keep(struct runfile *r, const char *path)
     }
 
     enum err err = ERR_IO;
-    char *text = calloc(1, TEXT_MAX + 1);
-    if (text != NULL && fread(text, 1, TEXT_MAX, f) > 0 && !ferror(f)) {
+    char *text = memory_new(1, TEXT_MAX + 1);
+    if (fread(text, 1, TEXT_MAX, f) > 0 && !ferror(f)) {
         err = runfile_meta_set(r, TOPOLOGY, text);
     }
 

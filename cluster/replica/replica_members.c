@@ -3,6 +3,7 @@
 #include "cluster/replica/replica_progress.h"
 #include "cluster/replica/replica_seam.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 static struct raft_server *server_of(const struct replica *r, raft_id id)
 {
@@ -145,7 +146,7 @@ enum reason replica_members_step(struct replica *r, struct proc_id node, enum me
     if (next == MEMBERSHIP_VOTER && members_count(now.voters) == MEMBERS_VOTERS_MAX) {
         return with_reason(ret_why, REASON_FULL, "five nodes vote already");
     }
-    if (next == MEMBERSHIP_VOTER && (heard >> node.v & 1) == 0) {
+    if (next == MEMBERSHIP_VOTER && !proc_set_has(heard, node)) {
         return with_reason(ret_why, REASON_BUSY, "it does not answer the leader");
     }
     if (!members_majority(members_with(now, node, next), heard)) {

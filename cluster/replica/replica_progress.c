@@ -3,6 +3,7 @@
 #include "cluster/replica/replica_members.h"
 #include "cluster/replica/replica_seam.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #define LOST_LOG_ELECTIONS 4 /* election timeouts until a follower's log counts as lost */
 #define IN_FLIGHT          2 /* entries that a follower lacks without being behind */
@@ -56,7 +57,7 @@ static bool is_responsive(const struct replica *r, const struct replica_follower
 
 uint64_t replica_progress_heard(const struct replica *r)
 {
-    uint64_t heard = UINT64_C(1) << r->config.self.v;
+    uint64_t heard = proc_set_of(r->config.self);
     for (uint16_t v = 1; v <= PROCS_MAX; v++) {
         if (is_responsive(r, &r->followers[v - 1])) {
             heard |= UINT64_C(1) << v;
@@ -73,7 +74,7 @@ struct proc_id replica_progress_best(const struct replica *r)
 
     struct msg_op_follower best = {0};
     for (uint32_t i = 0; i < n; i++) {
-        if ((able >> all[i].node.v & 1) != 0 && all[i].match > best.match) {
+        if (proc_set_has(able, all[i].node) && all[i].match > best.match) {
             best = all[i];
         }
     }

@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_bytes.h"
 
 #include "node/base/err.h"
+#include "node/base/memory.h"
 
 #include <raft.h>
 #include <stdlib.h>
@@ -19,8 +20,7 @@ static uint8_t *extend(struct sim_bytes *b, size_t len)
         while (room - b->len < len) {
             room *= 2;
         }
-        uint8_t *base = realloc(b->base, room);
-        ASSERT(base != NULL);
+        uint8_t *base = memory_more(b->base, room, 1);
         b->base = base;
         b->room = room;
     }

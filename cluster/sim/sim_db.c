@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_db.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "proto/codec.h"
@@ -66,8 +67,7 @@ struct sim_db {
 
 struct sim_db *sim_db_new(const struct sim_db_config *config)
 {
-    struct sim_db *s = calloc(1, sizeof *s);
-    ASSERT(s != NULL);
+    struct sim_db *s = memory_new(1, sizeof *s);
     s->config = *config;
     s->rand.v = config->seed;
     return s;
@@ -111,8 +111,7 @@ static struct item *insert(struct items *items, size_t at, const struct item *it
 {
     if (items->n == items->cap) {
         items->cap = items->cap == 0 ? FIRST_CAP : 2 * items->cap;
-        items->at = realloc(items->at, items->cap * sizeof items->at[0]);
-        ASSERT(items->at != NULL);
+        items->at = memory_more(items->at, items->cap, sizeof items->at[0]);
     }
 
     memmove(items->at + at + 1, items->at + at, (items->n - at) * sizeof items->at[0]);
@@ -174,8 +173,7 @@ uint64_t sim_db_put(struct sim_db *s, struct proc_id sender, const struct msg *m
     enum err err = codec_pack_message(msg, s->packed, sizeof s->packed, &item.len);
     ASSERT(err == ERR_OK);
 
-    item.bytes = malloc(item.len);
-    ASSERT(item.bytes != NULL);
+    item.bytes = memory_bytes(item.len);
     memcpy(item.bytes, s->packed, item.len);
 
     insert(&s->queue, s->queue.n, &item);
@@ -237,8 +235,7 @@ static struct slot *slot_of(const struct set *set, uint64_t identity)
 static void grow(struct set *set)
 {
     struct set bigger = {.n = set->n, .cap = set->cap == 0 ? 1024 : 2 * set->cap};
-    bigger.slots = calloc(bigger.cap, sizeof bigger.slots[0]);
-    ASSERT(bigger.slots != NULL);
+    bigger.slots = memory_new(bigger.cap, sizeof bigger.slots[0]);
 
     for (size_t i = 0; i < set->cap; i++) {
         if (set->slots[i].identity != 0) {
@@ -319,8 +316,7 @@ static void keep_row(struct sim_db *s, const struct sim_db_row *row)
     }
     if (s->rows_n == s->rows_cap) {
         s->rows_cap = s->rows_cap == 0 ? FIRST_CAP : 2 * s->rows_cap;
-        s->rows = realloc(s->rows, s->rows_cap * sizeof s->rows[0]);
-        ASSERT(s->rows != NULL);
+        s->rows = memory_more(s->rows, s->rows_cap, sizeof s->rows[0]);
     }
 
     s->rows[s->rows_n++] = *row;
@@ -330,8 +326,7 @@ static void note_outcome(struct sim_db *s, const struct event *event)
 {
     if (s->outcomes_n == s->outcomes_cap) {
         s->outcomes_cap = s->outcomes_cap == 0 ? FIRST_CAP : 2 * s->outcomes_cap;
-        s->outcomes = realloc(s->outcomes, s->outcomes_cap * sizeof s->outcomes[0]);
-        ASSERT(s->outcomes != NULL);
+        s->outcomes = memory_more(s->outcomes, s->outcomes_cap, sizeof s->outcomes[0]);
     }
 
     s->outcomes[s->outcomes_n++] = *event;

@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_disk.h"
 
 #include "cluster/sim/sim_store.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/rand.h"
 
@@ -44,12 +45,6 @@ struct sim_disk {
     struct sim_disk_stats stats;
 };
 
-static void *must(void *p)
-{
-    ASSERT(p != NULL);
-    return p;
-}
-
 /* -- Operations. -- */
 
 static int64_t latency(struct sim_disk *d)
@@ -70,7 +65,7 @@ static void push(struct sim_disk *d, enum lane_name name, struct instant now, si
                  struct op op)
 {
     struct lane *l = &d->lanes[name];
-    struct op *o = must(malloc(sizeof *o));
+    struct op *o = memory_bytes(sizeof *o);
 
     /* A write that arrives before the next batch starts joins that batch. */
     if (instant_reached(now, l->begin)) {
@@ -203,7 +198,7 @@ static int check_sync_op(struct sim_disk *d)
 
 struct sim_disk *sim_disk_new(uint64_t seed)
 {
-    struct sim_disk *d = must(calloc(1, sizeof *d));
+    struct sim_disk *d = memory_new(1, sizeof *d);
     d->rand.v = seed;
     d->store.first = 1;
     return d;
@@ -432,7 +427,7 @@ void sim_disk_append(struct sim_disk *d, struct instant now, void *tag,
     struct op op = {.kind = OP_APPEND, .tag = tag, .items_n = n};
     uint64_t index = next_index(d);
     size_t len = 0;
-    op.items = must(calloc(max(n, 1u), sizeof *op.items));
+    op.items = memory_new(max(n, 1u), sizeof *op.items);
     for (unsigned i = 0; i < n; i++) {
         op.items[i] = sim_store_item(&entries[i], index + i);
         len += entries[i].buf.len;

@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_heap.h"
 
 #include "node/base/err.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -11,8 +12,7 @@
 void sim_heap_init(struct sim_heap *h)
 {
     *h = (struct sim_heap){.cap = FIRST_CAP};
-    h->items = malloc(h->cap * sizeof h->items[0]);
-    ASSERT(h->items != NULL);
+    h->items = memory_bytes(h->cap * sizeof h->items[0]);
 }
 
 void sim_heap_deinit(struct sim_heap *h)
@@ -35,8 +35,7 @@ void sim_heap_push(struct sim_heap *h, int64_t at_us, sim_call *call, void *self
     ASSERT(at_us >= h->now_us);
     if (h->n == h->cap) {
         h->cap *= 2;
-        h->items = realloc(h->items, h->cap * sizeof h->items[0]);
-        ASSERT(h->items != NULL);
+        h->items = memory_more(h->items, h->cap, sizeof h->items[0]);
     }
 
     struct sim_item item = {at_us, h->seq++, call, self, data, number};

@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_history.h"
 
 #include "node/base/checksum.h"
+#include "node/base/memory.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -48,8 +49,7 @@ static void *grown(void *items, size_t n, size_t *cap, size_t size)
     }
 
     *cap = *cap == 0 ? FIRST_CAP : 2 * *cap;
-    void *more = realloc(items, *cap * size);
-    ASSERT(more != NULL);
+    void *more = memory_more(items, *cap, size);
     return more;
 }
 

@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_life.h"
 
 #include "cluster/sim/sim_raft.h"
+#include "node/base/memory.h"
 #include "node/process/fleet.h"
 #include "node/process/icm.h"
 #include "node/process/node.h"
@@ -47,8 +48,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
                                    .context = c->context,
                                    .now = c->now,
                                    .send = c->send};
-    enum err err = sim_raft_new(&raft, &l->raft);
-    ASSERT(err == ERR_OK);
+    sim_raft_new(&raft, &l->raft);
 
     struct node_config config = {.topology = c->topology,
                                  .self = c->self,
@@ -71,8 +71,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
 
 struct sim_life *sim_life_new(const struct sim_life_config *c)
 {
-    struct sim_life *l = calloc(1, sizeof *l);
-    ASSERT(l != NULL);
+    struct sim_life *l = memory_new(1, sizeof *l);
 
     enum err err = ERR_OK;
     l->kind = topology_proc_of(c->topology, c->self)->kind;

@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_media.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -41,16 +42,13 @@ struct sim_media {
 struct sim_media *sim_media_new(const struct topology *topology, struct sim_heap *heap,
                                 struct sim_net *net, uint64_t seed)
 {
-    struct sim_media *m = calloc(1, sizeof *m);
-    ASSERT(m != NULL);
+    struct sim_media *m = memory_new(1, sizeof *m);
     *m = (struct sim_media){
         .topology = topology, .heap = heap, .net = net, .rand = {seed}, .cap = FIRST_CAP};
 
-    m->flows = malloc(m->cap * sizeof m->flows[0]);
+    m->flows = memory_bytes(m->cap * sizeof m->flows[0]);
     m->reports_cap = FIRST_CAP;
-    m->reports = malloc(m->reports_cap * sizeof m->reports[0]);
-    ASSERT(m->flows != NULL);
-    ASSERT(m->reports != NULL);
+    m->reports = memory_bytes(m->reports_cap * sizeof m->reports[0]);
 
     for (uint32_t v = 0; v <= PROCS_MAX; v++) {
         m->deadlines[v] = INT64_MAX;
@@ -184,8 +182,7 @@ static void queue_report(struct sim_media *m, const struct flow *f, int64_t gap_
 {
     if (m->reports_n == m->reports_cap) {
         m->reports_cap *= 2;
-        m->reports = realloc(m->reports, m->reports_cap * sizeof m->reports[0]);
-        ASSERT(m->reports != NULL);
+        m->reports = memory_more(m->reports, m->reports_cap, sizeof m->reports[0]);
     }
 
     m->reports[m->reports_n++] = (struct report){.fleet = f->fleet,
@@ -208,8 +205,7 @@ static void begin_flow(struct sim_media *m, struct proc_id fleet, const struct m
     if (m->n == m->cap) {
         ASSERT(m->cap > 0);
         m->cap *= 2;
-        m->flows = realloc(m->flows, m->cap * sizeof m->flows[0]);
-        ASSERT(m->flows != NULL);
+        m->flows = memory_more(m->flows, m->cap, sizeof m->flows[0]);
     }
 
     m->flows[m->n++] = (struct flow){.fleet = fleet,

@@ -1,5 +1,7 @@
 #include "cluster/sim/sim_members.h"
 
+#include "node/base/proc_set.h"
+
 #include <stdio.h>
 
 #define ASK_US_MAX 200000 /* between two steps; long enough for other faults to interleave */
@@ -11,11 +13,6 @@ void sim_members_init(struct sim_members *s, struct sim_shared *shared,
     *s = (struct sim_members){.shared = shared, .procs = procs};
 }
 
-static uint64_t bit_of(struct proc_id node)
-{
-    return UINT64_C(1) << node.v;
-}
-
 void sim_members_traced(struct sim_members *s, const struct event *e)
 {
     if (e->kind == EVENT_PROCESS_START &&
@@ -25,9 +22,9 @@ void sim_members_traced(struct sim_members *s, const struct event *e)
         s->known[e->proc.v] = (struct members){(uint64_t)e->value, (uint64_t)e->value2};
     } else if (e->kind == EVENT_RAFT_STATE) {
         if (e->value == RAFT_STATE_LEADER) {
-            s->leaders |= bit_of(e->proc);
+            s->leaders |= proc_set_of(e->proc);
         } else {
-            s->leaders &= ~bit_of(e->proc);
+            s->leaders &= ~proc_set_of(e->proc);
         }
     }
 }
@@ -36,8 +33,8 @@ void sim_members_answer(struct sim_members *s, const struct msg *msg)
 {
     if (msg->kind == MSG_OP_DONE && msg->op_done.id == ORDER_ID &&
         (msg->op_done.reason == REASON_NONE || msg->op_done.reason == REASON_FULL)) {
-        s->leaving &= ~bit_of(s->asked);
-        s->joining &= ~bit_of(s->asked);
+        s->leaving &= ~proc_set_of(s->asked);
+        s->joining &= ~proc_set_of(s->asked);
     }
 }
 
@@ -70,7 +67,7 @@ static void replace_disk_if_safe(struct sim_members *s, struct proc_id node)
         }
     }
 
-    s->to_empty &= ~bit_of(node);
+    s->to_empty &= ~proc_set_of(node);
     sim_proc_replace(s->procs[node.v]);
 }
 
@@ -83,10 +80,10 @@ static void on_turn(void *self, void *data, uint64_t number)
     (void)number;
 
     for (struct proc_id node = {1}; node.v <= PROCS_MAX; node.v++) {
-        if (((s->leaving | s->joining) & bit_of(node)) != 0) {
+        if (proc_set_has(s->leaving | s->joining, node)) {
             request_step(s, node,
-                         (s->leaving & bit_of(node)) != 0 ? MEMBERSHIP_SPARE : MEMBERSHIP_VOTER);
-        } else if ((s->to_empty & bit_of(node)) != 0) {
+                         proc_set_has(s->leaving, node) ? MEMBERSHIP_SPARE : MEMBERSHIP_VOTER);
+        } else if (proc_set_has(s->to_empty, node)) {
             replace_disk_if_safe(s, node);
         }
     }
@@ -107,18 +104,18 @@ static void schedule_turn(struct sim_members *s)
 
 void sim_members_remove(struct sim_members *s, struct proc_id node, bool empty)
 {
-    s->joining &= ~bit_of(node);
-    s->leaving |= bit_of(node);
+    s->joining &= ~proc_set_of(node);
+    s->leaving |= proc_set_of(node);
     if (empty) {
-        s->to_empty |= bit_of(node);
+        s->to_empty |= proc_set_of(node);
     }
     schedule_turn(s);
 }
 
 void sim_members_add(struct sim_members *s, struct proc_id node)
 {
-    s->leaving &= ~bit_of(node);
-    s->to_empty &= ~bit_of(node);
-    s->joining |= bit_of(node);
+    s->leaving &= ~proc_set_of(node);
+    s->to_empty &= ~proc_set_of(node);
+    s->joining |= proc_set_of(node);
     schedule_turn(s);
 }

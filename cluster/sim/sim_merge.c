@@ -1,5 +1,8 @@
 #include "cluster/sim/sim_merge.h"
 
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
 #include <stdlib.h>
 
 #define OPERATOR          (PROCS_MAX + 1)
@@ -19,8 +22,7 @@ static size_t gather_rows(struct sim_shared *shared, struct sim_proc *const *pro
 
         size_t n = 0;
         const struct sim_db_row *from = sim_db_rows(sim_proc_store(procs[v]), &n);
-        *rows = realloc(*rows, (total + n + 1) * sizeof **rows);
-        ASSERT(*rows != NULL);
+        *rows = memory_more(*rows, total + n + 1, sizeof **rows);
 
         for (size_t i = 0; i < n; i++) {
             struct history_row *row = &(*rows)[total++];
@@ -32,8 +34,7 @@ static size_t gather_rows(struct sim_shared *shared, struct sim_proc *const *pro
         }
     }
 
-    enum err err = history_row_mark_copies(*rows, total);
-    ASSERT(err == ERR_OK);
+    history_row_mark_copies(*rows, total);
     return total;
 }
 
@@ -43,19 +44,19 @@ static int by_time(const void *a, const void *b)
     const struct event *x = a;
     const struct event *y = b;
     if (x->at.us != y->at.us) {
-        return x->at.us < y->at.us ? -1 : 1;
+        return compare(x->at.us, y->at.us);
     }
 
     const uint16_t p = x->proc.v == OPERATOR ? 0 : x->proc.v;
     const uint16_t q = y->proc.v == OPERATOR ? 0 : y->proc.v;
     if (p != q) {
-        return p < q ? -1 : 1;
+        return compare(p, q);
     }
 
     if (x->incarnation.v != y->incarnation.v) {
-        return x->incarnation.v < y->incarnation.v ? -1 : 1;
+        return compare(x->incarnation.v, y->incarnation.v);
     }
-    return (x->seq > y->seq) - (x->seq < y->seq);
+    return compare(x->seq, y->seq);
 }
 
 void sim_merge_history(struct sim_shared *shared, struct sim_proc *const *procs,

@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_net.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -62,8 +63,7 @@ struct sim_net {
 
 struct sim_net *sim_net_new(const struct sim_net_config *config)
 {
-    struct sim_net *net = calloc(1, sizeof *net);
-    ASSERT(net != NULL);
+    struct sim_net *net = memory_new(1, sizeof *net);
     ASSERT(config->delay_min.us >= 0);
     ASSERT(config->delay_max.us >= config->delay_min.us);
     net->config = *config;
@@ -86,8 +86,7 @@ static struct sim_packet *packet_new(struct sim_net *net, const struct codec_fra
         net->spare = p->next;
     } else {
         size_t cap = max(frame->batch_len, (size_t)SMALL_PACKET);
-        p = malloc(sizeof *p + cap);
-        ASSERT(p != NULL);
+        p = memory_bytes(sizeof *p + cap);
         p->cap = (uint32_t)cap;
     }
 
@@ -213,8 +212,7 @@ static struct conn *conn_of(struct sim_net *net, uint32_t link, struct proc_id d
     struct conn **slot = &net->conns[link][dialler.v][listener.v];
     if (*slot == NULL && make) {
         ASSERT(net->list_n < sizeof net->list / sizeof net->list[0]);
-        *slot = calloc(1, sizeof **slot);
-        ASSERT(*slot != NULL);
+        *slot = memory_new(1, sizeof **slot);
         **slot = (struct conn){.ends = {dialler, listener}, .link = link};
         net->list[net->list_n++] = *slot;
     }

@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_proc.h"
 
 #include "cluster/sim/sim_life.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/hub/turn.h"
 
@@ -342,8 +343,7 @@ static void defer(struct sim_proc *p, const struct pending *what)
 {
     if (p->pending_n == p->pending_cap) {
         p->pending_cap = p->pending_cap == 0 ? 64 : 2 * p->pending_cap;
-        p->pending = realloc(p->pending, p->pending_cap * sizeof p->pending[0]);
-        ASSERT(p->pending != NULL);
+        p->pending = memory_more(p->pending, p->pending_cap, sizeof p->pending[0]);
     }
     p->pending[p->pending_n++] = *what;
 }
@@ -386,8 +386,7 @@ void sim_proc_ask(struct sim_proc *p, const struct msg *msg)
         return;
     }
     if (p->paused) {
-        struct pending later = {.order = malloc(sizeof *msg)};
-        ASSERT(later.order != NULL);
+        struct pending later = {.order = memory_bytes(sizeof *msg)};
         memcpy(later.order, msg, sizeof *msg);
         defer(p, &later);
         return;
@@ -429,8 +428,7 @@ static void on_stored(void *context, struct proc_id self)
 struct sim_proc *sim_proc_new(struct sim_shared *shared, struct proc_id self,
                               const struct sim_clock *clock)
 {
-    struct sim_proc *p = calloc(1, sizeof *p);
-    ASSERT(p != NULL);
+    struct sim_proc *p = memory_new(1, sizeof *p);
     p->shared = shared;
     p->self = self;
     p->kind = topology_proc_of(shared->topology, self)->kind;
@@ -516,8 +514,7 @@ void sim_proc_start(struct sim_proc *p)
 {
     ASSERT(!p->alive);
     p->starts++;
-    p->skews = realloc(p->skews, (p->starts + 1) * sizeof p->skews[0]);
-    ASSERT(p->skews != NULL);
+    p->skews = memory_more(p->skews, p->starts + 1, sizeof p->skews[0]);
     p->skews[p->starts] = p->clock.skew_us;
 
     p->alive = true;

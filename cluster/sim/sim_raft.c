@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_raft.h"
 
 #include "cluster/sim/sim_message.h"
+#include "node/base/memory.h"
 #include "node/base/plant.h"
 #include "node/base/rand.h"
 #include "node/base/topology.h"
@@ -74,8 +75,7 @@ static int record_failure(struct sim_raft *r, int code)
 
 static struct wait *wait_new(struct sim_raft *r, enum wait_kind kind)
 {
-    struct wait *w = calloc(1, sizeof *w);
-    ASSERT(w != NULL);
+    struct wait *w = memory_new(1, sizeof *w);
     w->kind = kind;
 
     w->link = r->waits_end;
@@ -231,8 +231,7 @@ static void sent_add(struct sim_raft *r, struct raft_io_send *request, int code)
 {
     if (r->sent_n == r->sent_room) {
         r->sent_room = r->sent_room == 0 ? 16 : 2 * r->sent_room;
-        struct sent *sent = realloc(r->sent, r->sent_room * sizeof *sent);
-        ASSERT(sent != NULL);
+        struct sent *sent = memory_more(r->sent, r->sent_room, sizeof *sent);
         r->sent = sent;
     }
     r->sent[r->sent_n++] = (struct sent){request, code};
@@ -394,12 +393,9 @@ void sim_raft_tick(struct sim_raft *r, struct instant now)
 
 /* -- Creation and state. -- */
 
-enum err sim_raft_new(const struct sim_raft_config *config, struct sim_raft **ret)
+void sim_raft_new(const struct sim_raft_config *config, struct sim_raft **ret)
 {
-    struct sim_raft *r = calloc(1, sizeof *r);
-    if (r == NULL) {
-        return ERR_MEMORY;
-    }
+    struct sim_raft *r = memory_new(1, sizeof *r);
 
     r->config = *config;
     r->rand.v = config->seed;
@@ -423,7 +419,6 @@ enum err sim_raft_new(const struct sim_raft_config *config, struct sim_raft **re
                              .time = io_time,
                              .random = io_random};
     *ret = r;
-    return ERR_OK;
 }
 
 struct raft_io *sim_raft_io(struct sim_raft *r)

@@ -40,8 +40,7 @@ struct sim_raft_config {
     void (*send)(void *context, struct proc_id to, const uint8_t *bytes, size_t len);
 };
 
-/* Errors   ERR_MEMORY */
-MUST_CHECK enum err sim_raft_new(const struct sim_raft_config *config, struct sim_raft **ret);
+void sim_raft_new(const struct sim_raft_config *config, struct sim_raft **ret);
 /* For struct member_config or replica_config; valid until sim_raft_free. */
 struct raft_io *sim_raft_io(struct sim_raft *r);
 /* End the process's libraft, as described at the top. No hook fires, and nothing is sent. */

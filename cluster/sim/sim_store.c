@@ -2,6 +2,7 @@
 
 #include "node/base/checksum.h"
 #include "node/base/err.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <raft.h>
@@ -12,9 +13,10 @@
 #define RECORD_HEAD_BYTES 32 /* disk space that an item takes besides its data */
 #define ROOM_FIRST        64
 
+/* For memory from the allocator of libraft, which frees it. */
 static void *must(void *p)
 {
-    ASSERT(p != NULL);
+    memory_need(p != NULL);
     return p;
 }
 
@@ -41,7 +43,7 @@ static uint64_t item_sum(const struct sim_entry *r, uint64_t index)
 struct sim_entry sim_store_item(const struct raft_entry *entry, uint64_t index)
 {
     struct sim_entry r = {.term = entry->term, .type = entry->type, .len = entry->buf.len};
-    r.bytes = must(calloc(1, max(r.len, 1u)));
+    r.bytes = memory_new(1, max(r.len, 1u));
     if (r.len > 0 && entry->type != RAFT_BARRIER) { /* libraft leaves a barrier uninitialised */
         memcpy(r.bytes, entry->buf.base, r.len);
     }
@@ -65,7 +67,7 @@ static uint64_t image_sum(const struct sim_image *i)
 
 struct sim_image *sim_store_image(const struct raft_snapshot *snapshot)
 {
-    struct sim_image *i = must(calloc(1, sizeof *i));
+    struct sim_image *i = memory_new(1, sizeof *i);
     i->index = snapshot->index;
     i->term = snapshot->term;
     i->configuration_index = snapshot->configuration_index;
@@ -74,7 +76,7 @@ struct sim_image *sim_store_image(const struct raft_snapshot *snapshot)
     for (unsigned b = 0; b < snapshot->n_bufs; b++) {
         i->len += snapshot->bufs[b].len;
     }
-    i->bytes = must(malloc(max(i->len, 1u)));
+    i->bytes = memory_bytes(max(i->len, 1u));
     size_t at = 0;
     for (unsigned b = 0; b < snapshot->n_bufs; b++) {
         memcpy(i->bytes + at, snapshot->bufs[b].base, snapshot->bufs[b].len);
@@ -110,7 +112,7 @@ void sim_store_add(struct sim_store *s, struct sim_entry item)
 {
     if (s->items_n == s->items_room) {
         s->items_room = s->items_room == 0 ? ROOM_FIRST : s->items_room * 2;
-        s->items = must(realloc(s->items, s->items_room * sizeof *s->items));
+        s->items = memory_more(s->items, s->items_room, sizeof *s->items);
     }
     s->items[s->items_n++] = item;
     s->log_bytes += sim_store_item_bytes(&item);

@@ -4,6 +4,7 @@
 #include "cluster/sim/sim_members.h"
 #include "cluster/sim/sim_merge.h"
 #include "cluster/sim/sim_probe.h"
+#include "node/base/memory.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -153,8 +154,7 @@ static void note_pair(struct sim_world *w, uint32_t pair)
 
 struct sim_world *sim_world_new(const struct sim_world_config *config)
 {
-    struct sim_world *w = calloc(1, sizeof *w);
-    ASSERT(w != NULL);
+    struct sim_world *w = memory_new(1, sizeof *w);
     w->config = *config;
 
     struct sim_shared *g = &w->shared;

@@ -1,5 +1,7 @@
 #include "node/base/err.h"
 
+#include "node/base/memory.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -21,5 +23,11 @@ const char *err_text(enum err err)
 _Noreturn void err_bug(const char *file, int line, const char *what)
 {
     fprintf(stderr, "%s:%d: %s\n", file, line, what);
+    abort();
+}
+
+_Noreturn void err_no_memory(void)
+{
+    fprintf(stderr, "rehome: out of memory\n");
     abort();
 }

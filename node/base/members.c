@@ -1,5 +1,7 @@
 #include "node/base/members.h"
 
+#include "node/base/proc_set.h"
+
 #include <stdio.h>
 
 struct members members_first(const struct topology *t)
@@ -16,17 +18,12 @@ struct members members_first(const struct topology *t)
     return m;
 }
 
-static uint64_t bit_of(struct proc_id node)
-{
-    return node.v <= PROCS_MAX ? UINT64_C(1) << node.v : 0;
-}
-
 enum membership members_of(struct members m, struct proc_id node)
 {
-    if ((m.voters & bit_of(node)) != 0) {
+    if (proc_set_has(m.voters, node)) {
         return MEMBERSHIP_VOTER;
     }
-    if ((m.standbys & bit_of(node)) != 0) {
+    if (proc_set_has(m.standbys, node)) {
         return MEMBERSHIP_STANDBY;
     }
     return MEMBERSHIP_SPARE;
@@ -34,13 +31,13 @@ enum membership members_of(struct members m, struct proc_id node)
 
 struct members members_with(struct members m, struct proc_id node, enum membership as)
 {
-    m.voters &= ~bit_of(node);
-    m.standbys &= ~bit_of(node);
+    m.voters &= ~proc_set_of(node);
+    m.standbys &= ~proc_set_of(node);
 
     if (as == MEMBERSHIP_VOTER) {
-        m.voters |= bit_of(node);
+        m.voters |= proc_set_of(node);
     } else if (as == MEMBERSHIP_STANDBY) {
-        m.standbys |= bit_of(node);
+        m.standbys |= proc_set_of(node);
     }
     return m;
 }
@@ -69,7 +66,7 @@ static uint64_t ctimanagers_of(const struct topology *t, uint32_t pair)
     uint64_t nodes = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].pair == pair) {
-            nodes |= bit_of(t->procs[i].ctimanager_node);
+            nodes |= proc_set_of(t->procs[i].ctimanager_node);
         }
     }
     return nodes;
@@ -82,7 +79,7 @@ const char *members_lack(const struct topology *t, struct members m)
     for (uint32_t g = 0; g < t->groups_n; g++) {
         uint64_t group = 0;
         for (uint32_t i = 0; i < t->groups[g].members_n; i++) {
-            group |= bit_of(t->groups[g].members[i]);
+            group |= proc_set_of(t->groups[g].members[i]);
         }
         if ((group & serving) == 0) {
             return "a group of phones would be left without a CallManager";

@@ -1,7 +1,7 @@
-/* minmax: the smaller and the larger of two numbers.
+/* minmax: the smaller and the larger of two numbers, and their order.
  *
- * Each argument is evaluated once. The result has the type of `a + b`, so the compiler warns about
- * a mix of signed and unsigned arguments, as it does for a comparison. */
+ * min and max evaluate each argument once. Their result has the type of `a + b`, so the compiler
+ * warns about a mix of signed and unsigned arguments, as it does for a comparison. */
 #ifndef NODE_BASE_MINMAX_H
 #define NODE_BASE_MINMAX_H
 
@@ -37,5 +37,9 @@ MINMAX_DEFINE(double, double)
 
 #define min(a, b) MINMAX_FOR(min, (a) + (b))(a, b)
 #define max(a, b) MINMAX_FOR(max, (a) + (b))(a, b)
+
+/* -1, 0 or 1 if `a` is below, equal to or above `b`, as qsort expects. It also orders pointers into
+ * one array. Unlike min and max, it evaluates its arguments twice. */
+#define compare(a, b) (((a) > (b)) - ((a) < (b)))
 
 #endif

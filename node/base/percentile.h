@@ -3,6 +3,7 @@
 #define NODE_BASE_PERCENTILE_H
 
 #include "node/base/err.h"
+#include "node/base/minmax.h"
 
 #include <stddef.h>
 #include <stdint.h>
@@ -12,7 +13,7 @@ static inline int percentile_compare(const void *a, const void *b)
 {
     const int64_t x = *(const int64_t *)a;
     const int64_t y = *(const int64_t *)b;
-    return (x > y) - (x < y);
+    return compare(x, y);
 }
 
 static inline void percentile_sort(int64_t *values, size_t n)

@@ -1,5 +1,6 @@
 #include "node/hub/hub.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/session.h"
 
@@ -49,8 +50,7 @@ static int64_t wall_ms(const struct hub *hub)
 
 struct hub *hub_new(const struct hub_config *config)
 {
-    struct hub *hub = calloc(1, sizeof *hub);
-    ASSERT(hub != NULL);
+    struct hub *hub = memory_new(1, sizeof *hub);
     hub->config = *config;
     return hub;
 }
@@ -116,16 +116,14 @@ static void peer_reset(struct peer *p, bool connector)
 
 static struct peer *peer_new(struct hub *hub, enum link link, struct proc_id proc, bool connector)
 {
-    struct peer *p = calloc(1, sizeof *p);
-    ASSERT(p != NULL);
+    struct peer *p = memory_new(1, sizeof *p);
     p->hub = hub;
     p->link = link;
     p->proc = proc;
     p->idle_since = now_of(hub);
 
     /* The ring is large, but memory is committed only for the pages that a session touches. */
-    p->ring = malloc(HUB_RING_BYTES);
-    ASSERT(p->ring != NULL);
+    p->ring = memory_bytes(HUB_RING_BYTES);
     peer_reset(p, connector);
 
     ASSERT(hub->peers[link][proc.v] == NULL);

@@ -1,5 +1,6 @@
 #include "node/hub/mailbox.h"
 
+#include "node/base/memory.h"
 #include "proto/codec.h"
 
 #include <stdlib.h>
@@ -13,8 +14,7 @@ void mailbox_put(struct mailbox *m, const struct msg *msg)
     if (m->cap - m->used < CODEC_ITEM_MAX + sizeof length) {
         m->cap += CODEC_ITEM_MAX + MORE_BYTES;
         ASSERT(m->cap <= MAILBOX_BYTES_MAX);
-        m->bytes = realloc(m->bytes, m->cap);
-        ASSERT(m->bytes != NULL);
+        m->bytes = memory_more(m->bytes, m->cap, 1);
     }
 
     size_t len = 0;

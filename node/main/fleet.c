@@ -1,6 +1,7 @@
 /* rehome-fleet: one fleet process in the real world. */
 #include "node/process/fleet.h"
 
+#include "node/base/memory.h"
 #include "node/main/main_common.h"
 #include "node/runtime/call_log.h"
 #include "node/runtime/log.h"
@@ -50,8 +51,7 @@ int main(int argc, char **argv)
     }
     update_log_clock(p.log);
 
-    void *memory = malloc(fleet_size(&options.topology, options.self));
-    ASSERT(memory != NULL);
+    void *memory = memory_bytes(fleet_size(&options.topology, options.self));
     p.fleet = fleet_init(memory, &options.topology, options.self, driver_incarnation(p.driver),
                          driver_world(p.driver));
     fleet_set_log(p.fleet, p.log, call_log_write);

@@ -1,6 +1,7 @@
 /* rehome-node: one Unified CM node in the real world. */
 #include "node/process/node.h"
 
+#include "node/base/memory.h"
 #include "node/main/main_common.h"
 #include "node/runtime/curve_keys.h"
 #include "node/runtime/listen.h"
@@ -355,8 +356,7 @@ int main(int argc, char **argv)
     static struct main_options options;
     static struct program p;
     p.driver = main_begin(argc, argv, PROC_NODE, &options);
-    p.node = calloc(1, sizeof *p.node);
-    ASSERT(p.node != NULL);
+    p.node = memory_new(1, sizeof *p.node);
 
     int code = serve(&p, &options);
     driver_free(&p.driver);

@@ -1,5 +1,6 @@
 #include "node/process/fleet_op.h"
 
+#include "node/base/minmax.h"
 #include "node/process/fleet_order.h"
 
 #include <stdio.h>
@@ -48,7 +49,7 @@ static int compare_call_ids(const void *a, const void *b)
 {
     uint64_t x = *(const uint64_t *)a;
     uint64_t y = *(const uint64_t *)b;
-    return (x > y) - (x < y);
+    return compare(x, y);
 }
 
 #define PRESERVED_BIT 1u

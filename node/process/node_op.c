@@ -5,6 +5,7 @@
 #include "node/base/config.h"
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
+#include "node/base/proc_set.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -85,7 +86,7 @@ static void check_transfer(struct node *n, struct node_operation *o)
     if (!leads && !instant_reached(n->now, o->until)) {
         /* libraft abandons a transfer after one election timeout: retry while the target
          * answers. */
-        if ((replica_progress_heard(r) >> o->transferee.v & 1) != 0) {
+        if (proc_set_has(replica_progress_heard(r), o->transferee)) {
             err_ignore(member_transfer(&n->member, o->transferee),
                        "only a hand-over that libraft gave up begins again");
         }

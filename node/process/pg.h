@@ -17,7 +17,7 @@ struct pg_process {
 };
 
 /* wall_offset_us  wall clock minus the driver's clock
- * Errors          ERR_MEMORY  nothing needs to be released */
+ * Errors          those of pg_init; nothing needs to be released */
 MUST_CHECK enum err pg_process_init(struct pg_process *p, const struct topology *topology,
                                     struct proc_id self, struct incarnation incarnation,
                                     const struct world *world, int64_t wall_offset_us);

@@ -1,5 +1,6 @@
 #include "node/runtime/call_log.h"
 
+#include "node/base/memory.h"
 #include "node/base/utf8.h"
 #include "node/base/wall.h"
 
@@ -42,8 +43,7 @@ enum err call_log_new(const char *dir, const struct topology *topology,
         return ERR_IO;
     }
 
-    struct call_log *log = calloc(1, sizeof *log);
-    ASSERT(log != NULL);
+    struct call_log *log = memory_new(1, sizeof *log);
     log->topology = topology;
     log->incarnation = incarnation;
     log->file = file;

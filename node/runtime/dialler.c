@@ -1,5 +1,6 @@
 #include "node/runtime/dialler.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/runtime/listener.h"
 #include "node/runtime/zmonitor.h"
@@ -145,8 +146,7 @@ static void on_timer(uv_timer_t *timer)
 
 enum err dialler_new(const struct dialler_config *config, struct dialler **ret_dialler)
 {
-    struct dialler *c = calloc(1, sizeof *c);
-    ASSERT(c != NULL);
+    struct dialler *c = memory_new(1, sizeof *c);
     c->config = *config;
     c->pause_ms = DIALLER_PAUSE_MS;
 

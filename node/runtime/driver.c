@@ -1,5 +1,6 @@
 #include "node/runtime/driver.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/hub/turn.h"
 #include "node/runtime/journal.h"
@@ -324,8 +325,7 @@ static enum err open_hub(struct driver *d, const char *block)
 
 enum err driver_new(const struct driver_config *config, struct driver **ret_driver)
 {
-    struct driver *d = calloc(1, sizeof *d);
-    ASSERT(d != NULL);
+    struct driver *d = memory_new(1, sizeof *d);
     d->config = *config;
     d->incarnation.v = 1;
     d->world = (struct world){d,     send_to, listen_on,   connect_to, trace,

@@ -1,5 +1,6 @@
 #include "node/runtime/link.h"
 
+#include "node/base/memory.h"
 #include "node/runtime/listener.h"
 #include "node/runtime/zpart.h"
 #include "node/runtime/zwatch.h"
@@ -102,8 +103,7 @@ enum err link_listen(const struct link_shared *shared, const char *address, uint
                      uint32_t bytes_max, const struct link_events *events,
                      struct link_socket **ret_socket)
 {
-    struct link_socket *s = calloc(1, sizeof *s);
-    ASSERT(s != NULL);
+    struct link_socket *s = memory_new(1, sizeof *s);
     *s = (struct link_socket){.shared = *shared, .events = *events, .listens = true};
     s->zmq = zmq_socket(shared->zmq, ZMQ_ROUTER);
     ASSERT(s->zmq != NULL); /* out of file descriptors or memory: the process cannot work */
@@ -166,8 +166,7 @@ enum err link_dial(const struct link_shared *shared, const char *from, const cha
         return ERR_UNKNOWN;
     }
 
-    struct link_socket *s = calloc(1, sizeof *s);
-    ASSERT(s != NULL);
+    struct link_socket *s = memory_new(1, sizeof *s);
     *s = (struct link_socket){.shared = *shared, .events = *events};
 
     struct dialler_config dialler = {.loop = shared->loop,

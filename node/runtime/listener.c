@@ -1,5 +1,6 @@
 #include "node/runtime/listener.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/runtime/listen.h"
 #include "node/runtime/log.h"
@@ -188,15 +189,13 @@ static enum err bind_socket(struct listener *l)
 
 enum err listener_open(const struct listener_config *config, struct listener **ret_listener)
 {
-    struct listener *l = calloc(1, sizeof *l);
-    ASSERT(l != NULL);
+    struct listener *l = memory_new(1, sizeof *l);
 
     l->config = *config;
     l->fd_max = descriptors_for_connections();
     l->handshakes = 1;
     l->fds_n = LISTENER_FILES_MAX; /* cheap: untouched pages take no memory */
-    l->handshakes_at_accept = calloc(l->fds_n, sizeof l->handshakes_at_accept[0]);
-    ASSERT(l->handshakes_at_accept != NULL);
+    l->handshakes_at_accept = memory_new(l->fds_n, sizeof l->handshakes_at_accept[0]);
     snprintf(l->endpoint, sizeof l->endpoint, "tcp://%s:%u", config->address, config->port);
 
     /* Attach the monitor before binding, so that it sees the first connection. */

@@ -1,6 +1,8 @@
 #include "node/runtime/logger.h"
 
 #include "node/base/checksum.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
 #include "node/runtime/loop.h"
 #include "proto/record.h"
 
@@ -395,8 +397,7 @@ static bool prepare_lookups(struct logger *l)
 
 static void *logger_open(sqlite3 *db, const struct topology *topology)
 {
-    struct logger *l = calloc(1, sizeof *l);
-    ASSERT(l != NULL);
+    struct logger *l = memory_new(1, sizeof *l);
     l->db = db;
     l->topology = topology;
 
@@ -449,8 +450,7 @@ static void note_outcome(struct logger *l, const struct msg_record_tcd *t, bool 
 {
     if (l->outcomes_n == l->outcomes_cap) {
         l->outcomes_cap = 2 * l->outcomes_cap + 64;
-        l->outcomes = realloc(l->outcomes, l->outcomes_cap * sizeof l->outcomes[0]);
-        ASSERT(l->outcomes != NULL);
+        l->outcomes = memory_more(l->outcomes, l->outcomes_cap, sizeof l->outcomes[0]);
     }
 
     struct event *e = &l->outcomes[l->outcomes_n++];

@@ -1,5 +1,6 @@
 #include "node/runtime/media.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/runtime/listen.h"
 #include "node/runtime/log.h"
@@ -472,8 +473,7 @@ static void configure_socket(int fd)
 enum err media_new(struct loop *loop, const struct topology *topology, const char *block,
                    struct proc_id self, struct media **ret_media)
 {
-    struct media *m = calloc(1, sizeof *m);
-    ASSERT(m != NULL);
+    struct media *m = memory_new(1, sizeof *m);
     m->topology = topology;
     m->due = INSTANT_NEVER;
     snprintf(m->block, sizeof m->block, "%s", block);
@@ -493,8 +493,7 @@ enum err media_new(struct loop *loop, const struct topology *topology, const cha
         goto fail_free;
     }
 
-    m->poll = calloc(1, sizeof *m->poll);
-    ASSERT(m->poll != NULL);
+    m->poll = memory_new(1, sizeof *m->poll);
     int rc = uv_poll_init(&loop->uv, m->poll, m->fd);
     ASSERT(rc == 0);
     m->poll->data = m;

@@ -2,6 +2,7 @@
  * until the central controller has acknowledged them. */
 #include "node/runtime/store.h"
 
+#include "node/base/memory.h"
 #include "proto/record.h"
 
 #include <stdlib.h>
@@ -23,8 +24,7 @@ static void outbox_close(void *self)
 static void *outbox_open(sqlite3 *db, const struct topology *topology)
 {
     (void)topology;
-    struct outbox_db *o = calloc(1, sizeof *o);
-    ASSERT(o != NULL);
+    struct outbox_db *o = memory_new(1, sizeof *o);
 
     o->put = store_prepare(db, "INSERT OR REPLACE INTO Outbox VALUES (?, ?, ?)");
     o->trim = store_prepare(db, "DELETE FROM Outbox WHERE Number <= ?");

@@ -1,6 +1,7 @@
 #include "node/runtime/raft_check.h"
 
 #include "cluster/registry/registry_snapshot.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/runtime/raft_metadata.h"
 
@@ -155,7 +156,7 @@ static enum err read_file(const struct check *c, const char *name, struct conten
     }
 
     ret->len = (size_t)st.st_size;
-    ret->bytes = malloc(ret->len + 1);
+    ret->bytes = malloc(ret->len + 1); /* a damaged file may have any size */
     if (ret->bytes == NULL) {
         close(fd);
         return report(c, ERR_MEMORY, name, "is too large for the memory that is left");
@@ -439,7 +440,7 @@ static int by_age(const void *a, const void *b)
     unsigned long long i = x->open ? x->counter : x->first;
     unsigned long long j = x->open ? y->counter : y->first;
     if (i != j) {
-        return i < j ? -1 : 1;
+        return compare(i, j);
     }
     return 0;
 }
@@ -535,10 +536,7 @@ enum err raft_check_folder(const char *folder, char ret_text[RAFT_CHECK_TEXT_LEN
 {
     struct check c = {.folder = folder, .text = ret_text};
     ret_text[0] = '\0';
-    c.segments = calloc(RAFT_CHECK_FILES_MAX, sizeof c.segments[0]);
-    if (c.segments == NULL) {
-        return ERR_MEMORY;
-    }
+    c.segments = memory_new(RAFT_CHECK_FILES_MAX, sizeof c.segments[0]);
 
     enum err err = list_folder(&c);
     if (err == ERR_OK) {

@@ -1,6 +1,8 @@
 #include "node/runtime/raft_disk.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 #include "node/runtime/raft_check.h"
 #include "node/runtime/raft_tcp.h"
 #include "node/runtime/raft_watch.h"
@@ -184,14 +186,14 @@ static void on_probe_sent(struct raft_io_send *req, int status)
 static void probe_peers(struct raft_disk *d, uint64_t peers)
 {
     for (const struct raft_greeting_peer *p = d->book.peers; p < d->book.peers + d->book.n; p++) {
-        if ((peers >> p->id.v & 1) == 0 || d->closing) {
+        if (!proc_set_has(peers, p->id) || d->closing) {
             continue;
         }
 
         const struct raft_message probe = {
             .type = RAFT_APPEND_ENTRIES_RESULT, .server_id = p->id.v, .server_address = p->address};
-        struct raft_io_send *req = calloc(1, sizeof *req);
-        if (req != NULL && d->original.send(&d->io, req, &probe, on_probe_sent) != 0) {
+        struct raft_io_send *req = memory_new(1, sizeof *req);
+        if (d->original.send(&d->io, req, &probe, on_probe_sent) != 0) {
             free(req);
         }
     }
@@ -201,9 +203,9 @@ static void probe_peers(struct raft_disk *d, uint64_t peers)
  * the second probe here; over a network it is the probe at the next timer tick. */
 void raft_disk_redial(struct raft_disk *d, struct proc_id peer)
 {
-    d->lost |= UINT64_C(1) << peer.v;
-    probe_peers(d, UINT64_C(1) << peer.v);
-    probe_peers(d, UINT64_C(1) << peer.v);
+    d->lost |= proc_set_of(peer);
+    probe_peers(d, proc_set_of(peer));
+    probe_peers(d, proc_set_of(peer));
 }
 
 static void on_timer(uv_timer_t *timer)
@@ -486,7 +488,7 @@ static void wrap(struct raft_disk *d)
 static void *zeroed(void *data, size_t size)
 {
     (void)data;
-    return calloc(1, size);
+    return calloc(1, size); /* libraft handles NULL itself */
 }
 
 static void zero_memory(void)
@@ -501,11 +503,7 @@ static void zero_memory(void)
 
 enum err raft_disk_new(const struct raft_disk_config *config, struct raft_disk **ret)
 {
-    enum err err = ERR_IO;
-    struct raft_disk *d = calloc(1, sizeof *d);
-    if (d == NULL) {
-        return ERR_MEMORY;
-    }
+    struct raft_disk *d = memory_new(1, sizeof *d);
 
     d->config = *config;
     d->mark_fd = -1;
@@ -530,12 +528,8 @@ enum err raft_disk_new(const struct raft_disk_config *config, struct raft_disk *
                                         .peer_lost = config->peer_lost,
                                         .refused = config->refused,
                                         .failed = config->failed};
-    err = raft_tcp_init(&d->transport, &net);
-    if (err != ERR_OK) {
-        goto fail_mutex;
-    }
+    raft_tcp_init(&d->transport, &net);
 
-    err = ERR_IO;
     d->io.version = 2;
     if (raft_uv_init(&d->io, config->loop, d->folder, &d->transport) != 0) {
         goto fail_transport;
@@ -558,13 +552,12 @@ fail_io:
     raft_uv_close(&d->io);
 fail_transport:
     raft_tcp_deinit(&d->transport);
-fail_mutex:
     uv_mutex_destroy(&d->mark_lock);
 fail_watch:
     raft_watch_deinit(&d->watch);
 fail_memory:
     free(d);
-    return err;
+    return ERR_IO;
 }
 
 struct raft_io *raft_disk_io(struct raft_disk *d)

@@ -41,7 +41,7 @@ MUST_CHECK enum err raft_disk_check(const char *folder, char ret_text[RAFT_DISK_
 bool raft_disk_has_vote(const char *folder);
 
 /* Create the I/O. It does not verify the files: call raft_disk_check first.
- * Errors   ERR_MEMORY, ERR_IO: nothing is created */
+ * Errors   ERR_IO: nothing is created */
 MUST_CHECK enum err raft_disk_new(const struct raft_disk_config *config, struct raft_disk **ret);
 /* For struct member_config; valid until raft_disk_free. */
 struct raft_io *raft_disk_io(struct raft_disk *d);

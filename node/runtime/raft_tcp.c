@@ -1,5 +1,7 @@
 #include "node/runtime/raft_tcp.h"
 
+#include "node/base/memory.h"
+
 #include <arpa/inet.h>
 #include <netinet/tcp.h>
 #include <raft.h>
@@ -116,11 +118,9 @@ static void on_check(uv_check_t *check)
 
 static void watch_begin(struct raft_tcp *net, struct proc_id peer, const uv_tcp_t *tcp)
 {
-    struct watch *w = calloc(1, sizeof *w);
-    if (w != NULL) { /* without memory, skip it: peer_lost is only a hint */
-        *w = (struct watch){.next = net->watches, .tcp = (const uv_handle_t *)tcp, .peer = peer};
-        net->watches = w;
-    }
+    struct watch *w = memory_new(1, sizeof *w);
+    *w = (struct watch){.next = net->watches, .tcp = (const uv_handle_t *)tcp, .peer = peer};
+    net->watches = w;
 }
 
 static void watches_end(struct raft_tcp *net)
@@ -291,12 +291,12 @@ static void on_sweep(uv_timer_t *timer)
     }
 }
 
-/* Returns NULL if out of memory. */
+/* Returns NULL if libraft or libuv cannot provide the TCP handle. */
 static struct greeter *greeter_new(struct raft_tcp *net, struct raft_uv_connect *request)
 {
-    struct greeter *g = calloc(1, sizeof *g);
+    struct greeter *g = memory_new(1, sizeof *g);
     uv_tcp_t *tcp = raft_malloc(sizeof *tcp);
-    if (g == NULL || tcp == NULL || uv_tcp_init(net->config.loop, tcp) != 0) {
+    if (tcp == NULL || uv_tcp_init(net->config.loop, tcp) != 0) {
         free(g);
         raft_free(tcp);
         return NULL;
@@ -483,12 +483,9 @@ static void net_close(struct raft_uv_transport *transport, raft_uv_transport_clo
     handle_gone(net);
 }
 
-enum err raft_tcp_init(struct raft_uv_transport *transport, const struct raft_tcp_config *config)
+void raft_tcp_init(struct raft_uv_transport *transport, const struct raft_tcp_config *config)
 {
-    struct raft_tcp *net = calloc(1, sizeof *net);
-    if (net == NULL) {
-        return ERR_MEMORY;
-    }
+    struct raft_tcp *net = memory_new(1, sizeof *net);
 
     net->config = *config;
     net->transport = transport;
@@ -498,7 +495,6 @@ enum err raft_tcp_init(struct raft_uv_transport *transport, const struct raft_tc
                                             .listen = net_listen,
                                             .connect = net_connect,
                                             .close = net_close};
-    return ERR_OK;
 }
 
 void raft_tcp_deinit(struct raft_uv_transport *transport)

@@ -30,10 +30,8 @@ struct raft_tcp_config {
     void (*failed)(void *context, enum err why, const char *what);
 };
 
-/* Fill in the transport, for raft_uv_init.
- * Errors  ERR_MEMORY */
-MUST_CHECK enum err raft_tcp_init(struct raft_uv_transport *transport,
-                                  const struct raft_tcp_config *config);
+/* Fill in the transport, for raft_uv_init. */
+void raft_tcp_init(struct raft_uv_transport *transport, const struct raft_tcp_config *config);
 /* Call it only after libraft has closed the transport, or if libraft never used it. */
 void raft_tcp_deinit(struct raft_uv_transport *transport);
 

@@ -1,5 +1,6 @@
 #include "node/runtime/sockets.h"
 
+#include "node/base/memory.h"
 #include "node/runtime/log.h"
 #include "proto/peers.h"
 
@@ -264,8 +265,7 @@ static int64_t ground_wall_ms(void *context)
 
 struct sockets *sockets_new(const struct sockets_config *config)
 {
-    struct sockets *s = calloc(1, sizeof *s);
-    ASSERT(s != NULL);
+    struct sockets *s = memory_new(1, sizeof *s);
     s->config = *config;
     for (enum link link = 0; link < LINK_COUNT; link++) {
         s->listeners[link] = (struct listener){.sockets = s, .link = link};
@@ -275,8 +275,7 @@ struct sockets *sockets_new(const struct sockets_config *config)
     }
 
     s->room.cap += CODEC_ROOM_MORE;
-    s->room.bytes = malloc(s->room.cap);
-    ASSERT(s->room.bytes != NULL);
+    s->room.bytes = memory_bytes(s->room.cap);
     return s;
 }
 

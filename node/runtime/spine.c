@@ -1,6 +1,7 @@
 #include "node/runtime/spine.h"
 
 #include "node/base/event_columns.h"
+#include "node/base/memory.h"
 #include "node/base/utf8.h"
 #include "node/runtime/listener.h"
 #include "node/runtime/log.h"
@@ -247,8 +248,7 @@ enum err spine_new(const char *dir, const struct topology *topology,
         return ERR_TOO_BIG;
     }
 
-    struct spine *s = calloc(1, sizeof *s);
-    ASSERT(s != NULL);
+    struct spine *s = memory_new(1, sizeof *s);
     s->topology = topology;
 
     enum err err = ERR_IO;

@@ -1,6 +1,7 @@
 #include "node/runtime/store.h"
 
 #include "node/base/checksum.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/database/database.h"
 #include "node/runtime/log.h"
@@ -75,8 +76,7 @@ static bool has_twin(const struct topology *topology, const struct store_backend
 enum err store_new(const char *dir, const struct topology *topology,
                    const struct store_backend *backend, struct store **ret_store)
 {
-    struct store *s = calloc(1, sizeof *s);
-    ASSERT(s != NULL);
+    struct store *s = memory_new(1, sizeof *s);
     s->backend = backend;
     s->retry_at = INSTANT_NEVER;
 
@@ -170,8 +170,7 @@ static uint8_t *reserve(struct store *s, size_t more)
     if (s->cap - s->used < more) {
         ASSERT(s->used + more < STORE_QUEUE_MAX);
         s->cap += max(more, (size_t)GROW_BYTES);
-        s->queue = realloc(s->queue, s->cap);
-        ASSERT(s->queue != NULL);
+        s->queue = memory_more(s->queue, s->cap, 1);
     }
     return s->queue + s->used;
 }

@@ -1,5 +1,6 @@
 #include "node/runtime/yaml_file.h"
 
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/utf8.h"
 #include "node/runtime/lookalike.h"
@@ -162,11 +163,7 @@ static enum err read_all(struct yaml_file *f)
         return ERR_IO;
     }
 
-    f->text = malloc(YAML_FILE_BYTES_MAX + 2);
-    if (f->text == NULL) {
-        fclose(in);
-        return ERR_MEMORY;
-    }
+    f->text = memory_bytes(YAML_FILE_BYTES_MAX + 2);
 
     f->length = fread(f->text, 1, YAML_FILE_BYTES_MAX + 1, in);
     f->text[f->length] = '\0';
@@ -199,10 +196,7 @@ static enum err decode_utf16(struct yaml_file *f)
     }
 
     size_t room = f->length / 2 * 3;
-    char *text = malloc(room + 1);
-    if (text == NULL) {
-        return ERR_MEMORY;
-    }
+    char *text = memory_bytes(room + 1);
 
     iconv_t converter = iconv_open("UTF-8", "UTF-16");
     if (converter == (iconv_t)-1) {
@@ -475,10 +469,7 @@ enum err yaml_file_open_text(struct yaml_file *f, const char *path, const char *
     f->length = strlen(text);
     TRY(check_size(f));
 
-    f->text = strdup(text);
-    if (f->text == NULL) {
-        return ERR_MEMORY;
-    }
+    f->text = memory_string(text);
     return parse(f);
 }
 

@@ -1,5 +1,6 @@
 #include "node/runtime/yaml_schema.h"
 
+#include "node/base/memory.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
 
@@ -99,8 +100,7 @@ static uint32_t read_sequence(struct yaml_file *f, const yaml_node_t *node, cons
 
     char *array = NULL;
     if (n > 0) {
-        array = calloc(n, schema->data_size);
-        ASSERT(array != NULL);
+        array = memory_new(n, schema->data_size);
     }
     *ret_array = array;
     for (size_t i = 0; i < n; i++) {
@@ -119,8 +119,7 @@ static void read_field(struct yaml_file *f, const yaml_node_t *node,
             size = field->value.string.max + 1;
         }
 
-        char *part = calloc(1, size);
-        ASSERT(part != NULL);
+        char *part = memory_new(1, size);
         memcpy(data + field->data_offset, &part, sizeof part);
         read_value(f, node, field->key, &field->value, part);
         return;
@@ -274,12 +273,7 @@ static void read_value(struct yaml_file *f, const yaml_node_t *node, const char 
 
 enum err yaml_schema_read(struct yaml_file *f, const cyaml_schema_value_t *schema, void **ret_data)
 {
-    char *data = calloc(1, schema->data_size);
-    *ret_data = NULL;
-    if (data == NULL) {
-        return ERR_MEMORY;
-    }
-
+    char *data = memory_new(1, schema->data_size);
     read_value(f, yaml_document_get_root_node(&f->document), "the file", schema, data);
     if (f->faults > 0) {
         yaml_schema_free(schema, data);

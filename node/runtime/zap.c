@@ -1,5 +1,6 @@
 #include "node/runtime/zap.h"
 
+#include "node/base/memory.h"
 #include "node/runtime/log.h"
 #include "node/runtime/zpart.h"
 #include "node/runtime/zwatch.h"
@@ -120,8 +121,7 @@ static void on_readable(void *context)
 enum err zap_new(struct loop *loop, void *context, const struct curve_keys *keys,
                  struct zap **ret_zap)
 {
-    struct zap *zap = calloc(1, sizeof *zap);
-    ASSERT(zap != NULL);
+    struct zap *zap = memory_new(1, sizeof *zap);
     zap->curve_keys = keys;
 
     zap->socket = zmq_socket(context, ZMQ_REP);

@@ -1,5 +1,6 @@
 #include "node/runtime/zmonitor.h"
 
+#include "node/base/memory.h"
 #include "node/runtime/zpart.h"
 #include "node/runtime/zwatch.h"
 
@@ -61,8 +62,7 @@ enum err zmonitor_new(struct loop *loop, void *zmq, void *socket, int events,
     static uint64_t next_id;
     char address[64];
     int zero = 0;
-    struct zmonitor *m = calloc(1, sizeof *m);
-    ASSERT(m != NULL);
+    struct zmonitor *m = memory_new(1, sizeof *m);
     *m = (struct zmonitor){.watched = socket, .on_event = on_event, .context = context};
 
     snprintf(address, sizeof address, "inproc://monitor-%" PRIu64, ++next_id);

@@ -1,5 +1,7 @@
 #include "node/runtime/zwatch.h"
 
+#include "node/base/memory.h"
+
 #include <errno.h>
 #include <stdlib.h>
 #include <zmq.h>
@@ -26,8 +28,7 @@ static void on_poll(uv_poll_t *poll, int status, int events)
 struct zwatch *zwatch_new(struct loop *loop, void *socket, void (*readable)(void *context),
                           void *context)
 {
-    struct zwatch *watch = calloc(1, sizeof *watch);
-    ASSERT(watch != NULL);
+    struct zwatch *watch = memory_new(1, sizeof *watch);
 
     int fd = -1;
     size_t size = sizeof fd;

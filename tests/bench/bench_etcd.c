@@ -5,6 +5,8 @@
  *   bench_etcd ADDRESS gap PID SIGNAL    the time from the signal until a later put succeeds
  *
  * etcd loses what a follower forwards to a dead leader, so `gap` sends another put every 2 ms. */
+#include "node/base/percentile.h"
+
 #include <arpa/inet.h>
 #include <netinet/tcp.h>
 #include <nghttp2/nghttp2.h>
@@ -167,12 +169,6 @@ static void dial(const char *address)
     done = 0;
 }
 
-static int by_time(const void *a, const void *b)
-{
-    return (*(const int64_t *)a > *(const int64_t *)b) -
-           (*(const int64_t *)a < *(const int64_t *)b);
-}
-
 static void measure_puts(long n, long ms)
 {
     const int64_t began_us = now_us();
@@ -184,9 +180,9 @@ static void measure_puts(long n, long ms)
     drain();
 
     const long long per_s = (long long)done * 1000000 / (now_us() - began_us);
-    qsort(took_us, done, sizeof took_us[0], by_time);
+    percentile_sort(took_us, done);
     printf("{\"registrations_per_s\": %lld, \"latency_us\": {\"p50\": %lld}}\n", per_s,
-           (long long)took_us[done / 2]);
+           (long long)percentile_of(took_us, done, 50));
 }
 
 static void measure_gap(long pid, long signal)

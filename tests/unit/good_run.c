@@ -1,5 +1,6 @@
 #include "tests/unit/good_run.h"
 
+#include "node/base/minmax.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
@@ -513,9 +514,9 @@ static int by_time(const void *a, const void *b)
     const struct event *x = a;
     const struct event *y = b;
     if (x->at.us != y->at.us) {
-        return x->at.us < y->at.us ? -1 : 1;
+        return compare(x->at.us, y->at.us);
     }
-    return (x->incarnation.v > y->incarnation.v) - (x->incarnation.v < y->incarnation.v);
+    return compare(x->incarnation.v, y->incarnation.v);
 }
 
 void good_run_finish(void)

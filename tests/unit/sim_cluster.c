@@ -244,7 +244,7 @@ enum err sim_cluster_start(struct sim_cluster *c, uint32_t i)
                                            .context = node,
                                            .now = on_now,
                                            .send = on_send};
-    assert_int_equal(sim_raft_new(&config, &node->raft), ERR_OK);
+    sim_raft_new(&config, &node->raft);
 
     struct replica_config replica = {.self = node->id,
                                      .topology = &c->topology,

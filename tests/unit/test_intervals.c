@@ -13,7 +13,7 @@ static void test_intervals__the_next_that_lasts_is_found(void **state)
     int64_t until[N] = {0};
     for (uint32_t n = 0; n <= N; n++) {
         struct intervals lasting;
-        assert_int_equal(intervals_make(n, &lasting), ERR_OK);
+        intervals_make(n, &lasting);
         for (uint32_t i = 0; i < n; i++) {
             until[i] = rand_below(&rand, 9) == 0 ? INT64_MAX : (int64_t)rand_below(&rand, 50);
             intervals_set(&lasting, i, until[i]);

@@ -23,7 +23,7 @@ static void test_key_index__a_row_lists_every_item_of_a_key_in_order(void **stat
             list[i] = rand_below(&rand, keys);
         }
 
-        assert_int_equal(key_index_make(list, N, key_of, &index), ERR_OK);
+        key_index_make(list, N, key_of, &index);
         for (uint64_t key = 1; key <= keys; key++) {
             struct key_index_row row = key_index_of(&index, key);
             uint32_t k = 0;
@@ -46,7 +46,7 @@ static void test_key_index__an_empty_list_has_no_rows(void **state)
 {
     (void)state;
     struct key_index index;
-    assert_int_equal(key_index_make(NULL, 0, key_of, &index), ERR_OK);
+    key_index_make(NULL, 0, key_of, &index);
     assert_int_equal(key_index_of(&index, 7).n, 0);
     key_index_free(&index);
 }

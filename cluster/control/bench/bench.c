@@ -7,6 +7,7 @@
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/runfile.h"
 #include "node/base/minmax.h"
+#include "node/base/percentile.h"
 
 #include <signal.h>
 
@@ -103,9 +104,9 @@ json_t *bench_failover(const struct bench_options *o, char ret_words[BENCH_WORDS
     }
     bench_load_free(&load);
 
-    bench_load_sort(gaps_us, o->rounds);
+    percentile_sort(gaps_us, o->rounds);
     const json_int_t min_ms = ms_of(gaps_us[0]);
-    const json_int_t p50 = ms_of(gaps_us[o->rounds / 2]);
+    const json_int_t p50 = ms_of(percentile_of(gaps_us, o->rounds, 50));
     const json_int_t max_ms = ms_of(gaps_us[o->rounds - 1]);
 
     snprintf(ret_words, BENCH_WORDS_LEN,

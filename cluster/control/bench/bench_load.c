@@ -3,6 +3,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/minmax.h"
+#include "node/base/percentile.h"
 #include "node/runtime/driver.h"
 
 #include <signal.h>
@@ -210,21 +211,6 @@ void bench_load_free(struct bench_load **load)
     *load = NULL;
 }
 
-static int by_time(const void *a, const void *b)
-{
-    const int64_t *x = a;
-    const int64_t *y = b;
-    if (*x == *y) {
-        return 0;
-    }
-    return *x < *y ? -1 : 1;
-}
-
-void bench_load_sort(int64_t *times, size_t n)
-{
-    qsort(times, n, sizeof *times, by_time);
-}
-
 struct bench_load_result bench_load_run(struct bench_load *l, const struct bench_load_plan *plan)
 {
     const struct world *w = driver_world(l->driver);
@@ -260,9 +246,9 @@ struct bench_load_result bench_load_run(struct bench_load *l, const struct bench
                            "after %u registrations no more were answered", n));
     }
 
-    bench_load_sort(l->took_us, n);
-    l->result.p50_us = l->took_us[n / 2];
-    l->result.p99_us = l->took_us[n * 99 / 100];
+    percentile_sort(l->took_us, n);
+    l->result.p50_us = percentile_of(l->took_us, n, 50);
+    l->result.p99_us = percentile_of(l->took_us, n, 99);
     l->result.max_us = l->took_us[n - 1];
     return l->result;
 }

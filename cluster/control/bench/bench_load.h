@@ -31,6 +31,5 @@ struct bench_load *bench_load_new(const struct bench_site *site);
 void bench_load_free(struct bench_load **load);
 struct bench_load_result bench_load_run(struct bench_load *load,
                                         const struct bench_load_plan *plan);
-void bench_load_sort(int64_t *times, size_t n);
 
 #endif

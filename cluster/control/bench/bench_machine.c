@@ -3,6 +3,7 @@
 #include "cluster/control/bench/bench_load.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/json_text.h"
+#include "node/base/percentile.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -38,8 +39,8 @@ static int64_t sync_us(const char *folder)
     }
     close(fd);
 
-    bench_load_sort(took_us, WRITES);
-    return took_us[WRITES / 2];
+    percentile_sort(took_us, WRITES);
+    return percentile_of(took_us, WRITES, 50);
 }
 
 json_t *bench_machine_json(const char *folder)

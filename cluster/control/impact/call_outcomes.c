@@ -1,6 +1,8 @@
 #include "cluster/control/impact/call_outcomes.h"
 
 #include "cluster/control/terminal/memory.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 /* A summary of the legs of one call: each flag is set if it holds for any leg. */
 struct call {
@@ -58,7 +60,7 @@ static enum figure outcome_of(const struct call *c, const struct loss *loss)
 static int by_call(const void *a, const void *b)
 {
     const struct history_leg *x = a, *y = b;
-    return (x->call.v > y->call.v) - (x->call.v < y->call.v);
+    return compare(x->call.v, y->call.v);
 }
 
 void call_outcomes_count(const struct history *h, const struct loss *loss, int64_t lost_us,

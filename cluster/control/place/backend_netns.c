@@ -4,6 +4,7 @@
 #include "cluster/control/place/proc_local.h"
 #include "cluster/control/place/script.h"
 #include "cluster/fault/network.h"
+#include "node/base/proc_set.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -150,7 +151,7 @@ static int power(const struct cluster *c, struct proc_id id, bool on)
     /* Discard the writes only after the last one. A process that outlasts the wait is blocked in
      * its disk and writes no more. */
     (void)proc_wait_gone(c, name, DYING_MS);
-    return script_disk(c, UINT64_C(1) << id.v, "power");
+    return script_disk(c, proc_set_of(id), "power");
 }
 
 static int cut(const struct cluster *c, const struct cut *cuts, uint32_t cuts_n)

@@ -5,6 +5,7 @@
 #include "cluster/control/place/script.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 #include "node/runtime/log.h"
 
 #include <errno.h>
@@ -65,7 +66,7 @@ int proc_start(const struct cluster *c, struct proc_id id)
         TRY(workdir_make_folder(folder));
     }
 
-    TRY(script_disk(c, UINT64_C(1) << id.v, "mount"));
+    TRY(script_disk(c, proc_set_of(id), "mount"));
     return backend_of(c)->procs->start(c, id);
 }
 

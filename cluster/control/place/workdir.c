@@ -410,9 +410,7 @@ int workdir_save(const struct cluster *c, bool up)
     json_object_set_new(root, "disks", json_boolean(up && c->disks));
     char *text = json_dumps(root, JSON_INDENT(1));
     json_decref(root);
-    if (text == NULL) {
-        abort();
-    }
+    memory_need(text != NULL);
 
     enum err err = workdir_write(path, text, strlen(text));
     free(text);

@@ -5,6 +5,7 @@
 #include "cluster/control/terminal/text.h"
 #include "cluster/control/terminal/wrap.h"
 #include "node/base/err.h"
+#include "node/base/memory.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
 
@@ -178,9 +179,7 @@ static void keep_text(const struct option_row *r, const char *text)
     }
 
     char *joined = NULL;
-    if (asprintf(&joined, "%s,%s", *r->text, text) < 0) {
-        abort();
-    }
+    memory_need(asprintf(&joined, "%s,%s", *r->text, text) >= 0);
     *r->text = joined;
 }
 

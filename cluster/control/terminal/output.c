@@ -1,6 +1,7 @@
 #include "cluster/control/terminal/output.h"
 
 #include "cluster/control/terminal/outcome.h"
+#include "node/base/memory.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -44,7 +45,5 @@ static void check_at_exit(void)
 
 void output_begin(void)
 {
-    if (atexit(check_at_exit) != 0) {
-        abort();
-    }
+    memory_need(atexit(check_at_exit) == 0);
 }
