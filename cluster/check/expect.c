@@ -2,7 +2,7 @@
 
 #include "node/base/minmax.h"
 
-/* A store retries a failed commit after this time. */
+/* A PG side retries a failed commit to its disk after this time. */
 #define RETRY_US INT64_C(1000000)
 
 int64_t expect_wrapup_max_us(const struct history *h)
@@ -32,7 +32,7 @@ struct expect_leg expect_at_phone(const struct history_leg *leg, uint32_t pair)
                                .end_us = leg->end_us};
 }
 
-/* Calls that ended before a route point could take them leave no row. */
+/* Whether a call with this end reason never reached the route point, and so has no call record. */
 static bool never_offered(enum reason reason)
 {
     return reason == REASON_UNREGISTERED || reason == REASON_BUSY || reason == REASON_NO_QUORUM ||
@@ -54,7 +54,8 @@ static bool is_dead(const struct history *h, struct proc_id node, int64_t at)
     return false;
 }
 
-/* Whether a node other than `owner` applied, within from..until, that it owns the route point. */
+/* Whether a node other than `owner` applied, within from..until, a registry entry that makes that
+ * node the route point's owner. */
 static bool is_taken_over(const struct history *h, struct device_id point, struct proc_id owner,
                           int64_t from, int64_t until)
 {
@@ -68,9 +69,9 @@ static bool is_taken_over(const struct history *h, struct device_id point, struc
     return false;
 }
 
-/* Whether the route point's owner was dead when the call came, and no node took over before the
- * call ended, as happens without a quorum. A hung owner counts only if the call was refused; if the
- * caller gives up instead, the owner sees the call when it resumes. */
+/* Whether the node that owned the route point was dead when the call began, and no other node took
+ * over before the call ended, as happens without a quorum. A hung owner counts only if the call was
+ * refused: if the caller hangs up instead, the owner processes the call when it resumes. */
 static bool had_no_owner(const struct history *h, struct device_id point,
                          const struct history_leg *leg)
 {
@@ -122,7 +123,8 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
         const struct history_leg *other = &h->legs[row.at[i]];
         bool rang =
             agent_id_some(other->agent) && other->incoming && call_id_eq(other->call, leg->call);
-        /* A phone whose node hung, or was cut off, may ring for a caller who is gone. */
+        /* An agent's phone may ring after the caller hung up, if its node hung or was
+         * partitioned. */
         if (rang && other->begin_us <= leg->end_us) {
             what.went_on = true;
             what.end_us = min(what.end_us, other->begin_us);
@@ -152,8 +154,9 @@ static bool near_callmanager_fault(const struct history *h, int64_t from, int64_
     return false;
 }
 
-/* When the other party hung up just before a CallManager failed; 0 if it did not. The PG may have
- * received that hang-up although the phone did not, and so preserved its leg. */
+/* For a preserved leg: the time at which the call's other party hung up, if a CallManager failed
+ * just afterwards; otherwise 0. The PG may have received that hang-up although this leg's phone did
+ * not. */
 static int64_t missed_hangup_us(const struct history *h, const struct expect_leg *what)
 {
     struct key_index_row row = key_index_of(&h->index.legs_by_call, what->leg->call.v);
@@ -168,7 +171,8 @@ static int64_t missed_hangup_us(const struct history *h, const struct expect_leg
     return 0;
 }
 
-/* Whether the end of the leg may leave a partial row or none, instead of a whole row. */
+/* Whether the leg may end with a truncated call record or none, instead of a complete one: a
+ * CallManager failed at about that time, or the call never reached the route point. */
 static bool end_is_open(const struct history *h, const struct expect_leg *what)
 {
     if (what->at_point) {
@@ -179,9 +183,9 @@ static bool end_is_open(const struct history *h, const struct expect_leg *what)
            near_callmanager_fault(h, what->end_us - EXPECT_DROP_US, what->end_us + EXPECT_SLACK_US);
 }
 
-/* How many partial rows the failure of the caller's own CallManager may leave at the route point: 1
- * if it died, 2 if it hung. A hung one processes the queued dial key when it resumes, offers the
- * call again, and only then finds it abandoned. */
+/* How many truncated call records the route point may get because the caller's own CallManager
+ * failed: 1 if it died, 2 if it hung. A hung CallManager processes the queued dial request when it
+ * resumes, offers the call again, and only then detects that the caller hung up. */
 static uint32_t lost_its_call(const struct history *h, const struct expect_leg *what)
 {
     struct proc_id home = history_server(h, what->leg->device, what->begin_us);
@@ -199,9 +203,9 @@ static uint32_t lost_its_call(const struct history *h, const struct expect_leg *
     return cuts;
 }
 
-/* How many extra partial rows a call that waits at a route point may leave when its CallManager
- * fails. The PG learns of the failure from the end of the call there, or from the loss of the node.
- * The caller may have hung up before noticing, which then reaches nobody. */
+/* How many extra truncated call records a call that waits at a route point may get because a
+ * CallManager failed. The PG writes one when the route point reports the end of the call, or when
+ * the caller's node is declared dead. A hang-up that the caller sent to the failed node is lost. */
 static uint32_t cuts_at_point(const struct history *h, const struct expect_leg *what)
 {
     if (!what->at_point) {
@@ -220,8 +224,8 @@ int64_t expect_detection_us(const struct history *h)
     return t->jtapi_heartbeat.us * t->cti_misses + EXPECT_SLACK_US;
 }
 
-/* Whether a side of the pair was silent at `at`: it hung, or lost power and so closed no
- * connection. An agent's desktop may have been connected to that side. */
+/* Whether a side of the PG pair was unresponsive at `at` without having closed its connections: it
+ * hung or lost power. An agent's desktop may have been connected to that side. */
 static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
 {
     for (HISTORY_OUTAGES(i, h, at, at)) {
@@ -236,8 +240,9 @@ static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
     return false;
 }
 
-/* Whether the agent may still have been in wrap-up when the last side that knew of the call died.
- * Wrap-up lasts longer if the desktop first has to detect that its side is silent. */
+/* Whether the agent may still have been in wrap-up when the last PG side that tracked the call
+ * died, so that no side wrote the call record. Wrap-up lasts longer if the desktop must first
+ * detect, by missed heartbeats, that its PG side has failed. */
 static bool wrapup_unwritten(const struct history *h, const struct expect_leg *what)
 {
     int64_t wrapup = what->end_us + expect_wrapup_max_us(h);
@@ -255,8 +260,8 @@ static bool wrapup_unwritten(const struct history *h, const struct expect_leg *w
     return false;
 }
 
-/* Whether a row due in from..until may have waited for a side's faulty disk, and that side died
- * before storing it. After the disk is healed, the store needs up to RETRY_US more. */
+/* Whether a call record due in from..until may have been blocked by a disk fault of a PG side, and
+ * that side died before storing it. After the disk fault ends, storing takes up to RETRY_US. */
 static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_t until)
 {
     for (HISTORY_OUTAGES(i, h, from, until)) {
@@ -280,7 +285,7 @@ static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_
     return false;
 }
 
-/* The outcomes of `set`, plus each of them with one row fewer. */
+/* The outcomes of `set`, plus each of them with one call record fewer. */
 static uint64_t without_one(uint64_t set)
 {
     uint64_t less = set;
@@ -301,7 +306,7 @@ static uint64_t without_one(uint64_t set)
     return less;
 }
 
-/* The outcomes of `set` that have no whole row, each with one more partial row. */
+/* The outcomes of `set` that have no complete record, each with one more truncated record. */
 static uint64_t with_one(uint64_t set)
 {
     uint64_t more = 0;
@@ -313,7 +318,7 @@ static uint64_t with_one(uint64_t set)
     return more;
 }
 
-/* The outcomes of `set` that have one whole row, each without that row. */
+/* The outcomes of `set` that have one complete record, each without that record. */
 static uint64_t without_whole(uint64_t set)
 {
     uint64_t without = 0;
@@ -325,7 +330,8 @@ static uint64_t without_whole(uint64_t set)
     return without;
 }
 
-/* Whether the effects of any process's pause overlap the leg. */
+/* Whether any process hung during the leg, or so shortly before it that its peers may not have
+ * recovered yet. */
 static bool paused(const struct history *h, const struct expect_leg *what)
 {
     for (HISTORY_OUTAGES(i, h, what->begin_us - expect_detection_us(h),
@@ -339,8 +345,9 @@ static bool paused(const struct history *h, const struct expect_leg *what)
     return false;
 }
 
-/* The times at which a PG pair may have seen something that happened at `at`: `at` itself, `at`
- * plus or minus the slack, and just inside each window that begins within the slack. */
+/* The times at which a PG pair may have received the event of something that happened at `at`: `at`
+ * itself, `at` plus or minus EXPECT_SLACK_US, and just after each start, within that range, of a
+ * window (a period without an active PG side). */
 struct moments {
     int64_t at;
     struct history_span near; /* windows */
@@ -373,8 +380,8 @@ static int64_t moment(const struct history *h, const struct moments *m, uint32_t
     }
 }
 
-/* The outcomes of every variant, for every time at which the PG may have seen the leg begin and
- * end. */
+/* The union of the outcomes for every expect_variant, and for every time at which the PG may have
+ * received the begin and the end of the leg. */
 static uint64_t follow_variants(const struct history *h, const struct expect_leg *what)
 {
     const struct moments begins = moments_at(h, what->pair, what->begin_us);
@@ -409,20 +416,21 @@ uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uin
     if (wrapup_unwritten(h, what)) {
         set |= without_whole(set);
     }
-    if (what->crossed) { /* the caller hung up after being routed, so the row is the agent's */
+    if (what->crossed) { /* the caller hung up after routing: the record is the agent's */
         set |= without_whole(set);
     }
 
     struct expect_faults effects = expect_faults_of(h, what);
     if (effects.unheard) {
-        /* The whole leg is reported after the silence, and the silence's effects may cut it. */
+        /* The PG receives all events of the leg only after a partition or hang, whose recovery may
+         * truncate the call record. */
         set |= EXPECT_BIT(1, 0);
     }
     if (effects.overlap || effects.silence) {
         set |= expect_faults_outcomes(h, what, &effects);
     }
     if (effects.faults > 0 && what->end_us - what->begin_us < EXPECT_SLACK_US) {
-        set |= EXPECT_BIT(0, false); /* the leg ended before its begin was reported */
+        set |= EXPECT_BIT(0, false); /* the leg ended before the PG received its begin */
     }
 
     int64_t due = what->end_us + expect_wrapup_max_us(h) + EXPECT_SLACK_US;

@@ -1,29 +1,32 @@
-/* expect: how many records a leg must leave, from the fleet's log and the fault times alone.
+/* expect: how many call records a leg must leave, from the fleet's log and the fault times alone.
  *
- * A leg is in view of its PG pair while a side is active and its phone is served. It leaves a
- * partial row each time that it falls out of view, and a whole row if it ends in view:
+ * A PG pair tracks a leg while one of its sides is active and the leg's phone has a CallManager.
+ * Each time that tracking stops, the PG writes a truncated record (`partial` in the code). If the
+ * leg ends while it is tracked, the PG writes a complete record (`whole`):
  *
- *   begin ── in view ── end                                                    one whole row
- *   begin ── in view ── no side active ── end                                  one partial row
- *   begin ── in view ── no side active ── in view again ── end    a partial and a whole one
- *   no side active ── begin ── end                                                 none
+ *   begin ── tracked ── end                                            one complete record
+ *   begin ── tracked ── no side active ── end                          one truncated record
+ *   begin ── tracked ── no side active ── tracked again ── end         one of each
+ *   no side active ── begin ── end                                     none
  *
- * Where the effects of faults overlap, or the network delayed messages, the order is unknown. Then
- * each fault and each PG switch may explain one partial row, and the end of the leg one whole row,
- * or two if both sides were active.
+ * Where the effects of faults overlap, or the network delayed messages, the order of events is
+ * unknown. Then each fault and each PG switch may explain one truncated record, and the end of the
+ * leg one complete record, or two if both sides were active.
  *
- * A call at a route point is in view there until it goes on to an agent, and leaves no row then. */
+ * A call is tracked at a route point until it goes on to an agent, and then leaves no record at the
+ * route point. */
 #ifndef CLUSTER_CHECK_EXPECT_H
 #define CLUSTER_CHECK_EXPECT_H
 
 #include "cluster/check/history.h"
 
-/* Within this distance of a boundary either outcome is accepted. There is no other tolerance. */
+/* If a leg begins or ends this close to a fault or a PG switch, the outcomes of both orders are
+ * accepted. There is no other tolerance. */
 #define EXPECT_SLACK_US     INT64_C(700000)
 #define EXPECT_PARTIALS_MAX 20
 #define EXPECT_WHOLES_MAX   2
-/* A set of outcomes has a bit for each combination of a number of partial rows and of whole rows.
- * More than EXPECT_PARTIALS_MAX partial rows count as that maximum. */
+/* An outcome is a number of truncated (`partial`) and of complete (`whole`) call records. A set of
+ * outcomes has one bit for each. Counts above EXPECT_PARTIALS_MAX are treated as that maximum. */
 #define EXPECT_BIT(partial, whole)                                                        \
     (UINT64_C(1) << ((EXPECT_WHOLES_MAX + 1) * ((uint32_t)(partial) < EXPECT_PARTIALS_MAX \
                                                     ? (uint32_t)(partial)                 \
@@ -37,23 +40,24 @@ struct expect_leg {
     struct device_id device; /* the phone, or the route point */
     bool at_point;
     int64_t begin_us, end_us; /* of the leg's time at `device` */
-    bool went_on;             /* from the route point to an agent */
+    bool went_on;             /* the call left the route point for an agent */
     bool rang_late;           /* an agent's phone rang after the caller had left */
-    bool crossed;             /* rang_late, just after the controller routed the call there */
+    bool crossed;             /* rang_late, because routing and hang-up coincided */
     bool sent_on;             /* the controller routed it to an agent whose phone never rang */
     bool never_offered;       /* it ended before it could reach the route point */
 };
 
-/* The longest time for which a leg continues at its agent after the parties hung up. */
+/* The longest time that an agent's wrap-up can delay the call record after the hang-up. */
 int64_t expect_wrapup_max_us(const struct history *h);
-/* How long a party may act on stale state before it notices that its peer is silent. */
+/* The longest time that a process needs to detect a failed peer by missed heartbeats. */
 int64_t expect_detection_us(const struct history *h);
-/* A leg of a phone that a PG pair watches. */
+/* Describe a leg at a phone that this PG pair monitors. */
 struct expect_leg expect_at_phone(const struct history_leg *leg, uint32_t pair);
-/* A leg at a gateway, or at any phone, that dialled a route point of a pair. */
+/* Describe the time at the route point of a leg that dialled it, from a gateway or a phone. */
 struct expect_leg expect_at_point(const struct history *h, const struct history_leg *leg,
                                   uint32_t pair, struct device_id point);
-/* The allowed outcomes. *ret_exact: the single outcome that the times give without tolerance. */
+/* The set of outcomes (EXPECT_BIT) that the leg may have. *ret_exact is the single outcome that
+ * follows from the logged times without any tolerance. */
 uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact);
 
 #endif

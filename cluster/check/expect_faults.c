@@ -2,7 +2,8 @@
 
 #include "node/base/minmax.h"
 
-/* Whether an earlier outage in the list belongs to the same fault. */
+/* Whether an earlier entry of h->outages comes from the same fault: a fault that hits several
+ * processes has one outage for each. */
 static bool is_duplicate(const struct history *h, uint32_t index)
 {
     const struct history_outage *o = &h->outages[index];
@@ -20,7 +21,8 @@ int64_t expect_faults_until(const struct history *h, const struct history_outage
     return history_plus(last, expect_detection_us(h));
 }
 
-/* When the phone lost its CallManager, so that no PG saw the call any more; else the leg's end. */
+/* Until when a PG could track the leg: the time at which the phone of a preserved leg lost its
+ * CallManager, or otherwise the leg's end. */
 static int64_t watched_until(const struct history *h, const struct expect_leg *what)
 {
     const struct history_span *span = &h->moves_of[what->device.v];
@@ -43,7 +45,7 @@ struct expect_faults expect_faults_of(const struct history *h, const struct expe
     struct expect_faults effects = {0};
     int64_t watched = watched_until(h, what);
     int64_t wrapup = expect_wrapup_max_us(h) + EXPECT_SLACK_US;
-    int64_t over = what->end_us + wrapup; /* until when the PG may still see the leg end */
+    int64_t over = what->end_us + wrapup; /* until when the PG may receive the leg's end */
     int64_t busy = 0; /* until when the faults so far have effects; outages are sorted by start */
 
     for (HISTORY_OUTAGES(i, h, what->begin_us - expect_detection_us(h), over)) {
@@ -63,7 +65,8 @@ struct expect_faults expect_faults_of(const struct history *h, const struct expe
             effects.unheard ||
             (quiet && o->from <= what->begin_us + EXPECT_SLACK_US && watched <= until);
 
-        /* Silence delays the report of the leg's end. So does a pause that outlasts the leg. */
+        /* A network fault delays the event of the leg's end. So does a hang that outlasts the
+         * leg. */
         if (silent || (quiet && o->until > what->end_us)) {
             int64_t reported = history_plus(until, wrapup);
             over = max(over, reported);
@@ -82,7 +85,7 @@ struct expect_faults expect_faults_of(const struct history *h, const struct expe
     return effects;
 }
 
-/* Whether a fleet or a node was cut off or hung during the leg. The call may then have ended
+/* Whether a fleet or a node was partitioned or hung during the leg. The call may then have ended
  * earlier than the phone logged. */
 static bool may_have_ended_earlier(const struct history *h, const struct expect_leg *what)
 {
@@ -105,8 +108,8 @@ static bool both_saw_the_end(const struct history *h, const struct expect_leg *w
     return span.n > 0 && h->both[span.first].from <= what->end_us + EXPECT_SLACK_US;
 }
 
-/* How often the registry released the route point, or declared the caller's node dead, while the
- * caller waited there. */
+/* How often, while the caller waited at the route point, the registry removed the route point's
+ * owner or declared the caller's node dead. */
 static uint32_t taken_at_point(const struct history *h, const struct expect_leg *what)
 {
     struct proc_id home = history_server(h, what->leg->device, what->begin_us);
@@ -137,13 +140,14 @@ static uint32_t taken_at_point(const struct history *h, const struct expect_leg 
 /* Where faults overlap or delay messages, the events do not show what each process detected first.
  * These limits still hold:
  *
- * - Each fault and each PG switch explains at most one partial row, and the end one whole row.
- * - A leg may have no row only if it may never have been in view, or none was due.
- * - A fault that released the route point, or had the caller's node declared dead, may also have
- *   dropped the call when it was offered again.
- * - A replaced side writes rows until it learns of the replacement, and rows are accepted under
- *   any epoch. So an end that both sides saw leaves two whole rows.
- * - A leg that moved to another call also leaves two, if the PG missed the move and finds one call
+ * - Each fault and each PG switch explains at most one truncated call record, and the end of the
+ *   leg one complete record.
+ * - A leg may have no record only if possibly no PG side ever tracked it, or no record was due.
+ * - If a fault removed the route point's owner, or got the caller's node declared dead, the call
+ *   may have been offered again and dropped, which explains one more truncated record.
+ * - A replaced PG side writes records until it learns of its replacement, and the logger accepts
+ *   records of any epoch. So a leg that ends while both sides are active has two complete records.
+ * - A leg that moved to another call also has two, if the PG missed the move and finds one call
  *   gone and the other new. */
 uint64_t expect_faults_outcomes(const struct history *h, const struct expect_leg *what,
                                 const struct expect_faults *effects)

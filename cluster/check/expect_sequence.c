@@ -2,8 +2,8 @@
 
 #include "node/base/minmax.h"
 
-/* Whether this outage cost the phone its CallManager before `end`. If the CallManager only hung,
- * the phone may not have noticed. */
+/* Whether the phone lost its CallManager through this outage before `end`. A phone may not detect a
+ * short hang of its CallManager. */
 static bool lost_by(const struct history *h, struct device_id device,
                     const struct history_outage *o, int64_t end)
 {
@@ -57,9 +57,10 @@ static bool point_taken(const struct history *h, struct device_id point, int64_t
     return false;
 }
 
-/* The partial rows left by failures of the route point's node while the call was in view
- * (from..until). A node that hangs briefly keeps the route point. With `woke`, a node that lost it
- * resumes and routes the call, or sees the hang-up, before it learns of the loss. */
+/* The number of truncated call records that failures of the route point's node caused while the PG
+ * tracked the call (from..until). A node that hangs briefly keeps the route point. With `woke`, a
+ * hung node that lost the route point resumes and still routes the call, or reports the hang-up,
+ * before it learns of that loss. */
 static uint32_t cuts_of_point(const struct history *h, const struct expect_leg *what, int64_t from,
                               int64_t until, bool woke)
 {
@@ -89,8 +90,8 @@ static uint32_t cuts_of_point(const struct history *h, const struct expect_leg *
     return n;
 }
 
-/* Whether the failure that cut the phone off at `cut` also took the active side's CTI Manager, and
- * that side died before writing its rows. */
+/* Whether the failure of the phone's CallManager at time `cut` also took down the CTI Manager of
+ * the active PG side, and that side died before writing its call records. */
 static bool cut_unwritten(const struct history *h, const struct expect_leg *what, int64_t cut)
 {
     struct history_span span =
@@ -112,7 +113,7 @@ uint64_t expect_sequence_outcome(const struct history *h, const struct expect_le
                       ? HISTORY_FOREVER
                       : cut_of_phone(h, what, begin, end, v.delivered == EXPECT_DELIVERED_ALL);
     int64_t last = min(cut, end);
-    int64_t in_view = begin; /* since when the leg is in view */
+    int64_t in_view = begin; /* since when a PG side tracks the leg */
 
     struct history_span span = history_windows(h, what->pair, begin, last);
     for (uint32_t i = span.first; i < span.first + span.n; i++) {

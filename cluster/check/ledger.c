@@ -42,8 +42,8 @@ static uint32_t classes_of(uint64_t outcomes)
     return classes;
 }
 
-/* Whether the leg overlaps a time without an active PG side that no fault caused, such as the start
- * of the cluster. No side could write its row then. */
+/* Whether the leg overlaps a period without an active PG side that no fault caused, such as the
+ * start of the cluster. No PG side could write a call record then. */
 static bool before_the_start(const struct history *h, const struct history_leg *leg, uint32_t pair)
 {
     int64_t end = leg->open ? HISTORY_FOREVER : leg->end_us;
@@ -81,7 +81,7 @@ static void add_entry(const struct history *h, struct ledger *l, uint32_t index,
     }
 }
 
-/* Add the entries of a leg: one if it is at an agent's phone, and one if it dialled a route
+/* Add the ledger entries of a leg: one if it is at an agent's phone, and one if it dialled a route
  * point. */
 static void add_entries(const struct history *h, struct ledger *l, uint32_t index)
 {
@@ -139,9 +139,9 @@ static int64_t log_delay_us(const struct history *h)
     return LEDGER_LOG_US + 2 * h->topology->traffic.wrapup_mean.us;
 }
 
-/* Whether the entry's rows, or the log lines of the other legs of its call, may still be pending.
- * Wrap-up begins when the phone's last call ends, which after a consultation may be long after the
- * caller hung up. */
+/* Whether the entry's call records, or the log lines of the other legs of its call, may still be
+ * pending. Wrap-up begins when the phone's last call ends, which after a consultation may be long
+ * after the caller hung up. */
 static bool too_recent(const struct history *h, const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
@@ -151,7 +151,7 @@ static bool too_recent(const struct history *h, const struct ledger_entry *entry
     return ledger_may_be_pending(h, ended, max(rows, log_delay_us(h)));
 }
 
-/* The times of a row's leg, taken from the events. */
+/* The times of the leg that a call record describes, taken from the events. */
 struct leg_times {
     int64_t first; /* the first event of the call; FOREVER: none */
     int64_t end;   /* 0: the fleet saw no such leg; FOREVER: the leg is still up */
@@ -159,7 +159,7 @@ struct leg_times {
 
 static struct leg_times leg_times_of(const struct history *h, const struct history_row *row)
 {
-    struct device_id device = {0}; /* the row's phone, or the device that dialled the route point */
+    struct device_id device = {0}; /* the record's phone, or the caller of its route point */
     struct leg_times leg_times = {HISTORY_FOREVER, 0};
     struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
     for (uint32_t i = 0; i < events.n; i++) {
@@ -209,10 +209,10 @@ static bool messages_disrupted(const struct history *h, int64_t from, int64_t un
     return false;
 }
 
-/* Whether there is a reason why a row has no line in the fleet's call log. Either the fleet has not
- * written the line yet, because the leg is still up or awaits its last media and wrap-up data. Or
- * the leg never reached the phone, which was cut off from the call's CallManager or did not know
- * that it was registered there. */
+/* Whether it is legitimate that a call record has no leg in the fleet's call log. Either the fleet
+ * has not logged the leg yet, because the leg is still up or awaits its last media and wrap-up
+ * data. Or the call never reached the phone, which was partitioned from the call's CallManager or
+ * had missed the acknowledgement of its registration there. */
 static bool unlogged(const struct history *h, const struct history_row *row)
 {
     struct leg_times leg_times = leg_times_of(h, row);
@@ -236,9 +236,9 @@ static struct device_id device_of(const struct history *h, const struct ledger_e
     return entry->at_route_point ? topology_number(h->topology, leg->to) : leg->device;
 }
 
-/* Whether an injected fault explains why no PG side saw a leg: a PG switch between its start and
- * the time its row was due, delayed messages in that time, or the death of its device's CallManager
- * as it began. */
+/* Whether an injected fault explains why no PG side tracked a leg: a PG switch or delayed messages
+ * between the leg's start and the time its call record was due, or the death of the device's
+ * CallManager as the leg began. */
 static bool explains_unseen(const struct history *h, const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
@@ -269,7 +269,7 @@ static bool explains_unseen(const struct history *h, const struct ledger_entry *
     return false;
 }
 
-/* Whether a row of the entry was stored and is now missing from the database. */
+/* Whether a logger stored a call record of this entry that is now missing from its database. */
 static bool is_gone(const struct history *h, const struct stored *stored,
                     const struct ledger_entry *entry)
 {

@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* How well a row fits a leg. */
+/* How well a call record fits a leg. */
 enum fit { FIT_NONE, FIT_PHONE_AND_TIME, FIT_CALL_AND_PHONE };
 
-/* The deadline for writing the row of a leg. An outage of a fleet or a node may delay the event of
- * the leg's end, and extends the deadline. */
+/* The deadline for writing the call record of a leg. An outage of a fleet or a node may delay the
+ * event of the leg's end, and extends the deadline. */
 static int64_t written_by(const struct history *h, const struct history_leg *leg)
 {
     int64_t most = expect_wrapup_max_us(h) + LEDGER_DELIVERY_US;
@@ -48,14 +48,14 @@ static enum fit fit(const struct history *h, const struct ledger_entry *entry,
         return FIT_CALL_AND_PHONE;
     }
 
-    /* After a transfer or conference, the leg and its row may carry different call ids. */
+    /* After a transfer or conference, the leg and its call record may carry different call ids. */
     bool time = row->at_us >= leg->begin_us && (leg->open || row->at_us <= written_by(h, leg));
     return phone && time ? FIT_PHONE_AND_TIME : FIT_NONE;
 }
 
-/* The distance in time between a row and a leg. A complete row is written after its leg ends, so
- * one written earlier belongs to an earlier leg. A partial row written during the leg has distance
- * 0. */
+/* The distance in time between a call record and a leg. A complete record is written after its leg
+ * ends, so one written earlier belongs to an earlier leg. A truncated record written during the leg
+ * has distance 0. */
 static int64_t distance(const struct history_leg *leg, const struct history_row *row)
 {
     if (!row->partial && row->at_us + EXPECT_SLACK_US < leg->end_us) {
@@ -74,27 +74,26 @@ bool match_never_rang(const struct history *h, const struct history_row *row)
            history_missed_ack(h, phone, row->at_us);
 }
 
-/* The state of matching rows to legs. */
+/* The state of matching call records to legs. */
 struct match {
     const struct history *h;
     struct ledger *l;
     uint32_t *entry_of;         /* by leg: its first entry; if it has none, that of the next leg */
-    uint32_t *taken, *taken_by; /* the matched rows in order of matching, and the entry of each */
-    bool *done;                 /* by row: it is matched */
+    uint32_t *taken, *taken_by; /* the matched records in order, and the entry of each */
+    bool *done;                 /* by call record: it is matched */
     uint32_t taken_n;
-    struct key_index
-        rowless; /* entries without a row: each twice, by its number and by its agent */
+    struct key_index rowless; /* entries without a record, indexed by phone number and by agent */
 
-    /* The search for one row. */
+    /* The search for one call record. */
     const struct history_row *row;
     enum fit least;
     struct ledger_entry *found;
     int64_t nearest;
 };
 
-/* Keep the nearest entry in time among those that fit at least m->least. A complete row prefers a
- * leg that has no complete row yet, because a phone that rang twice in one call has two legs and
- * two rows. */
+/* Make `entry` the best match for m->row if it fits at least as well as m->least and is the nearest
+ * in time so far. A complete call record prefers a leg that has none yet, because a phone that rang
+ * twice in one call has two legs and two records. */
 static void consider(struct match *m, struct ledger_entry *entry)
 {
     bool needs_no_rows = m->least < FIT_CALL_AND_PHONE;
@@ -177,7 +176,8 @@ static void find_legs(struct match *m, enum fit least)
         }
 
         struct ledger_entry *entry = best(m, row, least);
-        /* A further row may be of an offer that never reached the phone, and so has no leg. */
+        /* An extra call record may describe an offer that never reached the phone, and so has no
+         * leg. */
         if (entry != NULL && !(entry->rows_n > 0 && match_never_rang(m->h, row))) {
             take(m, entry, i);
         }
@@ -195,7 +195,7 @@ static void add_unmatched_rows(struct match *m)
     }
 }
 
-/* Lay out the rows of each entry contiguously in l->rows, in the order of matching. */
+/* Lay out the call records of each entry contiguously in l->rows, in the order of matching. */
 static void group_rows(struct match *m)
 {
     const uint32_t *end = m->l->rows;

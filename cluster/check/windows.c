@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A side that resumes from a pause learns within this time whether it is still active. */
+/* A PG side that resumes after a hang learns within this time whether it is still active. */
 #define AWAKE_US INT64_C(2000000)
 
 /* The state of one PG pair during the scan of the events. */
@@ -21,9 +21,9 @@ struct pair_scan {
     int64_t by_us;            /* the start of that fault */
     int64_t healed_us;        /* the end of that fault, or FOREVER */
     int64_t first_us;         /* when the first fault was injected, or FOREVER */
-    bool unsure;              /* the side was paused so long that it needs a new grant to act */
+    bool unsure;              /* the side hung so long that it needs a new grant to act */
     int64_t acts_under[PROCS_MAX + 1]; /* by side: the epoch in which it is active; 0: none */
-    struct proc_id beside; /* the active side when `active` was granted its old epoch again */
+    struct proc_id beside; /* the side that was active when `active` regained its old epoch */
 };
 
 static bool of_pair(const struct pair_scan *scan, struct proc_id proc)
@@ -32,7 +32,8 @@ static bool of_pair(const struct pair_scan *scan, struct proc_id proc)
     return p != NULL && p->kind == PROC_PG && p->pair == scan->pair;
 }
 
-/* Whether this event costs `side` its view of the calls. */
+/* Whether this event stops the CTI events to the PG side `side`: that side or its CTI Manager fails
+ * or stops, or the side goes to standby. */
 static bool blinds(const struct pair_scan *scan, struct proc_id side, const struct event *e)
 {
     const struct topology_proc *p = topology_proc_of(scan->h->topology, side);
@@ -89,7 +90,7 @@ static void close_window(struct pair_scan *scan, struct proc_id after, int64_t a
     scan->w = NULL;
 }
 
-/* Drop the open window: the side resumed after a pause and stayed active. */
+/* Discard the open window: the PG side resumed after a hang and stayed active. */
 static void drop_window(struct pair_scan *scan)
 {
     ASSERT(scan->w == &scan->h->windows[scan->h->windows_n - 1]);
@@ -97,8 +98,8 @@ static void drop_window(struct pair_scan *scan)
     scan->w = NULL;
 }
 
-/* After a pause this long, a side's peer may have declared it dead. The side then buffers its input
- * until the controller grants it again, and discards the input otherwise. */
+/* After a hang this long, a PG side must assume that its partner declared it dead. It then buffers
+ * its input, which it processes only if the controller grants it control again. */
 static int64_t sleep_max_us(const struct history *h)
 {
     const struct topology_timers *t = &h->topology->timers;
@@ -116,11 +117,12 @@ static void wake(struct pair_scan *scan, const struct event *e)
     }
 }
 
-/* Handle an event while the active side is or was paused or cut off, and may still resume. */
+/* Handle an event during a window that a hang or partition opened, after which the active PG side
+ * may still resume. */
 static void while_paused(struct pair_scan *scan, const struct event *e)
 {
     bool healed = scan->healed_us != HISTORY_FOREVER;
-    /* An event this long after the heal has another cause than the pause. */
+    /* An event this long after the fault ended is not caused by that fault. */
     bool late = healed && e->at.us - scan->healed_us > AWAKE_US && !scan->unsure;
 
     if (e->kind == EVENT_HEAL && fault_survived(event_fault(e)) && proc_id_eq(e->peer, scan->by)) {
@@ -156,15 +158,15 @@ static void while_open(struct pair_scan *scan, const struct event *e)
         scan->granted = e->peer;
     } else if (blinds(scan, scan->granted, e) &&
                !(e->kind == EVENT_FAULT && fault_survived(event_fault(e)))) {
-        /* The granted side lost its view before it became active, and may not have detected that
-         * yet. */
+        /* The PG side that was granted control lost its CTI events before it became active, and may
+         * not have detected that yet. */
         struct proc_id side = scan->granted;
         close_window(scan, side, e->at.us);
         open_window(scan, side, e);
     }
 }
 
-/* The process that stops acting with this event, or none. */
+/* The process that can no longer act as an active PG side after this event, or none. */
 static struct proc_id stops_acting(const struct event *e)
 {
     if (e->kind == EVENT_FAULT && fault_row(event_fault(e))->life == FAULT_LIFE_ENDS) {
@@ -190,8 +192,9 @@ static void note_acting(struct pair_scan *scan, const struct event *e)
     }
 }
 
-/* The side that is active from this event on, or none. Either it logs PG_ACTIVE, or it never stood
- * down and is granted its old epoch by a controller that does not know it was replaced. */
+/* The PG side that is active from this event on, or none. Either the side logs PG_ACTIVE, or it
+ * never went to standby, and a controller that missed its replacement grants it its old epoch
+ * again. */
 static struct proc_id begins_to_act(const struct pair_scan *scan, const struct event *e)
 {
     if (e->kind == EVENT_PG_ACTIVE && of_pair(scan, e->proc)) {
@@ -203,8 +206,8 @@ static struct proc_id begins_to_act(const struct pair_scan *scan, const struct e
     return again ? e->peer : (struct proc_id){0};
 }
 
-/* Whether the side that was granted its old epoch again now yields to its successor. The successor
- * never stopped acting, so no window opens. */
+/* Whether this event is the standby of a replaced PG side that had regained its old epoch. The side
+ * that replaced it never stopped acting, so no window opens; it becomes scan->active. */
 static bool yields_to_successor(struct pair_scan *scan, const struct event *e)
 {
     bool stands_down = e->kind == EVENT_PG_STANDBY && proc_id_eq(e->proc, scan->active);
@@ -275,8 +278,8 @@ static bool gone(const struct history *h, struct proc_id proc, bool polite, int6
     return false;
 }
 
-/* Whether a standby was paused, between its last sync before `from` and `until`, for so long that
- * it distrusts its state. */
+/* Whether a standby PG side hung so long that it no longer trusts its copy of the call state, at
+ * some time between its last PG_SYNCED before `from` and `until`. */
 static bool slept(const struct history *h, struct proc_id side, int64_t from, int64_t until)
 {
     const struct event *synced = history_last(h, EVENT_PG_SYNCED, side, history_from(h, from + 1));
@@ -293,7 +296,7 @@ static bool slept(const struct history *h, struct proc_id side, int64_t from, in
     return false;
 }
 
-/* Whether a standby held the active side's state at `at`. */
+/* Whether a standby PG side held a current copy of the active side's call state at `at`. */
 static bool synced(const struct history *h, struct proc_id side, int64_t at)
 {
     size_t end = history_from(h, at + 1);
@@ -319,7 +322,7 @@ static bool synced(const struct history *h, struct proc_id side, int64_t at)
     return true;
 }
 
-/* Whether the process is paused at `at`. A side that is replaced while paused does not act again
+/* Whether the process hangs at `at`. A PG side that is replaced while it hangs does not act again
  * after it resumes. */
 static bool hangs(const struct history *h, struct proc_id proc, int64_t at)
 {
@@ -350,7 +353,7 @@ static void find_both(struct history *h, uint32_t pair)
             e->kind == EVENT_PG_GRANTED ? topology_proc_of(h->topology, e->peer) : NULL;
         if (p != NULL && p->pair == pair) {
             if (proc_id_some(former) && proc_id_eq(e->peer, former)) {
-                add_both(h, pair, since, e->at.us); /* `former` is the holder again */
+                add_both(h, pair, since, e->at.us); /* `former` has the grant again */
                 former.v = 0;
             }
             /* If `former` is still set, it has not learned of its replacement; keep it. */
@@ -388,16 +391,17 @@ static struct proc_id other_side(const struct history *h, struct proc_id side, u
     return (struct proc_id){0};
 }
 
-/* When the old side went to standby, which writes the rows of its calls; FOREVER if it never
- * did. */
+/* When the PG side that was active before the window went to standby, at which it writes the call
+ * records of its open calls; FOREVER if it never did. */
 static int64_t wrote_at(const struct history *h, const struct history_window *w)
 {
     const struct event *e = history_next(h, EVENT_PG_STANDBY, w->before, history_from(h, w->from));
     return e != NULL ? e->at.us : HISTORY_FOREVER;
 }
 
-/* Whether the old side died before writing its rows, and the other side could not write them
- * either. The other side writes them when granted, if it stays alive and synced until then. */
+/* Whether the PG side that was active before the window died before writing its call records, and
+ * its partner could not write them either. The partner writes them when it is granted control, if
+ * it stays alive and synchronized until then. */
 static bool is_unwritten(const struct history *h, const struct history_window *w)
 {
     struct proc_id other = other_side(h, w->before, w->pair);
@@ -412,8 +416,8 @@ static bool is_unwritten(const struct history *h, const struct history_window *w
            slept(h, other, w->from, granted) || !synced(h, other, w->from);
 }
 
-/* Grow both lists by the most that one more pair can need: one period for the start, and one for
- * each event that can blind a side or grant one. */
+/* Grow h->windows and h->both by the most that one more PG pair can need: one period for the start
+ * of the run, and one for each event that can take control from a side or grant it. */
 static void make_room(struct history *h)
 {
     size_t most = 1;

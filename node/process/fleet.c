@@ -217,7 +217,10 @@ static enum reason agent_key(void *context, struct device_id device, enum key ke
 
     enum reason reason = phone_key(p, &f->env, f->now, key, number);
     arm_phone(f, p);
-    return reason; /* its notices are dispatched after the agent's event */
+
+    /* The key may have queued notices for the agent that pressed it. They are not dispatched here,
+     * because that would re-enter the agent while it is still running. */
+    return reason;
 }
 
 static void agent_wrapup(void *context, struct device_id device, struct call_id call,

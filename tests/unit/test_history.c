@@ -5,7 +5,7 @@
 
 #define SWITCHES 200
 
-static void test_history__each_of_200_pg_switches_has_its_window(void **state)
+static void test_history__each_of_200_pg_switches_has_a_period_without_an_active_side(void **state)
 {
     (void)state;
     switches_make(SWITCHES);
@@ -39,7 +39,7 @@ static void test_history__each_of_1800_faults_has_its_outage(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_history__each_of_200_pg_switches_has_its_window),
+    cmocka_unit_test(test_history__each_of_200_pg_switches_has_a_period_without_an_active_side),
     cmocka_unit_test(test_history__each_of_1800_faults_has_its_outage),
 };
 

@@ -16,7 +16,7 @@ static void test_ledger__each_leg_of_a_good_run_gets_its_expected_class(void **s
     release();
 }
 
-static void test_ledger__a_missing_row_is_lost(void **state)
+static void test_ledger__a_missing_record_is_lost(void **state)
 {
     (void)state;
     good_run_make();
@@ -26,7 +26,7 @@ static void test_ledger__a_missing_row_is_lost(void **state)
     release();
 }
 
-static void test_ledger__a_row_missing_after_the_failure_is_lost(void **state)
+static void test_ledger__a_record_missing_after_the_failure_is_lost(void **state)
 {
     (void)state;
     good_run_make();
@@ -36,7 +36,7 @@ static void test_ledger__a_row_missing_after_the_failure_is_lost(void **state)
     release();
 }
 
-static void test_ledger__a_second_row_of_a_whole_leg_is_a_duplicate(void **state)
+static void test_ledger__a_second_record_of_an_undisturbed_leg_is_a_duplicate(void **state)
 {
     (void)state;
     good_run_make();
@@ -47,7 +47,7 @@ static void test_ledger__a_second_row_of_a_whole_leg_is_a_duplicate(void **state
     release();
 }
 
-static void test_ledger__a_row_that_matches_no_leg_is_unexplained(void **state)
+static void test_ledger__a_record_that_matches_no_leg_is_unexplained(void **state)
 {
     (void)state;
     good_run_make();
@@ -61,7 +61,7 @@ static void test_ledger__a_row_that_matches_no_leg_is_unexplained(void **state)
     release();
 }
 
-static void test_ledger__a_cut_row_far_from_any_failure_is_unexplained(void **state)
+static void test_ledger__a_truncated_record_without_a_failure_is_unexplained(void **state)
 {
     (void)state;
     good_run_make();
@@ -75,7 +75,7 @@ static void test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split(void **s
 {
     (void)state;
     good_run_make();
-    /* The phone is registered at sub2, so only the PG loses its view of the call. */
+    /* The phone is registered at sub2, which stays up, so only the PG stops tracking the call. */
     for (size_t i = 0; i < good.events_n; i++) {
         struct event *e = &good_events[i];
         if (e->kind == EVENT_REGISTERED && e->device.v == 1 && e->epoch == 1) {
@@ -98,12 +98,12 @@ static void test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split(void **s
     release();
 }
 
-static void test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_row(void **state)
+static void test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_record(void **state)
 {
     (void)state;
     good_run_make();
     /* The call at 1005 began after the fault, and ended while the new side opened its monitors. Its
-     * phone was monitored early, so the call has a row. */
+     * phone was monitored early, so the call has a call record. */
     struct event *granted = good_run_find(EVENT_PG_GRANTED, GOOD_ICMA, GOOD_FAULT);
     assert_non_null(granted);
     granted->at.us = GOOD_FAULT + 200 * GOOD_MS;
@@ -123,7 +123,7 @@ static void test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_row(void
     release();
 }
 
-static void test_ledger__the_second_row_of_a_split_leg_must_not_be_missing(void **state)
+static void test_ledger__the_second_record_of_a_split_leg_must_not_be_missing(void **state)
 {
     (void)state;
     good_run_make();
@@ -142,7 +142,7 @@ static void test_ledger__the_second_row_of_a_split_leg_must_not_be_missing(void 
     release();
 }
 
-static void test_ledger__a_call_abandoned_in_the_queue_needs_its_row(void **state)
+static void test_ledger__a_call_abandoned_in_the_queue_needs_its_record(void **state)
 {
     (void)state;
     good_run_make();
@@ -169,7 +169,8 @@ static void test_ledger__a_call_abandoned_in_the_queue_needs_its_row(void **stat
     release();
 }
 
-/* Remove the row of the leg that ended before the fault, as if it never reached the logger. */
+/* Remove the call record of the leg that ended before the fault, as if it never reached the
+ * logger. */
 static void never_came(void)
 {
     const struct history_row *row = &good_rows[GOOD_ROW_DONE];
@@ -182,7 +183,7 @@ static void never_came(void)
     good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
 }
 
-static void test_ledger__a_leg_in_flight_is_left_out(void **state)
+static void test_ledger__a_leg_that_is_still_up_is_not_judged(void **state)
 {
     (void)state;
     good_run_make();
@@ -200,7 +201,7 @@ static void ended_a_second_before_the_end(void)
     good_legs[GOOD_LEG_DONE].end_us = GOOD_END - 1000 * GOOD_MS;
 }
 
-static void test_ledger__a_row_that_may_still_be_on_its_way_is_left_out(void **state)
+static void test_ledger__a_record_that_may_still_be_in_transit_is_not_judged(void **state)
 {
     (void)state;
     ended_a_second_before_the_end();
@@ -210,7 +211,7 @@ static void test_ledger__a_row_that_may_still_be_on_its_way_is_left_out(void **s
     release();
 }
 
-static void test_ledger__a_stored_row_that_is_missing_is_lost_even_if_recent(void **state)
+static void test_ledger__a_stored_record_that_is_missing_is_lost_even_if_recent(void **state)
 {
     (void)state;
     ended_a_second_before_the_end();
@@ -221,7 +222,8 @@ static void test_ledger__a_stored_row_that_is_missing_is_lost_even_if_recent(voi
     release();
 }
 
-static void test_ledger__a_recent_missing_row_is_lost_once_all_records_are_delivered(void **state)
+static void test_ledger__a_recent_missing_record_is_lost_once_all_records_are_delivered(
+    void **state)
 {
     (void)state;
     ended_a_second_before_the_end();
@@ -232,7 +234,8 @@ static void test_ledger__a_recent_missing_row_is_lost_once_all_records_are_deliv
     release();
 }
 
-static void test_ledger__idle_time_before_the_verdict_counts_towards_a_rows_deadline(void **state)
+static void test_ledger__idle_time_before_the_verdict_counts_towards_a_records_deadline(
+    void **state)
 {
     (void)state;
     ended_a_second_before_the_end();
@@ -266,7 +269,7 @@ static void test_ledger__a_killed_fleet_makes_the_ledger_inconclusive(void **sta
     release();
 }
 
-static void test_ledger__a_caller_cut_in_the_queue_and_answered_later_has_one_row(void **state)
+static void test_ledger__a_call_answered_after_a_pg_switch_has_one_queue_record(void **state)
 {
     (void)state;
     static const enum ledger_class by_rows[] = {LEDGER_LOST, LEDGER_TRUNCATED, LEDGER_DUPLICATE};
@@ -284,8 +287,8 @@ static void test_ledger__a_caller_cut_in_the_queue_and_answered_later_has_one_ro
 }
 
 /* The caller hangs up just as the controller routes the call. The agent's phone still rings and
- * gets a row, so the route point's row is optional. */
-static void test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_row(void **state)
+ * gets a call record, so the route point's record is optional. */
+static void test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_record(void **state)
 {
     (void)state;
     static const struct {
@@ -329,7 +332,7 @@ static void test_ledger__a_caller_is_judged_only_after_the_call_log_delay(void *
     assert_int_equal(found_at(caller), LEDGER_LOST);
 }
 
-static void test_ledger__a_call_answered_before_the_switch_has_no_route_point_row(void **state)
+static void test_ledger__a_call_answered_before_the_switch_has_no_route_point_record(void **state)
 {
     (void)state;
     switched();
@@ -350,7 +353,7 @@ static void test_ledger__a_call_answered_before_the_switch_has_no_route_point_ro
     assert_int_equal(found_at(caller), LEDGER_DUPLICATE);
 }
 
-static void test_ledger__a_caller_cut_in_the_queue_who_gives_up_later_has_two_rows(void **state)
+static void test_ledger__a_call_abandoned_after_a_pg_switch_has_two_records(void **state)
 {
     (void)state;
     switched();
@@ -366,7 +369,7 @@ static void test_ledger__a_caller_cut_in_the_queue_who_gives_up_later_has_two_ro
     assert_int_equal(found_at(caller), LEDGER_SPLIT);
 }
 
-static void test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_partial_row(void **state)
+static void test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_truncated_record(void **state)
 {
     (void)state;
     static const enum ledger_class by_partials[] = {
@@ -388,7 +391,7 @@ static void test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_partial_row(v
     }
 }
 
-static void test_ledger__a_leg_known_only_to_dead_pg_sides_is_unseen(void **state)
+static void test_ledger__a_leg_known_only_to_dead_pg_sides_needs_no_record(void **state)
 {
     (void)state;
     enum {
@@ -428,7 +431,7 @@ static void test_ledger__a_leg_known_only_to_dead_pg_sides_is_unseen(void **stat
     }
 }
 
-static void test_ledger__a_leg_in_wrapup_is_whole_although_its_side_is_lost(void **state)
+static void test_ledger__a_pg_failure_during_wrapup_leaves_a_complete_record(void **state)
 {
     (void)state;
     for (unsigned partial = 0; partial <= 1; partial++) {
@@ -440,7 +443,7 @@ static void test_ledger__a_leg_in_wrapup_is_whole_although_its_side_is_lost(void
     }
 }
 
-static void test_ledger__a_row_is_left_out_while_its_call_log_line_is_pending(void **state)
+static void test_ledger__a_record_is_left_out_while_its_call_log_line_is_pending(void **state)
 {
     (void)state;
     enum { IN_FLIGHT, JUST_OVER, LONG_OVER, NEVER_SEEN, CASES };
@@ -465,9 +468,9 @@ static void test_ledger__a_row_is_left_out_while_its_call_log_line_is_pending(vo
     }
 }
 
-/* A partition affects each party differently, so the leg may or may not have a partial row. It must
- * still have some row, and at most one whole row. */
-static void test_ledger__a_partition_makes_a_partial_row_optional(void **state)
+/* A partition affects each process differently, so the leg may or may not have a truncated call
+ * record. It must still have some record, and at most one complete record. */
+static void test_ledger__a_partition_makes_a_truncated_record_optional(void **state)
 {
     (void)state;
     static const struct {
@@ -487,10 +490,10 @@ static void test_ledger__a_partition_makes_a_partial_row_optional(void **state)
     }
 }
 
-/* pgb is cut off and does not learn that pga took over. Both sides see the leg end, if that is
- * before pgb stands down or is granted again. A side that stood down earlier, or was replaced while
- * it hung, writes no row. */
-static void test_ledger__an_end_that_both_sides_saw_is_two_whole_rows(void **state)
+/* pgb is partitioned and does not learn that pga took over. Both PG sides write a call record if
+ * the leg ends before pgb goes to standby or is granted control again. A side that went to standby
+ * earlier, or was replaced while it hung, writes none. */
+static void test_ledger__two_active_pg_sides_each_write_a_complete_record(void **state)
 {
     (void)state;
     enum { UNHEARD, GRANTED_AGAIN, LET_GO_BEFORE, HUNG, CASES };
@@ -519,8 +522,9 @@ static void test_ledger__an_end_that_both_sides_saw_is_two_whole_rows(void **sta
     }
 }
 
-/* pga, which took over, dies and is granted again. pgb has still not learned of either grant. */
-static void test_ledger__a_cut_off_pg_side_writes_rows_beside_each_successor(void **state)
+/* pga took over from the partitioned pgb, dies, and is granted control again. pgb has learned of
+ * neither grant. */
+static void test_ledger__a_partitioned_pg_side_keeps_writing_after_two_takeovers(void **state)
 {
     (void)state;
     second_fault("partition");
@@ -537,9 +541,9 @@ static void test_ledger__a_cut_off_pg_side_writes_rows_beside_each_successor(voi
     assert_int_equal(found_at(leg), LEDGER_SPLIT);
 }
 
-/* A cut-off phone logs the end of its leg late, so the real end may lie in the time when both sides
- * were active. Without the cut, it cannot. */
-static void test_ledger__a_cut_off_phone_may_log_late_an_end_that_both_sides_saw(void **state)
+/* A partitioned phone logs the end of its leg late, so the real end may lie in the period when both
+ * PG sides were active. Without the partition, it cannot. */
+static void test_ledger__a_partitioned_phones_late_end_allows_two_records(void **state)
 {
     (void)state;
     for (unsigned cut_off = 0; cut_off < 2; cut_off++) {
@@ -560,7 +564,7 @@ static void test_ledger__a_cut_off_phone_may_log_late_an_end_that_both_sides_saw
 }
 
 /* The leg moved to another call during a partition. The PG sees one call end and another begin. */
-static void test_ledger__a_call_move_that_the_pg_missed_leaves_two_whole_rows(void **state)
+static void test_ledger__a_call_move_that_the_pg_missed_leaves_two_complete_records(void **state)
 {
     (void)state;
     for (unsigned c = 0; c < 4; c++) {
@@ -583,8 +587,9 @@ static void test_ledger__a_call_move_that_the_pg_missed_leaves_two_whole_rows(vo
     }
 }
 
-/* The call's CallManager was cut off from the phone, so the PG saw a leg that never rang. */
-static void test_ledger__a_row_of_a_leg_that_never_rang_needs_a_fault_to_explain_it(void **state)
+/* The call's CallManager was partitioned from the phone, so the PG tracked a leg that never
+ * rang. */
+static void test_ledger__a_record_of_a_leg_that_never_rang_needs_a_fault_to_explain_it(void **state)
 {
     (void)state;
     for (unsigned cut = 0; cut <= 1; cut++) {
@@ -600,9 +605,9 @@ static void test_ledger__a_row_of_a_leg_that_never_rang_needs_a_fault_to_explain
     }
 }
 
-/* The call is transferred away and back to the same agent. The first leg's late row must not go to
- * the second leg. */
-static void test_ledger__a_call_transferred_back_has_a_row_for_each_leg(void **state)
+/* The call is transferred away and back to the same agent. The first leg's late call record must
+ * not go to the second leg. */
+static void test_ledger__a_call_transferred_back_has_a_record_for_each_leg(void **state)
 {
     (void)state;
     good_run_make();
@@ -618,8 +623,8 @@ static void test_ledger__a_call_transferred_back_has_a_row_for_each_leg(void **s
 }
 
 /* A call comes back to an agent who is still in wrap-up of its first leg when the PG switches. Two
- * rows are written then, both nearer to the end of the first leg than of the second. */
-static void test_ledger__a_partial_row_goes_to_the_leg_that_was_up_at_its_time(void **state)
+ * call records are written then, both nearer to the end of the first leg than of the second. */
+static void test_ledger__a_truncated_record_goes_to_the_leg_that_was_up_at_its_time(void **state)
 {
     (void)state;
     switched();
@@ -636,40 +641,40 @@ static void test_ledger__a_partial_row_goes_to_the_leg_that_was_up_at_its_time(v
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_ledger__a_partition_makes_a_partial_row_optional),
-    cmocka_unit_test(test_ledger__an_end_that_both_sides_saw_is_two_whole_rows),
-    cmocka_unit_test(test_ledger__a_cut_off_pg_side_writes_rows_beside_each_successor),
-    cmocka_unit_test(test_ledger__a_cut_off_phone_may_log_late_an_end_that_both_sides_saw),
-    cmocka_unit_test(test_ledger__a_call_move_that_the_pg_missed_leaves_two_whole_rows),
-    cmocka_unit_test(test_ledger__a_row_of_a_leg_that_never_rang_needs_a_fault_to_explain_it),
-    cmocka_unit_test(test_ledger__a_call_transferred_back_has_a_row_for_each_leg),
-    cmocka_unit_test(test_ledger__a_partial_row_goes_to_the_leg_that_was_up_at_its_time),
+    cmocka_unit_test(test_ledger__a_partition_makes_a_truncated_record_optional),
+    cmocka_unit_test(test_ledger__two_active_pg_sides_each_write_a_complete_record),
+    cmocka_unit_test(test_ledger__a_partitioned_pg_side_keeps_writing_after_two_takeovers),
+    cmocka_unit_test(test_ledger__a_partitioned_phones_late_end_allows_two_records),
+    cmocka_unit_test(test_ledger__a_call_move_that_the_pg_missed_leaves_two_complete_records),
+    cmocka_unit_test(test_ledger__a_record_of_a_leg_that_never_rang_needs_a_fault_to_explain_it),
+    cmocka_unit_test(test_ledger__a_call_transferred_back_has_a_record_for_each_leg),
+    cmocka_unit_test(test_ledger__a_truncated_record_goes_to_the_leg_that_was_up_at_its_time),
     cmocka_unit_test(test_ledger__each_leg_of_a_good_run_gets_its_expected_class),
-    cmocka_unit_test(test_ledger__a_missing_row_is_lost),
-    cmocka_unit_test(test_ledger__a_row_missing_after_the_failure_is_lost),
-    cmocka_unit_test(test_ledger__a_second_row_of_a_whole_leg_is_a_duplicate),
-    cmocka_unit_test(test_ledger__a_row_that_matches_no_leg_is_unexplained),
-    cmocka_unit_test(test_ledger__a_cut_row_far_from_any_failure_is_unexplained),
+    cmocka_unit_test(test_ledger__a_missing_record_is_lost),
+    cmocka_unit_test(test_ledger__a_record_missing_after_the_failure_is_lost),
+    cmocka_unit_test(test_ledger__a_second_record_of_an_undisturbed_leg_is_a_duplicate),
+    cmocka_unit_test(test_ledger__a_record_that_matches_no_leg_is_unexplained),
+    cmocka_unit_test(test_ledger__a_truncated_record_without_a_failure_is_unexplained),
     cmocka_unit_test(test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split),
-    cmocka_unit_test(test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_row),
-    cmocka_unit_test(test_ledger__the_second_row_of_a_split_leg_must_not_be_missing),
-    cmocka_unit_test(test_ledger__a_call_abandoned_in_the_queue_needs_its_row),
-    cmocka_unit_test(test_ledger__a_leg_in_flight_is_left_out),
-    cmocka_unit_test(test_ledger__a_row_that_may_still_be_on_its_way_is_left_out),
-    cmocka_unit_test(test_ledger__a_stored_row_that_is_missing_is_lost_even_if_recent),
-    cmocka_unit_test(test_ledger__a_recent_missing_row_is_lost_once_all_records_are_delivered),
-    cmocka_unit_test(test_ledger__idle_time_before_the_verdict_counts_towards_a_rows_deadline),
+    cmocka_unit_test(test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_record),
+    cmocka_unit_test(test_ledger__the_second_record_of_a_split_leg_must_not_be_missing),
+    cmocka_unit_test(test_ledger__a_call_abandoned_in_the_queue_needs_its_record),
+    cmocka_unit_test(test_ledger__a_leg_that_is_still_up_is_not_judged),
+    cmocka_unit_test(test_ledger__a_record_that_may_still_be_in_transit_is_not_judged),
+    cmocka_unit_test(test_ledger__a_stored_record_that_is_missing_is_lost_even_if_recent),
+    cmocka_unit_test(test_ledger__a_recent_missing_record_is_lost_once_all_records_are_delivered),
+    cmocka_unit_test(test_ledger__idle_time_before_the_verdict_counts_towards_a_records_deadline),
     cmocka_unit_test(test_ledger__a_transferred_leg_is_found_by_phone_and_time),
     cmocka_unit_test(test_ledger__a_killed_fleet_makes_the_ledger_inconclusive),
-    cmocka_unit_test(test_ledger__a_caller_cut_in_the_queue_and_answered_later_has_one_row),
-    cmocka_unit_test(test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_row),
+    cmocka_unit_test(test_ledger__a_call_answered_after_a_pg_switch_has_one_queue_record),
+    cmocka_unit_test(test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_record),
     cmocka_unit_test(test_ledger__a_caller_is_judged_only_after_the_call_log_delay),
-    cmocka_unit_test(test_ledger__a_call_answered_before_the_switch_has_no_route_point_row),
-    cmocka_unit_test(test_ledger__a_caller_cut_in_the_queue_who_gives_up_later_has_two_rows),
-    cmocka_unit_test(test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_partial_row),
-    cmocka_unit_test(test_ledger__a_leg_known_only_to_dead_pg_sides_is_unseen),
-    cmocka_unit_test(test_ledger__a_leg_in_wrapup_is_whole_although_its_side_is_lost),
-    cmocka_unit_test(test_ledger__a_row_is_left_out_while_its_call_log_line_is_pending),
+    cmocka_unit_test(test_ledger__a_call_answered_before_the_switch_has_no_route_point_record),
+    cmocka_unit_test(test_ledger__a_call_abandoned_after_a_pg_switch_has_two_records),
+    cmocka_unit_test(test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_truncated_record),
+    cmocka_unit_test(test_ledger__a_leg_known_only_to_dead_pg_sides_needs_no_record),
+    cmocka_unit_test(test_ledger__a_pg_failure_during_wrapup_leaves_a_complete_record),
+    cmocka_unit_test(test_ledger__a_record_is_left_out_while_its_call_log_line_is_pending),
 };
 
 UNIT_MAIN(tests);

@@ -1,16 +1,17 @@
 #include "tests/unit/ledger_fixture.h"
 
-static void test_ledger_faults__a_side_that_dies_in_wrapup_leaves_only_the_partial_row(void **state)
+static void test_ledger_faults__a_pg_crash_in_wrapup_leaves_only_the_truncated_record(void **state)
 {
     (void)state;
-    switched(); /* cuts the leg at T; it is in wrap-up when the last side dies */
+    switched(); /* truncates the record at T; the last PG side dies during wrap-up */
     good_run_fault(EVENT_FAULT, GOOD_PGA, "power", T + 10500 * GOOD_MS);
     uint32_t leg = leg_at(-3000, 9000);
     row_at(false, true, 10);
     assert_int_equal(found_at(leg), LEDGER_TRUNCATED);
 }
 
-static void test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_row(void **state)
+static void test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_record(
+    void **state)
 {
     (void)state;
     enum { NOBODY, LEADER, OWNER, KNOWS };
@@ -42,10 +43,11 @@ static void test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_
     }
 }
 
-/* A caller waits at a route point whose node dies. Then another node dies, with the active side's
- * CTI Manager. That allows three partial rows: for the first node, for the PG switch, and by the
- * new side, which finds the call at the route point and then sees it drop. */
-static void test_ledger_faults__two_node_crashes_may_cut_a_queued_call_three_times(void **state)
+/* A caller waits at a route point whose node dies. Then the node with the active PG side's CTI
+ * Manager dies. That allows three truncated call records: one for the first crash, one for the PG
+ * switch, and one from the new side, which finds the call at the route point just before it is
+ * dropped. */
+static void test_ledger_faults__two_node_crashes_allow_three_truncated_records(void **state)
 {
     (void)state;
     for (unsigned rows = 2; rows <= 4; rows++) {
@@ -76,7 +78,8 @@ static void test_ledger_faults__two_node_crashes_may_cut_a_queued_call_three_tim
     }
 }
 
-static void test_ledger_faults__a_call_during_a_hang_may_get_a_partial_row_after_it(void **state)
+static void test_ledger_faults__a_call_during_a_hang_may_get_a_truncated_record_after_it(
+    void **state)
 {
     (void)state;
     good_run_make();
@@ -88,9 +91,10 @@ static void test_ledger_faults__a_call_during_a_hang_may_get_a_partial_row_after
     assert_int_equal(found_at(caller), LEDGER_TRUNCATED);
 }
 
-/* The caller's node hangs. The call is cut when the node is declared dead, and again when the node
- * resumes and offers it once more. */
-static void test_ledger_faults__a_caller_whose_node_hung_may_be_cut_twice(void **state)
+/* The caller's node hangs. The PG writes a truncated call record when the node is declared dead,
+ * and another when the node resumes and offers the call again. */
+static void test_ledger_faults__a_hang_of_the_callers_node_allows_two_truncated_records(
+    void **state)
 {
     (void)state;
     static const enum ledger_class by_rows[] = {
@@ -110,7 +114,8 @@ static void test_ledger_faults__a_caller_whose_node_hung_may_be_cut_twice(void *
     }
 }
 
-static void test_ledger_faults__a_phone_that_rang_twice_in_one_call_has_a_row_for_each(void **state)
+static void test_ledger_faults__a_phone_that_rang_twice_in_one_call_has_a_record_for_each(
+    void **state)
 {
     (void)state;
     second_fault("partition");
@@ -127,7 +132,7 @@ static void test_ledger_faults__a_phone_that_rang_twice_in_one_call_has_a_row_fo
     release();
 }
 
-static void test_ledger_faults__a_phone_that_rings_too_late_may_have_the_only_row(void **state)
+static void test_ledger_faults__a_phone_that_rings_too_late_may_have_the_only_record(void **state)
 {
     (void)state;
     for (unsigned late = 0; late <= 1; late++) { /* 0: the phone never rings */
@@ -143,8 +148,9 @@ static void test_ledger_faults__a_phone_that_rings_too_late_may_have_the_only_ro
     }
 }
 
-/* The active side fails just before the leg's end reaches it, and the switch is shorter than
- * EXPECT_SLACK_US. A partial row is then right; not so if the leg ended a second earlier. */
+/* The active PG side fails just before the leg's end reaches it, and the switch is shorter than
+ * EXPECT_SLACK_US. A truncated call record is then allowed, but not if the leg ended a second
+ * earlier. */
 static void test_ledger_faults__a_leg_that_ends_at_a_short_pg_switch_may_be_truncated(void **state)
 {
     (void)state;
@@ -162,10 +168,11 @@ static void test_ledger_faults__a_leg_that_ends_at_a_short_pg_switch_may_be_trun
     }
 }
 
-/* The fleet is cut off, so the agent's phone does not ring and the caller's hang-up is not
- * delivered. A routed call has its row at the agent; one that was not routed needs a row at the
- * route point. */
-static void test_ledger_faults__a_call_routed_to_a_cut_off_phone_has_no_queue_row(void **state)
+/* The fleet is partitioned, so the agent's phone does not ring and the caller's hang-up is not
+ * delivered. A routed call has its call record at the agent; a call that was not routed needs one
+ * at the route point. */
+static void test_ledger_faults__a_call_routed_to_a_partitioned_phone_has_no_queue_record(
+    void **state)
 {
     (void)state;
     for (unsigned given = 0; given < 2; given++) {
@@ -185,11 +192,12 @@ static void test_ledger_faults__a_call_routed_to_a_cut_off_phone_has_no_queue_ro
     }
 }
 
-/* The phone never learned that it was moved to another call, so the row has another call id. */
-static void test_ledger_faults__a_row_delayed_by_a_partition_still_matches_its_leg(void **state)
+/* The phone never learned that it was moved to another call, so the call record has another call
+ * id. */
+static void test_ledger_faults__a_record_delayed_by_a_partition_still_matches_its_leg(void **state)
 {
     (void)state;
-    for (unsigned cut = 0; cut <= 2; cut++) { /* cut off: nothing, a node, the controller */
+    for (unsigned cut = 0; cut <= 2; cut++) { /* partition: none, a node, the controller */
         good_run_make();
         if (cut > 0) {
             struct proc_id who = cut == 1 ? GOOD_SUB2 : GOOD_ICMA;
@@ -244,7 +252,8 @@ static void test_ledger_faults__an_offer_that_never_reached_the_phone_is_no_dupl
 }
 
 /* The caller hung up while the agent consulted. Wrap-up begins when the consultation ends. */
-static void test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_row_yet(void **state)
+static void test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_record_yet(
+    void **state)
 {
     (void)state;
     const int64_t end_ms = (GOOD_END - T) / GOOD_MS;
@@ -258,8 +267,9 @@ static void test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_row
     }
 }
 
-/* A set of outcomes has bits for only EXPECT_PARTIALS_MAX partial rows. */
-static void test_ledger_faults__the_count_of_partial_rows_saturates_at_the_maximum(void **state)
+/* A set of outcomes has bits for only EXPECT_PARTIALS_MAX truncated records. */
+static void test_ledger_faults__the_count_of_truncated_records_saturates_at_the_maximum(
+    void **state)
 {
     (void)state;
     for (uint32_t partial = EXPECT_PARTIALS_MAX; partial < 40; partial++) {
@@ -298,10 +308,11 @@ static void test_ledger_faults__a_granted_side_sees_no_calls_once_its_node_is_do
     }
 }
 
-/* A caller dials a route point whose node dies a moment later, so no PG side sees the call. The row
- * is lost if another node died or the caller had waited for two seconds; a hang long before is no
- * excuse. */
-static void test_ledger_faults__a_call_to_a_route_point_as_it_dies_may_be_unseen(void **state)
+/* A caller dials a route point whose node dies a moment later, so no PG side tracks the call. The
+ * missing call record counts as lost if a different node died, or if the caller had waited for two
+ * seconds. A much earlier hang does not explain it either. */
+static void test_ledger_faults__a_call_to_a_route_point_as_its_node_dies_needs_no_record(
+    void **state)
 {
     (void)state;
     enum { ITS_NODE, ANOTHER, LATER, OTHER_TROUBLE, CASES };
@@ -347,20 +358,20 @@ static void test_ledger_faults__a_hang_up_just_before_a_crash_may_reach_only_the
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_ledger_faults__a_hang_up_just_before_a_crash_may_reach_only_the_pg),
     cmocka_unit_test(test_ledger_faults__a_granted_side_sees_no_calls_once_its_node_is_down),
-    cmocka_unit_test(test_ledger_faults__the_count_of_partial_rows_saturates_at_the_maximum),
-    cmocka_unit_test(test_ledger_faults__a_side_that_dies_in_wrapup_leaves_only_the_partial_row),
-    cmocka_unit_test(test_ledger_faults__two_node_crashes_may_cut_a_queued_call_three_times),
-    cmocka_unit_test(test_ledger_faults__a_call_during_a_hang_may_get_a_partial_row_after_it),
-    cmocka_unit_test(test_ledger_faults__a_caller_whose_node_hung_may_be_cut_twice),
-    cmocka_unit_test(test_ledger_faults__a_phone_that_rang_twice_in_one_call_has_a_row_for_each),
-    cmocka_unit_test(test_ledger_faults__a_phone_that_rings_too_late_may_have_the_only_row),
+    cmocka_unit_test(test_ledger_faults__the_count_of_truncated_records_saturates_at_the_maximum),
+    cmocka_unit_test(test_ledger_faults__a_pg_crash_in_wrapup_leaves_only_the_truncated_record),
+    cmocka_unit_test(test_ledger_faults__two_node_crashes_allow_three_truncated_records),
+    cmocka_unit_test(test_ledger_faults__a_call_during_a_hang_may_get_a_truncated_record_after_it),
+    cmocka_unit_test(test_ledger_faults__a_hang_of_the_callers_node_allows_two_truncated_records),
+    cmocka_unit_test(test_ledger_faults__a_phone_that_rang_twice_in_one_call_has_a_record_for_each),
+    cmocka_unit_test(test_ledger_faults__a_phone_that_rings_too_late_may_have_the_only_record),
     cmocka_unit_test(test_ledger_faults__a_leg_that_ends_at_a_short_pg_switch_may_be_truncated),
-    cmocka_unit_test(test_ledger_faults__a_call_routed_to_a_cut_off_phone_has_no_queue_row),
-    cmocka_unit_test(test_ledger_faults__a_row_delayed_by_a_partition_still_matches_its_leg),
+    cmocka_unit_test(test_ledger_faults__a_call_routed_to_a_partitioned_phone_has_no_queue_record),
+    cmocka_unit_test(test_ledger_faults__a_record_delayed_by_a_partition_still_matches_its_leg),
     cmocka_unit_test(test_ledger_faults__an_offer_that_never_reached_the_phone_is_no_duplicate),
-    cmocka_unit_test(test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_row_yet),
-    cmocka_unit_test(test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_row),
-    cmocka_unit_test(test_ledger_faults__a_call_to_a_route_point_as_it_dies_may_be_unseen),
+    cmocka_unit_test(test_ledger_faults__a_leg_whose_agent_still_consults_may_have_no_record_yet),
+    cmocka_unit_test(test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_record),
+    cmocka_unit_test(test_ledger_faults__a_call_to_a_route_point_as_its_node_dies_needs_no_record),
 };
 
 UNIT_MAIN(tests);

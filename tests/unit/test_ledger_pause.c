@@ -3,7 +3,7 @@
 
 /* The caller's CallManager died, and the caller hung up before noticing. The PG sees only the
  * node's death. If another node had died, the PG would have seen the hang-up. */
-static void test_ledger_pause__a_hang_up_sent_to_a_dead_node_leaves_a_partial_row(void **state)
+static void test_ledger_pause__a_hang_up_sent_to_a_dead_node_leaves_a_truncated_record(void **state)
 {
     (void)state;
     for (unsigned c = 0; c < 4; c++) {
@@ -25,7 +25,7 @@ static void test_ledger_pause__a_hang_up_sent_to_a_dead_node_leaves_a_partial_ro
 
 /* The caller dialled while the CallManager hung. On resuming, it offers the call and drops it. A
  * CallManager that had resumed before the call has no reason to drop it. */
-static void test_ledger_pause__a_call_dialled_during_a_hang_may_be_cut_on_resume(void **state)
+static void test_ledger_pause__a_call_dialled_during_a_hang_may_be_dropped_on_resume(void **state)
 {
     (void)state;
     for (unsigned well = 0; well <= 1; well++) {
@@ -46,7 +46,8 @@ static void test_ledger_pause__a_call_dialled_during_a_hang_may_be_cut_on_resume
 }
 
 /* The agent's phone is at a node that hung, so it rings only after the caller has left. */
-static void test_ledger_pause__a_ring_after_the_caller_left_keeps_the_route_point_row(void **state)
+static void test_ledger_pause__a_ring_after_the_caller_left_keeps_the_route_point_record(
+    void **state)
 {
     (void)state;
     for (unsigned late = 0; late <= 1; late++) {
@@ -59,9 +60,10 @@ static void test_ledger_pause__a_ring_after_the_caller_left_keeps_the_route_poin
     }
 }
 
-/* A node lost power, with the phone's CallManager and the active side's CTI Manager, and the side
- * died before detecting either. Only a synced standby could have written the row. */
-static void test_ledger_pause__a_cut_leg_has_no_row_if_the_only_synced_side_died(void **state)
+/* The node with the phone's CallManager and the active PG side's CTI Manager lost power, and that
+ * PG side died before detecting it. Only a synchronized standby side could have written the call
+ * record. */
+static void test_ledger_pause__a_leg_has_no_record_if_the_only_synced_pg_side_died(void **state)
 {
     (void)state;
     for (unsigned synced = 0; synced <= 1; synced++) {
@@ -85,9 +87,9 @@ static void test_ledger_pause__a_cut_leg_has_no_row_if_the_only_synced_side_died
     }
 }
 
-/* A partition hid the leg's begin, and the phone lost its CallManager before the heal. No PG ever
- * sees the preserved call. */
-static void test_ledger_pause__a_call_preserved_before_the_pg_saw_it_leaves_no_row(void **state)
+/* A partition kept the leg's begin from the PG, and the phone lost its CallManager before the
+ * partition ended. No PG side ever learns of the preserved call. */
+static void test_ledger_pause__a_call_preserved_before_the_pg_saw_it_leaves_no_record(void **state)
 {
     (void)state;
     for (unsigned heard = 0; heard <= 1; heard++) {
@@ -105,9 +107,9 @@ static void test_ledger_pause__a_call_preserved_before_the_pg_saw_it_leaves_no_r
     }
 }
 
-/* The whole call falls into a hang of a node. Its queued events are lost if the node is cut off
- * when it resumes, but not if the cut comes much later. */
-static void test_ledger_pause__a_call_during_a_hang_is_unseen_if_a_partition_follows(void **state)
+/* The call begins and ends while a node hangs. The node's queued events are lost if it is
+ * partitioned when it resumes, but not if the partition comes much later. */
+static void test_ledger_pause__a_call_in_a_hang_needs_no_record_if_a_partition_follows(void **state)
 {
     (void)state;
     for (unsigned far = 0; far <= 1; far++) {
@@ -124,8 +126,8 @@ static void test_ledger_pause__a_call_during_a_hang_is_unseen_if_a_partition_fol
 }
 
 /* A partition delays the report of the leg's end until a second partition begins. Each explains a
- * partial row. */
-static void test_ledger_pause__a_leg_whose_end_is_delayed_may_be_cut_by_later_faults(void **state)
+ * truncated record. */
+static void test_ledger_pause__later_faults_may_truncate_a_leg_whose_end_is_delayed(void **state)
 {
     (void)state;
     for (unsigned far = 0; far <= 1; far++) {
@@ -143,9 +145,10 @@ static void test_ledger_pause__a_leg_whose_end_is_delayed_may_be_cut_by_later_fa
     }
 }
 
-/* The active side's disk is full when the row is due. The row is lost with the side only if the
- * side dies before its retry. */
-static void test_ledger_pause__a_row_blocked_by_a_full_disk_is_unseen_if_its_side_dies(void **state)
+/* The active side's disk is full when the call record is due. The record is lost with the side only
+ * if the side dies before its retry. */
+static void test_ledger_pause__a_record_blocked_by_a_full_disk_may_die_with_its_pg_side(
+    void **state)
 {
     (void)state;
     for (unsigned later = 0; later <= 1; later++) {
@@ -181,9 +184,10 @@ static void node_of_the_point_hangs(bool taken)
 }
 
 /* The route point's node hung, and routes the caller on as it resumes, before it learns that it
- * lost the route point. A call that went on during the hang needs a partial row, unless the node
- * kept the route point. */
-static void test_ledger_pause__a_call_routed_as_its_node_resumes_needs_no_partial_row(void **state)
+ * lost the route point. A call that went on during the hang needs a truncated record, unless the
+ * node kept the route point. */
+static void test_ledger_pause__a_call_routed_as_its_node_resumes_needs_no_truncated_record(
+    void **state)
 {
     (void)state;
     for (unsigned c = 0; c < 4; c++) {
@@ -200,9 +204,11 @@ static void test_ledger_pause__a_call_routed_as_its_node_resumes_needs_no_partia
     }
 }
 
-/* The caller hangs up while the route point's node hangs. The node may process that before it
- * learns that it lost the route point. A caller who leaves later was cut. */
-static void test_ledger_pause__a_call_abandoned_at_a_hung_node_may_have_a_whole_row(void **state)
+/* The caller hangs up while the route point's node hangs. The node may process the hang-up before
+ * it learns that it lost the route point. A caller who hangs up later must have a truncated call
+ * record. */
+static void test_ledger_pause__a_call_abandoned_at_a_hung_node_may_have_a_complete_record(
+    void **state)
 {
     (void)state;
     for (unsigned c = 0; c < 4; c++) {
@@ -218,8 +224,8 @@ static void test_ledger_pause__a_call_abandoned_at_a_hung_node_may_have_a_whole_
 }
 
 /* The node of the PG's CTI Manager hung, and a leg began and ended meanwhile. On resuming, the node
- * may deliver none of the leg's events, its begin, or all: at most one row. */
-static void test_ledger_pause__a_leg_within_a_cti_manager_hang_has_at_most_one_row(void **state)
+ * may deliver none of the leg's events, its begin, or all: at most one call record. */
+static void test_ledger_pause__a_leg_within_a_cti_manager_hang_has_at_most_one_record(void **state)
 {
     (void)state;
     for (unsigned rows = 0; rows <= 2; rows++) {
@@ -243,8 +249,9 @@ static void test_ledger_pause__a_leg_within_a_cti_manager_hang_has_at_most_one_r
 
 /* A partition makes the registry release the route point, and the call is dropped at the next
  * owner. Or the caller's node is declared dead, offers the call again before it learns of that, and
- * then drops it. Either explains a second partial row. */
-static void test_ledger_pause__a_route_point_that_moves_explains_one_more_partial_row(void **state)
+ * then drops it. Either explains a second truncated record. */
+static void test_ledger_pause__a_route_point_that_moves_explains_one_more_truncated_record(
+    void **state)
 {
     (void)state;
     for (unsigned c = 0; c < 8; c++) {
@@ -276,9 +283,10 @@ static void test_ledger_pause__a_route_point_that_moves_explains_one_more_partia
     }
 }
 
-/* The side was paused for longer than its peer takes to declare it dead. Without a new grant it
- * only buffers its input, which is lost when it dies. */
-static void test_ledger_pause__a_resumed_side_that_dies_without_a_grant_writes_no_row(void **state)
+/* The active PG side hung for longer than its partner takes to declare it dead. Without a new grant
+ * it only buffers its input, which is lost when it dies. */
+static void test_ledger_pause__a_resumed_side_that_dies_without_a_grant_writes_no_record(
+    void **state)
 {
     (void)state;
     for (unsigned granted = 0; granted <= 1; granted++) {
@@ -325,7 +333,8 @@ static void test_ledger_pause__a_node_that_resumes_in_time_may_report_the_legs_e
     }
 }
 
-static void test_ledger_pause__a_side_that_pauses_and_resumes_leaves_no_partial_row(void **state)
+static void test_ledger_pause__a_side_that_pauses_and_resumes_leaves_no_truncated_record(
+    void **state)
 {
     (void)state;
     for (unsigned partial = 0; partial <= 1; partial++) {
@@ -343,7 +352,7 @@ static void test_ledger_pause__a_side_that_pauses_and_resumes_leaves_no_partial_
     }
 }
 
-static void test_ledger_pause__a_leg_between_a_pause_and_a_later_crash_is_whole(void **state)
+static void test_ledger_pause__a_leg_between_a_hang_and_a_crash_has_a_complete_record(void **state)
 {
     (void)state;
     second_fault("hang");
@@ -377,7 +386,7 @@ static void test_ledger_pause__a_leg_is_split_if_its_hung_side_is_replaced(void 
 }
 
 /* The agent's desktop is connected to a side that hangs or lost power. The wrap-up cannot end at
- * the other side, which then dies without writing the row. */
+ * the other side, which then dies without writing the call record. */
 static void test_ledger_pause__wrapup_lasts_longer_if_the_desktops_side_is_silent(void **state)
 {
     (void)state;
@@ -400,22 +409,24 @@ static void test_ledger_pause__wrapup_lasts_longer_if_the_desktops_side_is_silen
 
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_ledger_pause__wrapup_lasts_longer_if_the_desktops_side_is_silent),
-    cmocka_unit_test(test_ledger_pause__a_hang_up_sent_to_a_dead_node_leaves_a_partial_row),
-    cmocka_unit_test(test_ledger_pause__a_call_dialled_during_a_hang_may_be_cut_on_resume),
-    cmocka_unit_test(test_ledger_pause__a_ring_after_the_caller_left_keeps_the_route_point_row),
-    cmocka_unit_test(test_ledger_pause__a_cut_leg_has_no_row_if_the_only_synced_side_died),
-    cmocka_unit_test(test_ledger_pause__a_row_blocked_by_a_full_disk_is_unseen_if_its_side_dies),
-    cmocka_unit_test(test_ledger_pause__a_call_preserved_before_the_pg_saw_it_leaves_no_row),
-    cmocka_unit_test(test_ledger_pause__a_call_during_a_hang_is_unseen_if_a_partition_follows),
-    cmocka_unit_test(test_ledger_pause__a_leg_whose_end_is_delayed_may_be_cut_by_later_faults),
-    cmocka_unit_test(test_ledger_pause__a_call_routed_as_its_node_resumes_needs_no_partial_row),
-    cmocka_unit_test(test_ledger_pause__a_call_abandoned_at_a_hung_node_may_have_a_whole_row),
-    cmocka_unit_test(test_ledger_pause__a_leg_within_a_cti_manager_hang_has_at_most_one_row),
-    cmocka_unit_test(test_ledger_pause__a_route_point_that_moves_explains_one_more_partial_row),
-    cmocka_unit_test(test_ledger_pause__a_resumed_side_that_dies_without_a_grant_writes_no_row),
+    cmocka_unit_test(test_ledger_pause__a_hang_up_sent_to_a_dead_node_leaves_a_truncated_record),
+    cmocka_unit_test(test_ledger_pause__a_call_dialled_during_a_hang_may_be_dropped_on_resume),
+    cmocka_unit_test(test_ledger_pause__a_ring_after_the_caller_left_keeps_the_route_point_record),
+    cmocka_unit_test(test_ledger_pause__a_leg_has_no_record_if_the_only_synced_pg_side_died),
+    cmocka_unit_test(test_ledger_pause__a_record_blocked_by_a_full_disk_may_die_with_its_pg_side),
+    cmocka_unit_test(test_ledger_pause__a_call_preserved_before_the_pg_saw_it_leaves_no_record),
+    cmocka_unit_test(test_ledger_pause__a_call_in_a_hang_needs_no_record_if_a_partition_follows),
+    cmocka_unit_test(test_ledger_pause__later_faults_may_truncate_a_leg_whose_end_is_delayed),
+    cmocka_unit_test(
+        test_ledger_pause__a_call_routed_as_its_node_resumes_needs_no_truncated_record),
+    cmocka_unit_test(test_ledger_pause__a_call_abandoned_at_a_hung_node_may_have_a_complete_record),
+    cmocka_unit_test(test_ledger_pause__a_leg_within_a_cti_manager_hang_has_at_most_one_record),
+    cmocka_unit_test(
+        test_ledger_pause__a_route_point_that_moves_explains_one_more_truncated_record),
+    cmocka_unit_test(test_ledger_pause__a_resumed_side_that_dies_without_a_grant_writes_no_record),
     cmocka_unit_test(test_ledger_pause__a_node_that_resumes_in_time_may_report_the_legs_end),
-    cmocka_unit_test(test_ledger_pause__a_side_that_pauses_and_resumes_leaves_no_partial_row),
-    cmocka_unit_test(test_ledger_pause__a_leg_between_a_pause_and_a_later_crash_is_whole),
+    cmocka_unit_test(test_ledger_pause__a_side_that_pauses_and_resumes_leaves_no_truncated_record),
+    cmocka_unit_test(test_ledger_pause__a_leg_between_a_hang_and_a_crash_has_a_complete_record),
     cmocka_unit_test(test_ledger_pause__a_leg_is_split_if_its_hung_side_is_replaced),
 };
 

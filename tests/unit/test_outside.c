@@ -31,7 +31,7 @@ static void ordered(enum event_kind kind, struct proc_id at_whom, const char *wh
     event_complete(e);
 }
 
-/* pga and icma, with a session between them, since second 1; nothing of pga after second 10. */
+/* icma has a session with pga from second 1. The last event of pga is at second 10. */
 static int set_up(void **state)
 {
     (void)state;
@@ -69,7 +69,7 @@ static void is(size_t nth, enum event_kind kind, const char *what, int64_t at_us
     assert_int_equal(found[nth].at.us, at_us);
 }
 
-static void test_outside__who_dies_and_comes_back_was_killed_when_he_was_lost(void **state)
+static void test_outside__an_unordered_restart_is_a_crash_dated_at_the_link_loss(void **state)
 {
     (void)state;
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
@@ -80,7 +80,7 @@ static void test_outside__who_dies_and_comes_back_was_killed_when_he_was_lost(vo
     is(0, EVENT_FAULT, "crash", 20 * S - 1);
 }
 
-static void test_outside__who_never_comes_back_was_killed_too(void **state)
+static void test_outside__a_process_that_loses_its_links_for_good_has_crashed(void **state)
 {
     (void)state;
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
@@ -90,7 +90,7 @@ static void test_outside__who_never_comes_back_was_killed_too(void **state)
     is(0, EVENT_FAULT, "crash", 20 * S - 1);
 }
 
-static void test_outside__a_machine_that_was_off_is_no_crash(void **state)
+static void test_outside__a_rebooted_or_unreachable_machine_counts_as_a_power_cut(void **state)
 {
     (void)state;
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
@@ -122,21 +122,22 @@ static void back(const char *how, int64_t at_s)
     strcpy(e->text, how);
 }
 
-/* It hangs up for nobody: the others notice one after the other, much later. */
-static void test_outside__a_machine_was_off_since_it_was_heard_last(void **state)
+/* A machine that loses power closes no connections, so its peers time out one by one, much
+ * later. */
+static void test_outside__a_power_cut_is_dated_at_the_last_message_to_any_peer(void **state)
 {
     (void)state;
     lost(GOOD_ICMA, REASON_TIMEOUT, 30, 18);
     lost(GOOD_SUB1, REASON_TIMEOUT, 40, 27);
     lost(GOOD_PGB, REASON_TIMEOUT, 41, 30);
     back(OUTSIDE_BOOT, 60);
-    lost(GOOD_ICMA, REASON_STALE_LINK, 70, 2); /* of the new life */
+    lost(GOOD_ICMA, REASON_STALE_LINK, 70, 2); /* concerns the restarted pga */
     look();
     assert_int_equal(found_n, 1);
     is(0, EVENT_FAULT, "power", 13 * S);
 }
 
-static void test_outside__who_is_back_before_he_is_missed_is_lost_then(void **state)
+static void test_outside__a_restart_before_any_timeout_is_dated_at_the_last_message(void **state)
 {
     (void)state;
     static const char *const ends[][2] = {{OUTSIDE_BOOT, "power"}, {"", "crash"}};
@@ -150,14 +151,14 @@ static void test_outside__who_is_back_before_he_is_missed_is_lost_then(void **st
         look();
         assert_int_equal(found_n, 1);
         is(0, EVENT_FAULT, ends[i][1], 14 * S);
-        assert_int_equal(found[0].wall_us, GOOD_WALL + 4 * S); /* his last word was in second 10 */
+        assert_int_equal(found[0].wall_us, GOOD_WALL + 4 * S); /* pga's last event: second 10 */
     }
 }
 
-static void test_outside__what_the_command_did_is_known(void **state)
+static void test_outside__an_injected_fault_is_not_inferred_a_second_time(void **state)
 {
     (void)state;
-    ordered(EVENT_FAULT, GOOD_PGA, "stop", 12); /* it took its time */
+    ordered(EVENT_FAULT, GOOD_PGA, "stop", 12); /* pga stops 7 s later */
     add(EVENT_PROCESS_STOP, GOOD_PGA, 19);
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
     add(EVENT_PROCESS_START, GOOD_PGA, 30)->incarnation.v = 2;
@@ -168,7 +169,7 @@ static void test_outside__what_the_command_did_is_known(void **state)
     assert_int_equal(found_n, 0);
 }
 
-static void test_outside__an_ordered_fault_excuses_no_later_one(void **state)
+static void test_outside__an_injected_crash_explains_only_one_restart(void **state)
 {
     (void)state;
     ordered(EVENT_FAULT, GOOD_PGA, "crash", 12);
@@ -179,7 +180,7 @@ static void test_outside__an_ordered_fault_excuses_no_later_one(void **state)
     is(0, EVENT_FAULT, "crash", 15 * S);
 }
 
-static void test_outside__who_stood_still_was_stopped(void **state)
+static void test_outside__an_event_loop_that_is_seconds_late_counts_as_a_hang(void **state)
 {
     (void)state;
     add(EVENT_LOOP_LATE, GOOD_PGA, 20)->value = 4 * S;
@@ -190,12 +191,12 @@ static void test_outside__who_stood_still_was_stopped(void **state)
     is(1, EVENT_HEAL, "hang", 20 * S);
 }
 
-static void test_outside__who_is_only_quiet_or_cut_off_lives(void **state)
+static void test_outside__an_idle_or_partitioned_process_has_not_crashed(void **state)
 {
     (void)state;
     add(EVENT_LINK_UP, GOOD_SUB1, 11)->peer = GOOD_PGA;
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
-    add(EVENT_MONITORS, GOOD_SUB1, 40); /* and still has its session */
+    add(EVENT_MONITORS, GOOD_SUB1, 40); /* sub1 still has its session with pga */
     look();
     assert_int_equal(found_n, 0);
     free(found);
@@ -206,8 +207,7 @@ static void test_outside__who_is_only_quiet_or_cut_off_lives(void **state)
     assert_int_equal(found_n, 0);
 }
 
-/* A recorder does so when it has nothing more to look up. */
-static void test_outside__a_power_cut_is_dated_at_the_last_sign_of_life(void **state)
+static void test_outside__an_injected_power_cut_is_moved_to_the_last_event_or_message(void **state)
 {
     (void)state;
     const struct event *cut = &events[n];
@@ -227,7 +227,8 @@ static void test_outside__a_power_cut_is_dated_at_the_last_sign_of_life(void **s
     assert_int_equal(cut->at.us, 13 * S);
 }
 
-static void test_outside__who_hangs_up_lives(void **state)
+/* STALE_LINK is an orderly close: the peer is alive. */
+static void test_outside__a_process_that_closes_a_link_in_order_has_not_crashed(void **state)
 {
     (void)state;
     struct event *e = add(EVENT_LINK_DOWN, GOOD_ICMA, 20);
@@ -238,7 +239,7 @@ static void test_outside__who_hangs_up_lives(void **state)
     assert_int_equal(found_n, 0);
 }
 
-static void test_outside__a_cluster_that_is_taken_down_is_not_broken(void **state)
+static void test_outside__an_orderly_shutdown_of_the_cluster_is_no_fault(void **state)
 {
     (void)state;
     add(EVENT_PROCESS_STOP, GOOD_PGA, 20);
@@ -251,18 +252,18 @@ static void test_outside__a_cluster_that_is_taken_down_is_not_broken(void **stat
 #define OUTSIDE_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
-    OUTSIDE_TEST(test_outside__who_dies_and_comes_back_was_killed_when_he_was_lost),
-    OUTSIDE_TEST(test_outside__who_never_comes_back_was_killed_too),
-    OUTSIDE_TEST(test_outside__a_machine_that_was_off_is_no_crash),
-    OUTSIDE_TEST(test_outside__a_machine_was_off_since_it_was_heard_last),
-    OUTSIDE_TEST(test_outside__who_is_back_before_he_is_missed_is_lost_then),
-    OUTSIDE_TEST(test_outside__what_the_command_did_is_known),
-    OUTSIDE_TEST(test_outside__an_ordered_fault_excuses_no_later_one),
-    OUTSIDE_TEST(test_outside__who_stood_still_was_stopped),
-    OUTSIDE_TEST(test_outside__who_is_only_quiet_or_cut_off_lives),
-    OUTSIDE_TEST(test_outside__a_power_cut_is_dated_at_the_last_sign_of_life),
-    OUTSIDE_TEST(test_outside__who_hangs_up_lives),
-    OUTSIDE_TEST(test_outside__a_cluster_that_is_taken_down_is_not_broken),
+    OUTSIDE_TEST(test_outside__an_unordered_restart_is_a_crash_dated_at_the_link_loss),
+    OUTSIDE_TEST(test_outside__a_process_that_loses_its_links_for_good_has_crashed),
+    OUTSIDE_TEST(test_outside__a_rebooted_or_unreachable_machine_counts_as_a_power_cut),
+    OUTSIDE_TEST(test_outside__a_power_cut_is_dated_at_the_last_message_to_any_peer),
+    OUTSIDE_TEST(test_outside__a_restart_before_any_timeout_is_dated_at_the_last_message),
+    OUTSIDE_TEST(test_outside__an_injected_fault_is_not_inferred_a_second_time),
+    OUTSIDE_TEST(test_outside__an_injected_crash_explains_only_one_restart),
+    OUTSIDE_TEST(test_outside__an_event_loop_that_is_seconds_late_counts_as_a_hang),
+    OUTSIDE_TEST(test_outside__an_idle_or_partitioned_process_has_not_crashed),
+    OUTSIDE_TEST(test_outside__an_injected_power_cut_is_moved_to_the_last_event_or_message),
+    OUTSIDE_TEST(test_outside__a_process_that_closes_a_link_in_order_has_not_crashed),
+    OUTSIDE_TEST(test_outside__an_orderly_shutdown_of_the_cluster_is_no_fault),
 };
 
 UNIT_MAIN(tests);

@@ -14,14 +14,14 @@ static void late(struct proc_id proc, int64_t at_us, int64_t late_us, int64_t st
     e->value2 = still_us;
 }
 
-static void test_standstill__times_of_several_processes_are_one(void **state)
+static void test_standstill__overlapping_stalls_of_several_processes_count_once(void **state)
 {
     (void)state;
     good_run_make();
     late(GOOD_FLEET, 10000 * GOOD_MS, 700 * GOOD_MS, 700 * GOOD_MS);
     late(GOOD_PGA, 10100 * GOOD_MS, 700 * GOOD_MS, 700 * GOOD_MS);
     late(GOOD_ICMA, 12000 * GOOD_MS, 200 * GOOD_MS, 100 * GOOD_MS);
-    late(GOOD_PGB, 13000 * GOOD_MS, 200 * GOOD_MS, 0); /* it worked */
+    late(GOOD_PGB, 13000 * GOOD_MS, 200 * GOOD_MS, 0); /* late from work, not stalled */
     good_run_finish();
     assert_int_equal(standstill_us(&good, 0, GOOD_END), 900 * GOOD_MS);
     assert_int_equal(standstill_us(&good, 10000 * GOOD_MS, 11950 * GOOD_MS), 150 * GOOD_MS);
@@ -31,8 +31,9 @@ static void test_standstill__times_of_several_processes_are_one(void **state)
     history_free(&good);
 }
 
-/* Whoever was stopped by a fault is late when he goes on: that is the fault. */
-static void test_standstill__a_fault_is_none(void **state)
+/* A process that an injected hang stopped logs LOOP_LATE when it resumes. That is no standstill of
+ * the machine. */
+static void test_standstill__an_injected_hang_is_not_a_machine_stall(void **state)
 {
     (void)state;
     good_run_make();
@@ -44,7 +45,8 @@ static void test_standstill__a_fault_is_none(void **state)
     history_free(&good);
 }
 
-/* A phone that registered elsewhere only nine seconds after its CallManager had died. */
+/* Make a run in which one phone registers at its backup only nine seconds after its CallManager
+ * died. */
 static void slow_phone(void)
 {
     good_run_make();
@@ -56,7 +58,7 @@ static void slow_phone(void)
     }
 }
 
-static void test_standstill__it_is_in_no_limit_of_a_judge(void **state)
+static void test_standstill__a_machine_stall_does_not_count_against_a_time_limit(void **state)
 {
     (void)state;
     slow_phone();
@@ -70,7 +72,7 @@ static void test_standstill__it_is_in_no_limit_of_a_judge(void **state)
     history_free(&good);
 }
 
-static void test_standstill__it_excuses_no_more_than_it_took(void **state)
+static void test_standstill__a_short_stall_does_not_excuse_a_longer_delay(void **state)
 {
     (void)state;
     slow_phone();
@@ -87,7 +89,7 @@ static struct history_leg *with_gap(int64_t gap_us)
     return &good_legs[GOOD_LEG_DONE];
 }
 
-static void test_standstill__a_gap_of_the_media_may_be_the_machine_s(void **state)
+static void test_standstill__a_machine_stall_is_subtracted_from_a_media_gap(void **state)
 {
     (void)state;
     for (unsigned still = 0; still <= 1; still++) {
@@ -103,8 +105,8 @@ static void test_standstill__a_gap_of_the_media_may_be_the_machine_s(void **stat
     }
 }
 
-/* Which talks lost datagrams that the kernel dropped nobody knows. */
-static void test_standstill__dropped_media_blame_no_call(void **state)
+/* The kernel reports how many datagrams it dropped, but not of which calls. */
+static void test_standstill__datagrams_dropped_by_the_kernel_make_a_gap_inconclusive(void **state)
 {
     (void)state;
     static const int64_t gaps[] = {759 * GOOD_MS, 60 * GOOD_MS};
@@ -120,9 +122,9 @@ static void test_standstill__dropped_media_blame_no_call(void **state)
     }
 }
 
-/* The registry got another leader when the machine went on: that is no slow recovery from the fault
- * long before. */
-static void test_standstill__what_it_shook_is_not_the_last_fault_s(void **state)
+/* A standstill may cause a Raft election. That must not count as a slow recovery from a much
+ * earlier fault. */
+static void test_standstill__recovery_time_counts_from_a_stall_after_the_fault(void **state)
 {
     (void)state;
     for (unsigned still = 0; still <= 1; still++) {
@@ -137,13 +139,13 @@ static void test_standstill__what_it_shook_is_not_the_last_fault_s(void **state)
 }
 
 static const struct CMUnitTest tests[] = {
-    cmocka_unit_test(test_standstill__what_it_shook_is_not_the_last_fault_s),
-    cmocka_unit_test(test_standstill__times_of_several_processes_are_one),
-    cmocka_unit_test(test_standstill__a_fault_is_none),
-    cmocka_unit_test(test_standstill__it_is_in_no_limit_of_a_judge),
-    cmocka_unit_test(test_standstill__it_excuses_no_more_than_it_took),
-    cmocka_unit_test(test_standstill__a_gap_of_the_media_may_be_the_machine_s),
-    cmocka_unit_test(test_standstill__dropped_media_blame_no_call),
+    cmocka_unit_test(test_standstill__recovery_time_counts_from_a_stall_after_the_fault),
+    cmocka_unit_test(test_standstill__overlapping_stalls_of_several_processes_count_once),
+    cmocka_unit_test(test_standstill__an_injected_hang_is_not_a_machine_stall),
+    cmocka_unit_test(test_standstill__a_machine_stall_does_not_count_against_a_time_limit),
+    cmocka_unit_test(test_standstill__a_short_stall_does_not_excuse_a_longer_delay),
+    cmocka_unit_test(test_standstill__a_machine_stall_is_subtracted_from_a_media_gap),
+    cmocka_unit_test(test_standstill__datagrams_dropped_by_the_kernel_make_a_gap_inconclusive),
 };
 
 UNIT_MAIN(tests);

@@ -480,7 +480,9 @@ void device_preserved(struct callmanager *cm, struct proc_id peer,
 
     d->preserved = m->epoch;
     d->preserved_call = m->call;
-    /* If the registry still shows the lost owner, IN_CALL is proposed at a later change. */
+    /* Propose IN_CALL if the registry shows the device as unregistered. If it still lists the
+     * failed node as the owner, d->preserved stays set, and the device's next registry change
+     * proposes IN_CALL. */
     device_registry_changed(cm, m->device);
 }
 
