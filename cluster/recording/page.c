@@ -48,15 +48,20 @@ void page_text(FILE *f, const char *text)
     }
 }
 
-void page_fragment(FILE *f, const char *name)
+void page_fragment_of(FILE *f, const char *html, const char *name,
+                      const char *const values_or_null[])
 {
     char marker[64];
     snprintf(marker, sizeof marker, "<!-- %s -->\n", name);
-    const char *found = strstr(page_fragments_html, marker);
+    const char *found = strstr(html, marker);
     ASSERT(found != NULL);
 
     for (const char *c = found + strlen(marker); *c != '\0'; c++) {
-        if (*c != '\n') {
+        if (*c == '$') {
+            c++;
+            ASSERT(values_or_null != NULL && *c >= '1' && *c <= '9');
+            page_text(f, values_or_null[*c - '1']);
+        } else if (*c != '\n') {
             fputc(*c, f);
         } else if (c[1] == '\n' || c[1] == '\0') {
             return;
@@ -64,6 +69,11 @@ void page_fragment(FILE *f, const char *name)
             fputc(' ', f);
         }
     }
+}
+
+void page_fragment(FILE *f, const char *name)
+{
+    page_fragment_of(f, page_fragments_html, name, NULL);
 }
 
 void page_say(FILE *f, const char *format, ...)

@@ -9,7 +9,12 @@
 
 /* Text with & < > " ' escaped; control characters below 0x20 are left out. */
 void page_text(FILE *f, const char *text);
-/* Write the fragment of page_fragments.html that has this name; it must exist. */
+/* Write a fragment of an embedded HTML file: the lines from `<!-- name -->`, which must exist, to
+ * the next blank line. Each $1 to $9 is replaced by that value, escaped. A line break between two
+ * tags is dropped, and any other becomes a space. */
+void page_fragment_of(FILE *f, const char *html, const char *name,
+                      const char *const values_or_null[]);
+/* Write a fragment of page_fragments.html. */
 void page_fragment(FILE *f, const char *name);
 /* Like printf, with the result escaped as by page_text. */
 __attribute__((format(printf, 2, 3))) void page_say(FILE *f, const char *format, ...);

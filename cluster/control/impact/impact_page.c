@@ -19,22 +19,9 @@ extern const char impact_summary_css[]; /* the four effects, the header, the fin
 extern const char impact_cards_css[];   /* the cards and their two pictures */
 extern const char impact_media_css[];   /* narrow screens and A4 paper */
 
-/* Writes a part of impact_prose.html. Each $1 to $9 in it is replaced by that value, escaped. */
 static void write_prose(FILE *f, const char *name, const char *const values_or_null[])
 {
-    const struct phrase marker = phrase_of("<!-- %s -->\n", name);
-    const char *c = strstr(impact_prose_html, marker.text);
-    ASSERT(c != NULL);
-
-    for (c += strlen(marker.text); *c != '\0' && strncmp(c, "\n<!--", 5) != 0; c++) {
-        if (*c == '$') {
-            c++;
-            ASSERT(values_or_null != NULL && *c >= '1' && *c <= '9');
-            page_text(f, values_or_null[*c - '1']);
-        } else {
-            fputc(*c, f);
-        }
-    }
+    page_fragment_of(f, impact_prose_html, name, values_or_null);
 }
 
 static void element(FILE *f, const char *before, const char *text, const char *after)
@@ -304,7 +291,7 @@ static void write_pairs(FILE *f, const struct study *s)
         }
         fputs("</p><div class=scroll><table class='pairs many'>", f);
     } else {
-        fputs("A time is the longest interruption.</p><div class=scroll><table class='pairs'>", f);
+        fputs(" A time is the longest interruption.</p><div class=scroll><table class='pairs'>", f);
     }
 
     /* A triangle: the first server has no row, and the last has no column. */
