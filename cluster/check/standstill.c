@@ -158,7 +158,7 @@ struct history *standstill_cut(const struct history *h)
     cut->legs = legs;
     cut->rows = rows;
     cut->rehearsed_us = moved(h, h->rehearsed_us);
-    history_prepare(cut);
+    memory_need(history_prepare(cut) == ERR_OK);
     return cut;
 }
 

@@ -1,6 +1,4 @@
 #include "cluster/check/stored.h"
-
-#include "node/base/minmax.h"
 #include "tests/unit/good_icm.h"
 #include "tests/unit/unit.h"
 
