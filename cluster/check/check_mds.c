@@ -24,9 +24,7 @@ struct tally {
     int64_t at_us;
 };
 
-/* The number of PG sides with a path, or of their pairs under the policy `pg_counts_once`. If
- * `paths` is NULL, all count. */
-static uint32_t devices(const struct topology *t, const bool *paths)
+uint32_t check_mds_devices(const struct topology *t, const bool *paths)
 {
     uint32_t pairs[PROCS_MAX];
     uint32_t n = 0;
@@ -49,8 +47,8 @@ static uint32_t devices(const struct topology *t, const bool *paths)
 
 static bool has_majority(const struct topology *t, struct proc_id side, const struct life *life)
 {
-    const uint32_t reached = devices(t, life->paths);
-    const uint32_t missed = devices(t, NULL) - reached;
+    const uint32_t reached = check_mds_devices(t, life->paths);
+    const uint32_t missed = check_mds_devices(t, NULL) - reached;
     if (topology_proc_of(t, side)->side == SIDE_B) {
         return reached > missed;
     }
@@ -86,7 +84,7 @@ static void blame(const struct history *h, struct life *life, struct tally *tall
 {
     if (tally->bad == 0) {
         tally->side = life->lacks_since->proc;
-        tally->reached = devices(h->topology, life->paths);
+        tally->reached = check_mds_devices(h->topology, life->paths);
         tally->at_us = life->lacks_since->at.us;
     }
     tally->bad++;
@@ -159,7 +157,7 @@ void check_mds_1(const struct history *h, struct check_result *ret)
                   "s, with paths from %u of %u PG %s",
                   (unsigned long long)tally.bad, topology_name(t, tally.side),
                   (long long)((tally.at_us - h->begin_us) / 1000000), tally.reached,
-                  devices(t, NULL), t->policies.pg_counts_once ? "pairs" : "sides");
+                  check_mds_devices(t, NULL), t->policies.pg_counts_once ? "pairs" : "sides");
     } else {
         check_say(ret, check_verdict(tally.changes, 0),
                   "%llu changes of state; %llu times a side served alone, never without the "

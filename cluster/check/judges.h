@@ -50,6 +50,9 @@ check_judge check_pg_2;
 
 /* A controller side serves alone only while its own paths give it the device majority. */
 check_judge check_mds_1;
+/* The number of PG sides with a path, or of their pairs under the policy `pg_counts_once`. `paths`
+ * is indexed by process id; if it is NULL, all sides count. */
+uint32_t check_mds_devices(const struct topology *t, const bool *paths);
 
 /* The ledger (ledger.h) has no lost, duplicate or unexplained record. */
 check_judge check_tcd_1;

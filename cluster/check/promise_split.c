@@ -1,4 +1,5 @@
 #include "cluster/check/incident.h"
+#include "cluster/check/judges.h"
 #include "cluster/check/ledger.h"
 #include "cluster/check/promise.h"
 #include "cluster/check/promise_icm.h"
@@ -47,20 +48,19 @@ static bool reaches(const struct history *h, uint16_t pg, struct proc_id side, i
     return up;
 }
 
-/* Side A serves alone if it has a path from at least half of the PG sides; otherwise side B
- * does. */
+/* Side A serves alone if it has a path from at least half of the PG sides (of the pairs, under
+ * the policy `pg_counts_once`); otherwise side B does. */
 static void decide(const struct history *h, struct split *s)
 {
     struct proc_id a = icm_side(h, SIDE_A);
     struct proc_id b = icm_side(h, SIDE_B);
-    uint32_t all = 0;
-    uint32_t reach = 0;
+    bool paths[PROCS_MAX + 1] = {false};
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
-        bool pg = h->topology->procs[v - 1].kind == PROC_PG;
-        all += pg;
-        reach += pg && reaches(h, v, a, s->from);
+        paths[v] = h->topology->procs[v - 1].kind == PROC_PG && reaches(h, v, a, s->from);
     }
 
+    uint32_t all = check_mds_devices(h->topology, NULL);
+    uint32_t reach = check_mds_devices(h->topology, paths);
     s->alone = 2 * reach >= all ? a : b;
     s->leaves = 2 * reach >= all ? b : a;
 }

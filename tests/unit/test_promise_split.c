@@ -160,6 +160,26 @@ static void test_promise_split__more_than_8_cuts_are_inconclusive(void **state)
     history_free(&good);
 }
 
+/* In the second cut only pga reaches icma: one of four PG sides, but one of two pairs. */
+static void test_promise_split__with_pg_counts_once_the_majority_is_of_pairs(void **state)
+{
+    (void)state;
+    for (unsigned once = 0; once <= 1; once++) {
+        make();
+        good_topology.policies.pg_counts_once = once == 1;
+        good_topology.procs[good_topology.procs_n++] =
+            (struct topology_proc){.name = "pg2a", .kind = PROC_PG, .side = SIDE_A, .pair = 5001};
+        good_topology.procs[good_topology.procs_n++] =
+            (struct topology_proc){.name = "pg2b", .kind = PROC_PG, .side = SIDE_B, .pair = 5001};
+        good_run_find(EVENT_LINK_UP, GOOD_PGB, FIRST_END)->kind = EVENT_LINK_DOWN;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("S15-ALONE")->verdict,
+                         once == 1 ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_split__more_than_8_cuts_are_inconclusive),
     cmocka_unit_test(test_promise_split__a_good_run_passes),
@@ -172,6 +192,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_split__a_record_that_is_lost_is_caught),
     cmocka_unit_test(test_promise_split__a_side_that_does_not_rejoin_the_pair_is_caught),
     cmocka_unit_test(test_promise_split__a_logger_that_does_not_recover_rows_is_caught),
+    cmocka_unit_test(test_promise_split__with_pg_counts_once_the_majority_is_of_pairs),
 };
 
 UNIT_MAIN(tests);
