@@ -167,17 +167,33 @@ void promise_control_back(const struct history *h, struct check_result *ret)
     }
 }
 
+/* Whether the pair of gap `g` routed a call between that gap and the pair's next one. */
+static bool routed_after(const struct history *h, const struct gap *gaps, uint32_t n, uint32_t g)
+{
+    struct promise_period after = promise_period_since(active_after(h, &gaps[g]));
+    for (uint32_t next = g + 1; next < n; next++) {
+        if (gaps[next].pair == gaps[g].pair) {
+            after.until = gaps[next].from;
+            break;
+        }
+    }
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (promise_period_has(after, e) && is_routed_by(h, e, gaps[g].pair)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void promise_control_routed(const struct history *h, struct check_result *ret)
 {
     struct gap gaps[GAPS_MAX];
     uint32_t n = find_gaps(h, ret, gaps);
     uint32_t routed = 0;
     for (uint32_t g = 0; g < n; g++) {
-        struct promise_period after = promise_period_since(active_after(h, &gaps[g]));
-        if (g + 1 < n) {
-            after.until = gaps[g + 1].from;
-        }
-        routed += promise_period_routed(h, after) > 0;
+        routed += routed_after(h, gaps, n, g);
     }
 
     if (n > 0) {

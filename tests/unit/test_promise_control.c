@@ -123,6 +123,16 @@ static void test_promise_control__more_than_16_gaps_are_inconclusive(void **stat
     history_free(&good);
 }
 
+static void test_promise_control__a_call_routed_by_another_pg_pair_does_not_count(void **state)
+{
+    (void)state;
+    make();
+    good_topology.agents[good_topology.agents_n++] =
+        (struct topology_agents){.first = 5011, .count = 1, .phone = 1011, .pair = 5001};
+    good_run_find(EVENT_ROUTED, GOOD_ICMA, SECOND_END)->value = 5011;
+    good_run_caught("S5-ROUTED");
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_control__more_than_16_gaps_are_inconclusive),
     cmocka_unit_test(test_promise_control__a_good_run_passes),
@@ -131,6 +141,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_control__a_late_activation_after_the_gap_is_caught),
     cmocka_unit_test(test_promise_control__a_pass_needs_the_return_of_a_pg_and_of_a_cti_manager),
     cmocka_unit_test(test_promise_control__no_routed_call_after_a_gap_is_caught),
+    cmocka_unit_test(test_promise_control__a_call_routed_by_another_pg_pair_does_not_count),
 };
 
 UNIT_MAIN(tests);
