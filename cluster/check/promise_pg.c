@@ -213,6 +213,18 @@ void promise_pg_stands_by(const struct history *h, struct check_result *ret)
         (unsigned long long)seen.activations);
 }
 
+/* The first process of the PG pair that `side` belongs to; none if it is no PG side. */
+static struct proc_id first_side(const struct topology *t, struct proc_id side)
+{
+    const struct topology_proc *own = topology_proc_of(t, side);
+    for (uint16_t v = 1; own != NULL && v <= t->procs_n; v++) {
+        if (t->procs[v - 1].kind == PROC_PG && t->procs[v - 1].pair == own->pair) {
+            return (struct proc_id){v};
+        }
+    }
+    return (struct proc_id){0};
+}
+
 void promise_pg_stays(const struct history *h, struct check_result *ret)
 {
     int64_t back = incident_returned(h, ret);
@@ -220,12 +232,15 @@ void promise_pg_stays(const struct history *h, struct check_result *ret)
         return;
     }
 
-    struct proc_id active = {0};
+    struct proc_id active_of[PROCS_MAX + 1] = {{0}}; /* by the first side of each pair */
+    struct proc_id active = {0};                     /* the side that became active last */
     uint64_t changes = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_PG_ACTIVE) {
-            changes += e->at.us >= back && !proc_id_eq(e->proc, active);
+            struct proc_id *of_pair = &active_of[first_side(h->topology, e->proc).v];
+            changes += e->at.us >= back && !proc_id_eq(e->proc, *of_pair);
+            *of_pair = e->proc;
             active = e->proc;
         }
     }

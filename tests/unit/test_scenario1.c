@@ -353,6 +353,26 @@ static void test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still
     }
 }
 
+/* pgb becomes active again under a new epoch, which is no change of side. */
+static void test_scenario1__the_active_side_of_each_pg_pair_is_tracked_separately(void **state)
+{
+    (void)state;
+    good_run_make();
+    good_topology.procs[good_topology.procs_n++] =
+        (struct topology_proc){.name = "pg2a",
+                               .kind = PROC_PG,
+                               .side = SIDE_A,
+                               .pair = 5001,
+                               .ctimanager_node = GOOD_SUB2};
+    const struct proc_id pg2a = {(uint16_t)good_topology.procs_n};
+    good_run_event(EVENT_PG_ACTIVE, pg2a, GOOD_RETURN - 1000 * GOOD_MS)->value = 1;
+    good_run_event(EVENT_PG_ACTIVE, GOOD_PGB, 60000 * GOOD_MS)->value = 3;
+
+    good_run_finish();
+    assert_int_equal(good_run_judged("S1-PG-STAYS")->verdict, VERDICT_PASS);
+    history_free(&good);
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still_trusted),
     cmocka_unit_test(test_scenario1__faults_from_before_the_scenario_began_are_ignored),
@@ -388,6 +408,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_scenario1__a_lost_acknowledgement_is_caught),
     cmocka_unit_test(test_scenario1__a_lost_record_is_caught),
     cmocka_unit_test(test_scenario1__silence_after_the_other_party_hung_up_is_no_media_gap),
+    cmocka_unit_test(test_scenario1__the_active_side_of_each_pg_pair_is_tracked_separately),
 };
 
 UNIT_MAIN(tests);
