@@ -99,19 +99,24 @@ void promise_rolling_control(const struct history *h, struct check_result *ret)
     int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
     uint64_t closed = 0;
     uint64_t late = 0;
+    bool any_open = false;
     for (uint32_t i = 0; i < h->windows_n; i++) {
         const struct history_window *w = &h->windows[i];
         if (w->injected && w->from >= fault->from) {
-            int64_t took = w->until == HISTORY_FOREVER ? bound + 1 : w->until - w->from;
+            bool open = w->until == HISTORY_FOREVER;
+            int64_t took = (open ? h->end_us : w->until) - w->from;
+            bool in_time = !open && took <= bound;
+
             longest = max(longest, took);
-            closed += took <= bound;
-            late += took > bound;
+            closed += in_time;
+            late += !in_time;
+            any_open = any_open || open;
         }
     }
 
     check_say(ret, check_verdict(closed, late),
               "%llu times without an active side, the longest %lld ms; %llu times longer than the "
-              "bound",
+              "bound%s",
               (unsigned long long)(closed + late), (long long)(longest / MS),
-              (unsigned long long)late);
+              (unsigned long long)late, any_open ? "; no side was active at the end" : "");
 }

@@ -1,6 +1,8 @@
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"
 
+#include <string.h>
+
 #define EVERY (6000 * GOOD_MS) /* from one restart to the next */
 #define AWAY  (1000 * GOOD_MS)
 
@@ -78,12 +80,27 @@ static void test_promise_rolling__a_pair_that_stays_passive_is_caught(void **sta
     good_run_caught("S12-CONTROL");
 }
 
+static void test_promise_rolling__a_gap_that_never_ends_is_measured_to_the_end(void **state)
+{
+    (void)state;
+    make();
+    good_run_find(EVENT_PG_ACTIVE, GOOD_PGA, goes_at(4))->kind = EVENT_LINK_UP;
+
+    good_run_finish();
+    const struct check_result *r = good_run_judged("S12-CONTROL");
+    assert_int_equal(r->verdict, VERDICT_FAIL);
+    assert_non_null(strstr(r->observed, "the longest 26000 ms"));
+    assert_non_null(strstr(r->observed, "no side was active at the end"));
+    history_free(&good);
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_promise_rolling__a_good_run_passes),
     cmocka_unit_test(test_promise_rolling__a_process_that_is_not_restarted_is_caught),
     cmocka_unit_test(test_promise_rolling__overlapping_restarts_are_caught),
     cmocka_unit_test(test_promise_rolling__a_restart_without_calls_after_it_is_caught),
     cmocka_unit_test(test_promise_rolling__a_pair_that_stays_passive_is_caught),
+    cmocka_unit_test(test_promise_rolling__a_gap_that_never_ends_is_measured_to_the_end),
 };
 
 UNIT_MAIN(tests);
