@@ -407,6 +407,12 @@ static enum err read_new_lines(struct runfile *r, int fd, const char *path, bool
         }
 
         size_t used = take_lines(r, is_event, chunk, (size_t)n, lines, &good);
+        if (used == 0 && n == CHUNK_BYTES) {
+            /* No valid line is this long. Skip all but one byte, so that the rest of the line is
+             * never empty and is counted like a torn line. */
+            used = CHUNK_BYTES - 1;
+        }
+
         offset += (int64_t)used;
         if (used == 0) {
             break; /* the last line is not complete yet */

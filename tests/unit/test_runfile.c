@@ -386,6 +386,29 @@ static void test_runfile__a_read_only_open_of_a_bad_file_returns_the_matching_er
     tear_down();
 }
 
+static void test_runfile__a_line_of_a_mebibyte_or_more_is_counted_and_skipped(void **state)
+{
+    (void)state;
+    static const size_t lengths[] = {1u << 20, 3u << 20};
+    static char line[(3u << 20) + 1];
+    set_up();
+    good_files_write(dir, 0, GOOD_FAULT);
+    assert_true(follow() > 0);
+
+    for (size_t i = 0; i < 2; i++) {
+        memset(line, 'x', lengths[i]);
+        append("pub/events.jsonl", line);
+        append("pub/events.jsonl",
+               "\n{\"at\":\"2026-01-01T00:00:00.000001Z\",\"at_us\":5,\"process\":\"pub\","
+               "\"incarnation\":2,\"seq\":1,\"kind\":\"process_start\"}\n");
+
+        assert_int_equal(follow(), 2);
+        assert_int_equal(runfile_strange(run), i + 1);
+    }
+
+    tear_down();
+}
+
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_runfile__the_topology_is_kept_with_the_run),
     cmocka_unit_test(test_runfile__a_read_only_open_changes_and_creates_no_file),
@@ -402,6 +425,7 @@ static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_runfile__times_of_another_machine_are_converted_to_the_fleet_clock),
     cmocka_unit_test(test_runfile__a_meta_value_is_stored_and_read_back),
     cmocka_unit_test(test_runfile__a_file_that_is_no_database_is_refused),
+    cmocka_unit_test(test_runfile__a_line_of_a_mebibyte_or_more_is_counted_and_skipped),
 };
 
 UNIT_MAIN(tests);
