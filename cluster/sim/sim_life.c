@@ -64,7 +64,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
     }
 
     l->node = map_zeroed(sizeof *l->node);
-    err = node_init(l->node, &config);
+    enum err err = node_init(l->node, &config);
     ASSERT(err == ERR_OK);
     l->process = node_entries(l->node);
 }
