@@ -39,8 +39,7 @@ static void *grown(void *items, size_t n, size_t size)
         return items;
     }
 
-    void *more = memory_more(items, max(2 * n, (size_t)1), size);
-    return more;
+    return memory_more(items, max(2 * n, (size_t)1), size);
 }
 
 const struct effect *effects_numbered(const struct effects *all, uint64_t number)

@@ -27,19 +27,6 @@ void replay_legs_clear(struct replay_legs *l)
     l->media = (struct replay_leg){0};
 }
 
-static void grow(void **rows, size_t *cap, size_t n, size_t size)
-{
-    if (n < *cap) {
-        return;
-    }
-
-    size_t more = *cap == 0 ? 64 : *cap * 2;
-    void *grown = memory_more(*rows, more, size);
-
-    *rows = grown;
-    *cap = more;
-}
-
 static struct replay_leg *find(struct replay_legs *l, struct device_id device, struct call_id call)
 {
     for (size_t i = 0; i < l->legs_n; i++) {
@@ -96,7 +83,7 @@ static void refresh_callers(struct replay_legs *l, struct call_id call)
 static void begin(struct replay_legs *l, const struct event *e, enum leg state)
 {
     struct device_info info;
-    grow((void **)&l->legs, &l->legs_cap, l->legs_n, sizeof l->legs[0]);
+    l->legs = memory_grow(l->legs, l->legs_n, &l->legs_cap, sizeof l->legs[0]);
     if (!topology_device(l->history->topology, e->device, &info)) {
         return;
     }
@@ -183,7 +170,7 @@ static void route(struct replay_legs *l, const struct event *e)
     struct replay_route *r = route_of(l, e->call);
 
     if (r == NULL) {
-        grow((void **)&l->routes, &l->routes_cap, l->routes_n, sizeof l->routes[0]);
+        l->routes = memory_grow(l->routes, l->routes_n, &l->routes_cap, sizeof l->routes[0]);
         r = &l->routes[l->routes_n++];
     }
 
