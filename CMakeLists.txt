@@ -34,6 +34,7 @@ add_subdirectory(node/role/agent)
 # Floor 4: which roles make one process.
 add_subdirectory(node/process)
 # Floor 5: the worlds, the judges, breaking and recording.
+add_subdirectory(node/config)
 add_subdirectory(node/runtime)
 add_subdirectory(cluster/fault)
 add_subdirectory(cluster/check)

@@ -53,7 +53,7 @@ rehome_library(check FLOOR 4
 set(unit ${PROJECT_SOURCE_DIR}/tests/unit)
 function(judge_test name)
     list(TRANSFORM ARGN PREPEND ${unit}/)
-    rehome_test(${name} USES check fault runtime_topology PACKAGES cyaml yaml
+    rehome_test(${name} USES check fault config PACKAGES cyaml yaml
         SOURCES ${unit}/good_run.c ${unit}/good_judged.c ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_file.c
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_entries.c
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_needs.c ${ARGN})

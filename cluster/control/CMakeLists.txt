@@ -32,7 +32,7 @@ room(command aftermath.c command_bench.c command_chaos.c command_check.c command
 
 rehome_program(rehome
     SOURCES ${terminal} ${place} ${site} ${cluster} ${look} ${scenario} ${chaos} ${bench} ${impact} ${command}
-    USES base proto runtime runtime_topology check figures recording live sim fault
+    USES base proto runtime config check figures recording live sim fault
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
 
 # The command once more, with probe calls in every simulation (tests/truth). Only its test builds it.
@@ -46,14 +46,14 @@ foreach(function new run reach break mend history)
 endforeach()
 
 rehome_test(loopback USES base proto SOURCES place/loopback.c)
-rehome_test(explain USES fault recording runtime runtime_topology PACKAGES sqlite3 cyaml yaml
+rehome_test(explain USES fault recording runtime config PACKAGES sqlite3 cyaml yaml
     SOURCES command/explain.c terminal/columns.c scenario/promised.c place/delivered.c scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c
     scenario/scenario_site.c)
 rehome_test(run_time USES recording SOURCES look/run_time.c)
-rehome_test(manual USES check fault runtime_topology PACKAGES cyaml yaml
+rehome_test(manual USES check fault config PACKAGES cyaml yaml
     SOURCES scenario/scenario_needs.c ${PROJECT_SOURCE_DIR}/tests/unit/manual.c)
-rehome_test(topology_new USES runtime_topology SOURCES site/topology_new.c site/topology_text.c)
-rehome_test(topology_text USES sim runtime_topology SOURCES site/topology_text.c)
+rehome_test(topology_new USES config SOURCES site/topology_new.c site/topology_text.c)
+rehome_test(topology_text USES sim config SOURCES site/topology_text.c)
 rehome_test(event_text USES base SOURCES look/event_text.c terminal/wrap.c terminal/tick.c)
 rehome_test(wrap USES base SOURCES terminal/wrap.c)
 rehome_test(frame SOURCES terminal/frame.c)
@@ -65,7 +65,7 @@ rehome_test(cut_parts USES base SOURCES ${outcome} cluster/cut_parts.c cluster/t
 rehome_test(ssh_path SOURCES place/ssh_path.c)
 rehome_test(story USES base SOURCES look/story.c look/story_words.c)
 rehome_test(target USES base SOURCES ${outcome} cluster/target.c terminal/tick.c)
-set(on_place USES base proto runtime runtime_topology recording live fault PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${place})
+set(on_place USES base proto runtime config recording live fault PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${place})
 rehome_test(proc ${on_place})
 rehome_test(clocks ${on_place})
 rehome_test(backend_ssh ${on_place})

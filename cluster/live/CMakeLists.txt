@@ -6,7 +6,7 @@ rehome_embed(icon_source api_icon icon.svg)
 rehome_library(live FLOOR 6
     SOURCES api.c dashboard.c timeline.c frame_json.c access.c http.c jobs.c live.c metrics.c news.c raft_words.c settings.c run_list.c playback.c
         ${script_source} ${page_source} ${icon_source}
-    USES base check database figures recording runtime runtime_topology
+    USES base check database figures recording runtime config
     PACKAGES jansson microhttpd sqlite3 uv)
 
 rehome_test(dashboard USES live)

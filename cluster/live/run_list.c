@@ -6,7 +6,7 @@
 #include "cluster/recording/recording.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 
 #include <dirent.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* topology: the contents of a cluster's topology file, as one plain value that every process holds.
  *
- * Filled by node/runtime/topology_file (libyaml, libcyaml); constant afterwards. Device numbers run
+ * Filled by node/config/topology_file (libyaml, libcyaml); constant afterwards. Device numbers run
  * from 1: first the phones, range after range, then the gateways, then the route points (one for
  * each dialled number). */
 #ifndef NODE_BASE_TOPOLOGY_H

@@ -1,21 +1,21 @@
 rehome_program(rehome-fleet DESTINATION ${REHOME_DAEMON_DIR}
     SOURCES fleet.c main_common.c
-    USES base proto runtime runtime_topology call_log fleet
+    USES base proto runtime config call_log fleet
     PACKAGES uv)
 
 rehome_program(rehome-node DESTINATION ${REHOME_DAEMON_DIR}
     SOURCES node.c main_common.c without_aio.c
-    USES base proto runtime runtime_raft runtime_topology node
+    USES base proto runtime runtime_raft config node
     PACKAGES uv)
 
 rehome_program(rehome-pg DESTINATION ${REHOME_DAEMON_DIR}
     SOURCES pg.c main_common.c
-    USES base proto runtime runtime_topology process_pg
+    USES base proto runtime config process_pg
     PACKAGES uv)
 
 rehome_program(rehome-icm DESTINATION ${REHOME_DAEMON_DIR}
     SOURCES icm.c main_common.c
-    USES base proto runtime runtime_topology process_icm
+    USES base proto runtime config process_icm
     PACKAGES uv sqlite3)
 
 # The node process over the real libraft, alone in its cluster.
@@ -23,7 +23,7 @@ rehome_test(node USES node runtime_raft TIMEOUT 60)
 
 rehome_program(rehome-recorder DESTINATION ${REHOME_DAEMON_DIR}
     SOURCES recorder.c main_common.c
-    USES base proto runtime runtime_topology process_recorder recording live
+    USES base proto runtime config process_recorder recording live
     PACKAGES uv)
 
 # What the scripts of deploy/faults start.

@@ -1,11 +1,11 @@
 #include "node/main/main_common.h"
 
 #include "node/base/plant.h"
+#include "node/config/topology_file.h"
 #include "node/runtime/listener.h"
 #include "node/runtime/log.h"
 #include "node/runtime/notify.h"
 #include "node/runtime/std_fds.h"
-#include "node/runtime/topology_file.h"
 
 #include <argp.h>
 #include <errno.h>

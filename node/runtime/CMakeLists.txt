@@ -1,18 +1,3 @@
-rehome_library(runtime_topology FLOOR 5
-    SOURCES
-        lookalike.c
-        topology_check.c
-        topology_file.c
-        topology_raw.c
-        topology_scale.c
-        yaml_file.c
-        yaml_print.c
-        yaml_schema.c
-    USES base
-    PACKAGES cyaml yaml)
-
-rehome_test(topology_file USES runtime_topology base PACKAGES cyaml yaml)
-
 rehome_library(call_log FLOOR 5
     SOURCES
         call_log.c

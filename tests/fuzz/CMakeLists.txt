@@ -14,9 +14,9 @@ rehome_fuzz(hub USES hub SOURCES ${hostile} SEEDS 300)
 rehome_fuzz(line USES recording SOURCES ${hostile} PACKAGES jansson SEEDS 5000)
 rehome_fuzz(request USES live SEEDS 500)
 rehome_fuzz(snapshot USES registry SOURCES ${hostile} SEEDS 5000)
-rehome_fuzz(topology USES runtime_topology PACKAGES cyaml yaml SEEDS 500
+rehome_fuzz(topology USES config PACKAGES cyaml yaml SEEDS 500
     CORPUS tests/unit/topology/bad deploy/topologies)
-rehome_fuzz(scenario USES check fault runtime_topology PACKAGES cyaml yaml SEEDS 1000 CORPUS deploy/scenarios tests/regress/cases
+rehome_fuzz(scenario USES check fault config PACKAGES cyaml yaml SEEDS 1000 CORPUS deploy/scenarios tests/regress/cases
     SOURCES ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_file.c
     ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_entries.c
     ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_site.c

@@ -1,5 +1,5 @@
 /* Fuzzes the parser of topology files. An accepted topology must be consistent. */
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 #include "tests/fuzz/tape.h"
 
 #include <stdlib.h>

@@ -8,4 +8,4 @@ add_executable(hostile
     targets.c
     ${PROJECT_SOURCE_DIR}/tests/fuzz/draw.c)
 rehome_compile(hostile 6)
-rehome_link(hostile 6 USES base proto runtime runtime_topology PACKAGES uv zmq)
+rehome_link(hostile 6 USES base proto runtime config PACKAGES uv zmq)

@@ -9,8 +9,8 @@
  * Prints each attack with the number of its actions. Exits with 0 if all attacks ran. */
 #include "tests/hostile/hostile.h"
 
+#include "node/config/topology_file.h"
 #include "node/runtime/log.h"
-#include "node/runtime/topology_file.h"
 
 #include <signal.h>
 #include <stdarg.h>

@@ -2,8 +2,8 @@
 #include "cluster/check/promise.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/scenario/scenario_needs.h"
-#include "node/runtime/topology_raw.h"
-#include "node/runtime/topology_schema.h"
+#include "node/config/topology_raw.h"
+#include "node/config/topology_schema.h"
 #include "tests/unit/manual.h"
 #include "tests/unit/unit.h"
 

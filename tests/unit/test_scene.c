@@ -1,6 +1,6 @@
 #include "cluster/recording/scene.h"
 
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>

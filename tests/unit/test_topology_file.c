@@ -1,6 +1,6 @@
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 
-#include "node/runtime/topology_scale.h"
+#include "node/config/topology_scale.h"
 #include "tests/unit/unit.h"
 
 #include <dirent.h>

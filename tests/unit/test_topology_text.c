@@ -1,7 +1,7 @@
 #include "cluster/control/site/topology_text.h"
 
 #include "cluster/sim/sim_topology.h"
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 #include "tests/unit/unit.h"
 
 #include <stdlib.h>

@@ -6,7 +6,7 @@
 #include "cluster/control/cluster/survey.h"
 #include "cluster/control/place/address.h"
 #include "cluster/control/place/backend.h"
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 
 struct cluster_run_options {
     const char *topology; /* a file, or the name of a bundled one; NULL: default */

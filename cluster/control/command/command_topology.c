@@ -7,8 +7,8 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/table.h"
 #include "cluster/recording/json_text.h"
+#include "node/config/topology_file.h"
 #include "node/runtime/curve_keys.h"
-#include "node/runtime/topology_file.h"
 #include "node/runtime/whole_file.h"
 
 #include <errno.h>

@@ -11,7 +11,7 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/json_text.h"
-#include "node/runtime/topology_raw.h"
+#include "node/config/topology_raw.h"
 
 #include <limits.h>
 #include <stdio.h>

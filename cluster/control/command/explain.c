@@ -9,7 +9,7 @@
 #include "cluster/recording/glossary.h"
 #include "node/base/event.h"
 #include "node/base/vocabulary.h"
-#include "node/runtime/topology_schema.h"
+#include "node/config/topology_schema.h"
 #include "proto/msg.h"
 
 #include <ctype.h>

@@ -6,7 +6,7 @@
 #include "cluster/control/terminal/outcome.h"
 #include "node/base/err.h"
 #include "node/base/members.h"
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 
 #include <stdarg.h>
 

@@ -5,7 +5,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/recording/run_figures.h"
 #include "node/base/nearest.h"
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 
 #include <dirent.h>
 #include <errno.h>

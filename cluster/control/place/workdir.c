@@ -8,7 +8,7 @@
 #include "cluster/live/settings.h"
 #include "cluster/recording/json_text.h"
 #include "node/base/nearest.h"
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 #include "node/runtime/whole_file.h"
 
 #include <dirent.h>

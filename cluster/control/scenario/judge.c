@@ -15,8 +15,8 @@
 #include "cluster/recording/runfile.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
+#include "node/config/topology_file.h"
 #include "node/runtime/loop.h"
-#include "node/runtime/topology_file.h"
 
 #include <errno.h>
 #include <limits.h>

@@ -12,7 +12,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/sim/sim_topology.h"
 #include "node/base/nearest.h"
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 
 #include <stdio.h>
 #include <stdlib.h>

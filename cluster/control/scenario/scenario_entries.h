@@ -3,7 +3,7 @@
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_ENTRIES_H
 
 #include "cluster/control/scenario/scenario.h"
-#include "node/runtime/yaml_schema.h"
+#include "node/config/yaml_schema.h"
 
 extern const cyaml_schema_value_t scenario_entries_schema; /* of one entry */
 

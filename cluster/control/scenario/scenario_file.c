@@ -7,8 +7,8 @@
 #include "node/base/nearest.h"
 #include "node/base/number.h"
 #include "node/process/probe.h"
-#include "node/runtime/yaml_print.h"
-#include "node/runtime/yaml_schema.h"
+#include "node/config/yaml_print.h"
+#include "node/config/yaml_schema.h"
 
 #include <string.h>
 #include <unistd.h>

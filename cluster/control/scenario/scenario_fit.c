@@ -5,8 +5,8 @@
 #include "cluster/control/place/delivered.h"
 #include "cluster/control/scenario/scenario_checks.h"
 #include "cluster/control/terminal/memory.h"
-#include "node/runtime/topology_file.h"
-#include "node/runtime/yaml_file.h"
+#include "node/config/topology_file.h"
+#include "node/config/yaml_file.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -21,7 +21,7 @@
 #include "cluster/recording/json_text.h"
 #include "cluster/recording/recording.h"
 #include "node/base/design.h"
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -8,7 +8,7 @@
 #include "cluster/control/terminal/tick.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/proc_set.h"
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 
 #include <stdio.h>
 #include <stdlib.h>

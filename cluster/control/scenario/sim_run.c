@@ -7,7 +7,7 @@
 #include "cluster/recording/runfile.h"
 #include "cluster/recording/save.h"
 #include "cluster/sim/sim_clock.h"
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 
 #include <errno.h>
 #include <stdio.h>

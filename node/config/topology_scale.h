@@ -1,9 +1,9 @@
 /* topology_scale: a topology with more or fewer phones, agents and calls than its file says. */
-#ifndef NODE_RUNTIME_TOPOLOGY_SCALE_H
-#define NODE_RUNTIME_TOPOLOGY_SCALE_H
+#ifndef NODE_CONFIG_TOPOLOGY_SCALE_H
+#define NODE_CONFIG_TOPOLOGY_SCALE_H
 
-#include "node/runtime/topology_file.h"
-#include "node/runtime/topology_raw.h"
+#include "node/config/topology_file.h"
+#include "node/config/topology_raw.h"
 
 /* Apply `change`. Ranges keep their proportions. A range of phones that grows into the next one
  * moves that one to higher numbers, along with its agents. ERR_INVALID: the change is impossible;

@@ -2,8 +2,8 @@
  *
  * The schema (topology_raw) defines the keys and their types; a test keeps the two consistent.
  * `rehome explain` and docs/site.md are made from this list. */
-#ifndef NODE_RUNTIME_TOPOLOGY_SCHEMA_H
-#define NODE_RUNTIME_TOPOLOGY_SCHEMA_H
+#ifndef NODE_CONFIG_TOPOLOGY_SCHEMA_H
+#define NODE_CONFIG_TOPOLOGY_SCHEMA_H
 
 /* X(parent key, key, meaning); top-level keys have the parent "". */
 #define TOPOLOGY_KEY_MAP(X)                                                                        \

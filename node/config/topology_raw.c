@@ -1,4 +1,4 @@
-#include "node/runtime/topology_raw.h"
+#include "node/config/topology_raw.h"
 
 #include <stddef.h>
 #include <stdio.h>

@@ -3,11 +3,11 @@
  * yaml_schema reads and writes it; topology_check reports its semantic errors; topology_scale
  * applies the options of `rehome up`; topology_file turns it into the plain value that processes
  * hold. */
-#ifndef NODE_RUNTIME_TOPOLOGY_RAW_H
-#define NODE_RUNTIME_TOPOLOGY_RAW_H
+#ifndef NODE_CONFIG_TOPOLOGY_RAW_H
+#define NODE_CONFIG_TOPOLOGY_RAW_H
 
 #include "node/base/topology.h"
-#include "node/runtime/yaml_schema.h"
+#include "node/config/yaml_schema.h"
 
 #include <stdbool.h>
 #include <stdint.h>

@@ -1,9 +1,9 @@
-#include "node/runtime/yaml_file.h"
+#include "node/config/yaml_file.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/utf8.h"
-#include "node/runtime/lookalike.h"
+#include "node/config/lookalike.h"
 
 #include <errno.h>
 #include <iconv.h>

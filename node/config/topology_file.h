@@ -5,8 +5,8 @@
  *
  * The hash is that of the effective file's text, which has one canonical form, so the same content
  * has the same hash however the original file was laid out. */
-#ifndef NODE_RUNTIME_TOPOLOGY_FILE_H
-#define NODE_RUNTIME_TOPOLOGY_FILE_H
+#ifndef NODE_CONFIG_TOPOLOGY_FILE_H
+#define NODE_CONFIG_TOPOLOGY_FILE_H
 
 #include "node/base/err.h"
 #include "node/base/topology.h"

@@ -1,12 +1,12 @@
-#include "node/runtime/topology_file.h"
+#include "node/config/topology_file.h"
 
 #include "node/base/checksum.h"
 #include "node/base/members.h"
 #include "node/base/number.h"
-#include "node/runtime/topology_check.h"
-#include "node/runtime/topology_raw.h"
-#include "node/runtime/topology_scale.h"
-#include "node/runtime/yaml_schema.h"
+#include "node/config/topology_check.h"
+#include "node/config/topology_raw.h"
+#include "node/config/topology_scale.h"
+#include "node/config/yaml_schema.h"
 
 #include <stdlib.h>
 #include <string.h>

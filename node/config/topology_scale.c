@@ -1,4 +1,4 @@
-#include "node/runtime/topology_scale.h"
+#include "node/config/topology_scale.h"
 
 #include "node/base/minmax.h"
 #include "node/base/number.h"

@@ -1,4 +1,4 @@
-#include "node/runtime/yaml_schema.h"
+#include "node/config/yaml_schema.h"
 
 #include "node/base/memory.h"
 #include "node/base/nearest.h"

@@ -1,7 +1,7 @@
 /* yaml_print: structs as a YAML file for people to edit: one line for each entry of a list, and
  * empty optional fields left out. libcyaml's writer can do neither. */
-#ifndef NODE_RUNTIME_YAML_PRINT_H
-#define NODE_RUNTIME_YAML_PRINT_H
+#ifndef NODE_CONFIG_YAML_PRINT_H
+#define NODE_CONFIG_YAML_PRINT_H
 
 #include <cyaml/cyaml.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* topology_check: reports semantic errors in a topology file that parses. */
-#ifndef NODE_RUNTIME_TOPOLOGY_CHECK_H
-#define NODE_RUNTIME_TOPOLOGY_CHECK_H
+#ifndef NODE_CONFIG_TOPOLOGY_CHECK_H
+#define NODE_CONFIG_TOPOLOGY_CHECK_H
 
-#include "node/runtime/topology_raw.h"
+#include "node/config/topology_raw.h"
 
 /* Run all checks. Each error goes to the file's complaint stream, with the position of its
  * value. */

@@ -1,4 +1,4 @@
-#include "node/runtime/yaml_print.h"
+#include "node/config/yaml_print.h"
 
 #include "node/base/err.h"
 

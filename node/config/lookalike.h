@@ -1,7 +1,7 @@
 /* lookalike: characters that are invisible or resemble another character: word processors, web
  * pages and keyboards put them into files, and YAML takes them for letters. */
-#ifndef NODE_RUNTIME_LOOKALIKE_H
-#define NODE_RUNTIME_LOOKALIKE_H
+#ifndef NODE_CONFIG_LOOKALIKE_H
+#define NODE_CONFIG_LOOKALIKE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,4 +1,4 @@
-#include "node/runtime/topology_check.h"
+#include "node/config/topology_check.h"
 
 #include "node/base/name.h"
 #include "node/base/nearest.h"

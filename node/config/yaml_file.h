@@ -6,8 +6,8 @@
  *     my.yaml:12:11: role 'subscribr' is not one of publisher, subscriber
  *        12 |     role: subscribr
  *           |           ^ did you mean 'subscriber'? */
-#ifndef NODE_RUNTIME_YAML_FILE_H
-#define NODE_RUNTIME_YAML_FILE_H
+#ifndef NODE_CONFIG_YAML_FILE_H
+#define NODE_CONFIG_YAML_FILE_H
 
 #include "node/base/err.h"
 

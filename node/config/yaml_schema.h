@@ -2,10 +2,10 @@
  *
  * libcyaml's own reader is not used: it reads 010 as 8 and does not track positions. Here the same
  * code both validates and reads. */
-#ifndef NODE_RUNTIME_YAML_SCHEMA_H
-#define NODE_RUNTIME_YAML_SCHEMA_H
+#ifndef NODE_CONFIG_YAML_SCHEMA_H
+#define NODE_CONFIG_YAML_SCHEMA_H
 
-#include "node/runtime/yaml_file.h"
+#include "node/config/yaml_file.h"
 
 #include <cyaml/cyaml.h>
 

@@ -1,4 +1,4 @@
-#include "node/runtime/lookalike.h"
+#include "node/config/lookalike.h"
 
 #include "node/base/utf8.h"
 
