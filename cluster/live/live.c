@@ -3,7 +3,7 @@
 #include "cluster/live/api.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
 
 #include <stdlib.h>
 

@@ -1,5 +1,5 @@
 /* sim_db: the durable state of a PG side or controller side, on a simulated disk: the outbox and
- * the record store, with the rules of node/runtime/{store,outbox_db,logger}.
+ * the record store, with the rules of node/runtime/store/{store,outbox_db,logger}.
  *
  * A write waits for a commit, which covers all pending writes and takes simulated time. A crash
  * loses pending writes. A commit in progress survives entirely or not at all, and is never

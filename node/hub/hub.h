@@ -6,7 +6,7 @@
  * number above PROCS_MAX for as long as its session lasts.
  *
  * A hub runs on a "ground": a transport that carries frames and supplies the clock. There are two:
- * sockets (node/runtime/sockets) and the simulated network (cluster/sim/sim_net). The ground
+ * sockets (node/runtime/zmq/sockets) and the simulated network (cluster/sim/sim_net). The ground
  * authenticates the sender of a frame before passing it to the hub. */
 #ifndef NODE_HUB_HUB_H
 #define NODE_HUB_HUB_H

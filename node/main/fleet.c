@@ -4,7 +4,7 @@
 #include "node/base/memory.h"
 #include "node/main/main_common.h"
 #include "node/runtime/call_log.h"
-#include "node/runtime/log.h"
+#include "node/runtime/os/log.h"
 
 #include <stdio.h>
 #include <stdlib.h>

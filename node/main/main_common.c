@@ -2,10 +2,10 @@
 
 #include "node/base/plant.h"
 #include "node/config/topology_file.h"
-#include "node/runtime/listener.h"
-#include "node/runtime/log.h"
-#include "node/runtime/notify.h"
-#include "node/runtime/std_fds.h"
+#include "node/runtime/os/log.h"
+#include "node/runtime/os/notify.h"
+#include "node/runtime/os/std_fds.h"
+#include "node/runtime/zmq/listener.h"
 
 #include <argp.h>
 #include <errno.h>

@@ -3,11 +3,11 @@
 
 #include "node/base/memory.h"
 #include "node/main/main_common.h"
-#include "node/runtime/curve_keys.h"
-#include "node/runtime/listen.h"
-#include "node/runtime/log.h"
-#include "node/runtime/raft_disk.h"
-#include "node/runtime/state.h"
+#include "node/runtime/os/listen.h"
+#include "node/runtime/os/log.h"
+#include "node/runtime/os/state.h"
+#include "node/runtime/raft/raft_disk.h"
+#include "node/runtime/zmq/curve_keys.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -7,7 +7,7 @@
 #include "cluster/live/live.h"
 #include "cluster/recording/runfile.h"
 #include "node/main/main_common.h"
-#include "node/runtime/log.h"
+#include "node/runtime/os/log.h"
 
 #include <fcntl.h>
 #include <stdio.h>

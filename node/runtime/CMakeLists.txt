@@ -9,12 +9,12 @@ rehome_test(call_log USES base proto station call_log PACKAGES jansson
 
 rehome_library(runtime_raft FLOOR 5
     SOURCES
-        raft_check.c
-        raft_disk.c
-        raft_greeting.c
-        raft_metadata.c
-        raft_tcp.c
-        raft_watch.c
+        raft/raft_check.c
+        raft/raft_disk.c
+        raft/raft_greeting.c
+        raft/raft_metadata.c
+        raft/raft_tcp.c
+        raft/raft_watch.c
     USES replica
     PACKAGES raft uv sodium)
 
@@ -30,31 +30,31 @@ rehome_test(replica_log USES runtime_raft SOURCES ${PROJECT_SOURCE_DIR}/tests/un
 
 rehome_library(runtime FLOOR 5
     SOURCES
-        dialler.c
-        listener.c
         driver.c
-        journal.c
-        curve_keys.c
-        link.c
-        listen.c
-        log.c
-        logger.c
-        loop.c
         media.c
-        notify.c
-        outbox_db.c
-        rescue.c
         spine.c
-        std_fds.c
-        state.c
-        store.c
-        store_file.c
-        whole_file.c
-        sockets.c
-        zap.c
-        zmonitor.c
-        zpart.c
-        zwatch.c
+        os/journal.c
+        os/listen.c
+        os/log.c
+        os/loop.c
+        os/notify.c
+        os/state.c
+        os/std_fds.c
+        os/whole_file.c
+        os/zwatch.c
+        store/logger.c
+        store/outbox_db.c
+        store/rescue.c
+        store/store.c
+        store/store_file.c
+        zmq/curve_keys.c
+        zmq/dialler.c
+        zmq/link.c
+        zmq/listener.c
+        zmq/sockets.c
+        zmq/zap.c
+        zmq/zmonitor.c
+        zmq/zpart.c
     USES base proto database hub
     PACKAGES uv zmq czmq sqlite3 jansson systemd)
 

@@ -3,15 +3,15 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/hub/turn.h"
-#include "node/runtime/journal.h"
-#include "node/runtime/listener.h"
-#include "node/runtime/log.h"
 #include "node/runtime/media.h"
-#include "node/runtime/sockets.h"
+#include "node/runtime/os/journal.h"
+#include "node/runtime/os/log.h"
+#include "node/runtime/os/state.h"
 #include "node/runtime/spine.h"
-#include "node/runtime/state.h"
-#include "node/runtime/store.h"
-#include "node/runtime/zap.h"
+#include "node/runtime/store/store.h"
+#include "node/runtime/zmq/listener.h"
+#include "node/runtime/zmq/sockets.h"
+#include "node/runtime/zmq/zap.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -11,11 +11,11 @@
 #define NODE_RUNTIME_DRIVER_H
 
 #include "node/base/topology.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
 #include "proto/world.h"
 
 struct driver;
-struct curve_keys; /* node/runtime/curve_keys.h */
+struct curve_keys; /* node/runtime/zmq/curve_keys.h */
 
 struct driver_config {
     const struct topology *topology; /* borrowed */

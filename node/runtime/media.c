@@ -2,8 +2,8 @@
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
-#include "node/runtime/listen.h"
-#include "node/runtime/log.h"
+#include "node/runtime/os/listen.h"
+#include "node/runtime/os/log.h"
 
 #include <arpa/inet.h>
 #include <errno.h>

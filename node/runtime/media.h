@@ -15,7 +15,7 @@
 #define NODE_RUNTIME_MEDIA_H
 
 #include "node/base/topology.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
 #include "proto/world.h"
 
 #define MEDIA_PORT      16384

@@ -3,10 +3,10 @@
 #include "node/base/event_columns.h"
 #include "node/base/memory.h"
 #include "node/base/utf8.h"
-#include "node/runtime/listener.h"
-#include "node/runtime/log.h"
-#include "node/runtime/zpart.h"
-#include "node/runtime/zwatch.h"
+#include "node/runtime/os/log.h"
+#include "node/runtime/os/zwatch.h"
+#include "node/runtime/zmq/listener.h"
+#include "node/runtime/zmq/zpart.h"
 #include "proto/msg.h"
 
 #include <errno.h>

@@ -10,7 +10,7 @@
 
 #include "node/base/event.h"
 #include "node/base/topology.h"
-#include "node/runtime/link.h"
+#include "node/runtime/zmq/link.h"
 
 #include <stddef.h>
 

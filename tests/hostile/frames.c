@@ -1,7 +1,7 @@
 #include "tests/hostile/hostile.h"
 
 #include "node/base/session.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
 #include "proto/codec.h"
 
 #include <stdio.h>

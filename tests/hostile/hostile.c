@@ -10,7 +10,7 @@
 #include "tests/hostile/hostile.h"
 
 #include "node/config/topology_file.h"
-#include "node/runtime/log.h"
+#include "node/runtime/os/log.h"
 
 #include <signal.h>
 #include <stdarg.h>

@@ -7,7 +7,7 @@
 
 #include "node/base/rand.h"
 #include "node/base/topology.h"
-#include "node/runtime/curve_keys.h"
+#include "node/runtime/zmq/curve_keys.h"
 
 #include <netinet/in.h>
 

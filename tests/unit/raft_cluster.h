@@ -4,7 +4,7 @@
 #define TESTS_UNIT_RAFT_CLUSTER_H
 
 #include "cluster/replica/member.h"
-#include "node/runtime/raft_disk.h"
+#include "node/runtime/raft/raft_disk.h"
 #include "tests/unit/cluster_fixture.h"
 
 #include <uv.h>

@@ -2,7 +2,7 @@
 #ifndef TESTS_UNIT_RAFT_KEYS_H
 #define TESTS_UNIT_RAFT_KEYS_H
 
-#include "node/runtime/raft_greeting.h"
+#include "node/runtime/raft/raft_greeting.h"
 
 #include <sodium.h>
 #include <string.h>

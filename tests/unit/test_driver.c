@@ -4,9 +4,9 @@
 
 #include "cluster/recording/line.h"
 #include "node/base/minmax.h"
-#include "node/runtime/link.h"
-#include "node/runtime/log.h"
+#include "node/runtime/os/log.h"
 #include "node/runtime/spine.h"
+#include "node/runtime/zmq/link.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
 

@@ -9,7 +9,7 @@
 #include "cluster/recording/glossary.h"
 #include "cluster/recording/scene.h"
 #include "node/base/event.h"
-#include "node/runtime/logger.h"
+#include "node/runtime/store/logger.h"
 #include "proto/msg.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"

@@ -1,4 +1,4 @@
-#include "node/runtime/journal.h"
+#include "node/runtime/os/journal.h"
 
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"

@@ -1,8 +1,8 @@
-#include "node/runtime/listener.h"
+#include "node/runtime/zmq/listener.h"
 
-#include "node/runtime/link.h"
-#include "node/runtime/log.h"
-#include "node/runtime/zap.h"
+#include "node/runtime/os/log.h"
+#include "node/runtime/zmq/link.h"
+#include "node/runtime/zmq/zap.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
 
 #include "tests/unit/unit.h"
 

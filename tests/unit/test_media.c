@@ -1,6 +1,6 @@
 #include "node/runtime/media.h"
 
-#include "node/runtime/log.h"
+#include "node/runtime/os/log.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"
 

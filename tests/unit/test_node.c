@@ -1,5 +1,5 @@
 #include "node/process/node.h"
-#include "node/runtime/raft_disk.h"
+#include "node/runtime/raft/raft_disk.h"
 #include "tests/unit/cluster_fixture.h"
 #include "tests/unit/folder.h"
 #include "tests/unit/raft_keys.h"

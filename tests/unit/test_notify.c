@@ -1,4 +1,4 @@
-#include "node/runtime/notify.h"
+#include "node/runtime/os/notify.h"
 
 #include "tests/unit/unit.h"
 

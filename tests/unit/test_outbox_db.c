@@ -1,7 +1,7 @@
-#include "node/runtime/store.h"
+#include "node/runtime/store/store.h"
 
-#include "node/runtime/log.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/log.h"
+#include "node/runtime/os/loop.h"
 #include "tests/unit/sample.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"

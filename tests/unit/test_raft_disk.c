@@ -1,4 +1,4 @@
-#include "node/runtime/raft_check.h"
+#include "node/runtime/raft/raft_check.h"
 #include "tests/unit/raft_cluster.h"
 #include "tests/unit/unit.h"
 

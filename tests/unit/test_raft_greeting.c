@@ -1,4 +1,4 @@
-#include "node/runtime/raft_greeting.h"
+#include "node/runtime/raft/raft_greeting.h"
 #include "tests/unit/raft_keys.h"
 #include "tests/unit/unit.h"
 

@@ -1,5 +1,5 @@
 /* Three real members, and unauthenticated clients that connect to libraft's port. */
-#include "node/runtime/raft_tcp.h"
+#include "node/runtime/raft/raft_tcp.h"
 #include "tests/unit/raft_cluster.h"
 #include "tests/unit/raft_keys.h"
 #include "tests/unit/unit.h"

@@ -1,5 +1,5 @@
-#include "node/runtime/raft_disk.h"
-#include "node/runtime/raft_watch.h"
+#include "node/runtime/raft/raft_disk.h"
+#include "node/runtime/raft/raft_watch.h"
 #include "tests/unit/raft_keys.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"

@@ -1,8 +1,8 @@
 #include "node/runtime/spine.h"
 
 #include "cluster/recording/line.h"
-#include "node/runtime/log.h"
-#include "node/runtime/zap.h"
+#include "node/runtime/os/log.h"
+#include "node/runtime/zmq/zap.h"
 #include "proto/msg.h"
 #include "tests/unit/small.h"
 #include "tests/unit/unit.h"

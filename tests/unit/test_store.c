@@ -1,8 +1,8 @@
-#include "node/runtime/store.h"
+#include "node/runtime/store/store.h"
 
-#include "node/runtime/log.h"
-#include "node/runtime/logger.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/log.h"
+#include "node/runtime/os/loop.h"
+#include "node/runtime/store/logger.h"
 #include "proto/record.h"
 #include "tests/unit/sample.h"
 #include "tests/unit/small.h"

@@ -1,6 +1,6 @@
 #include "cluster/control/cluster/tail.h"
 #include "cluster/control/terminal/tick.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
 #include "node/runtime/spine.h"
 #include "tests/unit/unit.h"
 

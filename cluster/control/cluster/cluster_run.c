@@ -17,8 +17,8 @@
 #include "node/base/minmax.h"
 #include "node/base/name.h"
 #include "node/base/nearest.h"
-#include "node/runtime/curve_keys.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
+#include "node/runtime/zmq/curve_keys.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -3,7 +3,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/base/minmax.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
 #include "node/runtime/spine.h"
 
 #include <errno.h>

@@ -6,7 +6,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
 #include "node/runtime/driver.h"
-#include "node/runtime/log.h"
+#include "node/runtime/os/log.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #include "cluster/control/place/backend.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/recording/line.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
 #include "node/runtime/spine.h"
 
 #include <stdio.h>

@@ -8,8 +8,8 @@
 #include "cluster/control/terminal/table.h"
 #include "cluster/recording/json_text.h"
 #include "node/config/topology_file.h"
-#include "node/runtime/curve_keys.h"
-#include "node/runtime/whole_file.h"
+#include "node/runtime/os/whole_file.h"
+#include "node/runtime/zmq/curve_keys.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -5,7 +5,7 @@
 #include "cluster/control/terminal/output.h"
 #include "cluster/control/terminal/text.h"
 #include "node/base/nearest.h"
-#include "node/runtime/std_fds.h"
+#include "node/runtime/os/std_fds.h"
 
 #include <locale.h>
 #include <signal.h>

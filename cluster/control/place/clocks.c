@@ -5,7 +5,7 @@
 #include "cluster/control/terminal/tick.h"
 #include "cluster/recording/line.h"
 #include "cluster/recording/outside.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
 
 #include <inttypes.h>
 #include <jansson.h>

@@ -3,7 +3,7 @@
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/text.h"
 #include "cluster/fault/cut.h"
-#include "node/runtime/curve_keys.h"
+#include "node/runtime/zmq/curve_keys.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -2,7 +2,7 @@
 
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/outcome.h"
-#include "node/runtime/whole_file.h"
+#include "node/runtime/os/whole_file.h"
 
 #include <errno.h>
 #include <string.h>

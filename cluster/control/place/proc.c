@@ -6,7 +6,7 @@
 #include "cluster/control/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
-#include "node/runtime/log.h"
+#include "node/runtime/os/log.h"
 
 #include <errno.h>
 #include <libgen.h>

@@ -9,7 +9,7 @@
 #include "cluster/recording/json_text.h"
 #include "node/base/nearest.h"
 #include "node/config/topology_file.h"
-#include "node/runtime/whole_file.h"
+#include "node/runtime/os/whole_file.h"
 
 #include <dirent.h>
 #include <errno.h>

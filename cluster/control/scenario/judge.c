@@ -16,7 +16,7 @@
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
 #include "node/config/topology_file.h"
-#include "node/runtime/loop.h"
+#include "node/runtime/os/loop.h"
 
 #include <errno.h>
 #include <limits.h>

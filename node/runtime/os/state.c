@@ -1,0 +1,117 @@
+#include "node/runtime/os/state.h"
+
+#include "node/runtime/os/log.h"
+#include "node/runtime/os/whole_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#define FILE_NAME "incarnation"
+#define COUNT_MAX (1u << 30) /* no process starts that often: a higher number is damage */
+
+static enum err read_count(int dir, uint64_t *ret_count)
+{
+    int fd = openat(dir, FILE_NAME, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) {
+        *ret_count = 0;
+        return errno == ENOENT ? ERR_OK : ERR_IO;
+    }
+
+    char text[32] = "";
+    ssize_t n = read(fd, text, sizeof text - 1);
+    close(fd);
+    if (n < 0) {
+        return ERR_IO;
+    }
+
+    if (sscanf(text, "%" SCNu64, ret_count) != 1 || *ret_count == 0 || *ret_count >= COUNT_MAX) {
+        return ERR_CORRUPT;
+    }
+    return ERR_OK;
+}
+
+static enum err write_count(const char *dir, uint64_t count)
+{
+    char path[WHOLE_FILE_PATH_LEN], text[32];
+    int len = snprintf(text, sizeof text, "%" PRIu64 "\n", count);
+    int n = snprintf(path, sizeof path, "%s/" FILE_NAME, dir);
+    if (n <= 0 || (size_t)n >= sizeof path) {
+        return ERR_TOO_BIG;
+    }
+    return whole_file_write(path, text, (size_t)len, 0644);
+}
+
+enum err state_count_start(const char *dir, struct incarnation *ret_incarnation)
+{
+    int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd < 0) {
+        log_line(LOG_ERROR, "event=state_unreadable path=%s reason=\"%s\"", dir, strerror(errno));
+        return ERR_IO;
+    }
+
+    uint64_t count = 0;
+    enum err err = read_count(fd, &count);
+    close(fd);
+    if (err == ERR_OK) {
+        count++;
+        err = write_count(dir, count);
+    }
+    if (err == ERR_OK) {
+        ret_incarnation->v = count;
+        return ERR_OK;
+    }
+
+    log_line(LOG_ERROR, "event=state_unusable path=%s/" FILE_NAME " reason=\"%s\"", dir,
+             err == ERR_CORRUPT ? "it cannot be read as a count of starts" : strerror(errno));
+    if (err == ERR_CORRUPT) {
+        /* Suggest half the Unix time: higher than any real count, and still below COUNT_MAX. */
+        log_next("echo %lld >'%s/" FILE_NAME "'", (long long)time(NULL) / 2, log_quote(dir).text);
+    }
+    return err;
+}
+
+enum err state_count_reach(const char *dir, struct incarnation incarnation)
+{
+    enum err err = write_count(dir, incarnation.v);
+    if (err != ERR_OK) {
+        log_line(LOG_ERROR, "event=state_unusable path=%s/" FILE_NAME " reason=\"%s\"", dir,
+                 strerror(errno));
+    }
+    return err;
+}
+
+enum err state_note(const char *dir, const char *what)
+{
+    int at = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    int fd = -1;
+    if (at >= 0) {
+        fd = openat(at, what, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    }
+
+    bool good = fd >= 0 && fsync(fd) == 0 && fsync(at) == 0;
+    if (!good) {
+        log_line(LOG_ERROR, "event=state_unusable path=%s/%s reason=\"%s\"", dir, what,
+                 strerror(errno));
+    }
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    if (at >= 0) {
+        close(at);
+    }
+    return good ? ERR_OK : ERR_IO;
+}
+
+bool state_noted(const char *dir, const char *what)
+{
+    char path[4096];
+    int n = snprintf(path, sizeof path, "%s/%s", dir, what);
+    return n > 0 && (size_t)n < sizeof path && access(path, F_OK) == 0;
+}

@@ -1,0 +1,27 @@
+/* state: the small files of a process's state folder that must survive a crash. */
+#ifndef NODE_RUNTIME_OS_STATE_H
+#define NODE_RUNTIME_OS_STATE_H
+
+#include "node/base/err.h"
+#include "node/base/id.h"
+
+#include <stdbool.h>
+
+/* Increment the number in DIR/incarnation, which counts the starts of the process. The new number
+ * is on disk before it is returned.
+ *
+ * Errors are logged with the name of the file.
+ *
+ * Errors   ERR_IO       not readable or writable
+ *          ERR_CORRUPT  the file holds no number */
+MUST_CHECK enum err state_count_start(const char *dir, struct incarnation *ret_incarnation);
+/* Set the counter to `incarnation`, which peers remember, so that the next start gets a higher one.
+ * Errors as above. */
+MUST_CHECK enum err state_count_reach(const char *dir, struct incarnation incarnation);
+/* Create the empty marker file DIR/`what`, durably; state_noted checks for it. Errors are logged.
+ *
+ * Errors   ERR_IO  not writable */
+MUST_CHECK enum err state_note(const char *dir, const char *what);
+bool state_noted(const char *dir, const char *what);
+
+#endif

@@ -1,0 +1,186 @@
+#include "node/runtime/zmq/dialler.h"
+
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+#include "node/runtime/zmq/listener.h"
+#include "node/runtime/zmq/zmonitor.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+#include <zmq.h>
+
+/* Longer than libzmq's handshake timeout, which normally ends the attempt first. */
+#define HANDSHAKE_TIMEOUT_MS (LISTENER_HANDSHAKE_MS + LISTENER_HANDSHAKE_MS / 2)
+/* Turns off libzmq's own reconnect. Half of INT_MAX, because libzmq adds random jitter. */
+#define NEVER_MS (INT_MAX / 2)
+
+enum state { PAUSED, CONNECTING, HANDSHAKING, CONNECTED };
+
+struct dialler {
+    struct dialler_config config;
+    void *socket; /* NULL while PAUSED */
+    struct zmonitor *monitor;
+    enum state state;
+    bool overdue; /* the timeout has passed; the loop gets one more turn to read events */
+    bool cut;     /* the connection closed during the handshake, without a protocol error */
+    bool ended;   /* dialler_free was called */
+    uint64_t pause_ms;
+    uv_timer_t timer; /* its close callback frees the dialler */
+};
+
+static bool set_int(void *socket, int option, int value)
+{
+    return zmq_setsockopt(socket, option, &value, sizeof value) == 0;
+}
+
+static bool set_text(void *socket, int option, const char *text)
+{
+    return zmq_setsockopt(socket, option, text, strlen(text)) == 0;
+}
+
+static bool set_options(void *socket, const struct dialler_config *c)
+{
+    int64_t bytes = c->bytes_max;
+    return set_int(socket, ZMQ_LINGER, 0) && set_int(socket, ZMQ_SNDHWM, c->hwm) &&
+           set_int(socket, ZMQ_RCVHWM, c->hwm) &&
+           zmq_setsockopt(socket, ZMQ_MAXMSGSIZE, &bytes, sizeof bytes) == 0 &&
+           set_int(socket, ZMQ_HANDSHAKE_IVL, LISTENER_HANDSHAKE_MS + (int)c->slack_ms) &&
+           set_text(socket, ZMQ_CURVE_SECRETKEY, c->curve_keys->own_secret) &&
+           set_text(socket, ZMQ_CURVE_PUBLICKEY, c->curve_keys->own_public) &&
+           set_text(socket, ZMQ_CURVE_SERVERKEY, c->server_key) &&
+           set_text(socket, ZMQ_ROUTING_ID, c->routing) &&
+           set_int(socket, ZMQ_RECONNECT_IVL, NEVER_MS);
+}
+
+static void on_timer(uv_timer_t *timer);
+
+static void enter_state(struct dialler *c, enum state state, uint64_t ms)
+{
+    c->state = state;
+    c->overdue = false;
+    int rc = uv_timer_start(&c->timer, on_timer, ms, 0);
+    ASSERT(rc == 0);
+}
+
+/* Close the socket of this attempt, schedule the next attempt, and report `status`. */
+static void end_attempt(struct dialler *c, enum dialler_status status)
+{
+    zmonitor_free(&c->monitor);
+    c->config.socket(c->config.context, NULL);
+    if (c->ended) {
+        return; /* the callback freed this dialler */
+    }
+
+    zmq_close(c->socket);
+    c->socket = NULL;
+    enter_state(c, PAUSED, c->pause_ms);
+    c->pause_ms = min(2 * c->pause_ms, (uint64_t)DIALLER_PAUSE_MAX_MS);
+
+    c->config.status(c->config.context, status);
+}
+
+static void on_event(void *context, uint16_t event, uint32_t value)
+{
+    struct dialler *c = context;
+    (void)value;
+    if (event == ZMQ_EVENT_CONNECTED) {
+        enter_state(c, HANDSHAKING, HANDSHAKE_TIMEOUT_MS + c->config.slack_ms);
+    } else if (event == ZMQ_EVENT_HANDSHAKE_SUCCEEDED) {
+        uv_timer_stop(&c->timer);
+        c->state = CONNECTED;
+        c->pause_ms = DIALLER_PAUSE_MS;
+        c->config.status(c->config.context, DIALLER_UP);
+    } else if (event == ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL) {
+        c->cut = true; /* ZMQ_EVENT_DISCONNECTED follows */
+    } else if (event == ZMQ_EVENT_CLOSED) {
+        end_attempt(c, DIALLER_REFUSED);
+    } else if (c->state == CONNECTED) {
+        end_attempt(c, DIALLER_LOST);
+    } else {
+        end_attempt(c, c->cut ? DIALLER_UNANSWERED : DIALLER_WRONG_PEER);
+    }
+}
+
+static enum err dial(struct dialler *c)
+{
+    const struct dialler_config *g = &c->config;
+    const int events = ZMQ_EVENT_CONNECTED | ZMQ_EVENT_CLOSED | ZMQ_EVENT_DISCONNECTED |
+                       ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL;
+
+    c->cut = false;
+    c->socket = zmq_socket(g->zmq, ZMQ_DEALER);
+
+    /* Attach the monitor before connecting, so that it misses no event. */
+    if (c->socket != NULL && set_options(c->socket, g) &&
+        zmonitor_new(g->loop, g->zmq, c->socket, events, on_event, c, &c->monitor) == ERR_OK &&
+        zmq_connect(c->socket, g->endpoint) == 0) {
+        enter_state(c, CONNECTING, DIALLER_ANSWER_MS + g->slack_ms);
+        g->socket(g->context, c->socket);
+        return ERR_OK;
+    }
+
+    zmonitor_free(&c->monitor);
+    if (c->socket != NULL) {
+        zmq_close(c->socket);
+        c->socket = NULL;
+    }
+    return ERR_IO;
+}
+
+static void on_timer(uv_timer_t *timer)
+{
+    struct dialler *c = timer->data;
+    if (c->state == PAUSED) {
+        if (dial(c) != ERR_OK) {
+            enter_state(c, PAUSED, DIALLER_PAUSE_MAX_MS);
+        }
+    } else if (!c->overdue) {
+        /* If the loop was stalled, the peer's answer may be waiting unread: allow one more turn. */
+        enter_state(c, c->state, 1);
+        c->overdue = true;
+    } else {
+        end_attempt(c, DIALLER_UNANSWERED);
+    }
+}
+
+enum err dialler_new(const struct dialler_config *config, struct dialler **ret_dialler)
+{
+    struct dialler *c = memory_new(1, sizeof *c);
+    c->config = *config;
+    c->pause_ms = DIALLER_PAUSE_MS;
+
+    int rc = uv_timer_init(&config->loop->uv, &c->timer);
+    ASSERT(rc == 0);
+    c->timer.data = c;
+
+    enum err err = dial(c);
+    if (err != ERR_OK) {
+        dialler_free(&c);
+        return err;
+    }
+
+    *ret_dialler = c;
+    return ERR_OK;
+}
+
+static void on_closed(uv_handle_t *handle)
+{
+    free(handle->data);
+}
+
+void dialler_free(struct dialler **dialler)
+{
+    struct dialler *c = *dialler;
+    if (c == NULL) {
+        return;
+    }
+
+    *dialler = NULL;
+    c->ended = true;
+    zmonitor_free(&c->monitor);
+    if (c->socket != NULL) {
+        zmq_close(c->socket);
+    }
+    uv_close((uv_handle_t *)&c->timer, on_closed);
+}
