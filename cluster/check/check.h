@@ -1,17 +1,10 @@
-/* check: the list of the judges, and the result that a judge returns.
- *
- * A judge reads a prepared history and returns pass, fail, or inconclusive (it saw nothing that it
- * could judge), with one sentence on what it observed. No judge includes the code that it
- * judges. */
+/* check: the list of the invariants, and the verdict of a whole run. */
 #ifndef CLUSTER_CHECK_CHECK_H
 #define CLUSTER_CHECK_CHECK_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/verdict.h"
 
-#define CHECK_ID_LEN       24
-#define CHECK_TITLE_LEN    200
-#define CHECK_OBSERVED_LEN 256
-#define CHECK_RESULTS_MAX  112 /* for the invariants, the promises, and missed steps */
+#define CHECK_RESULTS_MAX 112 /* for the invariants, the promises, and missed steps */
 
 /* The ids of results that come from no judge. */
 #define CHECK_RECORD  "RECORD"  /* the recording is incomplete */
@@ -20,24 +13,6 @@
 
 struct promise;
 
-/* The last value marks a promise whose condition does not hold, so there was nothing to judge. */
-enum verdict { VERDICT_INCONCLUSIVE, VERDICT_PASS, VERDICT_FAIL, VERDICT_DOES_NOT_APPLY, VERDICTS };
-
-struct check_result {
-    char id[CHECK_ID_LEN];
-    char title[CHECK_TITLE_LEN]; /* what is promised */
-    enum verdict verdict;
-    char observed[CHECK_OBSERVED_LEN];
-    char same_as[CHECK_ID_LEN]; /* the invariant that gave this result; "": none */
-    bool must;                  /* if this result is inconclusive, so is the run */
-    bool decides;               /* this result decided the run's verdict */
-    /* The limits that the promise sets; 0: the judge's default. */
-    int64_t at_most_us;
-    uint32_t at_least; /* thousandths of a percent */
-};
-
-typedef void check_judge(const struct history *h, struct check_result *ret_result);
-
 struct check {
     const char *id;
     const char *title;
@@ -45,24 +20,11 @@ struct check {
     bool required; /* if its result is inconclusive, so is the run */
 };
 
-const char *check_verdict_text(enum verdict verdict);
 /* The invariants of every run. */
 const struct check *check_invariants(size_t *ret_n);
 /* Judge a history by the invariants, then by the scenario's promises (promise.h).
  * Returns how many results there are, at most CHECK_RESULTS_MAX. */
 size_t check_run(const struct history *h, const struct promise *promises, size_t promises_n,
                  struct check_result results[CHECK_RESULTS_MAX], enum verdict *ret_verdict);
-
-/* For the judges: set verdict and sentence. */
-__attribute__((format(printf, 3, 4))) void check_say(struct check_result *result,
-                                                     enum verdict verdict, const char *format, ...);
-/* fail if `bad`, pass if `good`, else inconclusive. */
-enum verdict check_verdict(uint64_t good, uint64_t bad);
-/* pass if `ok`, else fail. */
-enum verdict check_pass_if(bool ok);
-/* As check_verdict, but tolerates the share of bad cases that the promise allows. */
-enum verdict check_share(const struct check_result *result, uint64_t good, uint64_t bad);
-/* The promise's time limit, or `usual_us` if it sets none. */
-int64_t check_at_most(const struct check_result *result, int64_t usual_us);
 
 #endif

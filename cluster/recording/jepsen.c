@@ -1,6 +1,6 @@
 #include "cluster/recording/jepsen.h"
 
-#include "cluster/check/operations.h"
+#include "cluster/check/invariant/operations.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_RECORDING_JEPSEN_H
 #define CLUSTER_RECORDING_JEPSEN_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 
 #include <stdio.h>
 

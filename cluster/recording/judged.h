@@ -3,7 +3,7 @@
 #define CLUSTER_RECORDING_JUDGED_H
 
 #include "cluster/check/check.h"
-#include "cluster/check/ledger.h"
+#include "cluster/check/ledger/ledger.h"
 #include "cluster/recording/load.h"
 #include "cluster/recording/run_figures.h"
 

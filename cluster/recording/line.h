@@ -5,7 +5,7 @@
 #ifndef CLUSTER_RECORDING_LINE_H
 #define CLUSTER_RECORDING_LINE_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 #include "node/base/event_columns.h"
 
 /* Errors   ERR_TRUNCATED  no whole JSON object: the torn end of a file

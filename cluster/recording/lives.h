@@ -7,7 +7,7 @@
 #ifndef CLUSTER_RECORDING_LIVES_H
 #define CLUSTER_RECORDING_LIVES_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 
 #define LIVES_BEFORE (INT64_MIN / 4) /* the time given to events that predate the run's clock */
 

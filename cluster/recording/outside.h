@@ -4,7 +4,7 @@
 #ifndef CLUSTER_RECORDING_OUTSIDE_H
 #define CLUSTER_RECORDING_OUTSIDE_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 
 /* The text of a process's start if its machine had also rebooted. */
 #define OUTSIDE_BOOT "boot"

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_RECORDING_PROMISES_H
 #define CLUSTER_RECORDING_PROMISES_H
 
-#include "cluster/check/promise.h"
+#include "cluster/check/promise/promise.h"
 
 #include <jansson.h>
 

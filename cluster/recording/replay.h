@@ -10,7 +10,7 @@
 #ifndef CLUSTER_RECORDING_REPLAY_H
 #define CLUSTER_RECORDING_REPLAY_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 #include "cluster/recording/scene.h"
 #include "node/base/wall.h"
 

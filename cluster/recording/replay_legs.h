@@ -8,7 +8,7 @@
 #ifndef CLUSTER_RECORDING_REPLAY_LEGS_H
 #define CLUSTER_RECORDING_REPLAY_LEGS_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 #include "proto/msg.h"
 
 struct replay_leg {

@@ -6,7 +6,7 @@
 #ifndef CLUSTER_RECORDING_REPLAY_REGISTRY_H
 #define CLUSTER_RECORDING_REPLAY_REGISTRY_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 
 struct replay_change {
     struct device_id device;

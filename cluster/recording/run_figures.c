@@ -1,6 +1,6 @@
 #include "cluster/recording/run_figures.h"
 
-#include "cluster/check/judges.h"
+#include "cluster/check/invariant/judges.h"
 #include "node/base/memory.h"
 
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_RECORDING_RUN_FIGURES_H
 #define CLUSTER_RECORDING_RUN_FIGURES_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 #include "cluster/figures/effects.h"
 
 /* What was in service from one moment until the next sample. */

@@ -13,8 +13,8 @@
 #ifndef CLUSTER_RECORDING_RUNFILE_H
 #define CLUSTER_RECORDING_RUNFILE_H
 
-#include "cluster/check/history.h"
-#include "cluster/check/promise.h"
+#include "cluster/check/history/history.h"
+#include "cluster/check/promise/promise.h"
 
 #include <jansson.h>
 #include <sqlite3.h>

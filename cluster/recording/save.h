@@ -3,7 +3,7 @@
 #ifndef CLUSTER_RECORDING_SAVE_H
 #define CLUSTER_RECORDING_SAVE_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 #include "cluster/recording/runfile.h"
 
 struct save_run {

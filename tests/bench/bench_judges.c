@@ -5,8 +5,8 @@
  *
  *     bench_judges [virtual seconds] [phones] [times] */
 #include "cluster/check/check.h"
-#include "cluster/check/ledger.h"
-#include "cluster/check/promise.h"
+#include "cluster/check/ledger/ledger.h"
+#include "cluster/check/promise/promise.h"
 #include "cluster/sim/sim_topology.h"
 #include "tests/bench/chaos.h"
 

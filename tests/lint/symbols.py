@@ -40,11 +40,16 @@ def granted(table, path, symbol):
     return any(words[0] in owners and any(fnmatch.fnmatch(symbol, p) for p in words[1:]) for words in table)
 
 
+def archived(floors, path):
+    """A source's path as `symbols` gives it: an archive does not record the subfolders of its members."""
+    return os.path.join(floors.folder(path), os.path.basename(path))
+
+
 def main(build):
     floors = lint.Floors()
     findings = lint.Findings()
     reach = list(lint.rows("reach.txt"))
-    prefixes = [words[:2] for words in lint.rows("prefixes.txt")]
+    prefixes = [(archived(floors, words[0]), words[1]) for words in lint.rows("prefixes.txt")]
     every = list(symbols(build))
     owners = {}
     for path, kind, name in every:

@@ -1,5 +1,5 @@
 /* The functions of good_run.h that judge the run, by the promises in its scenario file. */
-#include "cluster/check/promise.h"
+#include "cluster/check/promise/promise.h"
 #include "cluster/control/scenario/scenario_file.h"
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"

@@ -7,7 +7,7 @@
 #define TESTS_UNIT_GOOD_RUN_H
 
 #include "cluster/check/check.h"
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 
 #define GOOD_PUB      ((struct proc_id){1})
 #define GOOD_SUB1     ((struct proc_id){2})

@@ -2,7 +2,7 @@
 #ifndef TESTS_UNIT_LEDGER_FIXTURE_H
 #define TESTS_UNIT_LEDGER_FIXTURE_H
 
-#include "cluster/check/ledger.h"
+#include "cluster/check/ledger/ledger.h"
 
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"

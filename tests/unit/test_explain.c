@@ -1,7 +1,7 @@
 #include "cluster/control/command/explain.h"
 
 #include "cluster/check/check.h"
-#include "cluster/check/ledger.h"
+#include "cluster/check/ledger/ledger.h"
 #include "cluster/control/scenario/promised.h"
 #include "cluster/control/terminal/columns.h"
 #include "cluster/control/terminal/outcome.h"

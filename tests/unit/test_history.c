@@ -1,4 +1,4 @@
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 
 #include "tests/unit/switches.h"
 #include "tests/unit/unit.h"

@@ -1,7 +1,7 @@
 /* The judges on long runs, with more switches, epochs and providers than fit a small fixed
  * table. */
 #include "cluster/check/check.h"
-#include "cluster/check/ledger.h"
+#include "cluster/check/ledger/ledger.h"
 
 #include "tests/unit/switches.h"
 #include "tests/unit/unit.h"

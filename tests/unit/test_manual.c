@@ -1,5 +1,5 @@
 /* Checks the tables in the docs that are generated from the code (manual.h). */
-#include "cluster/check/promise.h"
+#include "cluster/check/promise/promise.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/scenario/scenario_needs.h"
 #include "node/config/topology_raw.h"

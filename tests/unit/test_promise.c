@@ -1,4 +1,4 @@
-#include "cluster/check/promise.h"
+#include "cluster/check/promise/promise.h"
 
 #include "cluster/control/scenario/scenario_file.h"
 #include "tests/unit/good_run.h"

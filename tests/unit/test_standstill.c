@@ -1,4 +1,4 @@
-#include "cluster/check/standstill.h"
+#include "cluster/check/history/standstill.h"
 
 #include "cluster/check/check.h"
 #include "tests/unit/good_run.h"

@@ -1,4 +1,4 @@
-#include "cluster/check/stored.h"
+#include "cluster/check/ledger/stored.h"
 #include "tests/unit/good_icm.h"
 #include "tests/unit/unit.h"
 

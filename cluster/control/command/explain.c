@@ -1,5 +1,6 @@
 #include "cluster/control/command/explain.h"
 
+#include "cluster/check/check.h"
 #include "cluster/control/cluster/target.h"
 #include "cluster/control/look/explain_records.h"
 #include "cluster/control/scenario/promised.h"

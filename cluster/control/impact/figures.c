@@ -1,6 +1,6 @@
 #include "cluster/control/impact/figures.h"
 
-#include "cluster/check/ledger.h"
+#include "cluster/check/ledger/ledger.h"
 #include "cluster/control/impact/call_outcomes.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/figures/downtime.h"

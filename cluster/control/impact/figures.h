@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CONTROL_IMPACT_FIGURES_H
 #define CLUSTER_CONTROL_IMPACT_FIGURES_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 #include "cluster/control/impact/play.h"
 
 #define FIGURES_NEVER  INT64_MAX /* a time: the outage had not ended when the site settled */

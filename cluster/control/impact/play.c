@@ -1,6 +1,6 @@
 #include "cluster/control/impact/play.h"
 
-#include "cluster/check/ledger.h"
+#include "cluster/check/ledger/ledger.h"
 #include "cluster/control/terminal/tick.h"
 #include "cluster/figures/routing_pause.h"
 #include "cluster/figures/site_service.h"

@@ -5,7 +5,7 @@
 #ifndef CLUSTER_CONTROL_SCENARIO_PROMISED_H
 #define CLUSTER_CONTROL_SCENARIO_PROMISED_H
 
-#include "cluster/check/promise.h"
+#include "cluster/check/promise/promise.h"
 
 /* The nth promise over all scenarios, and the name of its scenario; NULL past the last one. */
 const struct promise *promised_nth(size_t nth, const char **ret_scenario);

@@ -1,11 +1,11 @@
 /* scenario: a rehearsed failure as data: given, when, then, finally, and what it promises.
  *
  * The files are delivered with the program (deploy/scenarios); their steps are implemented in
- * scenario_step, and the judges of their promises are listed in cluster/check/promise.h. */
+ * scenario_step, and the judges of their promises are listed in cluster/check/promise/promise.h. */
 #ifndef CLUSTER_CONTROL_SCENARIO_SCENARIO_H
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_H
 
-#include "cluster/check/promise.h"
+#include "cluster/check/promise/promise.h"
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/fault/cut.h"
 #include "cluster/fault/dose.h"

@@ -1,5 +1,6 @@
 #include "cluster/control/scenario/scenario_checks.h"
 
+#include "cluster/check/check.h"
 #include "cluster/control/scenario/promised.h"
 
 #include <stdio.h>

@@ -1,5 +1,6 @@
 #include "cluster/control/scenario/scenario_file.h"
 
+#include "cluster/check/check.h"
 #include "cluster/control/scenario/scenario_entries.h"
 #include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/scenario/scenario_site.h"

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CONTROL_SCENARIO_SIM_RUN_H
 #define CLUSTER_CONTROL_SCENARIO_SIM_RUN_H
 
-#include "cluster/check/history.h"
+#include "cluster/check/history/history.h"
 #include "cluster/recording/runfile.h"
 
 /* Create `folder` and save the run there. Prints any error and returns its exit code. */

@@ -1,0 +1,257 @@
+#include "cluster/check/history/history.h"
+
+#include "cluster/check/history/device_history.h"
+#include "cluster/check/history/outages.h"
+#include "cluster/check/history/standstill.h"
+#include "cluster/check/history/windows.h"
+
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+enum proc_kind history_kind(const struct history *h, struct proc_id proc)
+{
+    const struct topology_proc *p = topology_proc_of(h->topology, proc);
+    return p != NULL ? p->kind : PROC_NONE;
+}
+
+bool history_hangs(const struct history_outage *outage)
+{
+    return fault_survived(outage->fault);
+}
+
+bool history_silences(const struct history_outage *outage)
+{
+    return outage->degraded || history_hangs(outage);
+}
+
+bool history_hits_network(const struct history_outage *outage)
+{
+    enum fault_meets meets = fault_row(outage->fault)->meets;
+    return outage->degraded && meets != FAULT_MEETS_DISK && meets != FAULT_MEETS_CLOCK;
+}
+
+static void clear_derived(struct history *h)
+{
+    h->moves = NULL;
+    h->moves_of = NULL;
+    h->leg_index = NULL;
+    h->busy = NULL;
+    h->legs_of = NULL;
+    h->owned = NULL;
+    h->owned_of = NULL;
+    h->outages = NULL;
+    h->windows = NULL;
+    h->both = NULL;
+    h->standstills = NULL;
+    h->ledger = NULL;
+    h->index = (struct history_index){0};
+}
+
+enum err history_prepare(struct history *h)
+{
+    ASSERT(h->topology != NULL);
+
+    h->devices_n = topology_devices(h->topology);
+    h->begin_us = 0;
+    h->end_us = 0;
+    if (h->events_n > 0) {
+        h->begin_us = h->events[0].at.us;
+        h->end_us = max(h->events[h->events_n - 1].at.us, h->asked_us);
+    }
+
+    h->outages_n = 0;
+    h->windows_n = 0;
+    h->both_n = 0;
+    clear_derived(h);
+
+    history_index_make(h);
+    device_history_find(h);
+    outages_find(h);
+    history_index_outages(h);
+    windows_find(h);
+    standstill_find(h);
+    return ERR_OK;
+}
+
+void history_free(struct history *h)
+{
+    free(h->moves);
+    free(h->moves_of);
+    free(h->leg_index);
+    free(h->busy);
+    free(h->legs_of);
+    free(h->owned);
+    free(h->owned_of);
+    free(h->outages);
+    free(h->windows);
+    free(h->both);
+    free(h->standstills);
+    history_index_free(&h->index);
+
+    clear_derived(h);
+}
+
+size_t history_from(const struct history *h, int64_t at)
+{
+    size_t low = 0;
+    size_t high = h->events_n;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (h->events[middle].at.us < at) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+
+    return low;
+}
+
+uint32_t history_fault_index(const struct history *h)
+{
+    return h->index.first_fault;
+}
+
+const struct history_outage *history_fault(const struct history *h)
+{
+    uint32_t first = history_fault_index(h);
+    return first < h->outages_n ? &h->outages[first] : NULL;
+}
+
+int64_t history_calm_since(const struct history *h)
+{
+    int64_t last = h->begin_us;
+    for (uint32_t i = 0; i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (!o->injected) {
+            continue;
+        }
+        int64_t at = o->until != HISTORY_FOREVER ? o->until : o->from;
+        last = max(last, at);
+    }
+
+    return max(last, standstill_shook(h));
+}
+
+bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at)
+{
+    for (HISTORY_OUTAGES(i, h, at, at)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, proc) && !o->degraded && o->from <= at && at < o->until &&
+            (o->service == SERVICE_NONE || o->service == service)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool is_about(const struct history_outage *o, struct proc_id proc)
+{
+    return proc_id_eq(o->proc, proc) || (o->degraded && !proc_id_some(o->proc));
+}
+
+bool history_disturbed(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->from <= until && from < o->until && is_about(o, proc)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t from,
+                           int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        bool still_sends =
+            o->service == SERVICE_CTIMANAGER || (o->degraded && !history_hits_network(o));
+        if (o->from <= until && from < o->until && !still_sends && is_about(o, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool history_sound(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
+{
+    return !history_disturbed(h, proc, from - h->topology->timers.live_bound.us, until);
+}
+
+static struct members members_in(const struct event *e)
+{
+    return (struct members){(uint64_t)e->value, (uint64_t)e->value2};
+}
+
+struct members history_members(const struct history *h, int64_t at)
+{
+    const size_t place = history_from(h, at + 1);
+    const struct event *newest = NULL;
+    for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
+        if (history_kind(h, node) != PROC_NODE) {
+            continue;
+        }
+
+        const struct event *e = history_last(h, EVENT_RAFT_MEMBERS, node, place);
+        if (e != NULL && (newest == NULL || e->epoch > newest->epoch)) {
+            newest = e;
+        }
+    }
+
+    return newest != NULL ? members_in(newest) : members_first(h->topology);
+}
+
+/* Every configuration in the period needs a majority: during a membership change, both the old and
+ * the new voters may be needed. */
+bool history_majority(const struct history *h, int64_t from, int64_t until)
+{
+    const int64_t before = from - h->topology->timers.live_bound.us;
+    const size_t place = history_from(h, before);
+    uint64_t sound = 0;
+
+    for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
+        if (history_kind(h, node) == PROC_NODE && history_sound(h, node, from, until)) {
+            sound |= proc_set_of(node);
+        }
+    }
+
+    for (struct proc_id node = {1}; sound >> node.v != 0; node.v++) {
+        for (const struct event *e = history_next(h, EVENT_RAFT_MEMBERS, node, place);
+             e != NULL && e->at.us <= until;
+             e = history_next(h, EVENT_RAFT_MEMBERS, node, (size_t)(e - h->events) + 1)) {
+            if (!members_majority(members_in(e), sound)) {
+                return false;
+            }
+        }
+    }
+
+    return members_majority(history_members(h, before), sound);
+}
+
+bool history_quorum(const struct history *h, int64_t at)
+{
+    uint64_t running = 0;
+    for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
+        if (history_up(h, node, SERVICE_NONE, at)) {
+            running |= proc_set_of(node);
+        }
+    }
+
+    return members_majority(history_members(h, at), running);
+}
+
+struct proc_id history_first_living(const struct history *h, uint32_t group, int64_t at)
+{
+    const struct topology_group *g = &h->topology->groups[group];
+    for (uint32_t i = 0; i < g->members_n; i++) {
+        if (history_up(h, g->members[i], SERVICE_CALLMANAGER, at)) {
+            return g->members[i];
+        }
+    }
+    return (struct proc_id){0};
+}

@@ -1,0 +1,263 @@
+/* history: one recorded run as plain structs: the events in merged time order, the fleet's legs,
+ * the call records, and facts derived from them: each process's outages and each device's nodes.
+ *
+ * The loader (cluster/recording, or the simulator) fills the first part and calls history_prepare.
+ * Times are microseconds on one clock; a run on several machines is brought to one by the
+ * loader. */
+#ifndef CLUSTER_CHECK_HISTORY_HISTORY_H
+#define CLUSTER_CHECK_HISTORY_HISTORY_H
+
+#include "cluster/check/history/history_index.h"
+
+#include "node/base/err.h"
+#include "node/base/event.h"
+#include "node/base/members.h"
+#include "node/base/topology.h"
+
+#include <stddef.h>
+
+#define HISTORY_FOREVER INT64_MAX
+
+/* `at` plus `us`; HISTORY_FOREVER stays as it is. */
+static inline int64_t history_plus(int64_t at, int64_t us)
+{
+    return at == HISTORY_FOREVER ? at : at + us;
+}
+
+/* One line of the fleet's calls.log. */
+struct history_leg {
+    struct device_id device;
+    struct agent_id agent; /* none: no agent's phone */
+    struct call_id call;
+    struct call_id moved_from; /* the leg's call before a transfer or conference */
+    bool incoming, preserved, transferred, open;
+    char number[NUMBER_LEN], from[NUMBER_LEN], to[NUMBER_LEN];
+    char wrapup[40];
+    int64_t begin_us, answer_us, end_us; /* answer 0: never connected */
+    int64_t held_us;
+    enum reason reason;
+    uint64_t received;
+    int64_t gap_us;
+    struct incarnation life; /* of the fleet; 0: unknown, like seq and wall_us */
+    uint64_t seq;            /* line number within that incarnation */
+    int64_t wall_us;         /* the wall clock at begin_us */
+};
+
+/* One row of Termination_Call_Detail, as it stands at the end of the run. */
+struct history_row {
+    int64_t recovery_key;
+    int64_t key;   /* ICRCallKey * 2^16 + leg * 2^8 + segment, as in TCD_WRITTEN */
+    int64_t at_us; /* DateTime on the clock of the events */
+    uint32_t pair; /* PeripheralID */
+    uint32_t day, router_key;
+    struct call_id call;         /* CallReferenceID */
+    struct agent_id agent;       /* AgentPeripheralNumber; none: a route point's row */
+    char instrument[NUMBER_LEN]; /* InstrumentPortNumber */
+    char digits[NUMBER_LEN];
+    char wrapup[40];
+    char hash[EVENT_TEXT_LEN]; /* of the content, as in TCD_STORED */
+    uint32_t disposition, call_type, segment;
+    uint32_t duration_s, talk_s, work_s;
+    bool partial;
+    char fail_cause[24];
+    struct proc_id logger; /* whose database holds the row; none: only one logger */
+    bool copy;             /* another logger holds the same key and sorts first */
+};
+
+/* For qsort over pointers to rows: by PG pair and key, then by RecoveryKey and logger. */
+int history_row_by_key(const void *a, const void *b);
+/* Mark the copies among the rows of all loggers. */
+void history_row_mark_copies(struct history_row *rows, size_t n);
+
+/* The checksum over the content of a row in a run file, and of a simulated record store: over all
+ * of `struct history_row` except wall-clock times and the sum itself. */
+uint64_t history_row_sum(const struct history_row *row);
+
+/* A period in which a process, or one of its services, was down or degraded. */
+struct history_outage {
+    struct proc_id proc;
+    enum service service; /* NONE: the process */
+    int64_t from, until;
+    bool degraded; /* it kept running, but with a bad network, disk, clock or machine */
+    bool injected;
+    bool outside;              /* not injected by the rehome command */
+    enum fault_kind fault;     /* FAULT_NONE: not injected */
+    char what[EVENT_TEXT_LEN]; /* readable description */
+};
+
+/* A period in which a PG pair had no active side. A pause after which the same side resumed does
+ * not count. */
+struct history_window {
+    uint32_t pair;
+    struct proc_id before, after;
+    int64_t from, until;
+    /* When the new side got the grant. From then on it learns of calls, phone by phone. */
+    int64_t seen_from;
+    /* If the old side, or its CTI Manager's node, resumed from a pause before the side gave up
+     * control: until when the side may have received queued events. Otherwise `from`. */
+    int64_t queued_until;
+    bool injected;
+    bool unwritten; /* the side died with no synced standby, so its calls have no rows */
+};
+
+/* A period in which both sides of a pair were active: one had the grant, while the other had not
+ * yet learned of that grant and kept control. */
+struct history_both {
+    uint32_t pair;
+    int64_t from, until;
+};
+
+/* A period in which the machine stalled and ran no process (standstill.h). */
+struct history_standstill {
+    int64_t from, until;
+    int64_t before; /* total length of all earlier standstills */
+};
+
+/* A device registered at a node, or lost its CallManager. */
+struct history_move {
+    int64_t at;
+    struct proc_id node; /* none: lost */
+    uint32_t epoch;
+    uint32_t newest; /* highest epoch of any registration so far */
+    bool in_call;
+};
+
+/* A device's registry row, as the nodes had reported it up to one event. */
+struct history_owned {
+    uint32_t event;        /* index of the owner_changed event */
+    struct proc_id owner;  /* under the newest epoch so far */
+    uint32_t epoch;        /* that newest epoch */
+    uint32_t given, taken; /* newest epoch with an owner, and without one */
+};
+
+/* A device's busy period, from the start of one of its legs. */
+struct history_busy {
+    int64_t latest; /* latest end of this leg and all that began before it */
+    int64_t until;  /* end of the unbroken sequence of legs */
+};
+
+struct ledger;
+
+struct history {
+    const struct topology *topology;
+    const struct event *events;
+    size_t events_n;
+    const struct history_leg *legs;
+    size_t legs_n;
+    const struct history_row *rows;
+    size_t rows_n;
+    size_t rows_all_n; /* rows_n plus the rows outside the run, which come last; 0: no such rows */
+    bool rows_known;   /* the record database was read */
+    uint32_t gaps;     /* events missing from the recording, by their sequence numbers */
+    uint32_t lines_gone; /* lines missing from the fleets' call logs */
+    /* When the scenario began, if the cluster was already up and perhaps broken; 0: the scenario
+     * is the whole run. */
+    int64_t rehearsed_us;
+    /* When the verdict was requested; all events up to then were awaited. 0: the recording is valid
+     * up to its last event. */
+    int64_t asked_us;
+    /* When no call was up and every record was delivered; 0: not checked. */
+    int64_t delivered_us;
+    /* By proc.v: the error bound of the process's converted times at the start of the run. 0: the
+     * process ran on the machine that recorded. */
+    int64_t clock_error_us[PROCS_MAX + 1];
+
+    /* Filled in by history_prepare. */
+    int64_t begin_us, end_us; /* of the recording; the judges treat it as "now" */
+    uint32_t devices_n, outages_n, windows_n, both_n;
+    struct history_outage *outages;         /* in the order of their start */
+    struct history_window *windows;         /* grouped by pair, each in order of time */
+    struct history_both *both;              /* in the same order */
+    struct history_standstill *standstills; /* disjoint, in order of time */
+    size_t standstills_n;
+    struct history_move *moves; /* grouped by device, each in order of time */
+    struct history_span *moves_of;
+    uint32_t *leg_index; /* grouped by device, each by begin_us */
+    struct history_busy *busy;
+    struct history_span *legs_of;
+    struct history_owned *owned; /* grouped by device, each in order of time */
+    struct history_span *owned_of;
+    struct history_index index;
+    const struct ledger *ledger; /* shared by all judges of one verdict; NULL: not made */
+};
+
+/* Derive the second part of `h` from the first. Always returns ERR_OK. */
+MUST_CHECK enum err history_prepare(struct history *h);
+void history_free(struct history *h);
+
+/* The index of the first event at or after `at`; events_n if there is none. */
+size_t history_from(const struct history *h, int64_t at);
+/* The index in `outages` of the fault under test: the first one injected since rehearsed_us;
+ * outages_n if none. An external fault counts only if there is no other. */
+uint32_t history_fault_index(const struct history *h);
+/* The outage that history_fault_index selects, or NULL. Timings count from its `from`. */
+const struct history_outage *history_fault(const struct history *h);
+/* When the last fault began or ended; begin_us if there was none. A long standstill of the machine
+ * counts as a fault. */
+int64_t history_calm_since(const struct history *h);
+/* Whether the process (and the service, unless NONE) was up at `at`. */
+bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at);
+
+/* Whether anything was wrong with `proc`, a service of it, its network, disk or clock, within
+ * from..until. */
+bool history_disturbed(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
+/* Whether the CallManager of `node` may have been silent within from..until: dead, stopped, or cut
+ * off. */
+bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t from,
+                           int64_t until);
+/* Whether the process was free of faults in from..until, and had had time to recover from earlier
+ * faults. */
+bool history_sound(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
+
+/* The Raft members at `at`, by the newest configuration entry that any node held. */
+struct members history_members(const struct history *h, int64_t at);
+/* Whether a majority of the voters was history_sound, so that the registry could commit. */
+bool history_majority(const struct history *h, int64_t from, int64_t until);
+/* Whether a majority of the voters runs at `at`. */
+bool history_quorum(const struct history *h, int64_t at);
+
+/* The CallManager that the device knew as its own at `at`; none: lost or never registered. */
+struct proc_id history_server(const struct history *h, struct device_id device, int64_t at);
+/* The nth owner_changed event of the device, from any node, counted from 0 in time order; or
+ * NULL. */
+const struct event *history_owner_change(const struct history *h, struct device_id device,
+                                         uint32_t nth);
+/* The `nth` (see history_owner_change) of the device's first such event at or after `at`. */
+uint32_t history_owner_since(const struct history *h, struct device_id device, int64_t at);
+/* The device's ownership as the nodes had reported it by then; NULL: no report. */
+const struct history_owned *history_owned(const struct history *h, struct device_id device,
+                                          int64_t at);
+/* The number of the device's moves up to `at`; the loss of its CallManager is a move, too. */
+uint32_t history_moves(const struct history *h, struct device_id device, int64_t at);
+/* The last of those moves, or NULL. */
+const struct history_move *history_last_move(const struct history *h, struct device_id device,
+                                             int64_t at);
+/* The device's owner at `at` according to the registry, which knows before the device does; none:
+ * the device was lost or never had an owner. */
+struct proc_id history_owner(const struct history *h, struct device_id device, int64_t at);
+/* The first registration of the device at or after `at`, or NULL. */
+const struct history_move *history_rehomed(const struct history *h, struct device_id device,
+                                           int64_t at);
+/* Whether at `at` the registry had assigned the device to a node, but the device never received the
+ * acknowledgement. Calls offered through that node never ring. */
+bool history_missed_ack(const struct history *h, struct device_id device, int64_t at);
+
+/* The end of the legs that the device has at `at` (HISTORY_FOREVER: open); `at` if it is idle. */
+int64_t history_busy_until(const struct history *h, struct device_id device, int64_t at);
+/* How many legs of the device had begun by `at`. */
+uint32_t history_legs(const struct history *h, struct device_id device, int64_t at);
+/* Whether the device had a leg at some time in from..until. */
+bool history_had_leg(const struct history *h, struct device_id device, int64_t from, int64_t until);
+/* The first member of the device's group with a living CallManager at `at`, or none. */
+struct proc_id history_first_living(const struct history *h, uint32_t group, int64_t at);
+
+/* Whether the process keeps its state through the outage: it was stopped or disconnected, but did
+ * not end. */
+bool history_hangs(const struct history_outage *outage);
+/* Whether the outage may have delayed messages of processes that kept running. */
+bool history_silences(const struct history_outage *outage);
+/* Whether the outage cuts or slows a network, rather than affecting a disk or clock. */
+bool history_hits_network(const struct history_outage *outage);
+enum proc_kind history_kind(const struct history *h, struct proc_id proc);
+
+#endif

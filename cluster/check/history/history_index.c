@@ -1,0 +1,209 @@
+#include "cluster/check/history/history.h"
+
+static uint64_t call_of(const void *events, size_t i)
+{
+    return ((const struct event *)events)[i].call.v;
+}
+
+static uint64_t device_of(const void *events, size_t i)
+{
+    return ((const struct event *)events)[i].device.v;
+}
+
+static uint64_t proc_key(enum event_kind kind, struct proc_id proc)
+{
+    return (uint64_t)kind << 32 | proc.v;
+}
+
+/* Grants and NODE_DOWN are indexed under the process that they are about, other events under their
+ * source. */
+static uint64_t proc_key_of(const void *events, size_t i)
+{
+    const struct event *e = &((const struct event *)events)[i];
+    bool about = e->kind == EVENT_PG_GRANTED || e->kind == EVENT_NODE_DOWN;
+    return proc_key(e->kind, about ? e->peer : e->proc);
+}
+
+static uint64_t value_of(const void *events, size_t i)
+{
+    const struct event *e = &((const struct event *)events)[i];
+    bool is_indexed = e->kind == EVENT_AGENT_STATE || e->kind == EVENT_AGENT_AFTER ||
+                      e->kind == EVENT_AGENT_LOGOUT || e->kind == EVENT_ROUTED ||
+                      e->kind == EVENT_TCD_WRITTEN || e->kind == EVENT_TCD_STORED;
+    return is_indexed ? (uint64_t)e->value : 0;
+}
+
+static uint64_t call_of_leg(const void *legs, size_t i)
+{
+    return ((const struct history_leg *)legs)[i].call.v;
+}
+
+static uint64_t origin_of_leg(const void *legs, size_t i)
+{
+    return ((const struct history_leg *)legs)[i].moved_from.v;
+}
+
+void history_index_make(struct history *h)
+{
+    const struct {
+        const void *list;
+        size_t n;
+        key_index_key *key;
+        struct key_index *index;
+    } all[] = {{h->events, h->events_n, call_of, &h->index.by_call},
+               {h->events, h->events_n, device_of, &h->index.by_device},
+               {h->events, h->events_n, proc_key_of, &h->index.by_proc},
+               {h->events, h->events_n, value_of, &h->index.by_value},
+               {h->legs, h->legs_n, call_of_leg, &h->index.legs_by_call},
+               {h->legs, h->legs_n, origin_of_leg, &h->index.legs_by_origin}};
+
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        key_index_make(all[i].list, all[i].n, all[i].key, all[i].index);
+    }
+}
+
+static uint32_t first_fault(const struct history *h, bool outside)
+{
+    uint32_t i = 0;
+    while (i < h->outages_n && (!h->outages[i].injected || h->outages[i].outside != outside ||
+                                h->outages[i].from < h->rehearsed_us)) {
+        i++;
+    }
+    return i;
+}
+
+void history_index_outages(struct history *h)
+{
+    intervals_make(h->outages_n, &h->index.outages_last);
+    for (uint32_t i = 0; i < h->outages_n; i++) {
+        intervals_set(&h->index.outages_last, i, h->outages[i].until);
+    }
+
+    h->index.first_fault = first_fault(h, false);
+    if (h->index.first_fault == h->outages_n) {
+        h->index.first_fault = first_fault(h, true);
+    }
+}
+
+void history_index_free(struct history_index *index)
+{
+    intervals_free(&index->outages_last);
+    key_index_free(&index->by_call);
+    key_index_free(&index->by_device);
+    key_index_free(&index->by_proc);
+    key_index_free(&index->by_value);
+    key_index_free(&index->legs_by_call);
+    key_index_free(&index->legs_by_origin);
+}
+
+struct key_index_row history_events(const struct history *h, enum event_kind kind,
+                                    struct proc_id proc)
+{
+    return key_index_of(&h->index.by_proc, proc_key(kind, proc));
+}
+
+const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id proc,
+                                 size_t place)
+{
+    struct key_index_row row = history_events(h, kind, proc);
+    for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
+        if (proc_key_of(h->events, row.at[i]) == proc_key(kind, proc)) {
+            return &h->events[row.at[i]];
+        }
+    }
+    return NULL;
+}
+
+const struct event *history_last(const struct history *h, enum event_kind kind, struct proc_id proc,
+                                 size_t place)
+{
+    struct key_index_row row = history_events(h, kind, proc);
+    for (uint32_t i = key_index_before(row, place); i > 0; i--) {
+        if (proc_key_of(h->events, row.at[i - 1]) == proc_key(kind, proc)) {
+            return &h->events[row.at[i - 1]];
+        }
+    }
+    return NULL;
+}
+
+const struct history_leg *history_leg(const struct history *h, struct device_id device,
+                                      struct call_id call, int64_t at)
+{
+    const struct key_index_row rows[] = {key_index_of(&h->index.legs_by_call, call.v),
+                                         key_index_of(&h->index.legs_by_origin, call.v)};
+    const struct history_leg *found = NULL;
+
+    for (size_t k = 0; k < sizeof rows / sizeof rows[0]; k++) {
+        for (uint32_t i = 0; i < rows[k].n; i++) {
+            const struct history_leg *leg = &h->legs[rows[k].at[i]];
+            bool matches = device_id_eq(leg->device, device) &&
+                           (call_id_eq(leg->call, call) || call_id_eq(leg->moved_from, call));
+            bool up =
+                at == HISTORY_FOREVER || (leg->begin_us <= at && (leg->open || leg->end_us >= at));
+            if (matches && up && (found == NULL || leg->begin_us < found->begin_us)) {
+                found = leg;
+            }
+        }
+    }
+
+    return found;
+}
+
+uint32_t history_outage(const struct history *h, uint32_t i, int64_t from, int64_t until)
+{
+    uint32_t next = intervals_next(&h->index.outages_last, i, from);
+    return next < h->outages_n && h->outages[next].from <= until ? next : h->outages_n;
+}
+
+static const struct history_pair *pair_of(const struct history *h, uint32_t pair)
+{
+    static const struct history_pair none;
+    for (uint32_t p = 0; p < h->index.pairs_n; p++) {
+        if (h->index.pairs[p].pair == pair) {
+            return &h->index.pairs[p];
+        }
+    }
+    return &none;
+}
+
+/* A binary search works here and in history_both because the periods of a pair do not overlap. */
+struct history_span history_windows(const struct history *h, uint32_t pair, int64_t from,
+                                    int64_t until)
+{
+    struct history_span all = pair_of(h, pair)->windows;
+    uint32_t low = all.first;
+    uint32_t high = all.first + all.n;
+    uint32_t end = high;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (h->windows[middle].until < from) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+
+    struct history_span found = {.first = low};
+    while (low + found.n < end && h->windows[low + found.n].from <= until) {
+        found.n++;
+    }
+    return found;
+}
+
+struct history_span history_both(const struct history *h, uint32_t pair, int64_t from)
+{
+    struct history_span all = pair_of(h, pair)->both;
+    uint32_t low = all.first;
+    uint32_t high = all.first + all.n;
+    uint32_t end = high;
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2;
+        if (h->both[middle].until < from) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+
+    return (struct history_span){low, end - low};
+}

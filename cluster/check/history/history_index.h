@@ -1,0 +1,72 @@
+/* history_index: indexes of a history, so that a judge can look up one call, device, agent or time
+ * without a full scan. */
+#ifndef CLUSTER_CHECK_HISTORY_HISTORY_INDEX_H
+#define CLUSTER_CHECK_HISTORY_HISTORY_INDEX_H
+
+#include "cluster/check/history/intervals.h"
+#include "cluster/check/history/key_index.h"
+
+#include "node/base/event.h"
+#include "node/base/topology.h"
+
+struct history;
+struct history_leg;
+
+struct history_span {
+    uint32_t first, n;
+};
+
+struct history_pair {
+    uint32_t pair;
+    struct history_span windows, both;
+};
+
+struct history_index {
+    struct key_index by_call, by_device; /* events */
+    struct key_index by_proc;            /* events, by kind and process: see history_events */
+    struct key_index by_value;           /* events about an agent or a record, by their `value` */
+    struct key_index legs_by_call, legs_by_origin; /* legs, by `call` and by `moved_from` */
+    struct intervals outages_last;
+    uint32_t first_fault; /* history_fault_index */
+    uint32_t pairs_n;
+    struct history_pair pairs[PROCS_MAX];
+};
+
+/* Index the events and legs. */
+void history_index_make(struct history *h);
+/* Index the outages, once they are known. */
+void history_index_outages(struct history *h);
+void history_index_free(struct history_index *index);
+
+/* The index row with the events of a kind that `proc` logged (for PG_GRANTED and NODE_DOWN: that
+ * are about `proc`). The row may hold other events too. */
+struct key_index_row history_events(const struct history *h, enum event_kind kind,
+                                    struct proc_id proc);
+/* The first event of that kind, by or about `proc`, at or after index `place` of h->events; or
+ * NULL. */
+const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id proc,
+                                 size_t place);
+/* As history_next, but the last such event before index `place`. */
+const struct event *history_last(const struct history *h, enum event_kind kind, struct proc_id proc,
+                                 size_t place);
+
+/* The device's first leg that is in `call` or was moved from it, and that was up at `at`
+ * (HISTORY_FOREVER: at any time); or NULL. */
+const struct history_leg *history_leg(const struct history *h, struct device_id device,
+                                      struct call_id call, int64_t at);
+
+/* The first outage at index `i` or later that overlaps from..until, both ends included; outages_n
+ * if there is none. */
+uint32_t history_outage(const struct history *h, uint32_t i, int64_t from, int64_t until);
+/* for (HISTORY_OUTAGES(i, h, from, until)): loops over the indices of all such outages. */
+#define HISTORY_OUTAGES(i, h, from, until)          \
+    uint32_t i = history_outage(h, 0, from, until); \
+    i < (h)->outages_n;                             \
+    i = history_outage(h, i + 1, from, until)
+/* The windows of a pair that overlap from..until. */
+struct history_span history_windows(const struct history *h, uint32_t pair, int64_t from,
+                                    int64_t until);
+/* The times in which both sides of a pair acted, except those that ended before `from`. */
+struct history_span history_both(const struct history *h, uint32_t pair, int64_t from);
+
+#endif

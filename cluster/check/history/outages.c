@@ -1,0 +1,223 @@
+#include "cluster/check/history/outages.h"
+
+#include "node/base/memory.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct finder {
+    struct history *h;
+    uint32_t *open; /* indices of the outages that have not ended, in the order found */
+    uint32_t open_n;
+    int64_t back[PROCS_MAX + 1]; /* by process: when its last outage ended */
+};
+
+/* Whether the outage ends with the heal itself, without a restart. */
+static bool comes_back_by_heal(const struct history_outage *o)
+{
+    return o->degraded || history_hangs(o);
+}
+
+static struct history_outage *open_outage(const struct finder *f, struct proc_id proc,
+                                          enum service service)
+{
+    for (uint32_t i = f->open_n; i > 0; i--) {
+        struct history_outage *o = &f->h->outages[f->open[i - 1]];
+        if (proc_id_eq(o->proc, proc) && o->service == service && !o->degraded) {
+            return o;
+        }
+    }
+    return NULL;
+}
+
+/* Insert an open outage, keeping h->outages sorted by start. */
+static struct history_outage *add(struct finder *f, int64_t from)
+{
+    struct history *h = f->h;
+    uint32_t at = h->outages_n++;
+    for (; at > 0 && h->outages[at - 1].from > from; at--) {
+        h->outages[at] = h->outages[at - 1];
+    }
+
+    /* The outages from `at` on have moved up by one. */
+    for (uint32_t i = 0; i < f->open_n && at + 1 < h->outages_n; i++) {
+        if (f->open[i] >= at) {
+            f->open[i]++;
+        }
+    }
+
+    f->open[f->open_n++] = at;
+    return &h->outages[at];
+}
+
+static void begin_outage(struct finder *f, const struct event *e, struct proc_id proc,
+                         enum service service, bool injected)
+{
+    bool network = fault_spares(event_fault(e));
+    struct history_outage *known = network ? NULL : open_outage(f, proc, service);
+    if (known != NULL) {
+        /* A second fault replaces the first, as when a hung process is killed. Any other event is
+         * the process's own report of the known fault. */
+        if (e->kind == EVENT_FAULT) {
+            known->fault = event_fault(e);
+            memcpy(known->what, e->text, sizeof known->what);
+        }
+        return;
+    }
+
+    struct history_outage *o = add(f, e->at.us);
+    *o = (struct history_outage){.proc = proc,
+                                 .service = service,
+                                 .from = e->at.us,
+                                 .until = HISTORY_FOREVER,
+                                 .degraded = network,
+                                 .injected = injected,
+                                 .fault = event_fault(e),
+                                 .outside = injected && e->value == FAULT_TOLD_OUTSIDE};
+    memcpy(o->what, e->text, sizeof o->what);
+}
+
+/* End the nth open outage. */
+static void end_outage(struct finder *f, uint32_t nth, int64_t at)
+{
+    struct history_outage *o = &f->h->outages[f->open[nth]];
+    o->until = at;
+    if (!o->degraded && o->proc.v <= PROCS_MAX) {
+        f->back[o->proc.v] = at;
+    }
+
+    f->open_n--;
+    memmove(&f->open[nth], &f->open[nth + 1], (f->open_n - nth) * sizeof f->open[0]);
+}
+
+/* End the open outage that the healed fault began; false if there is none. When two faults overlap,
+ * healing one must not end the other. */
+static bool end_same(struct finder *f, const struct event *e)
+{
+    for (uint32_t i = 0; i < f->open_n; i++) {
+        const struct history_outage *o = &f->h->outages[f->open[i]];
+        if (proc_id_eq(o->proc, e->peer) && o->from <= e->at.us && comes_back_by_heal(o) &&
+            o->fault == event_fault(e)) {
+            end_outage(f, i, e->at.us);
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_ended_by(const struct history_outage *o, const struct event *e, enum service service,
+                        bool heal)
+{
+    bool same_service = service == SERVICE_NONE || o->service == service;
+    if (!heal) {
+        return !o->degraded && same_service;
+    }
+
+    /* Healing a process does not end a fault of its network, nor the other way round. */
+    return comes_back_by_heal(o) && o->degraded == fault_spares(event_fault(e)) &&
+           (o->degraded || same_service);
+}
+
+static void end_outages(struct finder *f, const struct event *e, struct proc_id proc,
+                        enum service service, bool heal)
+{
+    for (uint32_t i = f->open_n; i > 0; i--) {
+        const struct history_outage *o = &f->h->outages[f->open[i - 1]];
+        if (!proc_id_eq(o->proc, proc) || o->from > e->at.us) {
+            continue;
+        }
+        if (is_ended_by(o, e, service, heal)) {
+            end_outage(f, i - 1, e->at.us);
+        }
+    }
+}
+
+/* A process that starts a new incarnation with no outage on record has crashed. Date the crash to
+ * the first LINK_DOWN of a peer (`noticed`), or else to the process's last event. */
+static void note_crash(struct finder *f, const struct event *start, const struct event *last,
+                       const struct event *noticed)
+{
+    if (last == NULL || last->incarnation.v == start->incarnation.v ||
+        f->back[start->proc.v] >= last->at.us) {
+        return;
+    }
+
+    for (uint32_t i = 0; i < f->open_n; i++) {
+        const struct history_outage *o = &f->h->outages[f->open[i]];
+        if (proc_id_eq(o->proc, start->proc) && !o->degraded) {
+            return;
+        }
+    }
+
+    struct event crash = noticed != NULL ? *noticed : *last;
+    snprintf(crash.text, sizeof crash.text, "crash");
+    begin_outage(f, &crash, start->proc, SERVICE_NONE, false);
+}
+
+static void read_events(struct finder *f)
+{
+    const struct history *h = f->h;
+    const struct event *last[PROCS_MAX + 1] = {NULL};
+    /* By process: the first LINK_DOWN about it since its last event. */
+    const struct event *noticed[PROCS_MAX + 1] = {NULL};
+    bool had_lease[PROCS_MAX + 1] = {false};
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_PROCESS_START && e->proc.v <= PROCS_MAX) {
+            note_crash(f, e, last[e->proc.v], noticed[e->proc.v]);
+        }
+
+        const size_t source = e->proc.v <= PROCS_MAX ? e->proc.v : 0;
+        last[source] = e;
+        noticed[source] = NULL;
+        if (e->kind == EVENT_LINK_DOWN && e->peer.v <= PROCS_MAX && noticed[e->peer.v] == NULL) {
+            noticed[e->peer.v] = e;
+        }
+
+        if (e->kind == EVENT_FAULT) {
+            begin_outage(f, e, e->peer, fault_service(e->text), true);
+        } else if (e->kind == EVENT_HEAL) {
+            if (!end_same(f, e)) {
+                end_outages(f, e, e->peer, fault_service(e->text), true);
+            }
+        } else if (e->kind == EVENT_SERVICE_CRASH || e->kind == EVENT_SERVICE_STOP) {
+            /* The removal of a serving node counts as injected. A node that was removed in an
+             * earlier incarnation also starts and then stops its services, but never gets a
+             * lease. */
+            const bool served = e->proc.v <= PROCS_MAX && had_lease[e->proc.v];
+            begin_outage(f, e, e->proc, fault_service(e->text),
+                         e->reason == REASON_NOT_MEMBER && e->value != 0 && served);
+        } else if (e->kind == EVENT_LEASE_GOT && e->proc.v <= PROCS_MAX) {
+            had_lease[e->proc.v] = true;
+        } else if (e->kind == EVENT_SERVICE_START) {
+            end_outages(f, e, e->proc, fault_service(e->text), false);
+        } else if (e->kind == EVENT_PROCESS_STOP) {
+            begin_outage(f, e, e->proc, SERVICE_NONE, false);
+        } else if (e->kind == EVENT_PROCESS_START) {
+            end_outages(f, e, e->proc, SERVICE_NONE, false);
+        }
+    }
+}
+
+void outages_find(struct history *h)
+{
+    struct finder f = {.h = h};
+    size_t most = 0; /* each of these events begins at most one outage */
+    for (size_t i = 0; i < h->events_n; i++) {
+        enum event_kind kind = h->events[i].kind;
+        most += kind == EVENT_FAULT || kind == EVENT_SERVICE_CRASH || kind == EVENT_SERVICE_STOP ||
+                kind == EVENT_PROCESS_STOP || kind == EVENT_PROCESS_START;
+    }
+
+    for (uint16_t v = 0; v <= PROCS_MAX; v++) {
+        f.back[v] = INT64_MIN;
+    }
+
+    h->outages = memory_new(most + 1, sizeof h->outages[0]);
+    f.open = memory_new(most + 1, sizeof f.open[0]);
+    read_events(&f);
+
+    free(f.open);
+}

@@ -1,0 +1,10 @@
+/* outages: when a process, or a service of it, was down or degraded, from the events alone. */
+#ifndef CLUSTER_CHECK_HISTORY_OUTAGES_H
+#define CLUSTER_CHECK_HISTORY_OUTAGES_H
+
+#include "cluster/check/history/history.h"
+
+/* Fill h->outages. */
+void outages_find(struct history *h);
+
+#endif

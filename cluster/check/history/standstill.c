@@ -1,0 +1,181 @@
+#include "cluster/check/history/standstill.h"
+
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+static int by_begin(const void *a, const void *b)
+{
+    const struct history_standstill *x = a, *y = b;
+    return compare(x->from, y->from);
+}
+
+/* Join those that overlap, and add up. */
+static void merge(struct history *h)
+{
+    struct history_standstill *s = h->standstills;
+    size_t n = 0;
+    int64_t before = 0;
+    for (size_t i = 0; i < h->standstills_n; i++) {
+        if (n > 0 && s[i].from <= s[n - 1].until) {
+            s[n - 1].until = s[i].until > s[n - 1].until ? s[i].until : s[n - 1].until;
+            continue;
+        }
+        before += n > 0 ? s[n - 1].until - s[n - 1].from : 0;
+        s[n] = s[i];
+        s[n++].before = before;
+    }
+    h->standstills_n = n;
+}
+
+void standstill_find(struct history *h)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        n += h->events[i].kind == EVENT_LOOP_LATE && h->events[i].value2 > 0 ? 1 : 0;
+    }
+    h->standstills_n = 0;
+    h->standstills = memory_new(n + 1, sizeof h->standstills[0]);
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        /* Whom a fault stopped, or whose disk it stalled, says nothing of the machine; and
+         * nobody waits for a recorder. */
+        if (e->kind == EVENT_LOOP_LATE && e->value2 > 0 &&
+            history_kind(h, e->proc) != PROC_RECORDER &&
+            !history_disturbed(h, e->proc, e->at.us - e->value, e->at.us)) {
+            h->standstills[h->standstills_n++] =
+                (struct history_standstill){.from = e->at.us - e->value2, .until = e->at.us};
+        }
+    }
+    qsort(h->standstills, h->standstills_n, sizeof h->standstills[0], by_begin);
+    merge(h);
+}
+
+/* How many began before `at`. */
+static size_t begun(const struct history *h, int64_t at)
+{
+    size_t low = 0, high = h->standstills_n;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (h->standstills[middle].from < at) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+/* All of it until `at`. */
+static int64_t until_us(const struct history *h, int64_t at)
+{
+    size_t n = begun(h, at);
+    if (n == 0) {
+        return 0;
+    }
+    const struct history_standstill *last = &h->standstills[n - 1];
+    return last->before + (at < last->until ? at : last->until) - last->from;
+}
+
+int64_t standstill_us(const struct history *h, int64_t from, int64_t until)
+{
+    return until > from ? until_us(h, until) - until_us(h, from) : 0;
+}
+
+int64_t standstill_longest_us(const struct history *h, int64_t from, int64_t until)
+{
+    int64_t longest = 0;
+    for (size_t i = begun(h, until); i > 0 && h->standstills[i - 1].until > from; i--) {
+        const struct history_standstill *s = &h->standstills[i - 1];
+        int64_t begin = s->from > from ? s->from : from;
+        int64_t end = s->until < until ? s->until : until;
+        longest = end - begin > longest ? end - begin : longest;
+    }
+    return longest;
+}
+
+int64_t standstill_shook(const struct history *h)
+{
+    for (size_t i = h->standstills_n; i > 0; i--) {
+        const struct history_standstill *s = &h->standstills[i - 1];
+        if (s->until - s->from >= h->topology->timers.raft_election.us) {
+            return s->until;
+        }
+    }
+    return 0;
+}
+
+/* -- The other clock. -- */
+
+static int64_t moved(const struct history *h, int64_t at)
+{
+    return at == HISTORY_FOREVER ? at : at - until_us(h, at);
+}
+
+static void move_events(const struct history *h, struct event *events)
+{
+    for (size_t i = 0; i < h->events_n; i++) {
+        events[i] = h->events[i];
+        events[i].at.us = moved(h, events[i].at.us);
+        if (events[i].kind == EVENT_LOOP_LATE) {
+            events[i].value2 = 0; /* it has been subtracted */
+        }
+    }
+}
+
+static void move_legs(const struct history *h, struct history_leg *legs)
+{
+    for (size_t i = 0; i < h->legs_n; i++) {
+        const struct history_leg *leg = &h->legs[i];
+        int64_t end = leg->open ? h->end_us : leg->end_us;
+        int64_t still = standstill_longest_us(h, leg->begin_us, end);
+        legs[i] = *leg;
+        legs[i].begin_us = moved(h, leg->begin_us);
+        legs[i].answer_us = leg->answer_us == 0 ? 0 : moved(h, leg->answer_us);
+        legs[i].end_us = moved(h, leg->end_us);
+        legs[i].gap_us = leg->gap_us > still ? leg->gap_us - still : 0;
+    }
+}
+
+struct history *standstill_cut(const struct history *h)
+{
+    struct history *cut = memory_new(1, sizeof *cut);
+    struct event *events = memory_new(h->events_n + 1, sizeof *events);
+    struct history_leg *legs = memory_new(h->legs_n + 1, sizeof *legs);
+    struct history_row *rows = memory_new(h->rows_n + 1, sizeof *rows);
+
+    move_events(h, events);
+    move_legs(h, legs);
+    for (size_t i = 0; i < h->rows_n; i++) {
+        rows[i] = h->rows[i];
+        rows[i].at_us = moved(h, rows[i].at_us);
+    }
+
+    *cut = *h;
+    cut->events = events;
+    cut->legs = legs;
+    cut->rows = rows;
+    cut->rehearsed_us = moved(h, h->rehearsed_us);
+    memory_need(history_prepare(cut) == ERR_OK);
+    return cut;
+}
+
+void standstill_free(struct history **cut)
+{
+    struct history *h = *cut;
+    if (h == NULL) {
+        return;
+    }
+    *cut = NULL;
+    history_free(h);
+    union {
+        const void *in;
+        void *out;
+    } lists[] = {{h->events}, {h->legs}, {h->rows}};
+    for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
+        free(lists[i].out);
+    }
+    free(h);
+}

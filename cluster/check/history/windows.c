@@ -1,0 +1,455 @@
+#include "cluster/check/history/windows.h"
+
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* A PG side that resumes after a hang learns within this time whether it is still active. */
+#define AWAKE_US INT64_C(2000000)
+
+/* The state of one PG pair during the scan of the events. */
+struct pair_scan {
+    struct history *h;
+    uint32_t pair;
+    struct proc_id active;    /* the side that was active last */
+    struct proc_id granted;   /* the side that takes over, while a window is open */
+    struct history_window *w; /* the open window, or NULL */
+    bool paused;              /* the window was opened by a fault that the side may survive */
+    struct proc_id by;        /* the target of that fault: the side, or its CTI Manager's node */
+    int64_t by_us;            /* the start of that fault */
+    int64_t healed_us;        /* the end of that fault, or FOREVER */
+    int64_t first_us;         /* when the first fault was injected, or FOREVER */
+    bool unsure;              /* the side hung so long that it needs a new grant to act */
+    int64_t acts_under[PROCS_MAX + 1]; /* by side: the epoch in which it is active; 0: none */
+    struct proc_id beside; /* the side that was active when `active` regained its old epoch */
+};
+
+static bool of_pair(const struct pair_scan *scan, struct proc_id proc)
+{
+    const struct topology_proc *p = topology_proc_of(scan->h->topology, proc);
+    return p != NULL && p->kind == PROC_PG && p->pair == scan->pair;
+}
+
+/* Whether this event stops the CTI events to the PG side `side`: that side or its CTI Manager fails
+ * or stops, or the side goes to standby. */
+static bool blinds(const struct pair_scan *scan, struct proc_id side, const struct event *e)
+{
+    const struct topology_proc *p = topology_proc_of(scan->h->topology, side);
+    if (p == NULL) {
+        return false;
+    }
+
+    bool its_node = proc_id_eq(e->peer, p->ctimanager_node);
+    if (e->kind == EVENT_FAULT) {
+        return (proc_id_eq(e->peer, side) || its_node) && !fault_spares(event_fault(e));
+    }
+    if (e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROVIDER_DOWN ||
+        e->kind == EVENT_PROCESS_STOP) {
+        return proc_id_eq(e->proc, side);
+    }
+    if (e->kind == EVENT_SERVICE_CRASH || e->kind == EVENT_SERVICE_STOP) {
+        return proc_id_eq(e->proc, p->ctimanager_node);
+    }
+    return false;
+}
+
+static void note_cause(struct pair_scan *scan, const struct event *e)
+{
+    scan->by = e->peer;
+    scan->by_us = e->at.us;
+    scan->paused = e->kind == EVENT_FAULT && fault_survived(event_fault(e));
+    scan->healed_us = HISTORY_FOREVER;
+}
+
+static void open_window(struct pair_scan *scan, struct proc_id before, const struct event *e)
+{
+    struct history *h = scan->h;
+    scan->w = &h->windows[h->windows_n++];
+    *scan->w = (struct history_window){.pair = scan->pair,
+                                       .before = before,
+                                       .from = e->at.us,
+                                       .queued_until = e->at.us,
+                                       .until = HISTORY_FOREVER,
+                                       .seen_from = HISTORY_FOREVER};
+    scan->w->injected = scan->first_us <= e->at.us;
+
+    scan->granted = (struct proc_id){0};
+    scan->unsure = false;
+    note_cause(scan, e);
+}
+
+static void close_window(struct pair_scan *scan, struct proc_id after, int64_t at)
+{
+    scan->w->until = at;
+    scan->w->after = after;
+    if (scan->w->seen_from == HISTORY_FOREVER) {
+        scan->w->seen_from = at;
+    }
+    scan->w = NULL;
+}
+
+/* Discard the open window: the PG side resumed after a hang and stayed active. */
+static void drop_window(struct pair_scan *scan)
+{
+    ASSERT(scan->w == &scan->h->windows[scan->h->windows_n - 1]);
+    scan->h->windows_n--;
+    scan->w = NULL;
+}
+
+/* After a hang this long, a PG side must assume that its partner declared it dead. It then buffers
+ * its input, which it processes only if the controller grants it control again. */
+static int64_t sleep_max_us(const struct history *h)
+{
+    const struct topology_timers *t = &h->topology->timers;
+    return t->private_heartbeat.us * (t->private_misses - 1);
+}
+
+static void wake(struct pair_scan *scan, const struct event *e)
+{
+    bool itself =
+        proc_id_eq(scan->by, scan->active) && fault_row(event_fault(e))->life == FAULT_LIFE_SLEEPS;
+
+    scan->healed_us = e->at.us;
+    if (itself && e->at.us - scan->by_us >= sleep_max_us(scan->h)) {
+        scan->unsure = true;
+    }
+}
+
+/* Handle an event during a window that a hang or partition opened, after which the active PG side
+ * may still resume. */
+static void while_paused(struct pair_scan *scan, const struct event *e)
+{
+    bool healed = scan->healed_us != HISTORY_FOREVER;
+    /* An event this long after the fault ended is not caused by that fault. */
+    bool late = healed && e->at.us - scan->healed_us > AWAKE_US && !scan->unsure;
+
+    if (e->kind == EVENT_HEAL && fault_survived(event_fault(e)) && proc_id_eq(e->peer, scan->by)) {
+        wake(scan, e);
+    } else if (e->kind == EVENT_PG_GRANTED && proc_id_eq(e->peer, scan->active)) {
+        if (healed) {
+            drop_window(scan); /* the controller confirmed the side */
+        }
+    } else if (blinds(scan, scan->active, e)) {
+        if (late || (healed && e->kind == EVENT_FAULT && !scan->unsure)) {
+            drop_window(scan);
+            open_window(scan, scan->active, e);
+        } else {
+            scan->w->queued_until = healed && !scan->unsure ? e->at.us : scan->w->from;
+            note_cause(scan, e);
+        }
+    } else if (e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer)) {
+        if (late) {
+            drop_window(scan);
+            open_window(scan, scan->active, e);
+        } else if (healed && !scan->unsure) {
+            scan->w->queued_until = e->at.us;
+        }
+        scan->paused = false;
+    }
+}
+
+static void while_open(struct pair_scan *scan, const struct event *e)
+{
+    if (e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer) &&
+        !proc_id_eq(e->peer, scan->granted)) {
+        scan->w->seen_from = e->at.us;
+        scan->granted = e->peer;
+    } else if (blinds(scan, scan->granted, e) &&
+               !(e->kind == EVENT_FAULT && fault_survived(event_fault(e)))) {
+        /* The PG side that was granted control lost its CTI events before it became active, and may
+         * not have detected that yet. */
+        struct proc_id side = scan->granted;
+        close_window(scan, side, e->at.us);
+        open_window(scan, side, e);
+    }
+}
+
+/* The process that can no longer act as an active PG side after this event, or none. */
+static struct proc_id stops_acting(const struct event *e)
+{
+    if (e->kind == EVENT_FAULT && fault_row(event_fault(e))->life == FAULT_LIFE_ENDS) {
+        return e->peer;
+    }
+    if (e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROVIDER_DOWN ||
+        e->kind == EVENT_PROCESS_STOP) {
+        return e->proc;
+    }
+    return (struct proc_id){0};
+}
+
+/* Track which sides consider themselves active, and under which epoch. */
+static void note_acting(struct pair_scan *scan, const struct event *e)
+{
+    struct proc_id gone = stops_acting(e);
+    if (e->kind == EVENT_PG_ACTIVE && of_pair(scan, e->proc)) {
+        scan->acts_under[e->proc.v] = e->value;
+    } else if (of_pair(scan, gone)) {
+        scan->acts_under[gone.v] = 0;
+    } else if (e->kind == EVENT_PROCESS_START && of_pair(scan, e->proc)) {
+        scan->acts_under[e->proc.v] = 0;
+    }
+}
+
+/* The PG side that is active from this event on, or none. Either the side logs PG_ACTIVE, or it
+ * never went to standby, and a controller that missed its replacement grants it its old epoch
+ * again. */
+static struct proc_id begins_to_act(const struct pair_scan *scan, const struct event *e)
+{
+    if (e->kind == EVENT_PG_ACTIVE && of_pair(scan, e->proc)) {
+        return e->proc;
+    }
+
+    bool again = e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer) && e->value != 0 &&
+                 !proc_id_eq(e->peer, scan->active) && scan->acts_under[e->peer.v] == e->value;
+    return again ? e->peer : (struct proc_id){0};
+}
+
+/* Whether this event is the standby of a replaced PG side that had regained its old epoch. The side
+ * that replaced it never stopped acting, so no window opens; it becomes scan->active. */
+static bool yields_to_successor(struct pair_scan *scan, const struct event *e)
+{
+    bool stands_down = e->kind == EVENT_PG_STANDBY && proc_id_eq(e->proc, scan->active);
+    if (!stands_down || scan->acts_under[scan->beside.v] == 0) {
+        return false;
+    }
+
+    scan->active = scan->beside;
+    scan->beside.v = 0;
+    return true;
+}
+
+static void pair_windows(struct history *h, uint32_t pair)
+{
+    struct pair_scan scan = {.h = h, .pair = pair, .first_us = HISTORY_FOREVER};
+    const struct event start = {.at = {h->begin_us}};
+    for (uint32_t i = 0; i < h->outages_n && scan.first_us == HISTORY_FOREVER; i++) {
+        if (h->outages[i].injected) {
+            scan.first_us = h->outages[i].from;
+        }
+    }
+
+    open_window(&scan, scan.active, &start);
+    scan.w->injected = false; /* the start of the cluster is no fault */
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        struct proc_id acts = begins_to_act(&scan, e);
+        note_acting(&scan, e);
+
+        if (proc_id_some(acts)) {
+            bool again = e->kind == EVENT_PG_GRANTED && scan.w == NULL;
+            scan.beside = again ? scan.active : (struct proc_id){0};
+            scan.active = acts;
+            if (scan.w != NULL) {
+                close_window(&scan, acts, e->at.us);
+            }
+        } else if (scan.w != NULL) {
+            if (scan.paused) {
+                while_paused(&scan, e);
+            }
+            if (scan.w != NULL && !scan.paused) {
+                while_open(&scan, e);
+            }
+        } else if (blinds(&scan, scan.active, e) && !yields_to_successor(&scan, e)) {
+            open_window(&scan, scan.active, e);
+        }
+    }
+
+    if (scan.w != NULL && scan.paused && scan.healed_us != HISTORY_FOREVER) {
+        drop_window(&scan);
+    }
+}
+
+/* Whether the process was dead at some time in from..until. An orderly stop counts only if `polite`
+ * is set; a hang never counts. */
+static bool gone(const struct history *h, struct proc_id proc, bool polite, int64_t from,
+                 int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        bool counts = !o->degraded && !history_hangs(o) && o->service == SERVICE_NONE &&
+                      (polite || fault_row(o->fault)->notice != FAULT_NOTICE_FAREWELL);
+        if (counts && proc_id_eq(o->proc, proc) && o->from < until && o->until > from) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a standby PG side hung so long that it no longer trusts its copy of the call state, at
+ * some time between its last PG_SYNCED before `from` and `until`. */
+static bool slept(const struct history *h, struct proc_id side, int64_t from, int64_t until)
+{
+    const struct event *synced = history_last(h, EVENT_PG_SYNCED, side, history_from(h, from + 1));
+    int64_t since = synced != NULL ? synced->at.us + 1 : h->begin_us;
+
+    for (HISTORY_OUTAGES(i, h, since, until)) {
+        const struct history_outage *o = &h->outages[i];
+        bool long_one = o->until == HISTORY_FOREVER || o->until - o->from >= sleep_max_us(h);
+        if (proc_id_eq(o->proc, side) && o->from < until && long_one &&
+            fault_row(o->fault)->life == FAULT_LIFE_SLEEPS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a standby PG side held a current copy of the active side's call state at `at`. */
+static bool synced(const struct history *h, struct proc_id side, int64_t at)
+{
+    size_t end = history_from(h, at + 1);
+    const struct event *synced = history_last(h, EVENT_PG_SYNCED, side, end);
+    const struct event *start = history_last(h, EVENT_PROCESS_START, side, end);
+    const struct event *standby = history_last(h, EVENT_PG_STANDBY, side, end);
+    if (synced == NULL || (start != NULL && start > synced) ||
+        (standby != NULL && standby > synced)) {
+        return false;
+    }
+
+    struct key_index_row row = history_events(h, EVENT_LINK_DOWN, side);
+    for (uint32_t i = key_index_before(row, (size_t)(synced - h->events)); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->at.us > at) {
+            break;
+        }
+        if (e->kind == EVENT_LINK_DOWN && proc_id_eq(e->proc, side) &&
+            strstr(e->text, "private") != NULL) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Whether the process hangs at `at`. A PG side that is replaced while it hangs does not act again
+ * after it resumes. */
+static bool hangs(const struct history *h, struct proc_id proc, int64_t at)
+{
+    for (HISTORY_OUTAGES(i, h, at, at)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, proc) && fault_row(o->fault)->life == FAULT_LIFE_SLEEPS &&
+            o->from <= at && at < o->until) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_both(struct history *h, uint32_t pair, int64_t from, int64_t until)
+{
+    h->both[h->both_n++] = (struct history_both){pair, from, until};
+}
+
+static void find_both(struct history *h, uint32_t pair)
+{
+    struct proc_id holder = {0};
+    struct proc_id former = {0};
+    int64_t since = 0; /* when `former` was replaced */
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        const struct topology_proc *p =
+            e->kind == EVENT_PG_GRANTED ? topology_proc_of(h->topology, e->peer) : NULL;
+        if (p != NULL && p->pair == pair) {
+            if (proc_id_some(former) && proc_id_eq(e->peer, former)) {
+                add_both(h, pair, since, e->at.us); /* `former` has the grant again */
+                former.v = 0;
+            }
+            /* If `former` is still set, it has not learned of its replacement; keep it. */
+            if (!proc_id_some(former) && proc_id_some(holder) && !proc_id_eq(e->peer, holder)) {
+                if (!hangs(h, holder, e->at.us)) {
+                    former = holder;
+                }
+                since = e->at.us;
+            }
+            holder = e->peer;
+        }
+
+        struct proc_id gone = stops_acting(e);
+        if (proc_id_some(former) && proc_id_eq(gone, former)) {
+            add_both(h, pair, since, e->at.us);
+            former = (struct proc_id){0};
+        } else if (proc_id_some(gone) && proc_id_eq(gone, holder)) {
+            holder = (struct proc_id){0};
+        }
+    }
+
+    if (proc_id_some(former)) {
+        add_both(h, pair, since, HISTORY_FOREVER);
+    }
+}
+
+static struct proc_id other_side(const struct history *h, struct proc_id side, uint32_t pair)
+{
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        const struct topology_proc *p = &h->topology->procs[v - 1];
+        if (p->kind == PROC_PG && p->pair == pair && v != side.v) {
+            return (struct proc_id){v};
+        }
+    }
+    return (struct proc_id){0};
+}
+
+/* When the PG side that was active before the window went to standby, at which it writes the call
+ * records of its open calls; FOREVER if it never did. */
+static int64_t wrote_at(const struct history *h, const struct history_window *w)
+{
+    const struct event *e = history_next(h, EVENT_PG_STANDBY, w->before, history_from(h, w->from));
+    return e != NULL ? e->at.us : HISTORY_FOREVER;
+}
+
+/* Whether the PG side that was active before the window died before writing its call records, and
+ * its partner could not write them either. The partner writes them when it is granted control, if
+ * it stays alive and synchronized until then. */
+static bool is_unwritten(const struct history *h, const struct history_window *w)
+{
+    struct proc_id other = other_side(h, w->before, w->pair);
+    const struct event *taken = history_next(h, EVENT_PG_GRANTED, other, history_from(h, w->from));
+    int64_t granted = taken != NULL ? taken->at.us : w->seen_from;
+    int64_t by = min(granted, wrote_at(h, w));
+
+    if (!proc_id_some(w->before) || !gone(h, w->before, false, w->from, max(by, w->from + 1))) {
+        return false;
+    }
+    return !proc_id_some(other) || gone(h, other, true, w->from, granted) ||
+           slept(h, other, w->from, granted) || !synced(h, other, w->from);
+}
+
+/* Grow h->windows and h->both by the most that one more PG pair can need: one period for the start
+ * of the run, and one for each event that can take control from a side or grant it. */
+static void make_room(struct history *h)
+{
+    size_t most = 1;
+    for (size_t i = 0; i < h->events_n; i++) {
+        enum event_kind kind = h->events[i].kind;
+        most += kind == EVENT_FAULT || kind == EVENT_PG_STANDBY || kind == EVENT_PROVIDER_DOWN ||
+                kind == EVENT_PROCESS_STOP || kind == EVENT_SERVICE_CRASH ||
+                kind == EVENT_SERVICE_STOP || kind == EVENT_PG_GRANTED;
+    }
+
+    h->windows = memory_more(h->windows, h->windows_n + most, sizeof h->windows[0]);
+    h->both = memory_more(h->both, h->both_n + most, sizeof h->both[0]);
+}
+
+void windows_find(struct history *h)
+{
+    for (uint32_t i = 0; i < h->topology->procs_n; i++) {
+        const struct topology_proc *p = &h->topology->procs[i];
+        if (p->kind == PROC_PG && p->side != SIDE_B) {
+            make_room(h);
+
+            struct history_pair *pair = &h->index.pairs[h->index.pairs_n++];
+            *pair = (struct history_pair){
+                .pair = p->pair, .windows.first = h->windows_n, .both.first = h->both_n};
+            pair_windows(h, p->pair);
+            find_both(h, p->pair);
+            pair->windows.n = h->windows_n - pair->windows.first;
+            pair->both.n = h->both_n - pair->both.first;
+        }
+    }
+
+    for (uint32_t i = 0; i < h->windows_n; i++) {
+        h->windows[i].unwritten = is_unwritten(h, &h->windows[i]);
+    }
+}

@@ -1,0 +1,345 @@
+#include "cluster/check/history/standstill.h"
+#include "cluster/check/invariant/judges.h"
+#include "cluster/check/ledger/expect.h"
+
+#include "node/base/minmax.h"
+
+#include <stdio.h>
+
+#define GAP_INTERVALS 10 /* media intervals that a pause may last */
+
+static uint32_t fleets(const struct history *h)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < h->topology->procs_n; i++) {
+        n += h->topology->procs[i].kind == PROC_FLEET;
+    }
+    return n;
+}
+
+/* Whether a fleet, which is what measures media, had a fault in from..until. A network fault of the
+ * only fleet does not count, because its media never leaves the process. An external pause counts
+ * only if `paused` is set. */
+static bool fleet_failed(const struct history *h, int64_t from, int64_t until, bool paused)
+{
+    bool only = fleets(h) == 1;
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        bool overlaps = o->from <= until && o->until >= from;
+        bool harmless =
+            (only && fault_has_parts(o->fault)) || (!paused && o->outside && history_hangs(o));
+        if (history_kind(h, o->proc) == PROC_FLEET && o->injected && overlaps && !harmless) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How long the leg went on after another party had hung up; that silence is not a gap. The other
+ * party's line in the call log may come seconds later, so its CALL_END event counts, too. */
+static int64_t silence_after_hangup(const struct history *h, const struct history_leg *leg)
+{
+    if (leg->open) {
+        return 0;
+    }
+
+    int64_t longest = 0;
+    struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *other = &h->legs[legs.at[i]];
+        if (call_id_eq(other->call, leg->call) && !device_id_eq(other->device, leg->device) &&
+            !other->open && other->end_us < leg->end_us && leg->end_us - other->end_us > longest) {
+            longest = leg->end_us - other->end_us;
+        }
+    }
+
+    struct key_index_row events = key_index_of(&h->index.by_call, leg->call.v);
+    for (uint32_t i = 0; i < events.n && h->events[events.at[i]].at.us < leg->end_us; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        if (e->kind == EVENT_CALL_END && call_id_eq(e->call, leg->call) &&
+            !device_id_eq(e->device, leg->device) && leg->end_us - e->at.us > longest) {
+            longest = leg->end_us - e->at.us;
+        }
+    }
+
+    return longest;
+}
+
+/* Whether a leg moved from call `from` into call `to`. */
+static bool moved_into(const struct history *h, struct call_id from, struct call_id to)
+{
+    struct key_index_row legs = key_index_of(&h->index.legs_by_origin, from.v);
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *leg = &h->legs[legs.at[i]];
+        if (call_id_eq(leg->moved_from, from) && call_id_eq(leg->call, to)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How long the leg was silent because its CallManager did not finish a conference: a party of this
+ * call ended its consultation leg, but the third party never joined. */
+static int64_t silence_of_third(const struct history *h, const struct history_leg *leg)
+{
+    int64_t since = leg->end_us;
+    struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *here = &h->legs[legs.at[i]];
+        if (!call_id_eq(here->call, leg->call)) {
+            continue;
+        }
+
+        for (uint32_t k = history_legs(h, here->device, leg->end_us); k > 0; k--) {
+            uint32_t place = h->legs_of[here->device.v].first + k - 1;
+            const struct history_leg *back = &h->legs[h->leg_index[place]];
+            if (h->busy[place].latest <= leg->begin_us) {
+                break; /* this leg and all earlier ones ended before `leg` began */
+            }
+
+            bool within = back->end_us > leg->begin_us && back->end_us < since;
+            if (back->reason == REASON_CONFERENCED && within &&
+                !call_id_eq(back->call, leg->call) && !moved_into(h, back->call, leg->call)) {
+                since = back->end_us;
+            }
+        }
+    }
+
+    return leg->end_us - since;
+}
+
+/* Whether no other party of the call was ever connected, as when the caller's CallManager died
+ * during setup. */
+static bool never_connected(const struct history *h, const struct history_leg *leg)
+{
+    bool known = false;
+    bool spoke = false;
+    struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
+    for (uint32_t i = 0; i < legs.n; i++) {
+        const struct history_leg *other = &h->legs[legs.at[i]];
+        if (call_id_eq(other->call, leg->call) && !device_id_eq(other->device, leg->device)) {
+            known = true;
+            spoke = spoke || other->answer_us != 0 || other->open;
+        }
+    }
+    return known && !spoke;
+}
+
+/* Whether `device` began to exchange media with `other` within from..until. */
+static bool began_media(const struct history *h, struct device_id device, struct device_id other,
+                        int64_t from, int64_t until)
+{
+    struct key_index_row row = key_index_of(&h->index.by_device, device.v);
+    for (uint32_t i = key_index_before(row, history_from(h, from));
+         i < row.n && h->events[row.at[i]].at.us <= until; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_MEDIA_BEGIN && device_id_eq(e->device, device) &&
+            e->value == other.v) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How long the leg was silent because its new media peer never started its own media: the peer's
+ * CallManager died, hung or was cut off before it could send the command. */
+static int64_t silence_of_joined(const struct history *h, const struct history_leg *leg)
+{
+    struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us));
+         i < row.n && h->events[row.at[i]].at.us <= leg->end_us; i++) {
+        const struct event *begin = &h->events[row.at[i]];
+        struct device_id joined = {(uint32_t)begin->value};
+        if (begin->kind == EVENT_MEDIA_BEGIN && call_id_eq(begin->call, leg->call) &&
+            device_id_eq(begin->device, leg->device) &&
+            !began_media(h, joined, leg->device, leg->begin_us, leg->end_us) &&
+            history_may_be_silent(h, history_server(h, joined, begin->at.us),
+                                  begin->at.us - expect_detection_us(h),
+                                  begin->at.us + expect_detection_us(h))) {
+            return leg->end_us - begin->at.us;
+        }
+    }
+    return 0;
+}
+
+/* Whether the key separates a party from the others in its call. */
+static bool separates_parties(int64_t key)
+{
+    return key == KEY_HOLD || key == KEY_TRANSFER || key == KEY_TRANSFER_BLIND ||
+           key == KEY_TRANSFER_COMPLETE || key == KEY_CONFERENCE;
+}
+
+/* How long the leg was silent because a hold or transfer stopped the other parties' media, and this
+ * leg's CallManager died before it could stop this leg's media too. */
+static int64_t silence_of_parted(const struct history *h, const struct history_leg *leg)
+{
+    bool asked = false;
+    int64_t since = leg->end_us;
+    struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+
+    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us)); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        bool other = call_id_eq(e->call, leg->call) && !device_id_eq(e->device, leg->device);
+        if (e->at.us > leg->end_us) {
+            break;
+        }
+
+        if (e->kind == EVENT_KEY_TAKEN && call_id_eq(e->call, leg->call)) {
+            asked = separates_parties(e->value);
+            if (e->value == KEY_RETRIEVE) {
+                since = leg->end_us; /* media must flow again */
+            }
+        } else if (e->kind == EVENT_MEDIA_END && other && asked && since == leg->end_us) {
+            since = e->at.us;
+        } else if (e->kind == EVENT_MEDIA_BEGIN && other) {
+            since = leg->end_us;
+        }
+    }
+
+    return leg->end_us - since;
+}
+
+int64_t check_call_pause_max(const struct history *h)
+{
+    return GAP_INTERVALS * h->topology->timers.media_interval.us;
+}
+
+int64_t check_call_pause(const struct history *h, const struct history_leg *leg)
+{
+    int64_t most = check_call_pause_max(h);
+    bool silent = (leg->received == 0 && never_connected(h, leg)) ||
+                  (leg->gap_us > most && (leg->gap_us <= silence_after_hangup(h, leg) + most ||
+                                          leg->gap_us <= silence_of_third(h, leg) + most ||
+                                          leg->gap_us <= silence_of_joined(h, leg) + most ||
+                                          leg->gap_us <= silence_of_parted(h, leg) + most));
+    return silent ? 0 : leg->gap_us;
+}
+
+struct check_talks check_call_talks(const struct history *h)
+{
+    struct check_talks t = {0};
+    for (size_t i = 0; i < h->legs_n; i++) {
+        const struct history_leg *leg = &h->legs[i];
+        int64_t end = leg->open ? h->end_us : leg->end_us;
+        if (leg->answer_us == 0 || fleet_failed(h, leg->begin_us, end, true)) {
+            continue;
+        }
+
+        t.judged++;
+        int64_t most = check_call_pause_max(h);
+        int64_t gap = check_call_pause(h, leg);
+
+        /* No media can flow while the machine stands still. */
+        int64_t still = gap > most ? min(standstill_longest_us(h, leg->begin_us, end), gap) : 0;
+        t.still_us = max(t.still_us, still);
+        gap -= still;
+
+        if (gap > t.longest_us) {
+            t.longest_us = gap;
+            t.worst = leg;
+        }
+        t.bad += gap > most;
+    }
+
+    return t;
+}
+
+void check_call_1(const struct history *h, struct check_result *ret)
+{
+    if (fleet_failed(h, h->rehearsed_us, h->end_us, false)) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "the fleet itself failed, and it is the witness");
+        return;
+    }
+
+    uint64_t dropped = 0;
+    uint64_t without_room = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        if (h->events[i].kind == EVENT_MEDIA_DROPPED) {
+            dropped += (uint64_t)h->events[i].value;
+            without_room += (uint64_t)h->events[i].value2;
+        }
+    }
+
+    const struct check_talks t = check_call_talks(h);
+    if (without_room > 0) {
+        check_say(
+            ret, VERDICT_INCONCLUSIVE,
+            "the fleet had no room for the media of %llu parties; move some to a second fleet",
+            (unsigned long long)without_room);
+        return;
+    }
+    if (t.bad > 0 && dropped > 0) {
+        check_say(ret, VERDICT_INCONCLUSIVE,
+                  "%llu of %llu talks had a gap, but the fleet's kernel dropped %llu datagrams; "
+                  "raise net.core.rmem_max, or make fewer calls",
+                  (unsigned long long)t.bad, (unsigned long long)t.judged,
+                  (unsigned long long)dropped);
+        return;
+    }
+    if (t.bad > 0 && t.worst != NULL) {
+        check_say(ret, VERDICT_FAIL, "%llu of %llu talks had a gap; the longest, %lld ms, at %s",
+                  (unsigned long long)t.bad, (unsigned long long)t.judged,
+                  (long long)(t.longest_us / 1000),
+                  t.worst->number[0] != '\0' ? t.worst->number : "a gateway");
+        return;
+    }
+
+    long long tenths = t.still_us / 100000;
+    char still[80] = "";
+    if (tenths > 0) {
+        snprintf(still, sizeof still, "; this machine stood still for %lld.%lld s, not counted",
+                 tenths / 10, tenths % 10);
+    }
+    check_say(ret, check_verdict(t.judged, 0), "%llu talks, the longest gap %lld ms%s",
+              (unsigned long long)t.judged, (long long)(t.longest_us / 1000), still);
+}
+
+static bool is_feature(int64_t state)
+{
+    return state == LEG_HOLDING || state == LEG_CONSULTING;
+}
+
+void check_call_2(const struct history *h, struct check_result *ret)
+{
+    uint64_t preserved = 0;
+    uint64_t refused = 0;
+    uint64_t bad = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        /* CallManagers log the same kinds of event; only the phone's view counts. */
+        if (history_kind(h, e->proc) != PROC_FLEET) {
+            continue;
+        }
+
+        refused += e->kind == EVENT_KEY_REFUSED && e->reason == REASON_PRESERVED;
+        if (e->kind != EVENT_CALL_PRESERVED) {
+            continue;
+        }
+
+        preserved++;
+        struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
+        for (uint32_t k = key_index_before(row, i + 1); k < row.n; k++) {
+            const struct event *later = &h->events[row.at[k]];
+            if (!device_id_eq(later->device, e->device) || !proc_id_eq(later->proc, e->proc)) {
+                continue;
+            }
+            if (later->kind == EVENT_CALL_END && call_id_eq(later->call, e->call)) {
+                break;
+            }
+            if (later->kind == EVENT_CALL_STATE && call_id_eq(later->call, e->call) &&
+                is_feature(later->value)) {
+                bad++;
+            }
+        }
+    }
+
+    if (bad > 0) {
+        check_say(ret, VERDICT_FAIL, "%llu features worked in %llu preserved calls",
+                  (unsigned long long)bad, (unsigned long long)preserved);
+        return;
+    }
+
+    check_say(ret, check_verdict(preserved, 0),
+              "%llu preserved legs, %llu keys refused with a reason, none done",
+              (unsigned long long)preserved, (unsigned long long)refused);
+}

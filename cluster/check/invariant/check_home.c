@@ -1,0 +1,422 @@
+#include "cluster/check/invariant/judges.h"
+
+#include "node/base/minmax.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define MS         1000
+#define EARLY_PART 10 /* tolerate 1/10 of fallback_watch: clocks and observers differ */
+
+struct tally {
+    uint64_t expected, moved;
+    int64_t slowest;
+    uint32_t missing;    /* a device that did not move in time */
+    uint64_t on_the_way; /* devices still moving when the run ended */
+    bool unbound;        /* some devices had no healthy node to go to, so no bound applies */
+};
+
+struct stay {
+    uint64_t moves, causeless, early;
+    uint32_t device; /* an example that should have stayed */
+};
+
+/* Whether the outage ended by `at`, and the device is at that node again or never left it. A later
+ * outage of the same node is judged separately. */
+static bool stayed(const struct history *h, struct device_id id, const struct history_outage *o,
+                   int64_t at)
+{
+    if (o->until > at) {
+        return false;
+    }
+
+    for (HISTORY_OUTAGES(i, h, o->until, at)) {
+        const struct history_outage *next = &h->outages[i];
+        bool later = proc_id_eq(next->proc, o->proc) && next->from > o->until;
+        if (later && next->from <= at) {
+            at = next->from - 1;
+        }
+    }
+
+    return proc_id_eq(history_server(h, id, at), o->proc);
+}
+
+/* Whether a device that loses `lost` could register elsewhere throughout from..until. That needs a
+ * healthy member of its group, and a healthy majority of the voters (REG-2). */
+static bool has_refuge(const struct history *h, const struct device_info *info, struct proc_id lost,
+                       int64_t from, int64_t until)
+{
+    bool refuge = false;
+    const struct topology_group *g = &h->topology->groups[info->group];
+    for (uint32_t i = 0; i < g->members_n; i++) {
+        refuge = refuge ||
+                 (!proc_id_eq(g->members[i], lost) && history_sound(h, g->members[i], from, until));
+    }
+    return refuge && history_majority(h, from, until);
+}
+
+/* When a phone that was idle at `at` was free to move; usually `at`. The phone may detect the loss
+ * of its node only later within the bound, and be in a call by then, which the recovered node gave
+ * it. It is then free when that call ends. */
+static int64_t free_to_go(const struct history *h, struct device_id id, int64_t at, int64_t bound)
+{
+    const struct history_span *span = &h->moves_of[id.v];
+    for (uint32_t i = history_moves(h, id, at - 1);
+         i < span->n && h->moves[span->first + i].at <= at + bound; i++) {
+        const struct history_move *move = &h->moves[span->first + i];
+        if (!proc_id_some(move->node)) {
+            int64_t until = history_busy_until(h, id, move->at);
+            return until > move->at ? until : at;
+        }
+    }
+    return at;
+}
+
+/* Count the devices of a failed CallManager that had to register elsewhere within the bound, and
+ * those that did. If the run ended within the bound, they count only if all had moved by then. */
+static void count_failovers(const struct history *h, const struct history_outage *o,
+                            struct tally *t)
+{
+    int64_t bound = h->topology->timers.home_bound.us;
+    uint64_t early = 0;
+    uint64_t on_the_way = 0;
+    int64_t slowest = 0;
+
+    for (uint32_t d = 1; d <= h->devices_n; d++) {
+        struct device_id id = {d};
+        struct device_info info;
+        if (!topology_device(h->topology, id, &info) || info.kind == DEVICE_KIND_ROUTE_POINT ||
+            !proc_id_eq(history_server(h, id, o->from), o->proc)) {
+            continue;
+        }
+
+        int64_t from = o->from;
+        if (info.kind == DEVICE_KIND_PHONE) {
+            from = history_busy_until(h, id, o->from);
+            if (from != HISTORY_FOREVER) {
+                from = free_to_go(h, id, from, bound);
+            }
+        }
+        if (from == HISTORY_FOREVER || from > h->end_us) {
+            continue; /* still busy */
+        }
+        if (!has_refuge(h, &info, o->proc, o->from, from + bound)) {
+            t->unbound = true;
+            continue;
+        }
+
+        const struct history_move *move = history_rehomed(h, id, o->from);
+        if (from + bound > h->end_us) {
+            if (move != NULL) {
+                early++;
+                slowest = max(slowest, move->at - from);
+            } else {
+                on_the_way++;
+            }
+            continue;
+        }
+
+        t->expected++;
+        if (move != NULL && move->at <= from + bound) {
+            t->moved++;
+            t->slowest = max(t->slowest, move->at - from);
+        } else if (stayed(h, id, o, from + bound)) {
+            t->moved++;
+        } else {
+            t->missing = d;
+        }
+    }
+
+    if (on_the_way == 0) {
+        t->expected += early;
+        t->moved += early;
+        t->slowest = max(t->slowest, slowest);
+    }
+    t->on_the_way += on_the_way;
+}
+
+/* Whether `device` is a gateway that may be drained ahead of a gateway of `group` at `node`. A node
+ * drains its gateways one at a time, whatever their group. */
+static bool drains_ahead(const struct history *h, struct device_id device, uint32_t group,
+                         struct proc_id node, int64_t at)
+{
+    struct device_info info;
+    return topology_device(h->topology, device, &info) && info.kind == DEVICE_KIND_GATEWAY &&
+           (info.group == group || proc_id_eq(history_server(h, device, at), node));
+}
+
+/* When the gateways that go home ahead of `device` have ended their last call. Calls count that are
+ * up at `at`, or when a later drain begins: until its drain, a gateway accepts new calls. */
+static int64_t drained_at(const struct history *h, struct device_id device, uint32_t group,
+                          int64_t at)
+{
+    struct proc_id node = history_server(h, device, h->end_us);
+    int64_t last = at;
+    for (uint32_t d = 1; d <= h->devices_n; d++) {
+        struct device_id id = {d};
+        if (drains_ahead(h, id, group, node, at)) {
+            last = max(last, history_busy_until(h, id, at));
+        }
+    }
+
+    size_t place = history_from(h, at);
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        struct key_index_row row = history_events(h, EVENT_DRAIN, (struct proc_id){v});
+        for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
+            const struct event *e = &h->events[row.at[i]];
+            if (e->kind == EVENT_DRAIN && e->proc.v == v &&
+                drains_ahead(h, e->device, group, node, e->at.us)) {
+                last = max(last, history_busy_until(h, e->device, e->at.us));
+            }
+        }
+    }
+
+    return last;
+}
+
+/* Count the idle devices that are at the first living member of their group when the run ends.
+ * Devices whose time to settle is not over yet count only if all of them have arrived. */
+static void count_at_home(const struct history *h, struct tally *t)
+{
+    if (h->topology->policies.fallback == FALLBACK_MANUAL) {
+        return; /* devices do not go home by themselves */
+    }
+
+    const struct topology_timers *timers = &h->topology->timers;
+    /* Before it goes home a device waits for fallback_watch; then devices move in small batches. */
+    int64_t settle = timers->fallback_watch.us + 2 * timers->home_bound.us;
+    int64_t calm = history_calm_since(h);
+    uint64_t early = 0;
+    uint64_t on_the_way = 0;
+
+    for (uint32_t d = 1; d <= h->devices_n && calm <= h->end_us; d++) {
+        struct device_id id = {d};
+        struct device_info info;
+        if (!topology_device(h->topology, id, &info) || info.kind == DEVICE_KIND_ROUTE_POINT ||
+            history_busy_until(h, id, h->end_us - timers->home_bound.us) >
+                h->end_us - timers->home_bound.us) {
+            continue;
+        }
+
+        struct proc_id target = history_first_living(h, info.group, h->end_us);
+        int64_t from =
+            info.kind == DEVICE_KIND_GATEWAY ? drained_at(h, id, info.group, calm) : calm;
+        if (!proc_id_some(target)) {
+            continue;
+        }
+
+        bool there = proc_id_eq(history_server(h, id, h->end_us), target);
+        if (from > h->end_us - settle || calm > h->end_us - settle) {
+            early += there;
+            on_the_way += !there;
+            continue;
+        }
+
+        t->expected++;
+        if (there) {
+            t->moved++;
+        } else {
+            t->missing = d;
+        }
+    }
+
+    if (on_the_way == 0) {
+        t->expected += early;
+        t->moved += early;
+    }
+}
+
+/* Why no device had to move, as the start of a sentence that ends with `from`. */
+static const char *why_none_moved(const struct tally *moved, const char *from)
+{
+    if (from[0] == '\0') {
+        return "no CallManager was lost";
+    }
+    if (moved->on_the_way > 0) {
+        return "the run ended before all had left ";
+    }
+    if (moved->unbound) {
+        return "without a healthy backup and a majority, no bound applies to the devices of ";
+    }
+    return "no idle device had to leave ";
+}
+
+void check_home_1(const struct history *h, struct check_result *ret)
+{
+    struct tally moved = {0};
+    struct tally home = {0};
+    const char *from = "";
+    for (uint32_t i = 0; i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (!o->degraded && history_kind(h, o->proc) == PROC_NODE &&
+            o->service != SERVICE_CTIMANAGER) {
+            count_failovers(h, o, &moved);
+            const char *name = topology_name(h->topology, o->proc);
+            bool only_node = from[0] == '\0' || from == name;
+            from = only_node ? name : "several nodes";
+        }
+    }
+
+    count_at_home(h, &home);
+    uint64_t bad = moved.expected - moved.moved + (home.expected - home.moved);
+
+    char left[CHECK_OBSERVED_LEN / 2];
+    char end[CHECK_OBSERVED_LEN / 4] = "";
+    char example[CHECK_OBSERVED_LEN / 4] = "";
+    if (moved.expected > 0) {
+        snprintf(left, sizeof left,
+                 "%llu of %llu devices of %s moved%s, within %lld ms of the fault or their call",
+                 (unsigned long long)moved.moved, (unsigned long long)moved.expected, from,
+                 bad > 0 ? " in time" : "", (long long)(moved.slowest / MS));
+    } else {
+        snprintf(left, sizeof left, "%s%s", why_none_moved(&moved, from), from);
+    }
+    if (home.expected > 0) {
+        snprintf(end, sizeof end, "; %u of %u %sat home at the end", (unsigned)home.moved,
+                 (unsigned)home.expected, moved.expected > 0 ? "" : "devices ");
+    }
+    if (bad > 0) {
+        snprintf(example, sizeof example, "; for example not device %u",
+                 moved.missing != 0 ? moved.missing : home.missing);
+    }
+
+    check_say(ret, check_verdict(moved.expected + home.expected, bad), "%s%s%s", left, end,
+              example);
+}
+
+/* The longest time that a device takes to detect a silent CallManager. */
+static int64_t detection_us(const struct history *h)
+{
+    const struct topology_timers *t = &h->topology->timers;
+    return t->phone_keepalive.us * ((int64_t)t->phone_misses + 2) + t->node_down_after.us;
+}
+
+/* Whether the node had no lease at some time in from..until. */
+static bool lacked_lease(const struct history *h, struct proc_id node, int64_t from, int64_t until)
+{
+    const struct event *end = &h->events[history_from(h, until + 1)];
+    const struct event *lost = history_last(h, EVENT_LEASE_LOST, node, (size_t)(end - h->events));
+    if (lost == NULL) {
+        return false;
+    }
+
+    const struct event *got = history_next(h, EVENT_LEASE_GOT, node, (size_t)(lost - h->events));
+    return got == NULL || got >= end || got->at.us >= from;
+}
+
+/* Whether the CallManager was down at some time in from..until. */
+static bool was_down(const struct history *h, struct proc_id node, int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, node) && !o->degraded && o->service != SERVICE_CTIMANAGER &&
+            o->from <= until && o->until >= from) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the registry had taken the device from the node that owned it under `epoch`. That node
+ * may learn of it much later, for example if the leader's disk stalls. */
+static bool was_taken(const struct history *h, struct device_id device, uint32_t epoch,
+                      int64_t moved)
+{
+    const struct history_owned *owned = history_owned(h, device, moved);
+    return owned != NULL && owned->taken > epoch;
+}
+
+/* Whether a device had a reason to leave `node`: the node was down, disturbed, or without a lease
+ * when the device lost it, or shortly before. */
+static bool had_reason(const struct history *h, struct proc_id node, int64_t left, int64_t moved)
+{
+    int64_t from = left - detection_us(h);
+    return was_down(h, node, from, moved) || history_disturbed(h, node, from, moved) ||
+           lacked_lease(h, node, from, moved);
+}
+
+/* Whether a fallback came too early: the home CallManager had not been up for fallback_watch. Only
+ * starts are checked, because no event records when a device reconnected after a hang or a cut. */
+static bool too_early(const struct history *h, struct proc_id home, int64_t moved)
+{
+    int64_t watch = h->topology->timers.fallback_watch.us;
+    size_t from = history_from(h, moved - watch + watch / EARLY_PART);
+    const struct event *end = &h->events[history_from(h, moved + 1)];
+    const struct event *start = history_next(h, EVENT_PROCESS_START, home, from);
+    if (start != NULL && start < end) {
+        return true;
+    }
+
+    struct key_index_row row = history_events(h, EVENT_SERVICE_START, home);
+    for (uint32_t i = key_index_before(row, from); i < row.n && &h->events[row.at[i]] < end; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_SERVICE_START && proc_id_eq(e->proc, home) &&
+            strcmp(e->text, "callmanager") == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Judge each move of device `d` from one node to another. */
+static void judge_moves(const struct history *h, uint32_t d, const struct device_info *info,
+                        struct stay *ret)
+{
+    struct proc_id at = {0};
+    uint32_t epoch = 0;
+    int64_t left = 0;
+    const struct history_span *span = &h->moves_of[d];
+
+    for (uint32_t i = 0; i < span->n; i++) {
+        const struct history_move *move = &h->moves[span->first + i];
+        if (!proc_id_some(move->node)) {
+            if (left == 0) {
+                left = move->at;
+            }
+            continue; /* judged at its next registration */
+        }
+
+        if (proc_id_some(at) && !proc_id_eq(at, move->node)) {
+            bool home = topology_rank(h->topology, info->group, move->node) <
+                        topology_rank(h->topology, info->group, at);
+            bool early = home && left == 0 && too_early(h, move->node, move->at);
+            bool causeless = !home && !had_reason(h, at, left != 0 ? left : move->at, move->at) &&
+                             !was_taken(h, (struct device_id){d}, epoch, move->at);
+
+            ret->moves++;
+            ret->early += early;
+            ret->causeless += causeless;
+            if (early || causeless) {
+                ret->device = d;
+            }
+        }
+
+        at = move->node;
+        epoch = move->epoch;
+        left = 0;
+    }
+}
+
+void check_home_2(const struct history *h, struct check_result *ret)
+{
+    struct stay all = {0};
+    for (uint32_t d = 1; d <= h->devices_n; d++) {
+        struct device_info info;
+        if (topology_device(h->topology, (struct device_id){d}, &info)) {
+            judge_moves(h, d, &info, &all);
+        }
+    }
+
+    if (all.causeless + all.early > 0) {
+        check_say(ret, VERDICT_FAIL,
+                  "of %llu moves %llu were away from a healthy CallManager, %llu home before the "
+                  "watch was over; for example of device %u",
+                  (unsigned long long)all.moves, (unsigned long long)all.causeless,
+                  (unsigned long long)all.early, all.device);
+        return;
+    }
+
+    check_say(ret, check_verdict(all.moves, 0),
+              "%llu moves, each away from a failed CallManager or home",
+              (unsigned long long)all.moves);
+}

@@ -1,0 +1,180 @@
+#include "cluster/check/invariant/judges.h"
+
+#include "node/base/minmax.h"
+
+/* Whether a running node leads at the end. The highest term decides, because a candidate of an
+ * older term may receive its votes late. */
+static bool leader_at_end(const struct history *h)
+{
+    struct proc_id leader = {0};
+    int64_t term = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER && e->value2 >= term) {
+            leader = e->proc;
+            term = e->value2;
+        } else if (e->kind == EVENT_RAFT_STATE && proc_id_eq(e->proc, leader)) {
+            leader = (struct proc_id){0};
+        }
+    }
+
+    return proc_id_some(leader) && history_up(h, leader, SERVICE_NONE, h->end_us);
+}
+
+/* The number of idle devices without a CallManager at the end. */
+static uint64_t homeless(const struct history *h)
+{
+    uint64_t n = 0;
+    for (uint32_t d = 1; d <= h->devices_n; d++) {
+        struct device_info info;
+        struct device_id id = {d};
+        if (topology_device(h->topology, id, &info) && info.kind != DEVICE_KIND_ROUTE_POINT &&
+            !proc_id_some(history_server(h, id, h->end_us)) &&
+            history_busy_until(h, id, h->end_us - h->topology->timers.home_bound.us) <=
+                h->end_us - h->topology->timers.home_bound.us) {
+            n++;
+        }
+    }
+    return n;
+}
+
+/* Whether the route point's owner is running at the end. */
+static bool held(const struct history *h, struct device_id point)
+{
+    struct proc_id owner = history_owner(h, point, h->end_us);
+    return proc_id_some(owner) && history_up(h, owner, SERVICE_CALLMANAGER, h->end_us);
+}
+
+/* The number of dialled numbers without a running owner, although their group has a living
+ * member. */
+static uint32_t unheld(const struct history *h)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < h->topology->dialled_n; i++) {
+        struct device_id point = topology_route_point(h->topology, i);
+        struct device_info info;
+        if (topology_device(h->topology, point, &info) &&
+            proc_id_some(history_first_living(h, info.group, h->end_us)) && !held(h, point)) {
+            n++;
+        }
+    }
+    return n;
+}
+
+/* How long after `calm` the device last regained a CallManager; 0 if it never lacked one then. For
+ * a busy device, the time counts from the end of its call. */
+static int64_t device_late(const struct history *h, struct device_id id, int64_t calm)
+{
+    const struct history_span *span = &h->moves_of[id.v];
+    int64_t served = calm;
+    for (uint32_t i = 1; i < span->n; i++) {
+        const struct history_move *before = &h->moves[span->first + i - 1];
+        const struct history_move *move = &h->moves[span->first + i];
+        if (!proc_id_some(before->node) && proc_id_some(move->node) && move->at > served) {
+            served = move->at;
+        }
+    }
+
+    int64_t idle_at = history_busy_until(h, id, calm);
+    return served > idle_at ? served - idle_at : 0;
+}
+
+/* How long after `calm` the last recovery came: a registration, a new leader or an active PG
+ * side. */
+static int64_t steady_after(const struct history *h, int64_t calm)
+{
+    int64_t steady = 0;
+    for (uint32_t d = 1; d <= h->devices_n; d++) {
+        steady = max(steady, device_late(h, (struct device_id){d}, calm));
+    }
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_RAFT_SERVING && e->at.us - calm > steady) {
+            steady = e->at.us - calm;
+        }
+    }
+
+    for (uint32_t i = 0; i < h->windows_n; i++) {
+        const struct history_window *w = &h->windows[i];
+        if (w->until != HISTORY_FOREVER && w->until - calm > steady) {
+            steady = w->until - calm;
+        }
+    }
+
+    return steady;
+}
+
+/* The number of PG pairs without an active side at the end. */
+static uint32_t passive_pairs(const struct history *h)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < h->windows_n; i++) {
+        n += h->windows[i].until == HISTORY_FOREVER;
+    }
+    return n;
+}
+
+/* A removed node that was added again when its fault was healed, but was not serving by `due`; or
+ * none. */
+static struct proc_id left_out(const struct history *h, int64_t due)
+{
+    for (const struct history_outage *o = h->outages; o < h->outages + h->outages_n; o++) {
+        if (fault_row(o->fault)->meets != FAULT_MEETS_MEMBERS || o->until > due ||
+            due > h->end_us || history_up(h, o->proc, SERVICE_CALLMANAGER, o->until)) {
+            continue;
+        }
+
+        const struct event *back =
+            history_next(h, EVENT_LEASE_GOT, o->proc, history_from(h, o->until));
+        if ((back == NULL || back->at.us > due) &&
+            !history_up(h, o->proc, SERVICE_CALLMANAGER, due)) {
+            return o->proc;
+        }
+    }
+    return (struct proc_id){0};
+}
+
+void check_live_1(const struct history *h, struct check_result *ret)
+{
+    int64_t bound = h->topology->timers.live_bound.us;
+    if (history_fault(h) == NULL) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "there was no fault");
+        return;
+    }
+
+    uint64_t without = homeless(h);
+    bool leader = leader_at_end(h);
+    uint32_t passive = passive_pairs(h);
+    uint32_t silent = unheld(h);
+    int64_t calm = history_calm_since(h);
+    int64_t steady = steady_after(h, calm);
+
+    const struct proc_id spare = left_out(h, calm + bound);
+    if (proc_id_some(spare)) {
+        check_say(ret, VERDICT_FAIL, "%s was added again, and did not serve within %lld ms",
+                  topology_name(h->topology, spare), (long long)(bound / 1000));
+        return;
+    }
+
+    bool well = without == 0 && leader && passive == 0 && silent == 0;
+    if (!well && h->end_us < calm + bound) {
+        check_say(ret, VERDICT_INCONCLUSIVE,
+                  "the run ended %lld ms after the last fault, before the bound of %lld ms",
+                  (long long)((h->end_us - calm) / 1000), (long long)(bound / 1000));
+        return;
+    }
+    if (!well || steady > bound) {
+        check_say(
+            ret, VERDICT_FAIL,
+            "%llu idle devices unserved, %u dialled numbers unheld, %s, %u PG pairs without "
+            "an active side; the last change %lld ms after the last fault, the bound is %lld ms",
+            (unsigned long long)without, silent, leader ? "a leader" : "no leader", passive,
+            (long long)(steady / 1000), (long long)(bound / 1000));
+        return;
+    }
+
+    check_say(ret, VERDICT_PASS,
+              "steady %lld ms after the last fault, everything served at the end",
+              (long long)(steady / 1000));
+}

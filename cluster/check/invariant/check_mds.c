@@ -1,0 +1,167 @@
+#include "cluster/check/invariant/judges.h"
+
+#include "proto/msg.h"
+
+#include <string.h>
+
+/* A side stops in the same step in which it loses a path. It may trace other events in that step,
+ * so only an event that comes this much later shows that the side went on. */
+#define STEP_US INT64_C(1000000)
+
+/* The state of one incarnation of a controller side, from its own events. */
+struct life {
+    bool begun; /* its start was recorded, so all its paths are known */
+    bool alone;
+    bool blamed; /* the current lack of a majority is already counted */
+    bool paths[PROCS_MAX + 1];
+    const struct event *lacks_since; /* NULL: it has the majority, or does not serve alone */
+};
+
+struct tally {
+    uint64_t changes, alone, bad;
+    struct proc_id side; /* of the first violation, like the next two */
+    uint32_t reached;
+    int64_t at_us;
+};
+
+uint32_t check_mds_devices(const struct topology *t, const bool *paths)
+{
+    uint32_t pairs[PROCS_MAX];
+    uint32_t n = 0;
+    for (uint16_t v = 1; v <= t->procs_n; v++) {
+        const struct topology_proc *p = &t->procs[v - 1];
+        if (p->kind != PROC_PG || (paths != NULL && !paths[v])) {
+            continue;
+        }
+
+        bool counted = false;
+        for (uint32_t i = 0; i < n && t->policies.pg_counts_once; i++) {
+            counted = counted || pairs[i] == p->pair;
+        }
+        if (!counted) {
+            pairs[n++] = p->pair;
+        }
+    }
+    return n;
+}
+
+static bool has_majority(const struct topology *t, struct proc_id side, const struct life *life)
+{
+    const uint32_t reached = check_mds_devices(t, life->paths);
+    const uint32_t missed = check_mds_devices(t, NULL) - reached;
+    if (topology_proc_of(t, side)->side == SIDE_B) {
+        return reached > missed;
+    }
+    return reached >= missed;
+}
+
+static bool is_link(const struct event *e)
+{
+    return e->kind == EVENT_LINK_UP || e->kind == EVENT_LINK_DOWN;
+}
+
+static bool was_paused(const struct history *h, struct proc_id side, int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, side) && o->from <= until && from < o->until && !o->degraded) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether `e` belongs to a later step than `since`. A link event always begins a step. */
+static bool is_later_step(const struct history *h, const struct event *since, const struct event *e)
+{
+    if (is_link(e)) {
+        return true;
+    }
+    return e->at.us - since->at.us > STEP_US && !was_paused(h, e->proc, since->at.us, e->at.us);
+}
+
+static void blame(const struct history *h, struct life *life, struct tally *tally)
+{
+    if (tally->bad == 0) {
+        tally->side = life->lacks_since->proc;
+        tally->reached = check_mds_devices(h->topology, life->paths);
+        tally->at_us = life->lacks_since->at.us;
+    }
+    tally->bad++;
+    life->blamed = true;
+}
+
+static void follow(const struct history *h, const struct event *e, struct life *life,
+                   struct tally *tally)
+{
+    if (e->kind == EVENT_PROCESS_START) {
+        *life = (struct life){.begun = true};
+    }
+    if (!life->begun) {
+        return;
+    }
+
+    if (life->lacks_since != NULL && !life->blamed && is_later_step(h, life->lacks_since, e)) {
+        blame(h, life, tally);
+    }
+
+    if (e->kind == EVENT_MDS_STATE) {
+        life->alone = e->value == MDS_STATE_ISOLATED_ENABLED;
+        tally->changes++;
+        tally->alone += life->alone;
+    } else if (is_link(e) && history_kind(h, e->peer) == PROC_PG &&
+               strcmp(e->text, msg_link_name(LINK_CONTROLLER)) == 0) {
+        life->paths[e->peer.v] = e->kind == EVENT_LINK_UP;
+    } else {
+        return;
+    }
+
+    if (!life->alone || has_majority(h->topology, e->proc, life)) {
+        life->lacks_since = NULL;
+        life->blamed = false;
+    } else if (life->lacks_since == NULL) {
+        life->lacks_since = e;
+    }
+}
+
+static void judge_side(const struct history *h, struct proc_id side, struct tally *tally)
+{
+    struct life life = {0};
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        if (proc_id_eq(h->events[i].proc, side)) {
+            follow(h, &h->events[i], &life, tally);
+        }
+    }
+}
+
+void check_mds_1(const struct history *h, struct check_result *ret)
+{
+    const struct topology *t = h->topology;
+    struct tally tally = {0};
+    uint32_t sides = 0;
+    for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
+        if (history_kind(h, id) == PROC_ICM) {
+            sides++;
+            judge_side(h, id, &tally);
+        }
+    }
+
+    if (sides < 2) {
+        check_say(ret, VERDICT_DOES_NOT_APPLY, "the site has no duplexed controller");
+    } else if (tally.bad > 0 && h->gaps > 0) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "events are missing, so a side's paths are unknown");
+    } else if (tally.bad > 0) {
+        check_say(ret, VERDICT_FAIL,
+                  "%llu times a side served alone without the majority, for example %s after %lld "
+                  "s, with paths from %u of %u PG %s",
+                  (unsigned long long)tally.bad, topology_name(t, tally.side),
+                  (long long)((tally.at_us - h->begin_us) / 1000000), tally.reached,
+                  check_mds_devices(t, NULL), t->policies.pg_counts_once ? "pairs" : "sides");
+    } else {
+        check_say(ret, check_verdict(tally.changes, 0),
+                  "%llu changes of state; %llu times a side served alone, never without the "
+                  "majority",
+                  (unsigned long long)tally.changes, (unsigned long long)tally.alone);
+    }
+}

@@ -1,0 +1,248 @@
+#include "cluster/check/invariant/judges.h"
+
+#include "proto/msg.h"
+
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct granted {
+    uint32_t pair;
+    int64_t epoch;
+    size_t event;
+    uint16_t side;
+};
+
+static int by_epoch(const void *a, const void *b)
+{
+    const struct granted *x = a;
+    const struct granted *y = b;
+    if (x->pair != y->pair) {
+        return compare(x->pair, y->pair);
+    }
+    if (x->epoch != y->epoch) {
+        return compare(x->epoch, y->epoch);
+    }
+    return compare(x->event, y->event);
+}
+
+static uint32_t pair_of(const struct history *h, struct proc_id proc)
+{
+    const struct topology_proc *p = topology_proc_of(h->topology, proc);
+    return p != NULL && p->kind == PROC_PG ? p->pair : 0;
+}
+
+static bool is_grant(const struct history *h, const struct event *e)
+{
+    return (e->kind == EVENT_PG_GRANTED && pair_of(h, e->peer) != 0) ||
+           (e->kind == EVENT_PG_ACTIVE && pair_of(h, e->proc) != 0);
+}
+
+/* Both sources count: the controller's PG_GRANTED, and the side's own PG_ACTIVE. */
+void check_pg_1(const struct history *h, struct check_result *ret)
+{
+    size_t all_n = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        all_n += is_grant(h, &h->events[i]);
+    }
+
+    struct granted *all = memory_new(all_n + 1, sizeof all[0]);
+
+    for (size_t i = 0, k = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (is_grant(h, e)) {
+            struct proc_id side = e->kind == EVENT_PG_GRANTED ? e->peer : e->proc;
+            all[k++] = (struct granted){pair_of(h, side), e->value, i, side.v};
+        }
+    }
+    qsort(all, all_n, sizeof all[0], by_epoch);
+
+    uint32_t n = 0;
+    uint64_t bad = 0;
+    for (size_t i = 0, first = 0; i < all_n; i++) {
+        bool known = i > 0 && all[i].pair == all[first].pair && all[i].epoch == all[first].epoch;
+        if (!known) {
+            first = i;
+            n++;
+        }
+        bad += all[i].side != all[first].side;
+    }
+    free(all);
+
+    if (bad > 0) {
+        check_say(ret, VERDICT_FAIL, "%llu times two sides were active under one epoch",
+                  (unsigned long long)bad);
+        return;
+    }
+    check_say(ret, check_verdict(n, 0), "%u epochs, one active side each", n);
+}
+
+/* The last event of that kind that `one` logged about its link to `other` before index `end`; or
+ * NULL. */
+static const struct event *last_link_event(const struct history *h, enum event_kind kind,
+                                           struct proc_id one, struct proc_id other, enum link link,
+                                           size_t end)
+{
+    const struct event *e = history_last(h, kind, one, end);
+    while (e != NULL &&
+           (!proc_id_eq(e->peer, other) || strcmp(e->text, msg_link_name(link)) != 0)) {
+        e = history_last(h, kind, one, (size_t)(e - h->events));
+    }
+    return e;
+}
+
+static bool is_up(const struct history *h, struct proc_id one, struct proc_id other, enum link link,
+                  size_t end)
+{
+    const struct event *down = last_link_event(h, EVENT_LINK_DOWN, one, other, link, end);
+    const struct event *up = last_link_event(h, EVENT_LINK_UP, one, other, link, end);
+    return down == NULL || (up != NULL && up > down);
+}
+
+/* How many ends of the link between two processes knew it to be up at `at`. */
+static int ends_up(const struct history *h, struct proc_id one, struct proc_id other,
+                   enum link link, int64_t at)
+{
+    size_t end = history_from(h, at + 1);
+    return is_up(h, one, other, link, end) + is_up(h, other, one, link, end);
+}
+
+/* Whether a PG side has a link to some controller side that both ends consider up. */
+static bool has_path(const struct history *h, struct proc_id side, int64_t at)
+{
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        if (h->topology->procs[v - 1].kind == PROC_ICM &&
+            ends_up(h, side, (struct proc_id){v}, LINK_CONTROLLER, at) == 2) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether `e` is a restarted controller granting the side a newer epoch, which makes the side stand
+ * down. That happens if the controller had stored a grant but crashed before sending it. */
+static bool is_regrant(const struct history *h, const struct event *e, struct proc_id side,
+                       const struct event *active)
+{
+    if (e->kind != EVENT_PG_GRANTED || !proc_id_eq(e->peer, side) || e->value <= active->value) {
+        return false;
+    }
+
+    const struct event *start =
+        history_next(h, EVENT_PROCESS_START, e->proc, history_from(h, active->at.us));
+    return start != NULL && start < e;
+}
+
+/* Whether the side had a cause to lose control between its PG_ACTIVE event and `until`. */
+static bool failed_between(const struct history *h, const struct event *active, int64_t until)
+{
+    struct proc_id side = active->proc;
+    int64_t from = active->at.us;
+    const struct topology_proc *p = topology_proc_of(h->topology, side);
+    if (p == NULL || history_disturbed(h, side, from, until) ||
+        history_disturbed(h, p->ctimanager_node, from, until)) {
+        return true;
+    }
+
+    for (size_t i = history_from(h, from); i < h->events_n && h->events[i].at.us <= until; i++) {
+        const struct event *e = &h->events[i];
+        bool own = proc_id_eq(e->proc, side);
+        if ((own && e->kind == EVENT_PROVIDER_DOWN) || is_regrant(h, e, side, active) ||
+            (own && e->kind == EVENT_PG_STANDBY && e->reason == REASON_NO_CONTROLLER &&
+             !has_path(h, side, e->at.us))) {
+            return true;
+        }
+        if (e->kind != EVENT_PG_GRANTED || proc_id_eq(e->peer, side) ||
+            pair_of(h, e->peer) != p->pair) {
+            continue;
+        }
+
+        /* The grant to the other side is logged once it is on disk, so look at when it was decided.
+         * It is justified if the controller could not reach this side, or if the sides had lost
+         * their private link and the controller weighed them. */
+        int64_t decided = e->at.us - e->value2;
+        if (!has_path(h, side, decided) ||
+            (e->reason == REASON_OUTWEIGHED &&
+             ends_up(h, side, e->peer, LINK_PRIVATE, decided) == 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether, within the live bound, an active side stands down, dies or is granted again. True also
+ * if the run ends first. */
+static bool stands_down(const struct history *h, const struct event *active)
+{
+    int64_t until = active->at.us + h->topology->timers.live_bound.us;
+    for (size_t i = history_from(h, active->at.us); i < h->events_n && h->events[i].at.us <= until;
+         i++) {
+        const struct event *e = &h->events[i];
+        bool own = proc_id_eq(e->proc, active->proc);
+        if ((own && (e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROCESS_START)) ||
+            (e->kind == EVENT_PG_GRANTED && proc_id_eq(e->peer, active->proc))) {
+            return true;
+        }
+    }
+
+    return until > h->end_us || !history_up(h, active->proc, SERVICE_NONE, until);
+}
+
+void check_pg_2(const struct history *h, struct check_result *ret)
+{
+    /* By the index of the pair's first process: the PG_ACTIVE event of the side in control. */
+    const struct event *active[PROCS_MAX + 1] = {NULL};
+    int64_t newest[PROCS_MAX + 1] = {0};
+    uint64_t switches = 0;
+    uint64_t late = 0;
+    uint64_t bad = 0;
+    uint64_t came_back = 0;
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_PROCESS_START && pair_of(h, e->proc) != 0 && switches > 0) {
+            came_back++;
+        }
+        if (e->kind != EVENT_PG_ACTIVE || pair_of(h, e->proc) == 0) {
+            continue;
+        }
+
+        uint32_t slot = 0;
+        while (slot < h->topology->procs_n &&
+               h->topology->procs[slot].pair != pair_of(h, e->proc)) {
+            slot++;
+        }
+
+        /* A disturbed side may become active under an old epoch because it could not learn that it
+         * was replaced; that is no switch if it soon stands down. Any other change of side needs a
+         * cause, even under an older epoch: the controller side that granted the newest epoch may
+         * be down too. */
+        if (e->value < newest[slot] && !history_sound(h, e->proc, e->at.us, e->at.us) &&
+            stands_down(h, e)) {
+            late++;
+            continue;
+        }
+        newest[slot] = max(newest[slot], e->value);
+
+        if (active[slot] == NULL) {
+            active[slot] = e;
+        } else if (!proc_id_eq(active[slot]->proc, e->proc)) {
+            switches++;
+            bad += !failed_between(h, active[slot], e->at.us);
+            active[slot] = e;
+        }
+    }
+
+    if (bad > 0) {
+        check_say(ret, VERDICT_FAIL, "%llu of %llu changes of the active side had no cause",
+                  (unsigned long long)bad, (unsigned long long)(switches + late));
+        return;
+    }
+
+    check_say(ret, check_verdict(switches, 0),
+              "%llu changes of the active side, each because it failed; %llu starts of a side "
+              "afterwards changed nothing",
+              (unsigned long long)switches, (unsigned long long)came_back);
+}

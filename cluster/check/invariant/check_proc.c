@@ -1,0 +1,52 @@
+#include "cluster/check/invariant/judges.h"
+
+/* Whether the crash overlaps an injected memory shortage, in which the kernel may kill the
+ * process. */
+static bool starved(const struct history *h, const struct history_outage *end)
+{
+    /* The crash is dated by the process's last event, which may precede the fault. */
+    for (HISTORY_OUTAGES(i, h, end->from, end->until)) {
+        if (h->outages[i].fault == FAULT_STARVE_MEMORY &&
+            proc_id_eq(h->outages[i].proc, end->proc)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void check_proc_1(const struct history *h, struct check_result *ret)
+{
+    uint64_t starts = 0;
+    uint32_t died = 0;
+    uint32_t hung = 0;
+    uint32_t powered_off = 0;
+    const struct history_outage *first = NULL;
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        starts += h->events[i].kind == EVENT_PROCESS_START;
+    }
+
+    for (uint32_t i = 0; i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        bool counts = o->outside && o->fault == FAULT_CRASH && !starved(h, o);
+        died += counts;
+        hung += o->outside && history_hangs(o);
+        powered_off += o->outside && o->fault == FAULT_POWER;
+        if (counts && first == NULL) {
+            first = o;
+        }
+    }
+
+    if (first != NULL) {
+        check_say(ret, VERDICT_FAIL,
+                  "%u times a process ended unexpectedly, first %s after %lld s: another tool, the "
+                  "kernel, or a crash; its log may say more",
+                  died, topology_name(h->topology, first->proc),
+                  (long long)((first->from - h->begin_us) / 1000000));
+        return;
+    }
+
+    check_say(ret, check_verdict(starts, 0),
+              "%llu starts, no unexpected exit; %u unexpected hangs%s", (unsigned long long)starts,
+              hung, powered_off > 0 ? "; a machine was turned off from outside" : "");
+}

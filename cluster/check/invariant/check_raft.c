@@ -1,0 +1,194 @@
+#include "cluster/check/invariant/judges.h"
+
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+
+struct claim {
+    int64_t term;
+    uint16_t node;
+};
+
+static int by_term(const void *a, const void *b)
+{
+    const struct claim *x = a;
+    const struct claim *y = b;
+    return compare(x->term, y->term);
+}
+
+/* Collect each claim of leadership with its term. Returns how often a node served in a term in
+ * which it had not logged that it leads. */
+static uint64_t collect(const struct history *h, struct claim *all, size_t *ret_n)
+{
+    int64_t leads[PROCS_MAX + 1] = {0}; /* by node: the term that it leads; 0: none */
+    uint64_t not_leading = 0;
+    *ret_n = 0;
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->proc.v > PROCS_MAX) {
+            continue;
+        }
+
+        if (e->kind == EVENT_PROCESS_START) {
+            leads[e->proc.v] = 0;
+        } else if (e->kind == EVENT_RAFT_STATE) {
+            leads[e->proc.v] = e->value == RAFT_STATE_LEADER ? e->value2 : 0;
+        } else if (e->kind == EVENT_RAFT_SERVING) {
+            not_leading += leads[e->proc.v] != e->value2;
+        }
+
+        bool leader = e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER;
+        if (leader || e->kind == EVENT_RAFT_SERVING) {
+            all[(*ret_n)++] = (struct claim){e->value2, e->proc.v};
+        }
+    }
+    return not_leading;
+}
+
+void check_raft_1(const struct history *h, struct check_result *ret)
+{
+    struct claim *all = memory_new(h->events_n + 1, sizeof all[0]);
+
+    size_t n = 0;
+    uint64_t not_leading = collect(h, all, &n);
+    uint64_t twice = 0;
+    int64_t where = 0;
+    if (n > 0) {
+        qsort(all, n, sizeof all[0], by_term);
+    }
+
+    uint64_t terms = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (i == 0 || all[i].term != all[i - 1].term) {
+            terms++;
+        } else if (all[i].node != all[i - 1].node) {
+            twice++;
+            where = all[i].term;
+        }
+    }
+    free(all);
+
+    if (twice > 0) {
+        check_say(ret, VERDICT_FAIL, "two leaders in term %lld", (long long)where);
+    } else {
+        check_say(ret, check_verdict(terms, not_leading),
+                  "%llu terms with a leader, one each; %llu times a node served that did not lead",
+                  (unsigned long long)terms, (unsigned long long)not_leading);
+    }
+}
+
+/* The log index that the node had applied when it logged `e`; 0 if the event carries none. */
+static int64_t applied_by(const struct event *e)
+{
+    return e->kind == EVENT_OWNER_CHANGED || e->kind == EVENT_STATE_HASH ? e->value : 0;
+}
+
+void check_raft_2(const struct history *h, struct check_result *ret)
+{
+    int64_t term[PROCS_MAX + 1] = {0};
+    int64_t applied[PROCS_MAX + 1] = {0};
+    bool corrupted[PROCS_MAX + 1] = {
+        false}; /* its log was corrupted, so it may restart with an empty one */
+    uint64_t terms = 0;
+    uint64_t indices = 0;
+    uint64_t term_back = 0;
+    uint64_t index_back = 0;
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_FAULT && event_fault(e) == FAULT_ROT && e->peer.v <= PROCS_MAX) {
+            corrupted[e->peer.v] = true;
+        }
+        if (e->proc.v > PROCS_MAX) {
+            continue;
+        }
+
+        if (e->kind == EVENT_PROCESS_START) {
+            applied[e->proc.v] = 0; /* a restart replays the log, but must keep the term */
+        } else if (e->kind == EVENT_RAFT_STATE) {
+            terms++;
+            bool fresh_log =
+                e->value2 <= 1 && (corrupted[e->proc.v] || members_of(history_members(h, e->at.us),
+                                                                      e->proc) == MEMBERSHIP_SPARE);
+            corrupted[e->proc.v] = false;
+            term_back += e->value2 < term[e->proc.v] && !fresh_log;
+            term[e->proc.v] = e->value2;
+        } else if (applied_by(e) > 0) {
+            indices++;
+            index_back += e->value < applied[e->proc.v];
+            applied[e->proc.v] = e->value;
+        }
+    }
+
+    check_say(ret, check_verdict(terms, term_back + index_back),
+              "%llu reports of a term, of which %llu went back; %llu of an applied index, of which "
+              "%llu went back",
+              (unsigned long long)terms, (unsigned long long)term_back, (unsigned long long)indices,
+              (unsigned long long)index_back);
+}
+
+struct reached {
+    int64_t term;
+    int64_t committed; /* the highest index known to be committed when the term first appeared */
+};
+
+/* The index that the leader of `term` must have applied when it begins to serve. Whatever any node
+ * applied is committed, so every later leader has it. But a paused leader may begin to serve after
+ * a newer term began, and cannot know what was committed since. */
+static int64_t required_index(const struct reached *all, size_t n, int64_t term, int64_t committed)
+{
+    size_t next = n;
+    while (next > 0 && all[next - 1].term > term) {
+        next--;
+    }
+    return next < n ? all[next].committed : committed;
+}
+
+void check_raft_3(const struct history *h, struct check_result *ret)
+{
+    struct reached *all = memory_new(h->events_n + 1, sizeof all[0]); /* in order of term */
+    int64_t committed = 0;
+    int64_t lacks = 0;
+    uint64_t judged = 0;
+    uint64_t bad = 0;
+    size_t n = 0;
+    const struct event *worst = NULL;
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (applied_by(e) > committed) {
+            committed = applied_by(e);
+        }
+        if (e->kind == EVENT_RAFT_STATE && (n == 0 || e->value2 > all[n - 1].term)) {
+            all[n++] = (struct reached){e->value2, committed};
+        }
+        if (e->kind != EVENT_RAFT_SERVING || e->value == 0 || committed == 0) {
+            continue;
+        }
+
+        judged++;
+        if (e->value < required_index(all, n, e->value2, committed)) {
+            bad++;
+            worst = e;
+            lacks = required_index(all, n, e->value2, committed);
+        }
+    }
+
+    free(all);
+    if (bad > 0) {
+        check_say(ret, VERDICT_FAIL,
+                  "%s served in term %lld with %lld entries applied, although %lld were committed",
+                  topology_name(h->topology, worst->proc), (long long)worst->value2,
+                  (long long)worst->value, (long long)lacks);
+    } else if (judged == 0) {
+        check_say(ret, VERDICT_INCONCLUSIVE,
+                  "no leader began to serve after something was applied");
+    } else {
+        check_say(ret, VERDICT_PASS,
+                  "%llu new leaders began to serve, each with everything that was applied before "
+                  "the next",
+                  (unsigned long long)judged);
+    }
+}

@@ -1,0 +1,327 @@
+#include "cluster/check/invariant/judges.h"
+
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+
+/* An OWNER_CHANGED event: a device's owner as one replica applied it at one index. */
+struct owned {
+    uint32_t device, epoch;
+    int64_t index;
+    uint16_t node, replica;
+    size_t order; /* event index; one log entry may change a device twice */
+};
+
+static int by_device_and_index(const void *a, const void *b)
+{
+    const struct owned *x = a;
+    const struct owned *y = b;
+    if (x->device != y->device) {
+        return compare(x->device, y->device);
+    }
+    if (x->index != y->index) {
+        return compare(x->index, y->index);
+    }
+    if (x->replica != y->replica) {
+        return compare(x->replica, y->replica);
+    }
+    return compare(x->order, y->order);
+}
+
+static struct owned *collect(const struct history *h, size_t *ret_n)
+{
+    size_t n = 0;
+    struct owned *all = memory_new(h->events_n + 1, sizeof all[0]);
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_OWNER_CHANGED && e->device.v <= h->devices_n) {
+            all[n++] = (struct owned){.device = e->device.v,
+                                      .epoch = e->epoch,
+                                      .index = e->value,
+                                      .node = e->peer.v,
+                                      .replica = e->proc.v,
+                                      .order = i};
+        }
+    }
+
+    qsort(all, n, sizeof all[0], by_device_and_index);
+    *ret_n = n;
+    return all;
+}
+
+/* Whether any replica had applied, before `by`, that `node` owns the device under the epoch of `e`.
+ * Any replica will do, because a node that installs a snapshot logs no event for its entries. */
+static bool applied(const struct history *h, const struct event *e, struct proc_id node, int64_t by)
+{
+    for (uint32_t i = history_owner_since(h, e->device, by); i > 0; i--) {
+        const struct event *owned = history_owner_change(h, e->device, i - 1);
+        if (owned->epoch == e->epoch && proc_id_eq(owned->peer, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the node's own REGISTER_ACKED for event `ack` is missing because the node lost power
+ * later. Its events about what it had applied are then lost too. */
+static bool lost_own_events(const struct history *h, size_t ack, struct proc_id node)
+{
+    const struct event *e = &h->events[ack];
+    struct key_index_row row = key_index_of(&h->index.by_device, e->device.v);
+    for (uint32_t k = key_index_before(row, ack + 1); k > 0; k--) {
+        const struct event *own = &h->events[row.at[k - 1]];
+        if (own->kind == EVENT_REGISTER_ACKED && proc_id_eq(own->proc, node) &&
+            own->device.v == e->device.v && own->epoch == e->epoch) {
+            return false;
+        }
+    }
+
+    for (HISTORY_OUTAGES(i, h, e->at.us, HISTORY_FOREVER)) {
+        if (proc_id_eq(h->outages[i].proc, node) && h->outages[i].fault == FAULT_POWER) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the registration was applied before the acknowledgement at index `ack`. If the node's own
+ * events are lost, the other replicas may have applied it later. */
+static bool committed(const struct history *h, size_t ack, struct proc_id node)
+{
+    const struct event *e = &h->events[ack];
+    return applied(h, e, node, e->at.us + 1) ||
+           (lost_own_events(h, ack, node) && applied(h, e, node, HISTORY_FOREVER));
+}
+
+/* Whether entry `i` is its replica's last about that device at that log index. */
+static bool is_last(const struct owned *all, size_t n, size_t i)
+{
+    return i + 1 == n || all[i].device != all[i + 1].device || all[i].index != all[i + 1].index ||
+           all[i].replica != all[i + 1].replica;
+}
+
+/* Count the signs of a lost entry: replicas that disagree at one index, or an epoch that falls as
+ * the index rises. */
+static uint64_t contradictions(const struct owned *all, size_t n, uint32_t *ret_device)
+{
+    uint64_t bad = 0;
+    const struct owned *a = NULL;
+    for (size_t i = 0; i < n; i++) {
+        const struct owned *b = &all[i];
+        if (!is_last(all, n, i)) {
+            continue;
+        }
+
+        bool known = a != NULL && a->device == b->device;
+        if (known && a->index == b->index && (a->epoch != b->epoch || a->node != b->node)) {
+            bad++;
+            *ret_device = b->device;
+        } else if (known && a->index < b->index && b->epoch < a->epoch) {
+            bad++;
+            *ret_device = b->device;
+        }
+        a = b;
+    }
+    return bad;
+}
+
+void check_reg_1(const struct history *h, struct check_result *ret)
+{
+    size_t n = 0;
+    struct owned *all = collect(h, &n);
+
+    uint64_t acked = 0;
+    uint64_t lost = 0;
+    uint32_t device = 0;
+    uint64_t against = contradictions(all, n, &device);
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind != EVENT_REGISTERED && e->kind != EVENT_REGISTER_ACKED) {
+            continue;
+        }
+
+        struct proc_id node = e->kind == EVENT_REGISTERED ? e->peer : e->proc;
+        acked += e->kind == EVENT_REGISTERED;
+        if (!committed(h, i, node)) {
+            lost++;
+            device = e->device.v;
+        }
+    }
+    free(all);
+
+    if (n == 0 || acked == 0) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "no registration was acknowledged");
+        return;
+    }
+    if (lost + against > 0) {
+        check_say(ret, VERDICT_FAIL,
+                  "%llu registrations were acknowledged without being in the registry, %llu were "
+                  "undone; for example device %u",
+                  (unsigned long long)lost, (unsigned long long)against, device);
+        return;
+    }
+    check_say(ret, VERDICT_PASS, "%llu registrations acknowledged, none lost",
+              (unsigned long long)acked);
+}
+
+/* The state of REG-2 during its scan of the events. */
+struct fence {
+    bool no_lease[PROCS_MAX + 1];
+    int64_t lost_at[PROCS_MAX + 1]; /* by node: since when it has no lease */
+    uint32_t *known;                /* the newest epoch that each node applied, by device */
+    uint64_t acks, presses, old_epoch, unleased;
+    const struct event *first; /* the first violation */
+};
+
+static void note_node(const struct history *h, struct fence *f, const struct event *e)
+{
+    uint16_t node = e->proc.v;
+    if (e->kind == EVENT_LEASE_GOT) {
+        f->no_lease[node] = false;
+    } else if (e->kind == EVENT_LEASE_LOST || e->kind == EVENT_PROCESS_START) {
+        f->no_lease[node] = true;
+        f->lost_at[node] = e->at.us;
+    }
+
+    for (uint32_t d = 0; d <= h->devices_n && e->kind == EVENT_PROCESS_START; d++) {
+        f->known[(size_t)d * (PROCS_MAX + 1) + node] = 0;
+    }
+}
+
+/* Whether the registration that event `i` acknowledges was requested after `since`. A device
+ * retries with a newer counter, so only the request with the same counter counts. */
+static bool asked_since(const struct history *h, size_t i, int64_t since)
+{
+    const struct event *ack = &h->events[i];
+    struct key_index_row row = key_index_of(&h->index.by_device, ack->device.v);
+    for (uint32_t k = key_index_before(row, i); k > 0 && h->events[row.at[k - 1]].at.us > since;
+         k--) {
+        const struct event *e = &h->events[row.at[k - 1]];
+        if (e->kind == EVENT_REGISTER_SENT && e->device.v == ack->device.v &&
+            e->value == ack->value) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Judge an acknowledgement or an accepted key. A node without a lease may finish earlier work, so
+ * it may acknowledge a registration that was requested while it had one. Dialling is always new
+ * work. */
+static void judge_work(const struct history *h, struct fence *f, size_t i, uint32_t known)
+{
+    const struct event *e = &h->events[i];
+    bool ack = e->kind == EVENT_REGISTER_ACKED;
+    bool old = e->epoch < known;
+    bool unleased = f->no_lease[e->proc.v] &&
+                    (ack ? asked_since(h, i, f->lost_at[e->proc.v]) : e->value == KEY_DIAL);
+
+    f->acks += ack;
+    f->presses += !ack;
+    f->old_epoch += old;
+    f->unleased += unleased;
+    if ((old || unleased) && f->first == NULL) {
+        f->first = e;
+    }
+}
+
+static void read_event(const struct history *h, struct fence *f, size_t i)
+{
+    const struct event *e = &h->events[i];
+    size_t cell = (size_t)e->device.v * (PROCS_MAX + 1) + e->proc.v;
+    if (e->kind == EVENT_OWNER_CHANGED) {
+        f->known[cell] = max(f->known[cell], e->epoch);
+    } else if (e->kind == EVENT_REGISTER_ACKED || e->kind == EVENT_KEY_TAKEN) {
+        judge_work(h, f, i, f->known[cell]);
+    } else {
+        note_node(h, f, e);
+    }
+}
+
+void check_reg_2(const struct history *h, struct check_result *ret)
+{
+    size_t cells = (size_t)(h->devices_n + 1) * (PROCS_MAX + 1);
+    struct fence f = {.known = memory_new(cells, sizeof f.known[0])};
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->proc.v >= 1 && e->proc.v <= PROCS_MAX && e->device.v <= h->devices_n) {
+            read_event(h, &f, i);
+        }
+    }
+    free(f.known);
+
+    if (f.first != NULL) {
+        check_say(ret, VERDICT_FAIL,
+                  "%llu times something was done under an old epoch, %llu times something new "
+                  "without a lease; first by %s for device %u",
+                  (unsigned long long)f.old_epoch, (unsigned long long)f.unleased,
+                  topology_name(h->topology, f.first->proc), f.first->device.v);
+    } else {
+        check_say(ret, check_verdict(f.acks + f.presses, 0),
+                  "%llu acknowledgements and %llu keys, each under the newest epoch and with a "
+                  "lease",
+                  (unsigned long long)f.acks, (unsigned long long)f.presses);
+    }
+}
+
+struct hashed {
+    int64_t index, hash;
+    uint16_t node;
+    uint64_t incarnation;
+};
+
+static int by_index(const void *a, const void *b)
+{
+    const struct hashed *x = a;
+    const struct hashed *y = b;
+    return compare(x->index, y->index);
+}
+
+void check_reg_4(const struct history *h, struct check_result *ret)
+{
+    struct hashed *all = memory_new(h->events_n + 1, sizeof all[0]);
+    size_t n = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_STATE_HASH) {
+            all[n++] = (struct hashed){.index = e->value,
+                                       .hash = e->value2,
+                                       .node = e->proc.v,
+                                       .incarnation = e->incarnation.v};
+        }
+    }
+
+    uint64_t compared = 0;
+    uint64_t different = 0;
+    int64_t where = 0;
+    if (n > 0) {
+        qsort(all, n, sizeof all[0], by_index);
+    }
+
+    /* Compare each hash with the first one of its index. Two incarnations of one node count as two
+     * replicas. */
+    for (size_t i = 1, first = 0; i < n; i++) {
+        if (all[i].index != all[first].index) {
+            first = i;
+        }
+        if (i != first &&
+            (all[i].node != all[first].node || all[i].incarnation != all[first].incarnation)) {
+            compared++;
+        }
+        if (all[i].hash != all[first].hash) {
+            different++;
+            where = all[i].index;
+        }
+    }
+    free(all);
+
+    if (different > 0) {
+        check_say(ret, VERDICT_FAIL, "%llu of %llu hashes differ, for example at index %lld",
+                  (unsigned long long)different, (unsigned long long)compared, (long long)where);
+        return;
+    }
+
+    check_say(ret, check_verdict(compared, 0), "%llu hashes compared between replicas, all equal",
+              (unsigned long long)compared);
+}

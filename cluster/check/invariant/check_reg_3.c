@@ -1,0 +1,106 @@
+#include "cluster/check/invariant/judges.h"
+
+#include "cluster/check/invariant/operations.h"
+#include "node/base/memory.h"
+
+#include <stdlib.h>
+
+struct findings {
+    uint64_t devices, registrations, lookups, beyond, wrong;
+    struct operation example;
+};
+
+/* Search each device's operations for a linearization. A device without lookups is checked too, but
+ * not counted: it can only violate the order of its epochs, which REG-1 and REG-2 judge. */
+static void judge_devices(const struct history *h, struct operations *l, struct linear *search,
+                          struct linear_op *ops, struct findings *f)
+{
+    size_t end = 0;
+    for (size_t first = 0; first < l->n; first = end) {
+        uint64_t lookups = 0;
+        size_t where = 0;
+        for (end = first; end < l->n && l->all[end].device == l->all[first].device; end++) {
+            ops[end - first] = l->all[end].op;
+            lookups += l->all[end].op.kind == LINEAR_LOOKUP;
+        }
+
+        struct device_info info;
+        bool route_point =
+            topology_device(h->topology, (struct device_id){l->all[first].device}, &info) &&
+            info.kind == DEVICE_KIND_ROUTE_POINT;
+        enum linear_verdict verdict = linear_check(search, ops, end - first, route_point, &where);
+
+        if (lookups > 0) {
+            f->devices++;
+            f->lookups += lookups;
+            f->registrations += end - first - lookups;
+        }
+        f->beyond += verdict == LINEAR_BEYOND;
+        if (verdict == LINEAR_NO) {
+            if (f->wrong == 0) {
+                f->example = l->all[first + where];
+            }
+            f->wrong++;
+        }
+    }
+}
+
+static const char *why_no_lookups(const struct topology *t)
+{
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        if (t->procs[i].kind == PROC_RECORDER) {
+            return "the recorder makes them in scenarios";
+        }
+    }
+    return "lookups need a recorder, and the topology has none";
+}
+
+static void report(const struct history *h, const struct operations *l, const struct findings *f,
+                   struct check_result *ret)
+{
+    uint64_t nodes = 0;
+    for (uint16_t v = 1; v <= PROCS_MAX; v++) {
+        nodes += l->through[v] > 0;
+    }
+
+    if (f->wrong > 0) {
+        const struct linear_op *op = &f->example.op;
+        check_say(ret, VERDICT_FAIL,
+                  "no order explains the answers about %llu devices; for example device %u, %s %s "
+                  "under epoch %u at %+.3f s",
+                  (unsigned long long)f->wrong, f->example.device,
+                  op->kind == LINEAR_LOOKUP ? "found at" : "registered with",
+                  proc_id_some(op->node) ? topology_name(h->topology, op->node) : "nobody",
+                  op->epoch, (double)(op->answer - h->begin_us) / 1e6);
+    } else if (f->lookups == 0) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "there were no linearizable lookups: %s",
+                  why_no_lookups(h->topology));
+    } else if (f->beyond > 0) {
+        check_say(
+            ret, VERDICT_INCONCLUSIVE,
+            "too many requests went unanswered to judge %llu of %llu devices that were looked up",
+            (unsigned long long)f->beyond, (unsigned long long)f->devices);
+    } else {
+        check_say(ret, VERDICT_PASS,
+                  "%llu lookups through %llu nodes and %llu registrations of %llu devices, in one "
+                  "order",
+                  (unsigned long long)f->lookups, (unsigned long long)nodes,
+                  (unsigned long long)f->registrations, (unsigned long long)f->devices);
+    }
+}
+
+void check_reg_3(const struct history *h, struct check_result *ret)
+{
+    struct operations l = {0};
+    struct findings f = {0};
+    struct linear *search = linear_new();
+    operations_find(h, &l);
+    struct linear_op *ops = memory_new(l.n + 1, sizeof ops[0]);
+
+    judge_devices(h, &l, search, ops, &f);
+    report(h, &l, &f, ret);
+
+    linear_free(&search);
+    free(ops);
+    operations_free(&l);
+}

@@ -1,0 +1,174 @@
+#include "cluster/check/invariant/judges.h"
+
+#include "cluster/check/ledger/ledger.h"
+#include "cluster/check/ledger/stored.h"
+#include "node/base/memory.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+void check_tcd_1(const struct history *h, struct check_result *ret)
+{
+    const struct ledger *l = h->ledger;
+    if (h->topology->agents_n == 0 && h->topology->dialled_n == 0) {
+        check_say(ret, VERDICT_DOES_NOT_APPLY,
+                  "the site has no agents and no dialled numbers, and so no call records");
+        return;
+    }
+    if (!l->conclusive) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
+        return;
+    }
+
+    const uint64_t *n = l->by_class;
+    uint64_t bad = n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED];
+    check_say(ret, check_verdict(l->calls, bad),
+              "%llu legs: %llu ok, %llu truncated, %llu split, %llu unseen, %llu lost, %llu "
+              "duplicate, %llu unexplained",
+              (unsigned long long)l->calls, (unsigned long long)n[LEDGER_OK],
+              (unsigned long long)n[LEDGER_TRUNCATED], (unsigned long long)n[LEDGER_SPLIT],
+              (unsigned long long)n[LEDGER_UNSEEN], (unsigned long long)n[LEDGER_LOST],
+              (unsigned long long)n[LEDGER_DUPLICATE], (unsigned long long)n[LEDGER_UNEXPLAINED]);
+}
+
+static uint32_t loggers_of(const struct history *h)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < h->topology->procs_n; i++) {
+        n += h->topology->procs[i].kind == PROC_ICM;
+    }
+    return n;
+}
+
+void check_tcd_2(const struct history *h, struct check_result *ret)
+{
+    struct stored all;
+    uint64_t compared = 0;
+    uint64_t changed = 0;
+    int64_t example_key = 0;
+    stored_find(h, &all);
+
+    for (size_t i = 0; i < all.rows_n; i++) {
+        const struct stored_row *s = &all.rows[i];
+        if (s->row == NULL) {
+            example_key = s->event->value2;
+            continue;
+        }
+
+        bool same = strcmp(s->event->text, s->row->hash) == 0;
+        bool known = s->row->hash[0] != '\0';
+        compared += known;
+        if (known && !same) {
+            changed++;
+            example_key = s->event->value2;
+        }
+    }
+
+    if (changed + all.twice + all.gone_n > 0) {
+        check_say(ret, VERDICT_FAIL,
+                  "%llu of %zu rows that were stored are gone, %llu have changed (for example "
+                  "RecoveryKey %lld), %llu RecoveryKeys were given twice",
+                  (unsigned long long)all.gone_n, all.rows_n, (unsigned long long)changed,
+                  (long long)example_key, (unsigned long long)all.twice);
+    } else {
+        check_say(ret, check_verdict(compared, 0), "%llu rows are unchanged since they were stored",
+                  (unsigned long long)compared);
+    }
+    stored_free(&all);
+}
+
+/* Whether, at the end of the run, the logger had recovered its peer's rows and not changed state
+ * since. */
+static bool complete_at_end(const struct history *h, struct proc_id logger)
+{
+    bool complete = false;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (proc_id_eq(e->proc, logger)) {
+            complete = e->kind == EVENT_RECOVERED ||
+                       (complete && e->kind != EVENT_MDS_STATE && e->kind != EVENT_PROCESS_START &&
+                        e->kind != EVENT_PROCESS_STOP);
+        }
+    }
+    return complete && history_up(h, logger, SERVICE_NONE, h->end_us);
+}
+
+struct compared {
+    uint64_t alike, missing, different;
+    int64_t example_key;
+};
+
+/* Compare the rows of one key: each database must hold one, and they must be equal. A recent row
+ * may still be in transit to a logger. */
+static void compare_key(const struct history *h, const struct history_row *const *rows, size_t n,
+                        struct compared *c)
+{
+    bool recent = ledger_may_be_pending(h, rows[0]->at_us, LEDGER_DELIVERY_US);
+    bool alike = n == loggers_of(h);
+    for (size_t i = 1; i < n; i++) {
+        if (history_row_sum(rows[i]) != history_row_sum(rows[0])) {
+            c->different++;
+            c->example_key = rows[i]->recovery_key;
+            alike = false;
+        }
+    }
+
+    c->alike += alike;
+    if (n < loggers_of(h) && !recent) {
+        c->missing++;
+        c->example_key = rows[0]->recovery_key;
+    }
+}
+
+static void compare_all(const struct history *h, const struct history_row **order,
+                        struct compared *c)
+{
+    for (size_t i = 0; i < h->rows_n; i++) {
+        order[i] = &h->rows[i];
+    }
+    qsort(order, h->rows_n, sizeof *order, history_row_by_key);
+
+    for (size_t i = 0, n = 0; i < h->rows_n; i += n) {
+        n = 1;
+        while (i + n < h->rows_n && order[i + n]->key == order[i]->key &&
+               order[i + n]->pair == order[i]->pair) {
+            n++;
+        }
+        compare_key(h, &order[i], n, c);
+    }
+}
+
+void check_tcd_3(const struct history *h, struct check_result *ret)
+{
+    struct compared c = {0};
+    if (loggers_of(h) < 2) {
+        check_say(ret, VERDICT_DOES_NOT_APPLY, "the site has %s logger",
+                  loggers_of(h) == 0 ? "no" : "one");
+        return;
+    }
+
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        if (history_kind(h, (struct proc_id){v}) == PROC_ICM &&
+            !complete_at_end(h, (struct proc_id){v})) {
+            check_say(ret, VERDICT_INCONCLUSIVE, "%s had not met the other logger at the end",
+                      topology_name(h->topology, (struct proc_id){v}));
+            return;
+        }
+    }
+
+    const struct history_row **order = memory_new(h->rows_n + 1, sizeof *order);
+    compare_all(h, order, &c);
+    free(order);
+
+    if (c.missing + c.different > 0) {
+        check_say(ret, VERDICT_FAIL,
+                  "%llu records are in one database only, %llu differ (for example RecoveryKey "
+                  "%lld)",
+                  (unsigned long long)c.missing, (unsigned long long)c.different,
+                  (long long)c.example_key);
+        return;
+    }
+
+    check_say(ret, check_verdict(c.alike, 0), "%llu records are identical in both databases",
+              (unsigned long long)c.alike);
+}

@@ -1,0 +1,203 @@
+#include "cluster/check/invariant/operations.h"
+
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+
+/* Two quartz clocks drift apart by at most one part in this many (200 ppm). */
+#define DRIFT_PARTS 5000
+
+/* A LOOKUP_ASKED event. Process, incarnation and number identify it. */
+struct question {
+    uint16_t proc;
+    uint64_t incarnation;
+    int64_t number, at;
+    uint16_t through;
+};
+
+static int by_device(const void *a, const void *b)
+{
+    const struct operation *x = a;
+    const struct operation *y = b;
+    if (x->device != y->device) {
+        return compare(x->device, y->device);
+    }
+    if (x->op.kind != y->op.kind) {
+        return compare(x->op.kind, y->op.kind);
+    }
+    if (x->op.counter != y->op.counter) {
+        return compare(x->op.counter, y->op.counter);
+    }
+    return compare(x->at, y->at);
+}
+
+static int by_question(const void *a, const void *b)
+{
+    const struct question *x = a;
+    const struct question *y = b;
+    if (x->proc != y->proc) {
+        return compare(x->proc, y->proc);
+    }
+    if (x->incarnation != y->incarnation) {
+        return compare(x->incarnation, y->incarnation);
+    }
+    return compare(x->number, y->number);
+}
+
+static const struct question *question_of(const struct operations *l, const struct event *e)
+{
+    const struct question wanted = {
+        .proc = e->proc.v, .incarnation = e->incarnation.v, .number = e->value};
+    if (l->questions_n == 0) {
+        return NULL;
+    }
+    return bsearch(&wanted, l->questions, l->questions_n, sizeof l->questions[0], by_question);
+}
+
+static bool is_operation(const struct history *h, const struct event *e)
+{
+    return (e->kind == EVENT_REGISTER_SENT || e->kind == EVENT_REGISTERED ||
+            e->kind == EVENT_REGISTER_ACKED || e->kind == EVENT_LOOKED_UP ||
+            (e->kind == EVENT_REGISTER_REFUSED && e->reason == REASON_NO_QUORUM)) &&
+           device_id_some(e->device) && e->device.v <= h->devices_n;
+}
+
+/* An operation on another machine is widened by this much, so that an error of its clock cannot
+ * order two operations that overlapped. */
+static int64_t uncertainty_us(const struct history *h, const struct event *e)
+{
+    if (e->proc.v > PROCS_MAX || h->clock_error_us[e->proc.v] == 0) {
+        return 0;
+    }
+    return h->clock_error_us[e->proc.v] + (e->at.us - h->begin_us) / DRIFT_PARTS;
+}
+
+static int64_t earliest_us(const struct history *h, const struct event *e)
+{
+    return e->at.us - uncertainty_us(h, e);
+}
+
+static int64_t latest_us(const struct history *h, const struct event *e)
+{
+    return e->at.us + uncertainty_us(h, e);
+}
+
+/* Add event `i` as a partial operation, which merge() completes. The acknowledgement of either the
+ * CallManager or the device is a registration's answer: the registry has committed it by then. */
+static void add_event(const struct history *h, struct operations *l, size_t i)
+{
+    const struct event *e = &h->events[i];
+    struct operation *operation = &l->all[l->n++];
+    *operation = (struct operation){.device = e->device.v, .at = i};
+    struct linear_op *op = &operation->op;
+    *op = (struct linear_op){.kind = LINEAR_REGISTER,
+                             .call = h->begin_us,
+                             .answer = LINEAR_NEVER,
+                             .node = e->peer,
+                             .epoch = e->epoch,
+                             .counter = (uint64_t)e->value};
+
+    if (e->kind == EVENT_REGISTER_SENT) {
+        op->call = earliest_us(h, e);
+        operation->sent = 1;
+    } else if (e->kind == EVENT_REGISTER_REFUSED) {
+        operation->refused = true;
+    } else if (e->kind == EVENT_REGISTERED) {
+        op->answer = latest_us(h, e);
+    } else if (e->kind == EVENT_REGISTER_ACKED) {
+        op->answer = latest_us(h, e);
+        op->node = e->proc;
+    } else {
+        const struct question *q = question_of(l, e);
+        *op = (struct linear_op){.kind = LINEAR_LOOKUP,
+                                 .call = q != NULL ? q->at : h->begin_us,
+                                 .answer = latest_us(h, e),
+                                 .node = e->peer,
+                                 .epoch = e->epoch,
+                                 .state = (enum device_state)e->value2};
+        l->through[q != NULL && q->through <= PROCS_MAX ? q->through : 0]++;
+    }
+}
+
+static void collect(const struct history *h, struct operations *l)
+{
+    size_t operations = 0;
+    size_t questions = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        questions += h->events[i].kind == EVENT_LOOKUP_ASKED;
+        operations += is_operation(h, &h->events[i]);
+    }
+
+    l->all = memory_new(operations + 1, sizeof l->all[0]);
+    l->questions = memory_new(questions + 1, sizeof l->questions[0]);
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_LOOKUP_ASKED) {
+            l->questions[l->questions_n++] = (struct question){
+                e->proc.v, e->incarnation.v, e->value, earliest_us(h, e), e->peer.v};
+        }
+    }
+    if (l->questions_n > 0) {
+        qsort(l->questions, l->questions_n, sizeof l->questions[0], by_question);
+    }
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        if (is_operation(h, &h->events[i])) {
+            add_event(h, l, i);
+        }
+    }
+    if (l->n > 0) {
+        qsort(l->all, l->n, sizeof l->all[0], by_device);
+    }
+}
+
+/* Merge the events of each registration into one operation, with its call and its first answer. */
+static void merge(struct operations *l)
+{
+    size_t n = 0;
+    for (size_t i = 0; i < l->n; i++) {
+        struct operation *last = n > 0 ? &l->all[n - 1] : NULL;
+        const struct operation *d = &l->all[i];
+        bool again = last != NULL && d->op.kind == LINEAR_REGISTER &&
+                     last->op.kind == LINEAR_REGISTER && last->device == d->device &&
+                     last->op.counter == d->op.counter && proc_id_eq(last->op.node, d->op.node);
+        if (!again) {
+            l->all[n++] = *d;
+            continue;
+        }
+
+        last->sent += d->sent;
+        last->refused = last->refused || d->refused;
+        last->op.call = max(last->op.call, d->op.call);
+        if (d->op.answer < last->op.answer) {
+            last->op.answer = d->op.answer;
+            last->op.epoch = d->op.epoch;
+        }
+    }
+
+    /* A registration without an answer may have happened. Drop only one that was sent once and
+     * refused for lack of a quorum. */
+    l->n = 0;
+    for (size_t i = 0; i < n; i++) {
+        struct linear_op *op = &l->all[i].op;
+        op->call = min(op->call, op->answer);
+        if (!l->all[i].refused || l->all[i].sent > 1 || op->answer != LINEAR_NEVER) {
+            l->all[l->n++] = l->all[i];
+        }
+    }
+}
+
+void operations_find(const struct history *h, struct operations *ret)
+{
+    *ret = (struct operations){.all = NULL};
+    collect(h, ret);
+    merge(ret);
+}
+
+void operations_free(struct operations *l)
+{
+    free(l->all);
+    free(l->questions);
+}

@@ -1,0 +1,30 @@
+/* operations: the registrations and lookups of a history as operations, each with its call and its
+ * answer: the input of REG-3 or of an external linearizability checker. */
+#ifndef CLUSTER_CHECK_INVARIANT_OPERATIONS_H
+#define CLUSTER_CHECK_INVARIANT_OPERATIONS_H
+
+#include "cluster/check/history/history.h"
+#include "cluster/check/invariant/linear.h"
+
+/* An operation, and the keys that identify its answer. */
+struct operation {
+    uint32_t device;
+    size_t at;     /* index of its call's event, or of its answer's if no call was recorded */
+    uint32_t sent; /* how often the request was sent */
+    bool refused;  /* a node refused it for lack of a quorum */
+    struct linear_op op;
+};
+
+struct operations {
+    struct operation *all;
+    size_t n;
+    struct question *questions;
+    size_t questions_n;
+    uint64_t through[PROCS_MAX + 1]; /* lookups through each node */
+};
+
+/* The operations come grouped by device. */
+void operations_find(const struct history *h, struct operations *ret);
+void operations_free(struct operations *l);
+
+#endif

@@ -1,0 +1,444 @@
+#include "cluster/check/ledger/expect_parts.h"
+
+#include "node/base/minmax.h"
+
+/* A PG side retries a failed commit to its disk after this time. */
+#define RETRY_US INT64_C(1000000)
+
+int64_t expect_wrapup_max_us(const struct history *h)
+{
+    return h->topology->timers.mesh_heartbeat.us + h->topology->traffic.wrapup_mean.us * 3 / 2;
+}
+
+bool expect_takes_callmanager(const struct history *h, const struct history_outage *o)
+{
+    return !o->degraded && o->service != SERVICE_CTIMANAGER &&
+           history_kind(h, o->proc) == PROC_NODE;
+}
+
+bool expect_was_dropped(const struct expect_leg *what)
+{
+    enum reason reason = what->leg->reason;
+    return reason == REASON_DROPPED_IN_SETUP || reason == REASON_NODE_LOST ||
+           reason == REASON_SERVICE_LOST || reason == REASON_OUT_OF_SERVICE;
+}
+
+struct expect_leg expect_at_phone(const struct history_leg *leg, uint32_t pair)
+{
+    return (struct expect_leg){.leg = leg,
+                               .pair = pair,
+                               .device = leg->device,
+                               .begin_us = leg->begin_us,
+                               .end_us = leg->end_us};
+}
+
+/* Whether a call with this end reason never reached the route point, and so has no call record. */
+static bool never_offered(enum reason reason)
+{
+    return reason == REASON_UNREGISTERED || reason == REASON_BUSY || reason == REASON_NO_QUORUM ||
+           reason == REASON_THROTTLED || reason == REASON_UNKNOWN_NUMBER || reason == REASON_FULL ||
+           reason == REASON_NOT_OWNER || reason == REASON_OLD_EPOCH ||
+           reason == REASON_DROPPED_IN_SETUP || reason == REASON_SHUTDOWN;
+}
+
+/* Whether the node's CallManager was dead at `at`; a hang does not count. */
+static bool is_dead(const struct history *h, struct proc_id node, int64_t at)
+{
+    for (HISTORY_OUTAGES(i, h, at, at)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, node) && expect_takes_callmanager(h, o) && !history_hangs(o) &&
+            o->from <= at && at < o->until) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a node other than `owner` applied, within from..until, a registry entry that makes that
+ * node the route point's owner. */
+static bool is_taken_over(const struct history *h, struct device_id point, struct proc_id owner,
+                          int64_t from, int64_t until)
+{
+    const struct event *e;
+    for (uint32_t i = history_owner_since(h, point, from);
+         (e = history_owner_change(h, point, i)) != NULL && e->at.us <= until; i++) {
+        if (proc_id_eq(e->proc, e->peer) && !proc_id_eq(e->peer, owner)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the node that owned the route point was dead when the call began, and no other node took
+ * over before the call ended, as happens without a quorum. A hung owner counts only if the call was
+ * refused: if the caller hangs up instead, the owner processes the call when it resumes. */
+static bool had_no_owner(const struct history *h, struct device_id point,
+                         const struct history_leg *leg)
+{
+    struct proc_id owner = history_owner(h, point, leg->begin_us);
+    bool dead = leg->reason == REASON_NO_CONTROLLER
+                    ? !history_up(h, owner, SERVICE_CALLMANAGER, leg->begin_us)
+                    : is_dead(h, owner, leg->begin_us);
+    return leg->answer_us == 0 && proc_id_some(owner) && dead &&
+           !is_taken_over(h, point, owner, leg->begin_us, leg->end_us);
+}
+
+/* Whether the controller routed the call to `agent` (none: to any agent) by time `by`. The call
+ * then belongs to the agent, even if the phone never rings. */
+static bool was_routed(const struct history *h, const struct history_leg *leg,
+                       struct agent_id agent, int64_t by)
+{
+    struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us)); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->at.us > by) {
+            return false;
+        }
+        if (e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL && call_id_eq(e->call, leg->call) &&
+            (!agent_id_some(agent) || e->value == agent.v)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct expect_leg expect_at_point(const struct history *h, const struct history_leg *leg,
+                                  uint32_t pair, struct device_id point)
+{
+    struct expect_leg what = {.leg = leg,
+                              .pair = pair,
+                              .device = point,
+                              .at_point = true,
+                              .begin_us = leg->begin_us,
+                              .end_us = leg->end_us,
+                              .went_on = leg->answer_us != 0,
+                              .never_offered =
+                                  never_offered(leg->reason) || had_no_owner(h, point, leg)};
+    if (leg->answer_us != 0) {
+        what.end_us = leg->answer_us;
+    }
+
+    struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct history_leg *other = &h->legs[row.at[i]];
+        bool rang =
+            agent_id_some(other->agent) && other->incoming && call_id_eq(other->call, leg->call);
+        /* An agent's phone may ring after the caller hung up, if its node hung or was
+         * partitioned. */
+        if (rang && other->begin_us <= leg->end_us) {
+            what.went_on = true;
+            what.end_us = min(what.end_us, other->begin_us);
+        }
+        if (rang && other->begin_us > leg->end_us) {
+            what.rang_late = true;
+        }
+        if (rang && what.rang_late && other->begin_us <= leg->end_us + EXPECT_SLACK_US &&
+            was_routed(h, leg, other->agent, leg->end_us)) {
+            what.crossed = true;
+        }
+    }
+
+    what.sent_on =
+        !what.went_on && !what.rang_late && was_routed(h, leg, (struct agent_id){0}, h->end_us);
+    return what;
+}
+
+static bool near_callmanager_fault(const struct history *h, int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *o = &h->outages[i];
+        if (expect_takes_callmanager(h, o) && o->from >= from && o->from <= until) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* For a preserved leg: the time at which the call's other party hung up, if a CallManager failed
+ * just afterwards; otherwise 0. The PG may have received that hang-up although this leg's phone did
+ * not. */
+static int64_t missed_hangup_us(const struct history *h, const struct expect_leg *what)
+{
+    struct key_index_row row = key_index_of(&h->index.legs_by_call, what->leg->call.v);
+    for (uint32_t i = 0; i < row.n && what->leg->preserved && !what->at_point; i++) {
+        const struct history_leg *other = &h->legs[row.at[i]];
+        if (other != what->leg && other->reason == REASON_HUNG_UP && !other->preserved &&
+            other->end_us > what->begin_us && other->end_us < what->end_us &&
+            near_callmanager_fault(h, other->end_us, other->end_us + EXPECT_SLACK_US)) {
+            return other->end_us;
+        }
+    }
+    return 0;
+}
+
+/* Whether the leg may end with a truncated call record or none, instead of a complete one: a
+ * CallManager failed at about that time, or the call never reached the route point. */
+static bool end_is_open(const struct history *h, const struct expect_leg *what)
+{
+    if (what->at_point) {
+        return what->never_offered ||
+               near_callmanager_fault(h, what->begin_us, what->end_us + EXPECT_SLACK_US);
+    }
+    return expect_was_dropped(what) &&
+           near_callmanager_fault(h, what->end_us - EXPECT_DROP_US, what->end_us + EXPECT_SLACK_US);
+}
+
+/* How many truncated call records the route point may get because the caller's own CallManager
+ * failed: 1 if it died, 2 if it hung. A hung CallManager processes the queued dial request when it
+ * resumes, offers the call again, and only then detects that the caller hung up. */
+static uint32_t lost_its_call(const struct history *h, const struct expect_leg *what)
+{
+    struct proc_id home = history_server(h, what->leg->device, what->begin_us);
+    uint32_t cuts = 0;
+
+    for (HISTORY_OUTAGES(i, h, what->begin_us, what->end_us + EXPECT_SLACK_US)) {
+        const struct history_outage *o = &h->outages[i];
+        bool hung = history_hangs(o);
+        bool there = hung ? o->until >= what->begin_us : o->from >= what->begin_us;
+        if (expect_takes_callmanager(h, o) && proc_id_eq(o->proc, home) && there &&
+            o->from <= what->end_us + EXPECT_SLACK_US) {
+            cuts = max(cuts, hung ? 2U : 1U);
+        }
+    }
+    return cuts;
+}
+
+/* How many extra truncated call records a call that waits at a route point may get because a
+ * CallManager failed. The PG writes one when the route point reports the end of the call, or when
+ * the caller's node is declared dead. A hang-up that the caller sent to the failed node is lost. */
+static uint32_t cuts_at_point(const struct history *h, const struct expect_leg *what)
+{
+    if (!what->at_point) {
+        return 0;
+    }
+
+    bool dropped = what->leg->reason == REASON_DROPPED_IN_SETUP &&
+                   near_callmanager_fault(h, what->begin_us, what->end_us + EXPECT_SLACK_US);
+    uint32_t lost = lost_its_call(h, what);
+    return lost == 0 && dropped ? 1 : lost;
+}
+
+int64_t expect_detection_us(const struct history *h)
+{
+    const struct topology_timers *t = &h->topology->timers;
+    return t->jtapi_heartbeat.us * t->cti_misses + EXPECT_SLACK_US;
+}
+
+/* Whether a side of the PG pair was unresponsive at `at` without having closed its connections: it
+ * hung or lost power. An agent's desktop may have been connected to that side. */
+static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
+{
+    for (HISTORY_OUTAGES(i, h, at, at)) {
+        const struct history_outage *o = &h->outages[i];
+        const struct topology_proc *p = topology_proc_of(h->topology, o->proc);
+        bool silent = !o->degraded && fault_row(o->fault)->notice == FAULT_NOTICE_SILENCE;
+        if (p != NULL && p->kind == PROC_PG && p->pair == pair && silent && o->from <= at &&
+            at < o->until) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the agent may still have been in wrap-up when the last PG side that tracked the call
+ * died, so that no side wrote the call record. Wrap-up lasts longer if the desktop must first
+ * detect, by missed heartbeats, that its PG side has failed. */
+static bool wrapup_unwritten(const struct history *h, const struct expect_leg *what)
+{
+    int64_t wrapup = what->end_us + expect_wrapup_max_us(h);
+    if (side_silent(h, what->pair, what->end_us)) {
+        wrapup += expect_detection_us(h);
+    }
+
+    struct history_span span = history_windows(h, what->pair, what->end_us, wrapup);
+    for (uint32_t i = span.first; i < span.first + span.n; i++) {
+        const struct history_window *w = &h->windows[i];
+        if (w->unwritten && what->end_us <= w->from && w->from <= wrapup) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a call record due in from..until may have been blocked by a disk fault of a PG side, and
+ * that side died before storing it. After the disk fault ends, storing takes up to RETRY_US. */
+static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from, until)) {
+        const struct history_outage *disk = &h->outages[i];
+        const struct topology_proc *p = topology_proc_of(h->topology, disk->proc);
+        if (p == NULL || p->kind != PROC_PG || p->pair != pair ||
+            fault_row(disk->fault)->meets != FAULT_MEETS_DISK || disk->from > until ||
+            disk->until < from) {
+            continue;
+        }
+
+        int64_t stored = history_plus(disk->until, RETRY_US);
+        for (HISTORY_OUTAGES(k, h, from, stored)) {
+            const struct history_outage *o = &h->outages[k];
+            if (proc_id_eq(o->proc, disk->proc) && !o->degraded && !history_hangs(o) &&
+                o->from >= from && o->from <= stored) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The outcomes of `set`, plus each of them with one call record fewer. */
+static uint64_t without_one(uint64_t set)
+{
+    uint64_t less = set;
+    for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX; p++) {
+        for (uint32_t w = 0; w <= EXPECT_WHOLES_MAX; w++) {
+            if ((set & EXPECT_BIT(p, w)) == 0) {
+                continue;
+            }
+
+            if (p > 0) {
+                less |= EXPECT_BIT(p - 1, w);
+            }
+            if (w > 0) {
+                less |= EXPECT_BIT(p, w - 1);
+            }
+        }
+    }
+    return less;
+}
+
+/* The outcomes of `set` that have no complete record, each with one more truncated record. */
+static uint64_t with_one(uint64_t set)
+{
+    uint64_t more = 0;
+    for (uint32_t p = 0; p < EXPECT_PARTIALS_MAX; p++) {
+        if ((set & EXPECT_BIT(p, 0)) != 0) {
+            more |= EXPECT_BIT(p + 1, 0);
+        }
+    }
+    return more;
+}
+
+/* The outcomes of `set` that have one complete record, each without that record. */
+static uint64_t without_whole(uint64_t set)
+{
+    uint64_t without = 0;
+    for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX; p++) {
+        if ((set & EXPECT_BIT(p, 1)) != 0) {
+            without |= EXPECT_BIT(p, 0);
+        }
+    }
+    return without;
+}
+
+/* Whether any process hung during the leg, or so shortly before it that its peers may not have
+ * recovered yet. */
+static bool paused(const struct history *h, const struct expect_leg *what)
+{
+    for (HISTORY_OUTAGES(i, h, what->begin_us - expect_detection_us(h),
+                         what->end_us + EXPECT_SLACK_US)) {
+        const struct history_outage *o = &h->outages[i];
+        if (history_hangs(o) && o->from <= what->end_us + EXPECT_SLACK_US &&
+            what->begin_us <= expect_faults_until(h, o)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The times at which a PG pair may have received the event of something that happened at `at`: `at`
+ * itself, `at` plus or minus EXPECT_SLACK_US, and just after each start, within that range, of a
+ * window (a period without an active PG side). */
+struct moments {
+    int64_t at;
+    struct history_span near; /* windows */
+    uint32_t n;
+};
+
+static struct moments moments_at(const struct history *h, uint32_t pair, int64_t at)
+{
+    struct moments m = {.at = at};
+    m.near = history_windows(h, pair, at - EXPECT_SLACK_US, at + EXPECT_SLACK_US);
+    if (m.near.n > 0 && h->windows[m.near.first].from < at - EXPECT_SLACK_US) {
+        m.near.first++; /* this window began earlier, and only ends within the slack */
+        m.near.n--;
+    }
+    m.n = 3 + m.near.n;
+    return m;
+}
+
+static int64_t moment(const struct history *h, const struct moments *m, uint32_t nth)
+{
+    switch (nth) {
+    case 0:
+        return m->at;
+    case 1:
+        return m->at - EXPECT_SLACK_US;
+    case 2:
+        return m->at + EXPECT_SLACK_US;
+    default:
+        return h->windows[m->near.first + nth - 3].from + 1;
+    }
+}
+
+/* The union of the outcomes for every expect_variant, and for every time at which the PG may have
+ * received the begin and the end of the leg. */
+static uint64_t follow_variants(const struct history *h, const struct expect_leg *what)
+{
+    const struct moments begins = moments_at(h, what->pair, what->begin_us);
+    const struct moments ends = moments_at(h, what->pair, what->end_us);
+    bool open_end = end_is_open(h, what);
+    unsigned deliveries = paused(h, what) ? EXPECT_DELIVERED_COUNT : 1;
+
+    /* The digits of `k` select three flags, a delivery, a begin and an end. */
+    uint64_t set = 0;
+    for (unsigned k = 0; k < 8 * deliveries * begins.n * ends.n; k++) {
+        struct expect_variant v = {.early = (k & 1) != 0,
+                                   .missing = (k & 2) != 0,
+                                   .no_whole = (k & 4) != 0 && open_end,
+                                   .delivered = (enum expect_delivered)(k / 8 % deliveries)};
+        int64_t begin = moment(h, &begins, k / (8 * deliveries) % begins.n);
+        int64_t end = moment(h, &ends, k / (8 * deliveries * begins.n));
+        set |= expect_sequence_outcome(h, what, begin, max(end, begin + 1), v);
+    }
+    return set;
+}
+
+uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact)
+{
+    const struct expect_variant plain = {.early = false};
+    *ret_exact = expect_sequence_outcome(h, what, what->begin_us, what->end_us, plain);
+
+    uint64_t set = follow_variants(h, what);
+    int64_t unheard = missed_hangup_us(h, what);
+    if (unheard != 0) {
+        set |= expect_sequence_outcome(h, what, what->begin_us, unheard, plain);
+    }
+    if (wrapup_unwritten(h, what)) {
+        set |= without_whole(set);
+    }
+    if (what->crossed) { /* the caller hung up after routing: the record is the agent's */
+        set |= without_whole(set);
+    }
+
+    struct expect_faults effects = expect_faults_of(h, what);
+    if (effects.unheard) {
+        /* The PG receives all events of the leg only after a partition or hang, whose recovery may
+         * truncate the call record. */
+        set |= EXPECT_BIT(1, 0);
+    }
+    if (effects.overlap || effects.silence) {
+        set |= expect_faults_outcomes(h, what, &effects);
+    }
+    if (effects.faults > 0 && what->end_us - what->begin_us < EXPECT_SLACK_US) {
+        set |= EXPECT_BIT(0, false); /* the leg ended before the PG received its begin */
+    }
+
+    int64_t due = what->end_us + expect_wrapup_max_us(h) + EXPECT_SLACK_US;
+    if (unsaved(h, what->pair, what->end_us - EXPECT_SLACK_US, due)) {
+        set = without_one(set);
+    }
+    for (uint32_t cuts = cuts_at_point(h, what); cuts > 0; cuts--) {
+        set |= with_one(set);
+    }
+    return set;
+}

@@ -1,0 +1,366 @@
+#include "cluster/check/ledger/ledger.h"
+
+#include "cluster/check/ledger/match.h"
+#include "cluster/check/ledger/stored.h"
+
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define BIT(class) (1u << (class))
+
+const char *ledger_class_text(enum ledger_class class)
+{
+    static const char *const texts[LEDGER_CLASSES] = {
+        "ok", "truncated", "split", "unseen", "lost", "duplicate", "unexplained", "left_out"};
+    return class < LEDGER_CLASSES ? texts[class] : "?";
+}
+
+static enum ledger_class class_of(uint32_t partial, uint32_t whole)
+{
+    if (partial + whole == 0) {
+        return LEDGER_UNSEEN;
+    }
+    if (partial + whole >= 2) {
+        return LEDGER_SPLIT;
+    }
+    return partial == 1 ? LEDGER_TRUNCATED : LEDGER_OK;
+}
+
+static uint32_t classes_of(uint64_t outcomes)
+{
+    uint32_t classes = 0;
+    for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX; p++) {
+        for (uint32_t w = 0; w <= EXPECT_WHOLES_MAX; w++) {
+            if ((outcomes & EXPECT_BIT(p, w)) != 0) {
+                classes |= BIT(class_of(p, w));
+            }
+        }
+    }
+    return classes;
+}
+
+/* Whether the leg overlaps a period without an active PG side that no fault caused, such as the
+ * start of the cluster. No PG side could write a call record then. */
+static bool before_the_start(const struct history *h, const struct history_leg *leg, uint32_t pair)
+{
+    int64_t end = leg->open ? HISTORY_FOREVER : leg->end_us;
+    struct history_span span = history_windows(h, pair, leg->begin_us, end);
+    for (uint32_t i = span.first; i < span.first + span.n; i++) {
+        const struct history_window *w = &h->windows[i];
+        if (!w->injected && leg->begin_us < w->until && (leg->open || leg->end_us > w->from)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_entry(const struct history *h, struct ledger *l, uint32_t index,
+                      const struct expect_leg *what)
+{
+    struct ledger_entry *entry = &l->entries[l->entries_n++];
+    uint64_t exact = 0;
+    *entry = (struct ledger_entry){.leg = index,
+                                   .at_route_point = what->at_point,
+                                   .none_due = what->went_on || what->rang_late || what->sent_on ||
+                                               what->never_offered,
+                                   .found = LEDGER_LEFT_OUT};
+
+    entry->outcomes = expect_rows(h, what, &exact);
+    entry->allowed = classes_of(entry->outcomes);
+    for (uint32_t c = 0; c < LEDGER_CLASSES; c++) {
+        if (classes_of(exact) == BIT(c)) {
+            entry->predicted = (enum ledger_class)c;
+        }
+    }
+
+    if (what->leg->open || before_the_start(h, what->leg, what->pair)) {
+        entry->predicted = LEDGER_LEFT_OUT;
+    }
+}
+
+/* Add the ledger entries of a leg: one if it is at an agent's phone, and one if it dialled a route
+ * point. */
+static void add_entries(const struct history *h, struct ledger *l, uint32_t index)
+{
+    const struct history_leg *leg = &h->legs[index];
+    struct agent_info info;
+    if (topology_agent_by_device(h->topology, leg->device, &info)) {
+        struct expect_leg what = expect_at_phone(leg, info.pair);
+        add_entry(h, l, index, &what);
+    }
+
+    for (uint32_t i = 0; i < h->topology->dialled_n && !leg->incoming; i++) {
+        if (strcmp(h->topology->dialled[i].number, leg->to) == 0) {
+            struct expect_leg what = expect_at_point(h, leg, h->topology->dialled[i].pair,
+                                                     topology_route_point(h->topology, i));
+            add_entry(h, l, index, &what);
+            return;
+        }
+    }
+}
+
+static enum ledger_class classify(const struct ledger_entry *entry)
+{
+    uint32_t partial = min(entry->partials_n, (uint32_t)EXPECT_PARTIALS_MAX);
+    uint32_t whole = entry->rows_n - entry->partials_n;
+    uint32_t least = UINT32_MAX;
+    uint32_t most = 0;
+
+    for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX; p++) {
+        for (uint32_t w = 0; w <= EXPECT_WHOLES_MAX; w++) {
+            if ((entry->outcomes & EXPECT_BIT(p, w)) == 0) {
+                continue;
+            }
+            least = min(least, p + w);
+            most = max(most, p + w);
+            if (p == partial && w == whole) {
+                return p + w == 0 && entry->none_due ? LEDGER_LEFT_OUT : class_of(p, w);
+            }
+        }
+    }
+
+    if (partial + whole < least) {
+        return LEDGER_LOST;
+    }
+    return partial + whole > most ? LEDGER_DUPLICATE : LEDGER_UNEXPLAINED;
+}
+
+bool ledger_may_be_pending(const struct history *h, int64_t after_us, int64_t within_us)
+{
+    return after_us > h->delivered_us && after_us > h->end_us - within_us;
+}
+
+/* How long after the end of a leg the fleet may take to write the leg to its call log. */
+static int64_t log_delay_us(const struct history *h)
+{
+    return LEDGER_LOG_US + 2 * h->topology->traffic.wrapup_mean.us;
+}
+
+/* Whether the entry's call records, or the log lines of the other legs of its call, may still be
+ * pending. Wrap-up begins when the phone's last call ends, which after a consultation may be long
+ * after the caller hung up. */
+static bool too_recent(const struct history *h, const struct ledger_entry *entry)
+{
+    const struct history_leg *leg = &h->legs[entry->leg];
+    int64_t rows = expect_wrapup_max_us(h) + LEDGER_DELIVERY_US;
+    int64_t ended =
+        entry->at_route_point ? leg->end_us : history_busy_until(h, leg->device, leg->end_us);
+    return ledger_may_be_pending(h, ended, max(rows, log_delay_us(h)));
+}
+
+/* The times of the leg that a call record describes, taken from the events. */
+struct leg_times {
+    int64_t first; /* the first event of the call; FOREVER: none */
+    int64_t end;   /* 0: the fleet saw no such leg; FOREVER: the leg is still up */
+};
+
+static struct leg_times leg_times_of(const struct history *h, const struct history_row *row)
+{
+    struct device_id device = {0}; /* the record's phone, or the caller of its route point */
+    struct leg_times leg_times = {HISTORY_FOREVER, 0};
+    struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        struct device_info info;
+        if (!call_id_eq(e->call, row->call)) {
+            continue;
+        }
+
+        leg_times.first = min(leg_times.first, e->at.us);
+        if (history_kind(h, e->proc) != PROC_FLEET ||
+            !topology_device(h->topology, e->device, &info)) {
+            continue;
+        }
+
+        bool dials = !agent_id_some(row->agent) && e->kind == EVENT_CALL_BEGIN &&
+                     strcmp(e->text, row->instrument) == 0;
+        if (dials || strcmp(info.number, row->instrument) == 0) {
+            device = e->device;
+        }
+        if (!device_id_some(device) || !device_id_eq(e->device, device)) {
+            continue;
+        }
+
+        if (e->kind == EVENT_CALL_END) {
+            leg_times.end = e->at.us;
+        } else if (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE) {
+            leg_times.end = HISTORY_FOREVER;
+        }
+    }
+    return leg_times;
+}
+
+/* Whether an outage of a fleet or a node may have dropped or delayed their messages in
+ * from..until. */
+static bool messages_disrupted(const struct history *h, int64_t from, int64_t until)
+{
+    for (HISTORY_OUTAGES(i, h, from - expect_detection_us(h), until)) {
+        const struct history_outage *o = &h->outages[i];
+        int64_t effects_end = history_plus(o->until, expect_detection_us(h));
+        enum proc_kind kind = history_kind(h, o->proc);
+        if ((kind == PROC_FLEET || kind == PROC_NODE) && o->from < until && from < effects_end &&
+            fault_row(o->fault)->meets != FAULT_MEETS_CLOCK) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether it is legitimate that a call record has no leg in the fleet's call log. Either the fleet
+ * has not logged the leg yet, because the leg is still up or awaits its last media and wrap-up
+ * data. Or the call never reached the phone, which was partitioned from the call's CallManager or
+ * had missed the acknowledgement of its registration there. */
+static bool unlogged(const struct history *h, const struct history_row *row)
+{
+    struct leg_times leg_times = leg_times_of(h, row);
+    if (match_never_rang(h, row)) {
+        return true;
+    }
+
+    if (leg_times.end == 0) {
+        struct device_id phone = topology_number(h->topology, row->instrument);
+        bool missed_ack = agent_id_some(row->agent) && history_missed_ack(h, phone, row->at_us);
+        return leg_times.first != HISTORY_FOREVER &&
+               (messages_disrupted(h, leg_times.first, row->at_us) || missed_ack);
+    }
+    return ledger_may_be_pending(h, leg_times.end, log_delay_us(h));
+}
+
+/* The entry's phone, or its route point. */
+static struct device_id device_of(const struct history *h, const struct ledger_entry *entry)
+{
+    const struct history_leg *leg = &h->legs[entry->leg];
+    return entry->at_route_point ? topology_number(h->topology, leg->to) : leg->device;
+}
+
+/* Whether an injected fault explains why no PG side tracked a leg: a PG switch or delayed messages
+ * between the leg's start and the time its call record was due, or the death of the device's
+ * CallManager as the leg began. */
+static bool explains_unseen(const struct history *h, const struct ledger_entry *entry)
+{
+    const struct history_leg *leg = &h->legs[entry->leg];
+    struct device_id device = device_of(h, entry);
+    struct proc_id owner = history_owner(h, device, leg->begin_us);
+    int64_t since = leg->begin_us - expect_detection_us(h);
+    int64_t due = leg->end_us + expect_wrapup_max_us(h) + expect_detection_us(h);
+
+    for (uint32_t p = 0; p < h->index.pairs_n; p++) {
+        struct history_span span = history_windows(h, h->index.pairs[p].pair, since, due);
+        for (uint32_t i = span.first; i < span.first + span.n; i++) {
+            if (h->windows[i].injected) {
+                return true;
+            }
+        }
+    }
+
+    for (HISTORY_OUTAGES(i, h, since, due)) {
+        const struct history_outage *o = &h->outages[i];
+        bool dies = proc_id_eq(o->proc, owner) && o->service != SERVICE_CTIMANAGER &&
+                    o->from > leg->begin_us - EXPECT_SLACK_US &&
+                    o->from < leg->begin_us + EXPECT_SLACK_US;
+        bool silent = history_silences(o) && o->from <= due && o->until >= since;
+        if (o->injected && (dies || silent)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a logger stored a call record of this entry that is now missing from its database. */
+static bool is_gone(const struct history *h, const struct stored *stored,
+                    const struct ledger_entry *entry)
+{
+    const struct history_leg *leg = &h->legs[entry->leg];
+    struct device_id device = device_of(h, entry);
+    return stored->gone_n > 0 &&
+           (stored_lost(stored, leg->call, device) || stored_lost(stored, leg->moved_from, device));
+}
+
+static void judge(const struct history *h, const struct stored *stored, struct ledger *l,
+                  struct ledger_entry *entry)
+{
+    if (entry->leg != UINT32_MAX && is_gone(h, stored, entry)) {
+        entry->found = LEDGER_LOST;
+    } else if (entry->leg != UINT32_MAX) {
+        entry->found = classify(entry);
+        if (entry->found == LEDGER_UNSEEN && !explains_unseen(h, entry)) {
+            entry->found = LEDGER_LOST;
+        }
+        bool bad = entry->found >= LEDGER_LOST;
+        if (entry->predicted == LEDGER_LEFT_OUT || (bad && too_recent(h, entry))) {
+            entry->found = LEDGER_LEFT_OUT;
+        }
+    } else if (unlogged(h, &h->rows[entry->rows[0]])) {
+        entry->found = LEDGER_LEFT_OUT;
+    }
+
+    l->uncounted += entry->found < LEDGER_LOST && entry->partials_n >= EXPECT_PARTIALS_MAX;
+    l->by_class[entry->found]++;
+    l->calls += entry->found != LEDGER_LEFT_OUT;
+}
+
+static const char *why_inconclusive(const struct history *h)
+{
+    for (uint32_t i = 0; i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        bool paused =
+            o->outside && history_hangs(o); /* a paused fleet resumes and misses nothing */
+        if (history_kind(h, o->proc) == PROC_FLEET && o->injected && !o->degraded && !paused) {
+            return "the fleet was killed, and it is the only witness";
+        }
+    }
+
+    if (h->lines_gone > 0) {
+        return "lines of the call log of a fleet are missing";
+    }
+    if (h->gaps > 0) {
+        return "events are missing";
+    }
+    if (!h->rows_known) {
+        return "the record database was not read";
+    }
+    if (h->legs_n == 0) {
+        return "the fleet logged no leg";
+    }
+    return NULL;
+}
+
+enum err ledger_make(const struct history *h, struct ledger *ret_ledger)
+{
+    struct ledger *l = ret_ledger;
+    *l = (struct ledger){.why_not = why_inconclusive(h)};
+    l->conclusive = l->why_not == NULL;
+
+    l->entries = memory_new(2 * h->legs_n + h->rows_n + 1, sizeof l->entries[0]);
+    struct stored stored;
+    stored_find(h, &stored);
+
+    for (size_t i = 0; i < h->legs_n; i++) {
+        add_entries(h, l, (uint32_t)i);
+    }
+    if (h->rows_known) {
+        match_rows(h, l);
+        for (size_t i = 0; i < l->entries_n; i++) {
+            judge(h, &stored, l, &l->entries[i]);
+        }
+    }
+    stored_free(&stored);
+
+    const uint64_t *n = l->by_class;
+    if (l->uncounted > 0 && n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0) {
+        l->conclusive = false;
+        l->why_not = "a call was cut more often than its records can be counted";
+    }
+    return ERR_OK;
+}
+
+void ledger_free(struct ledger *ledger)
+{
+    free(ledger->entries);
+    free(ledger->rows);
+    ledger->entries = NULL;
+    ledger->rows = NULL;
+}

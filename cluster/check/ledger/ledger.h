@@ -1,0 +1,69 @@
+/* ledger: reconciles every leg that the fleet saw with every call record that was written.
+ *
+ * The call records (`rows` in the code) that a leg must have are derived from the fleet's log and
+ * the fault times (expect.h), without reading the records. Then the records are matched to legs by
+ * call and phone, and each leg is classified:
+ *
+ *   ok           one complete record
+ *   truncated    one truncated record: the PG or the phone lost its CallManager during the leg
+ *   split        several records: a truncated one for each PG switch during the leg, and one more;
+ *                or the leg ended while both PG sides were active
+ *   unseen       no record, rightly: no PG side was active during the leg, or every side that
+ *                tracked it died
+ *   lost         fewer records than required, or none without a fault that explains it
+ *   duplicate    more records than allowed
+ *   unexplained  records of the wrong kind, or a record that belongs to no leg */
+#ifndef CLUSTER_CHECK_LEDGER_LEDGER_H
+#define CLUSTER_CHECK_LEDGER_LEDGER_H
+
+#include "cluster/check/ledger/expect.h"
+
+/* A call record reaches the database at most this long after it was due. */
+#define LEDGER_DELIVERY_US INT64_C(3000000)
+/* The fleet writes a leg into its log at most this long after its end, plus twice the mean
+ * wrap-up. */
+#define LEDGER_LOG_US INT64_C(4000000)
+
+enum ledger_class {
+    LEDGER_OK,
+    LEDGER_TRUNCATED,
+    LEDGER_SPLIT,
+    LEDGER_UNSEEN,
+    LEDGER_LOST,
+    LEDGER_DUPLICATE,
+    LEDGER_UNEXPLAINED,
+    LEDGER_LEFT_OUT, /* not judged, as when the leg is still up or its record not yet due */
+    LEDGER_CLASSES
+};
+
+struct ledger_entry {
+    uint32_t leg;        /* index into legs; UINT32_MAX: a call record without a leg */
+    bool at_route_point; /* the caller's part of the call, at the route point */
+    bool none_due;       /* no record is due: the call went on to an agent, or never arrived */
+    uint64_t outcomes;   /* allowed outcomes: bits of expect.h */
+    uint32_t allowed;    /* the same as classes: bits 1 << class */
+    enum ledger_class predicted, found;
+    uint32_t rows_n, partials_n;
+    const uint32_t *rows; /* its call records, as indices into history.rows */
+};
+
+struct ledger {
+    uint64_t calls; /* judged legs */
+    uint64_t by_class[LEDGER_CLASSES];
+    uint64_t uncounted; /* legs with too many truncated records to judge (EXPECT_PARTIALS_MAX) */
+    bool conclusive;
+    const char *why_not; /* NULL if conclusive */
+    struct ledger_entry *entries;
+    size_t entries_n;
+    uint32_t *rows; /* the storage of all entries' `rows` */
+};
+
+/* Whether an effect due within `within_us` of `after_us` may still be pending when the run ends. */
+bool ledger_may_be_pending(const struct history *h, int64_t after_us, int64_t within_us);
+const char *ledger_class_text(enum ledger_class class);
+/* Always returns ERR_OK. Free with ledger_free. check_run makes one ledger and
+ * passes it to the judges as h->ledger. */
+MUST_CHECK enum err ledger_make(const struct history *h, struct ledger *ret_ledger);
+void ledger_free(struct ledger *ledger);
+
+#endif

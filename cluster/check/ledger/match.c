@@ -1,0 +1,248 @@
+#include "cluster/check/ledger/match.h"
+
+#include "node/base/checksum.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* How well a call record fits a leg. */
+enum fit { FIT_NONE, FIT_PHONE_AND_TIME, FIT_CALL_AND_PHONE };
+
+/* The deadline for writing the call record of a leg. An outage of a fleet or a node may delay the
+ * event of the leg's end, and extends the deadline. */
+static int64_t written_by(const struct history *h, const struct history_leg *leg)
+{
+    int64_t most = expect_wrapup_max_us(h) + LEDGER_DELIVERY_US;
+    int64_t by = leg->end_us + most;
+
+    for (HISTORY_OUTAGES(i, h, leg->end_us, by)) {
+        const struct history_outage *o = &h->outages[i];
+        enum proc_kind kind = history_kind(h, o->proc);
+        if (o->from < by && o->until > leg->end_us && (kind == PROC_FLEET || kind == PROC_NODE) &&
+            history_silences(o)) {
+            by = max(by, history_plus(o->until, expect_detection_us(h) + most));
+        }
+    }
+    return by;
+}
+
+static enum fit fit(const struct history *h, const struct ledger_entry *entry,
+                    const struct history_row *row)
+{
+    const struct history_leg *leg = &h->legs[entry->leg];
+    bool call = call_id_eq(row->call, leg->call) ||
+                (call_id_some(leg->moved_from) && call_id_eq(row->call, leg->moved_from));
+
+    if (entry->at_route_point) {
+        bool nobody = !agent_id_some(row->agent) &&
+                      (row->instrument[0] == '\0' || strcmp(row->instrument, leg->to) == 0);
+        return call && nobody ? FIT_CALL_AND_PHONE : FIT_NONE;
+    }
+
+    bool phone = strcmp(row->instrument, leg->number) == 0 ||
+                 (row->instrument[0] == '\0' && agent_id_some(row->agent) &&
+                  agent_id_eq(row->agent, leg->agent));
+    if (call && phone) {
+        return FIT_CALL_AND_PHONE;
+    }
+
+    /* After a transfer or conference, the leg and its call record may carry different call ids. */
+    bool time = row->at_us >= leg->begin_us && (leg->open || row->at_us <= written_by(h, leg));
+    return phone && time ? FIT_PHONE_AND_TIME : FIT_NONE;
+}
+
+/* The distance in time between a call record and a leg. A complete record is written after its leg
+ * ends, so one written earlier belongs to an earlier leg. A truncated record written during the leg
+ * has distance 0. */
+static int64_t distance(const struct history_leg *leg, const struct history_row *row)
+{
+    if (!row->partial && row->at_us + EXPECT_SLACK_US < leg->end_us) {
+        return INT64_MAX / 2;
+    }
+
+    bool within = leg->begin_us <= row->at_us && (leg->open || row->at_us <= leg->end_us);
+    return row->partial && within ? 0 : llabs(leg->end_us - row->at_us);
+}
+
+bool match_never_rang(const struct history *h, const struct history_row *row)
+{
+    struct device_id phone = topology_number(h->topology, row->instrument);
+    int64_t begin = row->at_us - ((int64_t)row->duration_s + 1) * 1000000;
+    return !history_had_leg(h, phone, begin, row->at_us) && agent_id_some(row->agent) &&
+           history_missed_ack(h, phone, row->at_us);
+}
+
+/* The state of matching call records to legs. */
+struct match {
+    const struct history *h;
+    struct ledger *l;
+    uint32_t *entry_of;         /* by leg: its first entry; if it has none, that of the next leg */
+    uint32_t *taken, *taken_by; /* the matched records in order, and the entry of each */
+    bool *done;                 /* by call record: it is matched */
+    uint32_t taken_n;
+    struct key_index rowless; /* entries without a record, indexed by phone number and by agent */
+
+    /* The search for one call record. */
+    const struct history_row *row;
+    enum fit least;
+    struct ledger_entry *found;
+    int64_t nearest;
+};
+
+/* Make `entry` the best match for m->row if it fits at least as well as m->least and is the nearest
+ * in time so far. A complete call record prefers a leg that has none yet, because a phone that rang
+ * twice in one call has two legs and two records. */
+static void consider(struct match *m, struct ledger_entry *entry)
+{
+    bool needs_no_rows = m->least < FIT_CALL_AND_PHONE;
+    if ((needs_no_rows && entry->rows_n > 0) || fit(m->h, entry, m->row) < m->least) {
+        return;
+    }
+
+    bool whole = entry->rows_n > entry->partials_n;
+    int64_t away =
+        !m->row->partial && whole ? INT64_MAX : distance(&m->h->legs[entry->leg], m->row);
+    if (m->found == NULL || away < m->nearest || (away == m->nearest && entry < m->found)) {
+        m->found = entry;
+        m->nearest = away;
+    }
+}
+
+static void consider_legs(struct match *m, struct key_index_row legs)
+{
+    for (uint32_t i = 0; i < legs.n; i++) {
+        for (uint32_t k = m->entry_of[legs.at[i]]; k < m->entry_of[legs.at[i] + 1]; k++) {
+            consider(m, &m->l->entries[k]);
+        }
+    }
+}
+
+static uint64_t number_key(const char *number)
+{
+    return checksum_bytes(CHECKSUM_BEGIN, number, strlen(number));
+}
+
+static uint64_t rowless_key(const void *match, size_t i)
+{
+    const struct match *m = match;
+    const struct ledger_entry *entry = &m->l->entries[i / 2];
+    const struct history_leg *leg = &m->h->legs[entry->leg];
+    if (entry->rows_n > 0) {
+        return 0;
+    }
+    return i % 2 == 0 ? number_key(leg->number) : leg->agent.v;
+}
+
+static void consider_rowless(struct match *m, uint64_t key)
+{
+    struct key_index_row row = key_index_of(&m->rowless, key);
+    for (uint32_t i = 0; i < row.n; i++) {
+        consider(m, &m->l->entries[row.at[i] / 2]);
+    }
+}
+
+static struct ledger_entry *best(struct match *m, const struct history_row *row, enum fit least)
+{
+    m->row = row;
+    m->least = least;
+    m->found = NULL;
+
+    consider_legs(m, key_index_of(&m->h->index.legs_by_call, row->call.v));
+    consider_legs(m, key_index_of(&m->h->index.legs_by_origin, row->call.v));
+    if (least < FIT_CALL_AND_PHONE) {
+        consider_rowless(m, number_key(row->instrument));
+        consider_rowless(m, row->instrument[0] == '\0' ? row->agent.v : 0);
+    }
+    return m->found;
+}
+
+static void take(struct match *m, struct ledger_entry *entry, uint32_t row)
+{
+    m->taken[m->taken_n] = row;
+    m->taken_by[m->taken_n++] = (uint32_t)(entry - m->l->entries);
+    m->done[row] = true;
+    entry->rows_n++;
+    entry->partials_n += m->h->rows[row].partial;
+}
+
+static void find_legs(struct match *m, enum fit least)
+{
+    for (uint32_t i = 0; i < m->h->rows_n; i++) {
+        const struct history_row *row = &m->h->rows[i];
+        if (m->done[i] || row->copy) {
+            continue;
+        }
+
+        struct ledger_entry *entry = best(m, row, least);
+        /* An extra call record may describe an offer that never reached the phone, and so has no
+         * leg. */
+        if (entry != NULL && !(entry->rows_n > 0 && match_never_rang(m->h, row))) {
+            take(m, entry, i);
+        }
+    }
+}
+
+static void add_unmatched_rows(struct match *m)
+{
+    for (uint32_t i = 0; i < m->h->rows_n; i++) {
+        if (!m->done[i] && !m->h->rows[i].copy) {
+            struct ledger_entry *entry = &m->l->entries[m->l->entries_n++];
+            *entry = (struct ledger_entry){.leg = UINT32_MAX, .found = LEDGER_UNEXPLAINED};
+            take(m, entry, i);
+        }
+    }
+}
+
+/* Lay out the call records of each entry contiguously in l->rows, in the order of matching. */
+static void group_rows(struct match *m)
+{
+    const uint32_t *end = m->l->rows;
+    for (size_t i = 0; i < m->l->entries_n; i++) {
+        end += m->l->entries[i].rows_n;
+        m->l->entries[i].rows = end;
+    }
+
+    for (uint32_t i = m->taken_n; i > 0; i--) {
+        struct ledger_entry *entry = &m->l->entries[m->taken_by[i - 1]];
+        entry->rows--;
+        m->l->rows[entry->rows - m->l->rows] = m->taken[i - 1];
+    }
+}
+
+static void find_entries(struct match *m)
+{
+    uint32_t entry = 0;
+    for (uint32_t leg = 0; leg <= m->h->legs_n; leg++) {
+        while (entry < m->l->entries_n && m->l->entries[entry].leg < leg) {
+            entry++;
+        }
+        m->entry_of[leg] = entry;
+    }
+}
+
+void match_rows(const struct history *h, struct ledger *l)
+{
+    struct match m = {.h = h, .l = l};
+    l->rows = memory_new(h->rows_n + 1, sizeof l->rows[0]);
+    m.entry_of = memory_new(h->legs_n + 1, sizeof m.entry_of[0]);
+    m.taken = memory_new(h->rows_n + 1, sizeof m.taken[0]);
+    m.taken_by = memory_new(h->rows_n + 1, sizeof m.taken_by[0]);
+    m.done = memory_new(h->rows_n + 1, sizeof m.done[0]);
+
+    find_entries(&m);
+    find_legs(&m, FIT_CALL_AND_PHONE);
+
+    key_index_make(&m, 2 * l->entries_n, rowless_key, &m.rowless);
+    find_legs(&m, FIT_PHONE_AND_TIME);
+
+    add_unmatched_rows(&m);
+    group_rows(&m);
+
+    key_index_free(&m.rowless);
+    free(m.entry_of);
+    free(m.taken);
+    free(m.taken_by);
+    free(m.done);
+}

@@ -1,0 +1,14 @@
+/* match: assigns call records (`rows` in the code) to the legs that the fleets logged. */
+#ifndef CLUSTER_CHECK_LEDGER_MATCH_H
+#define CLUSTER_CHECK_LEDGER_MATCH_H
+
+#include "cluster/check/ledger/ledger.h"
+
+/* Assign each call record to the leg that it fits best: by call and phone, or else by phone and
+ * time. Add a ledger entry for each record that fits no leg. */
+void match_rows(const struct history *h, struct ledger *l);
+/* Whether the call record describes an offer that never reached the phone (history_missed_ack): the
+ * phone had no leg within the record's duration, which is exact to one second. */
+bool match_never_rang(const struct history *h, const struct history_row *row);
+
+#endif

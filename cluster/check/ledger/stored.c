@@ -1,0 +1,186 @@
+#include "cluster/check/ledger/stored.h"
+
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+
+#include <stdlib.h>
+
+/* A row's position: its logger and RecoveryKey. `logger` is 0 if there is only one logger, whose
+ * rows may not name it. */
+struct place {
+    const struct history_row *row;
+    uint16_t logger;
+    int64_t recovery_key;
+};
+
+static bool has_two_loggers(const struct history *h)
+{
+    uint32_t loggers = 0;
+    for (uint32_t i = 0; i < h->topology->procs_n; i++) {
+        loggers += h->topology->procs[i].kind == PROC_ICM;
+    }
+    return loggers > 1;
+}
+
+static int by_place(const void *a, const void *b)
+{
+    const struct place *x = a;
+    const struct place *y = b;
+    if (x->logger != y->logger) {
+        return compare(x->logger, y->logger);
+    }
+    return compare(x->recovery_key, y->recovery_key);
+}
+
+static int by_key(const void *a, const void *b)
+{
+    const struct place *x = a;
+    const struct place *y = b;
+    if (x->logger != y->logger) {
+        return compare(x->logger, y->logger);
+    }
+    return compare(x->row->key, y->row->key);
+}
+
+/* Missing rows first, then by call. */
+static int by_call(const void *a, const void *b)
+{
+    const struct stored_row *x = a;
+    const struct stored_row *y = b;
+    if ((x->row == NULL) != (y->row == NULL)) {
+        return x->row == NULL ? -1 : 1;
+    }
+    return compare(x->event->call.v, y->event->call.v);
+}
+
+/* Whether a stored row was replaced by one with the same key and a lower RecoveryKey. If both PG
+ * sides write the row of a failure, the one ordered first wins, even long after the other was
+ * stored. */
+static bool was_replaced(const struct place *sorted, size_t n, const struct event *event,
+                         uint16_t logger)
+{
+    const struct history_row wanted = {.key = event->value};
+    const struct place key = {.row = &wanted, .logger = logger};
+    const struct place *found = bsearch(&key, sorted, n, sizeof sorted[0], by_key);
+
+    /* bsearch finds any row of the key; go back to the first. */
+    while (found != NULL && found > sorted && by_key(found - 1, &key) == 0) {
+        found--;
+    }
+
+    for (; found != NULL && found < sorted + n && by_key(found, &key) == 0; found++) {
+        if (call_id_eq(found->row->call, event->call) && found->recovery_key < event->value2) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void find_rows(const struct history *h, struct place *places, size_t n, struct stored *s)
+{
+    const bool pair = has_two_loggers(h);
+    for (size_t i = 0; i < n; i++) {
+        const struct history_row *row = &h->rows[i];
+        places[i] = (struct place){row, pair ? row->logger.v : 0, row->recovery_key};
+    }
+    if (n > 0) {
+        qsort(places, n, sizeof places[0], by_place);
+    }
+
+    for (size_t i = 0; i < s->rows_n; i++) {
+        const struct event *event = s->rows[i].event;
+        const struct place key = {NULL, pair ? event->proc.v : 0, event->value2};
+        const struct place *found = bsearch(&key, places, n, sizeof places[0], by_place);
+        s->rows[i].row = found != NULL ? found->row : NULL;
+        s->gone_n += found == NULL;
+    }
+    if (s->gone_n == 0 || !pair) {
+        return;
+    }
+
+    /* With two loggers, a row that was replaced is not missing. */
+    if (n > 0) {
+        qsort(places, n, sizeof places[0], by_key);
+    }
+    size_t left = 0;
+    for (size_t i = 0; i < s->rows_n; i++) {
+        const struct stored_row *row = &s->rows[i];
+        if (row->row != NULL || !was_replaced(places, n, row->event, row->event->proc.v)) {
+            s->rows[left++] = *row;
+        } else {
+            s->gone_n--;
+        }
+    }
+    s->rows_n = left;
+}
+
+static int by_number(const void *a, const void *b)
+{
+    const struct event *x = ((const struct stored_row *)a)->event;
+    const struct event *y = ((const struct stored_row *)b)->event;
+    if (x->proc.v != y->proc.v) {
+        return compare(x->proc.v, y->proc.v);
+    }
+    return compare(x->value2, y->value2);
+}
+
+void stored_find(const struct history *h, struct stored *ret_stored)
+{
+    struct stored *s = ret_stored;
+    size_t events_n = 0;
+    size_t n = max(h->rows_all_n, h->rows_n);
+
+    *s = (struct stored){.rows = NULL};
+    for (size_t i = 0; i < h->events_n; i++) {
+        events_n += h->events[i].kind == EVENT_TCD_STORED;
+    }
+
+    s->rows = memory_new(events_n + 1, sizeof s->rows[0]);
+    struct place *places = memory_new(n + 1, sizeof places[0]);
+
+    for (size_t i = 0; i < h->events_n && h->rows_known; i++) {
+        if (h->events[i].kind == EVENT_TCD_STORED) {
+            s->rows[s->rows_n++].event = &h->events[i];
+        }
+    }
+
+    if (s->rows_n > 0) {
+        qsort(s->rows, s->rows_n, sizeof s->rows[0], by_number);
+    }
+    for (size_t i = 1; i < s->rows_n; i++) {
+        s->twice += by_number(&s->rows[i], &s->rows[i - 1]) == 0;
+    }
+
+    find_rows(h, places, n, s);
+    free(places);
+    if (s->rows_n > 0) {
+        qsort(s->rows, s->rows_n, sizeof s->rows[0], by_call);
+    }
+}
+
+void stored_free(struct stored *stored)
+{
+    free(stored->rows);
+    *stored = (struct stored){.rows = NULL};
+}
+
+bool stored_lost(const struct stored *stored, struct call_id call, struct device_id device)
+{
+    size_t low = 0;
+    size_t high = stored->gone_n;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (stored->rows[middle].event->call.v < call.v) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+
+    for (; low < stored->gone_n && call_id_eq(stored->rows[low].event->call, call); low++) {
+        if (call_id_some(call) && device_id_eq(stored->rows[low].event->device, device)) {
+            return true;
+        }
+    }
+    return false;
+}

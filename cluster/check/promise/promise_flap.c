@@ -1,0 +1,105 @@
+#include "cluster/check/promise/incident.h"
+#include "cluster/check/promise/promise.h"
+#include "cluster/check/promise/promise_period.h"
+
+#include "node/base/minmax.h"
+
+#define MS        1000
+#define MOVES_MAX 2
+
+/* The cuts between the side that was active at the first fault and its CTI Manager. */
+struct flaps {
+    struct incident_sides sides;
+    uint32_t n, noticed;
+    int64_t from, until; /* the start of the first cut, and the end of the last */
+};
+
+/* Find the cuts. If there are fewer than two, returns false and sets the result to inconclusive. */
+static bool find(const struct history *h, struct check_result *ret, struct flaps *ret_flaps)
+{
+    *ret_flaps = (struct flaps){.from = HISTORY_FOREVER};
+    (void)incident_switches(h, &ret_flaps->sides);
+
+    for (uint32_t i = history_fault_index(h);
+         i < h->outages_n && proc_id_some(ret_flaps->sides.before); i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (!o->degraded || !proc_id_eq(o->proc, ret_flaps->sides.before)) {
+            continue;
+        }
+
+        struct promise_period cut = {o->from, o->until};
+        ret_flaps->n++;
+        ret_flaps->noticed += promise_period_link_down(h, cut, o->proc, "jtapi") != NULL;
+        ret_flaps->from = min(ret_flaps->from, o->from);
+        ret_flaps->until = max(ret_flaps->until, o->until);
+    }
+
+    if (ret_flaps->n < 2) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "no link of an active PG side came and went");
+    }
+    return ret_flaps->n >= 2;
+}
+
+void promise_flap_noticed(const struct history *h, struct check_result *ret)
+{
+    struct flaps f;
+    if (find(h, ret, &f)) {
+        /* Half are enough: a cut that begins before the link is up again cannot be detected. */
+        check_say(ret, check_verdict(f.noticed, 2 * f.noticed < f.n), "%s noticed %u of %u cuts",
+                  topology_name(h->topology, f.sides.before), f.noticed, f.n);
+    }
+}
+
+void promise_flap_moves(const struct history *h, struct check_result *ret)
+{
+    struct flaps f;
+    if (!find(h, ret, &f)) {
+        return;
+    }
+
+    uint64_t moves = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        bool of_pair = proc_id_eq(e->proc, f.sides.before) || proc_id_eq(e->proc, f.sides.other);
+        moves += e->kind == EVENT_PG_ACTIVE && of_pair && e->at.us >= f.from;
+    }
+
+    check_say(ret, check_verdict(1, moves > MOVES_MAX),
+              "%u cuts; a side became active %llu times, %d at most", f.n,
+              (unsigned long long)moves, MOVES_MAX);
+}
+
+void promise_flap_taken(const struct history *h, struct check_result *ret)
+{
+    struct flaps f;
+    if (!find(h, ret, &f)) {
+        return;
+    }
+
+    const char *name = topology_name(h->topology, f.sides.other);
+    int64_t limit = check_at_most(ret, h->topology->timers.live_bound.us);
+    struct promise_takeover t =
+        promise_period_takeover(h, promise_period_since(f.from), f.sides.other, limit);
+    if (t.active == NULL) {
+        check_say(ret, t.verdict, "%s never became active", name);
+        return;
+    }
+
+    check_say(ret, t.verdict, "%s active %lld ms after the first cut, with %lld of %llu monitors",
+              name, (long long)(t.took_us / MS), (long long)t.active->value2,
+              (unsigned long long)t.monitors_due);
+}
+
+void promise_flap_routed(const struct history *h, struct check_result *ret)
+{
+    struct flaps f;
+    if (!find(h, ret, &f)) {
+        return;
+    }
+
+    uint64_t meanwhile = promise_period_routed(h, (struct promise_period){f.from, f.until});
+    uint64_t after = promise_period_routed(h, promise_period_since(f.until));
+    check_say(ret, check_pass_if(after > 0),
+              "%llu calls were routed while the link came and went, %llu afterwards",
+              (unsigned long long)meanwhile, (unsigned long long)after);
+}

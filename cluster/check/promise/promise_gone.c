@@ -1,0 +1,227 @@
+#include "cluster/check/promise/incident.h"
+#include "cluster/check/promise/promise.h"
+#include "cluster/check/promise/promise_icm.h"
+
+#include "node/base/minmax.h"
+
+#include <string.h>
+
+#define MS 1000
+/* Slack for work that a stopping side had already begun, and for a leg's setup and teardown. */
+#define DELAY_US INT64_C(500000)
+
+/* The period in which no controller side served. */
+struct gap {
+    int64_t from, until;
+};
+
+static bool is_icm(const struct history *h, struct proc_id proc)
+{
+    return history_kind(h, proc) == PROC_ICM;
+}
+
+static bool serves(const struct event *e)
+{
+    return e->value == MDS_STATE_ISOLATED_ENABLED || e->value == MDS_STATE_PAIRED_ENABLED;
+}
+
+/* Find the period from the fault that took down the last side until a side serves again. Returns
+ * false and sets the result if a side stayed up (inconclusive) or none served again (fail). */
+static bool find(const struct history *h, struct check_result *ret, struct gap *ret_gap)
+{
+    if (incident_fault(h, ret) == NULL) {
+        return false;
+    }
+
+    *ret_gap = (struct gap){incident_injected_us(h), HISTORY_FOREVER};
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        if (is_icm(h, (struct proc_id){v}) &&
+            history_up(h, (struct proc_id){v}, SERVICE_NONE, ret_gap->from)) {
+            check_say(ret, VERDICT_INCONCLUSIVE, "%s lived", h->topology->procs[v - 1].name);
+            return false;
+        }
+    }
+
+    for (size_t i = 0; i < h->events_n && ret_gap->until == HISTORY_FOREVER; i++) {
+        const struct event *e = &h->events[i];
+        bool again = e->kind == EVENT_MDS_STATE && e->at.us > ret_gap->from + DELAY_US;
+        if (again && serves(e)) {
+            ret_gap->until = e->at.us;
+        }
+    }
+
+    if (ret_gap->until == HISTORY_FOREVER) {
+        check_say(ret, VERDICT_FAIL, "no side of the controller served again");
+    }
+    return ret_gap->until != HISTORY_FOREVER;
+}
+
+static bool within(const struct gap *g, int64_t at)
+{
+    return at > g->from && at < g->until;
+}
+
+void promise_gone_none_routed(const struct history *h, struct check_result *ret)
+{
+    struct gap g;
+    if (!find(h, ret, &g)) {
+        return;
+    }
+
+    uint64_t asked = 0;
+    uint64_t routed = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        asked += e->kind == EVENT_ROUTE_REQUESTED && within(&g, e->at.us);
+        bool is_new = e->at.us > g.from + DELAY_US; /* not a route that was already in flight */
+        routed += e->kind == EVENT_ROUTED && is_new && within(&g, e->at.us);
+    }
+
+    check_say(ret, check_verdict(asked, routed),
+              "%lld ms without a controller; %llu calls came to a dialled number, %llu were routed",
+              (long long)((g.until - g.from) / MS), (unsigned long long)asked,
+              (unsigned long long)routed);
+}
+
+static bool is_dialled(const struct history *h, const struct history_leg *leg)
+{
+    for (uint32_t i = 0; i < h->topology->dialled_n; i++) {
+        if (strcmp(h->topology->dialled[i].number, leg->to) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the leg is of an outside caller to a dialled number, and ended unanswered within the
+ * gap. */
+static bool waited(const struct history *h, const struct history_leg *leg, const struct gap *g)
+{
+    struct device_info info;
+    return topology_device(h->topology, leg->device, &info) && info.kind == DEVICE_KIND_GATEWAY &&
+           !leg->incoming && leg->answer_us == 0 && is_dialled(h, leg) && within(g, leg->end_us);
+}
+
+void promise_gone_wait(const struct history *h, struct check_result *ret)
+{
+    struct gap g;
+    if (!find(h, ret, &g)) {
+        return;
+    }
+
+    uint64_t gave_up = 0;
+    uint64_t in_time = 0;
+    uint64_t early = 0;
+    int64_t due = h->topology->timers.route_timeout.us;
+    for (size_t i = 0; i < h->legs_n; i++) {
+        const struct history_leg *leg = &h->legs[i];
+        if (!waited(h, leg, &g)) {
+            continue;
+        }
+
+        bool hung_up = leg->reason == REASON_HUNG_UP || leg->reason == REASON_ABANDONED;
+        bool timed_out =
+            leg->reason == REASON_NO_CONTROLLER && leg->end_us - leg->begin_us >= due - DELAY_US;
+        gave_up += hung_up;
+        in_time += timed_out;
+        early += !hung_up && !timed_out;
+    }
+
+    check_say(
+        ret, check_verdict(gave_up + in_time, early),
+        "%llu callers gave up, %llu were told after %lld ms that there is no controller, %llu "
+        "were turned away before",
+        (unsigned long long)gave_up, (unsigned long long)in_time, (long long)(due / MS),
+        (unsigned long long)early);
+}
+
+void promise_gone_outbox(const struct history *h, struct check_result *ret)
+{
+    struct gap g;
+    if (!find(h, ret, &g)) {
+        return;
+    }
+
+    uint64_t delivered = 0;
+    uint64_t missing = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_TCD_WRITTEN && within(&g, e->at.us)) {
+            bool stored = promise_icm_stored(h, e->value);
+            delivered += stored;
+            missing += !stored;
+        }
+    }
+
+    check_say(ret, check_share(ret, delivered, missing),
+              "%llu of %llu records that were written meanwhile are stored",
+              (unsigned long long)delivered, (unsigned long long)(delivered + missing));
+}
+
+void promise_gone_pair(const struct history *h, struct check_result *ret)
+{
+    struct gap g;
+    if (!find(h, ret, &g)) {
+        return;
+    }
+
+    uint64_t sides = 0;
+    uint64_t enabled = 0;
+    uint64_t paired = 0;
+    uint64_t complete = 0;
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        int64_t state = -1;
+        bool recovered = false;
+        for (size_t i = 0; i < h->events_n; i++) {
+            const struct event *e = &h->events[i];
+            if (e->proc.v == v && e->kind == EVENT_MDS_STATE) {
+                state = e->value;
+                recovered = false;
+            }
+            recovered = recovered || (e->proc.v == v && e->kind == EVENT_RECOVERED);
+        }
+
+        sides += is_icm(h, (struct proc_id){v});
+        enabled += state == MDS_STATE_PAIRED_ENABLED;
+        paired += state == MDS_STATE_PAIRED_ENABLED || state == MDS_STATE_PAIRED_DISABLED;
+        complete += recovered;
+    }
+
+    bool good = enabled == 1 && paired == sides && complete == sides;
+    check_say(ret, check_pass_if(good),
+              "%llu of %llu sides are paired, %llu of them order, %llu loggers asked the other one",
+              (unsigned long long)paired, (unsigned long long)sides, (unsigned long long)enabled,
+              (unsigned long long)complete);
+}
+
+void promise_gone_routed(const struct history *h, struct check_result *ret)
+{
+    struct gap g;
+    if (!find(h, ret, &g)) {
+        return;
+    }
+
+    uint64_t answered = 0;
+    uint64_t over = 0;
+    uint64_t late = 0;
+    int64_t longest = 0;
+    int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind != EVENT_ROUTE_REQUESTED || !within(&g, e->at.us)) {
+            continue;
+        }
+
+        int64_t at = promise_icm_answered(h, i, g.until + bound - e->at.us);
+        over += at >= 0 && at < g.until;
+        answered += at >= g.until;
+        late += at < 0;
+        longest = max(longest, at - g.until);
+    }
+
+    check_say(ret, check_share(ret, answered, late),
+              "%llu callers still waited and were answered, the last one %lld ms after a side "
+              "served; %llu had gone, %llu were not answered in time",
+              (unsigned long long)answered, (long long)(longest / MS), (unsigned long long)over,
+              (unsigned long long)late);
+}

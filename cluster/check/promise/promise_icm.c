@@ -1,0 +1,215 @@
+#include "cluster/check/promise/promise_icm.h"
+
+#include "cluster/check/promise/incident.h"
+#include "cluster/check/promise/promise.h"
+
+#include "node/base/minmax.h"
+
+#define MS            1000
+#define TAKE_OVER_US  INT64_C(500000)  /* to take over, once the partner's loss is detected */
+#define ASK_AGAIN_US  INT64_C(1000000) /* to retry over the other path, after that detection */
+#define CALL_BEGIN_US INT64_C(3000000) /* requests this long before the fault may be pending */
+
+/* The first fault of a side of a duplexed controller, and the other side. If there is none, returns
+ * NULL and sets the result to inconclusive. */
+static const struct history_outage *lost_side(const struct history *h, struct check_result *ret,
+                                              struct proc_id *ret_other)
+{
+    const struct history_outage *fault = NULL;
+    *ret_other = (struct proc_id){0};
+    for (uint32_t i = history_fault_index(h); i < h->outages_n && fault == NULL; i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->injected && history_kind(h, o->proc) == PROC_ICM) {
+            fault = o;
+        }
+    }
+
+    for (uint16_t v = 1; fault != NULL && v <= h->topology->procs_n; v++) {
+        if (h->topology->procs[v - 1].kind == PROC_ICM && v != fault->proc.v) {
+            ret_other->v = v;
+        }
+    }
+
+    if (!proc_id_some(*ret_other)) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "no side of a duplexed controller failed");
+        return NULL;
+    }
+    return fault;
+}
+
+/* How long a side takes to detect the loss of its partner. */
+static int64_t detection_us(const struct history *h)
+{
+    const struct topology_timers *t = &h->topology->timers;
+    return t->private_heartbeat.us * (int64_t)t->private_misses;
+}
+
+void promise_icm_alone(const struct history *h, struct check_result *ret)
+{
+    struct proc_id other;
+    const struct history_outage *fault = lost_side(h, ret, &other);
+    if (fault == NULL) {
+        return;
+    }
+
+    int64_t took = -1;
+    for (size_t i = 0; i < h->events_n && took < 0; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_MDS_STATE && proc_id_eq(e->proc, other) && e->at.us >= fault->from &&
+            e->value == MDS_STATE_ISOLATED_ENABLED) {
+            took = e->at.us - fault->from;
+        }
+    }
+
+    if (took < 0) {
+        check_say(ret, VERDICT_FAIL, "%s never served alone", topology_name(h->topology, other));
+        return;
+    }
+
+    int64_t bound = check_at_most(ret, detection_us(h) + TAKE_OVER_US);
+    check_say(ret, check_verdict(1, took > bound),
+              "%s serves alone %lld ms after the failure (bound %lld ms)",
+              topology_name(h->topology, other), (long long)(took / MS), (long long)(bound / MS));
+}
+
+void promise_icm_pg_stays(const struct history *h, struct check_result *ret)
+{
+    struct proc_id other;
+    const struct history_outage *fault = lost_side(h, ret, &other);
+    if (fault == NULL) {
+        return;
+    }
+
+    uint64_t active = 0;
+    uint64_t changes = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->at.us < fault->from) {
+            active += e->kind == EVENT_PG_ACTIVE;
+        } else {
+            changes += e->kind == EVENT_PG_ACTIVE || e->kind == EVENT_PG_STANDBY;
+        }
+    }
+
+    check_say(ret, check_verdict(active, changes),
+              "PG sides became active or gave up %llu times since the failure",
+              (unsigned long long)changes);
+}
+
+int64_t promise_icm_answered(const struct history *h, size_t nth, int64_t bound)
+{
+    const struct event *asked = &h->events[nth];
+    struct key_index_row row = key_index_of(&h->index.by_call, asked->call.v);
+    for (uint32_t i = key_index_before(row, nth); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->at.us > asked->at.us + bound) {
+            return -1;
+        }
+        if ((e->kind == EVENT_ROUTED || e->kind == EVENT_CALL_END) &&
+            call_id_eq(e->call, asked->call)) {
+            return e->at.us;
+        }
+    }
+    return -1;
+}
+
+bool promise_icm_stored(const struct history *h, int64_t key)
+{
+    struct key_index_row row = key_index_of(&h->index.by_value, (uint64_t)key);
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_TCD_STORED && e->value == key) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void promise_icm_routed(const struct history *h, struct check_result *ret)
+{
+    promise_icm_routed_within(h, detection_us(h) + ASK_AGAIN_US, ret);
+}
+
+void promise_icm_routed_within(const struct history *h, int64_t usual, struct check_result *ret)
+{
+    struct proc_id other;
+    const struct history_outage *fault = lost_side(h, ret, &other);
+    if (fault == NULL) {
+        return;
+    }
+
+    int64_t longest = 0;
+    int64_t bound = check_at_most(ret, usual);
+    uint64_t asked = 0;
+    uint64_t late = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind != EVENT_ROUTE_REQUESTED || e->at.us < fault->from - CALL_BEGIN_US ||
+            e->at.us + bound > h->end_us) {
+            continue;
+        }
+
+        int64_t at = promise_icm_answered(h, i, bound);
+        asked++;
+        if (at < 0) {
+            late++;
+        } else {
+            longest = max(longest, at - e->at.us);
+        }
+    }
+
+    check_say(ret, check_share(ret, asked - late, late),
+              "%llu requests since the failure, the longest wait %lld ms; %llu waited for more "
+              "than %lld ms",
+              (unsigned long long)asked, (long long)(longest / MS), (unsigned long long)late,
+              (long long)(bound / MS));
+}
+
+void promise_icm_whole(const struct history *h, struct check_result *ret)
+{
+    struct proc_id other;
+    if (lost_side(h, ret, &other) == NULL) {
+        return;
+    }
+
+    uint64_t whole = 0;
+    uint64_t cut = 0;
+    for (size_t i = 0; i < h->rows_n; i++) {
+        const struct history_row *row = &h->rows[i];
+        bool counts = !row->copy && row->at_us >= h->rehearsed_us;
+        whole += counts && !row->partial;
+        cut += counts && row->partial;
+    }
+
+    check_say(ret, check_verdict(whole, cut), "%llu records, %llu of them of a call that was cut",
+              (unsigned long long)(whole + cut), (unsigned long long)cut);
+}
+
+void promise_icm_returns(const struct history *h, struct check_result *ret)
+{
+    struct proc_id other;
+    const struct history_outage *fault = lost_side(h, ret, &other);
+    if (fault == NULL || incident_returned(h, ret) < 0) {
+        return;
+    }
+
+    /* Scan from the fault on: a resumed side may be paired again before the heal is logged. */
+    int64_t rows = -1;
+    bool paired = false;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (!proc_id_eq(e->proc, fault->proc) || e->at.us < fault->from) {
+            continue;
+        }
+        if (e->kind == EVENT_MDS_STATE) {
+            paired = e->value == MDS_STATE_PAIRED_DISABLED;
+            rows = -1;
+        } else if (e->kind == EVENT_RECOVERED) {
+            rows = e->value;
+        }
+    }
+
+    bool recovered = paired && rows >= 0;
+    check_say(ret, check_pass_if(recovered), "%s was %sgiven the state, and its logger %lld rows",
+              topology_name(h->topology, fault->proc), paired ? "" : "not ", (long long)rows);
+}

@@ -1,0 +1,16 @@
+/* promise_icm: promises about a duplexed central controller that loses a side. */
+#ifndef CLUSTER_CHECK_PROMISE_PROMISE_ICM_H
+#define CLUSTER_CHECK_PROMISE_PROMISE_ICM_H
+
+#include "cluster/check/history/verdict.h"
+
+/* When the request at index `nth` of the events was answered, or its call ended; -1: not within
+ * `bound` us. */
+int64_t promise_icm_answered(const struct history *h, size_t nth, int64_t bound);
+/* Whether some logger stored the record of this key, as in TCD_WRITTEN. */
+bool promise_icm_stored(const struct history *h, int64_t key);
+/* Judge whether every route request since the first fault of a controller side was answered within
+ * the promise's time limit, by default `usual` us. */
+void promise_icm_routed_within(const struct history *h, int64_t usual, struct check_result *ret);
+
+#endif

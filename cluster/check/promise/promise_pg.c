@@ -1,0 +1,251 @@
+/* Promises about which side of a PG pair loses, takes or keeps control. */
+#include "cluster/check/promise/incident.h"
+#include "cluster/check/promise/promise.h"
+#include "cluster/check/promise/promise_period.h"
+
+#include <string.h>
+
+#define MS              1000
+#define NOTICE_SLACK_US INT64_C(700000)
+
+void promise_pg_lost(const struct history *h, struct check_result *ret)
+{
+    struct incident_sides sides;
+    if (!incident_must_switch(h, ret, &sides)) {
+        return;
+    }
+
+    int64_t t0 = history_fault(h)->from;
+    int64_t down = -1;
+    struct proc_id own = h->topology->procs[sides.before.v - 1].ctimanager_node;
+    uint64_t foreign = 0;
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (!proc_id_eq(e->proc, sides.before)) {
+            continue;
+        }
+        if (e->kind == EVENT_PROVIDER_DOWN && e->at.us >= t0 && down < 0) {
+            down = e->at.us - t0;
+        }
+        bool opened = e->kind == EVENT_PROVIDER_UP ||
+                      (e->kind == EVENT_LINK_UP && strcmp(e->text, "jtapi") == 0);
+        foreign += opened && !proc_id_eq(e->peer, own);
+    }
+
+    if (down < 0) {
+        check_say(ret, VERDICT_FAIL, "%s never reported that it lost its provider",
+                  topology_name(h->topology, sides.before));
+        return;
+    }
+
+    bool late = down > check_at_most(ret, HISTORY_FOREVER);
+    check_say(ret, check_verdict(1, foreign + late),
+              "%s lost its provider after %lld ms; connections to another CTI Manager: %llu",
+              topology_name(h->topology, sides.before), (long long)(down / MS),
+              (unsigned long long)foreign);
+}
+
+void promise_pg_taken(const struct history *h, struct check_result *ret)
+{
+    struct incident_sides sides;
+    if (!incident_must_switch(h, ret, &sides)) {
+        return;
+    }
+
+    const char *name = topology_name(h->topology, sides.other);
+    struct promise_period period = promise_period_since(history_fault(h)->from);
+    struct promise_takeover t =
+        promise_period_takeover(h, period, sides.other, check_at_most(ret, HISTORY_FOREVER));
+    if (t.active == NULL) {
+        check_say(ret, t.verdict, "%s never became active", name);
+        return;
+    }
+
+    check_say(ret, t.verdict, "%s active after %lld ms, with %lld of %llu monitors confirmed", name,
+              (long long)(t.took_us / MS), (long long)t.active->value2,
+              (unsigned long long)t.monitors_due);
+}
+
+void promise_pg_noticed(const struct history *h, struct check_result *ret)
+{
+    struct incident_sides sides;
+    const struct topology_timers *t = &h->topology->timers;
+    if (!incident_must_switch(h, ret, &sides)) {
+        return;
+    }
+
+    int64_t t0 = history_fault(h)->from;
+    int64_t bound = check_at_most(ret, t->private_heartbeat.us * ((int64_t)t->private_misses + 1) +
+                                           NOTICE_SLACK_US);
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_LINK_DOWN && e->at.us >= t0 && proc_id_eq(e->proc, sides.other) &&
+            proc_id_eq(e->peer, sides.before) && strcmp(e->text, "private") == 0) {
+            check_say(ret, check_pass_if(e->at.us - t0 <= bound),
+                      "%s missed %s after %lld ms; the bound is %lld ms",
+                      topology_name(h->topology, sides.other),
+                      topology_name(h->topology, sides.before), (long long)((e->at.us - t0) / MS),
+                      (long long)(bound / MS));
+            return;
+        }
+    }
+
+    check_say(ret, VERDICT_FAIL, "%s never missed %s", topology_name(h->topology, sides.other),
+              topology_name(h->topology, sides.before));
+}
+
+/* An undisturbed side logs no change of state, so this looks for the absence of such events. */
+static void keeps_control(const struct history *h, const struct incident_sides *sides,
+                          struct check_result *ret)
+{
+    uint64_t changes = 0;
+    int64_t next = incident_next(h);
+    for (size_t i = 0; i < h->events_n && h->events[i].at.us < next; i++) {
+        const struct event *e = &h->events[i];
+        bool gave_up = (e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROVIDER_DOWN) &&
+                       proc_id_eq(e->proc, sides->before);
+        bool other = e->kind == EVENT_PG_ACTIVE && proc_id_eq(e->proc, sides->other);
+        changes += e->at.us >= history_fault(h)->from && (gave_up || other);
+    }
+
+    check_say(ret, check_verdict(1, changes),
+              "its CTI Manager is up: %s stays active; %llu times it, or its provider, did not",
+              topology_name(h->topology, sides->before), (unsigned long long)changes);
+}
+
+void promise_pg_as_due(const struct history *h, struct check_result *ret)
+{
+    struct incident_sides sides;
+    if (incident_both_sides_down(h, ret)) {
+        return;
+    }
+    if (incident_switches(h, &sides)) {
+        promise_pg_taken(h, ret);
+    } else if (proc_id_some(sides.before)) {
+        keeps_control(h, &sides, ret);
+    } else {
+        check_say(ret, VERDICT_INCONCLUSIVE, "no PG side was active, or nothing failed");
+    }
+}
+
+void promise_pg_routed(const struct history *h, struct check_result *ret)
+{
+    struct incident_sides sides;
+    bool switches = incident_switches(h, &sides);
+    struct proc_id side = switches ? sides.other : sides.before;
+    if (incident_both_sides_down(h, ret)) {
+        return;
+    }
+    if (!proc_id_some(side)) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "no PG side was active, or nothing failed");
+        return;
+    }
+
+    int64_t t0 = history_fault(h)->from;
+    int64_t active = switches ? -1 : t0;
+    int64_t first = -1;
+    uint64_t routed = 0;
+    uint64_t asked = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->at.us < t0) {
+            continue;
+        }
+        if (e->kind == EVENT_PG_ACTIVE && proc_id_eq(e->proc, side) && active < 0) {
+            active = e->at.us;
+        } else if (active >= 0 && e->kind == EVENT_ROUTE_REQUESTED && proc_id_eq(e->proc, side)) {
+            asked++;
+        } else if (active >= 0 && e->kind == EVENT_ROUTED && e->value2 == ROUTE_LABEL) {
+            if (first < 0) {
+                first = e->at.us - active;
+            }
+            routed++;
+        }
+    }
+
+    bool late = first > check_at_most(ret, HISTORY_FOREVER);
+    bool bad = late || (asked > 0 && routed == 0);
+    check_say(ret, check_verdict(routed, bad),
+              "%llu calls routed by %s, the first %lld ms after %s", (unsigned long long)routed,
+              topology_name(h->topology, side), (long long)(first / MS),
+              switches ? "it was active" : "the failure");
+}
+
+/* What a side logged since the fault that shows whether it is a standby. */
+struct standby {
+    uint64_t providers, states, activations;
+};
+
+void promise_pg_stands_by(const struct history *h, struct check_result *ret)
+{
+    struct incident_sides sides;
+    if (!incident_must_switch(h, ret, &sides) || incident_returned(h, ret) < 0) {
+        return;
+    }
+
+    struct standby seen = {0};
+    int64_t taken = HISTORY_FOREVER;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_PG_ACTIVE && proc_id_eq(e->proc, sides.other) &&
+            e->at.us >= history_fault(h)->from && taken == HISTORY_FOREVER) {
+            taken = e->at.us;
+        }
+        if (!proc_id_eq(e->proc, sides.before)) {
+            continue;
+        }
+
+        seen.providers += e->kind == EVENT_PROVIDER_UP && e->at.us >= history_fault(h)->from;
+        seen.states += e->kind == EVENT_PG_SYNCED && proc_id_eq(e->peer, sides.other) &&
+                       e->at.us >= history_fault(h)->from;
+        seen.activations += e->kind == EVENT_PG_ACTIVE && e->at.us >= history_fault(h)->from;
+    }
+
+    bool stands_by = seen.providers > 0 && seen.states > 0 && taken != HISTORY_FOREVER;
+    check_say(
+        ret, check_verdict(stands_by, seen.activations + !stands_by),
+        "%s opened %llu providers since the failure, was given the state of %s %llu times, and "
+        "was active %llu times",
+        topology_name(h->topology, sides.before), (unsigned long long)seen.providers,
+        topology_name(h->topology, sides.other), (unsigned long long)seen.states,
+        (unsigned long long)seen.activations);
+}
+
+/* The first process of the PG pair that `side` belongs to; none if it is no PG side. */
+static struct proc_id first_side(const struct topology *t, struct proc_id side)
+{
+    const struct topology_proc *own = topology_proc_of(t, side);
+    for (uint16_t v = 1; own != NULL && v <= t->procs_n; v++) {
+        if (t->procs[v - 1].kind == PROC_PG && t->procs[v - 1].pair == own->pair) {
+            return (struct proc_id){v};
+        }
+    }
+    return (struct proc_id){0};
+}
+
+void promise_pg_stays(const struct history *h, struct check_result *ret)
+{
+    int64_t back = incident_returned(h, ret);
+    if (back < 0 || incident_both_sides_down(h, ret)) {
+        return;
+    }
+
+    struct proc_id active_of[PROCS_MAX + 1] = {{0}}; /* by the first side of each pair */
+    struct proc_id active = {0};                     /* the side that became active last */
+    uint64_t changes = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_PG_ACTIVE) {
+            struct proc_id *of_pair = &active_of[first_side(h->topology, e->proc).v];
+            changes += e->at.us >= back && !proc_id_eq(e->proc, *of_pair);
+            *of_pair = e->proc;
+            active = e->proc;
+        }
+    }
+
+    check_say(ret, check_verdict(proc_id_some(active), changes),
+              "%s is active; %llu changes since the return", topology_name(h->topology, active),
+              (unsigned long long)changes);
+}

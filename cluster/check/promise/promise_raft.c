@@ -1,0 +1,157 @@
+/* The judges of the scenarios about Raft itself (docs/replication.md). */
+#include "cluster/check/promise/incident.h"
+#include "cluster/check/promise/promise.h"
+
+#include <string.h>
+
+#define MS                  1000
+#define STEP_DOWN_ELECTIONS 4 /* election timeouts that a leader may take to step down */
+
+/* The first event of a kind at or after `at`, by any node. If `peer` is set, the event must be
+ * about it. */
+static const struct event *first_from(const struct history *h, int64_t at, enum event_kind kind,
+                                      struct proc_id peer)
+{
+    for (const struct event *e = h->events + history_from(h, at); e < h->events + h->events_n;
+         e++) {
+        if (e->kind == kind && (!proc_id_some(peer) || proc_id_eq(e->peer, peer))) {
+            return e;
+        }
+    }
+    return NULL;
+}
+
+void promise_raft_split(const struct history *h, struct check_result *ret)
+{
+    const struct history_outage *fault = incident_fault(h, ret);
+    const struct event *split = NULL;
+    if (fault == NULL) {
+        return;
+    }
+
+    for (const struct event *e = h->events + history_from(h, fault->from);
+         e < h->events + h->events_n; e++) {
+        if (split == NULL && e->kind == EVENT_RAFT_VOTE && e->value == BALLOT_VOTED_SELF) {
+            split = e;
+        }
+        if (split == NULL || e->kind != EVENT_RAFT_STATE || e->value != RAFT_STATE_LEADER) {
+            continue;
+        }
+
+        if (e->value2 > split->value2) {
+            check_say(
+                ret, VERDICT_PASS,
+                "%s and %s each voted for itself in term %lld; %s won term %lld, %lld ms later",
+                topology_name(h->topology, split->proc), topology_name(h->topology, split->peer),
+                (long long)split->value2, topology_name(h->topology, e->proc), (long long)e->value2,
+                (long long)(e->at.us - split->at.us) / MS);
+            return;
+        }
+        split = NULL; /* a third node's vote broke the tie in that term */
+    }
+
+    if (split != NULL) {
+        check_say(ret, VERDICT_FAIL, "no leader was elected after the split vote");
+    } else {
+        check_say(ret, VERDICT_INCONCLUSIVE, "no vote split");
+    }
+}
+
+static void caught_up(const struct history *h, bool by_snapshot, struct check_result *ret)
+{
+    const int64_t back = incident_returned(h, ret);
+    if (back < 0) {
+        return;
+    }
+
+    const struct history_outage *fault = history_fault(h);
+    const char *name = topology_name(h->topology, fault->proc);
+    const struct event *done = first_from(h, fault->from, EVENT_RAFT_CAUGHT_UP, fault->proc);
+    if (done == NULL) {
+        check_say(ret, VERDICT_FAIL, "no leader saw %s catch up", name);
+        return;
+    }
+
+    bool installed = false;
+    for (const struct event *e = h->events + history_from(h, fault->from); e < done; e++) {
+        installed =
+            installed || (e->kind == EVENT_RAFT_SNAPSHOT && proc_id_eq(e->proc, fault->proc) &&
+                          strcmp(e->text, "installed") == 0);
+    }
+
+    const int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
+    check_say(ret, check_verdict(1, installed != by_snapshot || done->value2 > bound),
+              "%s was %lld entries behind, and caught up %s in %lld ms (bound %lld ms)", name,
+              (long long)done->value, installed ? "by a snapshot" : "from the log",
+              (long long)done->value2 / MS, (long long)bound / MS);
+}
+
+void promise_raft_by_log(const struct history *h, struct check_result *ret)
+{
+    caught_up(h, false, ret);
+}
+
+void promise_raft_by_snapshot(const struct history *h, struct check_result *ret)
+{
+    caught_up(h, true, ret);
+}
+
+void promise_raft_deposed(const struct history *h, struct check_result *ret)
+{
+    const struct history_outage *fault = incident_fault(h, ret);
+    if (fault == NULL) {
+        return;
+    }
+
+    const size_t place = history_from(h, fault->from);
+    const char *name = topology_name(h->topology, fault->proc);
+    const struct event *led = history_last(h, EVENT_RAFT_STATE, fault->proc, place);
+    const struct event *down = history_next(h, EVENT_RAFT_STATE, fault->proc, place);
+    const struct event *next = first_from(h, fault->from, EVENT_RAFT_SERVING, (struct proc_id){0});
+
+    if (led == NULL || led->value != RAFT_STATE_LEADER) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "%s did not lead at the fault", name);
+        return;
+    }
+    if (down == NULL || next == NULL || next->at.us > fault->until) {
+        check_say(ret, VERDICT_FAIL, "%s",
+                  down == NULL ? "the leader never stepped down" : "the others had no leader");
+        return;
+    }
+
+    uint64_t raised = 0;
+    for (const struct event *e = down; e != NULL && e->at.us < fault->until;
+         e = history_next(h, EVENT_RAFT_STATE, fault->proc, (size_t)(e - h->events) + 1)) {
+        raised += e->value != RAFT_STATE_FOLLOWER && e->value2 > led->value2;
+    }
+
+    const int64_t believed = down->at.us - fault->from;
+    const int64_t bound =
+        check_at_most(ret, STEP_DOWN_ELECTIONS * h->topology->timers.raft_election.us);
+    check_say(ret, check_verdict(1, raised + (believed > bound)),
+              "%s believed for %lld ms that it led (bound %lld ms), and began %llu terms alone; %s "
+              "served after %lld ms",
+              name, (long long)believed / MS, (long long)bound / MS, (unsigned long long)raised,
+              topology_name(h->topology, next->proc), (long long)(next->at.us - fault->from) / MS);
+}
+
+void promise_raft_member(const struct history *h, struct check_result *ret)
+{
+    const struct history_outage *fault = incident_fault(h, ret);
+    if (fault == NULL) {
+        return;
+    }
+
+    const char *name = topology_name(h->topology, fault->proc);
+    const struct event *left =
+        history_next(h, EVENT_SERVICE_STOP, fault->proc, history_from(h, fault->from));
+    const enum membership is = members_of(history_members(h, h->end_us), fault->proc);
+    if (left == NULL || left->reason != REASON_NOT_MEMBER) {
+        check_say(ret, VERDICT_FAIL, "%s never heard that it was removed", name);
+        return;
+    }
+
+    check_say(ret, check_verdict(1, is == MEMBERSHIP_SPARE),
+              "%s stopped its services after %lld ms, and is a %s in the end", name,
+              (long long)(left->at.us - fault->from) / MS, membership_text(is));
+}

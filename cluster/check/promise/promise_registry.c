@@ -1,0 +1,325 @@
+#include "cluster/check/promise/incident.h"
+#include "cluster/check/promise/promise.h"
+#include "cluster/check/promise/promise_period.h"
+
+#include "node/base/minmax.h"
+
+#include <string.h>
+
+#define MS 1000
+/* What was committed or admitted before the fault is logged at most this much later. */
+#define DELAY_US INT64_C(500000)
+
+/* Find the period in which the publisher was down. If it never was, returns false and sets the
+ * result to inconclusive. */
+static bool publisher_away(const struct history *h, struct check_result *ret,
+                           struct promise_period *ret_period)
+{
+    struct proc_id publisher = topology_publisher(h->topology);
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->injected && proc_id_eq(o->proc, publisher) && o->service == SERVICE_NONE) {
+            *ret_period = (struct promise_period){o->from, o->until};
+            return true;
+        }
+    }
+
+    check_say(ret, VERDICT_INCONCLUSIVE, "the publisher was never away");
+    return false;
+}
+
+/* Find the first period in which no majority of the voters ran. If there is none, returns false and
+ * sets the result to inconclusive. */
+static bool without_quorum(const struct history *h, struct check_result *ret,
+                           struct promise_period *ret_period)
+{
+    struct promise_period period = {HISTORY_FOREVER, HISTORY_FOREVER};
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->from < period.from && !history_quorum(h, o->from)) {
+            period.from = o->from;
+        }
+    }
+
+    for (uint32_t i = history_fault_index(h); i < h->outages_n && period.from != HISTORY_FOREVER;
+         i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->until > period.from && o->until < period.until && history_quorum(h, o->until)) {
+            period.until = o->until;
+        }
+    }
+
+    *ret_period = period;
+    if (period.from == HISTORY_FOREVER) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "a majority of the nodes ran all the time");
+    }
+    return period.from != HISTORY_FOREVER;
+}
+
+static uint64_t count(const struct history *h, struct promise_period period, enum event_kind kind,
+                      enum reason reason)
+{
+    uint64_t n = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        n += e->kind == kind && e->reason == reason && promise_period_has(period, e);
+    }
+    return n;
+}
+
+/* Count the writes that were accepted or refused (`kind`): of user data, whose key is a phone
+ * number, or else of configuration. */
+static uint64_t count_writes(const struct history *h, struct promise_period period,
+                             enum event_kind kind, bool user)
+{
+    uint64_t n = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        char number[NUMBER_LEN] = "";
+        size_t length = strcspn(e->text, "=");
+        if (e->kind != kind || !promise_period_has(period, e) || length >= sizeof number) {
+            continue;
+        }
+
+        memcpy(number, e->text, length);
+        n += device_id_some(topology_number(h->topology, number)) == user;
+    }
+    return n;
+}
+
+/* The Raft leader at `at`; none if there was none, or no event shows it. */
+static struct proc_id leader_at(const struct history *h, int64_t at)
+{
+    struct proc_id leader = {0};
+    for (size_t i = 0; i < h->events_n && h->events[i].at.us < at; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_RAFT_STATE && e->value == RAFT_STATE_LEADER) {
+            leader = e->proc;
+        } else if (e->kind == EVENT_RAFT_STATE && proc_id_eq(e->proc, leader)) {
+            leader = (struct proc_id){0};
+        }
+    }
+    return leader;
+}
+
+static const struct event *first_serving(const struct history *h, int64_t from)
+{
+    for (size_t i = 0; i < h->events_n; i++) {
+        if (h->events[i].kind == EVENT_RAFT_SERVING && h->events[i].at.us >= from) {
+            return &h->events[i];
+        }
+    }
+    return NULL;
+}
+
+void promise_registry_leader(const struct history *h, struct check_result *ret)
+{
+    const struct history_outage *fault = incident_fault(h, ret);
+    if (fault == NULL) {
+        return;
+    }
+
+    struct proc_id leader = leader_at(h, fault->from);
+    const struct event *next = first_serving(h, fault->from);
+
+    if (!proc_id_some(leader)) {
+        check_say(ret, VERDICT_INCONCLUSIVE, "there was no leader before the fault");
+    } else if (history_up(h, leader, SERVICE_NONE, fault->from)) {
+        if (next != NULL && next->at.us < incident_next(h)) {
+            check_say(ret, VERDICT_FAIL, "%s led, and %s took its place although it is up",
+                      topology_name(h->topology, leader), topology_name(h->topology, next->proc));
+        } else {
+            check_say(ret, VERDICT_PASS, "%s led, and leads on",
+                      topology_name(h->topology, leader));
+        }
+    } else if (next == NULL) {
+        check_say(ret, VERDICT_FAIL, "%s led, and no node succeeded it",
+                  topology_name(h->topology, leader));
+    } else {
+        int64_t took = next->at.us - fault->from;
+        int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
+        check_say(ret, check_pass_if(took <= bound),
+                  "%s led; %s serves after %lld ms (bound %lld ms)",
+                  topology_name(h->topology, leader), topology_name(h->topology, next->proc),
+                  (long long)(took / MS), (long long)(bound / MS));
+    }
+}
+
+bool promise_registry_leader_lost(const struct history *h)
+{
+    const struct history_outage *fault = history_fault(h);
+    struct proc_id leader = leader_at(h, fault->from);
+    return proc_id_some(leader) && !history_up(h, leader, SERVICE_NONE, fault->from);
+}
+
+void promise_registry_registers(const struct history *h, struct check_result *ret)
+{
+    struct promise_period away;
+    if (!publisher_away(h, ret, &away)) {
+        return;
+    }
+
+    uint64_t acked = count(h, away, EVENT_REGISTER_ACKED, REASON_NONE);
+    uint64_t refused = count(h, away, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
+    check_say(ret, check_verdict(acked, refused),
+              "%llu registrations without the publisher, %llu refused for want of a quorum",
+              (unsigned long long)acked, (unsigned long long)refused);
+}
+
+void promise_registry_config_refused(const struct history *h, struct check_result *ret)
+{
+    struct promise_period away;
+    if (!publisher_away(h, ret, &away)) {
+        return;
+    }
+
+    struct promise_period late = {away.from + DELAY_US, away.until};
+    uint64_t refused = count_writes(h, away, EVENT_WRITE_REFUSED, false);
+    uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, false);
+    check_say(ret, check_verdict(refused, written),
+              "configuration refused %llu times and written %llu times without the publisher",
+              (unsigned long long)refused, (unsigned long long)written);
+}
+
+void promise_registry_user_data(const struct history *h, struct check_result *ret)
+{
+    struct promise_period away;
+    if (!publisher_away(h, ret, &away)) {
+        return;
+    }
+
+    uint64_t refused = count_writes(h, away, EVENT_WRITE_REFUSED, true);
+    uint64_t written = count_writes(h, away, EVENT_CONFIG_WRITTEN, true);
+    check_say(ret, check_verdict(written, refused),
+              "user data written %llu times and refused %llu times without the publisher",
+              (unsigned long long)written, (unsigned long long)refused);
+}
+
+/* When the last running node lost its lease; FOREVER if some node never did. */
+static int64_t leases_lost(const struct history *h, struct promise_period period)
+{
+    int64_t last = period.from;
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        const struct proc_id node = {v};
+        if (members_of(history_members(h, period.from), node) == MEMBERSHIP_SPARE ||
+            !history_up(h, node, SERVICE_NONE, period.from)) {
+            continue;
+        }
+
+        const struct event *lost = promise_period_first(h, period, EVENT_LEASE_LOST, node);
+        if (lost == NULL) {
+            return HISTORY_FOREVER;
+        }
+        last = max(last, lost->at.us);
+    }
+    return last;
+}
+
+void promise_registry_no_leader(const struct history *h, struct check_result *ret)
+{
+    struct promise_period period;
+    if (!without_quorum(h, ret, &period)) {
+        return;
+    }
+
+    int64_t lost = leases_lost(h, period);
+
+    /* A candidate may still win with a vote that the dead node had sent, so skip one election
+     * timeout. */
+    struct promise_period after = {period.from + h->topology->timers.raft_election.us,
+                                   period.until};
+    uint64_t serving = count(h, after, EVENT_RAFT_SERVING, REASON_NONE);
+    if (lost == HISTORY_FOREVER) {
+        check_say(ret, VERDICT_FAIL, "a running node never lost its lease");
+        return;
+    }
+
+    int64_t bound = check_at_most(ret, h->topology->timers.home_bound.us);
+    bool late = lost - period.from > bound;
+    check_say(ret, check_verdict(1, serving + late),
+              "no lease is left after %lld ms (bound %lld ms); %llu times a node served as leader",
+              (long long)((lost - period.from) / MS), (long long)(bound / MS),
+              (unsigned long long)serving);
+}
+
+void promise_registry_none_registers(const struct history *h, struct check_result *ret)
+{
+    struct promise_period period;
+    if (!without_quorum(h, ret, &period)) {
+        return;
+    }
+
+    struct promise_period late = {period.from + DELAY_US, period.until};
+    uint64_t refused = count(h, period, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
+    uint64_t acked = count(h, late, EVENT_REGISTER_ACKED, REASON_NONE);
+    check_say(ret, check_verdict(refused, acked),
+              "%llu registrations refused with NO_QUORUM, %llu acknowledged",
+              (unsigned long long)refused, (unsigned long long)acked);
+}
+
+void promise_registry_user_data_refused(const struct history *h, struct check_result *ret)
+{
+    struct promise_period period;
+    if (!without_quorum(h, ret, &period)) {
+        return;
+    }
+
+    struct promise_period late = {period.from + DELAY_US, period.until};
+    uint64_t refused = count_writes(h, period, EVENT_WRITE_REFUSED, true);
+    uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, true);
+    check_say(ret, check_verdict(refused, written),
+              "user data refused %llu times and written %llu times", (unsigned long long)refused,
+              (unsigned long long)written);
+}
+
+/* Once no node has a lease, dialling must be refused and no new call may connect. */
+void promise_registry_no_new_call(const struct history *h, struct check_result *ret)
+{
+    struct promise_period period;
+    if (!without_quorum(h, ret, &period)) {
+        return;
+    }
+
+    int64_t lost = leases_lost(h, period);
+    uint64_t refused = 0;
+    uint64_t connected = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        refused += e->kind == EVENT_KEY_REFUSED && e->value == KEY_DIAL &&
+                   e->reason == REASON_NO_QUORUM && promise_period_has(period, e);
+    }
+
+    for (size_t i = 0; i < h->legs_n && lost != HISTORY_FOREVER; i++) {
+        const struct history_leg *leg = &h->legs[i];
+        connected +=
+            leg->begin_us > lost + DELAY_US && leg->answer_us != 0 && leg->answer_us < period.until;
+    }
+
+    check_say(ret, check_verdict(refused, connected),
+              "%llu new calls refused with NO_QUORUM, %llu connected", (unsigned long long)refused,
+              (unsigned long long)connected);
+}
+
+void promise_registry_again(const struct history *h, struct check_result *ret)
+{
+    struct promise_period period;
+    if (!without_quorum(h, ret, &period)) {
+        return;
+    }
+
+    const struct event *serving = first_serving(h, period.until);
+    if (period.until == HISTORY_FOREVER || serving == NULL) {
+        check_say(ret, VERDICT_FAIL, "no node has served as leader since");
+        return;
+    }
+
+    struct promise_period after = promise_period_since(period.until);
+    int64_t took = serving->at.us - period.until;
+    uint64_t acked = count(h, after, EVENT_REGISTER_ACKED, REASON_NONE);
+    int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
+    bool late = took > bound;
+    check_say(ret, check_verdict(acked, late),
+              "%s serves %lld ms after the return (bound %lld ms); %llu registrations since",
+              topology_name(h->topology, serving->proc), (long long)(took / MS),
+              (long long)(bound / MS), (unsigned long long)acked);
+}

@@ -1,0 +1,248 @@
+#include "cluster/check/promise/incident.h"
+#include "cluster/check/judges.h"
+#include "cluster/check/ledger/ledger.h"
+#include "cluster/check/promise/promise.h"
+#include "cluster/check/promise/promise_icm.h"
+
+#include "node/base/minmax.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define MS           1000
+#define CUTS_MAX     8
+#define TAKE_OVER_US INT64_C(500000) /* to take over, once the partner's loss is detected */
+#define ASK_AGAIN_US \
+    INT64_C(1000000) /* to retry over the other path, once a path's loss is detected */
+
+/* A cut of the private network between the controller sides, with the side that must serve alone
+ * and the side that must stop. */
+struct split {
+    int64_t from, until;
+    struct proc_id alone, leaves;
+};
+
+static struct proc_id icm_side(const struct history *h, enum side side)
+{
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        const struct topology_proc *p = &h->topology->procs[v - 1];
+        if (p->kind == PROC_ICM && p->side == side) {
+            return (struct proc_id){v};
+        }
+    }
+    return (struct proc_id){0};
+}
+
+/* Whether this PG side had a path to that side of the controller. */
+static bool reaches(const struct history *h, uint16_t pg, struct proc_id side, int64_t at)
+{
+    bool up = false;
+    for (size_t i = 0; i < h->events_n && h->events[i].at.us < at; i++) {
+        const struct event *e = &h->events[i];
+        bool link = e->kind == EVENT_LINK_UP || e->kind == EVENT_LINK_DOWN;
+        if (link && e->proc.v == pg && proc_id_eq(e->peer, side) &&
+            strcmp(e->text, "controller") == 0) {
+            up = e->kind == EVENT_LINK_UP;
+        }
+    }
+    return up;
+}
+
+/* Side A serves alone if it has a path from at least half of the PG sides (of the pairs, under
+ * the policy `pg_counts_once`); otherwise side B does. */
+static void decide(const struct history *h, struct split *s)
+{
+    struct proc_id a = icm_side(h, SIDE_A);
+    struct proc_id b = icm_side(h, SIDE_B);
+    bool paths[PROCS_MAX + 1] = {false};
+    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+        paths[v] = h->topology->procs[v - 1].kind == PROC_PG && reaches(h, v, a, s->from);
+    }
+
+    uint32_t all = check_mds_devices(h->topology, NULL);
+    uint32_t reach = check_mds_devices(h->topology, paths);
+    s->alone = 2 * reach >= all ? a : b;
+    s->leaves = 2 * reach >= all ? b : a;
+}
+
+/* Find the cuts and return their number. If there are none or too many, returns 0 and sets the
+ * result to inconclusive. */
+static uint32_t find(const struct history *h, struct check_result *ret, struct split all[CUTS_MAX])
+{
+    uint32_t n = 0;
+    struct proc_id a = icm_side(h, SIDE_A);
+    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
+        const struct history_outage *o = &h->outages[i];
+        if (o->degraded && proc_id_eq(o->proc, a) && o->fault == FAULT_PRIVATE) {
+            if (n == CUTS_MAX) {
+                check_say(ret, VERDICT_INCONCLUSIVE,
+                          "more than %d cuts between the controller sides: too many to judge",
+                          CUTS_MAX);
+                return 0;
+            }
+
+            all[n] = (struct split){.from = o->from, .until = o->until};
+            decide(h, &all[n++]);
+        }
+    }
+
+    if (n == 0) {
+        check_say(ret, VERDICT_INCONCLUSIVE,
+                  "the private network of a duplexed controller was not cut");
+    }
+    return n;
+}
+
+/* When the side first entered this state during the cut; FOREVER if it never did. */
+static int64_t entered_at(const struct history *h, const struct split *s, struct proc_id side,
+                          enum mds_state state)
+{
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_MDS_STATE && proc_id_eq(e->proc, side) && e->value == (int64_t)state &&
+            e->at.us >= s->from && e->at.us < s->until) {
+            return e->at.us;
+        }
+    }
+    return HISTORY_FOREVER;
+}
+
+void promise_split_alone(const struct history *h, struct check_result *ret)
+{
+    struct split all[CUTS_MAX];
+    uint32_t n = find(h, ret, all);
+    char names[128] = "";
+    uint64_t good = 0;
+    uint64_t bad = 0;
+    int64_t slowest = 0;
+    const struct topology_timers *t = &h->topology->timers;
+    int64_t bound =
+        check_at_most(ret, t->private_heartbeat.us * (int64_t)t->private_misses + TAKE_OVER_US);
+
+    for (uint32_t k = 0; k < n; k++) {
+        int64_t alone = entered_at(h, &all[k], all[k].alone, MDS_STATE_ISOLATED_ENABLED);
+        int64_t left = entered_at(h, &all[k], all[k].leaves, MDS_STATE_ISOLATED_DISABLED);
+        bool both =
+            entered_at(h, &all[k], all[k].leaves, MDS_STATE_ISOLATED_ENABLED) != HISTORY_FOREVER;
+        int64_t took = max(alone, left) - all[k].from;
+        bool as_due = !both && took <= bound;
+
+        size_t used = strlen(names);
+        snprintf(names + used, sizeof names - used, "%s%s%s", k > 0 ? ", " : "",
+                 as_due ? "" : "not ", topology_name(h->topology, all[k].alone));
+
+        good += as_due;
+        bad += !as_due;
+        if (as_due) {
+            slowest = max(slowest, took);
+        }
+    }
+
+    if (n > 0) {
+        check_say(
+            ret, check_verdict(good, bad),
+            "%u cuts; the expected side served alone: %s, after %lld ms at most (bound %lld ms)", n,
+            names, (long long)(slowest / MS), (long long)(bound / MS));
+    }
+}
+
+void promise_split_one(const struct history *h, struct check_result *ret)
+{
+    struct split all[CUTS_MAX];
+    int64_t state[PROCS_MAX + 1] = {0};
+    if (find(h, ret, all) == 0) {
+        return;
+    }
+
+    uint64_t changes = 0;
+    uint64_t both = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        uint32_t alone = 0;
+        if (e->kind != EVENT_MDS_STATE || e->proc.v > h->topology->procs_n) {
+            continue;
+        }
+
+        state[e->proc.v] = e->value;
+        for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
+            alone += state[v] == MDS_STATE_ISOLATED_ENABLED;
+        }
+        changes++;
+        both += alone > 1;
+    }
+
+    check_say(ret, check_verdict(changes, both),
+              "%llu changes of a side; after %llu of them both served alone",
+              (unsigned long long)changes, (unsigned long long)both);
+}
+
+void promise_split_routed(const struct history *h, struct check_result *ret)
+{
+    struct split all[CUTS_MAX];
+    const struct topology_timers *t = &h->topology->timers;
+    if (find(h, ret, all) > 0) {
+        promise_icm_routed_within(h, t->mesh_heartbeat.us * (int64_t)t->mesh_misses + ASK_AGAIN_US,
+                                  ret);
+    }
+}
+
+void promise_split_records(const struct history *h, struct check_result *ret)
+{
+    struct split all[CUTS_MAX];
+    if (find(h, ret, all) == 0) {
+        return;
+    }
+
+    uint64_t stored = 0;
+    uint64_t missing = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (e->kind == EVENT_TCD_WRITTEN && e->at.us >= history_fault(h)->from &&
+            !ledger_may_be_pending(h, e->at.us, LEDGER_DELIVERY_US)) {
+            bool there = promise_icm_stored(h, e->value);
+            stored += there;
+            missing += !there;
+        }
+    }
+
+    check_say(ret, check_share(ret, stored, missing), "%llu records written since, %llu not stored",
+              (unsigned long long)(stored + missing), (unsigned long long)missing);
+}
+
+/* Whether, by the end of from..until, the side was paired again and had recovered its rows. `from`
+ * is the start of the cut, because the side may rejoin before the heal is logged. */
+static bool returned(const struct history *h, struct proc_id side, int64_t from, int64_t until)
+{
+    bool paired = false;
+    bool complete = false;
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        if (!proc_id_eq(e->proc, side) || e->at.us < from || e->at.us >= until) {
+            continue;
+        }
+        if (e->kind == EVENT_MDS_STATE) {
+            paired = e->value == MDS_STATE_PAIRED_DISABLED;
+            complete = false;
+        }
+        complete = complete || (paired && e->kind == EVENT_RECOVERED);
+    }
+    return complete;
+}
+
+void promise_split_returns(const struct history *h, struct check_result *ret)
+{
+    struct split all[CUTS_MAX];
+    uint32_t n = find(h, ret, all);
+    uint64_t back = 0;
+    for (uint32_t k = 0; k < n; k++) {
+        int64_t until = k + 1 < n ? all[k + 1].from : HISTORY_FOREVER;
+        back += returned(h, all[k].leaves, all[k].from, until);
+    }
+
+    if (n > 0) {
+        check_say(ret, check_verdict(back, n - back),
+                  "after %llu of %u cuts the side that had left was given the state, and its "
+                  "logger the rows",
+                  (unsigned long long)back, n);
+    }
+}
