@@ -41,9 +41,11 @@ add_subdirectory(cluster/check)
 add_subdirectory(cluster/figures)
 add_subdirectory(cluster/sim)
 add_subdirectory(cluster/recording)
-# Floor 6: the live page.
+# Floor 6: reports and other static pages.
+add_subdirectory(cluster/page)
+# Floor 7: the live page.
 add_subdirectory(cluster/live)
-# Floor 7: programs and tests.
+# Floor 8 and above: programs and tests.
 add_subdirectory(node/main)
 add_subdirectory(cluster/control)
 if(BUILD_TESTING)

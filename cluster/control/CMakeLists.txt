@@ -32,12 +32,12 @@ room(command aftermath.c command_bench.c command_chaos.c command_check.c command
 
 rehome_program(rehome
     SOURCES ${terminal} ${place} ${site} ${cluster} ${look} ${scenario} ${chaos} ${bench} ${impact} ${command}
-    USES base proto runtime config check figures recording live sim fault
+    USES base proto runtime config check figures recording page live sim fault
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
 
 # The command once more, with probe calls in every simulation (tests/truth). Only its test builds it.
 add_executable(rehome-probed EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/truth/probe_calls.c)
-rehome_compile(rehome-probed 7)
+rehome_compile(rehome-probed 8)
 target_link_libraries(rehome-probed PRIVATE $<TARGET_OBJECTS:rehome_program_rehome>
     $<TARGET_PROPERTY:rehome_program_rehome,LINK_LIBRARIES>)
 add_dependencies(rehome-probed rehome_program_rehome)
@@ -46,7 +46,7 @@ foreach(function new run reach break mend history)
 endforeach()
 
 rehome_test(loopback USES base proto SOURCES place/loopback.c)
-rehome_test(explain USES fault recording runtime config PACKAGES sqlite3 cyaml yaml
+rehome_test(explain USES fault page recording runtime config PACKAGES sqlite3 cyaml yaml
     SOURCES command/explain.c terminal/columns.c scenario/promised.c place/delivered.c scenario/scenario_entries.c scenario/scenario_file.c scenario/scenario_needs.c
     scenario/scenario_site.c)
 rehome_test(run_time USES recording SOURCES look/run_time.c)

@@ -2,8 +2,8 @@
 
 #include "cluster/live/frame_json.h"
 #include "cluster/live/metrics.h"
+#include "cluster/page/page_style.h"
 #include "cluster/recording/json_text.h"
-#include "cluster/recording/page_style.h"
 #include "cluster/recording/recording.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

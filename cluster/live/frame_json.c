@@ -1,8 +1,8 @@
 #include "cluster/live/frame_json.h"
 
 #include "cluster/figures/fault_words.h"
+#include "cluster/page/wiring.h"
 #include "cluster/recording/json_text.h"
-#include "cluster/recording/wiring.h"
 #include "node/base/memory.h"
 #include "node/base/proc_set.h"
 

@@ -1,15 +1,10 @@
-/* recording: from the folder of a cluster to a judged run with its report: what the scenario runner
- * calls.
- *
- *   recording_collect(run folder, cluster folder)      events, legs and records into RUN/run.db
- *   recording_judge(run folder)                        RUN/verdict.json and RUN/report.html */
+/* recording: from the folder of a cluster to a run file, RUN/run.db, and from there to a judged
+ * run. cluster/page/recording_judge.h writes its verdict and its report. */
 #ifndef CLUSTER_RECORDING_RECORDING_H
 #define CLUSTER_RECORDING_RECORDING_H
 
 #include "cluster/recording/judged.h"
 #include "cluster/recording/runfile.h"
-
-#include <jansson.h>
 
 #define RECORDING_REPORT  "report.html"
 #define RECORDING_VERDICT "verdict.json"
@@ -29,12 +24,5 @@ MUST_CHECK enum err recording_limit(const char *run_dir, const struct topology *
 /* judged_make of RUN_DIR/run.db; nothing is written. */
 MUST_CHECK enum err recording_open(const char *run_dir, const struct topology *topology,
                                    judged_older *older, struct judged *ret);
-/* Judge RUN_DIR/run.db, which is only read, as judged_make does. `report`: the file to write the
- * report to ("": none is written); NULL: it and the verdict go to RUN_DIR. The JSON verdict is a
- * new reference in *ret_json (may be NULL).
- * Errors   ERR_IO, ERR_MEMORY, ERR_VERSION; *ret_verdict is set on success only */
-MUST_CHECK enum err recording_judge(const char *run_dir, const struct topology *topology,
-                                    judged_older *older, const char *report,
-                                    enum verdict *ret_verdict, json_t **ret_json);
 
 #endif

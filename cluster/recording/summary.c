@@ -1,7 +1,7 @@
 #include "cluster/recording/summary.h"
 
 #include "cluster/figures/fault_words.h"
-#include "cluster/recording/page.h"
+#include "cluster/recording/page_time.h"
 #include "node/base/plural.h"
 
 #include <stdarg.h>

@@ -6,7 +6,7 @@
 #include "cluster/control/terminal/columns.h"
 #include "cluster/control/terminal/outcome.h"
 
-#include "cluster/recording/glossary.h"
+#include "cluster/page/glossary.h"
 #include "cluster/recording/scene.h"
 #include "node/base/event.h"
 #include "node/runtime/store/logger.h"

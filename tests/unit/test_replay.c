@@ -1,4 +1,4 @@
-#include "cluster/recording/replay.h"
+#include "cluster/recording/replay/replay.h"
 
 #include "cluster/recording/run_figures.h"
 #include "tests/unit/good_run.h"

@@ -1,6 +1,7 @@
-#include "cluster/recording/report.h"
+#include "cluster/page/report.h"
 
-#include "cluster/recording/page.h"
+#include "cluster/page/page.h"
+#include "cluster/page/recording_judge.h"
 #include "cluster/recording/recording.h"
 #include "tests/unit/good_files.h"
 #include "tests/unit/unit.h"

@@ -7,7 +7,7 @@
 #include "cluster/control/scenario/judge.h"
 #include "cluster/control/scenario/judge_print.h"
 #include "cluster/control/terminal/table.h"
-#include "cluster/recording/against.h"
+#include "cluster/page/against.h"
 #include "cluster/recording/jepsen.h"
 #include "cluster/recording/json_text.h"
 

@@ -7,7 +7,7 @@
 #include "cluster/control/scenario/scenario_needs.h"
 #include "cluster/control/terminal/columns.h"
 #include "cluster/control/terminal/outcome.h"
-#include "cluster/recording/glossary.h"
+#include "cluster/page/glossary.h"
 #include "node/base/event.h"
 #include "node/base/vocabulary.h"
 #include "node/config/topology_schema.h"

@@ -3,7 +3,7 @@
 #include "cluster/control/impact/description.h"
 #include "cluster/control/impact/wiring_svg.h"
 #include "cluster/control/terminal/memory.h"
-#include "cluster/recording/page.h"
+#include "cluster/page/page.h"
 
 #include <ctype.h>
 

@@ -4,8 +4,8 @@
 #include "cluster/control/impact/card.h"
 #include "cluster/control/impact/wiring_svg.h"
 #include "cluster/control/site/topology_text.h"
-#include "cluster/recording/page.h"
-#include "cluster/recording/page_style.h"
+#include "cluster/page/page.h"
+#include "cluster/page/page_style.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>

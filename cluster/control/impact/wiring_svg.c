@@ -2,8 +2,8 @@
 
 #include "cluster/control/impact/phrase.h"
 #include "cluster/control/terminal/wrap.h"
-#include "cluster/recording/page.h"
-#include "cluster/recording/wiring.h"
+#include "cluster/page/page.h"
+#include "cluster/page/wiring.h"
 
 #include <string.h>
 

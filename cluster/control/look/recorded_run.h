@@ -4,7 +4,7 @@
 
 #include "cluster/control/place/workdir.h"
 #include "cluster/recording/load.h"
-#include "cluster/recording/replay.h"
+#include "cluster/recording/replay/replay.h"
 #include "cluster/recording/run_figures.h"
 
 struct recorded_run {

@@ -8,6 +8,7 @@
 #include "cluster/control/scenario/promised.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
+#include "cluster/page/recording_judge.h"
 #include "cluster/recording/judged.h"
 #include "cluster/recording/load.h"
 #include "cluster/recording/recording.h"

@@ -2,7 +2,7 @@
 
 #include "cluster/control/place/out_file.h"
 #include "cluster/control/terminal/outcome.h"
-#include "cluster/recording/page.h"
+#include "cluster/page/page.h"
 
 #include <string.h>
 

@@ -2,8 +2,8 @@
 
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/outcome.h"
-#include "cluster/recording/page.h"
-#include "cluster/recording/page_style.h"
+#include "cluster/page/page.h"
+#include "cluster/page/page_style.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -3,7 +3,7 @@
 #include "cluster/control/place/workdir.h"
 #include "cluster/control/site/topology_text.h"
 #include "cluster/control/terminal/outcome.h"
-#include "cluster/recording/recording.h"
+#include "cluster/page/recording_judge.h"
 #include "cluster/recording/runfile.h"
 #include "cluster/recording/save.h"
 #include "cluster/sim/sim_clock.h"

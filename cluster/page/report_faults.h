@@ -1,6 +1,6 @@
 /* report_faults: the parts of a report that are about many faults. */
-#ifndef CLUSTER_RECORDING_REPORT_FAULTS_H
-#define CLUSTER_RECORDING_REPORT_FAULTS_H
+#ifndef CLUSTER_PAGE_REPORT_FAULTS_H
+#define CLUSTER_PAGE_REPORT_FAULTS_H
 
 #include "cluster/recording/judged.h"
 

@@ -1,6 +1,6 @@
 /* against: a page that compares two runs, aligned on their first fault. */
-#ifndef CLUSTER_RECORDING_AGAINST_H
-#define CLUSTER_RECORDING_AGAINST_H
+#ifndef CLUSTER_PAGE_AGAINST_H
+#define CLUSTER_PAGE_AGAINST_H
 
 #include "cluster/recording/judged.h"
 

@@ -1,8 +1,8 @@
-#include "cluster/recording/against.h"
+#include "cluster/page/against.h"
 
-#include "cluster/recording/page.h"
-#include "cluster/recording/page_style.h"
-#include "cluster/recording/plot.h"
+#include "cluster/page/page.h"
+#include "cluster/page/page_style.h"
+#include "cluster/page/plot.h"
 #include "cluster/recording/summary.h"
 #include "node/base/minmax.h"
 

@@ -3,8 +3,8 @@
  *
  * Every node applies the same log; so what one of them traced for an index holds for all of them,
  * and the state of a device at an index is known even if the queried node was down at the time. */
-#ifndef CLUSTER_RECORDING_REPLAY_REGISTRY_H
-#define CLUSTER_RECORDING_REPLAY_REGISTRY_H
+#ifndef CLUSTER_RECORDING_REPLAY_REPLAY_REGISTRY_H
+#define CLUSTER_RECORDING_REPLAY_REPLAY_REGISTRY_H
 
 #include "cluster/check/history/history.h"
 

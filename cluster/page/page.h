@@ -1,11 +1,10 @@
 /* page: writes HTML to a file: escaped text, fixed fragments and formatted durations. */
-#ifndef CLUSTER_RECORDING_PAGE_H
-#define CLUSTER_RECORDING_PAGE_H
+#ifndef CLUSTER_PAGE_PAGE_H
+#define CLUSTER_PAGE_PAGE_H
 
-#include <stdint.h>
+#include "cluster/recording/page_time.h"
+
 #include <stdio.h>
-
-#define PAGE_TIME_LEN 32
 
 /* Text with & < > " ' escaped; control characters below 0x20 are left out. */
 void page_text(FILE *f, const char *text);
@@ -18,7 +17,5 @@ void page_fragment_of(FILE *f, const char *html, const char *name,
 void page_fragment(FILE *f, const char *name);
 /* Like printf, with the result escaped as by page_text. */
 __attribute__((format(printf, 2, 3))) void page_say(FILE *f, const char *format, ...);
-/* Format a duration: "412 ms", "1.90 s", "2 min 05 s"; "–" if it is negative. */
-const char *page_time(int64_t us, char ret_text[PAGE_TIME_LEN]);
 
 #endif

@@ -1,9 +1,9 @@
 /* bands: one chart of a period with many faults. The faults are bands, in one lane per process,
  * above the phones by node, the calls, the agents, the leader and the active PG side. */
-#ifndef CLUSTER_RECORDING_BANDS_H
-#define CLUSTER_RECORDING_BANDS_H
+#ifndef CLUSTER_PAGE_BANDS_H
+#define CLUSTER_PAGE_BANDS_H
 
-#include "cluster/recording/chart.h"
+#include "cluster/page/chart.h"
 
 void bands_legend(FILE *f);
 /* Each band links to the element `fault-N` of the page. Times count from the first fault. */

@@ -7,8 +7,8 @@
  *
  * The registry of a node is never guessed: every node applies the same log, so what one node traced
  * for an index holds for all, and a node knows everything up to the index that it has shown. */
-#ifndef CLUSTER_RECORDING_REPLAY_H
-#define CLUSTER_RECORDING_REPLAY_H
+#ifndef CLUSTER_RECORDING_REPLAY_REPLAY_H
+#define CLUSTER_RECORDING_REPLAY_REPLAY_H
 
 #include "cluster/check/history/history.h"
 #include "cluster/recording/scene.h"

@@ -1,4 +1,4 @@
-#include "cluster/recording/wiring.h"
+#include "cluster/page/wiring.h"
 
 #include "node/base/minmax.h"
 #include "node/base/plural.h"

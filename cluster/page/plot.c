@@ -1,6 +1,6 @@
-#include "cluster/recording/plot.h"
+#include "cluster/page/plot.h"
 
-#include "cluster/recording/page.h"
+#include "cluster/page/page.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,9 +1,9 @@
 /* chart: the drawings of the report as inline SVG: phones per node, anatomy, processes. */
-#ifndef CLUSTER_RECORDING_CHART_H
-#define CLUSTER_RECORDING_CHART_H
+#ifndef CLUSTER_PAGE_CHART_H
+#define CLUSTER_PAGE_CHART_H
 
+#include "cluster/page/plot.h"
 #include "cluster/recording/judged.h"
-#include "cluster/recording/plot.h"
 
 #include <stdio.h>
 

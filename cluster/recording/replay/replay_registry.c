@@ -1,4 +1,4 @@
-#include "cluster/recording/replay_registry.h"
+#include "cluster/recording/replay/replay_registry.h"
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"

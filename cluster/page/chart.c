@@ -1,6 +1,6 @@
-#include "cluster/recording/chart.h"
+#include "cluster/page/chart.h"
 
-#include "cluster/recording/page.h"
+#include "cluster/page/page.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -1,7 +1,7 @@
 /* glossary: the words of docs/glossary.md; CMakeLists.txt generates the source file from that
  * page. */
-#ifndef CLUSTER_RECORDING_GLOSSARY_H
-#define CLUSTER_RECORDING_GLOSSARY_H
+#ifndef CLUSTER_PAGE_GLOSSARY_H
+#define CLUSTER_PAGE_GLOSSARY_H
 
 /* Ends with a row of NULL. */
 extern const struct glossary_row {

@@ -1,7 +1,7 @@
-#include "cluster/recording/bands.h"
+#include "cluster/page/bands.h"
 
 #include "cluster/figures/fault_words.h"
-#include "cluster/recording/page.h"
+#include "cluster/page/page.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 

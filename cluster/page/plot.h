@@ -1,6 +1,6 @@
 /* plot: the parts that all time charts share: x coordinates, the axis and curves. */
-#ifndef CLUSTER_RECORDING_PLOT_H
-#define CLUSTER_RECORDING_PLOT_H
+#ifndef CLUSTER_PAGE_PLOT_H
+#define CLUSTER_PAGE_PLOT_H
 
 #include "cluster/recording/run_figures.h"
 

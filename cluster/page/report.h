@@ -1,6 +1,6 @@
 /* report: one offline HTML file about a judged run: verdict, checks, pictures, ledger. */
-#ifndef CLUSTER_RECORDING_REPORT_H
-#define CLUSTER_RECORDING_REPORT_H
+#ifndef CLUSTER_PAGE_REPORT_H
+#define CLUSTER_PAGE_REPORT_H
 
 #include "cluster/recording/judged.h"
 

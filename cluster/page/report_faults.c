@@ -1,8 +1,8 @@
-#include "cluster/recording/report_faults.h"
+#include "cluster/page/report_faults.h"
 
 #include "cluster/figures/fault_words.h"
-#include "cluster/recording/bands.h"
-#include "cluster/recording/page.h"
+#include "cluster/page/bands.h"
+#include "cluster/page/page.h"
 #include "node/base/minmax.h"
 
 #define FAULTS_PER_CHART 30

@@ -1,8 +1,8 @@
-#include "cluster/recording/replay.h"
+#include "cluster/recording/replay/replay.h"
 
 #include "cluster/figures/site_state.h"
-#include "cluster/recording/replay_legs.h"
-#include "cluster/recording/replay_registry.h"
+#include "cluster/recording/replay/replay_legs.h"
+#include "cluster/recording/replay/replay_registry.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"

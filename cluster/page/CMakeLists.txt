@@ -1,0 +1,46 @@
+# Generate glossary.c from docs/glossary.md, whose table rows are "| word, word | meaning |".
+set(glossary ${PROJECT_SOURCE_DIR}/docs/glossary.md)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${glossary})
+file(STRINGS ${glossary} rows ENCODING UTF-8 REGEX "^\\| [^-].* \\| .* \\|$")
+foreach(row IN LISTS rows)
+    string(REGEX REPLACE "^\\| (.*) \\| .* \\|$" "\\1" words "${row}")
+    string(REGEX REPLACE "^\\| .* \\| (.*) \\|$" "\\1" meaning "${row}")
+    string(REGEX REPLACE "[*`]" "" meaning "${meaning}")
+    string(REPLACE "\"" "\\\"" meaning "${meaning}")
+    string(REPLACE ", " ";" words "${words}")
+    foreach(word IN LISTS words)
+        if(NOT word STREQUAL "word")
+            string(APPEND glossary_rows "    {\"${word}\", \"${meaning}\"},\n")
+        endif()
+    endforeach()
+endforeach()
+set(glossary_source ${CMAKE_CURRENT_BINARY_DIR}/glossary.c)
+file(CONFIGURE OUTPUT ${glossary_source} @ONLY CONTENT "#include \"cluster/page/glossary.h\"
+#include <stddef.h>
+const struct glossary_row glossary_rows[] = {
+${glossary_rows}    {NULL, NULL}};
+")
+
+rehome_embed(style_source page_style_css page_style.css)
+rehome_embed(fragments_source page_fragments_html page_fragments.html)
+
+rehome_library(page FLOOR 6
+    SOURCES
+        against.c
+        bands.c
+        chart.c
+        page.c
+        page_style.c
+        plot.c
+        recording_judge.c
+        report.c
+        report_faults.c
+        wiring.c
+        ${fragments_source}
+        ${glossary_source}
+        ${style_source}
+    USES base proto check figures recording
+    PACKAGES jansson)
+
+set(unit ${PROJECT_SOURCE_DIR}/tests/unit)
+rehome_test(report USES page SOURCES ${unit}/good_run.c ${unit}/good_files.c)

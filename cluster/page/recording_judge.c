@@ -1,0 +1,61 @@
+#include "cluster/page/recording_judge.h"
+
+#include "cluster/page/report.h"
+#include "node/base/memory.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define PATH_LEN 4096
+
+static enum err path_in(const char *dir, const char *name, char ret_path[PATH_LEN])
+{
+    int n = snprintf(ret_path, PATH_LEN, "%s/%s", dir, name);
+    if (n <= 0 || n >= PATH_LEN) {
+        return ERR_IO;
+    }
+    return ERR_OK;
+}
+
+static enum err write_out(const struct judged *j, const char *run_dir, const char *report_or_null,
+                          json_t **ret_json)
+{
+    char default_report[PATH_LEN], verdict[PATH_LEN];
+    const char *report = report_or_null != NULL ? report_or_null : default_report;
+    TRY(path_in(run_dir, RECORDING_REPORT, default_report));
+    TRY(path_in(run_dir, RECORDING_VERDICT, verdict));
+
+    if (report[0] != '\0') {
+        TRY(report_write(j, report));
+    }
+
+    json_t *o = judged_json(j, run_dir, report);
+    if (report_or_null == NULL && json_dump_file(o, verdict, JSON_INDENT(1)) != 0) {
+        json_decref(o);
+        return ERR_IO;
+    }
+
+    if (ret_json != NULL) {
+        *ret_json = o;
+    } else {
+        json_decref(o);
+    }
+    return ERR_OK;
+}
+
+enum err recording_judge(const char *run_dir, const struct topology *topology, judged_older *older,
+                         const char *report, enum verdict *ret_verdict, json_t **ret_json)
+{
+    struct judged *j = memory_new(1, sizeof *j);
+
+    enum err err = recording_open(run_dir, topology, older, j);
+    if (err == ERR_OK) {
+        err = write_out(j, run_dir, report, ret_json);
+        if (err == ERR_OK) {
+            *ret_verdict = j->verdict;
+        }
+        judged_free(j);
+    }
+    free(j);
+    return err;
+}
