@@ -33,10 +33,11 @@ add_subdirectory(node/role/gateway)
 add_subdirectory(node/role/agent)
 # Floor 4: which roles make one process.
 add_subdirectory(node/process)
-# Floor 5: the worlds, the judges, breaking and recording.
+# Floor 5: the worlds, the judges, running programs, and recording.
 add_subdirectory(node/config)
 add_subdirectory(node/runtime)
-add_subdirectory(cluster/fault)
+add_subdirectory(cluster/shell)
+add_subdirectory(cluster/fault) # floor 6, but the tests of cluster/check link it
 add_subdirectory(cluster/check)
 add_subdirectory(cluster/figures)
 add_subdirectory(cluster/sim)

@@ -32,7 +32,7 @@ room(command aftermath.c command_bench.c command_chaos.c command_check.c command
 
 rehome_program(rehome
     SOURCES ${terminal} ${place} ${site} ${cluster} ${look} ${scenario} ${chaos} ${bench} ${impact} ${command}
-    USES base proto runtime config check figures recording page live sim fault
+    USES base proto runtime config check figures recording page live sim fault shell
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
 
 # The command once more, with probe calls in every simulation (tests/truth). Only its test builds it.
@@ -65,7 +65,7 @@ rehome_test(cut_parts USES base SOURCES ${outcome} cluster/cut_parts.c cluster/t
 rehome_test(ssh_path SOURCES place/ssh_path.c)
 rehome_test(story USES base SOURCES look/story.c look/story_words.c)
 rehome_test(target USES base SOURCES ${outcome} cluster/target.c terminal/tick.c)
-set(on_place USES base proto runtime config recording live fault PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${place})
+set(on_place USES base proto runtime config recording live fault shell PACKAGES jansson SOURCES ${outcome} terminal/tick.c ${place})
 rehome_test(proc ${on_place})
 rehome_test(clocks ${on_place})
 rehome_test(backend_ssh ${on_place})

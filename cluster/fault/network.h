@@ -14,7 +14,7 @@
 #define CLUSTER_FAULT_NETWORK_H
 
 #include "cluster/fault/cut.h"
-#include "cluster/fault/subprocess.h"
+#include "cluster/shell/subprocess.h"
 
 #define NETWORK_PREFIX_LEN 80
 #define NETWORK_PATH_LEN   160

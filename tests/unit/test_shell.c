@@ -1,4 +1,4 @@
-#include "cluster/fault/shell.h"
+#include "cluster/shell/shell.h"
 
 #include "tests/unit/unit.h"
 

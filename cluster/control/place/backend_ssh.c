@@ -8,7 +8,7 @@
 #include "cluster/control/place/proc_remote.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/fault/subprocess.h"
+#include "cluster/shell/subprocess.h"
 #include "node/base/minmax.h"
 
 #include <errno.h>

@@ -5,8 +5,8 @@
 #include "cluster/control/terminal/advice.h"
 #include "cluster/control/terminal/memory.h"
 #include "cluster/control/terminal/tick.h"
-#include "cluster/fault/subprocess.h"
 #include "cluster/recording/json_text.h"
+#include "cluster/shell/subprocess.h"
 #include "node/base/minmax.h"
 
 #include <errno.h>

@@ -13,7 +13,7 @@
 #define CLUSTER_CONTROL_PLACE_MACHINES_H
 
 #include "cluster/control/place/backend.h"
-#include "cluster/fault/shell.h"
+#include "cluster/shell/shell.h"
 
 #define MACHINES_ASK_MS     30000 /* for a short script; generous, as a machine may be emulated */
 #define MACHINES_START_MS   120000

@@ -1,4 +1,4 @@
-#include "cluster/fault/subprocess.h"
+#include "cluster/shell/subprocess.h"
 
 #include <errno.h>
 #include <fcntl.h>

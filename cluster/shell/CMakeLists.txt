@@ -1,0 +1,7 @@
+rehome_library(shell FLOOR 5
+    SOURCES
+        shell.c
+        subprocess.c
+    USES base)
+
+rehome_test(shell USES shell)
