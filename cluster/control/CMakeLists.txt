@@ -77,7 +77,7 @@ rehome_test(break TIMEOUT 60 ${on_place}
     cluster/break.c cluster/degrade.c cluster/injection.c cluster/faults.c cluster/operator.c cluster/fault_log.c
     cluster/membership.c cluster/survey.c cluster/ended.c USES check)
 rehome_test(call_traffic ${on_place} cluster/call_traffic.c cluster/operator.c cluster/survey.c cluster/faults.c cluster/ended.c USES check)
-set(on_scenario USES base proto runtime runtime_topology check recording live sim fault PACKAGES cyaml yaml jansson smartcols sqlite3 uv
+set(on_scenario USES base proto runtime config check recording live sim fault PACKAGES cyaml yaml jansson smartcols sqlite3 uv
     SOURCES ${terminal} ${place} ${site} ${cluster} ${look} ${scenario} ${chaos})
 rehome_test(sim_seeds TIMEOUT 1200 ${on_scenario})
 if(REHOME_PLANTS)

@@ -1,8 +1,8 @@
 #include "cluster/recording/recording.h"
 
+#include "cluster/page/report.h"
 #include "cluster/recording/judged.h"
 #include "cluster/recording/load.h"
-#include "cluster/recording/report.h"
 #include "node/base/memory.h"
 
 #include <stdio.h>

@@ -5,8 +5,8 @@
  *
  * Exit 1 if a message is out of order, or if they exchange fewer than RATE_MIN a second. */
 #include "node/runtime/driver.h"
-#include "node/runtime/link.h"
-#include "node/runtime/log.h"
+#include "node/runtime/os/log.h"
+#include "node/runtime/zmq/link.h"
 #include "tests/unit/small.h"
 
 #include <sys/mman.h>

@@ -1,6 +1,6 @@
-#include "cluster/check/promise/incident.h"
-#include "cluster/check/judges.h"
+#include "cluster/check/invariant/judges.h"
 #include "cluster/check/ledger/ledger.h"
+#include "cluster/check/promise/incident.h"
 #include "cluster/check/promise/promise.h"
 #include "cluster/check/promise/promise_icm.h"
 

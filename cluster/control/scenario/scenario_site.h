@@ -4,7 +4,7 @@
 #define CLUSTER_CONTROL_SCENARIO_SCENARIO_SITE_H
 
 #include "cluster/control/scenario/scenario.h"
-#include "node/runtime/yaml_schema.h"
+#include "node/config/yaml_schema.h"
 
 #include <stdio.h>
 
