@@ -475,8 +475,8 @@ void codec_frame_pack(const struct codec_frame *frame, uint8_t *buf)
     memcpy(buf + protobuf_c_message_pack(&pb.base, buf), next_field, NEXT_LEN);
 }
 
-enum err codec_frame_unpack(enum link link, const uint8_t *buf, size_t len, struct codec_room room,
-                            struct codec_frame *ret_frame)
+enum err codec_frame_unpack(enum link link, const uint8_t *buf, size_t len,
+                            struct codec_scratch room, struct codec_frame *ret_frame)
 {
     if (len > msg_link_frame_max(link)) {
         return ERR_TOO_BIG;

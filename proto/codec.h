@@ -89,7 +89,7 @@ MUST_CHECK enum err codec_batch_next(struct codec_batch *batch, const uint8_t **
                                      size_t *ret_len);
 
 /* Scratch memory for decoding one frame; see codec_frame_unpack for its size. */
-struct codec_room {
+struct codec_scratch {
     uint8_t *bytes;
     size_t cap;
 };
@@ -107,7 +107,7 @@ void codec_frame_pack(const struct codec_frame *frame, uint8_t *buf);
  *          ERR_UNKNOWN    an unknown field, unless it is of the next version
  *          ERR_INVALID    a value out of its bounds */
 MUST_CHECK enum err codec_frame_unpack(enum link link, const uint8_t *buf, size_t len,
-                                       struct codec_room room, struct codec_frame *ret_frame);
+                                       struct codec_scratch room, struct codec_frame *ret_frame);
 
 /* True if `text` is UTF-8 without control characters. */
 bool codec_text_is_clean(const char *text);

@@ -81,7 +81,7 @@ int64_t record_recovery_key(const struct msg *r)
     return common_of(r).recovery_key;
 }
 
-enum record_fate record_fate(const struct msg *r, int64_t held)
+enum record_action record_action(const struct msg *r, int64_t held)
 {
     if (held == 0) {
         return RECORD_NEW;

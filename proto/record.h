@@ -13,7 +13,7 @@ struct record_identity {
     int64_t columns[RECORD_IDENTITY_MAX];
 };
 
-enum record_fate { RECORD_NEW, RECORD_REPLACES, RECORD_DUPLICATE };
+enum record_action { RECORD_NEW, RECORD_REPLACES, RECORD_DUPLICATE };
 
 bool record_is(enum msg_kind kind);
 struct record_identity record_identity(const struct msg *record);
@@ -33,7 +33,7 @@ int64_t record_recovery_key(const struct msg *record);
  * from the other logger replaces one with a higher RecoveryKey.
  *
  * held  the RecoveryKey of the stored row with this identity; 0 if there is none */
-enum record_fate record_fate(const struct msg *record, int64_t held);
+enum record_action record_action(const struct msg *record, int64_t held);
 
 /* The event for a call record that was stored under `recovery_key`. Pass 0 for a duplicate. */
 struct event record_event(const struct msg_record_tcd *tcd, int64_t recovery_key);

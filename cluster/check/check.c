@@ -83,7 +83,7 @@ static size_t check_recording(const struct history *h, struct check_result *resu
 
     *result = (struct check_result){
         .id = CHECK_RECORD, .title = "The recording is complete", .must = true};
-    check_say(
+    check_report(
         result, VERDICT_INCONCLUSIVE,
         "events are missing at %u places, and %u lines of the call logs of fleets: a disk was "
         "full, or a machine lost its power",
@@ -131,9 +131,9 @@ static void judge_again(struct cut_run *s, check_judge *judge, struct check_resu
     judge(s->cut, &again);
 
     if (again.verdict != VERDICT_FAIL) {
-        check_say(result, again.verdict,
-                  "%.180s; this machine stood still for %lld.%lld s, which is not counted",
-                  again.observed, (long long)(tenths / 10), (long long)(tenths % 10));
+        check_report(result, again.verdict,
+                     "%.180s; this machine stood still for %lld.%lld s, which is not counted",
+                     again.observed, (long long)(tenths / 10), (long long)(tenths % 10));
     }
 }
 
@@ -163,14 +163,14 @@ static bool applies(const struct history *h, const struct promise *p, struct che
     }
 
     if (when == NULL) {
-        check_say(result, VERDICT_INCONCLUSIVE, "this version has no condition '%s'", p->when);
+        check_report(result, VERDICT_INCONCLUSIVE, "this version has no condition '%s'", p->when);
         return false;
     }
     if (incident_fault(h, result) == NULL) {
         return false;
     }
 
-    check_say(result, VERDICT_DOES_NOT_APPLY, "this is promised when %s", when->meaning);
+    check_report(result, VERDICT_DOES_NOT_APPLY, "this is promised when %s", when->meaning);
     return when->holds(h);
 }
 
@@ -222,7 +222,7 @@ static void judge_promise(const struct history *h, struct cut_run *cut_run, cons
         }
     }
 
-    check_say(result, VERDICT_INCONCLUSIVE, "this version has no judge '%s'", p->judge);
+    check_report(result, VERDICT_INCONCLUSIVE, "this version has no judge '%s'", p->judge);
 }
 
 size_t check_run(const struct history *h, const struct promise *promises, size_t promises_n,

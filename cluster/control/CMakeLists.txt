@@ -41,7 +41,7 @@ rehome_compile(rehome-probed 8)
 target_link_libraries(rehome-probed PRIVATE $<TARGET_OBJECTS:rehome_program_rehome>
     $<TARGET_PROPERTY:rehome_program_rehome,LINK_LIBRARIES>)
 add_dependencies(rehome-probed rehome_program_rehome)
-foreach(function new run reach break mend history)
+foreach(function new run reach inject heal history)
     target_link_options(rehome-probed PRIVATE LINKER:--wrap=sim_world_${function})
 endforeach()
 

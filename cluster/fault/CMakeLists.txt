@@ -2,7 +2,7 @@ rehome_library(fault FLOOR 6
     SOURCES
         cut.c
         delay_line.c
-        dose.c
+        fault_params.c
         network.c
         network_list.c
         unsynced.c
@@ -10,6 +10,6 @@ rehome_library(fault FLOOR 6
 
 rehome_test(cut USES fault)
 rehome_test(network USES fault)
-rehome_test(dose USES fault)
+rehome_test(fault_params USES fault)
 rehome_test(delay_line USES fault)
 rehome_test(unsynced USES fault)

@@ -1,6 +1,6 @@
 #include "cluster/fault/delay_line.h"
 
-#include "cluster/fault/dose.h"
+#include "cluster/fault/fault_params.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -37,7 +37,8 @@ static int64_t draw_due_us(struct delay_line *l, int64_t now_us, size_t length)
 
 bool delay_line_put(struct delay_line *l, int64_t now_us, const uint8_t *bytes, size_t length)
 {
-    bool lost = l->n == DELAY_LINE_FRAMES || (int64_t)rand_below(&l->rand, DOSE_ALL) < l->loss;
+    bool lost =
+        l->n == DELAY_LINE_FRAMES || (int64_t)rand_below(&l->rand, FAULT_PARAMS_ALL) < l->loss;
     if (lost) {
         return false;
     }

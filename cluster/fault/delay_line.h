@@ -23,7 +23,7 @@ struct delay_frame {
 
 struct delay_line {
     int64_t latency_us, jitter_us;
-    int64_t loss; /* parts of DOSE_ALL */
+    int64_t loss; /* parts of FAULT_PARAMS_ALL */
     int64_t rate; /* bits a second; 0: unlimited */
     struct rand_state rand;
     /* Internal state; initialize to zero. */

@@ -106,7 +106,7 @@ const char *fault_words_clause(const struct topology *t, const struct site_fault
 
     if (fault_has_parts(f->kind)) {
         write_network(t, f, clause);
-    } else if (row->meets == FAULT_MEETS_SERVICE) {
+    } else if (row->target == FAULT_TARGET_SERVICE) {
         snprintf(clause, sizeof clause, "the %s of %s was %s",
                  service_meaning(fault_service(f->detail)), target, row->done);
     } else if (predicate(f) != NULL) {

@@ -41,7 +41,7 @@ static struct site_fault *find_or_add(struct site_state *s, const struct event *
 static void begin(struct site_state *s, const struct event *e)
 {
     const struct fault_row *row = fault_row(event_fault(e));
-    if (row->meets == FAULT_MEETS_PROCESS && row->life == FAULT_LIFE_ENDS) {
+    if (row->target == FAULT_TARGET_PROCESS && row->life == FAULT_LIFE_ENDS) {
         site_procs_kill(s, e->peer, e->at.us);
     }
 
@@ -131,7 +131,7 @@ uint64_t site_faults_cuts(const struct site_state *s, const struct site_fault *f
         other_part = proc_set_all(s->topology) & ~f->parts[0];
     }
 
-    const bool cuts = f->kind == FAULT_UNPLUG || fault_row(f->kind)->meets == FAULT_MEETS_PARTS;
+    const bool cuts = f->kind == FAULT_UNPLUG || fault_row(f->kind)->target == FAULT_TARGET_PARTS;
     if (!cuts || strstr(f->detail, fault_row(FAULT_PRIVATE)->detail) != NULL) {
         return 0;
     }

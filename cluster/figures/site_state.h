@@ -49,7 +49,7 @@ struct site_life {
 
 /* The last that is known of a node's Raft, also while the node is down. */
 struct site_raft {
-    enum raft_standing state;
+    enum raft_role state;
     int64_t term, applied, snapshot, hash, hash_index;
     int64_t stored, committed; /* -1: the run has no raft_log events */
     struct members members;    /* by its own log; without voters: those of the topology */

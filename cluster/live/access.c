@@ -109,7 +109,7 @@ static bool names_loopback(const struct settings *s, const char *host)
            is(host, length, s->address);
 }
 
-static bool is_foreign(const struct access_visitor *v)
+static bool is_foreign(const struct access_headers *v)
 {
     if (v->origin != NULL) {
         const char *after_scheme = strstr(v->origin, "://");
@@ -122,7 +122,7 @@ static bool is_foreign(const struct access_visitor *v)
            strcmp(v->fetch_site, "none") != 0;
 }
 
-struct access_answer access_admit(const struct settings *s, const struct access_visitor *v,
+struct access_answer access_admit(const struct settings *s, const struct access_headers *v,
                                   enum access_need need)
 {
     const bool local = settings_is_loopback(s) && v->host != NULL && names_loopback(s, v->host);

@@ -9,7 +9,7 @@
 #define ACCESS_WORDS_MAX 8
 
 /* The headers of a request; NULL: it has no such header. */
-struct access_visitor {
+struct access_headers {
     const char *host, *origin, *fetch_site, *token;
 };
 
@@ -20,7 +20,7 @@ struct access_answer {
     const char *why;
 };
 
-struct access_answer access_admit(const struct settings *s, const struct access_visitor *v,
+struct access_answer access_admit(const struct settings *s, const struct access_headers *v,
                                   enum access_need need);
 
 struct access_command {

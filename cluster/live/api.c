@@ -21,7 +21,7 @@
 struct call {
     struct api *api;
     struct http_request *request;
-    struct access_visitor visitor;
+    struct access_headers visitor;
     struct playback *playback;
 };
 
@@ -159,7 +159,7 @@ static void answer_frame(const struct call *c)
         return;
     }
 
-    const enum err err = playback_wind(c->playback, at_us, &cursor);
+    const enum err err = playback_seek(c->playback, at_us, &cursor);
     if (err == ERR_OK) {
         http_json(c->request, 200, frame_of(c->api, c->playback, cursor));
     } else {
@@ -167,7 +167,7 @@ static void answer_frame(const struct call *c)
     }
 }
 
-static void answer_course(const struct call *c)
+static void answer_timeline(const struct call *c)
 {
     int64_t from_us = c->playback->config.from_us, until_us = c->playback->end_us;
     if (read_number(c, http_query(c->request, "from_us"), &from_us) &&
@@ -262,7 +262,7 @@ static void answer_events(const struct call *c)
         return;
     }
 
-    if (after > playback_ask(c->playback->config.file, "SELECT max(id) FROM event", 0)) {
+    if (after > playback_query(c->playback->config.file, "SELECT max(id) FROM event", 0)) {
         http_refuse(c->request, 410, "this recording has no such event; begin again with after=0");
     } else {
         http_stream(c->request, next_events, after);
@@ -291,7 +291,7 @@ static const struct endpoint {
     {"GET", "/api/v1/session", ACCESS_READ, OF_NOTHING, answer_session, NULL, NULL},
     {"GET", "/api/v1/site", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_site, NULL, NULL},
     {"GET", "/api/v1/frame", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_frame, NULL, NULL},
-    {"GET", "/api/v1/course", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_course, NULL, NULL},
+    {"GET", "/api/v1/course", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_timeline, NULL, NULL},
     {"GET", "/api/v1/frames", ACCESS_READ, OF_CLUSTER, answer_frames, NULL, NULL},
     {"GET", "/api/v1/events", ACCESS_READ, OF_CLUSTER, answer_events, NULL, NULL},
     {"GET", "/api/v1/runs", ACCESS_READ, OF_NOTHING, answer_runs, NULL, NULL},

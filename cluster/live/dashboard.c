@@ -65,7 +65,7 @@ void dashboard_take(struct dashboard *d, const struct event *e)
     }
 
     char text[RAFT_WORDS_LEN];
-    if (raft_words_say(&d->raft_words, t, e, text)) {
+    if (raft_words_describe(&d->raft_words, t, e, text)) {
         news_add(&d->raft_news, e, raft_tone(e), "%s %s", topology_name(t, e->proc), text);
     }
 }

@@ -100,8 +100,8 @@ static json_t *process_of(const struct site_state *s, struct proc_id id)
     json_t *raft = NULL;
     if (topology_proc_of(s->topology, id)->kind == PROC_NODE) {
         raft = json_pack("{s:s, s:I, s:s, s:s, s:o, s:o, s:I, s:I}", "state",
-                         raft_standing_text(p->raft.state), "term", (json_int_t)p->raft.term,
-                         "member", membership_text(members_of(s->members, id)), "served",
+                         raft_role_text(p->raft.state), "term", (json_int_t)p->raft.term, "member",
+                         membership_text(members_of(s->members, id)), "served",
                          progress_text(p->raft.progress), "stored", index_of(p->raft.stored),
                          "committed", index_of(p->raft.committed), "applied",
                          (json_int_t)p->raft.applied, "snapshot", (json_int_t)p->raft.snapshot);

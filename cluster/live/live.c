@@ -72,7 +72,7 @@ static int64_t last_row_before(struct runfile *file, int64_t began_us)
         return strtoll(rest, NULL, 10);
     }
 
-    const int64_t id = playback_ask(file, "SELECT max(id) FROM event", 0);
+    const int64_t id = playback_query(file, "SELECT max(id) FROM event", 0);
     snprintf(text, sizeof text, "%lld %lld", (long long)began_us, (long long)id);
     err_ignore(runfile_meta_set(file, META_LIFE, text), "then no row can be added, either");
     return id;

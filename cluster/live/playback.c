@@ -44,7 +44,7 @@ static enum err run(const struct playback *t, const struct query *q)
     return ERR_OK;
 }
 
-int64_t playback_ask(struct runfile *file, const char *sql, int64_t value)
+int64_t playback_query(struct runfile *file, const char *sql, int64_t value)
 {
     sqlite3_stmt *s = NULL;
     int64_t answer = 0;
@@ -181,7 +181,7 @@ static enum err advance(struct move m, int64_t late_id, int64_t id, int64_t to_u
 
 enum err playback_read(struct playback *t, int64_t end_us)
 {
-    const int64_t last = playback_ask(t->config.file, "SELECT max(id) FROM event", 0);
+    const int64_t last = playback_query(t->config.file, "SELECT max(id) FROM event", 0);
     const int64_t id = max(last, t->head.id);
     const uint64_t *events = &t->head.dashboard->site.total.events;
 
@@ -196,7 +196,7 @@ enum err playback_read(struct playback *t, int64_t end_us)
     return err;
 }
 
-enum err playback_wind(struct playback *t, int64_t at_us, const struct playback_cursor **ret_cursor)
+enum err playback_seek(struct playback *t, int64_t at_us, const struct playback_cursor **ret_cursor)
 {
     at_us = max(at_us, t->config.from_us);
     if (at_us >= t->head.at_us) {

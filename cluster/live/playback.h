@@ -46,13 +46,13 @@ void playback_deinit(struct playback *t);
 MUST_CHECK enum err playback_read(struct playback *t, int64_t end_us);
 /* The dashboard at a moment, clamped to the range that the head has read; valid until the next
  * call. */
-MUST_CHECK enum err playback_wind(struct playback *t, int64_t at_us,
+MUST_CHECK enum err playback_seek(struct playback *t, int64_t at_us,
                                   const struct playback_cursor **ret_cursor);
 /* The events in the order of their numbers in the file, until `each` returns false. */
 typedef bool playback_each(void *context, int64_t id, const struct event *e);
 MUST_CHECK enum err playback_events(const struct playback *t, int64_t after_id, playback_each *each,
                                     void *context);
 /* The number that a query of a run file returns, with ?1 as given; 0 if none. */
-int64_t playback_ask(struct runfile *file, const char *sql, int64_t value);
+int64_t playback_query(struct runfile *file, const char *sql, int64_t value);
 
 #endif

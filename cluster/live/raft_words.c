@@ -11,7 +11,7 @@
 static bool describe_state(const struct raft_words *w, const struct topology *t,
                            const struct event *e, char ret[RAFT_WORDS_LEN])
 {
-    const enum raft_standing state = event_raft_state_state(e);
+    const enum raft_role state = event_raft_state_state(e);
     const long long term = event_raft_state_term(e);
     if (state == RAFT_STATE_LEADER) {
         return WRITE("has a majority, and leads term %lld", term);
@@ -96,8 +96,8 @@ static bool describe(const struct raft_words *w, const struct topology *t, const
     }
 }
 
-bool raft_words_say(struct raft_words *w, const struct topology *t, const struct event *e,
-                    char ret[RAFT_WORDS_LEN])
+bool raft_words_describe(struct raft_words *w, const struct topology *t, const struct event *e,
+                         char ret[RAFT_WORDS_LEN])
 {
     const bool described = describe(w, t, e, ret);
 

@@ -13,7 +13,7 @@ struct raft_words {
 };
 
 /* Pass every event of the nodes, in order. false: this event has no sentence. */
-bool raft_words_say(struct raft_words *w, const struct topology *t, const struct event *e,
-                    char ret[RAFT_WORDS_LEN]);
+bool raft_words_describe(struct raft_words *w, const struct topology *t, const struct event *e,
+                         char ret[RAFT_WORDS_LEN]);
 
 #endif

@@ -88,7 +88,7 @@ static enum err open_run(const char *path, struct run_list_run *run)
 {
     struct playback_config config = {.topology = &run->topology, .memory = PLAYBACK_MEMORY};
     int64_t until_us = 0;
-    TRY(runfile_look(path, &config.file));
+    TRY(runfile_open_read_only(path, &config.file));
 
     enum err err = ERR_CORRUPT;
     char *text = runfile_topology(config.file);
@@ -102,13 +102,13 @@ static enum err open_run(const char *path, struct run_list_run *run)
     }
 
     load_limits(config.file, &config.from_us, &until_us);
-    config.from_us =
-        playback_ask(config.file, "SELECT min(at_us) FROM event WHERE at_us >= ?1", config.from_us);
+    config.from_us = playback_query(config.file, "SELECT min(at_us) FROM event WHERE at_us >= ?1",
+                                    config.from_us);
     until_us =
-        playback_ask(config.file, "SELECT max(at_us) FROM event WHERE at_us <= ?1", until_us);
+        playback_query(config.file, "SELECT max(at_us) FROM event WHERE at_us <= ?1", until_us);
 
     playback_init(&run->playback, &config);
-    run->err = playback_read(&run->playback, playback_ask(config.file, END_SQL, until_us));
+    run->err = playback_read(&run->playback, playback_query(config.file, END_SQL, until_us));
     return ERR_OK;
 }
 

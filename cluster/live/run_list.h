@@ -28,7 +28,7 @@ void run_list_deinit(struct run_list *s);
 json_t *run_list_list(const struct run_list *s);
 /* false: no run can have that name. */
 bool run_list_path(const struct run_list *s, const char *run, const char *file, char ret[PATH_MAX]);
-/* Valid until the next call. Errors as runfile_look, and ERR_UNKNOWN. */
+/* Valid until the next call. Errors as runfile_open_read_only, and ERR_UNKNOWN. */
 MUST_CHECK enum err run_list_playback(struct run_list *s, const char *run,
                                       struct playback **ret_playback);
 /* Read one more slice of each open run. Returns whether any had more to read. */

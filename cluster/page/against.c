@@ -24,7 +24,7 @@ static void write_summary(FILE *f, const struct judged *j, const char *name, int
             keys[which]);
     page_text(f, name);
     fprintf(f, " <span class=\"pill %s\">%s</span></h2>", verdict, verdict);
-    page_say(f, "%s: %s", j->site, summary_of(j, summary));
+    page_printf(f, "%s: %s", j->site, summary_of(j, summary));
     fputs("</section>", f);
 }
 
@@ -131,7 +131,7 @@ static void overlay(FILE *f, const struct judged *const runs[2], const char *tit
 void against_write(FILE *f, const struct judged *const runs[2], const char *const names[2])
 {
     page_fragment(f, "head");
-    page_say(f, "%s against %s", names[0], names[1]);
+    page_printf(f, "%s against %s", names[0], names[1]);
     fputs("</title>", f);
     page_style_write(f);
     fputs("</head><body><main><h1>Two runs, aligned on the fault</h1>", f);

@@ -12,14 +12,14 @@
 
 static const struct {
     const char *name, *colour;
-} families[] = {[FAULT_MEETS_PROCESS] = {"process", "#b3261e"},
-                [FAULT_MEETS_SERVICE] = {"service", "#b8326f"},
-                [FAULT_MEETS_PARTS] = {"cut network", "#6a3fb5"},
-                [FAULT_MEETS_NETWORK] = {"slow network", "#1d6a96"},
-                [FAULT_MEETS_DISK] = {"disk", "#9a5b00"},
-                [FAULT_MEETS_CLOCK] = {"clock", "#56616e"},
-                [FAULT_MEETS_MACHINE] = {"processor, memory", "#4d7317"},
-                [FAULT_MEETS_MEMBERS] = {"members", "#5c5470"}};
+} families[] = {[FAULT_TARGET_PROCESS] = {"process", "#b3261e"},
+                [FAULT_TARGET_SERVICE] = {"service", "#b8326f"},
+                [FAULT_TARGET_PARTS] = {"cut network", "#6a3fb5"},
+                [FAULT_TARGET_NETWORK] = {"slow network", "#1d6a96"},
+                [FAULT_TARGET_DISK] = {"disk", "#9a5b00"},
+                [FAULT_TARGET_CLOCK] = {"clock", "#56616e"},
+                [FAULT_TARGET_MACHINE] = {"processor, memory", "#4d7317"},
+                [FAULT_TARGET_MEMBERS] = {"members", "#5c5470"}};
 
 void bands_legend(FILE *f)
 {
@@ -75,7 +75,7 @@ static void draw_fault_lane(FILE *f, const struct judged *j, struct plot_span s,
     for (uint32_t i = 0; i < j->figures.effects.ordered_n; i++) {
         const struct effect *e = &j->figures.effects.at[i];
         const struct plot_span time = {e->timings.fault_at, e->fault.until_us};
-        const char *colour = families[fault_row(e->fault.kind)->meets].colour;
+        const char *colour = families[fault_row(e->fault.kind)->target].colour;
         char target[FAULT_WORDS_TARGET_LEN];
         if (!targets(e, v) || time.until < s.from || time.from > s.until) {
             continue;
@@ -86,8 +86,8 @@ static void draw_fault_lane(FILE *f, const struct judged *j, struct plot_span s,
             "<rect class=shade x=%d y=%d width=%d height=%d fill=\"%s\"/><a href=#fault-%u><title>",
             plot_x(s, time.from), y, plot_x(s, time.until) - plot_x(s, time.from), bottom - y,
             colour, i + 1);
-        page_say(f, "%u. %s: %s", i + 1, fault_words_target(t, e->fault.parts, target),
-                 e->fault.detail);
+        page_printf(f, "%u. %s: %s", i + 1, fault_words_target(t, e->fault.parts, target),
+                    e->fault.detail);
         fputs("</title>", f);
         bar(f, s, time, y, colour, fault_word(e->fault.kind));
         fputs("</a>", f);

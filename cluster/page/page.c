@@ -76,7 +76,7 @@ void page_fragment(FILE *f, const char *name)
     page_fragment_of(f, page_fragments_html, name, NULL);
 }
 
-void page_say(FILE *f, const char *format, ...)
+void page_printf(FILE *f, const char *format, ...)
 {
     char text[1024];
     va_list args;

@@ -16,6 +16,6 @@ void page_fragment_of(FILE *f, const char *html, const char *name,
 /* Write a fragment of page_fragments.html. */
 void page_fragment(FILE *f, const char *name);
 /* Like printf, with the result escaped as by page_text. */
-__attribute__((format(printf, 2, 3))) void page_say(FILE *f, const char *format, ...);
+__attribute__((format(printf, 2, 3))) void page_printf(FILE *f, const char *format, ...);
 
 #endif

@@ -30,7 +30,7 @@ static void head(FILE *f, const struct judged *j)
     const struct history *h = &j->run.history;
 
     page_fragment(f, "head");
-    page_say(f, "%s: %s – %s", j->site, title_of(j), check_verdict_text(j->verdict));
+    page_printf(f, "%s: %s – %s", j->site, title_of(j), check_verdict_text(j->verdict));
     fputs("</title>", f);
     page_style_write(f);
 
@@ -44,9 +44,9 @@ static void head(FILE *f, const struct judged *j)
     /* Cut the stamp to "2026-11-23 20:15:00". */
     stamp[19] = '\0';
     stamp[10] = ' ';
-    page_say(f, "%u phones, gateways and dialled numbers · profile %s · seed %llu · %s UTC · %s",
-             topology_devices(h->topology), h->topology->timers.profile,
-             (unsigned long long)j->seed, stamp, page_time(h->end_us - h->begin_us, length));
+    page_printf(f, "%u phones, gateways and dialled numbers · profile %s · seed %llu · %s UTC · %s",
+                topology_devices(h->topology), h->topology->timers.profile,
+                (unsigned long long)j->seed, stamp, page_time(h->end_us - h->begin_us, length));
     fputs("</p>", f);
 }
 
@@ -70,9 +70,9 @@ static void banner(FILE *f, const struct judged *j)
     page_text(f, summary_of(j, summary));
     fputs("</div><div class=sub>", f);
 
-    page_say(f, "%llu of %llu checks passed", (unsigned long long)counts[VERDICT_PASS],
-             (unsigned long long)(counts[VERDICT_PASS] + counts[VERDICT_FAIL] +
-                                  counts[VERDICT_INCONCLUSIVE]));
+    page_printf(f, "%llu of %llu checks passed", (unsigned long long)counts[VERDICT_PASS],
+                (unsigned long long)(counts[VERDICT_PASS] + counts[VERDICT_FAIL] +
+                                     counts[VERDICT_INCONCLUSIVE]));
     if (counts[VERDICT_FAIL] > 0) {
         fprintf(f, ", <b>%llu failed</b>", (unsigned long long)counts[VERDICT_FAIL]);
     }
@@ -223,7 +223,7 @@ static void ledger_row(FILE *f, const struct judged *j, const struct ledger_entr
     if (e->leg != UINT32_MAX) {
         const struct history_leg *leg = &h->legs[e->leg];
         if (e->at_route_point) {
-            page_say(f, "route point %s", leg->to);
+            page_printf(f, "route point %s", leg->to);
         } else {
             page_text(f, leg->number);
         }
@@ -234,7 +234,7 @@ static void ledger_row(FILE *f, const struct judged *j, const struct ledger_entr
         fputs("<td>", f);
         page_text(f, reason_text(leg->reason));
     } else {
-        page_say(f, "%s", h->rows[e->rows[0]].instrument);
+        page_printf(f, "%s", h->rows[e->rows[0]].instrument);
         fprintf(f, "<td><code>%016llx</code><td class=n>–<td class=n>–<td>a row without a leg",
                 (unsigned long long)h->rows[e->rows[0]].call.v);
     }
@@ -242,8 +242,8 @@ static void ledger_row(FILE *f, const struct judged *j, const struct ledger_entr
     fputs("<td>", f);
     for (uint32_t i = 0; i < e->rows_n; i++) {
         const struct history_row *row = &h->rows[e->rows[i]];
-        page_say(f, "%s%lld%s", i > 0 ? ", " : "", (long long)row->recovery_key,
-                 row->partial ? " (partial)" : "");
+        page_printf(f, "%s%lld%s", i > 0 ? ", " : "", (long long)row->recovery_key,
+                    row->partial ? " (partial)" : "");
     }
     if (e->rows_n == 0) {
         fputs("none", f);
@@ -292,7 +292,7 @@ static void ledger(FILE *f, const struct judged *j)
     const struct ledger *l = &j->ledger;
     page_fragment(f, "ledger");
     if (!l->conclusive) {
-        page_say(f, " Not judged: %s.", l->why_not);
+        page_printf(f, " Not judged: %s.", l->why_not);
     }
 
     fputs("</p><div class=strip>", f);
@@ -348,11 +348,11 @@ static void calls(FILE *f, const struct judged *j)
     const struct history *h = &j->run.history;
     uint64_t shown = 0;
     fputs("<section class=long><h2>Calls that the fault touched</h2><p class=lead>", f);
-    page_say(f, "%llu %s media, %llu %s being set up.", (unsigned long long)j->figures.preserved,
-             plural_of(j->figures.preserved, "leg kept its", "legs kept their"),
-             (unsigned long long)j->figures.dropped_in_setup,
-             plural_of(j->figures.dropped_in_setup, "was dropped while it was",
-                       "were dropped while they were"));
+    page_printf(f, "%llu %s media, %llu %s being set up.", (unsigned long long)j->figures.preserved,
+                plural_of(j->figures.preserved, "leg kept its", "legs kept their"),
+                (unsigned long long)j->figures.dropped_in_setup,
+                plural_of(j->figures.dropped_in_setup, "was dropped while it was",
+                          "were dropped while they were"));
 
     if (j->figures.preserved + j->figures.dropped_in_setup == 0) {
         fputs("</p></section>", f);
@@ -415,12 +415,12 @@ static void moment_text(FILE *f, const struct topology *t, const struct event *e
     const char *peer = strstr(text, "peer");
 
     if (name[0] == '\0') {
-        page_say(f, "%.*s", length, text);
+        page_printf(f, "%.*s", length, text);
     } else if (peer == NULL || peer >= text + length) {
-        page_say(f, "%.*s: %s", length, text, name);
+        page_printf(f, "%.*s: %s", length, text, name);
     } else {
-        page_say(f, "%.*s%s%.*s", (int)(peer - text), text, name, length - (int)(peer - text) - 4,
-                 peer + 4);
+        page_printf(f, "%.*s%s%.*s", (int)(peer - text), text, name,
+                    length - (int)(peer - text) - 4, peer + 4);
     }
 }
 
@@ -450,11 +450,11 @@ static void moments(FILE *f, const struct judged *j)
         page_text(f, event_word(e->kind));
         const char *separator = ": ";
         if (e->text[0] != '\0') {
-            page_say(f, "%s%s", separator, e->text);
+            page_printf(f, "%s%s", separator, e->text);
             separator = ", ";
         }
         if (e->reason != REASON_NONE) {
-            page_say(f, "%s%s", separator, reason_text(e->reason));
+            page_printf(f, "%s%s", separator, reason_text(e->reason));
         }
         fputs("</span></tr>", f);
     }
@@ -531,7 +531,7 @@ enum err report_write(const struct judged *j, const char *path)
 
     const bool chaos = j->chaos && j->figures.effects.ordered_n > 0;
     if (chaos) {
-        report_faults_course(f, j);
+        report_faults_timeline(f, j);
     } else {
         anatomy(f, j);
         timeline(f, j);

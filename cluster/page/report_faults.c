@@ -37,11 +37,11 @@ static void close_up(FILE *f, const struct judged *j)
     const int64_t until = min(t->fault_at + took * 3 / 2, h->end_us);
 
     fputs("<section><h2>The worst moment, close up</h2><p class=lead>", f);
-    page_say(f, "Fault %td, %s: %s. ", e - j->figures.effects.at + 1,
-             fault_words_target(h->topology, e->fault.parts, target), e->fault.detail);
+    page_printf(f, "Fault %td, %s: %s. ", e - j->figures.effects.at + 1,
+                fault_words_target(h->topology, e->fault.parts, target), e->fault.detail);
     if (recovered) {
-        page_say(f, "Phones, leader and PG were in place again after %s.",
-                 page_time(t->steady, time));
+        page_printf(f, "Phones, leader and PG were in place again after %s.",
+                    page_time(t->steady, time));
     } else {
         page_text(f, "Phones, leader and PG were never all in place again.");
     }
@@ -51,7 +51,7 @@ static void close_up(FILE *f, const struct judged *j)
     fputs("</section>", f);
 }
 
-void report_faults_course(FILE *f, const struct judged *j)
+void report_faults_timeline(FILE *f, const struct judged *j)
 {
     const struct history *h = &j->run.history;
     const struct effects *all = &j->figures.effects;

@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 /* Chart the whole run, its parts if it has many faults, and the worst fault close up. */
-void report_faults_course(FILE *f, const struct judged *judged);
+void report_faults_timeline(FILE *f, const struct judged *judged);
 /* Write a table of all faults and their effects. */
 void report_faults_table(FILE *f, const struct judged *judged);
 

@@ -14,7 +14,7 @@ rehome_library(recording FLOOR 5
         run_figures.c
         runfile.c
         save.c
-        scene.c
+        cluster_status.c
         summary.c
         replay/replay.c
         replay/replay_legs.c
@@ -28,4 +28,4 @@ rehome_test(runfile USES recording SOURCES ${good_run})
 rehome_test(outside USES recording SOURCES ${good_run})
 rehome_test(lives USES recording SOURCES ${good_run})
 rehome_test(replay USES recording SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/good_run.c)
-rehome_test(scene USES recording config PACKAGES cyaml yaml)
+rehome_test(cluster_status USES recording config PACKAGES cyaml yaml)

@@ -15,7 +15,7 @@ json_t *json_text_of(const char *bytes)
     size_t size = strlen(bytes) * UTF8_FIT_FACTOR + 1;
     char *text = memory_bytes(size);
 
-    json_t *string = json_string(utf8_fit(bytes, text, size));
+    json_t *string = json_string(utf8_escape(bytes, text, size));
     free(text);
     memory_need(string != NULL);
     return string;
@@ -24,5 +24,5 @@ json_t *json_text_of(const char *bytes)
 const char *json_text_bytes(const json_t *string, char *ret, size_t size)
 {
     const char *text = json_string_value(string);
-    return utf8_bytes(text != NULL ? text : "", ret, size);
+    return utf8_unescape(text != NULL ? text : "", ret, size);
 }

@@ -89,12 +89,12 @@ static void add_bounds(struct judged *j, json_t *bounds)
         snprintf(r->title, sizeof r->title, "%s is %lld at most", key, limit_ms);
 
         if (json_is_integer(took)) {
-            check_say(r, ms <= limit_ms ? VERDICT_PASS : VERDICT_FAIL,
-                      "%s is %lld, and may be %lld", key, ms, limit_ms);
+            check_report(r, ms <= limit_ms ? VERDICT_PASS : VERDICT_FAIL,
+                         "%s is %lld, and may be %lld", key, ms, limit_ms);
         } else {
             bool never = strcmp(key, "steady_ms") == 0 && j->timings.fault_at != TIMINGS_NONE;
-            check_say(r, never ? VERDICT_FAIL : VERDICT_DOES_NOT_APPLY, "%s: that did not happen",
-                      key);
+            check_report(r, never ? VERDICT_FAIL : VERDICT_DOES_NOT_APPLY,
+                         "%s: that did not happen", key);
         }
 
         r->decides = r->verdict == VERDICT_FAIL;

@@ -402,7 +402,7 @@ static int64_t row_moment(const struct load *l, const struct history_row *row,
         return e->at.us == LIVES_BEFORE ? LIVES_BEFORE : e->at.us + wall_us - e->wall_us;
     }
     if (l->limited) {
-        return wall_moment(&l->wall, wall_us);
+        return wall_to_monotonic(&l->wall, wall_us);
     }
     return wall_us - l->lives.clock.offset_us;
 }

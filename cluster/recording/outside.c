@@ -37,7 +37,7 @@ static void add(struct look *l, enum event_kind kind, uint16_t proc, enum fault_
                         .proc = {PROCS_MAX + 1},
                         .incarnation = {1},
                         .peer = {proc},
-                        .value = FAULT_TOLD_OUTSIDE,
+                        .value = FAULT_PART_OUTSIDE,
                         .value2 = fault};
     fault_text(fault, SERVICE_NONE, e->text, sizeof e->text);
 }
@@ -102,7 +102,7 @@ static void take_news(struct look *l, const struct event *e)
     struct watched *w = &l->of[e->peer.v];
     const struct fault_row *fault = fault_row(event_fault(e));
     bool cuts = fault->life == FAULT_LIFE_RUNS || fault->life == FAULT_LIFE_ALONE;
-    bool ends = fault->life == FAULT_LIFE_ENDS && fault->meets == FAULT_MEETS_PROCESS;
+    bool ends = fault->life == FAULT_LIFE_ENDS && fault->target == FAULT_TARGET_PROCESS;
     if (e->kind == EVENT_LINK_UP) {
         w->held[e->proc.v <= PROCS_MAX ? e->proc.v : 0]++;
         w->missed_us = 0;

@@ -10,7 +10,7 @@
 #define OUTSIDE_BOOT "boot"
 
 /* Infer unlogged faults and their ends from the events (in time order). Returns them as new events
- * (value: FAULT_TOLD_OUTSIDE), which the caller frees. `away`: the processes (1 << proc.v) whose
+ * (value: FAULT_PART_OUTSIDE), which the caller frees. `away`: the processes (1 << proc.v) whose
  * machines did not answer at the end. */
 void outside_find(const struct topology *topology, const struct event *events, size_t n,
                   uint64_t away, struct event **ret_events, size_t *ret_n);

@@ -1,6 +1,5 @@
 #include "cluster/recording/recording.h"
 
-#include "cluster/page/report.h"
 #include "cluster/recording/judged.h"
 #include "cluster/recording/load.h"
 #include "node/base/memory.h"
@@ -27,7 +26,7 @@ static enum err open_run(const char *run_dir, const struct topology *topology,
 }
 
 static enum err collect(struct runfile *r, const char *cluster_dir,
-                        const struct runfile_rehearsal *rehearsal)
+                        const struct runfile_scenario *rehearsal)
 {
     char file[PATH_LEN];
     TRY(path_in(cluster_dir, "topology.yaml", file));
@@ -40,7 +39,7 @@ static enum err collect(struct runfile *r, const char *cluster_dir,
 
 enum err recording_collect(const char *run_dir, const char *cluster_dir,
                            const struct topology *topology,
-                           const struct runfile_rehearsal *rehearsal)
+                           const struct runfile_scenario *rehearsal)
 {
     struct runfile *r = NULL;
     TRY(open_run(run_dir, topology, &r));
@@ -70,7 +69,7 @@ enum err recording_open(const char *run_dir, const struct topology *topology, ju
     struct runfile *r = NULL;
     char path[PATH_LEN];
     TRY(path_in(run_dir, RUNFILE_NAME, path));
-    TRY(runfile_look(path, &r));
+    TRY(runfile_open_read_only(path, &r));
 
     enum err err = judged_make(r, topology, older, ret);
     runfile_free(&r);

@@ -14,7 +14,7 @@
  * Errors: ERR_IO, ERR_VERSION. */
 MUST_CHECK enum err recording_collect(const char *run_dir, const char *cluster_dir,
                                       const struct topology *topology,
-                                      const struct runfile_rehearsal *rehearsal);
+                                      const struct runfile_scenario *rehearsal);
 /* Limit the run to from_us..until_us, on the clock of the fleet's machine: anything recorded
  * earlier or later is not judged, and not shown. Use it for a cluster that was restarted, was
  * stopped, or is still running, where events not yet written would appear to be missing.

@@ -17,8 +17,8 @@ static const char *key_of(uint32_t nth, char ret[KEY_LEN])
     return ret;
 }
 
-enum err run_clock_keep(const char *run_dir, const struct topology *topology,
-                        const struct run_clocks *clocks)
+enum err run_clock_store(const char *run_dir, const struct topology *topology,
+                         const struct run_clocks *clocks)
 {
     char text[RUNFILE_META_LEN], key[KEY_LEN], path[PATH_LEN];
     struct runfile *r = NULL;

@@ -26,8 +26,8 @@ struct run_clocks {
 };
 
 /* Store the clocks in RUN_DIR/run.db. Errors: ERR_IO, ERR_VERSION. */
-MUST_CHECK enum err run_clock_keep(const char *run_dir, const struct topology *topology,
-                                   const struct run_clocks *clocks);
+MUST_CHECK enum err run_clock_store(const char *run_dir, const struct topology *topology,
+                                    const struct run_clocks *clocks);
 void run_clock_read(struct runfile *runfile, struct run_clocks *ret);
 /* The correction to add to a machine's timestamps; 0 for an unknown machine. */
 int64_t run_clock_wall_shift(const struct run_clocks *clocks, const char *name);

@@ -81,7 +81,7 @@ static void count_legs(const struct history *h, struct run_figures *f)
             f->dropped_in_setup += leg->reason == REASON_DROPPED_IN_SETUP;
         }
     }
-    f->media_gap_us = check_call_talks(h).longest_us;
+    f->media_gap_us = check_call_gaps(h).longest_us;
 }
 
 void run_figures_find(const struct history *h, struct run_figures *ret)

@@ -181,7 +181,7 @@ static enum err open_read_only(struct runfile *r, const char *path, const char *
     return ERR_OK;
 }
 
-enum err runfile_look(const char *path, struct runfile **ret_runfile)
+enum err runfile_open_read_only(const char *path, struct runfile **ret_runfile)
 {
     char log[PATH_LEN + 8];
     struct stat st;
@@ -612,7 +612,7 @@ static enum err keep_steps(struct runfile *r, const json_t *steps_or_null)
     return err;
 }
 
-enum err runfile_rehearsal_keep(struct runfile *r, const struct runfile_rehearsal *what)
+enum err runfile_rehearsal_keep(struct runfile *r, const struct runfile_scenario *what)
 {
     char seed[32], from[32], delivered[32];
     snprintf(seed, sizeof seed, "%llu", (unsigned long long)what->seed);
@@ -701,7 +701,7 @@ json_t *runfile_steps(struct runfile *r)
     return steps;
 }
 
-uint64_t runfile_strange(const struct runfile *r)
+uint64_t runfile_unparsed_lines(const struct runfile *r)
 {
     return r->unparsed;
 }

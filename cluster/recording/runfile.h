@@ -23,8 +23,8 @@
 #define RUNFILE_LATE           ".late"
 #define RUNFILE_META_LEN       512
 #define RUNFILE_META_LOGGERS   "loggers"      /* how many loggers' records were copied */
-#define RUNFILE_META_REHEARSED "rehearsed_us" /* runfile_rehearsal: from_us */
-#define RUNFILE_META_DELIVERED "delivered_us" /* runfile_rehearsal: delivered_us */
+#define RUNFILE_META_REHEARSED "rehearsed_us" /* runfile_scenario: from_us */
+#define RUNFILE_META_DELIVERED "delivered_us" /* runfile_scenario: delivered_us */
 
 struct runfile;
 
@@ -38,7 +38,7 @@ MUST_CHECK enum err runfile_open(const char *path, const struct topology *topolo
  * Errors   ERR_IO       not readable
  *          ERR_CORRUPT  not a run file
  *          ERR_VERSION  a run file of another version */
-MUST_CHECK enum err runfile_look(const char *path, struct runfile **ret_runfile);
+MUST_CHECK enum err runfile_open_read_only(const char *path, struct runfile **ret_runfile);
 void runfile_free(struct runfile **runfile);
 
 /* Read what was added to the event files and call logs below `dir` (a cluster's folder) since the
@@ -56,7 +56,7 @@ MUST_CHECK enum err runfile_records(struct runfile *runfile, const char *dir);
  * promises, the seed of the traffic, when the scenario began if the cluster had been up before (0:
  * it had not), and when it was last seen that all calls were over and all records delivered (0: not
  * checked). */
-struct runfile_rehearsal {
+struct runfile_scenario {
     const char *scenario, *title;
     /* The outcome of the steps; NULL: all completed. {"unjudged": bool, "missed": [{"title",
      * "observed"}]}, with "left_out": n if the run played a list of faults, and "at_most": {key of
@@ -70,7 +70,7 @@ struct runfile_rehearsal {
 };
 /* Replaces what was kept before. Errors ERR_IO. */
 MUST_CHECK enum err runfile_rehearsal_keep(struct runfile *runfile,
-                                           const struct runfile_rehearsal *rehearsal);
+                                           const struct runfile_scenario *rehearsal);
 MUST_CHECK enum err runfile_meta_set(struct runfile *runfile, const char *key, const char *value);
 /* "" if there is no such key. */
 const char *runfile_meta(struct runfile *runfile, const char *key,
@@ -84,11 +84,11 @@ char *runfile_topology(struct runfile *runfile);
  * them. */
 bool runfile_promises(struct runfile *runfile, struct promise ret_promises[PROMISES_MAX],
                       size_t *ret_n);
-/* How the steps went (runfile_rehearsal: steps), as a new reference; NULL if all completed or none
+/* How the steps went (runfile_scenario: steps), as a new reference; NULL if all completed or none
  * was awaited. */
 json_t *runfile_steps(struct runfile *runfile);
 /* The number of complete lines that could not be parsed. */
-uint64_t runfile_strange(const struct runfile *runfile);
+uint64_t runfile_unparsed_lines(const struct runfile *runfile);
 /* For the loader; owned by the run file. */
 sqlite3 *runfile_db(struct runfile *runfile);
 

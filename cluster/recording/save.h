@@ -8,7 +8,7 @@
 
 struct save_run {
     const char *topology_file; /* kept with the run */
-    struct runfile_rehearsal rehearsal;
+    struct runfile_scenario rehearsal;
     int64_t wall_us; /* the wall clock at 0 of the history's clock */
 };
 

@@ -51,7 +51,7 @@ void member_lead_propose(struct member *m, struct proc_id from, const struct msg
     const struct msg_propose *propose = &msg->propose;
     struct member_peer *p = peer_at(m, from);
 
-    if (replica_standing(&m->replica) != RAFT_STATE_LEADER) {
+    if (replica_state(&m->replica) != RAFT_STATE_LEADER) {
         refuse(m, from, propose->seq);
         return;
     }
@@ -115,7 +115,7 @@ void member_lead_applied(struct member *m, const struct msg_proposed *proposed)
         p->queued_seq = 0;
     }
 
-    if (replica_standing(&m->replica) == RAFT_STATE_LEADER) {
+    if (replica_state(&m->replica) == RAFT_STATE_LEADER) {
         answer(m, proposed);
     }
 }

@@ -189,7 +189,7 @@ static void begin_serving(struct replica *r)
 
 static void notice_state_change(struct replica *r)
 {
-    enum raft_standing standing = (enum raft_standing)raft_state(&r->raft);
+    enum raft_role standing = (enum raft_role)raft_state(&r->raft);
     uint64_t term = raft_current_term(&r->raft);
     if (standing == r->standing && term == r->term) {
         return;
@@ -468,9 +468,9 @@ uint64_t replica_term(const struct replica *r)
     return raft_current_term(&r->raft);
 }
 
-enum raft_standing replica_standing(const struct replica *r)
+enum raft_role replica_state(const struct replica *r)
 {
-    return r->running ? (enum raft_standing)raft_state(raft_at(r)) : RAFT_STATE_UNAVAILABLE;
+    return r->running ? (enum raft_role)raft_state(raft_at(r)) : RAFT_STATE_UNAVAILABLE;
 }
 
 uint64_t replica_applied(const struct replica *r)

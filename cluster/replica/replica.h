@@ -122,12 +122,12 @@ struct replica {
 
     bool running, closed;
     bool entry_busy, barrier_busy, confirm_wanted, confirm_busy;
-    enum err failure;            /* ERR_OK: none */
-    struct instant barrier_at;   /* when the latest barrier was submitted */
-    struct instant passed;       /* when the latest committed barrier was submitted */
-    uint64_t serving_term;       /* the last term in which our barrier committed; 0: none */
-    enum raft_standing standing; /* as last noticed */
-    uint64_t term;               /* as last noticed */
+    enum err failure;          /* ERR_OK: none */
+    struct instant barrier_at; /* when the latest barrier was submitted */
+    struct instant passed;     /* when the latest committed barrier was submitted */
+    uint64_t serving_term;     /* the last term in which our barrier committed; 0: none */
+    enum raft_role standing;   /* as last noticed */
+    uint64_t term;             /* as last noticed */
 
     bool ticked;                        /* the first tick has run */
     uint64_t lost_term;                 /* the term in which the leader's connection closed */
@@ -196,7 +196,7 @@ struct instant replica_passed(const struct replica *r);
 /* The leader as this node knows it; none: unknown. */
 struct proc_id replica_leader(const struct replica *r);
 uint64_t replica_term(const struct replica *r);
-enum raft_standing replica_standing(const struct replica *r);
+enum raft_role replica_state(const struct replica *r);
 /* Index of the last applied log entry, barriers included. */
 uint64_t replica_applied(const struct replica *r);
 uint64_t replica_committed(const struct replica *r);

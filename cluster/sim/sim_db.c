@@ -362,7 +362,7 @@ static void add_row(struct sim_db *s, struct item *item)
     const struct msg *msg = &s->message;
     const int64_t ordered = record_recovery_key(msg);
     int64_t *held = find_held(s, msg);
-    const enum record_fate fate = record_fate(msg, *held);
+    const enum record_action fate = record_action(msg, *held);
     const bool stored = fate != RECORD_DUPLICATE;
 
     if (fate == RECORD_REPLACES) {

@@ -326,7 +326,7 @@ static void dispatch(struct sim_proc *p, const struct sim_net_event *event)
         hub_accepted_frame(p->turn.hub, link, event->peer, "", &event->packet->frame);
         return;
     case SIM_NET_ACCEPTED_LOST:
-        hub_someone_left(p->turn.hub, link);
+        hub_connection_closed(p->turn.hub, link);
         return;
     }
     UNREACHABLE("every kind of news is listed");
@@ -525,10 +525,10 @@ void sim_proc_start(struct sim_proc *p)
     p->hlc.v = 0;
 
     p->turn = (struct turn){.self = p->self, .world = &p->world, .now = now_of(p)};
-    p->turn.ground = (struct turn_ground){.now = now_of,
-                                          .raft = run_raft,
-                                          .media = p->kind == PROC_FLEET ? deliver_media : NULL,
-                                          .commit = p->store != NULL ? commit : NULL};
+    p->turn.ground = (struct turn_hooks){.now = now_of,
+                                         .raft = run_raft,
+                                         .media = p->kind == PROC_FLEET ? deliver_media : NULL,
+                                         .commit = p->store != NULL ? commit : NULL};
     make_hub(p);
 
     struct sim_life_config config = {.topology = p->shared->topology,

@@ -273,7 +273,7 @@ static void trace_fault(struct sim_world *w, enum event_kind kind, const struct 
     struct event e = {.kind = kind,
                       .peer = at,
                       .epoch = id,
-                      .value = in_group(f, at.v) ? FAULT_TOLD_TARGET : FAULT_TOLD_OTHER,
+                      .value = in_group(f, at.v) ? FAULT_PART_TARGET : FAULT_PART_OTHER,
                       .value2 = f->kind};
     fault_text(f->kind, f->service, e.text, sizeof e.text);
     trace_guest(w, &e);
@@ -300,7 +300,7 @@ static bool is_disturbed(const struct sim_world *w, const struct sim_fault *f, u
         return p->kind == own->kind && p->pair == own->pair;
     }
 
-    if (fault_row(f->kind)->meets == FAULT_MEETS_PARTS || f->others != 0) {
+    if (fault_row(f->kind)->target == FAULT_TARGET_PARTS || f->others != 0) {
         return in_group(f, v) || is_cut_off(f, v);
     }
     return v == f->target.v;
@@ -449,25 +449,25 @@ static bool is_applicable(const struct sim_world *w, const struct sim_fault *f)
     const struct fault_row *row = fault_row(f->kind);
     bool running = sim_proc_alive(p) && !sim_proc_paused(p);
 
-    switch (row->meets) {
-    case FAULT_MEETS_PROCESS: /* a hung process can be killed, but cannot stop gracefully */
+    switch (row->target) {
+    case FAULT_TARGET_PROCESS: /* a hung process can be killed, but cannot stop gracefully */
         return running || row->life == FAULT_LIFE_ALONE ||
                (sim_proc_alive(p) && row->life == FAULT_LIFE_ENDS &&
                 row->notice != FAULT_NOTICE_FAREWELL);
-    case FAULT_MEETS_SERVICE:
+    case FAULT_TARGET_SERVICE:
         return running && t->kind == PROC_NODE &&
                (f->service == SERVICE_CALLMANAGER ? t->callmanager : t->ctimanager);
-    case FAULT_MEETS_DISK:
+    case FAULT_TARGET_DISK:
         return has_disk(w, f->target);
-    case FAULT_MEETS_PARTS:
+    case FAULT_TARGET_PARTS:
         return f->kind != FAULT_PRIVATE || t->kind == PROC_PG || t->kind == PROC_ICM ||
                f->others != 0;
-    case FAULT_MEETS_MEMBERS:
+    case FAULT_TARGET_MEMBERS:
         return t->kind == PROC_NODE;
-    case FAULT_MEETS_MACHINE:
+    case FAULT_TARGET_MACHINE:
         return running;
-    case FAULT_MEETS_NETWORK:
-    case FAULT_MEETS_CLOCK:
+    case FAULT_TARGET_NETWORK:
+    case FAULT_TARGET_CLOCK:
         return true;
     }
     UNREACHABLE("all that can be met is listed");
@@ -495,7 +495,7 @@ static void kill_by_kernel(struct sim_world *w, const struct sim_fault *f)
 {
     trace_guest(w, &(struct event){.kind = EVENT_FAULT,
                                    .peer = f->target,
-                                   .value = FAULT_TOLD_OUTSIDE,
+                                   .value = FAULT_PART_OUTSIDE,
                                    .value2 = FAULT_CRASH,
                                    .text = "crash"});
     end_process(w, f);
@@ -574,7 +574,7 @@ static void set(struct sim_world *w, const struct sim_fault *f, bool on)
     UNREACHABLE("every kind of fault is listed");
 }
 
-bool sim_world_break(struct sim_world *w, const struct sim_fault *f)
+bool sim_world_inject(struct sim_world *w, const struct sim_fault *f)
 {
     if (!is_applicable(w, f)) {
         return false;
@@ -585,7 +585,7 @@ bool sim_world_break(struct sim_world *w, const struct sim_fault *f)
     return true;
 }
 
-void sim_world_mend(struct sim_world *w, const struct sim_fault *f)
+void sim_world_heal(struct sim_world *w, const struct sim_fault *f)
 {
     trace_around(w, EVENT_HEAL, f);
     set(w, f, false);

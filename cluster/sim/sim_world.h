@@ -29,8 +29,8 @@ void sim_world_free(struct sim_world **world);
 /* Start all processes, at random times within 20 ms. */
 void sim_world_start(struct sim_world *w);
 /* Make or end one fault now. false: it does not apply now. */
-bool sim_world_break(struct sim_world *w, const struct sim_fault *fault);
-void sim_world_mend(struct sim_world *w, const struct sim_fault *fault);
+bool sim_world_inject(struct sim_world *w, const struct sim_fault *fault);
+void sim_world_heal(struct sim_world *w, const struct sim_fault *fault);
 /* Run the simulation until the true time `until_us`. */
 void sim_world_run(struct sim_world *w, int64_t until_us);
 /* The same, but what is due at that very microsecond comes after what the caller does next. */

@@ -40,7 +40,7 @@ static const char *after_prefix(const char *key, const char *prefix)
     return strncmp(key, prefix, n) == 0 && key[n] != '\0' ? key + n : NULL;
 }
 
-const char *config_complaint(const struct topology *t, const char *text)
+const char *config_problem(const struct topology *t, const char *text)
 {
     char key[NAME_LEN] = "";
     size_t length = strcspn(text, "=");

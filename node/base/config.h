@@ -11,6 +11,6 @@
 #include "node/base/topology.h"
 
 /* Returns the reason for refusing "key=value", worded for the user, or NULL if it is valid. */
-const char *config_complaint(const struct topology *t, const char *text);
+const char *config_problem(const struct topology *t, const char *text);
 
 #endif

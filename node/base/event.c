@@ -31,18 +31,18 @@ uint32_t event_fault_id(const struct event *e)
 int event_fault_part(const struct event *e)
 {
     ASSERT(event_is_fault(e));
-    return e->value == FAULT_TOLD_OTHER ? 1 : 0;
+    return e->value == FAULT_PART_OTHER ? 1 : 0;
 }
 
 bool event_fault_is_outside(const struct event *e)
 {
-    return event_is_fault(e) && e->value == FAULT_TOLD_OUTSIDE;
+    return event_is_fault(e) && e->value == FAULT_PART_OUTSIDE;
 }
 
 void event_complete(struct event *e)
 {
     if (event_is_fault(e) && e->value2 == FAULT_NONE) {
-        e->value2 = fault_told(e->text);
+        e->value2 = fault_from_text(e->text);
     }
 }
 

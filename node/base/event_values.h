@@ -113,7 +113,7 @@
 #define EVENT_FORM_MDS_STATE(F, ...)    EVENT_FORM_ENUM(F, mds_state, __VA_ARGS__)
 #define EVENT_FORM_ORIGIN(F, ...)       EVENT_FORM_ENUM(F, call_origin, __VA_ARGS__)
 #define EVENT_FORM_PROGRESS(F, ...)     EVENT_FORM_ENUM(F, progress, __VA_ARGS__)
-#define EVENT_FORM_RAFT_STATE(F, ...)   EVENT_FORM_ENUM(F, raft_standing, __VA_ARGS__)
+#define EVENT_FORM_RAFT_STATE(F, ...)   EVENT_FORM_ENUM(F, raft_role, __VA_ARGS__)
 #define EVENT_FORM_ROUTE(F, ...)        EVENT_FORM_ENUM(F, route, __VA_ARGS__)
 /* clang-format on */
 

@@ -3,15 +3,15 @@
 #include <stdio.h>
 #include <string.h>
 
-#define ROW(name, word, how, detail, meets, life, notice, place, done, meaning) \
-    [FAULT_##name] = {#word,                                                    \
-                      how,                                                      \
-                      detail,                                                   \
-                      FAULT_MEETS_##meets,                                      \
-                      FAULT_LIFE_##life,                                        \
-                      FAULT_NOTICE_##notice,                                    \
-                      FAULT_PLACE_##place,                                      \
-                      done,                                                     \
+#define ROW(name, word, how, detail, target, life, notice, place, done, meaning) \
+    [FAULT_##name] = {#word,                                                     \
+                      how,                                                       \
+                      detail,                                                    \
+                      FAULT_TARGET_##target,                                     \
+                      FAULT_LIFE_##life,                                         \
+                      FAULT_NOTICE_##notice,                                     \
+                      FAULT_PLACE_##place,                                       \
+                      done,                                                      \
                       meaning},
 static const struct fault_row rows[FAULT_COUNT] = {
     [FAULT_NONE] = {"none", "", "", .done = "gone", .meaning = "nothing"}, FAULT_MAP(ROW)};
@@ -23,11 +23,11 @@ const struct fault_row *fault_row(enum fault_kind kind)
 
 bool fault_needs_node(enum fault_kind kind)
 {
-    const enum fault_meets meets = fault_row(kind)->meets;
-    return meets == FAULT_MEETS_SERVICE || meets == FAULT_MEETS_MEMBERS || kind == FAULT_ROT;
+    const enum fault_target target = fault_row(kind)->target;
+    return target == FAULT_TARGET_SERVICE || target == FAULT_TARGET_MEMBERS || kind == FAULT_ROT;
 }
 
-bool fault_spares(enum fault_kind kind)
+bool fault_leaves_running(enum fault_kind kind)
 {
     return fault_row(kind)->life == FAULT_LIFE_RUNS;
 }
@@ -40,8 +40,8 @@ bool fault_survived(enum fault_kind kind)
 
 bool fault_has_parts(enum fault_kind kind)
 {
-    enum fault_meets meets = fault_row(kind)->meets;
-    return meets == FAULT_MEETS_PARTS || meets == FAULT_MEETS_NETWORK;
+    enum fault_target target = fault_row(kind)->target;
+    return target == FAULT_TARGET_PARTS || target == FAULT_TARGET_NETWORK;
 }
 
 enum fault_kind fault_named(const char *word)
@@ -69,7 +69,7 @@ void fault_text(enum fault_kind kind, enum service service, char *ret, size_t si
 enum fault_kind fault_of_service(enum fault_kind kind)
 {
     for (unsigned k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
-        if (rows[k].meets == FAULT_MEETS_SERVICE &&
+        if (rows[k].target == FAULT_TARGET_SERVICE &&
             strcmp(rows[k].how, fault_row(kind)->how) == 0) {
             return (enum fault_kind)k;
         }
@@ -90,7 +90,7 @@ static bool row_matches(const struct fault_row *row, const char *text)
         return false;
     }
 
-    if (row->meets == FAULT_MEETS_SERVICE) {
+    if (row->target == FAULT_TARGET_SERVICE) {
         return fault_service(text) != SERVICE_NONE;
     }
     return row->detail[0] == '\0' || strcmp(row->detail, last_word(text)) == 0;
@@ -98,7 +98,7 @@ static bool row_matches(const struct fault_row *row, const char *text)
 
 /* The last match wins: a specific row ("partition one-way") follows the general one
  * ("partition"). */
-enum fault_kind fault_told(const char *text)
+enum fault_kind fault_from_text(const char *text)
 {
     enum fault_kind kind = FAULT_NONE;
     for (unsigned k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {

@@ -12,22 +12,22 @@
 #include <stddef.h>
 
 /* The kind of target. */
-enum fault_meets {
-    FAULT_MEETS_PROCESS,
-    FAULT_MEETS_SERVICE, /* one service of a node; the process keeps running */
-    FAULT_MEETS_PARTS,   /* the network between two parts; reported for all their processes */
-    FAULT_MEETS_NETWORK, /* the same, or all links of a process; degraded, not cut */
-    FAULT_MEETS_DISK,
-    FAULT_MEETS_CLOCK,
-    FAULT_MEETS_MACHINE, /* the processor or the memory that a process gets */
-    FAULT_MEETS_MEMBERS  /* a node's membership of the cluster */
+enum fault_target {
+    FAULT_TARGET_PROCESS,
+    FAULT_TARGET_SERVICE, /* one service of a node; the process keeps running */
+    FAULT_TARGET_PARTS,   /* the network between two parts; reported for all their processes */
+    FAULT_TARGET_NETWORK, /* the same, or all links of a process; degraded, not cut */
+    FAULT_TARGET_DISK,
+    FAULT_TARGET_CLOCK,
+    FAULT_TARGET_MACHINE, /* the processor or the memory that a process gets */
+    FAULT_TARGET_MEMBERS  /* a node's membership of the cluster */
 };
 
 /* The `value` of a fault's events. A fault between two parts has an event for every process in
  * either part. */
-#define FAULT_TOLD_TARGET  1    /* the process is the target, or is in the first part */
-#define FAULT_TOLD_OTHER   2    /* the process is in the second part */
-#define FAULT_TOLD_OUTSIDE (-1) /* the target of a fault that nobody ordered */
+#define FAULT_PART_TARGET  1    /* the process is the target, or is in the first part */
+#define FAULT_PART_OTHER   2    /* the process is in the second part */
+#define FAULT_PART_OUTSIDE (-1) /* the target of a fault that nobody ordered */
 
 /* The effect on the target, which decides how the fault is undone. */
 enum fault_life {
@@ -116,7 +116,7 @@ enum fault_kind { FAULT_NONE, FAULT_MAP(FAULT_ENUM) FAULT_COUNT };
 
 struct fault_row {
     const char *word, *how, *detail;
-    enum fault_meets meets;
+    enum fault_target target;
     enum fault_life life;
     enum fault_notice notice;
     enum fault_place place;
@@ -131,7 +131,7 @@ bool fault_has_parts(enum fault_kind kind);
 /* Whether the fault applies only to nodes. */
 bool fault_needs_node(enum fault_kind kind);
 /* Whether the fault leaves its target running in a degraded environment. */
-bool fault_spares(enum fault_kind kind);
+bool fault_leaves_running(enum fault_kind kind);
 /* Whether the process keeps its memory through the fault: it was frozen, or had no network. */
 bool fault_survived(enum fault_kind kind);
 /* FAULT_NONE for a word that is not in the list. */
@@ -145,7 +145,7 @@ enum fault_kind fault_of_service(enum fault_kind kind);
 
 /* Parse a text written by fault_text. It is needed for events of older versions, which do not carry
  * the fault's number. */
-enum fault_kind fault_told(const char *text);
+enum fault_kind fault_from_text(const char *text);
 /* The service named at the end of a text written by fault_text; SERVICE_NONE if there is none. */
 enum service fault_service(const char *text);
 

@@ -72,7 +72,7 @@ static uint64_t ctimanagers_of(const struct topology *t, uint32_t pair)
     return nodes;
 }
 
-const char *members_lack(const struct topology *t, struct members m)
+const char *members_problem(const struct topology *t, struct members m)
 {
     const uint64_t serving = m.voters | m.standbys;
 

@@ -23,7 +23,7 @@ uint32_t members_count(uint64_t nodes);
 /* Whether `nodes` include a majority of the voters. */
 bool members_majority(struct members m, uint64_t nodes);
 /* The reason why the site cannot work with these members, or NULL if it can. */
-const char *members_lack(const struct topology *t, struct members m);
+const char *members_problem(const struct topology *t, struct members m);
 /* The names of a set of nodes, as "pub,sub1"; "none" for the empty set. */
 const char *members_names(const struct topology *t, uint64_t nodes, char ret[MEMBERS_NAMES_LEN]);
 

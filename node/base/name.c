@@ -61,7 +61,7 @@ bool name_is_reserved(const char *name)
     return false;
 }
 
-const char *name_no_folder(const char *name)
+const char *name_folder_problem(const char *name)
 {
     if (name[0] == '\0') {
         return "is empty";

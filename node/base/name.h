@@ -18,6 +18,6 @@ bool name_is_same_host(const char *a, const char *b);
 bool name_is_scenario(const char *name);
 /* Returns why a folder cannot have this name, as the end of a sentence that begins with the name,
  * or NULL if it can. A cluster may have any other name that a file system accepts. */
-const char *name_no_folder(const char *name);
+const char *name_folder_problem(const char *name);
 
 #endif

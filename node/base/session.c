@@ -226,26 +226,26 @@ static void leave(struct session *s, struct instant now)
     }
 }
 
-static struct session_news down(struct session *s, struct instant now, enum reason reason)
+static struct session_events down(struct session *s, struct instant now, enum reason reason)
 {
     bool was_up = session_is_up(s);
     struct instant heard = s->last_heard;
     leave(s, now);
 
     if (!was_up) {
-        return (struct session_news){0};
+        return (struct session_events){0};
     }
-    return (struct session_news){.down = true, .reason = reason, .heard = heard};
+    return (struct session_events){.down = true, .reason = reason, .heard = heard};
 }
 
-struct session_news session_append(struct session *s, struct instant now, const uint8_t *bytes,
-                                   size_t len)
+struct session_events session_append(struct session *s, struct instant now, const uint8_t *bytes,
+                                     size_t len)
 {
     ASSERT(len > 0);
     ASSERT(len <= s->config.frame_bytes_max);
 
     if (!session_is_up(s) || ring_push(s, bytes, len)) {
-        return (struct session_news){0};
+        return (struct session_events){0};
     }
     return down(s, now, REASON_OVERFLOW);
 }
@@ -284,7 +284,7 @@ void session_transport_lost(struct session *s, struct instant now)
     }
 }
 
-struct session_news session_transport_refused(struct session *s, struct instant now)
+struct session_events session_transport_refused(struct session *s, struct instant now)
 {
     session_transport_lost(s, now);
     return down(s, now, REASON_NODE_LOST);
@@ -319,8 +319,8 @@ static bool acknowledge(struct session *s, const struct session_frame *frame)
 }
 
 /* Handle a HELLO of the current session: the peer asks for the frames after its `ack` again. */
-static struct session_news resume(struct session *s, struct instant now,
-                                  const struct session_frame *frame)
+static struct session_events resume(struct session *s, struct instant now,
+                                    const struct session_frame *frame)
 {
     /* The peer has already acknowledged more than this HELLO does, so the HELLO was delayed. */
     bool delayed = frame->ack + 1 < s->tx_una;
@@ -342,14 +342,14 @@ static struct session_news resume(struct session *s, struct instant now,
     } else {
         s->heartbeat_due = true;
     }
-    return (struct session_news){0};
+    return (struct session_events){0};
 }
 
 /* Make the confirmed candidate the current session. */
-static struct session_news promote(struct session *s, struct instant now,
-                                   const struct session_frame *frame)
+static struct session_events promote(struct session *s, struct instant now,
+                                     const struct session_frame *frame)
 {
-    struct session_news news = {.up = true};
+    struct session_events news = {.up = true};
     if (session_is_up(s)) {
         news.down = true;
         news.reason = REASON_STALE_LINK;
@@ -382,8 +382,8 @@ static bool is_candidate(const struct session *s, const struct session_frame *fr
            frame->peer_session == s->candidate_id && frame->ack == 0;
 }
 
-static struct session_news hello_to_connector(struct session *s, struct instant now,
-                                              const struct session_frame *frame)
+static struct session_events hello_to_connector(struct session *s, struct instant now,
+                                                const struct session_frame *frame)
 {
     if (s->state == SESSION_GREETING && frame->peer_session == s->id && frame->session != 0) {
         s->peer_id = frame->session;
@@ -393,30 +393,30 @@ static struct session_news hello_to_connector(struct session *s, struct instant 
         s->last_heard = now;
         s->hello_due = false;
         s->heartbeat_due = true; /* confirms the listener's candidate */
-        return (struct session_news){.up = true};
+        return (struct session_events){.up = true};
     }
 
     if (is_current(s, frame)) {
         return resume(s, now, frame);
     }
     s->frames_stale++;
-    return (struct session_news){0};
+    return (struct session_events){0};
 }
 
-static struct session_news hello_to_listener(struct session *s, struct instant now,
-                                             const struct session_frame *frame)
+static struct session_events hello_to_listener(struct session *s, struct instant now,
+                                               const struct session_frame *frame)
 {
     if (is_current(s, frame)) {
         return resume(s, now, frame);
     }
     if (is_candidate(s, frame)) {
-        struct session_news news = promote(s, now, frame);
+        struct session_events news = promote(s, now, frame);
         s->hello_due = true;
         return news;
     }
     if (frame->peer_session != 0) {
         s->bye_to = frame->session; /* this end no longer knows that session */
-        return (struct session_news){0};
+        return (struct session_events){0};
     }
 
     if (frame->session != 0 && frame->session != s->candidate_peer) {
@@ -425,7 +425,7 @@ static struct session_news hello_to_listener(struct session *s, struct instant n
         s->candidate_incarnation = frame->incarnation;
     }
     s->candidate_due = s->candidate_id != 0;
-    return (struct session_news){0};
+    return (struct session_events){0};
 }
 
 /* Request the missing frames with a HELLO, at most once in SESSION_HELLO_RETRY_MS. */
@@ -437,8 +437,8 @@ static void request_resend(struct session *s, struct instant now)
     }
 }
 
-static struct session_news receive_in_session(struct session *s, struct instant now,
-                                              const struct session_frame *frame)
+static struct session_events receive_in_session(struct session *s, struct instant now,
+                                                const struct session_frame *frame)
 {
     if (!acknowledge(s, frame)) {
         return down(s, now, REASON_STALE_LINK);
@@ -449,7 +449,7 @@ static struct session_news receive_in_session(struct session *s, struct instant 
         if (frame->seq >= s->rx_next) {
             request_resend(s, now);
         }
-        return (struct session_news){0};
+        return (struct session_events){0};
     }
 
     if (frame->seq != s->rx_next) {
@@ -459,7 +459,7 @@ static struct session_news receive_in_session(struct session *s, struct instant 
             s->frames_again++;
             s->heartbeat_due = true; /* the acknowledgement may have been lost */
         }
-        return (struct session_news){0};
+        return (struct session_events){0};
     }
 
     s->rx_next++;
@@ -472,14 +472,14 @@ static struct session_news receive_in_session(struct session *s, struct instant 
     } else {
         s->ack_at = instant_min(s->ack_at, instant_add(now, duration_ms(SESSION_ACK_DELAY_MS)));
     }
-    return (struct session_news){.deliver = true};
+    return (struct session_events){.deliver = true};
 }
 
-struct session_news session_receive(struct session *s, struct instant now,
-                                    const struct session_frame *frame)
+struct session_events session_receive(struct session *s, struct instant now,
+                                      const struct session_frame *frame)
 {
     if (frame->topology != s->config.topology) {
-        return (struct session_news){.mismatch = true};
+        return (struct session_events){.mismatch = true};
     }
 
     if (!s->config.connector) {
@@ -495,12 +495,12 @@ struct session_news session_receive(struct session *s, struct instant now,
 
     if (frame->kind == SESSION_BYE) {
         if (s->id != 0 && frame->peer_session == s->id) {
-            struct session_news news = down(s, now, REASON_STALE_LINK);
+            struct session_events news = down(s, now, REASON_STALE_LINK);
             s->bye_to = 0; /* do not answer a BYE with a BYE */
             return news;
         }
         s->frames_stale++;
-        return (struct session_news){0};
+        return (struct session_events){0};
     }
 
     if (is_current(s, frame)) {
@@ -508,8 +508,8 @@ struct session_news session_receive(struct session *s, struct instant now,
     }
 
     if (is_candidate(s, frame)) {
-        struct session_news news = promote(s, now, frame);
-        struct session_news more = receive_in_session(s, now, frame);
+        struct session_events news = promote(s, now, frame);
+        struct session_events more = receive_in_session(s, now, frame);
         ASSERT(!more.down); /* is_candidate checked that `ack` is 0 */
         news.deliver = more.deliver;
         return news;
@@ -517,7 +517,7 @@ struct session_news session_receive(struct session *s, struct instant now,
 
     s->frames_stale++;
     s->bye_to = frame->session;
-    return (struct session_news){0};
+    return (struct session_events){0};
 }
 
 static void fill(struct session *s, enum session_frame_kind kind, struct session_frame *ret_frame)
@@ -608,7 +608,7 @@ bool session_next(struct session *s, struct instant now, struct session_frame *r
     return false;
 }
 
-struct session_news session_tick(struct session *s, struct instant now)
+struct session_events session_tick(struct session *s, struct instant now)
 {
     /* If this process was stalled, do not count that time as silence of the peer. */
     int64_t late = now.us - s->last_tick.us - s->config.heartbeat.us * 3 / 2;
@@ -636,9 +636,9 @@ struct session_news session_tick(struct session *s, struct instant now)
     }
     if (waiting && instant_reached(now, instant_add(s->last_heard, silence_limit(s)))) {
         s->last_heard = now; /* report it once per period of silence */
-        return (struct session_news){.silent = true};
+        return (struct session_events){.silent = true};
     }
-    return (struct session_news){0};
+    return (struct session_events){0};
 }
 
 struct instant session_deadline(const struct session *s)

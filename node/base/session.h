@@ -78,7 +78,7 @@ struct session_config {
 enum session_state { SESSION_DOWN, SESSION_GREETING, SESSION_UP, SESSION_LOST };
 
 /* The effects of an input, in this order: down, up, deliver. */
-struct session_news {
+struct session_events {
     bool down;
     enum reason reason;   /* with `down`: why the session ended */
     struct instant heard; /* with `down`: when the peer's last frame arrived */
@@ -121,12 +121,12 @@ void session_init(struct session *s, const struct session_config *config, uint8_
 
 /* Append one message; it is dropped unless the session is UP or LOST. A full ring ends the session:
  * news.down with REASON_OVERFLOW. */
-struct session_news session_append(struct session *s, struct instant now, const uint8_t *bytes,
-                                   size_t len);
+struct session_events session_append(struct session *s, struct instant now, const uint8_t *bytes,
+                                     size_t len);
 
 /* Handle a received frame. For a listener, this is the only sign that the transport is up. */
-struct session_news session_receive(struct session *s, struct instant now,
-                                    const struct session_frame *frame);
+struct session_events session_receive(struct session *s, struct instant now,
+                                      const struct session_frame *frame);
 
 /* The next frame to send now; false if there is none. Call after every input, until false. */
 bool session_next(struct session *s, struct instant now, struct session_frame *ret_frame);
@@ -134,10 +134,10 @@ bool session_next(struct session *s, struct instant now, struct session_frame *r
 /* Transport events: the connection is up (connector), has closed, or was refused. */
 void session_transport_up(struct session *s, struct instant now);
 void session_transport_lost(struct session *s, struct instant now);
-struct session_news session_transport_refused(struct session *s, struct instant now);
+struct session_events session_transport_refused(struct session *s, struct instant now);
 
 /* Run the timers. Call at session_deadline, or more often. */
-struct session_news session_tick(struct session *s, struct instant now);
+struct session_events session_tick(struct session *s, struct instant now);
 struct instant session_deadline(const struct session *s);
 
 /* Schedule a heartbeat to test the connection. Call when the transport reports that some connection

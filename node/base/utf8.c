@@ -60,9 +60,9 @@ static bool is_stand_in(const char *text)
            utf8_code(text, STAND_IN_LEN) <= STAND_IN_LAST;
 }
 
-/* A stand-in character in the input is treated as three invalid bytes, so that utf8_bytes can
+/* A stand-in character in the input is treated as three invalid bytes, so that utf8_unescape can
  * reverse the result exactly. */
-const char *utf8_fit(const char *bytes, char *ret, size_t size)
+const char *utf8_escape(const char *bytes, char *ret, size_t size)
 {
     size_t n = 0;
     while (*bytes != '\0') {
@@ -91,7 +91,7 @@ const char *utf8_fit(const char *bytes, char *ret, size_t size)
     return ret;
 }
 
-const char *utf8_bytes(const char *text, char *ret, size_t size)
+const char *utf8_unescape(const char *text, char *ret, size_t size)
 {
     size_t n = 0;
     while (*text != '\0' && n + 1 < size) {

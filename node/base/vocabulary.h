@@ -306,7 +306,7 @@
     V(route, ROUTE)                 \
     V(mds_state, MDS_STATE)         \
     V(mds_input, MDS_INPUT)         \
-    V(raft_standing, RAFT_STATE)    \
+    V(raft_role, RAFT_STATE)        \
     V(membership, MEMBERSHIP)       \
     V(progress, PROGRESS)           \
     V(ballot, BALLOT)               \
@@ -333,7 +333,7 @@ enum opc_input { OPC_INPUT_MAP(VOCABULARY_ENUM) OPC_INPUT_COUNT };
 enum route { ROUTE_MAP(VOCABULARY_ENUM) ROUTE_COUNT };
 enum mds_state { MDS_STATE_MAP(VOCABULARY_ENUM) MDS_STATE_COUNT };
 enum mds_input { MDS_INPUT_MAP(VOCABULARY_ENUM) MDS_INPUT_COUNT };
-enum raft_standing { RAFT_STATE_MAP(VOCABULARY_ENUM) RAFT_STATE_COUNT };
+enum raft_role { RAFT_STATE_MAP(VOCABULARY_ENUM) RAFT_STATE_COUNT };
 enum membership { MEMBERSHIP_MAP(VOCABULARY_ENUM) MEMBERSHIP_COUNT };
 enum progress { PROGRESS_MAP(VOCABULARY_ENUM) PROGRESS_COUNT };
 enum ballot { BALLOT_MAP(VOCABULARY_ENUM) BALLOT_COUNT };

@@ -37,7 +37,7 @@ int64_t wall_offset(const struct wall *w, int64_t at_us)
     return offset_us;
 }
 
-int64_t wall_moment(const struct wall *w, int64_t wall_us)
+int64_t wall_to_monotonic(const struct wall *w, int64_t wall_us)
 {
     for (uint32_t i = w->n; i > 1; i--) {
         const struct wall_step *step = &w->steps[i - 1];

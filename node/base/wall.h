@@ -26,6 +26,6 @@ bool wall_note(struct wall *w, int64_t at_us, int64_t wall_us);
 int64_t wall_offset(const struct wall *w, int64_t at_us);
 /* Convert a wall time to monotonic time. A time that occurred twice (the clock was set back) maps
  * to its second occurrence, and a skipped time maps to the step that skipped it. */
-int64_t wall_moment(const struct wall *w, int64_t wall_us);
+int64_t wall_to_monotonic(const struct wall *w, int64_t wall_us);
 
 #endif

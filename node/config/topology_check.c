@@ -628,7 +628,7 @@ void topology_check_all(struct yaml_file *f, const struct raw_topology *raw)
 
 void topology_check_name(struct yaml_file *f, const struct raw_topology *raw)
 {
-    const char *why = name_no_folder(raw->name);
+    const char *why = name_folder_problem(raw->name);
     if (why != NULL) {
         yaml_file_complain(f, yaml_file_at(f, "name"), "for example site-1",
                            "the name of the cluster %s", why);

@@ -248,7 +248,7 @@ static enum err build(struct yaml_file *f, struct raw_topology *raw, struct topo
     }
     topology_fit_bounds(ret);
 
-    const char *lack = members_lack(ret, members_first(ret));
+    const char *lack = members_problem(ret, members_first(ret));
     if (lack != NULL) {
         yaml_file_complain(f, yaml_file_at(f, "nodes"), "take `member: false` from one of them",
                            "with these spares %s", lack);

@@ -134,7 +134,7 @@ static struct peer *peer_new(struct hub *hub, enum link link, struct proc_id pro
 
 static void hang_up(struct peer *p, bool linger)
 {
-    const struct hub_ground *g = &p->hub->config.ground;
+    const struct hub_transport *g = &p->hub->config.ground;
     if (p->dials) {
         p->dials = false;
         g->hang_up(g->context, p->link, p->proc, linger);
@@ -199,7 +199,7 @@ static void deliver_down(struct peer *p)
     }
 }
 
-static void handle_news(struct peer *p, struct session_news news)
+static void handle_news(struct peer *p, struct session_events news)
 {
     struct hub_events *e = &p->hub->config.events;
     p->redial = p->redial || (p->dials && news.silent);
@@ -271,7 +271,7 @@ static void receive(struct peer *p, const struct codec_frame *frame)
         return;
     }
 
-    struct session_news news = session_receive(&p->session, now_of(p->hub), &f);
+    struct session_events news = session_receive(&p->session, now_of(p->hub), &f);
     handle_news(p, news);
     if (news.deliver && !p->dead) {
         deliver(p, frame);
@@ -282,7 +282,7 @@ static void receive(struct peer *p, const struct codec_frame *frame)
 static void flush(struct peer *p, struct instant now)
 {
     struct hub *hub = p->hub;
-    const struct hub_ground *g = &hub->config.ground;
+    const struct hub_transport *g = &hub->config.ground;
     struct session_frame f;
 
     static const enum codec_frame_kind kinds[] = {
@@ -372,7 +372,7 @@ void hub_dialled_unanswered(struct hub *hub, enum link link, struct proc_id proc
 
 static enum err dial(struct peer *p)
 {
-    const struct hub_ground *g = &p->hub->config.ground;
+    const struct hub_transport *g = &p->hub->config.ground;
     p->redial = false;
     enum err err = g->dial(g->context, p->link, p->proc);
     p->dials = err == ERR_OK;
@@ -485,7 +485,7 @@ void hub_accepted_frame(struct hub *hub, enum link link, struct proc_id proc, co
     }
 }
 
-void hub_someone_left(struct hub *hub, enum link link)
+void hub_connection_closed(struct hub *hub, enum link link)
 {
     for (size_t i = 0; i < hub->list_n; i++) {
         struct peer *p = hub->list[i];
@@ -498,7 +498,7 @@ void hub_someone_left(struct hub *hub, enum link link)
 enum err hub_listen(struct hub *hub, enum link link, bool on)
 {
     ASSERT(link != LINK_LOCAL);
-    const struct hub_ground *g = &hub->config.ground;
+    const struct hub_transport *g = &hub->config.ground;
 
     if (hub->listens[link] == on) {
         return ERR_OK;
@@ -533,7 +533,7 @@ void hub_send(struct hub *hub, enum link link, struct proc_id proc, const struct
     enum err err = codec_pack(msg, hub->packed, sizeof hub->packed, &len);
     ASSERT(err == ERR_OK);
 
-    struct session_news news = session_append(&p->session, now_of(hub), hub->packed, len);
+    struct session_events news = session_append(&p->session, now_of(hub), hub->packed, len);
     if (news.down) { /* deliver it after the current event, not inside it */
         queue_down(p, news.reason, news.heard);
     }

@@ -36,7 +36,7 @@ struct hub_events {
 };
 
 /* The transport and the clock that a hub runs on. */
-struct hub_ground {
+struct hub_transport {
     void *context;
     struct instant (*now)(void *context);
     int64_t (*wall_ms)(void *context);
@@ -62,7 +62,7 @@ struct hub_config {
     struct incarnation incarnation;
     uint64_t seed;
     struct hlc *hlc; /* the process's clock; borrowed */
-    struct hub_ground ground;
+    struct hub_transport ground;
     struct hub_events events;
 };
 
@@ -86,7 +86,7 @@ struct instant hub_deadline(const struct hub *hub);
 void hub_accepted_frame(struct hub *hub, enum link link, struct proc_id peer, const char *routing,
                         const struct codec_frame *frame);
 /* A connection to our listener closed. The hub probes its sessions to find out which. */
-void hub_someone_left(struct hub *hub, enum link link);
+void hub_connection_closed(struct hub *hub, enum link link);
 /* Frames and events of a connection that we dialled. They are dropped after a hang-up. */
 void hub_dialled_frame(struct hub *hub, enum link link, struct proc_id peer,
                        const struct codec_frame *frame);

@@ -20,7 +20,7 @@ enum { TURN_AT_RAFT = LINK_COUNT, TURN_AT_TAP, TURN_LISTENERS };
 
 /* The parts of a turn that differ between the real driver and the simulation. They are called with
  * the context of `world`; all but `now` may be NULL. */
-struct turn_ground {
+struct turn_hooks {
     struct instant (*now)(void *context);
     bool (*raft)(void *context); /* runs libraft's due work; false if there was none */
     void (*media)(void *context);
@@ -37,7 +37,7 @@ struct turn_rejected {
 struct turn {
     struct proc_id self;
     const struct world *world;
-    struct turn_ground ground;
+    struct turn_hooks ground;
     struct hub *hub;
     const struct process *process;
 

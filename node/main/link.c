@@ -3,7 +3,8 @@
  *     rehome-link TAP DEVICE LATENCY JITTER LOSS RATE
  *
  * It creates the interface TAP and goes into the background. Frames sent to TAP are delayed, and
- * then sent on DEVICE. It exits when TAP is deleted. The numbers have the units of dose_value. */
+ * then sent on DEVICE. It exits when TAP is deleted. The numbers have the units of
+ * fault_params_value. */
 #include "cluster/fault/delay_line.h"
 
 #include <err.h>

@@ -115,7 +115,7 @@ static void note_vote(struct program *p)
         return;
     }
 
-    p->joined = state_note(p->state_dir, JOINED) == ERR_OK;
+    p->joined = state_marker_set(p->state_dir, JOINED) == ERR_OK;
     if (!p->joined) {
         p->node->failure = ERR_IO;
         p->node->ended = true;
@@ -159,10 +159,10 @@ static void before_end_of_turn(uv_prepare_t *handle)
 
 /* Fill `book` with the address and the key of every node of the topology, including this one. */
 static enum err fill_book(struct program *p, const struct topology *topology, struct proc_id self,
-                          struct raft_greeting_book *book)
+                          struct raft_greeting_peers *book)
 {
     const struct curve_keys *keys = driver_keys(p->driver);
-    *book = (struct raft_greeting_book){.self = self};
+    *book = (struct raft_greeting_peers){.self = self};
 
     for (uint16_t v = 1; v <= topology->procs_n && book->n < NODES_MAX; v++) {
         if (topology->procs[v - 1].kind != PROC_NODE) {
@@ -177,15 +177,15 @@ static enum err fill_book(struct program *p, const struct topology *topology, st
         ASSERT(key != NULL); /* curve_keys_load read a key for every process */
 
         snprintf(address, sizeof address, "%s:%d", ip, RAFT_PORT);
-        TRY(raft_greeting_know(book, (struct proc_id){v}, address, keys->own_secret_bytes,
-                               key->bytes));
+        TRY(raft_greeting_add_peer(book, (struct proc_id){v}, address, keys->own_secret_bytes,
+                                   key->bytes));
     }
     return ERR_OK;
 }
 
 /* Create the Raft folder if needed, check its contents, and open it. Returns an exit code. */
 static int open_disk(struct program *p, const struct main_options *options,
-                     const struct raft_greeting_book *book)
+                     const struct raft_greeting_peers *book)
 {
     char text[RAFT_DISK_TEXT_LEN];
     int len = snprintf(p->folder, sizeof p->folder, "%s/raft", options->state_dir);
@@ -200,7 +200,7 @@ static int open_disk(struct program *p, const struct main_options *options,
     }
 
     p->state_dir = options->state_dir;
-    p->joined = state_noted(options->state_dir, JOINED);
+    p->joined = state_marker_exists(options->state_dir, JOINED);
     if (p->joined && !raft_disk_has_vote(p->folder)) {
         log_line(
             LOG_ERROR,
@@ -299,7 +299,7 @@ static int serve(struct program *p, const struct main_options *options)
 {
     const struct topology *topology = &options->topology;
     const struct proc_id self = options->self;
-    static struct raft_greeting_book book;
+    static struct raft_greeting_peers book;
     if (fill_book(p, topology, self, &book) != ERR_OK) {
         fprintf(stderr, "%s: a key in %s is invalid\n", options->name, options->keys_dir);
         return EX_IOERR;
@@ -339,7 +339,7 @@ static int serve(struct program *p, const struct main_options *options)
 /* Restart with an incarnation above `known`. It uses exec, so that no supervisor is needed. */
 static int restart_above(const struct main_options *options, struct incarnation known, char **argv)
 {
-    if (state_count_reach(options->state_dir, known) != ERR_OK) {
+    if (state_count_set(options->state_dir, known) != ERR_OK) {
         return EX_IOERR;
     }
 

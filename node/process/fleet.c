@@ -147,14 +147,14 @@ static void notify_agent(struct fleet *f, struct agent *a, const struct phone *p
                          const struct notice *n)
 {
     if (n->kind == NOTICE_LEG || n->kind == NOTICE_ENDED) {
-        agent_phone(a, &f->hall, f->now, n->call, n->state, n->incoming, n->answered);
+        agent_phone(a, &f->agent_env, f->now, n->call, n->state, n->incoming, n->answered);
         if (p->person.by_hand) {
             agent_hands_off(a);
         }
     } else if (n->kind == NOTICE_PRESERVED) {
         agent_hands_off(a);
     } else if (n->kind == NOTICE_KEY && n->reason != REASON_NONE) {
-        agent_refused(a, &f->hall, f->now, n->key);
+        agent_refused(a, &f->agent_env, f->now, n->key);
     }
 
     arm_agent(f, a);
@@ -288,16 +288,16 @@ static void init_devices(struct fleet *f, struct incarnation incarnation)
 static void init_agents(struct fleet *f)
 {
     const struct topology *t = f->topology;
-    f->hall.topology = t;
-    f->hall.world = f->world;
-    f->hall.context = f;
-    f->hall.key = agent_key;
-    f->hall.wrapup = agent_wrapup;
+    f->agent_env.topology = t;
+    f->agent_env.world = f->world;
+    f->agent_env.context = f;
+    f->agent_env.key = agent_key;
+    f->agent_env.wrapup = agent_wrapup;
 
     uint32_t n = 0;
     for (uint32_t i = 0; i < topology_agents_total(t); i++) {
         if (my_agent(t, f->self, i)) {
-            agent_init(&f->agents[n], &f->hall, i);
+            agent_init(&f->agents[n], &f->agent_env, i);
             const struct phone *p = fleet_phone(f, f->agents[n].device);
             ASSERT(p != NULL);
             n++;
@@ -394,7 +394,7 @@ static void fleet_start(void *self, struct instant now)
         after_gateway(f, &f->gateways[i]);
     }
     for (uint32_t i = 0; i < f->agents_n; i++) {
-        agent_start(&f->agents[i], &f->hall, now);
+        agent_start(&f->agents[i], &f->agent_env, now);
         arm_agent(f, &f->agents[i]);
     }
 
@@ -429,13 +429,13 @@ static void station_link(struct fleet *f, struct proc_id peer, bool up)
 
 static void desktop_link(struct fleet *f, struct proc_id peer, bool up)
 {
-    f->hall.up[peer.v] = up;
+    f->agent_env.up[peer.v] = up;
 
     for (uint32_t i = 0; i < f->agents_n; i++) {
         if (up) {
-            agent_link_up(&f->agents[i], &f->hall, f->now, peer);
+            agent_link_up(&f->agents[i], &f->agent_env, f->now, peer);
         } else {
-            agent_link_down(&f->agents[i], &f->hall, f->now, peer);
+            agent_link_down(&f->agents[i], &f->agent_env, f->now, peer);
         }
         arm_agent(f, &f->agents[i]);
     }
@@ -513,7 +513,7 @@ static void on_desktop(struct fleet *f, struct proc_id peer, const struct msg *m
         return;
     }
 
-    agent_message(a, &f->hall, f->now, peer, msg);
+    agent_message(a, &f->agent_env, f->now, peer, msg);
     dispatch_notices(f);
     arm_agent(f, a);
     fleet_order_desktop(f, a, msg);
@@ -610,7 +610,7 @@ static void call_agents(struct fleet *f)
     for (uint32_t i = 0; i < f->gateways_n && t->dialled_n > 0; i++) {
         struct gateway *g = &f->gateways[f->next_gateway];
         f->next_gateway = (f->next_gateway + 1) % f->gateways_n;
-        if (!gateway_open(g)) {
+        if (!gateway_can_call(g)) {
             continue;
         }
 
@@ -675,7 +675,7 @@ static void run_alarm(struct fleet *f, uint32_t id)
         after_gateway(f, g);
     } else {
         struct agent *a = &f->agents[id - f->phones_n - f->gateways_n];
-        agent_tick(a, &f->hall, f->now);
+        agent_tick(a, &f->agent_env, f->now);
         dispatch_notices(f);
         arm_agent(f, a);
     }

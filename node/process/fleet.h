@@ -35,7 +35,7 @@ struct fleet {
     const struct world *world;
     struct proc_id self;
     struct station_env env;
-    struct agent_hall hall;
+    struct agent_env agent_env;
     struct phone *phones;
     struct gateway *gateways;
     struct agent *agents;

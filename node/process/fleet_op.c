@@ -109,7 +109,7 @@ static void status(struct fleet *f, struct proc_id peer, uint64_t id)
     }
     for (uint32_t i = 0; i < f->agents_n; i++) {
         const struct agent *a = &f->agents[i];
-        bool logged_in = a->desk == AGENT_DESK_OPEN && a->state != AGENT_STATE_LOGGED_OFF;
+        bool logged_in = a->desktop == AGENT_DESKTOP_OPEN && a->state != AGENT_STATE_LOGGED_OFF;
         m.agents_logged_in += logged_in;
         m.agents_ready += logged_in && a->state == AGENT_STATE_READY;
     }
@@ -221,7 +221,7 @@ static void list_agents(struct fleet *f, struct proc_id peer, const struct msg_o
             .skill = f->topology->skills[a->skill].number,
             .for_us = instant_since(f->now, a->since).us,
             .reason_code = a->reason_code,
-            .in_service = a->desk == AGENT_DESK_OPEN && a->in_service,
+            .in_service = a->desktop == AGENT_DESKTOP_OPEN && a->in_service,
         };
     }
 

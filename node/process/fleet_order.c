@@ -248,7 +248,7 @@ static void finish_noted(struct fleet *f, struct fleet_wait *w, const struct age
 static void send_request(struct fleet *f, struct fleet_wait *w, struct agent *a)
 {
     bool asked = false;
-    enum reason reason = agent_request(a, &f->hall, f->now, w->request, &asked);
+    enum reason reason = agent_request(a, &f->agent_env, f->now, w->request, &asked);
     w->closed = reason == REASON_NOT_ACTIVE;
     if (w->closed) {
         return;
@@ -273,7 +273,7 @@ void fleet_order_desktop(struct fleet *f, struct agent *a, const struct msg *msg
 
         const struct msg_desktop_result *r = &msg->desktop_result;
         bool result = msg->kind == MSG_DESKTOP_RESULT && r->request == w->request;
-        if (a->desk != AGENT_DESK_OPEN) {
+        if (a->desktop != AGENT_DESKTOP_OPEN) {
             w->closed = true;
         } else if (w->closed || msg->kind == MSG_DESKTOP_OPENED) {
             send_request(f, w, a); /* a request sent on the previous desktop session may be lost */

@@ -209,7 +209,7 @@ static void trace_hash(struct node *n)
 void node_poll(struct node *n, struct instant now)
 {
     n->now = now;
-    if (replica_standing(member_replica(&n->member)) != RAFT_STATE_UNAVAILABLE &&
+    if (replica_state(member_replica(&n->member)) != RAFT_STATE_UNAVAILABLE &&
         n->spare != member_is_spare(&n->member)) {
         follow_membership(n);
     }

@@ -153,7 +153,7 @@ static void status(struct node *n, struct proc_id peer, uint64_t id)
     const struct replica *r = member_replica(&n->member);
     const struct callmanager *cm = &n->callmanager;
     struct msg_op_node_status s = {.id = id,
-                                   .raft = replica_standing(r),
+                                   .raft = replica_state(r),
                                    .leader = replica_leader(r),
                                    .term = replica_term(r),
                                    .commit = replica_committed(r),
@@ -345,7 +345,7 @@ static void configure(struct node *n, struct proc_id peer, const struct msg_op_c
         return;
     }
 
-    const char *complaint = config_complaint(n->config.topology, c->text);
+    const char *complaint = config_problem(n->config.topology, c->text);
     if (complaint != NULL) {
         done(n, peer, c->id, REASON_BAD_REQUEST, 0, complaint);
         return;

@@ -97,7 +97,7 @@ static json_t *time_json(const struct call_log *log, struct instant at)
 static json_t *text_json(const char *raw)
 {
     char text[LEG_WRAPUP_LEN * UTF8_FIT_FACTOR];
-    return json_string(utf8_fit(raw, text, sizeof text));
+    return json_string(utf8_escape(raw, text, sizeof text));
 }
 
 static json_t *entry_json(struct call_log *log, const struct leg_entry *r)

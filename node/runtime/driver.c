@@ -443,9 +443,9 @@ enum err driver_run(struct driver *d, const struct process *process)
     ASSERT(process->deadline == NULL || process->tick != NULL);
 
     d->turn.process = process;
-    d->turn.ground = (struct turn_ground){.now = read_clocks,
-                                          .media = d->media != NULL ? run_media : NULL,
-                                          .commit = d->store != NULL ? commit : NULL};
+    d->turn.ground = (struct turn_hooks){.now = read_clocks,
+                                         .media = d->media != NULL ? run_media : NULL,
+                                         .commit = d->store != NULL ? commit : NULL};
     d->loop.turn = turn;
     d->turn.now = loop_now();
     d->wall_offset_us = loop_wall_offset_us();

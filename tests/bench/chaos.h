@@ -28,10 +28,10 @@ static inline void chaos_run(struct sim_world *w, int64_t seconds)
         const struct sim_fault fault = {.kind = n % 2 == 0 ? FAULT_CRASH : FAULT_HANG,
                                         .target = {(uint16_t)(1 + n % 5)}};
         sim_world_reach(w, at_us);
-        const bool made = sim_world_break(w, &fault);
+        const bool made = sim_world_inject(w, &fault);
         ASSERT(made);
         sim_world_reach(w, at_us + CHAOS_EVERY_S * S / 2);
-        sim_world_mend(w, &fault);
+        sim_world_heal(w, &fault);
     }
 
     sim_world_run(w, CHAOS_WARM_US + seconds * S);

@@ -44,7 +44,7 @@ static void batch(enum link link, bool newer, const uint8_t *bytes, size_t len)
 static void frame(enum link link, const uint8_t *bytes, size_t len)
 {
     struct codec_frame f;
-    struct codec_room where = {room, sizeof room};
+    struct codec_scratch where = {room, sizeof room};
     if (codec_frame_unpack(link, bytes, len, where, &f) != ERR_OK) {
         return;
     }

@@ -341,7 +341,7 @@ static void step(struct fuzzed *f)
         }
         break;
     case 4:
-        hub_someone_left(s->hub, link);
+        hub_connection_closed(s->hub, link);
         break;
     case 5:
     case 6:

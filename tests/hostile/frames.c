@@ -157,7 +157,7 @@ static bool receive(struct caller *k, long ms)
         [CODEC_FRAME_DATA] = SESSION_DATA,
         [CODEC_FRAME_HEARTBEAT] = SESSION_HEARTBEAT,
         [CODEC_FRAME_BYE] = SESSION_BYE};
-    struct codec_room room = {room_bytes, sizeof room_bytes};
+    struct codec_scratch room = {room_bytes, sizeof room_bytes};
     struct codec_frame frame;
     zmq_pollitem_t item = {.socket = k->socket, .events = ZMQ_POLLIN};
 

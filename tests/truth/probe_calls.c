@@ -25,8 +25,8 @@
 WRAPPED(sim_world_new);
 WRAPPED(sim_world_run);
 WRAPPED(sim_world_reach);
-WRAPPED(sim_world_break);
-WRAPPED(sim_world_mend);
+WRAPPED(sim_world_inject);
+WRAPPED(sim_world_heal);
 WRAPPED(sim_world_history);
 
 struct user {
@@ -147,9 +147,9 @@ static void log_fault(const char *word, const struct sim_fault *f)
             fault_word(f->kind), topology_name(probes.config.topology, f->target));
 }
 
-bool __wrap_sim_world_break(struct sim_world *w, const struct sim_fault *f)
+bool __wrap_sim_world_inject(struct sim_world *w, const struct sim_fault *f)
 {
-    const bool made = __real_sim_world_break(w, f);
+    const bool made = __real_sim_world_inject(w, f);
     if (made) {
         log_fault("fault", f);
         probes.started = true;
@@ -157,9 +157,9 @@ bool __wrap_sim_world_break(struct sim_world *w, const struct sim_fault *f)
     return made;
 }
 
-void __wrap_sim_world_mend(struct sim_world *w, const struct sim_fault *f)
+void __wrap_sim_world_heal(struct sim_world *w, const struct sim_fault *f)
 {
-    __real_sim_world_mend(w, f);
+    __real_sim_world_heal(w, f);
     log_fault("heal", f);
 }
 

@@ -181,22 +181,22 @@ void good_switch_logout(void)
     e->value2 = 50003;
 }
 
-void good_switch_available_is_not(void)
+void good_switch_ready_becomes_not_ready(void)
 {
     good_run_agents(GOOD_PGB, AGENT_STATE_NOT_READY, 5002, 5002, GOOD_TAKEN + 10 * GOOD_MS);
 }
 
-void good_switch_rest_is_disturbed(void)
+void good_switch_not_ready_becomes_ready(void)
 {
     good_run_agents(GOOD_PGB, AGENT_STATE_READY, 5009, 5009, GOOD_TAKEN + 10 * GOOD_MS);
 }
 
-void good_switch_call_for_who_rests(void)
+void good_switch_call_for_not_ready_agent(void)
 {
     good_run_routed(5009, GOOD_PGB, 0x109, 24900 * GOOD_MS);
 }
 
-void good_switch_nobody_rests(void)
+void good_switch_all_agents_ready(void)
 {
     for (size_t i = 0; i < good.events_n; i++) {
         struct event *e = &good_events[i];
@@ -213,7 +213,7 @@ void good_switch_wrong_after_call(void)
 
 /* Agent 5001 asks during the call, at `at`, to be not ready after it. `gets_it`: the PG
  * complies. */
-void good_switch_asks_for_rest(int64_t at, bool gets_it)
+void good_switch_requests_not_ready(int64_t at, bool gets_it)
 {
     struct event *e = good_run_event(EVENT_AGENT_AFTER, at < GOOD_FAULT ? GOOD_PGA : GOOD_PGB, at);
     e->value = 5001;

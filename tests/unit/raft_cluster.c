@@ -201,7 +201,7 @@ void cluster_start(struct cluster *c, uint32_t n)
         fail_msg("%s", text);
     }
 
-    struct raft_greeting_book book = {0};
+    struct raft_greeting_peers book = {0};
     for (uint32_t i = 0; i < c->n; i++) {
         char address[RAFT_ADDRESS_LEN];
         cluster_address(i, address);

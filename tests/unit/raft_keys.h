@@ -22,14 +22,14 @@ static inline struct raft_keys raft_keys_of(uint16_t node)
 }
 
 /* Add `peer` to the book of `self`, with their shared key. */
-static inline void raft_keys_know(struct raft_greeting_book *book, uint16_t self, uint16_t peer,
+static inline void raft_keys_know(struct raft_greeting_peers *book, uint16_t self, uint16_t peer,
                                   const char *address)
 {
     book->self.v = self;
     struct raft_keys own = raft_keys_of(self);
     struct raft_keys other = raft_keys_of(peer);
     enum err err =
-        raft_greeting_know(book, (struct proc_id){peer}, address, own.secret, other.public_key);
+        raft_greeting_add_peer(book, (struct proc_id){peer}, address, own.secret, other.public_key);
     ASSERT(err == ERR_OK);
 }
 

@@ -45,7 +45,7 @@ void spoil_a_phone_that_leaves_its_call(void)
     registered(1, 2)->at.us = 25000 * GOOD_MS;
 }
 
-void spoil_a_pause(void)
+void spoil_a_media_gap(void)
 {
     good_legs[GOOD_LEG_KEPT].gap_us = 800 * GOOD_MS;
 }
@@ -138,7 +138,7 @@ void spoil_a_busy_phone_that_stays_away(void)
     registered(6, 3)->kind = EVENT_LINK_UP;
 }
 
-void spoil_a_gateway_that_travels_with_a_call(void)
+void spoil_a_gateway_that_falls_back_during_a_call(void)
 {
     registered(GOOD_GATEWAY, 3)->at.us = 40000 * GOOD_MS;
 }
@@ -161,7 +161,7 @@ void spoil_two_gateways_that_drain_at_once(void)
     first->at.us = second->at.us + 1;
 }
 
-void spoil_a_gateway_that_was_not_let_go(void)
+void spoil_a_gateway_that_does_not_drain(void)
 {
     good_run_find(EVENT_DRAIN, GOOD_FLEET, 0)->kind = EVENT_LINK_UP;
 }

@@ -10,7 +10,7 @@
 
 static struct topology topology;
 static struct fake_world w;
-static struct agent_hall hall;
+static struct agent_env agent_env;
 static struct agent a;
 static struct msg m;
 static enum key keys[32];
@@ -46,27 +46,27 @@ static void setup(void)
     fake_world_topology(&topology, 10, 4);
     fake_world_init(&w);
 
-    memset(&hall, 0, sizeof hall);
-    hall.topology = &topology;
-    hall.world = &w.world;
-    hall.key = on_key;
-    hall.wrapup = on_wrapup;
+    memset(&agent_env, 0, sizeof agent_env);
+    agent_env.topology = &topology;
+    agent_env.world = &w.world;
+    agent_env.key = on_key;
+    agent_env.wrapup = on_wrapup;
 
     keys_n = 0;
     key_answer = REASON_NONE;
     wrapup[0] = '\0';
 
-    agent_init(&a, &hall, 0);
-    agent_start(&a, &hall, at(0));
+    agent_init(&a, &agent_env, 0);
+    agent_start(&a, &agent_env, at(0));
 }
 
 static void link(struct proc_id side, int64_t ms, bool up)
 {
-    hall.up[side.v] = up;
+    agent_env.up[side.v] = up;
     if (up) {
-        agent_link_up(&a, &hall, at(ms), side);
+        agent_link_up(&a, &agent_env, at(ms), side);
     } else {
-        agent_link_down(&a, &hall, at(ms), side);
+        agent_link_down(&a, &agent_env, at(ms), side);
     }
 }
 
@@ -76,7 +76,7 @@ static void opened(struct proc_id side, int64_t ms, enum reason reason, enum age
     m.kind = MSG_DESKTOP_OPENED;
     m.desktop_opened = (struct msg_desktop_opened){
         .agent = a.id, .reason = reason, .state = state, .in_service = in_service};
-    agent_message(&a, &hall, at(ms), side, &m);
+    agent_message(&a, &agent_env, at(ms), side, &m);
 }
 
 static void report_state(struct proc_id side, int64_t ms, enum agent_state state, uint32_t code,
@@ -85,14 +85,14 @@ static void report_state(struct proc_id side, int64_t ms, enum agent_state state
     m.kind = MSG_DESKTOP_AGENT;
     m.desktop_agent = (struct msg_desktop_agent){
         .agent = a.id, .state = state, .reason_code = code, .in_service = in_service};
-    agent_message(&a, &hall, at(ms), side, &m);
+    agent_message(&a, &agent_env, at(ms), side, &m);
 }
 
 /* Advance the time to `ms`. Returns the next unread message of this kind, or NULL. */
 static const struct fake_sent *run_until(int64_t ms, enum msg_kind kind)
 {
     for (int i = 0; i < 100 && agent_deadline(&a).us <= at(ms).us; i++) {
-        agent_tick(&a, &hall, agent_deadline(&a));
+        agent_tick(&a, &agent_env, agent_deadline(&a));
     }
     return fake_world_next_of(&w, kind);
 }
@@ -108,7 +108,7 @@ static void working(void)
 
 static void phone(int64_t ms, struct call_id call, enum leg state, bool incoming)
 {
-    agent_phone(&a, &hall, at(ms), call, state, incoming, state == LEG_ENDED);
+    agent_phone(&a, &agent_env, at(ms), call, state, incoming, state == LEG_ENDED);
 }
 
 static void test_agent__opens_the_desktop_logs_in_and_goes_ready(void **state)
@@ -157,7 +157,7 @@ static void test_agent__moves_to_the_other_side_when_closed_and_keeps_its_state(
 
     m.kind = MSG_DESKTOP_CLOSED;
     m.desktop_closed = (struct msg_desktop_closed){.agent = a.id, .reason = REASON_NOT_ACTIVE};
-    agent_message(&a, &hall, at(100), FAKE_PGA, &m);
+    agent_message(&a, &agent_env, at(100), FAKE_PGA, &m);
 
     const struct fake_sent *s = run_until(1000, MSG_DESKTOP_OPEN);
     assert_non_null(s);
@@ -205,7 +205,8 @@ static void test_agent__under_manual_login_it_stays_logged_out_after_a_lost_phon
     assert_null(run_until(60000, MSG_DESKTOP_REQUEST));
 
     bool asked = false;
-    assert_int_equal(agent_request(&a, &hall, at(60000), AGENT_REQUEST_LOGIN, &asked), REASON_NONE);
+    assert_int_equal(agent_request(&a, &agent_env, at(60000), AGENT_REQUEST_LOGIN, &asked),
+                     REASON_NONE);
     assert_true(asked);
 }
 
@@ -223,7 +224,7 @@ static void test_agent__manual_login_also_applies_to_a_logout_at_the_other_side(
     m.kind = MSG_DESKTOP_OPENED;
     m.desktop_opened = (struct msg_desktop_opened){
         .agent = a.id, .state = AGENT_STATE_LOGGED_OFF, .reason_code = 50003, .in_service = true};
-    agent_message(&a, &hall, at(900), FAKE_PGB, &m);
+    agent_message(&a, &agent_env, at(900), FAKE_PGB, &m);
     assert_null(run_until(60000, MSG_DESKTOP_REQUEST));
 }
 
@@ -238,7 +239,7 @@ static void test_agent__a_refused_login_is_retried(void **state)
     m.kind = MSG_DESKTOP_RESULT;
     m.desktop_result = (struct msg_desktop_result){
         .agent = a.id, .request = AGENT_REQUEST_LOGIN, .reason = REASON_OUT_OF_SERVICE};
-    agent_message(&a, &hall, at(501), FAKE_PGA, &m);
+    agent_message(&a, &agent_env, at(501), FAKE_PGA, &m);
     assert_non_null(run_until(2000, MSG_DESKTOP_REQUEST));
 }
 
@@ -253,7 +254,7 @@ static void test_agent__goes_ready_at_once_if_the_state_precedes_the_login_resul
     report_state(FAKE_PGA, 501, AGENT_STATE_NOT_READY, 0, true);
     m.kind = MSG_DESKTOP_RESULT;
     m.desktop_result = (struct msg_desktop_result){.agent = a.id, .request = AGENT_REQUEST_LOGIN};
-    agent_message(&a, &hall, at(502), FAKE_PGA, &m);
+    agent_message(&a, &agent_env, at(502), FAKE_PGA, &m);
 
     const struct fake_sent *s = run_until(800, MSG_DESKTOP_REQUEST);
     assert_non_null(s);
@@ -299,7 +300,7 @@ static void test_agent__holds_and_retrieves_the_call(void **state)
     bool held = false;
     for (int64_t ms = 100; ms < 20000 && call_id_some(a.call); ms += 10) {
         while (agent_deadline(&a).us <= at(ms).us) {
-            agent_tick(&a, &hall, at(ms));
+            agent_tick(&a, &agent_env, at(ms));
         }
 
         const struct fake_sent *s = fake_world_next_of(&w, MSG_DESKTOP_CONTROL);
@@ -333,7 +334,7 @@ static void test_agent__completes_a_transfer_when_the_colleague_answers(void **s
     a.plan = AGENT_PLAN_TRANSFER;
     a.phone_at = at(1000);
 
-    agent_tick(&a, &hall, at(1000));
+    agent_tick(&a, &agent_env, at(1000));
     assert_int_equal(keys[0], KEY_TRANSFER);
 
     phone(1001, CALL, LEG_HOLDING, true);
@@ -356,7 +357,7 @@ static void test_agent__retrieves_the_caller_when_the_colleague_does_not_answer(
     phone(100, CALL, LEG_CONNECTED, true);
     a.plan = AGENT_PLAN_CONFERENCE;
     a.phone_at = at(1000);
-    agent_tick(&a, &hall, at(1000));
+    agent_tick(&a, &agent_env, at(1000));
 
     phone(1001, CALL, LEG_HOLDING, true);
     phone(1002, CALL2, LEG_RINGBACK, false);
@@ -394,20 +395,20 @@ static void test_agent__stays_in_the_state_that_an_operator_requested(void **sta
     working();
 
     bool asked = false;
-    assert_int_equal(agent_request(&a, &hall, at(10), AGENT_REQUEST_NOT_READY, &asked),
+    assert_int_equal(agent_request(&a, &agent_env, at(10), AGENT_REQUEST_NOT_READY, &asked),
                      REASON_NONE);
     assert_true(asked);
     report_state(FAKE_PGA, 20, AGENT_STATE_NOT_READY, 0, true);
     fake_world_forget(&w);
     assert_null(run_until(60000, MSG_DESKTOP_REQUEST));
 
-    assert_int_equal(agent_request(&a, &hall, at(60000), AGENT_REQUEST_LOGOUT, &asked),
+    assert_int_equal(agent_request(&a, &agent_env, at(60000), AGENT_REQUEST_LOGOUT, &asked),
                      REASON_NONE);
     report_state(FAKE_PGA, 60010, AGENT_STATE_LOGGED_OFF, 0, true);
     fake_world_forget(&w);
     assert_null(run_until(90000, MSG_DESKTOP_REQUEST));
 
-    assert_int_equal(agent_request(&a, &hall, at(90000), AGENT_REQUEST_WRAPUP_DONE, &asked),
+    assert_int_equal(agent_request(&a, &agent_env, at(90000), AGENT_REQUEST_WRAPUP_DONE, &asked),
                      REASON_BAD_STATE);
 }
 

@@ -25,7 +25,7 @@
 
 struct stage {
     struct cluster c;
-    struct operator_desk *desk;
+    struct operator_client *client;
     uint32_t last_id;
 };
 
@@ -68,7 +68,7 @@ static void set_up(struct stage *s)
         memcpy(s->c.topology.procs[i].name, names[i], NAME_LEN);
         assert_int_equal(proc_start(&s->c, (struct proc_id){(uint16_t)(i + 1)}), OUTCOME_DONE);
     }
-    s->desk = operator_open_over(&s->c.topology, time_out_all, NULL);
+    s->client = operator_open_over(&s->c.topology, time_out_all, NULL);
 }
 
 static void tear_down(struct stage *s)
@@ -76,7 +76,7 @@ static void tear_down(struct stage *s)
     for (uint32_t i = 0; i < PROCS; i++) {
         (void)proc_signal(&s->c, s->c.topology.procs[i].name, SIGKILL, NULL);
     }
-    operator_close(&s->desk);
+    operator_close(&s->client);
     workdir_remove(s->c.folder);
 }
 
@@ -125,7 +125,7 @@ static void assert_consistent(struct stage *s)
     break_settle(&s->c);
     assert_int_equal(faults_read(&s->c, &f), OUTCOME_DONE);
     for (uint32_t i = 0; i < f.n; i++) {
-        assert_int_equal(f.at[i].step, FAULT_IS);
+        assert_int_equal(f.at[i].step, FAULT_ACTIVE);
         assert_true(f.at[i].id <= f.last_id);
         assert_true(i == 0 || f.at[i].id > f.at[i - 1].id);
     }
@@ -184,12 +184,12 @@ static int run(struct stage *s, struct rand_state *r)
 
         if (kind <= 1) {
             struct fault f = break_process(&s->c, target, SERVICE_NONE, how);
-            _exit(break_make(s->desk, &s->c, &f));
+            _exit(break_make(s->client, &s->c, &f));
         }
         if (kind == 2) {
-            _exit(break_undo(s->desk, &s->c, id));
+            _exit(break_undo(s->client, &s->c, id));
         }
-        _exit(break_start(s->desk, &s->c, target, SERVICE_NONE));
+        _exit(break_start(s->client, &s->c, target, SERVICE_NONE));
     }
 
     int status = 0;
@@ -237,7 +237,7 @@ static void test_break__a_fault_that_cannot_be_saved_is_not_injected(void **stat
         const struct rlimit none = {0, 0}; /* as on a full disk */
         struct fault f = break_process(&s.c, (struct proc_id){1}, SERVICE_NONE, FAULT_CRASH);
         (void)signal(SIGXFSZ, SIG_IGN);
-        _exit(setrlimit(RLIMIT_FSIZE, &none) == 0 ? break_make(s.desk, &s.c, &f) : OUTCOME_BUG);
+        _exit(setrlimit(RLIMIT_FSIZE, &none) == 0 ? break_make(s.client, &s.c, &f) : OUTCOME_BUG);
     }
 
     int status = 0;
@@ -256,16 +256,16 @@ static void test_break__undoing_an_old_fault_id_leaves_a_newer_fault_active(void
     struct fault old = break_process(&s.c, (struct proc_id){1}, SERVICE_NONE, FAULT_HANG);
     struct fault new = old;
 
-    assert_int_equal(break_make(s.desk, &s.c, &old), OUTCOME_DONE);
-    assert_int_equal(break_start(s.desk, &s.c, (struct proc_id){1}, SERVICE_NONE), OUTCOME_DONE);
+    assert_int_equal(break_make(s.client, &s.c, &old), OUTCOME_DONE);
+    assert_int_equal(break_start(s.client, &s.c, (struct proc_id){1}, SERVICE_NONE), OUTCOME_DONE);
     faults_forget(&s.c); /* as `down` and `up` do */
 
-    assert_int_equal(break_make(s.desk, &s.c, &new), OUTCOME_DONE);
+    assert_int_equal(break_make(s.client, &s.c, &new), OUTCOME_DONE);
     assert_true(new.id > old.id);
 
-    assert_int_equal(break_undo(s.desk, &s.c, old.id), OUTCOME_DONE);
+    assert_int_equal(break_undo(s.client, &s.c, old.id), OUTCOME_DONE);
     assert_int_equal(state_of(&s, 0), PROC_STATE_STOPPED);
-    assert_int_equal(break_undo(s.desk, &s.c, new.id), OUTCOME_DONE);
+    assert_int_equal(break_undo(s.client, &s.c, new.id), OUTCOME_DONE);
     assert_int_equal(state_of(&s, 0), PROC_STATE_ALIVE);
 
     assert_consistent(&s);
@@ -279,7 +279,7 @@ static void test_break__a_partial_line_in_the_fault_log_is_overwritten(void **st
     char path[WORKDIR_PATH_MAX];
     set_up(&s);
     struct fault f = break_process(&s.c, (struct proc_id){1}, SERVICE_NONE, FAULT_HANG);
-    assert_int_equal(break_make(s.desk, &s.c, &f), OUTCOME_DONE);
+    assert_int_equal(break_make(s.client, &s.c, &f), OUTCOME_DONE);
 
     workdir_proc_path(&s.c, "operator", SPINE_FILE, path, sizeof path);
     int64_t whole = fault_log_size(&s.c);
@@ -289,7 +289,7 @@ static void test_break__a_partial_line_in_the_fault_log_is_overwritten(void **st
     assert_int_equal(fclose(out), 0);
     assert_int_equal(fault_log_size(&s.c), whole);
 
-    assert_int_equal(break_undo(s.desk, &s.c, f.id), OUTCOME_DONE);
+    assert_int_equal(break_undo(s.client, &s.c, f.id), OUTCOME_DONE);
     assert_consistent(&s);
     tear_down(&s);
 }
@@ -340,7 +340,7 @@ static void test_break__the_fault_list_of_version_0_1_0_is_read(void **state)
     assert_int_equal(f.at[2].cut.to, 1 << 4);
     assert_int_equal(f.at[2].cut.net, CUT_PRIVATE);
     assert_int_equal(f.at[2].cut.id, 4);
-    assert_int_equal(f.at[0].step, FAULT_IS);
+    assert_int_equal(f.at[0].step, FAULT_ACTIVE);
     faults_free(&f);
 }
 
@@ -355,7 +355,7 @@ static void test_break__a_damaged_fault_list_is_an_error(void **state)
     assert_int_equal(workdir_write(path, "{\"last_id\": 7, \"fau", 20), ERR_OK);
 
     struct fault f = break_process(&s.c, (struct proc_id){1}, SERVICE_NONE, FAULT_CRASH);
-    assert_int_equal(break_make(s.desk, &s.c, &f), OUTCOME_DATA);
+    assert_int_equal(break_make(s.client, &s.c, &f), OUTCOME_DATA);
     assert_int_equal(state_of(&s, 0), PROC_STATE_ALIVE);
     tear_down(&s);
 }

@@ -14,9 +14,9 @@ static int turn_off(int to_lose)
 {
     static const struct cluster c = {
         .topology = {.procs_n = 1, .procs = {{.kind = PROC_FLEET, .name = "fleet"}}}};
-    struct operator_desk *desk = operator_open_over(&c.topology, loses_orders, &to_lose);
-    int code = call_traffic_set(desk, &c, false);
-    operator_close(&desk);
+    struct operator_client *client = operator_open_over(&c.topology, loses_orders, &to_lose);
+    int code = call_traffic_set(client, &c, false);
+    operator_close(&client);
     return code;
 }
 

@@ -545,7 +545,7 @@ static void test_check__call_1_allows_silence_from_a_peer_whose_callmanager_died
     }
 }
 
-/* Judges write their sentences in the plural, and check_say corrects them. */
+/* Judges write their sentences in the plural, and check_report corrects them. */
 static void test_check__a_noun_after_a_count_of_one_is_made_singular(void **state)
 {
     (void)state;
@@ -559,7 +559,7 @@ static void test_check__a_noun_after_a_count_of_one_is_made_singular(void **stat
     };
     for (size_t i = 0; i < sizeof sentences / sizeof sentences[0]; i++) {
         struct check_result r = {.id = "X"};
-        check_say(&r, VERDICT_PASS, "%s", sentences[i][0]);
+        check_report(&r, VERDICT_PASS, "%s", sentences[i][0]);
         assert_string_equal(r.observed, sentences[i][1]);
     }
 }

@@ -186,13 +186,13 @@ static void test_clocks__a_remote_uptime_converts_to_a_time_within_the_bounds(vo
     (void)state;
     const struct clocks c = two_boots();
     /* The conversion uses the boot whose result lies within the bounds. */
-    assert_int_equal(clocks_moment(&c, "sub1", "81.25", 81000000, 82000000), 81251000);
-    assert_int_equal(clocks_moment(&c, "sub1", "11.25", 81000000, 82000000), 81250000);
-    assert_int_equal(clocks_moment(&c, "sub2", "81.00", 81000000, 82000000), 81000003);
+    assert_int_equal(clocks_from_uptime(&c, "sub1", "81.25", 81000000, 82000000), 81251000);
+    assert_int_equal(clocks_from_uptime(&c, "sub1", "11.25", 81000000, 82000000), 81250000);
+    assert_int_equal(clocks_from_uptime(&c, "sub2", "81.00", 81000000, 82000000), 81000003);
     /* A time out of bounds, an unknown machine or an empty answer gives the lower bound. */
-    assert_int_equal(clocks_moment(&c, "sub1", "80.99", 81000000, 82000000), 81000000);
-    assert_int_equal(clocks_moment(&c, "pga", "81.25", 81000000, 82000000), 81000000);
-    assert_int_equal(clocks_moment(&c, "sub1", "", 81000000, 82000000), 81000000);
+    assert_int_equal(clocks_from_uptime(&c, "sub1", "80.99", 81000000, 82000000), 81000000);
+    assert_int_equal(clocks_from_uptime(&c, "pga", "81.25", 81000000, 82000000), 81000000);
+    assert_int_equal(clocks_from_uptime(&c, "sub1", "", 81000000, 82000000), 81000000);
 }
 
 static void test_clocks__a_full_table_refuses_a_new_boot(void **state)

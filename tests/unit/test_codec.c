@@ -311,7 +311,7 @@ static void test_codec__a_frame_without_a_batch_has_an_empty_one(void **state)
 
     struct codec_frame got;
     assert_int_equal(codec_frame_unpack(LINK_STATION, again, codec_frame_len(&frame),
-                                        (struct codec_room){room, sizeof room}, &got),
+                                        (struct codec_scratch){room, sizeof room}, &got),
                      ERR_OK);
     assert_non_null(got.batch);
     assert_int_equal(got.batch_len, 0);
@@ -337,7 +337,7 @@ static void test_codec__a_frame_carries_a_batch_in_order(void **state)
 
     struct codec_frame got;
     assert_int_equal(codec_frame_unpack(LINK_STATION, again, total,
-                                        (struct codec_room){room, sizeof room}, &got),
+                                        (struct codec_scratch){room, sizeof room}, &got),
                      ERR_OK);
     assert_int_equal(got.kind, CODEC_FRAME_DATA);
     assert_string_equal(got.sender, "sub1");
@@ -360,7 +360,7 @@ static void test_codec__a_frame_too_big_for_its_link_or_of_unknown_kind_is_refus
 {
     (void)state;
     static uint8_t room[1048576 + CODEC_ROOM_MORE];
-    struct codec_room r = {room, sizeof room};
+    struct codec_scratch r = {room, sizeof room};
     struct codec_frame got;
     struct codec_frame frame = frame_sample(bytes, 65536);
     static uint8_t big[2 * 65536];
@@ -399,7 +399,7 @@ static void test_codec__a_frame_of_the_next_version_is_understood(void **state)
 {
     (void)state;
     static uint8_t room[65536 + CODEC_ROOM_MORE];
-    const struct codec_room r = {room, sizeof room};
+    const struct codec_scratch r = {room, sizeof room};
     const uint8_t field[] = {0xf8, 0x06, 0x01}; /* field 111 */
     struct codec_frame got;
     static const struct {
@@ -472,7 +472,7 @@ static void test_codec__garbage_never_crashes_or_decodes_out_of_bounds(void **st
             total = mutate(&r, again, total, 4096);
             struct codec_frame got;
             err_ignore(codec_frame_unpack(LINK_STATION, again, total,
-                                          (struct codec_room){room, sizeof room}, &got),
+                                          (struct codec_scratch){room, sizeof room}, &got),
                        "only a crash would be wrong");
         }
 

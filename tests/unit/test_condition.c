@@ -14,7 +14,7 @@ static void expect(int code, const char *const *texts)
         json_t *found = NULL;
         int got = condition_read(*texts, &c);
         if (got == OUTCOME_DONE) {
-            got = condition_ask(&c, status, &found);
+            got = condition_test(&c, status, &found);
         }
 
         if (got != code) {

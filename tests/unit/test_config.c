@@ -28,7 +28,7 @@ static void test_config__known_keys_with_valid_values_are_accepted(void **state)
         "recovery.80001=",   "note.greeting=hello", "note.greeting="};
 
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
-        assert_null(config_complaint(&t, good[i]));
+        assert_null(config_problem(&t, good[i]));
     }
 }
 
@@ -52,7 +52,7 @@ static void test_config__unknown_keys_and_invalid_values_are_refused_with_a_reas
                {"note.a-name-that-is-longer-than-any=1", "too long"}};
 
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        const char *complaint = config_complaint(&t, bad[i].text);
+        const char *complaint = config_problem(&t, bad[i].text);
         assert_non_null(complaint);
         assert_non_null(strstr(complaint, bad[i].word));
     }

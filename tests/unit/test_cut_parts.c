@@ -18,10 +18,10 @@ static uint64_t from, to;
 
 static int find(const char *text)
 {
-    static struct scene scene;
-    scene.leader.v = 2;
+    static struct cluster_status cluster_status;
+    cluster_status.leader.v = 2;
     from = to = 0;
-    return cut_parts_find(text, &topology, &scene, &from, &to);
+    return cut_parts_find(text, &topology, &cluster_status, &from, &to);
 }
 
 static void test_cut_parts__names_and_roles_are_parsed_with_or_without_blanks(void **state)
@@ -73,7 +73,7 @@ static void test_cut_parts__an_unfilled_role_is_not_a_usage_error(void **state)
     assert_int_equal(cut_parts_known("rest / rest", &topology), OUTCOME_USAGE);
 
     struct cut_parts_wrong w;
-    assert_false(cut_parts_look("pub / subl", &topology, &w));
+    assert_false(cut_parts_check("pub / subl", &topology, &w));
     assert_string_equal(w.why, "there is no process or role 'subl'");
     assert_string_equal(w.near, "sub1");
 }

@@ -27,13 +27,13 @@ static void cut(enum event_kind kind, uint32_t id, uint16_t from, uint16_t to)
                       .at.us = now_us,
                       .peer.v = from,
                       .epoch = id,
-                      .value = FAULT_TOLD_TARGET,
+                      .value = FAULT_PART_TARGET,
                       .value2 = FAULT_PARTITION,
                       .text = "partition"};
     happens(GUEST, e);
 
     e.peer.v = to;
-    e.value = FAULT_TOLD_OTHER;
+    e.value = FAULT_PART_OTHER;
     happens(GUEST, e);
 }
 

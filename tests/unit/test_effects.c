@@ -39,7 +39,7 @@ static void cut_off(enum event_kind kind, struct proc_id who, int64_t at)
 {
     for (uint16_t v = 1; v <= GOOD_RECORDER.v; v++) {
         good_run_fault(kind, (struct proc_id){v}, "partition", at);
-        good_events[good.events_n - 1].value = v == who.v ? FAULT_TOLD_TARGET : FAULT_TOLD_OTHER;
+        good_events[good.events_n - 1].value = v == who.v ? FAULT_PART_TARGET : FAULT_PART_OTHER;
     }
 }
 
@@ -216,9 +216,9 @@ static void test_effects__a_standstill_of_the_recorder_is_no_fault(void **state)
 {
     (void)state;
     good_run_fault(EVENT_FAULT, GOOD_RECORDER, "hang", LATER);
-    good_events[good.events_n - 1].value = FAULT_TOLD_OUTSIDE;
+    good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
     good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", GOOD_FAULT - 1000 * GOOD_MS);
-    good_events[good.events_n - 1].value = FAULT_TOLD_OUTSIDE;
+    good_events[good.events_n - 1].value = FAULT_PART_OUTSIDE;
     find();
 
     assert_int_equal(all.n, 2);

@@ -7,7 +7,7 @@
 #include "cluster/control/terminal/outcome.h"
 
 #include "cluster/page/glossary.h"
-#include "cluster/recording/scene.h"
+#include "cluster/recording/cluster_status.h"
 #include "node/base/event.h"
 #include "node/runtime/store/logger.h"
 #include "proto/msg.h"
@@ -170,8 +170,9 @@ static void test_explain__every_ledger_class_verdict_process_state_and_link_is_k
     for (unsigned v = VERDICT_INCONCLUSIVE; v < VERDICTS; v++) {
         assert_true(explained(check_verdict_text((enum verdict)v), "verdict", NULL));
     }
-    for (unsigned v = SCENE_DOWN; v <= SCENE_STARTING; v++) {
-        assert_true(explained(scene_state_word((enum scene_state)v), "state of a process", NULL));
+    for (unsigned v = CLUSTER_STATUS_DOWN; v <= CLUSTER_STATUS_STARTING; v++) {
+        assert_true(explained(cluster_status_state_word((enum cluster_status_state)v),
+                              "state of a process", NULL));
     }
     for (unsigned l = 0; l < LINK_COUNT; l++) {
         assert_true(explained(msg_link_name((enum link)l), NULL, NULL));

@@ -10,10 +10,10 @@ static void test_fault__the_event_text_parses_back_to_the_fault_and_service(void
     (void)state;
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         char text[EVENT_TEXT_LEN];
-        bool of_service = fault_row(k)->meets == FAULT_MEETS_SERVICE;
+        bool of_service = fault_row(k)->target == FAULT_TARGET_SERVICE;
         enum service service = of_service ? SERVICE_CTIMANAGER : SERVICE_NONE;
         fault_text(k, service, text, sizeof text);
-        assert_int_equal(fault_told(text), k);
+        assert_int_equal(fault_from_text(text), k);
         assert_int_equal(fault_service(text), service);
     }
 }

@@ -445,7 +445,8 @@ static void test_fleet__the_log_entry_of_an_agent_waits_longer_for_wrapup_data(v
         assert_int_equal(c.records, 1);
 
         if (entered == 1) {
-            c.fleet->hall.wrapup(c.fleet->hall.context, (struct device_id){1}, call, "sold");
+            c.fleet->agent_env.wrapup(c.fleet->agent_env.context, (struct device_id){1}, call,
+                                      "sold");
         } else {
             run(1000 / STATION_SLOTS);
         }

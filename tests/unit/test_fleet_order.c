@@ -220,7 +220,7 @@ static void test_fleet_order__a_refused_logout_changes_nothing(void **state)
     assert_int_equal(office_ask(o, 5001, AGENT_REQUEST_WRAPUP_DONE).reason, REASON_NONE);
 
     assert_int_equal(office_state(o, 5001), AGENT_STATE_READY);
-    assert_int_equal(office_agent(o, 5001)->wish, AGENT_WISH_WORK);
+    assert_int_equal(office_agent(o, 5001)->goal, AGENT_GOAL_WORK);
     office_free(o);
 }
 

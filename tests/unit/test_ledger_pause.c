@@ -397,7 +397,7 @@ static void test_ledger_pause__wrapup_lasts_longer_if_the_desktops_side_is_silen
         int64_t heals = silent ? T + 3000 * GOOD_MS : T - 8000 * GOOD_MS;
         good_run_fault(EVENT_FAULT, GOOD_PGA, what, T - 9000 * GOOD_MS);
         good_run_fault(EVENT_HEAL, GOOD_PGA, what, heals);
-        if (!fault_survived(fault_told(what))) {
+        if (!fault_survived(fault_from_text(what))) {
             good_run_event(EVENT_PROCESS_START, GOOD_PGA, heals);
         }
         good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 4000 * GOOD_MS);

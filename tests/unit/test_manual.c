@@ -206,10 +206,10 @@ static void put_faults(FILE *f)
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         const struct fault_row *row = fault_row(k);
         fprintf(f, "| `%s` | `%s` %s", row->word, fault_has_parts(k) ? "sides" : "target",
-                row->meets == FAULT_MEETS_SERVICE ? "`service` " : "");
-        for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
-            if ((dose_parts(k) >> p & 1) != 0) {
-                fprintf(f, "`%s` ", dose_word(p));
+                row->target == FAULT_TARGET_SERVICE ? "`service` " : "");
+        for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+            if ((fault_params_parts(k) >> p & 1) != 0) {
+                fprintf(f, "`%s` ", fault_params_word(p));
             }
         }
         fprintf(f, "| %s| %s |\n", needs[row->place], row->meaning);

@@ -61,12 +61,12 @@ static void test_name__a_folder_name_is_short_text_without_slash_or_leading_dot(
                                       "a name of thirty-two characters."};
 
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
-        assert_null(name_no_folder(good[i]));
+        assert_null(name_folder_problem(good[i]));
     }
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        assert_non_null(name_no_folder(bad[i]));
+        assert_non_null(name_folder_problem(bad[i]));
     }
-    assert_null(name_no_folder("a name of thirty-one characters"));
+    assert_null(name_folder_problem("a name of thirty-one characters"));
 }
 
 static const struct CMUnitTest tests[] = {

@@ -166,7 +166,7 @@ static struct alone *alone_start(bool publisher)
 
     unsigned pid = (unsigned)getpid();
     char address[RAFT_ADDRESS_LEN];
-    struct raft_greeting_book book = {0};
+    struct raft_greeting_peers book = {0};
     snprintf(address, sizeof address, "127.%u.%u.1:%d", 100 + (pid >> 8) % 100, pid & 0xff, PORT);
     raft_keys_know(&book, 1, 1, address);
     const struct raft_disk_config disk = {.loop = &a->loop,

@@ -64,7 +64,7 @@ static void is(size_t nth, enum event_kind kind, const char *what, int64_t at_us
     assert_true(nth < found_n);
     assert_int_equal(found[nth].kind, kind);
     assert_int_equal(found[nth].peer.v, GOOD_PGA.v);
-    assert_int_equal(found[nth].value, FAULT_TOLD_OUTSIDE);
+    assert_int_equal(found[nth].value, FAULT_PART_OUTSIDE);
     assert_string_equal(found[nth].text, what);
     assert_int_equal(found[nth].at.us, at_us);
 }

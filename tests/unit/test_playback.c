@@ -18,7 +18,7 @@ static void expect(struct playback *t, int64_t at_us, uint32_t written)
         due += times[i] >= FROM_US && times[i] <= at_us;
     }
 
-    assert_int_equal(playback_wind(t, at_us, &c), ERR_OK);
+    assert_int_equal(playback_seek(t, at_us, &c), ERR_OK);
     assert_int_equal(c->at_us, at_us);
     assert_int_equal(c->dashboard->site.total.events, due);
 }

@@ -78,14 +78,14 @@ static void test_proc__a_process_is_seen_as_alive_stopped_and_dead(void **state)
     (void)state;
     pid_t pid = child(false);
     struct proc_pid p = await_state(pid, 'S');
-    assert_int_equal(proc_local_look(&p), PROC_STATE_ALIVE);
+    assert_int_equal(proc_local_state(&p), PROC_STATE_ALIVE);
 
     kill(pid, SIGSTOP);
     p = await_state(pid, 'T');
-    assert_int_equal(proc_local_look(&p), PROC_STATE_STOPPED);
+    assert_int_equal(proc_local_state(&p), PROC_STATE_STOPPED);
 
     kill_and_reap(pid);
-    assert_int_equal(proc_local_look(&p), PROC_STATE_DEAD);
+    assert_int_equal(proc_local_state(&p), PROC_STATE_DEAD);
 }
 
 static void test_proc__a_zombie_with_a_running_thread_counts_as_alive(void **state)
@@ -93,10 +93,10 @@ static void test_proc__a_zombie_with_a_running_thread_counts_as_alive(void **sta
     (void)state;
     pid_t pid = child(true);
     struct proc_pid p = await_state(pid, 'Z');
-    assert_int_equal(proc_local_look(&p), PROC_STATE_ALIVE);
+    assert_int_equal(proc_local_state(&p), PROC_STATE_ALIVE);
 
     kill_and_reap(pid);
-    assert_int_equal(proc_local_look(&p), PROC_STATE_DEAD);
+    assert_int_equal(proc_local_state(&p), PROC_STATE_DEAD);
 }
 
 static void test_proc__a_reused_pid_counts_as_dead(void **state)
@@ -105,7 +105,7 @@ static void test_proc__a_reused_pid_counts_as_dead(void **state)
     pid_t pid = child(false);
     struct proc_pid p = await_state(pid, 'S');
     p.started++;
-    assert_int_equal(proc_local_look(&p), PROC_STATE_DEAD);
+    assert_int_equal(proc_local_state(&p), PROC_STATE_DEAD);
     kill_and_reap(pid);
 }
 

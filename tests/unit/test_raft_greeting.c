@@ -7,7 +7,7 @@
 #define OUTSIDER 3
 
 struct ends {
-    struct raft_greeting_book at_dialler, at_listener;
+    struct raft_greeting_peers at_dialler, at_listener;
     struct raft_greeting dialler, listener;
     uint8_t hello[RAFT_GREETING_HELLO_LEN], answer[RAFT_GREETING_ANSWER_LEN],
         proof[RAFT_GREETING_PROOF_LEN];
@@ -90,7 +90,7 @@ static void test_raft_greeting__a_node_id_with_the_wrong_key_is_refused(void **s
     begin_handshake(&e);
 
     /* The outsider claims the dialler's id, but has a different key. */
-    struct raft_greeting_book own = {0};
+    struct raft_greeting_peers own = {0};
     raft_keys_know(&own, OUTSIDER, LISTENER, "127.0.0.2:1");
     own.self.v = DIALLER;
     raft_greeting_hello(&e.dialler, &own, raft_greeting_peer(&own, LISTENER), e.hello);
@@ -153,11 +153,11 @@ static void test_raft_greeting__another_version_and_garbage_give_different_error
 static void test_raft_greeting__an_invalid_public_key_is_refused(void **state)
 {
     (void)state;
-    struct raft_greeting_book book = {.self = {DIALLER}};
+    struct raft_greeting_peers book = {.self = {DIALLER}};
     uint8_t zeros[RAFT_GREETING_KEY_LEN] = {0};
     struct raft_keys own = raft_keys_of(DIALLER);
 
-    assert_int_equal(raft_greeting_know(&book, (struct proc_id){2}, "x:1", own.secret, zeros),
+    assert_int_equal(raft_greeting_add_peer(&book, (struct proc_id){2}, "x:1", own.secret, zeros),
                      ERR_INVALID);
     assert_int_equal(book.n, 0);
 }

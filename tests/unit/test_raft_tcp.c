@@ -102,7 +102,7 @@ static bool has_closed(struct cluster *c)
 /* Complete the handshake with the victim, as the node with this id. */
 static void greet_as(struct cluster *c, uint16_t id)
 {
-    struct raft_greeting_book book = {0};
+    struct raft_greeting_peers book = {0};
     struct raft_greeting g;
     uint8_t hello[RAFT_GREETING_HELLO_LEN];
     uint8_t answer[RAFT_GREETING_ANSWER_LEN];
@@ -201,7 +201,7 @@ static void test_raft_tcp__a_node_id_with_the_wrong_key_is_refused(void **state)
 {
     (void)state;
     struct cluster *c = running();
-    struct raft_greeting_book book = {0};
+    struct raft_greeting_peers book = {0};
     struct raft_greeting g;
     uint8_t hello[RAFT_GREETING_HELLO_LEN];
     uint8_t proof[RAFT_GREETING_PROOF_LEN] = {0};

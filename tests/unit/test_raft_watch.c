@@ -66,7 +66,7 @@ static struct io *io_new(void)
 {
     static unsigned port = 18700; /* a new port each time: earlier tests leave theirs open */
     struct io *t = calloc(1, sizeof *t);
-    struct raft_greeting_book book = {0};
+    struct raft_greeting_peers book = {0};
     char address[RAFT_ADDRESS_LEN];
     raft_term term = 0;
     raft_id vote = 0;

@@ -9,8 +9,8 @@
 #include <string.h>
 
 static struct replay *replay;
-static struct scene scene;
-static struct scene_homes homes;
+static struct cluster_status cluster_status;
+static struct cluster_status_homes homes;
 static struct msg_op_device *devices;
 static struct msg_op_call *calls;
 static struct msg_op_agent *agents;
@@ -22,7 +22,7 @@ static void text(struct event *e, const char *word)
     snprintf(e->text, sizeof e->text, "%s", word);
 }
 
-/* The good run, plus the events that only a scene needs. */
+/* The good run, plus the events that only a cluster status needs. */
 static int set_up(void **state)
 {
     (void)state;
@@ -55,13 +55,13 @@ static void seek(int64_t at)
         assert_int_equal(replay_new(&good, &wall, &replay), ERR_OK);
     }
 
-    assert_int_equal(replay_to(replay, at, &scene), ERR_OK);
-    assert_int_equal(replay_homes(replay, &scene, &homes), ERR_OK);
+    assert_int_equal(replay_to(replay, at, &cluster_status), ERR_OK);
+    assert_int_equal(replay_homes(replay, &cluster_status, &homes), ERR_OK);
 }
 
-static const struct scene_proc *proc(struct proc_id id)
+static const struct cluster_status_proc *proc(struct proc_id id)
 {
-    return &scene.procs[id.v - 1];
+    return &cluster_status.procs[id.v - 1];
 }
 
 static void list_calls(void)
@@ -101,18 +101,18 @@ static void test_replay__before_the_fault_all_devices_are_on_their_primary_node(
 {
     (void)state;
     seek(GOOD_FAULT - 1);
-    char why[SCENE_WHY_LEN];
+    char why[CLUSTER_STATUS_WHY_LEN];
 
-    assert_true(scene.recorded);
-    assert_int_equal(scene.wall_us, GOOD_WALL + GOOD_FAULT - 1);
-    assert_int_equal(scene.leader.v, GOOD_SUB1.v);
-    assert_int_equal(scene.term, 2);
+    assert_true(cluster_status.recorded);
+    assert_int_equal(cluster_status.wall_us, GOOD_WALL + GOOD_FAULT - 1);
+    assert_int_equal(cluster_status.leader.v, GOOD_SUB1.v);
+    assert_int_equal(cluster_status.term, 2);
 
     assert_int_equal(homes.registered, GOOD_PHONES + GOOD_GATEWAYS);
     assert_int_equal(homes.by_node[GOOD_SUB1.v - 1], GOOD_PHONES + GOOD_GATEWAYS);
     assert_int_equal(proc(GOOD_SUB1)->node.phones, GOOD_PHONES);
     assert_int_equal(proc(GOOD_SUB1)->node.gateways, GOOD_GATEWAYS);
-    assert_int_equal(scene.phones_registered, GOOD_PHONES);
+    assert_int_equal(cluster_status.phones_registered, GOOD_PHONES);
 
     assert_true(proc(GOOD_PGA)->pg.active);
     assert_int_equal(proc(GOOD_PGA)->pg.monitors, 11);
@@ -121,9 +121,9 @@ static void test_replay__before_the_fault_all_devices_are_on_their_primary_node(
     assert_true(proc(GOOD_PGB)->pg.provider_up);
 
     assert_int_equal(proc((struct proc_id){8})->pid, 4711);
-    assert_int_equal(scene.agents_logged_in, 10);
+    assert_int_equal(cluster_status.agents_logged_in, 10);
 
-    bool healthy = scene_healthy(&scene, &good_topology, &homes, why);
+    bool healthy = cluster_status_healthy(&cluster_status, &good_topology, &homes, why);
     assert_string_equal(why, "");
     assert_true(healthy);
 }
@@ -131,16 +131,16 @@ static void test_replay__before_the_fault_all_devices_are_on_their_primary_node(
 static void test_replay__a_killed_node_is_down_and_has_no_status(void **state)
 {
     (void)state;
-    char why[SCENE_WHY_LEN];
+    char why[CLUSTER_STATUS_WHY_LEN];
     seek(GOOD_FAULT + 1);
 
-    assert_int_equal(proc(GOOD_SUB1)->state, SCENE_DOWN);
+    assert_int_equal(proc(GOOD_SUB1)->state, CLUSTER_STATUS_DOWN);
     assert_int_equal(proc(GOOD_SUB1)->pid, 0);
     assert_int_equal(proc(GOOD_SUB1)->node.term, 0);
-    assert_int_equal(scene.leader.v, 0);
-    assert_int_equal(scene.nodes_up, 2);
+    assert_int_equal(cluster_status.leader.v, 0);
+    assert_int_equal(cluster_status.nodes_up, 2);
 
-    assert_false(scene_healthy(&scene, &good_topology, &homes, why));
+    assert_false(cluster_status_healthy(&cluster_status, &good_topology, &homes, why));
     assert_string_equal(why, "sub1 is down");
     assert_int_equal(replay_devices(replay, GOOD_SUB1, &devices, &n, &at_index), ERR_STATE);
 }
@@ -179,7 +179,7 @@ static void test_replay__a_node_shows_the_registry_at_its_applied_index(void **s
     assert_int_equal(at_index, shown);
     assert_int_equal(devices[4].node.v, GOOD_SUB2.v);
     assert_int_equal(devices[6].node.v, GOOD_SUB1.v);
-    assert_true(scene_trails(&scene, GOOD_SUB1) > 0);
+    assert_true(cluster_status_lag(&cluster_status, GOOD_SUB1) > 0);
 }
 
 static void test_replay__the_state_hash_is_shown_only_for_the_applied_index(void **state)
@@ -201,13 +201,13 @@ static void test_replay__a_process_without_links_or_further_events_is_down(void 
     again->incarnation.v = 2;
 
     seek(49000 * GOOD_MS);
-    assert_int_equal(proc(GOOD_PGB)->state, SCENE_UP);
+    assert_int_equal(proc(GOOD_PGB)->state, CLUSTER_STATUS_UP);
 
     seek(50000 * GOOD_MS);
-    assert_int_equal(proc(GOOD_PGB)->state, SCENE_DOWN);
+    assert_int_equal(proc(GOOD_PGB)->state, CLUSTER_STATUS_DOWN);
 
     seek(55000 * GOOD_MS);
-    assert_int_equal(proc(GOOD_PGB)->state, SCENE_UP);
+    assert_int_equal(proc(GOOD_PGB)->state, CLUSTER_STATUS_UP);
     assert_false(proc(GOOD_PGB)->pg.active);
 }
 
@@ -217,7 +217,7 @@ static void test_replay__a_process_that_loses_a_link_but_logs_on_is_up(void **st
     good_run_event(EVENT_LINK_DOWN, GOOD_FLEET, 15000 * GOOD_MS)->peer = GOOD_PGA;
 
     seek(15000 * GOOD_MS);
-    assert_int_equal(proc(GOOD_PGA)->state, SCENE_UP);
+    assert_int_equal(proc(GOOD_PGA)->state, CLUSTER_STATUS_UP);
 }
 
 static void test_replay__a_hung_process_is_hung_until_it_is_healed(void **state)
@@ -229,11 +229,11 @@ static void test_replay__a_hung_process_is_hung_until_it_is_healed(void **state)
     good_run_fault(EVENT_HEAL, GOOD_SUB2, "hang", 52000 * GOOD_MS);
 
     seek(51000 * GOOD_MS);
-    assert_int_equal(proc(GOOD_SUB2)->state, SCENE_HUNG);
-    assert_int_equal(scene.nodes_up, 2);
+    assert_int_equal(proc(GOOD_SUB2)->state, CLUSTER_STATUS_HUNG);
+    assert_int_equal(cluster_status.nodes_up, 2);
 
     seek(52000 * GOOD_MS);
-    assert_int_equal(proc(GOOD_SUB2)->state, SCENE_UP);
+    assert_int_equal(proc(GOOD_SUB2)->state, CLUSTER_STATUS_UP);
 }
 
 static void test_replay__a_service_crash_leaves_its_process_up(void **state)
@@ -242,7 +242,7 @@ static void test_replay__a_service_crash_leaves_its_process_up(void **state)
     text(good_run_event(EVENT_SERVICE_CRASH, GOOD_SUB1, 15000 * GOOD_MS), "callmanager");
 
     seek(15000 * GOOD_MS);
-    assert_int_equal(proc(GOOD_SUB1)->state, SCENE_UP);
+    assert_int_equal(proc(GOOD_SUB1)->state, CLUSTER_STATUS_UP);
     assert_false(proc(GOOD_SUB1)->node.callmanager);
     assert_true(proc(GOOD_SUB1)->node.ctimanager);
     assert_int_equal(proc(GOOD_SUB1)->node.phones, 0);
@@ -262,7 +262,7 @@ static void test_replay__agents_are_logged_out_and_in_again(void **state)
 
     /* A PG pair without an active side lists no agents. */
     seek(GOOD_FAULT + 100 * GOOD_MS);
-    assert_int_equal(scene.agents_logged_in, 0);
+    assert_int_equal(cluster_status.agents_logged_in, 0);
     assert_int_equal(replay_agents(replay, &agents, &n), ERR_OK);
     assert_int_equal(n, 0);
     free(agents);
@@ -270,7 +270,7 @@ static void test_replay__agents_are_logged_out_and_in_again(void **state)
     seek(GOOD_END);
     assert_true(proc(GOOD_PGB)->pg.active);
     assert_int_equal(proc(GOOD_PGB)->pg.epoch, 2);
-    assert_int_equal(scene.agents_ready, 10);
+    assert_int_equal(cluster_status.agents_ready, 10);
     assert_int_equal(replay_agents(replay, &agents, &n), ERR_OK);
     assert_int_equal(n, 10);
 }
@@ -301,18 +301,18 @@ static void test_replay__a_call_goes_from_dialling_to_its_end(void **state)
     assert_int_equal(calls[0].state, LEG_RINGBACK);
     assert_int_equal(calls[1].state, LEG_RINGING);
     assert_int_equal(calls[1].for_us, 10 * GOOD_MS);
-    assert_int_equal(scene.calls, 1);
-    assert_int_equal(scene.media_flowing, 0);
+    assert_int_equal(cluster_status.calls, 1);
+    assert_int_equal(cluster_status.media_flowing, 0);
 
     seek(52500 * GOOD_MS);
     list_calls();
     assert_int_equal(calls[0].state, LEG_HOLDING);
     assert_int_equal(calls[0].other.v, 3);
-    assert_int_equal(scene.media_flowing, 1);
-    assert_int_equal(scene.preserved, 0);
+    assert_int_equal(cluster_status.media_flowing, 1);
+    assert_int_equal(cluster_status.preserved, 0);
 
     seek(53500 * GOOD_MS);
-    assert_int_equal(scene.preserved, 1);
+    assert_int_equal(cluster_status.preserved, 1);
 
     seek(54500 * GOOD_MS);
     list_calls();

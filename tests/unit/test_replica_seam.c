@@ -307,9 +307,9 @@ static void test_replica_seam__a_leader_elected_on_full_disks_drops_requests_on_
     sim_cluster_kill(c, old, true, true);
     sim_cluster_run(c, 500);
 
-    uint32_t leader = replica_standing(c->nodes[one].replica) == RAFT_STATE_LEADER ? one : other;
+    uint32_t leader = replica_state(c->nodes[one].replica) == RAFT_STATE_LEADER ? one : other;
     struct sim_node *node = &c->nodes[leader];
-    assert_int_equal(replica_standing(node->replica), RAFT_STATE_LEADER);
+    assert_int_equal(replica_state(node->replica), RAFT_STATE_LEADER);
     assert_false(replica_serving(node->replica));
 
     /* Space returns, but the leader's barrier reaches no follower, so it steps down. */
@@ -320,7 +320,7 @@ static void test_replica_seam__a_leader_elected_on_full_disks_drops_requests_on_
     }
 
     sim_cluster_mute(c, leader, leader == one ? other : one, true);
-    while (replica_standing(node->replica) == RAFT_STATE_LEADER) {
+    while (replica_state(node->replica) == RAFT_STATE_LEADER) {
         assert_true(sim_cluster_step(c, INSTANT_NEVER));
     }
     sim_cluster_mute(c, leader, leader == one ? other : one, false);

@@ -17,10 +17,10 @@ static const json_t *missed; /* the scenario steps that timed out, if any */
 
 static void judge_run(void)
 {
-    const struct runfile_rehearsal rehearsal = {.scenario = "subscriber-fails",
-                                                .title = "A subscriber & its phones",
-                                                .seed = 7,
-                                                .steps = missed};
+    const struct runfile_scenario rehearsal = {.scenario = "subscriber-fails",
+                                               .title = "A subscriber & its phones",
+                                               .seed = 7,
+                                               .steps = missed};
     good_run_finish();
     good_files_folder(dir);
     good_files_database(dir);

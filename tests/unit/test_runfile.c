@@ -148,7 +148,7 @@ static void test_runfile__a_partial_line_is_read_once_it_is_complete(void **stat
 
     append("pub/events.jsonl", "\"incarnation\":1,\"seq\":99,\"kind\":\"lease_got\"}\n");
     assert_int_equal(follow(), 1);
-    assert_int_equal(runfile_strange(run), 0);
+    assert_int_equal(runfile_unparsed_lines(run), 0);
 
     tear_down();
 }
@@ -165,7 +165,7 @@ static void test_runfile__a_line_torn_by_a_crash_is_counted_and_skipped(void **s
            "\"kind\":\"process_start\"}\n");
 
     assert_int_equal(follow(), 2);
-    assert_int_equal(runfile_strange(run), 1);
+    assert_int_equal(runfile_unparsed_lines(run), 1);
 
     tear_down();
 }
@@ -345,7 +345,7 @@ static void test_runfile__a_read_only_open_changes_and_creates_no_file(void **st
 
     /* First while a writer has the file open, then after it has closed it. */
     for (int i = 0; i < 2; i++) {
-        assert_int_equal(runfile_look(path, &look), ERR_OK);
+        assert_int_equal(runfile_open_read_only(path, &look), ERR_OK);
         assert_int_equal(load_run(look, &good_topology, &loaded), ERR_OK);
         assert_int_equal(loaded.history.events_n + loaded.history.legs_n, lines);
         assert_int_equal(runfile_meta_set(look, "scenario", "mine"), ERR_IO);
@@ -367,20 +367,20 @@ static void test_runfile__a_read_only_open_of_a_bad_file_returns_the_matching_er
     sqlite3 *db = NULL;
     set_up();
 
-    assert_int_equal(runfile_look(dir, &look), ERR_IO);
+    assert_int_equal(runfile_open_read_only(dir, &look), ERR_IO);
     snprintf(path, sizeof path, "%s/nothing", dir);
-    assert_int_equal(runfile_look(path, &look), ERR_IO);
+    assert_int_equal(runfile_open_read_only(path, &look), ERR_IO);
 
     snprintf(path, sizeof path, "%s/other?#%%", dir);
     write_file(path, "this is no database, and long enough to be looked at as one");
-    assert_int_equal(runfile_look(path, &look), ERR_CORRUPT);
+    assert_int_equal(runfile_open_read_only(path, &look), ERR_CORRUPT);
     write_file(path, "");
-    assert_int_equal(runfile_look(path, &look), ERR_CORRUPT);
+    assert_int_equal(runfile_open_read_only(path, &look), ERR_CORRUPT);
 
     assert_int_equal(sqlite3_open(path, &db), SQLITE_OK);
     assert_int_equal(sqlite3_exec(db, "PRAGMA user_version = 99", NULL, NULL, NULL), SQLITE_OK);
     sqlite3_close(db);
-    assert_int_equal(runfile_look(path, &look), ERR_VERSION);
+    assert_int_equal(runfile_open_read_only(path, &look), ERR_VERSION);
     assert_null(look);
 
     tear_down();
@@ -403,7 +403,7 @@ static void test_runfile__a_line_of_a_mebibyte_or_more_is_counted_and_skipped(vo
                "\"incarnation\":2,\"seq\":1,\"kind\":\"process_start\"}\n");
 
         assert_int_equal(follow(), 2);
-        assert_int_equal(runfile_strange(run), i + 1);
+        assert_int_equal(runfile_unparsed_lines(run), i + 1);
     }
 
     tear_down();

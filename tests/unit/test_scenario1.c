@@ -46,7 +46,7 @@ static void test_scenario1__a_media_gap_is_caught(void **state)
 {
     (void)state;
     good_run_make();
-    spoil_a_pause();
+    spoil_a_media_gap();
     good_run_caught("S1-MEDIA");
 }
 
@@ -216,7 +216,7 @@ static void test_scenario1__a_gateway_that_falls_back_during_a_call_is_caught(vo
 {
     (void)state;
     good_run_make();
-    spoil_a_gateway_that_travels_with_a_call();
+    spoil_a_gateway_that_falls_back_during_a_call();
     good_run_caught("S1-HOME-GATEWAYS");
 }
 
@@ -255,7 +255,7 @@ static void test_scenario1__a_gateway_that_falls_back_without_draining_is_caught
 {
     (void)state;
     good_run_make();
-    spoil_a_gateway_that_was_not_let_go();
+    spoil_a_gateway_that_does_not_drain();
     good_run_caught("S1-HOME-GATEWAYS");
 }
 
@@ -341,7 +341,7 @@ static void test_scenario1__a_fleet_that_hung_before_the_scenario_began_is_still
 
         good_run_make();
         if (i == 2) {
-            spoil_a_pause();
+            spoil_a_media_gap();
         }
         good_run_fault(EVENT_FAULT, GOOD_FLEET, "hang", 10000 * GOOD_MS);
         good_run_fault(EVENT_HEAL, GOOD_FLEET, "hang", 11000 * GOOD_MS);

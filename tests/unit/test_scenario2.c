@@ -144,7 +144,7 @@ static void test_scenario2__a_ready_agent_who_becomes_not_ready_is_caught(void *
 {
     (void)state;
     good_switch_make(SCENARIO);
-    good_switch_available_is_not();
+    good_switch_ready_becomes_not_ready();
     good_run_caught("S2-AGENTS-KEPT");
 }
 
@@ -152,7 +152,7 @@ static void test_scenario2__a_not_ready_agent_who_becomes_ready_is_caught(void *
 {
     (void)state;
     good_switch_make(SCENARIO);
-    good_switch_rest_is_disturbed();
+    good_switch_not_ready_becomes_ready();
     good_run_caught("S2-AGENTS-KEPT");
 }
 
@@ -160,7 +160,7 @@ static void test_scenario2__a_call_routed_to_a_not_ready_agent_is_caught(void **
 {
     (void)state;
     good_switch_make(SCENARIO);
-    good_switch_call_for_who_rests();
+    good_switch_call_for_not_ready_agent();
     good_run_caught("S2-AGENTS-KEPT");
 }
 
@@ -168,7 +168,7 @@ static void test_scenario2__without_not_ready_agents_the_agent_check_is_inconclu
 {
     (void)state;
     good_switch_make(SCENARIO);
-    good_switch_nobody_rests();
+    good_switch_all_agents_ready();
     good_run_finish();
     assert_int_equal(good_run_judged("S2-AGENTS-KEPT")->verdict, VERDICT_INCONCLUSIVE);
     history_free(&good);
@@ -189,13 +189,13 @@ static void test_scenario2__not_ready_requested_during_a_call_must_apply_after_i
     const int64_t asked[] = {GOOD_FAULT - 500 * GOOD_MS, GOOD_TAKEN + 500 * GOOD_MS};
     for (size_t i = 0; i < 2; i++) {
         good_switch_make(SCENARIO);
-        good_switch_asks_for_rest(asked[i], true);
+        good_switch_requests_not_ready(asked[i], true);
         good_run_finish();
         assert_int_equal(good_run_judged("S2-AGENTS-KEPT")->verdict, VERDICT_PASS);
         history_free(&good);
 
         good_switch_make(SCENARIO);
-        good_switch_asks_for_rest(asked[i], false);
+        good_switch_requests_not_ready(asked[i], false);
         good_run_caught("S2-AGENTS-KEPT");
     }
 }

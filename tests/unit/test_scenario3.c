@@ -44,7 +44,7 @@ static void test_scenario3__a_media_gap_is_caught(void **state)
 {
     (void)state;
     make();
-    spoil_a_pause();
+    spoil_a_media_gap();
     good_run_caught("S3-MEDIA");
 }
 
@@ -194,7 +194,7 @@ static void test_scenario3__a_gateway_that_falls_back_during_a_call_is_caught(vo
 {
     (void)state;
     make();
-    spoil_a_gateway_that_travels_with_a_call();
+    spoil_a_gateway_that_falls_back_during_a_call();
     good_run_caught("S3-HOME-GATEWAYS");
 }
 
@@ -210,7 +210,7 @@ static void test_scenario3__a_gateway_that_falls_back_without_draining_is_caught
 {
     (void)state;
     make();
-    spoil_a_gateway_that_was_not_let_go();
+    spoil_a_gateway_that_does_not_drain();
     good_run_caught("S3-HOME-GATEWAYS");
 }
 

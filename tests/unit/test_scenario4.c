@@ -117,7 +117,7 @@ static void test_scenario4__a_ready_agent_who_becomes_not_ready_is_caught(void *
 {
     (void)state;
     good_switch_make(SCENARIO);
-    good_switch_available_is_not();
+    good_switch_ready_becomes_not_ready();
     good_run_caught("S4-AGENTS-KEPT");
 }
 
@@ -125,7 +125,7 @@ static void test_scenario4__a_not_ready_agent_who_becomes_ready_is_caught(void *
 {
     (void)state;
     good_switch_make(SCENARIO);
-    good_switch_rest_is_disturbed();
+    good_switch_not_ready_becomes_ready();
     good_run_caught("S4-AGENTS-KEPT");
 }
 
@@ -133,7 +133,7 @@ static void test_scenario4__a_call_routed_to_a_not_ready_agent_is_caught(void **
 {
     (void)state;
     good_switch_make(SCENARIO);
-    good_switch_call_for_who_rests();
+    good_switch_call_for_not_ready_agent();
     good_run_caught("S4-AGENTS-KEPT");
 }
 

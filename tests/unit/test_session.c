@@ -116,7 +116,7 @@ static void check_payload(struct end *e, const struct session_frame *f)
     }
 }
 
-static void handle_news(struct end *e, struct session_news news)
+static void handle_news(struct end *e, struct session_events news)
 {
     assert_false(news.mismatch);
     if (news.down) {
@@ -143,7 +143,7 @@ static void send_message(struct pair *p, struct end *e, size_t len)
     uint32_t m[3] = {(uint32_t)len, e->era, e->sent + 1};
     memcpy(bytes, m, sizeof m);
 
-    struct session_news news = session_append(&e->s, p->now, bytes, len);
+    struct session_events news = session_append(&e->s, p->now, bytes, len);
     if (e->up && !news.down) {
         e->sent++;
     }
@@ -154,7 +154,7 @@ static void send_message(struct pair *p, struct end *e, size_t len)
 static void deliver_at(struct pair *p, struct end *from, struct end *to, size_t i, bool keep)
 {
     struct wire_frame *w = from->out.frames[i];
-    struct session_news news = session_receive(&to->s, p->now, &w->frame);
+    struct session_events news = session_receive(&to->s, p->now, &w->frame);
     handle_news(to, news);
     if (news.deliver) {
         check_payload(to, &w->frame);

@@ -342,7 +342,7 @@ static void test_sim_raft__a_slow_start_does_not_trigger_an_election(void **stat
 
         struct instant end = instant_add(c->now, duration_ms(500));
         while (sim_cluster_step(c, end)) {
-            assert_int_equal(replica_standing(c->nodes[away].replica), RAFT_STATE_FOLLOWER);
+            assert_int_equal(replica_state(c->nodes[away].replica), RAFT_STATE_FOLLOWER);
         }
         sim_cluster_free(c);
     }

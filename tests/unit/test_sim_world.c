@@ -95,7 +95,7 @@ static void test_sim_world__phones_of_a_crashed_node_fail_over_and_fall_back(voi
     struct sim_world *w = started(40, 2, 12 * S);
 
     const struct sim_fault crash = {.kind = FAULT_CRASH, .target = named("sub1")};
-    assert_true(sim_world_break(w, &crash));
+    assert_true(sim_world_inject(w, &crash));
     assert_false(sim_proc_alive(sim_world_proc(w, named("sub1"))));
     sim_world_traffic(w, 0, 0);
     sim_world_run(w, 30 * S);
@@ -105,7 +105,7 @@ static void test_sim_world__phones_of_a_crashed_node_fail_over_and_fall_back(voi
     }
     assert_true(proc_id_eq(sim_world_active(w, 5000), named("pgb")));
 
-    sim_world_mend(w, &crash);
+    sim_world_heal(w, &crash);
     sim_world_run(w, 50 * S);
     for (uint32_t device = 1; device <= 40; device++) {
         assert_true(proc_id_eq(home_of(w, device), named("sub1")));
@@ -120,15 +120,15 @@ static void test_sim_world__a_hung_node_loses_its_phones_and_traces_the_stall_on
     struct sim_world *w = started(20, 3, 12 * S);
 
     const struct sim_fault hang = {.kind = FAULT_HANG, .target = named("sub1")};
-    assert_true(sim_world_break(w, &hang));
-    assert_false(sim_world_break(w, &hang)); /* it hangs already */
+    assert_true(sim_world_inject(w, &hang));
+    assert_false(sim_world_inject(w, &hang)); /* it hangs already */
     sim_world_run(w, 20 * S);
     for (uint32_t device = 1; device <= 20; device++) {
         assert_false(proc_id_eq(home_of(w, device), named("sub1")));
     }
 
     uint64_t late = count(w, EVENT_LOOP_LATE);
-    sim_world_mend(w, &hang);
+    sim_world_heal(w, &hang);
     sim_world_run(w, 21 * S);
     assert_true(count(w, EVENT_LOOP_LATE) > late);
     sim_world_free(&w);
@@ -159,11 +159,11 @@ static void test_sim_world__an_unanswered_lookup_does_not_stall_the_simulation(v
     struct sim_world *w = started_with_lookups(20, 4, 12 * S, 10);
 
     const struct sim_fault unplug = {.kind = FAULT_UNPLUG, .target = named("sub1")};
-    assert_true(sim_world_break(w, &unplug));
+    assert_true(sim_world_inject(w, &unplug));
     sim_world_run(w, 16 * S);
     uint64_t answered = count(w, EVENT_LOOKED_UP);
 
-    sim_world_mend(w, &unplug);
+    sim_world_heal(w, &unplug);
     sim_world_run(w, 20 * S);
     assert_true(count(w, EVENT_LOOKED_UP) > answered);
     sim_world_free(&w);
@@ -176,7 +176,7 @@ static void test_sim_world__a_leadership_transfer_to_a_hung_node_times_out(void 
     const struct proc_id leader = sim_world_leader(w);
     const struct proc_id to = named(proc_id_eq(leader, named("pub")) ? "sub2" : "pub");
 
-    assert_true(sim_world_break(w, &(struct sim_fault){.kind = FAULT_HANG, .target = to}));
+    assert_true(sim_world_inject(w, &(struct sim_fault){.kind = FAULT_HANG, .target = to}));
     const struct msg transfer = {.kind = MSG_OP_TRANSFER, .op_transfer = {.id = 4711, .to = to}};
     sim_proc_ask(sim_world_proc(w, leader), &transfer);
 
@@ -198,12 +198,12 @@ static void test_sim_world__a_service_crash_leaves_its_process_alive(void **stat
         .kind = FAULT_SERVICE_CRASH, .target = named("sub1"), .service = SERVICE_CALLMANAGER};
 
     uint64_t starts = count(w, EVENT_SERVICE_START);
-    assert_true(sim_world_break(w, &crash));
+    assert_true(sim_world_inject(w, &crash));
     sim_world_run(w, 14 * S);
     assert_int_equal(count(w, EVENT_SERVICE_CRASH), 1);
     assert_true(sim_proc_alive(sim_world_proc(w, named("sub1"))));
 
-    sim_world_mend(w, &crash);
+    sim_world_heal(w, &crash);
     sim_world_run(w, 15 * S);
     assert_true(count(w, EVENT_SERVICE_START) == starts + 1);
     sim_world_free(&w);
@@ -218,7 +218,7 @@ static void test_sim_world__phones_detect_a_kill_at_once_and_a_power_cut_by_time
                                         .target = named("sub1")};
 
         uint64_t lost = count(w, EVENT_DEVICE_LOST);
-        assert_true(sim_world_break(w, &fault));
+        assert_true(sim_world_inject(w, &fault));
         sim_world_run(w, 12 * S + S / 10);
         assert_int_equal(count(w, EVENT_DEVICE_LOST) > lost, !silent);
 
@@ -273,7 +273,7 @@ static void test_sim_world__the_same_seed_gives_the_same_digest(void **state)
     for (int i = 0; i < 3; i++) {
         struct sim_world *w = started(20, i < 2 ? 8 : 9, 12 * S);
         const struct sim_fault crash = {.kind = FAULT_CRASH, .target = named("sub1")};
-        assert_true(sim_world_break(w, &crash));
+        assert_true(sim_world_inject(w, &crash));
         sim_world_run(w, 20 * S);
         digests[i] = sim_world_recording(w)->digest;
         sim_world_free(&w);

@@ -58,7 +58,7 @@ static const char *story_of(struct call_id call, const struct event *events, siz
 
     assert_int_equal(story_known(s), n > 0 || row_or_null != NULL);
     printed[0] = '\0';
-    story_tell(s, collect, NULL);
+    story_sentences(s, collect, NULL);
     story_free(&s);
     return printed;
 }

@@ -25,15 +25,15 @@ static void test_utf8__valid_text_is_unchanged(void **state)
     static const char whole[] = "Gr\xc3\xb6\xc3\x9f"
                                 "e \xe2\x82\xac \xf0\x9f\x98\x80 /a b";
     char fit[sizeof whole * UTF8_FIT_FACTOR];
-    assert_string_equal(utf8_fit(whole, fit, sizeof fit), whole);
+    assert_string_equal(utf8_escape(whole, fit, sizeof fit), whole);
 }
 
 static void test_utf8__an_invalid_byte_becomes_a_private_use_character(void **state)
 {
     (void)state;
     char fit[LONG];
-    assert_string_equal(utf8_fit("caf\xe9/", fit, sizeof fit), "caf\xee\xbf\xa9/");
-    assert_string_equal(utf8_fit("cut \xc3", fit, sizeof fit), "cut \xee\xbf\x83");
+    assert_string_equal(utf8_escape("caf\xe9/", fit, sizeof fit), "caf\xee\xbf\xa9/");
+    assert_string_equal(utf8_escape("cut \xc3", fit, sizeof fit), "cut \xee\xbf\x83");
 }
 
 /* Random bytes, biased towards those that form valid characters or stand-ins. */
@@ -53,9 +53,9 @@ static void test_utf8__any_bytes_round_trip_through_valid_text(void **state)
         }
 
         char fit[LONG * UTF8_FIT_FACTOR + 1], back[sizeof fit];
-        utf8_fit(bytes, fit, sizeof fit);
+        utf8_escape(bytes, fit, sizeof fit);
         assert_true(is_text(fit));
-        assert_string_equal(utf8_bytes(fit, back, sizeof back), bytes);
+        assert_string_equal(utf8_unescape(fit, back, sizeof back), bytes);
     }
 }
 
@@ -64,7 +64,7 @@ static void test_utf8__truncation_never_splits_a_character(void **state)
     (void)state;
     for (size_t size = 1; size < 12; size++) {
         char fit[12];
-        utf8_fit("\xc3\xb6\xe9\xe2\x82\xac\xc3\xb6", fit, size);
+        utf8_escape("\xc3\xb6\xe9\xe2\x82\xac\xc3\xb6", fit, size);
         assert_true(strlen(fit) < size);
         assert_true(is_text(fit));
     }

@@ -19,7 +19,7 @@ static void test_wall__without_a_step_there_is_one_offset(void **state)
 
     assert_int_equal(wall_offset(&w, 5 * S), DAY);
     assert_int_equal(wall_offset(&w, 500 * S), DAY);
-    assert_int_equal(wall_moment(&w, DAY + 7 * S), 7 * S);
+    assert_int_equal(wall_to_monotonic(&w, DAY + 7 * S), 7 * S);
 }
 
 static void test_wall__each_moment_has_the_offset_that_was_in_force_then(void **state)
@@ -33,8 +33,9 @@ static void test_wall__each_moment_has_the_offset_that_was_in_force_then(void **
     assert_int_equal(wall_offset(&w, 19 * S), DAY);
     assert_int_equal(wall_offset(&w, 20 * S), DAY + 30 * S);
     assert_int_equal(wall_offset(&w, 40 * S), DAY - 30 * S);
-    assert_int_equal(wall_moment(&w, DAY + 55 * S), 85 * S); /* this wall time occurred twice */
-    assert_int_equal(wall_moment(&w, DAY + 5 * S), 5 * S);
+    assert_int_equal(wall_to_monotonic(&w, DAY + 55 * S),
+                     85 * S); /* this wall time occurred twice */
+    assert_int_equal(wall_to_monotonic(&w, DAY + 5 * S), 5 * S);
 }
 
 static void test_wall__a_skipped_wall_time_maps_to_its_step(void **state)
@@ -44,9 +45,9 @@ static void test_wall__a_skipped_wall_time_maps_to_its_step(void **state)
     assert_false(wall_note(&w, 10 * S, DAY + 10 * S));
     assert_true(wall_note(&w, 20 * S, DAY + 50 * S));
 
-    assert_int_equal(wall_moment(&w, DAY + 30 * S), 20 * S);
-    assert_int_equal(wall_moment(&w, DAY + 51 * S), 21 * S);
-    assert_int_equal(wall_moment(&w, DAY + 19 * S), 19 * S);
+    assert_int_equal(wall_to_monotonic(&w, DAY + 30 * S), 20 * S);
+    assert_int_equal(wall_to_monotonic(&w, DAY + 51 * S), 21 * S);
+    assert_int_equal(wall_to_monotonic(&w, DAY + 19 * S), 19 * S);
 }
 
 static void test_wall__the_oldest_steps_are_dropped_when_the_table_is_full(void **state)

@@ -29,8 +29,8 @@ bool history_silences(const struct history_outage *outage)
 
 bool history_hits_network(const struct history_outage *outage)
 {
-    enum fault_meets meets = fault_row(outage->fault)->meets;
-    return outage->degraded && meets != FAULT_MEETS_DISK && meets != FAULT_MEETS_CLOCK;
+    enum fault_target target = fault_row(outage->fault)->target;
+    return outage->degraded && target != FAULT_TARGET_DISK && target != FAULT_TARGET_CLOCK;
 }
 
 static void clear_derived(struct history *h)
@@ -133,7 +133,7 @@ int64_t history_calm_since(const struct history *h)
         last = max(last, at);
     }
 
-    return max(last, standstill_shook(h));
+    return max(last, standstill_last_us(h));
 }
 
 bool history_up(const struct history *h, struct proc_id proc, enum service service, int64_t at)
@@ -178,7 +178,7 @@ bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t
     return false;
 }
 
-bool history_sound(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
+bool history_healthy(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
 {
     return !history_disturbed(h, proc, from - h->topology->timers.live_bound.us, until);
 }
@@ -215,7 +215,7 @@ bool history_majority(const struct history *h, int64_t from, int64_t until)
     uint64_t sound = 0;
 
     for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
-        if (history_kind(h, node) == PROC_NODE && history_sound(h, node, from, until)) {
+        if (history_kind(h, node) == PROC_NODE && history_healthy(h, node, from, until)) {
             sound |= proc_set_of(node);
         }
     }

@@ -207,11 +207,11 @@ bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t
                            int64_t until);
 /* Whether the process was free of faults in from..until, and had had time to recover from earlier
  * faults. */
-bool history_sound(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
+bool history_healthy(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
 
 /* The Raft members at `at`, by the newest configuration entry that any node held. */
 struct members history_members(const struct history *h, int64_t at);
-/* Whether a majority of the voters was history_sound, so that the registry could commit. */
+/* Whether a majority of the voters was history_healthy, so that the registry could commit. */
 bool history_majority(const struct history *h, int64_t from, int64_t until);
 /* Whether a majority of the voters runs at `at`. */
 bool history_quorum(const struct history *h, int64_t at);

@@ -54,7 +54,7 @@ static struct history_outage *add(struct finder *f, int64_t from)
 static void begin_outage(struct finder *f, const struct event *e, struct proc_id proc,
                          enum service service, bool injected)
 {
-    bool network = fault_spares(event_fault(e));
+    bool network = fault_leaves_running(event_fault(e));
     struct history_outage *known = network ? NULL : open_outage(f, proc, service);
     if (known != NULL) {
         /* A second fault replaces the first, as when a hung process is killed. Any other event is
@@ -74,7 +74,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
                                  .degraded = network,
                                  .injected = injected,
                                  .fault = event_fault(e),
-                                 .outside = injected && e->value == FAULT_TOLD_OUTSIDE};
+                                 .outside = injected && e->value == FAULT_PART_OUTSIDE};
     memcpy(o->what, e->text, sizeof o->what);
 }
 
@@ -115,7 +115,7 @@ static bool is_ended_by(const struct history_outage *o, const struct event *e, e
     }
 
     /* Healing a process does not end a fault of its network, nor the other way round. */
-    return comes_back_by_heal(o) && o->degraded == fault_spares(event_fault(e)) &&
+    return comes_back_by_heal(o) && o->degraded == fault_leaves_running(event_fault(e)) &&
            (o->degraded || same_service);
 }
 

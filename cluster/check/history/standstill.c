@@ -96,7 +96,7 @@ int64_t standstill_longest_us(const struct history *h, int64_t from, int64_t unt
     return longest;
 }
 
-int64_t standstill_shook(const struct history *h)
+int64_t standstill_last_us(const struct history *h)
 {
     for (size_t i = h->standstills_n; i > 0; i--) {
         const struct history_standstill *s = &h->standstills[i - 1];

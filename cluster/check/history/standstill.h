@@ -15,7 +15,7 @@ void standstill_find(struct history *h);
 int64_t standstill_us(const struct history *h, int64_t from, int64_t until);
 /* The end of the last standstill that was long enough for followers to miss their leader; 0 if
  * there was none. */
-int64_t standstill_shook(const struct history *h);
+int64_t standstill_last_us(const struct history *h);
 /* The longest single standstill. */
 int64_t standstill_longest_us(const struct history *h, int64_t from, int64_t until);
 

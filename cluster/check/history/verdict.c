@@ -63,7 +63,7 @@ static void fix_singulars(char *text)
     }
 }
 
-void check_say(struct check_result *result, enum verdict verdict, const char *format, ...)
+void check_report(struct check_result *result, enum verdict verdict, const char *format, ...)
 {
     va_list args;
     va_start(args, format);

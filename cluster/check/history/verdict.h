@@ -35,8 +35,9 @@ typedef void check_judge(const struct history *h, struct check_result *ret_resul
 const char *check_verdict_text(enum verdict verdict);
 
 /* For the judges: set verdict and sentence. */
-__attribute__((format(printf, 3, 4))) void check_say(struct check_result *result,
-                                                     enum verdict verdict, const char *format, ...);
+__attribute__((format(printf, 3, 4))) void check_report(struct check_result *result,
+                                                        enum verdict verdict, const char *format,
+                                                        ...);
 /* fail if `bad`, pass if `good`, else inconclusive. */
 enum verdict check_verdict(uint64_t good, uint64_t bad);
 /* pass if `ok`, else fail. */

@@ -43,7 +43,7 @@ static bool blinds(const struct pair_scan *scan, struct proc_id side, const stru
 
     bool its_node = proc_id_eq(e->peer, p->ctimanager_node);
     if (e->kind == EVENT_FAULT) {
-        return (proc_id_eq(e->peer, side) || its_node) && !fault_spares(event_fault(e));
+        return (proc_id_eq(e->peer, side) || its_node) && !fault_leaves_running(event_fault(e));
     }
     if (e->kind == EVENT_PG_STANDBY || e->kind == EVENT_PROVIDER_DOWN ||
         e->kind == EVENT_PROCESS_STOP) {

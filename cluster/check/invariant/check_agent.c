@@ -125,16 +125,18 @@ void check_agent_1(const struct history *h, struct check_result *ret)
     }
 
     if (to_nobody + causeless > 0) {
-        check_say(ret, VERDICT_FAIL,
-                  "%llu of %llu calls went to an agent without a phone, %llu of %llu logouts had "
-                  "no cause",
-                  (unsigned long long)to_nobody, (unsigned long long)routed,
-                  (unsigned long long)causeless, (unsigned long long)logouts);
+        check_report(
+            ret, VERDICT_FAIL,
+            "%llu of %llu calls went to an agent without a phone, %llu of %llu logouts had "
+            "no cause",
+            (unsigned long long)to_nobody, (unsigned long long)routed,
+            (unsigned long long)causeless, (unsigned long long)logouts);
         return;
     }
 
-    check_say(ret, check_verdict(routed, 0),
-              "%llu calls routed, all to agents with a phone; %llu logouts with 50003, all with a "
-              "cause",
-              (unsigned long long)routed, (unsigned long long)logouts);
+    check_report(
+        ret, check_verdict(routed, 0),
+        "%llu calls routed, all to agents with a phone; %llu logouts with 50003, all with a "
+        "cause",
+        (unsigned long long)routed, (unsigned long long)logouts);
 }

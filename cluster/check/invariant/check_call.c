@@ -215,9 +215,9 @@ int64_t check_call_pause(const struct history *h, const struct history_leg *leg)
     return silent ? 0 : leg->gap_us;
 }
 
-struct check_talks check_call_talks(const struct history *h)
+struct check_gaps check_call_gaps(const struct history *h)
 {
-    struct check_talks t = {0};
+    struct check_gaps t = {0};
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
         int64_t end = leg->open ? h->end_us : leg->end_us;
@@ -247,7 +247,7 @@ struct check_talks check_call_talks(const struct history *h)
 void check_call_1(const struct history *h, struct check_result *ret)
 {
     if (fleet_failed(h, h->rehearsed_us, h->end_us, false)) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "the fleet itself failed, and it is the witness");
+        check_report(ret, VERDICT_INCONCLUSIVE, "the fleet itself failed, and it is the witness");
         return;
     }
 
@@ -260,27 +260,27 @@ void check_call_1(const struct history *h, struct check_result *ret)
         }
     }
 
-    const struct check_talks t = check_call_talks(h);
+    const struct check_gaps t = check_call_gaps(h);
     if (without_room > 0) {
-        check_say(
+        check_report(
             ret, VERDICT_INCONCLUSIVE,
             "the fleet had no room for the media of %llu parties; move some to a second fleet",
             (unsigned long long)without_room);
         return;
     }
     if (t.bad > 0 && dropped > 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE,
-                  "%llu of %llu talks had a gap, but the fleet's kernel dropped %llu datagrams; "
-                  "raise net.core.rmem_max, or make fewer calls",
-                  (unsigned long long)t.bad, (unsigned long long)t.judged,
-                  (unsigned long long)dropped);
+        check_report(ret, VERDICT_INCONCLUSIVE,
+                     "%llu of %llu talks had a gap, but the fleet's kernel dropped %llu datagrams; "
+                     "raise net.core.rmem_max, or make fewer calls",
+                     (unsigned long long)t.bad, (unsigned long long)t.judged,
+                     (unsigned long long)dropped);
         return;
     }
     if (t.bad > 0 && t.worst != NULL) {
-        check_say(ret, VERDICT_FAIL, "%llu of %llu talks had a gap; the longest, %lld ms, at %s",
-                  (unsigned long long)t.bad, (unsigned long long)t.judged,
-                  (long long)(t.longest_us / 1000),
-                  t.worst->number[0] != '\0' ? t.worst->number : "a gateway");
+        check_report(ret, VERDICT_FAIL, "%llu of %llu talks had a gap; the longest, %lld ms, at %s",
+                     (unsigned long long)t.bad, (unsigned long long)t.judged,
+                     (long long)(t.longest_us / 1000),
+                     t.worst->number[0] != '\0' ? t.worst->number : "a gateway");
         return;
     }
 
@@ -290,8 +290,8 @@ void check_call_1(const struct history *h, struct check_result *ret)
         snprintf(still, sizeof still, "; this machine stood still for %lld.%lld s, not counted",
                  tenths / 10, tenths % 10);
     }
-    check_say(ret, check_verdict(t.judged, 0), "%llu talks, the longest gap %lld ms%s",
-              (unsigned long long)t.judged, (long long)(t.longest_us / 1000), still);
+    check_report(ret, check_verdict(t.judged, 0), "%llu talks, the longest gap %lld ms%s",
+                 (unsigned long long)t.judged, (long long)(t.longest_us / 1000), still);
 }
 
 static bool is_feature(int64_t state)
@@ -334,12 +334,12 @@ void check_call_2(const struct history *h, struct check_result *ret)
     }
 
     if (bad > 0) {
-        check_say(ret, VERDICT_FAIL, "%llu features worked in %llu preserved calls",
-                  (unsigned long long)bad, (unsigned long long)preserved);
+        check_report(ret, VERDICT_FAIL, "%llu features worked in %llu preserved calls",
+                     (unsigned long long)bad, (unsigned long long)preserved);
         return;
     }
 
-    check_say(ret, check_verdict(preserved, 0),
-              "%llu preserved legs, %llu keys refused with a reason, none done",
-              (unsigned long long)preserved, (unsigned long long)refused);
+    check_report(ret, check_verdict(preserved, 0),
+                 "%llu preserved legs, %llu keys refused with a reason, none done",
+                 (unsigned long long)preserved, (unsigned long long)refused);
 }

@@ -107,17 +107,17 @@ void check_cti_1(const struct history *h, struct check_result *ret)
     free(all);
 
     if (backward + skipped + miscounted > 0) {
-        check_say(ret, VERDICT_FAIL,
-                  "%llu times an event was applied again, %llu gaps were skipped, %llu times "
-                  "the number of the last event was not the number of those applied",
-                  (unsigned long long)backward, (unsigned long long)skipped,
-                  (unsigned long long)miscounted);
+        check_report(ret, VERDICT_FAIL,
+                     "%llu times an event was applied again, %llu gaps were skipped, %llu times "
+                     "the number of the last event was not the number of those applied",
+                     (unsigned long long)backward, (unsigned long long)skipped,
+                     (unsigned long long)miscounted);
         return;
     }
 
-    check_say(ret, check_verdict(applied, 0),
-              "%llu events of %zu providers applied in order; %llu gaps, none skipped",
-              (unsigned long long)applied, n, (unsigned long long)gaps);
+    check_report(ret, check_verdict(applied, 0),
+                 "%llu events of %zu providers applied in order; %llu gaps, none skipped",
+                 (unsigned long long)applied, n, (unsigned long long)gaps);
 }
 
 void check_cti_2(const struct history *h, struct check_result *ret)
@@ -143,11 +143,12 @@ void check_cti_2(const struct history *h, struct check_result *ret)
     }
 
     if (bad > 0) {
-        check_say(ret, VERDICT_FAIL, "%s opened a provider at %s, which is not its CTI Manager",
-                  topology_name(h->topology, first->proc), topology_name(h->topology, first->peer));
+        check_report(ret, VERDICT_FAIL, "%s opened a provider at %s, which is not its CTI Manager",
+                     topology_name(h->topology, first->proc),
+                     topology_name(h->topology, first->peer));
         return;
     }
 
-    check_say(ret, check_verdict(opened, 0), "%llu providers opened, each at its own CTI Manager",
-              (unsigned long long)opened);
+    check_report(ret, check_verdict(opened, 0),
+                 "%llu providers opened, each at its own CTI Manager", (unsigned long long)opened);
 }

@@ -49,8 +49,8 @@ static bool has_refuge(const struct history *h, const struct device_info *info, 
     bool refuge = false;
     const struct topology_group *g = &h->topology->groups[info->group];
     for (uint32_t i = 0; i < g->members_n; i++) {
-        refuge = refuge ||
-                 (!proc_id_eq(g->members[i], lost) && history_sound(h, g->members[i], from, until));
+        refuge = refuge || (!proc_id_eq(g->members[i], lost) &&
+                            history_healthy(h, g->members[i], from, until));
     }
     return refuge && history_majority(h, from, until);
 }
@@ -280,8 +280,8 @@ void check_home_1(const struct history *h, struct check_result *ret)
                  moved.missing != 0 ? moved.missing : home.missing);
     }
 
-    check_say(ret, check_verdict(moved.expected + home.expected, bad), "%s%s%s", left, end,
-              example);
+    check_report(ret, check_verdict(moved.expected + home.expected, bad), "%s%s%s", left, end,
+                 example);
 }
 
 /* The longest time that a device takes to detect a silent CallManager. */
@@ -408,15 +408,16 @@ void check_home_2(const struct history *h, struct check_result *ret)
     }
 
     if (all.causeless + all.early > 0) {
-        check_say(ret, VERDICT_FAIL,
-                  "of %llu moves %llu were away from a healthy CallManager, %llu home before the "
-                  "watch was over; for example of device %u",
-                  (unsigned long long)all.moves, (unsigned long long)all.causeless,
-                  (unsigned long long)all.early, all.device);
+        check_report(
+            ret, VERDICT_FAIL,
+            "of %llu moves %llu were away from a healthy CallManager, %llu home before the "
+            "watch was over; for example of device %u",
+            (unsigned long long)all.moves, (unsigned long long)all.causeless,
+            (unsigned long long)all.early, all.device);
         return;
     }
 
-    check_say(ret, check_verdict(all.moves, 0),
-              "%llu moves, each away from a failed CallManager or home",
-              (unsigned long long)all.moves);
+    check_report(ret, check_verdict(all.moves, 0),
+                 "%llu moves, each away from a failed CallManager or home",
+                 (unsigned long long)all.moves);
 }

@@ -120,7 +120,7 @@ static uint32_t passive_pairs(const struct history *h)
 static struct proc_id left_out(const struct history *h, int64_t due)
 {
     for (const struct history_outage *o = h->outages; o < h->outages + h->outages_n; o++) {
-        if (fault_row(o->fault)->meets != FAULT_MEETS_MEMBERS || o->until > due ||
+        if (fault_row(o->fault)->target != FAULT_TARGET_MEMBERS || o->until > due ||
             due > h->end_us || history_up(h, o->proc, SERVICE_CALLMANAGER, o->until)) {
             continue;
         }
@@ -139,7 +139,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
 {
     int64_t bound = h->topology->timers.live_bound.us;
     if (history_fault(h) == NULL) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "there was no fault");
+        check_report(ret, VERDICT_INCONCLUSIVE, "there was no fault");
         return;
     }
 
@@ -152,20 +152,20 @@ void check_live_1(const struct history *h, struct check_result *ret)
 
     const struct proc_id spare = left_out(h, calm + bound);
     if (proc_id_some(spare)) {
-        check_say(ret, VERDICT_FAIL, "%s was added again, and did not serve within %lld ms",
-                  topology_name(h->topology, spare), (long long)(bound / 1000));
+        check_report(ret, VERDICT_FAIL, "%s was added again, and did not serve within %lld ms",
+                     topology_name(h->topology, spare), (long long)(bound / 1000));
         return;
     }
 
     bool well = without == 0 && leader && passive == 0 && silent == 0;
     if (!well && h->end_us < calm + bound) {
-        check_say(ret, VERDICT_INCONCLUSIVE,
-                  "the run ended %lld ms after the last fault, before the bound of %lld ms",
-                  (long long)((h->end_us - calm) / 1000), (long long)(bound / 1000));
+        check_report(ret, VERDICT_INCONCLUSIVE,
+                     "the run ended %lld ms after the last fault, before the bound of %lld ms",
+                     (long long)((h->end_us - calm) / 1000), (long long)(bound / 1000));
         return;
     }
     if (!well || steady > bound) {
-        check_say(
+        check_report(
             ret, VERDICT_FAIL,
             "%llu idle devices unserved, %u dialled numbers unheld, %s, %u PG pairs without "
             "an active side; the last change %lld ms after the last fault, the bound is %lld ms",
@@ -174,7 +174,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_say(ret, VERDICT_PASS,
-              "steady %lld ms after the last fault, everything served at the end",
-              (long long)(steady / 1000));
+    check_report(ret, VERDICT_PASS,
+                 "steady %lld ms after the last fault, everything served at the end",
+                 (long long)(steady / 1000));
 }

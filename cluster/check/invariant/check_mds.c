@@ -148,20 +148,22 @@ void check_mds_1(const struct history *h, struct check_result *ret)
     }
 
     if (sides < 2) {
-        check_say(ret, VERDICT_DOES_NOT_APPLY, "the site has no duplexed controller");
+        check_report(ret, VERDICT_DOES_NOT_APPLY, "the site has no duplexed controller");
     } else if (tally.bad > 0 && h->gaps > 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "events are missing, so a side's paths are unknown");
+        check_report(ret, VERDICT_INCONCLUSIVE,
+                     "events are missing, so a side's paths are unknown");
     } else if (tally.bad > 0) {
-        check_say(ret, VERDICT_FAIL,
-                  "%llu times a side served alone without the majority, for example %s after %lld "
-                  "s, with paths from %u of %u PG %s",
-                  (unsigned long long)tally.bad, topology_name(t, tally.side),
-                  (long long)((tally.at_us - h->begin_us) / 1000000), tally.reached,
-                  check_mds_devices(t, NULL), t->policies.pg_counts_once ? "pairs" : "sides");
+        check_report(
+            ret, VERDICT_FAIL,
+            "%llu times a side served alone without the majority, for example %s after %lld "
+            "s, with paths from %u of %u PG %s",
+            (unsigned long long)tally.bad, topology_name(t, tally.side),
+            (long long)((tally.at_us - h->begin_us) / 1000000), tally.reached,
+            check_mds_devices(t, NULL), t->policies.pg_counts_once ? "pairs" : "sides");
     } else {
-        check_say(ret, check_verdict(tally.changes, 0),
-                  "%llu changes of state; %llu times a side served alone, never without the "
-                  "majority",
-                  (unsigned long long)tally.changes, (unsigned long long)tally.alone);
+        check_report(ret, check_verdict(tally.changes, 0),
+                     "%llu changes of state; %llu times a side served alone, never without the "
+                     "majority",
+                     (unsigned long long)tally.changes, (unsigned long long)tally.alone);
     }
 }

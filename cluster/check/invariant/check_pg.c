@@ -72,11 +72,11 @@ void check_pg_1(const struct history *h, struct check_result *ret)
     free(all);
 
     if (bad > 0) {
-        check_say(ret, VERDICT_FAIL, "%llu times two sides were active under one epoch",
-                  (unsigned long long)bad);
+        check_report(ret, VERDICT_FAIL, "%llu times two sides were active under one epoch",
+                     (unsigned long long)bad);
         return;
     }
-    check_say(ret, check_verdict(n, 0), "%u epochs, one active side each", n);
+    check_report(ret, check_verdict(n, 0), "%u epochs, one active side each", n);
 }
 
 /* The last event of that kind that `one` logged about its link to `other` before index `end`; or
@@ -219,7 +219,7 @@ void check_pg_2(const struct history *h, struct check_result *ret)
          * was replaced; that is no switch if it soon stands down. Any other change of side needs a
          * cause, even under an older epoch: the controller side that granted the newest epoch may
          * be down too. */
-        if (e->value < newest[slot] && !history_sound(h, e->proc, e->at.us, e->at.us) &&
+        if (e->value < newest[slot] && !history_healthy(h, e->proc, e->at.us, e->at.us) &&
             stands_down(h, e)) {
             late++;
             continue;
@@ -236,13 +236,13 @@ void check_pg_2(const struct history *h, struct check_result *ret)
     }
 
     if (bad > 0) {
-        check_say(ret, VERDICT_FAIL, "%llu of %llu changes of the active side had no cause",
-                  (unsigned long long)bad, (unsigned long long)(switches + late));
+        check_report(ret, VERDICT_FAIL, "%llu of %llu changes of the active side had no cause",
+                     (unsigned long long)bad, (unsigned long long)(switches + late));
         return;
     }
 
-    check_say(ret, check_verdict(switches, 0),
-              "%llu changes of the active side, each because it failed; %llu starts of a side "
-              "afterwards changed nothing",
-              (unsigned long long)switches, (unsigned long long)came_back);
+    check_report(ret, check_verdict(switches, 0),
+                 "%llu changes of the active side, each because it failed; %llu starts of a side "
+                 "afterwards changed nothing",
+                 (unsigned long long)switches, (unsigned long long)came_back);
 }

@@ -38,15 +38,17 @@ void check_proc_1(const struct history *h, struct check_result *ret)
     }
 
     if (first != NULL) {
-        check_say(ret, VERDICT_FAIL,
-                  "%u times a process ended unexpectedly, first %s after %lld s: another tool, the "
-                  "kernel, or a crash; its log may say more",
-                  died, topology_name(h->topology, first->proc),
-                  (long long)((first->from - h->begin_us) / 1000000));
+        check_report(
+            ret, VERDICT_FAIL,
+            "%u times a process ended unexpectedly, first %s after %lld s: another tool, the "
+            "kernel, or a crash; its log may say more",
+            died, topology_name(h->topology, first->proc),
+            (long long)((first->from - h->begin_us) / 1000000));
         return;
     }
 
-    check_say(ret, check_verdict(starts, 0),
-              "%llu starts, no unexpected exit; %u unexpected hangs%s", (unsigned long long)starts,
-              hung, powered_off > 0 ? "; a machine was turned off from outside" : "");
+    check_report(ret, check_verdict(starts, 0),
+                 "%llu starts, no unexpected exit; %u unexpected hangs%s",
+                 (unsigned long long)starts, hung,
+                 powered_off > 0 ? "; a machine was turned off from outside" : "");
 }

@@ -71,11 +71,12 @@ void check_raft_1(const struct history *h, struct check_result *ret)
     free(all);
 
     if (twice > 0) {
-        check_say(ret, VERDICT_FAIL, "two leaders in term %lld", (long long)where);
+        check_report(ret, VERDICT_FAIL, "two leaders in term %lld", (long long)where);
     } else {
-        check_say(ret, check_verdict(terms, not_leading),
-                  "%llu terms with a leader, one each; %llu times a node served that did not lead",
-                  (unsigned long long)terms, (unsigned long long)not_leading);
+        check_report(
+            ret, check_verdict(terms, not_leading),
+            "%llu terms with a leader, one each; %llu times a node served that did not lead",
+            (unsigned long long)terms, (unsigned long long)not_leading);
     }
 }
 
@@ -122,11 +123,12 @@ void check_raft_2(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_verdict(terms, term_back + index_back),
-              "%llu reports of a term, of which %llu went back; %llu of an applied index, of which "
-              "%llu went back",
-              (unsigned long long)terms, (unsigned long long)term_back, (unsigned long long)indices,
-              (unsigned long long)index_back);
+    check_report(
+        ret, check_verdict(terms, term_back + index_back),
+        "%llu reports of a term, of which %llu went back; %llu of an applied index, of which "
+        "%llu went back",
+        (unsigned long long)terms, (unsigned long long)term_back, (unsigned long long)indices,
+        (unsigned long long)index_back);
 }
 
 struct reached {
@@ -178,17 +180,19 @@ void check_raft_3(const struct history *h, struct check_result *ret)
 
     free(all);
     if (bad > 0) {
-        check_say(ret, VERDICT_FAIL,
-                  "%s served in term %lld with %lld entries applied, although %lld were committed",
-                  topology_name(h->topology, worst->proc), (long long)worst->value2,
-                  (long long)worst->value, (long long)lacks);
+        check_report(
+            ret, VERDICT_FAIL,
+            "%s served in term %lld with %lld entries applied, although %lld were committed",
+            topology_name(h->topology, worst->proc), (long long)worst->value2,
+            (long long)worst->value, (long long)lacks);
     } else if (judged == 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE,
-                  "no leader began to serve after something was applied");
+        check_report(ret, VERDICT_INCONCLUSIVE,
+                     "no leader began to serve after something was applied");
     } else {
-        check_say(ret, VERDICT_PASS,
-                  "%llu new leaders began to serve, each with everything that was applied before "
-                  "the next",
-                  (unsigned long long)judged);
+        check_report(
+            ret, VERDICT_PASS,
+            "%llu new leaders began to serve, each with everything that was applied before "
+            "the next",
+            (unsigned long long)judged);
     }
 }

@@ -151,18 +151,19 @@ void check_reg_1(const struct history *h, struct check_result *ret)
     free(all);
 
     if (n == 0 || acked == 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "no registration was acknowledged");
+        check_report(ret, VERDICT_INCONCLUSIVE, "no registration was acknowledged");
         return;
     }
     if (lost + against > 0) {
-        check_say(ret, VERDICT_FAIL,
-                  "%llu registrations were acknowledged without being in the registry, %llu were "
-                  "undone; for example device %u",
-                  (unsigned long long)lost, (unsigned long long)against, device);
+        check_report(
+            ret, VERDICT_FAIL,
+            "%llu registrations were acknowledged without being in the registry, %llu were "
+            "undone; for example device %u",
+            (unsigned long long)lost, (unsigned long long)against, device);
         return;
     }
-    check_say(ret, VERDICT_PASS, "%llu registrations acknowledged, none lost",
-              (unsigned long long)acked);
+    check_report(ret, VERDICT_PASS, "%llu registrations acknowledged, none lost",
+                 (unsigned long long)acked);
 }
 
 /* The state of REG-2 during its scan of the events. */
@@ -252,16 +253,16 @@ void check_reg_2(const struct history *h, struct check_result *ret)
     free(f.known);
 
     if (f.first != NULL) {
-        check_say(ret, VERDICT_FAIL,
-                  "%llu times something was done under an old epoch, %llu times something new "
-                  "without a lease; first by %s for device %u",
-                  (unsigned long long)f.old_epoch, (unsigned long long)f.unleased,
-                  topology_name(h->topology, f.first->proc), f.first->device.v);
+        check_report(ret, VERDICT_FAIL,
+                     "%llu times something was done under an old epoch, %llu times something new "
+                     "without a lease; first by %s for device %u",
+                     (unsigned long long)f.old_epoch, (unsigned long long)f.unleased,
+                     topology_name(h->topology, f.first->proc), f.first->device.v);
     } else {
-        check_say(ret, check_verdict(f.acks + f.presses, 0),
-                  "%llu acknowledgements and %llu keys, each under the newest epoch and with a "
-                  "lease",
-                  (unsigned long long)f.acks, (unsigned long long)f.presses);
+        check_report(ret, check_verdict(f.acks + f.presses, 0),
+                     "%llu acknowledgements and %llu keys, each under the newest epoch and with a "
+                     "lease",
+                     (unsigned long long)f.acks, (unsigned long long)f.presses);
     }
 }
 
@@ -317,11 +318,11 @@ void check_reg_4(const struct history *h, struct check_result *ret)
     free(all);
 
     if (different > 0) {
-        check_say(ret, VERDICT_FAIL, "%llu of %llu hashes differ, for example at index %lld",
-                  (unsigned long long)different, (unsigned long long)compared, (long long)where);
+        check_report(ret, VERDICT_FAIL, "%llu of %llu hashes differ, for example at index %lld",
+                     (unsigned long long)different, (unsigned long long)compared, (long long)where);
         return;
     }
 
-    check_say(ret, check_verdict(compared, 0), "%llu hashes compared between replicas, all equal",
-              (unsigned long long)compared);
+    check_report(ret, check_verdict(compared, 0),
+                 "%llu hashes compared between replicas, all equal", (unsigned long long)compared);
 }

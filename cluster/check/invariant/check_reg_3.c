@@ -65,27 +65,29 @@ static void report(const struct history *h, const struct operations *l, const st
 
     if (f->wrong > 0) {
         const struct linear_op *op = &f->example.op;
-        check_say(ret, VERDICT_FAIL,
-                  "no order explains the answers about %llu devices; for example device %u, %s %s "
-                  "under epoch %u at %+.3f s",
-                  (unsigned long long)f->wrong, f->example.device,
-                  op->kind == LINEAR_LOOKUP ? "found at" : "registered with",
-                  proc_id_some(op->node) ? topology_name(h->topology, op->node) : "nobody",
-                  op->epoch, (double)(op->answer - h->begin_us) / 1e6);
+        check_report(
+            ret, VERDICT_FAIL,
+            "no order explains the answers about %llu devices; for example device %u, %s %s "
+            "under epoch %u at %+.3f s",
+            (unsigned long long)f->wrong, f->example.device,
+            op->kind == LINEAR_LOOKUP ? "found at" : "registered with",
+            proc_id_some(op->node) ? topology_name(h->topology, op->node) : "nobody", op->epoch,
+            (double)(op->answer - h->begin_us) / 1e6);
     } else if (f->lookups == 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "there were no linearizable lookups: %s",
-                  why_no_lookups(h->topology));
+        check_report(ret, VERDICT_INCONCLUSIVE, "there were no linearizable lookups: %s",
+                     why_no_lookups(h->topology));
     } else if (f->beyond > 0) {
-        check_say(
+        check_report(
             ret, VERDICT_INCONCLUSIVE,
             "too many requests went unanswered to judge %llu of %llu devices that were looked up",
             (unsigned long long)f->beyond, (unsigned long long)f->devices);
     } else {
-        check_say(ret, VERDICT_PASS,
-                  "%llu lookups through %llu nodes and %llu registrations of %llu devices, in one "
-                  "order",
-                  (unsigned long long)f->lookups, (unsigned long long)nodes,
-                  (unsigned long long)f->registrations, (unsigned long long)f->devices);
+        check_report(
+            ret, VERDICT_PASS,
+            "%llu lookups through %llu nodes and %llu registrations of %llu devices, in one "
+            "order",
+            (unsigned long long)f->lookups, (unsigned long long)nodes,
+            (unsigned long long)f->registrations, (unsigned long long)f->devices);
     }
 }
 

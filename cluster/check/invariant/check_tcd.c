@@ -11,24 +11,25 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
 {
     const struct ledger *l = h->ledger;
     if (h->topology->agents_n == 0 && h->topology->dialled_n == 0) {
-        check_say(ret, VERDICT_DOES_NOT_APPLY,
-                  "the site has no agents and no dialled numbers, and so no call records");
+        check_report(ret, VERDICT_DOES_NOT_APPLY,
+                     "the site has no agents and no dialled numbers, and so no call records");
         return;
     }
     if (!l->conclusive) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
+        check_report(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
         return;
     }
 
     const uint64_t *n = l->by_class;
     uint64_t bad = n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED];
-    check_say(ret, check_verdict(l->calls, bad),
-              "%llu legs: %llu ok, %llu truncated, %llu split, %llu unseen, %llu lost, %llu "
-              "duplicate, %llu unexplained",
-              (unsigned long long)l->calls, (unsigned long long)n[LEDGER_OK],
-              (unsigned long long)n[LEDGER_TRUNCATED], (unsigned long long)n[LEDGER_SPLIT],
-              (unsigned long long)n[LEDGER_UNSEEN], (unsigned long long)n[LEDGER_LOST],
-              (unsigned long long)n[LEDGER_DUPLICATE], (unsigned long long)n[LEDGER_UNEXPLAINED]);
+    check_report(ret, check_verdict(l->calls, bad),
+                 "%llu legs: %llu ok, %llu truncated, %llu split, %llu unseen, %llu lost, %llu "
+                 "duplicate, %llu unexplained",
+                 (unsigned long long)l->calls, (unsigned long long)n[LEDGER_OK],
+                 (unsigned long long)n[LEDGER_TRUNCATED], (unsigned long long)n[LEDGER_SPLIT],
+                 (unsigned long long)n[LEDGER_UNSEEN], (unsigned long long)n[LEDGER_LOST],
+                 (unsigned long long)n[LEDGER_DUPLICATE],
+                 (unsigned long long)n[LEDGER_UNEXPLAINED]);
 }
 
 static uint32_t loggers_of(const struct history *h)
@@ -65,14 +66,15 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
     }
 
     if (changed + all.twice + all.gone_n > 0) {
-        check_say(ret, VERDICT_FAIL,
-                  "%llu of %zu rows that were stored are gone, %llu have changed (for example "
-                  "RecoveryKey %lld), %llu RecoveryKeys were given twice",
-                  (unsigned long long)all.gone_n, all.rows_n, (unsigned long long)changed,
-                  (long long)example_key, (unsigned long long)all.twice);
+        check_report(ret, VERDICT_FAIL,
+                     "%llu of %zu rows that were stored are gone, %llu have changed (for example "
+                     "RecoveryKey %lld), %llu RecoveryKeys were given twice",
+                     (unsigned long long)all.gone_n, all.rows_n, (unsigned long long)changed,
+                     (long long)example_key, (unsigned long long)all.twice);
     } else {
-        check_say(ret, check_verdict(compared, 0), "%llu rows are unchanged since they were stored",
-                  (unsigned long long)compared);
+        check_report(ret, check_verdict(compared, 0),
+                     "%llu rows are unchanged since they were stored",
+                     (unsigned long long)compared);
     }
     stored_free(&all);
 }
@@ -142,16 +144,16 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
 {
     struct compared c = {0};
     if (loggers_of(h) < 2) {
-        check_say(ret, VERDICT_DOES_NOT_APPLY, "the site has %s logger",
-                  loggers_of(h) == 0 ? "no" : "one");
+        check_report(ret, VERDICT_DOES_NOT_APPLY, "the site has %s logger",
+                     loggers_of(h) == 0 ? "no" : "one");
         return;
     }
 
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         if (history_kind(h, (struct proc_id){v}) == PROC_ICM &&
             !complete_at_end(h, (struct proc_id){v})) {
-            check_say(ret, VERDICT_INCONCLUSIVE, "%s had not met the other logger at the end",
-                      topology_name(h->topology, (struct proc_id){v}));
+            check_report(ret, VERDICT_INCONCLUSIVE, "%s had not met the other logger at the end",
+                         topology_name(h->topology, (struct proc_id){v}));
             return;
         }
     }
@@ -161,14 +163,14 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
     free(order);
 
     if (c.missing + c.different > 0) {
-        check_say(ret, VERDICT_FAIL,
-                  "%llu records are in one database only, %llu differ (for example RecoveryKey "
-                  "%lld)",
-                  (unsigned long long)c.missing, (unsigned long long)c.different,
-                  (long long)c.example_key);
+        check_report(ret, VERDICT_FAIL,
+                     "%llu records are in one database only, %llu differ (for example RecoveryKey "
+                     "%lld)",
+                     (unsigned long long)c.missing, (unsigned long long)c.different,
+                     (long long)c.example_key);
         return;
     }
 
-    check_say(ret, check_verdict(c.alike, 0), "%llu records are identical in both databases",
-              (unsigned long long)c.alike);
+    check_report(ret, check_verdict(c.alike, 0), "%llu records are identical in both databases",
+                 (unsigned long long)c.alike);
 }

@@ -23,13 +23,13 @@ check_judge check_home_2;
 check_judge check_call_1;
 /* The measurements behind check_call_1, over all answered legs. Machine standstills are subtracted
  * from the gaps. */
-struct check_talks {
+struct check_gaps {
     uint64_t judged, bad;
     int64_t longest_us;
     const struct history_leg *worst; /* NULL: there was no gap at all */
     int64_t still_us;                /* the longest standstill subtracted from a gap */
 };
-struct check_talks check_call_talks(const struct history *h);
+struct check_gaps check_call_gaps(const struct history *h);
 /* The longest pause of a leg's media, in us; 0 if the other party had a reason to send nothing,
  * such as having hung up. */
 int64_t check_call_pause(const struct history *h, const struct history_leg *leg);

@@ -268,7 +268,7 @@ static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_
         const struct history_outage *disk = &h->outages[i];
         const struct topology_proc *p = topology_proc_of(h->topology, disk->proc);
         if (p == NULL || p->kind != PROC_PG || p->pair != pair ||
-            fault_row(disk->fault)->meets != FAULT_MEETS_DISK || disk->from > until ||
+            fault_row(disk->fault)->target != FAULT_TARGET_DISK || disk->from > until ||
             disk->until < from) {
             continue;
         }

@@ -52,7 +52,7 @@ struct expect_faults expect_faults_of(const struct history *h, const struct expe
         const struct history_outage *o = &h->outages[i];
         int64_t until = expect_faults_until(h, o);
         if (over <= o->from || until <= what->begin_us ||
-            fault_row(o->fault)->meets == FAULT_MEETS_CLOCK || is_duplicate(h, i)) {
+            fault_row(o->fault)->target == FAULT_TARGET_CLOCK || is_duplicate(h, i)) {
             continue;
         }
 

@@ -202,7 +202,7 @@ static bool messages_disrupted(const struct history *h, int64_t from, int64_t un
         int64_t effects_end = history_plus(o->until, expect_detection_us(h));
         enum proc_kind kind = history_kind(h, o->proc);
         if ((kind == PROC_FLEET || kind == PROC_NODE) && o->from < until && from < effects_end &&
-            fault_row(o->fault)->meets != FAULT_MEETS_CLOCK) {
+            fault_row(o->fault)->target != FAULT_TARGET_CLOCK) {
             return true;
         }
     }

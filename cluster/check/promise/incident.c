@@ -11,7 +11,7 @@ const struct history_outage *incident_fault(const struct history *h, struct chec
 {
     const struct history_outage *fault = history_fault(h);
     if (fault == NULL) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "nothing failed");
+        check_report(ret, VERDICT_INCONCLUSIVE, "nothing failed");
     }
     return fault;
 }
@@ -75,7 +75,7 @@ const struct history_outage *incident_dead_callmanager(const struct history *h,
         }
     }
 
-    check_say(ret, VERDICT_INCONCLUSIVE, "no subscriber failed");
+    check_report(ret, VERDICT_INCONCLUSIVE, "no subscriber failed");
     return NULL;
 }
 
@@ -172,8 +172,8 @@ bool incident_both_sides_down(const struct history *h, struct check_result *ret)
         return false;
     }
 
-    check_say(ret, VERDICT_DOES_NOT_APPLY,
-              "neither side of the PG can take control until something returns");
+    check_report(ret, VERDICT_DOES_NOT_APPLY,
+                 "neither side of the PG can take control until something returns");
     return true;
 }
 
@@ -182,8 +182,8 @@ bool incident_must_switch(const struct history *h, struct check_result *ret,
 {
     bool switches = incident_switches(h, ret_sides);
     if (!switches) {
-        check_say(ret, VERDICT_INCONCLUSIVE,
-                  "no active PG side failed, or was wired to a CTI Manager that failed");
+        check_report(ret, VERDICT_INCONCLUSIVE,
+                     "no active PG side failed, or was wired to a CTI Manager that failed");
     }
     return switches;
 }
@@ -220,8 +220,8 @@ int64_t incident_returned(const struct history *h, struct check_result *ret)
         }
 
         if (o->degraded || o->until == HISTORY_FOREVER) {
-            check_say(ret, VERDICT_INCONCLUSIVE, "%s did not return",
-                      topology_name(h->topology, o->proc));
+            check_report(ret, VERDICT_INCONCLUSIVE, "%s did not return",
+                         topology_name(h->topology, o->proc));
             return -1;
         }
         back = max(back, o->until);

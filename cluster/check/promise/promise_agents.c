@@ -111,9 +111,9 @@ void promise_agents_out(const struct history *h, struct check_result *ret)
         calls += calls_meanwhile(h, &info, fault->from);
     }
 
-    check_say(ret, check_verdict(out, due - out + calls),
-              "%llu of %llu agents logged out with 50003, %llu calls for them meanwhile",
-              (unsigned long long)out, (unsigned long long)due, (unsigned long long)calls);
+    check_report(ret, check_verdict(out, due - out + calls),
+                 "%llu of %llu agents logged out with 50003, %llu calls for them meanwhile",
+                 (unsigned long long)out, (unsigned long long)due, (unsigned long long)calls);
 }
 
 /* Whether the agent logged in again within `bound` of the logout at `from`. */
@@ -160,9 +160,9 @@ void promise_agents_back(const struct history *h, struct check_result *ret)
         back += again;
     }
 
-    check_say(ret, check_share(ret, back > early ? back : 0, due - back),
-              "%llu of %llu logged in again, %llu have time left", (unsigned long long)back,
-              (unsigned long long)due, (unsigned long long)early);
+    check_report(ret, check_share(ret, back > early ? back : 0, due - back),
+                 "%llu of %llu logged in again, %llu have time left", (unsigned long long)back,
+                 (unsigned long long)due, (unsigned long long)early);
 }
 
 void promise_agents_others(const struct history *h, struct check_result *ret)
@@ -186,9 +186,9 @@ void promise_agents_others(const struct history *h, struct check_result *ret)
         out += logged_out_by_fault(h, &info, fault->from);
     }
 
-    check_say(ret, check_share(ret, due - out, out),
-              "%llu of %llu agents of other subscribers stayed logged in",
-              (unsigned long long)(due - out), (unsigned long long)due);
+    check_report(ret, check_share(ret, due - out, out),
+                 "%llu of %llu agents of other subscribers stayed logged in",
+                 (unsigned long long)(due - out), (unsigned long long)due);
 }
 
 void promise_agents_none_out(const struct history *h, struct check_result *ret)
@@ -208,8 +208,8 @@ void promise_agents_none_out(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_share(ret, due - out, out), "%llu of %llu agents logged out with 50003",
-              (unsigned long long)out, (unsigned long long)due);
+    check_report(ret, check_share(ret, due - out, out), "%llu of %llu agents logged out with 50003",
+                 (unsigned long long)out, (unsigned long long)due);
 }
 
 /* An agent's state at the fault. `idle` is the state to return to after a call: the last of ready
@@ -348,9 +348,10 @@ void promise_agents_states(const struct history *h, struct check_result *ret)
     }
 
     bool tried = ready != 0 && resting != 0;
-    check_say(ret, check_verdict(tried ? ready + resting + busy : 0, other),
-              "%llu available agents stayed so, %llu not ready, %llu returned to their state after "
-              "a call or wrap-up; %llu did not",
-              (unsigned long long)ready, (unsigned long long)resting, (unsigned long long)busy,
-              (unsigned long long)other);
+    check_report(
+        ret, check_verdict(tried ? ready + resting + busy : 0, other),
+        "%llu available agents stayed so, %llu not ready, %llu returned to their state after "
+        "a call or wrap-up; %llu did not",
+        (unsigned long long)ready, (unsigned long long)resting, (unsigned long long)busy,
+        (unsigned long long)other);
 }

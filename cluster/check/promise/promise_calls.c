@@ -43,9 +43,9 @@ void promise_calls_stay(const struct history *h, struct check_result *ret)
         stayed += !before_end;
     }
 
-    check_say(ret, check_share(ret, stayed, early),
-              "%llu phones stayed unregistered for the rest of their call, %llu did not",
-              (unsigned long long)stayed, (unsigned long long)early);
+    check_report(ret, check_share(ret, stayed, early),
+                 "%llu phones stayed unregistered for the rest of their call, %llu did not",
+                 (unsigned long long)stayed, (unsigned long long)early);
 }
 
 void promise_calls_media(const struct history *h, struct check_result *ret)
@@ -72,9 +72,9 @@ void promise_calls_media(const struct history *h, struct check_result *ret)
         kept++;
     }
 
-    check_say(ret, check_share(ret, kept - bad, bad),
-              "%llu preserved legs, %llu of them silent for too long, the longest pause %lld ms",
-              (unsigned long long)kept, (unsigned long long)bad, (long long)(longest / MS));
+    check_report(ret, check_share(ret, kept - bad, bad),
+                 "%llu preserved legs, %llu of them silent for too long, the longest pause %lld ms",
+                 (unsigned long long)kept, (unsigned long long)bad, (long long)(longest / MS));
 }
 
 void promise_calls_features(const struct history *h, struct check_result *ret)
@@ -104,11 +104,11 @@ void promise_calls_features(const struct history *h, struct check_result *ret)
         conferences += e->value == KEY_CONFERENCE;
     }
 
-    check_say(ret, check_verdict(refused, done.verdict == VERDICT_FAIL),
-              "%llu keys refused (%llu hold, %llu transfer, %llu conference); %s",
-              (unsigned long long)refused, (unsigned long long)holds, (unsigned long long)transfers,
-              (unsigned long long)conferences,
-              done.verdict == VERDICT_FAIL ? "but some were done" : "none was done");
+    check_report(ret, check_verdict(refused, done.verdict == VERDICT_FAIL),
+                 "%llu keys refused (%llu hold, %llu transfer, %llu conference); %s",
+                 (unsigned long long)refused, (unsigned long long)holds,
+                 (unsigned long long)transfers, (unsigned long long)conferences,
+                 done.verdict == VERDICT_FAIL ? "but some were done" : "none was done");
 }
 
 void promise_calls_after_hangup(const struct history *h, struct check_result *ret)
@@ -138,9 +138,10 @@ void promise_calls_after_hangup(const struct history *h, struct check_result *re
         }
     }
 
-    check_say(ret, check_share(ret, back, late),
-              "%llu phones registered after their call, the slowest %lld ms after it; %llu did not",
-              (unsigned long long)back, (long long)(slowest / MS), (unsigned long long)late);
+    check_report(
+        ret, check_share(ret, back, late),
+        "%llu phones registered after their call, the slowest %lld ms after it; %llu did not",
+        (unsigned long long)back, (long long)(slowest / MS), (unsigned long long)late);
 }
 
 void promise_calls_setup(const struct history *h, struct check_result *ret)
@@ -176,9 +177,10 @@ void promise_calls_setup(const struct history *h, struct check_result *ret)
         other += !(ended && named);
     }
 
-    check_say(ret, check_share(ret, dropped, other),
-              "%llu legs in setup or in mid-transfer dropped and logged as dropped, %llu did not",
-              (unsigned long long)dropped, (unsigned long long)other);
+    check_report(
+        ret, check_share(ret, dropped, other),
+        "%llu legs in setup or in mid-transfer dropped and logged as dropped, %llu did not",
+        (unsigned long long)dropped, (unsigned long long)other);
 }
 
 /* Whether the leg is of an agent whose PG pair this side belongs to. */
@@ -256,7 +258,7 @@ static bool each_leg(const struct history *h, struct check_result *ret,
         return false;
     }
     if (!l->conclusive) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
+        check_report(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
         return false;
     }
 
@@ -291,9 +293,10 @@ void promise_calls_records(const struct history *h, struct check_result *ret)
     struct counts counts = {0};
     if (each_leg(h, ret, is_cut_leg, count_records, &counts)) {
         uint64_t good = counts.judged - counts.bad;
-        check_say(ret, check_share(ret, good, counts.bad),
-                  "%llu legs in progress have a record of the time of the failure, %llu have not",
-                  (unsigned long long)good, (unsigned long long)counts.bad);
+        check_report(
+            ret, check_share(ret, good, counts.bad),
+            "%llu legs in progress have a record of the time of the failure, %llu have not",
+            (unsigned long long)good, (unsigned long long)counts.bad);
     }
 }
 
@@ -315,7 +318,7 @@ void promise_calls_wrapup(const struct history *h, struct check_result *ret)
 {
     struct counts counts = {0};
     if (each_leg(h, ret, is_cut_leg, count_wrapup_data, &counts)) {
-        check_say(
+        check_report(
             ret, check_verdict(counts.judged, counts.bad),
             "%llu agents entered wrap-up after the failure, %llu of %llu cut records hold any",
             (unsigned long long)counts.wrapups_entered, (unsigned long long)counts.bad,
@@ -347,11 +350,11 @@ void promise_calls_second(const struct history *h, struct check_result *ret)
 {
     struct counts counts = {0};
     if (each_leg(h, ret, is_cut_leg, count_second_rows, &counts)) {
-        check_say(ret, check_verdict(counts.judged, counts.bad),
-                  "%llu of %llu legs in progress have a further record; %llu have more, or a "
-                  "linked one",
-                  (unsigned long long)counts.with_second, (unsigned long long)counts.judged,
-                  (unsigned long long)counts.bad);
+        check_report(ret, check_verdict(counts.judged, counts.bad),
+                     "%llu of %llu legs in progress have a further record; %llu have more, or a "
+                     "linked one",
+                     (unsigned long long)counts.with_second, (unsigned long long)counts.judged,
+                     (unsigned long long)counts.bad);
     }
 }
 
@@ -409,11 +412,12 @@ void promise_calls_data_lost(const struct history *h, struct check_result *ret)
     struct counts counts = {0};
     if (each_leg(h, ret, is_cut_leg, count_wrapup_data, &counts) &&
         each_leg(h, ret, is_in_wrapup, count_cut_wrapups, &counts)) {
-        check_say(ret, check_verdict(counts.judged + counts.wrapups_cut, counts.bad),
-                  "%llu records of calls that were cut, %llu of wrap-ups that were cut; %llu hold "
-                  "the entered data",
-                  (unsigned long long)counts.judged, (unsigned long long)counts.wrapups_cut,
-                  (unsigned long long)counts.bad);
+        check_report(
+            ret, check_verdict(counts.judged + counts.wrapups_cut, counts.bad),
+            "%llu records of calls that were cut, %llu of wrap-ups that were cut; %llu hold "
+            "the entered data",
+            (unsigned long long)counts.judged, (unsigned long long)counts.wrapups_cut,
+            (unsigned long long)counts.bad);
     }
 }
 
@@ -540,10 +544,10 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
 
     check_call_1(h, &media);
     bool pause = media.verdict == VERDICT_FAIL;
-    check_say(ret, check_verdict(kept, bad + pause),
-              "%llu connected legs went on with their CallManager, %llu did not; %s",
-              (unsigned long long)kept, (unsigned long long)bad,
-              pause ? media.observed : "no media paused");
+    check_report(ret, check_verdict(kept, bad + pause),
+                 "%llu connected legs went on with their CallManager, %llu did not; %s",
+                 (unsigned long long)kept, (unsigned long long)bad,
+                 pause ? media.observed : "no media paused");
 }
 
 /* Whether a leg of this call was connected at the fault. */
@@ -584,8 +588,9 @@ void promise_calls_features_stay(const struct history *h, struct check_result *r
         preserved += e->kind == EVENT_CALL_PRESERVED;
     }
 
-    check_say(ret, check_verdict(done, refused + preserved),
-              "%llu times a call from before was put on hold or a colleague consulted; %llu keys "
-              "were refused for want of a CallManager, %llu calls lost theirs",
-              (unsigned long long)done, (unsigned long long)refused, (unsigned long long)preserved);
+    check_report(
+        ret, check_verdict(done, refused + preserved),
+        "%llu times a call from before was put on hold or a colleague consulted; %llu keys "
+        "were refused for want of a CallManager, %llu calls lost theirs",
+        (unsigned long long)done, (unsigned long long)refused, (unsigned long long)preserved);
 }

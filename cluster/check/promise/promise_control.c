@@ -63,8 +63,8 @@ static uint32_t find_gaps(const struct history *h, struct check_result *ret,
             if (first && o->injected && !known && is_lost(h, p->pair, o->from) &&
                 !is_lost(h, p->pair, o->from - 1)) {
                 if (n == GAPS_MAX) {
-                    check_say(ret, VERDICT_INCONCLUSIVE,
-                              "more than %d times without control: too many to judge", GAPS_MAX);
+                    check_report(ret, VERDICT_INCONCLUSIVE,
+                                 "more than %d times without control: too many to judge", GAPS_MAX);
                     return 0;
                 }
 
@@ -75,7 +75,7 @@ static uint32_t find_gaps(const struct history *h, struct check_result *ret,
     }
 
     if (n == 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "some side was able to take control at all times");
+        check_report(ret, VERDICT_INCONCLUSIVE, "some side was able to take control at all times");
     }
     return n;
 }
@@ -116,11 +116,11 @@ void promise_control_none(const struct history *h, struct check_result *ret)
     }
 
     if (n > 0) {
-        check_say(ret, check_verdict(1, active + routed),
-                  "%u times without control, %lld ms; meanwhile a side was active %llu times, and "
-                  "%llu calls were routed",
-                  n, (long long)(without / MS), (unsigned long long)active,
-                  (unsigned long long)routed);
+        check_report(
+            ret, check_verdict(1, active + routed),
+            "%u times without control, %lld ms; meanwhile a side was active %llu times, and "
+            "%llu calls were routed",
+            n, (long long)(without / MS), (unsigned long long)active, (unsigned long long)routed);
     }
 }
 
@@ -159,11 +159,12 @@ void promise_control_back(const struct history *h, struct check_result *ret)
     }
 
     if (n > 0) {
-        check_say(ret, check_verdict(by_side > 0 && by_cti > 0, late),
-                  "control came back %llu times with a PG side and %llu times with a CTI Manager, "
-                  "after %lld ms at most; %llu times not in time",
-                  (unsigned long long)by_side, (unsigned long long)by_cti,
-                  (long long)(slowest / MS), (unsigned long long)late);
+        check_report(
+            ret, check_verdict(by_side > 0 && by_cti > 0, late),
+            "control came back %llu times with a PG side and %llu times with a CTI Manager, "
+            "after %lld ms at most; %llu times not in time",
+            (unsigned long long)by_side, (unsigned long long)by_cti, (long long)(slowest / MS),
+            (unsigned long long)late);
     }
 }
 
@@ -197,7 +198,7 @@ void promise_control_routed(const struct history *h, struct check_result *ret)
     }
 
     if (n > 0) {
-        check_say(ret, check_verdict(routed, n - routed),
-                  "calls were routed after %u of %u times without control", routed, n);
+        check_report(ret, check_verdict(routed, n - routed),
+                     "calls were routed after %u of %u times without control", routed, n);
     }
 }

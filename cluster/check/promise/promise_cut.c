@@ -27,10 +27,10 @@ static bool find(const struct history *h, struct check_result *ret, struct cuts 
          i < h->outages_n && proc_id_some(ret_cuts->sides.before); i++) {
         const struct history_outage *o = &h->outages[i];
         bool about = o->degraded && proc_id_eq(o->proc, ret_cuts->sides.before) &&
-                     fault_row(o->fault)->meets == FAULT_MEETS_PARTS;
+                     fault_row(o->fault)->target == FAULT_TARGET_PARTS;
         if (about && ret_cuts->all_n == CUTS_MAX) {
-            check_say(ret, VERDICT_INCONCLUSIVE,
-                      "more than %d cuts around a PG side: too many to judge", CUTS_MAX);
+            check_report(ret, VERDICT_INCONCLUSIVE,
+                         "more than %d cuts around a PG side: too many to judge", CUTS_MAX);
             ret_cuts->private_n = 0;
             return false;
         }
@@ -44,7 +44,7 @@ static bool find(const struct history *h, struct check_result *ret, struct cuts 
     }
 
     if (ret_cuts->all_n == 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "no network was cut around an active PG side");
+        check_report(ret, VERDICT_INCONCLUSIVE, "no network was cut around an active PG side");
     }
     return ret_cuts->all_n > 0;
 }
@@ -52,7 +52,7 @@ static bool find(const struct history *h, struct check_result *ret, struct cuts 
 static bool find_private(const struct history *h, struct check_result *ret, struct cuts *ret_cuts)
 {
     if (find(h, ret, ret_cuts) && ret_cuts->private_n == 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "the private network was not cut");
+        check_report(ret, VERDICT_INCONCLUSIVE, "the private network was not cut");
     }
     return ret_cuts->private_n > 0;
 }
@@ -89,11 +89,11 @@ void promise_cut_noticed(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_verdict(good, late),
-              "%u cuts of the private network, noticed by both sides after %lld ms at most; the "
-              "bound is %lld ms, %llu times it was exceeded",
-              c.private_n, (long long)(slowest / MS), (long long)(bound / MS),
-              (unsigned long long)late);
+    check_report(ret, check_verdict(good, late),
+                 "%u cuts of the private network, noticed by both sides after %lld ms at most; the "
+                 "bound is %lld ms, %llu times it was exceeded",
+                 c.private_n, (long long)(slowest / MS), (long long)(bound / MS),
+                 (unsigned long long)late);
 }
 
 void promise_cut_keeps(const struct history *h, struct check_result *ret)
@@ -106,9 +106,9 @@ void promise_cut_keeps(const struct history *h, struct check_result *ret)
     const struct promise_period cut = c.private[0];
     bool gave_up = promise_period_first(h, cut, EVENT_PG_STANDBY, c.sides.before) != NULL;
     bool taken = promise_period_first(h, cut, EVENT_PG_ACTIVE, c.sides.other) != NULL;
-    check_say(ret, check_verdict(1, gave_up || taken), "%s %s active, %s %s",
-              topology_name(h->topology, c.sides.before), gave_up ? "was no longer" : "stayed",
-              topology_name(h->topology, c.sides.other), taken ? "was, too" : "was not");
+    check_report(ret, check_verdict(1, gave_up || taken), "%s %s active, %s %s",
+                 topology_name(h->topology, c.sides.before), gave_up ? "was no longer" : "stayed",
+                 topology_name(h->topology, c.sides.other), taken ? "was, too" : "was not");
 }
 
 /* Judge whether the other side took over during this cut, in time and with all monitors. */
@@ -119,14 +119,14 @@ static void judge_change(const struct history *h, const struct cuts *c,
     int64_t limit = check_at_most(ret, h->topology->timers.live_bound.us);
     struct promise_takeover t = promise_period_takeover(h, cut, c->sides.other, limit);
     if (t.active == NULL) {
-        check_say(ret, t.verdict, "%s was not active meanwhile", name);
+        check_report(ret, t.verdict, "%s was not active meanwhile", name);
         return;
     }
 
-    check_say(ret, t.verdict,
-              "%s active %lld ms after the cut, with %lld of %llu monitors, under epoch %lld", name,
-              (long long)(t.took_us / MS), (long long)t.active->value2,
-              (unsigned long long)t.monitors_due, (long long)t.active->value);
+    check_report(ret, t.verdict,
+                 "%s active %lld ms after the cut, with %lld of %llu monitors, under epoch %lld",
+                 name, (long long)(t.took_us / MS), (long long)t.active->value2,
+                 (unsigned long long)t.monitors_due, (long long)t.active->value);
 }
 
 void promise_cut_heavier(const struct history *h, struct check_result *ret)
@@ -156,9 +156,9 @@ void promise_cut_lets_go(const struct history *h, struct check_result *ret)
     const struct event *down = promise_period_first(h, cut, EVENT_PG_STANDBY, c.sides.before);
     bool in_time = down != NULL &&
                    down->at.us - cut.from <= check_at_most(ret, h->topology->timers.live_bound.us);
-    check_say(ret, check_pass_if(in_time), "%s let go after %lld ms",
-              topology_name(h->topology, c.sides.before),
-              down != NULL ? (long long)((down->at.us - cut.from) / MS) : -1LL);
+    check_report(ret, check_pass_if(in_time), "%s let go after %lld ms",
+                 topology_name(h->topology, c.sides.before),
+                 down != NULL ? (long long)((down->at.us - cut.from) / MS) : -1LL);
 }
 
 void promise_cut_one(const struct history *h, struct check_result *ret)
@@ -186,9 +186,10 @@ void promise_cut_one(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_verdict(grants, old + (one.verdict == VERDICT_FAIL)),
-              "%llu grants, the last epoch %lld, %llu under an older one than before; %s",
-              (unsigned long long)grants, (long long)newest, (unsigned long long)old, one.observed);
+    check_report(ret, check_verdict(grants, old + (one.verdict == VERDICT_FAIL)),
+                 "%llu grants, the last epoch %lld, %llu under an older one than before; %s",
+                 (unsigned long long)grants, (long long)newest, (unsigned long long)old,
+                 one.observed);
 }
 
 void promise_cut_routed(const struct history *h, struct check_result *ret)
@@ -206,9 +207,9 @@ void promise_cut_routed(const struct history *h, struct check_result *ret)
         calls += routed;
     }
 
-    check_say(ret, check_verdict(with, c.all_n - with),
-              "%llu calls were routed meanwhile; in %llu of %u cuts some were",
-              (unsigned long long)calls, (unsigned long long)with, c.all_n);
+    check_report(ret, check_verdict(with, c.all_n - with),
+                 "%llu calls were routed meanwhile; in %llu of %u cuts some were",
+                 (unsigned long long)calls, (unsigned long long)with, c.all_n);
 }
 
 /* When the last cut was healed. If one never was, returns FOREVER and sets the result to
@@ -221,7 +222,7 @@ static int64_t healed(const struct cuts *c, struct check_result *ret)
     }
 
     if (last == HISTORY_FOREVER) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "the network was not healed");
+        check_report(ret, VERDICT_INCONCLUSIVE, "the network was not healed");
     }
     return last;
 }
@@ -245,10 +246,10 @@ void promise_cut_stands_by(const struct history *h, struct check_result *ret)
         promise_period_since(down != NULL ? down->at.us : HISTORY_FOREVER);
     bool synced = promise_period_first(h, after, EVENT_PG_SYNCED, c.sides.before) != NULL;
     bool active = promise_period_first(h, since, EVENT_PG_ACTIVE, c.sides.before) != NULL;
-    check_say(ret, check_verdict(synced, !synced || active),
-              "%s was %s the state of %s; since the network healed it was %s",
-              topology_name(h->topology, c.sides.before), synced ? "given" : "never given",
-              topology_name(h->topology, c.sides.other), active ? "active" : "not active");
+    check_report(ret, check_verdict(synced, !synced || active),
+                 "%s was %s the state of %s; since the network healed it was %s",
+                 topology_name(h->topology, c.sides.before), synced ? "given" : "never given",
+                 topology_name(h->topology, c.sides.other), active ? "active" : "not active");
 }
 
 void promise_cut_stays(const struct history *h, struct check_result *ret)
@@ -271,8 +272,8 @@ void promise_cut_stays(const struct history *h, struct check_result *ret)
     }
 
     if (since != HISTORY_FOREVER) {
-        check_say(ret, check_verdict(proc_id_some(active), changes),
-                  "%s is active; %llu changes since the network healed",
-                  topology_name(h->topology, active), (unsigned long long)changes);
+        check_report(ret, check_verdict(proc_id_some(active), changes),
+                     "%s is active; %llu changes since the network healed",
+                     topology_name(h->topology, active), (unsigned long long)changes);
     }
 }

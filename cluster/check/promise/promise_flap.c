@@ -35,7 +35,7 @@ static bool find(const struct history *h, struct check_result *ret, struct flaps
     }
 
     if (ret_flaps->n < 2) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "no link of an active PG side came and went");
+        check_report(ret, VERDICT_INCONCLUSIVE, "no link of an active PG side came and went");
     }
     return ret_flaps->n >= 2;
 }
@@ -45,8 +45,8 @@ void promise_flap_noticed(const struct history *h, struct check_result *ret)
     struct flaps f;
     if (find(h, ret, &f)) {
         /* Half are enough: a cut that begins before the link is up again cannot be detected. */
-        check_say(ret, check_verdict(f.noticed, 2 * f.noticed < f.n), "%s noticed %u of %u cuts",
-                  topology_name(h->topology, f.sides.before), f.noticed, f.n);
+        check_report(ret, check_verdict(f.noticed, 2 * f.noticed < f.n), "%s noticed %u of %u cuts",
+                     topology_name(h->topology, f.sides.before), f.noticed, f.n);
     }
 }
 
@@ -64,9 +64,9 @@ void promise_flap_moves(const struct history *h, struct check_result *ret)
         moves += e->kind == EVENT_PG_ACTIVE && of_pair && e->at.us >= f.from;
     }
 
-    check_say(ret, check_verdict(1, moves > MOVES_MAX),
-              "%u cuts; a side became active %llu times, %d at most", f.n,
-              (unsigned long long)moves, MOVES_MAX);
+    check_report(ret, check_verdict(1, moves > MOVES_MAX),
+                 "%u cuts; a side became active %llu times, %d at most", f.n,
+                 (unsigned long long)moves, MOVES_MAX);
 }
 
 void promise_flap_taken(const struct history *h, struct check_result *ret)
@@ -81,13 +81,14 @@ void promise_flap_taken(const struct history *h, struct check_result *ret)
     struct promise_takeover t =
         promise_period_takeover(h, promise_period_since(f.from), f.sides.other, limit);
     if (t.active == NULL) {
-        check_say(ret, t.verdict, "%s never became active", name);
+        check_report(ret, t.verdict, "%s never became active", name);
         return;
     }
 
-    check_say(ret, t.verdict, "%s active %lld ms after the first cut, with %lld of %llu monitors",
-              name, (long long)(t.took_us / MS), (long long)t.active->value2,
-              (unsigned long long)t.monitors_due);
+    check_report(ret, t.verdict,
+                 "%s active %lld ms after the first cut, with %lld of %llu monitors", name,
+                 (long long)(t.took_us / MS), (long long)t.active->value2,
+                 (unsigned long long)t.monitors_due);
 }
 
 void promise_flap_routed(const struct history *h, struct check_result *ret)
@@ -99,7 +100,7 @@ void promise_flap_routed(const struct history *h, struct check_result *ret)
 
     uint64_t meanwhile = promise_period_routed(h, (struct promise_period){f.from, f.until});
     uint64_t after = promise_period_routed(h, promise_period_since(f.until));
-    check_say(ret, check_pass_if(after > 0),
-              "%llu calls were routed while the link came and went, %llu afterwards",
-              (unsigned long long)meanwhile, (unsigned long long)after);
+    check_report(ret, check_pass_if(after > 0),
+                 "%llu calls were routed while the link came and went, %llu afterwards",
+                 (unsigned long long)meanwhile, (unsigned long long)after);
 }

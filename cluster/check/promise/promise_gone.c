@@ -37,7 +37,7 @@ static bool find(const struct history *h, struct check_result *ret, struct gap *
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
         if (is_icm(h, (struct proc_id){v}) &&
             history_up(h, (struct proc_id){v}, SERVICE_NONE, ret_gap->from)) {
-            check_say(ret, VERDICT_INCONCLUSIVE, "%s lived", h->topology->procs[v - 1].name);
+            check_report(ret, VERDICT_INCONCLUSIVE, "%s lived", h->topology->procs[v - 1].name);
             return false;
         }
     }
@@ -51,7 +51,7 @@ static bool find(const struct history *h, struct check_result *ret, struct gap *
     }
 
     if (ret_gap->until == HISTORY_FOREVER) {
-        check_say(ret, VERDICT_FAIL, "no side of the controller served again");
+        check_report(ret, VERDICT_FAIL, "no side of the controller served again");
     }
     return ret_gap->until != HISTORY_FOREVER;
 }
@@ -77,10 +77,11 @@ void promise_gone_none_routed(const struct history *h, struct check_result *ret)
         routed += e->kind == EVENT_ROUTED && is_new && within(&g, e->at.us);
     }
 
-    check_say(ret, check_verdict(asked, routed),
-              "%lld ms without a controller; %llu calls came to a dialled number, %llu were routed",
-              (long long)((g.until - g.from) / MS), (unsigned long long)asked,
-              (unsigned long long)routed);
+    check_report(
+        ret, check_verdict(asked, routed),
+        "%lld ms without a controller; %llu calls came to a dialled number, %llu were routed",
+        (long long)((g.until - g.from) / MS), (unsigned long long)asked,
+        (unsigned long long)routed);
 }
 
 static bool is_dialled(const struct history *h, const struct history_leg *leg)
@@ -127,7 +128,7 @@ void promise_gone_wait(const struct history *h, struct check_result *ret)
         early += !hung_up && !timed_out;
     }
 
-    check_say(
+    check_report(
         ret, check_verdict(gave_up + in_time, early),
         "%llu callers gave up, %llu were told after %lld ms that there is no controller, %llu "
         "were turned away before",
@@ -153,9 +154,9 @@ void promise_gone_outbox(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_share(ret, delivered, missing),
-              "%llu of %llu records that were written meanwhile are stored",
-              (unsigned long long)delivered, (unsigned long long)(delivered + missing));
+    check_report(ret, check_share(ret, delivered, missing),
+                 "%llu of %llu records that were written meanwhile are stored",
+                 (unsigned long long)delivered, (unsigned long long)(delivered + missing));
 }
 
 void promise_gone_pair(const struct history *h, struct check_result *ret)
@@ -188,10 +189,11 @@ void promise_gone_pair(const struct history *h, struct check_result *ret)
     }
 
     bool good = enabled == 1 && paired == sides && complete == sides;
-    check_say(ret, check_pass_if(good),
-              "%llu of %llu sides are paired, %llu of them order, %llu loggers asked the other one",
-              (unsigned long long)paired, (unsigned long long)sides, (unsigned long long)enabled,
-              (unsigned long long)complete);
+    check_report(
+        ret, check_pass_if(good),
+        "%llu of %llu sides are paired, %llu of them order, %llu loggers asked the other one",
+        (unsigned long long)paired, (unsigned long long)sides, (unsigned long long)enabled,
+        (unsigned long long)complete);
 }
 
 void promise_gone_routed(const struct history *h, struct check_result *ret)
@@ -219,9 +221,9 @@ void promise_gone_routed(const struct history *h, struct check_result *ret)
         longest = max(longest, at - g.until);
     }
 
-    check_say(ret, check_share(ret, answered, late),
-              "%llu callers still waited and were answered, the last one %lld ms after a side "
-              "served; %llu had gone, %llu were not answered in time",
-              (unsigned long long)answered, (long long)(longest / MS), (unsigned long long)over,
-              (unsigned long long)late);
+    check_report(ret, check_share(ret, answered, late),
+                 "%llu callers still waited and were answered, the last one %lld ms after a side "
+                 "served; %llu had gone, %llu were not answered in time",
+                 (unsigned long long)answered, (long long)(longest / MS), (unsigned long long)over,
+                 (unsigned long long)late);
 }

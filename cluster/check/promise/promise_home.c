@@ -69,13 +69,13 @@ static void judge_moved(const struct history *h, struct check_result *ret, enum 
     }
 
     if (there_then == 0) {
-        check_say(ret, VERDICT_DOES_NOT_APPLY, "the CallManager that failed had no %s", what);
+        check_report(ret, VERDICT_DOES_NOT_APPLY, "the CallManager that failed had no %s", what);
         return;
     }
 
-    check_say(ret, check_share(ret, moved, idle - moved), "%llu of %llu %s on %s after %lld ms",
-              (unsigned long long)moved, (unsigned long long)idle, what,
-              topology_name(h->topology, target), (long long)(slowest / MS));
+    check_report(ret, check_share(ret, moved, idle - moved), "%llu of %llu %s on %s after %lld ms",
+                 (unsigned long long)moved, (unsigned long long)idle, what,
+                 topology_name(h->topology, target), (long long)(slowest / MS));
 }
 
 void promise_home_phones(const struct history *h, struct check_result *ret)
@@ -143,10 +143,10 @@ void promise_home_none_lost(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_share(ret, fates.moved + fates.kept_in_call, fates.lost),
-              "%llu devices moved, %llu kept their call, %llu lost",
-              (unsigned long long)fates.moved, (unsigned long long)fates.kept_in_call,
-              (unsigned long long)fates.lost);
+    check_report(ret, check_share(ret, fates.moved + fates.kept_in_call, fates.lost),
+                 "%llu devices moved, %llu kept their call, %llu lost",
+                 (unsigned long long)fates.moved, (unsigned long long)fates.kept_in_call,
+                 (unsigned long long)fates.lost);
 }
 
 void promise_home_publisher(const struct history *h, struct check_result *ret)
@@ -160,8 +160,8 @@ void promise_home_publisher(const struct history *h, struct check_result *ret)
     for (uint32_t i = 0; i < h->topology->groups_n; i++) {
         for (uint32_t m = 0; m < h->topology->groups[i].members_n; m++) {
             if (proc_id_eq(h->topology->groups[i].members[m], pub)) {
-                check_say(ret, VERDICT_DOES_NOT_APPLY, "%s is in the CallManager group %s",
-                          topology_name(h->topology, pub), h->topology->groups[i].name);
+                check_report(ret, VERDICT_DOES_NOT_APPLY, "%s is in the CallManager group %s",
+                             topology_name(h->topology, pub), h->topology->groups[i].name);
                 return;
             }
         }
@@ -177,8 +177,9 @@ void promise_home_publisher(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_verdict(all, there), "%llu of %llu registrations at %s",
-              (unsigned long long)there, (unsigned long long)all, topology_name(h->topology, pub));
+    check_report(ret, check_verdict(all, there), "%llu of %llu registrations at %s",
+                 (unsigned long long)there, (unsigned long long)all,
+                 topology_name(h->topology, pub));
 }
 
 /* Whether every move of the device in t0..until was to an earlier member of its group. Such a
@@ -228,7 +229,7 @@ void promise_home_unmoved(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_share(ret, stayed, moved),
-              "%llu of %llu phones and gateways stayed with their CallManager",
-              (unsigned long long)stayed, (unsigned long long)(stayed + moved));
+    check_report(ret, check_share(ret, stayed, moved),
+                 "%llu of %llu phones and gateways stayed with their CallManager",
+                 (unsigned long long)stayed, (unsigned long long)(stayed + moved));
 }

@@ -31,7 +31,7 @@ static const struct history_outage *lost_side(const struct history *h, struct ch
     }
 
     if (!proc_id_some(*ret_other)) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "no side of a duplexed controller failed");
+        check_report(ret, VERDICT_INCONCLUSIVE, "no side of a duplexed controller failed");
         return NULL;
     }
     return fault;
@@ -62,14 +62,15 @@ void promise_icm_alone(const struct history *h, struct check_result *ret)
     }
 
     if (took < 0) {
-        check_say(ret, VERDICT_FAIL, "%s never served alone", topology_name(h->topology, other));
+        check_report(ret, VERDICT_FAIL, "%s never served alone", topology_name(h->topology, other));
         return;
     }
 
     int64_t bound = check_at_most(ret, detection_us(h) + TAKE_OVER_US);
-    check_say(ret, check_verdict(1, took > bound),
-              "%s serves alone %lld ms after the failure (bound %lld ms)",
-              topology_name(h->topology, other), (long long)(took / MS), (long long)(bound / MS));
+    check_report(ret, check_verdict(1, took > bound),
+                 "%s serves alone %lld ms after the failure (bound %lld ms)",
+                 topology_name(h->topology, other), (long long)(took / MS),
+                 (long long)(bound / MS));
 }
 
 void promise_icm_pg_stays(const struct history *h, struct check_result *ret)
@@ -91,9 +92,9 @@ void promise_icm_pg_stays(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_verdict(active, changes),
-              "PG sides became active or gave up %llu times since the failure",
-              (unsigned long long)changes);
+    check_report(ret, check_verdict(active, changes),
+                 "PG sides became active or gave up %llu times since the failure",
+                 (unsigned long long)changes);
 }
 
 int64_t promise_icm_answered(const struct history *h, size_t nth, int64_t bound)
@@ -158,11 +159,11 @@ void promise_icm_routed_within(const struct history *h, int64_t usual, struct ch
         }
     }
 
-    check_say(ret, check_share(ret, asked - late, late),
-              "%llu requests since the failure, the longest wait %lld ms; %llu waited for more "
-              "than %lld ms",
-              (unsigned long long)asked, (long long)(longest / MS), (unsigned long long)late,
-              (long long)(bound / MS));
+    check_report(ret, check_share(ret, asked - late, late),
+                 "%llu requests since the failure, the longest wait %lld ms; %llu waited for more "
+                 "than %lld ms",
+                 (unsigned long long)asked, (long long)(longest / MS), (unsigned long long)late,
+                 (long long)(bound / MS));
 }
 
 void promise_icm_whole(const struct history *h, struct check_result *ret)
@@ -181,8 +182,9 @@ void promise_icm_whole(const struct history *h, struct check_result *ret)
         cut += counts && row->partial;
     }
 
-    check_say(ret, check_verdict(whole, cut), "%llu records, %llu of them of a call that was cut",
-              (unsigned long long)(whole + cut), (unsigned long long)cut);
+    check_report(ret, check_verdict(whole, cut),
+                 "%llu records, %llu of them of a call that was cut",
+                 (unsigned long long)(whole + cut), (unsigned long long)cut);
 }
 
 void promise_icm_returns(const struct history *h, struct check_result *ret)
@@ -210,6 +212,7 @@ void promise_icm_returns(const struct history *h, struct check_result *ret)
     }
 
     bool recovered = paired && rows >= 0;
-    check_say(ret, check_pass_if(recovered), "%s was %sgiven the state, and its logger %lld rows",
-              topology_name(h->topology, fault->proc), paired ? "" : "not ", (long long)rows);
+    check_report(ret, check_pass_if(recovered),
+                 "%s was %sgiven the state, and its logger %lld rows",
+                 topology_name(h->topology, fault->proc), paired ? "" : "not ", (long long)rows);
 }

@@ -34,16 +34,16 @@ void promise_pg_lost(const struct history *h, struct check_result *ret)
     }
 
     if (down < 0) {
-        check_say(ret, VERDICT_FAIL, "%s never reported that it lost its provider",
-                  topology_name(h->topology, sides.before));
+        check_report(ret, VERDICT_FAIL, "%s never reported that it lost its provider",
+                     topology_name(h->topology, sides.before));
         return;
     }
 
     bool late = down > check_at_most(ret, HISTORY_FOREVER);
-    check_say(ret, check_verdict(1, foreign + late),
-              "%s lost its provider after %lld ms; connections to another CTI Manager: %llu",
-              topology_name(h->topology, sides.before), (long long)(down / MS),
-              (unsigned long long)foreign);
+    check_report(ret, check_verdict(1, foreign + late),
+                 "%s lost its provider after %lld ms; connections to another CTI Manager: %llu",
+                 topology_name(h->topology, sides.before), (long long)(down / MS),
+                 (unsigned long long)foreign);
 }
 
 void promise_pg_taken(const struct history *h, struct check_result *ret)
@@ -58,13 +58,13 @@ void promise_pg_taken(const struct history *h, struct check_result *ret)
     struct promise_takeover t =
         promise_period_takeover(h, period, sides.other, check_at_most(ret, HISTORY_FOREVER));
     if (t.active == NULL) {
-        check_say(ret, t.verdict, "%s never became active", name);
+        check_report(ret, t.verdict, "%s never became active", name);
         return;
     }
 
-    check_say(ret, t.verdict, "%s active after %lld ms, with %lld of %llu monitors confirmed", name,
-              (long long)(t.took_us / MS), (long long)t.active->value2,
-              (unsigned long long)t.monitors_due);
+    check_report(ret, t.verdict, "%s active after %lld ms, with %lld of %llu monitors confirmed",
+                 name, (long long)(t.took_us / MS), (long long)t.active->value2,
+                 (unsigned long long)t.monitors_due);
 }
 
 void promise_pg_noticed(const struct history *h, struct check_result *ret)
@@ -83,17 +83,17 @@ void promise_pg_noticed(const struct history *h, struct check_result *ret)
         const struct event *e = &h->events[i];
         if (e->kind == EVENT_LINK_DOWN && e->at.us >= t0 && proc_id_eq(e->proc, sides.other) &&
             proc_id_eq(e->peer, sides.before) && strcmp(e->text, "private") == 0) {
-            check_say(ret, check_pass_if(e->at.us - t0 <= bound),
-                      "%s missed %s after %lld ms; the bound is %lld ms",
-                      topology_name(h->topology, sides.other),
-                      topology_name(h->topology, sides.before), (long long)((e->at.us - t0) / MS),
-                      (long long)(bound / MS));
+            check_report(ret, check_pass_if(e->at.us - t0 <= bound),
+                         "%s missed %s after %lld ms; the bound is %lld ms",
+                         topology_name(h->topology, sides.other),
+                         topology_name(h->topology, sides.before),
+                         (long long)((e->at.us - t0) / MS), (long long)(bound / MS));
             return;
         }
     }
 
-    check_say(ret, VERDICT_FAIL, "%s never missed %s", topology_name(h->topology, sides.other),
-              topology_name(h->topology, sides.before));
+    check_report(ret, VERDICT_FAIL, "%s never missed %s", topology_name(h->topology, sides.other),
+                 topology_name(h->topology, sides.before));
 }
 
 /* An undisturbed side logs no change of state, so this looks for the absence of such events. */
@@ -110,9 +110,9 @@ static void keeps_control(const struct history *h, const struct incident_sides *
         changes += e->at.us >= history_fault(h)->from && (gave_up || other);
     }
 
-    check_say(ret, check_verdict(1, changes),
-              "its CTI Manager is up: %s stays active; %llu times it, or its provider, did not",
-              topology_name(h->topology, sides->before), (unsigned long long)changes);
+    check_report(ret, check_verdict(1, changes),
+                 "its CTI Manager is up: %s stays active; %llu times it, or its provider, did not",
+                 topology_name(h->topology, sides->before), (unsigned long long)changes);
 }
 
 void promise_pg_as_due(const struct history *h, struct check_result *ret)
@@ -126,7 +126,7 @@ void promise_pg_as_due(const struct history *h, struct check_result *ret)
     } else if (proc_id_some(sides.before)) {
         keeps_control(h, &sides, ret);
     } else {
-        check_say(ret, VERDICT_INCONCLUSIVE, "no PG side was active, or nothing failed");
+        check_report(ret, VERDICT_INCONCLUSIVE, "no PG side was active, or nothing failed");
     }
 }
 
@@ -139,7 +139,7 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
         return;
     }
     if (!proc_id_some(side)) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "no PG side was active, or nothing failed");
+        check_report(ret, VERDICT_INCONCLUSIVE, "no PG side was active, or nothing failed");
         return;
     }
 
@@ -167,10 +167,10 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
 
     bool late = first > check_at_most(ret, HISTORY_FOREVER);
     bool bad = late || (asked > 0 && routed == 0);
-    check_say(ret, check_verdict(routed, bad),
-              "%llu calls routed by %s, the first %lld ms after %s", (unsigned long long)routed,
-              topology_name(h->topology, side), (long long)(first / MS),
-              switches ? "it was active" : "the failure");
+    check_report(ret, check_verdict(routed, bad),
+                 "%llu calls routed by %s, the first %lld ms after %s", (unsigned long long)routed,
+                 topology_name(h->topology, side), (long long)(first / MS),
+                 switches ? "it was active" : "the failure");
 }
 
 /* What a side logged since the fault that shows whether it is a standby. */
@@ -204,7 +204,7 @@ void promise_pg_stands_by(const struct history *h, struct check_result *ret)
     }
 
     bool stands_by = seen.providers > 0 && seen.states > 0 && taken != HISTORY_FOREVER;
-    check_say(
+    check_report(
         ret, check_verdict(stands_by, seen.activations + !stands_by),
         "%s opened %llu providers since the failure, was given the state of %s %llu times, and "
         "was active %llu times",
@@ -245,7 +245,7 @@ void promise_pg_stays(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_verdict(proc_id_some(active), changes),
-              "%s is active; %llu changes since the return", topology_name(h->topology, active),
-              (unsigned long long)changes);
+    check_report(ret, check_verdict(proc_id_some(active), changes),
+                 "%s is active; %llu changes since the return", topology_name(h->topology, active),
+                 (unsigned long long)changes);
 }

@@ -39,7 +39,7 @@ void promise_raft_split(const struct history *h, struct check_result *ret)
         }
 
         if (e->value2 > split->value2) {
-            check_say(
+            check_report(
                 ret, VERDICT_PASS,
                 "%s and %s each voted for itself in term %lld; %s won term %lld, %lld ms later",
                 topology_name(h->topology, split->proc), topology_name(h->topology, split->peer),
@@ -51,9 +51,9 @@ void promise_raft_split(const struct history *h, struct check_result *ret)
     }
 
     if (split != NULL) {
-        check_say(ret, VERDICT_FAIL, "no leader was elected after the split vote");
+        check_report(ret, VERDICT_FAIL, "no leader was elected after the split vote");
     } else {
-        check_say(ret, VERDICT_INCONCLUSIVE, "no vote split");
+        check_report(ret, VERDICT_INCONCLUSIVE, "no vote split");
     }
 }
 
@@ -68,7 +68,7 @@ static void caught_up(const struct history *h, bool by_snapshot, struct check_re
     const char *name = topology_name(h->topology, fault->proc);
     const struct event *done = first_from(h, fault->from, EVENT_RAFT_CAUGHT_UP, fault->proc);
     if (done == NULL) {
-        check_say(ret, VERDICT_FAIL, "no leader saw %s catch up", name);
+        check_report(ret, VERDICT_FAIL, "no leader saw %s catch up", name);
         return;
     }
 
@@ -80,10 +80,10 @@ static void caught_up(const struct history *h, bool by_snapshot, struct check_re
     }
 
     const int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
-    check_say(ret, check_verdict(1, installed != by_snapshot || done->value2 > bound),
-              "%s was %lld entries behind, and caught up %s in %lld ms (bound %lld ms)", name,
-              (long long)done->value, installed ? "by a snapshot" : "from the log",
-              (long long)done->value2 / MS, (long long)bound / MS);
+    check_report(ret, check_verdict(1, installed != by_snapshot || done->value2 > bound),
+                 "%s was %lld entries behind, and caught up %s in %lld ms (bound %lld ms)", name,
+                 (long long)done->value, installed ? "by a snapshot" : "from the log",
+                 (long long)done->value2 / MS, (long long)bound / MS);
 }
 
 void promise_raft_by_log(const struct history *h, struct check_result *ret)
@@ -110,12 +110,12 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
     const struct event *next = first_from(h, fault->from, EVENT_RAFT_SERVING, (struct proc_id){0});
 
     if (led == NULL || led->value != RAFT_STATE_LEADER) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "%s did not lead at the fault", name);
+        check_report(ret, VERDICT_INCONCLUSIVE, "%s did not lead at the fault", name);
         return;
     }
     if (down == NULL || next == NULL || next->at.us > fault->until) {
-        check_say(ret, VERDICT_FAIL, "%s",
-                  down == NULL ? "the leader never stepped down" : "the others had no leader");
+        check_report(ret, VERDICT_FAIL, "%s",
+                     down == NULL ? "the leader never stepped down" : "the others had no leader");
         return;
     }
 
@@ -128,11 +128,12 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
     const int64_t believed = down->at.us - fault->from;
     const int64_t bound =
         check_at_most(ret, STEP_DOWN_ELECTIONS * h->topology->timers.raft_election.us);
-    check_say(ret, check_verdict(1, raised + (believed > bound)),
-              "%s believed for %lld ms that it led (bound %lld ms), and began %llu terms alone; %s "
-              "served after %lld ms",
-              name, (long long)believed / MS, (long long)bound / MS, (unsigned long long)raised,
-              topology_name(h->topology, next->proc), (long long)(next->at.us - fault->from) / MS);
+    check_report(
+        ret, check_verdict(1, raised + (believed > bound)),
+        "%s believed for %lld ms that it led (bound %lld ms), and began %llu terms alone; %s "
+        "served after %lld ms",
+        name, (long long)believed / MS, (long long)bound / MS, (unsigned long long)raised,
+        topology_name(h->topology, next->proc), (long long)(next->at.us - fault->from) / MS);
 }
 
 void promise_raft_member(const struct history *h, struct check_result *ret)
@@ -147,11 +148,11 @@ void promise_raft_member(const struct history *h, struct check_result *ret)
         history_next(h, EVENT_SERVICE_STOP, fault->proc, history_from(h, fault->from));
     const enum membership is = members_of(history_members(h, h->end_us), fault->proc);
     if (left == NULL || left->reason != REASON_NOT_MEMBER) {
-        check_say(ret, VERDICT_FAIL, "%s never heard that it was removed", name);
+        check_report(ret, VERDICT_FAIL, "%s never heard that it was removed", name);
         return;
     }
 
-    check_say(ret, check_verdict(1, is == MEMBERSHIP_SPARE),
-              "%s stopped its services after %lld ms, and is a %s in the end", name,
-              (long long)(left->at.us - fault->from) / MS, membership_text(is));
+    check_report(ret, check_verdict(1, is == MEMBERSHIP_SPARE),
+                 "%s stopped its services after %lld ms, and is a %s in the end", name,
+                 (long long)(left->at.us - fault->from) / MS, membership_text(is));
 }

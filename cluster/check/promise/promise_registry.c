@@ -24,7 +24,7 @@ static bool publisher_away(const struct history *h, struct check_result *ret,
         }
     }
 
-    check_say(ret, VERDICT_INCONCLUSIVE, "the publisher was never away");
+    check_report(ret, VERDICT_INCONCLUSIVE, "the publisher was never away");
     return false;
 }
 
@@ -51,7 +51,7 @@ static bool without_quorum(const struct history *h, struct check_result *ret,
 
     *ret_period = period;
     if (period.from == HISTORY_FOREVER) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "a majority of the nodes ran all the time");
+        check_report(ret, VERDICT_INCONCLUSIVE, "a majority of the nodes ran all the time");
     }
     return period.from != HISTORY_FOREVER;
 }
@@ -123,25 +123,26 @@ void promise_registry_leader(const struct history *h, struct check_result *ret)
     const struct event *next = first_serving(h, fault->from);
 
     if (!proc_id_some(leader)) {
-        check_say(ret, VERDICT_INCONCLUSIVE, "there was no leader before the fault");
+        check_report(ret, VERDICT_INCONCLUSIVE, "there was no leader before the fault");
     } else if (history_up(h, leader, SERVICE_NONE, fault->from)) {
         if (next != NULL && next->at.us < incident_next(h)) {
-            check_say(ret, VERDICT_FAIL, "%s led, and %s took its place although it is up",
-                      topology_name(h->topology, leader), topology_name(h->topology, next->proc));
+            check_report(ret, VERDICT_FAIL, "%s led, and %s took its place although it is up",
+                         topology_name(h->topology, leader),
+                         topology_name(h->topology, next->proc));
         } else {
-            check_say(ret, VERDICT_PASS, "%s led, and leads on",
-                      topology_name(h->topology, leader));
+            check_report(ret, VERDICT_PASS, "%s led, and leads on",
+                         topology_name(h->topology, leader));
         }
     } else if (next == NULL) {
-        check_say(ret, VERDICT_FAIL, "%s led, and no node succeeded it",
-                  topology_name(h->topology, leader));
+        check_report(ret, VERDICT_FAIL, "%s led, and no node succeeded it",
+                     topology_name(h->topology, leader));
     } else {
         int64_t took = next->at.us - fault->from;
         int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
-        check_say(ret, check_pass_if(took <= bound),
-                  "%s led; %s serves after %lld ms (bound %lld ms)",
-                  topology_name(h->topology, leader), topology_name(h->topology, next->proc),
-                  (long long)(took / MS), (long long)(bound / MS));
+        check_report(ret, check_pass_if(took <= bound),
+                     "%s led; %s serves after %lld ms (bound %lld ms)",
+                     topology_name(h->topology, leader), topology_name(h->topology, next->proc),
+                     (long long)(took / MS), (long long)(bound / MS));
     }
 }
 
@@ -161,9 +162,9 @@ void promise_registry_registers(const struct history *h, struct check_result *re
 
     uint64_t acked = count(h, away, EVENT_REGISTER_ACKED, REASON_NONE);
     uint64_t refused = count(h, away, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
-    check_say(ret, check_verdict(acked, refused),
-              "%llu registrations without the publisher, %llu refused for want of a quorum",
-              (unsigned long long)acked, (unsigned long long)refused);
+    check_report(ret, check_verdict(acked, refused),
+                 "%llu registrations without the publisher, %llu refused for want of a quorum",
+                 (unsigned long long)acked, (unsigned long long)refused);
 }
 
 void promise_registry_config_refused(const struct history *h, struct check_result *ret)
@@ -176,9 +177,9 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
     struct promise_period late = {away.from + DELAY_US, away.until};
     uint64_t refused = count_writes(h, away, EVENT_WRITE_REFUSED, false);
     uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, false);
-    check_say(ret, check_verdict(refused, written),
-              "configuration refused %llu times and written %llu times without the publisher",
-              (unsigned long long)refused, (unsigned long long)written);
+    check_report(ret, check_verdict(refused, written),
+                 "configuration refused %llu times and written %llu times without the publisher",
+                 (unsigned long long)refused, (unsigned long long)written);
 }
 
 void promise_registry_user_data(const struct history *h, struct check_result *ret)
@@ -190,9 +191,9 @@ void promise_registry_user_data(const struct history *h, struct check_result *re
 
     uint64_t refused = count_writes(h, away, EVENT_WRITE_REFUSED, true);
     uint64_t written = count_writes(h, away, EVENT_CONFIG_WRITTEN, true);
-    check_say(ret, check_verdict(written, refused),
-              "user data written %llu times and refused %llu times without the publisher",
-              (unsigned long long)written, (unsigned long long)refused);
+    check_report(ret, check_verdict(written, refused),
+                 "user data written %llu times and refused %llu times without the publisher",
+                 (unsigned long long)written, (unsigned long long)refused);
 }
 
 /* When the last running node lost its lease; FOREVER if some node never did. */
@@ -230,16 +231,17 @@ void promise_registry_no_leader(const struct history *h, struct check_result *re
                                    period.until};
     uint64_t serving = count(h, after, EVENT_RAFT_SERVING, REASON_NONE);
     if (lost == HISTORY_FOREVER) {
-        check_say(ret, VERDICT_FAIL, "a running node never lost its lease");
+        check_report(ret, VERDICT_FAIL, "a running node never lost its lease");
         return;
     }
 
     int64_t bound = check_at_most(ret, h->topology->timers.home_bound.us);
     bool late = lost - period.from > bound;
-    check_say(ret, check_verdict(1, serving + late),
-              "no lease is left after %lld ms (bound %lld ms); %llu times a node served as leader",
-              (long long)((lost - period.from) / MS), (long long)(bound / MS),
-              (unsigned long long)serving);
+    check_report(
+        ret, check_verdict(1, serving + late),
+        "no lease is left after %lld ms (bound %lld ms); %llu times a node served as leader",
+        (long long)((lost - period.from) / MS), (long long)(bound / MS),
+        (unsigned long long)serving);
 }
 
 void promise_registry_none_registers(const struct history *h, struct check_result *ret)
@@ -252,9 +254,9 @@ void promise_registry_none_registers(const struct history *h, struct check_resul
     struct promise_period late = {period.from + DELAY_US, period.until};
     uint64_t refused = count(h, period, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
     uint64_t acked = count(h, late, EVENT_REGISTER_ACKED, REASON_NONE);
-    check_say(ret, check_verdict(refused, acked),
-              "%llu registrations refused with NO_QUORUM, %llu acknowledged",
-              (unsigned long long)refused, (unsigned long long)acked);
+    check_report(ret, check_verdict(refused, acked),
+                 "%llu registrations refused with NO_QUORUM, %llu acknowledged",
+                 (unsigned long long)refused, (unsigned long long)acked);
 }
 
 void promise_registry_user_data_refused(const struct history *h, struct check_result *ret)
@@ -267,9 +269,9 @@ void promise_registry_user_data_refused(const struct history *h, struct check_re
     struct promise_period late = {period.from + DELAY_US, period.until};
     uint64_t refused = count_writes(h, period, EVENT_WRITE_REFUSED, true);
     uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, true);
-    check_say(ret, check_verdict(refused, written),
-              "user data refused %llu times and written %llu times", (unsigned long long)refused,
-              (unsigned long long)written);
+    check_report(ret, check_verdict(refused, written),
+                 "user data refused %llu times and written %llu times", (unsigned long long)refused,
+                 (unsigned long long)written);
 }
 
 /* Once no node has a lease, dialling must be refused and no new call may connect. */
@@ -295,9 +297,9 @@ void promise_registry_no_new_call(const struct history *h, struct check_result *
             leg->begin_us > lost + DELAY_US && leg->answer_us != 0 && leg->answer_us < period.until;
     }
 
-    check_say(ret, check_verdict(refused, connected),
-              "%llu new calls refused with NO_QUORUM, %llu connected", (unsigned long long)refused,
-              (unsigned long long)connected);
+    check_report(ret, check_verdict(refused, connected),
+                 "%llu new calls refused with NO_QUORUM, %llu connected",
+                 (unsigned long long)refused, (unsigned long long)connected);
 }
 
 void promise_registry_again(const struct history *h, struct check_result *ret)
@@ -309,7 +311,7 @@ void promise_registry_again(const struct history *h, struct check_result *ret)
 
     const struct event *serving = first_serving(h, period.until);
     if (period.until == HISTORY_FOREVER || serving == NULL) {
-        check_say(ret, VERDICT_FAIL, "no node has served as leader since");
+        check_report(ret, VERDICT_FAIL, "no node has served as leader since");
         return;
     }
 
@@ -318,8 +320,8 @@ void promise_registry_again(const struct history *h, struct check_result *ret)
     uint64_t acked = count(h, after, EVENT_REGISTER_ACKED, REASON_NONE);
     int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
     bool late = took > bound;
-    check_say(ret, check_verdict(acked, late),
-              "%s serves %lld ms after the return (bound %lld ms); %llu registrations since",
-              topology_name(h->topology, serving->proc), (long long)(took / MS),
-              (long long)(bound / MS), (unsigned long long)acked);
+    check_report(ret, check_verdict(acked, late),
+                 "%s serves %lld ms after the return (bound %lld ms); %llu registrations since",
+                 topology_name(h->topology, serving->proc), (long long)(took / MS),
+                 (long long)(bound / MS), (unsigned long long)acked);
 }

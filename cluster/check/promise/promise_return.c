@@ -74,11 +74,12 @@ void promise_return_idle(const struct history *h, struct check_result *ret)
     int64_t back = returned(h, ret);
     if (back >= 0) {
         struct homes all = count_homes(h, back, DEVICE_KIND_PHONE, false);
-        check_say(ret, verdict_of(ret, &all),
-                  "%llu of %llu idle phones at home again, the last after %lld ms; %llu have time "
-                  "left",
-                  (unsigned long long)all.home, (unsigned long long)all.due,
-                  (long long)(all.slowest / MS), (unsigned long long)all.early);
+        check_report(
+            ret, verdict_of(ret, &all),
+            "%llu of %llu idle phones at home again, the last after %lld ms; %llu have time "
+            "left",
+            (unsigned long long)all.home, (unsigned long long)all.due,
+            (long long)(all.slowest / MS), (unsigned long long)all.early);
     }
 }
 
@@ -87,11 +88,12 @@ void promise_return_busy(const struct history *h, struct check_result *ret)
     int64_t back = returned(h, ret);
     if (back >= 0) {
         struct homes all = count_homes(h, back, DEVICE_KIND_PHONE, true);
-        check_say(ret, verdict_of(ret, &all),
-                  "%llu of %llu phones that were busy went home after their call; %llu have time "
-                  "left",
-                  (unsigned long long)all.home, (unsigned long long)all.due,
-                  (unsigned long long)all.early);
+        check_report(
+            ret, verdict_of(ret, &all),
+            "%llu of %llu phones that were busy went home after their call; %llu have time "
+            "left",
+            (unsigned long long)all.home, (unsigned long long)all.due,
+            (unsigned long long)all.early);
     }
 }
 
@@ -214,11 +216,11 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
     }
 
     free(drains);
-    check_say(ret, check_verdict(home, away + cut + pairs),
-              "%llu of %llu gateways went home, %llu of them without draining; %u were let go, "
-              "%llu times two at once",
-              (unsigned long long)home, (unsigned long long)(home + away), (unsigned long long)cut,
-              drains_n, (unsigned long long)pairs);
+    check_report(ret, check_verdict(home, away + cut + pairs),
+                 "%llu of %llu gateways went home, %llu of them without draining; %u were let go, "
+                 "%llu times two at once",
+                 (unsigned long long)home, (unsigned long long)(home + away),
+                 (unsigned long long)cut, drains_n, (unsigned long long)pairs);
 }
 
 /* The state hash that a node logged for a log index; false if it logged none. */
@@ -264,12 +266,12 @@ void promise_return_hash(const struct history *h, struct check_result *ret)
         }
 
         if (known == nodes) {
-            check_say(ret, check_verdict(same, nodes - same),
-                      "%llu of %llu nodes with the same hash at index %lld",
-                      (unsigned long long)same, (unsigned long long)nodes, (long long)e->value);
+            check_report(ret, check_verdict(same, nodes - same),
+                         "%llu of %llu nodes with the same hash at index %lld",
+                         (unsigned long long)same, (unsigned long long)nodes, (long long)e->value);
             return;
         }
     }
 
-    check_say(ret, VERDICT_INCONCLUSIVE, "no index has a hash from every node since the return");
+    check_report(ret, VERDICT_INCONCLUSIVE, "no index has a hash from every node since the return");
 }

@@ -75,9 +75,9 @@ static uint32_t find(const struct history *h, struct check_result *ret, struct s
         const struct history_outage *o = &h->outages[i];
         if (o->degraded && proc_id_eq(o->proc, a) && o->fault == FAULT_PRIVATE) {
             if (n == CUTS_MAX) {
-                check_say(ret, VERDICT_INCONCLUSIVE,
-                          "more than %d cuts between the controller sides: too many to judge",
-                          CUTS_MAX);
+                check_report(ret, VERDICT_INCONCLUSIVE,
+                             "more than %d cuts between the controller sides: too many to judge",
+                             CUTS_MAX);
                 return 0;
             }
 
@@ -87,8 +87,8 @@ static uint32_t find(const struct history *h, struct check_result *ret, struct s
     }
 
     if (n == 0) {
-        check_say(ret, VERDICT_INCONCLUSIVE,
-                  "the private network of a duplexed controller was not cut");
+        check_report(ret, VERDICT_INCONCLUSIVE,
+                     "the private network of a duplexed controller was not cut");
     }
     return n;
 }
@@ -139,7 +139,7 @@ void promise_split_alone(const struct history *h, struct check_result *ret)
     }
 
     if (n > 0) {
-        check_say(
+        check_report(
             ret, check_verdict(good, bad),
             "%u cuts; the expected side served alone: %s, after %lld ms at most (bound %lld ms)", n,
             names, (long long)(slowest / MS), (long long)(bound / MS));
@@ -171,9 +171,9 @@ void promise_split_one(const struct history *h, struct check_result *ret)
         both += alone > 1;
     }
 
-    check_say(ret, check_verdict(changes, both),
-              "%llu changes of a side; after %llu of them both served alone",
-              (unsigned long long)changes, (unsigned long long)both);
+    check_report(ret, check_verdict(changes, both),
+                 "%llu changes of a side; after %llu of them both served alone",
+                 (unsigned long long)changes, (unsigned long long)both);
 }
 
 void promise_split_routed(const struct history *h, struct check_result *ret)
@@ -205,8 +205,9 @@ void promise_split_records(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_say(ret, check_share(ret, stored, missing), "%llu records written since, %llu not stored",
-              (unsigned long long)(stored + missing), (unsigned long long)missing);
+    check_report(ret, check_share(ret, stored, missing),
+                 "%llu records written since, %llu not stored",
+                 (unsigned long long)(stored + missing), (unsigned long long)missing);
 }
 
 /* Whether, by the end of from..until, the side was paired again and had recovered its rows. `from`
@@ -240,9 +241,9 @@ void promise_split_returns(const struct history *h, struct check_result *ret)
     }
 
     if (n > 0) {
-        check_say(ret, check_verdict(back, n - back),
-                  "after %llu of %u cuts the side that had left was given the state, and its "
-                  "logger the rows",
-                  (unsigned long long)back, n);
+        check_report(ret, check_verdict(back, n - back),
+                     "after %llu of %u cuts the side that had left was given the state, and its "
+                     "logger the rows",
+                     (unsigned long long)back, n);
     }
 }

@@ -30,7 +30,8 @@ static json_int_t ms_of(int64_t us)
 
 static struct proc_id follower(const struct bench_site *site, uint32_t nth)
 {
-    return (struct proc_id){(uint16_t)((site->scene.leader.v + nth % (NODES - 1)) % NODES + 1)};
+    return (struct proc_id){
+        (uint16_t)((site->cluster_status.leader.v + nth % (NODES - 1)) % NODES + 1)};
 }
 
 /* Make `count` registrations; returns the time of the last acknowledgement. */
@@ -45,7 +46,7 @@ static int64_t register_some(struct bench_load *load, struct proc_id node, uint3
 json_t *bench_registrations(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN])
 {
     const struct bench_site *site = bench_site_up(&(struct bench_site_size){.phones = o->clients});
-    const struct proc_id node = o->at_follower ? follower(site, 0) : site->scene.leader;
+    const struct proc_id node = o->at_follower ? follower(site, 0) : site->cluster_status.leader;
     const struct bench_load_plan plan = {.node = node,
                                          .clients = o->clients,
                                          .per_s = o->per_s,
@@ -77,7 +78,7 @@ json_t *bench_registrations(const struct bench_options *o, char ret_words[BENCH_
 static int64_t fail_over(struct bench_site *site, struct bench_load *load, uint32_t round,
                          bool hang)
 {
-    const struct proc_id leader = site->scene.leader;
+    const struct proc_id leader = site->cluster_status.leader;
     const struct proc_id node = follower(site, round);
     (void)register_some(load, node, 1, WARM_UP);
 
@@ -123,13 +124,13 @@ json_t *bench_failover(const struct bench_options *o, char ret_words[BENCH_WORDS
 static bool has_moved(const struct bench_site *site)
 {
     const struct topology *t = &site->cluster.topology;
-    const struct scene *s = &site->scene;
+    const struct cluster_status *s = &site->cluster_status;
 
     uint32_t served = 0;
     for (uint32_t i = 0; i < NODES; i++) {
         served += s->procs[i].node.phones;
     }
-    const bool phones_moved = s->procs[SUB1.v - 1].state == SCENE_DOWN &&
+    const bool phones_moved = s->procs[SUB1.v - 1].state == CLUSTER_STATUS_DOWN &&
                               served == t->phones[0].count && s->phones_registered == served;
     if (!phones_moved) {
         return false;
@@ -138,7 +139,7 @@ static bool has_moved(const struct bench_site *site)
         return true;
     }
 
-    const struct proc_id side = scene_active(s, t, t->agents[0].pair);
+    const struct proc_id side = cluster_status_active(s, t, t->agents[0].pair);
     return proc_id_some(side) && proc_id_eq(topology_proc_of(t, side)->ctimanager_node, SUB2);
 }
 
@@ -154,7 +155,7 @@ static int64_t largest_node_kib(const struct bench_site *site)
 {
     uint64_t kib = 0;
     for (uint32_t i = 0; i < NODES; i++) {
-        kib = max(kib, site->scene.procs[i].node.rss_kib);
+        kib = max(kib, site->cluster_status.procs[i].node.rss_kib);
     }
     return (int64_t)kib;
 }
@@ -206,7 +207,7 @@ static int64_t recorded(const struct bench_site *site)
     int64_t n = 0;
     workdir_path(&site->cluster, path, sizeof path, "proc/recorder/" RUNFILE_NAME);
 
-    if (runfile_look(path, &run) == ERR_OK &&
+    if (runfile_open_read_only(path, &run) == ERR_OK &&
         sqlite3_prepare_v2(runfile_db(run), "SELECT max(id) FROM event", -1, &query, NULL) ==
             SQLITE_OK &&
         sqlite3_step(query) == SQLITE_ROW) {
@@ -231,7 +232,7 @@ json_t *bench_events(const struct bench_options *o, char ret_words[BENCH_WORDS_L
 
     const int64_t before = recorded(site);
     const int64_t began_us = tick_now_us();
-    (void)register_some(load, site->scene.leader, o->clients, o->count);
+    (void)register_some(load, site->cluster_status.leader, o->clients, o->count);
     bench_load_free(&load);
 
     events_wanted = before + (int64_t)o->count * EVENTS_EACH;
@@ -253,7 +254,7 @@ json_t *bench_restart(const struct bench_options *o, char ret_words[BENCH_WORDS_
     const struct bench_site *site = bench_site_up(&(struct bench_site_size){.phones = o->phones});
     struct bench_load *load = bench_load_new(site);
     const struct bench_load_result r =
-        bench_load_run(load, &(struct bench_load_plan){.node = site->scene.leader,
+        bench_load_run(load, &(struct bench_load_plan){.node = site->cluster_status.leader,
                                                        .clients = min(o->clients, o->phones),
                                                        .count = o->count});
 

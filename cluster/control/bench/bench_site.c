@@ -48,8 +48,8 @@ static void write_topology(const struct bench_site_size *size, char text[TEXT_LE
 void bench_site_down(void)
 {
     if (current != NULL) {
-        operator_close(&current->desk);
-        const int code = cluster_run_down(&current->cluster, true);
+        operator_close(&current->client);
+        const int code = cluster_down(&current->cluster, true);
         err_ignore(code == OUTCOME_DONE ? ERR_OK : ERR_IO, "the error was printed");
         free(current);
         current = NULL;
@@ -87,7 +87,7 @@ struct bench_site *bench_site_up(const struct bench_site_size *size)
 
     current = site;
     (void)atexit(bench_site_down);
-    outcome_need(operator_open(&site->cluster, &site->desk));
+    outcome_need(operator_open(&site->cluster, &site->client));
     bench_site_await(site, bench_site_steady, "the nodes agree");
     return site;
 }
@@ -96,7 +96,7 @@ void bench_site_await(struct bench_site *site, bench_site_holds *is, const char 
 {
     const int64_t until_us = tick_now_us() + (int64_t)WAIT_MS * 1000;
     for (;;) {
-        survey_take(site->desk, &site->cluster, SURVEY_MS, &site->scene);
+        survey_take(site->client, &site->cluster, SURVEY_MS, &site->cluster_status);
         if (tick_interrupted()) {
             exit(outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted"));
         }
@@ -113,13 +113,13 @@ void bench_site_await(struct bench_site *site, bench_site_holds *is, const char 
 
 bool bench_site_steady(const struct bench_site *site)
 {
-    if (!proc_id_some(site->scene.leader)) {
+    if (!proc_id_some(site->cluster_status.leader)) {
         return false;
     }
 
-    for (struct proc_id id = {1}; id.v <= site->scene.nodes; id.v++) {
-        if (!scene_serves(&site->scene, &site->cluster.topology, id) ||
-            scene_trails(&site->scene, id) != 0) {
+    for (struct proc_id id = {1}; id.v <= site->cluster_status.nodes; id.v++) {
+        if (!cluster_status_serves(&site->cluster_status, &site->cluster.topology, id) ||
+            cluster_status_lag(&site->cluster_status, id) != 0) {
             return false;
         }
     }
@@ -131,7 +131,7 @@ int64_t bench_site_signal(const struct bench_site *site, struct proc_id id, int 
     const char *name = topology_name(&site->cluster.topology, id);
     int64_t at_us = tick_now_us();
     if (!proc_signal(&site->cluster, name, signal, &at_us)) {
-        exit(proc_complain(&site->cluster, name, "run the measurement again"));
+        exit(proc_report_exit(&site->cluster, name, "run the measurement again"));
     }
     return at_us;
 }

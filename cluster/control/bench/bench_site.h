@@ -13,8 +13,8 @@ struct bench_site_size {
 
 struct bench_site {
     struct cluster cluster;
-    struct operator_desk *desk;
-    struct scene scene;
+    struct operator_client *client;
+    struct cluster_status cluster_status;
     int64_t up_us; /* the time from the start until the cluster was healthy */
 };
 

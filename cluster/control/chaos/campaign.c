@@ -43,14 +43,14 @@ static int clear_cluster(const struct campaign *c, const json_t *before)
     char name[NAME_LEN], ignored_error[1];
     scenario_run_cluster((int)json_integer_value(json_object_get(before, "pid")), name);
 
-    outcome_keep(ignored_error, sizeof ignored_error);
+    outcome_capture(ignored_error, sizeof ignored_error);
     int code = workdir_load(c->workdir, name, &left);
 
-    outcome_keep(NULL, 0);
+    outcome_capture(NULL, 0);
     if (code != OUTCOME_DONE) {
         return OUTCOME_DONE; /* there is no such cluster */
     }
-    return cluster_run_down(&left, true);
+    return cluster_down(&left, true);
 }
 
 /* Record this process in campaign.json, unless the folder belongs to another campaign. */

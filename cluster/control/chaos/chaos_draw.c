@@ -172,7 +172,7 @@ static struct aim draw_aim(struct draw *d, enum proc_kind of)
 static void aim_at_role(struct draw *d, enum proc_kind of, struct scenario_entry *e)
 {
     struct aim aim = draw_aim(d, of);
-    if (fault_row(e->fault)->meets == FAULT_MEETS_SERVICE) {
+    if (fault_row(e->fault)->target == FAULT_TARGET_SERVICE) {
         aim.role = "phones:callmanager";
         e->service = SERVICE_CALLMANAGER;
         if (count(d->topology, PROC_PG) > 0 && one_in(d, 2)) {
@@ -231,64 +231,64 @@ static void aim_at_process(struct draw *d, const struct topology_proc *p, struct
 {
     if (e->fault == FAULT_PRIVATE) {
         snprintf(e->sides, sizeof e->sides, "%s / %s", p->name, other_side(d->topology, p)->name);
-    } else if (fault_row(e->fault)->meets == FAULT_MEETS_PARTS) {
+    } else if (fault_row(e->fault)->target == FAULT_TARGET_PARTS) {
         cut_off(d, p, e);
     } else {
         snprintf(e->target, sizeof e->target, "%s", p->name);
     }
 
-    if (fault_row(e->fault)->meets == FAULT_MEETS_SERVICE) {
+    if (fault_row(e->fault)->target == FAULT_TARGET_SERVICE) {
         e->service = one_in(d, 2) ? SERVICE_CALLMANAGER : SERVICE_CTIMANAGER;
     }
 }
 
 /* -- How strong. -- */
 
-/* "" is no dose, and so that part is left out. */
-static void draw_usual_dose(struct draw *d, struct scenario_entry *e)
+/* "" is no parameters, and so that part is left out. */
+static void draw_usual_params(struct draw *d, struct scenario_entry *e)
 {
-    static const char *const doses[DOSE_PARTS][7] = {
-        [DOSE_LATENCY] = {"10ms", "20ms", "50ms", "80ms"},
-        [DOSE_JITTER] = {"", "5ms", "10ms"},
-        [DOSE_LOSS] = {"", "1%", "3%"},
-        [DOSE_RATE] = {"", "", "10mbit", "1mbit"},
-        [DOSE_SKEW] = {"+3s", "-3s", "+2m", "-2m", "+1h", "-1h"},
-        [DOSE_CPU] = {"1%", "2%", "5%"},
-        [DOSE_MEMORY] = {"0", "64k", "1m"}};
+    static const char *const doses[FAULT_PARAMS_PARTS][7] = {
+        [FAULT_PARAMS_LATENCY] = {"10ms", "20ms", "50ms", "80ms"},
+        [FAULT_PARAMS_JITTER] = {"", "5ms", "10ms"},
+        [FAULT_PARAMS_LOSS] = {"", "1%", "3%"},
+        [FAULT_PARAMS_RATE] = {"", "", "10mbit", "1mbit"},
+        [FAULT_PARAMS_SKEW] = {"+3s", "-3s", "+2m", "-2m", "+1h", "-1h"},
+        [FAULT_PARAMS_CPU] = {"1%", "2%", "5%"},
+        [FAULT_PARAMS_MEMORY] = {"0", "64k", "1m"}};
 
-    for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
-        if ((dose_parts(e->fault) >> p & 1) != 0) {
-            (void)dose_set(&e->dose, p, one_of(d, doses[p]));
+    for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+        if ((fault_params_parts(e->fault) >> p & 1) != 0) {
+            (void)fault_params_set(&e->params, p, one_of(d, doses[p]));
         }
     }
 }
 
-static void set_dose(struct scenario_entry *e, enum dose_part part, int64_t thousandths,
-                     const char *unit)
+static void set_params(struct scenario_entry *e, enum fault_params_part part, int64_t thousandths,
+                       const char *unit)
 {
-    char text[2 * DOSE_LEN];
+    char text[2 * FAULT_PARAMS_LEN];
     snprintf(text, sizeof text, "%s%" PRId64 ".%03" PRId64 "%s", thousandths < 0 ? "-" : "",
              imaxabs(thousandths) / 1000, imaxabs(thousandths) % 1000, unit);
 
-    const bool valid = dose_set(&e->dose, part, text);
+    const bool valid = fault_params_set(&e->params, part, text);
     ASSERT(valid);
 }
 
-static void draw_any_dose(struct draw *d, struct scenario_entry *e)
+static void draw_any_params(struct draw *d, struct scenario_entry *e)
 {
     if (e->fault == FAULT_SLOW) {
         const int64_t latency_us = rand_between(&d->rand, 1000, 80000);
-        set_dose(e, DOSE_LATENCY, latency_us, "ms");
-        set_dose(e, DOSE_JITTER, latency_us / 2, "ms");
-        set_dose(e, DOSE_LOSS, rand_between(&d->rand, 0, 3000), "%");
+        set_params(e, FAULT_PARAMS_LATENCY, latency_us, "ms");
+        set_params(e, FAULT_PARAMS_JITTER, latency_us / 2, "ms");
+        set_params(e, FAULT_PARAMS_LOSS, rand_between(&d->rand, 0, 3000), "%");
     } else if (e->fault == FAULT_DISK_SLOW) {
-        set_dose(e, DOSE_LATENCY, rand_between(&d->rand, 1000, 60000), "ms");
+        set_params(e, FAULT_PARAMS_LATENCY, rand_between(&d->rand, 1000, 60000), "ms");
     } else if (e->fault == FAULT_STARVE_CPU) {
-        set_dose(e, DOSE_CPU, rand_between(&d->rand, 1000, 20000), "%");
+        set_params(e, FAULT_PARAMS_CPU, rand_between(&d->rand, 1000, 20000), "%");
     } else if (e->fault == FAULT_CLOCK) {
-        set_dose(e, DOSE_SKEW, rand_between(&d->rand, -3600 * S, 3600 * S), "ms");
+        set_params(e, FAULT_PARAMS_SKEW, rand_between(&d->rand, -3600 * S, 3600 * S), "ms");
     } else {
-        draw_usual_dose(d, e);
+        draw_usual_params(d, e);
     }
 }
 
@@ -335,7 +335,7 @@ static bool place_in_lane(struct draw *d, uint32_t nth, struct scenario_entry *e
     scenario_entries_time(at_us, e->at);
     scenario_entries_time(lasts_us, e->lasts);
     aim_at_role(d, lane->of, e);
-    draw_usual_dose(d, e);
+    draw_usual_params(d, e);
     return true;
 }
 
@@ -358,7 +358,7 @@ static void place_anywhere(struct draw *d, struct scenario_entry *e)
     } else {
         aim_at_process(d, p, e);
     }
-    draw_any_dose(d, e);
+    draw_any_params(d, e);
 }
 
 /* -- The list. -- */

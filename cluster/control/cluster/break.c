@@ -65,7 +65,7 @@ const char *break_lacks(const struct topology_proc *p, enum service service, enu
     if (fault_needs_node(how) && p->kind != PROC_NODE) {
         return "is not a node, and has no Raft log";
     }
-    if (fault_row(how)->meets == FAULT_MEETS_DISK && !script_has_disk(p)) {
+    if (fault_row(how)->target == FAULT_TARGET_DISK && !script_has_disk(p)) {
         return "keeps nothing on a disk";
     }
     return NULL;
@@ -88,7 +88,7 @@ struct fault break_network(const struct cut *cut)
 /* -- Steps common to injecting and undoing. -- */
 
 struct work {
-    struct operator_desk *desk;
+    struct operator_client *client;
     const struct cluster *cluster;
     int lock;
     struct faults all;
@@ -143,7 +143,7 @@ static int save(struct work *w)
  * not show whether it is in effect. */
 static bool is_environmental(const struct fault *f)
 {
-    return fault_spares(f->kind) || faults_degrades(f->kind) ||
+    return fault_leaves_running(f->kind) || faults_degrades(f->kind) ||
            fault_row(f->kind)->life == FAULT_LIFE_ALONE;
 }
 
@@ -159,10 +159,10 @@ static bool takes_effect(struct work *w, const struct fault *f, uint32_t within_
 {
     const int64_t until_us =
         tick_now_us() + (int64_t)within_ms * 1000 * slowdown_of(&w->cluster->topology);
-    bool is = injection_is_so(w->desk, w->cluster, f);
+    bool is = injection_is_active(w->client, w->cluster, f);
     while (!is && halts_process(f) && tick_now_us() < until_us) {
         tick_sleep_ms(POLL_MS);
-        is = injection_is_so(w->desk, w->cluster, f);
+        is = injection_is_active(w->client, w->cluster, f);
     }
     return is;
 }
@@ -173,7 +173,7 @@ static void settle_one(struct work *w, struct fault *f, bool logged)
 {
     if (f->step == FAULT_BEGINS) {
         if (logged) {
-            f->step = FAULT_IS;
+            f->step = FAULT_ACTIVE;
         } else if (!takes_effect(w, f, ENDING_MS)) {
             f->step = FAULT_OVER;
         }
@@ -182,52 +182,52 @@ static void settle_one(struct work *w, struct fault *f, bool logged)
     } else {
         /* Undoing a fault of the environment is safe to repeat. */
         bool over = is_environmental(f)
-                        ? injection_undo(w->desk, w->cluster, &w->all, f) == OUTCOME_DONE
-                        : !injection_is_so(w->desk, w->cluster, f);
-        f->step = over ? FAULT_ENDS : FAULT_IS;
+                        ? injection_undo(w->client, w->cluster, &w->all, f) == OUTCOME_DONE
+                        : !injection_is_active(w->client, w->cluster, f);
+        f->step = over ? FAULT_ENDS : FAULT_ACTIVE;
     }
 }
 
 /* A cut may be half installed: replace the network rules with those of the listed cuts. */
 static int settle_cuts(struct work *w, const struct fault *f)
 {
-    return faults_is_cut(f) ? injection_undo(w->desk, w->cluster, &w->all, f) : OUTCOME_DONE;
+    return faults_is_cut(f) ? injection_undo(w->client, w->cluster, &w->all, f) : OUTCOME_DONE;
 }
 
 /* Complete or withdraw every half-done fault. If that needs an operator and `w` has none, one is
  * opened in `*ret_own`, which the caller closes. */
-static int settle_all(struct work *w, struct operator_desk **ret_own)
+static int settle_all(struct work *w, struct operator_client **ret_own)
 {
     const int64_t size = fault_log_size(w->cluster);
     bool some = false;
     for (uint32_t i = 0; i < w->all.n; i++) {
         struct fault *f = &w->all.at[i];
-        if (f->step == FAULT_IS) {
+        if (f->step == FAULT_ACTIVE) {
             continue;
         }
 
-        if (w->desk == NULL &&
-            (f->service != SERVICE_NONE || fault_row(f->kind)->meets == FAULT_MEETS_MEMBERS)) {
+        if (w->client == NULL &&
+            (f->service != SERVICE_NONE || fault_row(f->kind)->target == FAULT_TARGET_MEMBERS)) {
             TRY(operator_open(w->cluster, ret_own));
-            w->desk = *ret_own;
+            w->client = *ret_own;
         }
         settle_one(w, f, size > f->told);
         TRY(settle_cuts(w, f));
         some = true;
     }
 
-    TRY(log_and_advance(w, EVENT_FAULT, FAULT_BEGINS, FAULT_IS));
+    TRY(log_and_advance(w, EVENT_FAULT, FAULT_BEGINS, FAULT_ACTIVE));
     TRY(log_and_advance(w, EVENT_HEAL, FAULT_ENDS, FAULT_OVER));
     return some ? save(w) : OUTCOME_DONE;
 }
 
 static int settle(struct work *w)
 {
-    struct operator_desk *own = NULL;
+    struct operator_client *own = NULL;
     const int code = settle_all(w, &own);
     if (own != NULL) {
         operator_close(&own);
-        w->desk = NULL;
+        w->client = NULL;
     }
     return code;
 }
@@ -242,13 +242,13 @@ static void end(struct work *w)
 
 /* Lock and read the list of faults. From here on, ^C and a closed output pipe do not end the
  * command before its work is complete. The caller calls end(), also after an error. */
-static int begin(struct work *w, struct operator_desk *o, const struct cluster *c)
+static int begin(struct work *w, struct operator_client *o, const struct cluster *c)
 {
-    *w = (struct work){.desk = o, .cluster = c, .lock = -1};
+    *w = (struct work){.client = o, .cluster = c, .lock = -1};
     tick_catch_interrupts();
 
     TRY(faults_lock(c, &w->lock));
-    TRY(workdir_same_life(c));
+    TRY(workdir_check_still_up(c));
     TRY(faults_read(c, &w->all));
     return settle(w);
 }
@@ -259,7 +259,7 @@ void break_settle(const struct cluster *c)
     bool half = false;
     (void)faults_read(c, &w.all);
     for (uint32_t i = 0; i < w.all.n; i++) {
-        half = half || w.all.at[i].step != FAULT_IS;
+        half = half || w.all.at[i].step != FAULT_ACTIVE;
     }
 
     if (half) {
@@ -283,7 +283,7 @@ void break_settle(const struct cluster *c)
 static int inject_listed(struct work *w, struct fault *f, struct fault *ret)
 {
     halt_at("make-noted");
-    int code = injection_make(w->desk, w->cluster, &w->all, f);
+    int code = injection_make(w->client, w->cluster, &w->all, f);
     *ret = *f;
     halt_at("make-done");
 
@@ -291,16 +291,17 @@ static int inject_listed(struct work *w, struct fault *f, struct fault *ret)
      * is undone, and for the rest the real state decides. */
 
     bool signal = halts_process(f) && f->kind != FAULT_POWER;
-    bool withdrawn = code != OUTCOME_DONE && faults_degrades(f->kind) && fault_spares(f->kind) &&
-                     degrade_undo(w->cluster, f) == OUTCOME_DONE;
-    if (code != OUTCOME_DONE && (signal || withdrawn || !injection_is_so(w->desk, w->cluster, f))) {
+    bool withdrawn = code != OUTCOME_DONE && faults_degrades(f->kind) &&
+                     fault_leaves_running(f->kind) && degrade_undo(w->cluster, f) == OUTCOME_DONE;
+    if (code != OUTCOME_DONE &&
+        (signal || withdrawn || !injection_is_active(w->client, w->cluster, f))) {
         f->step = FAULT_OVER;
         (void)settle_cuts(w, f);
         int saved = save(w);
         return saved == OUTCOME_DONE ? code : saved;
     }
 
-    int logged = log_and_advance(w, EVENT_FAULT, FAULT_BEGINS, FAULT_IS);
+    int logged = log_and_advance(w, EVENT_FAULT, FAULT_BEGINS, FAULT_ACTIVE);
     halt_at("make-told");
     if (logged == OUTCOME_DONE) {
         logged = save(w);
@@ -317,7 +318,7 @@ static int admit(struct work *w, const struct fault *f)
 {
     char next[2 * NAME_LEN + 32];
     struct proc_pid pid;
-    const char *is = injection_already(w->desk, w->cluster, f);
+    const char *is = injection_already(w->client, w->cluster, f);
     if (is != NULL) {
         snprintf(next, sizeof next, "rehome start %s", f->target);
         return outcome_error(OUTCOME_EXISTS, next, "%s is %s already", f->target, is);
@@ -349,7 +350,7 @@ static int admit(struct work *w, const struct fault *f)
 static int note_membership(struct work *w, struct fault *f)
 {
     const struct proc_id node = topology_proc_named(&w->cluster->topology, f->target);
-    const enum membership is = membership_of(w->desk, w->cluster, node);
+    const enum membership is = membership_of(w->client, w->cluster, node);
     if (is == MEMBERSHIP_SPARE) {
         return outcome_error(OUTCOME_EXISTS, "rehome raft members", "%s is a spare already",
                              f->target);
@@ -381,11 +382,11 @@ static int make_one(struct work *w, struct fault *fault)
     TRY(faults_save(w->cluster, &w->all));
 
     const int code = inject_listed(w, f, fault);
-    fault->step = FAULT_IS;
+    fault->step = FAULT_ACTIVE;
     return code;
 }
 
-int break_make(struct operator_desk *o, const struct cluster *c, struct fault *fault)
+int break_make(struct operator_client *o, const struct cluster *c, struct fault *fault)
 {
     struct work w;
     int code = begin(&w, o, c);
@@ -417,10 +418,10 @@ static int undo_rank(struct work *w, enum faults_rank rank, int code)
         }
 
         if (code == OUTCOME_DONE) {
-            code = injection_undo(w->desk, w->cluster, &w->all, f);
+            code = injection_undo(w->client, w->cluster, &w->all, f);
         }
         if (code != OUTCOME_DONE && is_environmental(f)) {
-            f->step = FAULT_IS;
+            f->step = FAULT_ACTIVE;
         }
     }
     return code;
@@ -455,8 +456,8 @@ static void mark_ended(struct work *w, const char *target, struct undone undone)
 
         const bool over = undone.restarted || (undone.succeeded && f->step == FAULT_ENDS) ||
                           (undone.rejoined && f->service != SERVICE_NONE) ||
-                          !injection_is_so(w->desk, w->cluster, f);
-        f->step = over ? FAULT_ENDS : FAULT_IS;
+                          !injection_is_active(w->client, w->cluster, f);
+        f->step = over ? FAULT_ENDS : FAULT_ACTIVE;
     }
 }
 
@@ -465,7 +466,7 @@ static int end_rot(struct work *w, const char *target)
 {
     for (uint32_t i = 0; i < w->all.n; i++) {
         struct fault *f = &w->all.at[i];
-        if (f->kind == FAULT_ROT && f->step == FAULT_IS && strcmp(f->target, target) == 0) {
+        if (f->kind == FAULT_ROT && f->step == FAULT_ACTIVE && strcmp(f->target, target) == 0) {
             f->step = FAULT_ENDS;
             return degrade_undo(w->cluster, f);
         }
@@ -478,7 +479,7 @@ static bool is_silenced(const struct work *w, const char *target)
 {
     for (uint32_t i = 0; i < w->all.n; i++) {
         const struct fault *f = &w->all.at[i];
-        if (f->step == FAULT_IS && strcmp(f->target, target) == 0 &&
+        if (f->step == FAULT_ACTIVE && strcmp(f->target, target) == 0 &&
             (fault_survived(f->kind) || f->kind == FAULT_DISK_STALL)) {
             return true;
         }
@@ -491,7 +492,8 @@ static bool has_blocked_disk(const struct work *w, const char *target)
 {
     for (uint32_t i = 0; i < w->all.n; i++) {
         const struct fault *f = &w->all.at[i];
-        if (f->step == FAULT_IS && strcmp(f->target, target) == 0 && faults_blocks_disk(f->kind)) {
+        if (f->step == FAULT_ACTIVE && strcmp(f->target, target) == 0 &&
+            faults_blocks_disk(f->kind)) {
             return true;
         }
     }
@@ -521,7 +523,7 @@ static int await_return(struct work *w, struct proc_id target, bool wake)
         return OUTCOME_DONE;
     }
 
-    TRY(injection_wait_answer(w->desk, w->cluster, target, !wake && has_blocked_disk(w, name)));
+    TRY(injection_wait_answer(w->client, w->cluster, target, !wake && has_blocked_disk(w, name)));
     if (proc_read(w->cluster, name, &pid) == PROC_STATE_DEAD) {
         return OUTCOME_DONE;
     }
@@ -558,7 +560,7 @@ static int restore_process(struct work *w, struct proc_id target, bool wake, enu
         return OUTCOME_DONE; /* it starts its services by itself */
     }
     if (wake && !is_silenced(w, name)) {
-        return injection_start_services(w->desk, w->cluster, target, service);
+        return injection_start_services(w->client, w->cluster, target, service);
     }
     return undo_rank(w, FAULTS_RANK_SERVICE, OUTCOME_DONE);
 }
@@ -595,7 +597,7 @@ static int undo(struct work *w, struct proc_id target, bool wake, enum service s
     return code == OUTCOME_DONE ? logged : code;
 }
 
-int break_undo(struct operator_desk *o, const struct cluster *c, uint32_t id)
+int break_undo(struct operator_client *o, const struct cluster *c, uint32_t id)
 {
     struct work w;
     int code = begin(&w, o, c);
@@ -609,7 +611,7 @@ int break_undo(struct operator_desk *o, const struct cluster *c, uint32_t id)
     return code;
 }
 
-int break_start(struct operator_desk *o, const struct cluster *c, struct proc_id target,
+int break_start(struct operator_client *o, const struct cluster *c, struct proc_id target,
                 enum service service)
 {
     struct work w;
@@ -654,7 +656,7 @@ static int end_by_joining(struct work *w, const char *name)
     return save(w);
 }
 
-int break_joined(struct operator_desk *o, const struct cluster *c, struct proc_id node)
+int break_joined(struct operator_client *o, const struct cluster *c, struct proc_id node)
 {
     struct work w;
     int code = begin(&w, o, c);

@@ -29,16 +29,17 @@ struct fault break_network(const struct cut *cut);
 /* Make the fault, and fill in its number and the time of the signal or order. Prints any error:
  * OUTCOME_EXISTS if the target already has this fault. After an error the fault is in effect only
  * if it is in the list. */
-MUST_CHECK int break_make(struct operator_desk *o, const struct cluster *c, struct fault *fault);
+MUST_CHECK int break_make(struct operator_client *o, const struct cluster *c, struct fault *fault);
 /* Undo the fault with this number, and nothing else; it may be undone already. */
-MUST_CHECK int break_undo(struct operator_desk *o, const struct cluster *c, uint32_t id);
+MUST_CHECK int break_undo(struct operator_client *o, const struct cluster *c, uint32_t id);
 /* Bring back a process, or one of its services: plug it in, continue it, start it, start the
  * service, whichever is needed, even if `rehome` did not break it. */
-MUST_CHECK int break_start(struct operator_desk *o, const struct cluster *c, struct proc_id target,
-                           enum service service);
+MUST_CHECK int break_start(struct operator_client *o, const struct cluster *c,
+                           struct proc_id target, enum service service);
 /* A spare was added to the members by hand: end its listed removal, and the faults of its services.
  * Prints any error. */
-MUST_CHECK int break_joined(struct operator_desk *o, const struct cluster *c, struct proc_id node);
+MUST_CHECK int break_joined(struct operator_client *o, const struct cluster *c,
+                            struct proc_id node);
 /* Complete or withdraw the half-done work of a killed command; for read-only commands. */
 void break_settle(const struct cluster *c);
 

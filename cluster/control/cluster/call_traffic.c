@@ -7,7 +7,7 @@
 
 #define ORDER_MS 3000
 
-int call_traffic_set(struct operator_desk *o, const struct cluster *c, bool on)
+int call_traffic_set(struct operator_client *o, const struct cluster *c, bool on)
 {
     const struct topology *t = &c->topology;
     struct msg m = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_TRAFFIC};
@@ -16,7 +16,7 @@ int call_traffic_set(struct operator_desk *o, const struct cluster *c, bool on)
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_FLEET) {
-            TRY(operator_insist(o, (struct proc_id){(uint16_t)(i + 1)}, &m, ORDER_MS));
+            TRY(operator_order_retrying(o, (struct proc_id){(uint16_t)(i + 1)}, &m, ORDER_MS));
         }
     }
     return OUTCOME_DONE;
@@ -31,7 +31,7 @@ static bool agent_among_last(const struct topology *t, uint32_t n, uint32_t plac
            topology_agent(t, total - n + place, ret);
 }
 
-uint64_t call_traffic_rest(struct operator_desk *o, const struct cluster *c, uint32_t n,
+uint64_t call_traffic_rest(struct operator_client *o, const struct cluster *c, uint32_t n,
                            uint64_t told)
 {
     struct agent_info agent;
@@ -58,11 +58,12 @@ uint64_t call_traffic_rest(struct operator_desk *o, const struct cluster *c, uin
 }
 
 /* Count the agents who are still in a call or in wrap-up. */
-static uint32_t agents_at_work(struct operator_desk *o, const struct scene *scene)
+static uint32_t agents_at_work(struct operator_client *o,
+                               const struct cluster_status *cluster_status)
 {
     uint32_t at_work = 0;
     uint32_t n = 0;
-    struct msg_op_agent *rows = survey_all_agents(o, scene, &n);
+    struct msg_op_agent *rows = survey_all_agents(o, cluster_status, &n);
     for (uint32_t i = 0; i < n; i++) {
         enum agent_state s = (enum agent_state)rows[i].state;
         bool idle = s == AGENT_STATE_LOGGED_OFF || s == AGENT_STATE_LOGGED_ON ||
@@ -74,8 +75,8 @@ static uint32_t agents_at_work(struct operator_desk *o, const struct scene *scen
     return at_work;
 }
 
-bool call_traffic_is_over(struct operator_desk *o, const struct cluster *c, const struct scene *s,
-                          char ret_why[SCENE_WHY_LEN])
+bool call_traffic_is_over(struct operator_client *o, const struct cluster *c,
+                          const struct cluster_status *s, char ret_why[CLUSTER_STATUS_WHY_LEN])
 {
     const struct topology *t = &c->topology;
     uint64_t outbox = 0;
@@ -90,17 +91,17 @@ bool call_traffic_is_over(struct operator_desk *o, const struct cluster *c, cons
     uint32_t at_work = s->calls == 0 ? agents_at_work(o, s) : 0;
 
     if (s->calls > 0) {
-        snprintf(ret_why, SCENE_WHY_LEN, "%u %s up", s->calls,
+        snprintf(ret_why, CLUSTER_STATUS_WHY_LEN, "%u %s up", s->calls,
                  plural_of(s->calls, "call is", "calls are"));
     } else if (at_work > 0) {
-        snprintf(ret_why, SCENE_WHY_LEN, "%u %s at work", at_work,
+        snprintf(ret_why, CLUSTER_STATUS_WHY_LEN, "%u %s at work", at_work,
                  plural_of(at_work, "agent is", "agents are"));
     } else if (lines > 0) {
-        snprintf(ret_why, SCENE_WHY_LEN, "%u %s for wrap-up", lines,
+        snprintf(ret_why, CLUSTER_STATUS_WHY_LEN, "%u %s for wrap-up", lines,
                  plural_of(lines, "line of the call log waits", "lines of the call log wait"));
     } else if (outbox > 0) {
-        snprintf(ret_why, SCENE_WHY_LEN, "%llu %s for the controller", (unsigned long long)outbox,
-                 plural_of(outbox, "record waits", "records wait"));
+        snprintf(ret_why, CLUSTER_STATUS_WHY_LEN, "%llu %s for the controller",
+                 (unsigned long long)outbox, plural_of(outbox, "record waits", "records wait"));
     }
     return s->calls == 0 && at_work == 0 && lines == 0 && outbox == 0;
 }

@@ -8,15 +8,16 @@
 
 /* Start traffic at the topology's rates, or stop it; calls that are up continue. Prints any
  * error. */
-MUST_CHECK int call_traffic_set(struct operator_desk *o, const struct cluster *c, bool on);
+MUST_CHECK int call_traffic_set(struct operator_client *o, const struct cluster *c, bool on);
 /* Set the topology's last `n` agents (at most CALL_TRAFFIC_RESTERS_MAX) to not ready; for an agent
  * in a call that takes effect afterwards. `told` has a bit for each agent to skip. Returns `told`
  * plus the agents whose request was accepted, which requires that they are logged in. */
-MUST_CHECK uint64_t call_traffic_rest(struct operator_desk *o, const struct cluster *c, uint32_t n,
-                                      uint64_t told);
-/* Whether the scene shows no call, no busy agent, no leg still to be logged and no record still to
- * be delivered. Otherwise `ret_why` names what remains. */
-MUST_CHECK bool call_traffic_is_over(struct operator_desk *o, const struct cluster *c,
-                                     const struct scene *s, char ret_why[SCENE_WHY_LEN]);
+MUST_CHECK uint64_t call_traffic_rest(struct operator_client *o, const struct cluster *c,
+                                      uint32_t n, uint64_t told);
+/* Whether the cluster status shows no call, no busy agent, no leg still to be logged and no record
+ * still to be delivered. Otherwise `ret_why` names what remains. */
+MUST_CHECK bool call_traffic_is_over(struct operator_client *o, const struct cluster *c,
+                                     const struct cluster_status *s,
+                                     char ret_why[CLUSTER_STATUS_WHY_LEN]);
 
 #endif

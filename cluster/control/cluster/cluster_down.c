@@ -103,7 +103,7 @@ static int take_down(const struct cluster *c, bool destroy)
 
 /* Wait for the fault lock first: a command that is undoing a fault would restart a process that is
  * stopped here. If the lock is not released in time, go on without it. */
-int cluster_run_down(const struct cluster *c, bool destroy)
+int cluster_down(const struct cluster *c, bool destroy)
 {
     int lock = -1;
     tick_catch_interrupts(); /* ^C must not leave half a cluster running */

@@ -5,7 +5,7 @@
 #include "cluster/control/place/workdir.h"
 
 /* Stop every process gracefully, and kill any that remains. Clears the faults. */
-MUST_CHECK int cluster_run_down(const struct cluster *c, bool destroy);
+MUST_CHECK int cluster_down(const struct cluster *c, bool destroy);
 
 /* Run a verb of the disk script ("off", "unmount") for all disks. A failure on a remote machine is
  * ignored: an unreachable machine keeps its disks, like everything else on it. */

@@ -71,7 +71,7 @@ static int check_none_exited(const struct cluster *c)
     for (uint32_t i = 0; i < c->topology.procs_n; i++) {
         const char *name = c->topology.procs[i].name;
         if (proc_ended(c, name)) {
-            return proc_complain(c, name, c->again[0] != '\0' ? c->again : "rehome up");
+            return proc_report_exit(c, name, c->again[0] != '\0' ? c->again : "rehome up");
         }
     }
     return OUTCOME_DONE;
@@ -84,12 +84,12 @@ static int check_interrupt(void)
 }
 
 /* `s` is room for the surveys. */
-static int poll_until_healthy(struct operator_desk *o, const struct cluster *c,
-                              struct startup *progress, struct scene *s)
+static int poll_until_healthy(struct operator_client *o, const struct cluster *c,
+                              struct startup *progress, struct cluster_status *s)
 {
     const int64_t timeout_ms = max(duration_to_ms(c->topology.timers.live_bound), WAIT_MS);
     const int64_t until = tick_now_us() + timeout_ms * 1000;
-    char why[SCENE_WHY_LEN] = "";
+    char why[CLUSTER_STATUS_WHY_LEN] = "";
     for (;;) {
         survey_take(o, c, SURVEY_MS, s);
         /* Do not list all devices while phones still register: that would slow the leader. */
@@ -98,12 +98,12 @@ static int poll_until_healthy(struct operator_desk *o, const struct cluster *c,
             snprintf(why, sizeof why, "%u of %u phones are registered", s->phones_registered,
                      s->phones);
         }
-        startup_tell(progress, &c->topology, s);
+        startup_print(progress, &c->topology, s);
         TRY(check_interrupt());
 
-        struct scene_homes homes;
+        struct cluster_status_homes homes;
         if (!registering && survey_homes(o, c, s, &homes) == ERR_OK &&
-            scene_healthy(s, &c->topology, &homes, why)) {
+            cluster_status_healthy(s, &c->topology, &homes, why)) {
             startup_end(progress, &c->topology, s);
             return check_interrupt(); /* printing those lines may have raised SIGPIPE */
         }
@@ -118,11 +118,11 @@ static int poll_until_healthy(struct operator_desk *o, const struct cluster *c,
     }
 }
 
-int cluster_run_wait_healthy(struct operator_desk *o, const struct cluster *c, int64_t began_us,
+int cluster_run_wait_healthy(struct operator_client *o, const struct cluster *c, int64_t began_us,
                              bool quiet)
 {
     struct startup progress = {.began_us = began_us, .quiet = quiet};
-    struct scene *s = memory_new(1, sizeof *s);
+    struct cluster_status *s = memory_new(1, sizeof *s);
     const int code = poll_until_healthy(o, c, &progress, s);
     free(s);
     return code;
@@ -149,28 +149,28 @@ static int start_kind(const struct cluster *c, enum proc_kind kind, enum side si
 
 /* Whether a PG side A is active. If none can become active, because each is wired to a spare, it is
  * enough that every member has its lease. */
-static bool is_ready_for_b(const struct topology *t, const struct scene *s)
+static bool is_ready_for_b(const struct topology *t, const struct cluster_status *s)
 {
     bool can = false;
     bool active = false;
     bool serve = true;
     for (struct proc_id id = {1}; id.v <= t->procs_n; id.v++) {
         const struct topology_proc *p = topology_proc_of(t, id);
-        can = can ||
-              (p->kind == PROC_PG && p->side == SIDE_A && !scene_spare(s, t, p->ctimanager_node));
+        can = can || (p->kind == PROC_PG && p->side == SIDE_A &&
+                      !cluster_status_spare(s, t, p->ctimanager_node));
         active = active || s->procs[id.v - 1].pg.active;
-        serve = serve &&
-                (p->kind != PROC_NODE || scene_spare(s, t, id) || s->procs[id.v - 1].node.lease);
+        serve = serve && (p->kind != PROC_NODE || cluster_status_spare(s, t, id) ||
+                          s->procs[id.v - 1].node.lease);
     }
 
     return can ? active : serve;
 }
 
 /* Wait for is_ready_for_b before side B and the phones are started. A timeout is not an error. */
-static int wait_active(struct operator_desk *o, const struct cluster *c)
+static int wait_active(struct operator_client *o, const struct cluster *c)
 {
     int64_t until = tick_now_us() + (int64_t)ACTIVE_WAIT_MS * 1000 * slowdown_of(&c->topology);
-    struct scene *s = memory_new(1, sizeof *s);
+    struct cluster_status *s = memory_new(1, sizeof *s);
     int code = OUTCOME_DONE;
     bool active = false;
     while (!active && code == OUTCOME_DONE && tick_now_us() < until) {
@@ -190,7 +190,7 @@ static int wait_active(struct operator_desk *o, const struct cluster *c)
     return code;
 }
 
-static int start_all(struct operator_desk *o, const struct cluster *c, bool wait)
+static int start_all(struct operator_client *o, const struct cluster *c, bool wait)
 {
     static const struct {
         enum proc_kind kind;
@@ -269,7 +269,7 @@ static int read_all(const struct workdir *h, const struct cluster_run_options *o
                              "--power-hints applies to remote machines");
     }
 
-    const char *why = options->cluster != NULL ? name_no_folder(options->cluster) : NULL;
+    const char *why = options->cluster != NULL ? name_folder_problem(options->cluster) : NULL;
     if (why != NULL) {
         return outcome_error(OUTCOME_USAGE, "rehome up --cluster site-1",
                              "the name of the cluster %s", why);
@@ -326,9 +326,9 @@ static int clear_last_life(const struct cluster *c)
 {
     char unsaid[1];
     struct cluster *last = memory_new(1, sizeof *last);
-    outcome_keep(unsaid, sizeof unsaid);
+    outcome_capture(unsaid, sizeof unsaid);
     bool left = workdir_load(&c->workdir, c->name, last) == OUTCOME_DONE && last->up;
-    outcome_keep(NULL, 0);
+    outcome_capture(NULL, 0);
 
     int code = OUTCOME_DONE;
     if (left) {
@@ -428,7 +428,7 @@ static bool has_local_page_server(const struct cluster_run_options *options,
 
 /* The caller closes `*ret_operator`, also after an error. */
 static int start_processes(const struct cluster_run_options *options, struct cluster *c,
-                           int64_t began_us, struct operator_desk **ret_operator)
+                           int64_t began_us, struct operator_client **ret_operator)
 {
     TRY(backend_of(c)->make(c));
     if (has_local_page_server(options, c)) {
@@ -448,10 +448,10 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
 {
     /* Left by a previous run of the cluster that did not end with `down`. */
     cluster_down_forget_pids(c);
-    faults_tell_lasting(c);
+    faults_print_lasting(c);
     faults_forget(c);
 
-    struct operator_desk *o = NULL;
+    struct operator_client *o = NULL;
     int code = start_processes(options, c, began_us, &o);
     operator_close(&o);
     if (code == OUTCOME_DONE && has_local_page_server(options, c)) {
@@ -459,7 +459,7 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
     }
 
     if (code != OUTCOME_DONE) {
-        err_ignore(cluster_run_down(c, false) == OUTCOME_DONE ? ERR_OK : ERR_IO,
+        err_ignore(cluster_down(c, false) == OUTCOME_DONE ? ERR_OK : ERR_IO,
                    "the first error is the one to report");
     }
     return code;

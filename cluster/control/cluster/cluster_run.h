@@ -16,8 +16,8 @@ struct cluster_run_options {
     const char *again;   /* the command that restarts it the same way; NULL: `rehome up` */
     const char *instead; /* suggested if the user may not use the backend; NULL: `up` on local */
     struct topology_change change;
-    const struct address_wish *page; /* NULL: it has no live page */
-    bool disks;                      /* give the servers their own disks */
+    const struct address_options *page; /* NULL: it has no live page */
+    bool disks;                         /* give the servers their own disks */
     bool wait;
     bool quiet;
 };
@@ -31,7 +31,7 @@ MUST_CHECK int cluster_run_up(const struct workdir *h, const struct cluster_run_
 void cluster_run_sweep(const struct workdir *h);
 /* Wait until the cluster is healthy: for a minute, or for the profile's `live_bound` if that is
  * longer. Unless quiet, prints progress lines with the time since `began_us`. */
-MUST_CHECK int cluster_run_wait_healthy(struct operator_desk *o, const struct cluster *c,
+MUST_CHECK int cluster_run_wait_healthy(struct operator_client *o, const struct cluster *c,
                                         int64_t began_us, bool quiet);
 /* The path of a topology: a file, or one of those that are bundled with the program. Prints any
  * error (OUTCOME_CONFIG). */

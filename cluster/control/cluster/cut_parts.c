@@ -48,7 +48,7 @@ static const char *slash_of(const char *text)
 }
 
 static int read_part(const char *at, const char *end, const struct topology *t,
-                     const struct scene *scene, uint64_t *ret, bool *ret_rest)
+                     const struct cluster_status *cluster_status, uint64_t *ret, bool *ret_rest)
 {
     char word[WORD_LEN];
     *ret = 0;
@@ -60,7 +60,7 @@ static int read_part(const char *at, const char *end, const struct topology *t,
             continue;
         }
 
-        TRY(target_find(word, t, scene, &id));
+        TRY(target_find(word, t, cluster_status, &id));
         if (proc_id_some(id)) {
             *ret |= UINT64_C(1) << id.v;
         }
@@ -104,7 +104,7 @@ static bool has_word(const char *at, const char *end, const char *wanted)
     return false;
 }
 
-bool cut_parts_look(const char *text, const struct topology *t, struct cut_parts_wrong *ret)
+bool cut_parts_check(const char *text, const struct topology *t, struct cut_parts_wrong *ret)
 {
     char word[WORD_LEN];
     const char *slash = slash_of(text);
@@ -130,7 +130,7 @@ bool cut_parts_look(const char *text, const struct topology *t, struct cut_parts
 int cut_parts_known(const char *text, const struct topology *t)
 {
     struct cut_parts_wrong w;
-    if (cut_parts_look(text, t, &w)) {
+    if (cut_parts_check(text, t, &w)) {
         return OUTCOME_DONE;
     }
 
@@ -141,7 +141,7 @@ int cut_parts_known(const char *text, const struct topology *t)
     return outcome_error(OUTCOME_USAGE, example, "%s", w.why);
 }
 
-int cut_parts_find(const char *text, const struct topology *t, const struct scene *s,
+int cut_parts_find(const char *text, const struct topology *t, const struct cluster_status *s,
                    uint64_t *ret_from, uint64_t *ret_to)
 {
     const char *slash = slash_of(text);

@@ -45,8 +45,9 @@ static void put_variables(FILE *out, const struct cluster *c, struct proc_id id,
     struct proc_pid pid;
     bool down = proc_read(c, topology_name(&c->topology, id), &pid) == PROC_STATE_DEAD;
     fprintf(out, "FAULT=%u KIND=%s PID=%d\n", f->id, fault_word(f->kind), down ? 0 : (int)pid.pid);
-#define PUT(name, ...) fprintf(out, #name "=%lld\n", (long long)dose_value(&f->dose, DOSE_##name));
-    DOSE_MAP(PUT)
+#define PUT(name, ...) \
+    fprintf(out, #name "=%lld\n", (long long)fault_params_value(&f->params, FAULT_PARAMS_##name));
+    FAULT_PARAMS_MAP(PUT)
 #undef PUT
     if (faults_has_parts(f)) {
         put_link(out, c, &f->cut, id);
@@ -59,7 +60,7 @@ static struct script script_of(const struct cluster *c, const struct fault *f, c
                                f->kind == FAULT_ROT ? fault_word(f->kind) : faults_command(f->kind),
                            .verb = verb,
                            .as_owner = fault_row(f->kind)->place == FAULT_PLACE_ANY,
-                           .at = faults_met(&c->topology, f),
+                           .at = faults_affected(&c->topology, f),
                            .variables = put_variables,
                            .context = f};
 }
@@ -88,7 +89,7 @@ int degrade_again(const struct cluster *c, const struct faults *all, struct proc
         const struct fault *f = &all->at[i];
         struct script on = script_of(c, f, "on");
         on.at &= UINT64_C(1) << id.v;
-        if (f->step == FAULT_IS && faults_degrades(f->kind) && fault_spares(f->kind) &&
+        if (f->step == FAULT_ACTIVE && faults_degrades(f->kind) && fault_leaves_running(f->kind) &&
             on.at != 0) {
             TRY(script_run(c, &on));
         }

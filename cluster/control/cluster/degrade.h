@@ -3,8 +3,8 @@
  * repeat.
  *
  * Besides the variables of script.h, a script gets FAULT and KIND, the number and the word of the
- * fault; PID, or 0 if the process is down; each part of the dose as a number (LATENCY); and, of a
- * link, FROM and TO: the address of the process, and those of the other part. */
+ * fault; PID, or 0 if the process is down; each part of the parameters as a number (LATENCY); and,
+ * of a link, FROM and TO: the address of the process, and those of the other part. */
 #ifndef CLUSTER_CONTROL_CLUSTER_DEGRADE_H
 #define CLUSTER_CONTROL_CLUSTER_DEGRADE_H
 

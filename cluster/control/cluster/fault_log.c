@@ -114,17 +114,17 @@ static void put_one(const struct cluster *c, FILE *out, enum event_kind kind, co
                       .peer = peer,
                       .epoch = f->id,
                       .value =
-                          (f->cut.to >> peer.v & 1) != 0 ? FAULT_TOLD_OTHER : FAULT_TOLD_TARGET,
+                          (f->cut.to >> peer.v & 1) != 0 ? FAULT_PART_OTHER : FAULT_PART_TARGET,
                       .value2 = f->kind};
     e.hlc.v = (uint64_t)(e.wall_us / 1000) << 16;
 
     if (faults_is_cut(f)) {
         cut_word(&f->cut, e.text);
     } else {
-        char dose[DOSE_TEXT_LEN];
+        char params[FAULT_PARAMS_TEXT_LEN];
         fault_text(f->kind, f->service, e.text, sizeof e.text);
         size_t used = strlen(e.text);
-        snprintf(e.text + used, sizeof e.text - used, "%s", dose_text(&f->dose, dose));
+        snprintf(e.text + used, sizeof e.text - used, "%s", fault_params_text(&f->params, params));
     }
 
     size_t length = spine_format(&c->topology, &e, line);
@@ -139,7 +139,7 @@ static char *lines_of(const struct cluster *c, enum event_kind kind,
     FILE *out = memory_text(&text, ret_size);
     for (uint32_t i = 0; i < n; i++) {
         const struct fault *f = faults[i];
-        uint64_t met = faults_met(&c->topology, f);
+        uint64_t met = faults_affected(&c->topology, f);
         for (uint16_t v = 0; v <= c->topology.procs_n; v++) {
             if ((met >> v & 1) != 0) {
                 put_one(c, out, kind, f, (struct proc_id){v}, ++seq);

@@ -34,7 +34,7 @@ bool faults_has_parts(const struct fault *f)
     return f->cut.from != 0;
 }
 
-uint64_t faults_met(const struct topology *t, const struct fault *f)
+uint64_t faults_affected(const struct topology *t, const struct fault *f)
 {
     return faults_has_parts(f) ? f->cut.from | f->cut.to
                                : UINT64_C(1) << topology_proc_named(t, f->target).v;
@@ -146,13 +146,13 @@ static void read_one(const struct topology *t, const json_t *one, struct faults 
     copy_word(how, one, "how");
     copy_word(step, one, "step");
     snprintf(text, sizeof text, "%s%s%s", how, service[0] != '\0' ? " " : "", service);
-    f.kind = fault_told(text);
+    f.kind = fault_from_text(text);
     f.service = fault_service(service);
 
     read_cut(t, one, &f);
-    for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
-        copy_word(text, one, dose_word(p));
-        (void)dose_set(&f.dose, p, text);
+    for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+        copy_word(text, one, fault_params_word(p));
+        (void)fault_params_set(&f.params, p, text);
     }
 
     f.standby = json_is_true(json_object_get(one, "standby"));
@@ -196,11 +196,11 @@ int faults_read(const struct cluster *c, struct faults *ret)
 const char *faults_command(enum fault_kind kind)
 {
     static const char *const commands[] = {
-        [FAULT_MEETS_PROCESS] = "kill",    [FAULT_MEETS_SERVICE] = "kill",
-        [FAULT_MEETS_PARTS] = "partition", [FAULT_MEETS_NETWORK] = "slow",
-        [FAULT_MEETS_DISK] = "disk",       [FAULT_MEETS_CLOCK] = "clock",
-        [FAULT_MEETS_MACHINE] = "starve",  [FAULT_MEETS_MEMBERS] = "raft remove"};
-    return commands[kind == FAULT_ROT ? FAULT_MEETS_DISK : fault_row(kind)->meets];
+        [FAULT_TARGET_PROCESS] = "kill",    [FAULT_TARGET_SERVICE] = "kill",
+        [FAULT_TARGET_PARTS] = "partition", [FAULT_TARGET_NETWORK] = "slow",
+        [FAULT_TARGET_DISK] = "disk",       [FAULT_TARGET_CLOCK] = "clock",
+        [FAULT_TARGET_MACHINE] = "starve",  [FAULT_TARGET_MEMBERS] = "raft remove"};
+    return commands[kind == FAULT_ROT ? FAULT_TARGET_DISK : fault_row(kind)->target];
 }
 
 bool faults_degrades(enum fault_kind kind)
@@ -211,16 +211,16 @@ bool faults_degrades(enum fault_kind kind)
 bool faults_blocks_disk(enum fault_kind kind)
 {
     return kind == FAULT_ROT ||
-           (fault_row(kind)->meets == FAULT_MEETS_DISK && kind != FAULT_DISK_SLOW);
+           (fault_row(kind)->target == FAULT_TARGET_DISK && kind != FAULT_DISK_SLOW);
 }
 
 enum faults_rank faults_rank(const struct fault *f)
 {
     const struct fault_row *row = fault_row(f->kind);
-    if (row->meets == FAULT_MEETS_MEMBERS) {
+    if (row->target == FAULT_TARGET_MEMBERS) {
         return FAULTS_RANK_MEMBERS;
     }
-    if (row->meets == FAULT_MEETS_SERVICE) {
+    if (row->target == FAULT_TARGET_SERVICE) {
         return FAULTS_RANK_SERVICE;
     }
     if (row->life == FAULT_LIFE_ALONE || row->life == FAULT_LIFE_RUNS || f->kind == FAULT_ROT) {
@@ -248,16 +248,16 @@ json_t *faults_one_json(const struct topology *t, const struct fault *f)
         json_object_set_new(o, "reject", json_boolean(f->cut.reject));
     }
 
-    for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
-        if (f->dose.of[p][0] != '\0') {
-            json_object_set_new(o, dose_word(p), json_string(f->dose.of[p]));
+    for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+        if (f->params.of[p][0] != '\0') {
+            json_object_set_new(o, fault_params_word(p), json_string(f->params.of[p]));
         }
     }
 
     if (f->standby) {
         json_object_set_new(o, "standby", json_true());
     }
-    if (f->step != FAULT_IS) {
+    if (f->step != FAULT_ACTIVE) {
         json_object_set_new(o, "step", json_string(steps[f->step]));
         json_object_set_new(o, "told", json_integer(f->told));
     }
@@ -370,19 +370,19 @@ void faults_text(const struct topology *t, const struct fault *f, char ret[FAULT
 
 void faults_how(const struct fault *f, char ret[FAULTS_TEXT_LEN])
 {
-    char dose[DOSE_TEXT_LEN];
+    char params[FAULT_PARAMS_TEXT_LEN];
     if (faults_is_cut(f)) {
         snprintf(ret, FAULTS_TEXT_LEN, "%s%s, %s", f->cut.one_way ? "one-way, " : "",
                  f->cut.reject ? "reject" : "drop", cut_net_word(f->cut.net));
         return;
     }
-    snprintf(ret, FAULTS_TEXT_LEN, "%s%s%s", fault_row(f->kind)->how, dose_text(&f->dose, dose),
-             f->cut.net == CUT_PRIVATE ? ", private" : "");
+    snprintf(ret, FAULTS_TEXT_LEN, "%s%s%s", fault_row(f->kind)->how,
+             fault_params_text(&f->params, params), f->cut.net == CUT_PRIVATE ? ", private" : "");
 }
 
 void faults_undo(const struct fault *f, char ret[FAULTS_TEXT_LEN])
 {
-    if (fault_spares(f->kind) || faults_degrades(f->kind)) {
+    if (fault_leaves_running(f->kind) || faults_degrades(f->kind)) {
         snprintf(ret, FAULTS_TEXT_LEN, "rehome heal %u", f->id);
         return;
     }
@@ -390,7 +390,7 @@ void faults_undo(const struct fault *f, char ret[FAULTS_TEXT_LEN])
              f->service != SERVICE_NONE ? " --service " : "", faults_service(f));
 }
 
-void faults_tell_lasting(const struct cluster *c)
+void faults_print_lasting(const struct cluster *c)
 {
     struct faults all;
     (void)faults_read(c, &all);
@@ -416,7 +416,7 @@ int faults_check_readable(const struct cluster *c, uint64_t procs)
 
     for (uint32_t i = 0; i < all.n && code == OUTCOME_DONE; i++) {
         const struct fault *f = &all.at[i];
-        if (f->kind == FAULT_DISK_STALL && (faults_met(&c->topology, f) & procs) != 0) {
+        if (f->kind == FAULT_DISK_STALL && (faults_affected(&c->topology, f) & procs) != 0) {
             char undo[FAULTS_TEXT_LEN];
             faults_undo(f, undo);
             code = outcome_error(OUTCOME_TIMEOUT, undo,

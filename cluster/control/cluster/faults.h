@@ -8,14 +8,14 @@
 
 #include "cluster/control/place/workdir.h"
 #include "cluster/fault/cut.h"
-#include "cluster/fault/dose.h"
+#include "cluster/fault/fault_params.h"
 
 #include <jansson.h>
 
 #define FAULTS_TEXT_LEN 200
 
 enum fault_step {
-    FAULT_IS,     /* active */
+    FAULT_ACTIVE, /* active */
     FAULT_BEGINS, /* being injected */
     FAULT_ENDS,   /* being undone */
     FAULT_OVER    /* about to be removed from the list; never saved */
@@ -27,7 +27,7 @@ struct fault {
     enum fault_kind kind; /* FAULT_NONE: unknown to this version of rehome */
     enum service service; /* SERVICE_NONE: the whole process */
     struct cut cut;       /* of a partition or a slow link; else both parts are empty */
-    struct dose dose;
+    struct fault_params params;
     bool standby;  /* of `remove` and `replace`: the node had no vote before, and returns without */
     int64_t at_us; /* monotonic */
     int64_t wall_us;
@@ -44,7 +44,7 @@ struct faults {
 /* Whether the fault lies between two parts instead of having one target. */
 bool faults_has_parts(const struct fault *f);
 /* Its target, or all processes in its parts: 1 << proc.v. */
-uint64_t faults_met(const struct topology *t, const struct fault *f);
+uint64_t faults_affected(const struct topology *t, const struct fault *f);
 /* Whether the fault cuts a network. */
 bool faults_is_cut(const struct fault *f);
 /* "callmanager"; empty: the whole process. */
@@ -65,7 +65,7 @@ void faults_free(struct faults *f);
 void faults_forget(const struct cluster *c);
 
 /* Say how to undo the listed faults that outlast a restart: Raft remembers a removed member. */
-void faults_tell_lasting(const struct cluster *c);
+void faults_print_lasting(const struct cluster *c);
 /* OUTCOME_TIMEOUT, with a message, if the disk of one of these processes (1 << proc.v) is stalled
  * on purpose, so that a reader of its database would hang. */
 MUST_CHECK int faults_check_readable(const struct cluster *c, uint64_t procs);

@@ -42,7 +42,7 @@ static int cut_as_listed(const struct cluster *c, const struct faults *all)
     struct cut *cuts = memory_new(all->n + 1, sizeof *cuts);
     for (uint32_t i = 0; i < all->n; i++) {
         const struct fault *f = &all->at[i];
-        if (faults_is_cut(f) && (f->step == FAULT_IS || f->step == FAULT_BEGINS)) {
+        if (faults_is_cut(f) && (f->step == FAULT_ACTIVE || f->step == FAULT_BEGINS)) {
             cuts[n++] = f->cut;
         }
     }
@@ -54,7 +54,7 @@ static int cut_as_listed(const struct cluster *c, const struct faults *all)
 
 /* -- Processes and their services. -- */
 
-static int order_service(struct operator_desk *o, struct proc_id target, enum service service,
+static int order_service(struct operator_client *o, struct proc_id target, enum service service,
                          enum op_verb verb)
 {
     struct msg *m = memory_new(1, sizeof *m);
@@ -67,7 +67,7 @@ static int order_service(struct operator_desk *o, struct proc_id target, enum se
 }
 
 /* Ask one process for its status. */
-static enum err ask_status(struct operator_desk *o, struct proc_id target, uint32_t timeout_ms,
+static enum err ask_status(struct operator_client *o, struct proc_id target, uint32_t timeout_ms,
                            struct msg *ret)
 {
     struct operator_ask *ask = memory_new(1, sizeof *ask);
@@ -94,7 +94,7 @@ int injection_wake(const struct cluster *c, struct proc_id target)
     return OUTCOME_DONE;
 }
 
-int injection_wait_answer(struct operator_desk *o, const struct cluster *c, struct proc_id target,
+int injection_wait_answer(struct operator_client *o, const struct cluster *c, struct proc_id target,
                           bool may_exit)
 {
     int64_t until = tick_now_us() + (int64_t)ANSWER_MS * 1000 * slowdown_of(&c->topology);
@@ -110,7 +110,7 @@ int injection_wait_answer(struct operator_desk *o, const struct cluster *c, stru
         } else if (proc_read(c, p->name, &pid) == PROC_STATE_DEAD) {
             char then[NAME_LEN + sizeof "rehome start "];
             snprintf(then, sizeof then, "rehome start %s", p->name);
-            code = may_exit ? OUTCOME_DONE : proc_complain(c, p->name, then);
+            code = may_exit ? OUTCOME_DONE : proc_report_exit(c, p->name, then);
         } else {
             tick_sleep_ms(POLL_MS);
         }
@@ -127,7 +127,7 @@ int injection_wait_answer(struct operator_desk *o, const struct cluster *c, stru
     return code;
 }
 
-int injection_start_services(struct operator_desk *o, const struct cluster *c,
+int injection_start_services(struct operator_client *o, const struct cluster *c,
                              struct proc_id target, enum service service)
 {
     const struct topology_proc *p = topology_proc_of(&c->topology, target);
@@ -151,7 +151,7 @@ int injection_start_services(struct operator_desk *o, const struct cluster *c,
     return OUTCOME_DONE;
 }
 
-static bool lacks_service(struct operator_desk *o, const struct cluster *c, const struct fault *f,
+static bool lacks_service(struct operator_client *o, const struct cluster *c, const struct fault *f,
                           bool if_unknown)
 {
     bool lacks = if_unknown;
@@ -222,7 +222,7 @@ static int rot(const struct cluster *c, struct fault *f)
     return OUTCOME_DONE;
 }
 
-int injection_make(struct operator_desk *o, const struct cluster *c, const struct faults *all,
+int injection_make(struct operator_client *o, const struct cluster *c, const struct faults *all,
                    struct fault *f)
 {
     switch (f->kind) {
@@ -277,9 +277,10 @@ static int revive(const struct cluster *c, const struct faults *all, const struc
     for (uint32_t i = 0; i < all->n; i++) {
         const struct fault *other = &all->at[i];
         const struct fault_row *row = fault_row(other->kind);
-        bool ends = (row->meets == FAULT_MEETS_PROCESS && row->life == FAULT_LIFE_ENDS) ||
+        bool ends = (row->target == FAULT_TARGET_PROCESS && row->life == FAULT_LIFE_ENDS) ||
                     faults_blocks_disk(other->kind);
-        stays = stays || (other->step == FAULT_IS && ends && strcmp(other->target, f->target) == 0);
+        stays =
+            stays || (other->step == FAULT_ACTIVE && ends && strcmp(other->target, f->target) == 0);
     }
     return stays ? OUTCOME_DONE : proc_start(c, target_of(c, f));
 }
@@ -299,7 +300,7 @@ static int check_running(const struct cluster *c, const struct fault *f, const c
                          state == PROC_STATE_DEAD ? "down" : "hung", in_order_to);
 }
 
-int injection_undo(struct operator_desk *o, const struct cluster *c, const struct faults *all,
+int injection_undo(struct operator_client *o, const struct cluster *c, const struct faults *all,
                    const struct fault *f)
 {
     const struct backend *b = backend_of(c);
@@ -309,7 +310,7 @@ int injection_undo(struct operator_desk *o, const struct cluster *c, const struc
         return cut_as_listed(c, all);
     }
 
-    if (fault_row(f->kind)->meets == FAULT_MEETS_MEMBERS) {
+    if (fault_row(f->kind)->target == FAULT_TARGET_MEMBERS) {
         TRY(revive(c, all, f));
         TRY(check_running(c, f, "become a member"));
         return membership_return(o, c, target_of(c, f), membership_before(f));
@@ -348,7 +349,7 @@ int injection_undo(struct operator_desk *o, const struct cluster *c, const struc
                : OUTCOME_DONE;
 }
 
-bool injection_is_so(struct operator_desk *o, const struct cluster *c, const struct fault *f)
+bool injection_is_active(struct operator_client *o, const struct cluster *c, const struct fault *f)
 {
     const struct backend *b = backend_of(c);
     struct proc_pid pid;
@@ -356,7 +357,7 @@ bool injection_is_so(struct operator_desk *o, const struct cluster *c, const str
     if (faults_is_cut(f)) {
         return b->counted != NULL && b->counted(c, &f->cut) >= 0;
     }
-    if (fault_row(f->kind)->meets == FAULT_MEETS_MEMBERS) {
+    if (fault_row(f->kind)->target == FAULT_TARGET_MEMBERS) {
         return membership_of(o, c, target_of(c, f)) < membership_before(f);
     }
     if (faults_degrades(f->kind)) {
@@ -373,7 +374,7 @@ bool injection_is_so(struct operator_desk *o, const struct cluster *c, const str
     return f->kind != FAULT_NONE && state == state_after(f->kind);
 }
 
-const char *injection_already(struct operator_desk *o, const struct cluster *c,
+const char *injection_already(struct operator_client *o, const struct cluster *c,
                               const struct fault *f)
 {
     struct proc_pid pid;
@@ -391,5 +392,6 @@ const char *injection_already(struct operator_desk *o, const struct cluster *c,
         }
         return f->service == SERVICE_CALLMANAGER ? "without CallManager" : "without CTI Manager";
     }
-    return fault_survived(f->kind) && injection_is_so(o, c, f) ? fault_row(f->kind)->done : NULL;
+    return fault_survived(f->kind) && injection_is_active(o, c, f) ? fault_row(f->kind)->done
+                                                                   : NULL;
 }

@@ -8,27 +8,27 @@
 
 /* Make a fault of the list. Its time is updated to when the signal was sent or the order given, if
  * that is known more exactly. Prints any error. */
-MUST_CHECK int injection_make(struct operator_desk *o, const struct cluster *c,
+MUST_CHECK int injection_make(struct operator_client *o, const struct cluster *c,
                               const struct faults *all, struct fault *f);
 /* Undo only the fault's own effect: undoing a hang does not start a dead process, and undoing a
  * crash does not continue a stopped one. Prints any error. */
-MUST_CHECK int injection_undo(struct operator_desk *o, const struct cluster *c,
+MUST_CHECK int injection_undo(struct operator_client *o, const struct cluster *c,
                               const struct faults *all, const struct fault *f);
 /* Whether the fault is in effect: the process is gone, the cable is out, or rules were installed. A
  * process that does not answer counts as running no service. */
-bool injection_is_so(struct operator_desk *o, const struct cluster *c, const struct fault *f);
+bool injection_is_active(struct operator_client *o, const struct cluster *c, const struct fault *f);
 /* The existing state that prevents the fault: "down", "hung"; NULL: none. */
-const char *injection_already(struct operator_desk *o, const struct cluster *c,
+const char *injection_already(struct operator_client *o, const struct cluster *c,
                               const struct fault *f);
 
 /* Start a process that is gone, continue one that is stopped. Prints any error. */
 MUST_CHECK int injection_wake(const struct cluster *c, struct proc_id target);
 /* Wait until the process answers; ^C ends the wait. If it exits instead, that is an error unless it
  * `may_exit`. Prints any error. */
-MUST_CHECK int injection_wait_answer(struct operator_desk *o, const struct cluster *c,
+MUST_CHECK int injection_wait_answer(struct operator_client *o, const struct cluster *c,
                                      struct proc_id target, bool may_exit);
 /* Start the services that a node should run and does not: one service, or both (SERVICE_NONE). */
-MUST_CHECK int injection_start_services(struct operator_desk *o, const struct cluster *c,
+MUST_CHECK int injection_start_services(struct operator_client *o, const struct cluster *c,
                                         struct proc_id target, enum service service);
 
 #endif

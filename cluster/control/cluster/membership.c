@@ -15,7 +15,7 @@
 #define DOUBT_ELECTIONS 4
 
 /* Ask the leader for the next step of the change. Returns REASON_BUSY if no leader answers. */
-static enum reason ask_leader(struct operator_desk *o, const struct scene *s,
+static enum reason ask_leader(struct operator_client *o, const struct cluster_status *s,
                               const struct membership_change *change, const char **ret_why)
 {
     struct msg m = {.kind = MSG_OP_COMMAND,
@@ -37,17 +37,17 @@ static enum reason ask_leader(struct operator_desk *o, const struct scene *s,
 
 /* Whether the node has acted on the change: a member holds its lease, and a spare has stopped its
  * services. A node that is not running is not waited for. */
-static bool has_noticed(const struct scene *s, const struct membership_change *change)
+static bool has_noticed(const struct cluster_status *s, const struct membership_change *change)
 {
-    const struct scene_proc *p = &s->procs[change->node.v - 1];
+    const struct cluster_status_proc *p = &s->procs[change->node.v - 1];
     const bool serves = p->node.callmanager || p->node.ctimanager;
-    return change->no_wait || p->state != SCENE_UP ||
+    return change->no_wait || p->state != CLUSTER_STATUS_UP ||
            (change->wanted == MEMBERSHIP_SPARE ? !serves : p->node.lease);
 }
 
 /* Survey the cluster again, and print any change of the leader or of the node's membership. */
-static void survey_again(struct operator_desk *o, const struct cluster *c,
-                         const struct membership_change *change, struct scene *s)
+static void survey_again(struct operator_client *o, const struct cluster *c,
+                         const struct membership_change *change, struct cluster_status *s)
 {
     const enum membership was = members_of(s->members, change->node);
     const uint64_t term = s->term;
@@ -63,7 +63,7 @@ static void survey_again(struct operator_desk *o, const struct cluster *c,
     }
 }
 
-static enum outcome outcome_of_refusal(enum reason reason, const struct scene *s)
+static enum outcome outcome_of_refusal(enum reason reason, const struct cluster_status *s)
 {
     if (tick_interrupted()) {
         return OUTCOME_INTERRUPTED;
@@ -74,8 +74,8 @@ static enum outcome outcome_of_refusal(enum reason reason, const struct scene *s
     return reason == REASON_BUSY ? OUTCOME_TIMEOUT : OUTCOME_NO;
 }
 
-int membership_change(struct operator_desk *o, const struct cluster *c,
-                      const struct membership_change *change, struct scene *s)
+int membership_change(struct operator_client *o, const struct cluster *c,
+                      const struct membership_change *change, struct cluster_status *s)
 {
     const struct topology *t = &c->topology;
     const int64_t until_us = tick_now_us() + (int64_t)CHANGE_MS * 1000 * slowdown_of(t);
@@ -116,17 +116,17 @@ int membership_change(struct operator_desk *o, const struct cluster *c,
 
 /* -- The faults `remove` and `replace`. -- */
 
-static struct scene scene;
+static struct cluster_status cluster_status;
 
 /* Whether all nodes are running, and no voter still counts `node` as a voter. Only then may `node`
  * lose its log and its record of votes. */
 static bool is_removed_everywhere(const struct topology *t, struct proc_id node)
 {
     for (uint16_t v = 1; v <= t->procs_n; v++) {
-        const struct scene_proc *p = &scene.procs[v - 1];
+        const struct cluster_status_proc *p = &cluster_status.procs[v - 1];
         const bool campaigns = (p->node.voters >> v & 1) != 0;
         if (t->procs[v - 1].kind == PROC_NODE &&
-            (p->state != SCENE_UP || (campaigns && (p->node.voters >> node.v & 1) != 0))) {
+            (p->state != CLUSTER_STATUS_UP || (campaigns && (p->node.voters >> node.v & 1) != 0))) {
             return false;
         }
     }
@@ -153,26 +153,27 @@ static int give_empty_log(const struct cluster *c, struct proc_id node)
     return code == OUTCOME_DONE ? started : code;
 }
 
-int membership_leave(struct operator_desk *o, const struct cluster *c, struct proc_id node,
+int membership_leave(struct operator_client *o, const struct cluster *c, struct proc_id node,
                      bool empty)
 {
     const struct membership_change change = {.node = node, .wanted = MEMBERSHIP_SPARE};
-    TRY(membership_change(o, c, &change, &scene));
+    TRY(membership_change(o, c, &change, &cluster_status));
     return empty ? give_empty_log(c, node) : OUTCOME_DONE;
 }
 
-int membership_return(struct operator_desk *o, const struct cluster *c, struct proc_id node,
+int membership_return(struct operator_client *o, const struct cluster *c, struct proc_id node,
                       enum membership as)
 {
     const struct membership_change change = {
         .node = node, .wanted = as, .or_standby = as == MEMBERSHIP_VOTER};
-    return membership_change(o, c, &change, &scene);
+    return membership_change(o, c, &change, &cluster_status);
 }
 
-enum membership membership_of(struct operator_desk *o, const struct cluster *c, struct proc_id node)
+enum membership membership_of(struct operator_client *o, const struct cluster *c,
+                              struct proc_id node)
 {
-    survey_take(o, c, ASK_MS, &scene);
-    return members_of(scene.members, node);
+    survey_take(o, c, ASK_MS, &cluster_status);
+    return members_of(cluster_status.members, node);
 }
 
 static void drop_spares(struct topology_group *g, struct members members)
@@ -190,19 +191,20 @@ static void drop_spares(struct topology_group *g, struct members members)
     }
 }
 
-void membership_topology(struct operator_desk *o, const struct cluster *c, struct topology *ret)
+void membership_topology(struct operator_client *o, const struct cluster *c, struct topology *ret)
 {
     *ret = c->topology;
-    survey_take(o, c, ASK_MS * slowdown_of(ret), &scene);
-    if (members_eq(scene.members, members_first(ret))) {
+    survey_take(o, c, ASK_MS * slowdown_of(ret), &cluster_status);
+    if (members_eq(cluster_status.members, members_first(ret))) {
         return;
     }
 
     for (struct proc_id id = {1}; id.v <= ret->procs_n; id.v++) {
         struct topology_proc *p = &ret->procs[id.v - 1];
-        p->spare = p->kind == PROC_NODE && members_of(scene.members, id) != MEMBERSHIP_VOTER;
+        p->spare =
+            p->kind == PROC_NODE && members_of(cluster_status.members, id) != MEMBERSHIP_VOTER;
     }
     for (uint32_t i = 0; i < ret->groups_n; i++) {
-        drop_spares(&ret->groups[i], scene.members);
+        drop_spares(&ret->groups[i], cluster_status.members);
     }
 }

@@ -17,9 +17,9 @@
 #define LISTEN_TIMES  4  /* wait for answers this many times as long as such a check took */
 #define TRIES_MAX     3
 
-struct operator_desk {
+struct operator_client {
     const struct topology *topology;
-    operator_way *way; /* NULL: the OPERATOR link */
+    operator_transport *way; /* NULL: the OPERATOR link */
     void *context;
     const struct cluster *cluster;
     struct driver *driver;
@@ -63,7 +63,7 @@ bool operator_fits(const struct operator_ask *ask, struct proc_id from, const st
                   (const char *)question + id_at[question->kind], sizeof(uint64_t)) == 0;
 }
 
-static void settle(struct operator_desk *o, struct operator_ask *ask, enum err err)
+static void settle(struct operator_client *o, struct operator_ask *ask, enum err err)
 {
     ask->err = err;
     o->open--;
@@ -77,7 +77,7 @@ static bool is_open(const struct operator_ask *ask)
     return ask->err == ERR_STATE;
 }
 
-static void send_waiting(struct operator_desk *o, struct proc_id peer)
+static void send_waiting(struct operator_client *o, struct proc_id peer)
 {
     for (uint32_t i = 0; i < o->asks_n; i++) {
         struct operator_ask *a = &o->asks[i];
@@ -90,7 +90,7 @@ static void send_waiting(struct operator_desk *o, struct proc_id peer)
 
 /* The command sends no heartbeats between questions. After a pause the processes have silently
  * dropped the session and would ignore a question, so reconnect first. */
-static void reconnect_if_idle(struct operator_desk *o, struct instant now)
+static void reconnect_if_idle(struct operator_client *o, struct instant now)
 {
     const struct topology_timers *t = &o->topology->timers;
     if (now.us - o->left_us < t->mesh_heartbeat.us * (t->mesh_misses - 2)) {
@@ -108,7 +108,7 @@ static void reconnect_if_idle(struct operator_desk *o, struct instant now)
 
 static void on_start(void *self, struct instant now)
 {
-    struct operator_desk *o = self;
+    struct operator_client *o = self;
     reconnect_if_idle(o, now);
     for (uint32_t i = 0; i < o->asks_n; i++) {
         struct proc_id to = o->asks[i].to;
@@ -124,7 +124,7 @@ static void on_start(void *self, struct instant now)
 static void on_message(void *self, struct instant now, enum link link, struct proc_id peer,
                        const struct msg *msg)
 {
-    struct operator_desk *o = self;
+    struct operator_client *o = self;
     (void)now;
     (void)link;
     for (uint32_t i = 0; i < o->asks_n; i++) {
@@ -139,7 +139,7 @@ static void on_message(void *self, struct instant now, enum link link, struct pr
 
 static void on_up(void *self, struct instant now, enum link link, struct proc_id peer)
 {
-    struct operator_desk *o = self;
+    struct operator_client *o = self;
     (void)now;
     (void)link;
     if (peer.v <= PROCS_MAX) {
@@ -151,7 +151,7 @@ static void on_up(void *self, struct instant now, enum link link, struct proc_id
 static void on_down(void *self, struct instant now, enum link link, struct proc_id peer,
                     enum reason reason)
 {
-    struct operator_desk *o = self;
+    struct operator_client *o = self;
     (void)now;
     (void)link;
     (void)reason;
@@ -172,13 +172,13 @@ static void on_down(void *self, struct instant now, enum link link, struct proc_
 
 static struct instant on_deadline(const void *self)
 {
-    const struct operator_desk *o = self;
+    const struct operator_client *o = self;
     return o->open > 0 ? instant_min(o->until, o->look_at) : INSTANT_NEVER;
 }
 
 static void on_tick(void *self, struct instant now)
 {
-    struct operator_desk *o = self;
+    struct operator_client *o = self;
     if (o->open == 0) {
         return;
     }
@@ -221,7 +221,7 @@ static int report_key_error(const char *keys_dir, enum err err)
     return outcome_error(code, next, "cannot use the keys in %s: %s", keys_dir, err_text(err));
 }
 
-int operator_open(const struct cluster *c, struct operator_desk **ret)
+int operator_open(const struct cluster *c, struct operator_client **ret)
 {
     static unsigned opened;
     char guest[NAME_LEN];
@@ -236,7 +236,7 @@ int operator_open(const struct cluster *c, struct operator_desk **ret)
     TRY(backend_of(c)->visit(c));
 
     workdir_path(c, keys_dir, sizeof keys_dir, "keys");
-    struct operator_desk *o = operator_open_over(&c->topology, NULL, NULL);
+    struct operator_client *o = operator_open_over(&c->topology, NULL, NULL);
     o->cluster = c;
     log_setup("rehome", LOG_ERROR); /* the command prints its own error messages */
     const struct driver_config config = {
@@ -259,10 +259,10 @@ int operator_open(const struct cluster *c, struct operator_desk **ret)
     return OUTCOME_DONE;
 }
 
-struct operator_desk *operator_open_over(const struct topology *topology, operator_way *way,
-                                         void *context)
+struct operator_client *operator_open_over(const struct topology *topology, operator_transport *way,
+                                           void *context)
 {
-    struct operator_desk *o = memory_new(1, sizeof *o);
+    struct operator_client *o = memory_new(1, sizeof *o);
     o->topology = topology;
     o->way = way;
     o->context = context;
@@ -270,12 +270,12 @@ struct operator_desk *operator_open_over(const struct topology *topology, operat
     return o;
 }
 
-const struct topology *operator_topology(const struct operator_desk *o)
+const struct topology *operator_topology(const struct operator_client *o)
 {
     return o->topology;
 }
 
-void operator_close(struct operator_desk **o)
+void operator_close(struct operator_client **o)
 {
     if (*o != NULL) {
         driver_free(&(*o)->driver); /* NULL is fine */
@@ -284,7 +284,7 @@ void operator_close(struct operator_desk **o)
     }
 }
 
-static void ask_by_link(struct operator_desk *o, struct operator_ask *asks, uint32_t n,
+static void ask_by_link(struct operator_client *o, struct operator_ask *asks, uint32_t n,
                         uint32_t timeout_ms)
 {
     ASSERT(n <= sizeof o->sent / sizeof o->sent[0]);
@@ -309,7 +309,7 @@ static void ask_by_link(struct operator_desk *o, struct operator_ask *asks, uint
     o->asks_n = 0;
 }
 
-void operator_ask(struct operator_desk *o, struct operator_ask *asks, uint32_t n,
+void operator_ask(struct operator_client *o, struct operator_ask *asks, uint32_t n,
                   uint32_t timeout_ms)
 {
     timeout_ms *= slowdown_of(o->topology);
@@ -329,7 +329,7 @@ void operator_ask(struct operator_desk *o, struct operator_ask *asks, uint32_t n
     }
 }
 
-const struct operator_ask *operator_ask_one(struct operator_desk *o, struct proc_id to,
+const struct operator_ask *operator_ask_one(struct operator_client *o, struct proc_id to,
                                             const struct msg *question, uint32_t timeout_ms)
 {
     o->one.to = to;
@@ -340,7 +340,7 @@ const struct operator_ask *operator_ask_one(struct operator_desk *o, struct proc
 
 /* Turn the answer to an order into an exit code, and print any error. `late` is the code for no
  * answer in time. */
-static int outcome_of_answer(const struct operator_desk *o, const struct operator_ask *ask,
+static int outcome_of_answer(const struct operator_client *o, const struct operator_ask *ask,
                              enum outcome late, struct msg_op_done *ret_done)
 {
     const char *name = topology_name(o->topology, ask->to);
@@ -366,15 +366,15 @@ static int outcome_of_answer(const struct operator_desk *o, const struct operato
                          reason_text(reason), more ? ": " : "", more ? done->text : "");
 }
 
-int operator_order(struct operator_desk *o, struct proc_id to, const struct msg *command,
+int operator_order(struct operator_client *o, struct proc_id to, const struct msg *command,
                    uint32_t timeout_ms, struct msg_op_done *ret_done)
 {
     return outcome_of_answer(o, operator_ask_one(o, to, command, timeout_ms), OUTCOME_TIMEOUT,
                              ret_done);
 }
 
-int operator_insist(struct operator_desk *o, struct proc_id to, const struct msg *command,
-                    uint32_t timeout_ms)
+int operator_order_retrying(struct operator_client *o, struct proc_id to, const struct msg *command,
+                            uint32_t timeout_ms)
 {
     const struct operator_ask *ask = operator_ask_one(o, to, command, timeout_ms);
     for (uint32_t n = 1; n < TRIES_MAX && ask->err == ERR_TIMEOUT && !tick_interrupted(); n++) {
@@ -383,7 +383,7 @@ int operator_insist(struct operator_desk *o, struct proc_id to, const struct msg
     return outcome_of_answer(o, ask, OUTCOME_TIMEOUT, NULL);
 }
 
-int operator_tell(struct operator_desk *o, struct proc_id to, const struct msg *command,
+int operator_send(struct operator_client *o, struct proc_id to, const struct msg *command,
                   uint32_t notice_ms, struct msg_op_done *ret_done)
 {
     return outcome_of_answer(o, operator_ask_one(o, to, command, notice_ms), OUTCOME_DONE,

@@ -36,7 +36,7 @@ static int names_of(const struct topology *t, enum proc_kind kind, enum proc_kin
 
 static int names_width(const struct topology *t)
 {
-    char names[SCENE_WHY_LEN];
+    char names[CLUSTER_STATUS_WHY_LEN];
     const int nodes = names_of(t, PROC_NODE, PROC_NODE, names, sizeof names);
     const int sides = names_of(t, PROC_PG, PROC_PG, names, sizeof names);
     const int others = names_of(t, PROC_ICM, PROC_FLEET, names, sizeof names);
@@ -59,7 +59,7 @@ __attribute__((format(printf, 4, 5))) static void line(const struct startup *r,
                                                        const struct topology *t, const char *names,
                                                        const char *format, ...)
 {
-    char text[SCENE_WHY_LEN];
+    char text[CLUSTER_STATUS_WHY_LEN];
     va_list args;
     if (r->quiet) {
         return;
@@ -72,9 +72,9 @@ __attribute__((format(printf, 4, 5))) static void line(const struct startup *r,
                      (double)(tick_now_us() - r->began_us) / 1e6);
 }
 
-static void print_fleet(struct startup *r, const struct topology *t, const struct scene *s)
+static void print_fleet(struct startup *r, const struct topology *t, const struct cluster_status *s)
 {
-    char names[SCENE_WHY_LEN];
+    char names[CLUSTER_STATUS_WHY_LEN];
     if (!r->fleet && s->phones > 0) {
         r->fleet = true;
         names_of(t, PROC_ICM, PROC_FLEET, names, sizeof names);
@@ -82,9 +82,9 @@ static void print_fleet(struct startup *r, const struct topology *t, const struc
     }
 }
 
-void startup_tell(struct startup *r, const struct topology *t, const struct scene *s)
+void startup_print(struct startup *r, const struct topology *t, const struct cluster_status *s)
 {
-    char names[SCENE_WHY_LEN];
+    char names[CLUSTER_STATUS_WHY_LEN];
     if (!r->nodes && s->nodes_up == s->nodes) {
         r->nodes = true;
         names_of(t, PROC_NODE, PROC_NODE, names, sizeof names);
@@ -98,7 +98,8 @@ void startup_tell(struct startup *r, const struct topology *t, const struct scen
     }
 
     for (uint32_t i = 0; i < t->procs_n && !r->pg; i++) {
-        if (t->procs[i].kind == PROC_PG && s->procs[i].state == SCENE_UP && s->procs[i].pg.active) {
+        if (t->procs[i].kind == PROC_PG && s->procs[i].state == CLUSTER_STATUS_UP &&
+            s->procs[i].pg.active) {
             r->pg = true;
             names_of(t, PROC_PG, PROC_PG, names, sizeof names);
             line(r, t, names, "side %s active", t->procs[i].side == SIDE_A ? "A" : "B");
@@ -110,7 +111,7 @@ void startup_tell(struct startup *r, const struct topology *t, const struct scen
     }
 }
 
-void startup_end(struct startup *r, const struct topology *t, const struct scene *s)
+void startup_end(struct startup *r, const struct topology *t, const struct cluster_status *s)
 {
     print_fleet(r, t, s); /* the last phone may have registered after the fleet was surveyed */
     if (!r->quiet) {

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CONTROL_CLUSTER_STARTUP_H
 #define CLUSTER_CONTROL_CLUSTER_STARTUP_H
 
-#include "cluster/recording/scene.h"
+#include "cluster/recording/cluster_status.h"
 
 struct startup {
     int64_t began_us; /* monotonic: what the times count from */
@@ -11,8 +11,8 @@ struct startup {
 };
 
 /* Print the progress not yet printed. */
-void startup_tell(struct startup *r, const struct topology *t, const struct scene *s);
+void startup_print(struct startup *r, const struct topology *t, const struct cluster_status *s);
 /* Print the remaining lines, then that the cluster is healthy. */
-void startup_end(struct startup *r, const struct topology *t, const struct scene *s);
+void startup_end(struct startup *r, const struct topology *t, const struct cluster_status *s);
 
 #endif

@@ -10,9 +10,9 @@
 #define PAGES_MAX    512
 #define PAGE_WAIT_MS 2000
 
-void survey_answer(struct scene_proc *p, const struct msg *answer)
+void survey_answer(struct cluster_status_proc *p, const struct msg *answer)
 {
-    p->state = SCENE_UP;
+    p->state = CLUSTER_STATUS_UP;
     if (answer->kind == MSG_OP_NODE_STATUS) {
         p->node = answer->op_node_status;
     } else if (answer->kind == MSG_OP_PG_STATUS) {
@@ -25,15 +25,15 @@ void survey_answer(struct scene_proc *p, const struct msg *answer)
 }
 
 /* The state of a process that runs but does not answer: starting if it is young, otherwise hung. */
-static enum scene_state silent_state(const struct cluster *c, const char *name)
+static enum cluster_status_state silent_state(const struct cluster *c, const char *name)
 {
     char path[WORKDIR_PATH_MAX];
     workdir_proc_path(c, name, "pid", path, sizeof path);
-    return workdir_age_ms(path) < 5000 ? SCENE_STARTING : SCENE_HUNG;
+    return workdir_age_ms(path) < 5000 ? CLUSTER_STATUS_STARTING : CLUSTER_STATUS_HUNG;
 }
 
-void survey_take(struct operator_desk *o, const struct cluster *c, uint32_t timeout_ms,
-                 struct scene *ret)
+void survey_take(struct operator_client *o, const struct cluster *c, uint32_t timeout_ms,
+                 struct cluster_status *ret)
 {
     const struct topology *t = &c->topology;
     struct operator_ask *asks = memory_new(t->procs_n, sizeof *asks);
@@ -47,13 +47,14 @@ void survey_take(struct operator_desk *o, const struct cluster *c, uint32_t time
         enum proc_state state = proc_read(c, t->procs[i].name, &pid);
         ret->procs[i].pid = state == PROC_STATE_DEAD ? 0 : pid.pid;
         if (state == PROC_STATE_DEAD) {
-            ret->procs[i].state = SCENE_DOWN;
+            ret->procs[i].state = CLUSTER_STATUS_DOWN;
         } else if (state == PROC_STATE_STOPPED) {
-            ret->procs[i].state = SCENE_HUNG;
+            ret->procs[i].state = CLUSTER_STATUS_HUNG;
         } else if (t->procs[i].kind == PROC_RECORDER) {
-            ret->procs[i].state = SCENE_UP; /* it has no OPERATOR link, and cannot be asked */
+            ret->procs[i].state =
+                CLUSTER_STATUS_UP; /* it has no OPERATOR link, and cannot be asked */
         } else {
-            ret->procs[i].state = SCENE_STARTING;
+            ret->procs[i].state = CLUSTER_STATUS_STARTING;
             asks[n].to.v = (uint16_t)(i + 1);
             asks[n++].question.kind = MSG_OP_STATUS;
         }
@@ -61,17 +62,17 @@ void survey_take(struct operator_desk *o, const struct cluster *c, uint32_t time
 
     operator_ask(o, asks, n, timeout_ms);
     for (uint32_t k = 0; k < n; k++) {
-        struct scene_proc *p = &ret->procs[asks[k].to.v - 1];
+        struct cluster_status_proc *p = &ret->procs[asks[k].to.v - 1];
         if (asks[k].err == ERR_OK) {
             survey_answer(p, &asks[k].answer);
         } else {
-            p->state = asks[k].err == ERR_UNKNOWN ? SCENE_DOWN
+            p->state = asks[k].err == ERR_UNKNOWN ? CLUSTER_STATUS_DOWN
                                                   : silent_state(c, topology_name(t, asks[k].to));
         }
     }
 
     free(asks);
-    scene_sum_up(t, ret);
+    cluster_status_total(t, ret);
 }
 
 /* The rows of a paged list that have been received so far. */
@@ -118,7 +119,7 @@ static enum err take_page(struct pages *p, const struct msg *m)
     return ERR_INVALID;
 }
 
-static enum err list(struct operator_desk *o, struct proc_id who, enum op_list what,
+static enum err list(struct operator_client *o, struct proc_id who, enum op_list what,
                      bool linearizable, struct pages *p)
 {
     /* A node without a majority refuses a linearizable read only after retrying for this long. */
@@ -143,7 +144,7 @@ static enum err list(struct operator_desk *o, struct proc_id who, enum op_list w
     return err;
 }
 
-enum err survey_devices(struct operator_desk *o, struct proc_id node, bool linearizable,
+enum err survey_devices(struct operator_client *o, struct proc_id node, bool linearizable,
                         struct msg_op_device **ret_rows, uint32_t *ret_n, uint64_t *ret_index,
                         enum reason *ret_reason)
 {
@@ -156,7 +157,7 @@ enum err survey_devices(struct operator_desk *o, struct proc_id node, bool linea
     return err;
 }
 
-enum err survey_calls(struct operator_desk *o, struct proc_id who, struct msg_op_call **ret_rows,
+enum err survey_calls(struct operator_client *o, struct proc_id who, struct msg_op_call **ret_rows,
                       uint32_t *ret_n)
 {
     struct pages p = {0};
@@ -167,7 +168,7 @@ enum err survey_calls(struct operator_desk *o, struct proc_id who, struct msg_op
 }
 
 /* Concatenate the calls of all fleets, or the agents of all active PG sides. */
-static void *list_all(struct operator_desk *o, const struct scene *s, enum op_list what,
+static void *list_all(struct operator_client *o, const struct cluster_status *s, enum op_list what,
                       size_t size, uint32_t *ret_n)
 {
     const struct topology *t = operator_topology(o);
@@ -177,7 +178,7 @@ static void *list_all(struct operator_desk *o, const struct scene *s, enum op_li
         struct pages p = {0};
         bool keeps = what == OP_LIST_CALLS ? t->procs[i].kind == PROC_FLEET
                                            : t->procs[i].kind == PROC_PG && s->procs[i].pg.active;
-        if (keeps && s->procs[i].state == SCENE_UP &&
+        if (keeps && s->procs[i].state == CLUSTER_STATUS_UP &&
             list(o, (struct proc_id){(uint16_t)(i + 1)}, what, false, &p) == ERR_OK) {
             rows = memory_append(rows, ret_n, p.rows, p.n, size);
             free(p.rows);
@@ -186,25 +187,25 @@ static void *list_all(struct operator_desk *o, const struct scene *s, enum op_li
     return rows;
 }
 
-struct msg_op_call *survey_all_calls(struct operator_desk *o, const struct scene *s,
+struct msg_op_call *survey_all_calls(struct operator_client *o, const struct cluster_status *s,
                                      uint32_t *ret_n)
 {
     return list_all(o, s, OP_LIST_CALLS, sizeof(struct msg_op_call), ret_n);
 }
 
-struct msg_op_agent *survey_all_agents(struct operator_desk *o, const struct scene *s,
+struct msg_op_agent *survey_all_agents(struct operator_client *o, const struct cluster_status *s,
                                        uint32_t *ret_n)
 {
     return list_all(o, s, OP_LIST_AGENTS, sizeof(struct msg_op_agent), ret_n);
 }
 
-enum err survey_homes(struct operator_desk *o, const struct cluster *c, const struct scene *s,
-                      struct scene_homes *ret)
+enum err survey_homes(struct operator_client *o, const struct cluster *c,
+                      const struct cluster_status *s, struct cluster_status_homes *ret)
 {
     const struct topology *t = &c->topology;
     struct pages devices = {0};
-    scene_no_homes(t, ret);
-    struct proc_id node = scene_node(s, t);
+    cluster_status_no_homes(t, ret);
+    struct proc_id node = cluster_status_node(s, t);
     if (!proc_id_some(node)) {
         return ERR_STATE;
     }
@@ -213,7 +214,7 @@ enum err survey_homes(struct operator_desk *o, const struct cluster *c, const st
     if (err != ERR_OK) {
         return err;
     }
-    scene_count_homes(s, t, devices.rows, devices.n, devices.index, NULL, ret);
+    cluster_status_count_homes(s, t, devices.rows, devices.n, devices.index, NULL, ret);
 
     if (ret->at_home < ret->total) {
         bool busy[DEVICES_MAX + 1] = {false}; /* a fleet reports a call leg on the device */
@@ -222,7 +223,7 @@ enum err survey_homes(struct operator_desk *o, const struct cluster *c, const st
         for (uint32_t i = 0; i < n; i++) {
             busy[calls[i].device.v <= DEVICES_MAX ? calls[i].device.v : 0] = true;
         }
-        scene_count_homes(s, t, devices.rows, devices.n, devices.index, busy, ret);
+        cluster_status_count_homes(s, t, devices.rows, devices.n, devices.index, busy, ret);
         free(calls);
     }
 

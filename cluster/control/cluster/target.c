@@ -49,13 +49,14 @@ int target_known(const char *word, const struct topology *t)
                          near.best);
 }
 
-static bool is_member(const struct scene *s, uint32_t i)
+static bool is_member(const struct cluster_status *s, uint32_t i)
 {
     return members_of(s->members, (struct proc_id){(uint16_t)(i + 1)}) != MEMBERSHIP_SPARE;
 }
 
 /* Whether a PG side (with `active`: an active one) is wired to the node's CTI Manager. */
-static bool serves_pg(const struct topology *t, const struct scene *s, uint32_t node, bool active)
+static bool serves_pg(const struct topology *t, const struct cluster_status *s, uint32_t node,
+                      bool active)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];
@@ -69,12 +70,13 @@ static bool serves_pg(const struct topology *t, const struct scene *s, uint32_t 
 
 /* Whether the node serves the most phones; of equals, the first wins. With `apart`, only nodes that
  * serve no PG side are compared. */
-static bool serves_most(const struct topology *t, const struct scene *s, uint32_t node, bool apart)
+static bool serves_most(const struct topology *t, const struct cluster_status *s, uint32_t node,
+                        bool apart)
 {
     uint32_t phones = s->procs[node].node.phones;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *p = &s->procs[i];
-        if (t->procs[i].kind == PROC_NODE && p->state == SCENE_UP && i != node &&
+        const struct cluster_status_proc *p = &s->procs[i];
+        if (t->procs[i].kind == PROC_NODE && p->state == CLUSTER_STATUS_UP && i != node &&
             !(apart && serves_pg(t, s, i, false)) &&
             (p->node.phones > phones || (i < node && p->node.phones == phones))) {
             return false;
@@ -83,10 +85,11 @@ static bool serves_most(const struct topology *t, const struct scene *s, uint32_
     return phones > 0;
 }
 
-static bool plays(enum role role, const struct topology *t, const struct scene *s, uint32_t i)
+static bool plays(enum role role, const struct topology *t, const struct cluster_status *s,
+                  uint32_t i)
 {
     const struct topology_proc *p = &t->procs[i];
-    bool up = s->procs[i].state == SCENE_UP;
+    bool up = s->procs[i].state == CLUSTER_STATUS_UP;
     switch (role) {
     case ROLE_LEADER:
         return s->leader.v == i + 1;
@@ -120,7 +123,7 @@ static bool plays(enum role role, const struct topology *t, const struct scene *
 
 /* The backup of the largest block of phones whose home is `node`: the next member of their group
  * that is up. */
-static struct proc_id backup_of(const struct topology *t, const struct scene *s,
+static struct proc_id backup_of(const struct topology *t, const struct cluster_status *s,
                                 struct proc_id node)
 {
     uint32_t most = 0;
@@ -128,7 +131,7 @@ static struct proc_id backup_of(const struct topology *t, const struct scene *s,
     for (uint32_t i = 0; i < t->phones_n; i++) {
         const struct topology_group *g = &t->groups[t->phones[i].group];
         for (uint32_t m = 1; proc_id_eq(g->members[0], node) && m < g->members_n; m++) {
-            if (s->procs[g->members[m].v - 1].state == SCENE_UP) {
+            if (s->procs[g->members[m].v - 1].state == CLUSTER_STATUS_UP) {
                 if (t->phones[i].count > most) {
                     backup = g->members[m];
                     most = t->phones[i].count;
@@ -140,7 +143,7 @@ static struct proc_id backup_of(const struct topology *t, const struct scene *s,
     return backup;
 }
 
-static int find_backup(const char *whose, const struct topology *t, const struct scene *s,
+static int find_backup(const char *whose, const struct topology *t, const struct cluster_status *s,
                        struct proc_id *ret)
 {
     struct proc_id node = {0};
@@ -153,7 +156,7 @@ static int find_backup(const char *whose, const struct topology *t, const struct
                                               topology_name(t, node));
 }
 
-int target_find(const char *word, const struct topology *t, const struct scene *s,
+int target_find(const char *word, const struct topology *t, const struct cluster_status *s,
                 struct proc_id *ret)
 {
     TRY(target_known(word, t));

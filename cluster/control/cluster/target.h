@@ -25,8 +25,8 @@
 
 /* A process by name or role.
  * OUTCOME_USAGE with the nearest name; OUTCOME_UNREACHABLE if no process has that role now. */
-MUST_CHECK int target_find(const char *word, const struct topology *t, const struct scene *s,
-                           struct proc_id *ret);
+MUST_CHECK int target_find(const char *word, const struct topology *t,
+                           const struct cluster_status *s, struct proc_id *ret);
 /* A process by its name alone; otherwise prints an error with the nearest name. */
 MUST_CHECK int target_process(const char *word, const struct topology *t, struct proc_id *ret);
 /* The process or role that a word is (distance 0), or is nearest to. */

@@ -14,11 +14,11 @@
 
 /* Whether the PG pair has an active side whose CTI Manager is up. After that node loses power, the
  * side stays active until it detects the loss. */
-static bool is_controlled(const struct scene *s, const struct topology *t, uint32_t pair)
+static bool is_controlled(const struct cluster_status *s, const struct topology *t, uint32_t pair)
 {
-    struct proc_id side = scene_active(s, t, pair);
+    struct proc_id side = cluster_status_active(s, t, pair);
     return proc_id_some(side) &&
-           s->procs[topology_proc_of(t, side)->ctimanager_node.v - 1].state == SCENE_UP;
+           s->procs[topology_proc_of(t, side)->ctimanager_node.v - 1].state == CLUSTER_STATUS_UP;
 }
 
 /* Survey the cluster. It has settled if Raft has a leader, every device is at its home node or
@@ -26,18 +26,18 @@ static bool is_controlled(const struct scene *s, const struct topology *t, uint3
 static bool has_settled(struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
-    struct scene_homes homes;
+    struct cluster_status_homes homes;
 
-    survey_take(s->desk, &s->cluster, POLL_MS * 5, &s->scene);
-    if (!proc_id_some(s->scene.leader) ||
-        survey_homes(s->desk, &s->cluster, &s->scene, &homes) != ERR_OK) {
+    survey_take(s->client, &s->cluster, POLL_MS * 5, &s->cluster_status);
+    if (!proc_id_some(s->cluster_status.leader) ||
+        survey_homes(s->client, &s->cluster, &s->cluster_status, &homes) != ERR_OK) {
         return false;
     }
 
     bool settled = homes.at_home + homes.away_busy >= homes.total;
     for (uint32_t i = 0; i < t->procs_n && settled; i++) {
         const struct topology_proc *p = &t->procs[i];
-        settled = p->kind != PROC_PG || is_controlled(&s->scene, t, p->pair);
+        settled = p->kind != PROC_PG || is_controlled(&s->cluster_status, t, p->pair);
     }
     return settled;
 }
@@ -45,10 +45,10 @@ static bool has_settled(struct view *s)
 /* The quorum is lost and every lease has expired, so no recovery can follow. */
 static bool is_stranded(const struct view *s)
 {
-    const struct scene *v = &s->scene;
+    const struct cluster_status *v = &s->cluster_status;
     bool leased = false;
     for (uint32_t i = 0; i < s->cluster.topology.procs_n; i++) {
-        leased = leased || (v->procs[i].state == SCENE_UP && v->procs[i].node.lease);
+        leased = leased || (v->procs[i].state == CLUSTER_STATUS_UP && v->procs[i].node.lease);
     }
 
     return v->nodes_up * 2 <= v->nodes && !leased;
@@ -57,7 +57,7 @@ static bool is_stranded(const struct view *s)
 /* Print why the cluster has not recovered, if it has not. */
 static void print_end(const struct view *s, bool settled)
 {
-    const struct scene *v = &s->scene;
+    const struct cluster_status *v = &s->cluster_status;
     if (is_stranded(s)) {
         outcome_progress("no quorum: %u of %u nodes %s, so no phone can move or register, and no "
                          "new calls begin",
@@ -116,10 +116,10 @@ void aftermath_lease(struct view *s, struct proc_id id)
 
     tick_catch_interrupts();
     while (p->kind == PROC_NODE && tick_now_us() < until && !tick_interrupted()) {
-        survey_take(s->desk, &s->cluster, POLL_MS * 5, &s->scene);
-        if (s->scene.procs[id.v - 1].node.lease ||
-            scene_spare(&s->scene, &s->cluster.topology, id) ||
-            s->scene.nodes_up * 2 <= s->scene.nodes) {
+        survey_take(s->client, &s->cluster, POLL_MS * 5, &s->cluster_status);
+        if (s->cluster_status.procs[id.v - 1].node.lease ||
+            cluster_status_spare(&s->cluster_status, &s->cluster.topology, id) ||
+            s->cluster_status.nodes_up * 2 <= s->cluster_status.nodes) {
             return;
         }
         tick_sleep_ms(POLL_MS * slowdown_of(&s->cluster.topology));
@@ -144,11 +144,11 @@ int aftermath_follow(struct view *s, const struct options *o, const struct fault
 
     if (for_ms > 0) {
         aftermath_until(f->at_us + (int64_t)for_ms * 1000);
-        outcome_need(break_undo(s->desk, &s->cluster, f->id));
+        outcome_need(break_undo(s->client, &s->cluster, f->id));
     }
 
     if (for_ms > 0 && !o->no_wait) {
-        const uint64_t affected = faults_met(t, f) & proc_set_all(t);
+        const uint64_t affected = faults_affected(t, f) & proc_set_all(t);
         PROC_SET_EACH (id, affected) {
             aftermath_lease(s, id);
         }

@@ -104,9 +104,9 @@ const struct options_spec command_chaos_spec = {
 static const char *best_backend(void)
 {
     char why[WHY_LEN];
-    outcome_keep(why, sizeof why);
+    outcome_capture(why, sizeof why);
     const int code = backend_netns.permitted("");
-    outcome_keep(NULL, 0);
+    outcome_capture(NULL, 0);
     if (code == OUTCOME_DONE) {
         return "netns";
     }
@@ -122,10 +122,10 @@ static const char *best_backend(void)
 static void follow_members(void)
 {
     static struct topology now;
-    struct operator_desk *desk = NULL;
-    outcome_need(operator_open(&site, &desk));
-    membership_topology(desk, &site, &now);
-    operator_close(&desk);
+    struct operator_client *client = NULL;
+    outcome_need(operator_open(&site, &client));
+    membership_topology(client, &site, &now);
+    operator_close(&client);
     draw.topology = &now;
 }
 
@@ -183,7 +183,7 @@ static const char *lack_of(enum fault_kind kind, bool named)
     if ((chaos_draw_kinds(&site.topology, draw.lose_quorum) & CHAOS_DRAW_KIND(kind)) == 0) {
         return "a target that this site lacks, or needs for its quorum";
     }
-    if (fault_row(kind)->meets == FAULT_MEETS_MEMBERS && draw.lose_quorum) {
+    if (fault_row(kind)->target == FAULT_TARGET_MEMBERS && draw.lose_quorum) {
         return "a quorum that is kept";
     }
 
@@ -385,7 +385,7 @@ static int play_one(const struct options *o, const char *command)
     snprintf(played, sizeof played, "%s/" SCENARIO_PLAYED,
              json_text_bytes(json_object_get(verdict, "run"), folder, sizeof folder));
     const bool broken = breaks_a_promise(verdict);
-    code = verdicts_tell(o, judge_print, verdict, words.junit, code);
+    code = verdicts_print(o, judge_print, verdict, words.junit, code);
 
     snprintf(next, sizeof next, "rehome sim --seeds %u --scenario", seed);
     if (broken && !o->quiet && advice_add(next, sizeof next, played)) {

@@ -110,7 +110,7 @@ int command_check(const struct options *o, struct view *s)
 
     verdicts_withdraw(NULL, junit);
     json_t *verdict = judge_run(o);
-    return verdicts_tell(o, judge_print, verdict, junit, judge_outcome(verdict));
+    return verdicts_print(o, judge_print, verdict, junit, judge_outcome(verdict));
 }
 
 const struct options_spec command_report_spec = {

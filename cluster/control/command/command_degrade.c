@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-static const char *time_word, *dose_words[DOSE_PARTS];
+static const char *time_word, *fault_params_words[FAULT_PARAMS_PARTS];
 static bool asked[FAULT_COUNT]; /* the fault kinds that the options select */
 static struct fault fault;
 
@@ -17,10 +17,11 @@ static void choose(const char *command, const char *options)
     char next[NAME_LEN];
     uint32_t n = 0;
 
-    (void)degrading_dose(dose_words, &fault.dose);
+    (void)degrading_params(fault_params_words, &fault.params);
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
-        for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
-            asked[k] = asked[k] || (dose_words[p] != NULL && dose_parts(k) == 1u << p);
+        for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+            asked[k] =
+                asked[k] || (fault_params_words[p] != NULL && fault_params_parts(k) == 1u << p);
         }
         if (asked[k]) {
             fault.kind = k;
@@ -42,7 +43,7 @@ static int check_target(const struct options *o, const struct cluster *c)
 static int degrade(const struct options *o, struct view *s)
 {
     struct proc_id id = {0};
-    outcome_need(target_find(o->args[0], &s->cluster.topology, &s->scene, &id));
+    outcome_need(target_find(o->args[0], &s->cluster.topology, &s->cluster_status, &id));
 
     const struct topology_proc *p = topology_proc_of(&s->cluster.topology, id);
     const char *lack = break_lacks(p, SERVICE_NONE, fault.kind);
@@ -51,7 +52,7 @@ static int degrade(const struct options *o, struct view *s)
     }
 
     snprintf(fault.target, sizeof fault.target, "%s", p->name);
-    return degrading_do(o, s, &fault, time_word);
+    return degrading_inject(o, s, &fault, time_word);
 }
 
 #define OF_A_TARGET .args_doc = "TARGET", .args_min = 1, .args_max = 1, .fits = check_target
@@ -70,7 +71,8 @@ const struct options_spec command_disk_spec = {
         "Breaks the disk of a node, a PG side or a controller side. All but --rot need a cluster "
         "that was started with --disks. If the fault ends the process, healing restarts it.",
     .rows = {{"full", 0, NULL, "every write fails: no space left", &asked[FAULT_DISK_FULL], NULL},
-             {"slow", 0, "TIME", "add this delay to every sync", NULL, &dose_words[DOSE_LATENCY]},
+             {"slow", 0, "TIME", "add this delay to every sync", NULL,
+              &fault_params_words[FAULT_PARAMS_LATENCY]},
              {"stall", 0, NULL, "no sync ends", &asked[FAULT_DISK_STALL], NULL},
              {"error", 0, NULL, "every change fails: input/output error", &asked[FAULT_DISK_ERROR],
               NULL},
@@ -98,7 +100,7 @@ const struct options_spec command_clock_spec = {
     .doc = "Sets the wall clock of one process wrong. Its timers, and the clock of the machine, go "
            "on as before.",
     .rows = {{"skew", 0, "TIME", "the offset: ahead (+3s) or behind (-1h)", NULL,
-              &dose_words[DOSE_SKEW]},
+              &fault_params_words[FAULT_PARAMS_SKEW]},
              {"for", 0, "TIME", "set it right after this long", NULL, &time_word}},
     .check = check_clock};
 
@@ -119,9 +121,9 @@ const struct options_spec command_starve_spec = {
     .doc = "Limits the processor time or memory of a process with a control group; needs root. If "
            "the kernel kills the process, healing restarts it.",
     .rows = {{"cpu", 0, "SHARE", "the share of one processor, such as 2%", NULL,
-              &dose_words[DOSE_CPU]},
+              &fault_params_words[FAULT_PARAMS_CPU]},
              {"memory", 0, "BYTES", "the extra memory allowed, such as 0 or 256k", NULL,
-              &dose_words[DOSE_MEMORY]},
+              &fault_params_words[FAULT_PARAMS_MEMORY]},
              {"for", 0, "TIME", "heal it after this long", NULL, &time_word}},
     .check = check_starve};
 

@@ -73,21 +73,21 @@ static void send_command(const struct view *s, struct proc_id to,
 {
     const struct msg m = {.kind = MSG_OP_COMMAND, .op_command = *command};
     if (wait) {
-        outcome_need(operator_order(s->desk, to, &m, ORDER_MS, ret_done));
+        outcome_need(operator_order(s->client, to, &m, ORDER_MS, ret_done));
     } else {
-        outcome_need(operator_tell(s->desk, to, &m, NOTICE_MS, ret_done));
+        outcome_need(operator_send(s->client, to, &m, NOTICE_MS, ret_done));
     }
 }
 
 /* A running member that has not applied the Raft entry `index`; none if all have. */
-static struct proc_id lagging_node(const struct scene *scene, const struct topology *t,
-                                   uint64_t index)
+static struct proc_id lagging_node(const struct cluster_status *cluster_status,
+                                   const struct topology *t, uint64_t index)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *p = &scene->procs[i];
+        const struct cluster_status_proc *p = &cluster_status->procs[i];
         const struct proc_id id = {(uint16_t)(i + 1)};
-        if (t->procs[i].kind == PROC_NODE && !scene_spare(scene, t, id) && p->state == SCENE_UP &&
-            p->node.applied < index) {
+        if (t->procs[i].kind == PROC_NODE && !cluster_status_spare(cluster_status, t, id) &&
+            p->state == CLUSTER_STATUS_UP && p->node.applied < index) {
             return id;
         }
     }
@@ -103,8 +103,8 @@ static void wait_for_nodes(struct view *s, uint64_t index)
     struct proc_id late;
 
     for (;;) {
-        survey_take(s->desk, &s->cluster, APPLY_MS, &s->scene);
-        late = lagging_node(&s->scene, t, index);
+        survey_take(s->client, &s->cluster, APPLY_MS, &s->cluster_status);
+        late = lagging_node(&s->cluster_status, t, index);
         if (!proc_id_some(late) || tick_now_us() >= until) {
             break;
         }
@@ -205,7 +205,7 @@ static enum agent_state agent_state(const struct view *s, struct proc_id fleet, 
 {
     const struct msg list = {.kind = MSG_OP_LIST,
                              .op_list = {.what = OP_LIST_AGENTS, .after = id - 1}};
-    const struct operator_ask *ask = operator_ask_one(s->desk, fleet, &list, ORDER_MS);
+    const struct operator_ask *ask = operator_ask_one(s->client, fleet, &list, ORDER_MS);
     const struct msg_op_agents *m = &ask->answer.op_agents;
 
     const bool found = ask->err == ERR_OK && ask->answer.kind == MSG_OP_AGENTS && m->rows_n > 0 &&
@@ -298,7 +298,7 @@ int command_agent(const struct options *o, struct view *s)
 static int config_known(const struct topology *t, const char *text)
 {
     static char known[DIALLED_MAX + FALLBACK_COUNT][2 * NAME_LEN];
-    const char *complaint = config_complaint(t, text);
+    const char *complaint = config_problem(t, text);
     if (complaint == NULL) {
         return OUTCOME_DONE;
     }
@@ -355,7 +355,7 @@ int command_config(const struct options *o, struct view *s)
     char undo[2 * FAULTS_TEXT_LEN] = ""; /* stays empty if the old value is the same or unknown */
 
     outcome_need(config_known(t, setting.text));
-    if (s->scene.procs[publisher.v - 1].state == SCENE_DOWN) {
+    if (s->cluster_status.procs[publisher.v - 1].state == CLUSTER_STATUS_DOWN) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome start publisher",
                              "%s is down, and configuration is written at the publisher only",
                              topology_name(t, publisher));

@@ -109,7 +109,7 @@ int command_events(const struct options *o, struct view *s)
     f.list = o->json ? json_array() : NULL;
     look_events(s, each_event, &f);
     if (o->json) {
-        table_json(look_sign(s, json_pack("{s:i, s:o}", "schema", 1, "events", f.list)));
+        table_json(look_add_moment(s, json_pack("{s:i, s:o}", "schema", 1, "events", f.list)));
     }
     return OUTCOME_DONE;
 }

@@ -105,7 +105,7 @@ static int heal_all(struct view *s, const struct faults *f)
                 continue;
             }
 
-            const int undone = break_undo(s->desk, &s->cluster, f->at[i].id);
+            const int undone = break_undo(s->client, &s->cluster, f->at[i].id);
             if (code == OUTCOME_DONE) {
                 code = undone;
             }
@@ -120,7 +120,7 @@ static void wait_for_leases(struct view *s, const struct faults *f)
     const struct topology *t = &s->cluster.topology;
     uint64_t affected = 0;
     for (uint32_t i = 0; i < f->n; i++) {
-        affected |= faults_met(t, &f->at[i]);
+        affected |= faults_affected(t, &f->at[i]);
     }
 
     PROC_SET_EACH (id, affected & proc_set_all(t)) {

@@ -33,7 +33,7 @@ static enum service read_service(void)
 
 #define KIND(name, ...)       FAULT_##name,
 #define WORD(name, word, ...) "|" #word
-#define HELP(name, word, how, detail, meets, life, notice, place, done, meaning) \
+#define HELP(name, word, how, detail, target, life, notice, place, done, meaning) \
     "; " #word " (" meaning ")"
 static const enum fault_kind hows[] = {FAULT_PROCESS_MAP(KIND)};
 static const char how_words[] = FAULT_PROCESS_MAP(WORD);
@@ -57,14 +57,14 @@ static void print_fault(const struct view *s, struct proc_id id, enum fault_kind
 {
     const struct topology *t = &s->cluster.topology;
     const struct topology_proc *p = topology_proc_of(t, id);
-    const struct scene_proc *sp = &s->scene.procs[id.v - 1];
+    const struct cluster_status_proc *sp = &s->cluster_status.procs[id.v - 1];
     char what[128] = "";
     char operation[OPERATION_LEN];
 
     if (p->kind == PROC_NODE) {
         const uint32_t calls = sp->node.calls;
         snprintf(what, sizeof what, "%s%sserves %u phones and gateways, %u %s",
-                 proc_id_eq(s->scene.leader, id) ? "is the Raft leader, " : "",
+                 proc_id_eq(s->cluster_status.leader, id) ? "is the Raft leader, " : "",
                  p->publisher ? "is the publisher, " : "", sp->node.phones + sp->node.gateways,
                  calls, plural_of(calls, "call", "calls"));
     } else if (p->kind == PROC_PG) {
@@ -95,7 +95,7 @@ int command_kill(const struct options *o, struct view *s)
     struct proc_id id = {0};
     char undo[FAULTS_TEXT_LEN];
 
-    outcome_need(target_find(o->args[0], t, &s->scene, &id));
+    outcome_need(target_find(o->args[0], t, &s->cluster_status, &id));
     enum service service = read_service();
     enum fault_kind how = hows[options_choice("way to break something", how_word, how_words + 1)];
     outcome_need(break_possible(&s->cluster, service, how));
@@ -109,7 +109,7 @@ int command_kill(const struct options *o, struct view *s)
     struct fault fault = break_process(&s->cluster, id, service, how);
     faults_undo(&fault, undo);
     uint32_t for_ms = time_word != NULL ? options_duration_ms("--for", time_word) : 0;
-    outcome_need(break_make(s->desk, &s->cluster, &fault));
+    outcome_need(break_make(s->client, &s->cluster, &fault));
 
     if (!o->quiet) {
         print_fault(s, id, how, undo);
@@ -121,7 +121,7 @@ int command_kill(const struct options *o, struct view *s)
     int code = OUTCOME_DONE;
     if (for_ms > 0) {
         aftermath_until(fault.at_us + (int64_t)for_ms * 1000);
-        code = break_undo(s->desk, &s->cluster, fault.id);
+        code = break_undo(s->client, &s->cluster, fault.id);
     }
 
     if (o->json) {
@@ -136,7 +136,7 @@ int command_kill(const struct options *o, struct view *s)
 static bool is_intact(const struct view *s, struct proc_id id)
 {
     const struct topology_proc *t = topology_proc_of(&s->cluster.topology, id);
-    const struct scene_proc *p = &s->scene.procs[id.v - 1];
+    const struct cluster_status_proc *p = &s->cluster_status.procs[id.v - 1];
 
     struct faults faults;
     bool broken = faults_read(&s->cluster, &faults) != OUTCOME_DONE;
@@ -146,10 +146,11 @@ static bool is_intact(const struct view *s, struct proc_id id)
     }
     faults_free(&faults);
 
-    if (broken || p->state != SCENE_UP) {
+    if (broken || p->state != CLUSTER_STATUS_UP) {
         return false;
     }
-    if (t->kind != PROC_NODE || scene_spare(&s->scene, &s->cluster.topology, id)) {
+    if (t->kind != PROC_NODE ||
+        cluster_status_spare(&s->cluster_status, &s->cluster.topology, id)) {
         return true;
     }
     return (p->node.callmanager || !t->callmanager) && (p->node.ctimanager || !t->ctimanager);
@@ -168,13 +169,13 @@ int command_start(const struct options *o, struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
     struct proc_id id = {0};
-    outcome_need(target_find(o->args[0], t, &s->scene, &id));
+    outcome_need(target_find(o->args[0], t, &s->cluster_status, &id));
     enum service service = read_service();
     const char *name = topology_name(t, id);
 
     bool intact = is_intact(s, id);
     if (!intact) {
-        outcome_need(break_start(s->desk, &s->cluster, id, service));
+        outcome_need(break_start(s->client, &s->cluster, id, service));
     }
     if (!intact && !o->no_wait) {
         aftermath_lease(s, id);

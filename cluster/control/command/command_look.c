@@ -90,8 +90,8 @@ static void one_device(const struct view *s, const struct msg_op_device *rows, u
 
     look_events(s, add_to_history, &history);
     if (json) {
-        table_json(look_sign(s, json_pack("{s:i, s:[O*], s:o}", "schema", 1, "registrations", now,
-                                          "history", history.list)));
+        table_json(look_add_moment(s, json_pack("{s:i, s:[O*], s:o}", "schema", 1, "registrations",
+                                                now, "history", history.list)));
     }
     json_decref(now);
 }
@@ -131,10 +131,10 @@ static int read_error(const struct view *s, struct proc_id node, bool linear, en
     if (s->past != NULL) {
         char moment[WORKDIR_PATH_MAX];
         return outcome_error(OUTCOME_UNREACHABLE, NULL, "%s was %s: %s", topology_name(t, node),
-                             scene_state_word(s->scene.procs[node.v - 1].state),
+                             cluster_status_state_word(s->cluster_status.procs[node.v - 1].state),
                              look_moment(s, moment, sizeof moment));
     }
-    if (linear && !proc_id_some(s->scene.leader)) {
+    if (linear && !proc_id_some(s->cluster_status.leader)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome registrations --read local",
                              "there is no Raft leader, so the latest state is unknown: %s",
                              reason_text(REASON_NO_QUORUM));
@@ -158,9 +158,9 @@ static void all_devices(const struct view *s, const struct msg_op_device *rows, 
         for (uint32_t i = 0; i < n; i++) {
             json_array_append_new(list, device_json(s, &rows[i]));
         }
-        table_json(look_sign(s, json_pack("{s:i, s:s, s:I, s:s, s:o}", "schema", 1, "read",
-                                          read_kind, "index", (json_int_t)index, "node", name,
-                                          "registrations", list)));
+        table_json(look_add_moment(s, json_pack("{s:i, s:s, s:I, s:s, s:o}", "schema", 1, "read",
+                                                read_kind, "index", (json_int_t)index, "node", name,
+                                                "registrations", list)));
         return;
     }
 
@@ -280,7 +280,7 @@ int command_calls(const struct options *o, struct view *s)
     free(rows);
 
     if (o->json) {
-        table_json(look_sign(s, json_pack("{s:i, s:o}", "schema", 1, "calls", list)));
+        table_json(look_add_moment(s, json_pack("{s:i, s:o}", "schema", 1, "calls", list)));
     } else {
         table_end_or(&table, "no call is up");
     }
@@ -344,7 +344,7 @@ int command_agents(const struct options *o, struct view *s)
     free(rows);
 
     if (o->json) {
-        table_json(look_sign(s, json_pack("{s:i, s:o}", "schema", 1, "agents", list)));
+        table_json(look_add_moment(s, json_pack("{s:i, s:o}", "schema", 1, "agents", list)));
     } else {
         table_end_or(&table, "no active PG side knows of an agent");
     }

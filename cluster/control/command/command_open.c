@@ -19,7 +19,7 @@
 
 #define LIFE_CHECK_US 1000000
 
-static struct address_wish wish;
+static struct address_options wish;
 static bool print, as_daemon;
 
 const struct options_spec command_open_spec = {
@@ -107,7 +107,7 @@ static int run_loop(const struct cluster *c, uv_loop_t *loop)
     while (!tick_interrupted()) {
         uv_run(loop, UV_RUN_ONCE);
         if (!as_daemon) {
-            TRY(workdir_same_life(c));
+            TRY(workdir_check_still_up(c));
         }
         if (!as_daemon || tick_now_us() < checked_us + LIFE_CHECK_US) {
             continue;

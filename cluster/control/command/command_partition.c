@@ -61,7 +61,7 @@ static struct cut find_link(const struct options *o, const struct view *s)
     const struct topology *t = &s->cluster.topology;
     struct cut cut = {.one_way = one_way, .reject = reject};
     cut.net = (enum cut_net)options_choice("network", net, NETS);
-    outcome_need(cut_parts_find(o->args[0], t, &s->scene, &cut.from, &cut.to));
+    outcome_need(cut_parts_find(o->args[0], t, &s->cluster_status, &cut.from, &cut.to));
 
     if (!cut_separates(&cut, t)) {
         char parts[FAULTS_TEXT_LEN];
@@ -79,7 +79,7 @@ int command_partition(const struct options *o, struct view *s)
     uint32_t for_ms = time_word != NULL ? options_duration_ms("--for", time_word) : 0;
     const struct cut cut = find_link(o, s);
     struct fault f = break_network(&cut);
-    outcome_need(break_make(s->desk, &s->cluster, &f));
+    outcome_need(break_make(s->client, &s->cluster, &f));
 
     if (!o->quiet) {
         print_cut(s, &f);
@@ -87,13 +87,13 @@ int command_partition(const struct options *o, struct view *s)
     return aftermath_follow(s, o, &f, for_ms);
 }
 
-static const char *dose_words[DOSE_PARTS];
-static struct dose dose;
+static const char *fault_params_words[FAULT_PARAMS_PARTS];
+static struct fault_params params;
 
-static void check_dose(const struct options *o)
+static void check_params(const struct options *o)
 {
     (void)o;
-    if (degrading_dose(dose_words, &dose) == 0) {
+    if (degrading_params(fault_params_words, &params) == 0) {
         exit(outcome_error(OUTCOME_USAGE, "rehome slow --help",
                            "slow needs --latency, --jitter, --loss or --rate"));
     }
@@ -112,22 +112,22 @@ const struct options_spec command_slow_spec = {
     .doc = "Makes the network between two sides slow or lossy, in each direction. The sides are "
            "those of `rehome partition`, and so are the backends.",
     .rows = {{"latency", 0, "TIME", "add this delay to every packet", NULL,
-              &dose_words[DOSE_LATENCY]},
+              &fault_params_words[FAULT_PARAMS_LATENCY]},
              {"jitter", 0, "TIME", "vary the delay by up to this much; packets are reordered", NULL,
-              &dose_words[DOSE_JITTER]},
+              &fault_params_words[FAULT_PARAMS_JITTER]},
              {"loss", 0, "SHARE", "the share of packets lost, such as 1%", NULL,
-              &dose_words[DOSE_LOSS]},
+              &fault_params_words[FAULT_PARAMS_LOSS]},
              {"rate", 0, "BITS", "each process's rate limit, such as 1mbit", NULL,
-              &dose_words[DOSE_RATE]},
+              &fault_params_words[FAULT_PARAMS_RATE]},
              {"net", 0, NETS, "which network (default: visible)", NULL, &net},
              {"for", 0, "TIME", "heal it after this long", NULL, &time_word}},
     .args_min = 1,
     .args_max = 1,
-    .check = check_dose,
+    .check = check_params,
     .fits = check_link};
 
 int command_slow(const struct options *o, struct view *s)
 {
-    struct fault f = {.kind = FAULT_SLOW, .cut = find_link(o, s), .dose = dose};
-    return degrading_do(o, s, &f, time_word);
+    struct fault f = {.kind = FAULT_SLOW, .cut = find_link(o, s), .params = params};
+    return degrading_inject(o, s, &f, time_word);
 }

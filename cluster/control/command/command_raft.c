@@ -36,28 +36,28 @@ static void raft_table(const struct view *s)
                  COLUMN_TRAILS, COLUMN_SNAPSHOT, COLUMN_LEASE, COLUMN_HASH);
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *p = &s->scene.procs[i];
+        const struct cluster_status_proc *p = &s->cluster_status.procs[i];
         if (t->procs[i].kind != PROC_NODE) {
             continue;
         }
 
         table_row(table);
         table_cell(table, "%s", t->procs[i].name);
-        const enum membership as = raft_show_membership(&s->scene, p);
+        const enum membership as = raft_show_membership(&s->cluster_status, p);
         table_cell(table, "%s",
-                   as == MEMBERSHIP_VOTER || p->state != SCENE_UP ? raft_show_word(p)
-                                                                  : membership_text(as));
+                   as == MEMBERSHIP_VOTER || p->state != CLUSTER_STATUS_UP ? raft_show_word(p)
+                                                                           : membership_text(as));
 
         const uint64_t numbers[] = {p->node.term, p->node.commit, p->node.applied,
-                                    raft_show_trails(&s->scene, p), p->node.snapshot};
+                                    raft_show_trails(&s->cluster_status, p), p->node.snapshot};
         for (size_t k = 0; k < sizeof numbers / sizeof numbers[0]; k++) {
-            table_number(table, p->state == SCENE_UP, numbers[k]);
+            table_number(table, p->state == CLUSTER_STATUS_UP, numbers[k]);
         }
         table_cell(table, "%s", label_yes(p->node.lease));
 
         char hash[RAFT_SHOW_HASH_LEN];
-        const char *text = raft_show_hash(&s->scene, p, hash);
-        table_cell(table, "%s", text != NULL && p->state == SCENE_UP ? text : "-");
+        const char *text = raft_show_hash(&s->cluster_status, p, hash);
+        table_cell(table, "%s", text != NULL && p->state == CLUSTER_STATUS_UP ? text : "-");
     }
     table_end(&table);
 }
@@ -69,16 +69,17 @@ static void members_table(const struct view *s)
         TABLE_OF(COLUMN_NODE, COLUMN_MEMBER, COLUMN_STATE, COLUMN_MATCH, COLUMN_SERVED);
 
     for (uint32_t i = 0; i < t->procs_n && t->procs[i].kind == PROC_NODE; i++) {
-        const struct scene_proc *p = &s->scene.procs[i];
-        const struct msg_op_follower *f = raft_show_served(&s->scene, p);
-        const enum membership as = raft_show_membership(&s->scene, p);
+        const struct cluster_status_proc *p = &s->cluster_status.procs[i];
+        const struct msg_op_follower *f = raft_show_progress(&s->cluster_status, p);
+        const enum membership as = raft_show_membership(&s->cluster_status, p);
 
         table_row(table);
         table_cell(table, "%s", t->procs[i].name);
         table_cell(table, "%s", membership_text(as));
         table_cell(table, "%s",
-                   as == MEMBERSHIP_SPARE ? scene_state_word(p->state) : raft_show_word(p));
-        table_number(table, f != NULL || s->scene.leader.v == i + 1,
+                   as == MEMBERSHIP_SPARE ? cluster_status_state_word(p->state)
+                                          : raft_show_word(p));
+        table_number(table, f != NULL || s->cluster_status.leader.v == i + 1,
                      f != NULL ? f->match : p->node.last);
         table_cell(table, "%s", f != NULL ? progress_text((enum progress)f->progress) : "-");
     }
@@ -91,15 +92,15 @@ static json_t *raft_list_json(const struct view *s)
     json_t *nodes = json_array();
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_NODE) {
-            json_t *one = raft_show_json(&s->scene, &s->scene.procs[i]);
+            json_t *one = raft_show_json(&s->cluster_status, &s->cluster_status.procs[i]);
             json_object_set_new(one, "name", json_string(t->procs[i].name));
             json_array_append_new(nodes, one);
         }
     }
 
-    const char *leader = label_proc_or(t, s->scene.leader, NULL);
+    const char *leader = label_proc_or(t, s->cluster_status.leader, NULL);
     return json_pack("{s:i, s:s?, s:I, s:o}", "schema", 1, "leader", leader, "term",
-                     (json_int_t)s->scene.term, "nodes", nodes);
+                     (json_int_t)s->cluster_status.term, "nodes", nodes);
 }
 
 /* The node with this name or role; for NULL the leader, or else a node that replies. */
@@ -108,7 +109,7 @@ static struct proc_id find_node(const struct view *s, const char *word_or_null)
     const struct topology *t = &s->cluster.topology;
     struct proc_id id = {0};
     if (word_or_null != NULL) {
-        outcome_need(target_find(word_or_null, t, &s->scene, &id));
+        outcome_need(target_find(word_or_null, t, &s->cluster_status, &id));
     } else {
         outcome_need(look_node(s, NULL, &id));
     }
@@ -122,12 +123,13 @@ static struct proc_id find_node(const struct view *s, const char *word_or_null)
 
 static void need_up(const struct view *s, struct proc_id id)
 {
-    enum scene_state state = s->scene.procs[id.v - 1].state;
-    if (state != SCENE_UP) {
+    enum cluster_status_state state = s->cluster_status.procs[id.v - 1].state;
+    if (state != CLUSTER_STATUS_UP) {
         const char *name = topology_name(&s->cluster.topology, id);
         char start[2 * NAME_LEN];
         snprintf(start, sizeof start, "rehome start %s", name);
-        exit(outcome_error(OUTCOME_UNREACHABLE, start, "%s is %s", name, scene_state_word(state)));
+        exit(outcome_error(OUTCOME_UNREACHABLE, start, "%s is %s", name,
+                           cluster_status_state_word(state)));
     }
 }
 
@@ -151,11 +153,11 @@ static int snapshot(struct view *s, const struct options *o)
     const struct proc_id node = find_node(s, o->args[1]);
     const struct msg m = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_SNAPSHOT};
     const int64_t until_us = tick_now_us() + (int64_t)ORDER_MS * 1000 * slowdown_of(t);
-    const uint64_t *has = &s->scene.procs[node.v - 1].node.snapshot;
+    const uint64_t *has = &s->cluster_status.procs[node.v - 1].node.snapshot;
     struct msg_op_done done = {0};
 
     need_up(s, node);
-    outcome_need(operator_order(s->desk, node, &m, ORDER_MS, &done));
+    outcome_need(operator_order(s->client, node, &m, ORDER_MS, &done));
 
     while (!o->no_wait && *has < done.value) {
         if (tick_now_us() > until_us) {
@@ -165,7 +167,7 @@ static int snapshot(struct view *s, const struct options *o)
                                  topology_name(t, node));
         }
         tick_sleep_ms(POLL_MS);
-        survey_take(s->desk, &s->cluster, NOTICE_MS, &s->scene);
+        survey_take(s->client, &s->cluster, NOTICE_MS, &s->cluster_status);
     }
 
     const uint64_t index = o->no_wait ? done.value : *has;
@@ -184,7 +186,7 @@ static int snapshot(struct view *s, const struct options *o)
 static int transfer(const struct view *s, const struct options *o)
 {
     const struct topology *t = &s->cluster.topology;
-    struct proc_id leader = s->scene.leader;
+    struct proc_id leader = s->cluster_status.leader;
     struct proc_id to = find_node(s, o->args[1]);
     struct msg_op_done done = {0};
 
@@ -196,17 +198,17 @@ static int transfer(const struct view *s, const struct options *o)
                              topology_name(t, to));
     }
     need_up(s, to);
-    if (members_of(s->scene.members, to) != MEMBERSHIP_VOTER) {
+    if (members_of(s->cluster_status.members, to) != MEMBERSHIP_VOTER) {
         return outcome_error(OUTCOME_NO, "rehome raft members",
                              "%s is a %s, and only a voter can lead", topology_name(t, to),
-                             membership_text(members_of(s->scene.members, to)));
+                             membership_text(members_of(s->cluster_status.members, to)));
     }
 
     const struct msg m = {.kind = MSG_OP_TRANSFER, .op_transfer.to = to};
     if (o->no_wait) {
-        outcome_need(operator_tell(s->desk, leader, &m, NOTICE_MS, NULL));
+        outcome_need(operator_send(s->client, leader, &m, NOTICE_MS, NULL));
     } else {
-        outcome_need(operator_order(s->desk, leader, &m, ORDER_MS, &done));
+        outcome_need(operator_order(s->client, leader, &m, ORDER_MS, &done));
     }
 
     if (o->json) {
@@ -245,7 +247,7 @@ static enum membership wanted_membership(void)
 static void need_change(const struct view *s, const struct membership_change *change)
 {
     const char *name = topology_name(&s->cluster.topology, change->node);
-    const enum membership is = members_of(s->scene.members, change->node);
+    const enum membership is = members_of(s->cluster_status.members, change->node);
     char add[2 * NAME_LEN];
 
     if (is == change->wanted) {
@@ -256,10 +258,10 @@ static void need_change(const struct view *s, const struct membership_change *ch
         snprintf(add, sizeof add, "rehome raft add %s", name);
         exit(outcome_error(OUTCOME_NO, add, "%s is a spare, not a member", name));
     }
-    if (s->scene.nodes_up * 2 <= s->scene.nodes) {
+    if (s->cluster_status.nodes_up * 2 <= s->cluster_status.nodes) {
         exit(outcome_error(OUTCOME_UNREACHABLE, "rehome status",
                            "the members cannot change without a majority: %u of %u voters are up",
-                           s->scene.nodes_up, s->scene.nodes));
+                           s->cluster_status.nodes_up, s->cluster_status.nodes));
     }
     if (change->wanted > is) {
         need_up(s, change->node);
@@ -282,27 +284,27 @@ static int change_members(struct view *s, const struct options *o)
                                              .no_wait = o->no_wait,
                                              .tell = !o->quiet && !o->json};
     const char *name = topology_name(t, change.node);
-    const enum membership was = members_of(s->scene.members, change.node);
+    const enum membership was = members_of(s->cluster_status.members, change.node);
 
     need_change(s, &change);
     tick_catch_interrupts();
-    outcome_need(membership_change(s->desk, &s->cluster, &change, &s->scene));
+    outcome_need(membership_change(s->client, &s->cluster, &change, &s->cluster_status));
     if (was == MEMBERSHIP_SPARE) {
-        outcome_need(break_joined(s->desk, &s->cluster, change.node));
+        outcome_need(break_joined(s->client, &s->cluster, change.node));
     }
 
-    const enum membership is = members_of(s->scene.members, change.node);
+    const enum membership is = members_of(s->cluster_status.members, change.node);
     char undo[2 * NAME_LEN];
     snprintf(undo, sizeof undo, "rehome raft %s %s",
              action_for(is, is == was ? MEMBERSHIP_SPARE : was), name);
     if (o->json) {
         table_json(json_pack("{s:i, s:s, s:s, s:s, s:i}", "schema", 1, "node", name, "member",
                              membership_text(is), "before", membership_text(was), "voters",
-                             (int)s->scene.nodes));
+                             (int)s->cluster_status.nodes));
     } else if (!o->quiet) {
         outcome_done(undo, "%s is a %s. A majority is %u of %u voters%s.", name,
-                     membership_text(is), s->scene.nodes / 2 + 1, s->scene.nodes,
-                     s->scene.nodes == 2 ? ": neither may fail" : "");
+                     membership_text(is), s->cluster_status.nodes / 2 + 1, s->cluster_status.nodes,
+                     s->cluster_status.nodes == 2 ? ": neither may fail" : "");
     }
     return OUTCOME_DONE;
 }
@@ -360,13 +362,13 @@ int command_raft(const struct options *o, struct view *s)
     switch (action) {
     case MEMBERS:
         if (o->json) {
-            table_json(look_sign(s, raft_list_json(s)));
+            table_json(look_add_moment(s, raft_list_json(s)));
         } else if (o->args_n > 0) {
             members_table(s);
         } else {
             raft_table(s);
         }
-        return proc_id_some(s->scene.leader) ? OUTCOME_DONE : OUTCOME_UNREACHABLE;
+        return proc_id_some(s->cluster_status.leader) ? OUTCOME_DONE : OUTCOME_UNREACHABLE;
     case LOG:
         return show_log(s, o);
     case TRACE:

@@ -79,7 +79,7 @@ static int run_one(const struct workdir *h, const struct scenario *s, const char
 {
     json_t *verdict = NULL;
     int code = play(h, s, word, report, o, &verdict);
-    return verdicts_tell(o, brief ? judge_print_brief : judge_print, verdict, junit, code);
+    return verdicts_print(o, brief ? judge_print_brief : judge_print, verdict, junit, code);
 }
 
 /* The worse of two exit codes. From best to worst: pass, inconclusive, fail, an error. */

@@ -16,7 +16,7 @@
 
 #define UNDO_BESIDE   "        undo: "
 #define UNDO_BELOW    "\n       undo: "
-#define HEAD_LEN      (SCENE_WHY_LEN + 512)
+#define HEAD_LEN      (CLUSTER_STATUS_WHY_LEN + 512)
 #define SIDE_LEN      (NAME_LEN + 128)
 #define LABEL_COLUMNS 5 /* of "PG" and "ICM" before their sides */
 
@@ -42,11 +42,11 @@ static const char *none_of(const struct topology *t, enum proc_kind kind)
 
 static long long seconds_since(const struct view *s, int64_t at_us)
 {
-    return (long long)(s->scene.at_us - at_us) / 1000000;
+    return (long long)(s->cluster_status.at_us - at_us) / 1000000;
 }
 
 static void lacks_cell(struct table *table, const struct topology_proc *t,
-                       const struct scene_proc *p)
+                       const struct cluster_status_proc *p)
 {
     char text[64] = "";
     if (t->callmanager && !p->node.callmanager) {
@@ -64,23 +64,23 @@ static void lacks_cell(struct table *table, const struct topology_proc *t,
 
 /* The MESSAGE cell of a node: its fault, or else the services and the lease that it lacks. */
 static void message_cell(struct table *table, const struct view *s, const struct faults *faults,
-                         const struct topology_proc *t, const struct scene_proc *p)
+                         const struct topology_proc *t, const struct cluster_status_proc *p)
 {
     const struct fault *f = fault_at(faults, t->name);
     if (f != NULL) {
         table_cell(table, "%s%s%s %lld s ago", faults_service(f),
                    f->service != SERVICE_NONE ? " " : "", fault_row(f->kind)->done,
                    seconds_since(s, f->at_us));
-    } else if (raft_show_membership(&s->scene, p) == MEMBERSHIP_SPARE) {
+    } else if (raft_show_membership(&s->cluster_status, p) == MEMBERSHIP_SPARE) {
         table_cell(table, "a spare");
-    } else if (p->state != SCENE_UP) {
+    } else if (p->state != CLUSTER_STATUS_UP) {
         table_cell(table, "%s", "");
     } else {
         lacks_cell(table, t, p);
     }
 }
 
-static void nodes_table(const struct view *s, const struct scene_homes *homes,
+static void nodes_table(const struct view *s, const struct cluster_status_homes *homes,
                         const struct faults *faults)
 {
     static const enum column columns[] = {
@@ -90,20 +90,21 @@ static void nodes_table(const struct view *s, const struct scene_homes *homes,
     struct table *table = table_new(columns);
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *p = &s->scene.procs[i];
-        bool up = p->state == SCENE_UP && raft_show_membership(&s->scene, p) != MEMBERSHIP_SPARE;
+        const struct cluster_status_proc *p = &s->cluster_status.procs[i];
+        bool up = p->state == CLUSTER_STATUS_UP &&
+                  raft_show_membership(&s->cluster_status, p) != MEMBERSHIP_SPARE;
         if (t->procs[i].kind != PROC_NODE) {
             continue;
         }
 
         table_row(table);
         table_cell(table, "%s", t->procs[i].name);
-        table_cell(table, "%s", scene_state_word(p->state));
+        table_cell(table, "%s", cluster_status_state_word(p->state));
         table_cell(table, "%s", label_role(&t->procs[i]));
         table_cell(table, "%s", up ? raft_show_word(p) : "-");
         table_number(table, up, p->node.term);
         table_number(table, up, p->node.commit);
-        table_number(table, up, raft_show_trails(&s->scene, p));
+        table_number(table, up, raft_show_trails(&s->cluster_status, p));
         table_cell(table, "%u", homes->by_node[i]);
         message_cell(table, s, faults, &t->procs[i], p);
     }
@@ -128,7 +129,7 @@ static void end_with_undo(const struct view *s, int at, const char *undo)
 static void headline(const struct view *s, const struct faults *faults, bool healthy,
                      const char *why)
 {
-    const struct scene *v = &s->scene;
+    const struct cluster_status *v = &s->cluster_status;
     char moment[WORKDIR_PATH_MAX];
     if (s->past != NULL) {
         printf("%s\n", look_moment(s, moment, sizeof moment));
@@ -189,10 +190,10 @@ static int put_side(int at, const char *text)
 }
 
 static void gateway_text(const struct topology *t, const struct topology_proc *side,
-                         const struct scene_proc *p, char ret[SIDE_LEN])
+                         const struct cluster_status_proc *p, char ret[SIDE_LEN])
 {
-    const bool up = p->state == SCENE_UP;
-    const char *state = scene_state_word(p->state);
+    const bool up = p->state == CLUSTER_STATUS_UP;
+    const char *state = cluster_status_state_word(p->state);
     if (up) {
         state = label_active(p->pg.active);
     }
@@ -214,17 +215,18 @@ static void gateway_line(const struct view *s)
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_PG) {
             char text[SIDE_LEN];
-            gateway_text(t, &t->procs[i], &s->scene.procs[i], text);
+            gateway_text(t, &t->procs[i], &s->cluster_status.procs[i], text);
             at = put_side(at, text);
         }
     }
     putchar('\n');
 }
 
-static void controller_text(const char *name, const struct scene_proc *p, char ret[SIDE_LEN])
+static void controller_text(const char *name, const struct cluster_status_proc *p,
+                            char ret[SIDE_LEN])
 {
-    if (p->state != SCENE_UP) {
-        snprintf(ret, SIDE_LEN, "%s %s", name, scene_state_word(p->state));
+    if (p->state != CLUSTER_STATUS_UP) {
+        snprintf(ret, SIDE_LEN, "%s %s", name, cluster_status_state_word(p->state));
         return;
     }
 
@@ -242,25 +244,25 @@ static void controller_line(const struct view *s)
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_ICM) {
             char text[SIDE_LEN];
-            controller_text(t->procs[i].name, &s->scene.procs[i], text);
+            controller_text(t->procs[i].name, &s->cluster_status.procs[i], text);
             at = put_side(at, text);
         }
     }
     putchar('\n');
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *p = &s->scene.procs[i];
+        const struct cluster_status_proc *p = &s->cluster_status.procs[i];
         /* In a recorded run the recorder has always ended, which is no failure. */
         bool recorder = t->procs[i].kind == PROC_RECORDER && s->past == NULL;
-        if ((t->procs[i].kind == PROC_FLEET || recorder) && p->state != SCENE_UP) {
-            printf("%s is %s\n", t->procs[i].name, scene_state_word(p->state));
+        if ((t->procs[i].kind == PROC_FLEET || recorder) && p->state != CLUSTER_STATUS_UP) {
+            printf("%s is %s\n", t->procs[i].name, cluster_status_state_word(p->state));
         }
     }
 }
 
-static void last_lines(const struct view *s, const struct scene_homes *homes)
+static void last_lines(const struct view *s, const struct cluster_status_homes *homes)
 {
-    const struct scene *v = &s->scene;
+    const struct cluster_status *v = &s->cluster_status;
     gateway_line(s);
     controller_line(s);
 
@@ -283,16 +285,16 @@ const struct options_spec command_status_spec = {
 
 int command_status(const struct options *o, struct view *s)
 {
-    struct scene_homes homes = {0};
+    struct cluster_status_homes homes = {0};
     struct faults faults;
-    char why[SCENE_WHY_LEN];
+    char why[CLUSTER_STATUS_WHY_LEN];
 
     look_homes(s, &homes);
-    bool healthy = scene_healthy(&s->scene, &s->cluster.topology, &homes, why);
+    bool healthy = cluster_status_healthy(&s->cluster_status, &s->cluster.topology, &homes, why);
     look_faults(s, &faults);
 
     if (o->json) {
-        table_json(look_sign(s, status_json_all(s, &homes, healthy, why)));
+        table_json(look_add_moment(s, status_json_all(s, &homes, healthy, why)));
     } else {
         headline(s, &faults, healthy, why);
         nodes_table(s, &homes, &faults);
@@ -313,8 +315,8 @@ static void pg_table(const struct view *s)
     struct table *table = table_new(columns);
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *p = &s->scene.procs[i];
-        const bool up = p->state == SCENE_UP;
+        const struct cluster_status_proc *p = &s->cluster_status.procs[i];
+        const bool up = p->state == CLUSTER_STATUS_UP;
         if (t->procs[i].kind != PROC_PG) {
             continue;
         }
@@ -322,7 +324,7 @@ static void pg_table(const struct view *s)
         table_row(table);
         table_cell(table, "%s", label_side(&t->procs[i]));
         table_cell(table, "%s", t->procs[i].name);
-        table_cell(table, "%s", scene_state_word(p->state));
+        table_cell(table, "%s", cluster_status_state_word(p->state));
         table_cell(table, "%s", up ? label_active(p->pg.active) : "-");
         table_number(table, up, p->pg.epoch);
         table_cell(table, "%s", topology_name(t, t->procs[i].ctimanager_node));
@@ -337,8 +339,8 @@ static void pg_table(const struct view *s)
         } else {
             table_cell(table, "-");
         }
-        table_number(table, up && !s->scene.recorded, p->pg.calls);
-        table_number(table, up && !s->scene.recorded, p->pg.outbox);
+        table_number(table, up && !s->cluster_status.recorded, p->pg.calls);
+        table_number(table, up && !s->cluster_status.recorded, p->pg.outbox);
     }
     table_end(&table);
 }
@@ -349,7 +351,8 @@ static json_t *sides_json(const struct view *s)
     json_t *sides = json_array();
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_PG) {
-            json_array_append_new(sides, status_json_pg(s, &t->procs[i], &s->scene.procs[i]));
+            json_array_append_new(sides,
+                                  status_json_pg(s, &t->procs[i], &s->cluster_status.procs[i]));
         }
     }
     return json_pack("{s:i, s:o}", "schema", 1, "pg", sides);
@@ -364,7 +367,7 @@ const struct options_spec command_pg_spec = {
 int command_pg(const struct options *o, struct view *s)
 {
     if (o->json) {
-        table_json(look_sign(s, sides_json(s)));
+        table_json(look_add_moment(s, sides_json(s)));
     } else {
         pg_table(s);
     }

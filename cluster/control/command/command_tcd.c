@@ -87,7 +87,7 @@ static int read_rows(sqlite3 *db, const char *path, const char *sql, int64_t unt
 
 /* The index of the controller side whose logger to read: one that is in service, or else the
  * first. procs_n if the topology has no controller. */
-static uint32_t logger_of(const struct topology *t, const struct scene *s)
+static uint32_t logger_of(const struct topology *t, const struct cluster_status *s)
 {
     uint32_t first = t->procs_n;
     for (uint32_t i = 0; i < t->procs_n; i++) {
@@ -95,7 +95,8 @@ static uint32_t logger_of(const struct topology *t, const struct scene *s)
             continue;
         }
         first = min(first, i);
-        if (s->procs[i].state == SCENE_UP && s->procs[i].icm.state != MDS_STATE_ISOLATED_DISABLED) {
+        if (s->procs[i].state == CLUSTER_STATUS_UP &&
+            s->procs[i].icm.state != MDS_STATE_ISOLATED_DISABLED) {
             return i;
         }
     }
@@ -109,7 +110,7 @@ static int read_live(const struct view *s, json_t *rows)
     const struct topology *t = &c->topology;
     char path[WORKDIR_PATH_MAX];
     sqlite3 *db = NULL;
-    uint32_t i = logger_of(t, &s->scene);
+    uint32_t i = logger_of(t, &s->cluster_status);
     if (i == t->procs_n) {
         return OUTCOME_DONE;
     }
@@ -138,7 +139,7 @@ static int read_past(const struct view *s, json_t *rows)
         return outcome_error(OUTCOME_DATA, NULL, "%s holds no call records", p->path);
     }
     return read_rows(runfile_db(p->file), p->path, LAST_ROWS("tcd", "GROUP BY RecoveryKey"),
-                     s->scene.wall_us, rows);
+                     s->cluster_status.wall_us, rows);
 }
 
 static int make_ledger(const struct view *s, json_t **ret_ledger)
@@ -148,7 +149,7 @@ static int make_ledger(const struct view *s, json_t **ret_ledger)
         return judge_ledger(&s->cluster, judge_until(&s->cluster), ret_ledger);
     }
 
-    recorded_run_cut(s->past, s->scene.at_us);
+    recorded_run_cut(s->past, s->cluster_status.at_us);
     memory_need(ledger_make(&s->past->load.history, &ledger) == ERR_OK);
     *ret_ledger = judged_ledger(&s->past->load, &ledger);
     ledger_free(&ledger);
@@ -425,10 +426,10 @@ static int print_call(const struct view *s, json_t *rows, bool json)
     }
 
     t.lines = json ? json_array() : NULL;
-    story_tell(t.story, print_sentence, &t);
+    story_sentences(t.story, print_sentence, &t);
     if (json) {
-        table_json(look_sign(s, json_pack("{s:i, s:s, s:o, s:O}", "schema", 1, "call", number,
-                                          "story", t.lines, "rows", rows)));
+        table_json(look_add_moment(s, json_pack("{s:i, s:s, s:o, s:O}", "schema", 1, "call", number,
+                                                "story", t.lines, "rows", rows)));
     }
     story_free(&t.story);
     return OUTCOME_DONE;
@@ -440,7 +441,7 @@ static int print_ledger(struct view *s, json_t *rows, bool json)
     outcome_need(make_ledger(s, &ledger));
 
     if (json) {
-        json_t *root = look_sign(s, json_pack("{s:i, s:O}", "schema", 1, "rows", rows));
+        json_t *root = look_add_moment(s, json_pack("{s:i, s:O}", "schema", 1, "rows", rows));
         json_object_set(root, "ledger", ledger);
         table_json(root);
     } else {
@@ -501,7 +502,7 @@ int command_tcd(const struct options *o, struct view *s)
     } else if (check) {
         code = print_ledger(s, rows, o->json);
     } else if (o->json) {
-        table_json(look_sign(s, json_pack("{s:i, s:O}", "schema", 1, "rows", rows)));
+        table_json(look_add_moment(s, json_pack("{s:i, s:O}", "schema", 1, "rows", rows)));
     } else {
         rows_table(rows);
     }

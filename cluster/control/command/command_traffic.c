@@ -11,12 +11,12 @@
 /* Wait until all calls have ended and their records are delivered. */
 static int wait_until_over(struct view *s)
 {
-    char why[SCENE_WHY_LEN] = "";
+    char why[CLUSTER_STATUS_WHY_LEN] = "";
     int64_t until = tick_now_us() + (int64_t)OVER_MS * 1000;
 
     for (;;) {
-        survey_take(s->desk, &s->cluster, SURVEY_MS, &s->scene);
-        if (call_traffic_is_over(s->desk, &s->cluster, &s->scene, why)) {
+        survey_take(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
+        if (call_traffic_is_over(s->client, &s->cluster, &s->cluster_status, why)) {
             return OUTCOME_DONE;
         }
         if (tick_interrupted()) {
@@ -50,7 +50,7 @@ const struct options_spec command_traffic_spec = {
 int command_traffic(const struct options *o, struct view *s)
 {
     const char *undo = on ? "rehome traffic off" : "rehome traffic on";
-    outcome_need(call_traffic_set(s->desk, &s->cluster, on));
+    outcome_need(call_traffic_set(s->client, &s->cluster, on));
     if (!on && !o->no_wait) {
         outcome_need(wait_until_over(s));
     }

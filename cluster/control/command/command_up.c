@@ -21,7 +21,7 @@
 
 static const char *topology, *backend_word, *phones, *agents, *calls, *profile;
 static struct backend_place place;
-static struct address_wish page;
+static struct address_options page;
 static bool disks;
 
 /* Parse the options; an invalid number exits with 64. */
@@ -258,17 +258,17 @@ int command_down(const struct options *o, struct view *s)
         break_settle(c); /* the verdict must include a fault that a killed command left half done */
     }
     if (!damaged && !destroy) {
-        faults_tell_lasting(c);
+        faults_print_lasting(c);
     }
 
     /* Judge only up to now, so that the shutdown does not count as a failure. */
     int64_t until_us = tick_now_us();
-    outcome_need(cluster_run_down(c, false));
+    outcome_need(cluster_down(c, false));
     if (ran && !damaged && !unjudged) {
         outcome_need(judge_cluster(c, until_us, &verdict));
     }
     if (destroy) {
-        outcome_need(cluster_run_down(c, true));
+        outcome_need(cluster_down(c, true));
     }
 
     print_down(o, c, ran, verdict);

@@ -40,11 +40,11 @@ const struct options_spec command_wait_spec = {
 static int ask(struct view *s, json_t **ret_found)
 {
     const struct topology *t = &s->cluster.topology;
-    struct scene_homes homes = {0};
-    char why[SCENE_WHY_LEN];
+    struct cluster_status_homes homes = {0};
+    char why[CLUSTER_STATUS_WHY_LEN];
 
     look_homes(s, &homes);
-    bool healthy = scene_healthy(&s->scene, t, &homes, why);
+    bool healthy = cluster_status_healthy(&s->cluster_status, t, &homes, why);
     json_t *status = status_json_all(s, &homes, healthy, why);
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
@@ -54,7 +54,7 @@ static int ask(struct view *s, json_t **ret_found)
         }
     }
 
-    int code = condition_ask(&condition, status, ret_found);
+    int code = condition_test(&condition, status, ret_found);
     json_decref(status);
     return code;
 }
@@ -72,8 +72,8 @@ int command_wait(const struct options *o, struct view *s)
     while (code == OUTCOME_NO && tick_now_us() - began_us < (int64_t)timeout_ms * 1000) {
         json_decref(found);
         tick_sleep_ms(POLL_MS * slowdown_of(&s->cluster.topology));
-        outcome_need(workdir_same_life(&s->cluster));
-        survey_take(s->desk, &s->cluster, SURVEY_MS, &s->scene);
+        outcome_need(workdir_check_still_up(&s->cluster));
+        survey_take(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
         code = ask(s, &found);
     }
 

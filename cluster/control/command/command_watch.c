@@ -49,11 +49,11 @@ static int next_key(struct watching *w, uint32_t wait_ms)
 static void show(struct watching *w, const char *keys)
 {
     struct watch_screen *p = &w->picture;
-    p->scene = w->s->scene;
+    p->cluster_status = w->s->cluster_status;
     look_homes(w->s, &p->homes);
     faults_free(&p->faults);
     look_faults(w->s, &p->faults);
-    p->healthy = scene_healthy(&p->scene, p->topology, &p->homes, p->why);
+    p->healthy = cluster_status_healthy(&p->cluster_status, p->topology, &p->homes, p->why);
 
     screen_frame(&w->frame);
     watch_screen_draw(p, &w->frame, w->browse.view == BROWSE_OVERVIEW);
@@ -78,9 +78,9 @@ static void each_event(void *context, const struct event *e, const char *line)
 static void survey(struct watching *w)
 {
     char stamp[TICK_STAMP_LEN];
-    survey_take(w->s->desk, &w->s->cluster, ANSWER_MS, &w->s->scene);
+    survey_take(w->s->client, &w->s->cluster, ANSWER_MS, &w->s->cluster_status);
     snprintf(w->picture.title, sizeof w->picture.title, "%.8s",
-             tick_stamp(w->s->scene.wall_us, stamp) + sizeof "2026-11-23");
+             tick_stamp(w->s->cluster_status.wall_us, stamp) + sizeof "2026-11-23");
 }
 
 static void live(struct watching *w)
@@ -131,7 +131,7 @@ static void play_recording(struct watching *w, bool from_begin)
 {
     struct view *s = w->s;
     const struct recorded_run *p = s->past;
-    int64_t at = from_begin ? p->begin_us : s->scene.at_us;
+    int64_t at = from_begin ? p->begin_us : s->cluster_status.at_us;
     int64_t shown = INT64_MIN;
     int64_t last = tick_now_us();
     bool paused = false;
@@ -139,7 +139,7 @@ static void play_recording(struct watching *w, bool from_begin)
     while (!tick_interrupted()) {
         take_events(w, shown, at);
         shown = at;
-        memory_need(replay_to(p->replay, at, &s->scene) == ERR_OK);
+        memory_need(replay_to(p->replay, at, &s->cluster_status) == ERR_OK);
 
         char moment[WORKDIR_PATH_MAX];
         look_moment(s, moment, sizeof moment);

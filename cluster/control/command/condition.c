@@ -135,7 +135,7 @@ static int compare(const struct condition *c, const json_t *found)
     return holds(c, found) ? OUTCOME_DONE : OUTCOME_NO;
 }
 
-int condition_ask(const struct condition *c, json_t *object, json_t **ret_found)
+int condition_test(const struct condition *c, json_t *object, json_t **ret_found)
 {
     char path[CONDITION_LEN];
     char *rest = NULL;

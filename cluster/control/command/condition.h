@@ -22,6 +22,6 @@ struct condition {
 MUST_CHECK int condition_read(const char *text, struct condition *ret);
 /* OUTCOME_DONE: it holds; OUTCOME_NO: not now. `*ret_found` is a new reference to the value found;
  * null for an entry that a list currently lacks. */
-MUST_CHECK int condition_ask(const struct condition *c, json_t *object, json_t **ret_found);
+MUST_CHECK int condition_test(const struct condition *c, json_t *object, json_t **ret_found);
 
 #endif

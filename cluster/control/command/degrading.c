@@ -6,26 +6,27 @@
 
 #include <stdlib.h>
 
-uint32_t degrading_dose(const char *const words[DOSE_PARTS], struct dose *ret)
+uint32_t degrading_params(const char *const words[FAULT_PARAMS_PARTS], struct fault_params *ret)
 {
     uint32_t n = 0;
-    for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
-        if (words[p] != NULL && !dose_set(ret, p, words[p])) {
+    for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+        if (words[p] != NULL && !fault_params_set(ret, p, words[p])) {
             exit(outcome_error(OUTCOME_USAGE, NULL, "'%s' is not a valid %s: it takes %s", words[p],
-                               dose_word(p), dose_takes(p)));
+                               fault_params_word(p), fault_params_takes(p)));
         }
         n += words[p] != NULL;
     }
     return n;
 }
 
-int degrading_do(const struct options *o, struct view *s, struct fault *f, const char *time_or_null)
+int degrading_inject(const struct options *o, struct view *s, struct fault *f,
+                     const char *time_or_null)
 {
     char parts[FAULTS_TEXT_LEN], how[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
     uint32_t for_ms = time_or_null != NULL ? options_duration_ms("--for", time_or_null) : 0;
 
     outcome_need(break_possible(&s->cluster, SERVICE_NONE, f->kind));
-    outcome_need(break_make(s->desk, &s->cluster, f));
+    outcome_need(break_make(s->client, &s->cluster, f));
 
     cut_text(&f->cut, &s->cluster.topology, parts, sizeof parts);
     faults_how(f, how);
@@ -34,7 +35,7 @@ int degrading_do(const struct options *o, struct view *s, struct fault *f, const
         outcome_done(undo, "%s: %s: %s.", faults_has_parts(f) ? parts : f->target, how,
                      fault_row(f->kind)->meaning);
     }
-    if (!o->quiet && dose_value(&f->dose, DOSE_JITTER) > DELAY_LINE_JITTER_US) {
+    if (!o->quiet && fault_params_value(&f->params, FAULT_PARAMS_JITTER) > DELAY_LINE_JITTER_US) {
         outcome_progress("the jitter is limited to 2.147 s, the most that netem can do");
     }
     if (!o->quiet && f->kind == FAULT_ROT) {

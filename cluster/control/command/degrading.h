@@ -6,9 +6,9 @@
 
 /* Parse the options that set a fault's strength into `ret`, and return how many were given. An
  * invalid one exits with 64. */
-uint32_t degrading_dose(const char *const words[DOSE_PARTS], struct dose *ret);
+uint32_t degrading_params(const char *const words[FAULT_PARAMS_PARTS], struct fault_params *ret);
 /* Inject the fault, print it and its effects, and undo it after `time_or_null`. */
-int degrading_do(const struct options *o, struct view *s, struct fault *f,
-                 const char *time_or_null);
+int degrading_inject(const struct options *o, struct view *s, struct fault *f,
+                     const char *time_or_null);
 
 #endif

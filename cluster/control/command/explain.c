@@ -206,7 +206,7 @@ static const char *kind_of(const char *type)
         {"route", "answer to a route request"},
         {"mds_state", "state of a controller side in its pair"},
         {"mds_input", "input of two routers in lockstep"},
-        {"raft_standing", "Raft state of a node"},
+        {"raft_role", "Raft state of a node"},
         {"log_entry", "kind of an entry in the log of Raft"},
         {"op_list", "what an operator can list"},
         {"op_verb", "what an operator can order"},

@@ -6,7 +6,7 @@
 #include "cluster/recording/json_text.h"
 
 /* A number that only a running process can report; null for a recorded run. */
-static json_t *live_only_json(const struct scene *s, uint64_t v)
+static json_t *live_only_json(const struct cluster_status *s, uint64_t v)
 {
     return s->recorded ? json_null() : json_integer((json_int_t)v);
 }
@@ -24,12 +24,12 @@ static const char *service_word(bool wanted, bool up)
     return label_up(up);
 }
 
-static json_t *node_json(const struct scene *s, const struct topology_proc *t,
-                         const struct scene_proc *p)
+static json_t *node_json(const struct cluster_status *s, const struct topology_proc *t,
+                         const struct cluster_status_proc *p)
 {
-    bool up = p->state == SCENE_UP;
+    bool up = p->state == CLUSTER_STATUS_UP;
     return json_pack("{s:s, s:s, s:s, s:o, s:{s:s, s:s}, s:o, s:i, s:i, s:o}", "name", t->name,
-                     "role", label_role(t), "state", scene_state_word(p->state), "pid",
+                     "role", label_role(t), "state", cluster_status_state_word(p->state), "pid",
                      pid_json(p->pid), "services", "callmanager",
                      service_word(t->callmanager, up && p->node.callmanager), "ctimanager",
                      service_word(t->ctimanager, up && p->node.ctimanager), "raft",
@@ -38,20 +38,21 @@ static json_t *node_json(const struct scene *s, const struct topology_proc *t,
 }
 
 json_t *status_json_pg(const struct view *s, const struct topology_proc *t,
-                       const struct scene_proc *p)
+                       const struct cluster_status_proc *p)
 {
     return json_pack(
         "{s:s, s:s, s:s, s:o, s:b, s:s, s:i, s:i, s:i, s:b, s:b, s:b, s:o, s:o}", "name", t->name,
-        "side", label_side(t), "state", scene_state_word(p->state), "pid", pid_json(p->pid),
-        "active", p->pg.active, "ctimanager",
+        "side", label_side(t), "state", cluster_status_state_word(p->state), "pid",
+        pid_json(p->pid), "active", p->pg.active, "ctimanager",
         topology_name(&s->cluster.topology, t->ctimanager_node), "monitors", (int)p->pg.monitors,
         "monitors_wanted", (int)p->pg.monitors_wanted, "epoch", (int)p->pg.epoch, "provider_up",
         p->pg.provider_up, "controller_up", p->pg.controller_up, "peer_up", p->pg.peer_up, "calls",
-        live_only_json(&s->scene, p->pg.calls), "outbox", live_only_json(&s->scene, p->pg.outbox));
+        live_only_json(&s->cluster_status, p->pg.calls), "outbox",
+        live_only_json(&s->cluster_status, p->pg.outbox));
 }
 
 static json_t *icm_json(const struct view *s, const struct topology_proc *t,
-                        const struct scene_proc *p)
+                        const struct cluster_status_proc *p)
 {
     const struct cluster *c = &s->cluster;
     char path[WORKDIR_PATH_MAX] = "";
@@ -60,14 +61,14 @@ static json_t *icm_json(const struct view *s, const struct topology_proc *t,
     }
 
     return json_pack("{s:s, s:s, s:s, s:s, s:o, s:I, s:o, s:i, s:s}", "name", t->name, "side",
-                     label_side(t), "state", scene_state_word(p->state), "mds",
+                     label_side(t), "state", cluster_status_state_word(p->state), "mds",
                      mds_state_text((enum mds_state)p->icm.state), "pid", pid_json(p->pid),
                      "tcd_rows", (json_int_t)p->icm.tcd_rows, "tcd_db",
                      json_text_of(s->past == NULL ? path : NULL), "queued", (int)p->icm.queued,
                      "active_pg", topology_name(&c->topology, p->icm.active_pg));
 }
 
-static json_t *devices_json(const struct topology *t, const struct scene_homes *h)
+static json_t *devices_json(const struct topology *t, const struct cluster_status_homes *h)
 {
     json_t *by_node = json_object();
     for (uint32_t i = 0; i < t->procs_n; i++) {
@@ -92,11 +93,11 @@ json_t *status_json_dead_disks(const struct view *s)
     return s->past == NULL ? ended_disks_json(&s->cluster) : json_array();
 }
 
-json_t *status_json_all(const struct view *s, const struct scene_homes *homes, bool healthy,
-                        const char *why)
+json_t *status_json_all(const struct view *s, const struct cluster_status_homes *homes,
+                        bool healthy, const char *why)
 {
     const struct topology *t = &s->cluster.topology;
-    const struct scene *v = &s->scene;
+    const struct cluster_status *v = &s->cluster_status;
     struct faults faults;
     json_t *nodes = json_array();
     json_t *pgs = json_array();
@@ -106,7 +107,7 @@ json_t *status_json_all(const struct view *s, const struct scene_homes *homes, b
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];
-        const struct scene_proc *sp = &v->procs[i];
+        const struct cluster_status_proc *sp = &v->procs[i];
         if (p->kind == PROC_NODE) {
             json_array_append_new(nodes, node_json(v, p, sp));
         } else if (p->kind == PROC_PG) {
@@ -114,10 +115,10 @@ json_t *status_json_all(const struct view *s, const struct scene_homes *homes, b
         } else if (p->kind == PROC_ICM) {
             json_array_append_new(icms, icm_json(s, p, sp));
         } else {
-            json_array_append_new(others,
-                                  json_pack("{s:s, s:s, s:s, s:o}", "name", p->name, "kind",
-                                            p->kind == PROC_FLEET ? "fleet" : "recorder", "state",
-                                            scene_state_word(sp->state), "pid", pid_json(sp->pid)));
+            json_array_append_new(others, json_pack("{s:s, s:s, s:s, s:o}", "name", p->name, "kind",
+                                                    p->kind == PROC_FLEET ? "fleet" : "recorder",
+                                                    "state", cluster_status_state_word(sp->state),
+                                                    "pid", pid_json(sp->pid)));
         }
     }
 

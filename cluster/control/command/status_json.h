@@ -4,10 +4,10 @@
 
 #include "cluster/control/look/look.h"
 
-json_t *status_json_all(const struct view *s, const struct scene_homes *homes, bool healthy,
-                        const char *why);
+json_t *status_json_all(const struct view *s, const struct cluster_status_homes *homes,
+                        bool healthy, const char *why);
 json_t *status_json_pg(const struct view *s, const struct topology_proc *t,
-                       const struct scene_proc *p);
+                       const struct cluster_status_proc *p);
 /* The processes that ended without a listed fault. */
 json_t *status_json_gone(const struct view *s, const struct faults *faults);
 /* As ended_disks_json; empty for a recorded run. */

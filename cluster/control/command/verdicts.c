@@ -133,9 +133,9 @@ static int make_report_folder(const char *folder_or_null)
 void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
 {
     char path[PATH_MAX], why[PATH_MAX];
-    outcome_keep(why, sizeof why);
+    outcome_capture(why, sizeof why);
     int code = make_report_folder(folder_or_null);
-    outcome_keep(NULL, 0);
+    outcome_capture(NULL, 0);
     if (code != OUTCOME_DONE) {
         exit(outcome_error(OUTCOME_EXISTS, "take another --report DIR", "%s", why));
     }
@@ -152,8 +152,8 @@ void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
     }
 }
 
-int verdicts_tell(const struct options *o, void (*print)(const json_t *verdict),
-                  json_t *verdict_or_null, const char *junit_or_null, int code)
+int verdicts_print(const struct options *o, void (*print)(const json_t *verdict),
+                   json_t *verdict_or_null, const char *junit_or_null, int code)
 {
     if (verdict_or_null == NULL) {
         return code;

@@ -115,7 +115,7 @@ static void draw_lane(FILE *f, const struct figures *run, const char *label, enu
 {
     fprintf(f, "<b>%s</b>", label);
     for (int part = 0; part < 2; part++) {
-        const struct figures_course *timeline = part == 0 ? &run->lost : &run->back;
+        const struct figures_timeline *timeline = part == 0 ? &run->lost : &run->back;
         fprintf(f, "<svg viewBox='0 0 %d 10' preserveAspectRatio=none>", FIGURES_POINTS);
         if (kind == SITE_PHONES) {
             draw_bars(f, timeline->away, false, "away");

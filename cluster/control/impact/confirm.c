@@ -18,7 +18,7 @@
 
 static struct {
     struct cluster cluster;
-    struct operator_desk *connection;
+    struct operator_client *connection;
     struct tail *tail;
     struct play play;
     uint32_t cuts[CUT_NETS]; /* the id of the fault on each network; 0: none */
@@ -144,8 +144,8 @@ static void take_down(void)
         operator_close(&live.connection);
         site_state_deinit(&live.play.site);
         tick_forget_interrupt();
-        err_ignore(cluster_run_down(&live.cluster, true) == OUTCOME_DONE ? ERR_OK : ERR_IO,
-                   "cluster_run_down has printed the error");
+        err_ignore(cluster_down(&live.cluster, true) == OUTCOME_DONE ? ERR_OK : ERR_IO,
+                   "cluster_down has printed the error");
     }
 }
 

@@ -38,13 +38,13 @@ struct user {
 /* One part of the run: without what was lost, or after the repair. */
 struct part {
     int64_t from_us;
-    int64_t sampled_us; /* the end of the time that the next four and `course` cover */
+    int64_t sampled_us; /* the end of the time that the next four and `timeline` cover */
     int64_t uncontrolled_us, broken_us, away_us;
     bool was_whole;
     int64_t paused_us;
     int64_t paused_until_us; /* the end of the last routing pause; 0: there was none */
     uint32_t logouts;
-    struct figures_course course;
+    struct figures_timeline timeline;
 };
 
 /* The history goes through the reducer once more, part by part. */
@@ -66,7 +66,7 @@ static struct user *user_of(const struct reading *r, enum site_kind kind, struct
 
 static size_t point_at(const struct part *part, int64_t at_us)
 {
-    return (size_t)((at_us - part->from_us) * FIGURES_POINTS / (part->course.length_us + 1));
+    return (size_t)((at_us - part->from_us) * FIGURES_POINTS / (part->timeline.length_us + 1));
 }
 
 static uint8_t percent(uint32_t part, uint32_t whole)
@@ -86,9 +86,9 @@ static void sample_until(struct reading *r, int64_t until_us)
     for (size_t i = point_at(part, part->sampled_us); i <= point_at(part, until_us); i++) {
         for (int kind = 0; kind < SITE_KINDS; kind++) {
             const uint8_t works = percent(s->count[kind] - s->out[kind], s->count[kind]);
-            part->course.works[kind][i] = (uint8_t)min(part->course.works[kind][i], works);
+            part->timeline.works[kind][i] = (uint8_t)min(part->timeline.works[kind][i], works);
         }
-        part->course.away[i] = percent(s->away, s->count[SITE_PHONES] + s->count[SITE_GATEWAYS]);
+        part->timeline.away[i] = percent(s->away, s->count[SITE_PHONES] + s->count[SITE_GATEWAYS]);
     }
 
     part->was_whole = part->was_whole || site_service_is_whole(s);
@@ -113,7 +113,7 @@ static void add_pause(struct part *part, struct routing_span pause)
 
     part->paused_us += pause.until_us - from_us;
     part->paused_until_us = pause.until_us;
-    memset(&part->course.works[SITE_NUMBERS][point_at(part, from_us)], 0,
+    memset(&part->timeline.works[SITE_NUMBERS][point_at(part, from_us)], 0,
            point_at(part, pause.until_us) - point_at(part, from_us) + 1);
 }
 
@@ -149,8 +149,8 @@ static void read_part(struct reading *r, int64_t from_us, int64_t until_us)
     struct part *part = &r->part;
 
     *part = (struct part){.from_us = from_us, .sampled_us = from_us};
-    part->course.length_us = until_us - from_us;
-    memset(part->course.works, 100, sizeof part->course.works);
+    part->timeline.length_us = until_us - from_us;
+    memset(part->timeline.works, 100, sizeof part->timeline.works);
 
     memset(r->devices, 0, (s->devices_n + 1) * sizeof *r->devices);
     memset(r->agents, 0, (s->devices_n + 1) * sizeof *r->agents);
@@ -186,7 +186,7 @@ static int64_t ms_of(int64_t us, bool ended)
 static int64_t routing_gap(const struct reading *r)
 {
     const struct site_state *s = &r->site;
-    const int64_t end_us = r->part.from_us + r->part.course.length_us;
+    const int64_t end_us = r->part.from_us + r->part.timeline.length_us;
     const struct routing_span open = routing_pause_open(&r->routing, s, end_us);
 
     const bool stuck = open.from_us < open.until_us && s->reached_us <= s->moved_us;
@@ -249,7 +249,7 @@ static void read_loss(struct reading *r, const struct play *p, struct figures *r
         ms_of(r->part.uncontrolled_us, members_count(s->control) >= r->pairs);
     ret->of[FIGURE_LOGGED_OUT] = r->part.logouts;
     ret->took_over = s->control & ~control;
-    ret->lost = r->part.course;
+    ret->lost = r->part.timeline;
 
     const uint64_t taken = loss_takes(r->loss, SERVICE_NONE);
     const uint64_t serving = design_kind(s->topology, PROC_ICM) & ~site_procs_disabled(s);
@@ -274,7 +274,7 @@ static void read_return(struct reading *r, const struct play *p, struct figures 
     ret->of[FIGURE_LEFT_AWAY] = s->away;
     ret->of[FIGURE_LEFT_AGENTS] = s->out[SITE_AGENTS];
     ret->stays_active = s->control & ret->took_over;
-    ret->back = r->part.course;
+    ret->back = r->part.timeline;
 }
 
 /* Those of the start, when no PG side was active yet, are not the loss's; those of the end are not

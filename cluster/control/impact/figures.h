@@ -42,7 +42,7 @@ enum figure { FIGURES_MAP(FIGURES_ENUM) FIGURE_COUNT };
 #undef FIGURES_ENUM
 
 /* One phase of the run in equal time slices: the lowest share in service in each, in percent. */
-struct figures_course {
+struct figures_timeline {
     int64_t length_us;
     uint8_t works[SITE_KINDS][FIGURES_POINTS];
     uint8_t away[FIGURES_POINTS]; /* the share of devices that were on a backup node */
@@ -50,7 +50,7 @@ struct figures_course {
 
 struct figures {
     int64_t of[FIGURE_COUNT];
-    struct figures_course lost, back;
+    struct figures_timeline lost, back;
     /* The state when the site had settled after the loss, indexed by proc.v. */
     uint32_t arrived[PROCS_MAX + 1], carried[PROCS_MAX + 1]; /* phones */
     uint32_t groups[PROCS_MAX + 1];   /* a bit for the group of each phone that arrived */

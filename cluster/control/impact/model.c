@@ -63,8 +63,8 @@ static int64_t set(void *context, const struct loss *loss, bool on)
         }
 
         if (!on) {
-            sim_world_mend(m->world, &own);
-        } else if (!sim_world_break(m->world, &own)) {
+            sim_world_heal(m->world, &own);
+        } else if (!sim_world_inject(m->world, &own)) {
             UNREACHABLE("after the warm-up, every process that a loss names is running");
         }
     }
@@ -131,7 +131,7 @@ void model_lose(struct model *m, const struct loss *loss, bool and_back, struct 
     PROC_SET_EACH (id, loss->procs) {
         /* A fleet has to run to write its call log. */
         if (!and_back && loss_pauses(loss, &m->topology, id)) {
-            sim_world_mend(m->world, &(struct sim_fault){.kind = FAULT_HANG, .target = id});
+            sim_world_heal(m->world, &(struct sim_fault){.kind = FAULT_HANG, .target = id});
         }
     }
 

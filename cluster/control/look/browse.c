@@ -119,7 +119,7 @@ static void add_sentence(void *context, const struct event *e, const char *sente
 
 static void list_call(struct browse *b)
 {
-    story_tell(b->story, add_sentence, b);
+    story_sentences(b->story, add_sentence, b);
 }
 
 static void list_help(struct browse *b);

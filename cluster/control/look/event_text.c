@@ -84,7 +84,7 @@ static const char *word_of(const struct topology *t, enum form form, int64_t v,
     case FORM_PROGRESS:
         return progress_text((enum progress)u);
     case FORM_RAFT_STATE:
-        return raft_standing_text((enum raft_standing)u);
+        return raft_role_text((enum raft_role)u);
     case FORM_ROUTE:
         return route_text((enum route)u);
     }

@@ -22,17 +22,17 @@ static int open_run(const struct options *o, struct view *ret)
 
     ret->cluster.topology = ret->past->topology;
     snprintf(ret->cluster.name, sizeof ret->cluster.name, "%s", ret->past->topology.name);
-    memory_need(replay_to(ret->past->replay, at_us, &ret->scene) != ERR_MEMORY);
+    memory_need(replay_to(ret->past->replay, at_us, &ret->cluster_status) != ERR_MEMORY);
     return OUTCOME_DONE;
 }
 
 static int ask(struct view *s, enum look_need need)
 {
-    TRY(operator_open(&s->cluster, &s->desk));
+    TRY(operator_open(&s->cluster, &s->client));
 
     break_settle(&s->cluster);
-    survey_take(s->desk, &s->cluster, SURVEY_WAIT_MS, &s->scene);
-    if (!s->scene.any_answered && need >= LOOK_ALIVE) {
+    survey_take(s->client, &s->cluster, SURVEY_WAIT_MS, &s->cluster_status);
+    if (!s->cluster_status.any_answered && need >= LOOK_ALIVE) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome up",
                              "cluster '%s' is down: no process answers", s->cluster.name);
     }
@@ -66,7 +66,7 @@ int look_open(const struct options_spec *spec, const struct options *o, enum loo
 
 void look_close(struct view *s)
 {
-    operator_close(&s->desk);
+    operator_close(&s->client);
     recorded_run_close(&s->past);
 }
 
@@ -74,7 +74,7 @@ int look_node(const struct view *s, const char *word_or_null, struct proc_id *re
 {
     const struct topology *t = &s->cluster.topology;
     if (word_or_null == NULL) {
-        *ret = scene_node(&s->scene, t);
+        *ret = cluster_status_node(&s->cluster_status, t);
         if (proc_id_some(*ret)) {
             return OUTCOME_DONE;
         }
@@ -113,7 +113,8 @@ enum err look_devices(struct view *s, struct proc_id node, bool linearizable,
                       enum reason *ret_reason)
 {
     if (s->past == NULL) {
-        return survey_devices(s->desk, node, linearizable, ret_rows, ret_n, ret_index, ret_reason);
+        return survey_devices(s->client, node, linearizable, ret_rows, ret_n, ret_index,
+                              ret_reason);
     }
 
     *ret_reason = REASON_NONE;
@@ -122,12 +123,12 @@ enum err look_devices(struct view *s, struct proc_id node, bool linearizable,
     return err;
 }
 
-void look_homes(struct view *s, struct scene_homes *ret)
+void look_homes(struct view *s, struct cluster_status_homes *ret)
 {
     if (s->past != NULL) {
-        memory_need(replay_homes(s->past->replay, &s->scene, ret) != ERR_MEMORY);
+        memory_need(replay_homes(s->past->replay, &s->cluster_status, ret) != ERR_MEMORY);
     } else {
-        err_ignore(survey_homes(s->desk, &s->cluster, &s->scene, ret),
+        err_ignore(survey_homes(s->client, &s->cluster, &s->cluster_status, ret),
                    "*ret then counts no device as registered");
     }
 }
@@ -136,7 +137,7 @@ struct msg_op_call *look_calls(struct view *s, uint32_t *ret_n)
 {
     struct msg_op_call *rows = NULL;
     if (s->past == NULL) {
-        return survey_all_calls(s->desk, &s->scene, ret_n);
+        return survey_all_calls(s->client, &s->cluster_status, ret_n);
     }
 
     memory_need(replay_calls(s->past->replay, &rows, ret_n) != ERR_MEMORY);
@@ -147,7 +148,7 @@ struct msg_op_agent *look_agents(struct view *s, uint32_t *ret_n)
 {
     struct msg_op_agent *rows = NULL;
     if (s->past == NULL) {
-        return survey_all_agents(s->desk, &s->scene, ret_n);
+        return survey_all_agents(s->client, &s->cluster_status, ret_n);
     }
 
     memory_need(replay_agents(s->past->replay, &rows, ret_n) != ERR_MEMORY);
@@ -164,9 +165,10 @@ void look_faults(const struct view *s, struct faults *ret)
 
     const struct history *h = &s->past->load.history;
     *ret = (struct faults){0};
-    for (HISTORY_OUTAGES(i, h, s->scene.at_us, s->scene.at_us)) {
+    for (HISTORY_OUTAGES(i, h, s->cluster_status.at_us, s->cluster_status.at_us)) {
         const struct history_outage *o = &h->outages[i];
-        if (o->injected && o->from <= s->scene.at_us && s->scene.at_us < o->until) {
+        if (o->injected && o->from <= s->cluster_status.at_us &&
+            s->cluster_status.at_us < o->until) {
             struct fault f = {.kind = o->fault,
                               .service = o->service,
                               .at_us = o->from,
@@ -177,7 +179,7 @@ void look_faults(const struct view *s, struct faults *ret)
     }
 }
 
-const char *look_controller_duty(const struct scene_proc *side)
+const char *look_controller_duty(const struct cluster_status_proc *side)
 {
     switch (side->icm.state) {
     case MDS_STATE_ISOLATED_DISABLED:
@@ -203,7 +205,7 @@ void look_events(const struct view *s, tail_event *each, void *context)
     }
 
     const struct history *h = &s->past->load.history;
-    for (size_t i = 0; i < h->events_n && h->events[i].at.us <= s->scene.at_us; i++) {
+    for (size_t i = 0; i < h->events_n && h->events[i].at.us <= s->cluster_status.at_us; i++) {
         char line[SPINE_LINE_MAX];
         size_t n = spine_format(&s->cluster.topology, &h->events[i], line);
         if (n > 0 && line[n - 1] == '\n') {
@@ -217,18 +219,19 @@ void look_events(const struct view *s, tail_event *each, void *context)
 const char *look_stamp(const struct view *s, int64_t at_us, char *ret, size_t size)
 {
     char stamp[TICK_STAMP_LEN];
-    int64_t wall_us = s->past != NULL ? at_us + wall_offset(&s->past->load.wall, at_us)
-                                      : s->scene.wall_us - (s->scene.at_us - at_us);
+    int64_t wall_us = s->past != NULL
+                          ? at_us + wall_offset(&s->past->load.wall, at_us)
+                          : s->cluster_status.wall_us - (s->cluster_status.at_us - at_us);
     snprintf(ret, size, "%s", at_us == 0 ? "-" : tick_stamp(wall_us, stamp));
     return ret;
 }
 
-json_t *look_sign(const struct view *s, json_t *root)
+json_t *look_add_moment(const struct view *s, json_t *root)
 {
     char stamp[TICK_STAMP_LEN];
     if (s->past != NULL) {
         json_object_set_new(root, "run", json_text_of(s->past->path));
-        json_object_set_new(root, "at", json_string(tick_stamp(s->scene.wall_us, stamp)));
+        json_object_set_new(root, "at", json_string(tick_stamp(s->cluster_status.wall_us, stamp)));
     }
     return root;
 }
@@ -241,9 +244,10 @@ const char *look_moment(const struct view *s, char *ret, size_t size)
         return ret;
     }
 
-    snprintf(ret, size, "%s at %.3f s", p->name, (double)(s->scene.at_us - p->begin_us) / 1e6);
+    snprintf(ret, size, "%s at %.3f s", p->name,
+             (double)(s->cluster_status.at_us - p->begin_us) / 1e6);
     if (p->fault != NULL) {
-        int64_t after = s->scene.at_us - p->fault->from;
+        int64_t after = s->cluster_status.at_us - p->fault->from;
         text_add(ret, size, " (fault %c %.3f s)", after < 0 ? '-' : '+',
                  (double)llabs(after) / 1e6);
     }

@@ -15,10 +15,10 @@
 #include "cluster/control/terminal/options.h"
 
 struct view {
-    struct cluster cluster;     /* for a recorded run, only the name and the topology are set */
-    struct operator_desk *desk; /* connections to the processes; NULL if none are needed */
-    struct recorded_run *past;  /* NULL: a live cluster, running or not */
-    struct scene scene;
+    struct cluster cluster;         /* for a recorded run, only the name and the topology are set */
+    struct operator_client *client; /* connections to the processes; NULL if none are needed */
+    struct recorded_run *past;      /* NULL: a live cluster, running or not */
+    struct cluster_status cluster_status;
 };
 
 /* What a command needs before it starts; each level includes the previous one. */
@@ -40,7 +40,7 @@ MUST_CHECK int look_node(const struct view *s, const char *word_or_null, struct 
 /* A device, or a placeholder with only the name `none` if it does not exist. */
 struct device_info look_device(const struct topology *t, struct device_id id, const char *none);
 /* What a running controller side does, in words: "serves alone". Empty if it has no other side. */
-const char *look_controller_duty(const struct scene_proc *side);
+const char *look_controller_duty(const struct cluster_status_proc *side);
 /* Find a device by name or number. If there is none, the command ends and suggests the nearest
  * name. */
 struct device_id look_find_device(const struct topology *t, const char *word);
@@ -50,7 +50,7 @@ MUST_CHECK enum err look_devices(struct view *s, struct proc_id node, bool linea
                                  struct msg_op_device **ret_rows, uint32_t *ret_n,
                                  uint64_t *ret_index, enum reason *ret_reason);
 /* Counts the phones and gateways by where they are registered. */
-void look_homes(struct view *s, struct scene_homes *ret);
+void look_homes(struct view *s, struct cluster_status_homes *ret);
 /* The call legs of all fleets; the agents of all active PG sides. A process that does not reply
  * contributes none. The caller frees the rows. */
 struct msg_op_call *look_calls(struct view *s, uint32_t *ret_n);
@@ -65,7 +65,7 @@ struct story *look_story(const struct view *s, struct call_id call);
 /* A time on the clock of the cluster as RFC 3339; "-" for 0. */
 const char *look_stamp(const struct view *s, int64_t at_us, char *ret, size_t size);
 /* For a recorded run, add the keys "run" and "at" to `root`. Returns `root`. */
-json_t *look_sign(const struct view *s, json_t *root);
+json_t *look_add_moment(const struct view *s, json_t *root);
 /* The moment of a recorded run as "RUN at 12.5 s (fault + 0.3 s)"; "" for a live cluster. */
 const char *look_moment(const struct view *s, char *ret, size_t size);
 

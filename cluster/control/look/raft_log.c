@@ -23,7 +23,7 @@ static enum err ask_page(const struct view *s, struct proc_id node, uint64_t aft
                          const struct msg_op_log **ret)
 {
     const struct msg m = {.kind = MSG_OP_LOG_READ, .op_log_read = {.after = after, .skip = skip}};
-    const struct operator_ask *ask = operator_ask_one(s->desk, node, &m, PAGE_MS);
+    const struct operator_ask *ask = operator_ask_one(s->client, node, &m, PAGE_MS);
     *ret = &ask->answer.op_log;
     return ask->err == ERR_OK && ask->answer.kind != MSG_OP_LOG ? ERR_INVALID : ask->err;
 }

@@ -2,23 +2,25 @@
 
 #include <stdio.h>
 
-const char *raft_show_word(const struct scene_proc *p)
+const char *raft_show_word(const struct cluster_status_proc *p)
 {
-    return p->state == SCENE_UP ? raft_standing_text((enum raft_standing)p->node.raft)
-                                : "unavailable";
+    return p->state == CLUSTER_STATUS_UP ? raft_role_text((enum raft_role)p->node.raft)
+                                         : "unavailable";
 }
 
-static struct proc_id id_of(const struct scene *s, const struct scene_proc *p)
+static struct proc_id id_of(const struct cluster_status *s, const struct cluster_status_proc *p)
 {
     return (struct proc_id){(uint16_t)(p - s->procs + 1)};
 }
 
-enum membership raft_show_membership(const struct scene *s, const struct scene_proc *p)
+enum membership raft_show_membership(const struct cluster_status *s,
+                                     const struct cluster_status_proc *p)
 {
     return members_of(s->members, id_of(s, p));
 }
 
-const struct msg_op_follower *raft_show_served(const struct scene *s, const struct scene_proc *p)
+const struct msg_op_follower *raft_show_progress(const struct cluster_status *s,
+                                                 const struct cluster_status_proc *p)
 {
     if (!proc_id_some(s->leader)) {
         return NULL;
@@ -33,12 +35,12 @@ const struct msg_op_follower *raft_show_served(const struct scene *s, const stru
     return NULL;
 }
 
-uint64_t raft_show_trails(const struct scene *s, const struct scene_proc *p)
+uint64_t raft_show_trails(const struct cluster_status *s, const struct cluster_status_proc *p)
 {
-    return scene_trails(s, id_of(s, p));
+    return cluster_status_lag(s, id_of(s, p));
 }
 
-const char *raft_show_hash(const struct scene *s, const struct scene_proc *p,
+const char *raft_show_hash(const struct cluster_status *s, const struct cluster_status_proc *p,
                            char hash[RAFT_SHOW_HASH_LEN])
 {
     if (s->recorded && p->node.hash == 0) {
@@ -48,10 +50,10 @@ const char *raft_show_hash(const struct scene *s, const struct scene_proc *p,
     return hash;
 }
 
-json_t *raft_show_json(const struct scene *s, const struct scene_proc *p)
+json_t *raft_show_json(const struct cluster_status *s, const struct cluster_status_proc *p)
 {
     char hash[RAFT_SHOW_HASH_LEN];
-    const struct msg_op_follower *f = raft_show_served(s, p);
+    const struct msg_op_follower *f = raft_show_progress(s, p);
     return json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:s?, s:b, s:s, s:s?, s:o?}", "state",
                      raft_show_word(p), "term", (json_int_t)p->node.term, "commit",
                      (json_int_t)p->node.commit, "applied", (json_int_t)p->node.applied, "trails",

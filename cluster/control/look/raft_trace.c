@@ -28,7 +28,7 @@ static void each_event(void *context, const struct event *e, const char *line)
 
     const bool wanted = !proc_id_some(trace->node) || proc_id_eq(subject, trace->node) ||
                         proc_id_eq(e->peer, trace->node);
-    if (raft_words_say(&trace->words, trace->topology, e, words) && wanted) {
+    if (raft_words_describe(&trace->words, trace->topology, e, words) && wanted) {
         json_array_append_new(trace->lines,
                               json_pack("{s:s, s:s, s:s, s:o?}", "at",
                                         tick_stamp(e->wall_us, stamp), "node", p->name, "text",
@@ -64,8 +64,8 @@ void raft_trace_show(const struct view *s, struct proc_id node, uint32_t tail, b
     }
 
     if (json) {
-        table_json(look_sign(s, json_pack("{s:i, s:I, s:O}", "schema", 1, "earlier",
-                                          (json_int_t)first, "trace", shown)));
+        table_json(look_add_moment(s, json_pack("{s:i, s:I, s:O}", "schema", 1, "earlier",
+                                                (json_int_t)first, "trace", shown)));
     }
 
     json_decref(shown);

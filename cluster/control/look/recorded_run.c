@@ -148,7 +148,7 @@ static int open_and_read(const char *run, struct recorded_run *p)
     TRY(find_file(run, p));
 
     errno = 0;
-    enum err err = runfile_look(p->path, &p->file);
+    enum err err = runfile_open_read_only(p->path, &p->file);
     if (err != ERR_OK) {
         return bad_file(p->path, err);
     }
@@ -209,8 +209,8 @@ int recorded_run_moment(const struct recorded_run *p, const char *at_or_null, in
                                [RUN_TIME_FAULT] = p->fault != NULL ? p->fault->from : 0,
                                [RUN_TIME_END] = p->end_us,
                                [RUN_TIME_WALL] = 0};
-    int64_t at_us =
-        origins[m.origin] + (m.origin == RUN_TIME_WALL ? wall_moment(&p->load.wall, m.us) : m.us);
+    int64_t at_us = origins[m.origin] +
+                    (m.origin == RUN_TIME_WALL ? wall_to_monotonic(&p->load.wall, m.us) : m.us);
 
     /* Times are printed in whole milliseconds, so a copied one may lie just before the start. */
     if (at_us < p->begin_us && at_us > p->begin_us - 1000) {

@@ -183,7 +183,7 @@ static size_t last_of(struct story *s)
     return last;
 }
 
-void story_tell(struct story *s, story_each *each, void *context)
+void story_sentences(struct story *s, story_each *each, void *context)
 {
     size_t n = last_of(s);
     memset(s->parts, 0, ((size_t)s->devices_n + 1) * sizeof s->parts[0]);

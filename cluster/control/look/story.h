@@ -4,7 +4,7 @@
  *   all events --story_take--> the events of these calls, of their devices and agents, and of
  *                              faults and failovers meanwhile
  *   records    --story_row---> the logger's records of these calls
- *              --story_tell--> sentences, in the order of time */
+ *              --story_sentences--> sentences, in the order of time */
 #ifndef CLUSTER_CONTROL_LOOK_STORY_H
 #define CLUSTER_CONTROL_LOOK_STORY_H
 
@@ -31,6 +31,6 @@ bool story_known(const struct story *s);
 
 /* `e` is the event of the sentence; NULL for a record that has no event. */
 typedef void story_each(void *context, const struct event *e, const char *sentence);
-void story_tell(struct story *s, story_each *each, void *context);
+void story_sentences(struct story *s, story_each *each, void *context);
 
 #endif

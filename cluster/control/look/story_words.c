@@ -366,7 +366,7 @@ static bool node_down(struct story *s, const struct event *e)
 static bool fault(struct story *s, const struct event *e)
 {
     const char *what = e->kind == EVENT_FAULT ? "fault" : "undone";
-    if (fault_row(event_fault(e))->meets != FAULT_MEETS_PARTS) {
+    if (fault_row(event_fault(e))->target != FAULT_TARGET_PARTS) {
         return put(s, "%s: %s at %s", what, e->text, proc_of(s, e->peer));
     }
 

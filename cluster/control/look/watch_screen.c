@@ -26,7 +26,7 @@ static void first_lines(const struct watch_screen *p, struct frame *f)
         faults_text(p->topology, fault, text);
         faults_how(fault, how);
         frame_put(f, FRAME_BAD, "%sfault: %s (%s) %lld s ago", f->at > 0 ? "   " : "", text, how,
-                  (long long)(p->scene.at_us - fault->at_us) / 1000000);
+                  (long long)(p->cluster_status.at_us - fault->at_us) / 1000000);
     }
     frame_line_end(f);
     frame_line_end(f);
@@ -38,10 +38,10 @@ static enum frame_style bad_unless(bool fine)
 }
 
 /* What is wrong with a node; NULL if nothing is. */
-static const char *problem_of(const struct topology_proc *t, const struct scene_proc *p)
+static const char *problem_of(const struct topology_proc *t, const struct cluster_status_proc *p)
 {
-    if (p->state != SCENE_UP) {
-        return scene_state_word(p->state);
+    if (p->state != CLUSTER_STATUS_UP) {
+        return cluster_status_state_word(p->state);
     }
     if (t->callmanager && !p->node.callmanager) {
         return "no CM";
@@ -52,7 +52,8 @@ static const char *problem_of(const struct topology_proc *t, const struct scene_
     return p->node.lease ? NULL : "no lease";
 }
 
-static void condition(const struct topology_proc *t, const struct scene_proc *p, struct frame *f)
+static void condition(const struct topology_proc *t, const struct cluster_status_proc *p,
+                      struct frame *f)
 {
     const char *what = problem_of(t, p);
     frame_put(f, bad_unless(what == NULL), "%s", label_or(what, "up"));
@@ -70,21 +71,21 @@ static void nodes(const struct watch_screen *p, struct frame *f)
     frame_line_end(f);
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *sp = &p->scene.procs[i];
+        const struct cluster_status_proc *sp = &p->cluster_status.procs[i];
         if (t->procs[i].kind != PROC_NODE) {
             continue;
         }
 
-        bool leads = p->scene.leader.v == i + 1;
+        bool leads = p->cluster_status.leader.v == i + 1;
         frame_put(f, FRAME_BOLD, "%-8s ", t->procs[i].name);
         condition(&t->procs[i], sp, f);
 
         frame_tab(f, 18);
-        if (scene_spare(&p->scene, t, (struct proc_id){(uint16_t)(i + 1)})) {
+        if (cluster_status_spare(&p->cluster_status, t, (struct proc_id){(uint16_t)(i + 1)})) {
             frame_put(f, FRAME_DIM, "spare");
-        } else if (sp->state == SCENE_UP) {
+        } else if (sp->state == CLUSTER_STATUS_UP) {
             frame_put(f, leads ? FRAME_GOOD : FRAME_PLAIN, "%-11s",
-                      raft_standing_text((enum raft_standing)sp->node.raft));
+                      raft_role_text((enum raft_role)sp->node.raft));
             frame_put(f, FRAME_PLAIN, " %5llu %7llu", (unsigned long long)sp->node.term,
                       (unsigned long long)sp->node.commit);
         }
@@ -111,14 +112,15 @@ static void gateways(const struct watch_screen *p, struct frame *f)
 {
     const struct topology *t = p->topology;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *sp = &p->scene.procs[i];
+        const struct cluster_status_proc *sp = &p->cluster_status.procs[i];
         if (t->procs[i].kind != PROC_PG) {
             continue;
         }
 
         frame_put(f, FRAME_BOLD, "%-8s ", t->procs[i].name);
-        frame_put(f, bad_unless(sp->state == SCENE_UP), "%-8s ", scene_state_word(sp->state));
-        if (sp->state == SCENE_UP) {
+        frame_put(f, bad_unless(sp->state == CLUSTER_STATUS_UP), "%-8s ",
+                  cluster_status_state_word(sp->state));
+        if (sp->state == CLUSTER_STATUS_UP) {
             frame_put(f, sp->pg.active ? FRAME_GOOD : FRAME_PLAIN, "%-8s",
                       label_active(sp->pg.active));
             frame_put(f, FRAME_PLAIN, " side %s  CTI Manager of %s: ", label_side(&t->procs[i]),
@@ -130,17 +132,18 @@ static void gateways(const struct watch_screen *p, struct frame *f)
     }
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *sp = &p->scene.procs[i];
+        const struct cluster_status_proc *sp = &p->cluster_status.procs[i];
         if (t->procs[i].kind == PROC_ICM) {
             frame_put(f, FRAME_BOLD, "%-8s ", t->procs[i].name);
-            frame_put(f, bad_unless(sp->state == SCENE_UP), "%-8s ", scene_state_word(sp->state));
+            frame_put(f, bad_unless(sp->state == CLUSTER_STATUS_UP), "%-8s ",
+                      cluster_status_state_word(sp->state));
             frame_put(f, FRAME_PLAIN, "%u %s, %llu %s", sp->icm.queued,
                       plural_of(sp->icm.queued, "caller waits", "callers wait"),
                       (unsigned long long)sp->icm.tcd_rows,
                       plural_of(sp->icm.tcd_rows, "record", "records"));
 
             const char *duty = look_controller_duty(sp);
-            if (sp->state == SCENE_UP && duty[0] != '\0') {
+            if (sp->state == CLUSTER_STATUS_UP && duty[0] != '\0') {
                 const bool serves = sp->icm.state != MDS_STATE_ISOLATED_DISABLED;
                 frame_put(f, bad_unless(serves), "  %s", duty);
             }
@@ -151,7 +154,7 @@ static void gateways(const struct watch_screen *p, struct frame *f)
 
 static void sums(const struct watch_screen *p, struct frame *f)
 {
-    const struct scene *s = &p->scene;
+    const struct cluster_status *s = &p->cluster_status;
     frame_put(f, FRAME_BOLD, "%-8s ", "calls");
     frame_put(f, FRAME_PLAIN, "%u up, ", s->calls);
     frame_put(f, bad_unless(s->preserved == 0), "%u preserved", s->preserved);

@@ -4,7 +4,7 @@
 
 #include "cluster/control/cluster/faults.h"
 #include "cluster/control/terminal/frame.h"
-#include "cluster/recording/scene.h"
+#include "cluster/recording/cluster_status.h"
 
 #define WATCH_SCREEN_TITLE_LEN 160
 
@@ -12,11 +12,11 @@ struct watch_screen {
     const struct topology *topology;
     const char *name;
     char title[WATCH_SCREEN_TITLE_LEN]; /* the time shown, at the right of the first line */
-    struct scene scene;
-    struct scene_homes homes;
+    struct cluster_status cluster_status;
+    struct cluster_status_homes homes;
     struct faults faults;
     bool healthy;
-    char why[SCENE_WHY_LEN];
+    char why[CLUSTER_STATUS_WHY_LEN];
 };
 
 /* Draw the top of a frame: the cluster's health, and with `whole` every process. */

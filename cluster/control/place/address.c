@@ -153,7 +153,7 @@ static bool can_cut_power(const struct cluster *c)
 
 /* Record what the backend can break, and the power hints. Without --power-hints, a second server of
  * a running cluster takes the hints of the first. */
-static int describe_cluster(const struct cluster *c, const struct address_wish *wish,
+static int describe_cluster(const struct cluster *c, const struct address_options *wish,
                             struct settings *s)
 {
     struct settings first;
@@ -170,7 +170,7 @@ static int describe_cluster(const struct cluster *c, const struct address_wish *
     return OUTCOME_DONE;
 }
 
-int address_make(const struct cluster *c, const struct address_wish *wish, struct settings *ret)
+int address_make(const struct cluster *c, const struct address_options *wish, struct settings *ret)
 {
     unsigned long long secret[2];
     *ret = (struct settings){.address = "127.0.0.1",
@@ -216,7 +216,7 @@ static int save_settings(const struct cluster *c, const struct settings *s)
     return OUTCOME_DONE;
 }
 
-int address_prepare(const struct cluster *c, const struct address_wish *wish)
+int address_prepare(const struct cluster *c, const struct address_options *wish)
 {
     struct settings s;
     char path[WORKDIR_PATH_MAX];

@@ -12,7 +12,7 @@
 #define ADDRESS_URL_LEN 512
 
 /* The values of the options. */
-struct address_wish {
+struct address_options {
     const char *listen; /* NULL: the loopback, on any port */
     bool read_only;
     const char *power_hints; /* a file; NULL: none */
@@ -29,10 +29,10 @@ struct address_wish {
 void address_hold(void);
 /* Create the page's settings with a new token, and start listening. The cluster's name may be
  * empty. Prints any error, as does the next function. */
-MUST_CHECK int address_make(const struct cluster *c, const struct address_wish *wish,
+MUST_CHECK int address_make(const struct cluster *c, const struct address_options *wish,
                             struct settings *ret);
 /* As address_make, for a cluster that is about to start; with NULL it will have no page. */
-MUST_CHECK int address_prepare(const struct cluster *c, const struct address_wish *wish_or_null);
+MUST_CHECK int address_prepare(const struct cluster *c, const struct address_options *wish_or_null);
 /* Hand the listening socket to the caller, which closes it. For a server that restarts, it listens
  * at the stored address again. -1: there is no page. */
 int address_take(const struct cluster *c);

@@ -56,7 +56,7 @@ struct backend {
     int (*remove)(const struct cluster *c, bool destroy);
     /* Move the command to where it can reach the processes. Call before it opens a socket. */
     int (*visit)(const struct cluster *c);
-    const struct proc_ways *procs;
+    const struct proc_ops *procs;
     /* Copy the processes' new output to the cluster's folder; NULL if they write there directly.
      * `all`: logs and call records, too. */
     int (*fetch)(const struct cluster *c, bool all);

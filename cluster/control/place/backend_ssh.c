@@ -186,7 +186,7 @@ static int wait_back(const struct cluster *c, struct proc_id id)
         machines_run(c, &job, 1, MACHINES_ASK_MS);
 
         if (job.err == ERR_OK || tick_now_us() > until_us) {
-            const int code = machines_judge(c, &job, "reach it again");
+            const int code = machines_check(c, &job, "reach it again");
             shell_output_free(&job.output);
             return code;
         }
@@ -251,7 +251,7 @@ static int cut(const struct cluster *c, const struct cut *cuts, uint32_t cuts_n)
     machines_run(c, jobs, n, MACHINES_ASK_MS);
     for (uint32_t i = 0; i < n; i++) {
         if (code == OUTCOME_DONE) {
-            code = machines_judge(c, &jobs[i], "cut the network");
+            code = machines_check(c, &jobs[i], "cut the network");
         }
         shell_output_free(&jobs[i].output);
     }

@@ -231,8 +231,8 @@ const struct clocks_one *clocks_of(const struct clocks *clocks, const char *name
     return best;
 }
 
-int64_t clocks_moment(const struct clocks *clocks, const char *name, const char *uptime,
-                      int64_t since_us, int64_t until_us)
+int64_t clocks_from_uptime(const struct clocks *clocks, const char *name, const char *uptime,
+                           int64_t since_us, int64_t until_us)
 {
     int64_t there_us = (int64_t)(strtod(uptime, NULL) * 1e6);
     for (uint32_t i = 0; i < clocks->n; i++) {
@@ -244,7 +244,7 @@ int64_t clocks_moment(const struct clocks *clocks, const char *name, const char 
     return since_us;
 }
 
-bool clocks_still(const struct cluster *c, const char *name, const char *answer)
+bool clocks_same_boot(const struct cluster *c, const char *name, const char *answer)
 {
     int64_t there_us = 0;
     int64_t wall_us = 0;

@@ -43,7 +43,7 @@ void clocks_read(const struct cluster *c, struct clocks *ret);
 MUST_CHECK int clocks_measure(const struct cluster *c, struct proc_id one_or_none, bool quiet);
 /* Whether a machine has not rebooted since its clocks were measured; `answer` is its reply to a
  * clock query. */
-bool clocks_still(const struct cluster *c, const char *name, const char *answer);
+bool clocks_same_boot(const struct cluster *c, const char *name, const char *answer);
 /* Note the start time of a machine's process 1, which was read along with the clock query. */
 MUST_CHECK int clocks_note_init(const struct cluster *c, const char *name, const char *answer,
                                 int64_t init);
@@ -53,8 +53,8 @@ const struct clocks_one *clocks_of(const struct clocks *clocks, const char *name
 
 /* Convert a machine's uptime in seconds, "81387.43", to our clock. Returns `since_us` unless the
  * result lies between `since_us` and `until_us`. */
-int64_t clocks_moment(const struct clocks *clocks, const char *name, const char *uptime,
-                      int64_t since_us, int64_t until_us);
+int64_t clocks_from_uptime(const struct clocks *clocks, const char *name, const char *uptime,
+                           int64_t since_us, int64_t until_us);
 /* An entry from one round trip: the machine read its two clocks between our `before_us` and
  * `after_us`. `boot_us` is our own boot time. */
 struct clocks_one clocks_sample(int64_t before_us, int64_t after_us, int64_t there_us,

@@ -151,7 +151,7 @@ int deploy_all(const struct cluster *c)
     }
     for (uint32_t i = 0; i < n; i++) {
         if (code == OUTCOME_DONE) {
-            code = machines_judge(c, &jobs[i], "deploy the cluster");
+            code = machines_check(c, &jobs[i], "deploy the cluster");
         }
         shell_output_free(&jobs[i].output);
         free(jobs[i].script);
@@ -207,7 +207,7 @@ int deploy_remove(const struct cluster *c, bool destroy)
     for (uint16_t v = 1; v <= n; v++) {
         struct machines_job *job = &jobs[v - 1];
         if (job->err == ERR_INVALID && code == OUTCOME_DONE) {
-            code = machines_judge(c, job, "clean up");
+            code = machines_check(c, job, "clean up");
         } else if (job->err != ERR_OK && job->err != ERR_INVALID) {
             text_add(unreached, sizeof unreached, "%s%s", unreached[0] != '\0' ? ", " : "",
                      topology_name(&c->topology, job->to));

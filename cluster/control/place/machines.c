@@ -352,7 +352,7 @@ void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n
     }
 }
 
-int machines_judge(const struct cluster *c, const struct machines_job *job, const char *what)
+int machines_check(const struct cluster *c, const struct machines_job *job, const char *what)
 {
     const char *name = topology_name(&c->topology, job->to);
     char output[WORD_LEN];
@@ -382,7 +382,7 @@ int machines_do(const struct cluster *c, struct machines_job job, uint32_t timeo
                 const char *what, struct shell_output *ret_output)
 {
     machines_run(c, &job, 1, timeout_ms);
-    int code = machines_judge(c, &job, what);
+    int code = machines_check(c, &job, what);
     if (code == OUTCOME_DONE && ret_output != NULL) {
         *ret_output = job.output;
     } else {

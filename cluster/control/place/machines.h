@@ -57,7 +57,7 @@ void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n
 MUST_CHECK int machines_do(const struct cluster *c, struct machines_job job, uint32_t timeout_ms,
                            const char *what, struct shell_output *ret_output);
 /* Returns OUTCOME_DONE if the job succeeded; otherwise prints the error. */
-MUST_CHECK int machines_judge(const struct cluster *c, const struct machines_job *job,
+MUST_CHECK int machines_check(const struct cluster *c, const struct machines_job *job,
                               const char *what);
 /* Start a program on a machine that answers line by line. NULL: no process can be started. */
 struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program);

@@ -67,11 +67,11 @@ int page_server_start(const struct cluster *c)
 static void signal_and_wait(const struct cluster *c, const struct proc_pid *pid, int signal)
 {
     const int64_t until_us = tick_now_us() + (int64_t)STOP_MS * 1000 * slowdown_of(&c->topology);
-    if (proc_local_look(pid) != PROC_STATE_DEAD) {
+    if (proc_local_state(pid) != PROC_STATE_DEAD) {
         (void)kill(pid->pid, signal);
     }
 
-    while (proc_local_look(pid) != PROC_STATE_DEAD && tick_now_us() < until_us) {
+    while (proc_local_state(pid) != PROC_STATE_DEAD && tick_now_us() < until_us) {
         tick_sleep_ms(POLL_MS);
     }
 }

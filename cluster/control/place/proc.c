@@ -199,7 +199,7 @@ static int outcome_of_exit(int code)
     }
 }
 
-int proc_complain(const struct cluster *c, const char *name, const char *then)
+int proc_report_exit(const struct cluster *c, const char *name, const char *then)
 {
     char next[LOG_END_MAX] = "";
     char advice[LOG_END_MAX + WORKDIR_PATH_MAX];

@@ -27,7 +27,7 @@ struct proc_stat {
 bool proc_stat_parse(const char *text, struct proc_stat *ret);
 
 /* A backend's implementation of the first four functions below. */
-struct proc_ways {
+struct proc_ops {
     int (*start)(const struct cluster *c, struct proc_id id);
     enum proc_state (*read)(const struct cluster *c, const char *name, struct proc_pid *ret);
     bool (*signal)(const struct cluster *c, const char *name, int signal, int64_t *ret_at_us);
@@ -59,6 +59,6 @@ long proc_log_size(const char *path);
 /* Report that the daemon of `name` ended unexpectedly: print the end of its log (since its start,
  * if this program started it) and return the matching exit code. If the log has advice, print that,
  * followed by `then`, the command that restarts the daemon. */
-MUST_CHECK int proc_complain(const struct cluster *c, const char *name, const char *then);
+MUST_CHECK int proc_report_exit(const struct cluster *c, const char *name, const char *then);
 
 #endif

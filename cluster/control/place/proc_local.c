@@ -76,7 +76,7 @@ static bool read_stat(pid_t pid, struct proc_stat *ret)
     return proc_stat_parse(text, ret);
 }
 
-enum proc_state proc_local_look(const struct proc_pid *pid)
+enum proc_state proc_local_state(const struct proc_pid *pid)
 {
     struct proc_stat s = {.state = PROC_STATE_DEAD};
     reap(pid->pid);
@@ -105,7 +105,7 @@ enum proc_state proc_local_read(const char *path, struct proc_pid *ret)
 
     ret->pid = (pid_t)pid;
     ret->started = strtoull(end, NULL, 10);
-    return proc_local_look(ret);
+    return proc_local_state(ret);
 }
 
 static enum proc_state read_pid(const struct cluster *c, const char *name, struct proc_pid *ret)
@@ -383,5 +383,5 @@ bool proc_local_ended(const struct proc_pid *pid, long *ret_log_from, int *ret_c
     return false;
 }
 
-const struct proc_ways proc_local = {
+const struct proc_ops proc_local = {
     .start = start, .read = read_pid, .signal = send_signal, .ended = ended};

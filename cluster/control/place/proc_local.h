@@ -5,10 +5,10 @@
 
 #include "cluster/control/place/proc.h"
 
-extern const struct proc_ways proc_local;
+extern const struct proc_ops proc_local;
 
 /* Dead if there is no such process, or its pid has been reused. */
-enum proc_state proc_local_look(const struct proc_pid *pid);
+enum proc_state proc_local_state(const struct proc_pid *pid);
 /* For a daemon that this program started: the offset in its log at its start, and its exit code
  * (128 plus the signal if it was killed, -1 if it still runs). false: this program did not start
  * it. */

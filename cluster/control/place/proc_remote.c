@@ -199,7 +199,7 @@ static int update_clocks(const struct cluster *c, const struct machines_layout *
     }
 
     shell_first_line(&output, clocks, sizeof clocks);
-    if (!clocks_still(c, p->name, clocks)) {
+    if (!clocks_same_boot(c, p->name, clocks)) {
         code = clocks_measure(c, id, true);
     }
 
@@ -256,13 +256,14 @@ static bool send_signal(const struct cluster *c, const char *name, int number, i
     int64_t before_us = tick_now_us();
     machines_run(c, &job, 1, MACHINES_ASK_MS);
     clocks_read(c, &clocks);
-    *ret_at_us = clocks_moment(&clocks, name, shell_first_line(&job.output, uptime, sizeof uptime),
-                               before_us, tick_now_us());
+    *ret_at_us =
+        clocks_from_uptime(&clocks, name, shell_first_line(&job.output, uptime, sizeof uptime),
+                           before_us, tick_now_us());
 
     shell_output_free(&job.output);
     proc_remote_changed();
     return job.err == ERR_OK;
 }
 
-const struct proc_ways proc_remote = {
+const struct proc_ops proc_remote = {
     .start = start, .read = read_pid, .signal = send_signal, .ended = ended};

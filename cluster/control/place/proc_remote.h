@@ -5,7 +5,7 @@
 
 #include "cluster/control/place/machines.h"
 
-extern const struct proc_ways proc_remote;
+extern const struct proc_ops proc_remote;
 
 /* "rehome-node@sub1.service" */
 void proc_remote_unit(const struct topology_proc *p, char *ret, size_t size);

@@ -114,7 +114,7 @@ static int run_there(const struct cluster *c, struct script *s, FILE *text, cons
     machines_run(c, jobs, n, MACHINES_START_MS);
     for (uint32_t i = 0; i < n; i++) {
         if (code == OUTCOME_DONE) {
-            code = machines_judge(c, &jobs[i], what);
+            code = machines_check(c, &jobs[i], what);
         }
         (void)shell_first_line(&jobs[i].output, s->said, sizeof s->said);
         shell_output_free(&jobs[i].output);

@@ -10,7 +10,7 @@
 
 #include <stdio.h>
 
-#define SCRIPT_SAID_LEN (WORKDIR_PATH_MAX + 256)
+#define SCRIPT_OUTPUT_LEN (WORKDIR_PATH_MAX + 256)
 
 struct script {
     const char *name, *verb;
@@ -19,7 +19,7 @@ struct script {
     /* Writes shell lines that precede the script; may be NULL. */
     void (*variables)(FILE *out, const struct cluster *c, struct proc_id id, const void *context);
     const void *context;
-    char said[SCRIPT_SAID_LEN]; /* result: the first line of the script's output */
+    char said[SCRIPT_OUTPUT_LEN]; /* result: the first line of the script's output */
 };
 
 /* Run the script; machines without power are skipped. Prints any error. */

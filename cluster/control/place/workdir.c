@@ -319,7 +319,7 @@ int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
     return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
 }
 
-int workdir_same_life(const struct cluster *c)
+int workdir_check_still_up(const struct cluster *c)
 {
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, "cluster.json");

@@ -84,7 +84,7 @@ MUST_CHECK int workdir_cluster(const char *name_or_null, struct cluster *ret);
 MUST_CHECK int workdir_load(const struct workdir *h, const char *name, struct cluster *ret);
 /* Check that a cluster that was up when it was loaded has not been taken down since; prints an
  * error if it has. */
-MUST_CHECK int workdir_same_life(const struct cluster *c);
+MUST_CHECK int workdir_check_still_up(const struct cluster *c);
 MUST_CHECK int workdir_save(const struct cluster *c, bool up);
 
 /* Remove the remains of clusters whose `up` was killed before they started. The caller ensures that

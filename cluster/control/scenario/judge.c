@@ -106,7 +106,7 @@ static enum err keep_clocks(const struct cluster *c, const char *run_folder)
         k->samples = one->samples;
     }
 
-    enum err err = run_clock_keep(run_folder, &c->topology, kept);
+    enum err err = run_clock_store(run_folder, &c->topology, kept);
     free(clocks);
     free(kept);
     return err;
@@ -119,7 +119,7 @@ static int fetch_records(const struct cluster *c)
 }
 
 int judge_recording(const struct cluster *c, const char *run_folder,
-                    const struct runfile_rehearsal *rehearsal, int64_t until_us,
+                    const struct runfile_scenario *rehearsal, int64_t until_us,
                     json_t **ret_verdict)
 {
     TRY(copy_topology(c, run_folder));
@@ -157,7 +157,7 @@ int judge_cluster(const struct cluster *c, int64_t until_us, json_t **ret_verdic
     char folder[WORKDIR_PATH_MAX];
     TRY(run_folder_make(&c->workdir, c->name, folder));
 
-    const struct runfile_rehearsal none = {.seed = c->topology.traffic.seed};
+    const struct runfile_scenario none = {.seed = c->topology.traffic.seed};
     const int code = judge_recording(c, folder, &none, until_us, ret_verdict);
     if (code == OUTCOME_DONE) {
         run_folder_point(&c->workdir, folder);
@@ -190,7 +190,7 @@ static void place_elsewhere(const char *run_folder, char ret[WORKDIR_PATH_MAX])
 static int load_kept_topology(const char *path, struct topology *ret)
 {
     struct runfile *file = NULL;
-    enum err err = runfile_look(path, &file);
+    enum err err = runfile_open_read_only(path, &file);
     if (err != ERR_OK) {
         return bad_run(path, "it cannot be read", err);
     }

@@ -19,7 +19,7 @@ MUST_CHECK int judge_ledger(const struct cluster *c, int64_t until_us, json_t **
  * invariants and the scenario, and write verdict.json and report.html there. The verdict is as in
  * docs/chaos.md. */
 MUST_CHECK int judge_recording(const struct cluster *c, const char *run_folder,
-                               const struct runfile_rehearsal *rehearsal, int64_t until_us,
+                               const struct runfile_scenario *rehearsal, int64_t until_us,
                                json_t **ret_verdict);
 /* Make a run of all that a cluster has recorded until a moment, and judge it by the invariants. The
  * cluster may be running or stopped. */

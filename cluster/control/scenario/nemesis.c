@@ -18,9 +18,9 @@ struct nemesis {
     struct scenario_step_state *st;
     struct fault_lines ticker;
     int64_t began_us, patience_us;
-    int64_t *next_us;        /* when each fault is tried next; INT64_MAX: it is made or left out */
-    uint32_t first;          /* that is neither */
-    char why[SCENE_WHY_LEN]; /* of the last error */
+    int64_t *next_us; /* when each fault is tried next; INT64_MAX: it is made or left out */
+    uint32_t first;   /* that is neither */
+    char why[CLUSTER_STATUS_WHY_LEN]; /* of the last error */
 };
 
 static int64_t now_us(const struct nemesis *n)
@@ -54,17 +54,17 @@ static uint64_t silenced_by(const struct scenario_fault *f, uint64_t voters)
 static bool keeps_quorum(const struct scenario_step_state *st, const struct scenario_fault *f)
 {
     const struct topology *t = &st->cluster->topology;
-    const uint64_t voters = st->scene->members.voters;
+    const uint64_t voters = st->cluster_status->members.voters;
     uint64_t well = 0;
     for (uint16_t v = 1; v <= t->procs_n; v++) {
-        well |= (uint64_t)st->scene->procs[v - 1].node.lease << v;
+        well |= (uint64_t)st->cluster_status->procs[v - 1].node.lease << v;
     }
     for (uint32_t i = 0; i < st->faults_n; i++) {
         well &= ~silenced_by(&st->faults[i], voters);
     }
 
     const uint64_t lost = silenced_by(f, voters);
-    return lost == 0 || members_majority(st->scene->members, well & ~lost);
+    return lost == 0 || members_majority(st->cluster_status->members, well & ~lost);
 }
 
 /* Two faults of one process cannot be undone separately. Cuts can, but their effects would mix. */
@@ -83,8 +83,9 @@ static bool collides(const struct scenario_step_state *st, const struct scenario
 static bool can_leave(const struct scenario_step_state *st, struct proc_id node)
 {
     const struct topology *t = &st->cluster->topology;
-    return !scene_spare(st->scene, t, node) &&
-           members_lack(t, members_with(st->scene->members, node, MEMBERSHIP_SPARE)) == NULL;
+    return !cluster_status_spare(st->cluster_status, t, node) &&
+           members_problem(t, members_with(st->cluster_status->members, node, MEMBERSHIP_SPARE)) ==
+               NULL;
 }
 
 /* Why the fault cannot come now; NULL: it can. */
@@ -94,7 +95,8 @@ static const char *hindrance(const struct scenario_step_state *st, const struct 
     if (collides(st, f)) {
         return "has another fault";
     }
-    if (fault_row(f->how)->meets == FAULT_MEETS_MEMBERS && !s->exact && !can_leave(st, f->target)) {
+    if (fault_row(f->how)->target == FAULT_TARGET_MEMBERS && !s->exact &&
+        !can_leave(st, f->target)) {
         return "is not a member that the site can do without";
     }
     if (st->faults_n == SCENARIO_FAULTS_MAX) {
@@ -112,10 +114,10 @@ static int find_target(const struct scenario_step_state *st, const struct scenar
 {
     const struct topology *t = &st->cluster->topology;
     if (e->sides[0] != '\0') {
-        const int code = cut_parts_find(e->sides, t, st->scene, &f->cut.from, &f->cut.to);
+        const int code = cut_parts_find(e->sides, t, st->cluster_status, &f->cut.from, &f->cut.to);
         return code == OUTCOME_DONE ? OUTCOME_DONE : OUTCOME_NO;
     }
-    if (target_find(e->target, t, st->scene, &f->target) != OUTCOME_DONE) {
+    if (target_find(e->target, t, st->cluster_status, &f->target) != OUTCOME_DONE) {
         return OUTCOME_NO;
     }
 
@@ -149,7 +151,7 @@ static int aim(const struct scenario_step_state *st, const struct scenario_entry
     *ret = (struct scenario_fault){.whom = scenario_entries_whom(e),
                                    .how = e->fault,
                                    .service = e->service,
-                                   .dose = e->dose,
+                                   .params = e->params,
                                    .cut = {.net = e->fault == FAULT_PRIVATE ? CUT_PRIVATE : e->net,
                                            .one_way = e->fault == FAULT_ONE_WAY,
                                            .reject = e->reject}};
@@ -158,7 +160,7 @@ static int aim(const struct scenario_step_state *st, const struct scenario_entry
      * none that it does not need. */
     const struct scenario *s = st->scenario;
     if (!s->exact || !s->lose_quorum || names_a_role(&st->cluster->topology, ret->whom)) {
-        st->ops->survey(st->ops->context, st->scene);
+        st->ops->survey(st->ops->context, st->cluster_status);
     }
     TRY(find_target(st, e, ret));
 
@@ -304,7 +306,7 @@ static int play_with_writes(struct nemesis *n)
     for (uint32_t writes = 0; now_us(n) < end_us;) {
         TRY(do_what_is_due(n));
         if (now_us(n) >= write_us) {
-            scenario_write_one(st->desk, &st->cluster->topology, writes++);
+            scenario_write_one(st->client, &st->cluster->topology, writes++);
             fault_lines_print(&n->ticker, now_us(n));
             write_us = now_us(n) + AGAIN_US;
         }
@@ -385,7 +387,7 @@ int nemesis_play(struct scenario_step_state *st, const struct scenario_step *ste
     const struct scenario *s = st->scenario;
     struct nemesis n = {.st = st, .next_us = memory_new(s->faults_count + 1, sizeof(int64_t))};
     st->played = memory_more(st->played, s->faults_count + 1, sizeof *st->played);
-    st->ops->survey(st->ops->context, st->scene);
+    st->ops->survey(st->ops->context, st->cluster_status);
     fault_lines_init(&n.ticker, st);
 
     n.began_us = now_us(&n);
@@ -394,14 +396,14 @@ int nemesis_play(struct scenario_step_state *st, const struct scenario_step *ste
     }
 
     int code = OUTCOME_DONE;
-    outcome_keep(n.why, sizeof n.why);
+    outcome_capture(n.why, sizeof n.why);
     if (s->exact) {
         code = play_exactly(&n, n.began_us + scenario_entries_us(step->within));
     } else {
         n.patience_us = scenario_step_within(step, &st->cluster->topology).us;
         code = play_with_writes(&n);
     }
-    outcome_keep(NULL, 0);
+    outcome_capture(NULL, 0);
 
     fault_lines_end(&n.ticker);
     free(n.next_us);

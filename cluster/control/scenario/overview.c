@@ -50,7 +50,7 @@ int overview_write(const char *path, const char *site, const struct overview_row
     fputs("<!doctype html><html lang=en><head><meta charset=utf-8>"
           "<meta name=viewport content=\"width=device-width,initial-scale=1\"><title>",
           f);
-    page_say(f, "%s: what happens when servers fail", site);
+    page_printf(f, "%s: what happens when servers fail", site);
     fputs("</title>", f);
     page_style_write(f);
 

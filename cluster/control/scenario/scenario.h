@@ -8,7 +8,7 @@
 #include "cluster/check/promise/promise.h"
 #include "cluster/control/terminal/outcome.h"
 #include "cluster/fault/cut.h"
-#include "cluster/fault/dose.h"
+#include "cluster/fault/fault_params.h"
 #include "node/base/err.h"
 #include "node/base/fault.h"
 #include "node/base/id.h"
@@ -124,15 +124,15 @@ struct scenario_step {
 
 /* An entry of the list `faults`. */
 struct scenario_entry {
-    char at[DOSE_LEN]; /* counted from the start of the step that plays the list */
-    char lasts[DOSE_LEN];
+    char at[FAULT_PARAMS_LEN]; /* counted from the start of the step that plays the list */
+    char lasts[FAULT_PARAMS_LEN];
     enum fault_kind fault;
     char target[NAME_LEN];
     enum service service;
     char sides[SCENARIO_TEXT_LEN];
     enum cut_net net;
     bool reject;
-    struct dose dose;
+    struct fault_params params;
 };
 
 /* A cluster described by its sizes (scenario_site.h). */

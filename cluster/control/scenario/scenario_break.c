@@ -47,7 +47,7 @@ static struct proc_id active_before(const struct scenario_step_state *st,
     struct proc_id active = {0};
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         struct proc_id side = {v};
-        if (t->procs[v - 1].kind == PROC_PG && st->scene->procs[v - 1].pg.active) {
+        if (t->procs[v - 1].kind == PROC_PG && st->cluster_status->procs[v - 1].pg.active) {
             if (hits(f, t, side)) {
                 return side;
             }
@@ -89,14 +89,14 @@ static int find(struct scenario_step_state *st, const struct scenario_step *step
         f->whom = step->sides;
         f->cut.net = step->net;
         f->cut.reject = step->reject;
-        return cut_parts_find(step->sides, t, st->scene, &f->cut.from, &f->cut.to);
+        return cut_parts_find(step->sides, t, st->cluster_status, &f->cut.from, &f->cut.to);
     }
 
     f->whom = step->target[0] != '\0' ? step->target : st->scenario->target;
     f->how = step->how != FAULT_NONE ? step->how : st->trigger->how;
     f->service = step->how != FAULT_NONE ? step->service : st->trigger->service;
     char room[2 * NAME_LEN];
-    int code = target_find(target_of(st, step, room), t, st->scene, &f->target);
+    int code = target_find(target_of(st, step, room), t, st->cluster_status, &f->target);
     snprintf(st->detail, sizeof st->detail, "%s", topology_name(t, f->target));
     return code;
 }
@@ -120,7 +120,7 @@ int scenario_break_make(struct scenario_step_state *st, const struct scenario_st
                              SCENARIO_FAULTS_MAX);
     }
 
-    st->ops->survey(st->ops->context, st->scene);
+    st->ops->survey(st->ops->context, st->cluster_status);
     if (find(st, step, &f) != OUTCOME_DONE) {
         return OUTCOME_NO;
     }
@@ -147,7 +147,7 @@ int scenario_break_flap(struct scenario_step_state *st, const struct scenario_st
     struct scenario_fault f = {.whom = NULL};
     int64_t half_us = within.us / (2 * (int64_t)step->count);
 
-    st->ops->survey(st->ops->context, st->scene);
+    st->ops->survey(st->ops->context, st->cluster_status);
     if (find(st, step, &f) != OUTCOME_DONE) {
         return OUTCOME_NO;
     }

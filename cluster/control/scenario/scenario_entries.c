@@ -7,8 +7,8 @@
     CYAML_FIELD_ENUM(#key, CYAML_FLAG_STRICT | (flags), struct scenario_entry, key, words, \
                      sizeof(words) / sizeof(words)[0])
 #define FAULT_WORD(name, word, ...) {#word, FAULT_##name},
-#define DOSE_FIELD(name, word, ...) \
-    CYAML_FIELD_STRING(#word, MAYBE, struct scenario_entry, dose.of[DOSE_##name], 1),
+#define FAULT_PARAMS_FIELD(name, word, ...) \
+    CYAML_FIELD_STRING(#word, MAYBE, struct scenario_entry, params.of[FAULT_PARAMS_##name], 1),
 
 static const cyaml_strval_t faults[] = {FAULT_MAP(FAULT_WORD)};
 static const cyaml_strval_t services[] = {{"callmanager", SERVICE_CALLMANAGER},
@@ -24,7 +24,7 @@ static const cyaml_schema_field_t fields[] = {
     CYAML_FIELD_STRING("sides", MAYBE, struct scenario_entry, sides, 1),
     WORD(net, MAYBE, nets),
     CYAML_FIELD_BOOL("reject", MAYBE, struct scenario_entry, reject),
-    DOSE_MAP(DOSE_FIELD) CYAML_FIELD_END};
+    FAULT_PARAMS_MAP(FAULT_PARAMS_FIELD) CYAML_FIELD_END};
 
 const cyaml_schema_value_t scenario_entries_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct scenario_entry, fields)};
@@ -35,16 +35,16 @@ int64_t scenario_entries_us(const char *time)
     return number_read_duration(time, &d) ? d.us : -1;
 }
 
-void scenario_entries_time(int64_t us, char ret[DOSE_LEN])
+void scenario_entries_time(int64_t us, char ret[FAULT_PARAMS_LEN])
 {
     const unsigned hundredths = (unsigned)(us / 10000);
-    snprintf(ret, DOSE_LEN, "%u.%02us", hundredths / 100, hundredths % 100);
+    snprintf(ret, FAULT_PARAMS_LEN, "%u.%02us", hundredths / 100, hundredths % 100);
 }
 
-void scenario_entries_exact_time(int64_t us, char ret[DOSE_LEN])
+void scenario_entries_exact_time(int64_t us, char ret[FAULT_PARAMS_LEN])
 {
     ASSERT(us >= 0 && us <= UINT32_MAX);
-    snprintf(ret, DOSE_LEN, "%u.%03ums", (unsigned)us / 1000, (unsigned)us % 1000);
+    snprintf(ret, FAULT_PARAMS_LEN, "%u.%03ums", (unsigned)us / 1000, (unsigned)us % 1000);
 }
 
 const char *scenario_entries_whom(const struct scenario_entry *e)
@@ -67,19 +67,21 @@ static bool judge_key(struct yaml_file *f, uint32_t i, enum fault_kind kind, con
     return present;
 }
 
-static void judge_dose(struct yaml_file *f, const struct scenario_entry *e, uint32_t i)
+static void judge_params(struct yaml_file *f, const struct scenario_entry *e, uint32_t i)
 {
-    const unsigned parts = dose_parts(e->fault);
-    char text[DOSE_TEXT_LEN];
-    /* If the entry gives no part of a dose, the first part that the fault takes is required. */
-    bool wanted = dose_text(&e->dose, text)[0] == '\0';
-    for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
-        struct dose read;
+    const unsigned parts = fault_params_parts(e->fault);
+    char text[FAULT_PARAMS_TEXT_LEN];
+    /* If the entry gives no part of the parameters, the first part that the fault takes is
+     * required. */
+    bool wanted = fault_params_text(&e->params, text)[0] == '\0';
+    for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+        struct fault_params read;
         const bool may = (parts >> p & 1) != 0;
-        if (judge_key(f, i, e->fault, dose_word(p), may, may && wanted) && may &&
-            !dose_set(&read, p, e->dose.of[p])) {
-            yaml_file_complain(f, yaml_file_at(f, "faults[%u].%s", i, dose_word(p)), dose_takes(p),
-                               "'%s' is not a valid %s", e->dose.of[p], dose_word(p));
+        if (judge_key(f, i, e->fault, fault_params_word(p), may, may && wanted) && may &&
+            !fault_params_set(&read, p, e->params.of[p])) {
+            yaml_file_complain(f, yaml_file_at(f, "faults[%u].%s", i, fault_params_word(p)),
+                               fault_params_takes(p), "'%s' is not a valid %s", e->params.of[p],
+                               fault_params_word(p));
         }
         wanted = wanted && !may;
     }
@@ -102,10 +104,10 @@ static void judge_times(struct yaml_file *f, const struct scenario_entry *e, uin
 
 static void judge_entry(struct yaml_file *f, const struct scenario_entry *e, uint32_t i)
 {
-    const enum fault_meets meets = fault_row(e->fault)->meets;
-    const bool service = meets == FAULT_MEETS_SERVICE;
+    const enum fault_target target = fault_row(e->fault)->target;
+    const bool service = target == FAULT_TARGET_SERVICE;
     /* A network fault with a `target` instead of `sides` affects all links of that process. */
-    const bool all_links = meets == FAULT_MEETS_NETWORK && e->sides[0] == '\0';
+    const bool all_links = target == FAULT_TARGET_NETWORK && e->sides[0] == '\0';
     const bool has_parts = fault_has_parts(e->fault) && !(all_links && e->target[0] != '\0');
 
     judge_times(f, e, i);
@@ -113,8 +115,8 @@ static void judge_entry(struct yaml_file *f, const struct scenario_entry *e, uin
     (void)judge_key(f, i, e->fault, "sides", has_parts, has_parts);
     (void)judge_key(f, i, e->fault, "service", service, service);
     (void)judge_key(f, i, e->fault, "net", e->fault == FAULT_SLOW, false);
-    (void)judge_key(f, i, e->fault, "reject", meets == FAULT_MEETS_PARTS, false);
-    judge_dose(f, e, i);
+    (void)judge_key(f, i, e->fault, "reject", target == FAULT_TARGET_PARTS, false);
+    judge_params(f, e, i);
 }
 
 bool scenario_entries_judge(struct yaml_file *f, const struct scenario *s)

@@ -12,8 +12,8 @@ extern const cyaml_schema_value_t scenario_entries_schema; /* of one entry */
 bool scenario_entries_judge(struct yaml_file *f, const struct scenario *s);
 /* Convert a valid entry's `at` or `lasts` to microseconds, and back. */
 int64_t scenario_entries_us(const char *time);
-void scenario_entries_time(int64_t us, char ret[DOSE_LEN]); /* in hundredths of a second */
-void scenario_entries_exact_time(int64_t us, char ret[DOSE_LEN]);
+void scenario_entries_time(int64_t us, char ret[FAULT_PARAMS_LEN]); /* in hundredths of a second */
+void scenario_entries_exact_time(int64_t us, char ret[FAULT_PARAMS_LEN]);
 /* The entry's `target` or its `sides`; it has one of them. */
 const char *scenario_entries_whom(const struct scenario_entry *e);
 

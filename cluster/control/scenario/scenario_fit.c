@@ -96,7 +96,7 @@ static void judge_whom(struct fit *f, const char *list, uint32_t i, const char *
     if (target[0] != '\0') {
         judge_target(f, yaml_file_at(&f->file, "%s[%u].target", list, i), target);
     }
-    if (sides[0] != '\0' && !cut_parts_look(sides, f->topology, &w)) {
+    if (sides[0] != '\0' && !cut_parts_check(sides, f->topology, &w)) {
         yaml_file_complain(&f->file, yaml_file_at(&f->file, "%s[%u].sides", list, i),
                            did_you_mean(f, w.near), "%s", w.why);
     }

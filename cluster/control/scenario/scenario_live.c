@@ -33,10 +33,10 @@ static bool interrupted(void *context)
     return tick_interrupted();
 }
 
-static void survey(void *context, struct scene *ret)
+static void survey(void *context, struct cluster_status *ret)
 {
     const struct scenario_live *live = context;
-    survey_take(live->desk, live->cluster, SURVEY_MS, ret);
+    survey_take(live->client, live->cluster, SURVEY_MS, ret);
 }
 
 static struct fault fault_of(const struct cluster *cluster, const struct scenario_fault *f)
@@ -69,8 +69,8 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
     }
 
     struct fault fault = fault_of(live->cluster, f);
-    fault.dose = f->dose;
-    const int code = break_make(live->desk, live->cluster, &fault);
+    fault.params = f->params;
+    const int code = break_make(live->client, live->cluster, &fault);
     f->id = fault.id;
     *ret_t0_us = fault.at_us;
     return code;
@@ -79,7 +79,7 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
 static int undo(void *context, const struct scenario_fault *f)
 {
     const struct scenario_live *live = context;
-    return break_undo(live->desk, live->cluster, f->id);
+    return break_undo(live->client, live->cluster, f->id);
 }
 
 static void read_events(void *context, tail_event *each, void *each_context)

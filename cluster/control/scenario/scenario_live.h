@@ -6,7 +6,7 @@
 
 struct scenario_live {
     const struct cluster *cluster;
-    struct operator_desk *desk;
+    struct operator_client *client;
     struct tail *tail; /* NULL at first; freed by the caller */
 };
 

@@ -22,7 +22,7 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
     }
 
     if (!succeeded) {
-        char observed[SCENARIO_TEXT_LEN + SCENE_WHY_LEN];
+        char observed[SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
         int64_t ms = duration_to_ms(scenario_step_within(step, &p->state.cluster->topology));
         if (code == OUTCOME_TIMEOUT) {
             snprintf(observed, sizeof observed, "not within %.3g s: %s", (double)ms / 1000,
@@ -38,10 +38,10 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
 /* Run a step. An error that it would print becomes the reason for its failure instead. */
 static int run_step(struct scenario_phases *p, const struct scenario_step *step)
 {
-    char error[SCENE_WHY_LEN] = "";
-    outcome_keep(error, sizeof error);
+    char error[CLUSTER_STATUS_WHY_LEN] = "";
+    outcome_capture(error, sizeof error);
     int code = scenario_step_run(&p->state, step);
-    outcome_keep(NULL, 0);
+    outcome_capture(NULL, 0);
 
     if (p->state.why[0] == '\0') {
         snprintf(p->state.why, sizeof p->state.why, "%s", error);

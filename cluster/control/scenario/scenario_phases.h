@@ -22,7 +22,7 @@ struct scenario_phases {
  * OUTCOME_INTERRUPTED; any other error has been printed. */
 MUST_CHECK int scenario_phases_run(struct scenario_phases *p, const struct scenario *s,
                                    const struct scenario_trigger *trigger);
-/* How the steps went, and the bounds on the run's times, for the run file (runfile_rehearsal); a
+/* How the steps went, and the bounds on the run's times, for the run file (runfile_scenario); a
  * new reference. */
 json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null);
 /* If the scenario played a list of faults, save the list as it was actually played, in a scenario

@@ -42,8 +42,8 @@ struct run {
     char folder[WORKDIR_PATH_MAX];
     char site_file[WORKDIR_PATH_MAX + NAME_LEN]; /* "": the scenario's `site` is not used */
     struct cluster cluster;
-    struct operator_desk *desk;
-    struct scene scene;
+    struct operator_client *client;
+    struct cluster_status cluster_status;
     struct scenario_live live;
     struct scenario_step_ops ops;
     struct scenario_phases phases;
@@ -97,14 +97,14 @@ static int take_lock(struct run *r)
 static int start_here(struct run *r)
 {
     TRY(workdir_cluster(r->options->cluster, &r->cluster));
-    TRY(take_lock(r)); /* scenario_run releases the lock and the desk */
+    TRY(take_lock(r)); /* scenario_run releases the lock and the client */
 
     /* The verdict needs the call records, so do not play a whole run in vain. */
     TRY(faults_check_readable(&r->cluster, design_kind(&r->cluster.topology, PROC_ICM)));
-    TRY(operator_open(&r->cluster, &r->desk));
+    TRY(operator_open(&r->cluster, &r->client));
 
     struct topology *now = memory_new(1, sizeof *now);
-    membership_topology(r->desk, &r->cluster, now);
+    membership_topology(r->client, &r->cluster, now);
     const int code = scenario_suits(r->options->scenario, now);
     free(now);
     return code;
@@ -166,7 +166,7 @@ static int start(struct run *r)
     up.change.seed_set = o->seed_set;
 
     TRY(cluster_run_up(r->workdir, &up, &r->cluster));
-    return operator_open(&r->cluster, &r->desk);
+    return operator_open(&r->cluster, &r->client);
 }
 
 /* Order the recorders to make `per_s` registry lookups a second, for REG-3. If a recorder does not
@@ -182,7 +182,7 @@ static void set_lookups(struct run *r, uint32_t per_s)
     for (uint32_t i = 0; i < t->procs_n; i++) {
         struct proc_id id = {(uint16_t)(i + 1)};
         if (t->procs[i].kind == PROC_RECORDER &&
-            operator_insist(r->desk, id, m, LOOKUPS_MS) != OUTCOME_DONE) {
+            operator_order_retrying(r->client, id, m, LOOKUPS_MS) != OUTCOME_DONE) {
             outcome_progress("%s looks nothing up: REG-3 is not judged", t->procs[i].name);
         }
     }
@@ -196,7 +196,7 @@ static int start_traffic(struct run *r)
     if (!r->options->here) {
         return OUTCOME_DONE;
     }
-    return call_traffic_set(r->desk, &r->cluster, true);
+    return call_traffic_set(r->client, &r->cluster, true);
 }
 
 static int run_phases(struct run *r)
@@ -204,12 +204,12 @@ static int run_phases(struct run *r)
     r->ops = scenario_live(&r->live);
     r->phases.state = (struct scenario_step_state){.ops = &r->ops,
                                                    .cluster = &r->cluster,
-                                                   .desk = r->desk,
-                                                   .scene = &r->scene,
+                                                   .client = r->client,
+                                                   .cluster_status = &r->cluster_status,
                                                    .quiet = r->options->quiet};
     r->phases.quiet = r->options->quiet;
     r->phases.began_us = r->began_us;
-    r->live = (struct scenario_live){.cluster = &r->cluster, .desk = r->desk};
+    r->live = (struct scenario_live){.cluster = &r->cluster, .client = r->client};
 
     int code = start_traffic(r);
     if (code == OUTCOME_DONE) {
@@ -291,7 +291,7 @@ static int end(struct run *r)
 
     /* Fail if the cluster was taken down and up meanwhile: the events are of another run. */
     r->until_us = judge_until(&r->cluster);
-    return workdir_same_life(&r->cluster);
+    return workdir_check_still_up(&r->cluster);
 }
 
 /* The site's name in the topology file, or NULL. The cluster of a run is named run-PID instead. */
@@ -310,7 +310,7 @@ static int judge(struct run *r, json_t **ret_verdict)
 {
     char path[WORKDIR_PATH_MAX + 32];
     json_t *steps = scenario_phases_json(&r->phases, r->options->at_most);
-    const struct runfile_rehearsal rehearsal = {
+    const struct runfile_scenario rehearsal = {
         .scenario = r->options->scenario->name,
         .title = r->options->scenario->title,
         .site = site_of(r),
@@ -370,13 +370,13 @@ static void print_interrupted(bool here)
 /* Take a private cluster down and free the run. Returns the error of taking it down, if any. */
 static int clean_up(struct run *r)
 {
-    operator_close(&r->desk);
+    operator_close(&r->client);
     tail_free(&r->live.tail);
     narrate_free(&r->phases.state.narrate);
 
     int code = OUTCOME_DONE;
     if (!r->options->here && r->cluster.name[0] != '\0' && access(r->cluster.folder, F_OK) == 0) {
-        code = cluster_run_down(&r->cluster, true);
+        code = cluster_down(&r->cluster, true);
     }
 
     if (r->lock >= 0) {

@@ -24,8 +24,8 @@ struct simulation {
     const struct scenario_sim_options *options;
     struct cluster cluster; /* its topology only */
     struct sim_world *world;
-    struct operator_desk *desk;
-    struct scene scene;
+    struct operator_client *client;
+    struct cluster_status cluster_status;
     struct operator_ask *all; /* a survey's queries, one a process; too large for the stack */
     struct scenario_step_ops ops;
     struct scenario_phases phases;
@@ -113,7 +113,7 @@ static bool interrupted(void *context)
     return tick_interrupted();
 }
 
-static void survey(void *context, struct scene *ret)
+static void survey(void *context, struct cluster_status *ret)
 {
     struct simulation *s = context;
     const struct topology *t = &s->cluster.topology;
@@ -126,23 +126,23 @@ static void survey(void *context, struct scene *ret)
     for (uint16_t v = 1; v <= t->procs_n; v++) {
         struct sim_proc *p = sim_world_proc(s->world, (struct proc_id){v});
         if (p == NULL) {
-            ret->procs[v - 1].state = SCENE_UP; /* a recorder, which is not simulated */
+            ret->procs[v - 1].state = CLUSTER_STATUS_UP; /* a recorder, which is not simulated */
             continue;
         }
-        ret->procs[v - 1].state = !sim_proc_alive(p) ? SCENE_DOWN : SCENE_HUNG;
+        ret->procs[v - 1].state = !sim_proc_alive(p) ? CLUSTER_STATUS_DOWN : CLUSTER_STATUS_HUNG;
         if (sim_proc_alive(p) && !sim_proc_paused(p)) {
             asks[n].to.v = v;
             asks[n++].question.kind = MSG_OP_STATUS;
         }
     }
 
-    operator_ask(s->desk, asks, n, SURVEY_MS);
+    operator_ask(s->client, asks, n, SURVEY_MS);
     for (uint32_t i = 0; i < n; i++) {
         if (asks[i].err == ERR_OK) {
             survey_answer(&ret->procs[asks[i].to.v - 1], &asks[i].answer);
         }
     }
-    scene_sum_up(t, ret);
+    cluster_status_total(t, ret);
 }
 
 static enum fault_kind kind_of(const struct scenario_fault *f)
@@ -155,7 +155,7 @@ static enum fault_kind kind_of(const struct scenario_fault *f)
 
 static struct sim_fault fault_of(const struct scenario_fault *f)
 {
-    const struct dose *d = &f->dose;
+    const struct fault_params *d = &f->params;
     return (struct sim_fault){
         .kind = kind_of(f),
         .until_us = f->until_us,
@@ -166,9 +166,12 @@ static struct sim_fault fault_of(const struct scenario_fault *f)
         .reject = f->cut.reject,
         .private = f->cut.net == CUT_PRIVATE,
         /* A fault has at most one of these three. */
-        .amount = dose_value(d, DOSE_LATENCY) + dose_value(d, DOSE_SKEW) + dose_value(d, DOSE_CPU),
-        .jitter_us = dose_value(d, DOSE_JITTER),
-        .loss_ppm = (int32_t)(dose_value(d, DOSE_LOSS) * 1000000 / DOSE_ALL)};
+        .amount = fault_params_value(d, FAULT_PARAMS_LATENCY) +
+                  fault_params_value(d, FAULT_PARAMS_SKEW) +
+                  fault_params_value(d, FAULT_PARAMS_CPU),
+        .jitter_us = fault_params_value(d, FAULT_PARAMS_JITTER),
+        .loss_ppm =
+            (int32_t)(fault_params_value(d, FAULT_PARAMS_LOSS) * 1000000 / FAULT_PARAMS_ALL)};
 }
 
 static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
@@ -176,7 +179,7 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
     struct simulation *s = context;
     struct sim_fault fault = fault_of(f);
     *ret_t0_us = sim_world_now(s->world);
-    if (sim_world_break(s->world, &fault)) {
+    if (sim_world_inject(s->world, &fault)) {
         return OUTCOME_DONE;
     }
     return outcome_error(OUTCOME_NO, NULL, "%s cannot be broken like that now", f->whom);
@@ -186,7 +189,7 @@ static int undo(void *context, const struct scenario_fault *f)
 {
     struct simulation *s = context;
     struct sim_fault fault = fault_of(f);
-    sim_world_mend(s->world, &fault);
+    sim_world_heal(s->world, &fault);
     return OUTCOME_DONE;
 }
 
@@ -245,13 +248,13 @@ static int keep(struct simulation *s, const struct history *h, json_t **ret_verd
 {
     const struct scenario_sim_options *o = s->options;
     json_t *steps = scenario_phases_json(&s->phases, o->at_most);
-    const struct runfile_rehearsal rehearsal = {.scenario = o->scenario->name,
-                                                .title = o->scenario->title,
-                                                .promises = o->scenario->promises,
-                                                .promises_n = o->scenario->promises_count,
-                                                .seed = o->seed,
-                                                .steps = steps,
-                                                .delivered_us = s->phases.delivered_us};
+    const struct runfile_scenario rehearsal = {.scenario = o->scenario->name,
+                                               .title = o->scenario->title,
+                                               .promises = o->scenario->promises,
+                                               .promises_n = o->scenario->promises_count,
+                                               .seed = o->seed,
+                                               .steps = steps,
+                                               .delivered_us = s->phases.delivered_us};
     const int code = sim_run_keep(o->folder, h, &rehearsal);
     json_decref(steps);
     TRY(code);
@@ -333,8 +336,8 @@ static int play(struct simulation *s)
                                         .read_events = read_events};
     s->phases.state = (struct scenario_step_state){.ops = &s->ops,
                                                    .cluster = &s->cluster,
-                                                   .desk = s->desk,
-                                                   .scene = &s->scene,
+                                                   .client = s->client,
+                                                   .cluster_status = &s->cluster_status,
                                                    .quiet = s->options->quiet};
     s->phases.quiet = s->options->quiet;
 
@@ -364,7 +367,7 @@ int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outc
                                                      .delay_max = {DELAY_MAX},
                                                      .context = s,
                                                      .answer = on_answer});
-        s->desk = operator_open_over(&s->cluster.topology, ask, s);
+        s->client = operator_open_over(&s->cluster.topology, ask, s);
         s->all = memory_new(s->cluster.topology.procs_n, sizeof *s->all);
         code = play(s);
     }
@@ -373,7 +376,7 @@ int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outc
         code = judge(s, ret_outcome, ret_verdict);
     }
 
-    operator_close(&s->desk);
+    operator_close(&s->client);
     scenario_phases_free(&s->phases);
     sim_world_free(&s->world);
     free(s->all);

@@ -41,20 +41,21 @@ __attribute__((format(printf, 2, 3))) static bool missing(struct scenario_step_s
 
 static bool is_member(const struct scenario_step_state *st, uint32_t i)
 {
-    return members_of(st->scene->members, (struct proc_id){(uint16_t)(i + 1)}) != MEMBERSHIP_SPARE;
+    return members_of(st->cluster_status->members, (struct proc_id){(uint16_t)(i + 1)}) !=
+           MEMBERSHIP_SPARE;
 }
 
-static bool homes_of(struct scenario_step_state *st, struct scene_homes *ret)
+static bool homes_of(struct scenario_step_state *st, struct cluster_status_homes *ret)
 {
-    enum err err = survey_homes(st->desk, st->cluster, st->scene, ret);
+    enum err err = survey_homes(st->client, st->cluster, st->cluster_status, ret);
     return err == ERR_OK || missing(st, "no node reports where the devices are");
 }
 
 static bool is_healthy(struct scenario_step_state *st)
 {
-    struct scene_homes homes;
+    struct cluster_status_homes homes;
     return homes_of(st, &homes) &&
-           scene_healthy(st->scene, &st->cluster->topology, &homes, st->why);
+           cluster_status_healthy(st->cluster_status, &st->cluster->topology, &homes, st->why);
 }
 
 struct legs {
@@ -69,7 +70,7 @@ static struct legs count_legs(struct scenario_step_state *st)
         struct msg_op_call *rows = NULL;
         uint32_t n = 0;
         if (t->procs[i].kind != PROC_FLEET ||
-            survey_calls(st->desk, (struct proc_id){(uint16_t)(i + 1)}, &rows, &n) != ERR_OK) {
+            survey_calls(st->client, (struct proc_id){(uint16_t)(i + 1)}, &rows, &n) != ERR_OK) {
             continue;
         }
 
@@ -107,7 +108,7 @@ static bool has_traffic(struct scenario_step_state *st, const struct scenario_st
 /* Whether every device has moved to its best available node, except those that are in a call. */
 static bool is_rehomed(struct scenario_step_state *st)
 {
-    struct scene_homes h;
+    struct cluster_status_homes h;
     if (!homes_of(st, &h)) {
         return false;
     }
@@ -123,7 +124,7 @@ static bool nodes_serve(struct scenario_step_state *st)
         const struct topology_proc *p = &t->procs[v - 1];
         struct proc_id id = {v};
         if (p->kind == PROC_NODE && p->callmanager && is_member(st, v - 1u) &&
-            !scenario_break_met(st, id) && !scene_serves(st->scene, t, id)) {
+            !scenario_break_met(st, id) && !cluster_status_serves(st->cluster_status, t, id)) {
             return missing(st, "%s does not serve yet", p->name);
         }
     }
@@ -132,7 +133,7 @@ static bool nodes_serve(struct scenario_step_state *st)
 
 static bool is_home(struct scenario_step_state *st)
 {
-    struct scene_homes h;
+    struct cluster_status_homes h;
     return nodes_serve(st) && homes_of(st, &h) &&
            (h.at_home == h.total ||
             missing(st, "%u of %u devices are at home", h.at_home, h.total));
@@ -142,7 +143,7 @@ static bool is_home(struct scenario_step_state *st)
  * be; once `time_is_up`, neither need phones that are in a call. */
 static bool phones_are_home(struct scenario_step_state *st, bool time_is_up)
 {
-    struct scene_homes h;
+    struct cluster_status_homes h;
     if (!nodes_serve(st) || !homes_of(st, &h)) {
         return false;
     }
@@ -158,7 +159,7 @@ static bool pg_is_active(struct scenario_step_state *st, bool other)
     const struct topology *t = &st->cluster->topology;
     const struct topology_proc *before = topology_proc_of(t, st->active);
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct msg_op_pg_status *g = &st->scene->procs[i].pg;
+        const struct msg_op_pg_status *g = &st->cluster_status->procs[i].pg;
         if (t->procs[i].kind != PROC_PG || !g->active ||
             (before != NULL && before->pair != t->procs[i].pair) ||
             (other && st->active.v == i + 1)) {
@@ -209,7 +210,7 @@ static bool pg_is_due(struct scenario_step_state *st)
     }
 
     for (uint32_t i = 0; i < t->procs_n && before != NULL; i++) {
-        if (!st->scene->procs[i].pg.active || t->procs[i].kind != PROC_PG) {
+        if (!st->cluster_status->procs[i].pg.active || t->procs[i].kind != PROC_PG) {
             continue;
         }
         if (st->active.v == i + 1) {
@@ -227,12 +228,13 @@ static bool is_paired(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct msg_op_pg_status *g = &st->scene->procs[i].pg;
+        const struct msg_op_pg_status *g = &st->cluster_status->procs[i].pg;
         const char *name = t->procs[i].name;
         if (t->procs[i].kind != PROC_PG) {
             continue;
         }
-        if (st->scene->procs[i].state != SCENE_UP || !g->controller_up || !g->peer_up) {
+        if (st->cluster_status->procs[i].state != CLUSTER_STATUS_UP || !g->controller_up ||
+            !g->peer_up) {
             return missing(st, "%s does not see its peer or the controller", name);
         }
         if (!g->provider_up) {
@@ -244,7 +246,7 @@ static bool is_paired(struct scenario_step_state *st)
 
 static bool is_resting(struct scenario_step_state *st, const struct scenario_step *step)
 {
-    st->resting = call_traffic_rest(st->desk, st->cluster, step->count, st->resting);
+    st->resting = call_traffic_rest(st->client, st->cluster, step->count, st->resting);
 
     uint32_t n = 0;
     for (uint32_t i = 0; i < CALL_TRAFFIC_RESTERS_MAX; i++) {
@@ -261,7 +263,7 @@ static uint64_t routed_by(const struct scenario_step_state *st)
     uint64_t n = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_ICM) {
-            n = max(n, st->scene->procs[i].icm.routed);
+            n = max(n, st->cluster_status->procs[i].icm.routed);
         }
     }
     return n;
@@ -280,11 +282,11 @@ static bool has_routed(struct scenario_step_state *st)
 
 static bool nothing_preserved(struct scenario_step_state *st)
 {
-    struct scene_homes h;
+    struct cluster_status_homes h;
     return homes_of(st, &h) &&
-           ((st->scene->preserved == 0 && h.in_call == 0) ||
-            missing(st, "%u %s preserved, %u %s", st->scene->preserved,
-                    plural_of(st->scene->preserved, "call is", "calls are"), h.in_call,
+           ((st->cluster_status->preserved == 0 && h.in_call == 0) ||
+            missing(st, "%u %s preserved, %u %s", st->cluster_status->preserved,
+                    plural_of(st->cluster_status->preserved, "call is", "calls are"), h.in_call,
                     plural_of(h.in_call, "device waits", "devices wait")));
 }
 
@@ -296,7 +298,7 @@ static bool is_settled(struct scenario_step_state *st)
     const char *first = NULL;
     uint64_t hash = 0;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct msg_op_node_status *n = &st->scene->procs[i].node;
+        const struct msg_op_node_status *n = &st->cluster_status->procs[i].node;
         if (!is_member(st, i)) {
             continue;
         }
@@ -321,7 +323,7 @@ static bool pg_is_passive(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        if (t->procs[i].kind == PROC_PG && st->scene->procs[i].pg.active) {
+        if (t->procs[i].kind == PROC_PG && st->cluster_status->procs[i].pg.active) {
             return missing(st, "%s is active", t->procs[i].name);
         }
     }
@@ -334,32 +336,32 @@ static bool is_quorate(struct scenario_step_state *st, bool quorate)
 {
     const struct topology *t = &st->cluster->topology;
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *p = &st->scene->procs[i];
-        if (is_member(st, i) && p->state == SCENE_UP && p->node.lease != quorate) {
+        const struct cluster_status_proc *p = &st->cluster_status->procs[i];
+        if (is_member(st, i) && p->state == CLUSTER_STATUS_UP && p->node.lease != quorate) {
             return missing(st, "%s %s", t->procs[i].name, quorate ? "has no lease" : "has a lease");
         }
     }
-    return proc_id_some(st->scene->leader) == quorate ||
+    return proc_id_some(st->cluster_status->leader) == quorate ||
            missing(st, "there is %s leader", quorate ? "no" : "a");
 }
 
 /* For ENTRIES and SNAPSHOT, which count from the commit index at the start of the step. */
 static bool log_is_ready(struct scenario_step_state *st, const struct scenario_step *step)
 {
-    if (!proc_id_some(st->scene->leader)) {
+    if (!proc_id_some(st->cluster_status->leader)) {
         return missing(st, "there is no leader");
     }
 
     if (!st->counted) {
-        st->before = st->scene->commit;
+        st->before = st->cluster_status->commit;
         st->counted = true;
     }
 
     if (step->step == SCENARIO_ENTRIES) {
-        return scenario_write_until(st->desk, st->scene, st->before + step->count) ||
+        return scenario_write_until(st->client, st->cluster_status, st->before + step->count) ||
                missing(st, "the log is not long enough yet");
     }
-    return scenario_write_snapshots(st->desk, st->scene, st->before) ||
+    return scenario_write_snapshots(st->client, st->cluster_status, st->before) ||
            missing(st, "a node has no snapshot yet");
 }
 
@@ -367,12 +369,12 @@ static bool log_is_ready(struct scenario_step_state *st, const struct scenario_s
  * it, so it is marked as lost. */
 static void survey(struct scenario_step_state *st)
 {
-    st->ops->survey(st->ops->context, st->scene);
+    st->ops->survey(st->ops->context, st->cluster_status);
     for (uint32_t i = 0; i < st->faults_n; i++) {
         const struct scenario_fault *f = &st->faults[i];
         const struct topology_proc *p = topology_proc_of(&st->cluster->topology, f->target);
         if (p != NULL && p->kind == PROC_NODE && fault_row(f->how)->life == FAULT_LIFE_ALONE) {
-            scene_lose(&st->cluster->topology, st->scene, f->target);
+            cluster_status_mark_down(&st->cluster->topology, st->cluster_status, f->target);
         }
     }
 }
@@ -399,8 +401,8 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
         return is_quorate(st, false);
     case SCENARIO_ACCEPTED:
     case SCENARIO_REFUSED:
-        return scenario_write_is(st->desk, &st->cluster->topology, st->scene, step->write,
-                                 step->step == SCENARIO_ACCEPTED, st->why);
+        return scenario_write_is(st->client, &st->cluster->topology, st->cluster_status,
+                                 step->write, step->step == SCENARIO_ACCEPTED, st->why);
     case SCENARIO_ENTRIES:
     case SCENARIO_SNAPSHOT:
         return log_is_ready(st, step);
@@ -421,7 +423,7 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
     case SCENARIO_HOME:
         return is_home(st);
     case SCENARIO_QUIET:
-        return call_traffic_is_over(st->desk, st->cluster, st->scene, st->why);
+        return call_traffic_is_over(st->client, st->cluster, st->cluster_status, st->why);
     case SCENARIO_SETTLED:
         return is_settled(st);
     case SCENARIO_BREAK:
@@ -444,13 +446,14 @@ static int transfer_leadership(struct scenario_step_state *st, const struct scen
     survey(st);
     m->kind = MSG_OP_TRANSFER;
 
-    int code = target_find(step->target, &st->cluster->topology, st->scene, &m->op_transfer.to);
-    if (code == OUTCOME_DONE && !proc_id_some(st->scene->leader)) {
+    int code =
+        target_find(step->target, &st->cluster->topology, st->cluster_status, &m->op_transfer.to);
+    if (code == OUTCOME_DONE && !proc_id_some(st->cluster_status->leader)) {
         code =
             outcome_error(OUTCOME_UNREACHABLE, "rehome raft", "there is no leader at the moment");
     }
-    if (code == OUTCOME_DONE && !proc_id_eq(m->op_transfer.to, st->scene->leader)) {
-        code = operator_order(st->desk, st->scene->leader, m, LEAD_MS, NULL);
+    if (code == OUTCOME_DONE && !proc_id_eq(m->op_transfer.to, st->cluster_status->leader)) {
+        code = operator_order(st->client, st->cluster_status->leader, m, LEAD_MS, NULL);
     }
 
     free(m);
@@ -553,7 +556,7 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
         return transfer_leadership(st, step);
     }
     if (step->step == SCENARIO_TRAFFIC_OFF) {
-        return call_traffic_set(st->desk, st->cluster, false);
+        return call_traffic_set(st->client, st->cluster, false);
     }
     return wait_for(st, step, within, until);
 }

@@ -17,7 +17,7 @@ struct scenario_fault {
     enum service service;
     enum fault_kind how;
     struct cut cut;
-    struct dose dose;
+    struct fault_params params;
     int64_t until_us; /* when a fault from the list `faults` ends; 0: a step undoes it */
     uint32_t id;      /* in the list of faults; set when the fault is made */
 };
@@ -30,7 +30,7 @@ struct scenario_step_ops {
     void (*pass_ms)(void *context, uint32_t ms);      /* let time pass */
     void (*pass_until)(void *context, int64_t at_us); /* returns early if interrupted */
     bool (*interrupted)(void *context);
-    void (*survey)(void *context, struct scene *ret);
+    void (*survey)(void *context, struct cluster_status *ret);
     /* As break_make and break_undo. */
     int (*make)(void *context, struct scenario_fault *fault, int64_t *ret_t0_us);
     int (*undo)(void *context, const struct scenario_fault *fault);
@@ -43,8 +43,8 @@ struct scenario_step_ops {
 struct scenario_step_state {
     const struct scenario_step_ops *ops;
     const struct cluster *cluster;
-    struct operator_desk *desk;
-    struct scene *scene;
+    struct operator_client *client;
+    struct cluster_status *cluster_status;
     const struct scenario *scenario;
     const struct scenario_trigger *trigger;
     struct scenario_fault faults[SCENARIO_FAULTS_MAX]; /* the active ones, oldest first */
@@ -61,9 +61,11 @@ struct scenario_step_state {
     struct scenario_entry *played;
     uint32_t played_n;
     bool quiet;
-    struct narrate *narrate;    /* prints the fault's effects; the owner of this struct frees it */
-    char why[SCENE_WHY_LEN];    /* what the step still waits for */
-    char detail[SCENE_WHY_LEN]; /* what the step found or broke, for the progress line; may be "" */
+    struct narrate *narrate; /* prints the fault's effects; the owner of this struct frees it */
+    char why[CLUSTER_STATUS_WHY_LEN]; /* what the step still waits for */
+    char detail
+        /* what the step found or broke, for the progress line; may be "" */
+        [CLUSTER_STATUS_WHY_LEN];
 };
 
 /* How long a step may take. The file gives the time for the profile lab; in another profile it

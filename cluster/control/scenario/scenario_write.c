@@ -29,21 +29,22 @@ static void fill(struct msg *m, const struct topology *t, enum scenario_write wr
 
 /* Whether to try the write at this process. If it is expected to be accepted, only nodes that are
  * allowed to accept it are tried; otherwise all running nodes. */
-static bool is_asked(const struct topology_proc *p, const struct scene_proc *is,
+static bool is_asked(const struct topology_proc *p, const struct cluster_status_proc *is,
                      enum scenario_write write, bool accepted)
 {
     bool may = write == SCENARIO_WRITE_FORWARD || p->publisher;
-    return p->kind == PROC_NODE && is->state == SCENE_UP && (may || !accepted);
+    return p->kind == PROC_NODE && is->state == CLUSTER_STATUS_UP && (may || !accepted);
 }
 
-bool scenario_write_is(struct operator_desk *o, const struct topology *t, const struct scene *s,
-                       enum scenario_write write, bool accepted, char ret_why[SCENE_WHY_LEN])
+bool scenario_write_is(struct operator_client *o, const struct topology *t,
+                       const struct cluster_status *s, enum scenario_write write, bool accepted,
+                       char ret_why[CLUSTER_STATUS_WHY_LEN])
 {
     struct operator_ask *asks = memory_new(t->procs_n, sizeof *asks);
     uint32_t n = 0;
     uint32_t as_expected = 0;
     for (uint16_t v = 1; v <= t->procs_n; v++) {
-        if (!scene_spare(s, t, (struct proc_id){v}) &&
+        if (!cluster_status_spare(s, t, (struct proc_id){v}) &&
             is_asked(&t->procs[v - 1], &s->procs[v - 1], write, accepted)) {
             asks[n].to.v = v;
             fill(&asks[n++].question, t, write);
@@ -51,16 +52,16 @@ bool scenario_write_is(struct operator_desk *o, const struct topology *t, const 
     }
 
     operator_ask(o, asks, n, ORDER_MS);
-    snprintf(ret_why, SCENE_WHY_LEN, "no node was asked");
+    snprintf(ret_why, CLUSTER_STATUS_WHY_LEN, "no node was asked");
     for (uint32_t i = 0; i < n; i++) {
         const char *name = topology_name(t, asks[i].to);
         enum reason reason = (enum reason)asks[i].answer.op_done.reason;
         if (asks[i].err != ERR_OK || asks[i].answer.kind != MSG_OP_DONE) {
-            snprintf(ret_why, SCENE_WHY_LEN, "%s did not answer", name);
+            snprintf(ret_why, CLUSTER_STATUS_WHY_LEN, "%s did not answer", name);
         } else if ((reason == REASON_NONE) == accepted) {
             as_expected++;
         } else {
-            snprintf(ret_why, SCENE_WHY_LEN, "%s: %s", name,
+            snprintf(ret_why, CLUSTER_STATUS_WHY_LEN, "%s: %s", name,
                      accepted ? reason_text(reason) : "it was taken");
         }
     }
@@ -69,7 +70,7 @@ bool scenario_write_is(struct operator_desk *o, const struct topology *t, const 
     return n > 0 && as_expected == n;
 }
 
-void scenario_write_one(struct operator_desk *o, const struct topology *t, uint32_t nth)
+void scenario_write_one(struct operator_client *o, const struct topology *t, uint32_t nth)
 {
     struct proc_id nodes[PROCS_MAX];
     uint32_t n = 0;
@@ -92,7 +93,7 @@ void scenario_write_one(struct operator_desk *o, const struct topology *t, uint3
     free(m);
 }
 
-bool scenario_write_until(struct operator_desk *o, const struct scene *s, uint64_t index)
+bool scenario_write_until(struct operator_client *o, const struct cluster_status *s, uint64_t index)
 {
     struct msg m = {0};
     fill(&m, operator_topology(o), SCENARIO_WRITE_FORWARD);
@@ -106,7 +107,8 @@ bool scenario_write_until(struct operator_desk *o, const struct scene *s, uint64
     return s->commit >= index;
 }
 
-bool scenario_write_snapshots(struct operator_desk *o, const struct scene *s, uint64_t index)
+bool scenario_write_snapshots(struct operator_client *o, const struct cluster_status *s,
+                              uint64_t index)
 {
     const struct msg m = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_SNAPSHOT};
     bool all = true;

@@ -44,7 +44,7 @@ static int judge(const char *folder, const char *topology_file)
 }
 
 int sim_run_keep(const char *folder, const struct history *h,
-                 const struct runfile_rehearsal *rehearsal)
+                 const struct runfile_scenario *rehearsal)
 {
     char path[WORKDIR_PATH_MAX];
     char run[WORKDIR_PATH_MAX];

@@ -8,6 +8,6 @@
 
 /* Create `folder` and save the run there. Prints any error and returns its exit code. */
 MUST_CHECK int sim_run_keep(const char *folder, const struct history *history,
-                            const struct runfile_rehearsal *rehearsal);
+                            const struct runfile_scenario *rehearsal);
 
 #endif

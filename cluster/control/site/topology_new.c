@@ -47,7 +47,7 @@ static bool is_other(const char *name)
 
 static bool take_name(struct site_answers *s, const char *answer, char *why)
 {
-    const char *wrong = name_no_folder(answer);
+    const char *wrong = name_folder_problem(answer);
     if (wrong != NULL) {
         snprintf(why, SITE_WHY_LEN, "the name %s", wrong);
         return false;

@@ -18,7 +18,7 @@ static struct {
     size_t size;
 } kept;
 
-void outcome_keep(char *ret, size_t size)
+void outcome_capture(char *ret, size_t size)
 {
     kept.text = ret;
     kept.size = size;

@@ -42,7 +42,7 @@ void outcome_need(int code);
 /* Write later errors to `ret`, without advice, for callers that build their own message. NULL:
  * print
  * them again. */
-void outcome_keep(char *ret, size_t size);
+void outcome_capture(char *ret, size_t size);
 /* One line of progress. */
 void outcome_progress(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Print a line of suggested commands: "next:  rehome status      rehome down". */

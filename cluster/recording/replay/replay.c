@@ -20,7 +20,7 @@ struct replay {
     size_t next; /* the index of the next event to apply */
     struct site_state site;
     struct replay_legs legs;
-    struct scene scene;
+    struct cluster_status cluster_status;
 };
 
 static void rewind_to_begin(struct replay *r)
@@ -71,7 +71,7 @@ static void apply_event(struct replay *r, const struct event *e)
     replay_legs_take(&r->legs, e);
 }
 
-/* -- The scene. -- */
+/* -- The cluster status. -- */
 
 static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op_node_status *n)
 {
@@ -163,7 +163,7 @@ static void fill_icm(const struct replay *r, struct proc_id proc, struct msg_op_
 /* Desktops are open while their pair has an active side. */
 static bool has_desktop(const struct replay *r, uint32_t pair)
 {
-    return proc_id_some(scene_active(&r->scene, r->topology, pair));
+    return proc_id_some(cluster_status_active(&r->cluster_status, r->topology, pair));
 }
 
 static void fill_fleet(struct replay *r, struct proc_id proc, struct msg_op_fleet_status *f)
@@ -207,11 +207,11 @@ static bool stays_silent(const struct replay *r, struct proc_id proc)
 
 /* A process that has lost all its links may be dead or only cut off. Unlike the reducer, a replay
  * can look ahead: the process is dead if no fault targets it and it logs nothing more. */
-static enum scene_state state_of(const struct replay *r, struct proc_id proc)
+static enum cluster_status_state state_of(const struct replay *r, struct proc_id proc)
 {
     const struct site_proc *p = &r->site.procs[proc.v];
     if (p->status == SITE_HUNG) {
-        return SCENE_HUNG;
+        return CLUSTER_STATUS_HUNG;
     }
 
     bool died = p->life.abandoned;
@@ -221,12 +221,12 @@ static enum scene_state state_of(const struct replay *r, struct proc_id proc)
     }
 
     died = died && stays_silent(r, proc);
-    return p->life.runs && !died ? SCENE_UP : SCENE_DOWN;
+    return p->life.runs && !died ? CLUSTER_STATUS_UP : CLUSTER_STATUS_DOWN;
 }
 
 static void fill(struct replay *r, struct proc_id proc)
 {
-    struct scene_proc *p = &r->scene.procs[proc.v - 1];
+    struct cluster_status_proc *p = &r->cluster_status.procs[proc.v - 1];
     switch (r->topology->procs[proc.v - 1].kind) {
     case PROC_NODE:
         fill_node(r, proc, &p->node);
@@ -248,7 +248,7 @@ static void fill(struct replay *r, struct proc_id proc)
 }
 
 /* An entry that any node has applied is committed, so raise the leader's commit index to it. */
-static void raise_commit(struct scene *s, uint32_t procs_n)
+static void raise_commit(struct cluster_status *s, uint32_t procs_n)
 {
     uint64_t highest = 0;
     for (uint32_t i = 0; i < procs_n; i++) {
@@ -261,7 +261,7 @@ static void raise_commit(struct scene *s, uint32_t procs_n)
     }
 }
 
-enum err replay_to(struct replay *r, int64_t at_us, struct scene *ret_scene)
+enum err replay_to(struct replay *r, int64_t at_us, struct cluster_status *ret_status)
 {
     const struct history *h = r->history;
     if (at_us < r->at_us) {
@@ -273,12 +273,12 @@ enum err replay_to(struct replay *r, int64_t at_us, struct scene *ret_scene)
         apply_event(r, &h->events[r->next]);
     }
 
-    r->scene = (struct scene){
+    r->cluster_status = (struct cluster_status){
         .recorded = true, .at_us = at_us, .wall_us = at_us + wall_offset(r->wall, at_us)};
     for (uint16_t v = 1; v <= r->topology->procs_n; v++) {
-        struct scene_proc *p = &r->scene.procs[v - 1];
+        struct cluster_status_proc *p = &r->cluster_status.procs[v - 1];
         p->state = state_of(r, (struct proc_id){v});
-        if (p->state != SCENE_DOWN) {
+        if (p->state != CLUSTER_STATUS_DOWN) {
             p->pid = r->site.procs[v].life.pid;
         }
     }
@@ -287,15 +287,16 @@ enum err replay_to(struct replay *r, int64_t at_us, struct scene *ret_scene)
     for (int fleets = 0; fleets <= 1; fleets++) {
         for (uint16_t v = 1; v <= r->topology->procs_n; v++) {
             bool fleet = r->topology->procs[v - 1].kind == PROC_FLEET;
-            if (r->scene.procs[v - 1].state == SCENE_UP && fleet == (fleets == 1)) {
+            if (r->cluster_status.procs[v - 1].state == CLUSTER_STATUS_UP &&
+                fleet == (fleets == 1)) {
                 fill(r, (struct proc_id){v});
             }
         }
     }
 
-    raise_commit(&r->scene, r->topology->procs_n);
-    scene_sum_up(r->topology, &r->scene);
-    *ret_scene = r->scene;
+    raise_commit(&r->cluster_status, r->topology->procs_n);
+    cluster_status_total(r->topology, &r->cluster_status);
+    *ret_status = r->cluster_status;
     return ERR_OK;
 }
 
@@ -305,7 +306,7 @@ static bool node_is_up(const struct replay *r, struct proc_id node)
 {
     return node.v >= 1 && node.v <= r->topology->procs_n &&
            r->topology->procs[node.v - 1].kind == PROC_NODE &&
-           r->scene.procs[node.v - 1].state == SCENE_UP;
+           r->cluster_status.procs[node.v - 1].state == CLUSTER_STATUS_UP;
 }
 
 enum err replay_devices(const struct replay *r, struct proc_id node,
@@ -351,7 +352,7 @@ enum err replay_calls(struct replay *r, struct msg_op_call **ret_rows, uint32_t 
     for (size_t i = 0; i < legs_n; i++) {
         struct device_info info;
         if (!topology_device(r->topology, legs[i].device, &info) ||
-            r->scene.procs[info.fleet.v - 1].state != SCENE_UP) {
+            r->cluster_status.procs[info.fleet.v - 1].state != CLUSTER_STATUS_UP) {
             continue;
         }
 
@@ -398,10 +399,11 @@ enum err replay_agents(const struct replay *r, struct msg_op_agent **ret_rows, u
     return ERR_OK;
 }
 
-enum err replay_homes(struct replay *r, const struct scene *scene, struct scene_homes *ret_homes)
+enum err replay_homes(struct replay *r, const struct cluster_status *cluster_status,
+                      struct cluster_status_homes *ret_homes)
 {
-    scene_no_homes(r->topology, ret_homes);
-    struct proc_id node = scene_node(scene, r->topology);
+    cluster_status_no_homes(r->topology, ret_homes);
+    struct proc_id node = cluster_status_node(cluster_status, r->topology);
     if (!proc_id_some(node)) {
         return ERR_OK;
     }
@@ -416,7 +418,7 @@ enum err replay_homes(struct replay *r, const struct scene *scene, struct scene_
         busy[r->legs.legs[i].device.v] = true;
     }
 
-    scene_count_homes(scene, r->topology, rows, n, index, busy, ret_homes);
+    cluster_status_count_homes(cluster_status, r->topology, rows, n, index, busy, ret_homes);
     free(busy);
     free(rows);
     return ERR_OK;

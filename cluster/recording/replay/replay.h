@@ -1,9 +1,9 @@
-/* replay: what a recorded run looked like at a moment, as a scene: which processes were up, which
- * node led, which node served which device, which calls were up, what the agents did.
+/* replay: what a recorded run looked like at a moment, as a cluster status: which processes were
+ * up, which node led, which node served which device, which calls were up, what the agents did.
  *
- * Pure: a prepared history in, a scene and its lists out; no clock, no cluster. It runs forward
- * from event to event and starts anew to go back, so moving forward costs only the events in
- * between.
+ * Pure: a prepared history in, a cluster status and its lists out; no clock, no cluster. It runs
+ * forward from event to event and starts anew to go back, so moving forward costs only the events
+ * in between.
  *
  * The registry of a node is never guessed: every node applies the same log, so what one node traced
  * for an index holds for all, and a node knows everything up to the index that it has shown. */
@@ -11,7 +11,7 @@
 #define CLUSTER_RECORDING_REPLAY_REPLAY_H
 
 #include "cluster/check/history/history.h"
-#include "cluster/recording/scene.h"
+#include "cluster/recording/cluster_status.h"
 #include "node/base/wall.h"
 
 struct replay;
@@ -22,7 +22,8 @@ MUST_CHECK enum err replay_new(const struct history *history, const struct wall 
 void replay_free(struct replay **replay);
 
 /* Go to a moment, and fill *ret_scene, including its totals. Always returns ERR_OK. */
-MUST_CHECK enum err replay_to(struct replay *replay, int64_t at_us, struct scene *ret_scene);
+MUST_CHECK enum err replay_to(struct replay *replay, int64_t at_us,
+                              struct cluster_status *ret_status);
 /* The lists at the moment of the last replay_to. Rows are the caller's, in the order of the live
  * lists; `since_us` and `for_us` are on the history's clock.
  * Errors   only for devices, ERR_STATE: the node is not up */
@@ -34,9 +35,9 @@ MUST_CHECK enum err replay_calls(struct replay *replay, struct msg_op_call **ret
 /* Lists only the agents of PG pairs that have an active side. */
 MUST_CHECK enum err replay_agents(const struct replay *replay, struct msg_op_agent **ret_rows,
                                   uint32_t *ret_n);
-/* Count the devices by location, from the registry of scene_node(); as scene_no_homes if no node is
- * up. */
-MUST_CHECK enum err replay_homes(struct replay *replay, const struct scene *scene,
-                                 struct scene_homes *ret_homes);
+/* Count the devices by location, from the registry of cluster_status_node(); as
+ * cluster_status_no_homes if no node is up. */
+MUST_CHECK enum err replay_homes(struct replay *replay, const struct cluster_status *cluster_status,
+                                 struct cluster_status_homes *ret_homes);
 
 #endif

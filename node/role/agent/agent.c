@@ -10,10 +10,10 @@
 #define THINK_MS            200
 #define DESKTOP_PERCENT     50 /* the share of holds and retrieves made on the desktop */
 
-void agent_init(struct agent *a, const struct agent_hall *hall, uint32_t nth)
+void agent_init(struct agent *a, const struct agent_env *env, uint32_t nth)
 {
     struct agent_info info;
-    const struct topology *t = hall->topology;
+    const struct topology *t = env->topology;
     bool known = topology_agent(t, nth, &info);
     ASSERT(known);
 
@@ -36,34 +36,33 @@ void agent_init(struct agent *a, const struct agent_hall *hall, uint32_t nth)
     a->rand.v = t->traffic.seed ^ ((uint64_t)info.id.v << 32);
 }
 
-void agent_start(struct agent *a, struct agent_hall *hall, struct instant now)
+void agent_start(struct agent *a, struct agent_env *env, struct instant now)
 {
-    (void)hall;
+    (void)env;
     a->since = now;
 }
 
-void agent_link_up(struct agent *a, struct agent_hall *hall, struct instant now,
-                   struct proc_id peer)
+void agent_link_up(struct agent *a, struct agent_env *env, struct instant now, struct proc_id peer)
 {
-    cti_client_link_up(a, hall, now, peer);
+    cti_client_link_up(a, env, now, peer);
 }
 
-void agent_link_down(struct agent *a, struct agent_hall *hall, struct instant now,
+void agent_link_down(struct agent *a, struct agent_env *env, struct instant now,
                      struct proc_id peer)
 {
-    cti_client_link_down(a, hall, now, peer);
+    cti_client_link_down(a, env, now, peer);
 }
 
-void agent_message(struct agent *a, struct agent_hall *hall, struct instant now,
-                   struct proc_id peer, const struct msg *msg)
+void agent_message(struct agent *a, struct agent_env *env, struct instant now, struct proc_id peer,
+                   const struct msg *msg)
 {
-    cti_client_message(a, hall, now, peer, msg);
+    cti_client_message(a, env, now, peer, msg);
 }
 
-enum reason agent_request(struct agent *a, struct agent_hall *hall, struct instant now,
+enum reason agent_request(struct agent *a, struct agent_env *env, struct instant now,
                           enum agent_request request, bool *ret_asked)
 {
-    return cti_client_request(a, hall, now, request, ret_asked);
+    return cti_client_request(a, env, now, request, ret_asked);
 }
 
 bool agent_in_call(const struct agent *a)
@@ -100,9 +99,9 @@ static void reset_call(struct agent *a)
 }
 
 /* The call has connected: draw its duration, and the feature that the agent will use in it. */
-static void plan_call(struct agent *a, const struct agent_hall *hall, struct instant now)
+static void plan_call(struct agent *a, const struct agent_env *env, struct instant now)
 {
-    const struct topology_traffic *t = &hall->topology->traffic;
+    const struct topology_traffic *t = &env->topology->traffic;
     struct duration talk = cti_client_draw(a, t->talk_mean);
     uint64_t dice = rand_below(&a->rand, 100);
 
@@ -170,16 +169,16 @@ static void consult_moved(struct agent *a, struct instant now, enum leg state)
     a->consult_leg = state;
 }
 
-static void call_moved(struct agent *a, const struct agent_hall *hall, struct instant now,
+static void call_moved(struct agent *a, const struct agent_env *env, struct instant now,
                        enum leg state)
 {
     enum leg was = a->leg;
     a->leg = state;
 
     if (state == LEG_RINGING && was != LEG_RINGING) {
-        a->phone_at = instant_add(now, cti_client_draw(a, hall->topology->traffic.ring_mean));
+        a->phone_at = instant_add(now, cti_client_draw(a, env->topology->traffic.ring_mean));
     } else if (established(state) && !established(was)) {
-        plan_call(a, hall, now);
+        plan_call(a, env, now);
     } else if (state == LEG_HOLDING && was == LEG_CONNECTED && a->plan == AGENT_PLAN_HOLD) {
         a->step = 1;
         a->phone_at = after(a, now, HOLD_MS);
@@ -189,7 +188,7 @@ static void call_moved(struct agent *a, const struct agent_hall *hall, struct in
     }
 }
 
-void agent_phone(struct agent *a, struct agent_hall *hall, struct instant now, struct call_id call,
+void agent_phone(struct agent *a, struct agent_env *env, struct instant now, struct call_id call,
                  enum leg state, bool incoming, bool answered)
 {
     if (state == LEG_ENDED) {
@@ -216,12 +215,12 @@ void agent_phone(struct agent *a, struct agent_hall *hall, struct instant now, s
     }
 
     a->call = call; /* a transfer or a conference may have moved the leg to another call */
-    call_moved(a, hall, now, state);
+    call_moved(a, env, now, state);
 }
 
-void agent_refused(struct agent *a, struct agent_hall *hall, struct instant now, enum key key)
+void agent_refused(struct agent *a, struct agent_env *env, struct instant now, enum key key)
 {
-    (void)hall;
+    (void)env;
     if (key != KEY_HANGUP && key != KEY_ANSWER && !a->hands_off && !call_id_some(a->consult)) {
         abandon_plan(a, now);
         if (key == KEY_RETRIEVE) {
@@ -238,12 +237,12 @@ void agent_hands_off(struct agent *a)
 }
 
 /* The number of a random other agent; empty if eight draws find none. */
-static const char *random_colleague(struct agent *a, const struct agent_hall *hall,
+static const char *random_colleague(struct agent *a, const struct agent_env *env,
                                     struct agent_info *ret_info)
 {
-    uint32_t n = topology_agents_total(hall->topology);
+    uint32_t n = topology_agents_total(env->topology);
     for (uint32_t i = 0; i < 8; i++) {
-        if (topology_agent(hall->topology, (uint32_t)rand_below(&a->rand, n), ret_info) &&
+        if (topology_agent(env->topology, (uint32_t)rand_below(&a->rand, n), ret_info) &&
             !agent_id_eq(ret_info->id, a->id)) {
             return ret_info->number;
         }
@@ -251,25 +250,25 @@ static const char *random_colleague(struct agent *a, const struct agent_hall *ha
     return "";
 }
 
-static void press(struct agent *a, struct agent_hall *hall, struct instant now, enum key key,
+static void press(struct agent *a, struct agent_env *env, struct instant now, enum key key,
                   const char *number)
 {
     bool on_desktop_too = key == KEY_HOLD || key == KEY_RETRIEVE;
     if (on_desktop_too && rand_below(&a->rand, 100) < DESKTOP_PERCENT &&
-        cti_client_control(a, hall, a->call, key, number)) {
+        cti_client_control(a, env, a->call, key, number)) {
         return;
     }
 
-    if (hall->key(hall->context, a->device, key, number) != REASON_NONE) {
-        agent_refused(a, hall, now, key);
+    if (env->key(env->context, a->device, key, number) != REASON_NONE) {
+        agent_refused(a, env, now, key);
     }
 }
 
 /* Begin a transfer or conference by calling a random colleague. */
-static void consult(struct agent *a, struct agent_hall *hall, struct instant now, enum key key)
+static void consult(struct agent *a, struct agent_env *env, struct instant now, enum key key)
 {
     struct agent_info info;
-    const char *number = random_colleague(a, hall, &info);
+    const char *number = random_colleague(a, env, &info);
     if (number[0] == '\0') {
         abandon_plan(a, now);
         return;
@@ -278,59 +277,59 @@ static void consult(struct agent *a, struct agent_hall *hall, struct instant now
     a->step = 1;
     a->phone_at = key == KEY_TRANSFER_BLIND ? INSTANT_NEVER : after(a, now, CONSULT_PATIENCE_MS);
     a->hangup_at.us += CONSULT_PATIENCE_MS * 1000LL;
-    press(a, hall, now, key, number);
+    press(a, env, now, key, number);
 }
 
-static void step_consult(struct agent *a, struct agent_hall *hall, struct instant now,
-                         enum key begin, enum key complete)
+static void step_consult(struct agent *a, struct agent_env *env, struct instant now, enum key begin,
+                         enum key complete)
 {
     if (a->step == 0) {
-        consult(a, hall, now, begin);
+        consult(a, env, now, begin);
     } else if (a->step == 2 && a->consult_leg == LEG_CONNECTED) {
         a->step = 3;
-        press(a, hall, now, complete, "");
+        press(a, env, now, complete, "");
     } else if (call_id_some(a->consult) && a->step == 1) {
-        press(a, hall, now, KEY_HANGUP, ""); /* no answer: end the consultation */
+        press(a, env, now, KEY_HANGUP, ""); /* no answer: end the consultation */
     } else {
         abandon_plan(a, now);
     }
 }
 
-static void step_plan(struct agent *a, struct agent_hall *hall, struct instant now)
+static void step_plan(struct agent *a, struct agent_env *env, struct instant now)
 {
     if (a->leg == LEG_RINGING) {
-        press(a, hall, now, KEY_ANSWER, "");
+        press(a, env, now, KEY_ANSWER, "");
         return;
     }
     switch (a->plan) {
     case AGENT_PLAN_TALK:
         if (a->leg == LEG_HOLDING) {
-            press(a, hall, now, KEY_RETRIEVE, "");
+            press(a, env, now, KEY_RETRIEVE, "");
         }
         return;
     case AGENT_PLAN_HOLD:
         if (a->leg == LEG_CONNECTED && a->step == 0) {
-            press(a, hall, now, KEY_HOLD, "");
+            press(a, env, now, KEY_HOLD, "");
         } else if (a->leg == LEG_HOLDING) {
-            press(a, hall, now, KEY_RETRIEVE, "");
+            press(a, env, now, KEY_RETRIEVE, "");
         }
         return;
     case AGENT_PLAN_TRANSFER:
-        step_consult(a, hall, now, KEY_TRANSFER, KEY_TRANSFER_COMPLETE);
+        step_consult(a, env, now, KEY_TRANSFER, KEY_TRANSFER_COMPLETE);
         return;
     case AGENT_PLAN_BLIND:
-        consult(a, hall, now, KEY_TRANSFER_BLIND);
+        consult(a, env, now, KEY_TRANSFER_BLIND);
         return;
     case AGENT_PLAN_CONFERENCE:
-        step_consult(a, hall, now, KEY_CONFERENCE, KEY_CONFERENCE_COMPLETE);
+        step_consult(a, env, now, KEY_CONFERENCE, KEY_CONFERENCE_COMPLETE);
         return;
     }
     UNREACHABLE("every plan is listed");
 }
 
-void agent_tick(struct agent *a, struct agent_hall *hall, struct instant now)
+void agent_tick(struct agent *a, struct agent_env *env, struct instant now)
 {
-    cti_client_tick(a, hall, now);
+    cti_client_tick(a, env, now);
 
     if (a->hands_off) {
         a->phone_at = INSTANT_NEVER;
@@ -340,7 +339,7 @@ void agent_tick(struct agent *a, struct agent_hall *hall, struct instant now)
 
     if (instant_reached(now, a->phone_at)) {
         a->phone_at = INSTANT_NEVER;
-        step_plan(a, hall, now);
+        step_plan(a, env, now);
     }
 
     if (instant_reached(now, a->hangup_at)) {
@@ -349,6 +348,6 @@ void agent_tick(struct agent *a, struct agent_hall *hall, struct instant now)
             return;
         }
         a->hangup_at = INSTANT_NEVER;
-        press(a, hall, now, KEY_HANGUP, "");
+        press(a, env, now, KEY_HANGUP, "");
     }
 }

@@ -1,5 +1,5 @@
 /* agent: one agent: a person with a desktop at the CTI server of the PG pair and a phone on the
- * desk.
+ * desktop.
  *
  *   desktop:  CLOSED --link up--> OPENING --opened--> OPEN --closed, link down--> CLOSED
  *   (OPEN:)   LOGGED_OFF --log in--> NOT_READY --ready--> READY -> (call) -> WORK_READY -> READY
@@ -18,7 +18,7 @@
 
 #define AGENT_SIDES 2
 
-enum agent_desk { AGENT_DESK_CLOSED, AGENT_DESK_OPENING, AGENT_DESK_OPEN };
+enum agent_desktop { AGENT_DESKTOP_CLOSED, AGENT_DESKTOP_OPENING, AGENT_DESKTOP_OPEN };
 
 /* What the agent means to do with the present call. */
 enum agent_plan {
@@ -30,10 +30,10 @@ enum agent_plan {
 };
 
 /* The state that an operator last requested; the agent does not leave it on its own. */
-enum agent_wish { AGENT_WISH_WORK, AGENT_WISH_NOT_READY, AGENT_WISH_LOGGED_OUT };
+enum agent_goal { AGENT_GOAL_WORK, AGENT_GOAL_NOT_READY, AGENT_GOAL_LOGGED_OUT };
 
 /* What the agents of a process share. */
-struct agent_hall {
+struct agent_env {
     const struct topology *topology;
     const struct world *world;
     struct msg msg;         /* the one message under construction */
@@ -52,8 +52,8 @@ struct agent {
     uint32_t skill;
     struct proc_id sides[AGENT_SIDES];
     uint32_t side; /* the index of the side where the desktop is open or opening */
-    enum agent_desk desk;
-    enum agent_wish wish;
+    enum agent_desktop desktop;
+    enum agent_goal goal;
     enum agent_state state; /* as last reported by the PG */
     uint32_t reason_code;
     struct instant since; /* when `state` last changed */
@@ -77,23 +77,22 @@ struct agent {
     struct rand_state rand;
 };
 
-void agent_init(struct agent *a, const struct agent_hall *hall, uint32_t nth);
-void agent_start(struct agent *a, struct agent_hall *hall, struct instant now);
-void agent_link_up(struct agent *a, struct agent_hall *hall, struct instant now,
-                   struct proc_id peer);
-void agent_link_down(struct agent *a, struct agent_hall *hall, struct instant now,
+void agent_init(struct agent *a, const struct agent_env *env, uint32_t nth);
+void agent_start(struct agent *a, struct agent_env *env, struct instant now);
+void agent_link_up(struct agent *a, struct agent_env *env, struct instant now, struct proc_id peer);
+void agent_link_down(struct agent *a, struct agent_env *env, struct instant now,
                      struct proc_id peer);
-void agent_message(struct agent *a, struct agent_hall *hall, struct instant now,
-                   struct proc_id peer, const struct msg *msg);
+void agent_message(struct agent *a, struct agent_env *env, struct instant now, struct proc_id peer,
+                   const struct msg *msg);
 struct instant agent_deadline(const struct agent *a);
-void agent_tick(struct agent *a, struct agent_hall *hall, struct instant now);
+void agent_tick(struct agent *a, struct agent_env *env, struct instant now);
 
 /* An event of the agent's phone: a leg of `call` is in `state` (ENDED: it is over; `answered`: it
  * was once connected). */
-void agent_phone(struct agent *a, struct agent_hall *hall, struct instant now, struct call_id call,
+void agent_phone(struct agent *a, struct agent_env *env, struct instant now, struct call_id call,
                  enum leg state, bool incoming, bool answered);
 /* A key that the agent pressed was refused. */
-void agent_refused(struct agent *a, struct agent_hall *hall, struct instant now, enum key key);
+void agent_refused(struct agent *a, struct agent_env *env, struct instant now, enum key key);
 /* Stop the agent from pressing keys until the present call ends. */
 void agent_hands_off(struct agent *a);
 /* Make a request on an operator's behalf.
@@ -101,7 +100,7 @@ void agent_hands_off(struct agent *a);
  * ret_asked  set if the result is NONE: whether the PG was asked; false if already in that state
  * Returns    NONE; NOT_ACTIVE: no desktop is open; BAD_STATE, OUT_OF_SERVICE: the desktop does not
  *            offer it now. Then nothing has changed */
-enum reason agent_request(struct agent *a, struct agent_hall *hall, struct instant now,
+enum reason agent_request(struct agent *a, struct agent_env *env, struct instant now,
                           enum agent_request request, bool *ret_asked);
 /* Whether the PG reports the agent in a call: from reservation to the end, excluding wrap-up. */
 bool agent_in_call(const struct agent *a);

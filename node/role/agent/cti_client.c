@@ -20,70 +20,70 @@ static struct instant soon(struct agent *a, struct instant now, int64_t min_ms, 
     return instant_add(now, duration_ms(rand_between(&a->rand, min_ms, max_ms)));
 }
 
-static bool reachable(const struct agent_hall *hall, struct proc_id side)
+static bool reachable(const struct agent_env *env, struct proc_id side)
 {
-    return proc_id_some(side) && hall->up[side.v];
+    return proc_id_some(side) && env->up[side.v];
 }
 
-static void send(struct agent *a, struct agent_hall *hall, enum msg_kind kind)
+static void send(struct agent *a, struct agent_env *env, enum msg_kind kind)
 {
-    hall->msg.kind = kind;
-    hall->msg.correlation = a->device.v;
-    world_send(hall->world, LINK_DESKTOP, a->sides[a->side], &hall->msg);
+    env->msg.kind = kind;
+    env->msg.correlation = a->device.v;
+    world_send(env->world, LINK_DESKTOP, a->sides[a->side], &env->msg);
 }
 
 /* Open the desktop at the current PG side, or at the other one if the current one is
  * unreachable. */
-static void open_desktop(struct agent *a, struct agent_hall *hall, struct instant now)
+static void open_desktop(struct agent *a, struct agent_env *env, struct instant now)
 {
-    if (!reachable(hall, a->sides[a->side])) {
+    if (!reachable(env, a->sides[a->side])) {
         a->side = (a->side + 1) % AGENT_SIDES;
     }
-    if (!reachable(hall, a->sides[a->side])) {
-        a->desk = AGENT_DESK_CLOSED;
+    if (!reachable(env, a->sides[a->side])) {
+        a->desktop = AGENT_DESKTOP_CLOSED;
         a->desktop_at = INSTANT_NEVER; /* cti_client_link_up tries again */
         return;
     }
 
-    a->desk = AGENT_DESK_OPENING;
+    a->desktop = AGENT_DESKTOP_OPENING;
     a->desktop_at = instant_add(now, duration_ms(OPEN_TIMEOUT_MS));
-    hall->msg.desktop_open = (struct msg_desktop_open){.agent = a->id};
-    send(a, hall, MSG_DESKTOP_OPEN);
+    env->msg.desktop_open = (struct msg_desktop_open){.agent = a->id};
+    send(a, env, MSG_DESKTOP_OPEN);
 }
 
 /* The current PG side refused or lost the desktop: try the other side after a short delay. */
 static void close_desktop(struct agent *a, struct instant now)
 {
-    a->desk = AGENT_DESK_CLOSED;
+    a->desktop = AGENT_DESKTOP_CLOSED;
     a->asked = false;
     a->side = (a->side + 1) % AGENT_SIDES;
     a->desktop_at = soon(a, now, OPEN_AGAIN_MIN_MS, OPEN_AGAIN_MAX_MS);
 }
 
-void cti_client_link_up(struct agent *a, struct agent_hall *hall, struct instant now,
+void cti_client_link_up(struct agent *a, struct agent_env *env, struct instant now,
                         struct proc_id peer)
 {
     bool mine = proc_id_eq(peer, a->sides[0]) || proc_id_eq(peer, a->sides[1]);
-    if (mine && a->desk == AGENT_DESK_CLOSED && a->desktop_at.us == INSTANT_NEVER.us) {
-        open_desktop(a, hall, now);
+    if (mine && a->desktop == AGENT_DESKTOP_CLOSED && a->desktop_at.us == INSTANT_NEVER.us) {
+        open_desktop(a, env, now);
     }
 }
 
-void cti_client_link_down(struct agent *a, struct agent_hall *hall, struct instant now,
+void cti_client_link_down(struct agent *a, struct agent_env *env, struct instant now,
                           struct proc_id peer)
 {
-    (void)hall;
-    if (a->desk != AGENT_DESK_CLOSED && proc_id_eq(peer, a->sides[a->side])) {
+    (void)env;
+    if (a->desktop != AGENT_DESKTOP_CLOSED && proc_id_eq(peer, a->sides[a->side])) {
         close_desktop(a, now);
     }
 }
 
-static void ask(struct agent *a, struct agent_hall *hall, struct instant now,
+static void ask(struct agent *a, struct agent_env *env, struct instant now,
                 enum agent_request request)
 {
-    hall->msg.desktop_request =
+    env->msg.desktop_request =
         (struct msg_desktop_request){.agent = a->id, .request = request, .device = a->device};
-    send(a, hall, MSG_DESKTOP_REQUEST);
+    send(a, env, MSG_DESKTOP_REQUEST);
     a->asked = true;
     a->desktop_at = instant_add(now, duration_ms(RESULT_TIMEOUT_MS));
 }
@@ -116,24 +116,24 @@ enum cti_client_phase cti_client_phase(const struct agent *a)
 }
 
 /* Schedule the agent's next request, based on the state that the PG has just reported. */
-static void plan_next_request(struct agent *a, struct agent_hall *hall, struct instant now)
+static void plan_next_request(struct agent *a, struct agent_env *env, struct instant now)
 {
     a->desktop_at = INSTANT_NEVER;
     switch (a->state) {
     case AGENT_STATE_LOGGED_OFF:
-        if (a->wish != AGENT_WISH_LOGGED_OUT && a->in_service) {
+        if (a->goal != AGENT_GOAL_LOGGED_OUT && a->in_service) {
             a->desktop_at = soon(a, now, 0, OPEN_AGAIN_MIN_MS);
         }
         return;
     case AGENT_STATE_LOGGED_ON:
     case AGENT_STATE_NOT_READY:
-        if (a->wish == AGENT_WISH_WORK) {
+        if (a->goal == AGENT_GOAL_WORK) {
             a->desktop_at = soon(a, now, 0, OPEN_AGAIN_MIN_MS);
         }
         return;
     case AGENT_STATE_WORK_READY:
     case AGENT_STATE_WORK_NOT_READY:
-        a->desktop_at = instant_add(now, cti_client_draw(a, hall->topology->traffic.wrapup_mean));
+        a->desktop_at = instant_add(now, cti_client_draw(a, env->topology->traffic.wrapup_mean));
         return;
     case AGENT_STATE_READY:
     case AGENT_STATE_TALKING:
@@ -150,8 +150,8 @@ static void plan_next_request(struct agent *a, struct agent_hall *hall, struct i
     }
 }
 
-static void apply_state(struct agent *a, struct agent_hall *hall, struct instant now,
-                        uint32_t state, bool in_service, uint32_t reason_code)
+static void apply_state(struct agent *a, struct agent_env *env, struct instant now, uint32_t state,
+                        bool in_service, uint32_t reason_code)
 {
     bool changed = a->state != (enum agent_state)state || a->in_service != in_service;
     if (a->state != (enum agent_state)state) {
@@ -162,20 +162,20 @@ static void apply_state(struct agent *a, struct agent_hall *hall, struct instant
     a->reason_code = reason_code;
 
     if (a->state == AGENT_STATE_LOGGED_OFF && reason_code == LOGOUT_PHONE_LOST &&
-        hall->topology->policies.login == LOGIN_MANUAL) {
-        a->wish = AGENT_WISH_LOGGED_OUT;
+        env->topology->policies.login == LOGIN_MANUAL) {
+        a->goal = AGENT_GOAL_LOGGED_OUT;
     }
 
     if (changed || a->desktop_at.us == INSTANT_NEVER.us) {
         a->asked = false;
-        plan_next_request(a, hall, now);
+        plan_next_request(a, env, now);
     }
 }
 
-static void on_opened(struct agent *a, struct agent_hall *hall, struct instant now,
+static void on_opened(struct agent *a, struct agent_env *env, struct instant now,
                       const struct msg_desktop_opened *m)
 {
-    if (a->desk != AGENT_DESK_OPENING) {
+    if (a->desktop != AGENT_DESKTOP_OPENING) {
         return;
     }
     if (m->reason != REASON_NONE) {
@@ -183,15 +183,15 @@ static void on_opened(struct agent *a, struct agent_hall *hall, struct instant n
         return;
     }
 
-    world_trace(hall->world, &(struct event){.kind = EVENT_DESKTOP_OPEN,
-                                             .peer = a->sides[a->side],
-                                             .device = a->device,
-                                             .value = a->id.v});
+    world_trace(env->world, &(struct event){.kind = EVENT_DESKTOP_OPEN,
+                                            .peer = a->sides[a->side],
+                                            .device = a->device,
+                                            .value = a->id.v});
 
-    a->desk = AGENT_DESK_OPEN;
+    a->desktop = AGENT_DESKTOP_OPEN;
     a->asked = false;
     a->desktop_at = INSTANT_NEVER;
-    apply_state(a, hall, now, m->state, m->in_service, m->reason_code);
+    apply_state(a, env, now, m->state, m->in_service, m->reason_code);
 }
 
 static void on_result(struct agent *a, struct instant now, const struct msg_desktop_result *m)
@@ -210,39 +210,39 @@ static void on_result(struct agent *a, struct instant now, const struct msg_desk
     }
 }
 
-void cti_client_message(struct agent *a, struct agent_hall *hall, struct instant now,
+void cti_client_message(struct agent *a, struct agent_env *env, struct instant now,
                         struct proc_id peer, const struct msg *msg)
 {
-    if (!proc_id_eq(peer, a->sides[a->side]) || a->desk == AGENT_DESK_CLOSED) {
-        hall->lost++;
+    if (!proc_id_eq(peer, a->sides[a->side]) || a->desktop == AGENT_DESKTOP_CLOSED) {
+        env->lost++;
         return;
     }
 
     if (msg->kind == MSG_DESKTOP_OPENED) {
-        on_opened(a, hall, now, &msg->desktop_opened);
+        on_opened(a, env, now, &msg->desktop_opened);
     } else if (msg->kind == MSG_DESKTOP_CLOSED) {
         close_desktop(a, now);
-    } else if (a->desk != AGENT_DESK_OPEN) {
-        hall->lost++;
+    } else if (a->desktop != AGENT_DESKTOP_OPEN) {
+        env->lost++;
     } else if (msg->kind == MSG_DESKTOP_AGENT) {
         const struct msg_desktop_agent *m = &msg->desktop_agent;
-        apply_state(a, hall, now, m->state, m->in_service, m->reason_code);
+        apply_state(a, env, now, m->state, m->in_service, m->reason_code);
     } else if (msg->kind == MSG_DESKTOP_RESULT) {
         on_result(a, now, &msg->desktop_result);
     } else if (msg->kind == MSG_DESKTOP_CONTROL_RESULT) {
         if (msg->desktop_control_result.reason != REASON_NONE) {
-            agent_refused(a, hall, now, (enum key)msg->desktop_control_result.key);
+            agent_refused(a, env, now, (enum key)msg->desktop_control_result.key);
         }
     } else if (msg->kind != MSG_DESKTOP_CALL) {
         /* desktop_call is expected but ignored, because the agent follows calls on the phone. */
-        hall->lost++;
+        env->lost++;
     }
 }
 
-static void finish_wrapup(struct agent *a, struct agent_hall *hall, struct instant now)
+static void finish_wrapup(struct agent *a, struct agent_env *env, struct instant now)
 {
     if (call_id_some(a->last)) {
-        struct msg_desktop_wrapup *m = &hall->msg.desktop_wrapup;
+        struct msg_desktop_wrapup *m = &env->msg.desktop_wrapup;
         *m = (struct msg_desktop_wrapup){.agent = a->id, .call = a->last};
         a->wrapups++;
         snprintf(m->text, sizeof m->text, "W%u-%u", a->id.v, a->wrapups);
@@ -253,53 +253,53 @@ static void finish_wrapup(struct agent *a, struct agent_hall *hall, struct insta
                           .peer = a->sides[a->side],
                           .value = a->id.v};
         snprintf(e.text, sizeof e.text, "%s", m->text);
-        world_trace(hall->world, &e);
+        world_trace(env->world, &e);
 
-        hall->wrapup(hall->context, a->device, a->last, m->text);
-        send(a, hall, MSG_DESKTOP_WRAPUP);
+        env->wrapup(env->context, a->device, a->last, m->text);
+        send(a, env, MSG_DESKTOP_WRAPUP);
         a->last = (struct call_id){0};
     }
-    ask(a, hall, now, AGENT_REQUEST_WRAPUP_DONE);
+    ask(a, env, now, AGENT_REQUEST_WRAPUP_DONE);
 }
 
-void cti_client_tick(struct agent *a, struct agent_hall *hall, struct instant now)
+void cti_client_tick(struct agent *a, struct agent_env *env, struct instant now)
 {
     if (!instant_reached(now, a->desktop_at)) {
         return;
     }
 
     a->desktop_at = INSTANT_NEVER;
-    if (a->desk == AGENT_DESK_OPENING) {
+    if (a->desktop == AGENT_DESKTOP_OPENING) {
         close_desktop(a, now); /* desktop_open timed out */
         return;
     }
-    if (a->desk == AGENT_DESK_CLOSED) {
-        open_desktop(a, hall, now);
+    if (a->desktop == AGENT_DESKTOP_CLOSED) {
+        open_desktop(a, env, now);
         return;
     }
 
     a->asked = false;
     if (cti_client_phase(a) == CTI_CLIENT_WRAPUP) {
-        finish_wrapup(a, hall, now);
-    } else if (a->state == AGENT_STATE_LOGGED_OFF && a->wish != AGENT_WISH_LOGGED_OUT) {
-        ask(a, hall, now, AGENT_REQUEST_LOGIN);
+        finish_wrapup(a, env, now);
+    } else if (a->state == AGENT_STATE_LOGGED_OFF && a->goal != AGENT_GOAL_LOGGED_OUT) {
+        ask(a, env, now, AGENT_REQUEST_LOGIN);
     } else if ((a->state == AGENT_STATE_NOT_READY || a->state == AGENT_STATE_LOGGED_ON) &&
-               a->wish == AGENT_WISH_WORK) {
-        ask(a, hall, now, AGENT_REQUEST_READY);
+               a->goal == AGENT_GOAL_WORK) {
+        ask(a, env, now, AGENT_REQUEST_READY);
     }
 }
 
-bool cti_client_control(struct agent *a, struct agent_hall *hall, struct call_id call, enum key key,
+bool cti_client_control(struct agent *a, struct agent_env *env, struct call_id call, enum key key,
                         const char *number)
 {
-    if (a->desk != AGENT_DESK_OPEN || !a->in_service) {
+    if (a->desktop != AGENT_DESKTOP_OPEN || !a->in_service) {
         return false;
     }
 
-    struct msg_desktop_control *m = &hall->msg.desktop_control;
+    struct msg_desktop_control *m = &env->msg.desktop_control;
     *m = (struct msg_desktop_control){.agent = a->id, .call = call, .key = key};
     snprintf(m->number, sizeof m->number, "%s", number);
-    send(a, hall, MSG_DESKTOP_CONTROL);
+    send(a, env, MSG_DESKTOP_CONTROL);
     return true;
 }
 
@@ -330,33 +330,33 @@ static bool is_redundant(const struct agent *a, enum agent_request request)
                          (request == AGENT_REQUEST_NOT_READY && a->state == AGENT_STATE_NOT_READY));
 }
 
-static enum agent_wish wish_after(const struct agent *a, enum agent_request request)
+static enum agent_goal goal_after(const struct agent *a, enum agent_request request)
 {
     switch (request) {
     case AGENT_REQUEST_LOGOUT:
-        return AGENT_WISH_LOGGED_OUT;
+        return AGENT_GOAL_LOGGED_OUT;
     case AGENT_REQUEST_NOT_READY:
-        return AGENT_WISH_NOT_READY;
+        return AGENT_GOAL_NOT_READY;
     case AGENT_REQUEST_READY:
-        return AGENT_WISH_WORK;
+        return AGENT_GOAL_WORK;
     case AGENT_REQUEST_LOGIN:
-        return a->wish == AGENT_WISH_LOGGED_OUT ? AGENT_WISH_NOT_READY : a->wish;
+        return a->goal == AGENT_GOAL_LOGGED_OUT ? AGENT_GOAL_NOT_READY : a->goal;
     case AGENT_REQUEST_WRAPUP_DONE:
     case AGENT_REQUEST_NONE:
     case AGENT_REQUEST_COUNT:
         break;
     }
-    return a->wish;
+    return a->goal;
 }
 
-enum reason cti_client_request(struct agent *a, struct agent_hall *hall, struct instant now,
+enum reason cti_client_request(struct agent *a, struct agent_env *env, struct instant now,
                                enum agent_request request, bool *ret_asked)
 {
     *ret_asked = false;
     if (request == AGENT_REQUEST_NONE || (unsigned)request >= AGENT_REQUEST_COUNT) {
         return REASON_BAD_REQUEST;
     }
-    if (a->desk != AGENT_DESK_OPEN) {
+    if (a->desktop != AGENT_DESKTOP_OPEN) {
         return REASON_NOT_ACTIVE;
     }
     if (!buttons[cti_client_phase(a)][request]) {
@@ -366,16 +366,16 @@ enum reason cti_client_request(struct agent *a, struct agent_hall *hall, struct 
         return REASON_OUT_OF_SERVICE;
     }
 
-    a->wish = wish_after(a, request);
+    a->goal = goal_after(a, request);
     if (is_redundant(a, request)) {
         return REASON_NONE;
     }
 
     *ret_asked = true;
     if (request == AGENT_REQUEST_WRAPUP_DONE) {
-        finish_wrapup(a, hall, now);
+        finish_wrapup(a, env, now);
     } else {
-        ask(a, hall, now, request);
+        ask(a, env, now, request);
     }
     return REASON_NONE;
 }

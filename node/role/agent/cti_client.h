@@ -8,16 +8,16 @@
 
 #include "node/role/agent/agent.h"
 
-void cti_client_link_up(struct agent *a, struct agent_hall *hall, struct instant now,
+void cti_client_link_up(struct agent *a, struct agent_env *env, struct instant now,
                         struct proc_id peer);
-void cti_client_link_down(struct agent *a, struct agent_hall *hall, struct instant now,
+void cti_client_link_down(struct agent *a, struct agent_env *env, struct instant now,
                           struct proc_id peer);
-void cti_client_message(struct agent *a, struct agent_hall *hall, struct instant now,
+void cti_client_message(struct agent *a, struct agent_env *env, struct instant now,
                         struct proc_id peer, const struct msg *msg);
-void cti_client_tick(struct agent *a, struct agent_hall *hall, struct instant now);
+void cti_client_tick(struct agent *a, struct agent_env *env, struct instant now);
 /* Ask the PG to press a key. Returns false if the desktop is not open or the phone is out of
  * service. */
-bool cti_client_control(struct agent *a, struct agent_hall *hall, struct call_id call, enum key key,
+bool cti_client_control(struct agent *a, struct agent_env *env, struct call_id call, enum key key,
                         const char *number);
 /* What the desktop shows, which determines the available buttons. */
 enum cti_client_phase {
@@ -29,7 +29,7 @@ enum cti_client_phase {
 };
 enum cti_client_phase cti_client_phase(const struct agent *a);
 /* Make a request on an operator's behalf; see agent_request. */
-enum reason cti_client_request(struct agent *a, struct agent_hall *hall, struct instant now,
+enum reason cti_client_request(struct agent *a, struct agent_env *env, struct instant now,
                                enum agent_request request, bool *ret_asked);
 /* A random duration between 0.5 and 1.5 times `mean`. */
 struct duration cti_client_draw(struct agent *a, struct duration mean);

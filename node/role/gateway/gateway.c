@@ -317,7 +317,7 @@ static bool draining(const struct gateway *g)
     return g->station.home == STATION_HOME_PERMITTED || g->station.home == STATION_HOME_SENT;
 }
 
-bool gateway_open(const struct gateway *g)
+bool gateway_can_call(const struct gateway *g)
 {
     return g->station.state == STATION_REGISTERED && !draining(g) && free_channel(g) != NULL;
 }

@@ -44,7 +44,7 @@ void gateway_tick(struct gateway *g, struct station_env *env, struct instant now
 
 /* Whether the gateway can take a call: it is registered, is not draining, and has a free
  * channel. */
-bool gateway_open(const struct gateway *g);
+bool gateway_can_call(const struct gateway *g);
 /* Start an incoming call. If it returns OUT_OF_SERVICE, BUSY (draining) or FULL, nothing
  * changed. */
 enum reason gateway_call(struct gateway *g, struct station_env *env, struct instant now,

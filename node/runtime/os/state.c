@@ -76,7 +76,7 @@ enum err state_count_start(const char *dir, struct incarnation *ret_incarnation)
     return err;
 }
 
-enum err state_count_reach(const char *dir, struct incarnation incarnation)
+enum err state_count_set(const char *dir, struct incarnation incarnation)
 {
     enum err err = write_count(dir, incarnation.v);
     if (err != ERR_OK) {
@@ -86,7 +86,7 @@ enum err state_count_reach(const char *dir, struct incarnation incarnation)
     return err;
 }
 
-enum err state_note(const char *dir, const char *what)
+enum err state_marker_set(const char *dir, const char *what)
 {
     int at = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     int fd = -1;
@@ -109,7 +109,7 @@ enum err state_note(const char *dir, const char *what)
     return good ? ERR_OK : ERR_IO;
 }
 
-bool state_noted(const char *dir, const char *what)
+bool state_marker_exists(const char *dir, const char *what)
 {
     char path[4096];
     int n = snprintf(path, sizeof path, "%s/%s", dir, what);

@@ -17,11 +17,12 @@
 MUST_CHECK enum err state_count_start(const char *dir, struct incarnation *ret_incarnation);
 /* Set the counter to `incarnation`, which peers remember, so that the next start gets a higher one.
  * Errors as above. */
-MUST_CHECK enum err state_count_reach(const char *dir, struct incarnation incarnation);
-/* Create the empty marker file DIR/`what`, durably; state_noted checks for it. Errors are logged.
+MUST_CHECK enum err state_count_set(const char *dir, struct incarnation incarnation);
+/* Create the empty marker file DIR/`what`, durably; state_marker_exists checks for it. Errors are
+ * logged.
  *
  * Errors   ERR_IO  not writable */
-MUST_CHECK enum err state_note(const char *dir, const char *what);
-bool state_noted(const char *dir, const char *what);
+MUST_CHECK enum err state_marker_set(const char *dir, const char *what);
+bool state_marker_exists(const char *dir, const char *what);
 
 #endif

@@ -33,7 +33,7 @@ struct raft_disk {
     char folder[4096];
     struct raft_io io;       /* libraft's I/O, with some functions replaced by our wrappers */
     struct raft_io original; /* libraft's original functions */
-    struct raft_greeting_book book;
+    struct raft_greeting_peers book;
     struct raft_uv_transport transport;
     uv_timer_t timer;
     uv_work_t mark_work;

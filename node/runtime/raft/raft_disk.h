@@ -14,8 +14,8 @@ struct raft_disk;
 
 struct raft_disk_config {
     struct uv_loop_s *loop;
-    const char *folder;                    /* exists; belongs to this process */
-    const struct raft_greeting_book *book; /* this node and its peers; copied */
+    const char *folder;                     /* exists; belongs to this process */
+    const struct raft_greeting_peers *book; /* this node and its peers; copied */
     void *context;
     /* A connection from a peer closed; meant for member_peer_lost. */
     void (*peer_lost)(void *context, struct proc_id peer);

@@ -33,9 +33,9 @@ static uint64_t get_u64(const uint8_t *at)
     return v;
 }
 
-enum err raft_greeting_know(struct raft_greeting_book *book, struct proc_id id, const char *address,
-                            const uint8_t secret[RAFT_GREETING_KEY_LEN],
-                            const uint8_t public_key[RAFT_GREETING_KEY_LEN])
+enum err raft_greeting_add_peer(struct raft_greeting_peers *book, struct proc_id id,
+                                const char *address, const uint8_t secret[RAFT_GREETING_KEY_LEN],
+                                const uint8_t public_key[RAFT_GREETING_KEY_LEN])
 {
     struct raft_greeting_peer peer = {.id = id};
     uint8_t shared[RAFT_GREETING_KEY_LEN];
@@ -59,7 +59,7 @@ enum err raft_greeting_know(struct raft_greeting_book *book, struct proc_id id, 
     return ERR_OK;
 }
 
-const struct raft_greeting_peer *raft_greeting_peer(const struct raft_greeting_book *book,
+const struct raft_greeting_peer *raft_greeting_peer(const struct raft_greeting_peers *book,
                                                     uint64_t id)
 {
     for (uint32_t i = 0; i < book->n; i++) {
@@ -117,7 +117,7 @@ static enum err check_magic(const uint8_t *bytes)
     return memcmp(bytes, magic, NAME_PREFIX) == 0 ? ERR_VERSION : ERR_INVALID;
 }
 
-void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_book *book,
+void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_peers *book,
                          const struct raft_greeting_peer *peer,
                          uint8_t ret_hello[RAFT_GREETING_HELLO_LEN])
 {
@@ -129,7 +129,7 @@ void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_boo
     memcpy(ret_hello + MAGIC_LEN + 8, nonce_of(g, DIALLER), RAFT_GREETING_NONCE_LEN);
 }
 
-enum err raft_greeting_answer(struct raft_greeting *g, const struct raft_greeting_book *book,
+enum err raft_greeting_answer(struct raft_greeting *g, const struct raft_greeting_peers *book,
                               const uint8_t hello[RAFT_GREETING_HELLO_LEN],
                               uint8_t ret_answer[RAFT_GREETING_ANSWER_LEN])
 {

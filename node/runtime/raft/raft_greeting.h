@@ -34,7 +34,7 @@ struct raft_greeting_peer {
 };
 
 /* The nodes that may connect to this one, with their addresses and shared keys. */
-struct raft_greeting_book {
+struct raft_greeting_peers {
     struct proc_id self;
     uint32_t n;
     struct raft_greeting_peer peers[NODES_MAX];
@@ -44,12 +44,12 @@ struct raft_greeting_book {
  *
  * Errors  ERR_FULL     more than NODES_MAX
  *         ERR_INVALID  an invalid key, or an address that is too long */
-MUST_CHECK enum err raft_greeting_know(struct raft_greeting_book *book, struct proc_id id,
-                                       const char *address,
-                                       const uint8_t secret[RAFT_GREETING_KEY_LEN],
-                                       const uint8_t public_key[RAFT_GREETING_KEY_LEN]);
+MUST_CHECK enum err raft_greeting_add_peer(struct raft_greeting_peers *book, struct proc_id id,
+                                           const char *address,
+                                           const uint8_t secret[RAFT_GREETING_KEY_LEN],
+                                           const uint8_t public_key[RAFT_GREETING_KEY_LEN]);
 /* NULL if the node is not in `book`. */
-const struct raft_greeting_peer *raft_greeting_peer(const struct raft_greeting_book *book,
+const struct raft_greeting_peer *raft_greeting_peer(const struct raft_greeting_peers *book,
                                                     uint64_t id);
 
 /* The state of one handshake, at either end. */
@@ -60,7 +60,7 @@ struct raft_greeting {
 };
 
 /* Dialler: begin. */
-void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_book *book,
+void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_peers *book,
                          const struct raft_greeting_peer *peer,
                          uint8_t ret_hello[RAFT_GREETING_HELLO_LEN]);
 
@@ -70,7 +70,7 @@ void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_boo
  *         ERR_VERSION     a HELLO of another version
  *         ERR_PERMISSION  the sender is not in the book; *g is not set */
 MUST_CHECK enum err raft_greeting_answer(struct raft_greeting *g,
-                                         const struct raft_greeting_book *book,
+                                         const struct raft_greeting_peers *book,
                                          const uint8_t hello[RAFT_GREETING_HELLO_LEN],
                                          uint8_t ret_answer[RAFT_GREETING_ANSWER_LEN]);
 

@@ -20,7 +20,7 @@ struct raft_uv_transport;
 
 struct raft_tcp_config {
     struct uv_loop_s *loop;
-    const struct raft_greeting_book *book; /* borrowed */
+    const struct raft_greeting_peers *book; /* borrowed */
     void *context;
     /* An incoming connection from `peer` has closed. */
     void (*peer_lost)(void *context, struct proc_id peer);

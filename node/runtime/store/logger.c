@@ -497,7 +497,7 @@ static bool logger_record(void *self, const char *sender, const struct msg *msg,
 
     int64_t held = 0;
     bool done = find_existing(l->find[table], msg, &held);
-    const enum record_fate fate = record_fate(msg, held);
+    const enum record_action fate = record_action(msg, held);
     l->next_key = ordered ? record_recovery_key(msg) : l->recovery_key + 1;
     if (fate == RECORD_REPLACES) {
         sqlite3_bind_int64(l->remove[table], 1, held);

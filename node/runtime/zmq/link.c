@@ -117,7 +117,7 @@ enum err link_listen(const struct link_shared *shared, const char *address, uint
                                              .bytes_max = bytes_max + CURVE_BYTES,
                                              .slack_ms = shared->slack_ms,
                                              .context = events->context,
-                                             .left = events->someone_left,
+                                             .left = events->connection_closed,
                                              .refused = events->refused};
 
     enum err err = ERR_IO;

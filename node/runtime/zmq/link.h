@@ -29,7 +29,7 @@ struct link_events {
     /* Connectors: the dialler connected, failed to, or lost its connection. */
     void (*status)(void *context, enum dialler_status status);
     /* Listeners: a connection closed. libzmq does not report which; a send to its peer fails. */
-    void (*someone_left)(void *context);
+    void (*connection_closed)(void *context);
     /* Listeners: a peer without a known key was refused. */
     void (*refused)(void *context);
 };

@@ -30,7 +30,7 @@ struct sockets {
     struct hub *hub;
     struct listener listeners[LINK_COUNT];
     struct dialer dialers[LINK_COUNT][PROCS_MAX + 1];
-    struct codec_room room;
+    struct codec_scratch room;
 };
 
 bool sockets_address(const struct sockets *s, enum link link, struct proc_id id,
@@ -202,7 +202,7 @@ static void on_listener_frame(void *context, const char *user, const char *routi
 static void on_someone_left(void *context)
 {
     const struct listener *l = context;
-    hub_someone_left(l->sockets->hub, l->link);
+    hub_connection_closed(l->sockets->hub, l->link);
 }
 
 static void on_refused(void *context)
@@ -227,7 +227,7 @@ static enum err ground_listen(void *context, enum link link, bool on)
     }
     struct link_events events = {.context = l,
                                  .frame = on_listener_frame,
-                                 .someone_left = on_someone_left,
+                                 .connection_closed = on_someone_left,
                                  .refused = on_refused};
     return link_listen(&s->config.shared, address, msg_link_port(link), msg_link_frame_max(link),
                        &events, &l->socket);
@@ -279,15 +279,15 @@ struct sockets *sockets_new(const struct sockets_config *config)
     return s;
 }
 
-struct hub_ground sockets_ground(struct sockets *s)
+struct hub_transport sockets_ground(struct sockets *s)
 {
-    return (struct hub_ground){.context = s,
-                               .now = ground_now,
-                               .wall_ms = ground_wall_ms,
-                               .listen = ground_listen,
-                               .dial = ground_dial,
-                               .hang_up = ground_hang_up,
-                               .send = ground_send};
+    return (struct hub_transport){.context = s,
+                                  .now = ground_now,
+                                  .wall_ms = ground_wall_ms,
+                                  .listen = ground_listen,
+                                  .dial = ground_dial,
+                                  .hang_up = ground_hang_up,
+                                  .send = ground_send};
 }
 
 void sockets_attach(struct sockets *s, struct hub *hub)

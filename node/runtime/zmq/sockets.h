@@ -1,4 +1,4 @@
-/* sockets: the hub's real transport (`struct hub_ground`): a listener for each link, a connector
+/* sockets: the hub's real transport (`struct hub_transport`): a listener for each link, a connector
  * for each peer that was dialled, and the authentication of peers.
  *
  * A peer is identified by the owner of its key: the key, the routing id and the sender in the
@@ -26,7 +26,7 @@ struct sockets_config {
 
 struct sockets *sockets_new(const struct sockets_config *config);
 /* The functions that the hub calls. Received frames go to the hub given to sockets_attach. */
-struct hub_ground sockets_ground(struct sockets *sockets);
+struct hub_transport sockets_ground(struct sockets *sockets);
 void sockets_attach(struct sockets *sockets, struct hub *hub);
 /* Call it after hub_free. Accepts NULL. */
 void sockets_free(struct sockets **sockets);

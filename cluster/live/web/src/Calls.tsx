@@ -4,7 +4,7 @@ import { rehome, useAnswer } from "./api";
 import { Ladder } from "./Ladder";
 import type { Playback } from "./playback";
 import { link, route } from "./route";
-import type { Frame, Scene } from "./types";
+import type { Frame, FrameProps } from "./types";
 import { number } from "./words";
 
 type Row = Record<string, string | number | null>;
@@ -156,7 +156,7 @@ function Records({
 }
 
 /** The list is not refreshed during playback, so that it can be read and clicked. */
-export function Calls({ playback, frame }: Scene & { playback: Playback }) {
+export function Calls({ playback, frame }: FrameProps & { playback: Playback }) {
   const [round, setRound] = useState(0);
   const runs = playback.playing.value || (playback.at.value === null && !playback.run);
   return useMemo(

@@ -2,7 +2,7 @@
 // visible.
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { inCall, nodeOf } from "./phones";
-import type { Scene, Site } from "./types";
+import type { FrameProps, Site } from "./types";
 import { colourOf, count, number } from "./words";
 
 const FLARE_MS = 900;
@@ -112,7 +112,7 @@ class Painter {
   };
 }
 
-function describe({ site, frame }: Scene, index: number): string {
+function describe({ site, frame }: FrameProps, index: number): string {
   const code = frame.phones.charCodeAt(index);
   let rest = index;
   for (const range of site.phones) {
@@ -124,8 +124,8 @@ function describe({ site, frame }: Scene, index: number): string {
   return "";
 }
 
-export function Carpet(scene: Scene) {
-  const { site, frame } = scene;
+export function Carpet(frameProps: FrameProps) {
+  const { site, frame } = frameProps;
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<Painter>();
   useLayoutEffect(() => {
@@ -169,7 +169,7 @@ export function Carpet(scene: Scene) {
           role="img"
           aria-label={`${count(frame.phones.length, "phone")}, one cell each`}
           onPointerMove={(e) => {
-            e.currentTarget.title = describe(scene, painter.current?.indexAt(e.offsetX, e.offsetY) ?? Infinity);
+            e.currentTarget.title = describe(frameProps, painter.current?.indexAt(e.offsetX, e.offsetY) ?? Infinity);
           }}
         />
       </div>

@@ -3,7 +3,7 @@ import { scaleLinear, scaleUtc } from "d3-scale";
 import { area, curveStepAfter } from "d3-shape";
 import { useMemo } from "preact/hooks";
 import { type Playback, SECOND } from "./playback";
-import type { Course, Moment, Scene, Site } from "./types";
+import type { FrameProps, Moment, Site, Timeline } from "./types";
 import { clock, colourOf, toneOf } from "./words";
 
 const WIDTH = 1000;
@@ -21,23 +21,23 @@ function spansOf(moments: Moment[], index: number) {
 
 interface PlotProps {
   site: Site;
-  course: Course;
+  timeline: Timeline;
   from: number;
   until: number;
   end: number;
   lanes: boolean;
 }
 
-function Plot({ site, course, from, until, end, lanes }: PlotProps) {
+function Plot({ site, timeline, from, until, end, lanes }: PlotProps) {
   const scale = scaleLinear([from, until], [0, WIDTH]).clamp(true);
   const x = (us: number) => scale(Math.min(us, end));
   const place = (a: number, b: number) => ({ left: `${x(a) / 10}%`, width: `${(x(b) - x(a)) / 10}%` });
   const total = Math.max(1, sum(site.phones.map((range) => range.count)));
   // In a cluster that is starting, phones that never registered do not count as lost.
-  const starts = course.moments[0]?.standings.includes("absent");
-  const first = starts ? course.moments.findIndex((m) => sum(m.phones) > 0) : 0;
-  const last = course.moments.at(-1);
-  const moments = last ? [...course.moments.slice(first), { ...last, at_us: FAR }] : [];
+  const starts = timeline.moments[0]?.standings.includes("absent");
+  const first = starts ? timeline.moments.findIndex((m) => sum(m.phones) > 0) : 0;
+  const last = timeline.moments.at(-1);
+  const moments = last ? [...timeline.moments.slice(first), { ...last, at_us: FAR }] : [];
   const below = (m: Moment, node: number) => 100 - (100 * sum(m.phones.slice(0, node))) / total;
   const layer = (node: number, top: (m: Moment) => number) =>
     area<Moment>()
@@ -58,7 +58,7 @@ function Plot({ site, course, from, until, end, lanes }: PlotProps) {
           (m, index) =>
             m.kind !== "recorder" && (
               <div key={m.name} class="lane">
-                {spansOf(course.moments, index).map(
+                {spansOf(timeline.moments, index).map(
                   (span) =>
                     span.standing !== "absent" &&
                     x(span.until) > x(span.from) && (
@@ -75,7 +75,7 @@ function Plot({ site, course, from, until, end, lanes }: PlotProps) {
               </div>
             ),
         )}
-      {course.faults
+      {timeline.faults
         .filter((f) => f.from_us <= until && (f.until_us ?? FAR) >= from)
         .map((f, i, all) => (
           <div key={i}>
@@ -89,7 +89,7 @@ function Plot({ site, course, from, until, end, lanes }: PlotProps) {
   );
 }
 
-interface Props extends Scene {
+interface Props extends FrameProps {
   playback: Playback;
   lanes: boolean;
   window: [number, number];
@@ -97,13 +97,13 @@ interface Props extends Scene {
 }
 
 export function Chart({ site, frame, playback, lanes, window: [from, until], seek }: Props) {
-  const course = playback.course.value;
+  const timeline = playback.timeline.value;
   const end = Math.min(playback.head.value?.read_us ?? 0, until);
   const grain = Math.min((until - from) / 100, SECOND / 5);
   const step = 2 ** Math.floor(Math.log2(grain));
   const plot = useMemo(
-    () => <Plot {...{ site, course, from, until, end, lanes }} />,
-    [course, ...[from, until, end].map((us) => Math.floor(us / step))],
+    () => <Plot {...{ site, timeline, from, until, end, lanes }} />,
+    [timeline, ...[from, until, end].map((us) => Math.floor(us / step))],
   );
   const at = playback.at.value ?? frame.at_us;
   const left = (us: number) => ({ left: `${(100 * (us - from)) / (until - from)}%` });

@@ -9,7 +9,7 @@ import { News } from "./News";
 import { Panel } from "./Panel";
 import { type Census, census } from "./phones";
 import type { Playback } from "./playback";
-import type { Frame, Process, Scene } from "./types";
+import type { Frame, FrameProps, Process } from "./types";
 import { count, duration, isGone, number } from "./words";
 
 export const chosen = signal("");
@@ -29,7 +29,7 @@ function titleOf(frame: Frame, all: Census, live: boolean): [tone: string, title
   return ["pass", "All servers are up"];
 }
 
-function storyOf({ site }: Scene, all: Census): string {
+function storyOf({ site }: FrameProps, all: Census): string {
   const parts = [...all.guests].map(
     ([node, n]) => `${site.processes[node]?.name} has taken over ${count(n, "phone")}.`,
   );
@@ -63,7 +63,7 @@ function PowerHints({ playback }: { playback: Playback }) {
   );
 }
 
-function Summary({ site, frame, playback, all }: Scene & { playback: Playback; all: Census }) {
+function Summary({ site, frame, playback, all }: FrameProps & { playback: Playback; all: Census }) {
   const [tone, title, aside] = titleOf(frame, all, playback.at.value === null && !playback.run);
   const pairs = [...new Set(site.processes.filter((m) => m.kind === "pg").map((m) => m.pair))];
   const newest = (holds: (p: Process, i: number) => boolean) =>
@@ -104,19 +104,19 @@ function Summary({ site, frame, playback, all }: Scene & { playback: Playback; a
   );
 }
 
-export function Cluster({ playback, ...scene }: Scene & { playback: Playback }) {
-  const all = census(scene);
+export function Cluster({ playback, ...frameProps }: FrameProps & { playback: Playback }) {
+  const all = census(frameProps);
   const choose = (name: string) => {
     chosen.value = chosen.value === name ? "" : name;
   };
   return (
     <div class="cluster">
-      <Summary {...scene} playback={playback} all={all} />
+      <Summary {...frameProps} playback={playback} all={all} />
       <section>
         <h2>
           Servers <small>click one {whyNot() ? "to learn more" : "to break it"}</small>
         </h2>
-        <Diagram {...scene} census={all} chosen={chosen.value} choose={choose} />
+        <Diagram {...frameProps} census={all} chosen={chosen.value} choose={choose} />
         <p class="key">
           <span>• • calls</span>
           <span>▬ ▬ registrations</span>
@@ -128,14 +128,14 @@ export function Cluster({ playback, ...scene }: Scene & { playback: Playback }) 
         <h2>
           Phones <small>one cell each</small>
         </h2>
-        <Carpet {...scene} />
+        <Carpet {...frameProps} />
       </section>
       {chosen.value ? (
-        <Panel {...scene} name={chosen.value} playback={playback} close={() => choose("")} />
+        <Panel {...frameProps} name={chosen.value} playback={playback} close={() => choose("")} />
       ) : (
         <section>
           <h2>What happened</h2>
-          <News items={scene.frame.news} frame={scene.frame} seek={playback.pauseAt} />
+          <News items={frameProps.frame.news} frame={frameProps.frame} seek={playback.pauseAt} />
         </section>
       )}
     </div>

@@ -1,12 +1,12 @@
 // The connections between processes, and their traffic. The server computes the layout, as for the
 // impact page.
 import type { Census } from "./phones";
-import type { Box, Fault, Scene, Wire } from "./types";
+import type { Box, Fault, FrameProps, Wire } from "./types";
 import { colourOf, count, isGone, toneOf } from "./words";
 
 const FLOW_US = 1.5e6; // how long a call or a registration shows on its wire
 
-interface Props extends Scene {
+interface Props extends FrameProps {
   census: Census;
   chosen: string;
   choose: (name: string) => void;

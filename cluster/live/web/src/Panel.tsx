@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { Action, whyNot } from "./Action";
 import { poweredOff, powerHint, rehome, session, useAnswer } from "./api";
 import type { Playback } from "./playback";
-import type { Frame, Member, Scene, Site } from "./types";
+import type { Frame, FrameProps, Member, Site } from "./types";
 import { clock, isGone, toneOf } from "./words";
 
 function purposeOf(m: Member): string {
@@ -101,7 +101,7 @@ export function Panel({
   name,
   playback,
   close,
-}: Scene & { name: string; playback: Playback; close: () => void }) {
+}: FrameProps & { name: string; playback: Playback; close: () => void }) {
   const member = site.processes.find((m) => m.name === name);
   const p = frame.processes.find((one) => one.name === name);
   if (!member || !p) return null;

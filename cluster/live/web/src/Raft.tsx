@@ -1,7 +1,7 @@
 // Terms, the end of each node's log, and every vote with its reason.
 import { News } from "./News";
 import type { Playback } from "./playback";
-import type { Log, Process, Scene } from "./types";
+import type { FrameProps, Log, Process } from "./types";
 import { clock, isGone, number, toneOf } from "./words";
 
 const CELLS = 14;
@@ -58,7 +58,7 @@ function Row({ p, log, indexes, commit }: { p: Process; log: Log; indexes: numbe
   );
 }
 
-export function Raft({ frame, playback }: Scene & { playback: Playback }) {
+export function Raft({ frame, playback }: FrameProps & { playback: Playback }) {
   const logs = frame.processes.flatMap((p) => p.raft ?? []);
   const commit = Math.max(...logs.map((log) => log.committed ?? log.applied));
   const last = Math.max(0, commit, ...logs.map((log) => log.stored ?? 0));

@@ -1,14 +1,14 @@
 // The time bar that all views share, and its keyboard shortcuts.
 import { Chart } from "./Chart";
 import { type Playback, SECOND } from "./playback";
-import type { Scene } from "./types";
+import type { FrameProps } from "./types";
 import { clock, duration } from "./words";
 
 const SPANS = { "whole run": 0, "1 h": 3600, "5 min": 300, "1 min": 60, "10 s": 10, "1 s": 1 };
 const SPEEDS = [0.01, 0.05, 0.25, 1, 10];
 
 function toFault(playback: Playback, forward: boolean) {
-  const { faults } = playback.course.value;
+  const { faults } = playback.timeline.value;
   const fault = forward
     ? faults.find((f) => f.from_us > playback.now)
     : faults.findLast((f) => f.from_us < playback.now);
@@ -16,7 +16,7 @@ function toFault(playback: Playback, forward: boolean) {
 }
 
 function replay(playback: Playback) {
-  const { faults } = playback.course.value;
+  const { faults } = playback.timeline.value;
   const fault = faults.findLast((f) => f.from_us <= playback.now) ?? faults[0];
   if (fault) playback.replay(fault);
 }
@@ -37,10 +37,10 @@ export const TIME_KEYS: Record<string, [string, string, (playback: Playback) => 
   l: ["l", "back to live, or to the end of a run", (playback) => playback.follow()],
 };
 
-export function TimeBar({ playback, ...scene }: Scene & { playback: Playback }) {
-  const { frame } = scene;
+export function TimeBar({ playback, ...frameProps }: FrameProps & { playback: Playback }) {
+  const { frame } = frameProps;
   const live = playback.at.value === null && !playback.run;
-  const calm = playback.course.value.faults.length === 0;
+  const calm = playback.timeline.value.faults.length === 0;
   const ago = playback.run
     ? `${duration(frame.at_us - frame.begin_us)} into the run`
     : `${duration((playback.head.value?.at_us ?? 0) - frame.at_us)} ago`;
@@ -90,7 +90,7 @@ export function TimeBar({ playback, ...scene }: Scene & { playback: Playback }) 
           ))}
         </select>
       </div>
-      <Chart {...scene} playback={playback} lanes window={playback.window.value} seek={playback.pauseAt} />
+      <Chart {...frameProps} playback={playback} lanes window={playback.window.value} seek={playback.pauseAt} />
     </footer>
   );
 }

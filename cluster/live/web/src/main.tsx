@@ -80,7 +80,7 @@ function Trouble({ playback }: { playback: Playback }) {
 
 function Shown({ playback, view }: { playback: Playback | null; view: string }) {
   const [site, frame] = [playback?.site.value, playback?.frame.value];
-  const scene = playback && site && frame && { playback, site, frame };
+  const frameProps = playback && site && frame && { playback, site, frame };
   const { other } = route.value;
   const runs = useMemo(
     () => (
@@ -99,9 +99,9 @@ function Shown({ playback, view }: { playback: Playback | null; view: string }) 
       <main>
         {view === "runs"
           ? runs
-          : scene && (other ? <Compare playback={playback} other={other} /> : <View {...scene} />)}
+          : frameProps && (other ? <Compare playback={playback} other={other} /> : <View {...frameProps} />)}
       </main>
-      {scene && <TimeBar {...scene} />}
+      {frameProps && <TimeBar {...frameProps} />}
     </>
   );
 }

@@ -1,5 +1,5 @@
 // Decodes the `phones` string of a frame.
-import type { Scene } from "./types";
+import type { FrameProps } from "./types";
 
 /** The index of a phone's node; -1: it has none. */
 export const nodeOf = (code: number) => (code < 65 ? -1 : (code & 31) - 1);
@@ -14,7 +14,7 @@ export interface Census {
   groups: Map<string, number[]>;
 }
 
-export function census({ site, frame }: Scene): Census {
+export function census({ site, frame }: FrameProps): Census {
   const all: Census = { idle: 0, talking: 0, guests: new Map(), groups: new Map() };
   let i = 0;
   for (const range of site.phones) {

@@ -2,7 +2,7 @@
 import { batch, computed, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { address, away, get, reason, refusalOf } from "./api";
-import type { Course, Fault, Frame, Site } from "./types";
+import type { Fault, Frame, Site, Timeline } from "./types";
 
 export const SECOND = 1e6;
 const TICK_MS = 40;
@@ -10,7 +10,7 @@ const RETRY_MS = 500;
 
 export class Playback {
   readonly site = signal<Site | null>(null);
-  readonly course = signal<Course>({ moments: [], faults: [] });
+  readonly timeline = signal<Timeline>({ moments: [], faults: [] });
   readonly trouble = signal("");
   /** Why the server refuses the stream of frames. */
   readonly refusal = signal("");
@@ -34,7 +34,7 @@ export class Playback {
   });
   /** The first fault since the scenario began. */
   readonly fault = computed(() =>
-    this.course.value.faults.find((f) => f.from_us >= (this.site.value?.rehearsed_us ?? 0)),
+    this.timeline.value.faults.find((f) => f.from_us >= (this.site.value?.rehearsed_us ?? 0)),
   );
 
   private readonly asked = new Map<string, { key: unknown; notBefore: number }>();
@@ -184,11 +184,11 @@ export class Playback {
     const fixed = this.at.peek() !== null && this.span.peek() > 0;
     const window = { run, from_us: Math.max(0, Math.round(left)), until_us: fixed ? Math.round(right) : undefined };
     this.keep(
-      "course",
-      `${head.course} ${this.span.peek()} ${window.until_us}`,
+      "timeline",
+      `${head.timeline} ${this.span.peek()} ${window.until_us}`,
       150,
-      () => get<Course>("course", window),
-      this.course,
+      () => get<Timeline>("timeline", window),
+      this.timeline,
     );
   }
 }

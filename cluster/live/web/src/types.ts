@@ -97,7 +97,7 @@ export interface Frame {
   begin_us: number;
   read_us: number;
   end_us: number;
-  course: number;
+  timeline: number;
   stale: string | null;
   events_missing: number;
   faults_left_out: number;
@@ -118,7 +118,7 @@ export interface Moment {
   standings: string[];
 }
 
-export interface Course {
+export interface Timeline {
   moments: Moment[];
   faults: Fault[];
 }
@@ -133,7 +133,7 @@ export interface Run {
 }
 
 /** What the views draw. */
-export interface Scene {
+export interface FrameProps {
   site: Site;
   frame: Frame;
 }

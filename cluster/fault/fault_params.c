@@ -1,4 +1,4 @@
-#include "cluster/fault/dose.h"
+#include "cluster/fault/fault_params.h"
 
 #include "node/base/number.h"
 
@@ -13,26 +13,27 @@ static const struct {
     const char *word, *takes;
     int64_t least, most;
     enum unit unit;
-} rows[DOSE_PARTS] = {DOSE_MAP(ROW)};
+} rows[FAULT_PARAMS_PARTS] = {FAULT_PARAMS_MAP(ROW)};
 
-const char *dose_word(enum dose_part part)
+const char *fault_params_word(enum fault_params_part part)
 {
     return rows[part].word;
 }
 
-const char *dose_takes(enum dose_part part)
+const char *fault_params_takes(enum fault_params_part part)
 {
     return rows[part].takes;
 }
 
-unsigned dose_parts(enum fault_kind kind)
+unsigned fault_params_parts(enum fault_kind kind)
 {
     static const unsigned parts[FAULT_COUNT] = {
-        [FAULT_SLOW] = 1u << DOSE_LATENCY | 1u << DOSE_JITTER | 1u << DOSE_LOSS | 1u << DOSE_RATE,
-        [FAULT_DISK_SLOW] = 1u << DOSE_LATENCY,
-        [FAULT_CLOCK] = 1u << DOSE_SKEW,
-        [FAULT_STARVE_CPU] = 1u << DOSE_CPU,
-        [FAULT_STARVE_MEMORY] = 1u << DOSE_MEMORY};
+        [FAULT_SLOW] = 1u << FAULT_PARAMS_LATENCY | 1u << FAULT_PARAMS_JITTER |
+                       1u << FAULT_PARAMS_LOSS | 1u << FAULT_PARAMS_RATE,
+        [FAULT_DISK_SLOW] = 1u << FAULT_PARAMS_LATENCY,
+        [FAULT_CLOCK] = 1u << FAULT_PARAMS_SKEW,
+        [FAULT_STARVE_CPU] = 1u << FAULT_PARAMS_CPU,
+        [FAULT_STARVE_MEMORY] = 1u << FAULT_PARAMS_MEMORY};
     return parts[kind];
 }
 
@@ -56,7 +57,7 @@ static bool read_amount(const char *text, enum unit unit, int64_t *ret)
                    {UNIT_BYTES, "", 1},          {UNIT_BYTES, "k", 1 << 10},
                    {UNIT_BYTES, "m", 1 << 20},   {UNIT_BYTES, "g", 1 << 30}};
 
-    char number[DOSE_LEN];
+    char number[FAULT_PARAMS_LEN];
     uint32_t thousandths = 0;
     size_t n = strspn(text, "0123456789.");
     snprintf(number, sizeof number, "%.*s", (int)n, text);
@@ -71,9 +72,9 @@ static bool read_amount(const char *text, enum unit unit, int64_t *ret)
     return false;
 }
 
-static bool read_part(enum dose_part part, const char *text, int64_t *ret)
+static bool read_part(enum fault_params_part part, const char *text, int64_t *ret)
 {
-    if (strlen(text) >= DOSE_LEN) {
+    if (strlen(text) >= FAULT_PARAMS_LEN) {
         return false;
     }
 
@@ -88,31 +89,32 @@ static bool read_part(enum dose_part part, const char *text, int64_t *ret)
     return parsed && *ret >= rows[part].least && *ret <= rows[part].most;
 }
 
-bool dose_set(struct dose *dose, enum dose_part part, const char *text)
+bool fault_params_set(struct fault_params *params, enum fault_params_part part, const char *text)
 {
     int64_t value = 0;
     if (!read_part(part, text, &value)) {
         return false;
     }
 
-    memcpy(dose->of[part], text, strlen(text) + 1);
+    memcpy(params->of[part], text, strlen(text) + 1);
     return true;
 }
 
-int64_t dose_value(const struct dose *dose, enum dose_part part)
+int64_t fault_params_value(const struct fault_params *params, enum fault_params_part part)
 {
     int64_t value = 0;
-    return read_part(part, dose->of[part], &value) ? value : 0;
+    return read_part(part, params->of[part], &value) ? value : 0;
 }
 
-const char *dose_text(const struct dose *dose, char ret[DOSE_TEXT_LEN])
+const char *fault_params_text(const struct fault_params *params, char ret[FAULT_PARAMS_TEXT_LEN])
 {
-    _Static_assert(DOSE_PARTS * (DOSE_LEN + 1) < DOSE_TEXT_LEN, "all parts fit");
+    _Static_assert(FAULT_PARAMS_PARTS * (FAULT_PARAMS_LEN + 1) < FAULT_PARAMS_TEXT_LEN,
+                   "all parts fit");
     char *end = ret;
     *end = '\0';
-    for (enum dose_part p = 0; p < DOSE_PARTS; p++) {
-        if (dose->of[p][0] != '\0') {
-            end = stpcpy(stpcpy(end, p == DOSE_JITTER ? " ~" : " "), dose->of[p]);
+    for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+        if (params->of[p][0] != '\0') {
+            end = stpcpy(stpcpy(end, p == FAULT_PARAMS_JITTER ? " ~" : " "), params->of[p]);
         }
     }
     return ret;

@@ -1,27 +1,27 @@
-#include "cluster/recording/scene.h"
+#include "cluster/recording/cluster_status.h"
 
 #include "node/base/proc_set.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 
-const char *scene_state_word(enum scene_state state)
+const char *cluster_status_state_word(enum cluster_status_state state)
 {
-    static const char *const words[] = {[SCENE_DOWN] = "down",
-                                        [SCENE_UP] = "up",
-                                        [SCENE_HUNG] = "hung",
-                                        [SCENE_STARTING] = "starting"};
+    static const char *const words[] = {[CLUSTER_STATUS_DOWN] = "down",
+                                        [CLUSTER_STATUS_UP] = "up",
+                                        [CLUSTER_STATUS_HUNG] = "hung",
+                                        [CLUSTER_STATUS_STARTING] = "starting"};
     return words[state];
 }
 
-static void find_leader(const struct topology *t, struct scene *s)
+static void find_leader(const struct topology *t, struct cluster_status *s)
 {
     s->leader.v = 0;
     s->term = s->commit = 0;
 
     for (uint16_t v = 1; v <= t->procs_n; v++) {
-        const struct scene_proc *p = &s->procs[v - 1];
-        if (t->procs[v - 1].kind == PROC_NODE && p->state == SCENE_UP &&
+        const struct cluster_status_proc *p = &s->procs[v - 1];
+        if (t->procs[v - 1].kind == PROC_NODE && p->state == CLUSTER_STATUS_UP &&
             p->node.raft == RAFT_STATE_LEADER && p->node.term >= s->term) {
             s->leader.v = v;
             s->term = p->node.term;
@@ -30,10 +30,11 @@ static void find_leader(const struct topology *t, struct scene *s)
     }
 }
 
-void scene_lose(const struct topology *t, struct scene *s, struct proc_id node)
+void cluster_status_mark_down(const struct topology *t, struct cluster_status *s,
+                              struct proc_id node)
 {
-    if (s->procs[node.v - 1].state == SCENE_UP) {
-        s->procs[node.v - 1].state = SCENE_DOWN;
+    if (s->procs[node.v - 1].state == CLUSTER_STATUS_UP) {
+        s->procs[node.v - 1].state = CLUSTER_STATUS_DOWN;
         s->nodes_up -= members_of(s->members, node) == MEMBERSHIP_VOTER;
         find_leader(t, s);
     }
@@ -41,7 +42,7 @@ void scene_lose(const struct topology *t, struct scene *s, struct proc_id node)
 
 /* The Raft membership according to the leader; without a leader, to the node with the longest
  * log. */
-static struct members find_members(const struct topology *t, const struct scene *s)
+static struct members find_members(const struct topology *t, const struct cluster_status *s)
 {
     const struct msg_op_node_status *best = NULL;
     if (proc_id_some(s->leader)) {
@@ -61,20 +62,21 @@ static struct members find_members(const struct topology *t, const struct scene 
     return (struct members){best->voters, best->standbys};
 }
 
-bool scene_spare(const struct scene *s, const struct topology *t, struct proc_id id)
+bool cluster_status_spare(const struct cluster_status *s, const struct topology *t,
+                          struct proc_id id)
 {
     return topology_proc_of(t, id)->kind == PROC_NODE &&
            members_of(s->members, id) == MEMBERSHIP_SPARE;
 }
 
-void scene_sum_up(const struct topology *t, struct scene *s)
+void cluster_status_total(const struct topology *t, struct cluster_status *s)
 {
     find_leader(t, s);
     s->members = find_members(t, s);
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct scene_proc *p = &s->procs[i];
-        bool up = p->state == SCENE_UP;
+        const struct cluster_status_proc *p = &s->procs[i];
+        bool up = p->state == CLUSTER_STATUS_UP;
         s->any_answered = s->any_answered || (up && t->procs[i].kind != PROC_RECORDER);
 
         if (proc_set_has(s->members.voters, (struct proc_id){(uint16_t)(i + 1)})) {
@@ -95,61 +97,64 @@ void scene_sum_up(const struct topology *t, struct scene *s)
     }
 }
 
-struct proc_id scene_node(const struct scene *s, const struct topology *t)
+struct proc_id cluster_status_node(const struct cluster_status *s, const struct topology *t)
 {
     if (proc_id_some(s->leader)) {
         return s->leader;
     }
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        if (t->procs[i].kind == PROC_NODE && s->procs[i].state == SCENE_UP &&
-            !scene_spare(s, t, (struct proc_id){(uint16_t)(i + 1)})) {
+        if (t->procs[i].kind == PROC_NODE && s->procs[i].state == CLUSTER_STATUS_UP &&
+            !cluster_status_spare(s, t, (struct proc_id){(uint16_t)(i + 1)})) {
             return (struct proc_id){(uint16_t)(i + 1)};
         }
     }
     return (struct proc_id){0};
 }
 
-struct proc_id scene_active(const struct scene *s, const struct topology *t, uint32_t pair)
+struct proc_id cluster_status_active(const struct cluster_status *s, const struct topology *t,
+                                     uint32_t pair)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
         if (t->procs[i].kind == PROC_PG && t->procs[i].pair == pair &&
-            s->procs[i].state == SCENE_UP && s->procs[i].pg.active) {
+            s->procs[i].state == CLUSTER_STATUS_UP && s->procs[i].pg.active) {
             return (struct proc_id){(uint16_t)(i + 1)};
         }
     }
     return (struct proc_id){0};
 }
 
-bool scene_serves(const struct scene *s, const struct topology *t, struct proc_id node)
+bool cluster_status_serves(const struct cluster_status *s, const struct topology *t,
+                           struct proc_id node)
 {
     const struct topology_proc *p = topology_proc_of(t, node);
-    const struct scene_proc *sp = &s->procs[node.v - 1];
-    return p != NULL && p->kind == PROC_NODE && sp->state == SCENE_UP && sp->node.callmanager &&
-           sp->node.lease;
+    const struct cluster_status_proc *sp = &s->procs[node.v - 1];
+    return p != NULL && p->kind == PROC_NODE && sp->state == CLUSTER_STATUS_UP &&
+           sp->node.callmanager && sp->node.lease;
 }
 
-static struct proc_id first_living(const struct scene *s, const struct topology *t, uint32_t group)
+static struct proc_id first_living(const struct cluster_status *s, const struct topology *t,
+                                   uint32_t group)
 {
     const struct topology_group *g = &t->groups[group];
     for (uint32_t i = 0; i < g->members_n; i++) {
-        if (scene_serves(s, t, g->members[i])) {
+        if (cluster_status_serves(s, t, g->members[i])) {
             return g->members[i];
         }
     }
     return (struct proc_id){0};
 }
 
-uint64_t scene_trails(const struct scene *s, struct proc_id node)
+uint64_t cluster_status_lag(const struct cluster_status *s, struct proc_id node)
 {
-    const struct scene_proc *p = &s->procs[node.v - 1];
+    const struct cluster_status_proc *p = &s->procs[node.v - 1];
     return s->commit > p->node.applied ? s->commit - p->node.applied : 0;
 }
 
-void scene_no_homes(const struct topology *t, struct scene_homes *ret)
+void cluster_status_no_homes(const struct topology *t, struct cluster_status_homes *ret)
 {
     uint32_t total = topology_devices(t) - t->dialled_n;
-    *ret = (struct scene_homes){.total = total, .unregistered = total};
+    *ret = (struct cluster_status_homes){.total = total, .unregistered = total};
 }
 
 static bool is_busy(const bool *busy, struct device_id device)
@@ -157,11 +162,11 @@ static bool is_busy(const bool *busy, struct device_id device)
     return busy != NULL && device.v <= DEVICES_MAX && busy[device.v];
 }
 
-void scene_count_homes(const struct scene *s, const struct topology *t,
-                       const struct msg_op_device *rows, uint32_t n, uint64_t index,
-                       const bool *busy, struct scene_homes *ret)
+void cluster_status_count_homes(const struct cluster_status *s, const struct topology *t,
+                                const struct msg_op_device *rows, uint32_t n, uint64_t index,
+                                const bool *busy, struct cluster_status_homes *ret)
 {
-    scene_no_homes(t, ret);
+    cluster_status_no_homes(t, ret);
     ret->index = index;
 
     for (uint32_t i = 0; i < n; i++) {
@@ -198,15 +203,16 @@ __attribute__((format(printf, 2, 3))) static bool not_healthy(char *ret_why, con
 {
     va_list args;
     va_start(args, format);
-    vsnprintf(ret_why, SCENE_WHY_LEN, format, args);
+    vsnprintf(ret_why, CLUSTER_STATUS_WHY_LEN, format, args);
     va_end(args);
     return false;
 }
 
-static bool has_no_control(const struct scene *s, const struct topology *t)
+static bool has_no_control(const struct cluster_status *s, const struct topology *t)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
-        if (t->procs[i].kind == PROC_PG && !proc_id_some(scene_active(s, t, t->procs[i].pair))) {
+        if (t->procs[i].kind == PROC_PG &&
+            !proc_id_some(cluster_status_active(s, t, t->procs[i].pair))) {
             return true;
         }
     }
@@ -215,31 +221,33 @@ static bool has_no_control(const struct scene *s, const struct topology *t)
 
 /* List in `why` all processes that are not up, except the recorder and a dead spare node: the
  * cluster needs neither. */
-static bool processes_healthy(const struct scene *s, const struct topology *t, char *why)
+static bool processes_healthy(const struct cluster_status *s, const struct topology *t, char *why)
 {
     size_t n = 0;
-    for (uint32_t i = 0; i < t->procs_n && n < SCENE_WHY_LEN; i++) {
-        const bool gone = s->procs[i].state == SCENE_DOWN &&
-                          scene_spare(s, t, (struct proc_id){(uint16_t)(i + 1)});
-        if (t->procs[i].kind != PROC_RECORDER && s->procs[i].state != SCENE_UP && !gone) {
-            n += (size_t)snprintf(why + n, SCENE_WHY_LEN - n, "%s%s is %s", n > 0 ? ", " : "",
-                                  t->procs[i].name, scene_state_word(s->procs[i].state));
+    for (uint32_t i = 0; i < t->procs_n && n < CLUSTER_STATUS_WHY_LEN; i++) {
+        const bool gone = s->procs[i].state == CLUSTER_STATUS_DOWN &&
+                          cluster_status_spare(s, t, (struct proc_id){(uint16_t)(i + 1)});
+        if (t->procs[i].kind != PROC_RECORDER && s->procs[i].state != CLUSTER_STATUS_UP && !gone) {
+            n += (size_t)snprintf(why + n, CLUSTER_STATUS_WHY_LEN - n, "%s%s is %s",
+                                  n > 0 ? ", " : "", t->procs[i].name,
+                                  cluster_status_state_word(s->procs[i].state));
         }
     }
 
-    if (n > 0 && n < SCENE_WHY_LEN && has_no_control(s, t)) {
-        snprintf(why + n, SCENE_WHY_LEN - n,
+    if (n > 0 && n < CLUSTER_STATUS_WHY_LEN && has_no_control(s, t)) {
+        snprintf(why + n, CLUSTER_STATUS_WHY_LEN - n,
                  "; no PG side is active, so no caller reaches an agent");
     }
     return n == 0;
 }
 
-static bool nodes_healthy(const struct scene *s, const struct topology *t, char *why)
+static bool nodes_healthy(const struct cluster_status *s, const struct topology *t, char *why)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];
         const struct msg_op_node_status *n = &s->procs[i].node;
-        if (p->kind != PROC_NODE || scene_spare(s, t, (struct proc_id){(uint16_t)(i + 1)})) {
+        if (p->kind != PROC_NODE ||
+            cluster_status_spare(s, t, (struct proc_id){(uint16_t)(i + 1)})) {
             continue;
         }
 
@@ -260,7 +268,7 @@ static bool nodes_healthy(const struct scene *s, const struct topology *t, char 
     return true;
 }
 
-static bool pgs_healthy(const struct scene *s, const struct topology *t, char *why)
+static bool pgs_healthy(const struct cluster_status *s, const struct topology *t, char *why)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];
@@ -272,14 +280,14 @@ static bool pgs_healthy(const struct scene *s, const struct topology *t, char *w
         if (!g->controller_up) {
             return not_healthy(why, "%s has no path to the central controller", p->name);
         }
-        if (!g->provider_up && !scene_spare(s, t, p->ctimanager_node)) {
+        if (!g->provider_up && !cluster_status_spare(s, t, p->ctimanager_node)) {
             return not_healthy(why, "%s has no provider at its CTI Manager", p->name);
         }
         if (g->active && g->monitors < g->monitors_wanted) {
             return not_healthy(why, "%s has %u of %u monitors", p->name, g->monitors,
                                g->monitors_wanted);
         }
-        if (!proc_id_some(scene_active(s, t, p->pair))) {
+        if (!proc_id_some(cluster_status_active(s, t, p->pair))) {
             return not_healthy(why, "no side of PG pair %u is active", p->pair);
         }
     }
@@ -287,7 +295,7 @@ static bool pgs_healthy(const struct scene *s, const struct topology *t, char *w
 }
 
 /* Duplex controller sides must be paired. A simplex controller has no MDS state. */
-static bool controllers_healthy(const struct scene *s, const struct topology *t, char *why)
+static bool controllers_healthy(const struct cluster_status *s, const struct topology *t, char *why)
 {
     for (uint32_t i = 0; i < t->procs_n; i++) {
         enum mds_state state = (enum mds_state)s->procs[i].icm.state;
@@ -299,8 +307,9 @@ static bool controllers_healthy(const struct scene *s, const struct topology *t,
     return true;
 }
 
-bool scene_healthy(const struct scene *s, const struct topology *t, const struct scene_homes *homes,
-                   char ret_why[SCENE_WHY_LEN])
+bool cluster_status_healthy(const struct cluster_status *s, const struct topology *t,
+                            const struct cluster_status_homes *homes,
+                            char ret_why[CLUSTER_STATUS_WHY_LEN])
 {
     ret_why[0] = '\0';
     if (!processes_healthy(s, t, ret_why) || !nodes_healthy(s, t, ret_why) ||

@@ -1,0 +1,148 @@
+#include "cluster/recording/cluster_status.h"
+
+#include "node/config/topology_file.h"
+#include "tests/unit/unit.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static struct topology topology;
+static struct cluster_status cluster_status;
+static struct cluster_status_homes homes;
+static char why[CLUSTER_STATUS_WHY_LEN];
+
+static struct cluster_status_proc *proc(const char *name)
+{
+    return &cluster_status.procs[topology_proc_named(&topology, name).v - 1];
+}
+
+/* Set up a healthy cluster status of the small topology. */
+static int healthy_cluster(void **state)
+{
+    (void)state;
+    memset(&cluster_status, 0, sizeof cluster_status);
+    memset(&homes, 0, sizeof homes);
+    assert_int_equal(topology_file_load("deploy/topologies/small.yaml", stderr, &topology), ERR_OK);
+
+    for (uint32_t i = 0; i < topology.procs_n; i++) {
+        cluster_status.procs[i].state = CLUSTER_STATUS_UP;
+        cluster_status.procs[i].node.callmanager = topology.procs[i].callmanager;
+        cluster_status.procs[i].node.ctimanager = topology.procs[i].ctimanager;
+        cluster_status.procs[i].node.lease = true;
+        cluster_status.procs[i].pg.provider_up = true;
+        cluster_status.procs[i].pg.controller_up = true;
+    }
+
+    cluster_status.members = members_first(&topology);
+    cluster_status.leader = topology_proc_named(&topology, "sub1");
+    proc("pga")->pg.active = true;
+    proc("pga")->pg.monitors = proc("pga")->pg.monitors_wanted = 24;
+    cluster_status.agents_logged_in = 20;
+    homes.total = homes.registered = homes.at_home = 64;
+    return 0;
+}
+
+static bool healthy(void)
+{
+    return cluster_status_healthy(&cluster_status, &topology, &homes, why);
+}
+
+static void test_cluster_status__a_cluster_without_faults_is_healthy(void **state)
+{
+    (void)state;
+    assert_true(healthy());
+    assert_string_equal(why, "");
+}
+
+static void test_cluster_status__a_dead_node_is_named(void **state)
+{
+    (void)state;
+    proc("sub2")->state = CLUSTER_STATUS_DOWN;
+    assert_false(healthy());
+    assert_string_equal(why, "sub2 is down");
+}
+
+static void test_cluster_status__a_cluster_is_healthy_without_its_recorder(void **state)
+{
+    (void)state;
+    proc("recorder")->state = CLUSTER_STATUS_DOWN;
+    assert_true(healthy());
+}
+
+static void test_cluster_status__a_crashed_service_is_named(void **state)
+{
+    (void)state;
+    proc("sub1")->node.callmanager = false;
+    assert_false(healthy());
+    assert_string_equal(why, "the CallManager of sub1 is down");
+}
+
+static void test_cluster_status__every_process_that_is_not_up_is_named(void **state)
+{
+    (void)state;
+    proc("sub2")->state = CLUSTER_STATUS_HUNG;
+    proc("icma")->state = CLUSTER_STATUS_DOWN;
+    proc("recorder")->state = CLUSTER_STATUS_DOWN;
+    assert_false(healthy());
+    assert_string_equal(why, "sub2 is hung, icma is down");
+}
+
+static void test_cluster_status__no_leader_is_not_healthy(void **state)
+{
+    (void)state;
+    cluster_status.leader.v = 0;
+    assert_false(healthy());
+    assert_string_equal(why, "there is no Raft leader");
+}
+
+static void test_cluster_status__two_standby_sides_are_not_healthy(void **state)
+{
+    (void)state;
+    proc("pga")->pg.active = false;
+    assert_false(healthy());
+    assert_string_equal(why, "no side of PG pair 5000 is active");
+}
+
+static void test_cluster_status__missing_monitors_are_not_healthy(void **state)
+{
+    (void)state;
+    proc("pga")->pg.monitors = 23;
+    assert_false(healthy());
+    assert_string_equal(why, "pga has 23 of 24 monitors");
+}
+
+static void test_cluster_status__only_devices_in_a_call_may_be_on_a_backup_node(void **state)
+{
+    (void)state;
+    homes.at_home = 60;
+    assert_false(healthy());
+    homes.away_busy = 4;
+    assert_true(healthy());
+}
+
+static void test_cluster_status__agents_must_be_logged_in(void **state)
+{
+    (void)state;
+    cluster_status.agents_logged_in = 19;
+    assert_false(healthy());
+    assert_string_equal(why, "19 of 20 agents are logged in");
+}
+
+static const struct CMUnitTest tests[] = {
+    cmocka_unit_test_setup(test_cluster_status__a_cluster_without_faults_is_healthy,
+                           healthy_cluster),
+    cmocka_unit_test_setup(test_cluster_status__a_dead_node_is_named, healthy_cluster),
+    cmocka_unit_test_setup(test_cluster_status__a_cluster_is_healthy_without_its_recorder,
+                           healthy_cluster),
+    cmocka_unit_test_setup(test_cluster_status__a_crashed_service_is_named, healthy_cluster),
+    cmocka_unit_test_setup(test_cluster_status__every_process_that_is_not_up_is_named,
+                           healthy_cluster),
+    cmocka_unit_test_setup(test_cluster_status__no_leader_is_not_healthy, healthy_cluster),
+    cmocka_unit_test_setup(test_cluster_status__two_standby_sides_are_not_healthy, healthy_cluster),
+    cmocka_unit_test_setup(test_cluster_status__missing_monitors_are_not_healthy, healthy_cluster),
+    cmocka_unit_test_setup(test_cluster_status__only_devices_in_a_call_may_be_on_a_backup_node,
+                           healthy_cluster),
+    cmocka_unit_test_setup(test_cluster_status__agents_must_be_logged_in, healthy_cluster),
+};
+
+UNIT_MAIN(tests);
