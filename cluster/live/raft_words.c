@@ -22,10 +22,10 @@ static bool describe_state(const struct raft_words *w, const struct topology *t,
 
     const int64_t previous = w->state[e->proc.v];
     if (previous == RAFT_STATE_LEADER && term == w->term[e->proc.v]) {
-        return WRITE("steps down: it hears no majority");
+        return WRITE("steps down: it has lost contact with the majority");
     }
     if (previous == RAFT_STATE_LEADER) {
-        return WRITE("steps down: it hears of term %lld", term);
+        return WRITE("steps down: it has seen term %lld", term);
     }
     if (previous == RAFT_STATE_UNAVAILABLE) {
         return WRITE("starts as a follower in term %lld", term);

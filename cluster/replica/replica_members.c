@@ -124,7 +124,7 @@ enum reason replica_members_step(struct replica *r, struct proc_id node, enum me
 {
     /* Only a leader that has committed an entry of its own term knows of every earlier change. */
     if (!replica_serving(r) || r->raft.state != RAFT_LEADER || raft_transferee(&r->raft) != 0) {
-        return with_reason(ret_why, REASON_BUSY, "no leader serves");
+        return with_reason(ret_why, REASON_BUSY, "no leader is ready");
     }
     if (replica_members_committed(r) == 0 || r->raft.leader_state.promotee_id != 0) {
         return with_reason(ret_why, REASON_BUSY, "a change of the members is under way");

@@ -20,9 +20,9 @@
       "a process started; value: its pid; value2: which clock at_us is of, a new one each boot")   \
     X(PROCESS_STOP, process_stop, "a process stops cleanly; text: why, if it stopped itself")      \
     X(FAULT, fault,                                                                                \
-      "a fault was injected; text: what; epoch: its id; value2: its kind; peer: at whom")          \
+      "a fault was injected; text: what; epoch: its id; value2: its kind; peer: its target")       \
     X(HEAL, heal,                                                                                  \
-      "a fault was undone; text: what; epoch: its id; value2: its kind; peer: at whom")            \
+      "a fault was undone; text: what; epoch: its id; value2: its kind; peer: its target")         \
     X(LINK_UP, link_up, "a session with peer is up; text: the link")                               \
     X(LINK_DOWN, link_down,                                                                        \
       "a session with peer is down; text: the link; reason: why; value: for how many us peer was " \

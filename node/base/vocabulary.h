@@ -40,7 +40,7 @@
     X(REASON, TRANSFERRED, transferred, "the call was transferred")                             \
     X(REASON, CONFERENCED, conferenced, "the call became a conference")                         \
     X(REASON, FULL, full, "a table is full")                                                    \
-    X(REASON, BAD_REQUEST, bad_request, "the request makes no sense")                           \
+    X(REASON, BAD_REQUEST, bad_request, "the request is invalid")                               \
     X(REASON, SHUTDOWN, shutdown, "the service is stopping")                                    \
     X(REASON, STALE_LINK, stale_link, "the peer restarted")                                     \
     X(REASON, OVERFLOW, overflow, "more was outstanding than the window holds")                 \
@@ -99,8 +99,8 @@
     X(DEVICE_EVENT, CONFERENCED, conferenced, "the device is now in a conference")      \
     X(DEVICE_EVENT, DISCONNECTED, disconnected, "the leg ended")                        \
     X(DEVICE_EVENT, FAILED, failed, "the leg could not be made")                        \
-    X(DEVICE_EVENT, SNAPSHOT, snapshot, "a call that exists, told on request")          \
-    X(DEVICE_EVENT, SNAPSHOT_END, snapshot_end, "the end of the calls told on request")
+    X(DEVICE_EVENT, SNAPSHOT, snapshot, "an existing call, reported on request")        \
+    X(DEVICE_EVENT, SNAPSHOT_END, snapshot_end, "the end of the snapshot")
 
 /* A kind of device. */
 #define DEVICE_KIND_MAP(X)                      \
@@ -197,7 +197,7 @@
 #define MDS_INPUT_MAP(X)                                                           \
     X(MDS_INPUT, NONE, none, "nothing")                                            \
     X(MDS_INPUT, BEGIN, begin, "a side begins without a partner")                  \
-    X(MDS_INPUT, MESSAGE, message, "a PG side said something")                     \
+    X(MDS_INPUT, MESSAGE, message, "a message from a PG side")                     \
     X(MDS_INPUT, LINK_UP, link_up, "a PG side has a path to a side")               \
     X(MDS_INPUT, LINK_DOWN, link_down, "a PG side has no path to a side any more") \
     X(MDS_INPUT, SIDE_LOST, side_lost, "all paths to a side are gone")             \
@@ -260,7 +260,7 @@
     X(OP_VERB, SERVICE_CRASH, service_crash, "crash a service")                                \
     X(OP_VERB, SERVICE_START, service_start, "start a service")                                \
     X(OP_VERB, PHONE, phone, "press a key on a phone (number, key, to)")                       \
-    X(OP_VERB, AGENT, agent, "let an agent ask something")                                     \
+    X(OP_VERB, AGENT, agent, "send an agent request")                                          \
     X(OP_VERB, CONFIG_SET, config_set, "write configuration (text: key=value)")                \
     X(OP_VERB, FORWARD, forward, "forward a number")                                           \
     X(OP_VERB, TRAFFIC, traffic,                                                               \

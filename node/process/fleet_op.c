@@ -299,6 +299,6 @@ void fleet_op_message(struct fleet *f, struct proc_id peer, const struct msg *ms
     } else if (msg->kind == MSG_OP_LIST && msg->op_list.what == OP_LIST_AGENTS) {
         list_agents(f, peer, &msg->op_list);
     } else {
-        station_env_reject(&f->env, (struct device_id){0}, peer, "not for a fleet");
+        station_env_reject(&f->env, (struct device_id){0}, peer, "unexpected message for a fleet");
     }
 }

@@ -247,7 +247,7 @@ struct check_gaps check_call_gaps(const struct history *h)
 void check_call_1(const struct history *h, struct check_result *ret)
 {
     if (fleet_failed(h, h->rehearsed_us, h->end_us, false)) {
-        check_report(ret, VERDICT_INCONCLUSIVE, "the fleet itself failed, and it is the witness");
+        check_report(ret, VERDICT_INCONCLUSIVE, "the fleet, which measures media, had a fault");
         return;
     }
 

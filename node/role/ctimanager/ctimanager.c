@@ -217,7 +217,7 @@ static void jtapi_message(struct ctimanager *m, struct instant now, struct proc_
 {
     struct provider *p = provider_of(m, peer);
     if (p == NULL) {
-        ctimanager_reject(m, peer, REASON_BAD_REQUEST, "a PG side of another CTI Manager");
+        ctimanager_reject(m, peer, REASON_BAD_REQUEST, "PG side is not wired to this node");
         return;
     }
 

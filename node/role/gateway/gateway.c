@@ -176,7 +176,7 @@ static void on_call(struct gateway *g, struct station_env *env, struct instant n
                     struct proc_id peer, const struct msg_station_call *m)
 {
     if (!station_served(&g->station, peer, m->epoch)) {
-        station_env_reject(env, device_of(g), peer, "a call under an old epoch");
+        station_env_reject(env, device_of(g), peer, "call from a wrong owner or epoch");
         return;
     }
 
@@ -192,7 +192,7 @@ static void on_call(struct gateway *g, struct station_env *env, struct instant n
         return;
     }
     if (!call_leg_may(&c->leg, (enum leg)m->state)) {
-        station_env_reject(env, device_of(g), peer, "a leg cannot go there");
+        station_env_reject(env, device_of(g), peer, "invalid leg state transition");
         return;
     }
     if (m->state == LEG_ENDED && c->leg.preserved) {
@@ -256,7 +256,7 @@ void gateway_message(struct gateway *g, struct station_env *env, struct instant 
     } else if (msg->kind == MSG_STATION_KEY_RESULT) {
         on_key_result(g, env, now, peer, &msg->station_key_result);
     } else {
-        station_env_reject(env, device_of(g), peer, "not for a gateway");
+        station_env_reject(env, device_of(g), peer, "unexpected message for a gateway");
     }
 }
 

@@ -76,8 +76,8 @@ static void take_record(struct icm *icm, struct proc_id peer, const struct msg *
                         uint64_t outbox)
 {
     const struct grants_pair *p = grants_of(&icm->grants, peer);
-    const char *wrong =
-        p == NULL ? "a record of no PG side" : record_check_wrong(icm->topology, p->pair, msg);
+    const char *wrong = p == NULL ? "record from a process that is not a PG side"
+                                  : record_check_wrong(icm->topology, p->pair, msg);
     if (wrong != NULL) {
         icm_reject(icm, peer, REASON_BAD_REQUEST, wrong);
         return;
@@ -109,7 +109,7 @@ static void route_message(struct icm *icm, struct instant now, struct proc_id pe
 static void hello(struct icm *icm, struct instant now, struct proc_id peer, const struct msg *msg)
 {
     if (grants_hello(&icm->grants, now, peer, &msg->pg_hello) != ERR_OK) {
-        icm_reject(icm, peer, REASON_BAD_REQUEST, "pg_hello of another side");
+        icm_reject(icm, peer, REASON_BAD_REQUEST, "pg_hello with a wrong side, pair or epoch");
         return;
     }
 
@@ -126,7 +126,7 @@ void icm_message(struct icm *icm, struct instant now, struct proc_id peer, const
         hello(icm, now, peer, msg);
     } else if (msg->kind == MSG_PG_WEIGHT) {
         if (grants_weigh(&icm->grants, peer, &msg->pg_weight) != ERR_OK) {
-            icm_reject(icm, peer, REASON_BAD_REQUEST, "pg_weight of another side");
+            icm_reject(icm, peer, REASON_BAD_REQUEST, "pg_weight with a wrong side or pair");
         }
     } else if (msg->kind == MSG_ROUTE_REQUEST) {
         route_message(icm, now, peer, msg, msg->route_request.epoch);

@@ -387,7 +387,7 @@ static void simplex_message(struct mds *m, struct instant now, struct proc_id pe
 {
     if (record_is(msg->kind) &&
         (record_recovery_key(msg) != 0 || proc_id_some(record_sender(msg)))) {
-        icm_reject(&m->icm, peer, REASON_BAD_REQUEST, "a record that was ordered already");
+        icm_reject(&m->icm, peer, REASON_BAD_REQUEST, "record already has a RecoveryKey or sender");
         return;
     }
 

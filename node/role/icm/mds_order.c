@@ -431,7 +431,7 @@ static void receive_forwarded(struct mds *m, struct mds_item *item)
     if (forwardable && plausible(m, item) && item->head.via == (uint32_t)other(m->side)) {
         order(m, item);
     } else {
-        icm_reject(&m->icm, m->peer, REASON_BAD_REQUEST, "an input that cannot be");
+        icm_reject(&m->icm, m->peer, REASON_BAD_REQUEST, "invalid forwarded input");
     }
 }
 

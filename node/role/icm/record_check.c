@@ -23,10 +23,10 @@ static const char *check_common(const struct topology *t, uint32_t pair, uint32_
         return "a record of another pair";
     }
     if (agent_id_some(agent) && !of_pair(t, pair, agent)) {
-        return "a record of no agent";
+        return "record with an unknown agent";
     }
     if (wall_us < YEAR_2000_US || wall_us >= YEAR_2200_US) {
-        return "a record of no time";
+        return "record with an implausible time";
     }
     return NULL;
 }
@@ -44,13 +44,13 @@ static const char *check_tcd(const struct topology *t, uint32_t pair,
         return "a record without a key";
     }
     if (m->disposition == 0 || m->disposition > DISPOSITION_MAX) {
-        return "a record of no end";
+        return "record with an invalid disposition";
     }
     if (!topology_device(t, m->device, &device)) {
-        return "a record of no device";
+        return "record with an unknown device";
     }
     if (!of_cluster(t, m->call)) {
-        return "a record of no call";
+        return "record with an invalid call id";
     }
     return NULL;
 }
@@ -60,7 +60,7 @@ static const char *check_agent_record(const struct topology *t, uint32_t pair, u
                                       struct agent_id agent, int64_t wall_us)
 {
     if (!agent_id_some(agent)) {
-        return "a record of no agent";
+        return "record with an unknown agent";
     }
     return check_common(t, pair, peripheral, agent, wall_us);
 }

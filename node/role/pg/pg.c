@@ -354,7 +354,7 @@ static void controller_message(struct pg *pg, struct proc_id peer, const struct 
     } else if (!proc_id_eq(peer, pg->controller)) {
         pg_out_reject(pg, peer, REASON_STALE_LINK, msg_name(msg->kind));
     } else if (msg->kind == MSG_PG_GRANT && msg->pg_grant.epoch > EPOCH_MAX) {
-        pg_out_reject(pg, peer, REASON_BAD_REQUEST, "an epoch that cannot be");
+        pg_out_reject(pg, peer, REASON_BAD_REQUEST, "implausible epoch");
     } else if (msg->kind == MSG_PG_GRANT) {
         /* The first answer on a new path: this controller side may lack our agents and calls. */
         bool first_answer = pg->duplex.state == DUPLEX_ACTIVE && !pg->duplex.answered;
@@ -499,9 +499,9 @@ static uint32_t epoch_of(const struct msg *msg)
 static void private_message(struct pg *pg, struct proc_id peer, const struct msg *msg)
 {
     if (!proc_id_eq(peer, pg->peer)) {
-        pg_out_reject(pg, peer, REASON_BAD_REQUEST, "not the other side");
+        pg_out_reject(pg, peer, REASON_BAD_REQUEST, "sender is not the partner side");
     } else if (!epoch_plausible(pg->duplex.highest, epoch_of(msg))) {
-        pg_out_reject(pg, peer, REASON_BAD_REQUEST, "an epoch that cannot be");
+        pg_out_reject(pg, peer, REASON_BAD_REQUEST, "implausible epoch");
     } else if (msg->kind == MSG_PRIVATE_STATUS) {
         peer_status(pg, &msg->private_status);
     } else if (msg->kind == MSG_PRIVATE_GIVE_UP) {

@@ -121,7 +121,7 @@ static void send_state(struct pg *pg)
 static bool accept_transfer(struct pg *pg)
 {
     if (duplex_acts(&pg->duplex) || pg->sync == PG_SYNC_NONE || pg->sync == PG_SYNC_DONE) {
-        pg_out_reject(pg, pg->peer, REASON_BAD_STATE, "state that was not asked for");
+        pg_out_reject(pg, pg->peer, REASON_BAD_STATE, "unrequested state transfer");
         return false;
     }
 

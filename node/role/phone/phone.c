@@ -264,7 +264,7 @@ static void on_call(struct phone *p, struct station_env *env, struct instant now
                     struct proc_id peer, const struct msg_station_call *m)
 {
     if (!station_served(&p->station, peer, m->epoch)) {
-        station_env_reject(env, device_of(p), peer, "a call under an old epoch");
+        station_env_reject(env, device_of(p), peer, "call from a wrong owner or epoch");
         return;
     }
 
@@ -283,7 +283,7 @@ static void on_call(struct phone *p, struct station_env *env, struct instant now
         return; /* a preserved leg accepts only ENDED */
     }
     if (!call_leg_may(leg, (enum leg)m->state)) {
-        station_env_reject(env, device_of(p), peer, "a leg cannot go there");
+        station_env_reject(env, device_of(p), peer, "invalid leg state transition");
         return;
     }
     if (leg->preserved) {
@@ -346,7 +346,7 @@ void phone_message(struct phone *p, struct station_env *env, struct instant now,
     } else if (msg->kind == MSG_STATION_KEY_RESULT) {
         on_key_result(p, env, now, peer, &msg->station_key_result);
     } else {
-        station_env_reject(env, device_of(p), peer, "not for a phone");
+        station_env_reject(env, device_of(p), peer, "unexpected message for a phone");
     }
 }
 

@@ -57,9 +57,9 @@ static enum journal_entry describe_started(const struct sentence *s)
 static enum journal_entry describe_ended(const struct sentence *s)
 {
     if (s->event->text[0] != '\0') {
-        write_sentence(s, "ends by itself: %s", s->event->text);
+        write_sentence(s, "exits: %s", s->event->text);
     } else {
-        write_sentence(s, "ends politely");
+        write_sentence(s, "stops");
     }
     return JOURNAL_ENDED;
 }
@@ -112,7 +112,7 @@ static enum journal_entry describe_lease_lost(const struct sentence *s)
 
 static enum journal_entry describe_node_down(const struct sentence *s)
 {
-    write_sentence(s, "hears that the registry took %s for dead", peer(s));
+    write_sentence(s, "sees that the registry declared %s down", peer(s));
     return JOURNAL_NODE_DOWN;
 }
 
@@ -143,7 +143,7 @@ static enum journal_entry describe_provider_down(const struct sentence *s)
 
 static enum journal_entry describe_controller(const struct sentence *s)
 {
-    write_sentence(s, "is %s to the other side", mds_state_text((enum mds_state)s->event->value));
+    write_sentence(s, "has the duplex state %s", mds_state_text((enum mds_state)s->event->value));
     return JOURNAL_CONTROLLER;
 }
 
