@@ -55,7 +55,7 @@ set(unit ${PROJECT_SOURCE_DIR}/tests/unit)
 function(judge_test name)
     list(TRANSFORM ARGN PREPEND ${unit}/)
     rehome_test(${name} USES check fault config PACKAGES cyaml yaml
-        SOURCES ${unit}/good_run.c ${unit}/good_judged.c ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_file.c
+        SOURCES ${unit}/good_run.c ${unit}/good_judged.c ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_file.c ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_site.c
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_entries.c
             ${PROJECT_SOURCE_DIR}/cluster/control/scenario/scenario_needs.c ${ARGN})
 endfunction()
