@@ -281,9 +281,7 @@ static enum err write_list(const struct cluster *c, const struct faults *f)
         json_pack("{s:i, s:o}", "last_id", (int)f->last_id, "faults", faults_json(&c->topology, f));
     char *text = json_dumps(root, JSON_INDENT(1));
     json_decref(root);
-    if (text == NULL) {
-        abort();
-    }
+    memory_need(text != NULL);
 
     enum err err = workdir_write(path, text, strlen(text));
     free(text);

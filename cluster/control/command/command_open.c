@@ -131,7 +131,11 @@ static int serve(const struct options *o, const struct cluster *c, const struct 
         .socket = socket, .settings = *settings, .topology = &c->topology, .folder = folder};
     workdir_path(c, folder, sizeof folder, "proc");
     if (settings->machines) {
-        outcome_need(fetchers_start(c, socket));
+        const int started = fetchers_start(c, socket);
+        if (started != OUTCOME_DONE) {
+            fetchers_stop(); /* some children may have started */
+            return started;
+        }
         config.fetched_until_us = fetchers_until_us;
     }
 
@@ -139,6 +143,8 @@ static int serve(const struct options *o, const struct cluster *c, const struct 
     const bool opened = !follows || runfile_open(path, &c->topology, &config.file) == ERR_OK;
     struct live *live = opened ? live_new(&config) : NULL;
     if (live == NULL) {
+        fetchers_stop();
+        runfile_free(&config.file);
         return outcome_error(OUTCOME_IO, as_daemon ? NULL : "set TMPDIR to a folder with room",
                              "cannot serve the live page");
     }

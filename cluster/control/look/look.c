@@ -22,7 +22,7 @@ static int open_run(const struct options *o, struct view *ret)
 
     ret->cluster.topology = ret->past->topology;
     snprintf(ret->cluster.name, sizeof ret->cluster.name, "%s", ret->past->topology.name);
-    memory_need(replay_to(ret->past->replay, at_us, &ret->cluster_status) != ERR_MEMORY);
+    err_ignore(replay_to(ret->past->replay, at_us, &ret->cluster_status), "it cannot fail");
     return OUTCOME_DONE;
 }
 
@@ -118,15 +118,14 @@ enum err look_devices(struct view *s, struct proc_id node, bool linearizable,
     }
 
     *ret_reason = REASON_NONE;
-    enum err err = replay_devices(s->past->replay, node, ret_rows, ret_n, ret_index);
-    memory_need(err != ERR_MEMORY);
-    return err;
+    return replay_devices(s->past->replay, node, ret_rows, ret_n, ret_index);
 }
 
 void look_homes(struct view *s, struct cluster_status_homes *ret)
 {
     if (s->past != NULL) {
-        memory_need(replay_homes(s->past->replay, &s->cluster_status, ret) != ERR_MEMORY);
+        err_ignore(replay_homes(s->past->replay, &s->cluster_status, ret),
+                   "*ret then counts no device as registered");
     } else {
         err_ignore(survey_homes(s->client, &s->cluster, &s->cluster_status, ret),
                    "*ret then counts no device as registered");
@@ -140,7 +139,7 @@ struct msg_op_call *look_calls(struct view *s, uint32_t *ret_n)
         return survey_all_calls(s->client, &s->cluster_status, ret_n);
     }
 
-    memory_need(replay_calls(s->past->replay, &rows, ret_n) != ERR_MEMORY);
+    err_ignore(replay_calls(s->past->replay, &rows, ret_n), "it cannot fail");
     return rows;
 }
 
@@ -151,7 +150,7 @@ struct msg_op_agent *look_agents(struct view *s, uint32_t *ret_n)
         return survey_all_agents(s->client, &s->cluster_status, ret_n);
     }
 
-    memory_need(replay_agents(s->past->replay, &rows, ret_n) != ERR_MEMORY);
+    err_ignore(replay_agents(s->past->replay, &rows, ret_n), "it cannot fail");
     return rows;
 }
 

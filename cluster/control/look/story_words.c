@@ -370,7 +370,11 @@ static bool fault(struct story *s, const struct event *e)
         return put(s, "%s: %s at %s", what, e->text, proc_of(s, e->peer));
     }
 
-    for (const struct event *o = e; o-- > s->events && e->at.us - o->at.us < SAME_CUT_US;) {
+    for (size_t i = (size_t)(e - s->events); i > 0; i--) {
+        const struct event *o = &s->events[i - 1];
+        if (e->at.us - o->at.us >= SAME_CUT_US) {
+            break;
+        }
         if (o->kind == e->kind && event_fault(o) == event_fault(e)) {
             return false;
         }

@@ -142,9 +142,8 @@ static void owner_of(const struct cluster *c, char ret[WORKDIR_PATH_MAX])
         return;
     }
 
-    if (getrandom(&nonce, sizeof nonce, 0) != sizeof nonce) {
-        abort();
-    }
+    const ssize_t got = getrandom(&nonce, sizeof nonce, 0);
+    ASSERT(got == sizeof nonce);
     snprintf(ret, WORKDIR_PATH_MAX, "%s-%016" PRIx64, c->name, nonce);
 }
 
