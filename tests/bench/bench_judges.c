@@ -1,7 +1,7 @@
-/* bench_judges: how the time that the judges take grows with the run. The default cluster is
- * simulated under traffic and faults for so long, then for twice, four times and eight times as
- * long, and each run is judged by the invariants and by all judges of promises. A judge whose time
- * grows faster than the events is named.
+/* bench_judges: how the CPU time of the judges grows with the length of a run. The default cluster
+ * is simulated under traffic and faults for the given time, then for twice, four times and eight
+ * times as long. Each run is checked by the invariants and by all judges of promises. A judge whose
+ * time grows faster than the number of events is printed.
  *
  *     bench_judges [virtual seconds] [phones] [times] */
 #include "cluster/check/check.h"
@@ -15,7 +15,7 @@
 
 #define TIMES      8
 #define JUDGES_MAX 256
-#define NOTICED_S  0.02 /* what takes less is not compared */
+#define NOTICED_S  0.02 /* a judge that takes less time is not compared */
 #define FASTER     1.5
 
 struct judged {
@@ -33,15 +33,18 @@ static bool is_invariant(size_t nth)
     return nth < n;
 }
 
-/* The invariants, then the judges of promises; NULL: there are no more. */
+/* The name of the nth check: first the invariants, then the judges of promises. NULL at the end. */
 static const char *name_of(size_t nth)
 {
-    size_t invariants_n = 0, judges_n = 0;
+    size_t invariants_n = 0;
+    size_t judges_n = 0;
     const struct check *invariants = check_invariants(&invariants_n);
     const struct promise_judge *judges = promise_judges(&judges_n);
-    return nth < invariants_n              ? invariants[nth].id
-           : nth < invariants_n + judges_n ? judges[nth - invariants_n].word
-                                           : NULL;
+
+    if (nth < invariants_n) {
+        return invariants[nth].id;
+    }
+    return nth < invariants_n + judges_n ? judges[nth - invariants_n].word : NULL;
 }
 
 static check_judge *judge_nth(size_t nth)
@@ -49,7 +52,11 @@ static check_judge *judge_nth(size_t nth)
     size_t n = 0;
     const struct check *invariants = check_invariants(&n);
     const char *name = name_of(nth);
-    return name == NULL ? NULL : nth < n ? invariants[nth].judge : promise_judge(name)->judge;
+
+    if (name == NULL) {
+        return NULL;
+    }
+    return nth < n ? invariants[nth].judge : promise_judge(name)->judge;
 }
 
 static void judge(struct history *h, struct judged *ret)
@@ -57,30 +64,36 @@ static void judge(struct history *h, struct judged *ret)
     double began = chaos_cpu_s();
     enum err err = history_prepare(h);
     ASSERT(err == ERR_OK);
+
     double prepared = chaos_cpu_s();
     struct ledger ledger;
     err = ledger_make(h, &ledger);
     ASSERT(err == ERR_OK);
     h->ledger = &ledger; /* cppcheck-suppress autoVariables ; freed below */
+
     double last = chaos_cpu_s();
     *ret = (struct judged){.events = h->events_n,
                            .faults = h->outages_n,
                            .prepare_s = prepared - began,
                            .ledger_s = last - prepared,
                            .verdict = VERDICT_PASS};
+
     for (size_t k = 0; judge_nth(k) != NULL; k++) {
         struct check_result result = {.verdict = VERDICT_INCONCLUSIVE};
         ASSERT(k < JUDGES_MAX);
         judge_nth(k)(h, &result);
+
         double now = chaos_cpu_s();
         ret->each_s[k] = now - last;
         ret->judges_s += now - last;
         last = now;
+
         if (is_invariant(k) && result.verdict == VERDICT_FAIL) {
             ret->verdict = VERDICT_FAIL;
             printf("%s: %s\n", name_of(k), result.observed);
         }
     }
+
     ledger_free(&ledger);
     history_free(h);
 }
@@ -91,10 +104,12 @@ static void play(const struct topology *topology, int64_t seconds, struct judged
         .topology = topology, .seed = 1, .keep = true, .delay_min = {60}, .delay_max = {300}});
     chaos_run(w, seconds);
     sim_world_finish(w);
+
     struct history h;
     struct history_row *rows = NULL;
     sim_world_history(w, &h, &rows);
     judge(&h, ret);
+
     free(rows);
     sim_world_free(&w);
 }
@@ -104,6 +119,7 @@ int main(int argc, char **argv)
     int64_t seconds = argc > 1 ? atoll(argv[1]) : 450;
     uint32_t phones = argc > 2 ? (uint32_t)atoi(argv[2]) : 100;
     int64_t times = argc > 3 ? atoll(argv[3]) : TIMES;
+
     static struct topology topology;
     struct sim_topology_size size;
     sim_topology_default(phones, "lab", &size);
@@ -111,15 +127,18 @@ int main(int argc, char **argv)
         fprintf(stderr, "usage: bench_judges [virtual seconds] [phones] [times]\n");
         return 64;
     }
+
     static struct judged was, now;
     printf("%8s %8s %10s %9s %9s %9s %12s\n", "seconds", "faults", "events", "prepare", "ledger",
            "judges", "us an event");
+
     for (int64_t n = 1; n <= times; n *= 2) {
         play(&topology, n * seconds, &now);
         double all = now.prepare_s + now.ledger_s + now.judges_s;
         printf("%8lld %8u %10zu %8.2fs %8.2fs %8.2fs %12.2f\n", (long long)(n * seconds),
                now.faults, now.events, now.prepare_s, now.ledger_s, now.judges_s,
                all * 1e6 / (double)now.events);
+
         for (size_t k = 0; n > 1 && name_of(k) != NULL; k++) {
             double grew = (double)now.events / (double)was.events;
             if (now.each_s[k] > NOTICED_S && now.each_s[k] > FASTER * grew * was.each_s[k]) {

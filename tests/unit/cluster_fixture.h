@@ -1,4 +1,4 @@
-/* cluster_fixture: a small topology of three nodes, for tests of the registry and what is above. */
+/* cluster_fixture: a three-node topology, for tests of the registry and the modules above it. */
 #ifndef TESTS_UNIT_CLUSTER_FIXTURE_H
 #define TESTS_UNIT_CLUSTER_FIXTURE_H
 
@@ -9,14 +9,15 @@
 
 #define FIXTURE_NODES 3
 
-/* Nodes 1 (publisher), 2, 3; one group of all three; `phones` phones from 1001; one gateway; one
- * route point, 8000. Devices: phones, gateway, route point. */
+/* Nodes 1 (the publisher), 2 and 3 form one group. The devices are, in this order: `phones` phones
+ * numbered from 1001, one gateway, and the route point 8000. */
 static inline void fixture_topology(struct topology *t, uint32_t phones)
 {
     static const char *const names[] = {"pub", "sub1", "sub2"};
     memset(t, 0, sizeof *t);
     snprintf(t->name, sizeof t->name, "fixture");
     t->hash = 0x1234567890abcdefu;
+
     t->procs_n = FIXTURE_NODES + 1;
     for (uint32_t i = 0; i < FIXTURE_NODES; i++) {
         struct topology_proc *p = &t->procs[i];
@@ -27,17 +28,22 @@ static inline void fixture_topology(struct topology *t, uint32_t phones)
         p->ctimanager = true;
         t->groups[0].members[i].v = (uint16_t)(i + 1);
     }
+
     snprintf(t->procs[FIXTURE_NODES].name, NAME_LEN, "fleet");
     t->procs[FIXTURE_NODES].kind = PROC_FLEET;
+
     t->groups_n = 1;
     t->groups[0].members_n = FIXTURE_NODES;
+
     t->phones_n = 1;
     t->phones[0].first = 1001;
     t->phones[0].count = phones;
     t->gateways_n = 1;
     snprintf(t->gateways[0].name, NAME_LEN, "gw1");
+
     t->dialled_n = 1;
     snprintf(t->dialled[0].number, NUMBER_LEN, "8000");
+
     enum err err = topology_profile("lab", &t->timers);
     ASSERT(err == ERR_OK);
 }

@@ -11,6 +11,7 @@ void intervals_make(uint32_t n, struct intervals *ret_lasting)
     while (l->places < n) {
         l->places *= 2;
     }
+
     l->latest = memory_new(2 * (size_t)l->places, sizeof l->latest[0]);
     for (uint32_t i = 0; i < 2 * l->places; i++) {
         l->latest[i] = INT64_MIN;
@@ -37,9 +38,11 @@ uint32_t intervals_next(const struct intervals *lasting, uint32_t place, int64_t
     if (place >= lasting->places) {
         return UINT32_MAX;
     }
+
+    /* Move right and up to the first subtree with an interval that lasts until `at`. */
     uint32_t i = lasting->places + place;
     while (latest[i] < at) {
-        while (i % 2 != 0) { /* nothing in this subtree, and it is the right one of two */
+        while (i % 2 != 0) { /* a right child has no sibling to its right */
             i /= 2;
         }
         if (i == 0) {
@@ -47,6 +50,8 @@ uint32_t intervals_next(const struct intervals *lasting, uint32_t place, int64_t
         }
         i++;
     }
+
+    /* Descend to the leftmost such interval. */
     while (i < lasting->places) {
         i = latest[2 * i] >= at ? 2 * i : 2 * i + 1;
     }

@@ -1,5 +1,6 @@
 #include "cluster/check/history/standstill.h"
 
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -8,55 +9,71 @@
 
 static int by_begin(const void *a, const void *b)
 {
-    const struct history_standstill *x = a, *y = b;
+    const struct history_standstill *x = a;
+    const struct history_standstill *y = b;
     return compare(x->from, y->from);
 }
 
-/* Join those that overlap, and add up. */
+/* Merge the sorted standstills that overlap, and give each the total length of those before it. */
 static void merge(struct history *h)
 {
     struct history_standstill *s = h->standstills;
     size_t n = 0;
     int64_t before = 0;
+
     for (size_t i = 0; i < h->standstills_n; i++) {
         if (n > 0 && s[i].from <= s[n - 1].until) {
-            s[n - 1].until = s[i].until > s[n - 1].until ? s[i].until : s[n - 1].until;
+            s[n - 1].until = max(s[n - 1].until, s[i].until);
             continue;
         }
-        before += n > 0 ? s[n - 1].until - s[n - 1].from : 0;
+
+        if (n > 0) {
+            before += s[n - 1].until - s[n - 1].from;
+        }
         s[n] = s[i];
         s[n++].before = before;
     }
+
     h->standstills_n = n;
+}
+
+static bool reports_standstill(const struct event *e)
+{
+    return e->kind == EVENT_LOOP_LATE && event_loop_late_stood_still(e) > 0;
 }
 
 void standstill_find(struct history *h)
 {
     size_t n = 0;
     for (size_t i = 0; i < h->events_n; i++) {
-        n += h->events[i].kind == EVENT_LOOP_LATE && h->events[i].value2 > 0 ? 1 : 0;
-    }
-    h->standstills_n = 0;
-    h->standstills = memory_new(n + 1, sizeof h->standstills[0]);
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        /* Whom a fault stopped, or whose disk it stalled, says nothing of the machine; and
-         * nobody waits for a recorder. */
-        if (e->kind == EVENT_LOOP_LATE && e->value2 > 0 &&
-            history_kind(h, e->proc) != PROC_RECORDER &&
-            !history_disturbed(h, e->proc, e->at.us - e->value, e->at.us)) {
-            h->standstills[h->standstills_n++] =
-                (struct history_standstill){.from = e->at.us - e->value2, .until = e->at.us};
+        if (reports_standstill(&h->events[i])) {
+            n++;
         }
     }
+
+    h->standstills_n = 0;
+    h->standstills = memory_new(n + 1, sizeof h->standstills[0]);
+
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &h->events[i];
+        /* A process that a fault paused, or whose disk a fault stalled, is no evidence that the
+         * machine stood still. A late recorder delays no other process. */
+        if (reports_standstill(e) && history_kind(h, e->proc) != PROC_RECORDER &&
+            !history_disturbed(h, e->proc, e->at.us - event_loop_late_late(e), e->at.us)) {
+            h->standstills[h->standstills_n++] = (struct history_standstill){
+                .from = e->at.us - event_loop_late_stood_still(e), .until = e->at.us};
+        }
+    }
+
     qsort(h->standstills, h->standstills_n, sizeof h->standstills[0], by_begin);
     merge(h);
 }
 
-/* How many began before `at`. */
+/* How many standstills began before `at`. */
 static size_t begun(const struct history *h, int64_t at)
 {
-    size_t low = 0, high = h->standstills_n;
+    size_t low = 0;
+    size_t high = h->standstills_n;
     while (low < high) {
         size_t middle = low + (high - low) / 2;
         if (h->standstills[middle].from < at) {
@@ -68,15 +85,16 @@ static size_t begun(const struct history *h, int64_t at)
     return low;
 }
 
-/* All of it until `at`. */
+/* The total length of the standstills up to `at`. */
 static int64_t until_us(const struct history *h, int64_t at)
 {
     size_t n = begun(h, at);
     if (n == 0) {
         return 0;
     }
+
     const struct history_standstill *last = &h->standstills[n - 1];
-    return last->before + (at < last->until ? at : last->until) - last->from;
+    return last->before + min(at, last->until) - last->from;
 }
 
 int64_t standstill_us(const struct history *h, int64_t from, int64_t until)
@@ -89,9 +107,9 @@ int64_t standstill_longest_us(const struct history *h, int64_t from, int64_t unt
     int64_t longest = 0;
     for (size_t i = begun(h, until); i > 0 && h->standstills[i - 1].until > from; i--) {
         const struct history_standstill *s = &h->standstills[i - 1];
-        int64_t begin = s->from > from ? s->from : from;
-        int64_t end = s->until < until ? s->until : until;
-        longest = end - begin > longest ? end - begin : longest;
+        int64_t begin = max(s->from, from);
+        int64_t end = min(s->until, until);
+        longest = max(longest, end - begin);
     }
     return longest;
 }
@@ -107,7 +125,7 @@ int64_t standstill_last_us(const struct history *h)
     return 0;
 }
 
-/* -- The other clock. -- */
+/* -- A copy of the history on a clock that omits the standstills. -- */
 
 static int64_t moved(const struct history *h, int64_t at)
 {
@@ -120,7 +138,7 @@ static void move_events(const struct history *h, struct event *events)
         events[i] = h->events[i];
         events[i].at.us = moved(h, events[i].at.us);
         if (events[i].kind == EVENT_LOOP_LATE) {
-            events[i].value2 = 0; /* it has been subtracted */
+            events[i].value2 = 0; /* the standstill is already subtracted */
         }
     }
 }
@@ -131,6 +149,7 @@ static void move_legs(const struct history *h, struct history_leg *legs)
         const struct history_leg *leg = &h->legs[i];
         int64_t end = leg->open ? h->end_us : leg->end_us;
         int64_t still = standstill_longest_us(h, leg->begin_us, end);
+
         legs[i] = *leg;
         legs[i].begin_us = moved(h, leg->begin_us);
         legs[i].answer_us = leg->answer_us == 0 ? 0 : moved(h, leg->answer_us);
@@ -168,8 +187,11 @@ void standstill_free(struct history **cut)
     if (h == NULL) {
         return;
     }
+
     *cut = NULL;
     history_free(h);
+
+    /* The copy owns these arrays; the union removes their const. */
     union {
         const void *in;
         void *out;
