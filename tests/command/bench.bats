@@ -11,7 +11,7 @@ setup() {
 
 teardown() { [ -z "$(ls "$REHOME_HOME/clusters" 2>/dev/null)" ]; }
 
-@test "each measurement has its figures, and the machine beside them" {
+@test "bench reports the figures of each measurement, and describes the machine" {
     "$REHOME" bench registrations --clients 300 --count 900 --duration 60s --node follower --json |
         jq_true '.schema == 1 and .nodes == 3 and .clients == 300 and .registrations == 900 and .registrations_per_s > 0
             and .latency_us.p50 <= .latency_us.p99 and (.durable | type) == "boolean" and .machine.cores > 0'
@@ -21,7 +21,7 @@ teardown() { [ -z "$(ls "$REHOME_HOME/clusters" 2>/dev/null)" ]; }
     "$REHOME" bench restart --phones 50 --count 200 --json | jq_true '.registrations == 200 and .serving_ms > 0'
 }
 
-@test "a wrong wish is refused, and an interrupted measurement leaves no cluster" {
+@test "bench refuses invalid arguments, and an interrupted measurement leaves no cluster" {
     run -64 "$REHOME" bench failover --phones 5
     run -64 "$REHOME" bench rehome --phones 40001
     run -64 "$REHOME" bench registrations --duration 2m

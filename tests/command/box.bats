@@ -78,7 +78,7 @@ is_seed() {
         exit text.start_with?("#cloud-config\n") && user["name"] == "vagrant" && user["ssh_authorized_keys"][0].start_with?("ssh-")'
 }
 
-# fails_with TEXT: making the box says that and what is next, and leaves no box.
+# fails_with TEXT: making the box must fail, print TEXT and a next step, and leave no box.
 fails_with() {
     run make_box libvirt
     echo "$output"
@@ -87,7 +87,7 @@ fails_with() {
     no_box
 }
 
-# pretend_virtualbox VERSION: it has one machine, `existing`, and fails at an import or a change.
+# pretend_virtualbox VERSION: fake a VirtualBox that has one machine, `existing`, and fails at an import or a change.
 pretend_virtualbox() {
     mkdir -p "$BATS_TEST_TMPDIR/bin"
     cat >"$BATS_TEST_TMPDIR/bin/VBoxManage" <<END
@@ -105,7 +105,7 @@ END
 
 stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
 
-@test "libvirt: the box has the image on a larger disk, and the seed; it is made once" {
+@test "libvirt: the box holds the image on a larger disk and the cloud-init seed, and is built only once" {
     run make_box libvirt
     echo "$output"
     [ "$status" = 0 ]
@@ -178,7 +178,7 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     vagrant --no-tty validate
 }
 
-@test "the processor is the host's, also where Ruby is an emulated Intel program" {
+@test "the box is for the host's architecture, even where Ruby is an emulated Intel program" {
     run ruby -r ./deploy/vagrant/box/host -e '
         def host(system, machine, version = "", environment = {})
           print Rehome::Box::Host.architecture(environment, { sysname: system, machine: machine, version: version }), " "
@@ -203,7 +203,7 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     has_image "$(box libvirt)/disk.qcow2"
 }
 
-@test "a server without ranges sends the image again from the beginning" {
+@test "a download restarts from the beginning if the server does not support ranges" {
     touch "$mirror/break" "$mirror/no-ranges"
     fails_with "could not be downloaded"
     rm "$mirror/break"
@@ -211,7 +211,7 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     has_image "$(box libvirt)/disk.qcow2"
 }
 
-@test "a part that was damaged on the disk is downloaded again" {
+@test "a partial download that was damaged on disk is downloaded again" {
     touch "$mirror/break"
     fails_with "could not be downloaded"
     rm "$mirror/break"
@@ -221,7 +221,7 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     has_image "$(box libvirt)/disk.qcow2"
 }
 
-@test "a part of an image that Debian has replaced since is not resumed" {
+@test "a partial download is not resumed if Debian has replaced the image since" {
     touch "$mirror/break"
     fails_with "could not be downloaded"
     rm "$mirror/break"
@@ -249,7 +249,7 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     [ "$(ls "$VAGRANT_HOME/rehome")" = lock ]
 }
 
-@test "a source that lacks something, or has something else, says what" {
+@test "a download source with missing or wrong files is refused with the reason" {
     REHOME_BOX_URL=$REHOME_BOX_URL/other.qcow2 fails_with "SHA512SUMS does not list other.qcow2"
     REHOME_BOX_URL=$published/debian-13-generic-arm64.qcow2 fails_with "is for arm64, and this host is amd64"
 
@@ -278,7 +278,7 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     [ -f "$folder/$dated" ]
 }
 
-@test "two clones at once make the box once" {
+@test "two clones that run at the same time build the box only once" {
     touch "$mirror/stall"
     make_box libvirt 3>&- &
     local first=$!
@@ -293,7 +293,7 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     has_image "$(box libvirt)/disk.qcow2"
 }
 
-@test "vagrant up: Ctrl-C leaves no box, and the next one resumes and imports the box" {
+@test "Ctrl-C during vagrant up leaves no box, and the next vagrant up resumes the download and imports the box" {
     pretend_virtualbox 7.0.20
     touch "$mirror/stall"
     setsid env --default-signal=INT vagrant --no-tty up pub >"$BATS_TEST_TMPDIR/said" 2>&1 3>&- &
@@ -337,7 +337,7 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     [ ! -s "$mirror/requests" ]
 }
 
-@test "REHOME_BOX names another box; if the registry does not have it, the remedy is to do without" {
+@test "REHOME_BOX selects another box; if the registry lacks that box, the error advises to do without REHOME_BOX" {
     pretend_virtualbox 7.0.20
     VAGRANT_SERVER_URL=$REHOME_BOX_URL REHOME_BOX=debian/trixie64 run vagrant --no-tty up pub
     echo "$output"
@@ -346,7 +346,7 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     [ -z "$(downloads)" ]
 }
 
-@test "a VirtualBox that is too new for Vagrant has a remedy" {
+@test "the error for a VirtualBox that is too new for Vagrant names a remedy" {
     pretend_virtualbox 99.0.0
     run vagrant --no-tty up --provider virtualbox pub
     echo "$output"

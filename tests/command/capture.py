@@ -82,7 +82,8 @@ def compare(flows, log):
             gap = flow.gap // 10**6
             told["legs"] += 1
             told["gap_max_ms"] = max(told["gap_max_ms"], gap)
-            # Who gives up after silence tells of that silence, too; nothing ends it.
+            # A leg that ends with media_lost counts its final silence as a gap. The capture cannot: no packet ends that
+            # gap.
             if leg["reason"] != "media_lost":
                 told["differ_max_ms"] = max(told["differ_max_ms"], abs(gap - leg["media"]["gap_ms"]))
             if leg["preserved"]:

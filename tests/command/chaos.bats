@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
-# rehome chaos: what it draws, plays and leaves, and what CI gets of it. The long campaign is tests/chaos/campaign.
+# rehome chaos: the faults that it draws and injects, the files that it leaves, and its reports for CI. The long
+# campaign is tests/chaos/campaign.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -16,13 +17,13 @@ teardown() { "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true; }
 
 is() { jq_true "$1" <<<"$output" >/dev/null || { echo "not: $1 in $output" && false; }; }
 
-# with FAULT...: a drawn scenario with these instead of its own.
+# with FAULT...: print a drawn scenario with its faults replaced by FAULTs.
 with() {
     "$REHOME" "${virtual[@]}" --seed 1 --print | sed '/^faults:/q; s/^backends: .*/backends: [netns, sim]/; /step: faults/s/15s/1s/'
     printf '  - {%s}\n' "$@"
 }
 
-@test "a seed draws the same file each time, every kind in turn, and the largest one is read again" {
+@test "chaos draws the same scenario for the same seed, uses every kind of fault in turn, and the longest scenario parses" {
     draw() { "$REHOME" chaos --backend sim --print "$@"; }
     diff <(draw --seed 7) <(draw --seed 7)
     [ "$(draw --seed 7 | grep at:)" != "$(draw --seed 8 | grep at:)" ]
@@ -35,7 +36,7 @@ with() {
     [[ "$output" == *"slow needs --backend netns"* ]]
 }
 
-@test "what is wrong in a list of faults is named with its line" {
+@test "an error in a list of faults is reported with its line number" {
     while IFS='|' read -r fault words; do
         with "at: 1s, for: 1s, fault: crash, target: sub1" "$fault" >wrong.yaml
         run -78 "$REHOME" scenario show ./wrong.yaml
@@ -52,7 +53,7 @@ at: 2s, for: 1s, fault: service_stop, target: sub2|needs service
 END
 }
 
-@test "the quorum is kept unless the file says otherwise, and what is left out is counted" {
+@test "a fault that would break the quorum is skipped and counted, unless the file sets lose_quorum" {
     with "at: 0s, for: 4s, fault: crash, target: sub1" "at: 1s, for: 1s, fault: partition, sides: rest / sub2" >two.yaml
     "$REHOME" sim --scenario ./two.yaml --seeds 1 --report kept
     [ "$(jq -c '[.faults[].target, .faults_left_out]' kept/verdict.json)" = '["sub1",1]' ]
@@ -63,7 +64,7 @@ END
     [ "$(grep -o '<path' "$output" | wc -l)" = 12 ]
 }
 
-@test "faults that cannot be made are no pass" {
+@test "a run does not pass if its faults cannot be injected" {
     with "at: 0s, for: 1s, fault: crash, target: sub1" "at: 0s, for: 1s, fault: rot, target: pga" >unfit.yaml
     run -1 "$REHOME" sim --scenario ./unfit.yaml --seeds 1
     [[ "$output" == *"pga is not a node"* ]]
@@ -73,7 +74,7 @@ END
     run -3 "$REHOME" check run
 }
 
-@test "on real processes: a line a fault, a verdict, and a file that plays the same faults in virtual time, wherever it is moved" {
+@test "chaos on real processes prints a line per fault and a verdict, and its played.yaml replays the faults in the simulation" {
     run --separate-stderr "$REHOME" chaos --backend local --topology small --faults crash,hang,clock,service_stop --seed 3 \
         --duration 8s --rate 30 --json --report out
     echo "$stderr"
@@ -87,7 +88,7 @@ END
     diff <(jq '[.faults[] | [.fault, .target]] | sort' out/verdict.json) <(jq '[.faults[] | [.fault, .target]] | sort' again/verdict.json)
 }
 
-@test "killed in the middle, it leaves what heal clears, and then what down does" {
+@test "after chaos is killed, heal clears its faults and down removes its processes and mounts" {
     "$REHOME" chaos --topology small --seed 2 --rate 60 --quiet >/dev/null 2>&1 3>&- &
     eventually 60 "$REHOME" wait 'faults.length >= 2' --timeout 1s
     kill -KILL $!
@@ -99,7 +100,7 @@ END
     run ! grep -e "$REHOME_HOME" -e "rehome-run-$!-" /proc/mounts
 }
 
-@test "a bound fails the run by its worst fault, in JSON, in JUnit, and when it is judged again" {
+@test "the worst fault decides an --at-most bound, which fails the run in JSON, in JUnit and in a later check" {
     run -1 "$REHOME" "${virtual[@]}" --faults service_crash --seed 1 --json --junit out.xml --at-most steady_ms=1 --at-most detect_ms=5000,elect_ms=1
     is '[.checks[] | select(.id == "AT-MOST") | .verdict] == ["fail", "pass", "does not apply"]'
     is '.timings.steady_ms == ([.faults[].timings.steady_ms] | max)'
@@ -115,7 +116,7 @@ END
 # cases FILE XPATH: the reasons that the matching elements of a JUnit file give as their text.
 cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for e in E.parse(sys.argv[1]).findall(sys.argv[2])])' "$@"; }
 
-@test "a run without a verdict leaves no earlier pass, and the folder of --report is a whole run" {
+@test "a run without a verdict removes the earlier passing results, and the --report folder is a complete run" {
     words=(--seed 1 --report out --junit out/chaos.xml)
     umask 022
     run -0 --separate-stderr "$REHOME" "${virtual[@]}" "${words[@]}" --json
@@ -136,7 +137,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [[ ! -e out/verdict.json && "$(cases out/chaos.xml '*/testcase/*')" == "rehome ended without a verdict"* ]]
 }
 
-@test "JUnit files are well-formed whatever a promise says" {
+@test "JUnit files are well-formed XML whatever characters the text of a promise has" {
     with 'at: 0s, for: 1s, fault: crash, target: sub1' >odd.yaml
     echo 'promises: [{id: MY-PHONES, judge: idle_phones_rehome, text: "They move \uFFFE\uFFFF <&>"}]' >>odd.yaml
     "$REHOME" sim --scenario ./odd.yaml --seeds 1 --report odd --quiet
@@ -145,7 +146,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     cases odd.xml '*/testcase/error'
 }
 
-@test "a campaign says which results are old, and without a folder of the user's it starts again for a new build" {
+@test "a campaign marks results of earlier runs, and without --report starts again for a new build" {
     run -0 "$REHOME" "${virtual[@]}" --seeds 1
     [[ "${lines[-1]}" != *earlier* ]]
     run -0 "$REHOME" "${virtual[@]}" --seeds 1..2
@@ -162,7 +163,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [[ "${lines[-1]}" == *"; 1 played earlier, 1 of them not on this build and cluster" ]]
 }
 
-@test "a campaign stops, goes on where it was, keeps only what failed, and is not mixed with another" {
+@test "a stopped campaign resumes, keeps only the failed runs, and refuses the folder of another campaign" {
     run -75 --separate-stderr "$REHOME" "${virtual[@]}" --seeds 1..3 --report one --stop-after 1ms --json
     is '.verdict == "unfinished" and .done == 1'
     run -0 --separate-stderr "$REHOME" "${virtual[@]}" --seeds 1..3 --report one --json --junit out.xml
@@ -177,7 +178,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [ -s other/seed-1/played.yaml ]
 }
 
-@test "a campaign of the first format goes on" {
+@test "a campaign that was stored in the first file format resumes" {
     cp -r "$BATS_TEST_DIRNAME/../chaos/stopped" .
     run -0 --separate-stderr "$REHOME" "${virtual[@]}" --faults crash,hang --seeds 1..2 --report stopped --json
     is '.passed == 2 and .faults == 4'
@@ -193,7 +194,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [ "$(sed '1,/^faults:/d' three.least.yaml)" = "  - {at: 1s, for: 3s, fault: crash, target: sub1}" ]
 }
 
-@test "a file with a name, a title, a topology and faults takes the rest from chaos" {
+@test "a scenario file with only name, title, topology and faults gets the defaults of chaos" {
     printf '%s\n' "name: mine" "title: Two faults" "topology: small" "faults:" \
         "  - {at: 0s, for: 2s, fault: crash, target: sub1}" "  - {at: 3s, for: 1s, fault: hang, target: pga}" >mine.yaml
     run -0 --separate-stderr "$REHOME" sim --scenario ./mine.yaml --seeds 1 --json
@@ -205,17 +206,17 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [ -n "$drawn" ]
     [ "$(frame ./mine.yaml)" = "$drawn" ]
 
-    # A cut takes the backend local out, and a phase of one's own stays.
+    # A partition removes `local` from the default backends, and a phase that the file defines is kept.
     printf '%s\n' '  - {at: 5s, for: 1s, fault: partition, sides: "pub / rest"}' "given: [{step: healthy, within: 9s, text: mine}]" >>mine.yaml
     [ "$("$REHOME" scenario show ./mine.yaml --json | jq -c '[.backends, [.given[].text]]')" = '[["netns","sim"],["mine"]]' ]
 
-    # Without faults there is nothing that the frame could play.
+    # A file without faults gets no default phases.
     head -n 3 mine.yaml >empty.yaml
     run -78 "$REHOME" scenario show ./empty.yaml
     [[ "$output" == *"has no 'when'"* ]]
 }
 
-@test "an exported history pairs its lines, and every lookup finds what was put before" {
+@test "an exported history pairs each invocation with a completion, and every get returns an earlier put" {
     with "at: 0s, for: 2s, fault: crash, target: sub1" >one.yaml
     "$REHOME" sim --scenario ./one.yaml --seeds 1 --report run
     "$REHOME" check run --export-history >history.edn

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A small cluster up, looked at, broken, healed, and down again.
+# The life cycle of a small cluster: up, inspection, faults, healing and down.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -13,7 +13,7 @@ teardown() {
     "$REHOME" down --destroy >/dev/null 2>&1 || true
 }
 
-@test "up, look at everything, down: the whole way round" {
+@test "a cluster starts, answers every inspection command, and stops" {
     run --separate-stderr "$REHOME" up --topology small
     echo "$stderr"
     [ "$status" = 0 ]
@@ -80,7 +80,7 @@ teardown() {
     [ "$status" = 69 ]
     [ -d "$REHOME_HOME/clusters/small" ]
 
-    # It comes back with its state, and goes with it.
+    # The cluster restarts with its state, and down --destroy removes that state.
     run "$REHOME" up --topology small --quiet
     [ "$status" = 0 ]
     run "$REHOME" down --destroy
@@ -88,7 +88,7 @@ teardown() {
     [ ! -e "$REHOME_HOME/clusters/small" ]
 }
 
-@test "what cannot be removed of a state is named, and no half of it comes up again" {
+@test "down --destroy names a file that cannot be removed, and the next up does not use the half-removed state" {
     mkdir "$BATS_TEST_TMPDIR/disk"
     unshare -m mount -t tmpfs none "$BATS_TEST_TMPDIR/disk" 2>/dev/null || skip "nothing can be mounted here"
     "$REHOME" up --topology small --quiet
@@ -106,7 +106,7 @@ teardown() {
     [ -z "$(ls -A "$REHOME_HOME/clusters")" ]
 }
 
-@test "a node dies and comes back; two homes do not disturb each other" {
+@test "a killed node restarts, and clusters in two REHOME_HOME folders do not disturb each other" {
     run "$REHOME" up --topology small --quiet
     [ "$status" = 0 ]
     block=$(jq -r .block "$REHOME_HOME/clusters/small/cluster.json")
@@ -120,7 +120,7 @@ teardown() {
     echo "$output"
     [ "$status" = 0 ]
     [[ "$output" == *"undo:  rehome start sub1"* ]]
-    # What follows is told in the order in which it was.
+    # kill prints the consequences in chronological order.
     times=$(grep -oE '^ \+[0-9.]+' <<<"$output")
     [ "$(wc -l <<<"$times")" -ge 4 ]
     [ "$(sort -n <<<"$times")" = "$times" ]
@@ -137,7 +137,7 @@ teardown() {
     [ "$other" = 0 ]
     run "$REHOME" start sub1
     [ "$status" = 0 ]
-    # It is up again when it is a member again.
+    # start returns only when the node holds a lease again.
     run --separate-stderr "$REHOME" raft --json
     [ "$(jq -r '.nodes[] | select(.node == "sub1" or .name == "sub1") | .lease' <<<"$output")" = true ]
     run --separate-stderr "$REHOME" faults --json
@@ -157,7 +157,7 @@ teardown() {
     run -1 pgrep -f "$REHOME_HOME/clusters/small"
 }
 
-@test "an up, a down or a scenario that is killed at any moment leaves nothing that down does not take away" {
+@test "down removes all that is left after up, down or a scenario is killed at any moment" {
     for moment in 0.02 0.05 0.1 0.3 0.7; do
         for command in "up --topology small" "scenario run pg-side-fails --topology small" "down"; do
             if [ "$command" = down ]; then
@@ -176,7 +176,7 @@ teardown() {
     done
 }
 
-@test "a reader that is gone while a cluster starts, or a scenario runs, leaves nothing running" {
+@test "a closed output pipe during up or a scenario leaves no process running" {
     for command in "up --topology small" "scenario run pg-side-fails --topology small"; do
         exec {gone}> >(true)
         wait "$!"
@@ -191,7 +191,7 @@ teardown() {
     done
 }
 
-@test "a follower of events ends with its reader" {
+@test "events --follow exits when its output pipe closes" {
     "$REHOME" up --topology small --quiet
     run timeout 20 bash -c '"$REHOME" events --follow | head -2'
     echo "$output"
@@ -199,7 +199,7 @@ teardown() {
     [ "${#lines[@]}" = 2 ]
 }
 
-@test "down says what starts the same cluster again" {
+@test "down prints the command that starts the same cluster again" {
     cp deploy/topologies/small.yaml "$BATS_TEST_TMPDIR/mine.yaml"
     cd "$BATS_TEST_TMPDIR"
     "$REHOME" up --topology mine.yaml --phones 40 --calls-per-second 0 --quiet
@@ -210,7 +210,7 @@ teardown() {
     [ "${lines[-1]}" = "again: $again" ]
 }
 
-@test "what is printed to be typed can be typed, also with paths of whatever bytes" {
+@test "printed commands can be pasted into a shell, even with quotes and invalid UTF-8 in paths" {
     home="$BATS_TEST_TMPDIR/it's a"$'caf\xe9'
     mkdir "$home"
     cp deploy/topologies/small.yaml "$home/mine.yaml"
@@ -226,7 +226,7 @@ teardown() {
     [ "$("$REHOME" report)" = "$report" ]
     line=$(sed -n 's/^undo:  rehome //p' <<<"$output")
     eval "\"\$REHOME\" $line --quiet"
-    # On a narrow terminal sentences are broken, and no path.
+    # On a narrow terminal sentences are wrapped, but paths are not.
     export REHOME
     script -qec 'stty cols 40; "$REHOME" down' /dev/null </dev/null | tr -d '\r' >"$BATS_TEST_TMPDIR/seen"
     report=$(sed -n 's/^report //p' "$BATS_TEST_TMPDIR/seen")
@@ -237,7 +237,7 @@ teardown() {
     "$REHOME" down --destroy --no-report --json
 }
 
-@test "the wrapper of a checkout is what one is told to type" {
+@test "in a checkout, hints and help name the wrapper ./rehome" {
     ln -s "$PWD/build" "$PWD/rehome" "$BATS_TEST_TMPDIR/"
     cd "$BATS_TEST_TMPDIR"
     run ./rehome status
@@ -246,7 +246,7 @@ teardown() {
     [[ "$output" == *"  ./rehome status --json | jq"* ]]
 }
 
-@test "a site with names of its own: up names a node that there is, and tables show umlauts in every locale" {
+@test "with custom names, the hint of up names an existing node, and tables show umlauts in every locale" {
     sed 's/sub1/first/g; s/sub2/second/g; s/\(skill: \|name: \)sales/\1Störung/' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/mine.yaml"
     run "$REHOME" up --topology "$BATS_TEST_TMPDIR/mine.yaml"
     echo "$output"
@@ -256,7 +256,7 @@ teardown() {
     done
 }
 
-@test "a cluster that was broken by hand is judged while it runs, and at its end" {
+@test "check judges a cluster with manual faults while the cluster runs, and down judges the whole run" {
     "$REHOME" up --topology small
     "$REHOME" kill sub1
     "$REHOME" start sub1
@@ -283,7 +283,7 @@ teardown() {
     [ "$(jq -r '.run' <<<"$output")" = "$last" ]
 }
 
-@test "down --no-report leaves no run, and has no verdict to end with" {
+@test "down --no-report records no run, and refuses --verdict" {
     "$REHOME" up --topology small
     run "$REHOME" down --no-report --verdict
     [ "$status" = 64 ]
@@ -292,7 +292,7 @@ teardown() {
     [ ! -e "$REHOME_HOME/runs" ]
 }
 
-@test "down --verdict ends as the verdict says, however quiet; without it with 0" {
+@test "down --verdict exits with the code of the verdict, even with --quiet; plain down exits 0" {
     "$REHOME" up --topology small --quiet
     run "$REHOME" down --quiet
     echo "$output"

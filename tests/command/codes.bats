@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The exit codes that scripts rely on: each of them from a command that ends so, and no other in the list.
+# The exit codes that scripts rely on: a command provokes each code, and `explain` lists no other.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -19,7 +19,8 @@ setup() {
     cd "$BATS_TEST_DIRNAME/../.." || return 1
 }
 
-# ends CODE COMMAND...: that is how it ends; whatever is not 0 or a verdict says why, and what to type next.
+# ends CODE COMMAND...: the command must exit with CODE. Unless CODE is 0 or a verdict, stdout must be empty and stderr
+# must hold an error.
 ends() {
     local code=$1
     shift
@@ -35,24 +36,24 @@ ends() {
     esac
 }
 
-@test "explain knows all of them, and no other" {
+@test "explain lists exactly the documented exit codes" {
     listed=$("$REHOME" explain | sed -n 's/^\([0-9]*\) (exit code)$/\1/p' | paste -sd' ')
     echo "$listed"
     [ "$listed" = "0 1 3 64 65 69 70 73 74 75 77 78 130" ]
     [[ "$("$REHOME" explain 75)" == "75 (exit code): "* ]]
 }
 
-@test "0: done" {
+@test "status of a healthy cluster exits 0" {
     ends 0 "$REHOME" status
     [[ "$output" == "small  healthy"* ]]
 }
 
-@test "3: what ran for a moment only proves too little" {
+@test "check exits 3 for a run that is too short to judge" {
     ends 3 "$REHOME" check
     [ -n "$output" ]
 }
 
-@test "64: a node, a phone, a run, a cluster, a kind of event that is not there" {
+@test "an unknown node, phone, run, cluster, event kind or profile exits 64" {
     ends 64 "$REHOME" kill sub9
     ends 64 "$REHOME" registrations --node sub9
     ends 64 "$REHOME" phone 4711 hangup
@@ -62,7 +63,7 @@ ends() {
     ends 64 "$REHOME" scenario run 1 --profile lap
 }
 
-@test "64: what cannot be done is not announced" {
+@test "kill with impossible options exits 64 before announcing a fault" {
     for how in hang power unplug; do
         ends 64 "$REHOME" kill sub1 --service callmanager --how "$how"
         [[ "$stderr" == "rehome: --how $how breaks a whole process, not a single service"* ]]
@@ -74,19 +75,19 @@ ends() {
     ends 0 "$REHOME" status
 }
 
-@test "73: up already, leader already" {
+@test "up of a running cluster and a transfer to the current leader exit 73" {
     ends 73 "$REHOME" up --topology small
     leader=$("$REHOME" status --json | jq -r '.nodes[] | select(.raft.state == "leader") | .name')
     ends 73 "$REHOME" raft transfer "$leader"
 }
 
-@test "74: a run file in whose place is a folder" {
+@test "check exits 74 if the run file is a folder" {
     mkdir -p "$REHOME_HOME/runs/broken/run.db"
     cp "$REHOME_HOME/clusters/small/topology.yaml" "$REHOME_HOME/runs/broken/"
     ends 74 "$REHOME" check "$REHOME_HOME/runs/broken"
 }
 
-@test "65: a run file that is damaged, and one of another version" {
+@test "check exits 65 for a run file that is damaged or of another version" {
     mkdir -p "$REHOME_HOME/runs/damaged" "$REHOME_HOME/runs/foreign"
     cp "$REHOME_HOME/clusters/small/topology.yaml" "$REHOME_HOME/runs/damaged/"
     cp "$REHOME_HOME/clusters/small/topology.yaml" "$REHOME_HOME/runs/foreign/"
@@ -96,7 +97,7 @@ ends() {
     ends 65 "$REHOME" check "$REHOME_HOME/runs/foreign"
 }
 
-# lost COMMAND...: its output goes to a full disk; only that ends it, and it says so.
+# lost COMMAND...: with stdout on a full disk, the command must exit 74 and report the write error.
 lost() {
     local status=0
     timeout 20 "$REHOME" "$@" >/dev/full 2>"$BATS_TEST_TMPDIR/said" || status=$?
@@ -105,7 +106,7 @@ lost() {
     grep -q '^rehome: cannot write to standard output' "$BATS_TEST_TMPDIR/said"
 }
 
-@test "74: output that could not be written, of whatever command, long or short" {
+@test "every command exits 74 if its output cannot be written, whether long or short" {
     lost --help
     lost --version
     for command in $("$REHOME" --help | awk '/^  [a-z]/ {print $1}'); do
@@ -124,7 +125,7 @@ lost() {
     lost logs pub --follow
 }
 
-@test "a reader that is gone is no error and no word; a stream that is closed hurts only who prints" {
+@test "a broken pipe ends a command silently, and a closed stdout fails only commands that print" {
     run python3 -c '
 import os, subprocess, sys
 reader, writer = os.pipe()
@@ -139,7 +140,7 @@ print(ended.returncode, ended.stderr)' "$REHOME" status --json
     [ "$status" = 0 ]
 }
 
-@test "75: a node that hangs does not answer in time" {
+@test "a query to a hung node times out and exits 75" {
     "$REHOME" kill sub2 --how hang --quiet
     ends 75 "$REHOME" registrations --node sub2
     ends 73 "$REHOME" kill sub2 --how hang
@@ -152,14 +153,14 @@ print(ended.returncode, ended.stderr)' "$REHOME" status --json
     eventually 20 "$REHOME" status
 }
 
-@test "78: a topology that is none" {
+@test "topology check exits 78 for invalid YAML" {
     echo "{" >"$BATS_TEST_TMPDIR/bad.yaml"
     run "$REHOME" topology check "$BATS_TEST_TMPDIR/bad.yaml"
     [ "$status" = 78 ]
     [[ "$output" == "$BATS_TEST_TMPDIR/bad.yaml:"[0-9]* ]]
 }
 
-@test "130: interrupted among all, a scenario says so, those behind it were not run, and nobody is blamed" {
+@test "an interrupted scenario run all exits 130, marks the remaining scenarios as not run, and reports no failure" {
     REHOME_HOME="$BATS_TEST_TMPDIR/home" run timeout --preserve-status --signal INT 12 "$REHOME" scenario run all -t small
     echo "$output"
     [ "$status" = 130 ]
@@ -170,8 +171,8 @@ print(ended.returncode, ended.stderr)' "$REHOME" status --json
     [[ "$output" != *"REG-3"* ]]
 }
 
-@test "130: an interrupted run takes its cluster down, and is no run" {
-    # In the foreground: a shell lets what it starts in the background ignore the signal.
+@test "an interrupted scenario exits 130, stops its cluster and records no run" {
+    # Run in the foreground: a shell makes its background jobs ignore SIGINT.
     REHOME_HOME="$BATS_TEST_TMPDIR/home" run timeout --preserve-status --signal INT 2 "$REHOME" scenario run 1
     echo "$output"
     [ "$status" = 130 ]
@@ -183,7 +184,7 @@ print(ended.returncode, ended.stderr)' "$REHOME" status --json
     [ -z "$output" ]
 }
 
-@test "1: unhealthy; 69: no quorum, no leader, a process that is down" {
+@test "an unhealthy status exits 1; a request without a quorum, a leader or a running target exits 69" {
     "$REHOME" kill pub --quiet
     ends 1 "$REHOME" status
     ends 73 "$REHOME" kill pub
@@ -197,7 +198,7 @@ print(ended.returncode, ended.stderr)' "$REHOME" status --json
     ends 0 "$REHOME" registrations --read local
 }
 
-@test "3: without the fleet nobody knows which calls there were" {
+@test "tcd --check exits 3 after the fleet, the only witness of the calls, was killed" {
     "$REHOME" kill fleet --no-wait --quiet
     ends 3 "$REHOME" tcd --check
     [[ "$stderr" == "inconclusive: the fleet was killed"* ]]
@@ -205,7 +206,7 @@ print(ended.returncode, ended.stderr)' "$REHOME" status --json
     [ "$(jq -r '.ledger.inconclusive' <<<"$output")" = "the fleet was killed, and it is the only witness" ]
 }
 
-@test "69: nothing runs, or nothing is there" {
+@test "status exits 69 when no cluster exists" {
     "$REHOME" down --destroy --no-report --quiet
     ends 69 "$REHOME" status
     [[ "$stderr" == *"rehome up"* ]]

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
-# Files that a cluster left behind and somebody damaged: `up` names the file, says what is wrong with it, ends with the
-# code of the contract, and leaves nothing running. What is whole again starts again.
+# Damaged state files of a cluster: `up` names the file and the damage, exits with the documented code, and leaves
+# nothing running. After a repair the cluster starts again.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -34,7 +34,7 @@ mend() {
     cp -a "$BATS_FILE_TMPDIR/whole" "$cluster"
 }
 
-# overwrite FILE AT BYTES: in octal, as of printf
+# overwrite FILE OFFSET BYTES: BYTES are octal escapes, as for printf.
 overwrite() {
     # shellcheck disable=SC2059 # the bytes are the format
     printf "$3" | dd of="$cluster/$1" bs=1 seek="$2" conv=notrunc status=none
@@ -44,7 +44,7 @@ has_records() { # has_records N: the controller has written so many rows
     [ "$(sqlite3 "$cluster/proc/icma/icm.db" 'SELECT count(*) FROM Termination_Call_Detail')" -ge "$1" ]
 }
 
-# refused CODE FILE WORDS: `up` ends so, the file is named, and with it what is wrong; nothing runs.
+# refused CODE FILE WORDS: `up` must exit with CODE, print FILE and WORDS on one line, and leave nothing running.
 refused() {
     run --separate-stderr timeout 60 "$REHOME" up --topology small
     echo "$stderr"
@@ -56,7 +56,7 @@ refused() {
     [ -z "$output" ]
 }
 
-# What the error says next is typed as it stands, and the cluster is up again.
+# Run the command that the error advises, unchanged; the cluster must become healthy.
 the_advice_helps() {
     local advice
     advice=$(grep '^  next:  ' <<<"$stderr" | tail -n 1)
@@ -68,7 +68,7 @@ the_advice_helps() {
     eventually 20 "$REHOME" status
 }
 
-@test "what is whole starts" {
+@test "a cluster with undamaged state starts" {
     run "$REHOME" up --topology small --quiet
     [ "$status" = 0 ]
 }
@@ -79,7 +79,7 @@ segment() {
     (cd "$cluster" && ls proc/sub1/raft/0000000000000002-*)
 }
 
-@test "a log with a flipped byte: 65; with its byte again it starts" {
+@test "up exits 65 for a Raft log with a flipped byte, and succeeds once the byte is restored" {
     overwrite "$(segment)" 300 '\377'
     refused 65 "$(segment)" "is damaged or truncated at byte"
     the_advice_helps
@@ -89,17 +89,17 @@ segment() {
     [ "$status" = 0 ]
 }
 
-@test "a log that was cut short: 65" {
+@test "up exits 65 for a truncated Raft log" {
     truncate -s 700 "$cluster/$(segment)"
     refused 65 "$(segment)" "is damaged or truncated at byte"
 }
 
-@test "a log with a gap: 65" {
+@test "up exits 65 for a Raft log with a missing segment" {
     rm "$cluster"/proc/sub1/raft/0000000000000001-*
     refused 65 "$(segment)" "has a gap before it"
 }
 
-@test "a log that is gone: 65, for a node that has voted; one that never has begins anew" {
+@test "up exits 65 if a node that has voted lost its Raft log, but nodes without any state start afresh" {
     rm -r "$cluster/proc/sub1/raft"
     refused 65 proc/sub1/raft "the log is gone"
     mend
@@ -108,29 +108,29 @@ segment() {
     [ "$status" = 0 ]
 }
 
-@test "term and vote cut short: 65" {
+@test "up exits 65 for truncated Raft metadata (term and vote)" {
     truncate -s 10 "$cluster/proc/sub1/raft/metadata1" "$cluster/proc/sub1/raft/metadata2"
     refused 65 proc/sub1/raft/metadata1 "is missing or cut short"
 }
 
-@test "a term that cannot be: 65" {
+@test "up exits 65 for an impossibly high Raft term" {
     overwrite proc/sub1/raft/metadata1 22 '\377'
     overwrite proc/sub1/raft/metadata2 22 '\377'
     refused 65 proc/sub1/raft/metadata "an impossibly high term"
 }
 
-@test "a snapshot that is none: 65" {
+@test "up exits 65 for a corrupt Raft snapshot" {
     head -c 100 /dev/zero >"$cluster/proc/sub1/raft/snapshot-2-9-12345"
     head -c 100 /dev/zero >"$cluster/proc/sub1/raft/snapshot-2-9-12345.meta"
     refused 65 proc/sub1/raft/snapshot-2-9-12345.meta "is damaged"
 }
 
-@test "a mark that is none: 65" {
+@test "up exits 65 for a corrupt mark file of the Raft log" {
     overwrite proc/sub1/raft/mark 9 '\377'
     refused 65 proc/sub1/raft/mark "is damaged"
 }
 
-@test "a file where the folder of the log should be: 74" {
+@test "up exits 74 if the folder of the Raft log is a file" {
     rm -r "$cluster/proc/sub1/raft"
     touch "$cluster/proc/sub1/raft"
     refused 74 proc/sub1/raft "cannot be listed"
@@ -138,24 +138,24 @@ segment() {
 
 # -- Databases. --
 
-@test "an outbox that is no database: 65" {
+@test "up exits 65 for an outbox that is not a database" {
     head -c 9000 /dev/zero >"$cluster/proc/pga/outbox.db"
     refused 65 proc/pga/outbox.db "file is not a database"
     the_advice_helps
 }
 
-@test "an outbox with torn pages: 65" {
+@test "up exits 65 for an outbox with torn pages" {
     overwrite proc/pga/outbox.db 4096 '\377\377\377\377\377\377\377\377'
     overwrite proc/pga/outbox.db 8192 '\377\377\377\377\377\377\377\377'
     refused 65 proc/pga/outbox.db "its pages contradict each other"
 }
 
-@test "an outbox that was cut short: 65" {
+@test "up exits 65 for a truncated outbox" {
     truncate -s 5000 "$cluster/proc/pga/outbox.db"
     refused 65 proc/pga/outbox.db "malformed"
 }
 
-@test "call records with a torn page: 65, and all that can be read of them go on" {
+@test "start exits 65 for call records with a torn page, and the advised repair keeps the readable rows" {
     "$REHOME" up --topology small --quiet --calls-per-second 10
     eventually 60 has_records 50
     "$REHOME" kill icma --quiet
@@ -176,7 +176,7 @@ same_records() { # of both controller sides, and some
     [[ "$a" == "$b" && "${a%%|*}" -ge "$1" ]]
 }
 
-@test "call records of one of two controller sides: 65, and the other one gives them back" {
+@test "start exits 65 for damaged call records of one controller side, and the other side restores the rows" {
     cluster="$REHOME_HOME/clusters/duplex-icm"
     "$REHOME" up --topology duplex-icm --phones 60 --agents 20 --calls-per-second 10 --quiet
     eventually 60 same_records 50
@@ -191,7 +191,7 @@ same_records() { # of both controller sides, and some
     eventually 60 same_records 50
 }
 
-@test "a database that somebody holds is not damaged: 75, and it is waited for" {
+@test "start exits 75 for a locked database, reports no damage, and succeeds once the lock is released" {
     "$REHOME" up --topology small --quiet
     "$REHOME" kill icma --quiet
     local db="$cluster/proc/icma/icm.db"
@@ -213,13 +213,13 @@ same_records() { # of both controller sides, and some
     [ "$status" = 0 ]
 }
 
-@test "the database of another program in the logger's place: 65" {
+@test "up exits 65 if the logger's database belongs to another program" {
     rm "$cluster/proc/icma/icm.db"
     sqlite3 "$cluster/proc/icma/icm.db" "CREATE TABLE theirs(something)"
     refused 65 proc/icma/icm.db "another program or version"
 }
 
-@test "a run file that is no database: 65" {
+@test "up exits 65 for a run file that is not a database" {
     echo "this is no database, however one looks at it" >"$cluster/proc/recorder/run.db"
     refused 65 proc/recorder/run.db "damaged"
     the_advice_helps
@@ -227,24 +227,24 @@ same_records() { # of both controller sides, and some
 
 # -- Small files. --
 
-@test "a count of starts that is no number: 65" {
+@test "up exits 65 for an incarnation file that holds no number" {
     echo many >"$cluster/proc/sub1/incarnation"
     refused 65 proc/sub1/incarnation "cannot be read as a count of starts"
     the_advice_helps
 }
 
-@test "a key that is none: 65" {
+@test "up exits 65 for a secret key file that is not a certificate" {
     echo hello >"$cluster/keys/sub1.cert_secret"
     refused 65 keys/sub1.cert_secret "no certificate"
 }
 
-@test "the key of somebody else: 65" {
+@test "up exits 65 for the secret key of another process" {
     cp "$cluster/keys/sub2.cert_secret" "$cluster/keys/sub1.cert_secret"
     refused 65 keys/sub1.cert_secret "no secret key that matches"
     the_advice_helps
 }
 
-@test "keys that a full disk left empty are made anew, and a public one of its secret" {
+@test "up regenerates empty key files, and rebuilds a damaged public key from its secret key" {
     : >"$cluster/keys/sub2.cert"
     : >"$cluster/keys/sub2.cert_secret"
     echo hello >"$cluster/keys/sub1.cert"
@@ -254,7 +254,7 @@ same_records() { # of both controller sides, and some
         diff <(grep public-key "$cluster/keys/sub1.cert") <(grep public-key "$BATS_FILE_TMPDIR/whole/keys/sub1.cert")
 }
 
-@test "a secret key that others may read: 78, and how to close it" {
+@test "up exits 78 for a secret key that others can read, and advises chmod 600" {
     chmod 644 "$cluster/keys/sub1.cert_secret"
     refused 78 keys/sub1.cert_secret "chmod 600"
     mend
@@ -262,7 +262,7 @@ same_records() { # of both controller sides, and some
     refused 78 keys/operator.cert_secret "chmod 600"
 }
 
-@test "half a line at the end of an event file, and a pid of nobody, harm nobody" {
+@test "up tolerates a truncated last line in an event file, and stale or invalid pid files" {
     printf '{"at_us":' >>"$cluster/proc/sub1/events.jsonl"
     echo "1 1" >"$cluster/proc/sub1/pid"
     echo "what?" >"$cluster/proc/sub2/pid"
@@ -274,7 +274,7 @@ same_records() { # of both controller sides, and some
 
 # -- A cluster that runs. --
 
-@test "a node whose log is damaged while it is down: start says so, and the others go on" {
+@test "start reports a Raft log that was damaged while its node was down, and the other nodes keep running" {
     "$REHOME" up --topology small --quiet
     "$REHOME" kill sub2 --quiet
     overwrite proc/sub2/raft/mark 9 '\377'
@@ -285,12 +285,12 @@ same_records() { # of both controller sides, and some
     run --separate-stderr "$REHOME" status --json
     [ "$status" = 1 ]
     [ "$(jq -r '[.nodes[] | select(.state == "up")] | length' <<<"$output")" = 2 ]
-    # The leader, which knows how far the log went, gives it to one that has none.
+    # After the advised repair the node has no log. The leader must send the whole log, despite its old match index.
     run --separate-stderr timeout 60 "$REHOME" start sub2
     the_advice_helps
 }
 
-@test "a node whose whole state is lost comes back as a later one than the others remember" {
+@test "a node that lost all its state restarts with a higher incarnation than its peers remember" {
     "$REHOME" up --topology small --quiet
     for _ in 1 2; do
         "$REHOME" kill sub2 --quiet
@@ -305,7 +305,7 @@ same_records() { # of both controller sides, and some
     eventually 20 "$REHOME" status
 }
 
-@test "a node whose disk fails while it runs: it ends and says why, status knows it, and the others go on" {
+@test "a node whose disk fails exits and logs the reason, status reports the exit, and the other nodes keep running" {
     command -v cc >/dev/null || skip "no compiler"
     cc -shared -fPIC -x c -o "$BATS_TEST_TMPDIR/disk.so" - -ldl <<<'
 #define _GNU_SOURCE
@@ -336,7 +336,7 @@ BREAKS(fdatasync)'
     eventually 30 "$REHOME" status
 }
 
-@test "a topology that changed under a running cluster: 78, and down stops it all the same" {
+@test "status exits 78 if the topology file changed under a running cluster, and down still stops the cluster" {
     "$REHOME" up --topology small --quiet
     sed -i 's/^name: .*/&\n# changed/; s/count: 60/count: 50/' "$cluster/topology.yaml"
     run -1 cmp "$cluster/topology.yaml" "$BATS_FILE_TMPDIR/whole/topology.yaml"
@@ -352,7 +352,7 @@ BREAKS(fdatasync)'
     [ -z "$output" ]
 }
 
-@test "a cluster.json that is none: 65, and down stops it all the same" {
+@test "status exits 65 for a corrupt cluster.json, and down still stops the cluster" {
     "$REHOME" up --topology small --quiet
     echo "{" >"$cluster/cluster.json"
     run "$REHOME" status

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
-# Slow links, broken disks, wrong clocks, too little processor and memory: each bites, and each ends. All share one cluster, which is
-# judged at the end.
+# Slow links, broken disks, wrong clocks, and CPU and memory limits: each fault takes effect, and can be healed. All
+# tests share one cluster, which is judged at the end.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -27,7 +27,7 @@ within() { nsenter --net --target "$(pid_of "$1")" "${@:2}"; }
 listed() { [ "$("$REHOME" faults --json | jq -r "[.faults[] | $1] | join(\" \")")" = "$2" ]; }
 write() { dd of="$proc/$1/probe" conv=fsync status=none <<<"probe"; }
 
-# refused FROM HOST SECONDS: a port that nobody listens on says so in that time.
+# refused FROM HOST SECONDS: a connection from FROM to a closed port of HOST is refused within SECONDS.
 refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>&1)" == *refused* ]]; }
 
 @test "readers of call records name a stalled disk instead of hanging on it" {
@@ -39,7 +39,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     done
 }
 
-@test "a node whose disk's server was killed is still known, and ends with down" {
+@test "status still finds a node whose FUSE disk server was killed, and down stops the node" {
     local home=$BATS_TEST_TMPDIR/other node server
     REHOME_HOME=$home "$REHOME" up --topology small --disks --quiet
     read -r node _ <"$home/clusters/small/proc/sub1/pid"
@@ -53,7 +53,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     [ -z "$(processes_of "$home")" ]
 }
 
-@test "slow: a link is late in both directions, and no other is; loss loses; two delays of one link are refused" {
+@test "slow delays or drops packets on the named link only, and refuses a second delay on the same link" {
     "$REHOME" slow "pub / pga" --latency 600ms --no-wait
     listed '.kind, .target, .latency' "slow pub / pga 600ms"
     run ! refused pub 21 1.1
@@ -68,7 +68,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     [[ "$(within pga ip link; within pga tc filter show dev visible egress)" != *slow* ]]
 }
 
-@test "disk: each fault gives its error, spares the record of the run, and ends; the controller keeps its rows meanwhile" {
+@test "each disk fault returns its errno until healed and spares the process log; the controller stores rows again afterwards" {
     for pair in "full:No space left" "error:Input/output error" "read-only:Read-only file system"; do
         "$REHOME" disk icma "--${pair%:*}" --no-wait
         run ! write icma
@@ -84,7 +84,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     run -64 "$REHOME" disk fleet --full
 }
 
-@test "disk: a node that ends of it comes back with its end" {
+@test "a node that exits on a disk error restarts when the fault is healed" {
     "$REHOME" disk pub --error --no-wait
     "$REHOME" forward 1001 off || true
     "$REHOME" wait 'nodes.pub.state == down'
@@ -93,7 +93,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     kill -0 "$(pid_of pub)"
 }
 
-@test "disk: a sync is slow, or waits until the stall is healed" {
+@test "disk --slow delays fsync, and disk --stall blocks fsync until the fault is healed" {
     "$REHOME" disk pgb --slow 300ms --no-wait
     began=${EPOCHREALTIME/./}
     write pgb
@@ -107,7 +107,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     wait $!
 }
 
-@test "disk: a node that has given up a stalled disk comes back with the end of the stall" {
+@test "a node that gave up on a stalled disk rejoins when the stall is healed" {
     "$REHOME" disk pub --stall --no-wait
     "$REHOME" forward 1001 off || true
     eventually 30 grep "the disk does not answer" "$proc/pub/log"
@@ -115,7 +115,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     "$REHOME" wait 'nodes.pub.raft.state == follower'
 }
 
-@test "power: what was not synced is lost, and a crash loses nothing" {
+@test "a power loss discards unsynced writes, and a crash keeps them" {
     write pub
     echo "not synced" >>"$proc/pub/probe"
     "$REHOME" kill pub --for 1ms --no-wait
@@ -124,7 +124,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     [ "$(stat -c %s "$proc/pub/probe") $(cat "$proc/pub/probe")" = "6 probe" ]
 }
 
-@test "rot: the node refuses to start and names the file, until it is healed" {
+@test "after disk --rot the node refuses to start and names the file, until the fault is healed" {
     "$REHOME" disk pub --rot --no-wait
     file=$(cut -d ' ' -f 3 "$proc/pub/fault.rot")
     run -65 "$REHOME" start pub
@@ -134,7 +134,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
     "$REHOME" wait 'nodes.pub.raft.state == follower'
 }
 
-@test "rot: the way back that the node advises ends the fault, too" {
+@test "after disk --rot the repair that the node advises also clears the fault" {
     "$REHOME" disk pub --rot --no-wait
     run -65 "$REHOME" start pub
     rehome() { "$REHOME" "$@"; }
@@ -145,7 +145,7 @@ refused() { [[ "$(within "$1" timeout "$3" bash -c ": </dev/tcp/10.77.0.$2/9" 2>
 
 steps_of() { [ "$(jq -Rr 'fromjson? | select(.kind == "clock_stepped") | .value / 1e6 | round' "$proc/$1/events.jsonl" | paste -sd ' ')" = "$2" ]; }
 
-@test "clock: one process sees the step, also in its next life, and the step back" {
+@test "a clock step reaches only its target process, survives a restart, and is reversed by heal" {
     "$REHOME" clock pub --skew -1h --no-wait
     eventually 10 steps_of pub "-3600"
     "$REHOME" kill pub --for 1ms --no-wait
@@ -155,7 +155,7 @@ steps_of() { [ "$(jq -Rr 'fromjson? | select(.kind == "clock_stepped") | .value 
     steps_of sub1 ""
 }
 
-@test "starve: the kernel holds a process back, or refuses it memory; its group goes with the fault" {
+@test "starve throttles the CPU or limits the memory of a process, and heal removes the control group" {
     [ -w /sys/fs/cgroup ] || skip "control groups cannot be made"
     before=$(cat "/proc/$(pid_of sub1)/cgroup")
     "$REHOME" starve sub1 --cpu 1% --no-wait
@@ -180,7 +180,7 @@ steps_of() { [ "$(jq -Rr 'fromjson? | select(.kind == "clock_stepped") | .value 
     [ "$(cat "$swap")" = 0 ]
 }
 
-@test "starve: where control groups are read-only it says so, and leaves no fault" {
+@test "starve reports read-only control groups, and records no fault" {
     # shellcheck disable=SC2016 # for the shell in there
     run -74 unshare --mount sh -c '
         for mount in $(findmnt -rn -t cgroup,cgroup2 -o TARGET); do mount -o remount,bind,ro "$mount"; done
@@ -189,18 +189,18 @@ steps_of() { [ "$(jq -Rr 'fromjson? | select(.kind == "clock_stepped") | .value 
     listed .kind ""
 }
 
-@test "slow: a jitter beyond what netem can do is announced" {
+@test "slow warns when the jitter exceeds the limit of netem" {
     run -0 "$REHOME" slow "pub / pga" --latency 1ms --jitter 3s --no-wait
     [[ "$output" == *"the jitter is limited to 2.147 s"* ]]
 }
 
-@test "an order reaches a process that has long forgotten who gives it" {
+@test "a timed service fault is undone even after the operator's session with the node has expired" {
     "$REHOME" kill pub --service ctimanager --for 1500ms --no-wait
     "$REHOME" wait 'nodes.pub.services.ctimanager == up' --timeout 1ms
     "$REHOME" status --json | jq_true '.nodes[] | select(.name == "pub") | .services.ctimanager == "up"'
 }
 
-@test "wait: 75 with what it is instead, 64 for a key that there is not" {
+@test "wait exits 75 with the actual value on a timeout, and 64 for an unknown key" {
     run -75 "$REHOME" wait 'devices.total == 1' --timeout 100ms
     [[ "$output" == *"it is 64"* ]]
     run -64 "$REHOME" wait 'devices.registerd == 64'
@@ -208,7 +208,7 @@ steps_of() { [ "$(jq -Rr 'fromjson? | select(.kind == "clock_stepped") | .value 
     [ "$("$REHOME" wait 'devices.by_node.pub == 0' --json | jq -c '[.holds, .value]')" = "[true,0]" ]
 }
 
-@test "no check fails of all that; down in the middle of faults leaves nothing; the state goes on without disks" {
+@test "no check fails after all these faults; down amid faults leaves nothing; the cluster restarts without --disks" {
     "$REHOME" wait healthy
     run "$REHOME" check
     echo "$output"

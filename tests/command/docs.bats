@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The pages are true: each command that they show is run, and what they show is what it prints.
+# The documentation is correct: each command on a page is run, and must print what the page shows.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -25,7 +25,7 @@ page() {
     [ "$status" = 0 ]
 }
 
-@test "a page that lies is caught, line by line" {
+@test "the docs checker reports each wrong line of a page" {
     run python3 tests/docs/run.py "$place" tests/docs/planted/lies.md
     echo "$output"
     [ "$status" = 1 ]
@@ -39,7 +39,7 @@ page() {
 }
 
 # bats test_tags=no-program
-@test "pages that show nothing are refused" {
+@test "the docs checker refuses pages without any command" {
     echo "nothing" >"$BATS_TEST_TMPDIR/nothing.md"
     run python3 tests/docs/run.py "$place" "$BATS_TEST_TMPDIR/nothing.md"
     [ "$status" = 2 ]
@@ -64,22 +64,22 @@ page() {
     run -2 compare
 }
 
-@test "README" {
+@test "the commands in the README work as shown" {
     page README.md
 }
 
-@test "the tutorial" {
+@test "the commands in the tutorial work as shown" {
     page docs/tutorial.md
 }
 
 # bats test_tags=long
-@test "the page about faults" {
+@test "the commands on the page about faults work as shown" {
     unshare --net true 2>/dev/null || skip "network namespaces are for root"
     page docs/faults.md
 }
 
 # bats test_tags=long
-@test "the page about chaos" {
+@test "the commands on the page about chaos work as shown" {
     unshare --net true 2>/dev/null && [ -w /dev/fuse ] || skip "network namespaces and disks are for root"
     page docs/chaos.md
 }
@@ -93,16 +93,16 @@ page() {
 }
 
 # bats test_tags=long
-@test "the tutorial about replication" {
+@test "the commands in the tutorial about replication work as shown" {
     page docs/replication.md
 }
 
 # bats test_tags=long
-@test "the guide to impact" {
+@test "the commands in the guide to impact work as shown" {
     page docs/impact.md
 }
 
-@test "every other page" {
+@test "the commands on all other pages work as shown" {
     others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' ! -name tutorial.md ! -name faults.md ! -name chaos.md ! -name replication.md \
         ! -name impact.md | sort)
     [ "$(wc -l <<<"$others")" -ge 20 ]
@@ -111,7 +111,7 @@ page() {
 }
 
 # bats test_tags=no-program
-@test "the diagrams are the tables of the code, and a diagram that is not is caught" {
+@test "the state diagrams match the transition tables of the code, and a wrong diagram is detected" {
     run python3 tests/docs/fsm.py .
     echo "$output"
     [ "$status" = 0 ]

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Phones and agents driven by hand: what is done, what is refused, and what is noted for later.
+# Manual control of phones and agents: which requests are executed, refused, or deferred.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -67,7 +67,7 @@ state_of() {
     [[ "$output" == *"there is no node 'pga'; the nearest name is 'pub'"* ]]
 }
 
-@test "an agent and two phones are driven by hand" {
+@test "the agent and phone commands control an agent and two phones" {
     "$REHOME" up --topology small --quiet --calls-per-second 0
 
     run "$REHOME" agent 5001 notready
@@ -81,7 +81,7 @@ state_of() {
     run "$REHOME" agent 5001 ready
     [ "$status" = 0 ]
 
-    # In a call: what can wait is noted, what cannot is refused.
+    # During a call, a request that can wait is deferred, and any other is refused.
     "$REHOME" phone 1050 dial 1001
     "$REHOME" phone 1001 answer
     run "$REHOME" agent 5001 logout

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A fault is noted, made and undone as one thing, whoever interrupts it and whoever else is at it.
+# Recording, injecting and undoing a fault are atomic, despite interrupts and concurrent commands.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -15,7 +15,7 @@ teardown() {
     "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
 }
 
-# state NAME: the letter of the process in /proc; X if there is none.
+# state NAME: the state letter of the process in /proc; X if the process does not exist.
 state() {
     local pid
     read -r pid _ <"$REHOME_HOME/clusters/small/proc/$1/pid"
@@ -26,15 +26,15 @@ faults_n() {
     "$REHOME" faults --json | jq '.faults | length'
 }
 
-# heals NAME HOW: how many faults less heals the judges know of.
+# open_in_spine NAME HOW: the number of fault events minus heal events for NAME in the operator's event file.
 open_in_spine() {
     jq -s "map(select(.peer == \"$1\" and .text == \"$2\")) | map(if .kind == \"fault\" then 1 else -1 end) | add // 0" \
         "$REHOME_HOME/clusters/small/proc/operator/events.jsonl"
 }
 
-@test "^C while --for waits ends the fault: process, list and judges are of one mind" {
+@test "^C during kill --for undoes the fault in the process, the fault list and the events" {
     "$REHOME" up --topology small --quiet
-    # In the foreground: a shell lets what it starts in the background ignore the signal.
+    # Run in the foreground: a shell makes its background jobs ignore SIGINT.
     run timeout --preserve-status --signal INT 3 "$REHOME" kill sub1 --how hang --for 60s --quiet
     echo "$output"
     [[ "$(state sub1)" == [SRD] ]] # not stopped; a busy machine may show it at work
@@ -43,7 +43,7 @@ open_in_spine() {
     eventually 20 "$REHOME" status
 }
 
-@test "a reader that leaves after the first line takes nothing with it" {
+@test "kill and start complete even if their output pipe closes after the first line" {
     "$REHOME" up --topology small --quiet
     for _ in 1 2 3; do
         "$REHOME" kill sub1 2>&1 | head -1
@@ -56,7 +56,7 @@ open_in_spine() {
     done
 }
 
-@test "two who break the same process: one does, the other is told" {
+@test "of two concurrent kills of one process, one succeeds and the other exits 73" {
     "$REHOME" up --topology small --quiet
     "$REHOME" kill sub1 --no-wait --quiet 2>"$BATS_TEST_TMPDIR/one" 3>&- &
     one=$!
@@ -70,7 +70,7 @@ open_in_spine() {
     [ "$(open_in_spine sub1 crash)" = 1 ]
 }
 
-@test "one fault of two at a process is healed, the other stays" {
+@test "healing one of two faults on a process leaves the other fault active" {
     "$REHOME" up --topology small --quiet
     "$REHOME" kill sub1 --service ctimanager --no-wait --quiet
     "$REHOME" kill sub1 --how hang --no-wait --quiet
@@ -80,14 +80,14 @@ open_in_spine() {
     "$REHOME" heal --quiet
     [ "$(faults_n)" = 0 ]
     eventually 20 "$REHOME" status
-    # Numbers are not given again, not even after a down.
+    # Fault numbers are never reused, not even after a down.
     "$REHOME" down --quiet --no-report
     "$REHOME" up --topology small --quiet
     "$REHOME" kill sub1 --no-wait --quiet
     [ "$("$REHOME" faults --json | jq -c '[.faults[].id]')" = "[3]" ]
 }
 
-@test "root in a user's cluster: what it starts and writes there stays the user's" {
+@test "processes and files that root creates in a user's cluster belong to that user" {
     [ "$(id -u)" = 0 ] || skip "only root can be somebody else"
     mkdir -m 700 "$REHOME_HOME"
     chown "$NOBODY:$NOBODY" "$REHOME_HOME"
@@ -109,7 +109,7 @@ open_in_spine() {
     [ -z "$output" ]
 }
 
-@test "who was ended by others is seen, told from who ends by himself, offered by heal, and comes back by start" {
+@test "status and heal report processes that were killed or terminated from outside, and start restarts them" {
     "$REHOME" up --topology small --quiet
     read -r pid _ <"$REHOME_HOME/clusters/small/proc/pga/pid"
     kill -KILL "$pid"
@@ -127,12 +127,12 @@ open_in_spine() {
     "$REHOME" start pga --quiet
     "$REHOME" start sub2 --quiet
     [ "$("$REHOME" status --json | jq -c .gone)" = "[]" ]
-    # A fault that was ordered is none of them.
+    # A process that `rehome kill` ended is not listed as gone.
     "$REHOME" kill pgb --no-wait --quiet
     [ "$("$REHOME" status --json | jq -c .gone)" = "[]" ]
 }
 
-@test "without a quorum kill says that nobody can move" {
+@test "kill reports when its fault costs the quorum" {
     "$REHOME" up --topology small --quiet
     "$REHOME" kill pub --quiet
     run "$REHOME" kill sub2

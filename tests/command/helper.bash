@@ -1,4 +1,4 @@
-# What the tests of the command share: where it is, and a home of its own for each test.
+# Shared by the command tests: the path of the command, and a separate REHOME_HOME for each test.
 
 # shellcheck source=tests/jq.bash
 source "${BASH_SOURCE[0]%/*}/../jq.bash"
@@ -51,7 +51,7 @@ eventually() {
     done
 }
 
-# as_soon_as PID COMMAND...: until the command succeeds; fails if that process has ended without bringing it about.
+# as_soon_as PID COMMAND...: retry COMMAND until it succeeds; fail if process PID exits first.
 as_soon_as() {
     until "${@:2}"; do
         kill -0 "$1" 2>/dev/null || { "${@:2}"; return; }

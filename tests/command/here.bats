@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A scenario in a cluster that is up, and was broken before.
+# `--here`: scenarios in a running cluster that has had faults before.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -17,11 +17,11 @@ calls_begin() {
     [ "$("$REHOME" calls --json | jq '.calls | length')" -gt 0 ]
 }
 
-@test "a scenario in the cluster that is up is judged by its own fault, and leaves the traffic on" {
+@test "scenario run --here is judged only by its own fault, and leaves the traffic on" {
     "$REHOME" up --quiet
     "$REHOME" kill sub1 --quiet
     "$REHOME" start sub1 --quiet
-    # Side B has the control already, and keeps it: what is promised of a side that loses it does not apply.
+    # PG side B is active already and stays so: the promises about a change of sides do not apply.
     run --separate-stderr "$REHOME" scenario run subscriber-fails --here --json
     echo "$output"
     echo "$stderr"
@@ -52,7 +52,7 @@ calls_begin() {
     [[ "$output" == *"already running in cluster 'small'"* ]]
 }
 
-@test "what is played goes by the nodes that vote now" {
+@test "scenarios and chaos with --here take the current Raft voters into account" {
     "$REHOME" up --topology small --quiet
     nodes_hit() { "$REHOME" chaos --here --print --seed 1 --faults crash | grep -cE 'target: "?(leader|follower|publisher|phones|pg:ctimanager|any).*}'; }
     nodes_hit

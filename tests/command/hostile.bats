@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
-# A running cluster among people who wish it ill: nobody falls over, everything is counted, calls go on, and the
-# ledger is clean afterwards.
+# A running cluster under malformed and unauthorized input: no process crashes, every rejection is counted, calls
+# continue, and the ledger is clean afterwards.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -12,7 +12,7 @@ setup_file() {
     hostile_find
     export REHOME_HOME="$BATS_FILE_TMPDIR/home"
     cluster="$REHOME_HOME/clusters/hostile"
-    # A small cluster, and a second fleet: somebody to be in the place of.
+    # A small cluster with a second fleet, which an impostor can replace.
     sed -e 's/^name: small/name: hostile/' \
         -e 's/^  - {name: fleet, host: 41}/&\n  - {name: fleet2, host: 42}/' \
         -e 's/^  - {first: 1001, .*/&\n  - {first: 3001, count: 2, group: home, fleet: fleet2}/' \
@@ -35,7 +35,7 @@ teardown_file() {
 
 setup() {
     cd "$BATS_TEST_DIRNAME/../.." || return 1
-    # Calls go on while it happens.
+    # Remember the number of call records, to show later that calls continued.
     rows=$("$REHOME" status --json | jq '.icm[0].tcd_rows')
 }
 
@@ -53,7 +53,7 @@ attack() {
     [ "$status" = 0 ]
 }
 
-# rejected PROCESS WHERE[: WHY]: how many messages and callers the process has turned away there.
+# rejected PROCESS WHERE[: WHY]: how many messages and connections the process has rejected at that socket.
 rejected() {
     grep '"message_rejected"' "$cluster/proc/$1/events.jsonl" | jq -s --arg what "$2" \
         '[.[] | select(.text == $what or (.text | startswith($what + ": "))) | .value // 1] | add // 0'
@@ -79,15 +79,15 @@ sizes() {
     done
 }
 
-# not_grown FILE KIB: since FILE was written by `sizes`, no process keeps more than a few files, or so much memory, more.
-# A connection that nobody needs any more goes within moments.
+# not_grown FILE KIB: since `sizes` wrote FILE, no process has gained more than 16 open files or KIB of memory. Unused
+# connections take a moment to close, so callers retry.
 not_grown() {
     join <(sort "$1") <(sizes | sort) | awk -v most="$2" '
         $4 > $2 + 16 || $5 > $3 + most { print $1 ": files " $2 " to " $4 ", KiB " $3 " to " $5; bad = 1 }
         END { exit bad + (NR == 0) }'
 }
 
-# Healthy, the same processes, no last words, and new call records.
+# The cluster is healthy, no process has restarted or failed an assertion, and new call records arrive.
 unharmed() {
     eventually 10 "$REHOME" status
     run grep -h "assertion failed" "$cluster"/proc/*/log
@@ -97,7 +97,7 @@ unharmed() {
     eventually 20 more_rows
 }
 
-@test "bytes of every kind at every listening socket" {
+@test "every listening socket rejects arbitrary bytes, and the cluster is unharmed" {
     attack raw
     unharmed
     for node in pub sub1 sub2; do
@@ -110,7 +110,7 @@ unharmed() {
     done
 }
 
-@test "ZeroMQ without a key, with a password, with a key that nobody knows" {
+@test "ZeroMQ clients without a key, with a password or with an unknown key are rejected" {
     before=$(rejected sub1 station)
     attack strangers
     unharmed
@@ -119,17 +119,17 @@ unharmed() {
     [ -n "$output" ]
 }
 
-@test "bad frames, sessions and messages under the operator's key" {
+@test "malformed frames, sessions and messages are rejected even with the operator's key" {
     attack frames operator
     unharmed
-    # Each kind of wrong is told for itself.
+    # Each kind of error is logged with its own reason.
     for why in "the data ends too early" "larger than its limit" "an unsupported version" \
         "no such thing" "an invalid value" "the peer refused" "not permitted"; do
         eventually 3 rejected_some sub1 "operator: $why"
     done
 }
 
-@test "the key of a process that has no business there" {
+@test "a valid key is rejected at a socket that its process may not use" {
     before=$(rejected pub member)
     attack frames icma
     unharmed
@@ -137,13 +137,13 @@ unharmed() {
     eventually 3 rejected_some pub "member: not permitted"
 }
 
-@test "thousands of connections, again and again: nobody keeps a file or memory of them" {
+@test "repeated floods of thousands of connections leak no file descriptors or memory" {
     sizes >"$BATS_TEST_TMPDIR/before"
     attack flood 300
     [ "${output#flood }" -gt 5000 ]
     unharmed
     eventually 10 not_grown "$BATS_TEST_TMPDIR/before" 65536
-    # What a flood needs it needs once.
+    # Only the first flood may grow the buffers much.
     sizes >"$BATS_TEST_TMPDIR/after"
     for _ in 1 2 3; do
         attack flood 100
@@ -152,7 +152,7 @@ unharmed() {
     eventually 10 not_grown "$BATS_TEST_TMPDIR/after" 8192
 }
 
-@test "bad words again and again: nobody keeps memory of them" {
+@test "repeated malformed messages leak no memory" {
     for _ in 1 2; do
         attack raw
         attack frames operator
@@ -166,7 +166,7 @@ unharmed() {
     eventually 10 not_grown "$BATS_TEST_TMPDIR/before" 8192
 }
 
-# impostor NAME: in the place of NAME, which is dead meanwhile; then the cluster is whole again.
+# impostor NAME: kill NAME, run an impostor in its place, then restart NAME; the cluster must be unharmed.
 impostor() {
     "$REHOME" kill "$1" --no-wait --quiet
     attack impostor "$1" 1500
@@ -177,27 +177,27 @@ impostor() {
     unharmed
 }
 
-@test "somebody in the place of a fleet" {
+@test "an impostor of a fleet does not harm the cluster" {
     impostor fleet2
 }
 
-@test "somebody in the place of a PG side" {
+@test "an impostor of a PG side does not harm the cluster, and its records of another pair are rejected" {
     impostor pgb
     eventually 3 rejected_some icma "a record of another pair"
 }
 
-@test "somebody in the place of a node" {
+@test "an impostor of a node does not harm the cluster" {
     impostor pub
 }
 
-# A fleet was killed, so that the ledger proves nothing; it is as clean as it is elsewhere.
+# A fleet was killed, so the ledger is inconclusive (exit 3); still no row may be lost, duplicate or unexplained.
 clean_ledger() {
     run --separate-stderr "$REHOME" tcd --check --json
     [ "$status" = 3 ] || return 1
     jq_true '.ledger | .calls > 0 and .lost + .duplicate + .unexplained == 0' <<<"$output"
 }
 
-@test "after all of it: registry, phones and ledger are as they should be" {
+@test "after all attacks the replicas agree, all devices are registered, and the ledger is clean" {
     run --separate-stderr "$REHOME" registrations --json --read linearizable
     [ "$status" = 0 ]
     [ "$(jq '[.registrations[] | select(.state == "registered")] | length' <<<"$output")" = 70 ]

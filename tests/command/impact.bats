@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
-# rehome impact: figures that can be worked out by hand, flaws that are planted, the page, and real processes.
+# rehome impact: figures that can be computed by hand, planted design flaws, the HTML page, and confirmation on real
+# processes.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -17,10 +18,11 @@ teardown() {
 
 impact() { "$REHOME" impact --quiet --json "$@" >"$json"; }
 holds() { jq -en "input | ($1)" "$json" >/dev/null || { echo "not so: $1"; jq -c '.findings, .confirm, (.losses[0] | .effect, .account)' "$json"; return 1; }; }
-# figure KEY LEAST MOST: of the one loss, with every seed.
+# figure KEY LEAST MOST: the figure KEY of the first loss is within these bounds for every seed.
 figure() { holds ".losses[0].figures.$1 | .min >= $2 and .max <= $3"; }
 
-# finds FILE KINDS: just these, in this order; every change was tried, and the mended site has no finding.
+# finds FILE KINDS: the findings are exactly KINDS, in order; each has a tested change, and the mended site has no
+# finding.
 finds() {
     impact "$1" --quick --profile lab
     holds "(.findings | map(.kind) | join(\" \")) == \"$2\""
@@ -28,13 +30,13 @@ finds() {
     impact "$(jq -r .mended "$json")" --quick --profile lab
     holds '.findings == [] and all(.losses[]; .effect | . == "none" or . == "recovers")'
 }
-# headline, page_has TEXT: of the page of the last study.
+# headline and page_has TEXT read the HTML page of the last study.
 headline() { grep -o '<p class=answer>.*</p></header>' "$(jq -r .page "$json")"; }
 page_has() { grep -qF "$1" "$(jq -r .page "$json")"; }
 planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 
 # bats test_tags=computes
-@test "a lost CTI Manager costs the time of the monitors: 10 numbers at 5 a second, 100 phones at 25" {
+@test "a lost CTI Manager stops routing while monitors restart: 10 numbers at 5 a second, 100 phones at 25" {
     impact default --loss sub1:ctimanager
     holds '.profile == "srnd" and (.losses[0] | .effect == "recovers" and .seeds == 3 and .stands)'
     figure control_gap_ms 6000 6500
@@ -61,7 +63,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "a sound design has no finding, and only the loss of both halves of something stops it" {
+@test "a sound design has no finding, and only the loss of two redundant servers causes an outage" {
     impact "$sound" --profile lab --seeds 1
     holds '.findings == [] and .mended == null and (.losses | length) == 26 and (.pairs | length) == 21'
     holds '[.pairs[] | select(.effect == "outage") | .loss] == ["sub1+sub2", "sub1+pgb", "sub2+pga", "pga+pgb", "icma+icmb"]'
@@ -70,7 +72,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "a server that stops routing alone is not named as a further loss" {
+@test "a server whose loss alone stops routing is not listed as a second loss of other servers" {
     sed '/icmb/d' "$sound" >"$site"
     impact "$site" --profile lab --seeds 1
     holds '.losses[] | select(.loss == "pga") | any(.account[]; .text == "Losing sub2 or pgb as well stops all routing.")'
@@ -78,14 +80,14 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "flaws of whole sites are found, also one behind another" {
+@test "impact finds missing redundancy in a site, even where one flaw hides another" {
     finds tests/impact/one-ctimanager.yaml "one_ctimanager"
     finds tests/impact/second-subscriber.yaml "group_without_backup one_ctimanager"
     finds tests/impact/one-server.yaml "group_without_backup pg_without_partner controller_without_partner"
 }
 
 # bats test_tags=long
-@test "flaws of places are found" {
+@test "impact finds redundant servers that depend on one location" {
     planted '/icmb/s/West/East/' "controller_in_one_place"
     planted '/pgb/s/West/East/' "pg_in_one_place"
     planted '/pga/s/sub1/sub2/; /pgb/s/sub2/sub1/' "wiring_through_one_place"
@@ -94,14 +96,14 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "a backup that is too small or a spare is found, and so are logins by hand" {
+@test "impact finds a backup that is too small or only a spare, and the manual login policy" {
     planted '/name: sub2/s/capacity: 40/capacity: 39/' "over_capacity"
     planted '$a policies: {login: manual}' "login_by_hand"
     planted 's/, place: [A-Za-z]*//; /name: sub2/s/}/, member: false}/' "group_without_backup group_without_backup ctimanager_out_of_service"
 }
 
 # bats test_tags=computes
-@test "a part of a site can stay down, and devices can stay away" {
+@test "impact reports a partial outage, and devices that do not return under manual fall-back" {
     sed -e 's/\[sub2, sub1\]/[sub2]/; $a policies: {fallback: manual}' "$sound" >"$site"
     impact "$site" --profile lab --loss sub2
     holds '.losses[0].effect == "partial_outage"'
@@ -114,7 +116,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "nine nodes have room for the witness, and an island is not blamed on the site" {
+@test "impact handles a site of nine nodes, and does not report an isolated location as split brain" {
     impact tests/impact/three-places.yaml --profile lab --seeds 1 --loss wan:Hull
     figure phones_stranded 300 300
     holds 'any(.losses[0].account[]; .text | test("Unified CM goes on as an island"))'
@@ -132,7 +134,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "gateways fall with their place: the outage has a finding, and leads the headline" {
+@test "gateways that are all in one location cause an outage with a finding, which leads the headline" {
     sed -e '/name: fleet,/a\  - {name: trunks, host: 42, place: East}' -e '/name: gw/s/fleet: fleet/fleet: trunks/' "$sound" >"$site"
     impact "$site" --profile lab --quick
     holds '.losses[] | select(.loss == "place:East") | .effect == "outage" and .figures.gateways_stranded.median == 4'
@@ -158,7 +160,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "one link has one card, and an island has figures only in the JSON" {
+@test "a WAN link has one card on the page, and the figures of an unmodelled island appear only in the JSON" {
     sed -e '/name: fleet,/s/}/, place: East}\n  - {name: west, host: 42, place: West}/' \
         -e '/group: two/s/fleet: fleet/fleet: west/' "$sound" >"$site"
     impact "$site" --profile lab --quick
@@ -176,7 +178,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "losses with the same account share a card" {
+@test "losses with the same description share one card on the page" {
     impact tests/impact/one-ctimanager.yaml --profile lab --quick
     page=$(jq -r .page "$json")
     grep -Eq '^<article class=e0>.*<b id=l[0-9]+>pub</b>.*<b id=l[0-9]+>the network of pub</b>' "$page"
@@ -184,7 +186,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "an empty subscriber is advised before a larger server" {
+@test "impact advises using an idle subscriber before buying a larger server" {
     sed -e '/name: sub1/s/capacity: 40/capacity: 20/' \
         -e '/name: sub2/a\  - {name: sub3, role: subscriber, host: 4, services: [callmanager], place: East, capacity: 20}' "$sound" >"$site"
     impact "$site" --profile lab --quick
@@ -211,7 +213,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "a file without calls gets some, and says so; one without agents has no routing" {
+@test "impact assumes traffic for a topology without calls, and reports no routing gap for one without agents" {
     grep -v '^traffic' "$sound" >"$site"
     impact "$site" --profile lab --loss icmb+icma
     holds '.losses[0].effect == "outage" and any(.assumptions[]; test("we assume"))'
@@ -220,7 +222,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "the page is one file without a script, keeps names as text, and holds what computes it again" {
+@test "the impact page is one file without scripts, escapes names, and holds the input to reproduce its figures" {
     sed -e "s|^name: .*|name: \"<script>a\&b\"|; s|East|\"<img src=x> Köln's\"|; s|\bone\b|\"</pre><i>\"|; /icmb/d" "$sound" >"$site"
     impact "$site" --profile lab --quick -o "$BATS_TEST_TMPDIR/page.html"
     cd "$BATS_TEST_TMPDIR"
@@ -233,14 +235,14 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=computes
-@test "two designs stand side by side within 80 columns" {
+@test "impact --against prints two designs side by side within 80 columns" {
     run -0 --separate-stderr "$REHOME" impact tests/impact/one-server.yaml --against tests/impact/one-ctimanager.yaml --profile lab --quick
     grep -Eq '^pga +outage +[0-9.]+ s pause$' <<<"$output"
     grep -Eq '^sub2 +not in this design +outage$' <<<"$output"
     [ "$(grep -v '^page\|^mended' <<<"$output" | wc -L)" -le 80 ]
 }
 
-@test "without a topology it takes the running cluster's" {
+@test "impact without a topology uses that of the running cluster" {
     rehome_daemons
     "$REHOME" up --topology small --phones 30 --quiet
     impact --profile lab --quick --loss sub1
@@ -248,7 +250,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     run -73 "$REHOME" impact --confirm sub1
 }
 
-@test "what cannot be done is refused at once, with its reason" {
+@test "impact refuses invalid losses, options and sites at once, with the reason" {
     run -64 "$REHOME" impact --loss sub3
     [[ "$output" == *sub1* ]]
     run -64 "$REHOME" impact --confirm sub1:network
@@ -273,7 +275,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     [ -z "$(find "$REHOME_HOME" -name '*.html')" ]
 }
 
-@test "real processes agree with the model" {
+@test "impact --confirm finds that real processes agree with the model" {
     rehome_daemons
     impact "$sound" --profile lab --confirm sub1 || { jq -c .confirm "$json"; false; }
     holds '.confirm | .agrees and .figures.phones_hit.measured == 20 and .figures.routing_gap_ms.measured > 2000'
@@ -281,7 +283,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=long
-@test "real processes that suffer a second loss do not" {
+@test "impact --confirm reports a mismatch when the real processes suffer a second loss" {
     rehome_daemons
     "$REHOME" impact "$sound" --profile lab --confirm sub1 >"$BATS_TEST_TMPDIR/out" 2>&1 3>&- &
     eventually 90 grep -q '^losing sub1' "$BATS_TEST_TMPDIR/out"
@@ -292,7 +294,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
 }
 
 # bats test_tags=long
-@test "the large sites are sound, and their pages small" {
+@test "the large example sites have no finding, and their pages stay within 300 KiB" {
     for name in three-places large; do
         impact "tests/impact/$name.yaml" --quick
         holds '.findings == []'

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The ledger of call records after many faults of the Peripheral Gateway in one cluster, and the same counted by hand.
+# The ledger of call records after many Peripheral Gateway faults in one cluster, compared with an independent count.
 # REHOME_SEED chooses other traffic.
 
 bats_require_minimum_version 1.5.0
@@ -8,7 +8,7 @@ load helper
 setup() {
     rehome_find
     rehome_daemons
-    # Small, and busier than that: every fault meets calls in every state.
+    # The small topology with more traffic, so that every fault hits calls in every state.
     sed -e "s/seed: 7/seed: ${REHOME_SEED:-7}/" -e 's/agent_calls_per_second: 2/agent_calls_per_second: 5/' \
         -e 's/phone_calls_per_second: 2/phone_calls_per_second: 3/' -e 's/talk: 5s/talk: 2s/' \
         -e 's/wrapup: 3s/wrapup: 1s/' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/busy.yaml"
@@ -33,8 +33,8 @@ legs() {
     return 1
 }
 
-# Everybody whose phone the PG watches, and every caller of a dialled number, with the rows that bear the name of the
-# leg: the call and the phone, or the call and the dialled number. Neither knows anything of faults.
+# Count the rows of each leg of a monitored phone and of each caller of a dialled number. A leg is identified by call
+# and phone, or by call and dialled number. This count ignores faults.
 by_hand() {
     awk '
         function get(key,    at) {
@@ -66,12 +66,12 @@ by_hand() {
 }
 
 # conforms: 35, 44
-@test "the records of many PG faults in a row are as the ledger says, and as a count by hand says" {
+@test "after many PG faults in a row, the call records match the ledger and an independent count" {
     "$REHOME" up --topology "$BATS_TEST_TMPDIR/busy.yaml" --quiet
-    # So many that the call that is tampered with below, the eleventh, is over and wrapped up long before the first fault; the
-    # first ones begin when the PG has only just become active.
+    # Wait for enough legs that the eleventh call, which is tampered with below, is wrapped up long before the first
+    # fault. The first calls begin when the PG has only just become active.
     legs 160
-    # A hang that the other side takes over, with the side that hung coming back.
+    # The active side hangs, the other side takes over, and the hung side resumes.
     "$REHOME" kill pga --how hang
     legs 15
     "$REHOME" start pga
@@ -85,7 +85,7 @@ by_hand() {
     legs 15
     "$REHOME" start sub1
     legs 15
-    # A pause that nobody takes over; one that is about as long as the other side and the controller need.
+    # A pause too short for a takeover; then one about as long as a takeover needs.
     "$REHOME" kill pgb --how hang --no-wait
     sleep 0.2
     "$REHOME" start pgb
@@ -94,7 +94,7 @@ by_hand() {
     sleep 0.9
     "$REHOME" start pgb
     legs 15
-    # The controller is away while the side goes.
+    # The PG side fails while the controller is down.
     "$REHOME" kill icma --no-wait
     "$REHOME" kill pg:active --no-wait
     legs 15
@@ -130,7 +130,7 @@ by_hand() {
     [ "$(count keys_twice)" = 0 ]
     [ "$(count rows)" = "$status_rows" ]
 
-    # Judged again from what is on disk; a row less, a row more, and a row that is not cut are each found.
+    # Judge the stored run again: a missing row, an extra row, and a row that is not truncated must each be detected.
     "$REHOME" down
     "$REHOME" tcd --check
     db=$proc/icma/icm.db

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
-# The server of the live page, without a browser: who may do what, events that resume, metrics, `rehome open`, `./demo --watch`.
+# The HTTP server of the live page, without a browser: authorization, resumed event streams, metrics, `rehome open`,
+# `./demo --watch`.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -22,7 +23,7 @@ answers() { [ "$(curl --noproxy '*' -s -m 30 -o "$body" -w '%{http_code}' "${@:3
 frame() { answers 200 "api/v1/frame?${2:-}" && jq_true "$1" "$body"; }
 kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
 
-@test "only the page's own origin with its token breaks something, and only by the listed commands" {
+@test "the page server accepts only listed commands, and only from its own origin with its token" {
     up
     answers 401 api/v1/commands -d "$kill_sub1"
     answers 401 api/v1/commands -d "$kill_sub1" -H "${bearer%?}x"
@@ -44,7 +45,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     [ "$(stat -c %a "$REHOME_HOME/clusters/small/page.json")" = 600 ]
 }
 
-@test "a page that is read-only stays so, and a port that is taken starts nothing" {
+@test "a read-only page refuses commands, and up starts nothing if the page's port is in use" {
     up --read-only
     answers 403 api/v1/commands -d "$kill_sub1" -H "$bearer"
     run -73 env REHOME_HOME="$BATS_TEST_TMPDIR/other" "$REHOME" up --topology small --listen "${base##*:}"
@@ -68,7 +69,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     [[ "$output" == *"http://127.0.0.1:50001/#token="* ]]
 }
 
-@test "an address that others reach says so, and wants the token for a look" {
+@test "listening on a public address prints a warning, and even viewing needs the token" {
     unshare --net true 2>/dev/null || skip "network namespaces are for root"
     export -f use answers
     # shellcheck disable=SC2016 # for the shell in there
@@ -79,7 +80,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     [[ "$output" == *"even viewing needs its token"* ]]
 }
 
-@test "events resume by number over the death of the recorder; a hole in the record is told" {
+@test "the event stream resumes by event number after a recorder restart, and missing events are counted" {
     up
     stream() { curl --noproxy '*' -sN -m 30 "$base/api/v1/events?after=0" "${@:2}" | sed -n "/^id: /s///p; /$1/q"; }
     before=$(stream pg_active)
@@ -97,7 +98,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     eventually 10 frame '.events_missing == 2'
 }
 
-@test "the server answers again when it was at its limit of connections, and all of them end at once" {
+@test "the page server answers again after reaching its connection limit and losing all connections at once" {
     up
     recorder=$(cut -d ' ' -f 1 "$REHOME_HOME/clusters/small/proc/recorder/pid")
     connections=()
@@ -115,7 +116,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     answers 200 style.css -m 10
 }
 
-@test "metrics follow a kill from outside, and have all that the Grafana page asks for" {
+@test "metrics reflect an external kill, and include every metric that the Grafana dashboard uses" {
     up
     has() { answers 200 metrics && grep -xF "$1" "$body"; }
     eventually 10 has 'rehome_node_phones{process="sub1"} 60'
@@ -154,7 +155,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     promtool check rules "$body"
 }
 
-@test "open starts the browser; a second life shows nothing of the first; without a cluster it serves the runs" {
+@test "open starts the browser, shows no faults from before a restart, and serves recorded runs without a cluster" {
     up
     printf '#!/bin/sh\necho "$1" >"%s"\n' "$body.opened" >"$body.browser"
     chmod +x "$body.browser"
@@ -197,12 +198,12 @@ second_server() {
     done
 }
 
-@test "a page of an earlier life breaks nothing in the next" {
+@test "a page that was opened before a cluster restart cannot inject faults afterwards" {
     up
     first=$bearer
     second_server
 
-    # The server sleeps through the restart, and finds the request on a connection that it has accepted before.
+    # The server is stopped during the restart, and then reads the request from a connection that it accepted before.
     exec {fd}<>"/dev/tcp/127.0.0.1/${base##*:}"
     printf 'HEAD /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n' >&"$fd"
     read -r -t 30 -u "$fd"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# What the fleet says of its media, and what a packet capture says.
+# The fleet's media statistics, compared with a packet capture.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -14,7 +14,7 @@ teardown() {
     "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
 }
 
-# Begin to capture what the cluster's fleet hears; what it says is in $BATS_TEST_TMPDIR/heard when capture_end returns.
+# Start capturing the media that the fleet receives. The result is in $BATS_TEST_TMPDIR/heard when capture_end returns.
 capture_begin() {
     local block log=$REHOME_HOME/clusters/small/proc/fleet/calls.log
     block=$(jq -r .block "$REHOME_HOME/clusters/small/cluster.json")
@@ -51,7 +51,7 @@ heard() { jq ".$1" "$BATS_TEST_TMPDIR/heard"; }
     [ "$(heard differ_max_ms)" -le 40 ] # two packets: whoever reads late on a busy machine is no pause
 }
 
-@test "a fleet that sleeps is a gap in the media, in its own log and in the capture" {
+@test "a paused fleet causes a media gap, both in its call log and in the packet capture" {
     "$REHOME" up --topology small --quiet
     "$REHOME" traffic off --quiet
     capture_begin

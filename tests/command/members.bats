@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The members of a living cluster change.
+# Raft membership changes in a running cluster.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -13,7 +13,7 @@ teardown() { "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true; }
 
 members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
 
-@test "a node that was removed in an earlier life is no fault of the next" {
+@test "a node removal before a cluster restart is not reported as a fault of the next run" {
     "$REHOME" up --topology small --quiet
     "$REHOME" raft remove sub1 --quiet
     [[ "$("$REHOME" check --json | jq -r .summary)" == *"sub1 was gone"* ]]
@@ -26,7 +26,7 @@ members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
     [[ -n "$summary" && "$summary" != *"was gone"* && "$(jq -r .verdict <<<"$output")" != fail ]]
 }
 
-@test "under traffic the leader is removed, stays so over down and up, and returns empty" {
+@test "the leader is removed under traffic, stays removed over down and up, and rejoins with an empty log" {
     "$REHOME" up --topology small --quiet
     "$REHOME" raft transfer sub1 || [ $? = 73 ]
     run -0 "$REHOME" raft remove leader
@@ -47,7 +47,7 @@ members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
     "$REHOME" down --json | jq_true '.verdict != "fail"'
 }
 
-@test "five vote and the sixth stands by; each change outlives its leader" {
+@test "a sixth member becomes a standby, and each membership change survives a crash of the leader" {
     sed '/name: sub4/{p;s/sub4/sub5/;s/host: 5/host: 6/}' deploy/topologies/classroom.yaml >"$BATS_TEST_TMPDIR/six.yaml"
     "$REHOME" up --topology "$BATS_TEST_TMPDIR/six.yaml" --quiet
     run -1 "$REHOME" raft promote sub3

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Clusters in network namespaces: made, cut, healed, and gone without a trace.
+# Clusters in network namespaces: creation, partitions, healing and complete cleanup.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -48,7 +48,7 @@ remember_namespaces() {
     ours >"$BATS_TEST_TMPDIR/before"
 }
 
-@test "up: a namespace for each process, two networks, the PG pair on the private one; down: nothing is left" {
+@test "up creates a namespace per process and two networks, with the PG pair on the private one; down removes all" {
     remember_namespaces
     ip link >"$BATS_TEST_TMPDIR/links"
     run --separate-stderr "$REHOME" up --topology small --backend netns --json
@@ -81,7 +81,7 @@ remember_namespaces() {
     nothing_is_left
 }
 
-@test "without privileges: 77, and nothing is made" {
+@test "up --backend netns without privileges exits 77 and creates nothing" {
     chmod a+rx "$BATS_RUN_TMPDIR" "$BATS_TEST_TMPDIR" "$(dirname "$BATS_TEST_TMPDIR")"
     mkdir -m 777 "$REHOME_HOME"
     remember_namespaces
@@ -96,7 +96,7 @@ remember_namespaces() {
     nothing_is_left
 }
 
-@test "an up or a down that is killed half way: the next one cleans up" {
+@test "the next command cleans up the namespaces of an up or down that was killed half way" {
     remember_namespaces
     # While namespaces are made, and while processes start.
     for moment in cluster.json proc/pga/pid; do
@@ -110,7 +110,7 @@ remember_namespaces() {
         [ "$status" = 0 ]
         nothing_is_left
     done
-    # What is left of one that died is no hindrance to the next.
+    # The leftovers of a killed `up` do not block the next `up`.
     "$REHOME" up --topology small --backend netns --quiet 3>&- &
     up=$!
     as_soon_as "$up" eval '[ -n "$(namespaces 2>/dev/null)" ]'
@@ -132,7 +132,7 @@ remember_namespaces() {
     nothing_is_left
 }
 
-@test "two homes on the same addresses do not disturb each other" {
+@test "clusters in two REHOME_HOME folders use the same addresses without disturbing each other" {
     remember_namespaces
     "$REHOME" up --topology small --backend netns --quiet
     REHOME_HOME="$BATS_TEST_TMPDIR/other" "$REHOME" up --topology small --backend netns --quiet
@@ -149,7 +149,7 @@ remember_namespaces() {
     nothing_is_left
 }
 
-# datagrams FROM TO: how many of 20 datagrams arrive. The last word is the operator's, who is never cut off.
+# datagrams FROM TO: how many of 20 datagrams arrive. The end marker comes from the switch, which is never cut off.
 datagrams() {
     local to send
     to=$(within "$2" ip -4 -o addr show dev visible | sed -n 's/.*inet \([0-9.]*\).*/\1/p')
@@ -183,7 +183,7 @@ has_lease() {
     [ "$("$REHOME" raft --json | jq -r ".nodes[] | select((.node // .name) == \"$1\") | .lease")" = "$2" ]
 }
 
-@test "a node cut off from the rest: it really is, it is counted, listed, told to the judges, and ends" {
+@test "a partition drops and counts a node's packets, appears in status and events, and is undone by heal" {
     "$REHOME" up --topology small --backend netns --quiet
     run --separate-stderr "$REHOME" partition "sub1 / rest" --no-wait --json
     echo "$output $stderr"
@@ -193,7 +193,7 @@ has_lease() {
     eventually 5 has_lease sub1 false
     # The operator is not cut off, the others go on.
     has_lease sub2 true
-    # A write says who does not go by it.
+    # A write reports the node that has not applied it.
     run "$REHOME" forward 1002 1050 --node sub2
     echo "$output"
     [ "$status" = 0 ]
@@ -213,7 +213,7 @@ has_lease() {
     [ "$("$REHOME" faults --json | jq '.faults | length')" = 0 ]
     [[ "$(within _switch nft list table netdev rehome)" != *drop* ]]
     [ "$(datagrams sub1 sub2)" = 20 ]
-    # One fault and one heal for everybody who was on a side.
+    # Each process on either side has one fault event and one heal event.
     faults=$("$REHOME" events --kind fault | grep -c 'partition$')
     heals=$("$REHOME" events --kind heal | grep -c 'partition$')
     echo "$faults faults, $heals heals"
@@ -254,7 +254,7 @@ END
     [[ "$output" == *"without network faults: nft cannot load"* && "$output" == *"not drawn here: "*partition* ]]
 }
 
-@test "one way, refused, on the private network, for a time" {
+@test "partition supports --one-way, --reject, --net private and --for, and refuses invalid sides" {
     "$REHOME" up --topology small --backend netns --quiet
     "$REHOME" partition "pub / sub2" --one-way --no-wait --quiet
     [ "$(datagrams pub sub2)" = 0 ]
@@ -262,7 +262,7 @@ END
     [ "$(packets 1)" -ge 20 ]
     "$REHOME" heal --quiet
 
-    # Refused: who connects is told at once, in both directions, and others are not.
+    # With --reject, a connection across the cut is refused at once; other connections still work.
     "$REHOME" partition "pub / sub2" --reject --no-wait --quiet
     knock='
 import socket, sys
@@ -301,7 +301,7 @@ except ConnectionRefusedError:
     [ "$("$REHOME" faults --json | jq -c '[.faults[].id]')" = "[]" ]
 }
 
-@test "unplugged: no carrier, the phones move; plugged in again it is a member again; power takes all" {
+@test "unplug drops the carrier and moves the phones until start; a power loss kills every process in the namespace" {
     "$REHOME" up --topology small --backend netns --quiet
     run "$REHOME" kill sub1 --how unplug
     echo "$output"
@@ -319,7 +319,7 @@ except ConnectionRefusedError:
     has_lease sub1 true
     "$REHOME" events --kind heal | grep -q 'peer=sub1.*unplug$'
 
-    # Not only the process of the cluster: whoever is where it is.
+    # A power loss also kills processes in the namespace that are not part of the cluster.
     nsenter --net="/run/netns/$(namespaces | grep -- '-pga$')" sleep 60 3>&- &
     guest=$!
     eventually 5 sh -c "[ \"\$(readlink /proc/$guest/ns/net)\" != \"\$(readlink /proc/self/ns/net)\" ]"
@@ -342,7 +342,7 @@ controllers_are() {
     [ "$is" = "$1" ] || { echo "controller sides are $is, not $1" && false; }
 }
 
-# controllers WANT: what the two sides of the controller are to each other, within six seconds.
+# controllers WANT: the MDS states of the two controller sides must become WANT within six seconds.
 controllers() {
     eventually 6 controllers_are "$1"
 }
@@ -361,7 +361,7 @@ controllers() {
     controllers "paired_disabled paired_enabled"
 }
 
-@test "on the loopback nothing can be cut: 78, and what can be done" {
+@test "network faults on the backend local exit 78 and advise netns" {
     "$REHOME" up --topology small --quiet
     for command in 'partition "sub1 / sub2"' 'kill sub1 --how unplug' 'kill sub1 --how power'; do
         run eval "$REHOME $command"

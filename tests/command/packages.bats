@@ -111,7 +111,7 @@ END
     [ "$status" = 0 ]
 }
 
-@test "missing is what is not installed or too old" {
+@test "a package counts as missing if it is not installed or too old" {
     cat >"$BATS_TEST_TMPDIR/list" <<'END'
 # a comment
 dpkg                               # installed
@@ -126,7 +126,7 @@ END
 bash 999:1.0" ]
 }
 
-@test "a release offers what it has, and no later version" {
+@test "a distribution release offers its own package versions, and no later ones" {
     offers dpkg 1.0
     run offers dpkg 999:1.0
     [ "$status" = 1 ]
@@ -134,7 +134,7 @@ bash 999:1.0" ]
     [ "$status" = 1 ]
 }
 
-@test "the ports that are reserved are those of ours that the kernel would give away" {
+@test "exactly those ports of rehome that lie in the ephemeral range are reserved" {
     ports=$(sed -nE 's/^    X\([A-Z]+, [a-z]+, ([0-9]+), .*/\1/p' "$BATS_TEST_DIRNAME/../../proto/msg.h" | awk '$1 >= 32768' | sort -n | paste -sd,)
     [ -n "$ports" ]
     grep -qx "net.ipv4.ip_local_reserved_ports = $ports" "$BATS_TEST_DIRNAME/../../deploy/systemd/rehome.sysctl"
@@ -174,7 +174,7 @@ stand_in_apt() { # stand_in_apt ID CODENAME
     [ ! -s "$apt/asked" ]
 }
 
-@test "backports that are gone leave no source, install nothing, and Debian 13 is advised" {
+@test "unavailable backports leave no apt source, install nothing, and Debian 13 is advised" {
     stand_in_apt debian bookworm
     run install_missing "$apt/list"
     [ "$status" = 69 ]
@@ -192,7 +192,7 @@ stand_in_apt() { # stand_in_apt ID CODENAME
     [ -s "$own_source" ]
 }
 
-@test "without root the obstacle is one line, and 77" {
+@test "installing without root prints one line and exits 77" {
     stand_in_apt debian trixie
     as_root() { false; }
     only_asks=yes

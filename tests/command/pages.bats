@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# What is made of --help: the manual pages, and the completion.
+# The manual pages and the shell completion, both generated from --help.
 
 load helper
 
@@ -75,7 +75,7 @@ offers() { # offers TEXT WORD...: exactly that
     PATH=/usr/bin:/bin offers "tcd" "$REHOME" tc
 }
 
-@test "the completion offers what can be broken: the processes of the cluster, and roles" {
+@test "the completion offers the targets of faults: the processes of the cluster, and roles" {
     rehome_daemons
     completion
     rehome up --topology small --phones 10 --quiet

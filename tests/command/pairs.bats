@@ -163,7 +163,8 @@ readers_answer() {
     done
 }
 
-# each CASE [KIND...]: run the function for these kinds, or for all. Each case must leave the cluster whole.
+# each CASE [KIND...]: run the function for these kinds, or for all. Each case must leave the cluster healthy and
+# without faults.
 each() {
     local kind kinds="${*:2}"
     for kind in ${kinds:-${PAIRS_KINDS:-$(all_kinds)}}; do
@@ -361,7 +362,7 @@ all_pairs() {
 
 # -- The quick subset. --
 
-@test "the table has every kind of fault" {
+@test "the table of this file lists every kind of fault" {
     diff <(all_kinds | sort) <(grep -oP '^    [PX]\([A-Z_]+, \K[a-z_]+' node/base/fault.h | sort)
 }
 
@@ -388,7 +389,7 @@ all_pairs() {
     is_whole
 }
 
-@test "faults and changes of members by hand agree" {
+@test "injected faults and manual membership changes stay consistent" {
     begin
     each on_a_standby remove
     each removed_by_hand remove service_crash
@@ -417,37 +418,37 @@ all_pairs() {
 # -- The whole matrix. --
 
 # bats test_tags=long
-@test "every fault: commands answer meanwhile, and heal restores the state" {
+@test "commands answer during every kind of fault, and heal restores the state" {
     begin
     each alone
 }
 
 # bats test_tags=long
-@test "every fault on a node that is then removed by hand" {
+@test "a node can be removed by hand during every kind of fault" {
     begin
     each removed_by_hand
 }
 
 # bats test_tags=long
-@test "every fault on a node without a vote" {
+@test "every kind of fault can be injected and undone on a non-voting node" {
     begin
     each on_a_standby
 }
 
 # bats test_tags=long
-@test "every fault, then down and up" {
+@test "down and up restore the cluster after every kind of fault" {
     begin
     each down_and_up
 }
 
 # bats test_tags=long
-@test "every fault that is left over when a scenario runs --here" {
+@test "a scenario with --here copes with a leftover fault of every kind" {
     begin
     each under_a_run
 }
 
 # bats test_tags=long
-@test "one fault of each class that is left over when chaos runs --here" {
+@test "chaos --here copes with a leftover fault of each class" {
     begin
     each under_chaos service_crash slow remove partition hang disk_full crash
 }
@@ -468,7 +469,7 @@ all_pairs() {
 }
 
 # bats test_tags=long
-@test "every fault on either side of a duplexed controller" {
+@test "every kind of fault can be injected and undone on either side of a duplexed controller" {
     site=(--topology duplex-icm --phones 100 --agents 20 --calls-per-second 4)
     pair=icma/icmb
     up
@@ -479,10 +480,10 @@ all_pairs() {
 }
 
 # bats test_tags=long
-@test "two faults on one process, the older undone first" { all_pairs oldest; }
+@test "two faults on one process can be undone oldest first" { all_pairs oldest; }
 
 # bats test_tags=long
-@test "two faults on one process, the newer undone first" { all_pairs newest; }
+@test "two faults on one process can be undone newest first" { all_pairs newest; }
 
 # bats test_tags=long
-@test "two faults on one process, undone by one heal" { all_pairs all; }
+@test "two faults on one process can be undone by one heal" { all_pairs all; }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A recorded run, looked at like a living cluster.
+# The inspection commands on a recorded run (--run, --at).
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -11,7 +11,7 @@ setup_file() {
     export BATS_TEST_TMPDIR="$BATS_FILE_TMPDIR"
     rehome_find
     rehome_daemons
-    # 600 phones: more than one log entry takes, so that they can be seen half moved.
+    # 600 phones need more than one log entry, so there is a moment at which only some have moved.
     "$REHOME" up --topology small --phones 600 --calls-per-second 0 --quiet
     "$REHOME" phone 1501 dial 1502 --quiet
     "$REHOME" phone 1502 answer --quiet
@@ -26,7 +26,7 @@ setup_file() {
     export LIVE
     "$REHOME" kill sub1 --quiet
     "$REHOME" start sub1 --quiet
-    # The recorder has read what there is when it has read the last word of the command.
+    # Once the recorder has stored the heal event, it has stored all earlier events.
     eventually 20 says '.events | length == 1' events --run "$RUN" --kind heal
 }
 
@@ -39,7 +39,8 @@ setup() {
     export REHOME_HOME="$BATS_FILE_TMPDIR/home"
 }
 
-# looks_like NAME FILTER: the record at the moment says what the living cluster said, but for what FILTER takes out.
+# looks_like NAME FILTER: command NAME prints the same for the recorded moment as it did live, apart from what FILTER
+# deletes.
 looks_like() {
     local filter="$2 | del(.run, .at) | del(.. | .for_ms?, .since?)"
     run --separate-stderr "$REHOME" "$1" --run "$RUN" --at "$LIVE" --json
@@ -50,8 +51,9 @@ looks_like() {
     diff "$BATS_TEST_TMPDIR/live" "$BATS_TEST_TMPDIR/recorded"
 }
 
-@test "a record says what the living cluster said at that moment" {
-    # What no record holds: memory, a leader's view of its followers, what waits in a PG, the path of the logger's database.
+@test "inspection commands print the same for a recorded moment as they did on the running cluster" {
+    # Not recorded: memory, a leader's view of its followers, the calls and outbox of a PG, the path of the logger's
+    # database.
     looks_like status 'del(.nodes[].rss_kib, .nodes[].raft.match, .nodes[].raft.served, .pg[].calls, .pg[].outbox, .icm[].tcd_db)'
     looks_like registrations .
     looks_like raft 'del(.nodes[].match, .nodes[].served)'
@@ -63,7 +65,7 @@ looks_like() {
     [ "$(jq '.agents | map(select(.skill != "-")) | length' <"$BATS_FILE_TMPDIR/agents.json")" = 20 ]
 }
 
-@test "what a record does not hold is null, and the moment is named" {
+@test "values that a recorded run lacks are null, and the JSON names the run and the moment" {
     run --separate-stderr "$REHOME" status --run "$RUN" --at "$LIVE" --json
     [ "$(jq -c '[.nodes[0].rss_kib, .pg[0].outbox, .icm[0].tcd_db]' <<<"$output")" = "[null,null,null]" ]
     [ "$(jq -r .run <<<"$output")" = "$RUN" ]
@@ -73,7 +75,7 @@ looks_like() {
 }
 
 # conforms: 57
-@test "phones are seen half moved, and the cluster degraded" {
+@test "a recorded moment during a re-home shows some phones moved and the cluster degraded" {
     local fault half
     fault=$("$REHOME" events --run "$RUN" --kind fault --json | jq '.events[0].at_us')
     # The moment at which sub2 had taken 300 of them.
@@ -100,7 +102,7 @@ looks_like() {
     [ "$(jq '.faults | length' <<<"$output")" = 0 ]
 }
 
-@test "a device has its history up to the moment, and events end there" {
+@test "--at limits a device's history and the event list to that moment" {
     run --separate-stderr "$REHOME" registrations SEP000000000500 --run "$RUN" --at fault-0.001s --json
     [ "$status" = 0 ]
     [ "$(jq -r '.registrations[0].node' <<<"$output")" = sub1 ]
@@ -112,7 +114,7 @@ looks_like() {
     [ "$(jq '.events | length' <<<"$output")" = 0 ]
 }
 
-@test "a call has its story up to the moment, although the record holds no rows" {
+@test "tcd --call shows a call's events up to --at, although the run file holds no call records" {
     local call
     call=$(jq -r '.calls[0].call' <"$BATS_FILE_TMPDIR/calls.json")
     run --separate-stderr "$REHOME" tcd --call "$call" --run "$RUN" --at "$LIVE" --json
@@ -131,7 +133,7 @@ looks_like() {
     [ "$status" = 64 ]
 }
 
-@test "a moment or a run that is none is refused, and the nearest name is said" {
+@test "an invalid --at or --run is refused, with the nearest valid name" {
     run "$REHOME" status --at 3s
     [ "$status" = 64 ]
     [[ "$output" == *"--run latest"* ]]
@@ -155,7 +157,7 @@ looks_like() {
     [ "$status" = 65 ]
 }
 
-@test "a file that is no run, or a damaged one, is named" {
+@test "a missing or damaged run file is named in the error" {
     local folder="$REHOME_HOME/runs/mine"
     mkdir -p "$folder"
     run "$REHOME" status --run mine

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# What stands in the log of Raft, and who leads.
+# `rehome raft`: the contents of the Raft log, and leadership.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -22,7 +22,7 @@ setup() {
 
 leader() { "$REHOME" raft --json | jq -r .leader; }
 
-@test "the log says who registered where" {
+@test "raft log shows which device registered at which node" {
     run --separate-stderr "$REHOME" raft log --tail 1000 --json
     [ "$status" = 0 ]
     [ "$(jq '.schema' <<<"$output")" = 1 ]
@@ -51,7 +51,7 @@ leader() { "$REHOME" raft --json | jq -r .leader; }
     [ "$(jq '.entries | length' <<<"$output")" = 2 ]
 }
 
-@test "leadership is handed over, and the phones do not notice" {
+@test "raft transfer changes the leader, and no phone loses its registration" {
     local first second
     first=$(leader)
     second=$([ "$first" = pub ] && echo sub2 || echo pub)
@@ -70,7 +70,7 @@ leader() { "$REHOME" raft --json | jq -r .leader; }
     [ "$status" = 0 ]
 }
 
-@test "what cannot be is refused with a sentence" {
+@test "invalid raft commands are refused with the right exit code and a hint" {
     run "$REHOME" raft lgo
     [ "$status" = 64 ]
     [[ "$output" == *"'log'"* ]]
@@ -100,7 +100,7 @@ leader() { "$REHOME" raft --json | jq -r .leader; }
     [ "$status" = 0 ]
 }
 
-@test "the log of one device, the votes of a hand-over, and a snapshot" {
+@test "raft log filters by device, raft trace shows the votes of a transfer, and raft snapshot writes a snapshot" {
     [ "$("$REHOME" raft log --device 1003 --json | jq -c '[.entries[].commands[].device] | unique')" = '["SEP000000000003"]' ]
     run -64 "$REHOME" raft log --device 99
     to=$("$REHOME" raft transfer follower --json | jq -r .leader)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A call of each kind, made by hand on a real cluster: which rows it leaves, counted by hand; the story of each; and the
+# One manual call of each kind on a real cluster: the call records that it must leave, its `tcd --call` history, and the
 # ledger.
 
 bats_require_minimum_version 1.5.0
@@ -8,7 +8,7 @@ load helper
 setup() {
     rehome_find
     rehome_daemons
-    # Nobody answers or hangs up but us. (A wrap-up ends by itself: the fleet's call log waits for what is typed in it.)
+    # Only the test answers or hangs up. (A wrap-up ends by itself: the fleet's call log waits for the wrap-up data.)
     sed -e 's/ring: 1s/ring: 600s/' -e 's/talk: 5s/talk: 600s/' -e 's/wrapup: 3s/wrapup: 2s/' \
         -e 's/patience: 20s/patience: 600s/' -e 's/_percent: .*/_percent: 0/' deploy/topologies/small.yaml \
         >"$BATS_TEST_TMPDIR/byhand.yaml"
@@ -26,7 +26,8 @@ phone() { "$REHOME" phone "$@" --quiet; }
 state_of() { "$REHOME" agents --json | jq -r ".agents[] | select(.agent == $1) | .state"; }
 is() { [ "$(state_of "$1")" = "$2" ]; }
 
-# Nobody talks, or is in wrap-up: 5001 (sales, phone 1001) is ready, 5003 (phone 1003) is not, as nobody else of sales is.
+# Wait until no agent talks or is in wrap-up. 5001 (phone 1001) is then the only ready agent of sales; 5003 (phone 1003)
+# is not ready.
 at_rest() {
     eventually 20 is 5001 ready
     eventually 20 is 5003 not_ready
@@ -43,8 +44,8 @@ new_rows() {
 }
 agrees() { [ "$(new_rows)" = "$1" ] || { new_rows && return 1; }; }
 
-# leaves ROW...: since it was asked last, these rows and no others were written: disposition, call type, agent, the
-# router's key, partial; in this order.
+# leaves ROW...: exactly these rows were written since the last call of this function. A ROW lists disposition, call
+# type, agent, the router's key and partial, in this order.
 leaves() {
     eventually 10 agrees "$(printf '%s\n' "$@")"
     seen=$(sqlite3 "$db" "SELECT CAST(max(RecoveryKey) AS INTEGER) FROM Termination_Call_Detail")
@@ -65,7 +66,7 @@ routed() {
 }
 
 # conforms: 43
-@test "a call of each kind leaves the rows that a count by hand says" {
+@test "a call of each kind leaves exactly the expected call records" {
     "$REHOME" up --topology "$BATS_TEST_TMPDIR/byhand.yaml" --quiet --calls-per-second 0
     for agent in $(seq 5003 2 5019); do
         "$REHOME" agent "$agent" notready --quiet
@@ -80,7 +81,7 @@ routed() {
     at_rest
     leaves "13 2 5001 routed1 N"
     [ "$(sqlite3 "$db" "SELECT WrapupData FROM Termination_Call_Detail")" = "W5001-1" ]
-    # What the agent did in it bears its keys: reserved, talking, held, talking, work ready.
+    # The agent's state changes carry the keys of the call: reserved, talking, held, talking, work ready.
     [ "$(sqlite3 "$db" "SELECT group_concat(AgentState) FROM (SELECT AgentState FROM Agent_State_Trace JOIN Termination_Call_Detail
         USING (ICRCallKey, PeripheralCallKey) ORDER BY Agent_State_Trace.RecoveryKey)")" = "8,4,10,4,6" ]
 
@@ -169,7 +170,7 @@ routed() {
     at_rest
     leaves "14 6 5001 unrouted N"
 
-    # The story of each routed call tells each of its rows, and why the last one was cut.
+    # `tcd --call` shows each row of each routed call, and why the last row was truncated.
     for key in $(sqlite3 "$db" "SELECT DISTINCT RouterCallKeyDay || '-' || RouterCallKey FROM Termination_Call_Detail
         WHERE RouterCallKey NOT NULL"); do
         run --separate-stderr "$REHOME" tcd --call "$key" --json
@@ -187,7 +188,7 @@ routed() {
     [ "$("$REHOME" tcd --json | jq '.rows | length')" = "$total" ]
 }
 
-@test "with two controller sides, a call is found by each name that its record has" {
+@test "with two controller sides, a call is found by each identifier in its record" {
     cd "$BATS_TEST_TMPDIR"
     "$REHOME" topology new two.yaml --servers pub,sub1,sub2 --phones 40 --agents 20 --quiet
     "$REHOME" up --topology two.yaml --calls-per-second 5 --quiet

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
-# What each release offered and stored still works. tests/released has a folder for each, which tests/released/record
-# made of a build of it.
+# The interfaces and stored files of each release still work. tests/released has a folder for each release, which
+# tests/released/record generated from a build of that release.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -17,7 +17,7 @@ teardown() {
     "$REHOME" down --destroy --no-report --quiet >/dev/null 2>&1 || true
 }
 
-# unpack RELEASE: what users had then, into $files, with $REHOME_HOME there.
+# unpack RELEASE: extract the user files of that release into $files, and point $REHOME_HOME there.
 unpack() {
     files=$BATS_TEST_TMPDIR/$1
     mkdir "$files"
@@ -28,7 +28,7 @@ unpack() {
 # lacks RELEASED TODAY: the lines that only the first file has.
 lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
 
-@test "every command, option and word of a release is there" {
+@test "every command, option and keyword of each release still exists" {
     face_options >"$BATS_TEST_TMPDIR/options"
     for release in $RELEASES; do
         run lacks "tests/released/$release/options.txt" "$BATS_TEST_TMPDIR/options"
@@ -37,14 +37,15 @@ lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
     done
 }
 
-# More looks at the cluster, until all that a release said is there: some of it is there by chance, as a call is.
+# Sample the cluster's output again; succeed once all released fields were seen. Some appear only by chance, such as
+# those of a call.
 says_all() {
     face_json >>"$BATS_TEST_TMPDIR/face"
     cat tests/released/*/http.txt | grep -E '^(GET|POST) ' | cut -d ' ' -f 1,2 | sort -u | face_http >>"$BATS_TEST_TMPDIR/face"
     lacks <(cat tests/released/*/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
 }
 
-@test "every JSON value, HTTP route and metric of a release is there, and of its type" {
+@test "every JSON value, HTTP route and metric of each release still exists with the same type" {
     face_later_json "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/face"
 
     # Only a run that did not pass has a check that decides it.
@@ -62,14 +63,14 @@ says_all() {
     eventually 60 says_all
 }
 
-@test "every topology and scenario file of a release is taken" {
+@test "every topology and scenario file of each release is still accepted" {
     for release in $RELEASES; do
         unpack "$release"
         for file in "$files"/topologies/*.yaml; do
             run -0 "$REHOME" topology check "$file"
             [[ "$output" == *"$file is fine: "* ]]
         done
-        # A copy of one's own has a name and a number of its own.
+        # A user's copy of a scenario needs its own name and number.
         for file in "$files"/scenarios/*.yaml; do
             sed -E -e 's/^name: *(.*)/name: my-\1/' -e 's/^number: *(.*)/number: 10\1/' "$file" >"$BATS_TEST_TMPDIR/mine.yaml"
             "$REHOME" scenario show "$BATS_TEST_TMPDIR/mine.yaml" --json | jq_true '.name | startswith("my-")'
@@ -78,7 +79,7 @@ says_all() {
     done
 }
 
-@test "a recorded run of a release is judged as it was then, looked at and reported" {
+@test "a recorded run of each release keeps its verdict, and can be inspected and reported" {
     for release in $RELEASES; do
         unpack "$release"
         verdicts='[.checks[] | {(.id): .verdict}] | add'
@@ -97,7 +98,7 @@ says_all() {
     done
 }
 
-@test "a stopped cluster of a release goes on with all that it had" {
+@test "a stopped cluster of each release restarts with all its state" {
     for release in $RELEASES; do
         unpack "$release"
         db="$REHOME_HOME/clusters/small/proc/icma/icm.db"
@@ -106,7 +107,7 @@ says_all() {
         [ -s "$BATS_TEST_TMPDIR/rows" ]
         topology=$(jq -r .topology "$REHOME_HOME/clusters/small/cluster.json")
         "$REHOME" up --topology small --phones 60 --quiet
-        # By this number processes know each other: those of two releases must agree while one is upgraded.
+        # Processes compare this number when they connect, so two releases must agree on it during a rolling upgrade.
         [ "$(jq -r .topology "$REHOME_HOME/clusters/small/cluster.json")" = "$topology" ]
         [ -z "$(lacks "$BATS_TEST_TMPDIR/rows" <(sqlite3 "$db" "$rows"))" ]
         "$REHOME" raft log --tail 1000 >"$BATS_TEST_TMPDIR/log"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Scenario files that make no sense: refused with line and column before anything is started.
+# Scenario files. An invalid file is refused with line and column before anything is started.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -51,7 +51,7 @@ refuses() {
     refuses 14:12 "step: break" "step: brake" "did you mean 'break'?"
 }
 
-@test "an unknown way to break is refused, in a step and in a trigger" {
+@test "an unknown value of how is refused, in a step and in a trigger" {
     refuses 14:38 "how: crash, service" "how: crush, service" "did you mean 'crash'?"
     refuses 8:24 "how: crash, text" "how: hangs, text" "did you mean 'hang'?"
 }
@@ -64,7 +64,7 @@ refuses() {
     refuses 15:40 "net: private" "net: privat" "did you mean 'private'?"
 }
 
-@test "an unknown write is refused" {
+@test "an unknown value of write is refused" {
     refuses 18:28 "write: config" "write: konfig" "did you mean 'config'?"
 }
 
@@ -72,13 +72,13 @@ refuses() {
     refuses 15:5 "sides: pga / pgb, " "" "the step cut needs sides"
 }
 
-@test "a flapping that is not counted, or has a word where yes or no belongs, is refused" {
+@test "a flap step without a positive count, or with a non-boolean reject, is refused" {
     refuses 16:45 "reject: true" "reject: perhaps" "reject"
     refuses 16:58 "reject: perhaps, count: 3" "reject: true, count: 0" "at least 1"
     refuses 16:5 "reject: true, count: 0, " "" "the step flap needs count"
 }
 
-@test "a write that is not named is refused" {
+@test "the step named refused needs the field write" {
     refuses 18:5 "write: config, " "" "the step refused needs write"
 }
 
@@ -87,20 +87,20 @@ refuses() {
     refuses 20:39 "target: sub1, within: 5s, text: it is back" "target: sub1, count: 3, within: 5s, text: it is back" "the step heal has no count"
 }
 
-@test "a time that is none is refused" {
+@test "a within that is not a duration is refused" {
     refuses 12:29 "within: 20s" "within: soon" "within 'soon' is not a duration"
 }
 
-@test "a backend that there is not, or that has no networks to cut, is refused" {
+@test "an unknown backend is refused, and so is the backend local in a scenario with cuts" {
     refuses 4:12 "backends: \[netns" "backends: [nets" "backend 'nets' is not one of"
     refuses 4:12 "backends: \[nets" "backends: [local" "no networks that could be cut"
 }
 
-@test "a time that leaves none is refused" {
+@test "a within of zero is refused" {
     refuses 12:29 "within: 20s" "within: 0s" "within '0s' leaves no time"
 }
 
-@test "a topology that there is not, or that is itself invalid, is refused" {
+@test "an unknown or invalid topology is refused" {
     refuses 5:11 "topology: default" "topology: defualt" "did you mean 'default'?"
     printf 'name: [\n' >"$BATS_TEST_TMPDIR/bad.yaml"
     refuses 5:11 "topology: defualt" "topology: $BATS_TEST_TMPDIR/bad.yaml" "is itself invalid"
@@ -115,20 +115,20 @@ refuses() {
     refuses 20:26 "step: heal, target: sub1" "step: heal, target: icmb" "no process or role 'icmb'"
 }
 
-@test "sides that are not two, or not known, or share somebody, are refused" {
+@test "the sides of a cut are refused unless they are two, known and disjoint" {
     refuses 15:24 "sides: pga / pgb" "sides: pga pgb" "needs two sides separated by /"
     refuses 15:24 "sides: pga pgb" "sides: pga / pgx" "there is no process or role 'pgx'"
     refuses 15:24 "sides: pga / pgx" "sides: pga / pga" "a process on both sides"
     refuses 15:24 "sides: pga / pga" "sides: pga /" "needs two sides"
 }
 
-@test "a result that is no check is refused" {
+@test "a result that names an unknown check is refused" {
     refuses 10:47 "result: HOME-1" "result: HOME-77" "there is no check 'HOME-77'"
     [[ "$stderr" == *"did you mean 'HOME-1'?"* ]]
     refuses 10:47 "result: HOME-77" "result: \"HOME-1, S2-PONES\"" "there is no check 'S2-PONES'"
 }
 
-@test "a promise that nobody can judge is refused, with the nearest judge" {
+@test "a promise with an unknown judge, a reserved id, or an invalid bound or condition is refused" {
     printf 'promises:\n  - {id: MINE, judge: idle_phones_rehome, text: they move}\n' >>"$FILE"
     run --separate-stderr "$REHOME" scenario list
     [ "$status" = 0 ]
@@ -139,7 +139,7 @@ refuses() {
     refuses 22:66 "at_most: soon" "when: pg_lots" "there is no condition 'pg_lots'"
 }
 
-@test "a bound and a condition of one's own decide, and are told" {
+@test "the bounds and conditions of custom promises decide their verdicts, and check prints them" {
     unset REHOME_SHARE
     sed '/^promises:/,$d; s/^name: .*/name: mine/; s/^number: .*/number: 99/' deploy/scenarios/subscriber-fails.yaml >"$BATS_TEST_TMPDIR/mine.yaml"
     cat >>"$BATS_TEST_TMPDIR/mine.yaml" <<EOF
@@ -161,7 +161,7 @@ EOF
     grep -q 'TCD-1<br>MY-LEDGER' "$BATS_TEST_TMPDIR/run/report.html"
 }
 
-@test "a scenario of one's own is judged by its own promises, and so is its run without the file" {
+@test "a custom scenario is judged by its own promises, even after its file is deleted" {
     unset REHOME_SHARE
     sed 's/^name: .*/name: mine/; s/^number: .*/number: 99/; s/S1-/MY-/' deploy/scenarios/subscriber-fails.yaml >"$BATS_TEST_TMPDIR/mine.yaml"
     "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --report "$BATS_TEST_TMPDIR/run" --quiet
@@ -171,7 +171,7 @@ EOF
     [ "$(jq '[.checks[] | select(.id | startswith("MY-"))] | length' "$BATS_TEST_TMPDIR/again")" = 25 ]
 }
 
-@test "a file that promises nothing is judged as the delivered scenario of its name" {
+@test "a file without promises inherits those of the bundled scenario of the same name" {
     sed 's/name: mine/name: pg-side-fails/' "$FILE" >"$BATS_TEST_TMPDIR/older.yaml"
     run --separate-stderr "$REHOME" scenario show "$BATS_TEST_TMPDIR/older.yaml"
     [ "$status" = 0 ]
@@ -181,7 +181,7 @@ EOF
     [[ "$output" != *"S2-PHONES"* ]]
 }
 
-@test "a name that a command line would take for something else is refused" {
+@test "a scenario name that looks like a number, a path or the word all is refused" {
     refuses 1:7 "name: mine" "name: 3" "name '3' must consist of lower-case letters, digits and dashes"
     refuses 1:7 "name: 3" "name: ../x y" "name '../x y' must consist of"
     refuses 1:7 "name: ../x y" "name: all" "the name 'all' means every scenario"
@@ -196,7 +196,7 @@ EOF
     [ "$(grep -c mine <<<"$output")" = 1 ]
 }
 
-@test "a file that is refused hides no other one, and is told by the list" {
+@test "scenario list reports an invalid file and still lists the other files" {
     sed 's/name: mine/name: other/; s/99/98/' "$FILE" >"$REHOME_SHARE/scenarios/other.yaml"
     sed -i 's/step: break/step: brake/' "$FILE"
     run --separate-stderr "$REHOME" scenario list
@@ -211,7 +211,7 @@ EOF
     [[ "$stderr" == *"mine.yaml:14:12: "* ]]
 }
 
-@test "run all begins with nothing while a file is refused" {
+@test "scenario run all starts no scenario while any file is invalid" {
     sed 's/name: mine/name: other/; s/99/98/' "$FILE" >"$REHOME_SHARE/scenarios/other.yaml"
     sed -i 's/step: break/step: brake/' "$FILE"
     run --separate-stderr "$REHOME" scenario run all
@@ -220,7 +220,7 @@ EOF
     [ ! -e "$REHOME_HOME/runs" ]
 }
 
-@test "a file that is no regular one does not hang the list" {
+@test "a FIFO among the scenario files does not hang scenario list" {
     mkfifo "$REHOME_SHARE/scenarios/pipe.yaml"
     run --separate-stderr timeout 10 "$REHOME" scenario list
     [ "$status" = 78 ]
@@ -228,7 +228,7 @@ EOF
     [[ "$stderr" == *"pipe.yaml: it is not a regular file"* ]]
 }
 
-@test "a name with a slash, or that ends in .yaml, is a file of one's own" {
+@test "a scenario name with a slash or the suffix .yaml is read as a path" {
     mkdir "$BATS_TEST_TMPDIR/own"
     sed 's/name: mine/name: own/; s/topology: default/topology: deploy\/topologies\/small.yaml/; s/sub1/sub2/g' "$FILE" \
         >"$BATS_TEST_TMPDIR/own/own.yaml"
@@ -249,7 +249,7 @@ EOF
     done
 }
 
-@test "show says what the checks of its table mean" {
+@test "scenario show explains the checks in the scenario's table" {
     run --separate-stderr "$REHOME" scenario show mine
     [ "$status" = 0 ]
     [[ "$output" == *"HOME-1"*"Every idle device finds the first living member of its group"* ]]
@@ -259,7 +259,7 @@ EOF
     [[ "$output" == *"S2-PHONES"*"(not judged here)"* ]]
 }
 
-@test "the list marks what is for root, and a user without is told what else there is" {
+@test "scenario list marks the scenarios that need root, and other users are pointed to sim" {
     unset REHOME_SHARE
     run --separate-stderr "$REHOME" scenario list
     [ "$status" = 0 ]
@@ -285,7 +285,7 @@ EOF
     [ ! -e "$REHOME_HOME/clusters" ]
 }
 
-@test "a name that is far from every other one is offered none" {
+@test "an unknown name gets no suggestion if no known name is similar" {
     unset REHOME_SHARE
     for word in all 99; do
         run --separate-stderr "$REHOME" scenario show "$word"
@@ -300,7 +300,7 @@ EOF
     [[ "$stderr" != *nearest* ]]
 }
 
-@test "a step that cannot be done is told in the same words in every world, and nobody is judged by it" {
+@test "an impossible step has the same message in the simulation and on real processes, where the run is inconclusive" {
     cat >"$BATS_TEST_TMPDIR/nobody.yaml" <<'END'
 name: nobody
 number: 102

@@ -9,7 +9,7 @@ setup() {
     rehome_find
 }
 
-@test "sim: a range of seeds passes and says what it saw" {
+@test "sim: a range of seeds passes and reports its totals" {
     run --separate-stderr "$REHOME" sim --seeds 1..6 --faults none --profile lab --json
     [ "$status" -eq 0 ]
     [ "$(jq '.schema' <<<"$output")" = 1 ]
@@ -82,7 +82,7 @@ exact() {
     run -0 "$BATS_TEST_DIRNAME/../regress/run" exact.yaml
 }
 
-@test "sim: what is wrong with a site is named with its line" {
+@test "sim: an error in the site of a scenario file is reported with its line number" {
     cd "$BATS_TEST_TMPDIR"
     exact "at: 1s, for: 1s, fault: crash, target: sub2" >good.yaml
     while IFS='|' read -r change words; do
@@ -104,7 +104,7 @@ s/fault: crash/fault: slow, latency: 1ms, sides: pub \/ rest/|has no target
 END
 }
 
-@test "sim: a kept scenario, in which processes end and begin at one moment, has its verdict and its title" {
+@test "sim: a kept run in which processes stop and start at the same instant has its verdict and title" {
     dir="$BATS_TEST_TMPDIR/kept"
     run --separate-stderr "$REHOME" sim --scenario rolling-restart --seeds 5 --quiet --report "$dir"
     [ "$status" -eq 0 ]
@@ -112,7 +112,7 @@ END
     grep -q "<h1>Every process is restarted, one after the other, under traffic</h1>" "$dir/report.html"
 }
 
-@test "sim: a command line that makes no sense is refused, with the nearest name" {
+@test "sim: an invalid command line is refused, with the nearest valid name" {
     run --separate-stderr "$REHOME" sim
     [ "$status" -eq 64 ]
     run --separate-stderr "$REHOME" sim --seeds 5..3
@@ -124,7 +124,7 @@ END
     [ "$status" -eq 64 ]
 }
 
-@test "sim: a seed is played with less of its faults and traffic, and says so in the line that plays it again" {
+@test "sim: --faults-max, --only and --traffic reduce the faults and the traffic of a seed" {
     some=$("$REHOME" sim --seeds 42 --profile lab --faults-max 2 --json 2>/dev/null | jq -r .digest) || true
     same=$("$REHOME" sim --seeds 42 --profile lab --only 1,2 --json 2>/dev/null | jq -r .digest) || true
     other=$("$REHOME" sim --seeds 42 --profile lab --only 1 --json 2>/dev/null | jq -r .digest) || true
@@ -134,7 +134,7 @@ END
     [ "$none" = 0 ]
 }
 
-@test "sim: the line that a failing seed prints plays it again, its planted bug and all" {
+@test "sim: the command that a failing seed prints reproduces the failure, including the planted bug" {
     dev=$PWD/build/dev/cluster/control/rehome
     "$dev" sim --help 2>/dev/null | grep -q -- --plant
     run --separate-stderr "$dev" sim --seeds 68 --profile lab --faults crash --plant no-watch --quiet
@@ -148,7 +148,7 @@ END
     [ "$stderr" = "$first" ]
 }
 
-@test "sim: a failing seed shrinks to fewer faults and less traffic, and its line and its file still fail" {
+@test "sim: a failing seed shrinks to fewer faults and less traffic, and the shrunk scenario still fails" {
     dev=$PWD/build/dev/cluster/control/rehome
     run -1 --separate-stderr "$dev" sim --shrink 68 --profile lab --faults crash --faults-max 3 --plant no-watch --json
     jq_true '.check == "HOME-2" and .drawn == 3 and .left == 1 and .traffic_percent < 100' <<<"$output"
@@ -161,7 +161,7 @@ END
     [[ "$output" == "seed 68: HOME-2: "* ]]
 }
 
-@test "sim: a seed that does not fail cannot be shrunk, and a range neither" {
+@test "sim: --shrink reports a seed that does not fail, and refuses a range" {
     run --separate-stderr "$REHOME" sim --shrink 42 --faults none
     [ "$status" = 0 ]
     [[ "$stderr" == *"does not fail"* ]]
@@ -169,7 +169,7 @@ END
     [ "$status" = 64 ]
 }
 
-# passes SCENARIO [OPTION...]: in virtual time, with calls
+# passes SCENARIO [OPTION...]: the scenario must pass in virtual time, with more than 100 legs.
 passes() {
     echo "$*"
     run --separate-stderr "$REHOME" sim --scenario "$@" --seeds 1 --quiet --json
@@ -190,7 +190,7 @@ passes() {
     [ "$played" -gt 16 ]
 }
 
-@test "sim: what must follow is worked out from the topology" {
+@test "sim: a scenario derives its expected outcome from the topology" {
     passes callmanager-fails --topology default
     passes ctimanager-fails --topology default
 }
@@ -208,7 +208,7 @@ passes() {
     "$REHOME" sim --scenario subscriber-fails --topology "$site" --seeds 1 --quiet --json | jq_true '.failed == [] and .records > 0'
 }
 
-@test "sim: what seeds of scenarios found before passes" {
+@test "sim: the scenario seeds that once found bugs pass" {
     replayed=0
     while read -r scenario trigger seed; do
         run --separate-stderr "$REHOME" sim --scenario "$scenario" --trigger "$trigger" --seeds "$seed" --quiet --json
@@ -230,7 +230,7 @@ passes() {
     [ "$one" = "$two" ]
 }
 
-@test "a fault that there is not is answered with those that there are" {
+@test "sim: the error for an unknown fault lists the known faults" {
     run "$REHOME" sim --seeds 1 --faults crush
     echo "$output"
     [ "$status" = 64 ]
@@ -238,7 +238,7 @@ passes() {
     [[ "${lines[1]}" == "  next:  rehome sim --seeds 1..100 --faults crash" ]]
 }
 
-@test "callers and agents are out from the moment at which their server falls silent" {
+@test "sim: the outage of callers and agents is measured from the moment their server stops responding" {
     "$REHOME" sim --scenario subscriber-fails --topology small --trigger network --seeds 1 --report "$BATS_TEST_TMPDIR/run"
     run jq -r '.summary, .agents.longest_out_ms > .timings.last_rehome_ms' "$BATS_TEST_TMPDIR/run/verdict.json"
     [[ "$output" == *"For "[23].??" s no caller reached an agent"*true ]]

@@ -33,27 +33,27 @@ plays_all() {
     [ "$passed" -ge "$2" ]
 }
 
-@test "two servers and a witness, both PG sides on one CTI Manager" {
+@test "the scenarios pass on two servers and a witness, with both PG sides on one CTI Manager" {
     plays_all tests/sites/branch.yaml 7
 }
 
-@test "PG side A on the CTI Manager of the second subscriber, servers in capitals" {
+@test "the scenarios pass with PG side A on the second subscriber's CTI Manager, and server names in capitals" {
     plays_all tests/sites/head-office.yaml 13
 }
 
-@test "the four basic failures on a site with other names and another wiring" {
+@test "the four basic failure scenarios pass on a site with other names and another wiring" {
     for number in 1 2 3 4; do
         "$REHOME" sim --scenario $number --topology tests/sites/head-office.yaml --seeds 1 --report "$FOLDER-$number"
         [ "$(jq -r .verdict "$FOLDER-$number/verdict.json")" = pass ]
     done
 }
 
-@test "seven servers, two PGs, CTI Managers of their own" {
+@test "the scenarios pass on seven servers with two PGs that have their own CTI Managers" {
     plays_all tests/sites/campus.yaml 10
 }
 
 # bats test_tags=long
-@test "another victim is broken on demand, and the summary names it" {
+@test "a scenario can be given another target, and the summary names that target" {
     run "$REHOME" scenario run subscriber-fails --target nobody
     [ "$status" = 64 ]
     run "$REHOME" scenario run all --target sub2
@@ -65,7 +65,7 @@ plays_all() {
 }
 
 # bats test_tags=long
-@test "run all: one page that leads to each report; what does not apply spoils nothing" {
+@test "scenario run all writes an index page of the reports, and inapplicable scenarios do not fail the run" {
     export REHOME_SHARE=$BATS_TEST_TMPDIR/share
     mkdir -p "$REHOME_SHARE/scenarios"
     for name in short lacking; do
@@ -95,7 +95,7 @@ END
     [ -s "$BATS_TEST_TMPDIR/all & more/short/report.html" ]
 }
 
-@test "the scenario that the manual shows is a good one" {
+@test "the example scenario of the manual passes" {
     sed -n '/^# mine.yaml/,/^```/p' docs/scenarios.md | grep -v '```' >"$BATS_TEST_TMPDIR/mine.yaml"
     run "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --report "$FOLDER"
     echo "$output"
@@ -103,14 +103,14 @@ END
     [ "$(jq -r '.checks[] | select(.id == "MY-PHONES") | .verdict' "$FOLDER/verdict.json")" = pass ]
 }
 
-@test "a site without a contact centre, with spares: the lessons about Raft pass" {
+@test "the Raft lesson scenarios pass on a site with spares and without a contact centre" {
     for number in 18 19 20 21 22; do
         "$REHOME" sim --scenario $number --seeds 1 --report "$FOLDER-$number"
         [ "$(jq -r .verdict "$FOLDER-$number/verdict.json")" = pass ]
     done
 }
 
-@test "the judge of a catch-up tells a snapshot from the log" {
+@test "the catch-up judge distinguishes a snapshot transfer from log replication" {
     sed 's/caught_up_by_snapshot/caught_up_by_log/; s/^name: .*/name: mine/; s/^number: .*/number: 99/' deploy/scenarios/snapshot-installed.yaml >"$FOLDER.yaml"
     run "$REHOME" sim --scenario "$FOLDER.yaml" --seeds 1
     [ "$status" = 1 ]
@@ -118,7 +118,7 @@ END
 }
 
 # bats test_tags=long
-@test "40,000 phones and 5,000 agents lose their subscriber" {
+@test "a site with 40,000 phones and 5,000 agents survives the loss of its subscriber" {
     "$REHOME" sim --scenario subscriber-fails --topology tests/sites/largest.yaml --seeds 1 --report "$FOLDER"
     [ "$(jq -r .verdict "$FOLDER/verdict.json")" = pass ]
 }

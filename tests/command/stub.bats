@@ -9,7 +9,7 @@ stub_run() {
     env -i PATH="${PATH#"$BATS_LIBEXEC":}" HOME="$HOME" "$BATS_TEST_DIRNAME/../stub/run" "$@" tests/stub/planted/vacuous.bats 3>&-
 }
 
-@test "a test that passes with a stub is found, and so is one that fails without calling it" {
+@test "tests/stub/run reports a test that passes with a stub, and a test that fails without calling the stub" {
     run -1 stub_run
     diff - <(echo "${output//not ok tests\/stub\/planted\/vacuous.bats: /}" | sort) <<'END'
 1 passed, 3 failed, 0 skipped

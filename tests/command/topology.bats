@@ -12,7 +12,7 @@ teardown() {
     [ ! -e "$REHOME_HOME/clusters/Büro 1" ] || "$REHOME" down --destroy --no-report
 }
 
-@test "every delivered topology is fine" {
+@test "every bundled topology passes topology check" {
     for file in deploy/topologies/*.yaml; do
         run "$REHOME" topology check "$file"
         [ "$status" = 0 ]
@@ -20,7 +20,7 @@ teardown() {
     done
 }
 
-@test "every bad topology: 78, file:line:col and the complaint beside it" {
+@test "every bad topology exits 78 with file:line:col and its expected message" {
     local seen=0
     for file in tests/unit/topology/bad/*.yaml; do
         run "$REHOME" topology check "$file"
@@ -33,7 +33,7 @@ teardown() {
     [ "$seen" -ge 30 ]
 }
 
-@test "up with a bad topology: 78, the caret, and nothing is made" {
+@test "up with a bad topology exits 78, marks the error with a caret, and creates nothing" {
     cat >"$BATS_TEST_TMPDIR/my.yaml" <<'END'
 name: my
 nodes:
@@ -54,7 +54,7 @@ END
     [ ! -e "$REHOME_HOME" ]
 }
 
-@test "a topology that is not there: 78 with the nearest delivered one" {
+@test "an unknown topology exits 78 and suggests the nearest bundled one" {
     run "$REHOME" up --topology defalt
     [ "$status" = 78 ]
     [[ "$output" == *"'default'"* ]]
@@ -63,7 +63,7 @@ END
     [[ "$output" == *"/nowhere.yaml: No such file or directory"* ]]
 }
 
-@test "a site that has no file yet: the error offers the command that writes it" {
+@test "the error for a missing topology file suggests topology new" {
     cd "$BATS_TEST_TMPDIR"
     for command in impact "up --topology" "chaos --backend sim --topology"; do
         # shellcheck disable=SC2086 # several words
@@ -72,13 +72,13 @@ END
     done
 }
 
-@test "an unknown profile: 64 with the nearest one" {
+@test "an unknown profile exits 64 and suggests the nearest one" {
     run "$REHOME" up --profile srmd
     [ "$status" = 64 ]
     [[ "$output" == *"'srnd'"* ]]
 }
 
-@test "keys are made for every process, closed to others, and made once" {
+@test "topology keys creates a private key for every process, with mode 0600, and keeps existing keys" {
     run "$REHOME" topology keys deploy/topologies/small.yaml "$BATS_TEST_TMPDIR/keys"
     [ "$status" = 0 ]
     [[ "$output" == *"each of the 8 processes"* ]]
@@ -90,7 +90,7 @@ END
     [ "$(cat "$BATS_TEST_TMPDIR"/keys/*)" = "$before" ]
 }
 
-@test "a new topology: from options, once, and good for a scenario" {
+@test "topology new writes a usable file from options, and does not overwrite an existing file" {
     local site="$BATS_TEST_TMPDIR/my site.yaml"
     run --separate-stderr "$REHOME" topology new "$site" --servers CUCM-PUB,CUCM-SUB1,CUCM-SUB2 --phones 60 --agents 20
     echo "$output" "$stderr"
@@ -106,14 +106,14 @@ END
     [ "$status" = 0 ]
 }
 
-@test "agents whom no caller can reach are noted, and the file is fine all the same" {
+@test "topology check notes agents whom no caller can reach, but accepts the file" {
     grep -v '"8000[24]"' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"
     run --separate-stderr "$REHOME" topology check "$BATS_TEST_TMPDIR/site.yaml"
     [ "$status" = 0 ]
     [ "$stderr" = "note: no dialled number leads to the skill group service, so its 10 agents get no calls" ]
 }
 
-@test "a new topology on a terminal: asked until the answer makes sense" {
+@test "topology new on a terminal repeats a question until the answer is valid" {
     printf 'Head office\nPUB SUB\n7\n8\n3\n\n' | script -qec "$REHOME topology new $BATS_TEST_TMPDIR/site.yaml" /dev/null >"$BATS_TEST_TMPDIR/screen"
     cat "$BATS_TEST_TMPDIR/screen"
     grep -q "'8' is not a number from 1 to 7" "$BATS_TEST_TMPDIR/screen"
@@ -121,7 +121,7 @@ END
     grep -q 'ctimanager: SUB}' "$BATS_TEST_TMPDIR/site.yaml"
 }
 
-@test "an answer that makes no sense, or is for another action: 64, and no file" {
+@test "an invalid or misplaced option of topology new exits 64 and writes no file" {
     cd "$BATS_TEST_TMPDIR"
     run "$REHOME" topology new --servers PUB,pub
     [ "$status" = 64 ]
@@ -131,7 +131,7 @@ END
     [ ! -e site.yaml ]
 }
 
-@test "topology check and keys take what they take: 64" {
+@test "topology exits 64 for a wrong number of arguments or an unknown action" {
     for words in "check a b" "keys a" "chekc a"; do
         # shellcheck disable=SC2086
         run "$REHOME" topology $words
@@ -139,7 +139,7 @@ END
     done
 }
 
-@test "a cluster is not called what no folder can be: 64 for the option, 78 with its place for the file" {
+@test "a cluster name that is unfit for a folder exits 64 as an option, and 78 with its position in a file" {
     local name
     for name in a/b ../x . .hidden "" "a name that is too long for a cluster" $'a\nb' $'caf\xe9'; do
         run "$REHOME" up --cluster "$name"
@@ -154,9 +154,9 @@ END
     [ ! -e "$REHOME_HOME" ]
 }
 
-@test "the name of a cluster is a text in what machines are sent, and no command" {
+@test "a cluster name is quoted in ssh commands, so the name cannot inject a shell command" {
     mkdir "$BATS_TEST_TMPDIR/bin"
-    # What is asked of a machine is done here, where nothing but this test can be hurt by it.
+    # A fake ssh runs the remote command locally, in the folder of this test.
     cat >"$BATS_TEST_TMPDIR/bin/ssh" <<END
 #!/bin/sh
 [ "\$1" != -V ] || exit 0
@@ -173,7 +173,7 @@ END
     [ ! -e "$BATS_TEST_TMPDIR/ouch" ]
 }
 
-@test "a home with many clusters loses none" {
+@test "clusters are found by name among 300 in one REHOME_HOME" {
     mkdir -p "$REHOME_HOME/clusters"
     for i in {1..300}; do
         mkdir "$REHOME_HOME/clusters/c$i"
@@ -184,7 +184,7 @@ END
     done
 }
 
-@test "servers named in capitals, hosts with zeros in front, and a caller who dials 0800123" {
+@test "a cluster works with server names in capitals, and leading zeros in hosts and dialled numbers" {
     rehome_daemons
     sed -e 's/^name:.*/name: Büro 1/' -e 's/sub1/CUCM-SUB1/g' -e 's/pga/PG_A/g' -e 's/host: 2,/host: 02,/' \
         -e 's/"80001"/0800123/' -e 's/\(_calls_per_second\): .*/\1: 0/' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
-# What can keep a cluster from starting, and whose it is: one sentence, its code, and nothing half-started.
+# Obstacles to starting a cluster, and file ownership. Each failure gives one message and its exit code, and leaves
+# nothing half-started.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -26,7 +27,8 @@ nobody() {
     setpriv --reuid="$NOBODY" --regid="$NOBODY" --clear-groups env REHOME_HOME="$REHOME_HOME" "$@"
 }
 
-# Only root can be somebody else, and that user has to get at the programs and the test's folder.
+# Skip unless the test can switch to the user nobody: that needs root, and nobody must reach the programs and the test's
+# folder.
 as_nobody_or_skip() {
     [ "$(id -u)" = 0 ] || skip "only root can be somebody else"
     chmod a+rx "$BATS_RUN_TMPDIR" "$BATS_TEST_TMPDIR" "$(dirname "$BATS_TEST_TMPDIR")"
@@ -34,7 +36,7 @@ as_nobody_or_skip() {
     nobody ls "$BATS_TEST_TMPDIR" >/dev/null 2>&1 || skip "another user cannot see $BATS_TEST_TMPDIR"
 }
 
-@test "a service manager that started the command hears nothing of its daemons" {
+@test "daemons do not notify the service manager that started the command" {
     coproc MANAGER { exec python3 -c '
 import socket, sys
 s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
@@ -65,7 +67,7 @@ int close_range(unsigned a, unsigned b, int c) { (void)a; (void)b; (void)c; errn
     run env LD_PRELOAD="$BATS_TEST_TMPDIR/old.so" "$REHOME" up --topology small --quiet
     echo "$output"
     [ "$status" = 0 ]
-    # Of the files that this shell had open none is left to a daemon.
+    # The daemon inherits none of this shell's open files.
     exec 9<"$BATS_TEST_TMPDIR/old.so"
     "$REHOME" kill pub --quiet
     env LD_PRELOAD="$BATS_TEST_TMPDIR/old.so" "$REHOME" start pub --quiet
@@ -74,7 +76,7 @@ int close_range(unsigned a, unsigned b, int c) { (void)a; (void)b; (void)c; errn
     [ -z "$(find "/proc/$pid/fd" -lname "*/old.so")" ]
 }
 
-@test "a port that somebody has: 73, with the port, and nothing is made" {
+@test "up exits 73 for a port in use, names the port, and creates nothing" {
     coproc HOLDER { exec python3 -c '
 import socket, sys
 s = socket.create_server(("127.77.9.2", 8600))
@@ -92,7 +94,7 @@ sys.stdin.read()' 3>&-; }
     nothing_runs
 }
 
-@test "a port that somebody took while its process was down: 73, which one, and how to see whose it is" {
+@test "start exits 73 for a port that was taken while the process was down, and shows how to find the owner" {
     "$REHOME" up --topology small --quiet
     block=$(jq -r .block "$REHOME_HOME/clusters/small/cluster.json")
     for taken in icma:31:9000 icma:31:40007 sub1:2:8600 fleet:41:16384; do
@@ -121,7 +123,7 @@ sys.stdin.read()' "$block.$host" "$port" 3>&-; }
     done
 }
 
-@test "a program that listens at every address: 73, its port, how to see whose it is, and the way round" {
+@test "up exits 73 for a wildcard listener on a needed port, shows how to find the owner, and advises netns" {
     unshare --net true 2>/dev/null || skip "network namespaces are for root"
     # shellcheck disable=SC2016 # for the shell in there
     run unshare --net bash -c '
@@ -145,12 +147,12 @@ signal.pause()" 3>&-)
     nothing_runs
 }
 
-@test "who closed stdin, stdout and stderr gets a cluster all the same" {
+@test "up starts a cluster with stdin, stdout and stderr closed" {
     status=0
     "$REHOME" up --topology small <&- >&- 2>&- || status=$?
     [ "$status" = 0 ]
     "$REHOME" status
-    # What cannot be written was not written.
+    # A command that must print to the closed stdout still fails.
     status=0
     "$REHOME" status >&- || status=$?
     echo "$status"
@@ -163,7 +165,7 @@ signal.pause()" 3>&-)
     "$REHOME" wait 'nodes.sub1.state == down' --timeout 5s
 }
 
-@test "a cluster that comes up again at other addresses is healthy, and has what it had" {
+@test "a cluster that restarts at other addresses is healthy and keeps its Raft log" {
     "$REHOME" up --topology small --phones 10 --agents 5 --block 127.201.1 --quiet
     "$REHOME" forward 1005 1006
     "$REHOME" down --no-report --quiet
@@ -173,14 +175,14 @@ signal.pause()" 3>&-)
     [[ "$output" == *1006* ]]
 }
 
-@test "a block that is none: 64" {
+@test "up exits 64 for an invalid address block" {
     run "$REHOME" up --topology small --block 10.0.0
     [ "$status" = 64 ]
     [[ "$output" == *"127.7.3"* ]]
     [ ! -e "$REHOME_HOME/clusters/small" ]
 }
 
-@test "a disk without room: 73, how much is missing, and nothing is made" {
+@test "up exits 73 on a disk that is too small, prints the space needed, and creates nothing" {
     mkdir "$BATS_TEST_TMPDIR/disk"
     unshare -m mount -t tmpfs -o size=3m none "$BATS_TEST_TMPDIR/disk" 2>/dev/null || skip "nothing can be mounted here"
     run unshare -m sh -c '
@@ -197,7 +199,7 @@ signal.pause()" 3>&-)
     nothing_runs
 }
 
-# The folder of the log is named, and why it cannot be there.
+# The error must name the folder of the Raft log, and why its file system is unsupported.
 unfit() { # unfit WHY
     echo "$output"
     [ "$status" = 74 ]
@@ -206,7 +208,7 @@ unfit() { # unfit WHY
     nothing_runs
 }
 
-@test "a disk that does not tell its room, and cannot hold the log of Raft: 74, and why" {
+@test "up exits 74 with the reason on ramfs, which reports no free space and cannot hold the Raft log" {
     mkdir "$BATS_TEST_TMPDIR/disk"
     unshare -m mount -t ramfs none "$BATS_TEST_TMPDIR/disk" 2>/dev/null || skip "nothing can be mounted here"
     run unshare -m sh -c '
@@ -215,7 +217,7 @@ unfit() { # unfit WHY
     unfit 858458f6
 }
 
-@test "a disk without files that have no name, which snapshots need: 74, and why" {
+@test "up exits 74 with the reason on a file system without O_TMPFILE, which snapshots need" {
     command -v cc >/dev/null || skip "no compiler"
     cc -shared -fPIC -x c -o "$BATS_TEST_TMPDIR/nfs.so" - -ldl <<<'
 #define _GNU_SOURCE
@@ -232,7 +234,7 @@ LIKE_NFS(open64)'
     run env LD_PRELOAD="$BATS_TEST_TMPDIR/nfs.so" "$REHOME" up --topology small
     unfit "no files without a name (O_TMPFILE)"
 
-    # One that lives there since the first release goes on.
+    # A cluster that already has state on such a file system still starts, and logs a warning.
     "$REHOME" down --destroy --quiet --no-report
     "$REHOME" up --topology small --quiet
     "$REHOME" down --quiet --no-report
@@ -240,7 +242,7 @@ LIKE_NFS(open64)'
     grep -F "no snapshot can be stored" "$REHOME_HOME/clusters/small/proc/pub/log"
 }
 
-@test "two at the same time: one comes up, the other is told" {
+@test "of two concurrent up commands, one starts the cluster and the other exits 73" {
     "$REHOME" up --topology small --quiet 2>"$BATS_TEST_TMPDIR/first" 3>&- &
     first=$!
     run "$REHOME" up --topology small --quiet
@@ -253,7 +255,7 @@ LIKE_NFS(open64)'
     [ "$status" = 0 ]
 }
 
-@test "programs that are not there: 69, and nothing is made" {
+@test "up exits 69 if the daemons are missing, and creates nothing" {
     mkdir "$BATS_TEST_TMPDIR/bin"
     REHOME_BIN="$BATS_TEST_TMPDIR/bin" run "$REHOME" up --topology small
     echo "$output"
@@ -262,7 +264,7 @@ LIKE_NFS(open64)'
     [ ! -e "$REHOME_HOME" ]
 }
 
-@test "a home that cannot be written: 73" {
+@test "up exits 73 if REHOME_HOME is not writable" {
     as_nobody_or_skip
     mkdir -m 755 "$REHOME_HOME"
     run nobody "$REHOME" up --topology small
@@ -272,7 +274,7 @@ LIKE_NFS(open64)'
     [[ "$output" == *"REHOME_HOME"* ]]
 }
 
-@test "somebody else's cluster: 77 for whoever looks, stops or breaks, and it goes on" {
+@test "commands on another user's cluster exit 77, and the cluster keeps running" {
     as_nobody_or_skip
     "$REHOME" up --topology small --quiet
     chmod 755 "$REHOME_HOME"
@@ -295,7 +297,7 @@ LIKE_NFS(open64)'
     [ "$status" = 0 ]
 }
 
-@test "a daemon that is killed while it starts: 69, its log, and nothing is left" {
+@test "up exits 69 if a daemon is killed while starting, prints the daemon's log, and leaves no process" {
     mkdir "$BATS_TEST_TMPDIR/bin"
     for program in node pg icm fleet recorder; do
         ln -s "$(readlink -f "$(dirname "$REHOME")/../../node/main/rehome-$program")" "$BATS_TEST_TMPDIR/bin/"
@@ -310,7 +312,7 @@ LIKE_NFS(open64)'
     nothing_runs
 }
 
-@test "a daemon that ends by an assertion of its own: 70" {
+@test "up exits 70 if a daemon aborts" {
     mkdir "$BATS_TEST_TMPDIR/bin"
     for program in node pg icm fleet recorder; do
         ln -s "$(readlink -f "$(dirname "$REHOME")/../../node/main/rehome-$program")" "$BATS_TEST_TMPDIR/bin/"
@@ -325,7 +327,7 @@ LIKE_NFS(open64)'
     nothing_runs
 }
 
-@test "a run of somebody else, or on a disk that cannot be written, can be looked at, judged and reported" {
+@test "a read-only run of another user can be inspected, judged and reported" {
     as_nobody_or_skip
     "$REHOME" up --topology small --quiet
     "$REHOME" down --quiet
@@ -333,7 +335,7 @@ LIKE_NFS(open64)'
     theirs="$BATS_TEST_TMPDIR/theirs/$(basename "$run_folder")"
     mkdir -p "$BATS_TEST_TMPDIR/theirs" "$BATS_TEST_TMPDIR/mine"
     cp -r "$run_folder" "$theirs"
-    # As it is copied from a cluster that runs: the newest part is in a log beside it.
+    # Like a copy from a running cluster: the newest data is in the SQLite WAL file.
     python3 - "$theirs/run.db" <<'END'
 import os, shutil, sqlite3, sys
 path = sys.argv[1]
@@ -363,7 +365,7 @@ END
     [ "$output" = "$BATS_TEST_TMPDIR/mine/own.html" ]
     grep -q 'in the log' "$output"
     [ "$(ls "$theirs")" = "$before" ]
-    # Nowhere at all: the verdict is told all the same.
+    # Without any writable folder, check still gives the verdict.
     chown 0 "$BATS_TEST_TMPDIR/mine"
     run nobody "$REHOME" check "$theirs"
     [ "$status" = 0 ] || [ "$status" = 3 ]
@@ -373,7 +375,7 @@ END
     [[ "$output" == *"rehome report -o FILE" ]]
 }
 
-@test "the columns of a start stay in line and within the screen, with long names too" {
+@test "the progress columns of up stay aligned and within the screen, even with long names" {
     sed -e 's/sub\([12]\)/CUCM-BERLIN-SUB\1/g' -e 's/\bpub\b/CUCM-BERLIN-PUB/' -e 's/pg\([ab]\)/UCCE-BERLIN-PG\1/' \
         "$BATS_TEST_DIRNAME/../../deploy/topologies/small.yaml" >"$BATS_TEST_TMPDIR/site.yaml"
     run -0 "$REHOME" up --topology "$BATS_TEST_TMPDIR/site.yaml"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# What the command says to a wrong command line, without any cluster.
+# Help texts and usage errors, without a running cluster.
 
 # bats file_tags=computes
 bats_require_minimum_version 1.5.0
@@ -9,14 +9,14 @@ setup() {
     rehome_find
 }
 
-@test "no command: usage on stderr, 64" {
+@test "rehome without a command prints the usage on stderr and exits 64" {
     run --separate-stderr "$REHOME"
     [ "$status" = 64 ]
     [ -z "$output" ]
     [[ "$stderr" == *"usage: rehome COMMAND"* ]]
 }
 
-@test "--help goes to stdout, 0" {
+@test "--help prints to stdout and exits 0" {
     run --separate-stderr "$REHOME" --help
     [ "$status" = 0 ]
     [[ "$output" == *"rehome scenario list"* ]]
@@ -49,13 +49,13 @@ widest() {
     [[ "$output" == *"status has no option '--no-wait'"*"rehome status --help"* ]]
 }
 
-@test "an unknown command: 64 with the nearest" {
+@test "an unknown command exits 64 and suggests the nearest one" {
     run "$REHOME" statsu
     [ "$status" = 64 ]
     [[ "$output" == *"'status'"* ]]
 }
 
-@test "a word that people take for a command leads to the command that they mean" {
+@test "a commonly guessed command, such as stop or run, suggests the real command" {
     leads() {
         run -64 "$REHOME" "${@:2}"
         [[ "$output" == *"next:  "*"rehome $1" && "$output" != *nearest* ]]
@@ -85,7 +85,7 @@ widest() {
     [[ "$output" == "usage: rehome COMMAND"* ]]
 }
 
-@test "an unknown option: 64" {
+@test "an unknown or malformed option exits 64" {
     run "$REHOME" up --topologie x
     [ "$status" = 64 ]
     [[ "$output" == "rehome: up has no option '--topologie'; did you mean --topology"*"rehome up --help"* ]]
@@ -101,26 +101,26 @@ widest() {
     [ ! -e "$REHOME_HOME" ]
 }
 
-@test "a number that is none: 64, and nothing is made" {
+@test "a non-numeric value of a numeric option exits 64 and creates nothing" {
     run "$REHOME" up --phones many
     [ "$status" = 64 ]
     [[ "$output" == *"--phones 'many'"* ]]
     [ ! -e "$REHOME_HOME" ]
 }
 
-@test "one argument too many: 64" {
+@test "an extra argument exits 64" {
     run "$REHOME" status extra
     [ "$status" = 64 ]
     [[ "$output" == "rehome: status takes no 'extra'"* ]]
 }
 
-@test "one argument too few: 64, and what it needs" {
+@test "a missing argument exits 64 and is named" {
     run "$REHOME" kill
     [ "$status" = 64 ]
     [[ "$output" == "rehome: kill needs TARGET"* ]]
 }
 
-@test "an unknown scenario: 64 with the nearest" {
+@test "an unknown scenario exits 64 and suggests the nearest one" {
     run "$REHOME" scenario run subscriber-fial
     [ "$status" = 64 ]
     [[ "$output" == *"'subscriber-fails'"* ]]
@@ -128,19 +128,19 @@ widest() {
     [ "$status" = 64 ]
 }
 
-@test "an unknown trigger: 64 with the nearest" {
+@test "an unknown trigger exits 64 and suggests the nearest one" {
     run "$REHOME" scenario run 1 --trigger nod
     [ "$status" = 64 ]
     [[ "$output" == *"'node'"* ]]
 }
 
-@test "scenario list as JSON" {
+@test "scenario list --json lists the scenarios with stable numbers and names" {
     run --separate-stderr "$REHOME" scenario list --json
     [ "$status" = 0 ]
     [ "$(jq -r '.schema' <<<"$output")" = 1 ]
     [ "$(jq -r '.scenarios[] | select(.number == 1) | .name' <<<"$output")" = subscriber-fails ]
     [ "$(jq -r '.scenarios[0].backends | index("local")' <<<"$output")" = 0 ]
-    # Numbers and names are what people type: new ones come behind them.
+    # Users type these numbers and names, so new scenarios are only appended.
     [ "$(jq -c '[.scenarios[:16][] | [.number, .name]]' <<<"$output")" = \
         '[[1,"subscriber-fails"],[2,"pg-side-fails"],[3,"callmanager-fails"],[4,"ctimanager-fails"],[5,"no-control"],[6,"backup-fails"],[7,"publisher-fails"],[8,"quorum-lost"],[9,"private-cut"],[10,"visible-cut"],[11,"both-cut"],[12,"rolling-restart"],[13,"controller-fails"],[14,"controller-gone"],[15,"controller-split"],[16,"link-flaps"]]' ]
 }
@@ -157,26 +157,27 @@ widest() {
     "$REHOME" explain "$(tail -n 1 "$BATS_TEST_TMPDIR/ids")"
 }
 
-@test "a scenario that cuts networks is not played where there are none: 64" {
+@test "a scenario that cuts networks exits 64 on the backend local" {
     run --separate-stderr "$REHOME" scenario run private-cut --backend local
     [ "$status" = 64 ]
     [[ "$stderr" == *"netns"* ]]
     [ ! -e "$REHOME_HOME/clusters" ]
 }
 
-@test "all scenarios have no trigger in common: 64" {
+@test "scenario run all with --trigger exits 64" {
     run --separate-stderr "$REHOME" scenario run all --trigger node
     [ "$status" = 64 ]
     [[ "$stderr" == *"one scenario"* ]]
 }
 
-@test "scenario show has what the scenario promises" {
+@test "scenario show prints the promises of the scenario" {
     run "$REHOME" scenario show 1
     [ "$status" = 0 ]
     [[ "$output" == *"S1-PHONES"*"Every phone without a call re-homes to the backup by itself"* ]]
 }
 
-# on_terminal COLUMNS ARGUMENT...: what is seen there. What it tells to type is as short as with a program that is installed.
+# on_terminal COLUMNS ARGUMENT...: print the output on a terminal of that width. The command is on PATH, so hints are as
+# short as after an installation.
 on_terminal() {
     local columns=$1
     shift
@@ -201,7 +202,7 @@ words() {
     "$REHOME" scenario show 1 | grep 'Agents of the dead subscriber are logged out with 50003 and get no calls'
 }
 
-@test "what a cluster is asked keeps within a terminal, too, and no line ends in blanks" {
+@test "the output of inspection commands fits an 80-column terminal, and no line ends in blanks" {
     "$REHOME" sim --scenario subscriber-fails --topology small --seeds 1 --report "$BATS_TEST_TMPDIR/run" --quiet
     run -69 "$REHOME" registrations --run "$BATS_TEST_TMPDIR/run" --at 0s
     [[ "$output" == *"no node was up"*"--at"* ]]
@@ -214,13 +215,13 @@ words() {
         "$REHOME" $command >"$BATS_TEST_TMPDIR/piped" || [ $? = 1 ]
         [ "$(widest <"$BATS_TEST_TMPDIR/seen")" -le 80 ]
         run -1 grep -n ' $' "$BATS_TEST_TMPDIR/seen"
-        # A table of devices leaves the year out, one of which the sentence below is on stderr.
+        # On a terminal `registrations` shortens its dates and adds its stderr, so the words differ.
         [[ $command == registrations* ]] ||
             diff <(words <"$BATS_TEST_TMPDIR/seen") <(words <"$BATS_TEST_TMPDIR/piped")
     done
 }
 
-@test "on a terminal a complaint is broken at blanks, and what it says to type is not" {
+@test "on a terminal an error message is wrapped at blanks, but a suggested command is not" {
     on_terminal 80 "sim --seeds 1 --faults crush" >"$BATS_TEST_TMPDIR/seen"
     cat "$BATS_TEST_TMPDIR/seen"
     grep '^rehome: there is no fault' "$BATS_TEST_TMPDIR/seen"
@@ -254,7 +255,7 @@ words() {
     done
 }
 
-@test "explain knows the words on the screens of a newcomer, and each by itself" {
+@test "explain knows the terms that a newcomer sees first, and has a separate text for each" {
     for word in DEGRADED healthy standby CUCM "peripheral gateway" gateway recorder guest topology scenario trigger netns lab srnd p99 legs "not ready"; do
         run "$REHOME" explain "$word"
         echo "$word: $output"
@@ -265,7 +266,7 @@ words() {
     [ "$status" = 64 ]
 }
 
-@test "explain takes words as they are said; version is a command as well" {
+@test "explain accepts unquoted terms of several words, and version equals --version" {
     [ "$("$REHOME" explain route point)" = "$("$REHOME" explain "route point")" ]
     run "$REHOME" explain exit 3
     [ "$status" = 0 ]
@@ -273,18 +274,18 @@ words() {
     [ "$("$REHOME" version)" = "$("$REHOME" --version)" ]
 }
 
-@test "no cluster: 69, and what to type next" {
+@test "status without a cluster exits 69 and suggests rehome up" {
     run "$REHOME" status
     [ "$status" = 69 ]
     [[ "$output" == *"rehome up"* ]]
 }
 
-@test "a run that is not there: 64" {
+@test "check of an unknown run exits 64" {
     run "$REHOME" check nowhere
     [ "$status" = 64 ]
 }
 
-@test "a state folder that cannot be written: 73" {
+@test "up exits 73 if the state folder cannot be created" {
     touch "$BATS_TEST_TMPDIR/file"
     REHOME_HOME="$BATS_TEST_TMPDIR/file/home" run "$REHOME" up --topology small
     [ "$status" = 73 ]

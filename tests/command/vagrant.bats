@@ -19,7 +19,7 @@ vagrant_is_there() {
     grep -q libvirt "$plugins" || skip "vagrant-libvirt is not installed"
 }
 
-# A program that says what it was asked, for one that is not to be run here.
+# A fake program that prints its arguments, in place of one that must not run here.
 pretend() {
     mkdir -p "$BATS_TEST_TMPDIR/bin"
     printf '#!/bin/sh\necho "%s $*"\n' "$1" >"$BATS_TEST_TMPDIR/bin/$1"
@@ -27,7 +27,7 @@ pretend() {
 }
 
 # bats test_tags=no-program
-@test "the Vagrantfile is valid, keys of libvirt and all" {
+@test "the Vagrantfile is valid, including its libvirt settings" {
     vagrant_is_there
     run vagrant --no-tty validate
     echo "$output"
@@ -45,7 +45,7 @@ is_fine() {
     [[ "$output" == *"$1 is fine: "* ]]
 }
 
-@test "nodes have a machine each and the others share two; or each process has one, and three more are a change of one file" {
+@test "each node gets a machine and the other processes share two; with REHOME_MACHINES=all every process gets one" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     run plan
     echo "$output"
@@ -61,7 +61,7 @@ is_fine() {
 }
 
 # bats test_tags=no-program
-@test "what vagrant up was told holds for later commands, as long as a machine is there" {
+@test "the settings of vagrant up apply to later commands as long as a machine exists" {
     vagrant_is_there
     sed 's/name: sub2,/name: sub3,/; s/sub2/sub3/' deploy/topologies/vagrant.yaml >"$BATS_TEST_TMPDIR/other.yaml"
     REHOME_MACHINES=all REHOME_TOPOLOGY="$BATS_TEST_TMPDIR/other.yaml" \
@@ -104,7 +104,7 @@ is_fine() {
     grep -qx '192.168.56.11 no' <<<"$output"
 }
 
-@test "a topology as an editor of Windows writes it is the same" {
+@test "a topology saved by a Windows editor gives the same machines" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     { printf '\xef\xbb\xbf' && sed -e '/^#/d' -e 's/$/\r/' deploy/topologies/vagrant.yaml; } >"$BATS_TEST_TMPDIR/my.yaml"
     is_fine "$BATS_TEST_TMPDIR/my.yaml"
@@ -112,7 +112,7 @@ is_fine() {
 }
 
 # bats test_tags=no-program
-@test "a topology that cannot be machines says why not" {
+@test "a topology that cannot be mapped to machines is refused with the reason" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     REHOME_TOPOLOGY=deploy/topologies/small.yaml run plan
     echo "$output"
@@ -121,7 +121,7 @@ is_fine() {
 }
 
 # bats test_tags=no-program
-@test "every file has a name that Windows can have" {
+@test "every file name in the repository is valid on Windows" {
     git rev-parse HEAD >/dev/null 2>&1 || skip "these sources have no history"
     run grep -iE '[<>:"|?*\\]|[ .]$|(^|/)(con|prn|aux|nul|com[0-9]|lpt[0-9])(\.[^/]*)?(/|$)' < <(git ls-files)
     echo "$output"
@@ -132,7 +132,7 @@ is_fine() {
 }
 
 # bats test_tags=no-program
-@test "a clone as Windows makes it, far down in folders with blanks: machines get scripts that run" {
+@test "a Windows clone in a deep path with blanks still gives the machines runnable scripts" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     git rev-parse HEAD >/dev/null 2>&1 || skip "these sources have no history"
     local deep="$BATS_TEST_TMPDIR/Eigene Dateien/$(printf 'long%.0s' {1..40})/[x] {y}"
@@ -151,14 +151,15 @@ is_fine() {
     run grep -rlI $'\r$' .
     echo "$output"
     [ -z "$output" ]
-    # All that packages are made of is there: of the folders only tests and hidden ones are left out. tests/vagrant/run builds it.
+    # The archive holds all sources of the packages: only tests and hidden folders are left out. tests/vagrant/run
+    # builds it.
     local name
     for name in * $(cd "$deep/rehome" && echo */ CMake* README.md CHANGELOG.md LICENSE); do
         [ "$name" = tests/ ] || diff -r "$name" "$deep/rehome/$name"
     done
 }
 
-# kit_digest TREE: it also writes the archive, TREE.tar.
+# kit_digest TREE: print the digest of the source archive, and write the archive to TREE.tar.
 kit_digest() {
     ruby -r ./deploy/vagrant/kit -e 'sources = Rehome::Kit.sources(ARGV[0])
         File.open("#{ARGV[0]}.tar", "wb") { |file| Rehome::Kit.write(file, sources) }
@@ -191,7 +192,7 @@ kit_digest() {
 }
 
 # bats test_tags=no-program
-@test "packages are those for the machine's release, as they were built last; sources that changed are built again" {
+@test "a machine gets the latest packages built for its release, and changed sources are rebuilt" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     local tree="$BATS_TEST_TMPDIR/tree" place
     mkdir -p "$tree/build/packages"
@@ -220,7 +221,7 @@ kit_digest() {
     [[ "$output" == *"~tree"*" false" ]]
 }
 
-# There are no machines: a program in the place of ssh says what they are asked, and fails at what is in the file `fails`.
+# No machines exist: a fake ssh logs the remote commands, and fails those listed in the file `fails`.
 asked_by() {
     mkdir -p "$BATS_TEST_TMPDIR/bin"
     cat >"$BATS_TEST_TMPDIR/bin/ssh" <<'END'
@@ -239,7 +240,7 @@ END
 }
 
 # bats test_tags=no-program
-@test "a machine that was not installed to the end is installed by the next vagrant up, once; destroyed, they leave nothing" {
+@test "the next vagrant up finishes an incomplete installation once, and destroy leaves nothing" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
     mkdir -p "$tree/build/packages"
@@ -292,7 +293,7 @@ END
 }
 
 # bats test_tags=no-program
-@test "what fails on a laptop has a remedy" {
+@test "each typical Vagrant failure on a laptop is reported with a remedy" {
     command -v ruby >/dev/null || skip "ruby is not installed"
     remedy() { ruby -r ./deploy/vagrant/remedies -e 'puts Rehome::Remedies.for(ARGV[0])' "$1"; }
     [[ "$(remedy "VBoxManage: error: VT-x is disabled in the BIOS for all CPU modes (VERR_VMX_MSR_ALL_VMX_DISABLED)")" == *firmware* ]]
@@ -316,7 +317,7 @@ END
     [ -z "$(remedy "something that nobody foresaw")" ]
 }
 
-@test "without machines: 69, what Vagrant says, and what to do" {
+@test "up without machines exits 69 with Vagrant's message and a next step" {
     vagrant_is_there
     run "$REHOME" up --backend vagrant
     echo "$output"
@@ -326,7 +327,7 @@ END
 }
 
 # bats test_tags=no-program
-@test "power: the plug is pulled by the provider's own means" {
+@test "a power fault switches the machine off with the provider's own command" {
     pretend virsh
     pretend VBoxManage
     pretend vagrant
@@ -346,7 +347,7 @@ END
     [ "$status" = 64 ]
 }
 
-@test "Vagrant is asked for the machines of the topology, and its warnings configure nothing" {
+@test "rehome asks Vagrant for the machines of the topology, and keeps Vagrant's warnings out of the ssh configuration" {
     mkdir -p "$BATS_TEST_TMPDIR/bin"
     cat >"$BATS_TEST_TMPDIR/bin/vagrant" <<'END'
 #!/bin/sh

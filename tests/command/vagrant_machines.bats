@@ -25,7 +25,7 @@ program() {
     chmod +x "$bin/$1"
 }
 
-# made NAME PROVIDER: Vagrant remembers such a machine.
+# made NAME PROVIDER: create Vagrant's record of such a machine.
 made() {
     mkdir -p "$VAGRANT_DOTFILE_PATH/machines/$1/$2"
     printf 'id-of-%s' "$1" >"$VAGRANT_DOTFILE_PATH/machines/$1/$2/id"
@@ -103,7 +103,7 @@ provider() { vagrant --machine-readable status pub 2>/dev/null | sed -n 's/.*,me
     [ "${lines[1]}" = "kill id-of-sub1" ]
 }
 
-# kind PROVIDER CONTAINER NAMESPACE: what switch-off takes such a machine for. --kind switches nothing off.
+# kind PROVIDER CONTAINER NAMESPACE: print how switch-off classifies such a machine. --kind switches nothing off.
 kind() {
     echo "$1" >"$here/provider"
     program systemd-detect-virt "$2"
@@ -111,7 +111,7 @@ kind() {
     "$here/switch-off" --kind
 }
 
-@test "switch-off asks the kernel only if everything shows a virtual machine" {
+@test "switch-off powers off through the kernel only if every sign indicates a virtual machine" {
     local first=4026531836 other=4026532500
     [ "$(kind libvirt false $first)" = vm ]
     [ "$(kind virtualbox false $first)" = vm ]
@@ -127,7 +127,7 @@ kind() {
     [[ "$output" == "Nothing was switched off"* ]]
 }
 
-@test "a machine that waits is not slow, but one that computes long for each program is" {
+@test "a machine counts as slow by the CPU time of a program start, not by the waiting time" {
     # A busy machine: a start takes 20 ms, nearly all of it without a processor.
     printf '#!/bin/sh\nexec sleep 0.02\n' >"$bin/true"
     chmod +x "$bin/true"
@@ -173,7 +173,7 @@ install_on() {
     "$here/packages" rehome.deb
 }
 
-@test "Debian 13 gets no backports; on 12 a source of them that fails is removed again" {
+@test "Debian 13 gets no backports; on Debian 12 a failing backports source is removed again" {
     install_on trixie gone
     [ -z "$(ls "$etc/apt/sources.list.d")" ]
 

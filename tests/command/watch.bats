@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The live view, on a terminal that is none: script(1) makes one.
+# `rehome watch`, on a pseudo-terminal from script(1).
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -29,7 +29,7 @@ teardown() {
     wait "$watching" || true
 }
 
-# watch_begin ARG...: watch in the background; what it draws is in $screen, what is written to $keys it reads.
+# watch_begin ARG...: start watch in the background; its output goes to $screen, and it reads keys from $keys.
 watch_begin() {
     mkfifo "$keys"
     TERM=xterm LC_ALL=C.UTF-8 script -qefc "$REHOME watch $*" "$screen" <"$keys" >/dev/null 3>&- &
@@ -43,17 +43,17 @@ was_drawn() {
     grep -q -- "$1" <<<"$text" || { tail -n 24 <<<"$text" && false; }
 }
 
-# drawn TEXT: wait until it was on the screen.
+# drawn TEXT: wait until TEXT has appeared on the screen.
 drawn() {
     eventually 10 was_drawn "$1"
 }
 
-# press KEY: and the command ends with the status that is answered.
+# press KEY: send KEY to watch.
 press() {
     printf '%s' "$1" >&4
 }
 
-@test "on no terminal it says what to use instead" {
+@test "watch without a terminal exits 64 and suggests status --json" {
     run --separate-stderr "$REHOME" watch
     [ "$status" = 64 ]
     [ -z "$output" ]
@@ -64,7 +64,7 @@ press() {
     [ "$status" = 64 ]
 }
 
-@test "it draws the cluster before it reads the earlier events, and says that it reads" {
+@test "watch draws the cluster before reading the earlier events, and shows a loading notice" {
     watch_begin
     drawn "e events"
     first=$(sed -e 's/\x1b\[[0-9;?]*[A-Za-z]//g' "$screen" | sed '/reading the earlier events/q')
@@ -73,7 +73,7 @@ press() {
 }
 
 # conforms: 57
-@test "it draws the living cluster, sees a node die, and gives the terminal back" {
+@test "watch draws a running cluster, shows a node's crash, and restores the terminal on exit" {
     watch_begin
     drawn "small  healthy"
     drawn "sub1     up .* 64"
@@ -90,7 +90,7 @@ press() {
     run "$REHOME" start sub1 --quiet
     press q
     wait "$watching"
-    # The page of its own, and no cursor; then both back.
+    # watch switches to the alternate screen and hides the cursor, then restores both.
     grep -q $'\x1b\[?1049h\x1b\[?25l' "$screen"
     grep -q $'\x1b\[?25h\x1b\[?1049l' "$screen"
     # 24 lines and no more: nothing ever scrolls.
@@ -99,11 +99,11 @@ press() {
     [ "$most" -lt 24 ]
 }
 
-# shown: the last whole picture.
+# shown: print the last complete frame.
 shown() { awk -v RS='\033\\[H' '{ whole = last; last = $0 } END { print whole }' "$screen" | sed -e 's/\x1b\[[0-9;?]*[A-Za-z]//g'; }
 shows() { shown | grep -- "$1"; }
 
-@test "letters choose a view, a filter narrows it, Enter goes in and Esc back" {
+@test "in watch, letters select a view, a filter narrows the view, Enter opens an item and Esc goes back" {
     watch_begin
     press '?'
     drawn "Go into the process or call"
@@ -125,14 +125,14 @@ shows() { shown | grep -- "$1"; }
     eventually 20 shows "^> .*connected"
     press $'\n'
     drawn "This call, until"
-    # The view shows the end of the story, and that of a call which lived through a fault is longer than the screen.
+    # The view shows the end of the call's history, which is longer than the screen if the call survived a fault.
     press $'/dials\n'
     drawn "[0-9] [^ ]* dials "
     press q
     wait "$watching"
 }
 
-@test "it replays a recorded run on the same screen" {
+@test "watch --run replays a recorded run, and can pause and jump to the fault" {
     local recorded="$REHOME_HOME/clusters/small/proc/recorder/run.db"
     healed() { "$REHOME" events --run "$recorded" --kind heal --json | jq_true '.events | length >= 1'; }
     eventually 20 healed

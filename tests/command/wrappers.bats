@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The scripts at the root: what they say when something is not there.
+# The scripts at the root (rehome, demo, check), above all their messages when a prerequisite is missing.
 
 # bats file_tags=no-program
 bats_require_minimum_version 1.5.0
@@ -45,7 +45,7 @@ with_apt() { # with_apt CODE OBSTACLE
     mv "$bin/packages" "$clone/deploy/provision/"
 }
 
-# An engine that notes what it is asked, and prints the command that it would run.
+# A fake container engine that logs its arguments, and prints the command that it would run.
 with_engine() {
     stand_in "$1" 'echo "$*" >>"$HOME/asked"
         case "$*" in
@@ -62,7 +62,7 @@ there() {
     env -i PATH="$bin" HOME="$HOME" ${REHOME_TEST_BASH:+"$REHOME_TEST_BASH"} "$@"
 }
 
-@test "rehome that is not built says what to run, and exits 69" {
+@test "the rehome wrapper without a build says what to run, and exits 69" {
     mkdir "$BATS_TEST_TMPDIR/clone"
     cp "$root/rehome" "$BATS_TEST_TMPDIR/clone/"
     run "$BATS_TEST_TMPDIR/clone/rehome" status
@@ -70,7 +70,7 @@ there() {
     [[ "$output" == *"./demo"* ]]
 }
 
-@test "rehome hands over its arguments, its place does not matter" {
+@test "the rehome wrapper passes its arguments on, from any working directory" {
     mkdir -p "$BATS_TEST_TMPDIR/clone/build/release/cluster/control"
     cp "$root/rehome" "$BATS_TEST_TMPDIR/clone/"
     printf '#!/bin/sh\nprintf "<%%s>" "$@"\nexit 3\n' >"$BATS_TEST_TMPDIR/clone/build/release/cluster/control/rehome"
@@ -81,7 +81,7 @@ there() {
     [ "$output" = "<kill><a b>" ]
 }
 
-@test "what demo tells to type is typed as demo was" {
+@test "the hints of demo use the path by which demo was called" {
     bare_system
     with_libraries
     [ "$(there ./demo 2>/dev/null)" = "native as ./rehome" ]
@@ -109,7 +109,7 @@ there() {
     [[ "$output" == *cmocka* ]]
 }
 
-@test "on macOS demo and check say why, and use the engine that answers" {
+@test "on macOS demo and check explain why they need a container, and use the engine that answers" {
     bare_system
     stand_in uname 'echo Darwin'
     stand_in docker 'exit 1'
@@ -125,7 +125,7 @@ there() {
     [[ "$output" == *"podman run "*"inside check" ]]
 }
 
-@test "an engine that does not answer is named" {
+@test "a container engine that does not answer is named in the error" {
     bare_system
     stand_in docker 'exit 1'
     run there ./demo --container
@@ -133,7 +133,7 @@ there() {
     [[ "$output" == *"docker is installed but does not answer"* ]]
 }
 
-@test "what apt cannot offer leads to a container, and apt is not asked again" {
+@test "packages that apt cannot offer lead to a container, and apt is not asked again" {
     bare_system
     with_engine docker
     with_apt 69 "apt offers no libraft-dev"
@@ -152,7 +152,7 @@ there() {
     [ "$status" = 77 ]
 }
 
-@test "rehome follows the last demo into the container and out of it" {
+@test "the rehome wrapper runs in the container exactly if the last demo did" {
     bare_system
     with_libraries
     with_engine docker
@@ -177,7 +177,7 @@ there() {
     done
 }
 
-@test "check refuses what it does not know" {
+@test "check refuses an unknown option" {
     run "$root/check" --quick
     [ "$status" = 64 ]
     [[ "$output" == *"usage"* ]]

@@ -34,7 +34,7 @@ PLURAL = re.compile(r'plural_of\([^"]*"([^"]+)",\s*"([^"]+)"')
 
 
 def plurals():
-    """What is said of one, and what of many, wherever the command counts; the longest first."""
+    """The singular and plural forms that the command prints, longest first."""
     source = Path(__file__).resolve().parents[2] / "cluster"
     pairs = {pair for file in source.rglob("*.c") for pair in PLURAL.findall(file.read_text(encoding="utf-8"))}
     return [(re.compile(rf"\b{re.escape(one)}\b"), many) for one, many in sorted(pairs, key=lambda p: (-len(p[0]), p))]
@@ -44,7 +44,7 @@ PLURALS = plurals()
 
 
 def shape(line):
-    """A line without what differs from run to run; the parts between ellipses."""
+    """Mask the values that differ from run to run, and split the line at ellipses."""
     line = re.sub(r"[0-9a-f]{16}", "#", line)
     line = re.sub(r"[0-9]+([.:][0-9]+)*", "#", line)
     for one, many in PLURALS:
@@ -92,7 +92,7 @@ class Step:
         return command
 
     def complaints(self):
-        """What is not as the page says."""
+        """Yield each difference between the page and the real result."""
         if self.ended is None:
             yield "was never reached"
             return
@@ -199,7 +199,7 @@ def compare_demo(output, page):
 
 
 def main(root, pages):
-    """Look at all pages."""
+    """Check all pages, and exit with the result."""
     seen, wrong = 0, 0
     for page in pages:
         steps, named = read(page)

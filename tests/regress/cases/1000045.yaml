@@ -1,4 +1,4 @@
-# The former node of a route point told the ends of its calls under the epoch of the next one.
+# The former owner of a route point reported the ends of its calls under the epoch of the new owner.
 name: case-1000045
 title: Regression case 1000045
 backends: [sim]

@@ -1,4 +1,4 @@
-# The side of the controller that orders filled the pair's queue with ticks of one moment, and never gave its peer the state again.
+# The enabled controller side filled the pair's queue with ticks of one instant, and never resent its state to its peer.
 name: case-100622
 title: Regression case 100622
 backends: [sim]

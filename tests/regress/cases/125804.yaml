@@ -1,4 +1,4 @@
-# Judge: the registry beside a CTI Manager, on a disk that stalls, had not heard of the phone's registration (AGT-1).
+# Judge bug: a CTI Manager's replica, on a stalled disk, had not yet applied the phone's registration (AGT-1).
 name: case-125804
 title: Regression case 125804
 backends: [sim]

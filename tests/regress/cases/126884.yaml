@@ -1,4 +1,4 @@
-# A call that ended before the agent's other call was cut left no row: its wrap-up never began.
+# A call that ended before the agent's other call was truncated left no record, because its wrap-up never began.
 name: case-126884
 title: Regression case 126884
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judge: a phone rang again in one call, where the registry had it and it knew nothing of (TCD-1).
+# Judge bug: a phone rang again in one call, at a node where the registry had placed it without its knowledge (TCD-1).
 name: case-127445
 title: Regression case 127445
 backends: [sim]

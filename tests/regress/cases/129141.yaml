@@ -1,4 +1,4 @@
-# Judge: an agent consults until the end, and the call whose caller hung up meanwhile waits for its wrap-up (TCD-1).
+# Judge bug: an agent consults until the run ends, so the call whose caller hung up still waits for its wrap-up (TCD-1).
 name: case-129141
 title: Regression case 129141
 backends: [sim]

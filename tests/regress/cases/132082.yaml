@@ -1,4 +1,5 @@
-# Judge: a conference was completed after a cut, and the record came when that was heard of (TCD-1).
+# Judge bug: a conference was completed after a cut, and the record was written only when the PG learned of that
+# (TCD-1).
 name: case-132082
 title: Regression case 132082
 backends: [sim]

@@ -1,4 +1,4 @@
-# A caller was cut at a route point whose node came back at once: its row was a whole one.
+# A call was dropped at a route point whose node restarted at once, and its record was not marked as truncated.
 name: case-134
 title: Regression case 134
 backends: [sim]

@@ -1,4 +1,4 @@
-# A row of a failure came from both PG sides; one logger had the one first, the other the other.
+# Both PG sides sent a record of the same failure, and the two loggers received them in opposite order.
 name: case-136
 title: Regression case 136
 backends: [sim]

@@ -1,5 +1,5 @@
-# A leader that was stopped took what had waited for it for signs of life, and gave itself a lease; and the judge
-# wanted of it what the next leader had committed (RAFT-3).
+# A resumed leader took messages queued during its pause for fresh heartbeats, and granted itself a lease. The judge
+# also expected that leader to hold entries that its successor had committed (RAFT-3).
 name: case-140762
 title: Regression case 140762
 backends: [sim]

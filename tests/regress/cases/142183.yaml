@@ -1,4 +1,4 @@
-# A controller told a side that it stays active while the grant to the other was on its way to disk (PG-2).
+# The controller confirmed one PG side as active while its grant to the other side was being written to disk (PG-2).
 name: case-142183
 title: Regression case 142183
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judge: a caller left a route point whose node hung, and that one heard of it when it woke up (TCD-1).
+# Judge bug: a caller hung up at a route point whose node hung, and the node noticed only after it resumed (TCD-1).
 name: case-142382
 title: Regression case 142382
 backends: [sim]

@@ -1,4 +1,5 @@
-# Judge: a controller side that had hung granted a PG side its old epoch again, which acts and says nothing new (LIVE-1).
+# Judge bug: a resumed controller side granted a PG side its old epoch again; that side stays active and logs no new
+# event (LIVE-1).
 name: case-152952
 title: Regression case 152952
 backends: [sim]

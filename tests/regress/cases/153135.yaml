@@ -1,4 +1,4 @@
-# Judge: a caller was given to an agent whose phone was cut off, and nobody heard that he left (TCD-1).
+# Judge bug: a call was routed to an agent whose phone was cut off, and the caller's hang-up was never reported (TCD-1).
 name: case-153135
 title: Regression case 153135
 backends: [sim]

@@ -1,5 +1,5 @@
-# libraft: who could not be elected campaigned on and on, and a follower refused its vote for the sake of a dead leader:
-# nobody was elected for 5 s (HOME-1).
+# libraft: a candidate that could not win kept campaigning, and a follower refused its vote because it still followed a
+# dead leader. No leader was elected for 5 s (HOME-1).
 name: case-154243
 title: Regression case 154243
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judge: a caller hung up while the controller's answer that gave him to an agent was on its way (TCD-1, without any fault).
+# Judge bug: a caller hung up while the controller's route response was in flight (TCD-1, without any fault).
 name: case-166882
 title: Regression case 166882
 backends: [sim]

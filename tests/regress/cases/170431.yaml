@@ -1,4 +1,5 @@
-# Judge: both sides of a PG pair wrote the end of a call that the cut-off caller heard of when only one acted (TCD-1).
+# Judge bug: both PG sides recorded the end of a call, which the cut-off caller noticed when only one side was active
+# (TCD-1).
 name: case-170431
 title: Regression case 170431
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judge: an agent sent his caller away, and his node was unplugged before it could stop his media (CALL-1).
+# Judge bug: an agent sent the caller away, and the node was unplugged before it could stop the media (CALL-1).
 name: case-172164
 title: Regression case 172164
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judge: what a hung node had to tell was in the way of a cut when it woke up (TCD-1).
+# Judge bug: a hung node resumed during a partition, which blocked its pending call events (TCD-1).
 name: case-180647
 title: Regression case 180647
 backends: [sim]

@@ -1,4 +1,5 @@
-# Judge: a PG side without a controller acted beside its successor, which was granted the pair twice (TCD-1).
+# Judge bug: a PG side without a controller stayed active beside its successor, which was granted the pair twice
+# (TCD-1).
 name: case-181203
 title: Regression case 181203
 backends: [sim]

@@ -1,5 +1,5 @@
-# A controller side that had granted while both were alone took over the state of the other one, and granted that epoch
-# again (PG-1).
+# A controller side granted a PG epoch while both sides were isolated, then adopted its peer's state and granted the
+# same epoch again (PG-1).
 name: case-191624
 title: Regression case 191624
 backends: [sim]

@@ -1,4 +1,4 @@
-# The PG went on with a provider whose monitors had been lost unheard, and was told nothing for minutes.
+# The PG kept using a provider whose monitors had been lost without notice, and received no events for minutes.
 name: case-197
 title: Regression case 197
 backends: [sim]

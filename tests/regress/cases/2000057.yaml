@@ -1,4 +1,4 @@
-# A leader went back to the first entry with a follower whose log began later: libraft read through NULL.
+# A leader backed up to the first entry for a follower whose log began later, and libraft dereferenced NULL.
 name: case-2000057
 title: Regression case 2000057
 backends: [sim]

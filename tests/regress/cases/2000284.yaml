@@ -1,4 +1,5 @@
-# Judge: a cut network took the route point from its node, and dropped the caller at the next one: two rows.
+# Judge bug: a partition moved a route point off its node, and dropped the caller at the next node, which gives two
+# records.
 name: case-2000284
 title: Regression case 2000284
 backends: [sim]

@@ -1,4 +1,5 @@
-# Judges: a node that was called down and lived cuts twice; a side that died in wrap-up; what a hang hid; a phone that rang twice.
+# Judge bugs: a live node that was declared down truncates a call twice; a PG side dies during a wrap-up; a hang hides
+# events; a phone rings twice.
 name: case-2000431
 title: Regression case 2000431
 backends: [sim]

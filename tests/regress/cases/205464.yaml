@@ -1,4 +1,5 @@
-# Judge: a gateway that waits to be let go home takes calls, and the next one waits for those too (HOME-1).
+# Judge bug: a gateway that waits for its fall-back still takes calls, and the next gateway waits for those calls too
+# (HOME-1).
 name: case-205464
 title: Regression case 205464
 backends: [sim]

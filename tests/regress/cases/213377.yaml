@@ -1,5 +1,5 @@
-# Judge: a side that was granted and lost its CTI Manager before it was active, which it heard of only when that was back,
-# was taken for one that had seen the calls until then (TCD-1).
+# Judge bug: a PG side got a grant but lost its CTI Manager before becoming active, and noticed only when that was back.
+# The judge assumed that the side had seen the calls until then (TCD-1).
 name: case-213377
 title: Regression case 213377
 backends: [sim]

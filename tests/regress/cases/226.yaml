@@ -1,4 +1,4 @@
-# The same, and what was left of the node went on with half a log.
+# After a failed disk write (see 83.yaml), the node kept running with an incomplete Raft log.
 name: case-226
 title: Regression case 226
 backends: [sim]

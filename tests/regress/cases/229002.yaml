@@ -1,4 +1,5 @@
-# Judge: a phone that was taken from its node heard of it only in a call that the node, back again, had given it (HOME-1).
+# Judge bug: a phone learned that it had been taken from its node only during a call that the recovered node had given
+# it (HOME-1).
 name: case-229002
 title: Regression case 229002
 backends: [sim]

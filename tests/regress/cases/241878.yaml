@@ -1,5 +1,5 @@
-# Product: a PG side lost its power within the millisecond in which a row goes to disk; its peer, which had heard of the end
-# already, left the row to it (TCD-1).
+# A PG side lost power within the millisecond in which it wrote a record. Its peer had already seen the end of the call,
+# and relied on that write (TCD-1).
 name: case-241878
 title: Regression case 241878
 backends: [sim]

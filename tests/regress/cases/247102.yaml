@@ -1,5 +1,5 @@
-# Judge: a controller side that had stored a grant and died before it told it granted the side that acts anew when it was
-# back, and that let go: the controller's failure, and no change without a cause (PG-2).
+# Judge bug: a controller side stored a grant and died before sending it. After its restart it gave the active PG side a
+# new grant, and that side stepped down. The controller's failure explains this switch (PG-2).
 name: case-247102
 title: Regression case 247102
 backends: [sim]

@@ -1,5 +1,5 @@
-# Judge: a side that was granted its old epoch again, and heard a moment later that it had been replaced, was taken for the
-# only one; its successor had acted all the time (LIVE-1).
+# Judge bug: a PG side was granted its old epoch again, and learned a moment later that it had been replaced. The judge
+# took it for the only active side, although its successor had been active throughout (LIVE-1).
 name: case-249294
 title: Regression case 249294
 backends: [sim]

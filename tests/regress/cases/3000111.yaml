@@ -1,4 +1,5 @@
-# Judge: a PG side that woke up while the controller hung, and died unsure, was expected to have written what it heard.
+# Judge bug: a PG side resumed while the controller hung, and died without knowing whether it was active. The judge
+# expected records for the calls that it had seen.
 name: case-3000111
 title: Regression case 3000111
 backends: [sim]

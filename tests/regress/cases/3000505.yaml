@@ -1,4 +1,4 @@
-# Judge: a gateway waited for one of another group that drained at the same node.
+# Judge bug: a gateway waited for a gateway of another group that drained at the same node.
 name: case-3000505
 title: Regression case 3000505
 backends: [sim]

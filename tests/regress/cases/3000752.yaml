@@ -1,4 +1,5 @@
-# Judge: a row cut while the second leg of a call went on at an agent's phone was taken for one of the first leg.
+# Judge bug: a record that was truncated during the second leg of a call at an agent's phone was attributed to the first
+# leg.
 name: case-3000752
 title: Regression case 3000752
 backends: [sim]

@@ -1,4 +1,4 @@
-# A call that rang at a phone's new node was told before the news of that, and cut by it.
+# A call that rang at a phone's new node was reported before the phone's move, and the move then truncated the call.
 name: case-3001620
 title: Regression case 3001620
 backends: [sim]

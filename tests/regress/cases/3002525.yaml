@@ -1,4 +1,4 @@
-# A controller that started anew, or had been cut off, granted the standby that reached it first.
+# A controller that had restarted or been cut off activated the standby PG side, because that side connected first.
 name: case-3002525
 title: Regression case 3002525
 backends: [sim]

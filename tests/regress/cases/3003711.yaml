@@ -1,4 +1,5 @@
-# Judge: one cut took the caller's node for dead, and dropped him when it had offered him again: two rows.
+# Judge bug: one partition got the caller's node declared dead, and dropped the call after it was offered again, which
+# gives two records.
 name: case-3003711
 title: Regression case 3003711
 backends: [sim]

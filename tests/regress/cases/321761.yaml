@@ -1,4 +1,5 @@
-# Judge: two PG sides whose private link was not up again yet were weighed by the controller, which did not say so (PG-2).
+# Judge bug: the controller chose by side weight between two PG sides whose private link was still down, and did not log
+# that (PG-2).
 name: case-321761
 title: Regression case 321761
 backends: [sim]

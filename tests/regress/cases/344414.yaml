@@ -1,4 +1,5 @@
-# Judge: a caller waited at a route point whose node died, was cut there, by the switch, and by the side that took over (TCD-1).
+# Judge bug: a queued call was truncated by the death of its route point's node, by the PG switch, and by the new active
+# side (TCD-1).
 name: case-344414
 title: Regression case 344414
 backends: [sim]

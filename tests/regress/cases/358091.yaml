@@ -1,5 +1,5 @@
-# Judge: a caller's node hung while he waited at a route point: he was cut when it was called dead, and when it offered him again
-# (TCD-1).
+# Judge bug: a queued caller's node hung. The call was truncated when the node was declared dead, and again when the
+# node offered the call anew (TCD-1).
 name: case-358091
 title: Regression case 358091
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judge: a PG side was granted, cut off, and replaced; it was ready before it heard of that (PG-2).
+# Judge bug: a PG side was granted, cut off and replaced, and became ready before it learned of its replacement (PG-2).
 name: case-358854
 title: Regression case 358854
 backends: [sim]

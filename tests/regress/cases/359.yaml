@@ -1,4 +1,5 @@
-# A side that let go asked for monitors before it had a provider again, and the pair had no active side for ever.
+# A PG side that had stepped down requested monitors before it had a provider again, and the pair never got an active
+# side.
 name: case-359
 title: Regression case 359
 backends: [sim]

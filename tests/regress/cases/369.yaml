@@ -1,4 +1,4 @@
-# A greeting that the network had lost waited for TCP to send it again.
+# A session greeting that the network had lost was delayed until TCP retransmitted it.
 name: case-369
 title: Regression case 369
 backends: [sim]

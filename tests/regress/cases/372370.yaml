@@ -1,4 +1,5 @@
-# Judge: a caller was transferred to somebody whose node hung before it could tell him of it: they did not hear each other (CALL-1).
+# Judge bug: a call was transferred to a phone whose node hung before signalling the transfer, so no media flowed
+# (CALL-1).
 name: case-372370
 title: Regression case 372370
 backends: [sim]

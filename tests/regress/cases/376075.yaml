@@ -1,4 +1,4 @@
-# Judge: the end of a service's fault ended the cut of its node, too, for the judges (TCD-1).
+# Judge bug: the judges took the heal of a service fault as the end of its node's partition too (TCD-1).
 name: case-376075
 title: Regression case 376075
 backends: [sim]

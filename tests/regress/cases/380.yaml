@@ -1,4 +1,4 @@
-# A PG side was granted while its link to the CTI Manager was being resumed: an assertion.
+# An assertion failed when a PG side got a grant while its link to the CTI Manager was being resumed.
 name: case-380
 title: Regression case 380
 backends: [sim]

@@ -1,4 +1,4 @@
-# The controller came back to the standby first, and the active PG side gave up at once.
+# The controller reconnected to the standby PG side first, and the active side stepped down at once.
 name: case-42
 title: Regression case 42
 backends: [sim]

@@ -1,4 +1,4 @@
-# A side that had been replaced while it slept went on as if nothing had been.
+# A PG side that had been replaced while it hung continued as the active side.
 name: case-448
 title: Regression case 448
 backends: [sim]

@@ -1,4 +1,4 @@
-# A release that was on its way to a dead owner left the agent talking for ever.
+# A release that was sent to a dead owner left the agent in the state talking for ever.
 name: case-45
 title: Regression case 45
 backends: [sim]

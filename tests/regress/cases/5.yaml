@@ -1,4 +1,4 @@
-# A call that waited in a queue during a PG switch was expected to leave a row too many.
+# Judge bug: one record too many was expected for a call that was queued during a PG switch.
 name: case-5
 title: Regression case 5
 backends: [sim]

@@ -1,4 +1,5 @@
-# Judges: a gateway waits for one that drains; logouts long after their cause; an answer to an earlier question.
+# Judge bugs: a gateway waits for another that drains; logouts come long after their cause; a response belongs to an
+# earlier request.
 name: case-52
 title: Regression case 52
 backends: [sim]

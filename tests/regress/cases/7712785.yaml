@@ -1,4 +1,4 @@
-# Judge: a disk stalled for a minute, and its CTI Manager told of phones that had moved meanwhile when it was well again (AGT-1).
+# Judge bug: after a disk stall of a minute, a CTI Manager reported phones that had moved meanwhile (AGT-1).
 name: case-7712785
 title: Regression case 7712785
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judge: a call ended a moment before the run did; its record was on its way, and was missed without a word (TCD-1).
+# Judge bug: a call ended just before the run did, and its record, still in flight, was counted as missing (TCD-1).
 name: case-7723417
 title: Regression case 7723417
 backends: [sim]

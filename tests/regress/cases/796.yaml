@@ -1,4 +1,4 @@
-# An agent without a phone was tried again a thousand times a second.
+# The login of an agent without a phone was retried a thousand times a second.
 name: case-796
 title: Regression case 796
 backends: [sim]

@@ -1,4 +1,5 @@
-# Found before snapshots were drawn. A disk that refused a term while entries came: libraft freed them twice.
+# A disk refused to store a term while entries arrived, and libraft freed the entries twice. Found before seeds drew
+# snapshots.
 name: case-83
 title: Regression case 83
 backends: [sim]

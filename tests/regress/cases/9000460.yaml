@@ -1,4 +1,4 @@
-# Judge: a node that slept sends a caller on as soon as it wakes up, before it hears that his route point was taken: no row there.
+# Judge bug: a resumed node forwards a call before it learns that it lost the route point, so that leg has no record.
 name: case-9000460
 title: Regression case 9000460
 backends: [sim]

@@ -1,4 +1,5 @@
-# A standby went on as if it had its peer's state after that side had let go and come back: it wrote nothing when that one died.
+# A standby PG side assumed that it still had its peer's state after the peer had stepped down and returned. It wrote no
+# records when the peer died.
 name: case-9001924
 title: Regression case 9001924
 backends: [sim]

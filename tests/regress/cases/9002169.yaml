@@ -1,4 +1,5 @@
-# Judges: a conference half made (CALL-1); a side that let go without a controller (PG-2); two outages of one node (HOME-1).
+# Judge bugs: a half-established conference (CALL-1); a PG side that stepped down without a controller (PG-2); two
+# outages of one node (HOME-1).
 name: case-9002169
 title: Regression case 9002169
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judges: a cut whose only witness died with it (TCD-1); a caller who was never connected (CALL-1).
+# Judge bugs: the only process that saw a call's truncation died with it (TCD-1); a caller was never connected (CALL-1).
 name: case-9010271
 title: Regression case 9010271
 backends: [sim]

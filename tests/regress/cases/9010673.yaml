@@ -1,4 +1,4 @@
-# The next life of a CallManager answered for the calls of the last one: none. Preserved calls were recorded as ended.
+# A restarted CallManager reported no calls for its previous incarnation, so preserved calls were recorded as ended.
 name: case-9010673
 title: Regression case 9010673
 backends: [sim]

@@ -1,4 +1,5 @@
-# Judge: a desktop waits as long for a side that lost its power as for one that hangs; its wrap-ups die with the next side.
+# Judge bug: a desktop waits as long for a PG side without power as for a hung one; its wrap-ups are lost when the next
+# side dies.
 name: case-9032445
 title: Regression case 9032445
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judge: a request that the network had kept back gave a phone, in its call, to a node that it had given up long before (AGT-1).
+# Judge bug: a delayed request registered a phone, during a call, at a node that the phone had left long before (AGT-1).
 name: case-9040775
 title: Regression case 9040775
 backends: [sim]

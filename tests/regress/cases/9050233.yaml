@@ -1,4 +1,5 @@
-# Judge: a side that acted unheard until it was granted the pair again; both sides recorded the ends (TCD-1).
+# Judge bug: a PG side stayed active unnoticed until it got a new grant, so both sides recorded the ends of calls
+# (TCD-1).
 name: case-9050233
 title: Regression case 9050233
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judge: who is elected in an old term hears of it when another one leads already (LIVE-1: no leader).
+# Judge bug: a node learns that it won an old term when another node already leads (LIVE-1: no leader).
 name: case-9061026
 title: Regression case 9061026
 backends: [sim]

@@ -1,4 +1,4 @@
-# Judge: a stalled leader told a node late that its devices had been taken long before (HOME-2).
+# Judge bug: a stalled leader notified a node late that its devices had been reassigned long before (HOME-2).
 name: case-9061612
 title: Regression case 9061612
 backends: [sim]

@@ -1,4 +1,5 @@
-# Judges (TCD-1): a record that waits for a full disk dies with its side; a node that sleeps for 0.2 s keeps its route points.
+# Judge bugs (TCD-1): a record that waits for a full disk is lost with its PG side; a node that hangs for 0.2 s keeps
+# its route points.
 name: case-9070261
 title: Regression case 9070261
 backends: [sim]

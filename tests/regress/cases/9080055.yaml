@@ -1,4 +1,4 @@
-# Judge (TCD-1): a call that was preserved before anybody had heard of its begin.
+# Judge bug (TCD-1): a call became preserved before its start had been reported.
 name: case-9080055
 title: Regression case 9080055
 backends: [sim]

@@ -1,4 +1,5 @@
-# Judge: an active side that had lost its way to the controller and to its peer is replaced when the controller wakes up (PG-2).
+# Judge bug: an active PG side that is cut off from the controller and its peer is replaced when the controller resumes
+# (PG-2).
 name: case-9091375
 title: Regression case 9091375
 backends: [sim]
