@@ -101,7 +101,7 @@ struct cut_run {
 static void cut_run_make(struct cut_run *s)
 {
     s->cut = standstill_cut(s->h);
-    memory_need(ledger_make(s->cut, &s->ledger) == ERR_OK);
+    ledger_make(s->cut, &s->ledger);
     s->cut->ledger = &s->ledger;
 }
 
@@ -232,7 +232,7 @@ size_t check_run(const struct history *h, const struct promise *promises, size_t
     struct ledger ledger;
     bool own = h->ledger == NULL;
     if (own) {
-        memory_need(ledger_make(h, &ledger) == ERR_OK);
+        ledger_make(h, &ledger);
         judged.ledger = &ledger;
     }
 

@@ -9,7 +9,7 @@
 /* Judge RUN_DIR/run.db, which is only read, as judged_make does. `report`: the file to write the
  * report to ("": none is written); NULL: it and the verdict go to RUN_DIR. The JSON verdict is a
  * new reference in *ret_json (may be NULL).
- * Errors   ERR_IO, ERR_MEMORY, ERR_VERSION; *ret_verdict is set on success only */
+ * Errors   ERR_IO, ERR_VERSION; *ret_verdict is set on success only */
 MUST_CHECK enum err recording_judge(const char *run_dir, const struct topology *topology,
                                     judged_older *older, const char *report,
                                     enum verdict *ret_verdict, json_t **ret_json);

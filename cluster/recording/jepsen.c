@@ -140,7 +140,7 @@ static void write_all(FILE *f, const struct history *h, struct export *s, uint32
     }
 }
 
-enum err jepsen_write(FILE *f, const struct history *h)
+void jepsen_write(FILE *f, const struct history *h)
 {
     struct operations operations;
     const size_t capacity = h->events_n + 1; /* each operation has an event of its own */
@@ -164,5 +164,4 @@ enum err jepsen_write(FILE *f, const struct history *h)
     free(s.lines);
     free(idle);
     free(started);
-    return ERR_OK;
 }

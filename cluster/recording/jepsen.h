@@ -7,7 +7,6 @@
 
 #include <stdio.h>
 
-/* Always returns ERR_OK. */
-MUST_CHECK enum err jepsen_write(FILE *f, const struct history *h);
+void jepsen_write(FILE *f, const struct history *h);
 
 #endif

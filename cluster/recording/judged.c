@@ -124,12 +124,7 @@ enum err judged_make(struct runfile *runfile, const struct topology *topology, j
     j->seed = strtoull(runfile_meta(runfile, "seed", value), NULL, 10);
 
     run_figures_find(&j->run.history, &j->figures);
-    enum err err = ledger_make(&j->run.history, &j->ledger);
-    if (err != ERR_OK) {
-        judged_free(j);
-        return err;
-    }
-
+    ledger_make(&j->run.history, &j->ledger);
     j->run.history.ledger = &j->ledger;
     judge(j, runfile, older);
 

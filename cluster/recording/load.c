@@ -502,7 +502,7 @@ static void keep_rows(struct load *l, int64_t from_us, int64_t until_us)
 }
 
 /* Rebuild the history from the first `events_n` events and `legs_n` legs. */
-static enum err prepare_again(struct load *l, size_t events_n, size_t legs_n)
+static void prepare_again(struct load *l, size_t events_n, size_t legs_n)
 {
     struct history *h = &l->history;
     history_free(h);
@@ -521,7 +521,7 @@ static enum err prepare_again(struct load *l, size_t events_n, size_t legs_n)
                             .asked_us = h->asked_us,
                             .delivered_us = h->delivered_us};
     *h = again;
-    return history_prepare(h);
+    history_prepare(h);
 }
 
 /* Make a leg from its CALL_BEGIN event, for a leg that is not in the call log yet: it is still up,
@@ -541,7 +541,7 @@ static void open_leg(const struct topology *t, const struct event *begin, struct
 
 /* Add the legs that began, according to the events, but were not in the call log when the run
  * ended. */
-static enum err add_open_legs(struct load *l, const struct topology *t)
+static void add_open_legs(struct load *l, const struct topology *t)
 {
     struct history *h = &l->history;
     size_t n = h->legs_n;
@@ -562,7 +562,7 @@ static enum err add_open_legs(struct load *l, const struct topology *t)
         }
     }
 
-    return prepare_again(l, h->events_n, n);
+    prepare_again(l, h->events_n, n);
 }
 
 static enum err limit_set(struct runfile *runfile, const char *key, int64_t at_us)
@@ -661,12 +661,12 @@ static enum err read_run(struct runfile *runfile, const struct topology *topolog
 
     drop_before(l, max(from_us, LIVES_BEFORE + 1));
     add_outside(l);
-    TRY(history_prepare(&l->history));
+    history_prepare(&l->history);
 
     const int64_t until_us = limit_of(runfile, META_UNTIL, INT64_MAX);
     if (until_us < INT64_MAX) {
-        TRY(load_cut(l, until_us));
-        TRY(add_open_legs(l, topology));
+        load_cut(l, until_us);
+        add_open_legs(l, topology);
     }
     return ERR_OK;
 }
@@ -689,7 +689,7 @@ enum err load_run(struct runfile *runfile, const struct topology *topology, stru
     return err;
 }
 
-enum err load_cut(struct load *l, int64_t at_us)
+void load_cut(struct load *l, int64_t at_us)
 {
     struct history *h = &l->history;
     size_t legs_n = 0;
@@ -714,7 +714,7 @@ enum err load_cut(struct load *l, int64_t at_us)
     }
 
     keep_rows(l, INT64_MIN, at_us);
-    return prepare_again(l, h->events_n, legs_n);
+    prepare_again(l, h->events_n, legs_n);
 }
 
 void load_free(struct load *load)

@@ -16,7 +16,7 @@ struct load {
     bool limited; /* the run file records the clock that timed its start and end */
 };
 
-/* Errors   ERR_IO, ERR_MEMORY; nothing is kept then. */
+/* Errors   ERR_IO; nothing is kept then. */
 MUST_CHECK enum err load_run(struct runfile *runfile, const struct topology *topology,
                              struct load *ret_load);
 /* Make later loads of this run file omit everything before a moment, so that a restarted cluster
@@ -27,8 +27,8 @@ MUST_CHECK enum err load_begin_at(struct runfile *runfile, int64_t from_us);
  * Errors   ERR_IO */
 MUST_CHECK enum err load_end_at(struct runfile *runfile, int64_t until_us);
 /* Cut the run off at a moment: later events, legs and rows are gone, legs that were up then are
- * open. Always returns ERR_OK. */
-MUST_CHECK enum err load_cut(struct load *load, int64_t at_us);
+ * open. */
+void load_cut(struct load *load, int64_t at_us);
 void load_free(struct load *load);
 
 /* For callers that read a run file piece by piece: the event in a row that begins with

@@ -62,13 +62,11 @@ static check_judge *judge_nth(size_t nth)
 static void judge(struct history *h, struct judged *ret)
 {
     double began = chaos_cpu_s();
-    enum err err = history_prepare(h);
-    ASSERT(err == ERR_OK);
+    history_prepare(h);
 
     double prepared = chaos_cpu_s();
     struct ledger ledger;
-    err = ledger_make(h, &ledger);
-    ASSERT(err == ERR_OK);
+    ledger_make(h, &ledger);
     h->ledger = &ledger; /* cppcheck-suppress autoVariables ; freed below */
 
     double last = chaos_cpu_s();

@@ -107,7 +107,7 @@ static void registration(enum event_kind kind, struct proc_id proc, struct proc_
     e->device.v = device;
     e->peer = peer;
     e->epoch = epoch;
-    e->value = epoch; /* the counter */
+    e->value = epoch; /* the device's registration counter, which here equals its epoch */
 }
 
 /* Every running node logs that `node` owns the device; sub1 does not while it is down. */
@@ -526,6 +526,5 @@ void good_run_finish(void)
         event_complete(&good_events[i]); /* as the loader of a run does */
     }
 
-    enum err err = history_prepare(&good);
-    ASSERT(err == ERR_OK);
+    history_prepare(&good);
 }

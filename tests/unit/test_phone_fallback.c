@@ -58,7 +58,8 @@ static void test_phone_fallback__its_registration_timeout_does_not_grow_with_the
     assert_true(phone_deadline(&p).us == at(4001 + 1000).us);
 }
 
-static void test_phone_fallback__under_the_manual_policy_it_asks_once_per_watch(void **state)
+static void test_phone_fallback__under_the_manual_policy_a_phone_asks_to_go_home_once_per_period(
+    void **state)
 {
     (void)state;
     at_sub2();
@@ -215,7 +216,8 @@ static void test_phone_fallback__is_cancelled_when_the_target_is_lost(void **sta
 static const struct CMUnitTest tests[] = {
     cmocka_unit_test(test_phone_fallback__begins_only_after_fallback_watch),
     cmocka_unit_test(test_phone_fallback__a_busy_refusal_is_retried_after_500_ms),
-    cmocka_unit_test(test_phone_fallback__under_the_manual_policy_it_asks_once_per_watch),
+    cmocka_unit_test(
+        test_phone_fallback__under_the_manual_policy_a_phone_asks_to_go_home_once_per_period),
     cmocka_unit_test(test_phone_fallback__skips_the_second_member_if_the_first_is_ready_soon),
     cmocka_unit_test(test_phone_fallback__a_throttled_request_is_retried),
     cmocka_unit_test(test_phone_fallback__a_reset_by_the_old_owner_is_ignored_during_the_move),

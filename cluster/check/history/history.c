@@ -50,7 +50,7 @@ static void clear_derived(struct history *h)
     h->index = (struct history_index){0};
 }
 
-enum err history_prepare(struct history *h)
+void history_prepare(struct history *h)
 {
     ASSERT(h->topology != NULL);
 
@@ -73,7 +73,6 @@ enum err history_prepare(struct history *h)
     history_index_outages(h);
     windows_find(h);
     standstill_find(h);
-    return ERR_OK;
 }
 
 void history_free(struct history *h)

@@ -181,8 +181,8 @@ struct history {
     const struct ledger *ledger; /* shared by all judges of one verdict; NULL: not made */
 };
 
-/* Derive the second part of `h` from the first. Always returns ERR_OK. */
-MUST_CHECK enum err history_prepare(struct history *h);
+/* Derive the second part of `h` from the first. */
+void history_prepare(struct history *h);
 void history_free(struct history *h);
 
 /* The index of the first event at or after `at`; events_n if there is none. */

@@ -177,7 +177,7 @@ struct history *standstill_cut(const struct history *h)
     cut->legs = legs;
     cut->rows = rows;
     cut->rehearsed_us = moved(h, h->rehearsed_us);
-    memory_need(history_prepare(cut) == ERR_OK);
+    history_prepare(cut);
     return cut;
 }
 

@@ -328,7 +328,7 @@ static const char *why_inconclusive(const struct history *h)
     return NULL;
 }
 
-enum err ledger_make(const struct history *h, struct ledger *ret_ledger)
+void ledger_make(const struct history *h, struct ledger *ret_ledger)
 {
     struct ledger *l = ret_ledger;
     *l = (struct ledger){.why_not = why_inconclusive(h)};
@@ -354,7 +354,6 @@ enum err ledger_make(const struct history *h, struct ledger *ret_ledger)
         l->conclusive = false;
         l->why_not = "a call was cut more often than its records can be counted";
     }
-    return ERR_OK;
 }
 
 void ledger_free(struct ledger *ledger)

@@ -61,9 +61,9 @@ struct ledger {
 /* Whether an effect due within `within_us` of `after_us` may still be pending when the run ends. */
 bool ledger_may_be_pending(const struct history *h, int64_t after_us, int64_t within_us);
 const char *ledger_class_text(enum ledger_class class);
-/* Always returns ERR_OK. Free with ledger_free. check_run makes one ledger and
+/* Free with ledger_free. check_run makes one ledger and
  * passes it to the judges as h->ledger. */
-MUST_CHECK enum err ledger_make(const struct history *h, struct ledger *ret_ledger);
+void ledger_make(const struct history *h, struct ledger *ret_ledger);
 void ledger_free(struct ledger *ledger);
 
 #endif

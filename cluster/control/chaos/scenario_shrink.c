@@ -163,7 +163,7 @@ static bool shrink_traffic(struct shrink *s)
 
 /* -- The result. -- */
 
-/* A drawn scenario has no file: options select the rest of it. */
+/* A seed has no scenario file, so the shrunk case is given as the options --only and --traffic. */
 static void select_least(const struct shrink *s, struct sim_seed *ret_again)
 {
     ret_again->only = 0;

@@ -13,7 +13,7 @@ struct membership_change {
 };
 
 /* Returns when the change is committed. After a failure the node may be a standby, and repeating
- * the change completes it. Prints any error. `*ret_scene`: the cluster afterwards. */
+ * the change completes it. Prints any error. `*ret_status`: the cluster afterwards. */
 MUST_CHECK int membership_change(struct operator_client *o, const struct cluster *c,
                                  const struct membership_change *change,
                                  struct cluster_status *ret_status);

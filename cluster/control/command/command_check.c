@@ -82,9 +82,7 @@ static int print_history(const struct options *o)
 
     json_decref(judge_running(o)); /* this makes a running cluster the latest run */
     open_run(o->args[0], &run);
-    if (jepsen_write(stdout, &run.judged.run.history) != ERR_OK) {
-        return outcome_error(OUTCOME_IO, NULL, "%s: there is not enough memory", run.folder);
-    }
+    jepsen_write(stdout, &run.judged.run.history);
     return OUTCOME_DONE;
 }
 

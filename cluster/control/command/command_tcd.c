@@ -150,7 +150,7 @@ static int make_ledger(const struct view *s, json_t **ret_ledger)
     }
 
     recorded_run_cut(s->past, s->cluster_status.at_us);
-    memory_need(ledger_make(&s->past->load.history, &ledger) == ERR_OK);
+    ledger_make(&s->past->load.history, &ledger);
     *ret_ledger = judged_ledger(&s->past->load, &ledger);
     ledger_free(&ledger);
     return OUTCOME_DONE;

@@ -139,7 +139,7 @@ static void play_recording(struct watching *w, bool from_begin)
     while (!tick_interrupted()) {
         take_events(w, shown, at);
         shown = at;
-        memory_need(replay_to(p->replay, at, &s->cluster_status) == ERR_OK);
+        replay_to(p->replay, at, &s->cluster_status);
 
         char moment[WORKDIR_PATH_MAX];
         look_moment(s, moment, sizeof moment);

@@ -283,7 +283,7 @@ static void count_records(const struct history *h, const struct play *p, int64_t
 {
     const int64_t due_us = play_record_us(h->topology);
     struct ledger ledger;
-    memory_need(ledger_make(h, &ledger) == ERR_OK);
+    ledger_make(h, &ledger);
     for (size_t i = 0; i < ledger.entries_n; i++) {
         const struct ledger_entry *e = &ledger.entries[i];
         const int64_t ended_us = e->leg != UINT32_MAX ? h->legs[e->leg].end_us : INT64_MIN;

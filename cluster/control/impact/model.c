@@ -137,7 +137,7 @@ void model_lose(struct model *m, const struct loss *loss, bool and_back, struct 
 
     sim_world_finish(m->world);
     sim_world_history(m->world, &h, &rows);
-    memory_need(history_prepare(&h) == ERR_OK);
+    history_prepare(&h);
     figures_find(&h, &m->play, loss, ret);
     history_free(&h);
     free(rows);

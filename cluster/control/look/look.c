@@ -22,7 +22,7 @@ static int open_run(const struct options *o, struct view *ret)
 
     ret->cluster.topology = ret->past->topology;
     snprintf(ret->cluster.name, sizeof ret->cluster.name, "%s", ret->past->topology.name);
-    err_ignore(replay_to(ret->past->replay, at_us, &ret->cluster_status), "it cannot fail");
+    replay_to(ret->past->replay, at_us, &ret->cluster_status);
     return OUTCOME_DONE;
 }
 
@@ -139,7 +139,7 @@ struct msg_op_call *look_calls(struct view *s, uint32_t *ret_n)
         return survey_all_calls(s->client, &s->cluster_status, ret_n);
     }
 
-    err_ignore(replay_calls(s->past->replay, &rows, ret_n), "it cannot fail");
+    replay_calls(s->past->replay, &rows, ret_n);
     return rows;
 }
 
@@ -150,7 +150,7 @@ struct msg_op_agent *look_agents(struct view *s, uint32_t *ret_n)
         return survey_all_agents(s->client, &s->cluster_status, ret_n);
     }
 
-    err_ignore(replay_agents(s->past->replay, &rows, ret_n), "it cannot fail");
+    replay_agents(s->past->replay, &rows, ret_n);
     return rows;
 }
 

@@ -134,7 +134,7 @@ static int read_run(struct recorded_run *p)
         return outcome_error(OUTCOME_DATA, NULL, "%s holds no events", p->path);
     }
 
-    memory_need(replay_new(h, &p->load.wall, &p->replay) == ERR_OK);
+    replay_new(h, &p->load.wall, &p->replay);
     p->begin_us = h->begin_us;
     p->last_us = h->end_us;
     p->end_us = run_figures_end(h);
@@ -230,5 +230,5 @@ void recorded_run_cut(struct recorded_run *p, int64_t at_us)
 {
     replay_free(&p->replay);
     p->fault = NULL;
-    memory_need(load_cut(&p->load, at_us) == ERR_OK);
+    load_cut(&p->load, at_us);
 }

@@ -305,8 +305,7 @@ static int judge(struct simulation *s, struct sim_outcome *ret, json_t **ret_ver
     struct history_row *rows = NULL;
     sim_world_history(s->world, &h, &rows);
     h.delivered_us = s->phases.delivered_us;
-    enum err err = history_prepare(&h);
-    ASSERT(err == ERR_OK);
+    history_prepare(&h);
 
     ret->results_n = check_run(&h, s->options->scenario->promises,
                                s->options->scenario->promises_count, ret->results, &ret->verdict);

@@ -31,8 +31,7 @@ static void rewind_to_begin(struct replay *r)
     replay_legs_clear(&r->legs);
 }
 
-enum err replay_new(const struct history *history, const struct wall *wall,
-                    struct replay **ret_replay)
+void replay_new(const struct history *history, const struct wall *wall, struct replay **ret_replay)
 {
     struct replay *r = memory_new(1, sizeof *r);
 
@@ -45,7 +44,6 @@ enum err replay_new(const struct history *history, const struct wall *wall,
 
     rewind_to_begin(r);
     *ret_replay = r;
-    return ERR_OK;
 }
 
 void replay_free(struct replay **replay)
@@ -261,7 +259,7 @@ static void raise_commit(struct cluster_status *s, uint32_t procs_n)
     }
 }
 
-enum err replay_to(struct replay *r, int64_t at_us, struct cluster_status *ret_status)
+void replay_to(struct replay *r, int64_t at_us, struct cluster_status *ret_status)
 {
     const struct history *h = r->history;
     if (at_us < r->at_us) {
@@ -297,7 +295,6 @@ enum err replay_to(struct replay *r, int64_t at_us, struct cluster_status *ret_s
     raise_commit(&r->cluster_status, r->topology->procs_n);
     cluster_status_total(r->topology, &r->cluster_status);
     *ret_status = r->cluster_status;
-    return ERR_OK;
 }
 
 /* -- Lists. -- */
@@ -342,7 +339,7 @@ enum err replay_devices(const struct replay *r, struct proc_id node,
     return ERR_OK;
 }
 
-enum err replay_calls(struct replay *r, struct msg_op_call **ret_rows, uint32_t *ret_n)
+void replay_calls(struct replay *r, struct msg_op_call **ret_rows, uint32_t *ret_n)
 {
     size_t legs_n = 0;
     const struct replay_leg *legs = replay_legs_sorted(&r->legs, &legs_n);
@@ -369,10 +366,9 @@ enum err replay_calls(struct replay *r, struct msg_op_call **ret_rows, uint32_t 
 
     *ret_rows = rows;
     *ret_n = n;
-    return ERR_OK;
 }
 
-enum err replay_agents(const struct replay *r, struct msg_op_agent **ret_rows, uint32_t *ret_n)
+void replay_agents(const struct replay *r, struct msg_op_agent **ret_rows, uint32_t *ret_n)
 {
     struct msg_op_agent *rows = memory_new((size_t)r->site.count[SITE_AGENTS] + 1, sizeof rows[0]);
 
@@ -396,7 +392,6 @@ enum err replay_agents(const struct replay *r, struct msg_op_agent **ret_rows, u
 
     *ret_rows = rows;
     *ret_n = n;
-    return ERR_OK;
 }
 
 enum err replay_homes(struct replay *r, const struct cluster_status *cluster_status,

@@ -16,25 +16,21 @@
 
 struct replay;
 
-/* History and wall clock are borrowed. Always returns ERR_OK. */
-MUST_CHECK enum err replay_new(const struct history *history, const struct wall *wall,
-                               struct replay **ret_replay);
+/* History and wall clock are borrowed. */
+void replay_new(const struct history *history, const struct wall *wall, struct replay **ret_replay);
 void replay_free(struct replay **replay);
 
-/* Go to a moment, and fill *ret_scene, including its totals. Always returns ERR_OK. */
-MUST_CHECK enum err replay_to(struct replay *replay, int64_t at_us,
-                              struct cluster_status *ret_status);
+/* Go to a moment, and fill *ret_status, including its totals. */
+void replay_to(struct replay *replay, int64_t at_us, struct cluster_status *ret_status);
 /* The lists at the moment of the last replay_to. Rows are the caller's, in the order of the live
  * lists; `since_us` and `for_us` are on the history's clock.
  * Errors   only for devices, ERR_STATE: the node is not up */
 MUST_CHECK enum err replay_devices(const struct replay *replay, struct proc_id node,
                                    struct msg_op_device **ret_rows, uint32_t *ret_n,
                                    uint64_t *ret_index);
-MUST_CHECK enum err replay_calls(struct replay *replay, struct msg_op_call **ret_rows,
-                                 uint32_t *ret_n);
+void replay_calls(struct replay *replay, struct msg_op_call **ret_rows, uint32_t *ret_n);
 /* Lists only the agents of PG pairs that have an active side. */
-MUST_CHECK enum err replay_agents(const struct replay *replay, struct msg_op_agent **ret_rows,
-                                  uint32_t *ret_n);
+void replay_agents(const struct replay *replay, struct msg_op_agent **ret_rows, uint32_t *ret_n);
 /* Count the devices by location, from the registry of cluster_status_node(); as
  * cluster_status_no_homes if no node is up. */
 MUST_CHECK enum err replay_homes(struct replay *replay, const struct cluster_status *cluster_status,

@@ -342,7 +342,9 @@ static void set_path(struct pg *pg, struct proc_id controller, bool open)
 {
     pg->controllers[controller.v] = open;
     if (open && proc_id_eq(controller, pg->controller)) {
-        pg->controller.v = 0; /* a new session without link_down: choose again to resend */
+        /* A new session began without a link_down. Choosing the controller anew resends all that
+         * the old session may have lost. */
+        pg->controller.v = 0;
     }
     choose_controller(pg);
 }
