@@ -7,9 +7,9 @@
 #include "node/base/name.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
-#include "node/process/probe.h"
 #include "node/config/yaml_print.h"
 #include "node/config/yaml_schema.h"
+#include "node/process/probe.h"
 
 #include <string.h>
 #include <unistd.h>
