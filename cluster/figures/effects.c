@@ -9,6 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define BY_HAND (UINT64_C(1) << 48) /* removals without a fault event are numbered from here */
+
 void effects_init(struct effects *all, const struct topology *topology, int64_t from_us)
 {
     memset(all, 0, sizeof *all);
@@ -76,6 +78,12 @@ static bool is_own_fault(const struct site_state *s, const struct site_fault *f)
     return (f->parts[0] & excused) == 0;
 }
 
+static void add_effect(struct effects *all, const struct site_fault *f)
+{
+    all->at = grown(all->at, all->n, sizeof *all->at);
+    all->at[all->n++] = (struct effect){.fault = *f, .timings = timings_begin(f->from_us)};
+}
+
 static void take_fault(struct effects *all, int64_t at_us)
 {
     const struct site_fault *f = &all->state.last_fault;
@@ -85,12 +93,54 @@ static void take_fault(struct effects *all, int64_t at_us)
         all->at[listed - all->at].fault = *f;
     } else if (f->until_us == SITE_NEVER && f->from_us >= all->from_us &&
                is_own_fault(&all->state, f)) {
-        all->at = grown(all->at, all->n, sizeof *all->at);
-        all->at[all->n++] = (struct effect){.fault = *f, .timings = timings_begin(f->from_us)};
+        add_effect(all, f);
     }
 
     while (all->over < all->n && !effects_cause_is_recent(all, &all->at[all->over], at_us)) {
         all->over++;
+    }
+}
+
+/* The open fault that keeps the node out of the members; NULL if there is none. */
+static struct effect *removal_of(const struct effects *all, struct proc_id node)
+{
+    for (struct effect *f = all->at + all->over; f < all->at + all->n; f++) {
+        if (fault_row(f->fault.kind)->target == FAULT_TARGET_MEMBERS &&
+            proc_set_has(f->fault.parts[0], node) && f->fault.until_us == SITE_NEVER) {
+            return f;
+        }
+    }
+    return NULL;
+}
+
+/* `rehome raft remove` logs no fault, but takes a server from its phones like one. A node that was
+ * removed before this run also stops its services at each start, but has never had a lease. */
+static void take_membership(struct effects *all, const struct event *e)
+{
+    if (e->kind == EVENT_LEASE_GOT) {
+        all->served |= proc_set_of(e->proc);
+    }
+
+    const bool removed = e->kind == EVENT_SERVICE_STOP && e->reason == REASON_NOT_MEMBER &&
+                         proc_set_has(all->served, e->proc) && e->at.us >= all->from_us;
+    if (!removed && e->kind != EVENT_SERVICE_START) {
+        return;
+    }
+
+    struct effect *open = removal_of(all, e->proc);
+    if (removed && open == NULL) {
+        add_effect(all, &(struct site_fault){.number = BY_HAND + all->n,
+                                             .kind = FAULT_REMOVE,
+                                             .detail = "remove",
+                                             .from_us = e->at.us,
+                                             .until_us = SITE_NEVER,
+                                             .parts = {proc_set_of(e->proc)}});
+    } else if (!removed && open != NULL && open->fault.number >= BY_HAND) {
+        open->fault.until_us = e->at.us;
+    }
+
+    if (removed) {
+        all->served &= ~proc_set_of(e->proc);
     }
 }
 
@@ -251,6 +301,7 @@ void effects_take(struct effects *all, const struct event *e)
         take_fault(all, e->at.us);
     }
     if (topology_proc_of(all->state.topology, e->proc) != NULL) {
+        take_membership(all, e);
         take_stage(all, e);
     }
     effects_outages_take(all, e);
@@ -293,6 +344,9 @@ static int ordered_first(const void *a, const void *b)
     const struct site_fault *y = &((const struct effect *)b)->fault;
     if (x->outside != y->outside) {
         return x->outside ? 1 : -1;
+    }
+    if (x->from_us != y->from_us) {
+        return compare(x->from_us, y->from_us);
     }
     return compare(x->number, y->number);
 }

@@ -63,6 +63,7 @@ struct effects {
     uint32_t over; /* this many leading faults can have no further effect */
     struct routing_pause routing;
     uint32_t routing_cause;
+    uint64_t served; /* the nodes that have had a lease since they last joined */
     struct proc_id leader;
     struct proc_id active[PROCS_MAX + 1]; /* the last active side, by the first side of its pair */
 };

@@ -16,14 +16,14 @@ members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
 @test "a node removal before a cluster restart is not reported as a fault of the next run" {
     "$REHOME" up --topology small --quiet
     "$REHOME" raft remove sub1 --quiet
-    [[ "$("$REHOME" check --json | jq -r .summary)" == *"sub1 was gone"* ]]
+    [[ "$("$REHOME" check --json | jq -r .summary)" == "sub1 was removed. "* ]]
     "$REHOME" down --no-report --quiet
 
     "$REHOME" up --topology small --quiet
     run -0 --separate-stderr "$REHOME" down --json
     summary=$(jq -r .summary "$(jq -r .run <<<"$output")/verdict.json")
     echo "$summary"
-    [[ -n "$summary" && "$summary" != *"was gone"* && "$(jq -r .verdict <<<"$output")" != fail ]]
+    [[ "$summary" == "Nothing was broken."* && "$(jq -r .verdict <<<"$output")" != fail ]]
 }
 
 @test "the leader is removed under traffic, stays removed over down and up, and rejoins with an empty log" {

@@ -77,7 +77,8 @@ state() {
     (cd "$proc/$target" && find . -maxdepth 1 -name 'fault.*' | sort)
     nsenter --net="/proc/$(cut -d ' ' -f 1 "$proc/recorder/pid")/ns/net" ip -o link show up | wc -l
     read -r pid _ <"$proc/$target/pid"
-    grep -c rehome- "/proc/$pid/cgroup" 2>/dev/null || true
+    # A process that has ended counts the same, whether or not it has been reaped yet.
+    { cat "/proc/$pid/cgroup" 2>/dev/null || true; } | grep -c rehome- || true
     nsenter --net="/proc/$pid/ns/net" ip -o link show up 2>/dev/null | wc -l
 }
 

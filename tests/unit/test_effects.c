@@ -4,6 +4,8 @@
 #include "tests/unit/good_run.h"
 #include "tests/unit/unit.h"
 
+#include <stdio.h>
+
 #define LATER (50000 * GOOD_MS) /* everything is at home again */
 
 static struct effects all;
@@ -226,6 +228,22 @@ static void test_effects__a_standstill_of_the_recorder_is_no_fault(void **state)
     assert_int_equal(effects_from_first(&all).fault_at, GOOD_FAULT);
 }
 
+static void test_effects__a_node_that_is_removed_by_hand_is_one_fault(void **state)
+{
+    (void)state;
+    static const char *const services[] = {"ctimanager", "callmanager"};
+    for (size_t i = 0; i < 2; i++) {
+        struct event *stop = good_run_event(EVENT_SERVICE_STOP, GOOD_SUB1, LATER + (int64_t)i);
+        stop->reason = REASON_NOT_MEMBER;
+        snprintf(stop->text, sizeof stop->text, "%s", services[i]);
+    }
+    find();
+
+    assert_int_equal(all.ordered_n, 2);
+    assert_int_equal(all.at[1].fault.kind, FAULT_REMOVE);
+    assert_int_equal(all.devices.cause, all.at[1].fault.number);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
@@ -240,6 +258,7 @@ static const struct CMUnitTest tests[] = {
     TEST(test_effects__steady_includes_a_later_election_only_if_a_fault_caused_it),
     TEST(test_effects__a_phone_that_never_comes_back_leaves_the_run_unsteady),
     TEST(test_effects__a_leader_without_a_successor_leaves_the_run_unsteady),
+    TEST(test_effects__a_node_that_is_removed_by_hand_is_one_fault),
     TEST(test_effects__a_standstill_of_the_recorder_is_no_fault),
 };
 
