@@ -228,7 +228,7 @@ planted() { sed -e "$1" "$sound" >"$site" && finds "$site" "$2"; }
     cd "$BATS_TEST_TMPDIR"
     run -1 grep -E '<script|<img|</pre><i>|<link|https?:|url\(' page.html
     grep -q '<h1>&lt;script&gt;a&amp;b</h1>' page.html
-    [ "$(grep '^<article' page.html | grep -o '<b id=l' | wc -l)" = "$(jq '.losses | length' "$json")" ]
+    [ "$(grep -o '<article.*' page.html | grep -o '<b id=l' | wc -l)" = "$(jq '.losses | length' "$json")" ]
     python3 -c 'import html, sys; print(html.unescape(sys.stdin.read().split("site.yaml</summary><pre>")[1].split("</pre>")[0]))' <page.html >site.yaml
     read -ra again < <(sed -n 's|.*<code>rehome \(.*\)</code>.*|\1|p' page.html)
     diff <(jq .losses "$json") <("$REHOME" "${again[@]}" --json --jobs 1 | jq .losses)
