@@ -28,6 +28,7 @@ struct effects_user {
     uint32_t cause; /* of its present outage: index into `at`, from 1; 0: none */
     bool worked;    /* at the last event */
     bool hit;
+    bool talking;    /* it counts in `phones_talking` */
     bool counts;     /* its present outage began after the first fault */
     bool after_call; /* that outage began with the end of a conversation */
 };
@@ -51,6 +52,7 @@ struct effects {
     struct effects_outages agents, numbers;
     struct effects_outages logouts; /* the outages of agents that included a forced logout */
     struct effects_outages callers; /* the pauses of routing; `hit` counts them */
+    uint32_t phones_talking;        /* phones that are out of service now, but in a conversation */
     uint32_t gateways_hit;          /* the gateways among `devices.hit` */
     uint32_t kept_calls;            /* devices that lost their server in a call */
     uint64_t reached;               /* calls that reached an agent */

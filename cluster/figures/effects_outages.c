@@ -96,6 +96,12 @@ static void review_user(struct effects *all, enum site_kind kind, struct device_
         user->after_call = !user->worked;
     }
 
+    const bool talking = kind == SITE_PHONES && !works && !missed;
+    if (talking != user->talking) {
+        user->talking = talking;
+        all->phones_talking = talking ? all->phones_talking + 1 : all->phones_talking - 1;
+    }
+
     const int64_t ended_us = downtime_set(&user->downtime, missed, at_us);
     if (ended_us > 0 && user->counts) {
         end_outage(all, kind, id, ended_us);

@@ -142,12 +142,13 @@ static void draw_role_lane(FILE *f, const struct judged *j, struct plot_span s,
         draw_role_bar(f, j, s, last, h->end_us, y);
     }
 
-    /* Paint over the periods in which the pair had no active side. */
-    for (uint32_t i = 0; i < h->windows_n && kind == EVENT_PG_ACTIVE; i++) {
-        if (h->windows[i].pair == pair) {
-            bar(f, s, (struct plot_span){h->windows[i].from, h->windows[i].until}, y, "var(--none)",
-                "");
-        }
+    /* Paint over the periods in which no side of the pair had control. */
+    struct plot_span gap;
+    size_t cursor = 0;
+    while (kind == EVENT_PG_ACTIVE &&
+           run_figures_next_gap(&j->figures, design_pair(h->topology, pair), &cursor, &gap.from,
+                                &gap.until)) {
+        bar(f, s, gap, y, "var(--none)", "");
     }
 
     plot_label(f, y + LANE_HEIGHT - 5, kind == EVENT_PG_ACTIVE ? "PG side" : "leader");

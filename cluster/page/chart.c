@@ -10,6 +10,7 @@
 #define HEIGHT  CHART_HEIGHT
 #define TOP     CHART_TOP
 #define BUCKETS PLOT_COLUMNS
+#define TALKING (NODES_MAX + 1) /* the layer of the phones that keep a call without a server */
 #define COLOURS 5
 
 #define LANES       4
@@ -64,6 +65,7 @@ static uint32_t count_homes(const struct run_figures *figures, struct plot_span 
         for (int v = 0; v <= NODES_MAX; v++) {
             counts[v * (BUCKETS + 1) + b] = sample.served[v];
         }
+        counts[TALKING * (BUCKETS + 1) + b] = sample.talking;
     }
 
     const struct site_state *site = &figures->effects.state;
@@ -265,26 +267,30 @@ static void draw_label(FILE *f, const struct label *l)
     fputs("</text>", f);
 }
 
-/* Draw the periods without an active PG side, and the labels of faults and heals. */
-static void marks(FILE *f, const struct history *h, struct plot_span s, const struct labels *labels)
+/* The periods in which no side of a PG pair had control. */
+static void mark_gaps(FILE *f, const struct judged *j, struct plot_span s, uint64_t sides)
 {
     int drawn = 0; /* the right edge of the last bar; bars hidden by it are skipped */
-    for (uint32_t i = 0; i < h->windows_n; i++) {
-        const struct history_window *w = &h->windows[i];
-        if (i > 0 && w->pair != h->windows[i - 1].pair) {
-            drawn = 0;
-        }
+    struct plot_span gap;
+    size_t cursor = 0;
 
-        if (w->injected && w->from < s.until && w->until > s.from) {
-            int x = plot_x(s, w->from);
-            int width = plot_x(s, w->until) - x;
-            if (x + width < drawn) {
-                continue;
-            }
+    while (run_figures_next_gap(&j->figures, sides, &cursor, &gap.from, &gap.until)) {
+        const int x = plot_x(s, gap.from);
+        const int width = plot_x(s, gap.until) - x;
+        if (gap.from < s.until && gap.until > s.from && x + width >= drawn) {
             drawn = x + max(width, 2);
             fprintf(f, "<rect x=%d y=%d width=%d height=6 fill=\"var(--fail)\" opacity=.55 />", x,
                     TOP - 7, max(width, 2));
         }
+    }
+}
+
+/* Draw the periods without an active PG side, and the labels of faults and heals. */
+static void marks(FILE *f, const struct judged *j, struct plot_span s, const struct labels *labels)
+{
+    const struct history *h = &j->run.history;
+    for (uint32_t i = 0; i < h->index.pairs_n; i++) {
+        mark_gaps(f, j, s, design_pair(h->topology, h->index.pairs[i].pair));
     }
 
     for (uint32_t i = 0; i < labels->n; i++) {
@@ -305,6 +311,7 @@ void chart_stack(FILE *f, const struct judged *j, struct plot_span s)
                   chart_colour(j, (struct proc_id){v}));
         }
     }
+    layer(f, &counts[TALKING * (BUCKETS + 1)], base, total, "var(--line)");
     layer(f, counts, base, total, "var(--none)");
 
     fprintf(f, "<text x=%d y=%d text-anchor=end>%u</text>", PLOT_LEFT - 8, TOP + 4, total);
@@ -328,7 +335,7 @@ void chart_phones(FILE *f, const struct judged *j, int64_t from, int64_t until)
             -above, PLOT_WIDTH, above + TOP + HEIGHT + 26);
     chart_stack(f, j, s);
     plot_axis(f, s, time_origin(j), TOP + HEIGHT, TOP);
-    marks(f, h, s, labels);
+    marks(f, j, s, labels);
     fputs("</svg></div>", f);
 
     free(labels);

@@ -87,7 +87,7 @@ static void number(FILE *f, bool shown, int64_t n)
 static void row(FILE *f, const struct judged *j, const struct effect *e, bool worst)
 {
     const struct timings *t = &e->timings;
-    const int64_t times[] = {t->detect, t->elect, t->p50, t->p99, t->last_rehome, t->pg_active};
+    const int64_t times[] = {t->detect, t->elect, t->p50, t->last_rehome, t->pg_active};
     char target[FAULT_WORDS_TARGET_LEN];
 
     fprintf(f, "<tr id=fault-%td%s><td class=n>%td<td class=n>%.1f<td>",

@@ -37,11 +37,14 @@ int64_t run_figures_end(const struct history *h)
     return h->end_us;
 }
 
-static struct run_sample sample_of(const struct site_state *s, int64_t at_us)
+static struct run_sample sample_of(const struct effects *all, int64_t at_us)
 {
-    struct run_sample sample = {.at_us = at_us};
+    const struct site_state *s = &all->state;
+    struct run_sample sample = {.at_us = at_us, .control = s->control};
+    sample.talking = (uint16_t)all->phones_talking;
     sample.agents = (uint16_t)(s->count[SITE_AGENTS] - s->out[SITE_AGENTS]);
-    sample.served[0] = (uint16_t)(s->out[SITE_PHONES] + s->out[SITE_GATEWAYS]);
+    sample.served[0] =
+        (uint16_t)(s->out[SITE_PHONES] + s->out[SITE_GATEWAYS] - all->phones_talking);
 
     for (int v = 1; v <= NODES_MAX; v++) {
         sample.served[v] = (uint16_t)(s->procs[v].phones_served + s->procs[v].gateways_served);
@@ -51,11 +54,11 @@ static struct run_sample sample_of(const struct site_state *s, int64_t at_us)
 
 static void add_sample(struct run_figures *f, size_t *capacity, int64_t at_us)
 {
-    struct run_sample now = sample_of(&f->effects.state, at_us);
+    struct run_sample now = sample_of(&f->effects, at_us);
 
     if (f->samples_n > 0) {
         struct run_sample *last = &f->samples[f->samples_n - 1];
-        if (now.agents == last->agents &&
+        if (now.agents == last->agents && now.control == last->control &&
             memcmp(now.served, last->served, sizeof now.served) == 0) {
             return;
         }
@@ -93,8 +96,9 @@ void run_figures_find(const struct history *h, struct run_figures *ret)
     size_t capacity = 0;
     add_sample(ret, &capacity, h->begin_us);
     for (size_t i = 0; i < h->events_n && h->events[i].at.us <= ret->end_us; i++) {
+        const uint64_t control = ret->effects.state.control;
         effects_take(&ret->effects, &h->events[i]);
-        if (ret->effects.state.changed_n > 0) {
+        if (ret->effects.state.changed_n > 0 || ret->effects.state.control != control) {
             add_sample(ret, &capacity, h->events[i].at.us);
         }
     }
@@ -124,4 +128,27 @@ struct run_sample run_figures_at(const struct run_figures *f, int64_t at_us)
         }
     }
     return f->samples[low];
+}
+
+bool run_figures_next_gap(const struct run_figures *f, uint64_t sides, size_t *cursor,
+                          int64_t *ret_from_us, int64_t *ret_until_us)
+{
+    size_t i = *cursor;
+    while (i < f->samples_n && (f->samples[i].control & sides) == 0) {
+        i++;
+    }
+    while (i < f->samples_n && (f->samples[i].control & sides) != 0) {
+        i++;
+    }
+    if (i == f->samples_n) {
+        return false;
+    }
+
+    *ret_from_us = f->samples[i].at_us;
+    while (i < f->samples_n && (f->samples[i].control & sides) == 0) {
+        i++;
+    }
+    *ret_until_us = i < f->samples_n ? f->samples[i].at_us : f->end_us;
+    *cursor = i;
+    return true;
 }

@@ -9,8 +9,10 @@
 /* What was in service from one moment until the next sample. */
 struct run_sample {
     int64_t at_us;
-    uint16_t served[NODES_MAX + 1]; /* phones and gateways, by node; at 0 those out of service */
+    uint16_t served[NODES_MAX + 1]; /* phones and gateways, by node; at 0 those in an outage */
+    uint16_t talking;               /* phones that keep a call without a server */
     uint16_t agents;
+    uint64_t control; /* the PG sides that have control */
 };
 
 struct run_figures {
@@ -32,5 +34,9 @@ void run_figures_find(const struct history *h, struct run_figures *ret);
 void run_figures_free(struct run_figures *f);
 /* The sample in force at that time; before the first one, nothing is in service. */
 struct run_sample run_figures_at(const struct run_figures *f, int64_t at_us);
+/* Find the next period in which no side of a PG pair had control, after one has had it. `*cursor`
+ * is 0 at first. Returns false if there is none. */
+bool run_figures_next_gap(const struct run_figures *f, uint64_t sides, size_t *cursor,
+                          int64_t *ret_from_us, int64_t *ret_until_us);
 
 #endif

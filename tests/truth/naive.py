@@ -74,14 +74,15 @@ class Run:
         """Each with the time until the phone's next probe."""
         return [Span(leg.begin - TURN, leg.end + TURN) for leg in self.legs if leg.number == number and leg.reason != SERVED["phone"]]
 
+    def is_delayed(self, probe):
+        return any(f.kind in DELAYS and f.begin <= probe.answered and probe.sent <= f.end for f in self.faults)
+
     def failed(self, kind, probe):
         if probe.reason == "timeout":  # also of a probe that the end of the run cut short
             return probe.answered - probe.sent > PROMPT
         if probe.reason != SERVED[kind]:
             return probe.reason not in NO_NEWS
-
-        delayed = any(f.kind in DELAYS and f.begin <= probe.answered and probe.sent <= f.end for f in self.faults)
-        return probe.answered - probe.sent > PROMPT and not delayed
+        return probe.answered - probe.sent > PROMPT and not self.is_delayed(probe)
 
     def failures(self, kind, number):
         """The times from the first to the last of a user's consecutive failed probes."""
@@ -90,11 +91,14 @@ class Run:
         for probe in self.probes[kind][number]:
             failed = self.failed(kind, probe)
 
+            # A delayed refusal proves only one moment somewhere on its round trip.
+            begin, end = (probe.answered, probe.sent) if self.is_delayed(probe) else (probe.sent, probe.answered)
+
             # A user may have been served for a moment between two faults.
             if failed and going_on and not any(spans[-1].end <= f.begin <= probe.sent for f in self.faults):
-                spans[-1] = Span(spans[-1].begin, probe.answered)
+                spans[-1] = Span(spans[-1].begin, max(spans[-1].end, end))
             elif failed:
-                spans.append(Span(probe.sent, probe.answered))
+                spans.append(Span(begin, max(begin, end)))
             going_on = failed
         return spans
 
