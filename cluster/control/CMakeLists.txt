@@ -36,14 +36,17 @@ rehome_program(rehome
     PACKAGES cyaml yaml jansson smartcols sqlite3 uv)
 
 # The command once more, with probe calls in every simulation (tests/truth). Only its test builds it.
-add_executable(rehome-probed EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/truth/probe_calls.c)
-rehome_compile(rehome-probed 8)
-target_link_libraries(rehome-probed PRIVATE $<TARGET_OBJECTS:rehome_program_rehome>
-    $<TARGET_PROPERTY:rehome_program_rehome,LINK_LIBRARIES>)
-add_dependencies(rehome-probed rehome_program_rehome)
-foreach(function new run reach inject heal history)
-    target_link_options(rehome-probed PRIVATE LINKER:--wrap=sim_world_${function})
-endforeach()
+# The sources of an image or a package have no tests.
+if(EXISTS ${PROJECT_SOURCE_DIR}/tests/truth)
+    add_executable(rehome-probed EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/truth/probe_calls.c)
+    rehome_compile(rehome-probed 8)
+    target_link_libraries(rehome-probed PRIVATE $<TARGET_OBJECTS:rehome_program_rehome>
+        $<TARGET_PROPERTY:rehome_program_rehome,LINK_LIBRARIES>)
+    add_dependencies(rehome-probed rehome_program_rehome)
+    foreach(function new run reach inject heal history)
+        target_link_options(rehome-probed PRIVATE LINKER:--wrap=sim_world_${function})
+    endforeach()
+endif()
 
 rehome_test(loopback USES base proto SOURCES place/loopback.c)
 rehome_test(explain USES fault page recording runtime config PACKAGES sqlite3 cyaml yaml

@@ -23,8 +23,8 @@ static void share(uint32_t total, uint32_t n, const uint32_t *old, uint32_t *ret
         given += ret[i];
     }
 
-    for (uint32_t i = 0; n > 0 && given < total; i = (i + 1) % n) {
-        ret[i]++;
+    for (uint32_t i = 0; n > 0 && given < total; i++) {
+        ret[i % n]++;
         given++;
     }
 }

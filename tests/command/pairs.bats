@@ -363,6 +363,7 @@ all_pairs() {
 
 # -- The quick subset. --
 
+# bats test_tags=no-program
 @test "the table of this file lists every kind of fault" {
     diff <(all_kinds | sort) <(grep -oP '^    [PX]\([A-Z_]+, \K[a-z_]+' node/base/fault.h | sort)
 }

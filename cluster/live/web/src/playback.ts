@@ -184,10 +184,10 @@ export class Playback {
     const fixed = this.at.peek() !== null && this.span.peek() > 0;
     const window = { run, from_us: Math.max(0, Math.round(left)), until_us: fixed ? Math.round(right) : undefined };
     this.keep(
-      "timeline",
-      `${head.timeline} ${this.span.peek()} ${window.until_us}`,
+      "course",
+      `${head.course} ${this.span.peek()} ${window.until_us}`,
       150,
-      () => get<Timeline>("timeline", window),
+      () => get<Timeline>("course", window),
       this.timeline,
     );
   }

@@ -97,7 +97,8 @@ export interface Frame {
   begin_us: number;
   read_us: number;
   end_us: number;
-  timeline: number;
+  /** The version of the timeline, which the route `course` serves. */
+  course: number;
   stale: string | null;
   events_missing: number;
   faults_left_out: number;
