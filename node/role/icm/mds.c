@@ -489,7 +489,7 @@ void mds_stored(struct mds *m, struct instant now, uint64_t ticket)
 
 uint64_t mds_sum(const struct mds *m)
 {
-    struct msg_mds_end stop_serving;
-    icm_state_export(&m->icm, NULL, NULL, &stop_serving);
-    return stop_serving.sum;
+    struct msg_mds_end end;
+    icm_state_export(&m->icm, NULL, NULL, &end);
+    return end.sum;
 }
