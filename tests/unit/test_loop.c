@@ -37,12 +37,12 @@ static struct instant turn(void *context, struct instant now, struct duration by
     return (struct instant){.us = now.us + asks_us};
 }
 
-/* The cases: the long turn returns a deadline of now, one in the past, and one that passes while it
- * runs. */
+/* The cases: the long turn returns a deadline of now, one in the past, one that passes while it
+ * runs, and one after its end. A turn that reads the clock after a stall returns the last kind. */
 static void test_loop__the_turn_after_a_long_turn_is_reported_as_late(void **state)
 {
     (void)state;
-    static const int64_t cases[] = {0, -5000000, 1000};
+    static const int64_t cases[] = {0, -5000000, 1000, 10 * LONG_US};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         assert_int_equal(loop_init(&loop), ERR_OK);
         loop.turn = turn;
@@ -54,10 +54,9 @@ static void test_loop__the_turn_after_a_long_turn_is_reported_as_late(void **sta
         loop_deinit(&loop);
 
         assert_int_equal(turns, 2);
-        int64_t least = LONG_US - (asks_us > 0 ? asks_us : 0);
-        assert_true(late[1].us >= least);
-        assert_true(late[1].us < least + 1000000);
-        assert_true(loop.still.us > least / 2); /* the delay was sleep, not CPU time */
+        assert_true(late[1].us >= LONG_US);
+        assert_true(late[1].us < LONG_US + 1000000);
+        assert_true(loop.still.us > LONG_US / 2); /* the delay was sleep, not CPU time */
     }
 }
 

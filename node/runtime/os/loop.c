@@ -112,7 +112,14 @@ static void on_prepare(uv_prepare_t *prepare)
         /* A deadline in the past counts from the start of this call: the work arose during the
          * call, so the next turn is late by no more than the call took. */
         loop->deadline.us = max(next.us, now.us);
-        now = loop_now();
+
+        /* A slow call may have read the clock after its stall, and returned a later deadline. Run
+         * the next turn at once, so that the stall is still reported. */
+        struct instant ended = loop_now();
+        if (instant_since(ended, now).us > LOOP_LATE_US) {
+            loop->deadline = now;
+        }
+        now = ended;
     }
     loop->turn_begin = INSTANT_NEVER;
 
