@@ -1,3 +1,4 @@
+#include "node/runtime/os/listen.h"
 #include "node/runtime/zmq/link.h"
 
 #include "node/base/minmax.h"
@@ -7,7 +8,6 @@
 #include "tests/unit/unit.h"
 
 #include <arpa/inet.h>
-#include <linux/filter.h>
 #include <netinet/in.h>
 #include <signal.h>
 #include <sys/socket.h>
@@ -323,10 +323,8 @@ static void test_link__dialling_continues_after_another_program_had_the_port(voi
 static void test_link__a_silent_port_is_reported_as_unanswered_not_refused(void **state)
 {
     (void)state;
-    struct sock_filter drop_all[] = {{.code = BPF_RET | BPF_K}};
-    struct sock_fprog program = {.len = 1, .filter = drop_all};
     int silent = other_program();
-    assert_int_equal(setsockopt(silent, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program), 0);
+    assert_int_equal(listen_pause(silent), 0);
 
     client = dialler(&client_keys, "fleet/station");
     wait_for(&at_client.unanswered, 2, 4000);

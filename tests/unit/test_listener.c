@@ -7,9 +7,11 @@
 #include "tests/unit/unit.h"
 
 #include <arpa/inet.h>
+#include <linux/capability.h>
 #include <netinet/in.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <zmq.h>
 
 #define PORT  2000
@@ -212,9 +214,8 @@ static void test_listener__close_does_not_deadlock_after_a_flood_of_unread_event
     assert_null(server);
 }
 
-static void test_listener__accepting_pauses_near_the_descriptor_limit_and_resumes(void **state)
+static void flood_until_paused_and_reconnect(void)
 {
-    (void)state;
     int crowd[CROWD];
     unsigned accepted = 0;
     struct rlimit limit;
@@ -252,6 +253,25 @@ static void test_listener__accepting_pauses_near_the_descriptor_limit_and_resume
     assert_int_equal(ups, 2);
 }
 
+static void test_listener__accepting_pauses_near_the_descriptor_limit_and_resumes(void **state)
+{
+    (void)state;
+    flood_until_paused_and_reconnect();
+}
+
+/* Newer kernels let only a process with CAP_NET_ADMIN attach a filter to a TCP socket. */
+static void test_listener__accepting_pauses_without_privileges_too(void **state)
+{
+    (void)state;
+    struct __user_cap_header_struct header = {.version = _LINUX_CAPABILITY_VERSION_3};
+    struct __user_cap_data_struct sets[_LINUX_CAPABILITY_U32S_3] = {0};
+    assert_int_equal(syscall(SYS_capget, &header, sets), 0);
+    sets[0].effective &= ~(1u << CAP_NET_ADMIN);
+    assert_int_equal(syscall(SYS_capset, &header, sets), 0);
+
+    flood_until_paused_and_reconnect();
+}
+
 #define LISTENER_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 static const struct CMUnitTest tests[] = {
@@ -261,6 +281,7 @@ static const struct CMUnitTest tests[] = {
     LISTENER_TEST(test_listener__an_authenticated_peer_that_leaves_does_not_count_as_refused),
     LISTENER_TEST(test_listener__close_does_not_deadlock_after_a_flood_of_unread_events),
     LISTENER_TEST(test_listener__accepting_pauses_near_the_descriptor_limit_and_resumes),
+    LISTENER_TEST(test_listener__accepting_pauses_without_privileges_too),
 };
 
 UNIT_MAIN(tests);

@@ -9,7 +9,6 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
-#include <linux/filter.h>
 #include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -77,24 +76,19 @@ static bool set_options(const struct listener_config *c)
 static void resume_accepting(uv_timer_t *timer)
 {
     struct listener *l = timer->data;
-    int unused = 0;
-    int rc = setsockopt(l->fd, SOL_SOCKET, SO_DETACH_FILTER, &unused, sizeof unused);
-    ASSERT(rc == 0);
+    listen_resume(l->fd);
     l->paused = false;
 }
 
-/* Attach a BPF filter that drops every packet for the listening socket. Established connections are
- * not affected. */
 static void pause_accepting(struct listener *l)
 {
-    static struct sock_filter drop_all[] = {{.code = BPF_RET | BPF_K}};
-    struct sock_fprog program = {.len = 1, .filter = drop_all};
     if (l->paused) {
         return;
     }
 
-    if (setsockopt(l->fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) != 0) {
-        log_line(LOG_ERROR, "event=door_not_shut endpoint=%s errno=%d", l->endpoint, errno);
+    const int error = listen_pause(l->fd);
+    if (error != 0) {
+        log_line(LOG_ERROR, "event=door_not_shut endpoint=%s errno=%d", l->endpoint, error);
         return;
     }
 
@@ -150,7 +144,7 @@ static void destroy(struct listener *l)
     free(l);
 }
 
-/* Create the listening TCP socket ourselves, so that a filter can be attached to it later. */
+/* Create the listening TCP socket ourselves, so that it can be paused later. */
 static enum err listen_at(const struct listener_config *c, int *ret_fd)
 {
     struct sockaddr_in a = {.sin_family = AF_INET, .sin_port = htons(c->port)};
